@@ -284,14 +284,14 @@ extension Cluster {
       timer: timer, range: range, purpose: purpose, isDurable: isDurable,
       generation: slots[machine.index].nextGeneration)
     slots[machine.index].nextGeneration &+= 1
-    slots[machine.index].timers.append(armed)
+    slots[machine.index].timerTable.insert(armed)
     scratch.events.append(.armed(machine, armed))
   }
 
   private mutating func armDurably(
     _ timer: M.Timer, _ range: DurationRange, _ purpose: TimerPurpose, of machine: MachineID, _ scratch: inout Scratch
   ) {
-    guard !slots[machine.index].timers.contains(where: { $0.timer == timer }) else { return }
+    guard !slots[machine.index].timerTable.contains(timer) else { return }
     let isRipe = slots[machine.index].removeRipe(timer)
     arm(timer, isRipe ? .immediately : range, purpose, isDurable: true, of: machine, &scratch)
   }
@@ -377,7 +377,7 @@ extension Cluster {
     case .wipeDisk:
       slots[machine.index].store = M.wiped(slots[machine.index].store)
     }
-    slots[machine.index].timers.removeAll { !$0.isDurable }
+    slots[machine.index].timerTable.keepDurable()
     slots[machine.index].choices.removeAll()
     slots[machine.index].pending.removeAll()
     slots[machine.index].held.removeAll()

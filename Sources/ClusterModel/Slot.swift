@@ -28,7 +28,7 @@ public struct Slot<M: Machine>: Equatable, Sendable {
   public internal(set) var isPaused = false
   public internal(set) var isRefusing = false
   public internal(set) var incarnation: UInt32 = 0
-  public internal(set) var timers: [ArmedTimer<M>] = []
+  var timerTable = TimerTable<M>()
   /// Durable timers that fired and were not disarmed: armed again they fire at once.
   var ripe: [M.Timer] = []
   /// In the order in which they were opened.
@@ -45,6 +45,11 @@ public struct Slot<M: Machine>: Equatable, Sendable {
     self.store = store
   }
 
+  /// In the order in which they were armed.
+  public var timers: [ArmedTimer<M>] { timerTable.all }
+  /// Nil once it has fired or was disarmed.
+  public func timer(generation: UInt32) -> ArmedTimer<M>? { timerTable[generation: generation] }
+
   public var pendingWrites: [M.Write] { pending.map(\.write) }
   public var hasPendingWrites: Bool { !pending.isEmpty }
   /// Whether something like this was sent to a machine and waits for a write made before it.
@@ -58,10 +63,7 @@ public struct Slot<M: Machine>: Equatable, Sendable {
   // Mutating, because the cluster then works on the slot where it lies: read from outside, it would be copied whole.
 
   /// Removes the timer; nil where it is not armed.
-  mutating func take(_ timer: M.Timer) -> ArmedTimer<M>? {
-    guard let position = timers.firstIndex(where: { $0.timer == timer }) else { return nil }
-    return timers.remove(at: position)
-  }
+  mutating func take(_ timer: M.Timer) -> ArmedTimer<M>? { timerTable.remove(timer) }
 
   /// Removes the open choice; nil where there is none under this token.
   mutating func takeChoice(_ token: M.Timer) -> OpenChoice<M>? {

@@ -10,9 +10,11 @@ extension FrontMachine {
   // MARK: Delivering
 
   /// Hands out everything that is ready, as far as consumers have room.
-  mutating func serve(into out: inout Outbox<FrontMachine>) {
+  ///
+  /// - Parameter consumer: the only one for whom anything has changed, where that is known.
+  mutating func serve(_ consumer: NodeID? = nil, into out: inout Outbox<FrontMachine>) {
     guard !isReading else { return }
-    for lane in lanes.indices {
+    for lane in lanes(of: consumer) {
       if channel == deployment.engine {
         invokeReady(lane, into: &out)
       } else if lanes[lane].group != nil {
@@ -74,11 +76,12 @@ extension FrontMachine {
 
   /// The least busy consumer that the lane may serve, as a position in `consumers`.
   private func consumerWithRoom(for lane: Int) -> Int? {
+    if lanes[lane].group != nil {
+      let consumer = lane / (lanes.count / consumers.count)
+      return busy[consumer] < deployment.capacity(of: consumers[consumer]) ? consumer : nil
+    }
     var chosen: Int?
-    for consumer in consumers.indices {
-      guard lanes[lane].group == nil || lanes[lane].group == consumers[consumer],
-        busy[consumer] < deployment.capacity(of: consumers[consumer])
-      else { continue }
+    for consumer in consumers.indices where busy[consumer] < deployment.capacity(of: consumers[consumer]) {
       if let best = chosen, busy[best] <= busy[consumer] { continue }
       chosen = consumer
     }
@@ -88,8 +91,9 @@ extension FrontMachine {
   // MARK: What becomes of a lease
 
   mutating func acknowledge(_ lease: UInt64, for sender: MachineID, into out: inout Outbox<FrontMachine>) {
-    if commitProcessed(lease, into: &out) { return }
-    guard let (lane, entry) = leased(lease),
+    let holder = NodeID(raw: sender.raw)
+    if commitProcessed(lease, of: holder, into: &out) { return }
+    guard let (lane, entry) = leased(lease, by: holder),
       case .leased(_, let consumer, let isHeld) = lanes[lane].entries[entry].state
     else {
       return answerLate(lease, for: sender, into: &out)
@@ -98,7 +102,7 @@ extension FrontMachine {
     out.disarm(.lease(lease))
     lanes[lane].entries[entry].state = .acknowledging(number: lease, consumer: consumer)
     log.append(.acknowledged(message: lanes[lane].entries[entry].message.id, consumer: consumer), into: &out)
-    serve(into: &out)
+    serve(consumer, into: &out)
   }
 
   /// An acknowledgement that comes again, or after its lease. Who has begun its work waits for no answer.
@@ -111,13 +115,13 @@ extension FrontMachine {
   }
 
   private func isAcknowledging(_ lease: UInt64) -> Bool {
-    entry { entry, _ in
+    entry { entry in
       if case .acknowledging(lease, _) = entry.state { true } else { false }
     } != nil
   }
 
   mutating func acknowledged(_ message: UInt64, by consumer: NodeID, into out: inout Outbox<FrontMachine>) {
-    let found = entry { entry, _ in
+    let found = entry(of: consumer) { entry in
       guard case .acknowledging(_, consumer) = entry.state else { return false }
       return entry.message.id == message
     }
@@ -187,8 +191,8 @@ extension FrontMachine {
     serve(into: &out)
   }
 
-  func leased(_ lease: UInt64) -> (lane: Int, entry: Int)? {
-    entry { entry, _ in
+  func leased(_ lease: UInt64, by consumer: NodeID? = nil) -> (lane: Int, entry: Int)? {
+    entry(of: consumer) { entry in
       if case .leased(lease, _, _) = entry.state { true } else { false }
     }
   }
@@ -231,7 +235,7 @@ extension FrontMachine {
   }
 
   private func parking(_ id: UInt64) -> (lane: Int, entry: Int, consumer: NodeID, repeats: Int)? {
-    let found = entry { entry, _ in
+    let found = entry { entry in
       if case .parking(let consumer, _) = entry.state { parkedID(of: entry.message, by: consumer) == id } else { false }
     }
     guard let found, case .parking(let consumer, let repeats) = lanes[found.lane].entries[found.entry].state
@@ -257,7 +261,7 @@ extension FrontMachine {
   }
 
   mutating func retired(_ message: UInt64, by consumer: NodeID, into out: inout Outbox<FrontMachine>) {
-    let found = entry { entry, _ in
+    let found = entry(of: consumer) { entry in
       guard case .retiring(consumer, _) = entry.state else { return false }
       return entry.message.id == message
     }

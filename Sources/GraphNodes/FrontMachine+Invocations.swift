@@ -42,7 +42,7 @@ extension FrontMachine {
 
   /// The target answered.
   mutating func complete(_ reply: Reply, into out: inout Outbox<FrontMachine>) {
-    let found = entry { entry, _ in
+    let found = entry { entry in
       if case .leased(_, _, true) = entry.state { entry.message.id == reply.request } else { false }
     }
     guard let (lane, entry) = found, case .leased(let number, let target, _) = lanes[lane].entries[entry].state

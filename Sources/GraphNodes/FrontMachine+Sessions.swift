@@ -22,8 +22,9 @@ extension FrontMachine {
 
   /// The job's checkpoint holds it, and with it everything before it in its lane: an offset says up to where. Returns
   /// false where no job has processed it under this lease.
-  mutating func commitProcessed(_ lease: UInt64, into out: inout Outbox<FrontMachine>) -> Bool {
-    let found = entry { entry, _ in
+  mutating func commitProcessed(_ lease: UInt64, of holder: NodeID, into out: inout Outbox<FrontMachine>) -> Bool {
+    guard isStream(holder) else { return false }
+    let found = entry(of: holder) { entry in
       if case .processed(lease, _) = entry.state { true } else { false }
     }
     guard let (lane, last) = found else { return false }

@@ -255,7 +255,9 @@ extension FrontMachine {
         if untilRepeat == 0 { log.append(.repeated(message), into: &out) }
       }
     case .repeated(let message): enqueue(message, into: &out)
-    case .acknowledged(let message, let consumer, _): acknowledged(message, by: consumer, into: &out)
+    case .acknowledged(let message, let consumer, _):
+      acknowledged(message, by: consumer, into: &out)
+      return serve(consumer, into: &out)
     case .retired(let message, let consumer, _): retired(message, by: consumer, into: &out)
     case .runStarted, .stepDone, .waiting, .signalled, .compensating, .runEnded, .snapshot:
       preconditionFailure("another log's record in a channel")
@@ -286,7 +288,7 @@ extension FrontMachine {
   }
 
   private mutating func removeEntry(_ message: UInt64, of consumer: NodeID) -> LaneEntry? {
-    guard let found = entry(where: { $0.message.id == message && ($1 == nil || $1 == consumer) }) else { return nil }
+    guard let found = entry(of: consumer, where: { $0.message.id == message }) else { return nil }
     return lanes[found.lane].entries.remove(at: found.entry)
   }
 
@@ -327,13 +329,23 @@ extension FrontMachine {
       channel: channel, message: message.id, root: message.root, path: message.path, consumer: consumer)
   }
 
-  /// The position of the first entry that fits; the second argument is the lane's group.
-  func entry(where fits: (LaneEntry, NodeID?) -> Bool) -> (lane: Int, entry: Int)? {
-    for lane in lanes.indices {
-      let group = lanes[lane].group
-      if let entry = lanes[lane].entries.firstIndex(where: { fits($0, group) }) { return (lane, entry) }
+  /// The position of the first entry that fits.
+  ///
+  /// - Parameter consumer: whose entry it can only be, where that is known: a topic has lanes for each of hundreds.
+  func entry(of consumer: NodeID? = nil, where fits: (LaneEntry) -> Bool) -> (lane: Int, entry: Int)? {
+    for lane in lanes(of: consumer) {
+      if let entry = lanes[lane].entries.firstIndex(where: fits) { return (lane, entry) }
     }
     return nil
+  }
+
+  /// The lanes that a consumer may be served from; all of them for nil.
+  func lanes(of consumer: NodeID?) -> Range<Int> {
+    guard let consumer, lanes.first?.group != nil, let position = consumers.firstIndex(of: consumer) else {
+      return lanes.indices
+    }
+    let partitions = lanes.count / consumers.count
+    return position * partitions..<(position + 1) * partitions
   }
 
   /// Left out: `nextLease`, which only names the leases to come.

@@ -64,9 +64,13 @@ extension [FaultSite] {
   func withoutRepetitions() -> [FaultSite] {
     var distinct: [FaultSite] = []
     for site in self {
+      // A record that goes to hundreds of readers makes thousands of sites in one action.
+      guard site.isImmediate else {
+        distinct.append(site)
+        continue
+      }
       let twin = distinct.firstIndex { other in
-        site.isImmediate && other.isImmediate && other.action == site.action
-          && other.offer.fault.kind == site.offer.fault.kind
+        other.isImmediate && other.action == site.action && other.offer.fault.kind == site.offer.fault.kind
       }
       guard let twin else {
         distinct.append(site)

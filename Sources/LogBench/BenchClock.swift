@@ -69,7 +69,7 @@ struct BenchClock<Log: BenchedLog> {
     switch content {
     case .deliver(let id): cluster[id] == nil ? nil : .deliver(id)
     case .fire(let machine, let generation):
-      cluster[machine].timers.first { $0.generation == generation }.map { .fire(machine, $0.timer) }
+      cluster[machine].timer(generation: generation).map { .fire(machine, $0.timer) }
     case .completeWrite(let machine, let incarnation):
       cluster[machine].incarnation == incarnation && cluster[machine].status == .up ? .completeWrite(machine) : nil
     }

@@ -64,7 +64,7 @@ extension Simulator: Fingerprintable {
       fingerprinter.feed(2 as UInt64)
       fingerprinter.feed(machine)
       // A timer that is no longer armed fires for nobody.
-      let armed = cluster[machine].timers.first { $0.generation == generation }
+      let armed = cluster[machine].timer(generation: generation)
       fingerprinter.feed(armed.map(\.timer))
     case .completeWrite(let machine, let incarnation):
       fingerprinter.feed(3 as UInt64)

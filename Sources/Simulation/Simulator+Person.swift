@@ -52,7 +52,7 @@ extension Simulator {
       guard let envelope = cluster[id], !cluster[envelope.to].isPaused else { return [] }
       return [(content, .deliver(id))]
     case .fire(let machine, let generation):
-      let armed = cluster[machine].timers.first { $0.generation == generation }
+      let armed = cluster[machine].timer(generation: generation)
       guard let armed, cluster[machine].isRunning else { return [] }
       return [(content, .fire(machine, armed.timer))]
     case .completeWrite(let machine, let incarnation):

@@ -58,7 +58,10 @@ final class FrontBench {
   }
 
   func acknowledge(_ lease: UInt64) {
-    step(.message(.acknowledge(channel: channel, lease: lease), from: MachineID(1)))
+    let holder = front.lanes.first {
+      $0.entries.contains { if case .leased(lease, _, _) = $0.state { true } else { false } }
+    }?.group
+    step(.message(.acknowledge(channel: channel, lease: lease), from: MachineID(holder?.index ?? 1)))
   }
 
   func giveUp(_ lease: UInt64, wasRefused: Bool = false) {

@@ -12,6 +12,15 @@ struct ExpectationJudge {
   private let failures: [CleanFailure]
   /// Indexed like `anomalies`.
   private let isCounted: [Bool]
+  /// An expectation may name the channel where the effect is counted by the event, or the reverse.
+  private var aliases: Set<Alias> = []
+
+  private struct Alias: Hashable {
+    let name: NameID
+    let effect: NameID
+    let key: UInt64
+    let root: UInt64
+  }
 
   init(evidence: Evidence, anomalies: [Anomaly], failures: [CleanFailure]) {
     self.evidence = evidence
@@ -22,6 +31,13 @@ struct ExpectationJudge {
       if evidence.isTolerated(anomaly) || evidence.isRightAnswer(anomaly) { return false }
       // The rest of a work whose trigger lies in plain sight is neither silent nor forgotten.
       return !((anomaly.code == .partial || anomaly.code == .saga) && owned.contains(anomaly.root))
+    }
+    guard anomalies.contains(where: { $0.code == .dup }) else { return }
+    for effect in evidence.ledger.effects {
+      let identity = effect.identity
+      for name in evidence.catalogue.names[effect.step.index] where name != identity.name {
+        aliases.insert(Alias(name: name, effect: identity.name, key: identity.key, root: identity.root))
+      }
     }
   }
 
@@ -70,12 +86,7 @@ struct ExpectationJudge {
 
   private func isRepeated(_ anomaly: Anomaly, _ name: NameID) -> Bool {
     guard anomaly.code == .dup, case .effect(let effect) = anomaly.subject else { return false }
-    if effect == name { return true }
-    // An expectation may name the channel where the effect is counted by the event, or the reverse.
-    return evidence.effects(named: name, under: anomaly.root).contains {
-      let identity = evidence.ledger.effects[$0].identity
-      return identity.name == effect && identity.key == anomaly.key
-    }
+    return effect == name || aliases.contains(Alias(name: name, effect: effect, key: anomaly.key, root: anomaly.root))
   }
 
   private func isMissing(_ anomaly: Anomaly, _ name: NameID) -> Bool {

@@ -17,6 +17,10 @@ struct Evidence {
   private let reachesEffect: [Bool]
   /// Indexed by effect: true when a later compensation took it back.
   private(set) var isUndone: [Bool]
+  /// The works of which a write was turned away: few, and asked for with every expectation.
+  private let outdatedWorks: [Int]
+  /// By root and name, for roots with too many effects to look through them with every question.
+  private var namedEffects: [UInt64: [NameID: [Int]]] = [:]
 
   init(ledger: WorkLedger, catalogue: EffectCatalogue, facts: RunFacts) {
     self.ledger = ledger
@@ -25,7 +29,9 @@ struct Evidence {
     isCompensatingWork = []
     isCompensation = []
     isUndone = []
+    outdatedWorks = ledger.works.indices.filter { !ledger.works[$0].outdated.isEmpty }
     reachesEffect = Self.worksAboveEffects(ledger)
+    for root in ledger.roots where root.effects.count > 32 { namedEffects[root.root] = byName(root.effects) }
     isCompensatingWork = worksStartedByUndo()
     isCompensation = ledger.effects.map { isCompensating($0) }
     isUndone = ledger.effects.map { isTakenBack($0) }
@@ -55,12 +61,14 @@ struct Evidence {
 
   /// True when a write of this name was turned away because a newer one stands in its row: nobody owes it any more.
   func isSuperseded(_ name: NameID, under root: UInt64) -> Bool {
-    ledger.works.contains { work in
-      work.unit.root == root && work.outdated.contains { catalogue.names[$0.index].contains(name) }
+    outdatedWorks.contains { position in
+      let work = ledger.works[position]
+      return work.unit.root == root && work.outdated.contains { catalogue.names[$0.index].contains(name) }
     }
   }
 
   func effects(named name: NameID, under root: UInt64) -> [Int] {
+    if let index = namedEffects[root] { return index[name] ?? [] }
     guard let record = ledger.root(root) else { return [] }
     return record.effects.filter { isNamed(name, $0) }
   }
@@ -68,6 +76,17 @@ struct Evidence {
   func isNamed(_ name: NameID, _ effect: Int) -> Bool {
     let record = ledger.effects[effect]
     return catalogue.isNamed(name, effect: record.identity.name, step: record.step)
+  }
+
+  private func byName(_ effects: [Int]) -> [NameID: [Int]] {
+    var named: [NameID: [Int]] = [:]
+    for effect in effects {
+      let record = ledger.effects[effect]
+      for name in [record.identity.name] + catalogue.names[record.step.index] where named[name]?.last != effect {
+        named[name, default: []].append(effect)
+      }
+    }
+    return named
   }
 
   // MARK: Trees of calls

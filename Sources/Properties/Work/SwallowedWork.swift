@@ -48,12 +48,15 @@ extension Evidence {
     let steps = own.isEmpty ? [step] : own
     let names = steps.flatMap { catalogue.names[$0.index] }
     if names.contains(where: { isSuperseded($0, under: work.unit.root) }) { return true }
-    return root.effects.contains { effect in
+    func isSame(_ effect: Int) -> Bool {
       let record = ledger.effects[effect]
       return steps.contains { candidate in
         candidate == record.step
           || catalogue.names[candidate.index].contains(where: catalogue.names[record.step.index].contains)
       }
     }
+    // Nearly always it is among those of its name.
+    return names.contains { effects(named: $0, under: root.root).contains(where: isSame) }
+      || root.effects.contains(where: isSame)
   }
 }

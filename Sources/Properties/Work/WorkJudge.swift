@@ -74,10 +74,12 @@ extension WorkJudge {
   /// The nodes at which work arrived, the steps that began in any attempt, and the channels that held a record, added
   /// to what is there.
   public func markReached(nodes: inout [Bool], steps: inout [Bool], channels: inout [Bool]) {
+    var begun = IdentifierSet<StepID>()
     for work in ledger.works {
       nodes[work.unit.node.index] = true
-      for step in steps.indices where work.begun.contains(StepID(step)) { steps[step] = true }
+      begun.formUnion(work.begun)
     }
+    for step in steps.indices where begun.contains(StepID(step)) { steps[step] = true }
     for record in ledger.stored { channels[record.channel.index] = true }
   }
 }

@@ -25,10 +25,10 @@ struct Execution: Sendable {
 
   /// Where a run ends whatever it does. One that was disturbed shortly before is cut: nothing is known of its end.
   static let stepLimit = 4_000_000
-  /// More actions than a sound graph needs to settle once every trigger has started and every fault is over. A run that
-  /// is busy for longer will be for ever, a loop of events that feeds itself or work that is tried again though nothing
-  /// is broken, and is judged as at its horizon, which may be years away. Nil where the load is so large that only the
-  /// step limit ends the run.
+  /// For how many actions a run may go on without new work once every trigger has started and every fault is over. A
+  /// run that does so for longer will for ever, a loop of events that feeds itself or work that is tried again though
+  /// nothing is broken, and is judged as at its horizon, which may be years away. Nil where the load is so large that
+  /// only the step limit ends the run.
   var patience: Int?
   private let lastTrigger: SimInstant
   /// Faults that a person took back before they struck, by position.
@@ -36,7 +36,7 @@ struct Execution: Sendable {
   /// Triggers, firings of timers and signals that a person sent.
   private(set) var inputs = 0
   let load: Load
-  /// The last step at which a trigger was yet to come, or a fault not over.
+  /// The last step at which a trigger was yet to come, a fault not over, or new work found.
   private var disturbedAt = 0
 
   init(_ deployment: Deployment, load: Load, faults: [Fault], choices: ForcedChoices = .none, seed: UInt64) {
@@ -108,6 +108,9 @@ struct Execution: Sendable {
         witness.observe(observation)
         horizon.observe(
           observation, at: simulator.now, isDisturbed: simulator.now < simulator.lastFault, judge: judge)
+      }
+      if let patience, simulator.steps - disturbedAt == patience, judge.hasNewWork(since: disturbedAt + patience / 2) {
+        disturbedAt = simulator.steps
       }
       return action
     }

@@ -237,9 +237,11 @@ public struct Simulator<M: Machine>: Sendable {
   /// What is left runs out unnoticed.
   private var isOnlyExpiring: Bool { expiriesInFlight > 0 && workInFlight == 0 && outstanding == 0 }
 
+  /// By the work in flight, not by the schedule: that also holds what only expires, and timers long disarmed.
   private func rest(at limit: SimInstant) -> Rest {
-    if !isOnlyExpiring, let next = work.first, next.instant > limit { return .limit }
-    return workInFlight == 0 ? .settled : .stuck
+    guard workInFlight > 0 || outstanding > 0 else { return .settled }
+    if let next = work.first, next.instant > limit { return .limit }
+    return .stuck
   }
 
   /// Returns false for what is void by now, such as the second crash of a machine that is down: it is no step of the
@@ -298,7 +300,7 @@ extension Simulator {
       guard let envelope = cluster[id] else { return nil }
       return unlessPaused(envelope.to, content, .deliver(id))
     case .fire(let machine, let generation):
-      guard let armed = cluster[machine].timers.first(where: { $0.generation == generation }) else { return nil }
+      guard let armed = cluster[machine].timer(generation: generation) else { return nil }
       // Only a durable timer is still armed where its machine is down.
       if cluster[machine].status == .crashed { return putOff(content, until: machine) }
       return unlessPaused(machine, content, .fire(machine, armed.timer))
@@ -437,7 +439,7 @@ extension Simulator {
   /// Timers and writes die with their machine, durable timers excepted; messages to it are still on the wire.
   private func diesWithMachine(_ content: Content) -> Bool {
     switch content {
-    case .fire(let machine, let generation): !cluster[machine].timers.contains { $0.generation == generation }
+    case .fire(let machine, let generation): cluster[machine].timer(generation: generation) == nil
     case .completeWrite, .choose: true
     case .deliver, .act, .strike, .release: false
     }

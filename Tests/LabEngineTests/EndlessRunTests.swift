@@ -1,4 +1,5 @@
 import GraphNodes
+import LabTesting
 import Primitives
 import ProgressGraph
 import Properties
@@ -68,6 +69,33 @@ import Testing
     #expect(endless.isEndless && endless.judgement.violations.contains { $0.expectation == .settles })
     let sound = try cut("nodes: {web: {kind: client, do: [{call: a, retry: 5}]}, a: {do: [{write: row}]}}")
     #expect(!sound.isEndless && sound.simulator.steps == 3)
+  }
+
+  /// Method: in the second design everybody reads the topic that it publishes to, and still nothing goes in a circle.
+  @Test(arguments: [
+    String(LargeDesign.bus(publishers: 12, readers: 12).drop { $0 != "\n" }),
+    "nodes:\n  web: {kind: client, do: [{publish: bus, event: go}]}\n"
+      + (1...12).map { "  n\($0): {trigger: bus, do: [{publish: bus, event: done, when: go}]}\n" }.joined(),
+  ])
+  func aBusyRunIsNoEndlessOne(design: String) throws {
+    let run = try run(design, patience: 300)
+    #expect(run.rest == .settled && run.simulator.steps > 900)
+    #expect(!run.judgement.outcome.contains(.stuck))
+  }
+
+  /// Method: each of these arms a timer that is due behind the horizon.
+  @Test(arguments: [
+    ("{kind: queue}", ""), ("{kind: queue, lease: 2d}", ""), ("{kind: queue}", "dedup_window: 7d, "),
+    ("{kind: queue}", "kind: function, max_runtime: 3d, "),
+  ])
+  func whatOnlyExpiresKeepsNoRunFromResting(channel: String, setting: String) throws {
+    let design = """
+      channels: {jobs: \(channel)}
+      nodes:
+        web: {kind: client, do: [{send: jobs}]}
+        worker: {trigger: jobs, \(setting)do: [{write: a, key: order_id}]}
+      """
+    #expect(try run(design).rest == .settled)
   }
 
   @Test func `under poison that never heals an endless retry is the right answer`() throws {

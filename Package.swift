@@ -239,7 +239,7 @@ let package = Package(
         "Primitives",
       ],
       exclude: ["Goldens"]),
-    tests("CommandTests", ["headway", "LabEngine", "LogBench", "Reporting", "Primitives"]),
+    tests("CommandTests", ["headway", "LabEngine", "LogBench", "Reporting", "LabTesting", "Primitives"]),
     tests("TidyTests"),
   ],
   swiftLanguageModes: [.v6]

@@ -23,6 +23,8 @@ struct FaultSearch {
   var isPruning = true
   /// The faults that are this search's to try; the runs without faults count in one search of several only.
   var share = Share.everything
+  /// As `CheckOptions.mostActions`.
+  var mostActions = Int.max
   private let menu: FaultMenu
   private let planner: FaultPlanner
   private let crew: any Crew
@@ -39,6 +41,8 @@ struct FaultSearch {
   private(set) var hasSettled = false
   /// A run without faults never rests, and what comes round in it was tried the first time only.
   private(set) var leavesOutRounds = false
+  /// How many faults were left to their representatives, and by which symmetry; nil where none was.
+  private(set) var reduction: (faults: Int, symmetry: Symmetry)?
 
   /// Pieces of work handed out at a time. Whatever the crew, a bound is looked at between two of them.
   private static let batch = 32
@@ -80,10 +84,14 @@ struct FaultSearch {
     let siteCount: Int
     /// Where what it does comes round for ever: the step behind which nothing comes for the first time.
     let lastNews: Int?
+    /// The faults to try, as texts; nil for all.
+    let selection: Set<String>?
+    /// After how many actions one of them needs a snapshot: the action behind a snapshot pays for a copy of the run.
+    let snapshotSteps: Set<Int>
 
     var isRestless: Bool { lastNews != nil }
 
-    func tries(_ site: FaultSite) -> Bool { !isRestless || site.isNews }
+    func tries(_ site: FaultSite) -> Bool { selection?.contains(site.offer.fault.text) ?? true }
   }
 
   private func execution(_ choices: ForcedChoices) -> Execution {
@@ -117,7 +125,7 @@ struct FaultSearch {
     var batch: [Piece] = []
     var done = 0
     var number = 0
-    func add(_ sites: [FaultSite], _ snapshot: Trail) {
+    func add(_ sites: [FaultSite], _ snapshot: Trail?) {
       for site in worthTrying(sites) where way.tries(site) {
         number += 1
         if share.takes(number) { batch.append(Piece(site: site, snapshot: snapshot)) }
@@ -131,7 +139,7 @@ struct FaultSearch {
           isOver = true
           continue
         }
-        let before = trail
+        let before = way.snapshotSteps.contains(trail.run.simulator.steps) ? trail : nil
         if let sites = trail.advance(pace: { .goOn }) {
           add(sites, before)
         } else {
@@ -189,10 +197,28 @@ struct FaultSearch {
     calmSites += sites.filter { known.insert($0.offer.fault.text).inserted }
     calmLength = max(calmLength, run.simulator.now - .start)
     hasSettled = true
+    let isReduced = !isRestless && reduce(&sites, of: run)
     return Way(
       choices: choices, number: number, messages: totals,
       fromStart: Set(sites.filter(\.isFromStart).map(\.offer.fault.text)), siteCount: sites.count / share.count,
-      lastNews: isRestless ? lastNews : nil)
+      lastNews: isRestless ? lastNews : nil,
+      selection: isRestless || isReduced ? Set(sites.map(\.offer.fault.text)) : nil,
+      snapshotSteps: Set(sites.map(\.action)))
+  }
+
+  /// Leaves only representatives where all would cost too much. Pairs are never reduced: two faults at parts that are
+  /// alike are not two at the same part.
+  ///
+  /// - Returns: whether any was left out.
+  private mutating func reduce(_ sites: inout [FaultSite], of run: Execution) -> Bool {
+    let length = run.simulator.steps
+    guard depth == 1, sites.reduce(0, { $0 + length - $1.action }) > mostActions else { return false }
+    let symmetry = reduction?.symmetry ?? Symmetry(of: deployment.graph)
+    let chosen = FaultClasses(symmetry, judge: run.judge).representatives(of: sites)
+    guard chosen.count < sites.count else { return false }
+    reduction = ((reduction?.faults ?? 0) + sites.count - chosen.count, symmetry)
+    sites = chosen
+    return true
   }
 
   // MARK: Pieces of work
@@ -200,7 +226,8 @@ struct FaultSearch {
   /// One first fault and, where pairs are tried, all second ones.
   private struct Piece: Sendable {
     let site: FaultSite
-    let snapshot: Trail
+    /// Nil only for a fault from the start.
+    let snapshot: Trail?
   }
 
   /// - Returns: false where the search ends here.
@@ -259,9 +286,11 @@ struct FaultSearch {
       var visited: Set<UInt64> = []
     }
 
-    func result(of site: FaultSite, from snapshot: Trail) -> Result {
+    func result(of site: FaultSite, from snapshot: Trail?) -> Result {
       var result = Result(tally: SearchTally(deployment.graph))
-      var trail = site.isFromStart ? Trail(execution([]), menu) : snapshot
+      guard var trail = site.isFromStart ? Trail(execution([]), menu) : snapshot else {
+        preconditionFailure("the calm run is the same each time")
+      }
       if site.isFromStart { _ = trail.begin() }
       guard trail.include(site, planner) else { return result }
       let start = trail

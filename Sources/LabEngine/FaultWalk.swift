@@ -20,6 +20,10 @@ struct FaultSite: Sendable {
   let matched: Int
   /// True where the run is to be made from the start: the fault lies before everything that was seen.
   let isFromStart: Bool
+  /// What was observed last before it in its action, which tells what work it strikes.
+  var occasion: WorkObservation?
+  /// Nil for a fault that strikes no message.
+  var message: MessageKind?
 
   /// True for a place that the run comes to for the first time, and for an instant.
   var isNews: Bool { offer.fault.nth == 1 }
@@ -111,14 +115,15 @@ struct FaultWalk: Sendable {
     var found = Found(action: max(0, run.simulator.steps - 1), isFromStart: run.simulator.steps == 0)
     takeDue(at: now, into: &found)
     if run.simulator.steps == 0 { found.addFromStart(menu.crashesAtFirings()) }
-    let before = (counts, messages)
     for event in run.simulator.events {
       switch event {
       case .observed(let machine, .log(.appended)): noteAppend(at: machine, now)
       case .observed(_, .work(.checkpointed(let unit, _))): noteCheckpoint(of: unit.node, now, &found)
-      case .observed(_, .work(let observation)): note(observation, before.0, &found)
+      case .observed(_, .work(let observation)):
+        found.occasion = observation
+        note(observation, &found)
       case .sent(let id):
-        if let envelope = cluster[id] { note(envelope, before.1, &found) }
+        if let envelope = cluster[id] { note(envelope, &found) }
       case .observed, .delivered, .lost, .refused, .armed, .disarmed, .fired, .choiceOpened, .chosen, .choiceAbandoned,
         .writeStarted, .writeCompleted, .writeAbandoned, .crashed, .restarted, .paused, .resumed, .refusing,
         .accepting, .severed, .healed:
@@ -139,10 +144,17 @@ struct FaultWalk: Sendable {
     let action: Int
     let isFromStart: Bool
     var sites: [FaultSite] = []
+    var occasion: WorkObservation?
+    /// What has been counted in this action so far, as often as it was.
+    var points: [FaultPoint] = []
+    var links: [Link] = []
 
-    mutating func add(_ offers: [FaultSite.Offer], matched: Int = 0) {
+    mutating func add(_ offers: [FaultSite.Offer], matched: Int = 0, message: MessageKind? = nil) {
       for offer in offers {
-        sites.append(FaultSite(offer: offer, action: action, matched: matched, isFromStart: isFromStart))
+        sites.append(
+          FaultSite(
+            offer: offer, action: action, matched: matched, isFromStart: isFromStart, occasion: occasion,
+            message: message))
       }
     }
 
@@ -162,27 +174,25 @@ struct FaultWalk: Sendable {
 
   // MARK: Work
 
-  private mutating func note(
-    _ observation: WorkObservation, _ before: [FaultPoint: Int], _ found: inout Found
-  ) {
+  private mutating func note(_ observation: WorkObservation, _ found: inout Found) {
     switch observation {
     case .arrived(let unit, _):
       noteInvolvement(of: unit.node, &found)
-      note(.before(.work(unit.node)), before, &found)
+      note(.before(.work(unit.node)), &found)
     case .began(_, let step):
       if !isPoisonTold[step.index] {
         isPoisonTold[step.index] = true
         if let poison = menu.poison(of: step) { found.addFromStart([poison]) }
       }
-      note(.before(.step(step)), before, &found)
+      note(.before(.step(step)), &found)
     case .performed(let unit, let step):
       // Without a record, done and recorded are one state.
       let isHalf = deployment.graph[unit.node].work == .durable
-      note(.during(.step(step)), isTold: isHalf, before, &found)
+      note(.during(.step(step)), isTold: isHalf, &found)
     // A wait has a middle in any node.
-    case .waiting(_, let step): note(.during(.step(step)), before, &found)
-    case .ended(_, let step): note(.after(.step(step)), before, &found)
-    case .finished(let unit): note(.after(.work(unit.node)), before, &found)
+    case .waiting(_, let step): note(.during(.step(step)), &found)
+    case .ended(_, let step): note(.after(.step(step)), &found)
+    case .finished(let unit): note(.after(.work(unit.node)), &found)
     case .stored(let trigger):
       guard !isDoublingTold[trigger.channel.index] else { return }
       isDoublingTold[trigger.channel.index] = true
@@ -196,14 +206,13 @@ struct FaultWalk: Sendable {
   }
 
   /// - Parameter isTold: false for what counts as an occurrence of the point, and is no place for a fault.
-  private mutating func note(
-    _ point: FaultPoint, isTold: Bool = true, _ before: [FaultPoint: Int], _ found: inout Found
-  ) {
+  private mutating func note(_ point: FaultPoint, isTold: Bool = true, _ found: inout Found) {
+    found.points.append(point)
     counts[point, default: 0] += 1
     let nth = counts[point] ?? 1
     guard isTold else { return }
     if let limit, nth - (uncounted[point] ?? 0) > limit { return }
-    found.add(menu.faults(at: point, nth: nth), matched: before[point] ?? 0)
+    found.add(menu.faults(at: point, nth: nth), matched: nth - found.points.count { $0 == point })
   }
 
   private mutating func noteInvolvement(of node: NodeID, _ found: inout Found) {
@@ -222,14 +231,13 @@ struct FaultWalk: Sendable {
   // MARK: Messages
 
   /// Only messages among nodes and fronts: what a log says to itself is the log's affair.
-  private mutating func note(
-    _ envelope: Envelope<LabMachine>, _ before: [Link: Int], _ found: inout Found
-  ) {
+  private mutating func note(_ envelope: Envelope<LabMachine>, _ found: inout Found) {
     guard envelope.from.index < deployment.firstReplica, envelope.to.index < deployment.firstReplica else { return }
     if let node = node(at: envelope.to) { noteInvolvement(of: node, &found) }
     let link = Link(from: envelope.from, to: envelope.to)
-    let number = note(link)
-    if let caller = menu.caller(of: envelope) { messages[Link(from: caller, to: envelope.to), default: 0] += 1 }
+    let number = number(of: link)
+    count(link, &found)
+    if let caller = menu.caller(of: envelope) { count(Link(from: caller, to: envelope.to), &found) }
     if isPartitionTold.insert(link).inserted, isPartitionTold.insert(Link(from: link.to, to: link.from)).inserted {
       found.addFromStart(menu.partitions(of: link, number: number))
     }
@@ -237,12 +245,16 @@ struct FaultWalk: Sendable {
     if let limit, nth - (uncountedMessages[link] ?? 0) > limit { return }
     let hasSuccessor = if let totals { nth < totals[link] ?? 0 } else { true }
     found.add(
-      menu.faults(onMessage: nth, of: link, number: number, hasSuccessor: hasSuccessor), matched: before[link] ?? 0)
+      menu.faults(onMessage: nth, of: link, number: number, hasSuccessor: hasSuccessor),
+      matched: nth - found.links.count { $0 == link }, message: envelope.message.kind)
   }
 
-  /// - Returns: the number of the link.
-  private mutating func note(_ link: Link) -> Int {
+  private mutating func count(_ link: Link, _ found: inout Found) {
     messages[link, default: 0] += 1
+    found.links.append(link)
+  }
+
+  private mutating func number(of link: Link) -> Int {
     if let known = links.firstIndex(of: link) { return known }
     links.append(link)
     return links.count - 1

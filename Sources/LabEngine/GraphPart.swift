@@ -26,6 +26,7 @@ struct SearchSlice: Equatable, Codable, Sendable {
   var parts: [CheckPart]
   var isComplete: Bool
   var leavesOutRounds: Bool
+  var represented: Int
   var runs: Int
   var states: StateHashes
   var observed: [ObservedAnomaly]
@@ -38,13 +39,17 @@ struct SearchSlice: Equatable, Codable, Sendable {
 struct FoundViolation: Equatable, Codable, Sendable {
   /// What tells it from every other thing that goes wrong in this design.
   let thing: String
+  /// Where things that are alike count as one: how far its subject stands behind the first of them. The foremost is
+  /// told, whatever its run, so that a baseline goes on knowing it.
+  let distance: Int
   let standing: SearchTally.Standing
   var first: SearchTally.Place
   var violation: ViolationReport
 
   /// The better run of two that show the same thing.
   func joined(with other: FoundViolation) -> FoundViolation {
-    var best = other.standing.isBetter(than: standing) ? other : self
+    let isBetter = other.distance == distance ? other.standing.isBetter(than: standing) : other.distance < distance
+    var best = isBetter ? other : self
     best.first = other.first.precedes(first) ? other.first : first
     let expectations = violation.expectations
     best.violation.expectations =

@@ -20,6 +20,9 @@ public struct CheckOptions: Equatable, Sendable {
   public var isExhaustive: Bool
   /// Distinct states after which each part of the search stops and says so; nil for no bound but the exploration's own.
   public var stateLimit: Int?
+  /// Where all single faults of one way would take more actions than this, about a minute of one core, only
+  /// representatives are tried (`FaultClasses`).
+  public var mostActions = 50_000_000
 
   public init(
     run: RunOptions = RunOptions(), rules: RuleOptions? = nil, faults: Int = 1, seeds: Int = 0,

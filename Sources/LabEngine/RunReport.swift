@@ -96,6 +96,8 @@ public struct SearchReport: Equatable, Codable, Sendable {
   /// True where a run without faults comes to the same points without end, and each fault was tried only the first time
   /// that its point came, and not followed to the horizon: one reason not to be complete.
   public var leavesOutRounds = false
+  /// How many faults were not run because the same fault was, at three points that are alike.
+  public var represented = 0
   /// The shortest run per violated expectation, code and subject; in the order of the expectations.
   public var violations: [ViolationReport]
   /// Anomalies that violate nothing, sorted by code.
@@ -135,6 +137,9 @@ public struct ViolationReport: Equatable, Codable, Sendable {
   public var subject: String
   /// The expectations it violates, by name.
   public var expectations: [String]
+  /// Where representatives were tried: the other subjects that are built the same way. What is expected of them is
+  /// among `expectations`.
+  public var alike: [String] = []
   /// The key and count of the anomaly in this run.
   public var key: String
   public var count: Int

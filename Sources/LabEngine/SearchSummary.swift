@@ -16,16 +16,37 @@ struct SearchSummary {
   func slice(of result: WholeSearch.Result) -> SearchSlice {
     SearchSlice(
       parts: result.parts, isComplete: result.tally.isComplete && !result.leavesOutRounds,
-      leavesOutRounds: result.leavesOutRounds, runs: result.tally.runs,
+      leavesOutRounds: result.leavesOutRounds, represented: result.reduction?.faults ?? 0, runs: result.tally.runs,
       states: StateHashes(values: result.tally.stateList),
       observed: AnomalyCode.allCases.sorted().compactMap { code in
         result.tally.observed[code].map { ObservedAnomaly(code: code, count: $0) }
       },
       coverage: result.tally.coverage, interleavings: result.interleavings,
-      found: result.tally.findings.map { finding in
+      found: found(result.tally.findings, joinedBy: result.reduction?.symmetry))
+  }
+
+  /// Where representatives were tried, which of many readers shows a failure is an accident: one finding tells all.
+  private func found(_ findings: [SearchTally.Finding], joinedBy symmetry: Symmetry?) -> [FoundViolation] {
+    guard let symmetry else {
+      return findings.map {
         FoundViolation(
-          thing: finding.thing.text, standing: finding.standing, first: finding.first, violation: violation(finding))
-      })
+          thing: $0.thing.text, distance: 0, standing: $0.standing, first: $0.first, violation: violation($0))
+      }
+    }
+    func distance(_ finding: SearchTally.Finding) -> Int {
+      finding.anomaly.map { symmetry.distanceFromFirst($0.subject.part) } ?? 0
+    }
+    let groups = Dictionary(grouping: findings) { finding in
+      finding.anomaly.map { "\($0.code.rawValue) like \(symmetry.colour(of: $0.subject.part))" } ?? finding.thing.text
+    }
+    return groups.sorted { $0.key < $1.key }.map { thing, members in
+      var told = members.min { distance($0) < distance($1) } ?? members[0]
+      told.expectations = symmetry.expectations(like: members.flatMap(\.expectations), in: graph)
+      var report = violation(told)
+      report.alike = told.anomaly.map { symmetry.subjects(like: $0.subject).map { $0.name(in: graph) } } ?? []
+      return FoundViolation(
+        thing: thing, distance: distance(told), standing: told.standing, first: members[0].first, violation: report)
+    }
   }
 
   /// - Parameter slices: of all programs that shared the search, in their order; at least one.
@@ -35,6 +56,7 @@ struct SearchSummary {
       states: slices.count == 1 ? slices[0].states.values.count : Set(slices.flatMap(\.states.values)).count,
       isComplete: isWhole && slices.allSatisfy(\.isComplete))
     summary.leavesOutRounds = slices.contains(where: \.leavesOutRounds)
+    summary.represented = slices.map(\.represented).max() ?? 0
     summary.seeds = options.seeds
     summary.interleavings = slices.compactMap(\.interleavings).first
     let names = Expectation.names(in: graph)

@@ -17,6 +17,8 @@ struct WholeSearch {
     var interleavings: InterleavingReport?
     /// What comes round for ever in a run without faults was tried the first time only.
     var leavesOutRounds = false
+    /// How many faults were left to their representatives, and by which symmetry; nil where none was.
+    var reduction: (faults: Int, symmetry: Symmetry)?
     /// What was begun.
     var parts: [CheckPart] = []
   }
@@ -29,11 +31,13 @@ struct WholeSearch {
     let share = isDealt ? share : .everything
     var search = FaultSearch(deployment, seed: options.run.seed, depth: options.faults, crew: crew)
     search.share = share
+    search.mostActions = options.mostActions
     search.run(limit: options.stateLimit, progress: progress)
     var result = Result(tally: search.tally)
     if options.faults > 0 {
       result.parts.append(.search)
       result.leavesOutRounds = search.leavesOutRounds
+      result.reduction = search.reduction
     }
     let hasSettled = search.hasSettled
     if options.seeds > 0, hasSettled {

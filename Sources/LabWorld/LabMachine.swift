@@ -33,6 +33,8 @@ public enum LabMessage: Equatable, Sendable {
   indirect case bookkeeper(BookKeeperMessage<Record>)
   indirect case multipaxos(MultiPaxosMessage<Record>)
   indirect case virtualLog(VirtualLogMessage<Record>)
+
+  public var kind: MessageKind { if case .node(let message) = self { message.kind } else { .log } }
 }
 
 public enum LabTimer: Equatable, Sendable {

@@ -6,7 +6,7 @@ public enum ChannelKind: String, CaseIterable, Sendable {
 }
 
 /// A durable buffer between nodes: a queue, a topic, or a table materialised from one.
-public struct Channel: Equatable, Sendable {
+public struct Channel: Hashable, Sendable {
   public var name: String
   public var kind: ChannelKind
   /// The replicated log under it; a table has none.

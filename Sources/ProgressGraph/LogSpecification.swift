@@ -19,7 +19,7 @@ public enum LogProtocol: String, CaseIterable, Sendable {
 }
 
 /// A replicated log as a file asks for one: the protocol, its keys, and what is deliberately broken.
-public struct LogSpecification: Equatable, Sendable {
+public struct LogSpecification: Hashable, Sendable {
   public enum Setting: Hashable, Sendable {
     case count(Int)
     case flag(Bool)
@@ -37,7 +37,7 @@ public struct LogSpecification: Equatable, Sendable {
     }
   }
   /// A key of graph-format.md's table, or a knob of protocols.md, with its value.
-  public struct Entry: Equatable, Sendable {
+  public struct Entry: Hashable, Sendable {
     public var key: String
     public var value: Setting
     public init(key: String, value: Setting) {

@@ -21,7 +21,7 @@ public enum PoisonPolicy: String, CaseIterable, Sendable {
 }
 
 /// A unit of computation: a service, a function, a stream job, an agent, somebody else's service, or a client.
-public struct Node: Equatable, Sendable {
+public struct Node: Hashable, Sendable {
   public var name: String
   public var kind: NodeKind
   public var work: WorkControl

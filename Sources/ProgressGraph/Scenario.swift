@@ -55,7 +55,7 @@ public struct Fault: Equatable, Sendable {
   }
 }
 
-public enum FaultKind: Equatable, Sendable {
+public enum FaultKind: Hashable, Sendable {
   /// `restart` nil: never.
   case crash(FaultTarget, restart: SimDuration?, disk: DiskFate)
   case pause(FaultTarget, for: SimDuration)
@@ -76,7 +76,7 @@ public enum DiskFate: String, CaseIterable, Sendable {
   case wipe
 }
 
-public enum MessageFault: Equatable, Sendable {
+public enum MessageFault: Hashable, Sendable {
   case drop, duplicate, reorder
   case delay(by: SimDuration)
 }

@@ -27,7 +27,7 @@ public struct Step: Equatable, Sendable {
 }
 
 /// What a step does.
-public enum Verb: Equatable, Sendable {
+public enum Verb: Hashable, Sendable {
   case compute(takes: DurationRange)
   case call(Call)
   case send(Send)
@@ -61,7 +61,7 @@ public enum Verb: Equatable, Sendable {
 }
 
 /// An RPC.
-public struct Call: Equatable, Sendable {
+public struct Call: Hashable, Sendable {
   public var target: NodeID
   public var handler: HandlerID
   public var timeout: SimDuration
@@ -95,13 +95,13 @@ public enum Retry: Hashable, Sendable {
 }
 
 /// What a failed call does to its handler.
-public enum ErrorPolicy: Equatable, Sendable {
+public enum ErrorPolicy: Hashable, Sendable {
   case fail, ignore
   case steps([StepID])
 }
 
 /// A command put on a queue.
-public struct Send: Equatable, Sendable {
+public struct Send: Hashable, Sendable {
   public var channel: ChannelID
   /// The step's own key, else the channel's: the message group in a `fifo` queue.
   public var key: NameID?
@@ -117,7 +117,7 @@ public struct Send: Equatable, Sendable {
 }
 
 /// A fact put on a topic.
-public struct Publish: Equatable, Sendable {
+public struct Publish: Hashable, Sendable {
   public var channel: ChannelID
   /// The step's own ordering key, else the channel's; nil spreads the records round robin.
   public var key: NameID?
@@ -130,8 +130,8 @@ public struct Publish: Equatable, Sendable {
 }
 
 /// A durable timer, a signal, or a correlated reply.
-public struct Wait: Equatable, Sendable {
-  public enum Subject: Equatable, Sendable {
+public struct Wait: Hashable, Sendable {
+  public enum Subject: Hashable, Sendable {
     case duration(SimDuration)
     case signal(NameID)
   }
@@ -162,8 +162,8 @@ public struct Wait: Equatable, Sendable {
 }
 
 /// A branch that the design does not determine: a model's decision, an answer from outside.
-public struct Choose: Equatable, Sendable {
-  public struct Branch: Equatable, Sendable {
+public struct Choose: Hashable, Sendable {
+  public struct Branch: Hashable, Sendable {
     public var name: String
     public var weight: Double
     public var steps: [StepID]

@@ -125,6 +125,10 @@ struct CheckText {
     row(
       "search", "\(counted(search.runs, "run")) \(faults), \(counted(search.states, "state")), \(end)",
       search.isComplete ? .plain : .warning, to: &text)
+    if search.represented > 0 {
+      let others = "\(counted(search.represented, "more fault")) at points that are alike"
+      row("alike", "these stand for \(others); --every-fault runs those too", to: &text)
+    }
     if search.seeds > 0 { row("random", "\(counted(search.seeds, "schedule")) of random faults among them", to: &text) }
     if let interleavings = search.interleavings { write(interleavings, to: &text) }
     if let coverage = graph.coverage { write(coverage, to: &text) }
@@ -155,11 +159,13 @@ struct CheckText {
   private func write(_ coverage: CoverageReport, to text: inout StyledText) {
     row("reached", coverage.words, to: &text)
     for part in coverage.parts where !part.missing.isEmpty {
-      let more = part.missing.count > Self.missingLimit ? " and \(part.missing.count - Self.missingLimit) more" : ""
-      row(
-        "not", "\(part.noun): \(part.missing.prefix(Self.missingLimit).joined(separator: ", "))\(more)", .muted,
-        to: &text)
+      row("not", "\(part.noun): \(few(of: part.missing))", .muted, to: &text)
     }
+  }
+
+  private func few(of names: [String]) -> String {
+    let more = names.count > Self.missingLimit ? " and \(names.count - Self.missingLimit) more" : ""
+    return names.prefix(Self.missingLimit).joined(separator: ", ") + more
   }
 
   private func writeExpectations(to text: inout StyledText) {
@@ -214,6 +220,9 @@ struct CheckText {
         label: "did",
         text: "reached in \(counted(violation.steps, "step")) (\(origin(of: violation))): \(cause(of: violation))")
     ]
+    if !violation.alike.isEmpty {
+      notes.append(Excerpt.Note(label: "alike", text: "built the same way: \(few(of: violation.alike))"))
+    }
     if let run = violation.run {
       notes.append(Excerpt.Note(label: "replay", text: "headway replay \(quoted(run))", isCommand: true))
     } else {

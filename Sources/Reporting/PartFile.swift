@@ -9,6 +9,7 @@ public struct CheckOrder: Equatable, Codable, Sendable {
   public var faults: Int
   public var seeds: Int
   public var isExhaustive: Bool
+  public var triesEveryFault: Bool
   public var failOn: Severity
   /// `HW103=off`, as on the command line.
   public var rules: [String]
@@ -22,6 +23,7 @@ public struct CheckOrder: Equatable, Codable, Sendable {
     faults = options.faults
     seeds = options.seeds
     isExhaustive = options.isExhaustive
+    triesEveryFault = options.mostActions == .max
     self.failOn = failOn
     self.rules = rules
     self.baseline = baseline
@@ -39,6 +41,7 @@ public struct CheckOrder: Equatable, Codable, Sendable {
       ("version", engine, other.engine), ("--seed", "\(seed)", "\(other.seed)"),
       ("--logs", logs.rawValue, other.logs.rawValue), ("--faults", "\(faults)", "\(other.faults)"),
       ("--seeds", "\(seeds)", "\(other.seeds)"), ("--exhaustive", "\(isExhaustive)", "\(other.isExhaustive)"),
+      ("--every-fault", "\(triesEveryFault)", "\(other.triesEveryFault)"),
       ("--fail-on", failOn.rawValue, other.failOn.rawValue),
       ("--rule", rules.joined(separator: " "), other.rules.joined(separator: " ")),
     ]

@@ -145,10 +145,12 @@ public enum ReportJSON {
     writer.field("states", search.states)
     writer.field("complete", search.isComplete)
     if let gap = search.gap { writer.field("gap", gap) }
+    if search.represented > 0 { writer.field("represented", search.represented) }
     writer.list("violations", search.violations) { writer, violation in
       writer.field("code", violation.code.rawValue)
       writer.field("subject", violation.subject)
       writer.words("expectations", violation.expectations)
+      if !violation.alike.isEmpty { writer.words("alike", violation.alike) }
       writer.words("faults", violation.faults)
       if !violation.choices.isEmpty { writer.field("choices", violation.choices.text) }
       writer.field("steps", violation.steps)

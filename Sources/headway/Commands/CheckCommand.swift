@@ -52,6 +52,9 @@ struct CheckCommand: ParsableCommand {
       """)
   var exhaustive = false
 
+  @Flag(help: "In a large design, run every single fault instead of three of each kind. This can take days.")
+  var everyFault = false
+
   @Option(
     help: ArgumentHelp(
       "Stop after this time, or after this many states, and say what is missing.", valueName: "duration|states"))
@@ -143,8 +146,10 @@ struct CheckCommand: ParsableCommand {
 
   var options: CheckOptions {
     let bound: Int? = if case .states(let count) = budget { count } else { nil }
-    return CheckOptions(
+    var options = CheckOptions(
       run: engine.run, rules: rules.options, faults: faults, seeds: seeds, isExhaustive: exhaustive, stateLimit: bound)
+    if everyFault { options.mostActions = .max }
+    return options
   }
 
   /// Checks all graphs, as many at a time as asked for; nil for those not begun before the limit was reached.

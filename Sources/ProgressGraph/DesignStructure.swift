@@ -1,0 +1,167 @@
+import Primitives
+
+/// A design without its names: parts, each labelled with its settings, and an edge for every reference between two.
+///
+/// A label is the part's own value with its references blanked. So a setting that is added to a node, a channel or a
+/// step tells parts apart from its first day, and a reference that is forgotten here finds less symmetry, never more.
+struct DesignStructure: Sendable {
+  typealias Part = Symmetry.Part
+
+  enum Label: Hashable, Sendable {
+    case node(Node, isStart: Bool, isCore: Bool)
+    case channel(Channel)
+    case handler([Trigger])
+    case step(Verb)
+    case name(isFresh: Bool, isExpected: [Bool], tolerated: [AnomalyCode])
+    case allOrNone, exclusive
+  }
+
+  let parts: [Part]
+  /// Indexed like `parts`, as are the ends of edges and the members of sequences.
+  private(set) var labels: [Label] = []
+  /// A role tells one reference of a part from its others.
+  private(set) var edges: [(from: Int, role: Int, to: Int)] = []
+  /// Steps that run one after the other.
+  private(set) var sequences: [[Int]] = []
+  private let positions: [Part: Int]
+  /// Of the next reference of the part that is being labelled.
+  private var role = 0
+
+  init(_ graph: Graph) {
+    let expected = graph.expectations
+    var parts = graph.nodeIDs.map(Part.node) + graph.channelIDs.map(Part.channel)
+    parts += graph.handlerIDs.map(Part.handler) + graph.stepIDs.map(Part.step)
+    parts += graph.names.indices.map { Part.name(NameID($0)) }
+    parts += expected.allOrNone.indices.map(Part.allOrNone) + expected.exclusive.indices.map(Part.exclusive)
+    self.parts = parts
+    positions = Dictionary(uniqueKeysWithValues: zip(parts, 0...))
+    for part in parts {
+      role = 0
+      labels.append(label(part, in: graph))
+    }
+  }
+
+  func position(of part: Part) -> Int {
+    guard let position = positions[part] else { preconditionFailure("a part of another design") }
+    return position
+  }
+
+  // MARK: Labels
+
+  private mutating func label(_ part: Part, in graph: Graph) -> Label {
+    switch part {
+    case .node(let id):
+      var node = graph[id]
+      refer(to: node.handlers.map(Part.handler))
+      refer(to: graph.expectations.ordered.filter { $0.place == .node(id) }.map { .name($0.field) })
+      (node.name, node.team, node.handlers, node.serial) = ("", "", [], blank(node.serial))
+      // Only metrics read it.
+      node.availability = 1
+      return .node(node, isStart: graph.workflow.start == id, isCore: graph.workflow.core.contains(id))
+    case .channel(let id):
+      var channel = graph[id]
+      refer(to: graph.expectations.ordered.filter { $0.place == .channel(id) }.map { .name($0.field) })
+      (channel.name, channel.redrive, channel.schema, channel.key) = ("", nil, nil, blank(channel.key))
+      channel.deadLetters = blank(channel.deadLetters)
+      (channel.source, channel.parksFor) = (blank(channel.source), blank(channel.parksFor))
+      return .channel(channel)
+    case .handler(let id):
+      _ = blank([graph[id].steps])
+      return .handler(graph[id].triggers.map { if case .channel(let from) = $0 { .channel(blank(from)) } else { $0 } })
+    case .step(let id):
+      _ = blank(graph[id].when)
+      refer(to: graph[id].undo.map { [.step($0)] } ?? [])
+      return .step(blank(graph[id].verb))
+    case .name(let id): return label(id, in: graph)
+    case .allOrNone(let group):
+      refer(to: graph.expectations.allOrNone[group].map(Part.name))
+      return .allOrNone
+    case .exclusive(let group):
+      refer(to: graph.expectations.exclusive[group].map(Part.name))
+      return .exclusive
+    }
+  }
+
+  private mutating func label(_ name: NameID, in graph: Graph) -> Label {
+    let expected = graph.expectations
+    // Expectations mean a channel, a node, or a handler of an external (`psp.charge`) by a name of the same spelling.
+    let node = graph.node(named: graph[name]) ?? graph.node(named: String(graph[name].prefix { $0 != "." }))
+    let handlers = node.map { node in
+      graph[node].handlers.filter { handler in graph[handler].name.map { graph[name].hasSuffix(".\($0)") } ?? false }
+    }
+    refer(to: node.map { [.node($0)] } ?? [])
+    refer(to: handlers?.map(Part.handler) ?? [])
+    _ = blank(graph.channel(named: graph[name]))
+    refer(to: expected.compensatedBy.filter { $0.effect == name }.map { .name($0.undoneBy) })
+    return .name(
+      isFresh: graph.isFresh(name),
+      isExpected: [expected.once, expected.atMostOnce, expected.eventually].map { $0.contains(name) },
+      tolerated: expected.tolerate.filter { $0.subject == name }.map(\.anomaly))
+  }
+
+  private mutating func blank(_ verb: Verb) -> Verb {
+    switch verb {
+    case .call(var call):
+      refer(to: [.handler(call.handler)])
+      (call.target, call.handler, call.key) = (NodeID(0), HandlerID(0), blank(call.key))
+      if case .steps(let steps) = call.onError { call.onError = .steps(blank([steps])) }
+      return .call(call)
+    case .send(var send):
+      (send.channel, send.key, send.replyTo) = (blank(send.channel), blank(send.key), blank(send.replyTo))
+      return .send(send)
+    case .publish(var publish):
+      (publish.channel, publish.key, publish.event) = (blank(publish.channel), blank(publish.key), blank(publish.event))
+      return .publish(publish)
+    case .wait(var wait):
+      wait.otherwise = blank([wait.otherwise])
+      if case .signal(let name) = wait.subject { wait.subject = .signal(blank(name)) }
+      return .wait(wait)
+    case .choose(var choose):
+      for branch in choose.branches.indices { choose.branches[branch].steps = blank([choose.branches[branch].steps]) }
+      return .choose(choose)
+    case .write(let name, let key, let version):
+      return .write(effect: blank(name), key: blank(key), version: blank(version))
+    case .read(let name, let table, let age): return .read(name: blank(name), table: blank(table), maxAge: age)
+    case .effect(let name, let key): return .effect(effect: blank(name), key: blank(key))
+    case .signal(let name, let key): return .signal(name: blank(name), key: blank(key))
+    case .transaction(let steps, let dedup): return .transaction(steps: blank([steps]), dedup: dedup)
+    case .parallel(let branches, let join): return .parallel(branches: [blank(branches)], join: join)
+    case .each(let count, let steps, let join): return .each(count: count, steps: blank([steps]), join: join)
+    case .compute, .checkpoint, .reply, .fail: return verb
+    }
+  }
+
+  // MARK: References
+
+  // Each `blank` makes edges of a reference, and returns what stands for it in the label.
+
+  private mutating func blank(_ name: NameID?) -> NameID {
+    refer(to: name.map { [.name($0)] } ?? [])
+    return NameID(0)
+  }
+
+  private mutating func blank(_ channel: ChannelID?) -> ChannelID {
+    refer(to: channel.map { [.channel($0)] } ?? [])
+    return ChannelID(0)
+  }
+
+  /// - Parameter branches: sequences of steps that run side by side.
+  private mutating func blank(_ branches: [[StepID]]) -> [StepID] {
+    refer(to: branches.joined().map(Part.step))
+    for steps in branches {
+      let sequence = steps.map { position(of: .step($0)) }
+      sequences.append(sequence)
+      // A branch is no part; its first step holds it together.
+      if branches.count > 1 { edges += sequence.dropFirst().map { (sequence[0], Self.sameBranch, $0) } }
+    }
+    return []
+  }
+
+  /// Beyond the roles of any part.
+  private static let sameBranch = 1 << 20
+
+  private mutating func refer(to targets: [Part]) {
+    for target in targets { edges.append((labels.count, role, position(of: target))) }
+    role += 1
+  }
+}

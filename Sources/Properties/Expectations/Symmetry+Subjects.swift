@@ -1,0 +1,58 @@
+import Primitives
+public import ProgressGraph
+
+extension AnomalySubject {
+  public var part: Symmetry.Part {
+    switch self {
+    case .effect(let name): .name(name)
+    case .group(let position): .allOrNone(position)
+    case .exclusion(let position): .exclusive(position)
+    case .node(let node): .node(node)
+    case .channel(let channel): .channel(channel)
+    }
+  }
+}
+
+extension Symmetry {
+  /// The others that are built the same way, in the order of the file.
+  public func subjects(like subject: AnomalySubject) -> [AnomalySubject] {
+    parts(like: subject.part).filter { $0 != subject.part }.map { part in
+      switch part {
+      case .name(let name): .effect(name)
+      case .allOrNone(let position): .group(position)
+      case .exclusive(let position): .exclusion(position)
+      case .node(let node): .node(node)
+      case .channel(let channel): .channel(channel)
+      case .handler, .step: preconditionFailure("parts that are alike are of one kind")
+      }
+    }
+  }
+
+  /// These expectations, and all that ask the same of parts that are alike.
+  public func expectations(like known: [Expectation], in graph: Graph) -> [Expectation] {
+    let shapes = Set(known.map(shape))
+    let all = Expectation.all(in: EffectCatalogue(graph: graph, same: []))
+    return (all + [.settles]).filter { shapes.contains(shape(of: $0)) }
+  }
+
+  /// The same expectation of the first of the parts that are alike.
+  private func shape(of expectation: Expectation) -> Expectation {
+    switch expectation {
+    case .once(let name): return .once(first(like: name))
+    case .atMostOnce(let name): return .atMostOnce(first(like: name))
+    case .eventually(let name): return .eventually(first(like: name))
+    case .allOrNone(let group): return .allOrNone(group.map(first))
+    case .exclusive(let group): return .exclusive(group.map(first))
+    case .wholeHandler(let handler): return .wholeHandler(first(like: handler))
+    case .maxAge(let table): return .maxAge(first(like: table))
+    case .ordered(let ordering):
+      let place: Edge.End =
+        switch ordering.place {
+        case .node(let node): .node(first(like: node))
+        case .channel(let channel): .channel(first(like: channel))
+        }
+      return .ordered(Expectations.Ordering(place: place, field: first(like: ordering.field)))
+    case .mustComplete, .never, .settles: return expectation
+    }
+  }
+}

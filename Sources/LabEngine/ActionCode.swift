@@ -12,9 +12,9 @@ import Primitives
 enum ActionCode {
   static func text(of action: Action<LabMachine>, in cluster: Cluster<LabMachine>) -> String {
     switch action {
-    case .deliver(let id): "deliver \(id.slot) \(id.serial)"
-    case .drop(let id): "drop \(id.slot) \(id.serial)"
-    case .duplicate(let id): "duplicate \(id.slot) \(id.serial)"
+    case .deliver(let id): "deliver \(text(of: id))"
+    case .drop(let id): "drop \(text(of: id))"
+    case .duplicate(let id): "duplicate \(text(of: id))"
     case .fire(let machine, let timer):
       "fire \(machine.raw) \(cluster[machine].timers.firstIndex { $0.timer == timer } ?? -1)"
     case .choose(let machine, let token, let option):
@@ -39,6 +39,8 @@ enum ActionCode {
       "signal \(machine.raw) \(signal.name.raw) \(signal.root) \(signal.id)"
     }
   }
+
+  static func text(of id: EnvelopeID) -> String { "\(id.slot) \(id.serial)" }
 
   /// Nil for words that are no action, or name what this cluster does not have: files come from anywhere.
   static func action(_ text: String, in cluster: Cluster<LabMachine>) -> Action<LabMachine>? {

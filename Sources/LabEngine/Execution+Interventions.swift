@@ -26,6 +26,7 @@ extension Execution {
       guard pendingFaults.contains(position) else { return false }
       withdraw(fault: position)
       return true
+    case .skipped: return true
     case .healAll: return heal(.everything)
     case .quiet:
       let pending = pendingFaults

@@ -46,11 +46,7 @@ struct FaultClasses {
     return Key(
       kind: first(like: site.offer.fault.kind), point: first(like: site.offer.fault.point), message: site.message,
       step: site.occasion?.step.map(symmetry.first), lineage: work.flatMap { lineages[$0.path] },
-      trigger: work.map { work in
-        switch RootNumber(work.root) {
-        case .load(let number), .tick(_, let number): number
-        }
-      })
+      trigger: work.map { RootNumber($0.root).ordinal })
   }
 
   // MARK: The same fault at the first of the parts that are alike

@@ -28,7 +28,7 @@ struct FaultText {
       parts.append("skew: \(graph[node].name)")
       parts += point(of: fault, of: .node(node)) + ["by: \(duration(distance))", "for: \(duration(length))"]
     case .poison(let step):
-      parts.append("poison: \(graph[graph[graph[step].handler].node].name)/\(stepName(step))")
+      parts.append("poison: \(path(of: step))")
     case .partition(let left, let right, let isOneWay, let length):
       parts.append("partition: " + (isOneWay ? "\(name(left)) -> \(name(right))" : "[\(name(left)), \(name(right))]"))
       parts += point(of: fault, of: nil)
@@ -87,6 +87,9 @@ struct FaultText {
     case .step(let step): stepName(step)
     }
   }
+
+  /// `node/step`.
+  func path(of step: StepID) -> String { "\(graph[graph[graph[step].handler].node].name)/\(stepName(step))" }
 
   /// `step`, or `handler/step` where another handler of the node has a step of that name.
   func stepName(_ id: StepID) -> String {

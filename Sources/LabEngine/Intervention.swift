@@ -25,6 +25,8 @@ public enum Intervention: Equatable, Sendable {
   case input(String, text: String)
   /// Lets this happen next, out of all that could.
   case next(String, text: String)
+  /// Does nothing: it holds the place, and the code, of what was saved and cannot be done in this version.
+  case skipped(String)
 
   /// As people read it: what the branch is about.
   public var text: String {
@@ -34,6 +36,7 @@ public enum Intervention: Equatable, Sendable {
     case .heal(let place): "heal \(place)"
     case .healAll: "heal everything"
     case .quiet: "quiet from here on"
+    case .skipped(let code): "not possible any more: \(code)"
     }
   }
 }
@@ -60,30 +63,30 @@ extension Intervention {
     case .quiet: return "quiet"
     case .input(let action, let text): return "input \(action): \(text)"
     case .next(let action, let text): return "next \(action): \(text)"
+    case .skipped(let code): return "skipped \(code)"
     }
   }
 
-  /// Nil for a text that is no intervention in this graph.
-  ///
   /// - Parameter graph: as deployed, for faults may name what the deployment adds.
-  init?(code: String, in graph: Graph) {
+  init(reading code: String, in graph: Graph) throws(Obstacle) {
+    let unknown = Obstacle(reason: "`\(code)` is no intervention")
     let words = code.split(separator: " ", maxSplits: 2, omittingEmptySubsequences: false)
-    guard let kind = words.first else { return nil }
-    if kind == "fault" {
-      guard words.count == 3, case .success(var fault) = GraphReader.decodeFault(String(words[2]), in: graph) else {
-        return nil
-      }
+    guard words.count == 3, words[0] == "fault" else {
+      guard let intervention = Self(words[0], rest: code.dropFirst(words[0].count + 1)) else { throw unknown }
+      self = intervention
+      return
+    }
+    switch GraphReader.decodeFault(String(words[2]), in: graph) {
+    case .failure(let mistakes): throw mistakes.diagnostics.first.map { Obstacle(reason: $0.message) } ?? unknown
+    case .success(var fault):
       // The reader writes what it reads in its own style.
       fault.text = String(words[2])
       if words[1] != "-" {
-        guard let microseconds = Int64(words[1]), microseconds >= 0 else { return nil }
+        guard let microseconds = Int64(words[1]), microseconds >= 0 else { throw unknown }
         fault.point = .at(SimInstant(microseconds: microseconds))
       }
       self = .fault(fault)
-      return
     }
-    guard let intervention = Self(kind, rest: code.dropFirst(kind.count + 1)) else { return nil }
-    self = intervention
   }
 
   private init?(_ kind: Substring, rest: Substring) {
@@ -105,7 +108,22 @@ extension Intervention {
     case "quiet": self = .quiet
     case "input": self = .input(what, text: text)
     case "next": self = .next(what, text: text)
+    case "skipped": self = .skipped(String(rest))
     default: return nil
+    }
+  }
+}
+
+extension [Fault] {
+  /// The faults of a plan as saved sessions hold them.
+  var codes: [String] { map { Intervention.fault($0).code } }
+
+  init(reading codes: [String], in graph: Graph) throws(Obstacle) {
+    self = try codes.map { code throws(Obstacle) in
+      guard case .fault(let fault) = try Intervention(reading: code, in: graph) else {
+        throw Obstacle(reason: "`\(code)` is no fault")
+      }
+      return fault
     }
   }
 }

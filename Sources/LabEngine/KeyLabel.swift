@@ -17,3 +17,12 @@ extension Graph {
     }
   }
 }
+
+extension RootNumber {
+  /// Which trigger of the load, or which firing of its timer; from 1.
+  var ordinal: Int {
+    switch self {
+    case .load(let number), .tick(_, let number): number
+    }
+  }
+}

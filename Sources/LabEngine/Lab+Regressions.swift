@@ -89,9 +89,7 @@ extension Lab {
     _ file: RunFile, path: String, on loaded: LoadedGraph, pace: () -> Pace
   ) -> (report: RegressionReport, finding: FindingReport?) {
     guard let graph = loaded.graph else { return (RegressionReport(run: path, state: .open), nil) }
-    var present = file
-    present.graphText = loaded.decoded.source.text
-    let replayed = replay(present, pace: pace)
+    let replayed = replayActions(of: file, on: loaded, pace: pace)
     guard let replay = replayed.replay, let scenario = replayed.scenarios.first else {
       // Its faults name something that the graph no longer has.
       let mistake = replayed.diagnostics.last { $0.severity == .error }?.message ?? "it cannot be executed"
@@ -108,29 +106,23 @@ extension Lab {
     }
     var words = "no longer fits the graph: \(replay.difference ?? "it differs"), at step \(replay.divergedAt ?? 0)"
     var report = RegressionReport(run: path, state: .stale)
-    if let codes = presentCodes(of: file, on: loaded, pace: pace) {
+    let isUpgrade = replay.engine != nil && loaded.runsLike(load(Array(file.graphText.utf8), file: file.file))
+    if isUpgrade { words = "was \(file.outcome.words), and takes another course in this version" }
+    if isUpgrade || !file.faults.isEmpty || file.byHand != nil, let again = rerun(file, on: loaded, pace: pace) {
+      let codes = again.violatingCodes
       // The run is another one, and the failure that it was kept for is there all the same.
       if !codes.isEmpty { report.state = .failing }
       report.codes = codes
       report.isDeclared = !codes.isEmpty && codes.allSatisfy(graph.declares)
+      // An upgrade alone is no reason to save a run anew.
+      if isUpgrade, again.passed {
+        if codes.isEmpty { report.state = .fixed }
+        return (report, nil)
+      }
       let what = codes.map(\.rawValue).joined(separator: ", ")
       words += codes.isEmpty ? "; its faults violate nothing now" : "; its faults still lead to \(what)"
     }
     return (report, stale(path, loaded, words))
-  }
-
-  /// What the faults of the run violate now; nil for a run that has none.
-  private static func presentCodes(of file: RunFile, on loaded: LoadedGraph, pace: () -> Pace) -> [AnomalyCode]? {
-    guard !file.faults.isEmpty,
-      case .plan(var plan) = plan(
-        loaded, scenario: nil, faults: file.faults, choices: file.choices, as: "the saved run"),
-      let graph = loaded.graph
-    else { return nil }
-    plan.load = file.load.load(in: graph)
-    let deployment = Deployment(graph, logs: file.logs.deployed)
-    let run = execute(
-      deployment, plan, RunOptions(seed: file.seed, logs: file.logs), recording: false, pace: pace)
-    return run.judgement?.violatingCodes
   }
 
   private static func unreadable(_ path: String, _ reason: String, _ line: Int, _ column: Int) -> DiagnosticReport {

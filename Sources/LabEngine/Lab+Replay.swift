@@ -59,9 +59,58 @@ extension Lab {
 
   /// Executes a saved run again, from the file alone, and compares every state hash and the outcome.
   ///
+  /// Where the actions of another version do not fit this one, the run is made anew from its faults and from what was
+  /// done by hand, and only the outcome is compared.
+  ///
   /// - Parameter pace: asked every few hundred actions; a replay that it stops has compared nothing beyond.
   public static func replay(_ file: RunFile, pace: () -> Pace = { .goOn }) -> GraphReport {
     let loaded = load(Array(file.graphText.utf8), file: file.file)
+    var report = replayActions(of: file, on: loaded, pace: pace)
+    guard report.replay?.divergedAt != nil, file.engine != RunFile.engineVersion,
+      let scenario = rerun(file, on: loaded, pace: pace)
+    else { return report }
+    report.scenarios = [scenario]
+    report.replay?.rerun = ReplayReport.Rerun(
+      before: file.outcome, now: RunOutcome(codes: scenario.outcome.map(\.rawValue), steps: scenario.steps),
+      hasSameOutcome: scenario.passed)
+    return report
+  }
+
+  /// Makes a saved run anew from what led to it, without its actions. It has passed if it comes to the saved outcome.
+  ///
+  /// - Returns: nil where its faults do not fit the graph, or `pace` stopped it.
+  static func rerun(_ file: RunFile, on loaded: LoadedGraph, pace: () -> Pace) -> ScenarioReport? {
+    guard let graph = loaded.graph, case .plan(let plan) = plan(of: file, in: loaded) else { return nil }
+    let deployment = Deployment(graph, logs: file.logs.deployed)
+    var recipe = RunRecipe(plan: plan)
+    if let byHand = file.byHand {
+      var session = LabSession(graph, plan, RunOptions(seed: file.seed, logs: file.logs))
+      session.start(plan, doing: byHand.interventions)
+      recipe = session.recipe(of: session.point.branch)
+    }
+    let run = recipe.perform(in: deployment, seed: file.seed, limit: Execution.stepLimit, pace: pace).run
+    guard !run.isStopped else { return nil }
+    let judgement = run.judgement
+    var report = FinishedRun(plan: plan, deployment: deployment, execution: run, judgement: judgement, story: [])
+      .report(in: loaded)
+    (report.faults, report.violatingCodes) = (file.faults, judgement.violatingCodes)
+    let isAllDone = !recipe.deeds.contains { if case .skipped = $0.intervention { true } else { false } }
+    report.passed = isAllDone && (report.unstruck.isEmpty || file.byHand != nil) && file.expected.isMet(by: judgement)
+    report.expected = file.expected.outcome
+    return report
+  }
+
+  /// What a saved run began with.
+  public static func plan(of file: RunFile, in loaded: LoadedGraph) -> PlanRequest {
+    let faults = file.byHand?.faults ?? file.faults
+    let request = plan(loaded, scenario: nil, faults: faults, choices: file.choices, as: "faults")
+    guard case .plan(var plan) = request, let graph = loaded.graph else { return request }
+    (plan.name, plan.load) = (file.scenario, file.load.load(in: graph))
+    return .plan(plan)
+  }
+
+  /// Does the actions of a saved run on this graph, as far as they fit.
+  static func replayActions(of file: RunFile, on loaded: LoadedGraph, pace: () -> Pace) -> GraphReport {
     var report = report(on: loaded)
     report.checks = [.load, .replay]
     guard let graph = loaded.graph else { return report }
@@ -83,6 +132,14 @@ extension Lab {
     report.replay = replay.report(judgement, faults)
     report.scenarios = [replay.scenario(judgement)]
     return report
+  }
+}
+
+extension RunFile.Expected {
+  /// A run that was shortened shows a part of what the whole one does.
+  fileprivate func isMet(by judgement: Judgement) -> Bool {
+    guard isComplete else { return outcome.allSatisfy(judgement.outcome.contains) }
+    return (outcome, failed) == (judgement.outcome, judgement.failed)
   }
 }
 

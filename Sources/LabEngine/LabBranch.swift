@@ -57,6 +57,11 @@ struct LabBranch: Sendable {
   /// Left out of lists; nothing of it is lost.
   var isDeleted = false
   let beginning: Beginning
+  /// What was done by hand on the way here, in order; the last one began this branch.
+  let interventions: [(step: Int, saved: SavedIntervention)]
+  /// What other versions made of it, where that was something else; the oldest first.
+  var earlier: [RunOutcome] = []
+  let chronology: Chronology
   let story: [StoryEvent]
   let commits: [LogCommit]
   let marks: [BranchSummary.Mark]
@@ -71,6 +76,8 @@ struct LabBranch: Sendable {
   /// After how many steps it was clear that the run never comes to rest; nil for one that does, or may.
   let endlessAfter: Int?
   private let codes: [String]
+  /// `clean`, or its anomalies, as in `DUP charge`.
+  let outcome: String
   /// By step, the first one at step 0. A snapshot at the step of a fork stands behind the intervention.
   private let snapshots: [LabTrack]
   /// The steps at which this branch, and the branches it came from, left the one before; in order.
@@ -82,16 +89,23 @@ struct LabBranch: Sendable {
   /// Runs to the end from `start`, which is at step 0, or at the fork with the intervention applied.
   ///
   /// - Parameter parent: the branch it leaves; the steps before the fork are its steps.
-  private init(name: String, _ beginning: Beginning, from start: LabTrack, of parent: LabBranch? = nil) {
+  private init(
+    name: String, _ beginning: Beginning, from start: LabTrack, of parent: LabBranch? = nil,
+    by saved: SavedIntervention? = nil
+  ) {
     self.name = name
     self.beginning = beginning
     var snapshots = parent?.snapshots.filter { $0.step < start.step } ?? []
     snapshots.append(start)
     let forks = (parent?.forks.filter { $0 < start.step } ?? []) + [start.step]
     var commits = parent?.commits.filter { $0.step <= start.step } ?? []
+    let inherited = parent?.interventions.filter { $0.step <= start.step } ?? []
+    interventions = inherited + (saved.map { [(start.step, $0)] } ?? [])
+    var chronology = parent?.chronology.prefix(through: start.step) ?? Chronology(start.execution.deployment)
     var track = start
     var interval = 32
     while track.step < LabSession.stepLimit, track.advance() {
+      chronology.record(track.execution)
       commits += track.commits.advanced.map { LogCommit(step: track.step, log: $0) }
       guard track.step % interval == 0 else { continue }
       snapshots.append(track)
@@ -105,6 +119,7 @@ struct LabBranch: Sendable {
     self.snapshots = snapshots
     self.forks = forks
     self.commits = commits
+    self.chronology = chronology
     tip = track.step
     stateHash = track.execution.stateHash
     story = track.story.lines
@@ -116,6 +131,7 @@ struct LabBranch: Sendable {
     coverage = track.execution.coverage
     isCut = track.execution.rest == nil
     codes = judgement.outcome.map(\.rawValue)
+    outcome = judgement.words(in: start.execution.deployment.graph)
   }
 
   /// A run that was cut may be one that is busy for ever. Whether it is shows behind the steps that are kept, and then
@@ -137,14 +153,17 @@ struct LabBranch: Sendable {
 
   /// The branch on which something is done at a point of this one; nil where it has no meaning there.
   ///
-  /// - Parameter state: the run at that step; found where it is not given.
+  /// - Parameters:
+  ///   - state: the run at that step; found where it is not given.
+  ///   - saved: what was done at first, where this does it again: a later version may come closer to that.
   func fork(
     _ point: LabPoint, _ intervention: Intervention, name: String, in deployment: Deployment,
-    from state: LabTrack? = nil
+    from state: LabTrack? = nil, redoing saved: SavedIntervention? = nil
   ) -> LabBranch? {
     var start = state ?? track(at: point.step, from: nil)
+    let saved = saved ?? SavedIntervention(intervention, on: start, at: chronology.anchor(of: point.step))
     guard start.apply(intervention) else { return nil }
-    return LabBranch(name: name, .fork(point, intervention), from: start, of: self)
+    return LabBranch(name: name, .fork(point, intervention), from: start, of: self, by: saved)
   }
 
   /// The same load, faults and choices are the same run, whatever they are called.
@@ -171,8 +190,10 @@ struct LabBranch: Sendable {
       case .run(let plan): plan.faults.map(\.text).joined(separator: " ")
       case .fork(_, let intervention): intervention.text
       }
-    return BranchSummary(
+    var listed = BranchSummary(
       name: name, origin: origin, tip: tip, summary: summary, codes: codes, marks: marks, isDeleted: isDeleted)
+    listed.earlier = earlier
+    return listed
   }
 
   /// Shows every state of this branch, from its first step on, until `visit` has seen enough.
@@ -196,6 +217,16 @@ struct LabBranch: Sendable {
     if let nearby, nearby.step <= step, nearby.step > track.step { track = nearby }
     while track.step < step, track.advance() {}
     return track
+  }
+}
+
+extension Judgement {
+  /// What went wrong and with what: a cure may help against one of two things that are doubled.
+  fileprivate func words(in graph: Graph) -> String {
+    var seen: Set<String> = []
+    let words = anomalies.map { "\($0.code.rawValue) \($0.subject.name(in: graph))" }
+      .filter { seen.insert($0).inserted }
+    return words.isEmpty ? "clean" : words.joined(separator: " + ")
   }
 }
 

@@ -118,6 +118,8 @@ public struct BranchSummary: Equatable, Sendable {
   /// In order of steps, from the first one on: those before the origin are those of the branch it left.
   public var marks: [Mark]
   public var isDeleted: Bool
+  /// What other versions made of it, where that was something else; the oldest first.
+  public var earlier: [RunOutcome] = []
 
   public init(
     name: String, origin: LabPoint? = nil, tip: Int, summary: String = "", codes: [String] = [], marks: [Mark] = [],

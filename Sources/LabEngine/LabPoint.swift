@@ -1,5 +1,5 @@
 /// A step of a branch of a session: where a person looks, left a mark, or did something.
-public struct LabPoint: Hashable, Sendable {
+public struct LabPoint: Hashable, Comparable, Sendable {
   /// The position among the branches.
   public var branch: Int
   public var step: Int
@@ -7,6 +7,10 @@ public struct LabPoint: Hashable, Sendable {
   public init(branch: Int, step: Int) {
     self.branch = branch
     self.step = step
+  }
+
+  public static func < (left: LabPoint, right: LabPoint) -> Bool {
+    (left.branch, left.step) < (right.branch, right.step)
   }
 
   /// `1:12`, as saved sessions write it.
@@ -64,6 +68,13 @@ extension LabDeed {
     case ("deleted", "no"): replaced = .isDeleted(false, branch: branch)
     default: return nil
     }
+  }
+
+  var points: [LabPoint] { if case .bookmarks(let marks) = replaced { [point] + marks } else { [point] } }
+
+  func moved(_ move: (LabPoint) -> LabPoint) -> LabDeed {
+    guard case .bookmarks(let marks) = replaced else { return LabDeed(point: move(point), replaced: replaced) }
+    return LabDeed(point: move(point), replaced: .bookmarks(Set(marks.map(move)).sorted()))
   }
 
   /// Every branch that it speaks of.

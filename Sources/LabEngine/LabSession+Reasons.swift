@@ -37,7 +37,7 @@ extension LabSession {
       var recipe = recipe(of: point.branch)
       // What was done on the other branch later than here is no part of this one.
       recipe.deeds.removeAll { $0.step > point.step }
-      let instant = branches[point.branch].track(at: point.step, from: nil).execution.simulator.now
+      let instant = branches[point.branch].chronology.instant(of: point.step)
       recipe.deeds.append(RunRecipe.Deed(step: point.step, instant: instant, intervention: intervention))
       return recipe
     }
@@ -79,7 +79,7 @@ extension LabSession {
     of loaded: LoadedGraph, pace: () -> Pace = { .goOn }
   ) -> (run: RunFile, violation: ViolationReport)? {
     guard let failure = SeenFailure(branches[point.branch].judgement, in: deployment.graph),
-      let file = Lab.record(loaded, recipe(of: point.branch), options, limit: Self.stepLimit, pace: pace),
+      let file = recorded(of: loaded, pace: pace),
       let shrunk = Lab.shrunk(file, to: failure, in: deployment, pace: pace)
     else { return nil }
     let violation = ViolationReport(
@@ -88,8 +88,13 @@ extension LabSession {
   }
 
   /// The run of the present branch, to be saved; nil where this version would not come to it again.
-  public func recorded(of loaded: LoadedGraph) -> RunFile? {
-    Lab.record(loaded, recipe(of: point.branch), options, limit: Self.stepLimit, pace: { .goOn })
+  public func recorded(of loaded: LoadedGraph, pace: () -> Pace = { .goOn }) -> RunFile? {
+    let recipe = recipe(of: point.branch)
+    var file = Lab.record(loaded, recipe, options, limit: Self.stepLimit, pace: pace)
+    guard !recipe.deeds.isEmpty else { return file }
+    file?.byHand = RunFile.ByHand(
+      faults: recipe.plan.faults.map(\.text), interventions: branches[point.branch].interventions.map(\.saved))
+    return file
   }
 
   /// The step that violates an expectation first; nil where all hold.

@@ -1,12 +1,9 @@
-import GraphFile
 import GraphNodes
 import LabWorld
 import Primitives
 import ProgressGraph
-import Properties
-import Simulation
 
-/// What became of a branch when the design under it was changed: whether the change has helped.
+/// What became of a branch when the design or the engine under it was changed.
 public struct BranchSequel: Equatable, Sendable {
   public enum Outcome: Equatable, Sendable {
     /// It ran anew, as this branch, and ended so.
@@ -33,21 +30,9 @@ public struct BranchSequel: Equatable, Sendable {
   }
 }
 
-extension LabBranch {
-  /// What went wrong and with what: a cure may help against one of two things that are doubled.
-  fileprivate func end(in graph: Graph) -> String {
-    var words: [String] = []
-    for anomaly in judgement.anomalies {
-      let word = "\(anomaly.code.rawValue) \(anomaly.subject.name(in: graph))"
-      if !words.contains(word) { words.append(word) }
-    }
-    return words.isEmpty ? "clean" : words.joined(separator: " + ")
-  }
-}
-
 extension LabSession {
-  /// Runs the branches of a session of another design on this one, each with its load, faults and deeds, as far as they
-  /// mean something here; then stands where that session stood.
+  /// Runs the branches of a session of another design on this one, each with its load, faults, deeds and bookmarks, as
+  /// far as they mean something here; then stands where that session stood.
   ///
   /// - Returns: what became of each branch that is listed there, in their order.
   public mutating func takeOver(_ old: LabSession) -> [BranchSequel] {
@@ -56,54 +41,63 @@ extension LabSession {
       let left = old.branches[position]
       let outcome: BranchSequel.Outcome
       do throws(Obstacle) {
-        let branch = try rerun(position, of: old)
-        outcome = .ran(branch: branch, end: branches[branch].end(in: deployment.graph))
-        if position == old.point.branch {
-          let step = Counterpart(old: left, new: branches[branch]).step(of: old.point.step, at: old.moment.time)
-          seat = LabPoint(branch: branch, step: step)
+        let plan = try plan(like: old.recipe(of: position).plan, of: old.graph)
+        let branch = try rerun(plan, left.interventions.map(\.saved), as: left.name) { _, obstacle throws(Obstacle) in
+          throw obstacle
         }
+        let chronology = branches[branch].chronology
+        func same(as point: LabPoint) -> LabPoint {
+          LabPoint(branch: branch, step: chronology.step(of: left.chronology.anchor(of: point.step)))
+        }
+        add(bookmarks: old.bookmarks.filter { $0.branch == position }.map(same))
+        if position == old.point.branch { seat = same(as: old.point) }
+        outcome = .ran(branch: branch, end: branches[branch].outcome)
       } catch {
         outcome = .impossible(error.reason)
       }
-      return BranchSequel(name: left.name, before: left.end(in: old.deployment.graph), outcome: outcome)
+      return BranchSequel(name: left.name, before: left.outcome, outcome: outcome)
     }
     if let seat { show(seat) }
     return sequels
   }
 
-  /// Why a run of the old design is none of the new one.
-  private struct Obstacle: Error {
-    let reason: String
+  /// Shows a run that somebody led by hand, at its start. What cannot be done any more is skipped.
+  public mutating func start(_ plan: RunPlan, doing interventions: [SavedIntervention]) {
+    start(plan)
+    guard !interventions.isEmpty else { return }
+    let branch = rerun(plan, interventions, as: nil) { saved, _ in .skipped(saved.code) }
+    show(LabPoint(branch: branch, step: 0))
   }
 
+  /// - Parameters:
+  ///   - name: of the last branch; those on the way to it are then left out of lists. Nil for names of their own.
+  ///   - substitute: what is done in place of an intervention that cannot be.
   /// - Returns: the position of the branch, which may have been there already.
-  private mutating func rerun(_ position: Int, of old: LabSession) throws(Obstacle) -> Int {
-    let left = old.branches[position]
-    let recipe = old.recipe(of: position)
-    let plan = try plan(like: recipe.plan, of: old.graph)
-    // A branch on the way that is not listed any more is needed all the same.
-    func named(_ name: String, isLast: Bool) -> (String, Bool) { isLast ? (left.name, false) : (name, true) }
-    var branch = branches.firstIndex { $0.isRun(of: plan) }
-    if branch == nil {
-      let (name, isHidden) = named(plan.name, isLast: recipe.deeds.isEmpty)
-      branch = append(LabBranch(plan, name: name, options, in: deployment), isDeleted: isHidden)
+  private mutating func rerun<Failure>(
+    _ plan: RunPlan, _ interventions: [SavedIntervention], as name: String?,
+    substitute: (SavedIntervention, Obstacle) throws(Failure) -> Intervention
+  ) throws(Failure) -> Int {
+    var current = branches.firstIndex { $0.isRun(of: plan) } ?? branches.count
+    if current == branches.count {
+      let isLast = interventions.isEmpty
+      let first = LabBranch(plan, name: isLast ? name ?? plan.name : plan.name, options, in: deployment)
+      current = append(first, isDeleted: !isLast && name != nil)
     }
-    guard var current = branch else { preconditionFailure("the branch was just made") }
-    for (number, deed) in recipe.deeds.enumerated() {
-      let step = Counterpart(old: left, new: branches[current]).step(of: deed.step, at: deed.instant)
-      let point = history.owner(of: LabPoint(branch: current, step: step))
-      let track = branches[current].track(at: step, from: nil)
-      let there = old.moment(at: LabPoint(branch: position, step: deed.step))
-      let intervention = try intervention(like: deed, on: track, seeing: (there, old.graph))
+    for (number, saved) in interventions.enumerated() {
+      let parent = branches[current]
+      let point = LabPoint(branch: current, step: saved.anchor.map(parent.step) ?? parent.tip)
+      let intervention: Intervention
+      do throws(Obstacle) { intervention = try parent.intervention(like: saved, at: point.step) } catch {
+        intervention = try substitute(saved, error)
+      }
+      let isLast = number == interventions.count - 1
       if let known = branches.firstIndex(where: { $0.isFork(at: point, with: intervention) }) {
         current = known
-        continue
+      } else if let fork = parent.fork(
+        point, intervention, name: (isLast ? name : nil) ?? self.name(for: intervention), in: deployment)
+      {
+        current = append(fork, isDeleted: !isLast && name != nil)
       }
-      let (name, isHidden) = named(intervention.text, isLast: number == recipe.deeds.count - 1)
-      guard let fork = branches[current].fork(point, intervention, name: name, in: deployment, from: track) else {
-        throw Obstacle(reason: "\(intervention.text) has no meaning there any more")
-      }
-      current = append(fork, isDeleted: isHidden)
     }
     return current
   }
@@ -117,87 +111,8 @@ extension LabSession {
       }
       if isDeclared, let declared = Lab.plan(graph, scenario: plan.name, faults: []) { return declared }
     }
-    var faults: [Fault] = []
-    for fault in plan.faults { faults.append(try read(fault)) }
+    let faults = try [Fault](reading: plan.faults.codes, in: deployment.graph)
     let load = NamedLoad(plan.load, in: old).load(in: graph)
     return RunPlan(name: plan.name, load: load, faults: faults, choices: plan.choices, outcome: nil)
-  }
-
-  private func read(_ fault: Fault) throws(Obstacle) -> Fault {
-    switch GraphReader.decodeFault(fault.text, in: deployment.graph) {
-    case .success(var read):
-      read.text = fault.text
-      // A file writes no microseconds.
-      if case .at = fault.point { read.point = fault.point }
-      return read
-    case .failure(let mistakes): throw Obstacle(reason: mistakes.diagnostics.first?.message ?? "it has no such place")
-    }
-  }
-
-  /// The same deed at the same moment of another design's run, where steps, instants and messages have other numbers.
-  ///
-  /// - Parameter there: what was to be seen when it was done, and the graph that it was seen in.
-  private func intervention(
-    like deed: RunRecipe.Deed, on track: LabTrack, seeing there: (moment: LabMoment, graph: Graph)
-  ) throws(Obstacle) -> Intervention {
-    switch deed.intervention {
-    case .fault(let fault):
-      var again = try read(fault)
-      if case .at(let instant) = fault.point {
-        let moved = track.execution.simulator.now + (instant - deed.instant)
-        let words = { (instant: SimInstant) in "at: " + FaultText(graph: graph).duration(instant - .start) }
-        (again.point, again.text) = (.at(moved), fault.text.replacing(words(instant), with: words(moved)))
-      }
-      return .fault(again)
-    case .message(let fault, let code, let text):
-      guard let here = message(like: code, on: track, seeing: there) else {
-        throw Obstacle(reason: "the message of \(text) is not on its way there")
-      }
-      return .message(fault, here, text: text)
-    case .input(_, let text): return try offer(.inputs, text, on: track)
-    case .next(_, let text): return try offer(.next, text, on: track)
-    case .heal, .withdraw, .healAll, .quiet: return deed.intervention
-    }
-  }
-
-  private func offer(_ subject: Offer.Subject, _ text: String, on track: LabTrack) throws(Obstacle) -> Intervention {
-    let offers = OfferReader(deployment: deployment, track: track).offers(subject)
-    guard let same = offers.first(where: { $0.text == text && $0.refusal == nil })?.intervention else {
-      throw Obstacle(reason: "\(text): this is not possible there any more")
-    }
-    return same
-  }
-
-  /// The message between the same places, the first, second or later one of those on their way.
-  private func message(
-    like code: String, on track: LabTrack, seeing there: (moment: LabMoment, graph: Graph)
-  ) -> String? {
-    func way(_ flight: Flight, _ graph: Graph) -> String {
-      "\(graph.name(of: flight.from)) \(graph.name(of: flight.to)) \(flight.isReply)"
-    }
-    guard let flight = there.moment.inFlight.first(where: { $0.code == code }) else { return nil }
-    let wanted = way(flight, there.graph)
-    let rank = there.moment.inFlight.prefix { $0.code != code }.count { way($0, there.graph) == wanted }
-    let reader = MomentReader(graph: graph, deployment: deployment, branch: branches[0], sources: nil)
-    let same = reader.moment(track, before: nil).inFlight.filter { way($0, graph) == wanted }
-    return same.indices.contains(rank) ? same[rank].code : nil
-  }
-}
-
-/// Finds in a run the moment at which a run of another design was: behind the same event, as many steps later. Steps
-/// and instants alone would be other moments as soon as one message more is sent.
-private struct Counterpart {
-  let old: LabBranch
-  let new: LabBranch
-
-  func step(of step: Int, at instant: SimInstant) -> Int {
-    guard step > 0, let last = old.story.last(where: { $0.step <= step }) else { return min(step, new.tip) }
-    func isSame(_ event: StoryEvent) -> Bool { (event.actor, event.text) == (last.actor, last.text) }
-    let rank = old.story.count { $0.step <= step && isSame($0) }
-    let same = new.story.filter(isSame)
-    guard same.count >= rank else { return new.story.last { $0.time <= instant }?.step ?? 0 }
-    let start = same[rank - 1].step
-    let next = new.story.first { $0.step > start }?.step ?? new.tip + 1
-    return min(start + step - last.step, next - 1)
   }
 }

@@ -185,10 +185,12 @@ public struct LabSession: Sendable {
     if let position = bookmarks.firstIndex(of: point) {
       bookmarks.remove(at: position)
     } else {
-      let next = bookmarks.firstIndex { ($0.branch, $0.step) > (point.branch, point.step) }
+      let next = bookmarks.firstIndex { $0 > point }
       bookmarks.insert(point, at: next ?? bookmarks.count)
     }
   }
+
+  mutating func add(bookmarks points: [LabPoint]) { bookmarks = Set(bookmarks + points).sorted() }
 
   // MARK: Taking back
 
@@ -292,7 +294,7 @@ public struct LabSession: Sendable {
   }
 
   /// `crash-pay`, and `crash-pay-2` for the second one.
-  private func name(for intervention: Intervention) -> String {
+  func name(for intervention: Intervention) -> String {
     let words = intervention.text.split { !$0.isLetter && !$0.isNumber && $0 != "-" && $0 != "_" && $0 != "/" }
     return unused(words.prefix(2).joined(separator: "-"))
   }

@@ -136,7 +136,7 @@ struct MomentReader {
     guard case .node(let message) = envelope.message, let from = deployment.place(of: envelope.from),
       let to = deployment.place(of: envelope.to), from != to, let isReply = isReply(message)
     else { return nil }
-    return Flight(from: from, to: to, isReply: isReply, code: "\(envelope.id.slot) \(envelope.id.serial)")
+    return Flight(from: from, to: to, isReply: isReply, code: ActionCode.text(of: envelope.id))
   }
 
   /// Nil for what is no message of the graph.

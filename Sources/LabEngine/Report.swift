@@ -143,7 +143,7 @@ public struct GraphReport: Equatable, Codable, Sendable {
       || scenarios.contains { !$0.passed && !$0.isKnown }
       || search?.violations.contains { !$0.isDeclared && !$0.isKnown } ?? false
       || budgets.contains { $0.holds == false && !$0.isWaived }
-      || replay?.isExact == false
+      || replay?.holds == false
       || regressions.contains { $0.state == .failing && !$0.isDeclared && !$0.isKnown }
     if hasFailed { return .fail }
     return isOpen ? .inconclusive : .pass

@@ -9,7 +9,7 @@ public struct RunFile: Equatable, Sendable {
   /// The version of the layout; readers refuse every other.
   public static let formatVersion = 1
   /// The version of the engine that writes run files; a run of another version may diverge, and replay says where.
-  public static let engineVersion = "0.1.0"
+  public static let engineVersion = "0.2.0"
 
   public var engine: String
   /// For messages; replay never opens it.
@@ -31,6 +31,23 @@ public struct RunFile: Equatable, Sendable {
   public var expected: Expected
   /// A state hash after every so many actions, and one after the last.
   public var hashes: Hashes
+  /// Nil for a run that its faults alone lead to.
+  public var byHand: ByHand?
+
+  /// How a person came to a run: `faults` tells only roughly, and `actions` only to the engine that saved it.
+  public struct ByHand: Equatable, Sendable {
+    /// Those that the run began with.
+    public var faults: [String]
+    public var interventions: [SavedIntervention]
+
+    public init(faults: [String], interventions: [SavedIntervention]) {
+      (self.faults, self.interventions) = (faults, interventions)
+    }
+  }
+
+  public var outcome: RunOutcome {
+    RunOutcome(engine: engine, codes: expected.outcome.map(\.rawValue), steps: actions.count)
+  }
 
   /// What the run came to when it was saved.
   public struct Expected: Equatable, Sendable {

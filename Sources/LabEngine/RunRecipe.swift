@@ -82,7 +82,7 @@ extension Intervention {
   fileprivate var addsFault: Bool {
     switch self {
     case .fault, .message: true
-    case .heal, .withdraw, .healAll, .quiet, .input, .next: false
+    case .heal, .withdraw, .healAll, .quiet, .input, .next, .skipped: false
     }
   }
 

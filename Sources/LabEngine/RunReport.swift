@@ -224,6 +224,14 @@ public struct ReplayReport: Equatable, Codable, Sendable {
   public var difference: String?
   /// The version of the engine that saved the run, where it is not this one: it may then differ for that reason alone.
   public var engine: String?
+  /// Set where the actions of another version did not fit, and the run was made anew from what led to it.
+  public var rerun: Rerun?
+
+  public struct Rerun: Equatable, Codable, Sendable {
+    public var before: RunOutcome
+    public var now: RunOutcome
+    public var hasSameOutcome: Bool
+  }
 
   public init(
     steps: Int, hashes: Int, divergedAt: Int? = nil, difference: String? = nil, engine: String? = nil
@@ -237,4 +245,7 @@ public struct ReplayReport: Equatable, Codable, Sendable {
 
   /// Every hash and the outcome are those of the file.
   public var isExact: Bool { divergedAt == nil && difference == nil }
+
+  /// The run is the same, or as much so as it can be in another version.
+  public var holds: Bool { isExact || rerun?.hasSameOutcome == true }
 }

@@ -3,15 +3,17 @@ public import Primitives
 import ProgressGraph
 
 /// A session as it is kept while nobody looks: how every branch began, and where the person stood. Branches are run
-/// anew from that; their ends are kept as hashes, so that nobody is shown another run than the one that was left.
+/// anew from that; their ends are kept as hashes, so that nobody is shown another run without being told.
 public struct SavedSession: Equatable, Sendable {
-  /// The version of the layout; readers refuse every other.
-  public static let formatVersion = 1
+  /// The version of the layout that is written; every earlier one is read.
+  public static let formatVersion = 2
 
   /// The version of the engine that ran it.
   public var engine: String
   /// As messages name it; opening a session reads no graph file.
   public var file: String
+  /// Where the design lay, whatever the current folder was; nil where that is not known.
+  public var designPath: String?
   /// The graph as it was read, byte for byte.
   public var graphText: String
   public var seed: UInt64
@@ -25,8 +27,17 @@ public struct SavedSession: Equatable, Sendable {
   public var bookmarks: [String]
   public var done: [String]
   public var undone: [String]
+  /// The moments that the point, the bookmarks and the deeds mean, each once; none in `headway.session/1`.
+  public var moments: [Moment] = []
   /// What the screen looked like, in its own words. The engine does not read them.
   public var screen: [String]
+
+  public struct Moment: Equatable, Sendable {
+    public var point: LabPoint
+    public var anchor: Anchor
+
+    public init(point: LabPoint, anchor: Anchor) { (self.point, self.anchor) = (point, anchor) }
+  }
 
   public struct Branch: Equatable, Sendable {
     public var name: String
@@ -35,6 +46,10 @@ public struct SavedSession: Equatable, Sendable {
     public var tip: Int
     /// At the tip.
     public var stateHash: UInt64
+    /// As `RunOutcome.outcome`.
+    public var outcome: String?
+    /// What versions before the one that saved it made of it, where that was something else.
+    public var earlier: [RunOutcome] = []
 
     public init(name: String, isDeleted: Bool, beginning: Beginning, tip: Int, stateHash: UInt64) {
       self.name = name
@@ -48,8 +63,8 @@ public struct SavedSession: Equatable, Sendable {
   public enum Beginning: Equatable, Sendable {
     /// A run from the start. Faults are interventions in the engine's notation.
     case run(NamedLoad, faults: [String], choices: ForcedChoices)
-    /// An intervention, in the same notation, at a step of an earlier branch.
-    case fork(LabPoint, String)
+    /// An intervention at a step of an earlier branch.
+    case fork(LabPoint, SavedIntervention)
   }
 
   public init(
@@ -72,15 +87,30 @@ public struct SavedSession: Equatable, Sendable {
     return fingerprinter.value
   }
 
+  /// Read anew each time.
+  public var design: LoadedGraph { Lab.load(Array(graphText.utf8), file: file) }
+  public var options: RunOptions { RunOptions(seed: seed, logs: logs) }
+
   public var key: UInt64 { Self.key(graphText: graphText, seed: seed, logs: logs) }
 
-  /// Why a saved session cannot be gone on with: this version runs a branch differently, or cannot read it.
-  public struct Mismatch: Error, Equatable {
-    public var branch: String
+  /// Why a saved session cannot be gone on with: it names what it does not have.
+  public struct Damage: Error, Equatable {
+    public var message: String
   }
 }
 
 extension LoadedGraph {
+  /// True where the two differ only in what no run depends on: comments, layout, summaries, waivers, budgets.
+  public func runsLike(_ other: LoadedGraph) -> Bool {
+    func bare(_ graph: Graph) -> Graph {
+      var graph = graph
+      (graph.summary, graph.waivers, graph.budgets) = ("", [], [])
+      for position in graph.scenarios.indices { graph.scenarios[position].summary = "" }
+      return graph
+    }
+    return graph.map(bare) == other.graph.map(bare)
+  }
+
   /// What sessions of this graph are known by.
   public func sessionKey(_ options: RunOptions) -> UInt64 {
     SavedSession.key(graphText: decoded.source.text, seed: options.seed, logs: options.logs)

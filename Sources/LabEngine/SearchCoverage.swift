@@ -72,7 +72,6 @@ struct SearchCoverage: Equatable, Codable, Sendable {
       case .channel(let channel): graph[channel].name
       }
     }
-    func stepName(_ step: StepID) -> String { "\(graph[graph[graph[step].handler].node].name)/\(texts.stepName(step))" }
     let workers = graph.nodeIDs.filter { !graph[$0].handlers.isEmpty }
     let edges = graph.edges()
     let halves = graph.stepIDs.filter { graph[graph[graph[$0].handler].node].work == .durable }
@@ -81,8 +80,8 @@ struct SearchCoverage: Equatable, Codable, Sendable {
       .init(name: "edges", edges) {
         isReached($0.from) && isReached($0.to) ? nil : "\(name($0.from)) -> \(name($0.to))"
       },
-      .init(name: "steps", graph.stepIDs) { steps[$0.index] ? nil : stepName($0) },
-      .init(name: "halfPoints", halves) { halfPoints[$0.index] ? nil : stepName($0) },
+      .init(name: "steps", graph.stepIDs) { steps[$0.index] ? nil : texts.path(of: $0) },
+      .init(name: "halfPoints", halves) { halfPoints[$0.index] ? nil : texts.path(of: $0) },
       .init(name: "faultKinds", Kind.allCases) { kinds[$0.rawValue] ? nil : $0.name },
     ])
   }

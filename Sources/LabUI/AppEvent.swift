@@ -29,6 +29,10 @@ public enum AppEvent: Sendable {
   case fileChanged(Bool)
   /// The design was changed, and its branches ran anew; the command opens those of the old design.
   case redesigned([BranchSequel], command: String?)
+  /// Another version saved the session, and these branches take another course in this one.
+  case upgraded([BranchSequel])
+  /// Why the last change is not on the disk; nil once it is.
+  case storage(trouble: String?)
   /// Something is done, and this is what there is to say of it.
   case told(String)
   /// A command could not be done.

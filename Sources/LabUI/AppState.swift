@@ -80,6 +80,8 @@ public struct AppState: Sendable {
   public var isEditable = false
   /// True while the design's file says something else than the lab runs.
   var isFileChanged = false
+  /// Why the last change is not on the disk; said for as long as that is so.
+  public internal(set) var storageTrouble: String?
   /// What was run from a menu, the latest first.
   var recent: [Action] = []
   /// Nil where nobody is taught.

@@ -51,7 +51,7 @@ extension AppState {
       if branch.isDeleted { label += "  (deleted; Enter brings it back)" }
       let isCurrent = position == history.current
       var item = Menu.Item(
-        keyName: isCurrent ? "*" : " ", label: label, detail: branch.summary, effect: .branch(position),
+        keyName: isCurrent ? "*" : " ", label: label, detail: branch.detail, effect: .branch(position),
         refusal: isCurrent ? "this branch is shown already" : nil)
       if !branch.isDeleted { item.verbs = verbs(for: position, isOnly: listed.count == 1) }
       return item
@@ -91,5 +91,12 @@ extension AppState {
   private func sign(at point: LabPoint) -> String {
     guard point.branch == history.current else { return history.branches[point.branch].summary }
     return history.events.last { $0.step <= point.step }.map { "\($0.actor) \($0.text)" } ?? ""
+  }
+}
+
+extension BranchSummary {
+  /// What makes it differ, and how it ended in other versions.
+  fileprivate var detail: String {
+    (earlier.map { "was \($0.words)" } + [summary]).filter { !$0.isEmpty }.joined(separator: "; ")
   }
 }

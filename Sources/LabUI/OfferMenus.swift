@@ -35,7 +35,7 @@ extension AppState {
     switch offer.intervention {
     case .healAll: .character("h")
     case .quiet: .character("z")
-    case .fault, .message, .heal, .withdraw, .input, .next, nil: nil
+    case .fault, .message, .heal, .withdraw, .input, .next, .skipped, nil: nil
     }
   }
 

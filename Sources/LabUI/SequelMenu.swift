@@ -1,7 +1,7 @@
 import LabEngine
 import Screen
 
-/// Whether a change of the design has helped, branch by branch.
+/// What a change of the design, or of the program, has done, branch by branch.
 extension AppState {
   /// - Parameter command: opens the session of the old design; nil where it was not kept.
   mutating func tell(_ sequels: [BranchSequel], command: String?) {
@@ -10,8 +10,23 @@ extension AppState {
       notice = [notice, words ?? ""].filter { !$0.isEmpty }.joined(separator: "; ")
       return
     }
+    var items = items(for: sequels)
+    if let command {
+      items.append(
+        Menu.Item(
+          key: .character("o"), label: "copy the command that opens the old design's branches", detail: command,
+          effect: .copy(command)))
+    }
+    open(.menu(Menu(title: "Your branches on the changed design", items: items)))
+  }
+
+  mutating func tell(upgraded sequels: [BranchSequel]) {
+    open(.menu(Menu(title: "Branches that this version runs differently", items: items(for: sequels))))
+  }
+
+  private func items(for sequels: [BranchSequel]) -> [Menu.Item] {
     let widest = sequels.map { TextWidth.of($0.name, glyphs: glyphs) }.max() ?? 0
-    var items = sequels.enumerated().map { rank, sequel in
+    return sequels.enumerated().map { rank, sequel in
       let gap = String(repeating: " ", count: widest - TextWidth.of(sequel.name, glyphs: glyphs) + 2)
       let label = sequel.name + gap + sequel.words
       switch sequel.outcome {
@@ -20,12 +35,5 @@ extension AppState {
       case .impossible(let reason): return Menu.Item(label: label, detail: reason, effect: nil, refusal: reason)
       }
     }
-    if let command {
-      items.append(
-        Menu.Item(
-          key: .character("o"), label: "copy the command that opens the old design's branches", detail: command,
-          effect: .copy(command)))
-    }
-    open(.menu(Menu(title: "Your branches on the changed design", items: items)))
   }
 }

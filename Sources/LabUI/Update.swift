@@ -67,6 +67,8 @@ public func update(_ state: inout AppState, _ event: AppEvent) -> [Command] {
   case .busy(let words): state.busy = words
   case .fileChanged(let isChanged): state.isFileChanged = isChanged
   case .redesigned(let sequels, let command): state.tell(sequels, command: command)
+  case .upgraded(let sequels): state.tell(upgraded: sequels)
+  case .storage(let trouble): (state.storageTrouble, state.notice) = (trouble, trouble ?? "everything is kept again")
   case .told(let message), .failed(let message): state.notice = message
   }
   return []

@@ -44,7 +44,7 @@ private func viewTiny(_ state: AppState, into grid: inout Grid) {
   }
   TaskLine(state)?.draw(into: &grid, in: Rect(x: 0, y: 3, width: grid.width, height: rows > 3 ? 1 : 0))
   guard rows > 2 else { return }
-  if state.notice.isEmpty, state.layers.isEmpty {
+  if state.notice.isEmpty, state.storageTrouble == nil, state.layers.isEmpty {
     let bar = Rect(x: 0, y: 2, width: grid.width, height: 1)
     KeyBar(state.hints.map(\.hint)).draw(into: &grid, in: bar, glyphs: state.glyphs)
   } else {
@@ -124,6 +124,8 @@ private func drawNotice(of state: AppState, in area: Rect, into grid: inout Grid
     return draw(StyledLine(state.notice, Style(.warning)), upFrom: area, x: x, glyphs: state.glyphs, into: &grid)
   } else if !state.busy.isEmpty {
     line.append(state.busy + " ...  Esc stops it", Style(.accent, bold: true))
+  } else if let trouble = state.storageTrouble {
+    line.append(trouble, Style(.bad, bold: true))
   } else if state.isFileChanged {
     let key = state.keys.keyName(of: .reload)
     line.append("the design's file has changed: \(key) opens it", Style(.warning, bold: true))

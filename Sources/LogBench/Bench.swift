@@ -104,9 +104,17 @@ public struct Bench<Log: BenchedLog>: Sendable {
   }
 
   /// Does the choices of a saved run again, as far as they exist.
-  public func replay(_ choices: [Int]) -> BenchReplay {
+  ///
+  /// - Parameter words: what each step was called. Where a number means something else by now, its words decide.
+  public func replay(_ choices: [Int], words: [String]) -> BenchReplay {
     var teller = BenchTeller(rules(.none))
-    let isWhole = choices.allSatisfy { teller.take($0) }
+    let isWhole = zip(choices, words).allSatisfy { saved, words in
+      let meant = ([saved] + teller.choices.indices).first { choice in
+        var trial = teller
+        return trial.take(choice) && trial.steps.last?.words == words
+      }
+      return teller.take(meant ?? saved)
+    }
     return BenchReplay(report: report(of: teller, isWhole: isWhole), isWhole: isWhole)
   }
 

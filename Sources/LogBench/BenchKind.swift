@@ -76,16 +76,17 @@ extension BenchOrder {
   }
 
   /// Does the choices of a saved run again, as far as they exist.
-  public func replay(_ choices: [Int]) throws(BenchRefusal) -> BenchReplay {
-    try kind.perform(Replaying(order: self, choices: choices))
+  public func replay(_ choices: [Int], words: [String]) throws(BenchRefusal) -> BenchReplay {
+    try kind.perform(Replaying(order: self, choices: choices, words: words))
   }
 
   private struct Replaying: BenchTask {
     let order: BenchOrder
     let choices: [Int]
+    let words: [String]
 
     func perform<Log: BenchedLog>(_ log: Log.Type) throws(BenchRefusal) -> BenchReplay {
-      try Bench<Log>(order).replay(choices)
+      try Bench<Log>(order).replay(choices, words: words)
     }
   }
 }

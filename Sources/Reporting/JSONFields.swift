@@ -12,12 +12,13 @@ package struct JSONFields {
     place = value.place
   }
 
-  /// The fields of a whole document, which must be of exactly this format and version.
-  package init(_ document: JSONValue, schema: String) throws(JSONError) {
+  /// The fields of a whole document, which must be of this format and version, or of one of the earlier ones.
+  package init(_ document: JSONValue, schema: String, earlier: [String] = []) throws(JSONError) {
     try self.init(document)
     let found = try value("schema")
-    guard found.content == .string(schema) else {
-      throw JSONError(place: found.place, message: "this version reads '\(schema)' only")
+    let known = earlier + [schema]
+    guard known.contains(where: { found.content == .string($0) }) else {
+      throw JSONError(place: found.place, message: "this version reads '\(known.joined(separator: "' and '"))' only")
     }
   }
 
@@ -49,6 +50,18 @@ package struct JSONFields {
   }
 
   package mutating func list(_ key: String) throws(JSONError) -> [JSONValue] { try value(key).list() }
+
+  /// A list of objects, each read whole; none where there is no such field.
+  mutating func objects<Element>(
+    _ key: String, _ read: (inout JSONFields) throws(JSONError) -> Element
+  ) throws(JSONError) -> [Element] {
+    try (optional(key)?.list() ?? []).map { value throws(JSONError) in
+      var fields = try JSONFields(value)
+      let element = try read(&fields)
+      try fields.finish()
+      return element
+    }
+  }
 
   package mutating func strings(_ key: String) throws(JSONError) -> [String] {
     var strings: [String] = []

@@ -61,7 +61,7 @@ extension GraphReport {
     // A budget has its finding, which knows the place; this is for one without.
     problems += budgets.filter { budget in !findings.contains { $0.budget == budget.name } }.compactMap(problem)
     problems += regressions.compactMap(problem)
-    if let replay, !replay.isExact { problems.append(problem(replay)) }
+    if let replay, !replay.holds { problems.append(problem(replay)) }
     return problems
   }
 
@@ -107,7 +107,8 @@ extension GraphReport {
     Problem(
       origin: .violation(position), code: violation.code.rawValue, severity: .error, message: violation.complaint,
       file: file, span: violation.span, subject: violation.subject,
-      marks: violation.isCleanFailure ? ["told"] : [], help: violation.wording.remedy,
+      // With those that are alike: one more reader with the same flaw must not pass as known.
+      marks: (violation.isCleanFailure ? ["told"] : []) + violation.alike, help: violation.wording.remedy,
       excuse: Problem.Excuse(violation.isDeclared, "declared by the file", isKnown: violation.isKnown),
       story: violation.story)
   }

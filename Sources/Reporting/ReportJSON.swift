@@ -202,5 +202,6 @@ public enum ReportJSON {
     writer.field("divergedAt", replay.divergedAt)
     writer.field("difference", replay.difference)
     writer.field("engine", replay.engine)
+    if let rerun = replay.rerun { writer.field("sameOutcome", rerun.hasSameOutcome) }
   }
 }

@@ -33,6 +33,12 @@ public enum RunFileJSON {
       write(run.load, to: &writer)
       writer.column("faults", run.faults)
       if !run.choices.isEmpty { writer.field("choices", run.choices.text) }
+      if let byHand = run.byHand {
+        writer.object("byHand") { writer in
+          writer.column("faults", byHand.faults)
+          writer.list("interventions", byHand.interventions) { InterventionJSON.write($1, to: &$0) }
+        }
+      }
       writer.object("expected") { writer in
         writer.field("verdict", run.expected.verdict.rawValue)
         writer.words("outcome", run.expected.outcome.map(\.rawValue))
@@ -85,7 +91,7 @@ public enum RunFileJSON {
     let text = try graphFields.string("text")
     try graphFields.finish()
     let actions = try fields.strings("actions")
-    let run = RunFile(
+    var run = RunFile(
       engine: engine, file: file, graphText: text,
       seed: try fields.integer("seed", in: 0...UInt64.max),
       logs: try fields.word("logs", of: LogChoice.self),
@@ -97,11 +103,21 @@ public enum RunFileJSON {
       instants: try instants(&fields, count: actions.count),
       expected: try expected(fields.value("expected")),
       hashes: try hashes(fields.value("hashes")))
+    run.byHand = try fields.optional("byHand").map(byHand)
     try fields.finish()
     guard run.graphDigest == digest else {
       throw JSONError(place: graph.place, message: "the graph's text was changed: it does not fit its digest")
     }
     return run
+  }
+
+  private static func byHand(_ value: JSONValue) throws(JSONError) -> RunFile.ByHand {
+    var fields = try JSONFields(value)
+    let byHand = RunFile.ByHand(
+      faults: try fields.strings("faults"),
+      interventions: try fields.objects("interventions", InterventionJSON.intervention))
+    try fields.finish()
+    return byHand
   }
 
   private static func instants(_ fields: inout JSONFields, count: Int) throws(JSONError) -> [SimInstant] {

@@ -34,7 +34,7 @@ struct RunText {
     StoryText(run.story).write(to: &text)
     if !run.story.isEmpty { text.line() }
     let declarer = report.command == .replay ? "saved run" : "file"
-    let epilogue = Epilogue(run, declaredBy: declarer, isTrusted: graph.replay?.isExact ?? true)
+    let epilogue = Epilogue(run, declaredBy: declarer, isTrusted: graph.replay?.holds ?? true)
     text.paragraph(epilogue.sentences.joined(separator: " "))
     text.line()
     let unfinished = run.progress.filter { !$0.isComplete }
@@ -53,6 +53,12 @@ struct RunText {
     if replay.isExact {
       let hashes = counted(replay.hashes, "state hash", "state hashes")
       text.line("The same run: \(counted(replay.steps, "step")), \(hashes) equal.", .good)
+      return
+    }
+    if let rerun = replay.rerun {
+      let verdict = rerun.hasSameOutcome ? "The same outcome by another course" : "Not the same run in this version"
+      text.paragraph(
+        "\(verdict): it was \(rerun.before.words), and is \(rerun.now.words).", replay.holds ? .good : .bad)
       return
     }
     let place = replay.divergedAt.map { " at step \($0)" } ?? ""

@@ -16,6 +16,7 @@ public enum SessionFileJSON {
       writer.field("engine", session.engine)
       writer.object("graph") { writer in
         writer.field("file", session.file)
+        if let path = session.designPath { writer.field("path", path) }
         writer.field("text", session.graphText)
       }
       writer.field("seed", session.seed)
@@ -28,6 +29,10 @@ public enum SessionFileJSON {
       writer.words("bookmarks", session.bookmarks)
       writer.column("done", session.done)
       writer.column("undone", session.undone)
+      writer.list("moments", session.moments) { writer, moment in
+        write(moment.point, to: &writer)
+        InterventionJSON.write(moment.anchor, to: &writer)
+      }
       writer.words("screen", session.screen)
     }
     return writer.finish()
@@ -50,10 +55,17 @@ public enum SessionFileJSON {
       }
     case .fork(let point, let intervention):
       writer.object("from") { write(point, to: &$0) }
-      writer.field("intervention", intervention)
+      InterventionJSON.write(intervention, to: &writer)
     }
     writer.field("tip", branch.tip)
     writer.field(hash: "state", branch.stateHash)
+    if let outcome = branch.outcome { writer.field("outcome", outcome) }
+    guard !branch.earlier.isEmpty else { return }
+    writer.list("earlier", branch.earlier) { writer, earlier in
+      writer.field("engine", earlier.engine)
+      if let outcome = earlier.outcome { writer.field("outcome", outcome) }
+      writer.field("steps", earlier.steps)
+    }
   }
 
   // MARK: Reading
@@ -63,7 +75,7 @@ public enum SessionFileJSON {
     bytes.count <= sizeLimit && JSONFields.schema(of: bytes)?.hasPrefix("headway.session/") == true
   }
 
-  /// Refuses what this version did not write.
+  /// Reads this format and the first one, which lacks only what running its branches once brings back.
   public static func read(_ bytes: [UInt8]) throws(RunFileJSON.Malformed) -> SavedSession {
     do {
       return try decode(JSONReader.read(bytes))
@@ -75,25 +87,25 @@ public enum SessionFileJSON {
   private static let schema = "headway.session/\(SavedSession.formatVersion)"
 
   private static func decode(_ document: JSONValue) throws(JSONError) -> SavedSession {
-    var fields = try JSONFields(document, schema: schema)
+    var fields = try JSONFields(document, schema: schema, earlier: ["headway.session/1"])
     let engine = try fields.string("engine")
     var graph = try JSONFields(fields.value("graph"))
     let file = try graph.string("file")
     let text = try graph.string("text")
+    let path = try graph.optional("path")?.string()
     try graph.finish()
     var place = try JSONFields(fields.value("at"))
     let point = try point(&place)
     let state = try place.hash("state")
     try place.finish()
-    let branches = try fields.list("branches")
+    let branches = try fields.objects("branches", branch)
     guard !branches.isEmpty else { throw JSONError(place: document.place, message: "a session has a branch") }
-    var read: [SavedSession.Branch] = []
-    for value in branches { read.append(try branch(value)) }
-    let session = SavedSession(
+    var session = SavedSession(
       engine: engine, file: file, graphText: text, seed: try fields.integer("seed", in: 0...UInt64.max),
-      logs: try fields.word("logs", of: LogChoice.self), branches: read, point: point, stateHash: state,
+      logs: try fields.word("logs", of: LogChoice.self), branches: branches, point: point, stateHash: state,
       bookmarks: try fields.strings("bookmarks"), done: try fields.strings("done"),
       undone: try fields.strings("undone"), screen: try fields.strings("screen"))
+    (session.designPath, session.moments) = (path, try fields.objects("moments", moment))
     try fields.finish()
     return session
   }
@@ -103,8 +115,17 @@ public enum SessionFileJSON {
       branch: try fields.integer("branch", in: 0...Int.max), step: try fields.integer("step", in: 0...Int.max))
   }
 
-  private static func branch(_ value: JSONValue) throws(JSONError) -> SavedSession.Branch {
-    var fields = try JSONFields(value)
+  private static func moment(_ fields: inout JSONFields) throws(JSONError) -> SavedSession.Moment {
+    SavedSession.Moment(point: try point(&fields), anchor: try InterventionJSON.anchor(fields.value("when")))
+  }
+
+  private static func outcome(_ fields: inout JSONFields) throws(JSONError) -> RunOutcome {
+    RunOutcome(
+      engine: try fields.string("engine"), outcome: try fields.optional("outcome")?.string(),
+      steps: try fields.integer("steps", in: 0...Int.max))
+  }
+
+  private static func branch(_ fields: inout JSONFields) throws(JSONError) -> SavedSession.Branch {
     let beginning: SavedSession.Beginning
     if let run = try fields.optional("run") {
       var run = try JSONFields(run)
@@ -114,13 +135,14 @@ public enum SessionFileJSON {
       try run.finish()
     } else {
       var origin = try JSONFields(fields.value("from"))
-      beginning = .fork(try point(&origin), try fields.string("intervention"))
+      beginning = .fork(try point(&origin), try InterventionJSON.intervention(&fields))
       try origin.finish()
     }
-    let branch = SavedSession.Branch(
+    var branch = SavedSession.Branch(
       name: try fields.string("name"), isDeleted: try fields.flag("deleted"), beginning: beginning,
       tip: try fields.integer("tip", in: 0...Int.max), stateHash: try fields.hash("state"))
-    try fields.finish()
+    branch.outcome = try fields.optional("outcome")?.string()
+    branch.earlier = try fields.objects("earlier", outcome)
     return branch
   }
 }

@@ -243,9 +243,9 @@ import Testing
   @Test func aRunThatDiffersSaysWhere() throws {
     let (folder, path) = try saved()
     let text = try folder.text(path)
-    let changes = [
-      ("election time-out", "election"), ("\"S-2\"", "\"C1\""), ("\"choices\": [\"", "\"choices\": [\"9"),
-    ]
+    let changes = [("election time-out", "election"), ("\"S-2\"", "\"C1\"")]
+    try folder.write("renumbered.json", text.replacing("\"choices\": [\"", with: "\"choices\": [\"9"))
+    #expect(try Program.run(["replay", "renumbered.json"], in: folder.url).status == 0, "its words still fit")
     for (good, bad) in changes {
       #expect(text.contains(good))
       try folder.write("other.json", text.replacing(good, with: bad))

@@ -23,17 +23,17 @@ import Testing
   ])
   func faultsReadBack(text: String) throws {
     let graph = try graph()
-    let read = try #require(Intervention(code: "fault 137501 \(text)", in: graph))
+    let read = try Intervention(reading: "fault 137501 \(text)", in: graph)
     guard case .fault(let fault) = read else { return }
     #expect(fault.text == text)
     #expect(fault.point == .at(SimInstant(microseconds: 137_501)))
-    #expect(Intervention(code: read.code, in: graph) == read)
-    let lasting = try #require(Intervention(code: "fault - \(text)", in: graph))
-    #expect(Intervention(code: lasting.code, in: graph) == lasting)
+    #expect((try? Intervention(reading: read.code, in: graph)) == read)
+    let lasting = try Intervention(reading: "fault - \(text)", in: graph)
+    #expect((try? Intervention(reading: lasting.code, in: graph)) == lasting)
   }
 
   @Test(arguments: ["", "fault", "fault - {crash: nobody, at: 1s}", "fault x {crash: pay, at: 1s}", "spell - abra"])
   func whatIsNoneIsRefused(code: String) throws {
-    #expect(Intervention(code: code, in: try graph()) == nil)
+    #expect((try? Intervention(reading: code, in: graph())) == nil)
   }
 }

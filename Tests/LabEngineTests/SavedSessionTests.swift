@@ -24,7 +24,7 @@ import Testing
   /// Does something a person could do, drawn by chance.
   private func act(on session: inout LabSession, _ chance: inout SeededGenerator) throws {
     let branch = Int.random(in: 0..<session.history.branches.count, using: &chance)
-    switch Int.random(in: 0..<9, using: &chance) {
+    switch Int.random(in: 0..<13, using: &chance) {
     case 0:
       let node = NodeID(Int.random(in: 0..<session.graph.nodes.count, using: &chance))
       let kind = [
@@ -46,6 +46,11 @@ import Testing
     case 5: session.undo()
     case 6: session.redo()
     case 7: session.switchBranch(to: branch)
+    case 8, 9:
+      let offers = [.next, .inputs, .faults].flatMap { session.offers($0).prefix(3) }.compactMap(\.intervention)
+      if let intervention = offers.randomElement(using: &chance) { session.intervene(intervention) }
+    case 10:
+      if let flight = session.moment.inFlight.last { session.intervene(.message(.drop, flight.code, text: "drop it")) }
     default: session.go(to: Int.random(in: 0...session.history.tip, using: &chance))
     }
   }
@@ -58,7 +63,7 @@ import Testing
     let graph = try #require(loaded.graph)
     var chance = SeededGenerator(seed: seed)
     var session = LabSession(graph, .calm(of: graph), RunOptions(seed: seed))
-    for _ in 0..<10 { try act(on: &session, &chance) }
+    for _ in 0..<16 { try act(on: &session, &chance) }
     let saved = session.saved(of: loaded, screen: ["focus=5"])
     var again = try LabSession(resuming: saved, of: graph)
     #expect(again.history == session.history)
@@ -73,7 +78,7 @@ import Testing
   }
 
   /// Method: what was saved is changed in one place each; no session may come of it.
-  @Test func whatRunsDifferentlyIsRefused() throws {
+  @Test func whatIsDamagedIsRefused() throws {
     let loaded = loaded()
     let graph = try #require(loaded.graph)
     var session = LabSession(graph, .calm(of: graph), RunOptions())
@@ -81,15 +86,14 @@ import Testing
     session.toggleBookmark()
     let saved = session.saved(of: loaded)
     let changes: [(inout SavedSession) -> Void] = [
-      { $0.seed += 1; $0.branches[0].stateHash ^= 1 }, { $0.branches[0].tip += 1 }, { $0.stateHash ^= 1 },
-      { $0.point.branch = 7 }, { $0.point.step = 100_000 }, { $0.bookmarks = ["9:1"] }, { $0.done = ["nonsense"] },
-      { $0.branches[0].beginning = .fork(LabPoint(branch: 0, step: 1), "fault - {crash: pay, at: 1s}") },
+      { $0.point.branch = 7 }, { $0.bookmarks = ["9:1"] }, { $0.done = ["nonsense"] },
+      { $0.branches[0].beginning = .fork(LabPoint(branch: 0, step: 1), SavedIntervention(code: "quiet")) },
       { $0.branches[0].beginning = .run(.single, faults: ["fault - {crash: nobody, at: 1s}"], choices: .none) },
     ]
     for change in changes {
       var changed = saved
       change(&changed)
-      #expect(throws: SavedSession.Mismatch.self) { try LabSession(resuming: changed, of: graph) }
+      #expect(throws: SavedSession.Damage.self) { try LabSession(resuming: changed, of: graph) }
     }
     _ = try LabSession(resuming: saved, of: graph)
   }

@@ -72,7 +72,9 @@ import Testing
     #expect(violation.steps.count > report.finding.depth)
 
     let run = try #require(BenchRunFile(report))
-    let replay = try run.order.replay(run.choices)
+    let renumbered = try run.order.replay(run.choices.map { $0 + 1 }, words: run.words)
+    #expect(run.difference(from: renumbered) == nil, "another version may count its choices otherwise")
+    let replay = try run.order.replay(run.choices, words: run.words)
     #expect(run.order.script == nil && run.difference(from: replay) == nil)
   }
 

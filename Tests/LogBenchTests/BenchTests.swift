@@ -46,7 +46,8 @@ import Testing
     let order = Self.order(.run, weakened: false)
     let report = try Self.report(order)
     #expect(try Self.report(order) == report)
-    let replayed = try Bench<PrimaryBackupBench>(order).replay(report.steps.map(\.choice))
+    let replayed = try Bench<PrimaryBackupBench>(order)
+      .replay(report.steps.map(\.choice), words: report.steps.map(\.words))
     #expect(replayed.isWhole && replayed.steps == report.steps)
   }
 

@@ -13,7 +13,12 @@ public enum RunToken {
 
   private static let prefix = "hw1."
 
-  public static func isToken(_ word: String) -> Bool { word.hasPrefix(prefix) }
+  /// True also for the token of a later format, `hw2.…`; false for a file that happens to be called `hw2.yaml`.
+  public static func isToken(_ word: String) -> Bool {
+    let parts = word.split(separator: ".")
+    let isLater = parts.count == 2 && word.hasPrefix("hw") && Int(parts[0].dropFirst(2)) != nil && parts[1].count > 32
+    return word.hasPrefix(prefix) || isLater
+  }
 
   /// The word for the bytes of a run file; nil where it would be longer than the limit.
   public static func text(of bytes: [UInt8]) -> String? {
@@ -30,6 +35,7 @@ public enum RunToken {
 
   /// The bytes of the run file that was shared.
   public static func bytes(of token: String) throws(Damaged) -> [UInt8] {
+    guard token.hasPrefix(prefix) else { throw Damaged(message: "a later version of headway made this token") }
     guard token.utf8.count <= 2 * limit, let packed = Base64.bytes(of: token.dropFirst(prefix.count)), packed.count > 7
     else { throw damaged }
     let numbers = packed.prefix(7).map { UInt32($0) }

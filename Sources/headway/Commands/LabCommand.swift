@@ -22,8 +22,8 @@ struct LabCommand: ParsableCommand {
         headway lab --run runs/checkout-DUP.json
         headway lab --resume
 
-      Everything is kept while you work: opened again, a design is as you left it, with every branch. A design that \
-      has changed since begins anew, and its last session stays.
+      Everything is kept while you work: opened again, a design is as you left it, with every branch. If the design \
+      has changed since, your branches run again on it, and the lab tells how each ends now.
 
       `headway keys` lists what the keys do.
       """)
@@ -95,7 +95,7 @@ struct LabCommand: ParsableCommand {
     let screen = try LabScreen(settings, usesColour: usesColour)
     // Its session file has to be free once the design changes: whoever goes back to this one goes on with it.
     var loop = loop(consume opening, path, screen)
-    try ending(of: &loop, path, screen).conclude(screen.terminal)
+    try ending(of: &loop, path, screen).conclude(screen)
   }
 
   /// The gallery, and whatever is opened from it.
@@ -106,7 +106,7 @@ struct LabCommand: ParsableCommand {
       if let left { return try reopened(path, after: left, screen) }
       return loop(try opening(path, announces: false), path, screen)
     }
-    try gallery.run().conclude(screen.terminal)
+    try gallery.run().conclude(screen)
   }
 
   /// What the files and the environment say, and over it the flags.
@@ -127,7 +127,7 @@ struct LabCommand: ParsableCommand {
     var selection: Edge.End?
   }
 
-  private func opening(_ path: String, announces: Bool) throws(CommandFailure) -> Opening {
+  private func opening(_ path: String, announces: Bool, takesOver: Bool = true) throws(CommandFailure) -> Opening {
     let kept = try SessionFile.recognised(path)
     if kept != nil, scenario != nil || !fault.isEmpty || !choose.isEmpty || step > 0 {
       throw CommandFailure(message: "a session has runs of its own: name its graph to add one", status: 64)
@@ -135,7 +135,7 @@ struct LabCommand: ParsableCommand {
     let request = if let kept { try RunRequest(session: kept, colour: color) } else { try request(path) }
     guard let graph = request.loaded.graph else { throw CommandFailure.cannot("this graph cannot be executed") }
     let selection = try selection(in: graph)
-    let lab = try computed(request, path, isKept: kept != nil, announces: announces)
+    let lab = try computed(request, path, isKept: kept != nil, announces: announces, takesOver: takesOver)
     return Opening(request: request, lab: lab, selection: selection)
   }
 
@@ -143,8 +143,8 @@ struct LabCommand: ParsableCommand {
   private func ending(of loop: inout LabLoop, _ path: String, _ screen: LabScreen) throws -> LabLoop.Ending {
     while true {
       let ending = loop.run()
+      screen.takeBack(from: loop)
       guard case .changed = ending else { return ending }
-      screen.settings = loop.settings
       do {
         loop = try reopened(path, after: loop, screen)
       } catch {
@@ -159,23 +159,19 @@ struct LabCommand: ParsableCommand {
     // What the flags asked for is among the branches by now, and may have another name in the new design.
     var again = self
     (again.step, again.focus, again.scenario, again.fault, again.choose) = (0, nil, nil, [], .none)
-    var opening = try again.opening(path, announces: false)
-    let sequels = opening.lab.takeOver(left)
-    var loop = loop(opening, path, screen, keepsBeginning: true)
-    let command = left.keeper.path.map { "headway lab \(quoted($0))" }
-    loop.handle(.redesigned(sequels, command: command))
-    return loop
+    var opening = try again.opening(path, announces: false, takesOver: false)
+    opening.lab.takeOver(left.session, screen: left.state.memory, keptIn: left.keeper?.path)
+    return loop(opening, path, screen)
   }
 
-  private func loop(
-    _ opening: Opening, _ path: String, _ screen: LabScreen, keepsBeginning: Bool = false
-  ) -> LabLoop {
+  private func loop(_ opening: Opening, _ path: String, _ screen: LabScreen) -> LabLoop {
     let loaded = opening.request.loaded
     let isFile = savedRun == nil && !SavedRuns.isSaved(path)
     let design = LabDesign(loaded: loaded, options: opening.request.options, path: isFile ? path : nil)
     var loop = LabLoop(
       session: opening.lab.session, design: design, terminal: screen.terminal, state: state(for: opening, screen),
-      keeper: SessionKeeper(loaded, in: opening.lab.file, keepsBeginning: keepsBeginning))
+      keeper: opening.lab.keeper)
+    if let news = opening.lab.news { loop.handle(news) }
     if let selection = opening.selection { loop.select(selection) }
     return loop
   }
@@ -209,20 +205,22 @@ struct LabCommand: ParsableCommand {
   }
 
   /// The run is done before the screen opens; a line says so, for a long one takes seconds.
-  private func computed(_ request: RunRequest, _ path: String, isKept: Bool, announces: Bool) throws(CommandFailure)
-    -> LabOpening
-  {
+  private func computed(
+    _ request: RunRequest, _ path: String, isKept: Bool, announces: Bool, takesOver: Bool
+  ) throws(CommandFailure) -> LabOpening {
     if announces {
       Console.write(Array("running \(GraphPaths.shown(request.loaded.file)) ...".utf8), to: STDERR_FILENO)
     }
     defer { if announces { Console.write(Array("\r\u{1B}[K".utf8), to: STDERR_FILENO) } }
     if isKept {
-      guard let file = try LabOpening.lock(path) else { throw .cannot("another lab has '\(path)' open") }
-      return try LabOpening.resume(file, request)
+      guard let opening = try LabOpening.resume(path, request, at: nil) else {
+        throw .cannot("another lab has '\(path)' open")
+      }
+      return opening
     }
     let namesRun = scenario != nil || !fault.isEmpty || !choose.isEmpty || step > 0 || SavedRuns.isSaved(path)
     return try LabOpening.open(
-      request, of: path, LabOpening.Wish(isFresh: fresh, namesRun: namesRun, step: step))
+      request, of: path, LabOpening.Wish(isFresh: fresh, takesOver: takesOver, namesRun: namesRun, step: step))
   }
 
   private func selection(in graph: Graph) throws(CommandFailure) -> Edge.End? {
@@ -249,10 +247,9 @@ struct LabCommand: ParsableCommand {
 
   private func state(for opening: Opening, _ screen: LabScreen) -> AppState {
     let (session, request) = (opening.lab.session, opening.request)
-    let isWhole = request.isWhole(session)
     return screen.state(
       of: session, file: request.loaded.file, seed: request.options.seed, recalling: opening.lab.screen,
-      notice: isWhole ? "the saved run was shortened; this is the whole of it" : opening.lab.notice)
+      notice: request.difference(in: session) ?? opening.lab.notice)
   }
 }
 

@@ -92,7 +92,7 @@ struct LearnCommand: ParsableCommand {
       screen.terminal.close()
       throw error
     }
-    try ending.conclude(screen.terminal)
+    try ending.conclude(screen)
     let isDone = try LearnFile()?.record(of: room.play.lesson.id)?.isDone ?? false
     let again = "`headway learn \(lesson ?? room.play.lesson.id)` goes on where you left"
     Console.message(isDone ? "this lesson is done; `headway learn` lists what comes next" : again)

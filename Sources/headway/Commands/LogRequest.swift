@@ -75,7 +75,7 @@ enum LogRequest {
   /// Does a saved run again. A file that asks for what the protocol does not have is refused by its name.
   static func replay(_ run: BenchRunFile, from path: String) throws(CommandFailure) -> BenchReplay {
     do {
-      return try run.order.replay(run.choices)
+      return try run.order.replay(run.choices, words: run.words)
     } catch {
       let failure = failure(error.complaint, run.order)
       throw .cannot("\(GraphPaths.shown(path)): \(failure.message ?? "it cannot be carried out")")

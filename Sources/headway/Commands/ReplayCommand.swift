@@ -14,7 +14,8 @@ struct ReplayCommand: ParsableCommand {
         headway replay crash.json
         headway replay hw1.…                     a run that somebody shared as a token (`headway export --to token`)
 
-      A saved run needs nothing but itself. Exit code 0: the same run; 1: it differs, and where.
+      A saved run needs nothing but itself. Exit code 0: the same run; 1: it differs, and where. A run of \
+      another version that takes another course here is made anew from its faults, and 0 means the same outcome.
       """)
 
   @Argument(help: ArgumentHelp("The saved run, or a token.", valueName: "run"), completion: .file())

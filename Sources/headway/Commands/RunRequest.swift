@@ -10,10 +10,9 @@ struct RunRequest {
   let loaded: LoadedGraph
   let plan: RunPlan
   let options: RunOptions
-  /// The state that a saved run ended in; nil for a graph file.
-  let finalState: UInt64?
-  /// What a saved run shows; empty for a graph file.
-  private let outcome: [AnomalyCode]
+  /// Nil for a graph file.
+  private var saved: RunFile?
+  var isSavedRun: Bool { saved != nil }
   /// Whether the whole run will do where a saved one was shortened to what matters of it.
   var acceptsWhole = false
 
@@ -26,44 +25,35 @@ struct RunRequest {
     case .unreadable(let report):
       throw Self.refusal(report, colour)
     case .text(let bytes, let file):
-      try self.init(Lab.load(bytes, file: file), scenario, faults, choices, as: "--fault", options, colour)
+      let loaded = Lab.load(bytes, file: file)
+      let request = Lab.plan(loaded, scenario: scenario, faults: faults, choices: choices, as: "--fault")
+      try self.init(loaded, request, scenario: scenario, options, colour)
     }
   }
 
   /// A saved run, from itself alone.
   init(saved path: String, colour: ColourChoice) throws(CommandFailure) {
     let run = try SavedRuns.read(path)
-    let request = try RunRequest(
-      Lab.load(Array(run.graphText.utf8), file: run.file), nil, run.faults, run.choices, as: "faults",
-      RunOptions(seed: run.seed, logs: run.logs), colour)
-    var plan = request.plan
-    plan.name = run.scenario
-    if let graph = request.loaded.graph { plan.load = run.load.load(in: graph) }
-    loaded = request.loaded
-    self.plan = plan
-    options = request.options
-    finalState = run.hashes.final
-    outcome = run.expected.outcome
+    let loaded = Lab.load(Array(run.graphText.utf8), file: run.file)
+    try self.init(loaded, Lab.plan(of: run, in: loaded), RunOptions(seed: run.seed, logs: run.logs), colour)
+    saved = run
   }
 
   /// The design of a saved session, from itself alone.
   init(session: SavedSession, colour: ColourChoice) throws(CommandFailure) {
-    try self.init(
-      Lab.load(Array(session.graphText.utf8), file: session.file), nil, [], .none, as: "faults",
-      RunOptions(seed: session.seed, logs: session.logs), colour)
+    let loaded = session.design
+    try self.init(loaded, Lab.plan(loaded, scenario: nil, faults: [], as: "faults"), session.options, colour)
   }
 
   private init(
-    _ loaded: LoadedGraph, _ scenario: String?, _ faults: [String], _ choices: ForcedChoices, as argument: String,
-    _ options: RunOptions, _ colour: ColourChoice
+    _ loaded: LoadedGraph, _ request: PlanRequest, scenario: String? = nil, _ options: RunOptions,
+    _ colour: ColourChoice
   ) throws(CommandFailure) {
-    switch Lab.plan(loaded, scenario: scenario, faults: faults, choices: choices, as: argument) {
+    switch request {
     case .plan(let plan):
       self.loaded = loaded
       self.plan = plan
       self.options = options
-      finalState = nil
-      outcome = []
     case .mistakes(let mistakes):
       var report = Lab.report(on: loaded)
       // A graph that cannot be executed has no faults to be wrong: the mistakes are its own.
@@ -81,16 +71,19 @@ struct RunRequest {
     guard let graph = loaded.graph else { throw CommandFailure.cannot("'\(path)' cannot be executed") }
     var session = LabSession(graph, plan, options, sources: PlaceSources(loaded))
     try start(in: &session, of: path)
+    // The lab says it on its screen.
+    if !acceptsWhole, let difference = difference(in: session) { Console.message("note: \(Notes.oneLine(difference))") }
     return session
   }
 
   /// Shows the run on a branch of its own, at its start; one that the session has already is not made again.
   func start(in session: inout LabSession, of path: String) throws(CommandFailure) {
-    session.start(plan)
-    guard let finalState else { return }
+    session.start(plan, doing: saved?.byHand?.interventions ?? [])
+    guard let saved else { return }
     session.go(to: session.history.tip)
-    // A session runs the plan anew; showing another run than the saved one would be a lie.
-    guard session.moment.stateHash == finalState || acceptsWhole && shows(outcome, session.history) else {
+    // A session runs the plan anew; showing another run than the saved one without a word would be a lie.
+    let isWhole = acceptsWhole && shows(saved.expected.outcome, session.history)
+    guard session.moment.stateHash == saved.hashes.final || isWhole || isOutdated(saved) else {
       throw CommandFailure.cannot(
         """
         its faults alone do not lead to this very run: it was shortened, or led by hand; \
@@ -105,10 +98,17 @@ struct RunRequest {
     return !codes.isEmpty && codes.allSatisfy { seen.contains($0.rawValue) }
   }
 
-  /// True for a session that shows more than was saved.
-  func isWhole(_ session: LabSession) -> Bool {
-    guard acceptsWhole, let finalState else { return false }
-    return session.moment(at: LabPoint(branch: session.point.branch, step: session.history.tip)).stateHash != finalState
+  /// True for a run of another version whose actions do not fit this one.
+  private func isOutdated(_ run: RunFile) -> Bool { Lab.replay(run).replay?.rerun != nil }
+
+  /// How the run that a session shows differs from the saved one; nil where it does not.
+  func difference(in session: LabSession) -> String? {
+    let branch = session.history.branches[session.point.branch]
+    let end = LabPoint(branch: session.point.branch, step: branch.tip)
+    guard let saved, session.moment(at: end).stateHash != saved.hashes.final else { return nil }
+    guard isOutdated(saved) else { return "the saved run was shortened; this is the whole of it" }
+    return
+      "the saved run was \(saved.outcome.words), and is \(RunOutcome(codes: branch.codes, steps: branch.tip).words)"
   }
 
   static func unknownScenario(_ wanted: String, among known: [String]) -> CommandFailure {

@@ -120,6 +120,17 @@ final class SessionFile {
     return try read(path)
   }
 
+  /// Replaces what another version wrote. That stays beside it, and the session does not become the one used last.
+  func migrate(to session: SavedSession) throws(OutputFile.Failure) {
+    var status = stat()
+    let backup = "\(path).before-\(version)"
+    guard stat(path, &status) == 0, let old = try? InputFile.read(path, limit: SessionFileJSON.sizeLimit)
+    else { return }
+    if !GraphPaths.exists(backup) { try OutputFile(backup).write(old) }
+    try OutputFile(path).write(SessionFileJSON.bytes(of: session))
+    utimensat(AT_FDCWD, path, [status.st_atim, status.st_mtim], 0)
+  }
+
   /// Writes what has changed since the last time.
   ///
   /// - Parameter keepsBeginning: false for a first session that is only what there was to begin with.

@@ -110,7 +110,7 @@ struct GalleryLoop {
       while case .changed = ending {
         var lab = try open(entry.path, left)
         ending = lab.run()
-        screen.settings = lab.settings
+        screen.takeBack(from: lab)
         left = lab
       }
       guard case .quit = ending else { return ending }

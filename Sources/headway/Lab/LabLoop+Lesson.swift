@@ -14,7 +14,7 @@ extension LabLoop {
     self.init(
       session: practice.session,
       design: LabDesign(loaded: practice.design, options: practice.options, path: room.designPath),
-      terminal: screen.terminal, state: state, keeper: room.keeper ?? SessionKeeper(practice.design, in: nil))
+      terminal: screen.terminal, state: state, keeper: room.keeper)
     self.room = room
     if let place = practice.selection { select(place) }
     handle(room.news)
@@ -102,7 +102,7 @@ extension LabLoop {
     while true {
       var loop = LabLoop(room, on: screen)
       let ending = loop.run()
-      screen.settings = loop.settings
+      screen.takeBack(from: loop)
       guard case .changed = ending, let left = loop.room else { return ending }
       room = left
       room.screen = loop.state.memory

@@ -16,8 +16,9 @@ struct LabLoop {
     case interrupted
 
     /// Gives the terminal back, and ends the program as the person did.
-    func conclude(_ terminal: Terminal) throws(CommandFailure) {
-      terminal.close()
+    func conclude(_ screen: LabScreen) throws(CommandFailure) {
+      screen.terminal.close()
+      for loss in screen.losses { Console.message("warning: \(loss)") }
       switch self {
       case .quit, .changed: return
       case .quitKeeping(let lines): Console.write(Array((lines.joined(separator: "\n") + "\n").utf8), to: STDOUT_FILENO)
@@ -38,7 +39,8 @@ struct LabLoop {
   /// Nil for a lab without one.
   private var file: DesignFile?
   var state: AppState
-  private(set) var keeper: SessionKeeper
+  /// Nil for a lesson of which nothing can be kept.
+  private(set) var keeper: SessionKeeper?
   var ending: Ending?
   private var clicks = ClickPace()
   private var question = UnreadQuestion()
@@ -46,7 +48,7 @@ struct LabLoop {
   var settings: Settings { state.settings }
 
   init(
-    session: LabSession, design: LabDesign, terminal: Terminal, state: AppState, keeper: SessionKeeper
+    session: LabSession, design: LabDesign, terminal: Terminal, state: AppState, keeper: SessionKeeper?
   ) {
     self.session = session
     self.design = design
@@ -100,9 +102,10 @@ struct LabLoop {
 
   private mutating func keep() {
     let isPlaying = state.playback.isPlaying && ending == nil
-    let trouble = keeper.keep(session, screen: state.memory, now: Self.milliseconds(), isPlaying: isPlaying)
-    if let trouble { state.notice = trouble }
-    do throws(CommandFailure) { try room?.keepPlace() } catch { state.notice = error.message ?? "" }
+    keeper?.keep(session, screen: state.memory, now: Self.milliseconds(), isPlaying: isPlaying)
+    room?.keepPlace()
+    let trouble = keeper?.trouble ?? room?.trouble
+    if trouble != state.storageTrouble { handle(.storage(trouble: trouble)) }
   }
 
   /// Whether somebody else has written the design. That is looked at when there is something to do anyway: an idle lab

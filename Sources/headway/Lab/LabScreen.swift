@@ -10,6 +10,8 @@ final class LabScreen {
   let terminal: Terminal
   var settings: Settings
   let keys: KeyMap
+  /// What labs could not keep when they were left, to be said once more when the screen is gone.
+  private(set) var losses: [String] = []
 
   init(_ settings: Settings, usesColour: Bool) throws(CommandFailure) {
     do {
@@ -22,6 +24,11 @@ final class LabScreen {
     // Settings that contradict each other were told when they were read.
     keys = (try? settings.keyMap().get()) ?? KeyMap()
     terminal.setMouse(settings.isMouseOn)
+  }
+
+  func takeBack(from lab: LabLoop) {
+    settings = lab.settings
+    if let loss = lab.state.storageTrouble, !losses.contains(loss) { losses.append(loss) }
   }
 
   /// Characters that the locale cannot encode would come out as question marks, whatever was asked for.

@@ -16,6 +16,10 @@ struct LessonRoom {
   private(set) var designPath: String?
   /// What the learner has to know, in a few words; may be empty.
   private(set) var notice = ""
+  /// Why the design, or how far the learner is, is not on the disk.
+  var trouble: String? { designTrouble ?? placeTrouble }
+  private var designTrouble: String?
+  private var placeTrouble: String?
   /// How the lab looked when it was left.
   var screen: [String] = []
   /// What the lab is told when it opens.
@@ -56,7 +60,7 @@ struct LessonRoom {
     if let record, record.contentHash != 0, old == nil, !isFresh {
       notice = "this lesson has changed since you were here: it begins anew"
     }
-    if let trouble { notice = trouble }
+    designTrouble = trouble
     if old == nil {
       try beginStep()
     } else if opening.lab?.isResumed == false {
@@ -77,11 +81,9 @@ struct LessonRoom {
     }
     try refuseMistakes(in: path)
     let request = try RunRequest(graph: path, scenario: nil, faults: [], choices: .none, RunOptions(), colour: .auto)
-    let opening = try LabOpening.open(request, of: path, LabOpening.Wish(isFresh: isFresh))
-    return (
-      Practice(request.loaded, request.options, opening.session),
-      SessionKeeper(request.loaded, in: opening.file, keepsBeginning: true), opening
-    )
+    var opening = try LabOpening.open(request, of: path, LabOpening.Wish(isFresh: isFresh))
+    opening.keeper.keepsBeginning = true
+    return (Practice(request.loaded, request.options, opening.session), opening.keeper, opening)
   }
 
   /// The learner may have left a mistake in the copy. It is theirs: nothing is written over it.
@@ -237,37 +239,31 @@ struct LessonRoom {
   private mutating func keepDesign(at path: String) {
     do throws(CommandFailure) { try Self.write(Array(practice.design.text.utf8), to: path) } catch {
       (designPath, keeper) = (nil, nil)
-      notice = "nothing more of this lesson is kept: \(error.message ?? path)"
+      designTrouble = "nothing more of this lesson is kept: \(error.message ?? path)"
     }
   }
 
   /// Another design has a session of its own.
   private mutating func newSession() {
-    guard let designPath, let folder = SessionFolder() else { return }
-    do throws(OutputFile.Failure) {
-      let key = practice.design.sessionKey(practice.options)
-      let file = try folder.newFile(stem: GraphPaths.stem(of: designPath), key: key)
-      keeper = SessionKeeper(practice.design, in: file, keepsBeginning: true)
-    } catch {
-      // The old one is about another design.
-      keeper = nil
-      notice = "this session is not kept: \(error.message)"
-    }
+    guard let designPath else { return }
+    keeper = SessionKeeper(practice.design, at: designPath)
+    keeper?.keepsBeginning = true
   }
 
   private mutating func keep() {
-    if let trouble = keeper?.keep(practice.session, screen: screen, now: 0, isPlaying: false) { notice = trouble }
-    do throws(CommandFailure) { try keepPlace() } catch {
-      if notice.isEmpty { notice = error.message ?? "" }
-    }
+    keeper?.keep(practice.session, screen: screen, now: 0, isPlaying: false)
+    keepPlace()
   }
 
   /// Keeps how far the learner is, if that has changed. The session comes first: the step began on one of its branches.
-  mutating func keepPlace() throws(CommandFailure) {
+  mutating func keepPlace() {
     let (play, record) = (play, play.record(after: kept))
     guard record != kept else { return }
-    // Once: whoever cannot keep it is told, and goes on.
-    kept = record
-    try file?.update(play.lesson.id) { play.record(after: $0) }
+    do throws(CommandFailure) {
+      try file?.update(play.lesson.id) { play.record(after: $0) }
+      (kept, placeTrouble) = (record, nil)
+    } catch {
+      placeTrouble = error.message
+    }
   }
 }

@@ -45,6 +45,7 @@ struct PlainLesson {
     if play.position == 0 { say("Type what to do; `help` lists it, `quit` leaves.") }
     tellStep()
     while true {
+      if let trouble = room.keeper?.trouble ?? room.trouble { say("Note: \(trouble)") }
       if Console.isTerminal(STDIN_FILENO) { Console.write(Array("> ".utf8), to: STDOUT_FILENO) }
       guard Console.hasReader(), let line = readLine() else { return }
       if let signal = Interruption.signal { throw .verdict(128 + signal) }

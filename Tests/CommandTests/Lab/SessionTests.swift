@@ -83,40 +83,74 @@ import Testing
     #expect(bench.files().count == 2)
   }
 
-  /// Method: the design is changed, then its session is made one of another version, then it is broken. Each time the
-  /// lab begins anew and says so, and the old file stays as it is.
-  @Test func whatCannotGoOnIsKeptAndTold() throws {
+  /// Method: a branch and a bookmark; then, while no lab is open, a comment is added, and then a node. A file of the
+  /// same name in another folder is another design.
+  @Test func aSessionOutlivesChangesOfItsDesign() throws {
     let bench = try Bench()
-    let first = try bench.open([bench.graph])
-    try first.wait(for: "step 0/")
-    first.type("...")
-    try first.wait(for: "step 3/")
+    let first = try bench.open([bench.graph, "--focus", "pay", "--step", "12"])
+    try first.wait(for: "step 12/")
+    first.type("fc")
+    try first.wait(for: "crash-pay")
+    first.type("b")
     try quit(first)
     let name = try #require(bench.files().first)
     let kept = try bench.folder.text("state/headway/sessions/" + name)
 
-    try bench.folder.write("naive.yaml", Designs.naive + "# changed\n")
-    let changed = try bench.open([bench.graph])
-    try changed.wait(for: "the design has changed; its last session is kept")
-    #expect(changed.screen.text.contains("step 0/"))
-    try quit(changed)
-    #expect(changed.text.contains("headway lab '\(bench.sessions)/\(name)'"))
-    #expect(try bench.folder.text("state/headway/sessions/" + name) == kept)
-    let old = try bench.open([bench.sessions + "/" + name])
-    try old.wait(for: "step 3/")
-    try quit(old)
+    try bench.folder.write("naive.yaml", "# A comment.\n" + Designs.naive)
+    let commented = try bench.open([bench.graph])
+    try commented.wait(for: "back at step 12 of crash-pay, as you left it")
+    try quit(commented)
 
-    try bench.folder.write("naive.yaml", Designs.naive)
-    let version = "\"engine\": \"\(RunFile.engineVersion)\""
-    for text in [kept.replacingOccurrences(of: version, with: "\"engine\": \"0.0.1\""), String(kept.dropLast(40))] {
-      #expect(text != kept)
-      try bench.folder.write("state/headway/sessions/" + name, text)
-      let terminal = try bench.open([bench.graph])
-      try terminal.wait(for: "the last session cannot be gone on with, and is kept")
-      #expect(terminal.screen.text.contains("step 0/"))
-      try quit(terminal)
-      #expect(try bench.folder.text("state/headway/sessions/" + name) == text)
-    }
+    let grown = Designs.naive.replacing("nodes:\n", with: "nodes:\n  audit: {do: [{write: entry}]}\n")
+    let stranger = try bench.open([try bench.folder.write("other/naive.yaml", grown)])
+    try stranger.wait(for: "step 0/")
+    try quit(stranger)
+
+    try bench.folder.write("naive.yaml", grown)
+    let changed = try bench.open([bench.graph])
+    try changed.wait(for: "Your branches on the changed design")
+    changed.type("2'")
+    try changed.wait(for: "step 12 of crash-pay")
+    #expect(try bench.folder.text("state/headway/sessions/" + name) == kept)
+    try bench.open([bench.sessions + "/" + name]).wait(for: "step 12/")
+  }
+
+  /// Method: the file is cut off, and then made one of a version in which its run ended otherwise.
+  @Test func whatIsNotAsItWasLeftIsKeptAndTold() throws {
+    let bench = try Bench()
+    let first = try bench.open([bench.graph])
+    try first.wait(for: "step 0/")
+    first.type("...")
+    try quit(first)
+    let path = "state/headway/sessions/" + (try #require(bench.files().first))
+    let kept = try bench.folder.text(path)
+
+    try bench.folder.write(path, String(kept.dropLast(40)))
+    let damaged = try bench.open([bench.graph])
+    try damaged.wait(for: "the last session cannot be gone on with, and is kept")
+    #expect(damaged.screen.text.contains("step 0/"))
+    try quit(damaged)
+    #expect(try bench.folder.text(path) == kept.dropLast(40))
+
+    let older = kept.replacing(RunFile.engineVersion, with: "0.0.1").replacing("\"clean\"", with: "\"LOST order\"")
+    try bench.folder.write(path, older)
+    let upgraded = try bench.open([bench.graph])
+    try upgraded.wait(for: "steps with 0.0.1, now clean")
+    #expect(try bench.folder.text("\(path).before-\(RunFile.engineVersion)") == older)
+    #expect(try bench.folder.text(path).contains("LOST order"))
+  }
+
+  /// Method: a file stands where the state folder should be, and is taken away while the lab is open.
+  @Test func troubleIsToldUntilItIsOver() throws {
+    let bench = try Bench()
+    try bench.folder.write("state", "")
+    let terminal = try bench.open([bench.graph])
+    try terminal.wait(for: "this session is not kept")
+    try FileManager.default.removeItem(atPath: bench.state)
+    terminal.type(".")
+    try terminal.wait(for: "everything is kept again")
+    try quit(terminal)
+    #expect(bench.files().count == 1 && !terminal.text.contains("warning:"))
   }
 
   /// Method: two labs on one design at the same time; each keeps a session of its own.
@@ -143,13 +177,17 @@ import Testing
     try terminal.wait(for: "this session is not kept")
     terminal.type(".")
     try terminal.wait(for: "step 1/")
+    try terminal.wait(for: "this session is not kept")
     try quit(terminal)
+    #expect(terminal.text.contains("warning: this session is not kept"))
   }
 
   /// Method: a session with everything that it can hold is written and read again.
   @Test func sessionsReadBack() throws {
     let point = LabPoint(branch: 0, step: 12)
-    let session = SavedSession(
+    let anchor = Anchor(landmark: "pay crashes", nth: 2, delay: .seconds(1), actions: 3, instant: .distantFuture)
+    let done = SavedIntervention(code: "next sync 3: it", action: "sync pay #1", anchor: anchor)
+    var session = SavedSession(
       file: "a.yaml", graphText: "name: a\n\"x\"", seed: .max, logs: .ideal,
       branches: [
         SavedSession.Branch(
@@ -158,10 +196,13 @@ import Testing
             NamedLoad(count: 3, every: .milliseconds(1), same: ["id"]), faults: ["fault - {}"], choices: .none),
           tip: 40, stateHash: 1),
         SavedSession.Branch(
-          name: "é \u{1B}", isDeleted: false, beginning: .fork(point, "fault 5 {crash: pay}"), tip: 50,
+          name: "é \u{1B}", isDeleted: false, beginning: .fork(point, done), tip: 50,
           stateHash: .max),
       ], point: point, stateHash: 7, bookmarks: ["0:3"], done: ["0:12", "0:3 name 1 x"], undone: ["1:1"],
       screen: ["focus=5", "list"])
+    (session.designPath, session.moments) = ("/a.yaml", [SavedSession.Moment(point: point, anchor: anchor)])
+    session.branches[1].outcome = "clean"
+    session.branches[1].earlier = [RunOutcome(outcome: nil, steps: 1), RunOutcome(outcome: "DUP charge", steps: 2)]
     let bytes = SessionFileJSON.bytes(of: session)
     #expect(SessionFileJSON.recognises(bytes))
     #expect(try SessionFileJSON.read(bytes) == session)

@@ -1,0 +1,76 @@
+import ClusterModel
+import GraphNodes
+import LabWorld
+import MachineContract
+import Primitives
+import ProgressGraph
+
+/// Actions in the names of the design, where `ActionCode` has one engine's numbers: `deliver request shop -> pay #1`,
+/// `fire timeout shop #2`. The number counts among those that are called the same.
+///
+/// Saved sessions and runs hold these words: none may change.
+struct ActionName {
+  let deployment: Deployment
+  let cluster: Cluster<LabMachine>
+
+  /// One name for each, no two the same.
+  func names(of actions: [Action<LabMachine>]) -> [String] { Self.numbered(actions.map(words)) }
+
+  static func numbered(_ names: [String]) -> [String] {
+    var counts: [String: Int] = [:]
+    return names.map { words in
+      let nth = counts[words, default: 0] + 1
+      counts[words] = nth
+      return "\(words) #\(nth)"
+    }
+  }
+
+  private func words(for action: Action<LabMachine>) -> String {
+    switch action {
+    case .deliver(let id): "deliver \(message(id))"
+    case .drop(let id): "drop \(message(id))"
+    case .duplicate(let id): "duplicate \(message(id))"
+    case .fire(let machine, let timer): "fire \(kind(of: timer)) \(name(machine))"
+    case .choose(let machine, _, let option): "choose \(option + 1) \(name(machine))"
+    case .completeWrite(let machine): "sync \(name(machine))"
+    case .crash(let machine, _): "crash \(name(machine))"
+    case .restart(let machine): "restart \(name(machine))"
+    case .pause(let machine): "pause \(name(machine))"
+    case .resume(let machine): "resume \(name(machine))"
+    case .refuse(let machine): "refuse \(name(machine))"
+    case .accept(let machine): "accept \(name(machine))"
+    case .sever(let from, let to): "sever \(name(from)) -> \(name(to))"
+    case .heal(let from, let to): "heal \(name(from)) -> \(name(to))"
+    case .invoke(let machine, .trigger): "trigger \(name(machine))"
+    case .invoke(let machine, .tick): "tick \(name(machine))"
+    case .invoke(let machine, .poison): "poison \(name(machine))"
+    case .invoke(let machine, .storeTwice): "twice \(name(machine))"
+    case .invoke(let machine, .signal(let signal)):
+      "signal \(deployment.graph[signal.name]) \(name(machine)) for \(RootNumber(signal.root).ordinal)"
+    }
+  }
+
+  private func name(_ machine: MachineID) -> String { deployment.name(of: machine) }
+
+  private func message(_ id: EnvelopeID) -> String {
+    cluster[id].map { "\($0.message.kind.rawValue) \(name($0.from)) -> \(name($0.to))" } ?? "nothing"
+  }
+
+  private func kind(of timer: LabTimer) -> String {
+    switch timer {
+    case .node(.unit): "work"
+    case .node(.timeout): "timeout"
+    case .node(.runtime): "max_runtime"
+    case .node(.alarm): "wait"
+    case .node(.tick): "tick"
+    case .node(.memory): "dedup_window"
+    case .node(.checkpoint): "checkpoint"
+    case .node(.restartJob): "restart"
+    case .node(.resend), .node(.relay), .node(.subscription), .front(.parking): "resend"
+    case .front(.lease): "lease"
+    case .front(.visible): "delay"
+    case .front(.retention): "retention"
+    case .node(.log), .front(.log), .raft, .kafka, .bookkeeper, .multipaxos, .virtualLog, .ideal: "log"
+    }
+  }
+}

@@ -1,0 +1,105 @@
+import ClusterModel
+import GraphNodes
+import LabWorld
+import Primitives
+import ProgressGraph
+import Simulation
+
+/// What a person did to a run, so that it can be done again in another engine, or to another design.
+public struct SavedIntervention: Equatable, Sendable {
+  /// `Intervention.code`. Its numbers of messages and timers are those of the engine that wrote it.
+  public var code: String
+  /// What those numbers mean (`ActionName`). Nil where it has none, and in `headway.session/1`.
+  public var action: String?
+  /// When it was done. Nil in `headway.session/1`.
+  public var anchor: Anchor?
+
+  public init(code: String, action: String? = nil, anchor: Anchor? = nil) {
+    (self.code, self.action, self.anchor) = (code, action, anchor)
+  }
+}
+
+/// Why something that a person did cannot be done again.
+struct Obstacle: Error {
+  let reason: String
+}
+
+extension SavedIntervention {
+  /// - Parameter track: the run just before it is done.
+  init(_ intervention: Intervention, on track: LabTrack, at anchor: Anchor) {
+    let action = track.targets(of: intervention).first { $0.aimed == intervention }?.name
+    self.init(code: intervention.code, action: action, anchor: anchor)
+  }
+
+  /// The same in a run where instants, messages and timers have other numbers.
+  ///
+  /// - Parameter track: that run at the same moment.
+  func intervention(on track: LabTrack) throws(Obstacle) -> Intervention {
+    let graph = track.execution.deployment.graph
+    let saved = try Intervention(reading: code, in: graph)
+    let now = track.execution.simulator.now
+    if case .fault(var fault) = saved, case .at(let due) = fault.point, let then = anchor?.instant, then <= due,
+      then != now
+    {
+      fault.point = .at(now + (due - then))
+      fault.text = FaultText(graph: graph).text(of: fault)
+      return .fault(fault)
+    }
+    guard let action else { return saved }
+    guard let target = track.targets(of: saved).first(where: { $0.name == action }) else {
+      throw Obstacle(reason: "\(saved.text): this is not possible there any more")
+    }
+    return target.aimed
+  }
+}
+
+extension LabTrack {
+  /// Everything that an intervention of this kind could be aimed at now; nothing for one that names its own place.
+  fileprivate func targets(of intervention: Intervention) -> [(name: String, aimed: Intervention)] {
+    let cluster = execution.simulator.cluster
+    let targets: [(action: Action<LabMachine>, aimed: Intervention)]
+    switch intervention {
+    case .message(let fault, _, let text):
+      targets = cluster.inFlight.map(\.id).sorted { $0.serial < $1.serial }
+        .map { (.deliver($0), .message(fault, ActionCode.text(of: $0), text: text)) }
+    case .next(_, let text):
+      targets = execution.simulator.upcoming.map(\.action)
+        .map { ($0, .next(ActionCode.text(of: $0, in: cluster), text: text)) }
+    case .input(_, let text):
+      targets = OfferReader(deployment: execution.deployment, track: self).offers(.inputs).compactMap { offer in
+        guard case .input(let code, _)? = offer.intervention else { return nil }
+        return ActionCode.action(code, in: cluster).map { ($0, .input(code, text: text)) }
+      }
+    case .withdraw(_, let text): return pendingFaults.map { ($0.name, .withdraw($0.position, text: text)) }
+    case .fault, .heal, .healAll, .quiet, .skipped: return []
+    }
+    let names = ActionName(deployment: execution.deployment, cluster: cluster).names(of: targets.map(\.action))
+    return zip(names, targets).map { ($0, $1.aimed) }
+  }
+
+  /// Named without their instants, which move with the moment at which they were planned.
+  private var pendingFaults: [(name: String, position: Int)] {
+    let positions = execution.pendingFaults
+    let names = positions.map { position in
+      var fault = execution.faults[position]
+      if case .at = fault.point { fault.point = .at(.start) }
+      return FaultText(graph: execution.deployment.graph).text(of: fault)
+    }
+    return Array(zip(ActionName.numbered(names), positions))
+  }
+}
+
+extension LabBranch {
+  /// The step of this branch at which something is done again; never before the branch began.
+  func step(for anchor: Anchor) -> Int { max(origin?.step ?? 0, chronology.step(of: anchor)) }
+
+  /// What is to be done at this step to do the same again.
+  func intervention(like saved: SavedIntervention, at step: Int) throws(Obstacle) -> Intervention {
+    var track = track(at: step, from: nil)
+    let intervention = try saved.intervention(on: track)
+    guard track.apply(intervention) else {
+      throw Obstacle(reason: "\(intervention.text) has no meaning there any more")
+    }
+    return intervention
+  }
+}

@@ -1,0 +1,38 @@
+import LabEngine
+import Primitives
+
+/// What a person did, and when, as saved sessions and saved runs both hold it.
+enum InterventionJSON {
+  static func write(_ saved: SavedIntervention, to writer: inout JSONWriter) {
+    writer.field("intervention", saved.code)
+    if let action = saved.action { writer.field("action", action) }
+    if let anchor = saved.anchor { write(anchor, to: &writer) }
+  }
+
+  static func write(_ anchor: Anchor, to writer: inout JSONWriter) {
+    writer.object("when") { writer in
+      if let landmark = anchor.landmark { writer.field("after", landmark) }
+      writer.field("nth", anchor.nth)
+      writer.field("laterMicroseconds", Int(anchor.delay.microseconds))
+      writer.field("actions", anchor.actions)
+      writer.field("atMicroseconds", Int(anchor.instant.microseconds))
+    }
+  }
+
+  static func intervention(_ fields: inout JSONFields) throws(JSONError) -> SavedIntervention {
+    SavedIntervention(
+      code: try fields.string("intervention"), action: try fields.optional("action")?.string(),
+      anchor: try fields.optional("when").map(anchor))
+  }
+
+  static func anchor(_ value: JSONValue) throws(JSONError) -> Anchor {
+    var fields = try JSONFields(value)
+    let anchor = Anchor(
+      landmark: try fields.optional("after")?.string(), nth: try fields.integer("nth", in: 1...Int.max),
+      delay: SimDuration(microseconds: try fields.integer("laterMicroseconds", in: 0...Int64.max)),
+      actions: try fields.integer("actions", in: 0...Int.max),
+      instant: SimInstant(microseconds: try fields.integer("atMicroseconds", in: 0...Int64.max)))
+    try fields.finish()
+    return anchor
+  }
+}

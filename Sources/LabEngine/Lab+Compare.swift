@@ -40,7 +40,7 @@ extension Lab {
     // One unreadable design leaves nothing to hold the others against.
     guard designs.count == loaded.count else { return .comparison(comparison) }
     for position in designs.indices { comparison.designs[position].weakened = designs[position].weakenedLogs }
-    switch rows(faults, designs) {
+    switch rows(faults, designs, labels: comparison.designs.labels()) {
     case .failure(let refusal): return refusal.result
     case .success(let rows): comparison.rows = rows
     }
@@ -92,7 +92,9 @@ extension Lab {
     let result: ComparisonResult
   }
 
-  private static func rows(_ faults: ComparedFaults, _ designs: [Deployment]) -> Result<[ComparisonRow], Refusal> {
+  private static func rows(
+    _ faults: ComparedFaults, _ designs: [Deployment], labels: [String]
+  ) -> Result<[ComparisonRow], Refusal> {
     // One load for all: that of the first design which cares for the order of its triggers.
     let loads = designs.map { NamedLoad($0.graph.usualLoad, in: $0.graph) }
     let usual = loads.first { $0 != .single } ?? .single
@@ -108,9 +110,9 @@ extension Lab {
       if let wanted, !known.contains(where: { $0.name == wanted }) {
         return .failure(Refusal(result: .unknownScenario(known: known.map(\.name))))
       }
-      for design in designs {
+      for (design, label) in zip(designs, labels) {
         for scenario in design.graph.scenarios where wanted == nil || scenario.name == wanted {
-          add(scenario, of: design.graph, to: &rows)
+          add(scenario, of: design.graph, label: label, to: &rows)
         }
       }
     }
@@ -119,12 +121,12 @@ extension Lab {
 
   /// Adds the scenario's faults, unless they are there already. Where two designs mean different faults by one name,
   /// the later one is told apart by its design.
-  private static func add(_ scenario: Scenario, of graph: Graph, to rows: inout [ComparisonRow]) {
+  private static func add(_ scenario: Scenario, of graph: Graph, label: String, to rows: inout [ComparisonRow]) {
     let texts = scenario.faults.map(\.text)
     let load = NamedLoad(scenario.load, in: graph)
     if rows.contains(where: { $0.faults == texts && $0.load == load }) { return }
     let isTaken = rows.contains { $0.name == scenario.name }
-    let name = isTaken ? "\(scenario.name) (\(graph.name))" : scenario.name
+    let name = isTaken ? "\(scenario.name) (\(label))" : scenario.name
     rows.append(ComparisonRow(name: name, faults: texts, load: load))
   }
 

@@ -85,7 +85,7 @@ public enum CheckPart: String, Codable, Sendable, CaseIterable {
 
 /// What was found about one graph.
 public struct GraphReport: Equatable, Codable, Sendable {
-  /// As it is to be printed: relative to the current folder where it lies below it, else the file's name alone.
+  /// As it is to be printed: never an absolute path, and never the same for two files of one report.
   public var file: String
   /// The graph's name; the file's name without its ending where it could not be read.
   public var name: String

@@ -45,13 +45,15 @@ struct AnomalyTable {
     guard !codes.isEmpty else { return }
     let widths = codes.map { max(4, $0.rawValue.utf8.count) + 1 }
     let room = text.style.width - widths.reduce(0, +) - 2
-    let names = min(max(12, room), report.graphs.map { displayWidth($0.name) }.max() ?? 0)
+    let names = min(max(12, room), report.graphs.labels().map { displayWidth($0) }.max() ?? 0)
     text.line()
     text.add("design", padded: names + 2, .muted)
     for (code, width) in zip(codes, widths) { text.add(code.rawValue, padded: width, .muted) }
     text.line()
-    for graph in report.graphs {
-      text.add(fitting(graph.name, names), padded: names + 2)
+    for (graph, label) in zip(report.graphs, report.graphs.labels { fitting($0, names) }) {
+      let fits = displayWidth(label) <= names
+      if !fits { text.line(label) }
+      text.add(fits ? label : "", padded: names + 2)
       for (code, width) in zip(codes, widths) {
         let cell = cell(code, of: graph)
         text.add(cell.words, padded: width, cell.ink)

@@ -10,7 +10,7 @@ extension Baseline {
   public var bytes: [UInt8] {
     var writer = JSONWriter()
     writer.object { writer in
-      writer.field("schema", Self.schema)
+      writer.header(schema: Self.schema)
       writer.list("known", entries) { writer, entry in
         writer.field("code", entry.code)
         writer.field("file", entry.file)
@@ -28,6 +28,8 @@ extension Baseline {
   public static func read(_ bytes: [UInt8], file: String) throws(RunFileJSON.Malformed) -> Baseline {
     do {
       var fields = try JSONFields(JSONReader.read(bytes), schema: schema)
+      // For people alone: fingerprints are the same in every version. Lists of 0.1.0 do not have it.
+      _ = try fields.optional("engine")?.string()
       let lines = bytes.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
       var entries: [Entry] = []
       for value in try fields.list("known") { entries.append(try entry(value, lines)) }

@@ -14,7 +14,7 @@ public enum BenchJSON {
     let report = outcome.report
     var writer = JSONWriter()
     writer.object { writer in
-      writer.field("schema", "headway.log/1")
+      writer.header(schema: "headway.log/1")
       writer.field("protocol", report.order.kind.rawValue)
       writer.object("config") { writer in
         for choice in report.configuration { writer.scalar(choice.name, choice.value) }

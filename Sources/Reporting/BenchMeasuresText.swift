@@ -64,7 +64,7 @@ public enum BenchMeasuresJSON {
   public static func bytes(of measures: [BenchMeasures]) -> [UInt8] {
     var writer = JSONWriter()
     writer.object { writer in
-      writer.field("schema", "headway.logcompare/1")
+      writer.header(schema: "headway.logcompare/1")
       writer.list("protocols", measures) { writer, measure in
         writer.field("protocol", measure.kind.rawValue)
         writer.field("machines", measure.machines)

@@ -7,7 +7,7 @@ public enum ComparisonJSON {
   public static func bytes(of comparison: Comparison) -> [UInt8] {
     var writer = JSONWriter()
     writer.object { writer in
-      writer.field("schema", "headway.comparison/1")
+      writer.header(schema: "headway.comparison/1")
       writer.field("command", "compare")
       writer.field("seed", comparison.seed)
       writer.field("logs", comparison.logs.rawValue)
@@ -37,6 +37,7 @@ public enum ComparisonJSON {
     writer.list("results", Array(zip(designs, row.cells))) { writer, result in
       let (design, cell) = result
       writer.field("design", design.name)
+      writer.field("file", design.file)
       switch cell {
       case .notApplicable(let reason):
         writer.field("applies", false)

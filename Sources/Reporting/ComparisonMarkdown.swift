@@ -12,9 +12,9 @@ public enum ComparisonMarkdown {
         lines.append("- \(kind) at \(markdown(place)): \(markdown(diagnostic.message))")
       }
     }
-    for design in comparison.designs where !design.weakened.isEmpty {
+    for (design, label) in zip(comparison.designs, comparison.designs.labels()) where !design.weakened.isEmpty {
       let logs = design.weakened.map { markdownCode($0.words) }.joined(separator: ", ")
-      lines.append("- **WEAKENED** \(markdown(design.name)): \(logs)")
+      lines.append("- **WEAKENED** \(markdown(label)): \(logs)")
     }
     if !lines.isEmpty { lines.append("") }
     if comparison.rows.contains(where: { !$0.cells.isEmpty }) { lines += table(comparison) }
@@ -23,7 +23,7 @@ public enum ComparisonMarkdown {
   }
 
   private static func table(_ comparison: Comparison) -> [String] {
-    let names = comparison.designs.map { markdown($0.name) }
+    let names = comparison.designs.labels().map { markdown($0) }
     var lines = [
       "| fault | \(names.joined(separator: " | ")) |", "|---|" + names.map { _ in "---|" }.joined(),
     ]
@@ -39,7 +39,7 @@ public enum ComparisonMarkdown {
     let complete = totals.map { "\($0.completed) of \($0.triggers)" }
     lines.append("| **clean runs** | \(clean.joined(separator: " | ")) |")
     lines.append("| **complete** | \(complete.joined(separator: " | ")) |")
-    return lines + ["", "Seed \(comparison.seed), logs \(comparison.logs.rawValue)."]
+    return lines + ["", "Seed \(comparison.seed), logs \(comparison.logs.rawValue). Written by \(programVersion)."]
   }
 
   private static func cell(_ cell: ComparisonCell) -> String {

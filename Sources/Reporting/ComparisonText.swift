@@ -8,13 +8,13 @@ public enum ComparisonText {
   public static func bytes(of comparison: Comparison, style: TextStyle) -> [UInt8] {
     var text = StyledText(style: style)
     for design in comparison.designs { ReportText.write(problemsOf: design, to: &text) }
-    for design in comparison.designs where !design.weakened.isEmpty {
-      text.add(design.name, .strong)
+    let names = comparison.designs.labels()
+    for (design, name) in zip(comparison.designs, names) where !design.weakened.isEmpty {
+      text.add(name, .strong)
       text.add("  ")
       text.warn(ofWeakened: design.weakened)
     }
     if comparison.designs.contains(where: { !$0.weakened.isEmpty }) { text.line() }
-    let names = comparison.designs.map(\.name)
     let width = (names.map(displayWidth).max() ?? 0) + 2
     for row in comparison.rows where !row.cells.isEmpty {
       write(row, of: names, padded: width, to: &text)
@@ -62,9 +62,9 @@ public enum ComparisonText {
     text.add("accepted", padded: 10, .muted)
     text.add("complete", padded: 10, .muted)
     text.line("anomalies", .muted)
-    for (design, total) in zip(comparison.designs, totals) {
+    for (name, total) in zip(comparison.designs.labels(), totals) {
       text.blanks(2)
-      text.add(design.name, padded: width, .strong)
+      text.add(name, padded: width, .strong)
       text.add("\(total.clean) of \(total.runs)", padded: 10)
       text.add("\(total.accepted) of \(total.triggers)", padded: 10)
       text.add("\(total.completed) of \(total.triggers)", padded: 10)

@@ -7,7 +7,7 @@ public enum CouplingJSON {
   public static func bytes(of designs: [CoupledDesign]) -> [UInt8] {
     var writer = JSONWriter()
     writer.object { writer in
-      writer.field("schema", "headway.report/1")
+      writer.header(schema: "headway.report/1")
       writer.field("command", "coupling")
       writer.field("verdict", designs.verdict.rawValue)
       writer.list("graphs", designs) { writer, design in

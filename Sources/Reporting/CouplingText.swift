@@ -15,7 +15,9 @@ public enum CouplingText {
     switch known.count {
     case 0: break
     case 1: write(known[0], to: &text)
-    default: compare(known, to: &text)
+    default:
+      let labels = designs.filter { $0.coupling != nil }.map(\.design).labels { clipped($0, to: 24) }
+      compare(known, labels: labels, to: &text)
     }
     return text.bytes
   }
@@ -46,12 +48,12 @@ public enum CouplingText {
   // MARK: Several
 
   /// As many columns as fit, and the rest below.
-  private static func compare(_ designs: [CouplingReport], to text: inout StyledText) {
+  private static func compare(_ designs: [CouplingReport], labels: [String], to text: inout StyledText) {
     let cards = designs[0].metrics.map { type(of: $0).card }
     let titles = (cards.map { displayWidth($0.title) }.max() ?? 0) + 2
     let readings = designs.map { design in design.metrics.map { $0.reading(in: design.graph) } }
-    let widths = zip(designs, readings).map { design, readings in
-      max(displayWidth(clipped(design.graph.name, to: 24)), readings.map { displayWidth($0.figure) + 2 }.max() ?? 0) + 2
+    let widths = zip(labels, readings).map { label, readings in
+      max(displayWidth(label), readings.map { displayWidth($0.figure) + 2 }.max() ?? 0) + 2
     }
     var next = 0
     while next < designs.count {
@@ -60,7 +62,7 @@ public enum CouplingText {
       if next > 0 { text.line() }
       text.blanks(titles)
       for design in next..<end {
-        text.add(clipped(designs[design].graph.name, to: 24), padded: widths[design], .strong)
+        text.add(labels[design], padded: widths[design], .strong)
       }
       text.line()
       for theme in MetricTheme.allCases {

@@ -43,7 +43,7 @@ public enum DiffJSON {
   public static func bytes(of report: DiffReport) -> [UInt8] {
     var writer = JSONWriter()
     writer.object { writer in
-      writer.field("schema", "headway.diff/1")
+      writer.header(schema: "headway.diff/1")
       writer.field("old", report.old)
       writer.field("new", report.new)
       for weight in DesignChange.Weight.allCases {

@@ -153,8 +153,10 @@ public struct PartFile: Sendable {
     let document = try JSONReader.read(Array(first.dropFirst(opening).dropLast(closing)))
     guard document["schema"]?.text == schema else { throw refusal(1, "this version reads '\(schema)' only") }
     // What is in a part is read as this version writes it.
-    guard document["order"]?["engine"]?.text == RunFile.engineVersion else {
-      throw refusal(1, "another version of headway made it; this is \(RunFile.engineVersion)")
+    let engine = document["order"]?["engine"]?.text ?? "unknown"
+    guard engine == RunFile.engineVersion else {
+      let made = "another version of headway made it (\(printable(clipped(engine), .unicode)))"
+      throw refusal(1, "\(made); this is \(RunFile.engineVersion)")
     }
     let head = try JSONDecoding.read(Head.self, from: document)
     guard (1...10_000).contains(head.count), (1...head.count).contains(head.number),

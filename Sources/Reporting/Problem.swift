@@ -48,6 +48,13 @@ struct Problem {
       guard isExcused || isKnown else { return nil }
       self = isExcused ? .file(reason) : .baseline
     }
+
+    var justification: String {
+      switch self {
+      case .file(let reason): reason
+      case .baseline: "the baseline lists it"
+      }
+    }
   }
 }
 

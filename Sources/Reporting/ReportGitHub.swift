@@ -23,6 +23,7 @@ public enum ReportGitHub {
     let graphs = counted(report.graphs.count, "graph")
     var verdict = ([report.verdict.rawValue, graphs] + counts).joined(separator: ", ")
     if !report.isComplete { verdict += "; stopped before the end" }
+    lines.append("::notice title=version::\(programVersion)")
     lines.append("::notice title=headway::\(escaped(verdict))")
     return Array((lines.joined(separator: "\n") + "\n").utf8)
   }

@@ -16,7 +16,7 @@ public enum ReportJSON {
   public static func bytes(of report: Report) -> [UInt8] {
     var writer = JSONWriter()
     writer.object { writer in
-      writer.field("schema", "headway.report/1")
+      writer.header(schema: "headway.report/1")
       writer.field("command", report.command.rawValue)
       writer.field("seed", report.seed)
       writer.field("logs", report.logs.rawValue)

@@ -9,10 +9,12 @@ public enum ReportJUnit {
       let message = "stopped before the end: this is a part of the result"
       suites.append(Suite(name: "headway", cases: [Case("all that was asked for", .open(message))]))
     }
+    let version = xml(RunFile.engineVersion)
     var lines = ["<?xml version=\"1.0\" encoding=\"UTF-8\"?>"]
     lines.append("<testsuites name=\"headway \(report.command.rawValue)\"\(counts(suites.flatMap(\.cases)))>")
     for suite in suites {
-      lines.append("  <testsuite name=\"\(xml(suite.name))\"\(counts(suite.cases))>")
+      lines.append("  <testsuite name=\"\(xml(suite.name))\"\(counts(suite.cases))\(skipped(suite.cases))>")
+      lines.append("    <properties><property name=\"headway.version\" value=\"\(version)\"/></properties>")
       for item in suite.cases { lines += self.lines(of: item, in: suite.name) }
       lines.append("  </testsuite>")
     }
@@ -110,9 +112,13 @@ public enum ReportJUnit {
   private static func counts(_ cases: [Case]) -> String {
     let failures = cases.count { if case .failed = $0.result { true } else { false } }
     let errors = cases.count { if case .open = $0.result { true } else { false } }
-    let known = cases.count { if case .known = $0.result { true } else { false } }
     return " tests=\"\(cases.count)\" failures=\"\(failures)\" errors=\"\(errors)\""
-      + (known > 0 ? " skipped=\"\(known)\"" : "")
+  }
+
+  /// For a suite alone: Jenkins' schema refuses this attribute on `testsuites`.
+  private static func skipped(_ cases: [Case]) -> String {
+    let known = cases.count { if case .known = $0.result { true } else { false } }
+    return known > 0 ? " skipped=\"\(known)\"" : ""
   }
 
   private static func lines(of item: Case, in file: String) -> [String] {
@@ -124,15 +130,29 @@ public enum ReportJUnit {
     case .known(let count):
       let message = "\(counted(count, "problem")) known before: the baseline has the list"
       return [head + ">", "      <skipped message=\"\(xml(message))\"/>", "    </testcase>"]
-    case .failed(let problems): return [head + ">"] + problems.flatMap(failure) + ["    </testcase>"]
+    case .failed(let problems): return [head + ">", failure(of: problems), "    </testcase>"]
     }
   }
 
-  private static func failure(of problem: Problem) -> [String] {
+  /// One element for all problems of a case: of several, Jenkins shows the first alone.
+  private static func failure(of problems: [Problem]) -> String {
+    var seen: Set<String> = []
+    let type = problems.map(\.code).filter { seen.insert($0).inserted }.joined(separator: ", ")
+    var messages = problems.prefix(mostMessages).map(\.message)
+    if problems.count > mostMessages { messages.append("and \(problems.count - mostMessages) more") }
+    let sections = problems.map { (problems.count > 1 ? ["\($0.code): \($0.message)"] : []) + details(of: $0) }
+    let body = sections.joined(separator: [""]).map { xml(printable($0, .unicode)) }.joined(separator: "\n")
+    return "      <failure type=\"\(xml(type))\" message=\"\(xml(messages.joined(separator: "\n")))\">\(body)</failure>"
+  }
+
+  /// In the headline of a failure; its body has all.
+  private static let mostMessages = 10
+
+  private static func details(of problem: Problem) -> [String] {
     let place = problem.span.map { "\(problem.file):\($0.line):\($0.column)" } ?? problem.file
-    var text = [place] + (problem.help.map { ["help: \($0)"] } ?? [])
-    text += problem.story.map { "\($0.step)  \(clock($0.time))  \($0.actor) \($0.text)" }
-    let body = text.map { xml(printable($0, .unicode)) }.joined(separator: "\n")
-    return ["      <failure type=\"\(xml(problem.code))\" message=\"\(xml(problem.message))\">\(body)</failure>"]
+    let events = DecisiveEvents.ranked(problem.story).sorted().map { problem.story[$0] }
+    let remark = DecisiveEvents.remark(showing: events.count, of: problem.story)
+    return [place, problem.help.map { "help: \($0)" }, remark].compactMap(\.self)
+      + events.map { "\($0.step)  \(clock($0.time))  \($0.actor) \($0.text)" }
   }
 }

@@ -11,10 +11,10 @@ public enum ReportMarkdown {
     if !report.isComplete { lines += ["**Stopped before the end: this is a part of the result.**", ""] }
     lines += ["| design | verdict | scenarios | runs of the search | problems |", "|---|---|---|---|---|"]
     lines += report.graphs.map { row(of: $0, report) }
-    for graph in report.graphs {
+    for (graph, label) in zip(report.graphs, report.graphs.labels()) {
       let problems = graph.problems.filter { $0.excuse == nil }
       guard !problems.isEmpty else { continue }
-      lines += ["", "## \(markdown(graph.name))"]
+      lines += ["", "## \(markdown(label))"]
       for problem in problems.prefix(limit) { lines += section(on: problem) }
       let left = problems.count - limit
       if left > 0 { lines += ["", "And \(left) more; `--format json` lists them."] }
@@ -23,7 +23,7 @@ public enum ReportMarkdown {
       lines += ["", "\(counted(report.knownCount, "problem")) more known before: the baseline lists them."]
     }
     if let off = report.rulesOffWords { lines += ["", off] }
-    lines += ["", "Seed \(report.seed), logs \(report.logs.rawValue)."]
+    lines += ["", "Seed \(report.seed), logs \(report.logs.rawValue). Written by \(programVersion)."]
     return Array((lines.joined(separator: "\n") + "\n").utf8)
   }
 

@@ -5,17 +5,19 @@ import ProgressGraph
 /// A report as SARIF 2.1.0, for code scanning: each problem a result, the run that shows it as a code flow with a
 /// thread for everybody who takes part.
 public enum ReportSARIF {
-  public static func bytes(of report: Report) -> [UInt8] {
+  /// - Parameter omittingSuppressed: leaves out what is waived, declared or known, for readers that ignore
+  ///   `suppressions` and would raise an alert for each.
+  public static func bytes(of report: Report, omittingSuppressed: Bool = false) -> [UInt8] {
     var writer = JSONWriter()
-    let problems = report.graphs.flatMap(\.problems)
+    let fitting = SARIFResults(of: report.graphs.flatMap(\.problems), omittingSuppressed: omittingSuppressed)
     writer.object { writer in
       writer.field("$schema", schema)
       writer.field("version", "2.1.0")
       writer.list("runs", [report]) { writer, report in
-        write(tool: Rule.all(of: problems), to: &writer)
-        write(invocation: report, to: &writer)
+        write(tool: Rule.all(of: fitting.results.map(\.problem)), to: &writer)
+        write(invocation: report, leftOut: fitting.notes, to: &writer)
         writer.field("columnKind", "utf16CodeUnits")
-        write(problems, to: &writer)
+        write(fitting.results, to: &writer)
         writer.object("properties") { writer in
           writer.field("verdict", report.verdict.rawValue)
           writer.field("seed", report.seed)
@@ -28,6 +30,10 @@ public enum ReportSARIF {
 
   private static let schema =
     "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json"
+  /// The most that code scanning takes for the description of a rule.
+  private static let longestDescription = 1_024
+  /// Of designs that reached a bound; the others are counted.
+  private static let mostNamedOpen = 200
 
   // MARK: Rules
 
@@ -58,11 +64,15 @@ public enum ReportSARIF {
     writer.object("tool") { writer in
       writer.object("driver") { writer in
         writer.field("name", "Headway")
+        writer.field("version", RunFile.engineVersion)
         writer.field("semanticVersion", RunFile.engineVersion)
         writer.list("rules", rules) { writer, rule in
           writer.field("id", rule.id)
-          write("shortDescription", rule.summary, to: &writer)
-          if let help = rule.help { write("help", help, to: &writer) }
+          // Code scanning asks for all three.
+          let summary = clipped(rule.summary, to: longestDescription)
+          write("shortDescription", summary, to: &writer)
+          write("fullDescription", summary, to: &writer)
+          write("help", rule.help.map { clipped($0, to: longestDescription) } ?? summary, to: &writer)
           writer.object("defaultConfiguration") { $0.field("level", rule.severity.rawValue) }
         }
       }
@@ -70,9 +80,11 @@ public enum ReportSARIF {
   }
 
   /// Whatever was not looked at must not pass for clean.
-  private static func write(invocation report: Report, to writer: inout JSONWriter) {
+  private static func write(invocation report: Report, leftOut: [String], to writer: inout JSONWriter) {
     let open = report.graphs.filter { $0.verdict(failOn: report.failOn) == .inconclusive }
-    var notes = open.map { "\($0.file): a bound was reached before all that was asked for was checked" }
+    var names = open.prefix(mostNamedOpen).map(\.file)
+    if open.count > names.count { names.append(counted(open.count - names.count, "more design")) }
+    var notes = names.map { "\($0): a bound was reached before all that was asked for was checked" } + leftOut
     if !report.isComplete { notes.append("the check was stopped before its end") }
     if let off = report.rulesOffWords { notes.append(off) }
     writer.list("invocations", [notes]) { writer, notes in
@@ -87,37 +99,32 @@ public enum ReportSARIF {
 
   // MARK: Results
 
-  private static func write(_ problems: [Problem], to writer: inout JSONWriter) {
-    var fingerprints = ProblemFingerprints()
-    writer.list("results", problems) { writer, problem in
+  private static func write(_ results: [SARIFResults.Result], to writer: inout JSONWriter) {
+    writer.list("results", results) { writer, result in
+      let problem = result.problem
       writer.field("ruleId", problem.code)
       writer.field("level", problem.severity.rawValue)
       write("message", problem.message, to: &writer)
       writer.list("locations", [problem]) { writer, problem in
         write(place: problem.span, in: problem.file, to: &writer)
       }
-      writer.object("partialFingerprints") { $0.field("headwayProblem/v1", fingerprints.next(of: problem)) }
+      writer.object("partialFingerprints") { $0.field("headwayProblem/v1", result.fingerprint) }
       if let excuse = problem.excuse {
         writer.list("suppressions", [excuse]) { writer, excuse in
-          switch excuse {
-          case .file(let reason):
-            writer.field("kind", "inSource")
-            writer.field("justification", reason)
-          case .baseline:
-            writer.field("kind", "external")
-            writer.field("justification", "the baseline lists it")
-          }
+          writer.field("kind", problem.isKnown ? "external" : "inSource")
+          writer.field("justification", excuse.justification)
         }
       }
-      if !problem.story.isEmpty { write(problem.story, in: problem.file, to: &writer) }
+      if !result.flow.isEmpty { write(result.flow, of: problem.story, in: problem.file, to: &writer) }
     }
   }
 
   /// One thread for each actor, in the order in which they first act; `executionOrder` puts their lines in one order.
-  private static func write(_ story: [StoryEvent], in file: String, to writer: inout JSONWriter) {
+  private static func write(_ flow: [Int], of story: [StoryEvent], in file: String, to writer: inout JSONWriter) {
     var lanes: [(actor: String, lines: [Int])] = []
     var laneOfActor: [String: Int] = [:]
-    for (position, event) in story.enumerated() {
+    for position in flow {
+      let event = story[position]
       let lane = laneOfActor[event.actor] ?? lanes.count
       if lane == lanes.count {
         laneOfActor[event.actor] = lane
@@ -126,6 +133,7 @@ public enum ReportSARIF {
       lanes[lane].lines.append(position)
     }
     writer.list("codeFlows", [lanes]) { writer, lanes in
+      if let remark = DecisiveEvents.remark(showing: flow.count, of: story) { write("message", remark, to: &writer) }
       writer.list("threadFlows", lanes) { writer, lane in
         writer.field("id", lane.actor)
         writer.list("locations", lane.lines) { writer, position in
@@ -144,7 +152,8 @@ public enum ReportSARIF {
   private static func write(place span: SourceSpan?, in file: String, to writer: inout JSONWriter) {
     writer.object("physicalLocation") { writer in
       writer.object("artifactLocation") { $0.field("uri", uri(of: file)) }
-      guard let span else { return }
+      // Code scanning wants a region even for what is about the whole file.
+      let span = span ?? SourceSpan(line: 1, column: 1, endLine: 1, endColumn: 1, text: "")
       writer.object("region") { writer in
         writer.field("startLine", span.line)
         writer.field("startColumn", codeUnits(before: span.column, in: span.text))

@@ -27,6 +27,7 @@ public enum ReportText {
   /// The counts, the seed, and the verdict in the last line.
   private static func summarise(_ report: Report, to text: inout StyledText) {
     if !report.graphs.isEmpty { text.line() }
+    text.line(programVersion, .muted)
     if let off = report.rulesOffWords { text.paragraph(off, .warning) }
     let verdicts = report.graphs.map { $0.verdict(failOn: report.failOn) }
     let perVerdict = Verdict.allCases.compactMap { verdict in

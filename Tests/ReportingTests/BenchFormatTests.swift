@@ -17,9 +17,9 @@ import Testing
     let root = try JSONReader.read(BenchJSON.bytes(of: BenchOutcome(BenchSample.report(), run: "s/x.json")))
     #expect(
       try keys(root) == [
-        "schema", "protocol", "config", "weakened", "warnings", "mode", "seed", "bounds", "clients", "without",
-        "verdict", "states", "distinctStates", "depth", "schedules", "acknowledging", "complete", "brokenLaws",
-        "violation", "withinTolerance",
+        "schema", "engine", "protocol", "config", "weakened", "warnings", "mode", "seed", "bounds", "clients",
+        "without", "verdict", "states", "distinctStates", "depth", "schedules", "acknowledging", "complete",
+        "brokenLaws", "violation", "withinTolerance",
       ])
     var fields = try JSONFields(root)
     #expect(try fields.string("schema") == "headway.log/1")

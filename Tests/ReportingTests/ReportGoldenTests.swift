@@ -51,6 +51,7 @@ import Testing
              9  31.200s  ! pay  does charge again for the same order  ← 6
 
 
+        headway \(RunFile.engineVersion)
         FAIL  1 graph: 1 fail; 0 findings, 0 waived; 2 scenarios, 212 runs of the search; seed 1, logs replicated
 
         """)
@@ -114,7 +115,7 @@ import Testing
 
   @Test func keysStandInTheOrderOfTheContract() throws {
     let root = try JSONReader.read(ReportJSON.bytes(of: Sample.check()))
-    #expect(try keys(root) == ["schema", "command", "seed", "logs", "complete", "verdict", "graphs"])
+    #expect(try keys(root) == ["schema", "engine", "command", "seed", "logs", "complete", "verdict", "graphs"])
     let graph = try first("graphs", of: root)
     #expect(
       try keys(graph) == [

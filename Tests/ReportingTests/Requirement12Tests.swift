@@ -19,6 +19,7 @@ import Testing
         ::error file=Graphs/naive.yaml,title=BUDGET::availability is 0.995, its limit 0.999
         ::warning file=Graphs/naive.yaml,line=3,col=5,endColumn=8,title=HW030::nothing triggers 'crm'%0Ahelp: give it a \
         `trigger`
+        ::notice title=version::headway \(RunFile.engineVersion)
         ::notice title=headway::fail, 1 graph, 2 errors, 1 warning
 
         """)

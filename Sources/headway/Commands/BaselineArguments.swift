@@ -29,7 +29,7 @@ struct BaselineArguments: ParsableArguments {
   /// Looks at both files before any work is done.
   ///
   /// - Parameters:
-  ///   - paths: of the designs; reports, and with them baselines, name what lies elsewhere by its last part alone.
+  ///   - paths: of the designs; what lies outside the current folder has no name that holds in every checkout.
   ///   - rules: what is switched off nobody looks for.
   ///   - files: what the command reads and writes beside them.
   func open(

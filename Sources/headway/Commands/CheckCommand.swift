@@ -158,10 +158,13 @@ struct CheckCommand: ParsableCommand {
   ) -> [Checked?] {
     let options = options
     let crews = crews(graphs: paths.count)
+    let names = FileNames(paths)
     return crews.graphs.map(paths.count) { position in
       guard limit.allowsMore() else { return nil }
-      if let design = kept[paths[position].path] { return design }
-      switch GraphInput.read(paths[position]) {
+      // A new file of the same name changes what this one is called.
+      let path = paths[position].path
+      if let design = kept[path], design.report.file == names[path] { return design }
+      switch GraphInput.read(paths[position], among: names) {
       case .unreadable(let report):
         return Checked(report: report, part: GraphPart(rest: report))
       case .text(let bytes, let file):

@@ -62,8 +62,9 @@ struct CompareCommand: ParsableCommand {
   private func compare(_ paths: [GraphPaths.Resolved], _ line: ProgressLine) throws -> Comparison {
     var loaded: [LoadedGraph] = []
     var unreadable: [GraphReport] = []
+    let names = FileNames(paths)
     for path in paths {
-      switch GraphInput.read(path) {
+      switch GraphInput.read(path, among: names) {
       case .unreadable(let report): unreadable.append(report)
       case .text(let bytes, let file): loaded.append(Lab.load(bytes, file: file))
       }

@@ -27,8 +27,9 @@ struct CouplingCommand: ParsableCommand {
     let paths = Notes(isSilent: output.place.quiet).designs(paths)
     var files = TakenFiles(reading: paths.map(\.path))
     let delivery = try Delivery(to: output.place, sparing: &files)
+    let names = FileNames(paths)
     let designs = paths.map { path in
-      switch GraphInput.read(path) {
+      switch GraphInput.read(path, among: names) {
       case .unreadable(let report): CoupledDesign(unreadable: report)
       case .text(let bytes, let file): CoupledDesign(Lab.load(bytes, file: file))
       }

@@ -9,9 +9,11 @@ struct Delivery {
   private let colour: ColourChoice
   /// Nil for the standard output.
   private let file: OutputFile?
+  private var omitsSuppressed = false
 
   init(_ options: OutputOptions, sparing files: inout TakenFiles) throws(CommandFailure) {
     try self.init(to: options.place, format: options.format, sparing: &files)
+    omitsSuppressed = options.omitSuppressed
   }
 
   init(
@@ -52,7 +54,7 @@ struct Delivery {
     switch format {
     case .text: try deliver(ReportText.bytes(of: report, style: style))
     case .json: try deliver(ReportJSON.bytes(of: report))
-    case .sarif: try deliver(ReportSARIF.bytes(of: report))
+    case .sarif: try deliver(ReportSARIF.bytes(of: report, omittingSuppressed: omitsSuppressed))
     case .junit: try deliver(ReportJUnit.bytes(of: report))
     case .github: try deliver(ReportGitHub.bytes(of: report))
     case .markdown: try deliver(ReportMarkdown.bytes(of: report))

@@ -44,12 +44,13 @@ struct LintCommand: ParsableCommand {
     let options = rules.options
     var report = Report(command: .lint, seed: 1, logs: .replicated, failOn: verdict.failOn)
     report.rulesOff = rules.off
+    let names = FileNames(designs)
     for path in designs {
       guard Interruption.signal == nil else {
         report.isComplete = false
         break
       }
-      switch GraphInput.read(path) {
+      switch GraphInput.read(path, among: names) {
       case .unreadable(let unreadable): report.graphs.append(unreadable)
       case .text(let bytes, let file): report.graphs.append(Lab.lint(Lab.load(bytes, file: file), options))
       }

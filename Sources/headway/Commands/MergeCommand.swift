@@ -12,7 +12,7 @@ struct MergeCommand: ParsableCommand {
       EXAMPLES:
         headway check Graphs --shard 1/2 --output part1.json    on one machine
         headway check Graphs --shard 2/2 --output part2.json    on another
-        headway merge part*.json --format sarif --output report.sarif
+        headway merge part*.json --format sarif --omit-suppressed --output report.sarif
 
       The parts know what was asked, `--fail-on` and `--baseline` among it; how it is printed is said here. The \
       designs need not be there. Parts that are missing, doubled, damaged or of another check are an error, exit code \

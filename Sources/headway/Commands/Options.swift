@@ -14,9 +14,16 @@ struct OutputOptions: ParsableArguments {
     transform: Self.parse)
   var format: Format = .text
 
+  @Flag(help: "Leave waived, declared and known problems out of SARIF: code scanning makes open alerts of them.")
+  var omitSuppressed = false
+
   @OptionGroup var place: PlaceOptions
 
   var quiet: Bool { place.quiet }
+
+  func validate() throws {
+    if omitSuppressed, format != .sarif { throw ValidationError("`--omit-suppressed` needs `--format sarif`.") }
+  }
 
   @Sendable private static func parse(_ word: String) throws -> Format {
     guard let format = Format(rawValue: word) else {

@@ -19,9 +19,9 @@ struct RunRequest {
   /// A graph file with a scenario of its own and faults of the command line.
   init(
     graph path: String, scenario: String?, faults: [String], choices: ForcedChoices, _ options: RunOptions,
-    colour: ColourChoice
+    colour: ColourChoice, among names: FileNames = FileNames()
   ) throws(CommandFailure) {
-    switch GraphInput.read(.file(path: path)) {
+    switch GraphInput.read(.file(path: path), among: names) {
     case .unreadable(let report):
       throw Self.refusal(report, colour)
     case .text(let bytes, let file):

@@ -41,9 +41,10 @@ extension CheckCommand {
   func part(
     _ shard: ShardArgument, of checked: [Checked?], _ paths: [GraphPaths.Resolved], known: Baseline?, isComplete: Bool
   ) throws -> [UInt8] {
+    let names = FileNames(paths)
     let order = CheckOrder(
       options, failOn: verdict.failOn, rules: rules.regradings.map(\.text), baseline: known,
-      designs: paths.map { GraphPaths.shown($0.path) })
+      designs: paths.map { names[$0.path] })
     let designs = checked.map { PartDesign(text: $0?.text, part: $0?.part ?? .notBegun) }
     return try PartFile.bytes(of: designs, shard.number, of: shard.count, order, isComplete: isComplete)
   }

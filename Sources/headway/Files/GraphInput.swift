@@ -9,23 +9,24 @@ enum GraphInput {
   static let sizeLimit = 4 << 20
 
   /// Reads one after the other, as the caller comes to it.
-  static func read(_ resolved: GraphPaths.Resolved) -> GraphInput {
+  static func read(_ resolved: GraphPaths.Resolved, among names: FileNames = FileNames()) -> GraphInput {
+    let file = names[resolved.path]
     switch resolved {
-    case .failure(let path, let message):
-      return .unreadable(report(path, "cannot read this folder: \(message)", hint: nil))
+    case .failure(_, let message):
+      return .unreadable(report(file, "cannot read this folder: \(message)", hint: nil))
     case .file(let path):
       do {
-        return .text(bytes: try InputFile.read(path, limit: sizeLimit), file: GraphPaths.shown(path))
+        return .text(bytes: try InputFile.read(path, limit: sizeLimit), file: file)
       } catch {
         let nearest = GraphPaths.meant(by: path)
         return .unreadable(
-          report(path, "cannot read this file: \(error.message)", hint: nearest.map { "did you mean `\($0)`?" }))
+          report(file, "cannot read this file: \(error.message)", hint: nearest.map { "did you mean `\($0)`?" }))
       }
     }
   }
 
-  private static func report(_ path: String, _ message: String, hint: String?) -> GraphReport {
-    var report = GraphReport(file: GraphPaths.shown(path), name: GraphPaths.stem(of: path))
+  private static func report(_ file: String, _ message: String, hint: String?) -> GraphReport {
+    var report = GraphReport(file: file, name: GraphPaths.stem(of: file))
     let span = SourceSpan(line: 1, column: 1, endLine: 1, endColumn: 1, text: "")
     report.checks = [.load]
     report.diagnostics = [

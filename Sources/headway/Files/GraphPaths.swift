@@ -48,9 +48,24 @@ enum GraphPaths {
     return result
   }
 
-  /// Relative to the current folder where it lies below it, otherwise the last component: reports hold no absolute
-  /// path.
-  static func shown(_ path: String) -> String { below(path) ?? lastComponent(of: path) }
+  /// Relative to the current folder. Of an absolute path that leads elsewhere only the last component: the way there
+  /// differs from machine to machine, and reports do not.
+  static func shown(_ path: String) -> String {
+    below(path) ?? (path.hasPrefix("/") ? lastComponent(of: path) : relative(path))
+  }
+
+  /// The way from the current folder, with `..` where it leads up.
+  static func relative(_ path: String) -> String {
+    let (target, base) = (normalized(absolute(path)), normalized(absolute(".")))
+    let common = zip(target, base).prefix { $0 == $1 }.count
+    let way = Array(repeating: "..", count: base.count - common) + target[common...]
+    return way.isEmpty ? path : way.joined(separator: "/")
+  }
+
+  /// As the path reads: links are not followed.
+  static func absolute(_ path: String) -> String {
+    "/" + normalized(path.hasPrefix("/") ? path : "\(currentFolder() ?? "")/\(path)").joined(separator: "/")
+  }
 
   /// Seen from the current folder; nil for what does not lie below it.
   static func below(_ path: String) -> String? {

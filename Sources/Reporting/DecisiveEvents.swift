@@ -1,0 +1,74 @@
+import LabEngine
+import Primitives
+
+/// Chooses the events that explain a run, for formats that have no room for all of them.
+///
+/// Long runs are long because something repeats, such as a record that is delivered again for days. So the first and
+/// last rounds of everything come before the middle rounds of anything: thousands of failures cannot crowd out the one
+/// effect between them.
+enum DecisiveEvents {
+  /// The most that a report shows of one run; code scanning displays no more.
+  static let limit = 1_000
+  /// How many events at either end of a series do not count as mere repetition.
+  private static let roundsKept = 25
+
+  /// The most telling first.
+  private enum Role: Comparable {
+    /// A fault, an anomaly, the start or the end of the run.
+    case turningPoint
+    /// It led to a turning point.
+    case cause
+    case outcome
+    case other
+  }
+
+  /// Events that repeat each other.
+  private struct Series: Hashable {
+    var actor: String
+    var kind: StoryEvent.Kind
+    var site: StepID?
+    var role: Role
+  }
+
+  /// At most `limit` positions in the trace, the most decisive first.
+  static func ranked(_ trace: [StoryEvent]) -> [Int] {
+    let roles = roles(in: trace)
+    let rounds = rounds(in: zip(trace, roles).map { Series(actor: $0.actor, kind: $0.kind, site: $0.site, role: $1) })
+    func rank(_ position: Int) -> (Int, Role, Int, Int) {
+      (rounds[position] < roundsKept ? 0 : 1, roles[position], rounds[position], position)
+    }
+    return Array(trace.indices.sorted { rank($0) < rank($1) }.prefix(limit))
+  }
+
+  /// What a reader is told of a trace that is not shown whole; nil for one that is.
+  static func remark(showing count: Int, of trace: [StoryEvent]) -> String? {
+    count < trace.count ? "the \(count) most decisive of \(trace.count) events" : nil
+  }
+
+  private static func roles(in trace: [StoryEvent]) -> [Role] {
+    var roles = trace.enumerated().map { position, event -> Role in
+      if position == 0 || position == trace.count - 1 { return .turningPoint }
+      switch event.kind {
+      case .fault, .anomaly: return .turningPoint
+      case .failure, .recovery, .effect: return .outcome
+      case .message, .timer, .log, .note: return .other
+      }
+    }
+    // A cause is an earlier event, so one pass backwards follows every chain.
+    for position in trace.indices.reversed() where roles[position] <= .cause {
+      guard let cause = trace[position].cause, roles.indices.contains(cause) else { continue }
+      roles[cause] = min(roles[cause], .cause)
+    }
+    return roles
+  }
+
+  /// For each event, how far it is from the nearer end of its series.
+  private static func rounds(in events: [Series]) -> [Int] {
+    var counts: [Series: Int] = [:]
+    let fromStart = events.map { series in
+      defer { counts[series, default: 0] += 1 }
+      return counts[series, default: 0]
+    }
+    return zip(events, fromStart).map { min($1, counts[$0, default: 0] - 1 - $1) }
+  }
+}

@@ -1,0 +1,82 @@
+import LabEngine
+
+/// The problems of a report, as far as they fit into a file that GitHub's code scanning accepts.
+///
+/// It refuses a whole file for one limit that is exceeded. Those on runs, rules, tags and the locations of a result
+/// cannot be reached: there is one run, a rule for each code, no tag and one location. Where the others are, code flows
+/// get shorter first, and then the least urgent results go.
+struct SARIFResults {
+  struct Result {
+    var problem: Problem
+    var fingerprint: String
+    /// The positions in the problem's story that its code flow shows, ascending.
+    var flow: [Int] = []
+  }
+
+  struct Limits {
+    var results = 25_000
+    /// After compression. Of the 10 MB that are accepted, one is left for rules and notifications.
+    var bytes = 9_000_000
+  }
+
+  /// In the order of the report.
+  private(set) var results: [Result] = []
+  /// What had to be left out, in words.
+  private(set) var notes: [String] = []
+
+  init(of problems: [Problem], omittingSuppressed: Bool, within limits: Limits = Limits()) {
+    // Before anything is left out: a result must keep its fingerprint when one of its like is waived.
+    var fingerprints = ProblemFingerprints()
+    results = problems.map { Result(problem: $0, fingerprint: fingerprints.next(of: $0)) }
+    if omittingSuppressed { results.removeAll { $0.problem.excuse != nil } }
+    var room = limits.bytes
+    keepMostUrgent(limits.results, in: &room)
+    addFlows(in: room)
+  }
+
+  private mutating func keepMostUrgent(_ limit: Int, in room: inout Int) {
+    let urgencies = results.map { ($0.problem.excuse == nil ? 1 : 0, $0.problem.severity) }
+    var kept: [Int] = []
+    for position in results.indices.sorted(by: { urgencies[$0] > urgencies[$1] }) where kept.count < limit {
+      let size = results[position].problem.compressedSize
+      guard size <= room else { continue }
+      room -= size
+      kept.append(position)
+    }
+    guard kept.count < results.count else { return }
+    notes.append(
+      "only the \(kept.count) most urgent of \(results.count) results fit into a file for code scanning; "
+        + "`--format json` lists all")
+    results = kept.sorted().map { results[$0] }
+  }
+
+  /// Gives every flow its next most decisive event in turn, so that short runs stay whole and long ones share the rest.
+  private mutating func addFlows(in room: Int) {
+    let ranked = results.map { DecisiveEvents.ranked($0.problem.story) }
+    var sizeOfTurn = Array(repeating: 0, count: DecisiveEvents.limit)
+    for (result, events) in zip(results, ranked) {
+      for (turn, event) in events.enumerated() { sizeOfTurn[turn] += result.problem.compressedSize(ofEvent: event) }
+    }
+    var used = 0
+    let turns = sizeOfTurn.prefix { size in
+      used += size
+      return used <= room
+    }.count
+    for position in results.indices { results[position].flow = ranked[position].prefix(turns).sorted() }
+    if turns < DecisiveEvents.limit {
+      notes.append("code flows show at most \(counted(turns, "event")), to fit into a file for code scanning")
+    }
+  }
+}
+
+/// Estimates from above of what gzip leaves: every text as if it did not shrink at all, and a fixed amount for the
+/// numbers and for the keys, which repeat.
+extension Problem {
+  fileprivate var compressedSize: Int {
+    96 + message.utf8.count + file.utf8.count + (excuse?.justification.utf8.count ?? 0)
+  }
+
+  fileprivate func compressedSize(ofEvent position: Int) -> Int {
+    48 + story[position].actor.utf8.count + story[position].text.utf8.count + file.utf8.count
+  }
+}

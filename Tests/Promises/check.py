@@ -1,0 +1,51 @@
+"""Takes the inventory of a program by using it, and compares it with those of the releases."""
+import argparse
+import pathlib
+import shutil
+import sys
+import tempfile
+import traceback
+
+import command_line
+import environment
+import input_files
+import json_fields
+from program import Program
+
+HERE = pathlib.Path(__file__).parent
+PROBES = command_line.PROBES + json_fields.PROBES + input_files.PROBES + environment.PROBES
+
+
+def take_inventory(executable):
+    """The entries that the probes find, and whether all of them ran to their end."""
+    entries, is_whole = set(), True
+    for probe in PROBES:
+        with tempfile.TemporaryDirectory() as scratch:
+            folder = shutil.copytree(HERE / "designs", pathlib.Path(scratch) / "designs")
+            try:
+                entries.update(probe(Program(executable, folder)))
+            except Exception:  # The other probes still have something to say.
+                traceback.print_exc()
+                is_whole = False
+    return entries, is_whole
+
+
+def main():
+    parser = argparse.ArgumentParser()
+    parser.add_argument("--list", action="store_true")
+    parser.add_argument("program", type=pathlib.Path)
+    arguments = parser.parse_args()
+    entries, is_whole = take_inventory(arguments.program.resolve())
+    if arguments.list:
+        print(*sorted(entries), sep="\n")
+        return is_whole
+    releases = sorted(HERE.glob("*.txt"), reverse=True)
+    promised = {entry: path.stem for path in releases for entry in path.read_text(encoding="utf-8").splitlines()}
+    gone = sorted(promised.keys() - entries)
+    for entry in gone:
+        print(f"FAIL  promised by {promised[entry]}, and gone: {entry}")
+    print(f"promises: {len(promised) - len(gone)} kept, {len(gone)} broken")
+    return is_whole and promised and not gone
+
+
+sys.exit(0 if main() else 1)

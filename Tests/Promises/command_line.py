@@ -1,0 +1,107 @@
+"""Commands, options, their values, codes and exit codes."""
+import re
+import signal
+
+WRONG_USAGE = 64
+
+# What a command needs beside the option that is tried. With a file that is not there it ends right after parsing.
+OPERANDS = {
+    "diff": "absent absent", "export": "absent --to json", "import": "absent --from dot", "learn": "--list",
+    "log": "raft --exhaustive --budget 1", "keys": "", "explain": "DUP", "completions": "",
+}
+
+# By the name that the help gives a value, where that is no list of words.
+SAMPLES = {
+    "duration|states": ["100", "250ms", "30s", "5m", "1h", "1d"],
+    "code=off|warning|error": ["HW103=off", "HW103=warning", "HW103=error"],
+    "k/n": ["2/4"], "yyyy-mm-dd": ["2027-01-31"], "1=2,4=1": ["1=2,4=1"], "n": ["1"],
+}
+
+ENDINGS = [
+    "", "--help", "--version", "nonsense", "check", "check sound.yaml --nonsense",
+    "check sound.yaml", "check twice.yaml", "check wrong.yaml", "check absent.yaml", "check sound.yaml --budget 1",
+    "check twice.yaml --exit-zero", "check sound.yaml --budget 1 --exit-zero", "check wrong.yaml --exit-zero",
+    "check twice.yaml --baseline known.json", "check twice.yaml --baseline absent.json",
+    "check sound.yaml --shard 1/1 --output sound.part", "merge sound.part", "merge sound.part sound.part",
+    "check twice.yaml --shard 1/1 --output twice.part", "merge twice.part",
+    "lint sound.yaml", "lint shop.yaml", "lint wrong.yaml", "lint idle.yaml", "lint idle.yaml --fail-on warning",
+    "run sound.yaml --save run.json", "run twice.yaml --fault '{drop: shop -> web}'", "run wrong.yaml",
+    "run sound.yaml --scenario absent", "replay run.json", "replay absent.json", "lab sound.yaml",
+    "show sound.yaml", "show wrong.yaml", "coupling shop.yaml", "coupling wrong.yaml",
+    "compare sound.yaml twice.yaml", "compare sound.yaml wrong.yaml",
+    "diff sound.yaml sound.yaml", "diff shop.yaml sound.yaml", "diff shop.yaml sound.yaml --exit-zero",
+    "diff sound.yaml wrong.yaml", "log raft", "log raft --set replicas=0", "log raft --exhaustive --budget 1",
+    "log raft --exhaustive --elections 2 --unsynced-crashes 1 --weaken persist_vote=off",
+    "export sound.yaml --to dot --output sound.dot", "export wrong.yaml --to dot", "import sound.dot --from dot",
+    "import absent --from dot", "import compose.yml --from compose", "import compose.yml --from compose --strict",
+    "explain DUP", "explain nonsense", "learn --list", "learn nonsense", "init new", "schema", "keys", "config path",
+    "config show", "completions bash", "completions nonsense", "help check",
+]
+
+
+def commands(program):
+    def walk(command, path):
+        yield f"command {path}"
+        operands = [argument for argument in command["arguments"] if argument["kind"] == "positional"]
+        for argument in command["arguments"]:
+            dashed = [("--" if name["kind"] == "long" else "-") + name["name"] for name in argument.get("names", [])]
+            for name in dashed or [f"#{operands.index(argument) + 1}"]:
+                yield from describe(argument, f"{path} {name}")
+                yield from (f"value {path} {name} {value}" for value in accepted(program, path, argument, name))
+        for subcommand in command.get("subcommands", []):
+            yield from walk(subcommand, f"{path} {subcommand['commandName']}")
+
+    return walk(program.json("--experimental-dump-help")["command"], "headway")
+
+
+def describe(argument, name):
+    entry = f"{argument['kind']} {name}"
+    yield entry
+    if argument["isRepeating"]:
+        yield f"{entry} repeats"
+    if argument["isOptional"] and argument["kind"] == "positional":
+        yield f"{entry} may be left out"
+    stated = re.search(r"\(default: (\w+)\)", argument.get("abstract", ""))
+    if default := stated[1] if stated else argument.get("defaultValue"):
+        yield f"{entry} defaults to {default}"
+
+
+def accepted(program, path, argument, name):
+    """The values that the help names and the command really takes."""
+    is_option, shape = argument["kind"] == "option", argument.get("valueName", "")
+    values = argument.get("allValues") or SAMPLES.get(shape) or (shape.split("|") if is_option and "|" in shape else [])
+    command = path.removeprefix("headway ")
+    line = f"{command} {OPERANDS.get(command, 'absent')} {name if is_option else ''}"
+    return [value for value in values if program.status(f"{line} {value}") in range(WRONG_USAGE)]
+
+
+def knobs(program):
+    for protocol in program.json("log --format json")["protocols"]:
+        command = f"log {protocol['name']}"
+        yield f"command headway {command}"
+        guide = program.json(f"{command} --knobs --format json")
+        for option, key in ("--set", "settings"), ("--weaken", "knobs"):
+            for knob in guide[key]:
+                values = [sample for value in knob["values"] for sample in samples(value)]
+                yield from (f"value headway {command} {option} {knob['name']}={value}" for value in values)
+
+
+def samples(value):
+    """A word as it is. A range such as `1...9` may grow, so it is promised by numbers that lie in it."""
+    if ends := re.fullmatch(r"(\d+)\.\.\.(\d+)", value):
+        return [number for number in (0, 1, 3, 5, 9, 100, 1_000, 100_000) if int(ends[1]) <= number <= int(ends[2])]
+    return [value]
+
+
+def codes(program):
+    yield from (f"code {code}" for code in re.findall(r"^  (\S+(?: \S+)*)  ", program.output("explain"), re.M))
+    yield from (f"value headway learn #1 {lesson['id']}" for lesson in program.json("learn --format json")["lessons"])
+
+
+def exit_codes(program):
+    yield from (f"exit {program.status(line)} headway {line}".rstrip() for line in ENDINGS)
+    for stop in signal.SIGINT, signal.SIGTERM:
+        yield f"exit {program.status_after(stop, 'check sound.yaml --watch')} after {stop.name}"
+
+
+PROBES = [commands, knobs, codes, exit_codes]

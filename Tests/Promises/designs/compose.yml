@@ -1,0 +1,3 @@
+services:
+  web: {image: web, depends_on: [shop, absent], nonsense: 1}
+  shop: {image: shop}

@@ -1,0 +1,6 @@
+name: idle
+nodes:
+  web: {kind: client, do: [{call: shop, key: order_id, retry: 5}]}
+  shop: {work: idempotent, do: [{write: order, key: order_id}]}
+  unused: {do: [{write: note}]}
+expect: {once: [order]}

@@ -1,0 +1,2 @@
+nodes:
+  web: {kind: teapot}

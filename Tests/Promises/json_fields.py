@@ -1,0 +1,94 @@
+"""The fields of every JSON document that the program writes for other programs, with their types.
+
+The commands are chosen so that each field that is only sometimes there shows at least once.
+"""
+import json
+import re
+
+BROKEN_RAFT = "log raft --elections 2 --unsynced-crashes 1 --weaken persist_vote=off"
+
+# Their values are words that scripts compare, so they are promised as well.
+WORDS = {"schema", "command", "verdict", "severity", "level", "logs", "checks", "mode", "weight", "foundBy"}
+TYPES = {dict: "object", list: "list", str: "string", bool: "boolean", int: "number", float: "number"}
+
+
+def fields(value, path, key=None):
+    # Work below a step has the fields of all work, however deep it lies.
+    path = re.sub(r"(\.steps\[\]\.below\[\])+", "", path)
+    if value is None:
+        yield f"{path} null"
+        return
+    yield f"{path} {TYPES[type(value)]}"
+    if isinstance(value, dict):
+        for name, member in value.items():
+            yield from fields(member, f"{path}.{name}", name)
+    elif isinstance(value, list):
+        for element in value:
+            yield from fields(element, f"{path}[]", key)
+    elif key in WORDS:
+        yield f"{path} = {value}"
+
+
+def printed(program, name, *lines, option="--format json"):
+    for line in lines:
+        yield from fields(program.json(f"{line} {option}"), f"json {name} $")
+
+
+def written(program, name, pattern):
+    for path in program.folder.glob(pattern):
+        yield from fields(json.loads(path.read_bytes()), f"json {name} $")
+
+
+def edit(program, source, target, change):
+    document = json.loads((program.folder / source).read_bytes())
+    change(document)
+    program.write(target, json.dumps(document))
+
+
+def reports(program):
+    yield from printed(
+        program, "report",
+        "check shop.yaml twice.yaml choice.yaml wrong.yaml --rule HW309=off --save headway-regressions",
+        "check shop.yaml twice.yaml idle.yaml --write-baseline all.json",
+        "check twice.yaml --faults 0 --seeds 30", "check sound.yaml --budget 1",
+        "check sound.yaml --exhaustive --logs ideal", "check sound.yaml --exhaustive --faults 0 --budget 2",
+        "lint sound.yaml --baseline stale.json", "run sound.yaml --fault '{crash: nobody}'",
+        "run shop.yaml --scenario outage --save run.json", "replay run.json",
+        "run twice.yaml --fault '{drop: shop -> web}' --shrink --save headway-regressions/short.json")
+    edit(program, "run.json", "other.json", lambda run: run.update(engine="0.0.1", actions=run["actions"][1:]))
+    yield from printed(program, "report", "replay other.json")
+    yield from printed(
+        program, "sarif", "check shop.yaml twice.yaml --baseline known.json --rule HW309=off", option="--format sarif")
+    yield from written(program, "baseline", "all.json")
+    yield from written(program, "saved-run", "run.json")
+    yield from written(program, "saved-run", "headway-regressions/*.json")
+
+
+def analyses(program):
+    yield from printed(program, "coupling", "coupling shop.yaml idle.yaml wrong.yaml")
+    yield from printed(program, "compare", "compare shop.yaml sound.yaml", "compare sound.yaml wrong.yaml")
+    yield from printed(program, "diff", "diff shop.yaml sound.yaml", "diff sound.yaml shop.yaml")
+    yield from printed(program, "keys", "keys")
+    yield from printed(program, "lessons", "learn --list")
+
+
+def exports(program):
+    yield from printed(program, "graph", "export shop.yaml", option="--to json")
+    for name, language in ("story", "json"), ("trace", "trace"), ("itf", "itf"):
+        yield from printed(program, name, "export shop.yaml --scenario outage", option=f"--to {language}")
+
+
+def logs(program):
+    program.write("empty.steps", "")
+    protocols = [f"log {protocol['name']}" for protocol in program.json("log --format json")["protocols"]]
+    yield from printed(
+        program, "log", *protocols, "log raft --script empty.steps", "log raft --exhaustive --budget 1 --timing",
+        f"{BROKEN_RAFT} --seeds 2000 --save runs/random", f"{BROKEN_RAFT} --exhaustive --save runs/all")
+    yield from printed(program, "log", *(f"replay '{path}'" for path in program.folder.glob("runs/*/*")))
+    yield from written(program, "saved-log-run", "runs/*/*")
+    yield from printed(program, "protocols", "log")
+    yield from printed(program, "knobs", "log raft --knobs")
+    yield from printed(program, "log-comparison", "log raft --compare")
+
+
+PROBES = [reports, analyses, exports, logs]

@@ -3,6 +3,15 @@ import Testing
 
 /// `.ci/run` in a copy in which everything it builds is a stand-in: what stops it, and what its last line is.
 @Suite struct MergeCheckTests {
+  /// They would refuse the stand-ins for git and the program, so they get stand-ins of their own.
+  private static let needingRealTools = ["Scripts/check-lint", "Scripts/check-promises"]
+
+  @Test(arguments: needingRealTools)
+  func `findings and broken promises stop it`(script: String) throws {
+    let result = try check { try $0.write(script, "#!/bin/bash\nexit 1\n") }
+    #expect(result.output.hasSuffix("== failed: \(script) (exit code 1)\n"))
+  }
+
   @Test func `the closing line of the tests comes last`() throws {
     let result = try check { _ in }
     #expect(result.status == 0)
@@ -58,6 +67,7 @@ import Testing
     try bench.write("Scripts/protocols.txt", "# none\n")
     // What the stand-in for the program says to `explain`.
     try bench.write("docs/concepts/README.md", "in \(bench.root.path)\n<explain><--format><markdown>")
+    for script in Self.needingRealTools { try bench.write(script, "#!/bin/bash\n") }
     try prepare(bench)
     return try bench.run(".ci/run", with: ["FAKE_EXIT": "0"].merging(settings) { _, mine in mine })
   }

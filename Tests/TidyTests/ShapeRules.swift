@@ -1,12 +1,11 @@
-/// Small files, functions on one screen, lines that fit.
+/// Small files, functions on one screen, comments that fit.
 extension TidyRule {
   static let longestFunction = 70
   static let longestFile = 800
   static let longestLine = 120
 
-  private static let isProse: @Sendable (ProjectFile) -> Bool = { file in
-    file.isSwift || !file.path.hasPrefix("Tests/")
-  }
+  /// In Swift files white space is the linter's business.
+  private static let isProse: @Sendable (ProjectFile) -> Bool = { !$0.isSwift && !$0.path.hasPrefix("Tests/") }
 
   static let shape: [TidyRule] = [
     TidyRule(
@@ -26,20 +25,18 @@ extension TidyRule {
       bad: [String(repeating: "a()\n", count: longestFile + 1)],
       good: [String(repeating: "a()\n", count: longestFile)]),
     TidyRule(
-      name: "short-lines", why: "two files fit side by side at \(longestLine) columns",
-      applies: \.isSwift, faults: longLines,
-      bad: ["let text = \"" + String(repeating: "a", count: longestLine) + "\""],
-      good: [
-        String(repeating: "é", count: longestLine),
-        "let screen = \"\"\"\n" + String(repeating: "a", count: 160) + "\n\"\"\"",
-      ]),
+      name: "short-comments", why: "two files fit side by side, and the linter measures code alone",
+      applies: \.isSwift, faults: { try matchingLines(of: "^(?= *//).{\(longestLine + 1)}", in: $0.lines) },
+      bad: ["  /// " + String(repeating: "a", count: longestLine)],
+      good: ["// " + String(repeating: "é", count: longestLine - 3)]),
     TidyRule(
       name: "no-tabs", why: "tabs are as wide as the reader's settings", applies: isProse,
-      faults: { try matchingLines(of: "\t", in: $0.lines) }, bad: ["\tlet a = 1"], good: ["  let a = 1"]),
+      faults: { try matchingLines(of: "\t", in: $0.lines) }, bad: ["\tlet a = 1"], good: ["  let a = 1"],
+      snippetPath: "docs/page.md"),
     TidyRule(
       name: "no-trailing-space", why: "it shows up as a change nobody made", applies: isProse,
       faults: { try matchingLines(of: "[ \\r]$", in: $0.lines) }, bad: ["let a = 1 ", "let a = 1\r"],
-      good: ["let a = 1"]),
+      good: ["let a = 1"], snippetPath: "docs/page.md"),
     TidyRule(
       name: "documented-files", why: "the first declaration of a file says what the file is about",
       applies: \.isSource, faults: undocumentedStart,
@@ -55,15 +52,6 @@ extension TidyRule {
     return ["func", "init", "subscript", "deinit"].flatMap { scanner.words($0) }.sorted().filter { start in
       scanner.body(after: start).map { scanner.lineCount(of: $0) > longestFunction } ?? false
     }.map { scanner.line(of: $0) }
-  }
-
-  /// A golden screen in a multi-line literal is as wide as the screen.
-  @Sendable private static func longLines(in file: ProjectFile) -> [Int] {
-    file.lines.indices.filter { index in
-      guard file.lines[index].count > longestLine else { return false }
-      let isLiteral = file.code[index].allSatisfy { $0 == " " } && !file.lines[index].contains("//")
-      return !isLiteral
-    }.map { $0 + 1 }
   }
 
   @Sendable private static func undocumentedStart(in file: ProjectFile) throws -> [Int] {

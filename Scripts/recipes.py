@@ -1,0 +1,93 @@
+"""Follows the pipeline recipes of docs/ci.md as they are written, with the package that they unpack.
+
+    recipes.py PAGE PACKAGE
+
+GitHub's own actions and Slurm's queue are played here; every command of the page really runs.
+"""
+import json
+import os
+import pathlib
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+
+import yaml
+
+page, package = (pathlib.Path(argument).resolve() for argument in sys.argv[1:])
+
+# Two effects that happen twice; the finding about one of them is waived.
+DESIGN = """
+nodes:
+  web: {kind: client, do: [{call: shop, retry: 2}]}
+  shop: {do: [{call: pay}, {write: order}]}
+  pay: {do: [{effect: charge}]}
+expect: {once: [charge, order]}
+allow: [{rule: HW202, on: pay, because: it is refunded}]
+"""
+
+
+def block(containing):
+    return next(text for text in re.findall(r"^```\w.*?\n(.*?)^```", page.read_text("utf-8"), re.M | re.S)
+                if containing in text)
+
+
+def check_out(folder):
+    for name in "designs", "tools":
+        (folder / name).mkdir(parents=True)
+    (folder / "designs/shop.yaml").write_text(DESIGN)
+    shutil.copy(package, folder / "tools/headway.deb")
+
+
+def shell(script, folder, path=(), **variables):
+    variables |= {"PATH": ":".join([*path, "/usr/bin", "/bin"]), "HOME": folder, "LC_ALL": "C.UTF-8"}
+    return subprocess.run(["bash", "-c", script], cwd=folder, env=variables, stdin=subprocess.DEVNULL).returncode
+
+
+def run_job(job, shard, runner, artifacts):
+    """On a runner with nothing installed. Returns the exit code of the step that failed, or 0."""
+    work, added_path, status = runner / "work", runner / "path", 0
+    work.mkdir(parents=True)
+    added_path.touch()
+    for step in json.loads(json.dumps(job["steps"]).replace("${{ matrix.shard }}", str(shard))):
+        action, given = step.get("uses", "").split("@")[0], step.get("with", {})
+        if status and "!cancelled()" not in step.get("if", ""):
+            continue
+        if action == "actions/checkout":
+            check_out(work)
+        elif action == "actions/download-artifact":
+            shutil.copytree(artifacts, work, dirs_exist_ok=True)
+        elif action:
+            shutil.copy(work / (given.get("path") or given["sarif_file"]), artifacts)
+        else:
+            path = added_path.read_text().splitlines()
+            status = shell(f"set -e\n{step['run']}", work, path, RUNNER_TEMP=runner, GITHUB_PATH=added_path)
+    return status
+
+
+def github(scratch):
+    jobs, artifacts = yaml.safe_load(block("runs-on"))["jobs"], scratch / "artifacts"
+    artifacts.mkdir()
+    for shard in jobs["check"]["strategy"]["matrix"]["shard"]:
+        assert run_job(jobs["check"], shard, scratch / f"runner{shard}", artifacts) in (0, 1)
+    assert run_job(jobs["report"], None, scratch / "runner", artifacts) == 1
+    results = json.loads((artifacts / "report.sarif").read_bytes())["runs"][0]["results"]
+    assert results and not any("suppressions" in result for result in results)
+
+
+def by_hand(home):
+    check_out(home)
+    install = block("export PATH")
+    assert shell(f"set -e\n{install}headway learn --check 1", home) == 0, "the unpacked program finds its lessons"
+    tasks = int(re.search(r"--array=1-(\d+)", block("#SBATCH"))[1])
+    array = f"for SLURM_ARRAY_TASK_ID in $(seq {tasks}); do\n{block('#SBATCH')}done\n"
+    merge = re.search("--wrap '(.*)'", block("--wrap"))[1]
+    assert shell(install + array + merge, home, SLURM_ARRAY_TASK_COUNT=str(tasks), SLURM_CPUS_PER_TASK="1") == 1
+    if os.path.exists("/usr/bin/parallel"):
+        assert shell(install + block("parallel headway"), home) == 1
+
+
+for recipe in github, by_hand:
+    with tempfile.TemporaryDirectory() as temporary:
+        recipe(pathlib.Path(temporary))

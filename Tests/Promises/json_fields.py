@@ -55,7 +55,7 @@ def reports(program):
         "lint sound.yaml --baseline stale.json", "run sound.yaml --fault '{crash: nobody}'",
         "run shop.yaml --scenario outage --save run.json", "replay run.json",
         "run twice.yaml --fault '{drop: shop -> web}' --shrink --save headway-regressions/short.json")
-    edit(program, "run.json", "other.json", lambda run: run.update(engine="0.0.1", actions=run["actions"][1:]))
+    edit(program, "run.json", "other.json", lambda run: run.update(engine="0.0.1", actions=run["actions"][::-1]))
     yield from printed(program, "report", "replay other.json")
     yield from printed(
         program, "sarif", "check shop.yaml twice.yaml --baseline known.json --rule HW309=off", option="--format sarif")

@@ -11,7 +11,7 @@ nodes:
   web: {kind: client, do: [{call: shop, retry: 1}]}
   shop: {team: sales, do: [{call: pay, retry: 1}, {write: order}, {publish: orders}]}
   pay: {do: [{effect: charge}]}
-  mailer: {trigger: orders, do: [{read: sales}, {send: jobs}]}
+  mailer: {trigger: orders, do: [{read: sales, max_age: 1h}, {send: jobs}]}
   worker: {trigger: jobs, do: [{effect: email}]}
 workflow: {start: web, core: [shop, pay, mailer, worker]}
 expect: {once: [charge, email]}

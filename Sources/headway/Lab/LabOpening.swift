@@ -136,6 +136,8 @@ extension SavedSession {
   fileprivate func isOf(_ loaded: LoadedGraph, at path: String?) -> Bool {
     guard let path else { return false }
     if let designPath, GraphPaths.exists(designPath) { return designPath == GraphPaths.real(path) }
-    return file == loaded.file && design.graph?.name == loaded.graph?.name
+    // Version 0.1.0 knew a file outside the current folder by its last component alone.
+    let isOldName = loaded.file.hasPrefix("../") && file == GraphPaths.name(of: loaded.file)
+    return (file == loaded.file || isOldName) && design.graph?.name == loaded.graph?.name
   }
 }

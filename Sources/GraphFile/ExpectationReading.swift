@@ -223,7 +223,20 @@ extension GraphAssembly {
           code: .nothingExpected, severity: .warning, message: "the file has neither expectations nor scenarios",
           hint: "add `expect:` or `scenarios:`"))
     }
+    warnAboutLetterCase()
     warnAboutWaits()
+  }
+
+  /// A call implies the node that it names, so that `call: Stock` would pass by the node `stock` without a word.
+  private mutating func warnAboutLetterCase() {
+    let declared = Dictionary(grouping: graph.nodes.filter { !$0.isImplied }.map(\.name)) { $0.lowercased() }
+    for (index, node) in graph.nodes.enumerated() where node.isImplied {
+      guard let meant = declared[node.name.lowercased()]?.first else { continue }
+      findings.warning(
+        .unknownNode, at: sources.nodes[index].key,
+        "names are case-sensitive: `\(shortened(node.name))` is taken for an external system",
+        hint: "did you mean `\(shortened(meant))`?")
+    }
   }
 
   /// A wait is completed by a `signal`, a `reply_to` of its node, or a handler of its node with its name.

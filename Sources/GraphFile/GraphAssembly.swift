@@ -134,7 +134,7 @@ extension Item {
     return value
   }
 
-  var flag: Bool? { plainText.flatMap(ScalarReading.flag) }
+  var flag: Bool? { plainText.flatMap(Bool.init) }
 
   func word<Word: RawRepresentable>(_: Word.Type) -> Word? where Word.RawValue == String {
     text.flatMap(Word.init(rawValue:))

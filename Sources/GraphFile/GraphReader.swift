@@ -6,13 +6,22 @@ public enum GraphReader {
   ///
   /// - Parameter file: how messages name the file; nothing is opened.
   public static func decode(_ bytes: [UInt8], file: String) -> Decoded {
+    var decoded = read(bytes, file: file)
+    guard decoded.graph == nil else { return decoded }
+    decoded.diagnostics = PastedText.explain(decoded.diagnostics, of: decoded.source) {
+      read($0, file: file).diagnostics
+    }
+    return decoded
+  }
+
+  private static func read(_ bytes: [UInt8], file: String) -> Decoded {
     let (source, mistakes) = TextGuard.clean(bytes, file: file)
     var findings = Findings(source: source)
     for mistake in mistakes { findings.add(mistake) }
     guard !findings.hasError, let root = YamlDocument.read(&findings) else {
       return Decoded(graph: nil, diagnostics: findings.sorted(), sources: SourceMap(source: source), source: source)
     }
-    var assembly = GraphAssembly(findings: findings, root: root)
+    var assembly = GraphAssembly(findings: findings, root: Respelling.canonical(root, as: .table(Tables.graph)))
     assembly.readGraph()
     let hasError = assembly.findings.hasError
     return Decoded(
@@ -51,6 +60,16 @@ extension GraphReader {
   ///
   /// The spans of the diagnostics are places in the argument's own text.
   public static func decodeFault(_ text: String, in graph: Graph) -> Result<Fault, FaultMistakes> {
+    readFault(text, in: graph).mapError { mistakes in
+      let diagnostics = PastedText.explain(mistakes.diagnostics, of: mistakes.source) { mended in
+        guard case .failure(let left) = readFault(String(decoding: mended, as: UTF8.self), in: graph) else { return [] }
+        return left.diagnostics
+      }
+      return FaultMistakes(diagnostics: diagnostics, source: mistakes.source)
+    }
+  }
+
+  private static func readFault(_ text: String, in graph: Graph) -> Result<Fault, FaultMistakes> {
     let (source, mistakes) = TextGuard.clean(Array(text.utf8), file: "--fault")
     var findings = Findings(source: source)
     for mistake in mistakes { findings.add(mistake) }
@@ -60,7 +79,8 @@ extension GraphReader {
       findings.add(Diagnostic(code: .emptyFile, message: "a fault was expected here", hint: hint))
     }
     var fault: Fault?
-    if !findings.hasError, let item = YamlDocument.read(&findings) {
+    if !findings.hasError, let typed = YamlDocument.read(&findings) {
+      let item = Respelling.canonical(typed, as: .variants(StepTables.faults))
       findings.check(item, .variants(StepTables.faults))
       fault = FaultReader(graph: graph).read(item, &findings)
     }

@@ -12,6 +12,8 @@ struct Item: Sendable {
   }
   var content: Content
   var place: Place
+  /// The text of a scalar as the file has it, where `content` has its canonical spelling.
+  var typed: String?
 }
 
 /// A key with its value.
@@ -30,7 +32,7 @@ extension Item {
     return nil
   }
 
-  /// The text of a scalar without quotes: the only kind that can be a number or a flag.
+  /// The text of a scalar without quotes, or respelled: the only kind that can be a number or a flag.
   var plainText: String? {
     if case .scalar(let text, true) = content { return text }
     return nil
@@ -111,7 +113,8 @@ extension SourceText {
     case .empty:
       return line.first == "~" ? 1 : (line.starts(with: "null".unicodeScalars) ? 4 : 0)
     case .faulty: return untilComment(line)
-    case .scalar(let text, let isPlain):
+    case .scalar(let canonical, let isPlain):
+      let text = item.typed ?? canonical
       if line.first == "\"" || line.first == "'" { return quotedLength(line) }
       if isPlain, line.starts(with: text.unicodeScalars) { return text.unicodeScalars.count }
       return line.first == "*" ? aliasLength(line) : untilComment(line)

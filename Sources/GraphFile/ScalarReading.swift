@@ -1,44 +1,14 @@
 import Primitives
 
 /// Why a scalar is not what its place asks for.
-enum ScalarProblem: Error, Equatable {
-  /// Another form altogether: the expectation's own words say the rest.
-  case otherType
-  case missingUnit
-  case malformed(String)
-  case outOfRange(String)
-}
+typealias ScalarProblem = Spelling.Problem
 
-/// Reads the small languages of scalars: durations, ranges, percentages, counts, dates.
+/// Reads the small languages of scalars in their canonical spelling (`Respelling`): durations, ranges, percentages,
+/// counts, dates.
 enum ScalarReading {
-  /// A hundred years, in microseconds: longer than any horizon, and far from overflow.
-  static let longest: Int64 = 100 * 365 * 24 * 3_600_000_000
-
   static func duration(_ text: String) -> Result<SimDuration, ScalarProblem> {
-    let digits = text.prefix { $0.isASCII && ($0.isNumber || $0 == "." || $0 == "_") }
-    let unit = text.dropFirst(digits.count)
-    guard let first = digits.first, first.isNumber else {
-      if text.first == "-", case .success = duration(String(text.dropFirst())) {
-        return .failure(.outOfRange("a duration cannot be negative"))
-      }
-      return .failure(.otherType)
-    }
-    let scale: Int64
-    switch unit {
-    case "ms": scale = 1_000
-    case "s": scale = 1_000_000
-    case "m": scale = 60_000_000
-    case "h": scale = 3_600_000_000
-    case "d": scale = 86_400_000_000
-    case "": return .failure(decimal(digits) == nil ? .malformed("this is not a number") : .missingUnit)
-    default:
-      guard unit.allSatisfy({ $0.isLetter }) else { return .failure(.otherType) }
-      return .failure(.malformed("the units are `ms`, `s`, `m`, `h` and `d`"))
-    }
-    guard let number = decimal(digits) else { return .failure(.malformed("this is not a number")) }
-    let length = number * Double(scale)
-    guard length <= Double(longest) else { return .failure(.outOfRange("a duration has at most 36500d")) }
-    return .success(SimDuration(microseconds: Int64(length.rounded())))
+    Result { () throws(ScalarProblem) in try TypedDuration(text) }
+      .flatMap { $0.canonical == text ? .success($0.length) : .failure(.otherType) }
   }
 
   static func latency(_ text: String) -> Result<DurationRange, ScalarProblem> {
@@ -83,14 +53,6 @@ enum ScalarReading {
   static func number(_ text: String) -> Result<Double, ScalarProblem> {
     guard let number = decimal(text[...]) else { return .failure(.otherType) }
     return .success(number)
-  }
-
-  static func flag(_ text: String) -> Bool? {
-    switch text {
-    case "true", "yes": true
-    case "false", "no": false
-    default: nil
-    }
   }
 
   /// `YYYY-MM-DD`, with a month and a day that exist.
@@ -142,7 +104,7 @@ enum ScalarReading {
   /// `A -> B`
   static func link(_ text: String) -> (from: String, to: String)? {
     guard let arrow = firstRange(of: "->", in: text) else { return nil }
-    return (trimmed(text[..<arrow.lowerBound]), trimmed(text[arrow.upperBound...]))
+    return (Spelling.trimmed(text[..<arrow.lowerBound]), Spelling.trimmed(text[arrow.upperBound...]))
   }
 
   /// A plain decimal number without sign or exponent.
@@ -151,13 +113,6 @@ enum ScalarReading {
     guard parts.count <= 2, parts.allSatisfy({ !$0.isEmpty && $0.utf8.allSatisfy { (0x30...0x39).contains($0) } })
     else { return nil }
     return Double(String(digits))
-  }
-
-  private static func trimmed(_ text: Substring) -> String {
-    var text = text
-    while text.first == " " { text.removeFirst() }
-    while text.last == " " { text.removeLast() }
-    return String(text)
   }
 
   private static func firstRange(of needle: String, in text: String) -> Range<String.Index>? {

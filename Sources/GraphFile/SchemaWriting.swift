@@ -15,6 +15,8 @@ extension GraphReader {
       ("steps", .object([("type", .text("array")), ("items", .object([("$ref", .text("#/definitions/step"))]))])),
       ("log", writer.schema(of: LogTables.protocols)),
       ("fault", writer.schema(of: StepTables.faults)),
+      ("duration", .object(writer.spelled(SpellingPatterns.duration))),
+      ("latency", .object(writer.spelled(SpellingPatterns.latency))),
     ]
     fields.append(("definitions", .object(definitions)))
     return Json.object(fields).text(indent: 0) + "\n"
@@ -124,29 +126,35 @@ private struct SchemaWriter {
     [("type", .text("string")), ("pattern", .text(pattern))]
   }
 
+  func spelled(_ spelling: String) -> [(String, Json)] { pattern("^\\s*\(spelling)\\s*$") }
+
+  /// The canonical values come first: they are what editors complete.
+  private func either(_ canonical: [(String, Json)], or spelling: String) -> [(String, Json)] {
+    [("anyOf", .list([.object(canonical), .object(spelled(spelling))]))]
+  }
+
   private func fields(of form: Shape.Scalar) -> [(String, Json)] {
-    let duration = "[0-9]+(\\.[0-9]+)?(ms|s|m|h|d)"
     switch form {
     // A plain `no` or `7` is a name here, whatever type a YAML library gives it.
     case .name: return [("type", .list([.text("string"), .text("boolean"), .text("number")]))]
     case .text: return [("type", .list([.text("string"), .text("boolean"), .text("number")]))]
     case .reason: return fields(of: .text) + [("pattern", .text("\\S"))]
-    case .flag: return [("type", .text("boolean"))]
+    case .flag: return either([("type", .text("boolean"))], or: SpellingPatterns.flag)
     case .count(let range):
       var fields: [(String, Json)] = [("type", .text("integer")), ("minimum", .number(range.lowerBound))]
       if range.upperBound < .max { fields.append(("maximum", .number(range.upperBound))) }
-      return fields
-    case .number: return [("type", .text("number")), ("minimum", .number(0))]
-    case .duration: return pattern("^\(duration)$")
-    case .latency: return pattern("^(~?\(duration)|\(duration)\\.\\.\(duration))$")
-    case .percentage: return pattern("^[0-9]+(\\.[0-9]+)?%$")
-    case .word(let words): return [("enum", .list(words.map { .text($0) }))]
+      return either(fields, or: SpellingPatterns.number)
+    case .number: return either([("type", .text("number")), ("minimum", .number(0))], or: SpellingPatterns.number)
+    case .duration: return [("$ref", .text("#/definitions/duration"))]
+    case .latency: return [("$ref", .text("#/definitions/latency"))]
+    case .percentage: return spelled(SpellingPatterns.percentage)
+    case .word(let words): return either([("enum", .list(words.map(Json.text)))], or: SpellingPatterns.anyCase(words))
     // YAML 1.1 libraries make a date of it, which is no JSON type.
     case .date: return []
-    case .rate: return pattern("^[0-9]+/[smh] for \(duration)$")
-    case .anomaly: return [("enum", .list(AnomalyCode.allCases.map { .text($0.rawValue) }))]
-    case .rule: return pattern("^HW[1-7][0-9][0-9]$")
-    case .timer: return pattern("^(every|cron) +\(duration)$")
+    case .rate: return spelled(SpellingPatterns.rate)
+    case .anomaly: return fields(of: .word(AnomalyCode.allCases.map(\.rawValue)))
+    case .rule: return pattern("^[hH][wW][1-7][0-9][0-9]$")
+    case .timer: return spelled(SpellingPatterns.timer)
     case .link: return pattern("->")
     }
   }

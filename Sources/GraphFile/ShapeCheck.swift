@@ -1,3 +1,4 @@
+import Primitives
 import ProgressGraph
 
 /// Checks a value against its shape and reports what does not fit: unknown keys, missing keys, wrong types, unreadable
@@ -82,6 +83,9 @@ extension Findings {
 
   private mutating func unknownKey(_ pair: Pair, in table: Table, elsewhere: Variants?) {
     let word = shortened(pair.name)
+    if let hint = hint(forText: pair.key) {
+      return error(.unknownKey, at: pair.key, "\(table.noun) has no key `\(word)`", hint: hint)
+    }
     if let owners = elsewhere?.tables.filter({ $0.table.key(pair.name) != nil }), !owners.isEmpty {
       let names = owners.prefix(4).map { "`\($0.name)`" }.joined(separator: ", ")
       error(.misplacedKey, at: pair.key, "`\(word)` does not go with \(table.noun)", hint: "it goes with \(names)")
@@ -179,6 +183,9 @@ extension Findings {
   }
 
   private mutating func unknownKey(_ pair: Pair, in variants: Variants) {
+    if let hint = hint(forText: pair.key) {
+      return error(.unknownKey, at: pair.key, "\(variants.noun) has no key `\(shortened(pair.name))`", hint: hint)
+    }
     unknown(
       .unknownKey, at: pair.key, "\(variants.noun) has no key `\(shortened(pair.name))`", word: pair.name,
       candidates: variants.tables.map(\.name) + variants.tables.flatMap { $0.table.keys.map(\.name) })
@@ -190,7 +197,19 @@ extension Findings {
     if item.isFaulty { return }
     // An empty value has no characters to point at: its key has.
     let target = item.isEmpty ? key ?? item : item
-    error(.wrongType, at: target, "expected \(expected), found \(item.kindText)")
+    error(.wrongType, at: target, "expected \(expected), found \(item.kindText)", hint: hint(forText: item))
+  }
+
+  /// Why YAML takes for a text what looks like a map or a list.
+  private func hint(forText item: Item) -> String? {
+    guard let text = item.text else { return nil }
+    if item.plainText == nil, text.first == "{" || text.first == "[" || text.contains(": ") {
+      let bare = text.first == "{" || text.first == "[" ? text : "{\(text)}"
+      return "the quotes make it a text: write `\(shortened(bare))` without them"
+    }
+    let halves = text.split(separator: ":", maxSplits: 1)
+    guard halves.count == 2, halves[0].allSatisfy({ $0.isLetter || $0 == "_" }) else { return nil }
+    return "a space follows the colon: `\(shortened(halves.joined(separator: ": ")))`"
   }
 
   private mutating func checkScalar(_ item: Item, _ forms: [Shape.Scalar], alternatives: String?, key: Item?) {
@@ -201,7 +220,7 @@ extension Findings {
     for candidate in forms where best == .otherType {
       // A text that is nearly one form is that form misspelt, even where another form would take it as a name.
       guard let problem = verdict(item, text, candidate) else { return }
-      (best, form) = (problem, candidate)
+      (best, form) = (problem == .otherType ? misspelling(text, candidate) : problem, candidate)
     }
     switch best {
     case .otherType: otherType(item, text, forms, expected)
@@ -212,6 +231,11 @@ extension Findings {
     case .malformed(let why): error(isName(form) ? .malformedName : .malformedValue, at: item, why)
     case .outOfRange(let why): error(.outOfRange, at: item, why)
     }
+  }
+
+  /// Why a text was not respelled, such as a number with two readings.
+  private func misspelling(_ text: String, _ form: Shape.Scalar) -> ScalarProblem {
+    failure(Result { () throws(ScalarProblem) in try form.canonical(text) }) ?? .otherType
   }
 
   private func isName(_ form: Shape.Scalar) -> Bool {
@@ -235,7 +259,7 @@ extension Findings {
       }
     }
     let isWord = text.utf8.first.map { !(0x30...0x39).contains($0) } ?? false
-    if words.isEmpty || !isWord || item.plainText == nil {
+    if words.isEmpty || !isWord || hint(forText: item) != nil {
       wrongType(item, expected, key: nil)
     } else {
       unknown(.unknownWord, at: item, "expected \(expected), found `\(shortened(text))`", word: text, candidates: words)
@@ -249,10 +273,9 @@ extension Findings {
     case .text: text.unicodeScalars.contains(where: isInvisible) ? .malformed("a text has no control characters") : nil
     case .reason:
       text.allSatisfy(\.isWhitespace) ? .malformed("this needs a reason in words") : verdict(item, text, .text)
-    case .flag: item.plainText.flatMap(ScalarReading.flag) == nil ? .otherType : nil
-    case .count(let range):
-      item.plainText == nil ? .otherType : failure(ScalarReading.count(text, in: range))
-    case .number: item.plainText == nil ? .otherType : failure(ScalarReading.number(text))
+    case .flag: item.plainText.flatMap(Bool.init) == nil ? .otherType : nil
+    case .count(let range): failure(ScalarReading.count(text, in: range))
+    case .number: failure(ScalarReading.number(text))
     case .duration: failure(ScalarReading.duration(text))
     case .latency: failure(ScalarReading.latency(text))
     case .percentage: failure(ScalarReading.percentage(text))

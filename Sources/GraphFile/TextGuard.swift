@@ -10,6 +10,8 @@ enum TextGuard {
   static let maximumValues = 500_000
   static let aliasMark: Unicode.Scalar = "\u{E000}"
   static let questionMark: Unicode.Scalar = "\u{E001}"
+  /// Stands for a comma within a number (`DecimalCommas`).
+  static let commaMark: Unicode.Scalar = "\u{E002}"
   /// The first of the private-use characters by which a doubled key is renamed; see `YamlDocument`.
   static let renamedFirst: UInt32 = 0xE100
   static let renamedCount: UInt32 = 0x1000
@@ -182,6 +184,7 @@ enum TextGuard {
       switch scalar {
       case aliasMark: view.append("*")
       case questionMark: view.append("?")
+      case commaMark: view.append(",")
       default: view.append(scalar)
       }
     }

@@ -38,7 +38,8 @@ struct YamlDocument {
   }
 
   private mutating func read() -> Item? {
-    var text = TextGuard.disarmed(source.bytes)
+    let bytes = isForeign ? source.bytes : DecimalCommas.replaced(in: source.bytes, by: TextGuard.commaMark)
+    var text = TextGuard.disarmed(bytes)
     usesAnchors = source.bytes.contains(0x26)
     var rounds = max(1, min(40, Self.reparsedBytes / max(1, source.bytes.count)))
     while true {

@@ -154,12 +154,7 @@ extension AppState {
   /// A number is a step; a number with a unit is a time, and means the last step at or before it.
   private func step(written text: String) -> Int? {
     if let number = Int(text) { return min(max(0, number), history.tip) }
-    let units: [(String, Double)] = [("ms", 1_000), ("s", 1_000_000), ("m", 60_000_000), ("h", 3_600_000_000)]
-    for (unit, scale) in units where text.hasSuffix(unit) {
-      guard let number = Double(text.dropLast(unit.count)), number >= 0, number * scale < 1e18 else { return nil }
-      let time = SimInstant(microseconds: Int64(number * scale))
-      return history.events.last { $0.time <= time }?.step ?? 0
-    }
-    return nil
+    guard let time = try? SimInstant.start + TypedDuration(text).length else { return nil }
+    return history.events.last { $0.time <= time }?.step ?? 0
   }
 }

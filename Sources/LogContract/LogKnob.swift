@@ -1,3 +1,5 @@
+import Primitives
+
 /// One rule of a protocol, or one number of its configuration, that can be set by name.
 ///
 /// A knob weakens: its first value is the sound one, and every other leaves out a rule whose absence some execution
@@ -25,11 +27,13 @@ public struct LogKnob<Configuration: LogConfiguration>: Sendable {
   public func value(in configuration: Configuration) -> String { read(configuration) }
 
   /// - Returns: false, with nothing changed, for a value that the knob does not take.
-  public func set(_ value: String, in configuration: inout Configuration) -> Bool { write(&configuration, value) }
+  public func set(_ value: String, in configuration: inout Configuration) -> Bool {
+    write(&configuration, Spelling.value(value, among: values) ?? value)
+  }
 }
 
 extension LogKnob {
-  /// A rule that is kept or left out. `on` and `off` stand for `true` and `false`.
+  /// A rule that is kept or left out.
   public static func flag(
     _ name: String, _ field: any WritableKeyPath<Configuration, Bool> & Sendable, default value: Bool = true,
     _ meaning: String
@@ -37,11 +41,8 @@ extension LogKnob {
     Self(
       name, value ? ["true", "false"] : ["false", "true"], meaning, read: { $0[keyPath: field] ? "true" : "false" },
       write: { configuration, text in
-        switch text {
-        case "true", "on": configuration[keyPath: field] = true
-        case "false", "off": configuration[keyPath: field] = false
-        default: return false
-        }
+        guard let flag = Bool(text) else { return false }
+        configuration[keyPath: field] = flag
         return true
       })
   }

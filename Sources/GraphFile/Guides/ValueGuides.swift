@@ -59,7 +59,7 @@ extension DiagnosticGuide {
     fix: "write it as the message shows",
     failing: """
       nodes:
-        shop: {latency: 10min, do: [{write: order}]}
+        shop: {latency: 1M, do: [{write: order}]}
       """)
 
   static let outOfRange = DiagnosticGuide(

@@ -1,4 +1,4 @@
 nodes:
-  a: {do: {write: x}, concurrency: "3", team: [x]}
+  a: {do: {write: x}, concurrency: "x", team: [x]}
   b:
   c: {do: [write]}

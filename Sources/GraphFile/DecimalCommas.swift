@@ -1,0 +1,37 @@
+/// Finds the commas that belong to a number. To YAML, `{timeout: 0,5s}` is `timeout: 0` and a key `5s`.
+///
+/// Such a comma stands between two digits in the value of a key, and no colon follows before the next entry. A key
+/// without a value is a mistake anywhere in a graph file, so that no valid file changes its meaning.
+enum DecimalCommas {
+  /// The bytes with each such comma replaced by `mark`.
+  static func replaced(in bytes: [UInt8], by mark: Unicode.Scalar) -> [UInt8] {
+    var result: [UInt8] = []
+    var copied = 0
+    var isInValue = false
+    for (index, byte) in bytes.enumerated() where isIndicator(byte) {
+      if byte == UInt8(ascii: ","), isInValue, continuesNumber(at: index, of: bytes) {
+        result += bytes[copied..<index]
+        result += mark.utf8
+        copied = index + 1
+      } else {
+        isInValue = bytes[index...].starts(with: ": ".utf8)
+      }
+    }
+    return result + bytes[copied...]
+  }
+
+  private static func continuesNumber(at comma: Int, of bytes: [UInt8]) -> Bool {
+    let digits = UInt8(ascii: "0")...UInt8(ascii: "9")
+    let rest = bytes[(comma + 1)...]
+    guard let next = rest.first, digits.contains(bytes[comma - 1]), digits.contains(next) else { return false }
+    return rest.first(where: isIndicator) != UInt8(ascii: ":")
+  }
+
+  /// `,`, `:`, brackets, braces and line breaks.
+  private static func isIndicator(_ byte: UInt8) -> Bool {
+    switch byte {
+    case 0x2C, 0x3A, 0x5B, 0x5D, 0x7B, 0x7D, 0x0A, 0x0D: true
+    default: false
+    }
+  }
+}

@@ -1,0 +1,143 @@
+import Primitives
+import ProgressGraph
+
+/// Puts every value of a document into its canonical spelling, by the shape of its place: `QUEUE` is a kind of channel
+/// under `kind` and a name under `send`.
+///
+/// Whatever reads the document afterwards, and every report, knows one spelling. What is not understood here stays as
+/// it is, and the check of shapes reports it.
+struct Respelling {
+  /// What the document gives as names. `wait: 2 days` is a timer, unless something sends the signal `2 days`.
+  private var names: Set<String> = []
+
+  static func canonical(_ document: Item, as shape: Shape) -> Item {
+    var respelling = Respelling()
+    respelling.collectNames(in: document)
+    return respelling.item(document, shape)
+  }
+
+  private static let namingKeys: Set = ["signal", "reply_to", "send", "publish"]
+
+  private mutating func collectNames(in item: Item) {
+    for element in item.elements ?? [] { collectNames(in: element) }
+    for pair in item.pairs ?? [] {
+      names.insert(pair.name)
+      if Self.namingKeys.contains(pair.name), let name = pair.value.text { names.insert(name) }
+      collectNames(in: pair.value)
+    }
+  }
+
+  // MARK: Collections
+
+  private func item(_ item: Item, _ shape: Shape?) -> Item {
+    switch shape {
+    case nil: item
+    case .scalar(let forms): scalar(item, forms)
+    case .list(let element, _, _): list(item, of: element)
+    case .names(_, let value, _): map(item) { _ in value }
+    case .table(let table): map(item) { table.key($0)?.shape }
+    case .variants(let variants): self.item(item, table(of: item, among: variants).map(Shape.table))
+    case .mixed(let forms, let list, let map):
+      self.item(item, item.pairs != nil ? map : item.elements != nil ? list : forms.map(Shape.scalar))
+    case .step: self.item(item, .variants(StepTables.steps))
+    case .steps: list(item, of: .step)
+    }
+  }
+
+  private func list(_ list: Item, of element: Shape) -> Item {
+    guard let elements = list.elements else { return list }
+    return Item(content: .list(elements.map { item($0, element) }), place: list.place)
+  }
+
+  private func map(_ map: Item, shape: (String) -> Shape?) -> Item {
+    guard let pairs = map.pairs else { return map }
+    return Item(content: .map(pairs.map { Pair(key: $0.key, value: item($0.value, shape($0.name))) }), place: map.place)
+  }
+
+  private func table(of item: Item, among variants: Variants) -> Table? {
+    switch variants.discriminator {
+    case .presence:
+      let keys = (item.pairs ?? []).map(\.name)
+      // Beside a misspelt verb the other values are still checked.
+      var guess = NearestName()
+      let verb =
+        keys.first { variants.table($0) != nil }
+        ?? keys.first.flatMap { guess.nearest(to: $0, among: variants.tables.map(\.name)) }
+      return verb.flatMap(variants.table)
+    case .value(let key, _):
+      return item[key]?.text.flatMap { Spelling.word($0, among: variants.tables.map(\.name)) }.flatMap(variants.table)
+    }
+  }
+
+  // MARK: Scalars
+
+  private func scalar(_ item: Item, _ forms: [Shape.Scalar]) -> Item {
+    guard let text = item.text else { return item }
+    if case .name = forms.last, names.contains(text) { return item }
+    for form in forms {
+      guard let canonical = try? form.canonical(text) else { continue }
+      return Item(content: .scalar(canonical, isPlain: true), place: item.place, typed: text)
+    }
+    return item
+  }
+}
+
+extension Shape.Scalar {
+  /// The canonical spelling of a text as this form; nil where it is none, or where the form has no other spellings.
+  func canonical(_ text: String) throws(ScalarProblem) -> String? {
+    switch self {
+    case .text, .reason, .link: nil
+    // YAML drops the spaces around a name, but not the non-breaking ones.
+    case .name: text.first?.isASCII == false || text.last?.isASCII == false ? Spelling.trimmed(text) : nil
+    case .date: Spelling.trimmed(text)
+    case .flag: Spelling.flag(text).map(String.init)
+    case .count: try Spelling.wholeNumber(text)
+    case .number: try Spelling.decimal(text)
+    case .duration: try TypedDuration(text).canonical
+    case .latency: try Self.latency(Spelling.trimmed(text))
+    case .percentage: try Self.percentage(Spelling.trimmed(text))
+    case .word(let words): Spelling.word(text, among: words)
+    case .rate: try Self.rate(text)
+    case .anomaly: Spelling.word(text, among: AnomalyCode.allCases.map(\.rawValue))
+    case .rule: RuleCodes.isKnown(text.uppercased()) ? text.uppercased() : nil
+    case .timer: try Self.trigger(text)
+    }
+  }
+
+  private static func latency(_ text: String) throws(ScalarProblem) -> String {
+    if text.first == "~" { return try "~" + TypedDuration(text.dropFirst()).canonical }
+    // In `1...5s` the third dot is no decimal point.
+    guard let dots = ["...", "..", "-", "–"].lazy.compactMap({ text.dropFirst().firstRange(of: $0) }).first else {
+      return try TypedDuration(text).canonical
+    }
+    let (low, high) = (text[..<dots.lowerBound], text[dots.upperBound...])
+    // `10..50ms` has one unit for both ends.
+    let unit = low.contains(where: \.isLetter) ? "" : high.drop { !$0.isLetter }.prefix(while: \.isLetter)
+    return try TypedDuration("\(low)\(unit)").canonical + ".." + TypedDuration(high).canonical
+  }
+
+  private static func percentage(_ text: String) throws(ScalarProblem) -> String? {
+    guard text.last == "%" else { return nil }
+    // No percentage has thousands: `99,999%` is five nines.
+    return try Spelling.decimal(String(text.dropLast().map { $0 == "," ? "." : $0 })) + "%"
+  }
+
+  /// `50/s for 10s`, `50 per second for 1 minute`.
+  private static func rate(_ text: String) throws(ScalarProblem) -> String? {
+    let words = text.split(whereSeparator: \.isWhitespace).map { $0.lowercased() == "per" ? "/" : String($0) }
+    let halves = words.split { $0.lowercased() == "for" }.map { $0.joined(separator: " ") }
+    guard halves.count == 2, case let rate = halves[0].split(separator: "/"), rate.count == 2,
+      let unit = try TypedDuration.unit(named: Spelling.trimmed(rate[1]))
+    else { return nil }
+    return "\(try Spelling.wholeNumber(rate[0]))/\(unit.symbol) for \(try TypedDuration(halves[1]).canonical)"
+  }
+
+  /// A trigger that is no channel.
+  private static func trigger(_ text: String) throws(ScalarProblem) -> String? {
+    let words = text.split(maxSplits: 1, whereSeparator: \.isWhitespace)
+    guard words.count == 2, let kind = Spelling.word(String(words[0]), among: ["every", "cron"]) else {
+      return Spelling.word(text, among: ["rpc", "start"])
+    }
+    return "\(kind) \(try TypedDuration(words[1]).canonical)"
+  }
+}

@@ -1,0 +1,25 @@
+import Primitives
+
+/// The spellings that the reader accepts, as regular expressions for the JSON Schema.
+///
+/// An editor must not mark what the reader takes. Ranges and ambiguous numbers are left to the reader.
+enum SpellingPatterns {
+  static let number = #"\+?\.?[0-9]+([.,_\s][0-9]+)*"#
+  static let flag = anyCase(Spelling.trueWords + Spelling.falseWords)
+  static let percentage = #"\#(number)\s*%"#
+  static let duration = #"(\#(number)\s*\#(unit)\s*)+"#
+  static let latency = #"(~|(\#(duration)|\#(number)\s*)(\.\.\.?|-|–))?\s*\#(duration)"#
+  static let rate = #"\#(number)\s*(/|\#(anyCase(["per"])))\s*\#(unit)\s+\#(anyCase(["for"]))\s+\#(duration)"#
+  static let timer = #"\#(anyCase(["every", "cron"]))\s+\#(duration)"#
+
+  private static let unit = anyCase(TypedDuration.units.flatMap(\.names))
+
+  /// JSON Schema has no flag for letter case.
+  static func anyCase(_ words: [String]) -> String {
+    func either(_ character: Character) -> String {
+      if "-_".contains(character) { return "[-_]" }
+      return character.isCased ? "[\(character.lowercased())\(character.uppercased())]" : String(character)
+    }
+    return "(" + words.map { $0.map(either).joined() }.joined(separator: "|") + ")"
+  }
+}

@@ -1,0 +1,88 @@
+/// Words, flags and numbers as people type them, for every place that takes one: files, options and prompts.
+///
+/// A spelling is accepted where everybody reads the same in it. Where two readings are common, it is refused with both.
+public enum Spelling {
+  /// Why a text is not what its place asks for.
+  public enum Problem: Error, Equatable, Sendable {
+    /// Another form altogether: whoever asked says what was expected.
+    case otherType
+    case missingUnit
+    case malformed(String)
+    case outOfRange(String)
+
+    /// In words, where there is more to say than what was expected.
+    public var cause: String? {
+      switch self {
+      case .otherType, .missingUnit: nil
+      case .malformed(let cause), .outOfRange(let cause): cause
+      }
+    }
+  }
+
+  /// The text without white space of any kind at its ends.
+  public static func trimmed(_ text: some StringProtocol) -> String {
+    guard let last = text.lastIndex(where: { !$0.isWhitespace }) else { return "" }
+    return String(text[...last].drop(while: \.isWhitespace))
+  }
+
+  /// The one of `words` that a text is, in any letter case and with `-` and `_` alike.
+  public static func word(_ text: String, among words: [String]) -> String? {
+    if words.contains(text) { return text }
+    func folded(_ word: String) -> [Character] { word.lowercased().map { $0 == "-" ? "_" : $0 } }
+    let typed = folded(trimmed(text))
+    return words.first { folded($0) == typed }
+  }
+
+  /// The one of `values` that a text means, where a flag is among them as `true` and `false`.
+  public static func value(_ text: String, among values: [String]) -> String? {
+    word(text, among: values) ?? flag(text).flatMap { word(String($0), among: values) }
+  }
+
+  public static let trueWords = ["true", "yes", "on"]
+  public static let falseWords = ["false", "no", "off"]
+
+  public static func flag(_ text: String) -> Bool? { word(text, among: trueWords + falseWords).map(trueWords.contains) }
+
+  /// A number that is not negative, as digits with at most one point: `0,5` and `.5` are `0.5`, `1 000` is `1000`.
+  public static func decimal(_ text: some StringProtocol) throws(Problem) -> String {
+    let number = trimmed(text).trimmingPrefix("+")
+    guard number.contains(where: isDigit), number.allSatisfy(isPartOfNumber) else { throw .otherType }
+    var groups = number.split(omittingEmptySubsequences: false) { !isDigit($0) }
+    var marks = Array(number.filter { !isDigit($0) })
+    if marks == [","], areThousands(groups) { throw ambiguity(of: number, groups) }
+    var fraction = ""
+    if let mark = marks.last, ".,".contains(mark), !marks.dropLast().contains(mark) {
+      fraction = "." + groups.removeLast()
+      marks.removeLast()
+    }
+    guard fraction != ".", marks.isEmpty || areThousands(groups) && marks.allSatisfy({ $0 == marks[0] }) else {
+      throw .malformed("this is not a number")
+    }
+    return (groups == [""] ? "0" : groups.joined()) + fraction
+  }
+
+  /// The digits of a whole number that is not negative: `3.0`, as spreadsheets write it, is `3`.
+  public static func wholeNumber(_ text: some StringProtocol) throws(Problem) -> String {
+    let parts = try decimal(text).split(separator: ".")
+    if parts.count == 2, areThousands(parts) { throw ambiguity(of: trimmed(text), parts) }
+    guard parts.dropFirst().joined().allSatisfy({ $0 == "0" }) else { throw .otherType }
+    return String(parts[0])
+  }
+
+  static func isDigit(_ character: Character) -> Bool { character.isASCII && character.isNumber }
+
+  static func isPartOfNumber(_ character: Character) -> Bool {
+    isDigit(character) || character.isWhitespace || ".,_".contains(character)
+  }
+
+  private static func areThousands(_ groups: [Substring]) -> Bool {
+    (1...3).contains(groups[0].count) && groups[0].first != "0" && groups.dropFirst().allSatisfy { $0.count == 3 }
+  }
+
+  private static func ambiguity(of number: some StringProtocol, _ groups: [Substring]) -> Problem {
+    let fraction = groups[1].lastIndex { $0 != "0" }.map { ".\(groups[1][...$0])" } ?? ""
+    return .malformed(
+      "`\(number)` is ambiguous: write `\(groups.joined())` if the separator marks thousands, "
+        + "`\(groups[0])\(fraction)` if it marks decimals")
+  }
+}

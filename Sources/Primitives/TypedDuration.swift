@@ -1,0 +1,80 @@
+/// A duration as people type it: `10ms`, `10 ms`, `60sec`, `1 minute`, `1m30s`, `0,01s`.
+public struct TypedDuration: Equatable, Sendable {
+  public struct Unit: Sendable {
+    /// In lower case; the first is the symbol.
+    public let names: [String]
+    let microseconds: Int64
+
+    public var symbol: String { names[0] }
+  }
+
+  /// The units of canonical spellings, longest first.
+  private static let canonicalUnits = [
+    Unit(names: ["d", "day", "days"], microseconds: 86_400_000_000),
+    Unit(names: ["h", "hr", "hrs", "hour", "hours"], microseconds: 3_600_000_000),
+    Unit(names: ["m", "min", "mins", "minute", "minutes"], microseconds: 60_000_000),
+    Unit(names: ["s", "sec", "secs", "second", "seconds"], microseconds: 1_000_000),
+    Unit(names: ["ms", "msec", "msecs", "millis", "millisecond", "milliseconds"], microseconds: 1_000),
+  ]
+  public static let units =
+    canonicalUnits + [
+      Unit(names: ["w", "week", "weeks"], microseconds: 604_800_000_000),
+      Unit(names: ["us", "\u{B5}s", "\u{3BC}s", "microsecond", "microseconds"], microseconds: 1),
+    ]
+  private static let calendarUnits = ["mo", "month", "months", "y", "yr", "year", "years"]
+  /// A hundred years: longer than any horizon, and far from overflow.
+  private static let longest = SimDuration.hours(100 * 365 * 24)
+
+  public let length: SimDuration
+  /// One number and one of `ms`, `s`, `m`, `h` and `d`: those that were typed, where they can be.
+  public let canonical: String
+
+  public init(_ text: some StringProtocol) throws(Spelling.Problem) {
+    let typed = Spelling.trimmed(text)
+    let terms = try Self.terms(of: typed.trimmingPrefix("-"))
+    guard typed.first != "-" else { throw .outOfRange("a duration cannot be negative") }
+    let sum = terms.reduce(0) { $0 + (Double($1.number) ?? .infinity) * Double($1.unit.microseconds) }
+    guard sum <= Double(Self.longest.microseconds) else { throw .outOfRange("a duration has at most 36500d") }
+    length = .microseconds(Int64(sum.rounded()))
+    let keepsUnit = terms.count == 1 && Self.canonicalUnits.contains { $0.symbol == terms[0].unit.symbol }
+    canonical = keepsUnit ? terms[0].number + terms[0].unit.symbol : Self.spelling(of: length.microseconds)
+  }
+
+  /// The unit of a name; nil for a word that has nothing to do with time.
+  public static func unit(named name: some StringProtocol) throws(Spelling.Problem) -> Unit? {
+    if name == "M" { throw .malformed("`M` is ambiguous: write `m` for minutes, and months in days, such as `30d`") }
+    let word = name.lowercased()
+    if calendarUnits.contains(word) { throw .malformed("months and years differ in length: write days, such as `30d`") }
+    return units.first { $0.names.contains(word) }
+  }
+
+  /// At least one, each with a shorter unit than the one before.
+  private static func terms(of text: Substring) throws(Spelling.Problem) -> [(number: String, unit: Unit)] {
+    var terms: [(number: String, unit: Unit)] = []
+    var rest = text
+    repeat {
+      let number = rest.prefix(while: Spelling.isPartOfNumber)
+      let name = rest[number.endIndex...].prefix(while: \.isLetter)
+      rest = rest[name.endIndex...]
+      // `1m, 30s` is not a minute and 0.3 seconds.
+      guard number.contains(where: Spelling.isDigit), number.first != "," else { throw .otherType }
+      guard let unit = try unit(named: name) else {
+        // `2 approvals` and `3d-secure` are names, and no misspelt durations.
+        guard terms.isEmpty, rest.isEmpty, number.first?.isNumber == true, !number.contains(where: \.isWhitespace)
+        else { throw .otherType }
+        _ = try Spelling.decimal(number)
+        throw name.isEmpty ? .missingUnit : .malformed("the units are `ms`, `s`, `m`, `h` and `d`")
+      }
+      guard unit.microseconds < terms.last?.unit.microseconds ?? .max else { throw .otherType }
+      terms.append((try Spelling.decimal(number), unit))
+    } while !rest.isEmpty
+    return terms
+  }
+
+  private static func spelling(of microseconds: Int64) -> String {
+    guard let unit = canonicalUnits.first(where: { microseconds.isMultiple(of: $0.microseconds) }) else {
+      return "\(microseconds / 1_000).\(String(1_000 + microseconds % 1_000).dropFirst())ms"
+    }
+    return "\(microseconds / unit.microseconds)\(unit.symbol)"
+  }
+}

@@ -42,10 +42,10 @@ import Testing
   /// Method: one mistake for each text, with its line, its column and a word of what is said.
   @Test(arguments: [
     ("theme = \"drak\"", 1, 9, "`drak` is no theme"), ("\nthem = \"dark\"", 2, 1, "no setting `them`"),
-    ("mouse = \"no\"", 1, 9, "takes `true` or `false`"), ("speed = 3", 1, 9, "`3` is no speed"),
-    ("speed = 3.5", 1, 9, "expected text in quotes"), ("mouse = true\nmouse = false", 2, 1, "stands twice"),
+    ("mouse = \"maybe\"", 1, 9, "takes `true` or `false`"), ("speed = 3", 1, 9, "`3` is no speed"),
+    ("speed = 3.5", 1, 9, "takes a whole number"), ("mouse = true\nmouse = false", 2, 1, "stands twice"),
     ("theme = \"dark", 1, 9, "no end"), ("theme", 1, 6, "expected `=`"), ("theme = ", 1, 9, "missing"),
-    ("[[keys]]", 1, 2, "list of tables"), ("[keys]\nstep_foward = \"x\"", 2, 1, "no action `step_foward`"),
+    ("[[keys]", 1, 8, "expected `]`"), ("[keys]\nstep_foward = \"x\"", 2, 1, "no action `step_foward`"),
     ("[keys]\nstep_back = \"Hyper-X\"", 2, 13, "no key `Hyper-X`"), ("[keys]\nstep_back = 3", 2, 13, "a key is text"),
     ("[keys]\nstep_back = \"Ctrl-I\"", 2, 13, "is Tab"), ("theme = \"dark\" x", 1, 16, "nothing but a comment"),
     ("[keys]\nfault_crash = \"Up\"", 2, 15, "in every menu"),

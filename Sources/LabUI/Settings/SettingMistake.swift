@@ -4,6 +4,8 @@ public struct SettingMistake: Error, Equatable, Sendable {
   public var hint = ""
   /// Nil for what stands in no file.
   public var place: Place?
+  /// A warning is told, and stops nothing.
+  public private(set) var isWarning = false
 
   public struct Place: Equatable, Sendable {
     public var file: String
@@ -31,9 +33,17 @@ public struct SettingMistake: Error, Equatable, Sendable {
     self.place = place
   }
 
+  /// The same as a warning, for what a later version may know: one file serves all versions that a team has.
+  public var ignored: SettingMistake {
+    var warning = self
+    warning.message += " in this version; it is ignored"
+    warning.isWarning = true
+    return warning
+  }
+
   /// In the convention of compilers: the place, the line, and carets below what is wrong.
   public var text: String {
-    var lines = ["error: \(message)"]
+    var lines = ["\(isWarning ? "warning" : "error"): \(message)"]
     if let place {
       let gutter = String(repeating: " ", count: String(place.line).count)
       // A tab in front must stay one, or the carets point beside it.

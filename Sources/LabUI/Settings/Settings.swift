@@ -1,3 +1,4 @@
+import Primitives
 public import Screen
 
 /// One thing about the lab that a person may choose. All of them are about how it looks and behaves, none about what is
@@ -48,11 +49,11 @@ public enum Setting: String, CaseIterable, Sendable {
 
   /// The word that a value of a file means; nil where it is of another type.
   func word(of value: TomlText.Value) -> String? {
-    switch (self, value) {
-    case (.theme, .text(let word)), (.glyphs, .text(let word)): word
-    case (.mouse, .flag(let flag)), (.animation, .flag(let flag)): String(flag)
-    case (.speed, .number(let number)): String(number)
-    case (_, .text), (_, .number), (_, .flag), (_, .list): nil
+    guard let word = value.word else { return nil }
+    switch self {
+    case .theme, .glyphs: return word.first?.isLetter == true ? word : nil
+    case .mouse, .animation: return Spelling.flag(word).map(String.init)
+    case .speed: return try? Spelling.wholeNumber(word)
     }
   }
 
@@ -125,7 +126,7 @@ public struct Settings: Sendable {
 
   /// Chooses a word; a word that the setting does not take changes nothing and is told.
   public mutating func choose(_ setting: Setting, _ word: String, from origin: Origin) -> SettingMistake? {
-    guard setting.choices.contains(word) else {
+    guard let word = Spelling.value(word, among: setting.choices) else {
       let known = setting.choices.map { "`\($0)`" }.joined(separator: ", ")
       return SettingMistake(message: "\(origin.text): `\(word)` is no \(setting.rawValue)", hint: "there are \(known)")
     }

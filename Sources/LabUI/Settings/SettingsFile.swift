@@ -23,7 +23,7 @@ extension Settings {
       return takeKeys(of: entry.path[1], entry.value, from: origin, key: key, place: place)
     }
     if entry.path.count == 2, entry.path[0] == "rules" {
-      guard case .text(let word) = entry.value else {
+      guard let word = entry.value.word else {
         return SettingMistake(message: "a rule is \"off\", \"warning\" or \"error\"", place: place)
       }
       take(Grading(code: entry.path[1], word: word, place: key))
@@ -33,7 +33,8 @@ extension Settings {
       let known = Setting.allCases.map(\.rawValue)
       return SettingMistake(
         message: "there is no setting `\(entry.path.joined(separator: "."))`",
-        hint: Self.hint(for: entry.path[0], among: known + ["keys", "rules"]), place: key)
+        hint: Self.hint(for: entry.path[0], among: known + ["keys", "rules"]), place: key
+      ).ignored
     }
     guard let word = setting.word(of: entry.value) else {
       return SettingMistake(message: "`\(setting.rawValue)` takes \(setting.type)", place: place)
@@ -41,7 +42,7 @@ extension Settings {
     var mistake = choose(setting, word, from: origin)
     mistake?.message = "`\(word)` is no \(setting.rawValue)"
     mistake?.place = place
-    return mistake
+    return mistake?.ignored
   }
 
   private mutating func takeKeys(
@@ -52,7 +53,8 @@ extension Settings {
       return SettingMistake(
         message: "there is no action `\(word)`",
         hint: Self.hint(for: word, among: Keyed.all.map(\.word)) + "; `headway keys` lists them",
-        place: key)
+        place: key
+      ).ignored
     }
     let values = if case .list(let values) = value { values } else { [value] }
     var keys: [Key] = []

@@ -1,11 +1,28 @@
+import Primitives
+
 /// The part of TOML that settings need, with the place of everything in it: tables, dotted and quoted keys, strings on
-/// one line, whole numbers, booleans and lists. Anything else is a mistake at its place, for no setting takes it.
+/// one line, whole numbers, booleans and lists. The rest of TOML is passed over: a later version may have a
+/// setting that takes it.
 struct TomlText {
   enum Value: Equatable, Sendable {
     case text(String)
     case number(Int)
     case flag(Bool)
     case list([Value])
+    /// Any other value without quotes: a fraction, a date, or a word such as `True`, which TOML does not have.
+    case bare(String)
+    /// An inline table, or a string of several lines.
+    case unread
+
+    /// A scalar as text.
+    var word: String? {
+      switch self {
+      case .text(let word), .bare(let word): word
+      case .number(let number): String(number)
+      case .flag(let flag): String(flag)
+      case .list, .unread: nil
+      }
+    }
   }
   struct Entry: Equatable, Sendable {
     /// The table's keys, then its own.
@@ -27,9 +44,15 @@ struct TomlText {
   private(set) var firstTable: Int?
   private var position = 0
   private var table: [String] = []
+  /// The first entry that a key must differ from: each table of a list has the keys anew.
+  private var firstRival = 0
+  private var depth = 0
+
+  private static let maximumDepth = 32
 
   init(_ text: String) throws(Mistake) {
     characters = Array(text)
+    if current == "\u{FEFF}" { position += 1 }
     while let next = skipToContent() {
       if next == "[" { try readTable() } else { try readEntry() }
       skipBlanks()
@@ -44,16 +67,18 @@ struct TomlText {
   private mutating func readTable() throws(Mistake) {
     firstTable = firstTable ?? position
     position += 1
-    guard current != "[" else { throw mistake("no setting takes a list of tables") }
+    let isInList = skip("[")
+    if isInList { firstRival = entries.count }
     table = try keys()
     try take("]")
+    if isInList { try take("]") }
   }
 
   private mutating func readEntry() throws(Mistake) {
     let start = position
     let path = table + (try keys())
     let key = start..<trimmedEnd(from: start)
-    guard !entries.contains(where: { $0.path == path }) else {
+    guard !entries[firstRival...].contains(where: { $0.path == path }) else {
       throw Mistake(message: "`\(path.joined(separator: "."))` stands twice", place: key)
     }
     try take("=")
@@ -87,19 +112,22 @@ struct TomlText {
   // MARK: Values
 
   private mutating func value() throws(Mistake) -> Value {
+    depth += 1
+    defer { depth -= 1 }
+    guard depth <= Self.maximumDepth else { throw mistake("nested deeper than \(Self.maximumDepth) levels") }
+    for quotes in ["\"\"\"", "'''"] where skip(quotes) { return try longString(upTo: quotes) }
     switch current {
     case "\"", "'": return .text(try string())
     case "[": return .list(try list())
+    case "{": return try inlineTable()
     case let start?:
-      let word = String(characters[position...].prefix { !$0.isWhitespace && !",]#".contains($0) })
-      let number = start == "_" || word.hasSuffix("_") ? nil : Int(word.filter { $0 != "_" })
-      guard let value = number.map({ Value.number($0) }) ?? ["true": .flag(true), "false": .flag(false)][word] else {
-        throw Mistake(
-          message: "expected text in quotes, a whole number, `true`, `false` or a list",
-          place: position..<position + max(1, word.count))
-      }
+      // A date may have a space before its time.
+      let ends = { (next: Character) in start.isNumber ? next.isNewline : next.isWhitespace }
+      let word = Spelling.trimmed(String(characters[position...].prefix { !ends($0) && !",]}#=".contains($0) }))
+      guard !word.isEmpty else { throw mistake("expected text in quotes, a whole number, `true`, `false` or a list") }
       position += word.count
-      return value
+      let number = start == "_" || word.hasSuffix("_") ? nil : Int(word.filter { $0 != "_" })
+      return number.map(Value.number) ?? Bool(word).map(Value.flag) ?? .bare(word)
     case nil: throw mistake("a value is missing")
     }
   }
@@ -114,6 +142,29 @@ struct TomlText {
     }
     try take("]")
     return values
+  }
+
+  private mutating func inlineTable() throws(Mistake) -> Value {
+    position += 1
+    while let next = skipToContent(), next != "}" {
+      _ = try keys()
+      try take("=")
+      skipBlanks()
+      _ = try value()
+      guard skipToContent() != nil, skip(",") else { break }
+    }
+    try take("}")
+    return .unread
+  }
+
+  private mutating func longString(upTo quotes: String) throws(Mistake) -> Value {
+    let opening = position - quotes.count..<position
+    while !skip(quotes) {
+      guard let character = current else { throw Mistake(message: "this text has no end", place: opening) }
+      position += character == "\\" && quotes.first == "\"" ? 2 : 1
+    }
+    while current == quotes.first { position += 1 }
+    return .unread
   }
 
   private mutating func string() throws(Mistake) -> String {
@@ -153,8 +204,15 @@ struct TomlText {
     position += 1
   }
 
+  /// Goes past a text where it comes next.
+  private mutating func skip(_ text: String) -> Bool {
+    guard characters.dropFirst(position).starts(with: text) else { return false }
+    position += text.count
+    return true
+  }
+
   private mutating func skipBlanks() {
-    while current == " " || current == "\t" { position += 1 }
+    while let character = current, character.isWhitespace, !character.isNewline { position += 1 }
   }
 
   /// Goes on to what is neither blank nor comment; nil at the end.

@@ -10,14 +10,14 @@ struct RuleArguments: ParsableArguments {
   struct Regrading: ExpressibleByArgument {
     var code: String
     var regrading: RuleOptions.Regrading
-    /// As it was written.
+    /// In its canonical spelling.
     let text: String
 
     init?(argument: String) {
-      let parts = argument.split(separator: "=", omittingEmptySubsequences: false).map(String.init)
-      guard parts.count == 2, RuleBook.guide(to: parts[0]) != nil else { return nil }
-      code = parts[0]
-      text = argument
+      let parts = argument.lowercased().split(separator: "=", omittingEmptySubsequences: false).map(String.init)
+      guard parts.count == 2, RuleBook.guide(to: parts[0].uppercased()) != nil else { return nil }
+      code = parts[0].uppercased()
+      text = "\(code)=\(parts[1])"
       if parts[1] == "off" {
         regrading = .off
       } else if let grade = Grade(rawValue: parts[1]) {
@@ -44,12 +44,16 @@ struct RuleArguments: ParsableArguments {
 
   /// What the project's `headway.toml` says, read once.
   private static let project = Result { () throws(CommandFailure) -> [Regrading] in
-    try ConfigFiles.current.gradings().map { grading throws(CommandFailure) in
+    let entries = try ConfigFiles.current.gradings().map { grading throws(CommandFailure) -> Regrading? in
       if let entry = Regrading(argument: "\(grading.code)=\(grading.word)") { return entry }
-      let isKnown = RuleBook.guide(to: grading.code) != nil
+      let isKnown = RuleBook.guide(to: grading.code.uppercased()) != nil
       let message = isKnown ? "a rule is `off`, `warning` or `error`" : "there is no rule `\(grading.code)`"
-      throw CommandFailure([SettingMistake(message: message, place: grading.place)])
+      let mistake = SettingMistake(message: message, place: grading.place)
+      guard !isKnown, grading.code.wholeMatch(of: /HW[0-9]{3}/) != nil else { throw CommandFailure([mistake]) }
+      Console.message(mistake.ignored.text)
+      return nil
     }
+    return entries.compactMap(\.self)
   }
 
   /// Tells a mistake in the project's file or the environment before any work is done.

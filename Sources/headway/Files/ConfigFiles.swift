@@ -37,10 +37,8 @@ struct ConfigFiles {
       if let mistake = settings.choose(setting, word, from: .environment(setting.variable)) { mistakes.append(mistake) }
     }
     if case .failure(let conflict) = settings.keyMap() { mistakes.append(conflict) }
-    guard mistakes.isEmpty else {
-      for mistake in mistakes { Console.message(mistake.text) }
-      throw CommandFailure.verdict(2)
-    }
+    for mistake in mistakes { Console.message(mistake.text) }
+    guard mistakes.allSatisfy(\.isWarning) else { throw CommandFailure.verdict(2) }
     return settings
   }
 
@@ -52,7 +50,8 @@ struct ConfigFiles {
     var settings = Settings()
     do {
       let mistakes = settings.read(try Self.text(of: project) ?? "", file: GraphPaths.shown(project))
-      guard mistakes.isEmpty else { throw CommandFailure(mistakes) }
+      for warning in mistakes where warning.isWarning { Console.message(warning.text) }
+      guard mistakes.allSatisfy(\.isWarning) else { throw CommandFailure(mistakes.filter { !$0.isWarning }) }
     } catch let failure as InputFile.Failure {
       throw .cannot("cannot read '\(project)': \(failure.message)")
     } catch let failure as CommandFailure {
@@ -99,7 +98,11 @@ struct ConfigFiles {
   /// Nil where there is no such file: most people have none.
   private static func text(of path: String) throws(InputFile.Failure) -> String? {
     guard GraphPaths.exists(path) else { return nil }
-    return String(decoding: try InputFile.read(path, limit: 1 << 20), as: UTF8.self)
+    let bytes = try InputFile.read(path, limit: 1 << 20)
+    if bytes.starts(with: [0xFF, 0xFE]) || bytes.starts(with: [0xFE, 0xFF]) {
+      throw InputFile.Failure(message: "the file is UTF-16; save it as UTF-8")
+    }
+    return String(decoding: bytes, as: UTF8.self)
   }
 
   private static func nearestProject() -> String? {

@@ -41,8 +41,10 @@ public struct Lesson: Equatable, Sendable {
   public internal(set) var isAboutAny = false
   /// True for a lesson about the learner's own design: nobody knows its solutions.
   public private(set) var isAboutOwn = false
-  /// Equal exactly if the files are: progress in another text means nothing.
+  /// Equal exactly if the files are.
   public internal(set) var contentHash: UInt64 = 0
+  /// Of the design that it begins with (`LessonFingerprints`).
+  var designHash: UInt64 = 0
 
   public func design(named name: String) -> File? { designs.first { $0.name == name } }
 
@@ -53,6 +55,7 @@ public struct Lesson: Equatable, Sendable {
     var fingerprinter = Fingerprinter(seed: contentHash)
     fingerprinter.feed(name: String(decoding: design.bytes, as: UTF8.self))
     (lesson.designs, lesson.contentHash, lesson.isAboutOwn) = ([design], fingerprinter.value, true)
+    lesson.designHash = LessonFingerprints.ofDesign(design)
     // Progress with the lesson's own design is kept beside it.
     lesson.id = "\(id)-own"
     return lesson
@@ -94,6 +97,8 @@ public struct LessonStep: Equatable, Sendable {
   public internal(set) var hints: [String] = []
   public internal(set) var solution: [Move] = []
   public internal(set) var done = ""
+  /// Of what it asks (`LessonFingerprints`).
+  var goalHash: UInt64 = 0
 
   init(line: Int) { self.line = line }
 }

@@ -176,12 +176,16 @@ extension LessonStep.Question {
       return right.contains { Self.plain($0) == given }
     case .value(let expression, let tolerance):
       let value = practice.value(of: expression)
-      guard let wanted = value.number, let given = Value.text(text.filter { $0 != " " }).number else {
+      let typed = text.filter { !$0.isWhitespace }
+      // `1,250` has two readings, and the learner meant the right one.
+      let readings = [typed.replacing(",", with: "."), typed.replacing(/,(?=[0-9]{3})/, with: "")]
+        .filter { !$0.contains(",") }.compactMap { Value.text($0).number }
+      guard let wanted = value.number, !readings.isEmpty else {
         if case .text(let wanted) = value { return Self.plain(wanted) == Self.plain(text) }
         return false
       }
       // A hair wider: neither side is written with all of its digits.
-      return abs(wanted - given) <= tolerance + 1e-9
+      return readings.contains { abs(wanted - $0) <= tolerance + 1e-9 }
     }
   }
 

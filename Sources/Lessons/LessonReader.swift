@@ -35,6 +35,7 @@ extension Lesson {
       fingerprinter.feed(name: String(decoding: file.bytes, as: UTF8.self))
     }
     lesson.contentHash = fingerprinter.value
+    lesson.designHash = lesson.designs.first.map(LessonFingerprints.ofDesign) ?? 0
     let mistakes = reader.mistakes.sorted { ($0.line, $0.column) < ($1.line, $1.column) }
     return (mistakes.isEmpty ? lesson : nil, mistakes)
   }
@@ -95,8 +96,8 @@ private struct LessonReader {
     lesson.about = texts("about", of: document)
     lesson.needs = texts("needs", of: document)
     lesson.aha = text("aha", of: document)
-    lesson.isAboutAny = document["own"]?.text == "true"
-    if let own = document["own"], !["true", "false"].contains(own.text) {
+    lesson.isAboutAny = document["own"]?.text.flatMap(Spelling.flag) == true
+    if let own = document["own"], own.text.flatMap(Spelling.flag) == nil {
       report("`own` is `true` or `false`", at: own)
     }
     if let minutes = document["minutes"] {
@@ -142,6 +143,7 @@ private struct LessonReader {
         "done",
       ], in: item, of: "a step")
     var step = LessonStep(line: item.line)
+    step.goalHash = LessonFingerprints.ofStep(item)
     step.text = text("say", of: item)
     step.task = text("task", of: item)
     step.done = text("done", of: item)

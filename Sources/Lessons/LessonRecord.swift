@@ -3,8 +3,12 @@ public import LabEngine
 /// How far somebody has come in a lesson, as it is kept while nobody looks.
 public struct LessonRecord: Equatable, Sendable {
   public var id: String
-  /// Of the text that it is about: in another one, the steps may be others.
+  /// Of the text that it is about: 0 once the lesson is reset.
   public var contentHash: UInt64
+  /// Of the lesson's design and of what the step asks, by which the place is found in another text. Version 0.1.0 kept
+  /// neither.
+  public var designHash: UInt64?
+  public var goalHash: UInt64?
   public var position: Int
   /// Of the lesson, for lists.
   public var steps: Int
@@ -26,14 +30,32 @@ public struct LessonRecord: Equatable, Sendable {
 extension LessonPlay {
   /// - Parameter older: what was kept of this lesson until now.
   public func record(after older: LessonRecord?) -> LessonRecord {
-    LessonRecord(
+    var record = LessonRecord(
       id: lesson.id, contentHash: lesson.contentHash, position: position, steps: lesson.steps.count, stage: stage,
       hints: hints, start: start, isDone: isDone || older?.isDone ?? false)
+    (record.designHash, record.goalHash) = (lesson.designHash, step.goalHash)
+    return record
   }
 
-  /// Goes on where somebody was; nil for a record of another text.
+  /// Goes on where somebody was, also in a lesson that was reworded or has further steps; nil where that place is gone.
   public init?(_ lesson: Lesson, _ record: LessonRecord) {
-    guard record.contentHash == lesson.contentHash, lesson.steps.indices.contains(record.position) else { return nil }
-    self.init(lesson, position: record.position, stage: record.stage, hints: record.hints, start: record.start)
+    guard let position = lesson.position(of: record), lesson.steps.indices.contains(position) else { return nil }
+    let step = lesson.steps[position]
+    // What was reached or answered counts only while the step asks the same.
+    var stage = record.goalHash ?? step.goalHash == step.goalHash ? record.stage : .open
+    if stage == .open, step.goal == nil { stage = .asked }
+    if stage == .asked, step.question == nil { stage = .done }
+    self.init(lesson, position: position, stage: stage, hints: min(record.hints, step.hints.count), start: record.start)
+  }
+}
+
+extension Lesson {
+  fileprivate func position(of record: LessonRecord) -> Int? {
+    if record.contentHash == contentHash { return record.position }
+    // The learner works on a copy of the design, of which the goals of another design say nothing.
+    guard record.contentHash != 0, record.designHash.map({ $0 == designHash }) ?? !isAboutOwn else { return nil }
+    let same = steps.indices.filter { steps[$0].goalHash == record.goalHash }
+    let nearest = same.min { abs($0 - record.position) < abs($1 - record.position) }
+    return nearest ?? (record.steps == steps.count ? record.position : nil)
   }
 }

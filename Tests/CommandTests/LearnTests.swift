@@ -53,12 +53,27 @@ import Testing
     #expect(try learn().output.contains("done"))
   }
 
-  @Test func `a damaged record of progress is kept, and said`() throws {
-    try home.write("state/headway/learn.json", "{\"schema\": \"headway.learn/1\", \"lessons\": [")
-    let program = try learn("1", "--plain", typing: ["quit"])
-    #expect(program.status == 2)
-    #expect(program.messages.contains("learn.json:1:"))
-    #expect(try home.text("state/headway/learn.json").hasSuffix("["))
+  @Test(arguments: ["--plain", "--reset", "--hint", "--list"])
+  func `a damaged record of progress is put aside, and said`(_ option: String) throws {
+    for (damaged, aside) in [("{\"lessons\": [", "learn.json.damaged"), ("", "learn.json.damaged-2")] {
+      try home.write("state/headway/learn.json", damaged)
+      let program = try learn("1", option, typing: ["quit"])
+      #expect(program.status == 0 && (program.output + program.messages).contains(aside), "\(program.messages)")
+      #expect(try home.text("state/headway/\(aside)") == damaged)
+    }
+  }
+
+  @Test func `progress outlives new words and new fields, and a reset needs no readable lesson`() throws {
+    _ = try learn("1", "--plain", typing: ["go end", "on"])
+    let (progress, lesson) = ("state/headway/learn.json", "Tutorials/01-twice/lesson.yaml")
+    #expect(try home.text(progress).contains("\"engine\""))
+    try home.write(progress, home.text(progress).replacing("{", with: "{\"later\": 1,"))
+    try home.write(lesson, Course.lesson.replacing("dies", with: "crashes"))
+    #expect(try learn("1", "--plain").output.contains("Step 2 of 2"))
+    try home.write(lesson, "[")
+    #expect(try learn("1", "--reset").status == 0)
+    try home.write(lesson, Course.lesson)
+    #expect(try learn("1", "--plain").output.contains("Step 1 of 2"))
   }
 
   @Test func `a lesson that cannot be kept is taught all the same`() throws {

@@ -66,16 +66,13 @@ import Testing
     #expect(practice.session.history.branches.count == 1)
   }
 
-  @Test func `a record goes on where it was, and not in another text`() throws {
+  @Test func `a record goes on where it was`() throws {
     var (play, practice) = try begin()
     _ = play.hint()
     _ = try does("go end", &play, &practice)
     let record = play.record(after: nil)
     let again = try #require(LessonPlay(play.lesson, record))
     #expect((again.position, again.stage, again.hints) == (0, .done, 1))
-    var other = play.lesson
-    other.contentHash &+= 1
-    #expect(LessonPlay(other, record) == nil)
   }
 
   @Test func `words and their order do not decide an answer`() throws {

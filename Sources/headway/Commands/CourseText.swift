@@ -21,7 +21,7 @@ enum CourseText {
   static func standing(of lesson: Lesson, _ records: [LessonRecord]) -> String {
     guard let record = records.first(where: { $0.id == lesson.id }) else { return "" }
     if record.isDone { return "done" }
-    return record.contentHash == lesson.contentHash ? "\(record.position + 1)/\(lesson.steps.count)" : ""
+    return LessonPlay(lesson, record).map { "\($0.position + 1)/\(lesson.steps.count)" } ?? ""
   }
 
   static func json(_ lessons: [Lesson], _ records: [LessonRecord]) -> [UInt8] {
@@ -37,7 +37,7 @@ enum CourseText {
         writer.field("summary", lesson.summary)
         writer.field("minutes", lesson.minutes)
         writer.field("steps", lesson.steps.count)
-        writer.field("step", record.flatMap { $0.contentHash == lesson.contentHash ? $0.position + 1 : nil } ?? 0)
+        writer.field("step", record.flatMap { LessonPlay(lesson, $0) }.map { $0.position + 1 } ?? 0)
       }
     }
     return writer.finish()

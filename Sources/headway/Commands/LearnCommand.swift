@@ -72,6 +72,8 @@ struct LearnCommand: ParsableCommand {
     }
     let folder = try LessonFolder.find(lesson)
     if check { return try LessonProof.run([folder]) }
+    // Also for a lesson that cannot be read any more.
+    if reset, graph == nil { return try forget(LessonFolder.id(of: GraphPaths.real(folder) ?? folder)) }
     let read = try about(graph, LessonFolder.read(folder))
     if reset { return try forget(read.id) }
     if hint || solution { return try tellHelp(read) }
@@ -93,7 +95,7 @@ struct LearnCommand: ParsableCommand {
       throw error
     }
     try ending.conclude(screen)
-    let isDone = try LearnFile()?.record(of: room.play.lesson.id)?.isDone ?? false
+    let isDone = LearnFile()?.record(of: room.play.lesson.id)?.isDone ?? false
     let again = "`headway learn \(lesson ?? room.play.lesson.id)` goes on where you left"
     Console.message(isDone ? "this lesson is done; `headway learn` lists what comes next" : again)
   }
@@ -120,11 +122,17 @@ struct LearnCommand: ParsableCommand {
 
   // MARK: Progress
 
+  private func progress() -> LearnFile? {
+    let file = LearnFile()
+    if let damage = file?.setAsideIfDamaged() { Console.message("warning: \(damage)") }
+    return file
+  }
+
   private func tellCourse() throws {
-    let records = try LearnFile()?.records() ?? []
+    let records = progress()?.records() ?? []
     let lessons = try LessonFolder.course().map { folder throws(CommandFailure) in try LessonFolder.read(folder) }
     if format == .json { return try print(CourseText.json(lessons, records)) }
-    guard !lessons.isEmpty else { throw CommandFailure.cannot("no lessons were found beside the program") }
+    guard !lessons.isEmpty else { throw CommandFailure.cannot(LessonFolder.noCourse) }
     try print(CourseText.bytes(lessons, records))
   }
 
@@ -133,22 +141,12 @@ struct LearnCommand: ParsableCommand {
   }
 
   private func forget(_ id: String?) throws {
-    guard let file = LearnFile() else { throw CommandFailure.cannot("no home folder is known: nothing was kept") }
-    let ids = try id.map { [$0] } ?? file.records().map(\.id)
-    for id in ids {
-      try file.update(id) { older in
-        guard var record = older, record.isDone else { return nil }
-        (record.position, record.stage, record.hints) = (0, .open, 0)
-        // Nothing has this text: the lesson begins anew.
-        record.contentHash = 0
-        return record
-      }
-    }
+    try progress()?.reset(id)
     Console.message(id.map { "'\($0)' begins anew" } ?? "all lessons begin anew")
   }
 
   private func tellHelp(_ lesson: Lesson) throws {
-    let record = try LearnFile()?.record(of: lesson.id)
+    let record = progress()?.record(of: lesson.id)
     var play = record.flatMap { LessonPlay(lesson, $0) } ?? LessonPlay(lesson, start: .init(branch: 0, step: 0))
     let step = play.step
     guard hint else {
@@ -160,7 +158,11 @@ struct LearnCommand: ParsableCommand {
     guard let text = play.hint() else {
       throw CommandFailure.cannot("there are no more hints; `--solution` shows how it is done")
     }
-    try LearnFile()?.update(lesson.id) { play.record(after: $0) }
+    do throws(CommandFailure) {
+      try LearnFile()?.update(lesson.id) { play.record(after: $0) }
+    } catch {
+      Console.message("warning: the next hint will be this one again: \(error.message ?? "")")
+    }
     try print(Array((filled(text) + "\n").utf8))
   }
 
@@ -174,7 +176,7 @@ struct LearnCommand: ParsableCommand {
 /// Runs the checks of lessons, and tells what they found.
 enum LessonProof {
   static func run(_ folders: [String]) throws(CommandFailure) {
-    guard !folders.isEmpty else { throw .cannot("no lessons were found beside the program") }
+    guard !folders.isEmpty else { throw .cannot(LessonFolder.noCourse) }
     let crew = Workers(jobs: Workers.processors)
     let results = crew.map(folders.count) { position in complaint(about: folders[position]) }
     for result in results { Console.message(result.text) }

@@ -4,6 +4,8 @@ import Lessons
 /// Where lessons lie: each is a folder of its own with a `lesson.yaml`.
 enum LessonFolder {
   private static let sizeLimit = 1 << 20
+  static let noCourse =
+    "no lessons were found beside the program; set HEADWAY_LIBRARY to the folder `Graphs` that lies beside `Tutorials`"
 
   /// The lessons that come with the program, in the order of the course; beside the designs of the library.
   static func course() -> [String] {
@@ -23,6 +25,7 @@ enum LessonFolder {
       return folders[position]
     }
     if GraphPaths.isFolder(wanted) { throw .cannot("'\(wanted)' has no \(Lesson.fileName)") }
+    if folders.isEmpty { throw CommandFailure(message: "there is no lesson `\(wanted)`: \(noCourse)", status: 64) }
     let nearest = Suggestion.nearest(to: wanted, among: names.map(\.id)).map { "; did you mean `\($0)`?" }
     throw CommandFailure(
       message: "there is no lesson `\(wanted)`\(nearest ?? "; `headway learn` lists them")", status: 64)

@@ -26,7 +26,7 @@ struct GalleryLoop {
   }
 
   /// Read once: who has learned something sees it when they come back from it.
-  private var records: [LessonRecord] = (try? LearnFile()?.records()) ?? []
+  private var records: [LessonRecord] = LearnFile()?.records() ?? []
 
   private func isDone(_ lesson: String) -> Bool {
     records.contains { $0.isDone && $0.id == LessonFolder.id(of: lesson) }
@@ -103,7 +103,7 @@ struct GalleryLoop {
       var ending = LabLoop.Ending.changed
       if case .lesson(let lesson, _, _) = entry.content {
         ending = try LabLoop.run(LessonRoom(lesson, crew: SideWork.crew), on: screen)
-        records = (try? LearnFile()?.records()) ?? []
+        records = LearnFile()?.records() ?? []
         read(position)
       }
       var left: LabLoop?

@@ -38,7 +38,8 @@ struct LessonRoom {
   init(_ lesson: Lesson, isFresh: Bool = false, crew: any Crew) throws(CommandFailure) {
     file = LearnFile()
     self.crew = crew
-    let record = try file?.record(of: lesson.id)
+    let damage = file?.setAsideIfDamaged()
+    let record = file?.record(of: lesson.id)
     let old = isFresh ? nil : record.flatMap { LessonPlay(lesson, $0) }
     let design = lesson.designs[0]
     var path = file.map { "\($0.folder)/lessons/\(lesson.id)/\(design.name)" }
@@ -60,6 +61,7 @@ struct LessonRoom {
     if let record, record.contentHash != 0, old == nil, !isFresh {
       notice = "this lesson has changed since you were here: it begins anew"
     }
+    if let damage { notice = damage }
     designTrouble = trouble
     if old == nil {
       try beginStep()
@@ -260,8 +262,8 @@ struct LessonRoom {
     let (play, record) = (play, play.record(after: kept))
     guard record != kept else { return }
     do throws(CommandFailure) {
-      try file?.update(play.lesson.id) { play.record(after: $0) }
-      (kept, placeTrouble) = (record, nil)
+      let damage = try file?.update(play.lesson.id) { play.record(after: $0) }
+      (kept, placeTrouble) = (record, damage)
     } catch {
       placeTrouble = error.message
     }

@@ -1,0 +1,29 @@
+import GraphFile
+import Primitives
+
+/// Fingerprints of what a lesson asks, without the words in which it asks: they outlive a new wording.
+enum LessonFingerprints {
+  static func ofStep(_ step: ForeignDocument) -> UInt64 {
+    var fingerprinter = Fingerprinter()
+    for key in ["goal", "answer", "value", "bench"] {
+      fingerprinter.feed(name: step[key]?.flowText.filter { !$0.isWhitespace } ?? "")
+    }
+    return fingerprinter.value
+  }
+
+  /// Comments, layout, summaries and reasons do not count.
+  static func ofDesign(_ design: Lesson.File) -> UInt64 {
+    var fingerprinter = Fingerprinter()
+    func feed(_ value: ForeignDocument) {
+      fingerprinter.feed(name: value.text ?? "")
+      for element in value.elements { feed(element) }
+      for entry in value.entries where entry.value.text == nil || !["summary", "because"].contains(entry.name) {
+        fingerprinter.feed(name: entry.name)
+        feed(entry.value)
+      }
+      fingerprinter.feed(value.isMap)
+    }
+    if let document = ForeignDocument.read(design.bytes, file: design.name).document { feed(document) }
+    return fingerprinter.value
+  }
+}

@@ -28,7 +28,7 @@ import Testing
             sweeper["sweeper"]
             bank[["bank"]]
           end
-          board[("board")]
+          board[("board")]:::headwayTable
           _10[("jobs.dlq")]
           web --> shop
           web -->|"one-way"| audit

@@ -197,7 +197,9 @@ import Testing
   // MARK: What cannot be read
 
   @Test(arguments: [
-    (DesignImport.Source.mermaid, "sequenceDiagram\n A->>B: x", "1:1: a flowchart begins with `flowchart`"),
+    (DesignImport.Source.mermaid, "classDiagram\n A <|-- B", "1:1: a drawing begins with `flowchart`"),
+    (.mermaid, "sequenceDiagram\n A B", "2:1: a message was expected"),
+    (.svg, "<svg/>", "1:1: this picture carries no design"),
     (.mermaid, "flowchart LR\n a[\"x", "2:1: the quoted text has no end"),
     (.mermaid, "flowchart LR\n", "1:1: there is no box in this drawing"),
     (.dot, "digraph {\n a -> \n}", "3:1: the name of a box was expected"),

@@ -14,7 +14,7 @@ public enum GraphPicture {
     let drawing = drawing(of: graph, .unicode)
     return GridSVG(
       grid(of: drawing), title: graph.name, description: drawing.diagram.adjacencyList().joined(separator: "\n")
-    ).bytes
+    ).bytes(adding: [EmbeddedDesign.svgElement(of: graph)])
   }
 
   private static func drawing(of graph: Graph, _ glyphs: GlyphSet) -> Drawing {

@@ -21,9 +21,11 @@ public struct GridSVG {
     self.description = description
   }
 
-  public var bytes: [UInt8] {
+  public var bytes: [UInt8] { bytes(adding: []) }
+
+  func bytes(adding elements: [String]) -> [UInt8] {
     SVGPage(width: grid.width * Self.cellWidth, height: grid.height * Self.cellHeight, title: title)
-      .bytes(describedAs: description, grounds() + GridStrokes(grid).elements() + texts())
+      .bytes(describedAs: description, grounds() + GridStrokes(grid).elements() + texts() + elements)
   }
 
   // MARK: Text

@@ -7,6 +7,8 @@ import Reporting
 /// Shapes tell kinds of nodes, lines tell kinds of edges: thin for calls, thick for queues, dotted for topics. A
 /// channel between nodes is a line with its name, as in the lab.
 public enum MermaidFlowchart {
+  static let tableClass = "headwayTable"
+
   public static func bytes(of graph: Graph) -> [UInt8] {
     let diagram = Diagram(graph)
     let names = PlainNames(diagram)
@@ -28,7 +30,9 @@ public enum MermaidFlowchart {
 
   private static func text(of box: Diagram.Box, _ id: String) -> String {
     let (open, close) = brackets(of: box.kind)
-    return "\(id)\(open)\"\(escaped(box.title))\"\(close)"
+    // Lines tell a queue from a topic, but not a topic from a table.
+    let mark = box.kind == .channel(.table) ? ":::\(tableClass)" : ""
+    return "\(id)\(open)\"\(escaped(box.title))\"\(close)\(mark)"
   }
 
   static func brackets(of kind: Diagram.Box.Kind) -> (String, String) {

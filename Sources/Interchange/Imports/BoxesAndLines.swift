@@ -77,7 +77,8 @@ struct BoxesAndLines {
 
   mutating func connect(_ drawn: Line, _ heads: Heads = .atEnd) throws(ImportRefusal) {
     var line = drawn
-    guard boxes.count < Sketch.mostNodes, lines.count < Sketch.mostActions else {
+    // The bounds are for statements that multiply, as `a & b --> c & d`. An export has a line of text for each.
+    guard boxes.count < Sketch.mostNodes + drawn.line, lines.count < Sketch.mostActions + drawn.line else {
       throw ImportRefusal(line: drawn.line, "more boxes and lines than anybody draws")
     }
     switch heads {

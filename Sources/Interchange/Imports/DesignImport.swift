@@ -5,13 +5,13 @@ import Reporting
 /// A graph file made of what another program knows about a system.
 public struct DesignImport: Sendable {
   public enum Source: String, CaseIterable, Sendable {
-    case asyncapi, otlp, compose, dot, mermaid
+    case asyncapi, otlp, compose, dot, mermaid, svg
 
     /// True where several files tell of one system.
     var joinsFiles: Bool {
       switch self {
       case .asyncapi, .compose, .otlp: true
-      case .dot, .mermaid: false
+      case .dot, .mermaid, .svg: false
       }
     }
 
@@ -23,6 +23,7 @@ public struct DesignImport: Sendable {
       case .compose: "Docker Compose"
       case .dot: "Graphviz"
       case .mermaid: "Mermaid"
+      case .svg: "SVG"
       }
     }
   }
@@ -115,6 +116,7 @@ private struct Reading {
       notes = Self.unfollowedTags(file.bytes, at: position)
     case .dot: (sketch, notes) = try DotReader.read(text(file), name: name)
     case .mermaid: (sketch, notes) = try MermaidReader.read(text(file), name: name)
+    case .svg: (sketch, notes) = try DotReader.read(EmbeddedDesign.source(inSVG: text(file)), name: name)
     case .otlp: traces += try Self.documents(file, at: position)
     }
     return notes
@@ -123,7 +125,7 @@ private struct Reading {
   /// - Parameter files: their names.
   mutating func finish(_ files: [String]) throws(ImportRefusal) -> (Sketch, [ImportNote]) {
     switch source {
-    case .asyncapi, .dot, .mermaid: (sketch, [])
+    case .asyncapi, .dot, .mermaid, .svg: (sketch, [])
     case .compose: try ComposeReader.read(compositions, files: files, name: name)
     case .otlp: try TelemetryReader.read(traces, name: name)
     }

@@ -30,7 +30,7 @@ struct DotReader {
 
   static func read(_ text: String, name: String) throws(ImportRefusal) -> (Sketch, [ImportNote]) {
     var reader = DotReader(name: name)
-    try reader.scan(text)
+    try reader.scan(EmbeddedDesign.source(inDot: text) ?? text)
     try reader.readGraph()
     return try DrawnDesign.sketch(reader.drawing, name: reader.name)
   }
@@ -261,7 +261,7 @@ struct DotReader {
   }
 
   /// Labels may hold entities, as XML has them.
-  private static func decoded(_ label: String) -> String {
+  static func decoded(_ label: String) -> String {
     guard label.contains("&") else { return label }
     return label.replacing("&lt;", with: "<").replacing("&gt;", with: ">").replacing("&quot;", with: "\"")
       .replacing("&amp;", with: "&")

@@ -1,3 +1,4 @@
+import Primitives
 import ProgressGraph
 
 /// Tells what the boxes and lines of a drawing stand for.
@@ -174,9 +175,9 @@ struct DrawnDesign {
 
   /// A line from a box to itself, `every 1h`.
   private func isTimer(_ line: BoxesAndLines.Line) -> Bool {
-    let words = line.label.split(separator: " ")
+    let words = line.label.split(separator: " ", maxSplits: 1)
     return line.from == line.to && words.count == 2 && ["every", "cron"].contains(words[0])
-      && words[1].wholeMatch(of: /[1-9][0-9]{0,5}(ms|s|m|h|d)/) != nil
+      && !words[1].contains { $0 == "," || $0.isNewline } && (try? TypedDuration(words[1]).length) ?? .zero > .zero
   }
 
   private mutating func note(_ line: BoxesAndLines.Line, _ message: String) {

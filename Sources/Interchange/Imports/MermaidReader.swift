@@ -13,6 +13,10 @@ struct MermaidReader {
 
   static func read(_ text: String, name: String) throws(ImportRefusal) -> (Sketch, [ImportNote]) {
     var reader = MermaidReader(scanner: TextScanner(text), name: name)
+    reader.readFrontMatter()
+    if reader.scanner.take("sequenceDiagram") {
+      return try DrawnDesign.sketch(SequenceReader.read(&reader.scanner), name: reader.name)
+    }
     try reader.readHead()
     while reader.scanner.peek != nil { try reader.readStatement() }
     return try DrawnDesign.sketch(reader.drawing, name: reader.name)
@@ -37,7 +41,7 @@ struct MermaidReader {
     }
   }
 
-  private mutating func readHead() throws(ImportRefusal) {
+  private mutating func readFrontMatter() {
     skipEmpty()
     if scanner.take("---") {
       let front = scanner.text(upTo: "\n---") ?? ""
@@ -46,11 +50,14 @@ struct MermaidReader {
       }
       skipEmpty()
     }
+  }
+
+  private mutating func readHead() throws(ImportRefusal) {
     let line = scanner.line
     let kind = scanner.word { $0.properties.isAlphabetic || $0 == "-" }
     guard ["flowchart", "graph", "flowchart-elk"].contains(kind) else {
-      throw ImportRefusal(
-        line: line, "a flowchart begins with `flowchart`" + (kind.isEmpty ? "" : "; `\(kind.prefix(40))` is not read"))
+      let found = kind.isEmpty ? "" : "; `\(kind.prefix(40))` is not read"
+      throw ImportRefusal(line: line, "a drawing begins with `flowchart` or `sequenceDiagram`" + found)
     }
     scanner.skipBlanks()
     // The first statement may stand on the same line.
@@ -179,7 +186,10 @@ struct MermaidReader {
       }
       break
     }
-    if scanner.take(":::") { _ = scanner.word { $0.properties.isAlphabetic || $0.isDigit || $0 == "_" || $0 == "-" } }
+    if scanner.take(":::") {
+      let style = scanner.word { $0.properties.isAlphabetic || $0.isDigit || $0 == "_" || $0 == "-" }
+      if style == MermaidFlowchart.tableClass { drawing.change(box) { $0.kind = .channel(.table) } }
+    }
     return box
   }
 
@@ -334,7 +344,7 @@ struct MermaidReader {
   }
 
   /// `#quot;` and `#35;` stand for characters, and a break for a blank. Backticks round it all begin formatted text.
-  private static func decoded(_ text: String) -> String {
+  static func decoded(_ text: String) -> String {
     if text.count > 2, text.hasPrefix("`"), text.hasSuffix("`") {
       return decoded(String(text.dropFirst().dropLast()).replacing("**", with: ""))
     }

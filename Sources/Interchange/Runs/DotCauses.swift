@@ -24,6 +24,7 @@ public enum DotCauses {
     for (position, event) in events.enumerated() {
       if let cause = event.cause { lines.append("  e\(cause + 1) -> e\(position + 1)") }
     }
+    lines += EmbeddedDesign.dotComments(of: record.graph)
     return Array((lines.joined(separator: "\n") + "\n}\n").utf8)
   }
 

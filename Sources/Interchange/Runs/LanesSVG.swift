@@ -37,7 +37,7 @@ enum LanesSVG {
     let page = SVGPage(
       width: margin + max(2, lanes.places.count) * laneWidth, height: height,
       title: "\(record.graph.name), \(record.name)")
-    return page.bytes(describedAs: words, elements)
+    return page.bytes(describedAs: words, elements + [EmbeddedDesign.svgElement(of: record.graph)])
   }
 
   private static func centre(of lane: Int) -> Int { margin + lane * laneWidth + laneWidth / 2 }

@@ -15,7 +15,8 @@ struct ImportCommand: ParsableCommand {
         terraform graph | headway import - --from dot
 
       Several files are one system: applications of AsyncAPI that share channels, parts of a trace, or Compose files \
-      of which each changes what those before it say. A drawing in DOT or Mermaid is a system by itself.
+      of which each changes what those before it say. A drawing is a system by itself: DOT, a \
+      flowchart or a sequence diagram in Mermaid, or an SVG picture that `headway export` wrote.
 
       The result is a graph file to go on with. What could not be taken over is told by line, and the exit code is \
       still 0; with --strict it is 1.
@@ -24,7 +25,7 @@ struct ImportCommand: ParsableCommand {
   @Argument(help: ArgumentHelp("What to read; - is the standard input.", valueName: "file"), completion: .file())
   var paths: [String]
 
-  @Option(help: ArgumentHelp("The language that it is in.", valueName: "asyncapi|otlp|compose|dot|mermaid"))
+  @Option(help: ArgumentHelp("The language that it is in.", valueName: "asyncapi|otlp|compose|dot|mermaid|svg"))
   var from: DesignImport.Source
 
   @Option(

@@ -1,0 +1,114 @@
+import LabEngine
+import ProgressGraph
+
+/// Reads sequence diagrams in Mermaid's language: participants are nodes, solid arrows calls, open arrows one-way
+/// calls, and dotted ones answers.
+///
+/// In the diagram of a run (`MermaidSequence`) each arrow says what it carries, which tells channels from nodes.
+struct SequenceReader {
+  private struct Message {
+    var from: Int
+    var to: Int
+    var arrow: Substring
+    var text: String
+    var line: Int
+
+    var isOneWay: Bool { arrow.hasSuffix(")") }
+    var isAnswer: Bool { arrow.hasPrefix("--") && !isOneWay }
+    var content: Passage.Content? {
+      Passage.Content(rawValue: String(text.trimmingPrefix("duplicate ").prefix { $0 != " " }))
+    }
+  }
+
+  private var drawing = BoxesAndLines()
+  private var messages: [Message] = []
+  private var notes: [String] = []
+  private let arrow = /(?:<<)?(--?(?:>>|>|\)))[+-]?/
+  /// Tried second: `-x` may also be part of a name.
+  private let cross = /(--?x)[+-]?/
+
+  /// - Parameter scanner: stands behind `sequenceDiagram`.
+  static func read(_ scanner: inout TextScanner) throws(ImportRefusal) -> BoxesAndLines {
+    var reader = SequenceReader()
+    while scanner.peek != nil {
+      try reader.readStatement(scanner.word { $0 != "\n" }, line: scanner.line)
+      scanner.advance()
+    }
+    try reader.connect()
+    return reader.drawing
+  }
+
+  // MARK: Statements
+
+  private mutating func readStatement(_ text: String, line: Int) throws(ImportRefusal) {
+    let words = text.split(whereSeparator: \.isWhitespace).drop { $0 == "create" }
+    guard let first = words.first, !first.hasPrefix("%%") else { return }
+    let rest = words.dropFirst()
+    switch first.lowercased() {
+    case "participant", "actor":
+      let names = rest.split(separator: "as", maxSplits: 1).map { $0.joined(separator: " ") }
+      let box = try participant(names.first?.prefix { $0 != "@" } ?? "", line: line)
+      if names.count == 2 { drawing.change(box) { $0.label = MermaidReader.decoded(names[1]) } }
+    case "note": notes.append(MermaidReader.decoded(rest.joined(separator: " ")))
+    case "alt", "opt", "loop", "par", "critical", "break":
+      drawing.note(line, "`\(first)` is not taken over: each message within it is sent once")
+    case "else", "and", "option", "end", "rect", "box", "activate", "deactivate", "destroy", "autonumber", "title",
+      "title:", "link", "links", "acctitle:", "accdescr:":
+      break
+    default: try readMessage(text, line: line)
+    }
+  }
+
+  private mutating func readMessage(_ text: String, line: Int) throws(ImportRefusal) {
+    let ends = text.prefix { $0 != ":" }
+    guard let match = ends.firstMatch(of: arrow) ?? ends.firstMatch(of: cross) else {
+      throw ImportRefusal(line: line, "a message was expected, such as `shop->>pay: charge`")
+    }
+    let words = text[ends.endIndex...].dropFirst().split(whereSeparator: \.isWhitespace).joined(separator: " ")
+    let from = try participant(ends[..<match.range.lowerBound], line: line)
+    let to = try participant(ends[match.range.upperBound...], line: line)
+    if words.contains(";"), words.contains(arrow) {
+      drawing.note(line, "only the first message of a line is read; give each a line of its own")
+    }
+    messages.append(Message(from: from, to: to, arrow: match.1, text: MermaidReader.decoded(words), line: line))
+  }
+
+  private mutating func participant(_ name: Substring, line: Int) throws(ImportRefusal) -> Int {
+    let id = name.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+    guard !id.isEmpty else { throw ImportRefusal(line: line, "the name of a participant was expected") }
+    return drawing.box(id, group: nil, line: line)
+  }
+
+  // MARK: Meaning
+
+  private mutating func connect() throws(ImportRefusal) {
+    let isOfRun = messages.allSatisfy { $0.content != nil }
+    let requests = messages.filter { !$0.isAnswer }
+    let receivers = Set(requests.map(\.to))
+    for message in requests where !receivers.contains(message.from) {
+      drawing.change(message.from) { $0.kind = .node(.client) }
+    }
+    for message in requests {
+      switch isOfRun ? message.content : nil {
+      case .record: markChannel(message.to)
+      case .delivery: markChannel(message.from)
+      case .signal:
+        drawing.note(message.line, "a signal is left out: the diagram does not say where it is waited for")
+        continue
+      case .call, .ok, .failed, .stored, .ack, .notice, nil: break
+      }
+      try drawing.connect(
+        BoxesAndLines.Line(
+          from: message.from, to: message.to, kind: .rpc, label: isOfRun ? "" : message.text,
+          isOneWay: message.isOneWay, line: message.line))
+    }
+  }
+
+  /// A queue, unless a note tells of publishing to it, or several take from it.
+  private mutating func markChannel(_ box: Int) {
+    if case .channel = drawing.boxes[box].kind { return }
+    let isPublished = notes.contains { $0.contains("published \(drawing.boxes[box].label) ") }
+    let readers = Set(messages.filter { $0.from == box && !$0.isAnswer }.map(\.to))
+    drawing.change(box) { $0.kind = .channel(isPublished || readers.count > 1 ? .topic : .queue) }
+  }
+}

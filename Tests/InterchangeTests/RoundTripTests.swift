@@ -1,0 +1,52 @@
+import Interchange
+import LabEngine
+import ProgressGraph
+import Testing
+
+/// Method: every kind of drawing is exported and imported, and the links of the two designs are compared.
+@Suite struct RoundTripTests {
+  private static let languages = [(ExportFormat.mermaid, DesignImport.Source.mermaid), (.dot, .dot), (.svg, .svg)]
+  private static let queued = Designs.naive.replacing("publish:", with: "send:")
+
+  private func imported(_ bytes: [UInt8]?, from source: DesignImport.Source) throws -> Imported {
+    try Imported([String(decoding: try #require(bytes), as: UTF8.self)], from: source)
+  }
+
+  @Test(arguments: languages, [Designs.naive, queued, Designs.hostile])
+  func `a design and its run are read back`(language: (ExportFormat, DesignImport.Source), design: String) throws {
+    let graph = try Designs.graph(design)
+    let run = RunRecord(LabSession(graph, .calm(of: graph), RunOptions(seed: 1, logs: .ideal)), seed: 1)
+    for bytes in [language.0.bytes(of: graph), language.0.bytes(of: run)] {
+      #expect(try imported(bytes, from: language.1).drawn == links(graph))
+    }
+  }
+
+  @Test(arguments: languages)
+  func `tables and timers are read back`(format: ExportFormat, source: DesignImport.Source) throws {
+    let graph = try Designs.graph(
+      Designs.everything.replacing("1h", with: "3600.5s").replacing(", dlq: true", with: ""))
+    #expect(try imported(format.bytes(of: graph), from: source).drawn == links(graph))
+  }
+
+  @Test func `an event bus has a line from every publisher to every reader`() throws {
+    let nodes = (1...142).map { "  p\($0): {do: [{publish: bus}]}\n  r\($0): {trigger: bus, do: []}\n" }
+    let drawing = try #require(ExportFormat.mermaid.bytes(of: Designs.graph("nodes:\n" + nodes.joined())))
+    let text = try #require(DesignImport([.init(name: "bus.mmd", bytes: drawing)], from: .mermaid).text)
+    #expect(text.ranges(of: "publish: bus").count == 142 && text.ranges(of: "trigger: bus").count == 142)
+  }
+
+  @Test func `a sequence diagram by hand has calls and answers`() throws {
+    let text = """
+      sequenceDiagram
+        actor U as user
+        U ->>+ shop-x: order
+        opt paid
+          shop-x-)audit: record the order
+        end
+        shop-x-->>-U: done
+      """
+    let result = try Imported([text], from: .mermaid)
+    #expect(result.drawn == ["shop-x -rpc one-way-> audit", "user -rpc-> shop-x"])
+    #expect(result.remarks == ["4: `opt` is not taken over: each message within it is sent once"])
+  }
+}

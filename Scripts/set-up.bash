@@ -20,10 +20,15 @@ require_swift() {
   fi
   version=$(swift --version 2>/dev/null </dev/null | sed -n 's/.*Swift version \([0-9][0-9.]*\).*/\1/p' || true)
   version=${version%%$'\n'*}
+  [ -n "$version" ] || require_proc
   if [ -z "$version" ] || ! at_least "$version" "$oldest_swift"; then
     fail "Swift ${version:-of an unknown version} at $(command -v swift) is too old.
   Install Swift $oldest_swift or newer as https://www.swift.org/install/linux describes, then try again."
   fi
+}
+
+require_proc() {
+  [ -e /proc/self/exe ] || fail "Swift cannot build without /proc. Mount it, as root: mount -t proc proc /proc"
 }
 
 # at_least 6.10 6.2: compares major and minor as numbers.
@@ -84,6 +89,24 @@ install_package() {
   $as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq "$1" </dev/null >/dev/null 2>&1 && return
   $as_root env DEBIAN_FRONTEND=noninteractive apt-get update -qq </dev/null >&2 &&
     $as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq "$1" </dev/null >&2
+}
+
+# build_package ARGUMENT…: `swift build` in $root, with the check of imports. All of its output goes to stdout.
+build_package() {
+  local build=(swift build --package-path "$root" "$@" --explicit-target-dependency-import-check error)
+  local log=$root/.build/build.log
+  mkdir -p "$root/.build"
+  "${build[@]}" </dev/null 2>&1 | tee "$log" && return
+  # Precompiled modules hold the path at which they were made.
+  if grep -q -e 'compiled with module cache path' -e 'is defined in both .*ModuleCache' "$log"; then
+    say "this folder was moved or copied after a build; building again without the old module cache"
+    find "$root/.build/" -name ModuleCache -prune -exec rm -rf {} +
+    "${build[@]}" </dev/null 2>&1 && return
+    say "if the errors are about the old place, remove $root/.build"
+  fi
+  require_proc
+  [ "$(ulimit -f)" = unlimited ] || say "files may have $(ulimit -f) KiB here; a build needs more: ulimit -f unlimited"
+  return 1
 }
 
 require_everything() {

@@ -35,7 +35,7 @@ struct Headway: ParsableCommand {
   static func main() {
     Console.secureStreams()
     Interruption.install()
-    Glibc.exit(status(of: Array(CommandLine.arguments.dropFirst())))
+    Glibc.exit(status(of: Array(ProcessArguments.all.dropFirst())))
   }
 
   /// Runs the program with these arguments and tells its exit code.

@@ -18,7 +18,7 @@ final class ScriptBench {
   /// What the scripts use of the system.
   private static let systemTools = [
     "awk", "bash", "basename", "cat", "cksum", "cmp", "cp", "diff", "dirname", "env", "find", "grep", "head", "ln",
-    "mkdir", "mktemp", "mv", "readlink", "rm", "sed", "tail", "tee", "timeout", "touch",
+    "mkdir", "mktemp", "mv", "readlink", "rm", "sed", "sort", "tail", "tee", "timeout", "touch",
   ]
 
   init() throws {
@@ -55,6 +55,7 @@ final class ScriptBench {
         build)
           echo "build $*" >>"$FAKE_LOG"
           [ "${FAKE_BUILD:-}" != fails ] || { echo "main.swift:1: error: broken"; exit 1; }
+          [ ! -e "$FAKE_ROOT/.build/x/ModuleCache" ] || { echo "was compiled with module cache path /old"; exit 1; }
           mkdir -p "$FAKE_ROOT/.build/release"
           program="$FAKE_ROOT/.build/release/headway"
           printf '#!/bin/bash\\necho "in $PWD"; printf "<%%s>" "$@"; exit ${FAKE_EXIT:-7}\\n' >"$program"

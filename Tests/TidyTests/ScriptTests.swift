@@ -32,6 +32,26 @@ import Testing
     #expect(bench.log.count == 4)
   }
 
+  @Test(arguments: [("Scripts/headway", 7), ("Scripts/test", 0)] as [(String, Int32)])
+  func `a checkout that was moved builds without its module cache`(_ script: String, _ status: Int32) throws {
+    let bench = try ScriptBench()
+    try bench.write(".build/x/ModuleCache/Shims.pcm", "")
+    let result = try bench.run(script)
+    #expect(result.status == status && result.messages.contains("moved or copied"), "\(result.messages)")
+  }
+
+  @Test func `in a copy the text of the sources counts, and not their time`() throws {
+    let bench = try ScriptBench()
+    _ = try bench.run("Scripts/headway")
+    let stamp = bench.read(".build/headway.stamp").replacing(bench.root.path, with: "/old place")
+    for (source, builds) in [("print(1)", 1), ("print(2)", 2)] {
+      try bench.write("Sources/headway/main.swift", source)
+      try bench.write(".build/headway.stamp", stamp)
+      _ = try bench.run("Scripts/headway")
+      #expect(bench.log.count == builds)
+    }
+  }
+
   @Test func `a link to the script finds the project`() throws {
     let bench = try ScriptBench()
     try bench.write("bin/keep", "")

@@ -19,6 +19,8 @@ enum Interruption {
   static func install() {
     // A closed pipe is seen where it is written to; it must not kill the program in the middle of a file.
     _ = Glibc.signal(SIGPIPE, SIG_IGN)
+    // Likewise a file that grows beyond `ulimit -f`: the write fails, and its draft is removed.
+    _ = Glibc.signal(SIGXFSZ, SIG_IGN)
     // A child inherits what its parent blocks, and some parents block everything while they start it.
     var nothing = sigset_t()
     sigemptyset(&nothing)

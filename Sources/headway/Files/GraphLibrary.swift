@@ -7,7 +7,7 @@ enum GraphLibrary {
   /// or in the source tree that it was built in. Nil for a program that was copied away from both.
   static func folder() -> String? {
     if let named = Console.environment("HEADWAY_LIBRARY") { return named }
-    guard let program = GraphPaths.real("/proc/self/exe") else { return nil }
+    guard let program = ProgramFile.path else { return nil }
     var above = Substring(program)
     while let slash = above.lastIndex(of: "/") {
       above = above[..<slash]

@@ -47,6 +47,7 @@ enum InputFile {
 
   /// The system's words for an error, in the case of the rest of our messages.
   static func reason(_ number: Int32) -> String {
+    if number == EFBIG { return "file too large; raise the limit that `ulimit -f` shows" }
     let words = strerror(number).map { String(cString: $0) } ?? "error \(number)"
     return words.prefix(1).lowercased() + words.dropFirst()
   }

@@ -1,0 +1,31 @@
+import Glibc
+import Primitives
+
+/// The executable of the running program.
+enum ProgramFile {
+  /// Without links. A chroot or a build sandbox may have no `/proc`.
+  static var path: String? {
+    GraphPaths.real("/proc/self/exe")
+      ?? ProcessArguments.all.first.flatMap { find($0, searching: Console.environment("PATH") ?? "") }
+  }
+
+  /// The file that a shell starts for a command.
+  static func find(_ command: String, searching path: String) -> String? {
+    if command.contains("/") { return GraphPaths.real(command) }
+    let folders = path.split(separator: ":", omittingEmptySubsequences: false).map { $0.isEmpty ? "." : $0 }
+    let found = folders.map { "\($0)/\(command)" }.first { access($0, X_OK) == 0 && !GraphPaths.isFolder($0) }
+    return found.flatMap { GraphPaths.real($0) }
+  }
+
+  /// Tells two builds apart, also those with one version number. Nil where the file cannot be read.
+  static func digest() -> UInt64? {
+    guard let path, let bytes = try? InputFile.read(path, limit: 1 << 30) else { return nil }
+    var fingerprinter = Fingerprinter()
+    bytes.withUnsafeBytes { buffer in
+      for offset in stride(from: 0, through: buffer.count - 8, by: 8) {
+        fingerprinter.feed(buffer.loadUnaligned(fromByteOffset: offset, as: UInt64.self))
+      }
+    }
+    return fingerprinter.value
+  }
+}

@@ -43,7 +43,7 @@ extension Explorer {
       let waiting: [UInt32] = reader.values(head[5] + head[6]), let places: [UInt64] = reader.values(head[7])
     else { return false }
     guard parents.indices.allSatisfy({ $0 == 0 || parents[$0] < $0 }), waiting.allSatisfy({ $0 < parents.count }),
-      places.contains(0)
+      places.contains(0), !parents.isEmpty
     else { return false }
     var nodes: [Node] = []
     for number in waiting {

@@ -55,7 +55,9 @@ public struct Bench<Log: BenchedLog>: Sendable {
     let rules = self.rules(order.mode == .exhaustive ? order.reductions : .none)
     switch order.mode {
     case .exhaustive:
-      let search = BenchSearch(rules: rules, stateBound: order.stateBound, seesEverything: order.seesEverything)
+      let search = BenchSearch(
+        rules: rules, stateBound: order.stateBound, seesEverything: order.seesEverything,
+        trustsCheckpoint: order.trustsCheckpoint)
       guard let finding = search.run(from: checkpoint, crew: crew, goesOn: goesOn) else {
         throw BenchRefusal(complaint: .foreignCheckpoint)
       }

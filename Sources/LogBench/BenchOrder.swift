@@ -40,6 +40,8 @@ public struct BenchOrder: Equatable, Sendable {
   public var stateBound = 1 << 31
   /// Whether an exhaustive search goes on after a violation, to see every law that can be broken.
   public var seesEverything = false
+  /// True where this very program made the checkpoint for this very search. Any other is checked state by state.
+  public var trustsCheckpoint = false
 
   /// Spare machines of one group, whatever the reconfigurations: more could not all have had a turn in any search.
   static let mostSpares = 7

@@ -14,6 +14,8 @@ public struct BenchProgress: Equatable, Sendable {
   public var depth: Int
   /// States that wait to be gone on from.
   public var queued: Int
+  /// True while a checkpoint is checked, before the search goes on from it.
+  public var isAuditing = false
 }
 
 /// What a search, or a run, on the bench found.
@@ -58,6 +60,7 @@ struct BenchSearch<Log: BenchedLog> {
   let stateBound: Int
   /// True: it goes on after a violation, to see every law that can be broken. A path ends where one was.
   var seesEverything = false
+  var trustsCheckpoint = false
 
   private static var statesPerQuestion: Int { 1 << 10 }
 
@@ -77,23 +80,26 @@ struct BenchSearch<Log: BenchedLog> {
       guard checkpoint.count > 16, explorer.resume(from: Array(checkpoint.dropLast(16))) else { return nil }
       let words = Self.words(checkpoint.suffix(16))
       acknowledging = Int(truncatingIfNeeded: words[0])
-      beyond = words[1] == 0 ? nil : Int(truncatingIfNeeded: words[1]) - 1
+      beyond = words[1] == 0 ? nil : Int(truncatingIfNeeded: words[1] - 1)
+      guard words[0] <= explorer.stateCount, trustsCheckpoint || audit(explorer, beyond: beyond, goesOn: goesOn)
+      else { return nil }
     }
     let end = explorer.run(crew: crew) { visit in
-      if visit.number % Self.statesPerQuestion == 0, visit.number > 0 {
-        let progress = BenchProgress(
-          done: visit.number, total: nil, transitions: visit.transitions, depth: visit.depth, queued: visit.queued)
-        if !goesOn(progress) { return false }
-      }
+      // A state is judged even where the search stops at it: whoever goes on does not visit it again.
+      let wantsMore =
+        visit.number % Self.statesPerQuestion != 0 || visit.number == 0
+        || goesOn(
+          BenchProgress(
+            done: visit.number, total: nil, transitions: visit.transitions, depth: visit.depth, queued: visit.queued))
       if visit.memory.common.hasAcknowledged { acknowledging += 1 }
-      guard !visit.memory.broken.isEmpty else { return true }
+      guard !visit.memory.broken.isEmpty else { return wantsMore }
       for violation in visit.memory.broken where !laws.contains(violation.id) { laws.append(violation.id) }
       guard rules.isWithinTolerance(visit.memory) else {
         if beyond == nil { beyond = visit.number }
-        return true
+        return wantsMore
       }
       if within == nil { within = visit.number }
-      return seesEverything
+      return seesEverything && wantsMore
     }
     let isDone = end == .exhausted
     let state = within ?? beyond
@@ -106,6 +112,21 @@ struct BenchSearch<Log: BenchedLog> {
       acknowledging: acknowledging,
       checkpoint: verdict == .inconclusive
         ? explorer.checkpoint() + Self.bytes([UInt64(acknowledging), beyond.map { UInt64($0) + 1 } ?? 0]) : nil)
+  }
+
+  /// Whether the present rules reach the states of a checkpoint, and judge them as it says: no law is broken within
+  /// the tolerance, and `beyond` is the first state that breaks one beyond it.
+  private func audit(_ explorer: Explorer<BenchRules<Log>>, beyond: Int?, goesOn: (BenchProgress) -> Bool) -> Bool {
+    var progress = BenchProgress(done: 0, total: nil, transitions: 0, depth: 0, queued: 0, isAuditing: true)
+    var firstBroken: Int?
+    let isSound = explorer.audit { number, memory in
+      if progress.done % Self.statesPerQuestion == 0, !goesOn(progress) { return false }
+      progress.done += 1
+      if memory.broken.isEmpty { return true }
+      firstBroken = min(number, firstBroken ?? number)
+      return !rules.isWithinTolerance(memory)
+    }
+    return isSound && firstBroken == beyond
   }
 
   private static func bytes(_ words: [UInt64]) -> [UInt8] {

@@ -93,6 +93,19 @@ import Testing
     }
   }
 
+  /// A knob stands for a rule that another version has changed.
+  @Test func `a checkpoint passes its audit however often it was resumed, and fails it under other rules`() throws {
+    var checkpoint: [UInt8]?
+    func resume(upTo states: Int, weakened: Bool) throws -> [UInt8]? {
+      var order = Self.order(.exhaustive, weakened: weakened)
+      order.stateBound = states
+      let bench = try Bench<PrimaryBackupBench>(order)
+      return try bench.carryOut(from: checkpoint, crew: OneByOne()) { _ in true }.finding.checkpoint
+    }
+    for states in [1, 30, 100, 200, 300] { checkpoint = try resume(upTo: states, weakened: false) }
+    #expect(throws: BenchRefusal(complaint: .foreignCheckpoint)) { try resume(upTo: 400, weakened: true) }
+  }
+
   @Test(arguments: Reductions.names) func `each reduction keeps the laws that are broken`(_ name: String) throws {
     for weakened in [true, false] {
       var order = Self.order(.exhaustive, weakened: weakened, [.appends: name == "payloads" ? 2 : 1, .crashes: 0])

@@ -42,7 +42,7 @@ struct CheckCommand: ParsableCommand {
 
   @Option(
     help: ArgumentHelp("Try this many random schedules of faults as well. (default: 0)", valueName: "n"),
-    transform: Self.parseSeeds)
+    transform: WholeNumber.within(0...1_000_000))
   var seeds: Int = 0
 
   @Flag(
@@ -57,7 +57,8 @@ struct CheckCommand: ParsableCommand {
 
   @Option(
     help: ArgumentHelp(
-      "Stop after this time, or after this many states, and say what is missing.", valueName: "duration|states"))
+      "Stop after this time, or after this many states, and say what is missing.", valueName: "duration|states"),
+    transform: SearchBudget.argument)
   var budget: SearchBudget?
 
   @Option(
@@ -70,7 +71,7 @@ struct CheckCommand: ParsableCommand {
     help: ArgumentHelp(
       "Do this much at the same time; the result does not depend on it. (default: one for each processor)",
       valueName: "n"),
-    transform: Self.parseJobs)
+    transform: WholeNumber.within(1...256))
   var jobs: Int?
 
   @Option(
@@ -211,18 +212,6 @@ struct CheckCommand: ParsableCommand {
     case "2": return 2
     default: throw ValidationError("There are `0`, `1` and `2`.")
     }
-  }
-
-  @Sendable private static func parseSeeds(_ word: String) throws -> Int {
-    guard let count = Int(word), (0...1_000_000).contains(count) else {
-      throw ValidationError("A number from 0 to 1000000.")
-    }
-    return count
-  }
-
-  @Sendable private static func parseJobs(_ word: String) throws -> Int {
-    guard let count = Int(word), (1...256).contains(count) else { throw ValidationError("A number from 1 to 256.") }
-    return count
   }
 }
 

@@ -99,7 +99,7 @@ struct CompareCommand: ParsableCommand {
   }
 
   @Sendable private static func parseFormat(_ word: String) throws -> Format {
-    switch word {
+    switch word.lowercased() {
     case "text": return .text
     case "json": return .json
     case "markdown": return .markdown

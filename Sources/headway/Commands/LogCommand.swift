@@ -68,7 +68,8 @@ struct LogCommand: ParsableCommand {
 
   @Option(
     help: ArgumentHelp(
-      "Stop a search after this time, or after this many states, and say so.", valueName: "duration|states"))
+      "Stop a search after this time, or after this many states, and say so.", valueName: "duration|states"),
+    transform: SearchBudget.argument)
   var budget: SearchBudget?
 
   @Flag(help: "Go on after a violation, to see every law that can be broken. For --exhaustive.")
@@ -131,13 +132,16 @@ struct LogCommand: ParsableCommand {
         format == .json ? BenchGuide.knobsJSON(of: kind) : BenchGuide.knobs(of: kind, style: delivery.style))
       return
     }
-    let order = try order(kind)
-    let kept = try checkpoint.map { path throws(CommandFailure) in try SearchCheckpoint(path, sparing: &files) }
+    var order = try order(kind)
+    let kept = try checkpoint.map { path throws(CommandFailure) in
+      try SearchCheckpoint(path, of: order, sparing: &files)
+    }
+    order.trustsCheckpoint = kept?.isOwn ?? false
     var saving = try SavedRuns(folder: save, sparing: files)
-    let outcome = try carryOut(order, &saving, from: kept?.bytes)
-    try kept?.keep(outcome.outcome.report.finding.checkpoint)
+    var outcome = try carryOut(order, &saving, from: kept)
+    do { try kept?.keep(outcome.outcome.report.finding.checkpoint) } catch { outcome.trouble = error }
     try delivery.deliver(bytes(of: outcome.outcome, delivery.style))
-    // Only now: a run that could not be saved must not cost the result.
+    // Only now: a run or a search that could not be saved must not cost the result.
     if let trouble = outcome.trouble { throw trouble }
     if let signal = Interruption.signal { throw CommandFailure.verdict(128 + signal) }
     let status = outcome.outcome.report.finding.verdict.exitCode
@@ -194,21 +198,32 @@ struct LogCommand: ParsableCommand {
   // MARK: The work
 
   private func carryOut(
-    _ order: BenchOrder, _ saving: inout SavedRuns, from checkpoint: [UInt8]?
+    _ order: BenchOrder, _ saving: inout SavedRuns, from checkpoint: SearchCheckpoint?
   ) throws(CommandFailure) -> (outcome: BenchOutcome, trouble: CommandFailure?) {
     let line = ProgressLine(isSilent: place.quiet)
-    let limit = WorkLimit(budget)
+    var limit = WorkLimit(budget)
     let started = ProgressLine.milliseconds()
     let crew = Workers(jobs: jobs ?? Workers.processors)
     let report: BenchReport
     do {
-      report = try order.carryOut(from: checkpoint, crew: crew) { progress in
+      report = try order.carryOut(from: checkpoint?.bytes, crew: crew) { progress in
+        if progress.isAuditing {
+          if progress.done == 0, !place.quiet, let checkpoint { Console.message(checkpoint.auditNote) }
+          line.update("\(progress.done) states of the checkpoint checked")
+          // An audit that the budget ends would begin anew with every call, and the search would never go on.
+          limit = WorkLimit(budget)
+          return Interruption.signal == nil
+        }
         line.update(progress.words(after: ProgressLine.milliseconds() - started))
         // An exhaustive search itself counts its states, to the last one.
         return limit.allowsMore(with: order.mode == .exhaustive ? 0 : progress.transitions)
       }
     } catch {
-      throw LogRequest.failure(error.complaint, order)
+      guard error.complaint == .foreignCheckpoint, let checkpoint else {
+        throw LogRequest.failure(error.complaint, order)
+      }
+      line.finish("\(order.kind.rawValue): the search did not go on")
+      throw Interruption.signal.map { .verdict(128 + $0) } ?? checkpoint.refusal
     }
     let milliseconds = ProgressLine.milliseconds() - started
     line.finish("\(order.kind.rawValue): \(report.finding.words)")
@@ -230,7 +245,7 @@ struct LogCommand: ParsableCommand {
   }
 
   @Sendable private static func parseFormat(_ word: String) throws -> Format {
-    switch word {
+    switch word.lowercased() {
     case "text": return .text
     case "json": return .json
     case "mermaid": return .mermaid

@@ -1,5 +1,6 @@
 import ArgumentParser
 import LogBench
+import Primitives
 
 /// What the log is like.
 struct LogOptions: ParsableArguments {
@@ -89,10 +90,12 @@ struct LogBounds: ParsableArguments {
 enum WholeNumber {
   static func within(_ range: ClosedRange<Int>) -> @Sendable (String) throws -> Int {
     { word in
-      guard let number = Int(word), range.contains(number) else {
-        throw ValidationError("A whole number from \(range.lowerBound) to \(range.upperBound).")
+      do throws(Spelling.Problem) {
+        if let number = Int(try Spelling.wholeNumber(word)), range.contains(number) { return number }
+      } catch {
+        if let cause = error.cause { throw ValidationError(cause) }
       }
-      return number
+      throw ValidationError("A whole number from \(range.lowerBound) to \(range.upperBound).")
     }
   }
 }

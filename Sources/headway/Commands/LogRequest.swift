@@ -5,7 +5,7 @@ import Reporting
 /// instead.
 enum LogRequest {
   static func kind(named name: String) throws(CommandFailure) -> BenchKind {
-    if let kind = BenchKind(rawValue: name) { return kind }
+    if let kind = BenchKind(rawValue: name.lowercased()) { return kind }
     let known = BenchKind.allCases.map(\.rawValue)
     throw wrong("there is no protocol `\(name)`\(instead(of: name, among: known))")
   }
@@ -25,7 +25,7 @@ enum LogRequest {
 
   static func reductions(without names: [String]) throws(CommandFailure) -> Reductions {
     var reductions = Reductions()
-    for name in names where !reductions.turnOff(name) {
+    for name in names where !reductions.turnOff(name.lowercased()) {
       throw wrong("`--without \(name)`: there is no such reduction\(instead(of: name, among: Reductions.names))")
     }
     return reductions

@@ -26,7 +26,7 @@ struct OutputOptions: ParsableArguments {
   }
 
   @Sendable private static func parse(_ word: String) throws -> Format {
-    guard let format = Format(rawValue: word) else {
+    guard let format = Format(rawValue: word.lowercased()) else {
       let known = Format.allCases.map { "`\($0.rawValue)`" }
       throw ValidationError("There is no format `\(word)`; there are \(known.joined(separator: ", ")).")
     }
@@ -57,6 +57,11 @@ struct PlaceOptions: ParsableArguments {
 
   @Flag(help: "Print no progress and no notes, only the result and errors.")
   var quiet = false
+}
+
+extension RawRepresentable where Self: ExpressibleByArgument, RawValue == String {
+  /// The words that options take count in any letter case.
+  public init?(argument: String) { self.init(rawValue: argument.lowercased()) }
 }
 
 extension ColourChoice: ExpressibleByArgument {}
@@ -105,26 +110,24 @@ struct VerdictOptions: ParsableArguments {
 extension Severity: ExpressibleByArgument {}
 
 /// A bound on a search: time that passes, or states visited.
-enum SearchBudget: ExpressibleByArgument, Equatable {
+enum SearchBudget: Equatable {
   case milliseconds(Int64)
   case states(Int)
 
-  /// `30s`, `5m`, `250ms`, or a plain number of states.
-  init?(argument: String) {
-    if let states = Int(argument), states > 0 {
-      self = .states(states)
-      return
+  /// A duration, or a plain number of states.
+  @Sendable static func argument(_ text: String) throws -> SearchBudget {
+    do throws(Spelling.Problem) {
+      if text.contains(where: \.isLetter) {
+        let milliseconds = try TypedDuration(text).length.microseconds / 1_000
+        if milliseconds > 0 { return .milliseconds(milliseconds) }
+      } else if let states = Int(try Spelling.wholeNumber(text)), states > 0 {
+        return .states(states)
+      }
+    } catch {
+      if let cause = error.cause { throw ValidationError(cause) }
     }
-    let digits = argument.prefix { $0.isASCII && $0.isNumber }
-    guard let count = Int64(digits), count > 0, let unit = Self.units[String(argument.dropFirst(digits.count))] else {
-      return nil
-    }
-    let (milliseconds, overflow) = count.multipliedReportingOverflow(by: unit)
-    guard !overflow else { return nil }
-    self = .milliseconds(milliseconds)
+    throw ValidationError("A time such as `30s`, or a number of states; more than zero.")
   }
-
-  private static let units: [String: Int64] = ["ms": 1, "s": 1_000, "m": 60_000, "h": 3_600_000, "d": 86_400_000]
 }
 
 extension ForcedChoices {

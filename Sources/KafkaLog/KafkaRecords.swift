@@ -85,7 +85,8 @@ public struct KafkaRecords<Payload: LogPayload>: Equatable, Sendable {
   public func records(from offset: UInt64, limit: Int) -> [KafkaRecord<Payload>] {
     guard offset < endOffset else { return [] }
     let start = Int(offset)
-    return slots[start..<min(start + limit, slots.count)].map(\.record)
+    // No key path: in a generic type it is built anew with every call.
+    return slots[start..<min(start + limit, slots.count)].map { $0.record }
   }
 
   public func payloads(from offset: UInt64, to end: UInt64) -> [Payload] {

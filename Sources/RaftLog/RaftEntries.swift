@@ -73,7 +73,8 @@ public struct RaftEntries<Payload: LogPayload>: Equatable, Sendable {
   public func entries(from index: UInt64, limit: Int) -> [RaftEntry<Payload>] {
     guard index >= firstIndex, index <= lastIndex else { return [] }
     let start = Int(index - firstIndex)
-    return slots[start..<min(start + limit, slots.count)].map(\.entry)
+    // No key path: in a generic type it is built anew with every call.
+    return slots[start..<min(start + limit, slots.count)].map { $0.entry }
   }
 
   public mutating func append(_ entry: RaftEntry<Payload>) {

@@ -4,7 +4,7 @@ import Testing
 
 /// Designs of a company's size get a complete verdict. A debug build would take an hour: `Scripts/test-release` runs
 /// these with the release build.
-@Suite(.serialized, .enabled(if: ProcessInfo.processInfo.environment["HEADWAY_PROGRAM"] != nil))
+@Suite(.serialized, .enabled(if: Program.isRelease))
 struct LargeDesignTests {
   private func search(_ design: String) throws -> (found: [String], represented: Int) {
     let folder = try Folder()

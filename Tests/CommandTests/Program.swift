@@ -50,6 +50,9 @@ struct Program {
     process.terminationReason == .uncaughtSignal ? 128 + process.terminationStatus : process.terminationStatus
   }
 
+  /// True under `Scripts/test-release`.
+  static var isRelease: Bool { ProcessInfo.processInfo.environment["HEADWAY_PROGRAM"] != nil }
+
   /// Beside the test runner, where one build puts both, unless `HEADWAY_PROGRAM` names another build.
   static var executable: URL {
     if let named = ProcessInfo.processInfo.environment["HEADWAY_PROGRAM"] { return URL(fileURLWithPath: named) }

@@ -83,6 +83,18 @@ import Testing
     #expect(!run.judgement.outcome.contains(.stuck))
   }
 
+  @Test func aCircleThatHasEndedMakesNoRunEndless() throws {
+    let poller = "  poller: {trigger: polls, latency: 0s, do: [{choose: {again: [{send: polls}], done: []}}]}\n"
+    let design = LargeDesign.bus(publishers: 12, readers: 12).replacing("do: [{par", with: "do: [{send: polls}, {par")
+      .replacing("channels:", with: poller + "channels:")
+    var run = Execution(
+      Deployment(try graph(design).graph, logs: .ideal), load: .single, faults: [],
+      choices: try #require(ForcedChoices("1=1 2=1 3=2")), seed: 1)
+    run.patience = 600
+    run.finish()
+    #expect(run.rest == .settled && run.simulator.steps > 900 && run.simulator.choiceCount == 3)
+  }
+
   /// Method: each of these arms a timer that is due behind the horizon.
   @Test(arguments: [
     ("{kind: queue}", ""), ("{kind: queue, lease: 2d}", ""), ("{kind: queue}", "dedup_window: 7d, "),

@@ -18,10 +18,11 @@ extension WorkJudge {
   }
 
   /// True for a run that is busy and not endless: since this step it has come to work that it has not been through
-  /// again and again, and no step has set off itself. There is only so much of such work. Cost: all work so far.
+  /// again and again, and no step has set off itself meanwhile. There is only so much of such work.
   public func hasNewWork(since step: Int) -> Bool {
-    ledger.works.contains { $0.arrivals <= Self.attemptsOfNewWork && max($0.arrivedAt, $0.finishedAt) > step }
-      && !ledger.works.indices.contains(where: ledger.repeatsItsCause)
+    let recent = ledger.works.indices.filter { max(ledger.works[$0].arrivedAt, ledger.works[$0].finishedAt) > step }
+    return recent.contains { ledger.works[$0].arrivals <= Self.attemptsOfNewWork }
+      && !recent.contains(where: ledger.repeatsItsCause)
   }
 
   /// More than callers and dead-letter policies usually allow, so that a large job which is retried whole still ends.

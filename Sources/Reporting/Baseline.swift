@@ -35,7 +35,7 @@ public struct Baseline: Equatable, Codable, Sendable {
     self.init(file: file, entries: [])
     var fingerprints = ProblemFingerprints()
     for graph in report.graphs {
-      for problem in graph.problems {
+      for problem in graph.problems.flatMap(\.forEachSubject) {
         let fingerprint = fingerprints.next(of: problem)
         guard problem.canBeKnown, problem.excuse == nil else { continue }
         let (part, faults) = graph.finder(of: problem)
@@ -66,9 +66,10 @@ public struct Baseline: Equatable, Codable, Sendable {
     var fingerprints = ProblemFingerprints()
     for index in report.graphs.indices {
       report.graphs[index].markKnown { problem in
-        guard let position = positions[fingerprints.next(of: problem)], problem.canBeKnown else { return false }
-        isFound[position] = true
-        return true
+        let listed = problem.forEachSubject.map { positions[fingerprints.next(of: $0)] }
+        guard problem.canBeKnown else { return false }
+        for case let position? in listed { isFound[position] = true }
+        return !listed.contains(nil)
       }
     }
     // Of two equal entries, as a merge of two lists leaves them, the later one was found.
@@ -105,6 +106,16 @@ public struct Baseline: Equatable, Codable, Sendable {
 }
 
 extension Problem {
+  /// As a search of every fault would list it: one more reader with the same flaw must not pass as known.
+  fileprivate var forEachSubject: [Problem] {
+    [self]
+      + alike.map { other in
+        var problem = self
+        (problem.subject, problem.message) = (other, "`\(other)` is built like `\(subject)`: \(message)")
+        return problem
+      }
+  }
+
   fileprivate var canBeKnown: Bool {
     switch origin {
     case .reader: severity == .warning

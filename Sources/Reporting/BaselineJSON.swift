@@ -28,12 +28,10 @@ extension Baseline {
   public static func read(_ bytes: [UInt8], file: String) throws(RunFileJSON.Malformed) -> Baseline {
     do {
       var fields = try JSONFields(JSONReader.read(bytes), schema: schema)
-      // For people alone: fingerprints are the same in every version. Lists of 0.1.0 do not have it.
-      _ = try fields.optional("engine")?.string()
+      // Other fields, `engine` among them, are passed over: a team shares this file across versions.
       let lines = bytes.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
       var entries: [Entry] = []
       for value in try fields.list("known") { entries.append(try entry(value, lines)) }
-      try fields.finish()
       return Baseline(file: file, entries: entries)
     } catch {
       throw RunFileJSON.Malformed(error)

@@ -26,6 +26,8 @@ struct Problem {
   /// What else tells it from its like, and stays the same when lines move: the effects of a finding, the outcome of a
   /// scenario. A failure that gets worse is another one.
   var marks: [String] = []
+  /// Further subjects that it stands for.
+  var alike: [String] = []
   var help: String?
   /// Why it does not count; nil where it does.
   var excuse: Excuse?
@@ -114,8 +116,7 @@ extension GraphReport {
     Problem(
       origin: .violation(position), code: violation.code.rawValue, severity: .error, message: violation.complaint,
       file: file, span: violation.span, subject: violation.subject,
-      // With those that are alike: one more reader with the same flaw must not pass as known.
-      marks: (violation.isCleanFailure ? ["told"] : []) + violation.alike, help: violation.wording.remedy,
+      marks: violation.isCleanFailure ? ["told"] : [], alike: violation.alike, help: violation.wording.remedy,
       excuse: Problem.Excuse(violation.isDeclared, "declared by the file", isKnown: violation.isKnown),
       story: violation.story)
   }

@@ -1,0 +1,27 @@
+import LabEngine
+import ProgressGraph
+import Reporting
+import Testing
+
+/// Method: a baseline of a search that listed each subject, applied to one that tells them as one.
+@Suite struct AlikeBaselineTests {
+  private func report(_ groups: [[String]]) -> Report {
+    var report = Sample.check()
+    report.graphs[0].search?.violations = groups.map { subjects in
+      var violation = ViolationReport(code: .dup, subject: subjects[0], faults: [], steps: 1, isDeclared: false)
+      violation.alike = Array(subjects.dropFirst())
+      return violation
+    }
+    return report
+  }
+
+  @Test(arguments: [(["a", "b"], true, 0), (["b"], true, 1), (["a", "b", "c"], false, 0)])
+  func aFailureIsKnownWhenAllItsSubjectsAre(subjects: [String], isKnown: Bool, stale: Int) {
+    for listed in [[["a"], ["b"]], [["a", "b"]]] {
+      var checked = report([subjects])
+      Baseline(of: report(listed), file: "known.json").apply(to: &checked)
+      #expect(checked.graphs[0].search?.violations.map(\.isKnown) == [isKnown])
+      #expect(checked.graphs[0].findings.count == stale)
+    }
+  }
+}

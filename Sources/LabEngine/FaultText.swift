@@ -106,7 +106,7 @@ struct FaultText {
 
   /// In the largest unit that leaves no rest; microseconds are beneath what a file can say and are rounded up.
   func duration(_ duration: SimDuration) -> String {
-    let milliseconds = (duration.microseconds + 999) / 1_000
+    let milliseconds = (min(duration.microseconds, .max - 999) + 999) / 1_000
     for (unit, length) in [("d", 86_400_000), ("h", 3_600_000), ("m", 60_000), ("s", 1_000)] as [(String, Int64)]
     where milliseconds != 0 && milliseconds % length == 0 {
       return "\(milliseconds / length)\(unit)"

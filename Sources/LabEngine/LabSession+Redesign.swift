@@ -45,6 +45,7 @@ extension LabSession {
         let branch = try rerun(plan, left.interventions.map(\.saved), as: left.name) { _, obstacle throws(Obstacle) in
           throw obstacle
         }
+        if branches[branch].name != left.name { _ = rename(branch, to: left.name) }
         let chronology = branches[branch].chronology
         func same(as point: LabPoint) -> LabPoint {
           LabPoint(branch: branch, step: chronology.step(of: left.chronology.anchor(of: point.step)))

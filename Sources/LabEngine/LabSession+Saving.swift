@@ -122,9 +122,11 @@ private struct SessionRerun {
       guard branches.indices.contains(origin.branch) else { throw Obstacle(reason: "it leaves no earlier branch") }
       let parent = branches[origin.branch]
       let step = done.anchor.map(parent.step) ?? step(of: done, near: origin)
-      let intervention = (try? parent.intervention(like: done, at: step)) ?? .skipped(done.code)
+      let again = try? parent.intervention(like: done, at: step)
+      let intervention = again ?? .skipped(done.code)
       let point = LabPoint(branch: origin.branch, step: step)
-      let original = done.anchor == nil ? nil : done
+      // What has no anchor gets one by being done.
+      let original = done.anchor == nil && again != nil ? nil : done
       guard let fork = parent.fork(point, intervention, name: old.name, in: deployment, redoing: original) else {
         preconditionFailure("it was tried on the same state")
       }

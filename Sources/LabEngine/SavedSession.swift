@@ -12,8 +12,8 @@ public struct SavedSession: Equatable, Sendable {
   public var engine: String
   /// As messages name it; opening a session reads no graph file.
   public var file: String
-  /// Where the design lay, whatever the current folder was; nil where that is not known.
-  public var designPath: String?
+  /// The files that it was opened from, whatever the current folder was: checkouts with one text share a session.
+  public var designPaths: [String] = []
   /// The graph as it was read, byte for byte.
   public var graphText: String
   public var seed: UInt64

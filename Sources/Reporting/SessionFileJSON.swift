@@ -16,7 +16,7 @@ public enum SessionFileJSON {
       writer.field("engine", session.engine)
       writer.object("graph") { writer in
         writer.field("file", session.file)
-        if let path = session.designPath { writer.field("path", path) }
+        writer.column("paths", session.designPaths)
         writer.field("text", session.graphText)
       }
       writer.field("seed", session.seed)
@@ -92,7 +92,7 @@ public enum SessionFileJSON {
     var graph = try JSONFields(fields.value("graph"))
     let file = try graph.string("file")
     let text = try graph.string("text")
-    let path = try graph.optional("path")?.string()
+    let paths = try graph.optional("paths") == nil ? [] : graph.strings("paths")
     try graph.finish()
     var place = try JSONFields(fields.value("at"))
     let point = try point(&place)
@@ -105,7 +105,7 @@ public enum SessionFileJSON {
       logs: try fields.word("logs", of: LogChoice.self), branches: branches, point: point, stateHash: state,
       bookmarks: try fields.strings("bookmarks"), done: try fields.strings("done"),
       undone: try fields.strings("undone"), screen: try fields.strings("screen"))
-    (session.designPath, session.moments) = (path, try fields.objects("moments", moment))
+    (session.designPaths, session.moments) = (paths, try fields.objects("moments", moment))
     try fields.finish()
     return session
   }

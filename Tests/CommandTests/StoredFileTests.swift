@@ -73,12 +73,29 @@ import Testing
       #expect(next.stateHash == first.stateHash && first.screen.allSatisfy(next.screen.contains))
       try folder.write("0.1.0/" + path, text.replacing("\"\(RunFile.engineVersion)\"", with: "\"0.1.5\""))
     }
-    #expect(try folder.text("0.1.0/\(path).before-\(RunFile.engineVersion)") == original)
+    #expect(try folder.text("0.1.0/\(path).v0.1.0") == original)
   }
 
   private func essence(of branch: SavedSession.Branch) -> String {
     let beginning = if case .fork(let point, let done) = branch.beginning { "\(point) \(done.code)" } else { "" }
     return "\(branch.name) \(branch.isDeleted) \(branch.tip) \(branch.stateHash) \(beginning)"
+  }
+
+  @Test func aMessageOfAnOldSessionIsFoundByItsWay() throws {
+    let text = try folder.text("0.1.0/every-intervention.json")
+    #expect(text.contains("drop 0 3:"))
+    let saved = try SessionFileJSON.read(Array(text.replacing("drop 0 3:", with: "drop 7 9:").utf8))
+    #expect(try LabSession(resuming: saved, of: #require(saved.design.graph)).changes(since: saved).isEmpty)
+  }
+
+  @Test func twoCheckoutsKeepTheSessionThatTheyShare() throws {
+    let text = try folder.text("0.1.0/shop.yaml")
+    for (step, (path, comment)) in zip(3..., [("a/shop.yaml", ""), ("b/shop.yaml", ""), ("a/shop.yaml", "# Mine.\n")]) {
+      let lab = try PseudoTerminal(["lab", folder.write(path, comment + text)], environment: environment)
+      try lab.wait(for: "back at step \(step) of crash-web")
+      lab.type(".q")
+      #expect(try lab.waitForExit() == 0)
+    }
   }
 
   @Test(arguments: ["", "# A comment.\n"]) func aDesignFindsItsSession(comment: String) throws {

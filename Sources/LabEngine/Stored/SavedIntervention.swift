@@ -45,7 +45,7 @@ extension SavedIntervention {
       fault.text = FaultText(graph: graph).text(of: fault)
       return .fault(fault)
     }
-    guard let action else { return saved }
+    guard let action else { return track.meant(byWordsOf: saved) }
     guard let target = track.targets(of: saved).first(where: { $0.name == action }) else {
       throw Obstacle(reason: "\(saved.text): this is not possible there any more")
     }
@@ -75,6 +75,21 @@ extension LabTrack {
     }
     let names = ActionName(deployment: execution.deployment, cluster: cluster).names(of: targets.map(\.action))
     return zip(names, targets).map { ($0, $1.aimed) }
+  }
+
+  /// `headway.session/1` has no names of actions, but it calls a message `… from shop to pay`. Where its numbers mean
+  /// none on that way, the first one there is meant.
+  fileprivate func meant(byWordsOf saved: Intervention) -> Intervention {
+    guard case .message(let fault, _, let text) = saved else { return saved }
+    let deployment = execution.deployment
+    func place(_ machine: MachineID) -> String {
+      deployment.fronts.firstIndex(of: machine).map { deployment.graph.channels[$0].name }
+        ?? deployment.name(of: machine)
+    }
+    let onThatWay = execution.simulator.cluster.inFlight
+      .filter { text.hasSuffix(" from \(place($0.from)) to \(place($0.to))") }
+      .map { Intervention.message(fault, ActionCode.text(of: $0.id), text: text) }
+    return onThatWay.contains(saved) ? saved : onThatWay.first ?? saved
   }
 
   /// Named without their instants, which move with the moment at which they were planned.

@@ -121,12 +121,12 @@ final class SessionFile {
   }
 
   /// Replaces what another version wrote. That stays beside it, and the session does not become the one used last.
-  func migrate(to session: SavedSession) throws(OutputFile.Failure) {
+  func migrate(from other: String, to session: SavedSession) throws(OutputFile.Failure) {
     var status = stat()
-    let backup = "\(path).before-\(version)"
+    let backup = "\(path).v" + other.prefix(20).filter { $0.isNumber || $0 == "." }
     guard stat(path, &status) == 0, let old = try? InputFile.read(path, limit: SessionFileJSON.sizeLimit)
     else { return }
-    if !GraphPaths.exists(backup) { try OutputFile(backup).write(old) }
+    try OutputFile(backup).write(old)
     try OutputFile(path).write(SessionFileJSON.bytes(of: session))
     utimensat(AT_FDCWD, path, [status.st_atim, status.st_mtim], 0)
   }

@@ -59,9 +59,13 @@ struct LabOpening {
   static func resume(_ path: String, _ request: RunRequest, at designPath: String?) throws(CommandFailure)
     -> LabOpening?
   {
-    let locked: SessionFile?
-    do { locked = try SessionFile(locking: path) } catch { throw .cannot(error.message) }
-    guard let file = locked else { return nil }
+    var file: SessionFile?
+    do {
+      file = try SessionFile(locking: path)
+      if file == nil { return nil }
+    } catch {
+      // No room for a lock, or no right to write there: that must not hide what can be read.
+    }
     let saved = try SessionFile.read(path)
     guard let graph = request.loaded.graph else { throw .cannot("'\(path)' cannot be executed") }
     let session: LabSession
@@ -109,10 +113,13 @@ private struct EarlierSessions {
     let ofThisText = folder.files(stem: stem, key: loaded.sessionKey(request.options))
     var isLatest = true
     for file in folder.files(stem: stem) where resumed == nil {
-      if !ofThisText.contains(file) {
-        guard let saved = try? SessionFile.read(file), saved.options == request.options else { continue }
+      let saved = try? SessionFile.read(file)
+      // Of a damaged file only the name tells whose it is; resuming it says what is wrong.
+      if saved == nil, !isLatest, !ofThisText.contains(file) { continue }
+      if let saved {
+        guard saved.options == request.options else { continue }
         guard saved.graphText == loaded.text || saved.isOf(loaded, at: designPath) else { continue }
-        guard saved.design.runsLike(loaded) else {
+        guard saved.graphText == loaded.text || saved.design.runsLike(loaded) else {
           if isLatest { ofOtherText = (file, saved) }
           isLatest = false
           continue
@@ -135,7 +142,7 @@ extension SavedSession {
   /// that was moved, the names of the file and of the design decide.
   fileprivate func isOf(_ loaded: LoadedGraph, at path: String?) -> Bool {
     guard let path else { return false }
-    if let designPath, GraphPaths.exists(designPath) { return designPath == GraphPaths.real(path) }
+    if designPaths.contains(where: GraphPaths.exists) { return designPaths.contains { $0 == GraphPaths.real(path) } }
     // Version 0.1.0 knew a file outside the current folder by its last component alone.
     let isOldName = loaded.file.hasPrefix("../") && file == GraphPaths.name(of: loaded.file)
     return (file == loaded.file || isOldName) && design.graph?.name == loaded.graph?.name

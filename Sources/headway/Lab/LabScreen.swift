@@ -28,6 +28,8 @@ final class LabScreen {
 
   func takeBack(from lab: LabLoop) {
     settings = lab.settings
+    // The next lab takes its branches over, and has the last word.
+    if case .changed? = lab.ending { return }
     if let loss = lab.state.storageTrouble, !losses.contains(loss) { losses.append(loss) }
   }
 

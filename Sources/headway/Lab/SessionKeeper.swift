@@ -4,12 +4,12 @@ import LabEngine
 /// lost. What cannot be written is tried again with every change.
 struct SessionKeeper {
   private let loaded: LoadedGraph
-  private let designPath: String?
+  private var designPaths: [String]
   private let stem: String
   /// Nil until a new session has got one.
   private var file: SessionFile?
-  /// True while the file holds what another version wrote.
-  private var needsMigration = false
+  /// The version that wrote the file, for as long as that is another one.
+  private var otherVersion: String?
   /// Whether the session is kept before it changes as well: one that a lesson began cannot be had again by opening the
   /// design.
   var keepsBeginning = false
@@ -22,15 +22,18 @@ struct SessionKeeper {
   /// - Parameter designPath: nil for a design that came with a saved run.
   init(_ loaded: LoadedGraph, at designPath: String?) {
     self.loaded = loaded
-    self.designPath = designPath.flatMap(GraphPaths.real)
+    designPaths = designPath.flatMap(GraphPaths.real).map { [$0] } ?? []
     stem = GraphPaths.stem(of: designPath ?? loaded.file)
   }
 
-  /// For the session that a file holds.
-  init(_ loaded: LoadedGraph, at designPath: String?, resuming saved: SavedSession, in file: SessionFile) {
-    self.init(loaded, at: designPath ?? saved.designPath)
+  /// For a session that was saved.
+  ///
+  /// - Parameter file: nil where it could only be read; the session then goes on in a new one.
+  init(_ loaded: LoadedGraph, at designPath: String?, resuming saved: SavedSession, in file: SessionFile?) {
+    self.init(loaded, at: designPath)
+    designPaths = Set(designPaths + saved.designPaths.filter(GraphPaths.exists)).sorted()
     self.file = file
-    needsMigration = saved.engine != version
+    if file != nil, saved.engine != version { otherVersion = saved.engine }
   }
 
   /// The file, once something is in it.
@@ -43,11 +46,11 @@ struct SessionKeeper {
     guard !isPlaying || now - lastTime >= 1_000 else { return }
     lastTime = now
     var saved = session.saved(of: loaded, screen: screen)
-    saved.designPath = designPath
+    saved.designPaths = designPaths
     do throws(OutputFile.Failure) {
       if file == nil { file = try SessionFolder()?.newFile(stem: stem, key: saved.key) }
-      if needsMigration { try file?.migrate(to: saved) }
-      needsMigration = false
+      if let otherVersion { try file?.migrate(from: otherVersion, to: saved) }
+      otherVersion = nil
       try file?.keep(saved, keepsBeginning: keepsBeginning || trouble != nil)
       trouble = nil
     } catch {

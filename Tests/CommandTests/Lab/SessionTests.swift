@@ -136,7 +136,7 @@ import Testing
     try bench.folder.write(path, older)
     let upgraded = try bench.open([bench.graph])
     try upgraded.wait(for: "steps with 0.0.1, now clean")
-    #expect(try bench.folder.text("\(path).before-\(RunFile.engineVersion)") == older)
+    #expect(try bench.folder.text("\(path).v0.0.1") == older)
     #expect(try bench.folder.text(path).contains("LOST order"))
   }
 
@@ -200,7 +200,7 @@ import Testing
           stateHash: .max),
       ], point: point, stateHash: 7, bookmarks: ["0:3"], done: ["0:12", "0:3 name 1 x"], undone: ["1:1"],
       screen: ["focus=5", "list"])
-    (session.designPath, session.moments) = ("/a.yaml", [SavedSession.Moment(point: point, anchor: anchor)])
+    (session.designPaths, session.moments) = (["/a.yaml"], [SavedSession.Moment(point: point, anchor: anchor)])
     session.branches[1].outcome = "clean"
     session.branches[1].earlier = [RunOutcome(outcome: nil, steps: 1), RunOutcome(outcome: "DUP charge", steps: 2)]
     let bytes = SessionFileJSON.bytes(of: session)

@@ -20,7 +20,7 @@ struct Respelling {
 
   private mutating func collectNames(in item: Item) {
     for element in item.elements ?? [] { collectNames(in: element) }
-    for pair in item.pairs ?? [] {
+    for pair in item.pairs ?? [] where pair.name != "scenarios" {
       names.insert(pair.name)
       if Self.namingKeys.contains(pair.name), let name = pair.value.text { names.insert(name) }
       collectNames(in: pair.value)
@@ -73,7 +73,9 @@ struct Respelling {
 
   private func scalar(_ item: Item, _ forms: [Shape.Scalar]) -> Item {
     guard let text = item.text else { return item }
-    if case .name = forms.last, names.contains(text) { return item }
+    if case .name = forms.last, names.contains(text) {
+      return Item(content: item.content, place: item.place, typed: text)
+    }
     for form in forms {
       guard let canonical = try? form.canonical(text) else { continue }
       return Item(content: .scalar(canonical, isPlain: true), place: item.place, typed: text)
@@ -138,6 +140,7 @@ extension Shape.Scalar {
     guard words.count == 2, let kind = Spelling.word(String(words[0]), among: ["every", "cron"]) else {
       return Spelling.word(text, among: ["rpc", "start"])
     }
+    if let unit = try TypedDuration.unit(named: words[1]) { return "\(kind) 1\(unit.symbol)" }
     return "\(kind) \(try TypedDuration(words[1]).canonical)"
   }
 }

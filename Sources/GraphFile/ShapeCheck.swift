@@ -218,6 +218,8 @@ extension Findings {
     var best: ScalarProblem = .otherType
     var form = forms[0]
     for candidate in forms where best == .otherType {
+      // Respelling has recognised it, though not as this form: `wait: 2 months` beside a signal of that name.
+      if item.typed != nil, forms.contains(where: isName), misspelling(text, candidate) != .otherType { continue }
       // A text that is nearly one form is that form misspelt, even where another form would take it as a name.
       guard let problem = verdict(item, text, candidate) else { return }
       (best, form) = (problem == .otherType ? misspelling(text, candidate) : problem, candidate)

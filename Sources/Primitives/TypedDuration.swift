@@ -57,7 +57,9 @@ public struct TypedDuration: Equatable, Sendable {
       let name = rest[number.endIndex...].prefix(while: \.isLetter)
       rest = rest[name.endIndex...]
       // `1m, 30s` is not a minute and 0.3 seconds.
-      guard number.contains(where: Spelling.isDigit), number.first != "," else { throw .otherType }
+      guard number.contains(where: Spelling.isDigit), number.first != ",", terms.isEmpty || number.first != "." else {
+        throw .otherType
+      }
       guard let unit = try unit(named: name) else {
         // `2 approvals` and `3d-secure` are names, and no misspelt durations.
         guard terms.isEmpty, rest.isEmpty, number.first?.isNumber == true, !number.contains(where: \.isWhitespace)

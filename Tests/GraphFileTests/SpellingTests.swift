@@ -35,7 +35,7 @@ import Testing
     ("3", ["'3'", "3.0", "3,0", "+3"]), ("1000", ["1_000", "1 000"]), ("load: 2", ["load: '2'"]),
     ("service", ["Service"]), ("queue", ["QUEUE"]), ("topic", ["Topic"]), ("raft", ["Raft"]), ("rpc", ["RPC"]),
     ("never", ["Never"]), ("DUP", ["dup"]), ("call: shop", ["call: shop\u{A0}"]),
-    ("1ms..5ms", ["1 ms .. 5 ms", "1-5ms", "1...5ms"]), ("every 1h", ["Every 1 hour"]),
+    ("1ms..5ms", ["1 ms .. 5 ms", "1-5ms", "1...5ms"]), ("every 1h", ["Every 1 hour", "every hour"]),
     ("5/s for 2s", ["5 / sec for 2 s", "5 per second for 2 seconds", "'5/s for 2s'"]),
   ]
 
@@ -59,6 +59,7 @@ import Testing
     ("60s", "1M", "1M", "`m` for minutes"),
     ("14d", "2 months", "2 months", "write days"),
     ("60s", "1m, 30s", "1m, 30s", "a duration such as"),
+    ("60s", "1m.30s", "1m.30s", "a duration such as"),
     ("60s", "1m30", "1m30", "a duration such as"),
     ("3", "3,5", "3,5", "a whole number"),
     ("50%", "150 %", "150 %", "at most 100%"),
@@ -77,7 +78,9 @@ import Testing
     #expect(decoded.graph == nil && messages(decoded).contains(words), "\(messages(decoded))")
   }
 
-  @Test(arguments: ["2 days", "2 approvals", "3d-secure", "On"]) func `a name stays a name`(name: String) throws {
+  @Test(arguments: ["2 days", "2 months", "2 approvals", "3d-secure", "On"]) func `a name stays a name`(name: String)
+    throws
+  {
     let graph = try #require(decode("{wait: 90m}", as: "{signal: \(name)}, {wait: \(name)}").graph)
     let awaited = graph.steps.compactMap { step -> String? in
       if case .wait(let wait) = step.verb, case .signal(let signal) = wait.subject { graph[signal] } else { nil }
@@ -87,6 +90,12 @@ import Testing
 
   @Test func `a call in another letter case is pointed out`() {
     #expect(messages(decode("call: shop", as: "call: Shop")).contains("did you mean `shop`?"))
+    #expect(messages(decode("call: shop", as: "call: “shop”")).contains("typographic quotes"))
+  }
+
+  @Test func `a key that is new with every attempt is so in capitals too`() throws {
+    #expect(try #require(decode("effect: parcel", as: "effect: parcel, key: UUID").graph).keyFields.isEmpty)
+    #expect(try #require(decode("effect: parcel", as: "effect: parcel, key: ID").graph).keyFields.count == 1)
   }
 
   @Test func `a comma between entries stays one`() {

@@ -44,6 +44,8 @@ struct SequenceReader {
     let words = text.split(whereSeparator: \.isWhitespace).drop { $0 == "create" }
     guard let first = words.first, !first.hasPrefix("%%") else { return }
     let rest = words.dropFirst()
+    // A participant may be called like a keyword.
+    if rest.first?.prefixMatch(of: arrow) != nil { return try readMessage(text, line: line) }
     switch first.lowercased() {
     case "participant", "actor":
       let names = rest.split(separator: "as", maxSplits: 1).map { $0.joined(separator: " ") }

@@ -88,7 +88,9 @@ struct SeedOptions: ParsableArguments {
   var seed: UInt64 = 1
 
   @Sendable private static func parseSeed(_ word: String) throws -> UInt64 {
-    guard let seed = UInt64(word) else { throw ValidationError("A whole number from 0 to \(UInt64.max).") }
+    guard let seed = UInt64((try? Spelling.wholeNumber(word)) ?? word) else {
+      throw ValidationError("A whole number from 0 to \(UInt64.max).")
+    }
     return seed
   }
 }

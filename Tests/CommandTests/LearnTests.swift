@@ -63,6 +63,14 @@ import Testing
     }
   }
 
+  @Test func `progress of a later version is left alone`() throws {
+    let later = "{\"schema\": \"headway.learn/2\"}"
+    try home.write("state/headway/learn.json", later)
+    let program = try learn("1", "--plain", typing: ["go end"])
+    #expect(program.status == 0 && program.output.contains("of a later version"))
+    #expect(try home.text("state/headway/learn.json") == later)
+  }
+
   @Test func `progress outlives new words and new fields, and a reset needs no readable lesson`() throws {
     _ = try learn("1", "--plain", typing: ["go end", "on"])
     let (progress, lesson) = ("state/headway/learn.json", "Tutorials/01-twice/lesson.yaml")

@@ -32,6 +32,12 @@ import Testing
     #expect(ambiguous.status == 64 && ambiguous.messages.contains("`1,000` is ambiguous"))
   }
 
+  @Test func `rules in a form that is not read are no mere warning`() throws {
+    try folder.write("headway.toml", "rules = {HW103 = 'error'}")
+    let result = try run("config show")
+    #expect(result.status == 2 && result.messages.contains("write `[rules]`"))
+  }
+
   @Test func `settings take them too`() throws {
     try folder.write("headway.toml", "theme = \"dark\"\nmouse = false\nspeed = 10\nanimation = false")
     let clean = try run("config show")

@@ -29,6 +29,10 @@ extension Settings {
       take(Grading(code: entry.path[1], word: word, place: key))
       return nil
     }
+    // Ignored, it would leave a gate weaker than its owner thinks.
+    if entry.path == ["keys"] || entry.path == ["rules"] {
+      return SettingMistake(message: "write `[\(entry.path[0])]` on a line, and its entries below it", place: key)
+    }
     guard entry.path.count == 1, let setting = Setting(rawValue: entry.path[0]) else {
       let known = Setting.allCases.map(\.rawValue)
       return SettingMistake(

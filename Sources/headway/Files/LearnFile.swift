@@ -80,6 +80,10 @@ struct LearnFile {
       return (try read(), nil)
     } catch {
       let cause = error.message ?? path
+      let found = (try? InputFile.read(path, limit: Self.sizeLimit)).flatMap(JSONFields.schema)
+      if let found, found.hasPrefix("headway.learn/"), found != Self.schema {
+        throw .cannot("no progress is kept: '\(path)' is of a later version")
+      }
       let names = (1...).lazy.map { "\(path).damaged\($0 == 1 ? "" : "-\($0)")" }
       guard let aside = names.first(where: { !GraphPaths.exists($0) }), rename(path, aside) == 0 else {
         throw .cannot("no progress is kept until you remove learn.json (\(InputFile.reason(errno))): \(cause)")

@@ -89,7 +89,8 @@ struct Explainer {
     let before = past.order.ancestors(of: ends)
     var chain: Set<Int> = []
     for end in ends { chain.formUnion(story.lastIndex { $0.step <= end && before[$0.step] }.map { [$0] } ?? []) }
-    if let own = story.lastIndex(where: { $0.step <= step && place(of: $0.actor) == place(of: name) }) {
+    let place = deployment.owner(of: machine)
+    if let own = story.lastIndex(where: { $0.step <= step && $0.place == place }) {
       chain.formUnion(causes(of: own))
     }
     for strike in past.strikes.compactMap({ $0 }) where before[strike] {
@@ -166,8 +167,6 @@ struct Explainer {
   private func isStrike(_ position: Int, of strikes: [Int]) -> Bool {
     strikes.contains { step in story.firstIndex { $0.step >= step && $0.kind == .fault } == position }
   }
-
-  private func place(of actor: String) -> Substring { actor.prefix { $0 != "/" } }
 }
 
 extension Deployment {

@@ -26,7 +26,7 @@ extension MomentReader {
     }
     let waiters = waits.waiters(for: place)
     if !waiters.isEmpty { facts.append(Fact("blocks", waiters.joined(separator: ", "))) }
-    return facts + track.troubles.facts(of: graph.name(of: place), in: track.story.lines)
+    return facts + track.troubles.facts(of: place, in: track.story.lines)
   }
 
   private func source(of place: Edge.End) -> [Fact] { sources.map { [Fact("source", $0[place])] } ?? [] }
@@ -142,7 +142,7 @@ extension MomentReader {
     deployment.placements.indices.map { position in
       let log = deployment.placements[position]
       var status = LogStatus(
-        of: place(of: log.owner), name: deployment.name(of: log.owner), runs: log.runs.rawValue,
+        of: deployment.place(of: log.owner), name: deployment.name(of: log.owner), runs: log.runs.rawValue,
         picture: pictures[position], before: before?[position],
         targets: pictures[position].rows.map { row in row.machine.flatMap { target($0, of: log) } })
       if case .channel(let channel) = log.owner, channel.index < graph.channels.count {
@@ -158,14 +158,6 @@ extension MomentReader {
     case .channel(let channel): return channel.index < graph.channels.count ? .logReplica(channel, position + 1) : nil
     case .journal(let node): return .journalReplica(node, position + 1)
     case .table: return nil
-    }
-  }
-
-  private func place(of owner: Deployment.LogOwner) -> Edge.End? {
-    switch owner {
-    case .channel(let channel), .table(let channel):
-      channel.index < graph.channels.count ? .channel(channel) : nil
-    case .journal(let node): .node(node)
     }
   }
 

@@ -17,6 +17,22 @@ extension StepID: Codable {
   public func encode(to encoder: any Encoder) throws { try raw.encode(to: encoder) }
 }
 
+/// Nodes count from 0 upwards, channels from -1 downwards.
+extension Edge.End: Codable {
+  public init(from decoder: any Decoder) throws {
+    let number = try Int(from: decoder)
+    let raw = UInt16(clamping: number < 0 ? ~number : number)
+    self = number < 0 ? .channel(ChannelID(raw: raw)) : .node(NodeID(raw: raw))
+  }
+
+  public func encode(to encoder: any Encoder) throws {
+    switch self {
+    case .node(let node): try node.index.encode(to: encoder)
+    case .channel(let channel): try (~channel.index).encode(to: encoder)
+    }
+  }
+}
+
 extension ForcedChoices: Codable {
   public init(from decoder: any Decoder) throws {
     guard let choices = ForcedChoices(try String(from: decoder)) else {

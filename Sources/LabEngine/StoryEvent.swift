@@ -1,4 +1,5 @@
 public import Primitives
+public import ProgressGraph
 
 /// One line of a run's story: who did what, when, and because of which earlier line.
 public struct StoryEvent: Equatable, Codable, Sendable {
@@ -23,11 +24,21 @@ public struct StoryEvent: Equatable, Codable, Sendable {
     /// Anything else worth a line.
     case note
   }
+  /// Who acted. The name alone does not tell: a node may be called `network`, or like its queue.
+  public struct Lane: Hashable, Sendable {
+    public let actor: String
+    public let place: Edge.End?
+
+    static let network = Lane(actor: "network", place: nil)
+  }
+
   /// The action of the run, counted from 1, in which it happened. Never decreases along a story.
   public var step: Int
   public var time: SimInstant
   /// `pay`, `orders`, `orders/log/2`, `network`.
   public var actor: String
+  /// The node or channel of the file that the actor is or belongs to; nil for the network and the engine.
+  public var place: Edge.End?
   /// What happened, without the actor: `calls stock`. No line breaks.
   public var text: String
   public var kind: Kind
@@ -40,13 +51,20 @@ public struct StoryEvent: Equatable, Codable, Sendable {
   public var span: SourceSpan?
 
   public init(
-    step: Int, time: SimInstant, actor: String, text: String, kind: Kind, cause: Int? = nil
+    step: Int, time: SimInstant, actor: String, place: Edge.End? = nil, text: String, kind: Kind, cause: Int? = nil
   ) {
     self.step = step
     self.time = time
     self.actor = actor
+    self.place = place
     self.text = text
     self.kind = kind
     self.cause = cause
   }
+
+  init(step: Int, time: SimInstant, in lane: Lane, text: String, kind: Kind, cause: Int? = nil) {
+    self.init(step: step, time: time, actor: lane.actor, place: lane.place, text: text, kind: kind, cause: cause)
+  }
+
+  public var lane: Lane { Lane(actor: actor, place: place) }
 }

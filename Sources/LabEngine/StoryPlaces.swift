@@ -26,10 +26,11 @@ struct StoryPlaces {
     let sources = loaded.decoded.sources
     // Steps that a deployment adds stand behind those of the file, and nowhere in it.
     if let site = event.site, site.index < graph.steps.count { return lines.span(sources.span(of: site)) }
-    // `orders/log/2` is a part of `orders`.
-    let owner = String(event.actor.prefix { $0 != "/" })
-    if let node = graph.node(named: owner) { return lines.span(sources.span(of: node)) }
-    return graph.channel(named: owner).map { lines.span(sources.span(of: $0)) }
+    switch event.place {
+    case .node(let node): return lines.span(sources.span(of: node))
+    case .channel(let channel): return lines.span(sources.span(of: channel))
+    case nil: return nil
+    }
   }
 }
 

@@ -10,17 +10,17 @@ extension StoryWriter {
   func line(for deed: Simulator<LabMachine>.Interference.Deed) -> Line {
     switch deed {
     case .delayed(let envelope, let delay):
-      return ("network", "delays \(route(of: envelope)) by \(length(delay))", .fault)
+      return (.network, "delays \(route(of: envelope)) by \(length(delay))", .fault)
     case .held(let envelope):
-      return ("network", "holds \(route(of: envelope)) back, to be overtaken by the next", .fault)
+      return (.network, "holds \(route(of: envelope)) back, to be overtaken by the next", .fault)
     case .slowed(let machine, .zero):
-      return (name(machine), "is as fast as before", .recovery)
+      return (lane(machine), "is as fast as before", .recovery)
     case .slowed(let machine, let delay):
-      return (name(machine), "becomes slow: everything reaches it \(length(delay)) later", .fault)
+      return (lane(machine), "becomes slow: everything reaches it \(length(delay)) later", .fault)
     case .clockJumped(let machine, let distance):
       let isAhead = distance > .zero
       let way = isAhead ? "ahead by \(length(distance))" : "back by \(length(.zero - distance))"
-      return (name(machine), "has its clock jump \(way)", isAhead ? .fault : .recovery)
+      return (lane(machine), "has its clock jump \(way)", isAhead ? .fault : .recovery)
     }
   }
 

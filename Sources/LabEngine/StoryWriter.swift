@@ -66,7 +66,7 @@ struct StoryWriter: Sendable {
       let (actor, text, kind) = line(for: interference.deed)
       let cause = interference.envelope.flatMap { originOfEnvelope[$0.id] }
       lines.append(
-        StoryEvent(step: step, time: interference.instant, actor: actor, text: text, kind: kind, cause: cause))
+        StoryEvent(step: step, time: interference.instant, in: actor, text: text, kind: kind, cause: cause))
     }
   }
 
@@ -76,16 +76,16 @@ struct StoryWriter: Sendable {
     let cause = cause(of: action, events)
     let first = lines.count
     if case .invoke(let machine, let input) = action, let text = plannedMishap(input) {
-      lines.append(StoryEvent(step: step, time: time, actor: name(machine), text: text, kind: .fault))
+      lines.append(StoryEvent(step: step, time: time, in: lane(machine), text: text, kind: .fault))
     }
     // The cluster only sees one more message: that it is one too many is known here alone.
     if case .duplicate = action, let cause {
       let text = "lets this message through a second time"
-      lines.append(StoryEvent(step: step, time: time, actor: "network", text: text, kind: .fault, cause: cause))
+      lines.append(StoryEvent(step: step, time: time, in: .network, text: text, kind: .fault, cause: cause))
     }
     for event in events {
       if let (actor, text, kind) = line(for: event) {
-        var line = StoryEvent(step: step, time: time, actor: actor, text: text, kind: kind, cause: cause)
+        var line = StoryEvent(step: step, time: time, in: actor, text: text, kind: kind, cause: cause)
         if case .observed(_, .work(let observation)) = event { line.site = observation.step }
         lines.append(line)
       }
@@ -136,24 +136,25 @@ struct StoryWriter: Sendable {
 
   // MARK: Lines
 
-  typealias Line = (actor: String, text: String, kind: StoryEvent.Kind)
+  typealias Lane = StoryEvent.Lane
+  typealias Line = (actor: Lane, text: String, kind: StoryEvent.Kind)
 
   private mutating func line(for event: Event<LabMachine>) -> Line? {
     switch event {
-    case .observed(let machine, .work(let observation)): return line(for: observation, at: name(machine))
-    case .observed(let machine, .log(.becameLeader(let epoch))): return (name(machine), "leads term \(epoch)", .log)
+    case .observed(let machine, .work(let observation)): return line(for: observation, at: lane(machine))
+    case .observed(let machine, .log(.becameLeader(let epoch))): return (lane(machine), "leads term \(epoch)", .log)
     case .observed(let machine, .log(.truncated(let index))):
-      return (name(machine), "cuts its log back to before \(index)", .log)
+      return (lane(machine), "cuts its log back to before \(index)", .log)
     case .observed(_, .log): return nil
-    case .crashed(let machine, let fate, let lost): return (name(machine), text(of: fate, lost), .fault)
-    case .restarted(let machine): return (name(machine), "comes up again", .recovery)
-    case .paused(let machine): return (name(machine), "stops without dying", .fault)
-    case .resumed(let machine): return (name(machine), "goes on as if nothing had happened", .recovery)
-    case .refusing(let machine): return (name(machine), "refuses all work", .fault)
-    case .accepting(let machine): return (name(machine), "takes work again", .recovery)
-    case .severed(let from, let to): return ("network", "loses everything from \(name(from)) to \(name(to))", .fault)
+    case .crashed(let machine, let fate, let lost): return (lane(machine), text(of: fate, lost), .fault)
+    case .restarted(let machine): return (lane(machine), "comes up again", .recovery)
+    case .paused(let machine): return (lane(machine), "stops without dying", .fault)
+    case .resumed(let machine): return (lane(machine), "goes on as if nothing had happened", .recovery)
+    case .refusing(let machine): return (lane(machine), "refuses all work", .fault)
+    case .accepting(let machine): return (lane(machine), "takes work again", .recovery)
+    case .severed(let from, let to): return (.network, "loses everything from \(name(from)) to \(name(to))", .fault)
     case .healed(let from, let to):
-      return ("network", "carries messages from \(name(from)) to \(name(to)) again", .recovery)
+      return (.network, "carries messages from \(name(from)) to \(name(to)) again", .recovery)
     case .lost(let envelope, let reason): return lostLine(envelope, reason)
     case .sent, .delivered, .refused, .armed, .disarmed, .fired, .choiceOpened, .chosen, .choiceAbandoned,
       .writeStarted, .writeCompleted, .writeAbandoned:
@@ -162,6 +163,7 @@ struct StoryWriter: Sendable {
   }
 
   func name(_ machine: MachineID) -> String { deployment.name(of: machine) }
+  func lane(_ machine: MachineID) -> Lane { Lane(actor: name(machine), place: deployment.owner(of: machine)) }
 
   private func text(of fate: CrashFate, _ lost: Int) -> String {
     switch fate {
@@ -176,9 +178,9 @@ struct StoryWriter: Sendable {
     guard case .node(let message) = envelope.message, let what = description(of: message) else { return nil }
     let route = "\(what) from \(name(envelope.from)) to \(name(envelope.to))"
     switch reason {
-    case .dropped: return ("network", "drops \(route)", .fault)
-    case .linkSevered: return ("network", "loses \(route)", .failure)
-    case .receiverCrashed: return ("network", "cannot deliver \(route): it is down", .failure)
+    case .dropped: return (.network, "drops \(route)", .fault)
+    case .linkSevered: return (.network, "loses \(route)", .failure)
+    case .receiverCrashed: return (.network, "cannot deliver \(route): it is down", .failure)
     }
   }
 
@@ -196,7 +198,7 @@ struct StoryWriter: Sendable {
     }
   }
 
-  private mutating func line(for observation: WorkObservation, at actor: String) -> Line? {
+  private mutating func line(for observation: WorkObservation, at actor: Lane) -> Line? {
     switch observation {
     case .started(_, let root): return (actor, "starts \(label(root))", .note)
     case .arrived(let unit, _) where unit.trigger == unit.root || deployment.isTableJob(unit.node):
@@ -250,20 +252,20 @@ struct StoryWriter: Sendable {
   private mutating func triggerLine(_ observation: WorkObservation) -> Line? {
     switch observation {
     case .stored(let trigger) where trigger.consumer != nil && records.insert(trigger.message).inserted:
-      return (name(trigger), "stores the invocation for \(consumer(trigger))", .message)
+      return (lane(trigger), "stores the invocation for \(consumer(trigger))", .message)
     case .delivered(let trigger, let attempt):
       let again = attempt > 1 ? ", delivery \(attempt)" : ""
-      return (name(trigger), "delivers \(label(trigger.root)) to \(consumer(trigger))\(again)", .message)
+      return (lane(trigger), "delivers \(label(trigger.root)) to \(consumer(trigger))\(again)", .message)
     case .leaseExpired(let trigger):
-      return (name(trigger), "has no acknowledgement from \(consumer(trigger)) and its lease ends", .timer)
+      return (lane(trigger), "has no acknowledgement from \(consumer(trigger)) and its lease ends", .timer)
     case .acknowledged(let trigger):
-      return (name(trigger), "is done with \(label(trigger.root)) for \(consumer(trigger))", .message)
+      return (lane(trigger), "is done with \(label(trigger.root)) for \(consumer(trigger))", .message)
     case .parked(let trigger):
-      return (name(trigger), "parks \(label(trigger.root)) in its dead-letter queue", .anomaly)
+      return (lane(trigger), "parks \(label(trigger.root)) in its dead-letter queue", .anomaly)
     case .dropped(let trigger):
-      return (name(trigger), "drops \(label(trigger.root)) after its last delivery", .anomaly)
+      return (lane(trigger), "drops \(label(trigger.root)) after its last delivery", .anomaly)
     case .expired(let trigger):
-      return (name(trigger), "deletes \(label(trigger.root)), which nobody finished in time", .anomaly)
+      return (lane(trigger), "deletes \(label(trigger.root)), which nobody finished in time", .anomaly)
     case .stored, .arrived, .attached, .accepted, .began, .performed, .ended, .replayed, .chose, .finished,
       .checkpointed, .rewound, .failed, .strandFailed, .aborted, .retrying, .compensating, .effect, .deduplicated,
       .outdated, .read, .called, .answered, .callFailed, .replied, .replyIgnored, .started, .due, .missed, .waiting,
@@ -272,7 +274,7 @@ struct StoryWriter: Sendable {
     }
   }
 
-  private func waitLine(_ observation: WorkObservation, _ actor: String) -> Line? {
+  private func waitLine(_ observation: WorkObservation, _ actor: Lane) -> Line? {
     switch observation {
     case .waiting(_, let step): return waitText(of: step).map { (actor, $0, .timer) }
     case .timedOut(_, let step): return (actor, "has waited long enough for \(awaited(by: step))", .failure)
@@ -302,7 +304,7 @@ struct StoryWriter: Sendable {
     return graph[name]
   }
 
-  private mutating func effectLine(_ effect: AppliedEffect, _ actor: String) -> Line? {
+  private mutating func effectLine(_ effect: AppliedEffect, _ actor: Lane) -> Line? {
     if let record = effect.record, !records.insert(record).inserted { return nil }
     let key = EffectKey(
       name: effect.name, key: effect.key, root: effect.unit.root, strand: effect.strand, ordinal: effect.step)
@@ -319,11 +321,11 @@ struct StoryWriter: Sendable {
   }
 
   /// A record is its sender's effect, though the channel's front announces it.
-  private func doing(_ effect: AppliedEffect, _ actor: String) -> (String, String) {
+  private func doing(_ effect: AppliedEffect, _ actor: Lane) -> (Lane, String) {
     switch graph[effect.step].verb {
     case .write: (actor, "writes")
-    case .send: (graph[effect.unit.node].name, "has sent")
-    case .publish: (graph[effect.unit.node].name, "has published")
+    case .send: (lane(deployment.machine(of: effect.unit.node)), "has sent")
+    case .publish: (lane(deployment.machine(of: effect.unit.node)), "has published")
     case .compute, .call, .read, .effect, .transaction, .checkpoint, .wait, .choose, .parallel, .each, .signal, .reply,
       .fail:
       (actor, "does")
@@ -342,7 +344,10 @@ struct StoryWriter: Sendable {
     return choose.branches[option].name
   }
 
-  private func name(_ trigger: StoredTrigger) -> String { graph[trigger.channel].name }
+  private func lane(_ trigger: StoredTrigger) -> Lane {
+    Lane(actor: graph[trigger.channel].name, place: deployment.place(of: .channel(trigger.channel)))
+  }
+
   private func consumer(_ trigger: StoredTrigger) -> String { trigger.consumer.map { graph[$0].name } ?? "nobody" }
 
   private func work(_ unit: WorkUnit) -> String {

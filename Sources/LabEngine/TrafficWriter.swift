@@ -136,13 +136,3 @@ struct TrafficWriter: Sendable {
     }
   }
 }
-
-extension Deployment {
-  /// The node or channel of the file that a machine stands for; nil for replicas and for what a deployment adds.
-  func place(of machine: MachineID) -> Edge.End? {
-    if let channel = fronts.firstIndex(of: machine) {
-      return ChannelID(channel) == engine ? nil : .channel(ChannelID(channel))
-    }
-    return machine.index < graph.nodes.count ? .node(NodeID(raw: machine.raw)) : nil
-  }
-}

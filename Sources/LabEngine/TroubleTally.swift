@@ -3,8 +3,8 @@ import ProgressGraph
 
 /// What last went wrong at each place: the first thing that somebody asks of one that is not well.
 struct TroubleTally: Sendable {
-  /// By the name of the place: positions in the story, the latest last.
-  private var positions: [Substring: [Int]] = [:]
+  /// By place: positions in the story, the latest last.
+  private var positions: [Edge.End: [Int]] = [:]
   /// How many lines of the story have been looked at.
   private var seen = 0
 
@@ -13,7 +13,7 @@ struct TroubleTally: Sendable {
 
   mutating func record(_ story: [StoryEvent]) {
     for position in seen..<story.count where story[position].kind.isTrouble {
-      let owner = story[position].actor.prefix { $0 != "/" }
+      guard let owner = story[position].place else { continue }
       var known = positions[owner, default: []]
       if let last = known.last, story[last].step == story[position].step { continue }
       known.append(position)
@@ -23,8 +23,8 @@ struct TroubleTally: Sendable {
   }
 
   /// The latest first.
-  func facts(of name: String, in story: [StoryEvent]) -> [Fact] {
-    (positions[name[...]] ?? []).reversed().map { Fact("at s\(story[$0].step)", story[$0].text) }
+  func facts(of place: Edge.End, in story: [StoryEvent]) -> [Fact] {
+    (positions[place] ?? []).reversed().map { Fact("at s\(story[$0].step)", story[$0].text) }
   }
 }
 

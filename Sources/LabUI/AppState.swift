@@ -196,12 +196,6 @@ public struct AppState: Sendable {
 
   public func name(of place: Edge.End) -> String { graph.name(of: place) }
 
-  /// The place an event happened at: its actor, or the place that a replica or a front belongs to. Nil for the network.
-  func place(of event: StoryEvent) -> Edge.End? {
-    let owner = event.actor.prefix { $0 != "/" }
-    return places.first { name(of: $0) == owner }
-  }
-
   /// The pane that the narrow sizes show alone.
   public var single: Pane { focus == .time ? .graph : focus }
 }

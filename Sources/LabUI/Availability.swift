@@ -77,7 +77,7 @@ extension AppState {
 
   /// The nearest step after, or before, this one at which the selection did something or its log committed something.
   func changeStep(after: Bool) -> Int? {
-    let event = nearestStep(after: after) { place(of: $0) == selection }
+    let event = nearestStep(after: after) { $0.place == selection }
     return nearest([event].compactMap { $0 } + commits, after: after)
   }
 

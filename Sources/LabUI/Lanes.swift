@@ -33,11 +33,9 @@ extension AppState {
   }
 
   private func makeLanes() -> LaneChart {
-    let named = Dictionary(places.map { (name(of: $0)[...], $0) }) { first, _ in first }
-    let place = { (event: StoryEvent) in named[event.actor.prefix { $0 != "/" }] }
-    guard showsMatchesOnly else { return LaneChart(history, places: places, place: place) }
+    guard showsMatchesOnly else { return LaneChart(history, places: places, place: \.place) }
     let query = query
-    return LaneChart(history, places: [], isWanted: isFound) { query.matches($0) ? place($0) : nil }
+    return LaneChart(history, places: [], isWanted: isFound) { query.matches($0) ? $0.place : nil }
   }
 
   /// By what it is, whom it is about, and the places at its ends.

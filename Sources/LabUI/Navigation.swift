@@ -57,7 +57,7 @@ extension AppState {
     case .events:
       // The line says where it happened; the selection follows.
       let event = history.events.last { $0.step <= moment.step }
-      if let place = event.flatMap({ place(of: $0) }) { selection = place }
+      if let place = event?.place { selection = place }
       return []
     case .lanes: return openLaneRow()
     case .inspector, .time, .log, .progress: return []

@@ -24,7 +24,7 @@ enum DecisiveEvents {
 
   /// Events that repeat each other.
   private struct Series: Hashable {
-    var actor: String
+    var lane: StoryEvent.Lane
     var kind: StoryEvent.Kind
     var site: StepID?
     var role: Role
@@ -33,7 +33,7 @@ enum DecisiveEvents {
   /// At most `limit` positions in the trace, the most decisive first.
   static func ranked(_ trace: [StoryEvent]) -> [Int] {
     let roles = roles(in: trace)
-    let rounds = rounds(in: zip(trace, roles).map { Series(actor: $0.actor, kind: $0.kind, site: $0.site, role: $1) })
+    let rounds = rounds(in: zip(trace, roles).map { Series(lane: $0.lane, kind: $0.kind, site: $0.site, role: $1) })
     func rank(_ position: Int) -> (Int, Role, Int, Int) {
       (rounds[position] < roundsKept ? 0 : 1, roles[position], rounds[position], position)
     }

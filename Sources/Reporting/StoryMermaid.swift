@@ -5,16 +5,16 @@ import LabEngine
 struct StoryMermaid {
   private let events: [StoryEvent]
   private let actors: [String]
-  private let numbers: [String: Int]
+  private let numbers: [StoryEvent.Lane: Int]
   /// Lines that are drawn; a diagram of more cannot be read.
   static let limit = 60
 
   init(_ events: [StoryEvent]) {
     self.events = events
     var actors: [String] = []
-    var numbers: [String: Int] = [:]
-    for event in events where numbers[event.actor] == nil {
-      numbers[event.actor] = actors.count
+    var numbers: [StoryEvent.Lane: Int] = [:]
+    for event in events where numbers[event.lane] == nil {
+      numbers[event.lane] = actors.count
       actors.append(event.actor)
     }
     self.actors = actors
@@ -43,12 +43,12 @@ struct StoryMermaid {
       case .recovery, .effect, .failure, .message, .timer, .log, .note: ""
       }
     let words = MermaidText.escaped("\(sign)\(event.step) \(clipped(event.text))")
-    let receiver = participant(event.actor)
-    guard let sender = event.cause.map({ participant(events[$0].actor) }), sender != receiver else {
+    let receiver = participant(event.lane)
+    guard let sender = event.cause.map({ participant(events[$0].lane) }), sender != receiver else {
       return "Note over \(receiver): \(words)"
     }
     return "\(sender)->>\(receiver): \(words)"
   }
 
-  private func participant(_ actor: String) -> String { "P\(numbers[actor] ?? 0)" }
+  private func participant(_ lane: StoryEvent.Lane) -> String { "P\(numbers[lane] ?? 0)" }
 }

@@ -44,10 +44,15 @@ enum Checkout {
   static let tip = 40
 
   static var story: [StoryEvent] {
+    let graph = try? graph()
+    func place(_ actor: String) -> Edge.End? {
+      let name = String(actor.prefix { $0 != "/" })
+      return graph?.node(named: name).map { .node($0) } ?? graph?.channel(named: name).map { .channel($0) }
+    }
     func event(_ step: Int, _ actor: String, _ text: String, _ kind: StoryEvent.Kind, _ cause: Int?) -> StoryEvent {
       StoryEvent(
-        step: step, time: SimInstant(microseconds: Int64(step) * 11_500), actor: actor, text: text, kind: kind,
-        cause: cause)
+        step: step, time: SimInstant(microseconds: Int64(step) * 11_500), actor: actor, place: place(actor),
+        text: text, kind: kind, cause: cause)
     }
     return [
       event(1, "web", "starts order-1", .note, nil),

@@ -119,11 +119,11 @@ public struct ChromeTrace {
     let events = record.history.events
     var texts: [Busy: [String]] = [:]
     for event in events {
-      guard let place = record.place(of: event.actor) else { continue }
+      guard let place = event.place else { continue }
       texts[Busy(place: place, step: event.step), default: []].append(event.text)
     }
     for event in events {
-      guard let place = record.place(of: event.actor) else { continue }
+      guard let place = event.place else { continue }
       let all = texts[Busy(place: place, step: event.step)] ?? []
       add(place, RunStep(event.step, at: event.time), event.text, event.kind.rawValue, all)
     }
@@ -156,7 +156,7 @@ public struct ChromeTrace {
     let events = record.history.events.compactMap { event -> Entry? in
       switch event.kind {
       case .fault, .recovery, .anomaly:
-        let place = record.place(of: event.actor)
+        let place = event.place
         return Entry(
           name: "\(event.actor) \(event.text)", category: event.kind.rawValue, phase: "i",
           time: event.step * Self.microsecondsPerStep + 100, track: place.map { track(of: $0) } ?? (1, 0))

@@ -10,12 +10,12 @@ public enum DotCauses {
       "digraph \(DotGraph.quoted("\(record.graph.name) \(record.name)")) {", "  rankdir=TB",
       "  node [fontname=\"sans-serif\" fontsize=10 shape=box]",
     ]
-    var actors: [String] = []
-    for event in events where !actors.contains(event.actor) { actors.append(event.actor) }
-    for (number, actor) in actors.enumerated() {
+    var lanes: [StoryEvent.Lane] = []
+    for event in events where !lanes.contains(event.lane) { lanes.append(event.lane) }
+    for (number, lane) in lanes.enumerated() {
       lines.append("  subgraph cluster_\(number + 1) {")
-      lines.append("    label=\(DotGraph.quoted(actor))")
-      for (position, event) in events.enumerated() where event.actor == actor {
+      lines.append("    label=\(DotGraph.quoted(lane.actor))")
+      for (position, event) in events.enumerated() where event.lane == lane {
         let words = DotGraph.quoted("\(event.step)  \(event.text)")
         lines.append("    e\(position + 1) [label=\(words) kind=\(event.kind.rawValue)\(look(of: event.kind))]")
       }

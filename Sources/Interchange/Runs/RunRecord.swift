@@ -20,13 +20,6 @@ public struct RunRecord: Sendable {
   var name: String { history.branches[history.current].name }
 
   func name(of place: Edge.End) -> String { GraphJSON.name(of: place, in: graph) }
-
-  /// The node or channel that an actor of the story is or belongs to, as `orders` of `orders/log/2`; nil for the
-  /// network.
-  func place(of actor: String) -> Edge.End? {
-    let owner = String(actor.prefix { $0 != "/" })
-    return graph.node(named: owner).map { .node($0) } ?? graph.channel(named: owner).map { .channel($0) }
-  }
 }
 
 /// What a diagram with a lane for each place shows of a run: messages where they end, and what happened at one place.
@@ -51,7 +44,7 @@ struct RunLanes {
 
   init(_ record: RunRecord) {
     let messages = record.history.traffic.passages.filter(Self.isShown).map { Line.message($0) }
-    let notes = record.history.events.filter { Self.isShown($0.kind) }.map { Line.note(record.place(of: $0.actor), $0) }
+    let notes = record.history.events.filter { Self.isShown($0.kind) }.map { Line.note($0.place, $0) }
     lines = Self.merged(
       messages.enumerated().sorted { ($0.element.step, $0.offset) < ($1.element.step, $1.offset) }
         .map(\.element), notes)

@@ -82,10 +82,7 @@ extension LabTrack {
   fileprivate func meant(byWordsOf saved: Intervention) -> Intervention {
     guard case .message(let fault, _, let text) = saved else { return saved }
     let deployment = execution.deployment
-    func place(_ machine: MachineID) -> String {
-      deployment.fronts.firstIndex(of: machine).map { deployment.graph.channels[$0].name }
-        ?? deployment.name(of: machine)
-    }
+    func place(_ machine: MachineID) -> String { deployment.place(of: machine).map(deployment.graph.name(of:)) ?? "" }
     let onThatWay = execution.simulator.cluster.inFlight
       .filter { text.hasSuffix(" from \(place($0.from)) to \(place($0.to))") }
       .map { Intervention.message(fault, ActionCode.text(of: $0.id), text: text) }

@@ -3,6 +3,19 @@ import Testing
 
 /// What `x` takes out of the lab, as files of the folder that the program was started in.
 @Suite struct ExportTerminalTests {
+  /// Method: one more trigger is sent by hand, of which no fault tells.
+  @Test func aRunThatWasLedByHandOpensAsThatRun() throws {
+    let lab = try LabFolder()
+    let terminal = try lab.open(["--step", "12"])
+    try terminal.wait(for: "step 12/")
+    terminal.type("i\r")
+    try terminal.wait(for: "web-starts")
+    terminal.type("xr")
+    try terminal.wait(for: "wrote naive-checkout-web-starts.json")
+    let shown = try Program.run(["show", "naive-checkout-web-starts.json", "--pane", "events"], in: lab.folder.url)
+    #expect(shown.status == 0 && shown.messages.isEmpty && shown.output.contains("starts web-2"), "\(shown.messages)")
+  }
+
   /// Method: exports the design twice, then the broken run as one word, which another folder replays without the file.
   @Test func whatIsExportedIsThereAndReplacesNothing() throws {
     let folder = try Folder()

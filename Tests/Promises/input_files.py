@@ -46,9 +46,20 @@ SPELLINGS = [
 def graph_files(program):
     """From the JSON Schema, which is written from the tables that the reader checks files against."""
     schema = program.json("schema")
+    texts = {f"#/definitions/{name}": value for name, value in schema["definitions"].items() if "pattern" in value}
+    schema = inlined(schema, texts)
     yield from shapes(schema, "graph $")
     for name, definition in schema["definitions"].items():
         yield from shapes(definition, f"graph {name}")
+
+
+def inlined(schema, definitions):
+    """The spellings of a value are promised where it stands, wherever the schema defines them."""
+    if isinstance(schema, list):
+        return [inlined(part, definitions) for part in schema]
+    if not isinstance(schema, dict):
+        return schema
+    return definitions.get(schema.get("$ref")) or {key: inlined(part, definitions) for key, part in schema.items()}
 
 
 def shapes(schema, path):
@@ -75,7 +86,7 @@ def shapes(schema, path):
 def variant_name(schema):
     """The protocol of a log; the verb of a step or fault, which is its first key."""
     key, value = next(iter(schema["properties"].items()))
-    return value["enum"][0] if key == "protocol" else key
+    return value.get("anyOf", [value])[0]["enum"][0] if key == "protocol" else key
 
 
 def lessons(program):

@@ -15,9 +15,11 @@ public struct BranchSequel: Equatable, Sendable {
   /// How it ended on the old design: `clean`, or its anomalies, as in `DUP charge`.
   public var before: String
   public var outcome: Outcome
+  /// What else differs; nil where the outcomes say it all.
+  public var detail: String?
 
-  public init(name: String, before: String, outcome: Outcome) {
-    (self.name, self.before, self.outcome) = (name, before, outcome)
+  public init(name: String, before: String, outcome: Outcome, detail: String? = nil) {
+    (self.name, self.before, self.outcome, self.detail) = (name, before, outcome, detail)
   }
 
   /// `was DUP charge, now clean`

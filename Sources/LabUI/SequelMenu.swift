@@ -31,7 +31,8 @@ extension AppState {
       let label = sequel.name + gap + sequel.words
       switch sequel.outcome {
       case .ran(let branch, _):
-        return Menu.Item(key: Self.digit(rank), label: label, detail: "Enter shows it", effect: .branch(branch))
+        return Menu.Item(
+          key: Self.digit(rank), label: label, detail: sequel.detail ?? "Enter shows it", effect: .branch(branch))
       case .impossible(let reason): return Menu.Item(label: label, detail: reason, effect: nil, refusal: reason)
       }
     }

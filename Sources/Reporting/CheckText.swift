@@ -127,7 +127,7 @@ struct CheckText {
       search.isComplete ? .plain : .warning, to: &text)
     if search.represented > 0 {
       let others = "\(counted(search.represented, "more fault")) at points that are alike"
-      row("alike", "these stand for \(others); --every-fault runs those too", to: &text)
+      row("alike", "these stand for \(others); --every-fault runs all", to: &text)
     }
     if search.seeds > 0 { row("random", "\(counted(search.seeds, "schedule")) of random faults among them", to: &text) }
     if let interleavings = search.interleavings { write(interleavings, to: &text) }

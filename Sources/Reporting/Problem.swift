@@ -186,6 +186,8 @@ extension ViolationReport {
     let clause = wording.clause(subject: "`\(clipped(subject))`", key: key, count: count)
     guard !expectations.isEmpty else { return clause }
     let verb = expectations.count == 1 ? "does" : "do"
-    return "\(clause); \(enumerated(expectations.map { "`\(clipped($0))`" })) \(verb) not hold"
+    var names = expectations.map { "`\(clipped($0))`" }
+    if !alike.isEmpty, names.count > 4 { names = names.prefix(3) + ["\(names.count - 3) more"] }
+    return "\(clause); \(enumerated(names)) \(verb) not hold"
   }
 }

@@ -66,7 +66,8 @@ import Testing
     #expect(charge != old.point.step && new.point == LabPoint(branch: 2, step: charge))
     #expect(new.history.bookmarks == [LabPoint(branch: 0, step: charge)] && new.done[0].point.step == charge)
     let (was, now) = (old.branches[1].tip, new.branches[1].tip)
-    #expect(new.changes(since: saved)[1].words == "was DUP charge in \(was) steps with 0.0.1, now DUP charge in \(now)")
+    #expect(new.changes(since: saved)[1].words == "still DUP charge")
+    #expect(new.changes(since: saved)[1].detail == "\(was) steps with 0.0.1, \(now) now")
 
     let again = new.saved(of: loaded)
     let third = try LabSession(resuming: again, of: design)
@@ -81,7 +82,7 @@ import Testing
     let other = try graph(loaded.text.replacing("retry: 1", with: "await: false")).graph
     let between = try LabSession(resuming: saved, of: other)
     #expect(between.history.branches[3].summary.hasPrefix("not possible any more"))
-    #expect(between.changes(since: saved)[3].words.hasSuffix("without what you did"))
+    #expect(between.changes(since: saved)[3].words.contains("now not possible"))
     let later = try LabSession(resuming: between.saved(of: loaded), of: design)
     #expect(later.branches.map(\.stateHash) == old.branches.map(\.stateHash))
   }

@@ -135,7 +135,7 @@ import Testing
     let older = kept.replacing(RunFile.engineVersion, with: "0.0.1").replacing("\"clean\"", with: "\"LOST order\"")
     try bench.folder.write(path, older)
     let upgraded = try bench.open([bench.graph])
-    try upgraded.wait(for: "steps with 0.0.1, now clean")
+    try upgraded.wait(for: "was LOST order, now clean")
     #expect(try bench.folder.text("\(path).v0.0.1") == older)
     #expect(try bench.folder.text(path).contains("LOST order"))
   }

@@ -51,9 +51,11 @@ extension LabSession {
       guard !branch.isDeleted, let old = branch.earlier.dropFirst(saved.branches[position].earlier.count).last else {
         return nil
       }
-      let skipped = if case .fork(_, .skipped) = branch.beginning { ", without what you did" } else { "" }
-      let end = "\(branch.outcome) in \(branch.tip)\(skipped)"
-      return BranchSequel(name: branch.name, before: old.words, outcome: .ran(branch: position, end: end))
+      let skipped = if case .fork(_, .skipped) = branch.beginning { "not possible, so " } else { "" }
+      return BranchSequel(
+        name: branch.name, before: old.outcome ?? "unrecorded",
+        outcome: .ran(branch: position, end: skipped + branch.outcome),
+        detail: "\(old.steps) steps with \(old.engine), \(branch.tip) now")
     }
   }
 }

@@ -98,7 +98,7 @@ def lessons(program):
 
     def is_read(document):
         program.write("lesson/lesson.yaml", json.dumps(document))
-        return program.status("learn ./lesson --hint") == 0
+        return program.status("learn ./lesson --solution") == 0
 
     for wrong in lesson() | {"nonsense": 1}, lesson(nonsense=1), lesson(begin=["nonsense"]), lesson(goal="nonsense(a)"):
         assert not is_read(wrong), "a reader that takes anything proves nothing"

@@ -17,7 +17,7 @@ struct LargeDesignTests {
   }
 
   @Test(arguments: [(50, 3), (70, 4)]) func manyRecordsOfOneTrigger(records: Int, readers: Int) throws {
-    let search = try search(LargeDesign.fanOut(records: records, readers: readers))
+    let search = try search(LargeDesign.fanOut(records: records, readers: readers) + "expect: {once: [row2]}\n")
     #expect(search.represented == 0 && search.found.contains("DUP row2"))
   }
 

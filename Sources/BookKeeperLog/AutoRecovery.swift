@@ -70,7 +70,7 @@ public struct AutoRecovery<Payload: LogPayload>: Equatable, Sendable {
   // MARK: Who is lost
 
   private func armAudit(into out: inout Out) {
-    out.arm(.audit, after: BookKeeperTimer.auditInterval, purpose: .upkeep)
+    out.arm(.audit, after: BookKeeperTimer.auditInterval, purpose: .background)
   }
 
   /// A bookie that restarts is back before the next audit. One that was away for longer may come back as well: then it

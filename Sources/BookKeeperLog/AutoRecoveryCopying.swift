@@ -108,6 +108,6 @@ extension AutoRecovery {
       out.send(.add(add), to: group.bookie(repair.spare))
     case .publishing(let repair): out.send(.ask(.writeLedger(repair.published)), to: group.metadataStore)
     }
-    if group.runsItself { out.arm(.retry, after: BookKeeperTimer.retryInterval, purpose: .upkeep) }
+    if group.runsItself { out.arm(.retry, after: BookKeeperTimer.retryInterval, purpose: .background) }
   }
 }

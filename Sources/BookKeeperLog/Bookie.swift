@@ -57,7 +57,7 @@ public struct Bookie<Payload: LogPayload>: Equatable, Sendable {
   private func beat(into out: inout Out) {
     // Ahead of the disk: a session promises nothing.
     out.sendAhead(.ask(.heartbeat(isServing: false)), to: group.metadataStore)
-    out.arm(.heartbeat, after: BookKeeperTimer.heartbeatInterval, purpose: .upkeep)
+    out.arm(.heartbeat, after: BookKeeperTimer.heartbeatInterval, purpose: .background)
   }
 
   private func askForLedgers(into out: inout Out) { out.send(.ask(.countLedgers), to: group.metadataStore) }

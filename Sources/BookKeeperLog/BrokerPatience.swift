@@ -17,7 +17,7 @@ extension Broker {
 
   func beat(into out: inout Out) {
     ask(.heartbeat(isServing: isServing), into: &out)
-    out.arm(.heartbeat, after: BookKeeperTimer.heartbeatInterval, purpose: .upkeep)
+    out.arm(.heartbeat, after: BookKeeperTimer.heartbeatInterval, purpose: .background)
   }
 
   /// The metadata store tells who owns the topic. Nobody: try to become it.
@@ -82,8 +82,8 @@ extension Broker {
   /// As work where somebody waits: a system that only keeps itself alive may be skipped over.
   mutating func armRetry(into out: inout Out) {
     guard waitsForAnswers else { return }
-    let purpose: TimerPurpose = isWork ? .work : .upkeep
-    guard retryPurpose == nil || (retryPurpose == .upkeep && purpose == .work) else { return }
+    let purpose: TimerPurpose = isWork ? .work : .background
+    guard retryPurpose == nil || (retryPurpose == .background && purpose == .work) else { return }
     retryPurpose = purpose
     out.arm(.retry, after: BookKeeperTimer.retryInterval, purpose: purpose)
   }

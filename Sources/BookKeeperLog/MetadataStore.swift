@@ -151,7 +151,7 @@ public struct MetadataStore<Payload: LogPayload>: Equatable, Sendable {
   }
 
   private func armSession(of machine: MachineID, into out: inout Out) {
-    out.arm(.session(machine), after: BookKeeperTimer.sessionLength, purpose: .upkeep)
+    out.arm(.session(machine), after: BookKeeperTimer.sessionLength, purpose: .background)
   }
 }
 

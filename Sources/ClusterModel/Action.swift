@@ -91,7 +91,7 @@ public struct Envelope<M: Machine>: Equatable, Sendable {
   public let from: MachineID
   public let to: MachineID
   public let message: M.Message
-  /// What its cause was for: an answer to a heartbeat is upkeep too.
+  /// What its cause was for: an answer to a heartbeat is background activity too.
   public let purpose: TimerPurpose
 
   public init(id: EnvelopeID, from: MachineID, to: MachineID, message: M.Message, purpose: TimerPurpose) {

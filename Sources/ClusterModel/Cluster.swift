@@ -164,7 +164,7 @@ extension Cluster {
     let position = freePositions.popLast() ?? UInt32(envelopes.count)
     let id = EnvelopeID(slot: position, serial: nextSerial)
     nextSerial &+= 1
-    let purpose = purpose == .upkeep && M.isWork(message) ? .work : purpose
+    let purpose = purpose == .background && M.isWork(message) ? .work : purpose
     let envelope = Envelope<M>(id: id, from: from, to: to, message: message, purpose: purpose)
     if Int(position) == envelopes.count { envelopes.append(envelope) } else { envelopes[Int(position)] = envelope }
     scratch.events.append(.sent(id))

@@ -7,7 +7,7 @@ public import Primitives
 ///
 /// What every interleaving of messages and writes can lead to is explored, and timers fire in the order of their
 /// lengths. That a timer fires while a message is under way, or before a shorter one, is a fault of its own, with a
-/// budget. An under-approximation: a report names it. Timers of upkeep never fire.
+/// budget. An under-approximation: a report names it. Timers of background activity never fire.
 public struct PatientClock<M: Machine>: Sendable {
   fileprivate enum Kind: Equatable, Sendable {
     case timer(M.Timer)
@@ -102,7 +102,7 @@ public struct PatientClock<M: Machine>: Sendable {
     switch armed.purpose {
     case .work: .timer(armed.timer)
     case .expiry: .expiry(armed.timer)
-    case .upkeep: nil
+    case .background: nil
     }
   }
 

@@ -153,7 +153,7 @@ struct FaultReader {
   private func node(_ target: FaultTarget) -> NodeID? {
     switch target {
     case .node(let id), .journalReplica(let id, _): id
-    case .logReplica, .front: nil
+    case .logReplica, .broker: nil
     }
   }
 
@@ -178,7 +178,7 @@ struct FaultReader {
     return nil
   }
 
-  /// `NODE`, `CHANNEL/log/2`, `CHANNEL/front`, `NODE/journal/1`.
+  /// `NODE`, `CHANNEL/log/2`, `CHANNEL/broker`, `NODE/journal/1`.
   private func target(_ item: Item, _ findings: inout Findings) -> FaultTarget? {
     item.text.flatMap { target(item, named: $0, &findings) }
   }
@@ -190,19 +190,20 @@ struct FaultReader {
       if channels[text] != nil {
         findings.error(
           .unknownNode, at: item, "`\(shortened(text))` is a channel, and channels run on several machines",
-          hint: "write `\(text)/front`, or `\(text)/log/1` for a replica")
+          hint: "write `\(text)/broker`, or `\(text)/log/1` for a replica")
         return nil
       }
       unknownNode(item, text, &findings)
       return nil
     }
-    if parts.count == 2, parts[1] == "front" {
+    // `front` is the word of 0.1.0.
+    if parts.count == 2, parts[1] == "broker" || parts[1] == "front" {
       guard let id = channel(item, parts[0], &findings) else { return nil }
-      return .front(id)
+      return .broker(id)
     }
     guard parts.count == 3, let number = Int(parts[2]), parts[1] == "log" || parts[1] == "journal" else {
       findings.error(
-        .malformedValue, at: item, "what crashes is `NODE`, `CHANNEL/log/2`, `CHANNEL/front` or `NODE/journal/1`")
+        .malformedValue, at: item, "what crashes is `NODE`, `CHANNEL/log/2`, `CHANNEL/broker` or `NODE/journal/1`")
       return nil
     }
     if parts[1] == "log" {
@@ -244,7 +245,7 @@ struct FaultReader {
       switch target(item, named: name, &findings) {
       case .logReplica(let id, let number): return .logReplica(id, number)
       case .journalReplica(let id, let number): return .journalReplica(id, number)
-      case .front(let id): return .channel(id)
+      case .broker(let id): return .channel(id)
       case .node(let id): return .node(id)
       case nil: return nil
       }

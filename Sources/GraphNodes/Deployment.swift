@@ -3,7 +3,7 @@ public import ProgressGraph
 
 /// A graph laid out on machines: who is where, and each handler's program.
 ///
-/// Machines are numbered nodes first (a node's machine has the node's number), then fronts in the order of the
+/// Machines are numbered nodes first (a node's machine has the node's number), then brokers in the order of the
 /// channels, then the engine, then the machines of every log. One deployment is shared by all machines of a cluster and
 /// never changes.
 public final class Deployment: Sendable {
@@ -12,8 +12,8 @@ public final class Deployment: Sendable {
   public let logs: LogChoice
   /// Indexed by `HandlerID`.
   public let programs: [Program]
-  /// Indexed by `ChannelID`; of a table, the machine of its job. The engine's front, where there is one, stands last.
-  public let fronts: [MachineID?]
+  /// Indexed by `ChannelID`; of a table, the machine of its job. The engine's broker, where there is one, stands last.
+  public let brokers: [MachineID?]
   /// The durable-execution engine as a channel; nil where nothing calls through it.
   public let engine: ChannelID?
   /// Indexed by `ChannelID`: the stream job that makes a table out of its topic; nil for every other channel. These
@@ -83,7 +83,7 @@ public final class Deployment: Sendable {
     waits = WaitIndex(graph)
     programs = graph.handlerIDs.map { Program(handler: $0, in: graph) }
     var next = graph.nodes.count
-    fronts = graph.channelIDs.map { channel in
+    brokers = graph.channelIDs.map { channel in
       if graph[channel].kind == .table { return tableJobs[channel.index].map { MachineID(raw: $0.raw) } }
       defer { next += 1 }
       return MachineID(next)
@@ -103,7 +103,7 @@ public final class Deployment: Sendable {
     graph = other.graph
     logs = other.logs
     programs = other.programs
-    fronts = other.fronts
+    brokers = other.brokers
     engine = other.engine
     tableJobs = other.tableJobs
     placements = other.placements
@@ -130,9 +130,9 @@ public final class Deployment: Sendable {
 
   public func machine(of node: NodeID) -> MachineID { MachineID(raw: node.raw) }
 
-  public func front(of channel: ChannelID) -> MachineID {
-    guard let front = fronts[channel.index] else { preconditionFailure("a table without a source") }
-    return front
+  public func broker(of channel: ChannelID) -> MachineID {
+    guard let broker = brokers[channel.index] else { preconditionFailure("a table without a source") }
+    return broker
   }
 
   /// The machines of a log that clients speak to; the first of them orders at the start.
@@ -164,10 +164,10 @@ public final class Deployment: Sendable {
   /// How many machines there are.
   public var machineCount: Int { placements.last.flatMap { $0.replicas.last.map { $0.index + 1 } } ?? firstReplica }
 
-  /// How people call a machine: `shop`, `orders/front`, `orders/log/2`, `order/journal/1`.
+  /// How people call a machine: `shop`, `orders/broker`, `orders/log/2`, `order/journal/1`.
   public func name(of machine: MachineID) -> String {
     if machine.index < graph.nodes.count { return graph[NodeID(raw: machine.raw)].name }
-    if let channel = fronts.firstIndex(of: machine) { return "\(graph.channels[channel].name)/front" }
+    if let channel = brokers.firstIndex(of: machine) { return "\(graph.channels[channel].name)/broker" }
     for placement in placements {
       guard let position = placement.replicas.firstIndex(of: machine) else { continue }
       switch placement.owner {

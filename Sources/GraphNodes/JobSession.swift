@@ -29,7 +29,7 @@ extension NodeMachine {
   /// Asks every channel that has not confirmed the session, and again, ever later, until all have.
   mutating func askForSession(into out: inout Outbox<NodeMachine>) {
     for channel in session.unconfirmed {
-      out.send(.subscribe(channel: channel, session: session.number), to: deployment.front(of: channel))
+      out.send(.subscribe(channel: channel, session: session.number), to: deployment.broker(of: channel))
     }
     guard !session.unconfirmed.isEmpty else { return }
     out.arm(.subscription, after: .exactly(Self.pause(after: session.repeats)))

@@ -20,7 +20,7 @@ public struct DedupKey: Hashable, Fingerprintable, Sendable {
 /// Keys that a receiver has seen: for look-up, never for iteration.
 public struct KeySet: Equatable, Sendable {
   private var members: Set<UInt64> = []
-  /// Those whose time is over: the receiver takes them for new ones, and only who tells the story knows better.
+  /// Those whose time is over: the receiver takes them for new ones, and only who tells the trace knows better.
   private var expired: Set<UInt64> = []
   /// Fed instead of the keys, whose order changes with every process.
   private var sum: UInt64 = 0

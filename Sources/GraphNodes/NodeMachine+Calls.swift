@@ -46,7 +46,7 @@ extension NodeMachine {
             step: step, caller: id, isAwaited: call.isAwaited, countedKey: countedKey(call.key, unit)),
           isCompensation: units[unit].isCompensation || units[unit].isCompensating,
           strand: units[unit].work.strand)),
-      to: deployment.front(of: engine))
+      to: deployment.broker(of: engine))
     units[unit].phase = .storing
     repeatLater(unit, into: &out)
     // Saying it again gives the engine no more time.
@@ -115,7 +115,7 @@ extension NodeMachine {
       units[unit].awaited = 0
       return completeStep(unit, into: &out)
     }
-    out.send(.put(message), to: deployment.front(of: channel))
+    out.send(.put(message), to: deployment.broker(of: channel))
     units[unit].phase = .storing
     repeatLater(unit, into: &out)
   }
@@ -138,7 +138,7 @@ extension NodeMachine {
     switch units[unit].phase {
     case .acknowledging:
       guard let lease = units[unit].lease else { return }
-      out.send(.acknowledge(channel: lease.channel, lease: lease.number), to: deployment.front(of: lease.channel))
+      out.send(.acknowledge(channel: lease.channel, lease: lease.number), to: deployment.broker(of: lease.channel))
       repeatLater(unit, into: &out)
     case .storing, .reading:
       performAgain(unit, into: &out)

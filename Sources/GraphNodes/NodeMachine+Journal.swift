@@ -115,7 +115,7 @@ extension NodeMachine {
     closeTick(root: units[unit].work.trigger, into: &out)
     guard let lease = units[unit].lease else { return }
     units[unit].lease = nil
-    out.send(.acknowledge(channel: lease.channel, lease: lease.number), to: deployment.front(of: lease.channel))
+    out.send(.acknowledge(channel: lease.channel, lease: lease.number), to: deployment.broker(of: lease.channel))
   }
 
   // MARK: Attaching
@@ -134,7 +134,7 @@ extension NodeMachine {
         isRecorded
           ? .acknowledge(channel: lease.channel, lease: lease.number)
           : .gaveUp(channel: lease.channel, lease: lease.number, wasRefused: false),
-        to: deployment.front(of: lease.channel))
+        to: deployment.broker(of: lease.channel))
     }
     guard let waiter = arrival.waiter else { return true }
     if let failure = ended {

@@ -33,17 +33,17 @@ extension NodeMachine {
       subscribe(into: &out)
       return true
     }
-    let front = deployment.front(of: position.channel)
+    let broker = deployment.broker(of: position.channel)
     if database.offsets.contains(position) {
-      out.send(.acknowledge(channel: position.channel, lease: delivery.lease), to: front)
+      out.send(.acknowledge(channel: position.channel, lease: delivery.lease), to: broker)
     } else if let known = epoch.records.firstIndex(where: { $0.position == position }) {
       epoch.records[known].lease = delivery.lease
-      out.send(.processed(channel: position.channel, lease: delivery.lease), to: front)
+      out.send(.processed(channel: position.channel, lease: delivery.lease), to: broker)
     } else if let known = committing?.records.firstIndex(where: { $0.position == position }) {
       committing?.records[known].lease = delivery.lease
-      out.send(.processed(channel: position.channel, lease: delivery.lease), to: front)
+      out.send(.processed(channel: position.channel, lease: delivery.lease), to: broker)
     } else if let unit = units.firstIndex(where: { $0.origin == position }) {
-      // A front that came up again has forgotten that it is here.
+      // A broker that came up again has forgotten that it is here.
       if units[unit].lease != nil { units[unit].lease?.number = delivery.lease }
     } else {
       return false
@@ -60,7 +60,7 @@ extension NodeMachine {
       units[unit].buffer ?? Unit.Buffer(step: nil),
       of: Epoch.Processed(work: units[unit].work, position: origin, lease: lease?.number))
     if let lease {
-      out.send(.processed(channel: lease.channel, lease: lease.number), to: deployment.front(of: lease.channel))
+      out.send(.processed(channel: lease.channel, lease: lease.number), to: deployment.broker(of: lease.channel))
     }
   }
 
@@ -103,7 +103,7 @@ extension NodeMachine {
       out.observe(.checkpointed(record.work, number: database.checkpoints))
       guard let lease = record.lease else { continue }
       let channel = record.position.channel
-      out.send(.acknowledge(channel: channel, lease: lease), to: deployment.front(of: channel))
+      out.send(.acknowledge(channel: channel, lease: lease), to: deployment.broker(of: channel))
     }
     relayOutbox(into: &out)
   }

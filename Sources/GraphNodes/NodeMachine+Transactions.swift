@@ -126,7 +126,7 @@ extension NodeMachine {
   /// Sends the oldest committed message, and again, ever later, until its channel confirms it.
   mutating func relayOutbox(into out: inout Outbox<NodeMachine>) {
     guard let head = database.outbox.first else { return out.disarm(.relay) }
-    out.send(.put(head), to: deployment.front(of: head.channel))
+    out.send(.put(head), to: deployment.broker(of: head.channel))
     out.arm(.relay, after: .exactly(Self.pause(after: relayRepeats)))
   }
 

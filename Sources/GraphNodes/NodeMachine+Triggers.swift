@@ -116,7 +116,7 @@ extension NodeMachine {
     units.append(unit)
     if let lease = arrival.lease, node.acknowledgement == .before {
       units[units.count - 1].phase = .acknowledging
-      out.send(.acknowledge(channel: lease.channel, lease: lease.number), to: deployment.front(of: lease.channel))
+      out.send(.acknowledge(channel: lease.channel, lease: lease.number), to: deployment.broker(of: lease.channel))
       repeatLater(units.count - 1, into: &out)
     } else {
       arrive(units.count - 1, into: &out)
@@ -203,11 +203,11 @@ extension NodeMachine {
       putOffTick(root: units[unit].work.trigger, into: &out)
     }
     if let lease = units[unit].lease {
-      let front = deployment.front(of: lease.channel)
+      let broker = deployment.broker(of: lease.channel)
       if failure == nil {
-        out.send(.acknowledge(channel: lease.channel, lease: lease.number), to: front)
+        out.send(.acknowledge(channel: lease.channel, lease: lease.number), to: broker)
       } else {
-        out.send(.gaveUp(channel: lease.channel, lease: lease.number, wasRefused: false), to: front)
+        out.send(.gaveUp(channel: lease.channel, lease: lease.number, wasRefused: false), to: broker)
       }
     }
     remove(unit, into: &out)

@@ -93,7 +93,7 @@ public enum NodeTimer: Hashable, Sendable {
   case log
 }
 
-/// What the outside asks of a node or front directly.
+/// What the outside asks of a node or broker directly.
 public enum NodeOperation: Equatable, Sendable {
   /// Starts the workflow.
   case trigger(root: UInt64)
@@ -101,7 +101,7 @@ public enum NodeOperation: Equatable, Sendable {
   case tick(TimerFiring)
   /// From now on the `nth` trigger to reach the step fails there on every attempt.
   case poison(StepID, nth: Int)
-  /// A front's `nth` record from now on stands in its log twice.
+  /// A broker's `nth` record from now on stands in its log twice.
   case storeTwice(nth: Int)
   /// Brings what a wait is for from outside of the graph, as a webhook does or a person who presses a button.
   case signal(Signal)
@@ -209,10 +209,10 @@ extension NodeMachine {
   mutating func subscribe(into out: inout Outbox<NodeMachine>) {
     if isStream { return beginSession(into: &out) }
     for channel in graph.channelIDs where deployment.consumers[channel.index].contains(id) {
-      out.send(.subscribe(channel: channel, session: 0), to: deployment.front(of: channel))
+      out.send(.subscribe(channel: channel, session: 0), to: deployment.broker(of: channel))
     }
     if let engine = deployment.engine {
-      out.send(.subscribe(channel: engine, session: 0), to: deployment.front(of: engine))
+      out.send(.subscribe(channel: engine, session: 0), to: deployment.broker(of: engine))
     }
   }
 
@@ -235,7 +235,7 @@ extension NodeMachine {
       }
     case .signal(let signal): accept(signal, from: .machine(sender), into: &out)
     case .put, .subscribe, .acknowledge, .processed, .gaveUp:
-      preconditionFailure("\(node.name) is no front")
+      preconditionFailure("\(node.name) is no broker")
     }
   }
 
@@ -272,7 +272,7 @@ extension NodeMachine {
     case .poison(let step, let nth):
       database.poisons.append(Poison(step: step, nth: nth))
       out.commit(.poisons(database.poisons))
-    case .storeTwice: preconditionFailure("\(node.name) is no front")
+    case .storeTwice: preconditionFailure("\(node.name) is no broker")
     case .signal(let signal): accept(signal, from: .outside, into: &out)
     }
   }

@@ -2,21 +2,21 @@ public import LogContract
 public import MachineContract
 public import Primitives
 
-/// Everything that nodes, fronts and the engine say to each other.
+/// Everything that nodes, brokers and the engine say to each other.
 ///
 /// What carries a whole record is indirect: every message, output and event is as large as the largest of them, and the
 /// kernel moves each several times.
 public enum NodeMessage: Equatable, Sendable {
   case request(Request)
   case reply(Reply)
-  /// A sender to a front: store this.
+  /// A sender to a broker: store this.
   indirect case put(ChannelMessage)
-  /// The front to the sender: it is in the log.
+  /// The broker to the sender: it is in the log.
   case stored(message: UInt64)
-  /// A consumer that came up tells the front that it holds nothing. The sessions of a stream job are numbered upwards;
+  /// A consumer that came up tells the broker that it holds nothing. The sessions of a stream job are numbered upwards;
   /// for every other consumer the number is 0.
   case subscribe(channel: ChannelID, session: UInt64)
-  /// The front to a stream job: this session, or a later one, has begun.
+  /// The broker to a stream job: this session, or a later one, has begun.
   case subscribed(channel: ChannelID, session: UInt64)
   indirect case deliver(Delivery)
   /// The work is done; or, with `ack: before`, about to begin.
@@ -25,7 +25,7 @@ public enum NodeMessage: Equatable, Sendable {
   case processed(channel: ChannelID, lease: UInt64)
   /// The acknowledgement is in the log.
   case acknowledged(channel: ChannelID, lease: UInt64)
-  /// The front to a consumer that asked for an acknowledgement before its work: the record is not its own any more.
+  /// The broker to a consumer that asked for an acknowledgement before its work: the record is not its own any more.
   case leaseOver(channel: ChannelID, lease: UInt64)
   /// The attempt is over without success; the lease runs on. `wasRefused`: the consumer never took it.
   case gaveUp(channel: ChannelID, lease: UInt64, wasRefused: Bool)
@@ -88,7 +88,7 @@ public struct Reply: Equatable, Sendable {
 /// A record handed to a consumer, for the length of a lease.
 public struct Delivery: Equatable, Sendable {
   public var message: ChannelMessage
-  /// Counts the front's deliveries; an acknowledgement names it.
+  /// Counts the broker's deliveries; an acknowledgement names it.
   public var lease: UInt64
   public var attempt: Int
   public var position: RecordPosition

@@ -9,7 +9,7 @@ extension KafkaController {
   private static var sessionTimeout: DurationRange { .exactly(.seconds(9)) }
 
   func armSession<Payload>(_ position: Int, into out: inout Outbox<KafkaMachine<Payload>>) {
-    out.arm(.session(group.broker(at: position)), after: Self.sessionTimeout, purpose: .upkeep)
+    out.arm(.session(group.broker(at: position)), after: Self.sessionTimeout, purpose: .background)
   }
 
   // MARK: Registration

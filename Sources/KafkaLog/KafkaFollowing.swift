@@ -7,7 +7,7 @@ extension KafkaBroker {
   /// In Kafka a connection that breaks tells that an answer will not come.
   private static var fetchTimeout: DurationRange { .exactly(.seconds(1)) }
 
-  func armFetchTimer(into out: inout Out) { out.arm(.fetch, after: Self.fetchTimeout, purpose: .upkeep) }
+  func armFetchTimer(into out: inout Out) { out.arm(.fetch, after: Self.fetchTimeout, purpose: .background) }
 
   /// Asks for what follows the own log. The leader takes it as the confirmation of everything before.
   func sendFetch(confirming read: KafkaReadID?, into out: inout Out) {

@@ -36,7 +36,7 @@ extension KafkaBroker {
 
   func armLagTimer(into out: inout Out) {
     let period = SimDuration.milliseconds(Int64(configuration.lagTimeout))
-    out.arm(.lag, after: .exactly(period), purpose: .upkeep)
+    out.arm(.lag, after: .exactly(period), purpose: .background)
   }
 
   /// Whoever has not reached in one period what the leader had at its beginning is out of sync.
@@ -78,7 +78,7 @@ extension KafkaBroker {
     guard let change = leadership?.pendingChange else { return }
     // Ahead of the disk: it speaks of sets, not of records.
     out.sendAhead(.alterPartition(change), to: group.controller)
-    out.arm(.alterPartition, after: Self.changeTimeout, purpose: .upkeep)
+    out.arm(.alterPartition, after: Self.changeTimeout, purpose: .background)
   }
 
   /// Rolls back what the controller can only refuse: it has heard something newer of a broker that would be added.

@@ -143,7 +143,7 @@ extension KafkaBroker {
 
   private func armFetchWaitTimer(into out: inout Out) {
     if group.positions.contains(where: hasNews) {
-      out.arm(.fetchWait, after: Self.fetchWait, purpose: .upkeep)
+      out.arm(.fetchWait, after: Self.fetchWait, purpose: .background)
     } else {
       out.disarm(.fetchWait)
     }

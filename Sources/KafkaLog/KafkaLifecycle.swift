@@ -12,8 +12,8 @@ extension KafkaBroker {
 
   /// Announces what the disk holds, because observers cannot know what a crash left of it.
   mutating func onStart(_ incarnation: UInt32, into out: inout Out) {
-    out.arm(.heartbeat, after: Self.heartbeatInterval, purpose: .upkeep)
-    out.arm(.checkpoint, after: Self.checkpointInterval, purpose: .upkeep)
+    out.arm(.heartbeat, after: Self.heartbeatInterval, purpose: .background)
+    out.arm(.checkpoint, after: Self.checkpointInterval, purpose: .background)
     switch status {
     case .starting:
       self.incarnation = incarnation
@@ -41,7 +41,7 @@ extension KafkaBroker {
   // MARK: The controller
 
   mutating func onHeartbeatTimer(into out: inout Out) {
-    out.arm(.heartbeat, after: Self.heartbeatInterval, purpose: .upkeep)
+    out.arm(.heartbeat, after: Self.heartbeatInterval, purpose: .background)
     switch status {
     case .starting: sendRegistration(into: &out)
     case .running, .stopping: sendHeartbeat(into: &out)
@@ -145,7 +145,7 @@ extension KafkaBroker {
   }
 
   mutating func onCheckpointTimer(into out: inout Out) {
-    out.arm(.checkpoint, after: Self.checkpointInterval, purpose: .upkeep)
+    out.arm(.checkpoint, after: Self.checkpointInterval, purpose: .background)
     guard highWatermark != checkpointed else { return }
     checkpointed = highWatermark
     out.persist(.highWatermark(highWatermark))

@@ -63,7 +63,7 @@ extension KafkaController {
     for position in positions where recovery?.answers[position] == nil {
       out.send(.askLogInfo(partitionEpoch: image.partition.partitionEpoch), to: group.broker(at: position))
     }
-    out.arm(.recovery, after: Self.recoveryWait, purpose: .upkeep)
+    out.arm(.recovery, after: Self.recoveryWait, purpose: .background)
   }
 
   mutating func onLogInfo<Payload>(

@@ -126,7 +126,7 @@ enum ActionCode {
       return Signal(fromOutside: NameID(raw: name), root: root, id: id)
     }
 
-    /// Only nodes take triggers and poison, and only fronts store twice: anything else would trap.
+    /// Only nodes take triggers and poison, and only brokers store twice: anything else would trap.
     func operation(_ verb: Substring) -> Action<LabMachine>? {
       guard let first = words.first, let raw = UInt16(first), Int(raw) < cluster.slots.count else { return nil }
       let machine = MachineID(raw: raw)
@@ -143,10 +143,10 @@ enum ActionCode {
         guard let step = UInt16(words[1]), let nth = Int(words[2]), nth > 0, node.has(StepID(raw: step))
         else { return nil }
         return .invoke(machine, .poison(StepID(raw: step), nth: nth))
-      case .front where verb == "twice" && words.count == 2:
+      case .broker where verb == "twice" && words.count == 2:
         guard let nth = Int(words[1]), nth > 0 else { return nil }
         return .invoke(machine, .storeTwice(nth: nth))
-      case .node, .front, .raft, .kafka, .bookkeeper, .multipaxos, .virtualLog, .ideal:
+      case .node, .broker, .raft, .kafka, .bookkeeper, .multipaxos, .virtualLog, .ideal:
         return nil
       }
     }

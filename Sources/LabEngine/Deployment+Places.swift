@@ -6,7 +6,7 @@ import ProgressGraph
 extension Deployment {
   /// The place that a machine stands for; nil for replicas.
   func place(of machine: MachineID) -> Edge.End? {
-    if let channel = fronts.firstIndex(of: machine) { return place(of: .channel(ChannelID(channel))) }
+    if let channel = brokers.firstIndex(of: machine) { return place(of: .channel(ChannelID(channel))) }
     return machine.index < graph.nodes.count ? .node(NodeID(raw: machine.raw)) : nil
   }
 

@@ -70,7 +70,7 @@ extension Execution {
   /// Nil for a machine of a log.
   private func end(_ machine: MachineID) -> FaultEnd? {
     if machine.index < deployment.graph.nodes.count { return .node(NodeID(raw: machine.raw)) }
-    return deployment.fronts.firstIndex(of: machine).map { .channel(ChannelID($0)) }
+    return deployment.brokers.firstIndex(of: machine).map { .channel(ChannelID($0)) }
   }
 
   /// How long before the next message on the same way this one would arrive; nil where none follows it.

@@ -58,10 +58,10 @@ struct Execution: Sendable {
   }
 
   /// Every log keeps itself up.
-  private static func groups(of deployment: Deployment) -> [UpkeepGroup] {
+  private static func groups(of deployment: Deployment) -> [BackgroundGroup] {
     deployment.placements.filter { !$0.isIdeal }.map { placement in
       let first = placement.replicas[0].index
-      return UpkeepGroup(
+      return BackgroundGroup(
         machines: first..<first + placement.replicas.count,
         settlingTime: LabMachine.settlingTime(of: placement.specification))
     }

@@ -16,11 +16,11 @@ public enum Riddle: Equatable, Sendable {
 /// The steps that had a part in something, from the first one on. Each had a part in the last.
 public struct Explanation: Equatable, Sendable {
   public struct Line: Equatable, Sendable {
-    public var event: StoryEvent
+    public var event: TraceEvent
     /// True for a fault without which it would not have come to this.
     public var isDecisive: Bool
 
-    public init(event: StoryEvent, isDecisive: Bool) {
+    public init(event: TraceEvent, isDecisive: Bool) {
       self.event = event
       self.isDecisive = isDecisive
     }
@@ -37,13 +37,13 @@ public struct Explanation: Equatable, Sendable {
 
 /// Finds out of a whole run the few steps that a person needs to see.
 ///
-/// What leads from line to line is the story's own chain of causes. Faults are nobody's cause in a story, because what
+/// What leads from line to line is the trace's own chain of causes. Faults are nobody's cause in a trace, because what
 /// follows from them is a silence: they are taken from what happened before, and each is tried by leaving it out.
 struct Explainer {
   let deployment: Deployment
   let seed: UInt64
   let recipe: RunRecipe
-  let story: [StoryEvent]
+  let trace: [TraceEvent]
 
   /// What the run was like, as far as it was executed again.
   private struct Past {
@@ -59,23 +59,23 @@ struct Explainer {
       past.strikes[part] != nil && !isShown(failure, by: recipe.without(part), pace)
     }
     let faults = decisive.compactMap { past.strikes[$0] }
-    var before = past.order.ancestors(of: [story[end].step])
+    var before = past.order.ancestors(of: [trace[end].step])
     // What never happened has no step: then all that somebody waited for in vain until the end had a part in it.
     if !faults.allSatisfy({ before[$0] }) || faults.isEmpty {
       let machines = deployment.allMachines
-      before = past.order.ancestors(of: [story[end].step] + machines.flatMap { past.order.silence(around: $0) })
+      before = past.order.ancestors(of: [trace[end].step] + machines.flatMap { past.order.silence(around: $0) })
     }
     let struck = faults.isEmpty ? past.strikes.compactMap { $0 } : faults
     var chain = Set(causes(of: end))
     for step in struck where before[step] {
-      guard let fault = story.firstIndex(where: { $0.step >= step && $0.kind == .fault }) else { continue }
+      guard let fault = trace.firstIndex(where: { $0.step >= step && $0.kind == .fault }) else { continue }
       chain.insert(fault)
       if let notice = notice(of: fault, before: end, past.order) { chain.insert(notice) }
     }
     return Explanation(
       title: "Why \(name)?",
-      lines: chain.sorted().filter { before[story[$0].step] }.map { position in
-        Explanation.Line(event: story[position], isDecisive: isStrike(position, of: faults))
+      lines: chain.sorted().filter { before[trace[$0].step] }.map { position in
+        Explanation.Line(event: trace[position], isDecisive: isStrike(position, of: faults))
       })
   }
 
@@ -88,18 +88,18 @@ struct Explainer {
     let ends = past.order.lastSteps(of: machine) + silence
     let before = past.order.ancestors(of: ends)
     var chain: Set<Int> = []
-    for end in ends { chain.formUnion(story.lastIndex { $0.step <= end && before[$0.step] }.map { [$0] } ?? []) }
+    for end in ends { chain.formUnion(trace.lastIndex { $0.step <= end && before[$0.step] }.map { [$0] } ?? []) }
     let place = deployment.owner(of: machine)
-    if let own = story.lastIndex(where: { $0.step <= step && $0.place == place }) {
+    if let own = trace.lastIndex(where: { $0.step <= step && $0.place == place }) {
       chain.formUnion(causes(of: own))
     }
     for strike in past.strikes.compactMap({ $0 }) where before[strike] {
-      if let fault = story.firstIndex(where: { $0.step >= strike && $0.kind == .fault }) { chain.insert(fault) }
+      if let fault = trace.firstIndex(where: { $0.step >= strike && $0.kind == .fault }) { chain.insert(fault) }
     }
     return Explanation(
       title: title,
-      lines: chain.sorted().filter { story[$0].step <= step && before[story[$0].step] }.suffix(30)
-        .map { Explanation.Line(event: story[$0], isDecisive: false) })
+      lines: chain.sorted().filter { trace[$0].step <= step && before[trace[$0].step] }.suffix(30)
+        .map { Explanation.Line(event: trace[$0], isDecisive: false) })
   }
 
   // MARK: The run once more
@@ -140,32 +140,32 @@ struct Explainer {
     return run.isStopped || failure.isShown(by: run.judgement, in: deployment.graph)
   }
 
-  // MARK: The story
+  // MARK: The trace
 
   private func causes(of end: Int) -> [Int] {
     var chain = [end]
-    while let last = chain.last, let cause = story[last].cause { chain.append(cause) }
+    while let last = chain.last, let cause = trace[last].cause { chain.append(cause) }
     return chain
   }
 
   /// Of the events of the latest step up to this one that has any, the one that matters most.
   private func lastSign(at step: Int) -> Int? {
-    guard let last = story.lastIndex(where: { $0.step <= step }) else { return nil }
-    let positions = story.indices.filter { story[$0].step == story[last].step }
-    return positions.first { story[$0].kind == .anomaly } ?? positions.first { story[$0].kind == .effect }
-      ?? positions.first { story[$0].kind == .failure } ?? last
+    guard let last = trace.lastIndex(where: { $0.step <= step }) else { return nil }
+    let positions = trace.indices.filter { trace[$0].step == trace[last].step }
+    return positions.first { trace[$0].kind == .anomaly } ?? positions.first { trace[$0].kind == .effect }
+      ?? positions.first { trace[$0].kind == .failure } ?? last
   }
 
   /// The first sign that somebody gave of a fault.
   private func notice(of fault: Int, before end: Int, _ order: HappenedBefore) -> Int? {
     guard fault < end else { return nil }
     return (fault + 1..<end).first { position in
-      story[position].kind == .failure && order.ancestors(of: [story[position].step])[story[fault].step]
+      trace[position].kind == .failure && order.ancestors(of: [trace[position].step])[trace[fault].step]
     }
   }
 
   private func isStrike(_ position: Int, of strikes: [Int]) -> Bool {
-    strikes.contains { step in story.firstIndex { $0.step >= step && $0.kind == .fault } == position }
+    strikes.contains { step in trace.firstIndex { $0.step >= step && $0.kind == .fault } == position }
   }
 }
 

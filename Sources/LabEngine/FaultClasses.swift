@@ -85,7 +85,7 @@ struct FaultClasses {
   private func first(like target: FaultTarget) -> FaultTarget {
     switch target {
     case .node(let node): .node(symmetry.first(like: node))
-    case .front(let channel): .front(symmetry.first(like: channel))
+    case .broker(let channel): .broker(symmetry.first(like: channel))
     case .logReplica(let channel, let number): .logReplica(symmetry.first(like: channel), number)
     case .journalReplica(let node, let number): .journalReplica(symmetry.first(like: node), number)
     }

@@ -125,7 +125,7 @@ struct FaultMenu: Sendable {
   /// Crashes of a stream job or table around a checkpoint: with everything since the last one still to lose, and with
   /// the news of it still on its way. No step lies there.
   func faults(atCheckpointOf node: NodeID, _ instant: SimInstant, nth: Int) -> [FaultSite.Offer] {
-    let table = deployment.tableJobs.firstIndex(of: node).map { FaultTarget.front(ChannelID($0)) }
+    let table = deployment.tableJobs.firstIndex(of: node).map { FaultTarget.broker(ChannelID($0)) }
     return [instant + .milliseconds(-1), instant].enumerated().map { position, moment in
       let sayable = SimInstant.start + sayable(moment - .start)
       return offer(
@@ -156,11 +156,11 @@ struct FaultMenu: Sendable {
     .start + sayable(instant - .start + SimDuration(microseconds: 1))
   }
 
-  /// The crash of the front of a channel, as its log is first written.
-  func frontCrash(of channel: ChannelID, at instant: SimInstant) -> FaultSite.Offer? {
+  /// The crash of the broker of a channel, as its log is first written.
+  func brokerCrash(of channel: ChannelID, at instant: SimInstant) -> FaultSite.Offer? {
     guard channel != deployment.engine, graph[channel].kind != .table else { return nil }
     return offer(
-      .crash(.front(channel), restart: .seconds(1), disk: .keep), .at(instant), 1,
+      .crash(.broker(channel), restart: .seconds(1), disk: .keep), .at(instant), 1,
       .init(.replicaCrash, channel.index))
   }
 
@@ -178,7 +178,7 @@ struct FaultMenu: Sendable {
   /// Where the engine makes a request on a node's behalf: to a file that is a message from that node
   /// (`FaultPlanner`), so that it counts on the node's link, too.
   func caller(of envelope: Envelope<LabMachine>) -> MachineID? {
-    guard let engine = deployment.engine, envelope.from == deployment.front(of: engine),
+    guard let engine = deployment.engine, envelope.from == deployment.broker(of: engine),
       case .node(.request(let request)) = envelope.message
     else { return nil }
     return deployment.machine(of: graph[graph[request.step].handler].node)
@@ -233,16 +233,16 @@ struct FaultMenu: Sendable {
   private func machine(at end: FaultEnd) -> MachineID {
     switch end {
     case .node(let node): deployment.machine(of: node)
-    case .channel(let channel): deployment.front(of: channel)
-    case .logReplica, .journalReplica: preconditionFailure("the search breaks links of nodes and fronts")
+    case .channel(let channel): deployment.broker(of: channel)
+    case .logReplica, .journalReplica: preconditionFailure("the search breaks links of nodes and brokers")
     }
   }
 
   private func end(_ machine: MachineID) -> FaultEnd {
     let node = NodeID(raw: machine.raw)
     if machine.index < graph.nodes.count, !deployment.isTableJob(node) { return .node(node) }
-    guard let channel = deployment.fronts.firstIndex(of: machine) else {
-      preconditionFailure("links join nodes and fronts")
+    guard let channel = deployment.brokers.firstIndex(of: machine) else {
+      preconditionFailure("links join nodes and brokers")
     }
     return .channel(ChannelID(channel))
   }

@@ -37,8 +37,8 @@ struct FaultPlanner {
     case .partition(let left, let right, let isOneWay, let length):
       return partition(left, right, isOneWay: isOneWay, length, fault)
     case .message(.duplicate, .channel(let channel)):
-      let front = deployment.front(of: channel)
-      return PlannedFault(.at(.start), [.init(.act(.invoke(front, .storeTwice(nth: fault.nth))))])
+      let broker = deployment.broker(of: channel)
+      return PlannedFault(.at(.start), [.init(.act(.invoke(broker, .storeTwice(nth: fault.nth))))])
     case .message(let kind, let link):
       return pattern(of: link).map { PlannedFault(.message($0, nth: fault.nth, kind)) }
     }
@@ -48,7 +48,7 @@ struct FaultPlanner {
   func machine(of target: FaultTarget) -> MachineID? {
     switch target {
     case .node(let node): return deployment.machine(of: node)
-    case .front(let channel): return deployment.fronts[channel.index]
+    case .broker(let channel): return deployment.brokers[channel.index]
     case .logReplica(let channel, let number): return replica(number, of: .channel(channel))
     case .journalReplica(let node, let number): return replica(number, of: .journal(node))
     }
@@ -95,7 +95,7 @@ struct FaultPlanner {
   private func machine(of end: FaultEnd) -> MachineID? {
     switch end {
     case .node(let node): deployment.machine(of: node)
-    case .channel(let channel): deployment.fronts[channel.index]
+    case .channel(let channel): deployment.brokers[channel.index]
     case .logReplica(let channel, let number): replica(number, of: .channel(channel))
     case .journalReplica(let node, let number): replica(number, of: .journal(node))
     }
@@ -109,7 +109,7 @@ struct FaultPlanner {
       return linkPattern(from: from, to: to)
     case .channel(let channel):
       let consumers = deployment.consumers[channel.index].map { deployment.machine(of: $0) }
-      return MessagePattern(from: [deployment.front(of: channel)], to: consumers) { message, _ in
+      return MessagePattern(from: [deployment.broker(of: channel)], to: consumers) { message, _ in
         if case .node(.deliver) = message { true } else { false }
       }
     }
@@ -118,7 +118,7 @@ struct FaultPlanner {
   /// A file knows nodes and edges, not the engine: a request that the engine makes on a node's behalf is a message from
   /// that node.
   private func linkPattern(from: MachineID, to: MachineID) -> MessagePattern<LabMachine> {
-    guard let engine = deployment.engine.map({ deployment.front(of: $0) }), from != engine else {
+    guard let engine = deployment.engine.map({ deployment.broker(of: $0) }), from != engine else {
       return MessagePattern(from: [from], to: [to]) { _, _ in true }
     }
     let graph = deployment.graph

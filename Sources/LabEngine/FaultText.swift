@@ -68,7 +68,7 @@ struct FaultText {
     case .node(let node): graph[node].name
     case .logReplica(let channel, let number): "\(graph[channel].name)/log/\(number)"
     case .journalReplica(let node, let number): "\(graph[node].name)/journal/\(number)"
-    case .front(let channel): "\(graph[channel].name)/front"
+    case .broker(let channel): "\(graph[channel].name)/broker"
     }
   }
 

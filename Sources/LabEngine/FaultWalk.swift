@@ -230,7 +230,7 @@ struct FaultWalk: Sendable {
 
   // MARK: Messages
 
-  /// Only messages among nodes and fronts: what a log says to itself is the log's affair.
+  /// Only messages among nodes and brokers: what a log says to itself is the log's affair.
   private mutating func note(_ envelope: Envelope<LabMachine>, _ found: inout Found) {
     guard envelope.from.index < deployment.firstReplica, envelope.to.index < deployment.firstReplica else { return }
     if let node = node(at: envelope.to) { noteInvolvement(of: node, &found) }
@@ -274,7 +274,7 @@ struct FaultWalk: Sendable {
     appends[placement].count += 1
     let nth = appends[placement].count
     if nth == 1, case .channel(let channel) = deployment.placements[placement].owner,
-      let crash = menu.frontCrash(of: channel, at: due)
+      let crash = menu.brokerCrash(of: channel, at: due)
     {
       timed.append(crash)
     }

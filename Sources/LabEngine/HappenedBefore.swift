@@ -159,10 +159,10 @@ extension LabTimer {
   fileprivate var guardsAnAnswer: Bool {
     switch self {
     case .node(.timeout), .node(.resend), .node(.relay), .node(.runtime), .node(.subscription), .node(.alarm),
-      .front(.lease), .front(.parking), .node(.log), .front(.log):
+      .broker(.lease), .broker(.parking), .node(.log), .broker(.log):
       true
-    case .node(.unit), .node(.tick), .node(.checkpoint), .node(.restartJob), .node(.memory), .front(.visible),
-      .front(.retention), .raft, .kafka, .bookkeeper, .multipaxos, .virtualLog, .ideal:
+    case .node(.unit), .node(.tick), .node(.checkpoint), .node(.restartJob), .node(.memory), .broker(.visible),
+      .broker(.retention), .raft, .kafka, .bookkeeper, .multipaxos, .virtualLog, .ideal:
       false
     }
   }

@@ -135,7 +135,7 @@ public struct InterleavingReport: Equatable, Codable, Sendable {
   public var crashes: Int
   /// Which bound was reached before everything was explored; nil where everything was.
   public var bound: Bound?
-  /// True where there are replicas: their upkeep was held back, the leader of the start stays.
+  /// True where there are replicas: their background activity was held back, the leader of the start stays.
   public var heldBack: Bool
 
   public init(

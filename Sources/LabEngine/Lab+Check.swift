@@ -132,10 +132,10 @@ extension Lab {
       reached.formUnion(run.judgement?.reached ?? [])
       report.diagnostics += warnings(onUnstruckFaultsOf: scenarioReport)
       if !scenarioReport.passed {
-        // The story is only worth its memory where there is something to explain.
+        // The trace is only worth its memory where there is something to explain.
         run = execute(deployment, plan, options.run, recording: true)
-        var places = StoryPlaces(loaded)
-        scenarioReport.story = places.located(run.story)
+        var places = TracePlaces(loaded)
+        scenarioReport.trace = places.located(run.trace)
       }
       report.scenarios.append(scenarioReport)
       // A declared outcome is the scenario's only judge; it says nothing against the expectations.

@@ -183,17 +183,17 @@ extension Lab {
   /// What happens in one interleaving; it has no times.
   ///
   /// - Parameter load: nil for the usual one.
-  static func story(of path: [String], in deployment: Deployment, load: Load? = nil) -> [StoryEvent] {
+  static func trace(of path: [String], in deployment: Deployment, load: Load? = nil) -> [TraceEvent] {
     let deployment = deployment.sharing((load ?? deployment.graph.usualLoad).same)
     var cluster = Cluster<LabMachine>(deployment)
     var scratch = Cluster<LabMachine>.Scratch()
-    var story = StoryWriter(deployment)
+    var trace = TraceRecorder(deployment)
     cluster.start(into: &scratch)
     for (position, text) in path.enumerated() {
       guard let action = ActionCode.action(text, in: cluster), cluster.apply(action, into: &scratch) else { break }
-      story.record(action, scratch.events, step: position + 1, at: .start)
+      trace.record(action, scratch.events, step: position + 1, at: .start)
     }
-    return story.lines
+    return trace.lines
   }
 }
 

@@ -91,7 +91,7 @@ extension Lab {
     let run = recipe.perform(in: deployment, seed: file.seed, limit: Execution.stepLimit, pace: pace).run
     guard !run.isStopped else { return nil }
     let judgement = run.judgement
-    var report = FinishedRun(plan: plan, deployment: deployment, execution: run, judgement: judgement, story: [])
+    var report = FinishedRun(plan: plan, deployment: deployment, execution: run, judgement: judgement, trace: [])
       .report(in: loaded)
     (report.faults, report.violatingCodes) = (file.faults, judgement.violatingCodes)
     let isAllDone = !recipe.deeds.contains { if case .skipped = $0.intervention { true } else { false } }
@@ -154,7 +154,7 @@ private struct Replay {
   private var hashes = 0
   private var divergedAt: Int?
   private var difference: String?
-  private var story: StoryWriter
+  private var trace: TraceRecorder
   private(set) var isStopped = false
 
   init(file: RunFile, deployment: Deployment) {
@@ -162,7 +162,7 @@ private struct Replay {
     self.deployment = deployment
     cluster = Cluster(deployment)
     judge = WorkJudge(graph: deployment.graph, same: file.load.load(in: deployment.graph).same)
-    story = StoryWriter(deployment)
+    trace = TraceRecorder(deployment)
   }
 
   mutating func run(pace: () -> Pace) {
@@ -182,7 +182,7 @@ private struct Replay {
         guard let observation = judge.take(event, in: deployment, step: steps, at: instant) else { continue }
         promises.observe(observation)
       }
-      story.record(action, scratch.events, step: steps, at: .start)
+      trace.record(action, scratch.events, step: steps, at: .start)
       guard compareHash() else { return diverge("the state hash differs") }
     }
     hashes += 1

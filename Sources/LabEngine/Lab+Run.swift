@@ -57,7 +57,7 @@ extension Lab {
   ///
   /// - Parameters:
   ///   - loaded: a graph that could be read.
-  ///   - isTold: whether the report has the run's story, whose length grows with the run.
+  ///   - isTold: whether the report has the run's trace, whose length grows with the run.
   ///   - progress: asked every few hundred actions; a run that it stops is told as far as it came and not judged.
   public static func run(
     _ loaded: LoadedGraph, _ plan: RunPlan, _ options: RunOptions, isTold: Bool = true,
@@ -88,15 +88,15 @@ extension Lab {
   ) -> FinishedRun {
     var execution = Execution(
       deployment, load: plan.load, faults: plan.faults, choices: plan.choices, seed: options.seed)
-    var story = StoryWriter(deployment)
+    var trace = TraceRecorder(deployment)
     while let action = execution.advance(pace: pace) {
       guard recording else { continue }
       let simulator = execution.simulator
-      story.record(action, simulator.events, simulator.interferences, step: simulator.steps, at: simulator.now)
+      trace.record(action, simulator.events, simulator.interferences, step: simulator.steps, at: simulator.now)
     }
     return FinishedRun(
       plan: plan, deployment: deployment, execution: execution,
-      judgement: execution.isStopped ? nil : execution.judgement, story: story.lines)
+      judgement: execution.isStopped ? nil : execution.judgement, trace: trace.lines)
   }
 }
 
@@ -107,7 +107,7 @@ struct FinishedRun {
   let execution: Execution
   /// Nil for a run that was stopped: it would be wrong, and a judge of a long run takes its time.
   let judgement: Judgement?
-  let story: [StoryEvent]
+  let trace: [TraceEvent]
   /// True where somebody outside stopped it: what is unfinished then says nothing about the design.
   var isStopped: Bool { judgement == nil }
 
@@ -118,7 +118,7 @@ struct FinishedRun {
     report.steps = execution.simulator.steps
     report.stateHash = execution.stateHash
     report.isComplete = execution.isComplete && !isStopped
-    report.story = story
+    report.trace = trace
     report.span = plan.position.map {
       SourceSpan(loaded.decoded.sources.span(ofScenario: $0), in: loaded.decoded.source)
     }

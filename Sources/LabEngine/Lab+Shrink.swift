@@ -19,7 +19,7 @@ extension Lab {
 
   /// Leaves out of a run first the faults and then the actions that its first violation does not need.
   ///
-  /// - Parameter isTold: whether the report has the story of what remains.
+  /// - Parameter isTold: whether the report has the trace of what remains.
   /// - Returns: nil where the run violates no expectation, and where `pace` stopped it.
   public static func shrink(
     _ loaded: LoadedGraph, _ plan: RunPlan, _ options: RunOptions, isTold: Bool, pace: () -> Pace
@@ -50,7 +50,7 @@ extension Lab {
       scenario.anomalies = less.anomalies.map { $0.report(in: deployment.graph) }
       scenario.failed = less.failed
     }
-    scenario.story = isTold ? story(of: run.actions, in: deployment, load: plan.load) : []
+    scenario.trace = isTold ? trace(of: run.actions, in: deployment, load: plan.load) : []
     report.scenarios = [scenario]
     return ShrunkRun(
       run: run, report: report, before: whole.execution.simulator.steps, refusal: RunShrinker.refusal(of: file))

@@ -9,7 +9,7 @@ import Simulation
 /// A run in progress with everything that is told about it: a state that can be copied and gone on from.
 struct LabTrack: Sendable {
   private(set) var execution: Execution
-  private(set) var story: StoryWriter
+  private(set) var trace: TraceRecorder
   private(set) var tally: WorkTally
   private(set) var commits: CommitTally
   private(set) var traffic: TrafficWriter
@@ -18,7 +18,7 @@ struct LabTrack: Sendable {
   init(_ deployment: Deployment, _ plan: RunPlan, _ options: RunOptions) {
     execution = Execution(
       deployment, load: plan.load, faults: plan.faults, choices: plan.choices, seed: options.seed)
-    story = StoryWriter(deployment)
+    trace = TraceRecorder(deployment)
     tally = WorkTally(deployment)
     commits = CommitTally(deployment)
     traffic = TrafficWriter(deployment)
@@ -30,8 +30,8 @@ struct LabTrack: Sendable {
   mutating func advance() -> Bool {
     guard let action = execution.advance() else { return false }
     let simulator = execution.simulator
-    story.record(action, simulator.events, simulator.interferences, step: simulator.steps, at: simulator.now)
-    troubles.record(story.lines)
+    trace.record(action, simulator.events, simulator.interferences, step: simulator.steps, at: simulator.now)
+    troubles.record(trace.lines)
     tally.record(simulator.events)
     commits.record(simulator.events)
     traffic.record(action, simulator.events, in: simulator.cluster, RunStep(simulator.steps, at: simulator.now))
@@ -62,7 +62,7 @@ struct LabBranch: Sendable {
   /// What other versions made of it, where that was something else; the oldest first.
   var earlier: [RunOutcome] = []
   let chronology: Chronology
-  let story: [StoryEvent]
+  let trace: [TraceEvent]
   let commits: [LogCommit]
   let marks: [BranchSummary.Mark]
   let traffic: Traffic
@@ -122,8 +122,8 @@ struct LabBranch: Sendable {
     self.chronology = chronology
     tip = track.step
     stateHash = track.execution.stateHash
-    story = track.story.lines
-    marks = story.filter(\.kind.isMark).map { BranchSummary.Mark(step: $0.step, kind: $0.kind) }
+    trace = track.trace.lines
+    marks = trace.filter(\.kind.isMark).map { BranchSummary.Mark(step: $0.step, kind: $0.kind) }
     traffic = track.traffic.traffic
     let end = Self.end(of: track.execution)
     judgement = end.judgement
@@ -230,7 +230,7 @@ extension Judgement {
   }
 }
 
-extension StoryEvent.Kind {
+extension TraceEvent.Kind {
   /// True for what a branch is remembered by: it has a mark on the timeline.
   fileprivate var isMark: Bool {
     switch self {

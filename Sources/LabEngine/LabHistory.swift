@@ -2,8 +2,8 @@
 public struct LabHistory: Equatable, Sendable {
   /// The last step of the branch shown.
   public var tip: Int
-  /// The story of the branch, in order of steps.
-  public var events: [StoryEvent]
+  /// The trace of the branch, in order of steps.
+  public var events: [TraceEvent]
   /// What the logs committed on this branch, in order of steps.
   public var commits: [LogCommit]
   /// The messages of the branch.
@@ -26,7 +26,7 @@ public struct LabHistory: Equatable, Sendable {
   public var edges: [EdgeFacts]
 
   public init(
-    tip: Int, events: [StoryEvent], commits: [LogCommit] = [], traffic: Traffic = Traffic(),
+    tip: Int, events: [TraceEvent], commits: [LogCommit] = [], traffic: Traffic = Traffic(),
     branches: [BranchSummary], current: Int = 0, bookmarks: [LabPoint] = [], canUndo: Bool = false,
     canRedo: Bool = false, weakened: [WeakenedLog] = [], isCut: Bool = false,
     coverage: LabCoverage = LabCoverage(), watches: [Watch] = [], edges: [EdgeFacts] = []
@@ -100,8 +100,8 @@ public struct BranchSummary: Equatable, Sendable {
   /// What a branch is remembered by: a fault, a recovery, an anomaly, a failure.
   public struct Mark: Equatable, Sendable {
     public var step: Int
-    public var kind: StoryEvent.Kind
-    public init(step: Int, kind: StoryEvent.Kind) {
+    public var kind: TraceEvent.Kind
+    public init(step: Int, kind: TraceEvent.Kind) {
       self.step = step
       self.kind = kind
     }

@@ -10,7 +10,7 @@ extension LabSession {
   public func explain(_ riddle: Riddle, pace: () -> Pace = { .goOn }) -> Explanation {
     let branch = branches[point.branch]
     let explainer = Explainer(
-      deployment: deployment, seed: options.seed, recipe: recipe(of: point.branch), story: branch.story)
+      deployment: deployment, seed: options.seed, recipe: recipe(of: point.branch), trace: branch.trace)
     switch riddle {
     case .property(let name):
       let violations = branch.judgement.violations.filter { $0.expectation.name(in: deployment.graph) == name }
@@ -22,10 +22,10 @@ extension LabSession {
     case .place(.node(let node)):
       return explainer.explain(deployment.machine(of: node), at: moment.step, called: graph[node].name)
     case .place(.channel(let channel)):
-      guard let front = deployment.fronts[channel.index] else {
+      guard let broker = deployment.brokers[channel.index] else {
         return Explanation(title: "\(graph[channel].name) has no machine", lines: [])
       }
-      return explainer.explain(front, at: moment.step, called: "\(graph[channel].name)/front")
+      return explainer.explain(broker, at: moment.step, called: "\(graph[channel].name)/broker")
     }
   }
 

@@ -63,7 +63,7 @@ extension LabHistory {
   }
 }
 
-extension StoryEvent.Kind {
+extension TraceEvent.Kind {
   /// True for what a person wants to stop at; the rest is traffic.
   public var isNotable: Bool {
     switch self {

@@ -238,7 +238,7 @@ public struct LabSession: Sendable {
   public var history: LabHistory {
     let branch = branches[current]
     return LabHistory(
-      tip: branch.tip, events: branch.story, commits: branch.commits, traffic: branch.traffic,
+      tip: branch.tip, events: branch.trace, commits: branch.commits, traffic: branch.traffic,
       branches: branches.map(\.listed), current: current, bookmarks: bookmarks, canUndo: !done.isEmpty,
       canRedo: !undone.isEmpty, weakened: deployment.weakenedLogs, isCut: branch.isCut, coverage: coverage,
       watches: watches, edges: edges)

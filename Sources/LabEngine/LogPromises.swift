@@ -15,7 +15,7 @@ struct LogPromises: Sendable, Fingerprintable {
     var channel: ChannelID?
   }
 
-  /// In the order in which they were made; a front that comes up again makes some of them once more.
+  /// In the order in which they were made; a broker that comes up again makes some of them once more.
   private var promises: [Promise] = []
 
   mutating func observe(_ observation: WorkObservation) {
@@ -40,20 +40,21 @@ struct LogPromises: Sendable, Fingerprintable {
 
   /// The promised ids that nobody will ever hear of again. Look-up only.
   ///
-  /// No replica of any log holds them, in memory or on its disk; or the channel's front has read its log anew, and they
-  /// were not in it. A replica that was cut off may still hold such a record, at a place where the others have another.
+  /// No replica of any log holds them, in memory or on its disk; or the channel's broker has read its log anew, and
+  /// they were not in it. A replica that was cut off may still hold such a record, at a place where the others have
+  /// another.
   func missing(in cluster: Cluster<LabMachine>) -> Set<UInt64> {
     var missing = Set(promises.map(\.id))
-    var fronts: [ChannelID: FrontMachine] = [:]
+    var brokers: [ChannelID: BrokerMachine] = [:]
     for slot in cluster.slots {
-      if case .front(let front) = slot.machine, slot.status == .up { fronts[front.channel] = front }
+      if case .broker(let broker) = slot.machine, slot.status == .up { brokers[broker.channel] = broker }
       guard !missing.isEmpty else { continue }
       for record in slot.heldRecords {
         if let id = record.heldID { missing.remove(id) }
       }
     }
     for promise in promises {
-      if let channel = promise.channel, let front = fronts[channel], front.lacks(promise.id) {
+      if let channel = promise.channel, let broker = brokers[channel], broker.lacks(promise.id) {
         missing.insert(promise.id)
       }
     }

@@ -26,7 +26,7 @@ extension MomentReader {
     }
     let waiters = waits.waiters(for: place)
     if !waiters.isEmpty { facts.append(Fact("blocks", waiters.joined(separator: ", "))) }
-    return facts + track.troubles.facts(of: place, in: track.story.lines)
+    return facts + track.troubles.facts(of: place, in: track.trace.lines)
   }
 
   private func source(of place: Edge.End) -> [Fact] { sources.map { [Fact("source", $0[place])] } ?? [] }
@@ -75,8 +75,8 @@ extension MomentReader {
 
   /// Messages that nobody has finished yet.
   private func waiting(in channel: ChannelID, _ track: LabTrack) -> Int? {
-    guard let front = deployment.fronts[channel.index],
-      case .front(let machine) = track.execution.simulator.cluster[front].machine
+    guard let broker = deployment.brokers[channel.index],
+      case .broker(let machine) = track.execution.simulator.cluster[broker].machine
     else { return nil }
     return machine.lanes.reduce(0) { $0 + $1.entries.count }
   }
@@ -87,8 +87,8 @@ extension MomentReader {
 
   /// How far each consumer of a topic has come: `mailer at 6, 3 behind`.
   private func consumers(of channel: ChannelID, in track: LabTrack) -> [String] {
-    guard let front = deployment.fronts[channel.index],
-      case .front(let machine) = track.execution.simulator.cluster[front].machine
+    guard let broker = deployment.brokers[channel.index],
+      case .broker(let machine) = track.execution.simulator.cluster[broker].machine
     else { return [] }
     return machine.lanes.compactMap { lane in
       guard let group = lane.group else { return nil }
@@ -102,7 +102,7 @@ extension MomentReader {
   func facts(of channel: ChannelID, in track: LabTrack, _ waits: Waits) -> [Fact] {
     let count = track.tally.channels[channel.index]
     var facts: [Fact] = []
-    if let front = deployment.fronts[channel.index] { facts.append(Fact("broker", state(of: front, in: track))) }
+    if let broker = deployment.brokers[channel.index] { facts.append(Fact("broker", state(of: broker, in: track))) }
     facts += trouble(at: .channel(channel), in: track, waits)
     if let job = deployment.tableJobs[channel.index] {
       facts += streamFacts(of: track.execution.simulator.cluster[deployment.machine(of: job)])

@@ -59,7 +59,7 @@ struct MomentReader {
     }
     let channels = graph.channelIDs.map { channel in
       PlaceStatus(
-        health: deployment.fronts[channel.index].map { health(of: $0, in: track) } ?? .up,
+        health: deployment.brokers[channel.index].map { health(of: $0, in: track) } ?? .up,
         note: note(of: channel, in: track),
         facts: marked(facts.channels[channel.index], before: before?.channels[channel.index]))
     }

@@ -53,19 +53,19 @@ struct OfferReader {
 
   // MARK: What may happen next
 
-  /// Work first; heartbeats and other upkeep of the logs behind it.
+  /// Work first; heartbeats and other background activity of the logs behind it.
   private var next: [Offer] {
     let upcoming = simulator.upcoming
     let work = upcoming.filter { $0.purpose == .work }
     var told: Set<String> = []
-    return (work + upcoming.filter { $0.purpose == .upkeep }).prefix(Self.limit).compactMap { upcoming in
+    return (work + upcoming.filter { $0.purpose == .background }).prefix(Self.limit).compactMap { upcoming in
       let text = words(for: upcoming.action)
       let code = ActionCode.text(of: upcoming.action, in: simulator.cluster)
       let wait = upcoming.instant - simulator.now
       let due = wait > .zero ? "due in \(FaultText(graph: graph).duration(wait))" : "due now"
-      let kind = upcoming.purpose == .upkeep ? "upkeep of a log, " : ""
+      let kind = upcoming.purpose == .background ? "background of a log, " : ""
       // Replicas have several timers that nobody needs to tell apart: the first one stands for them.
-      if upcoming.purpose == .upkeep, !told.insert(text).inserted { return nil }
+      if upcoming.purpose == .background, !told.insert(text).inserted { return nil }
       return Offer(text, detail: kind + due, .next(code, text: text))
     }
   }
@@ -74,7 +74,7 @@ struct OfferReader {
   private func words(for action: Action<LabMachine>) -> String {
     var cluster = simulator.cluster
     var scratch = Cluster<LabMachine>.Scratch()
-    var writer = track.story.withoutLines
+    var writer = track.trace.withoutLines
     let plain = plainWords(for: action)
     guard cluster.apply(action, into: &scratch) else { return plain }
     writer.record(action, scratch.events, step: track.step + 1, at: simulator.now)
@@ -110,7 +110,7 @@ struct OfferReader {
 
   private func words(for envelope: Envelope<LabMachine>) -> String {
     var what = "a message of the log"
-    if case .node(let message) = envelope.message { what = track.story.description(of: message) ?? "a message" }
+    if case .node(let message) = envelope.message { what = track.trace.description(of: message) ?? "a message" }
     return "\(what) from \(name(envelope.from))"
   }
 

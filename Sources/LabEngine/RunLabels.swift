@@ -1,7 +1,7 @@
 import ProgressGraph
 
 extension RunFile {
-  /// What is wrong with the label `faults`, which the story and the verdict blame: an action that none of the faults
+  /// What is wrong with the label `faults`, which the trace and the verdict blame: an action that none of the faults
   /// explains is a contradiction within the file. Nil where every such action is explained.
   ///
   /// Only the kinds are compared: which machine and when is in the actions, and a shrunk run may have lost a part.

@@ -59,7 +59,7 @@ public struct ScenarioReport: Equatable, Codable, Sendable {
   /// How far each trigger has come; empty where nobody asked for it.
   public var progress: [WorkflowReport]
   /// In the order in which things happened; empty where nobody asked for it.
-  public var story: [StoryEvent]
+  public var trace: [TraceEvent]
   /// The scenario in its file; nil for a run that the command line made up.
   public var span: SourceSpan?
 
@@ -79,7 +79,7 @@ public struct ScenarioReport: Equatable, Codable, Sendable {
     isBottomless = false
     unstruck = []
     progress = []
-    story = []
+    trace = []
     span = nil
   }
 }
@@ -162,7 +162,7 @@ public struct ViolationReport: Equatable, Codable, Sendable {
   public var path: [String]?
   /// The saved run, as its path is to be printed; nil where nothing was saved.
   public var run: String?
-  public var story: [StoryEvent]
+  public var trace: [TraceEvent]
   /// The step of the file that the violation points at.
   public var span: SourceSpan?
 
@@ -178,7 +178,7 @@ public struct ViolationReport: Equatable, Codable, Sendable {
     self.steps = steps
     self.isDeclared = isDeclared
     run = nil
-    story = []
+    trace = []
     span = nil
   }
 }

@@ -184,7 +184,8 @@ struct RunShrinker {
 }
 
 extension Cluster {
-  /// True while a message is under way, a write is pending or a timer armed that is no upkeep, or somebody is down.
+  /// True while a message is under way, a write is pending or a timer armed that is no background activity, or somebody
+  /// is down.
   fileprivate var hasWork: Bool {
     inFlight.contains { $0.purpose == .work }
       || slots.contains { slot in

@@ -115,7 +115,7 @@ struct SearchSummary {
     report.span = span(of: finding)
     if let path = finding.path {
       report.path = path
-      report.story = located(Lab.story(of: path, in: deployment))
+      report.trace = located(Lab.trace(of: path, in: deployment))
       return report
     }
     if finding.seed != options.run.seed { report.seed = finding.seed }
@@ -123,13 +123,13 @@ struct SearchSummary {
     let plan = RunPlan(
       name: "search", load: graph.usualLoad, faults: finding.faults, choices: finding.choices, outcome: nil)
     let run = RunOptions(seed: finding.seed, logs: options.run.logs)
-    report.story = located(Lab.execute(deployment, plan, run, recording: true).story)
+    report.trace = located(Lab.execute(deployment, plan, run, recording: true).trace)
     return report
   }
 
-  private func located(_ story: [StoryEvent]) -> [StoryEvent] {
-    var places = StoryPlaces(loaded)
-    return places.located(story)
+  private func located(_ trace: [TraceEvent]) -> [TraceEvent] {
+    var places = TracePlaces(loaded)
+    return places.located(trace)
   }
 
   /// The step that names the effect, or the handler.

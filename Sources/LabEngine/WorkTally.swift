@@ -73,7 +73,7 @@ struct WorkTally: Sendable {
       end(unit)
       nodes[unit.node.index].failed += 1
     case .effect(let effect):
-      // A record's effect is its sender's, as the story tells it.
+      // A record's effect is its sender's, as the trace tells it.
       let node = effect.unit.node.index
       if let known = nodes[node].effects.firstIndex(where: { $0.name == effect.name }) {
         nodes[node].effects[known].count += 1

@@ -91,7 +91,7 @@ extension AppState {
     after ? steps.filter { $0 > moment.step }.min() : steps.filter { $0 < moment.step }.max()
   }
 
-  private func nearestStep(after: Bool, where isWanted: (StoryEvent) -> Bool) -> Int? {
+  private func nearestStep(after: Bool, where isWanted: (TraceEvent) -> Bool) -> Int? {
     after
       ? history.events.first { $0.step > moment.step && isWanted($0) }?.step
       : history.events.last { $0.step < moment.step && isWanted($0) }?.step

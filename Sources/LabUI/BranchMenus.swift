@@ -87,7 +87,7 @@ extension AppState {
     rank < 9 ? .character(Unicode.Scalar(UInt8(ascii: "1") + UInt8(rank))) : nil
   }
 
-  /// What happened there, where the story of its branch is at hand.
+  /// What happened there, where the trace of its branch is at hand.
   private func sign(at point: LabPoint) -> String {
     guard point.branch == history.current else { return history.branches[point.branch].summary }
     return history.events.last { $0.step <= point.step }.map { "\($0.actor) \($0.text)" } ?? ""

@@ -50,9 +50,9 @@ extension FaultMenuBuilder {
     let machine = isTable ? "the table's job" : "the broker"
     let gone = state.moment.channels[channel.index].health == .crashed ? "\(name) has crashed already" : nil
     add(
-      .crash, "crash \(machine), back after 1s", "{crash: \(name)/front, \(at)}",
-      .crash(.front(channel), restart: .seconds(1), disk: .keep), refusal: gone)
-    addRestart(of: "\(name)/front", isDown: gone != nil)
+      .crash, "crash \(machine), back after 1s", "{crash: \(name)/broker, \(at)}",
+      .crash(.broker(channel), restart: .seconds(1), disk: .keep), refusal: gone)
+    addRestart(of: "\(name)/broker", isDown: gone != nil)
     addPartitions(of: .channel(channel))
     addHealing(of: [.channel(channel)], called: name)
     for (way, word, fault) in Self.messageWays {
@@ -63,8 +63,8 @@ extension FaultMenuBuilder {
     refuse([.slow, .clock], because: "only nodes are slow or go by a clock")
     refuse([.unsynced], because: "\(machine) has no disk; replicas of logs can fail to sync")
     add(
-      .pause, "pause \(machine) for 5s", "{pause: \(name)/front, \(at), for: 5s}",
-      .pause(.front(channel), for: .seconds(5)), refusal: gone)
+      .pause, "pause \(machine) for 5s", "{pause: \(name)/broker, \(at), for: 5s}",
+      .pause(.broker(channel), for: .seconds(5)), refusal: gone)
     if let log = graph[channel].log {
       addReplicas(log.layout, called: "\(name)/log") { .logReplica(channel, $0) }
     }
@@ -213,14 +213,14 @@ extension FaultMenuBuilder {
   private func machine(_ place: Edge.End) -> String {
     switch place {
     case .node: state.name(of: place)
-    case .channel: "\(state.name(of: place))/front"
+    case .channel: "\(state.name(of: place))/broker"
     }
   }
 
   private func machineName(_ target: FaultTarget) -> String {
     switch target {
     case .node(let node): graph[node].name
-    case .front(let channel): "\(graph[channel].name)/front"
+    case .broker(let channel): "\(graph[channel].name)/broker"
     case .logReplica(let channel, let number): "\(graph[channel].name)/log/\(number)"
     case .journalReplica(let node, let number): "\(graph[node].name)/journal/\(number)"
     }
@@ -229,7 +229,7 @@ extension FaultMenuBuilder {
   private func end(_ target: FaultTarget) -> FaultEnd? {
     switch target {
     case .node(let node): .node(node)
-    case .front(let channel): .channel(channel)
+    case .broker(let channel): .channel(channel)
     case .logReplica(let channel, let number): .logReplica(channel, number)
     case .journalReplica(let node, let number): .journalReplica(node, number)
     }

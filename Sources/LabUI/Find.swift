@@ -24,7 +24,7 @@ struct EventQuery {
 
   private var isEmpty: Bool { kind == nil && place == nil && text.isEmpty }
 
-  func matches(_ event: StoryEvent) -> Bool {
+  func matches(_ event: TraceEvent) -> Bool {
     guard !isEmpty, kind.map({ event.kind.rawValue.hasPrefix($0) }) ?? true else { return false }
     let actor = event.actor.lowercased()
     guard place.map({ actor.hasPrefix($0) }) ?? true else { return false }

@@ -59,10 +59,10 @@ struct LabLayout {
     let (time, above) = upper.cut(bottom: 2 + min(6, state.history.listed.count))
     let (side, graph) = above.cut(right: max(56, above.width / 3))
     let (inspector, properties) = side.cut(top: (side.height * 3) / 5)
-    let (log, story) = strip.cut(left: strip.width / 2)
+    let (log, trace) = strip.cut(left: strip.width / 2)
     panes = [
       (.graph, graph), (.inspector, inspector), (.properties, properties), (.time, time), (.log, log),
-      (tabs.contains(state.bottom) ? state.bottom : .events, story),
+      (tabs.contains(state.bottom) ? state.bottom : .events, trace),
     ]
   }
 

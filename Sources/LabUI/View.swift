@@ -102,7 +102,7 @@ private func title(of pane: Pane, _ state: AppState, _ layout: LabLayout) -> Sty
   case .log: line.append("\(dash)\(LogTable.legend) ", Style(.muted))
   case .time:
     let cursor = state.glyphs == .unicode ? "▲" : "^"
-    let kinds: [(StoryEvent.Kind, String)] = [
+    let kinds: [(TraceEvent.Kind, String)] = [
       (.fault, "fault"), (.recovery, "heal"), (.failure, "failure"), (.anomaly, "anomaly"),
     ]
     let marks = kinds.map { "\($0.glyph(state.glyphs)) \($1)" }.joined(separator: "  ")

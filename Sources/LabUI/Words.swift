@@ -53,7 +53,7 @@ extension PropertyStatus.Verdict {
   }
 }
 
-extension StoryEvent.Kind {
+extension TraceEvent.Kind {
   /// One glyph before the line, and the mark on the timeline.
   func glyph(_ glyphs: GlyphSet) -> String {
     switch (self, glyphs) {

@@ -18,7 +18,7 @@ extension Cluster where M == LabMachine {
       (.node(NodeMachine($0, in: deployment)), .node(NodeStore()))
     }
     for channel in deployment.graph.channelIDs where deployment.graph[channel].kind != .table {
-      machines.append((.front(FrontMachine(channel, in: deployment)), .front))
+      machines.append((.broker(BrokerMachine(channel, in: deployment)), .broker))
     }
     for placement in deployment.placements { machines += LabMachine.group(of: placement) }
     self.init(machines)

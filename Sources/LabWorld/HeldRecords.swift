@@ -4,7 +4,7 @@ import IdealLog
 import Primitives
 
 extension Slot where M == LabMachine {
-  /// What a machine has of its log, on its disk and, while it is up, in memory; none for a node or front.
+  /// What a machine has of its log, on its disk and, while it is up, in memory; none for a node or broker.
   ///
   /// An entry can come twice, and one that is not committed yet is among them. Cost: proportional to the log.
   public var heldRecords: [Record] {
@@ -15,7 +15,7 @@ extension Slot where M == LabMachine {
 extension LabStore {
   fileprivate var heldRecords: [Record] {
     switch self {
-    case .node, .front: []
+    case .node, .broker: []
     case .ideal(let store): store.payloads
     case .raft(let store): store.heldRecords
     case .kafka(let store): store.heldRecords
@@ -30,7 +30,7 @@ extension LabMachine {
   /// In memory; an ideal log has nothing that is not on its disk.
   fileprivate var heldRecords: [Record] {
     switch self {
-    case .node, .front, .ideal: []
+    case .node, .broker, .ideal: []
     case .raft(let machine): machine.heldRecords
     case .kafka(let machine): machine.heldRecords
     case .bookkeeper(let machine): machine.heldRecords

@@ -14,7 +14,7 @@ public import VirtualLog
 /// of the logs. A replica's own messages stay its protocol's.
 public enum LabMachine: Equatable, Sendable {
   case node(NodeMachine)
-  case front(FrontMachine)
+  case broker(BrokerMachine)
   case raft(RaftMachine<Record>)
   case kafka(KafkaMachine<Record>)
   case bookkeeper(BookKeeperMachine<Record>)
@@ -25,7 +25,7 @@ public enum LabMachine: Equatable, Sendable {
 
 /// Messages among replicas are large and rare; indirect, they leave those of the nodes small enough to move quickly.
 public enum LabMessage: Equatable, Sendable {
-  /// Among nodes and fronts, and between them and any log.
+  /// Among nodes and brokers, and between them and any log.
   case node(NodeMessage)
   /// Among the machines of one log.
   indirect case raft(RaftMessage<Record>)
@@ -39,7 +39,7 @@ public enum LabMessage: Equatable, Sendable {
 
 public enum LabTimer: Equatable, Sendable {
   case node(NodeTimer)
-  case front(FrontTimer)
+  case broker(BrokerTimer)
   case raft(RaftTimer)
   case kafka(KafkaTimer)
   case bookkeeper(BookKeeperTimer)
@@ -60,7 +60,7 @@ public enum LabWrite: Equatable, Sendable {
 
 public enum LabStore: Equatable, Sendable {
   case node(NodeStore)
-  case front
+  case broker
   case raft(RaftStore<Record>)
   case kafka(KafkaStore<Record>)
   case bookkeeper(BookKeeperStore<Record>)
@@ -72,7 +72,7 @@ public enum LabStore: Equatable, Sendable {
 /// Outboxes of the machines inside, used again at every step.
 public struct LabWorkspace: Sendable {
   var node = Outbox<NodeMachine>()
-  var front = Outbox<FrontMachine>()
+  var broker = Outbox<BrokerMachine>()
   var raft = Outbox<RaftMachine<Record>>()
   var kafka = Outbox<KafkaMachine<Record>>()
   var bookkeeper = Outbox<BookKeeperMachine<Record>>()
@@ -97,9 +97,9 @@ extension LabMachine: Machine {
     case .node(var machine):
       machine.step(input, into: &out)
       self = .node(machine)
-    case .front(var machine):
+    case .broker(var machine):
       machine.step(input, into: &out)
-      self = .front(machine)
+      self = .broker(machine)
     case .raft(var machine):
       machine.step(input, into: &out)
       self = .raft(machine)
@@ -136,14 +136,14 @@ extension LabMachine: Machine {
   public static func restart(from store: LabStore, previous: LabMachine) -> LabMachine {
     switch (previous, store) {
     case (.node(let old), .node(let store)): .node(NodeMachine.restart(from: store, previous: old))
-    case (.front(let old), .front): .front(FrontMachine.restart(from: NoStore(), previous: old))
+    case (.broker(let old), .broker): .broker(BrokerMachine.restart(from: NoStore(), previous: old))
     case (.raft(let old), .raft(let store)): .raft(.restart(from: store, previous: old))
     case (.kafka(let old), .kafka(let store)): .kafka(.restart(from: store, previous: old))
     case (.bookkeeper(let old), .bookkeeper(let store)): .bookkeeper(.restart(from: store, previous: old))
     case (.multipaxos(let old), .multipaxos(let store)): .multipaxos(.restart(from: store, previous: old))
     case (.virtualLog(let old), .virtualLog(let store)): .virtualLog(.restart(from: store, previous: old))
     case (.ideal(let old), .ideal(let store)): .ideal(.restart(from: store, previous: old))
-    case (.node, _), (.front, _), (.raft, _), (.kafka, _), (.bookkeeper, _), (.multipaxos, _), (.virtualLog, _),
+    case (.node, _), (.broker, _), (.raft, _), (.kafka, _), (.bookkeeper, _), (.multipaxos, _), (.virtualLog, _),
       (.ideal, _):
       preconditionFailure("a machine and its store are of one kind")
     }
@@ -152,7 +152,7 @@ extension LabMachine: Machine {
   public static func wiped(_ store: LabStore) -> LabStore {
     switch store {
     case .node(let store): .node(NodeMachine.wiped(store))
-    case .front: .front
+    case .broker: .broker
     case .raft(let store): .raft(RaftMachine<Record>.wiped(store))
     case .kafka(let store): .kafka(KafkaMachine<Record>.wiped(store))
     case .bookkeeper(let store): .bookkeeper(BookKeeperMachine<Record>.wiped(store))
@@ -169,7 +169,7 @@ extension LabMachine: Machine {
     }
   }
 
-  /// Nodes and fronts keep nothing up, and a log's answer is what one of them waits for.
+  /// Nodes and brokers keep nothing up, and a log's answer is what one of them waits for.
   public static func isWork(_ message: LabMessage) -> Bool {
     if case .node = message { true } else { false }
   }
@@ -183,7 +183,7 @@ extension LabMachine: Machine {
   public func feed(into fingerprinter: inout Fingerprinter) {
     switch self {
     case .node(let machine): machine.feed(into: &fingerprinter)
-    case .front(let machine): machine.feed(into: &fingerprinter)
+    case .broker(let machine): machine.feed(into: &fingerprinter)
     case .raft(let machine): machine.feed(into: &fingerprinter)
     case .kafka(let machine): machine.feed(into: &fingerprinter)
     case .bookkeeper(let machine): machine.feed(into: &fingerprinter)
@@ -213,7 +213,7 @@ extension LabTimer: Fingerprintable {
   public func feed(into fingerprinter: inout Fingerprinter) {
     switch self {
     case .node(let timer): timer.feed(into: &fingerprinter)
-    case .front(let timer): timer.feed(into: &fingerprinter)
+    case .broker(let timer): timer.feed(into: &fingerprinter)
     case .raft(let timer): timer.feed(into: &fingerprinter)
     case .kafka(let timer): timer.feed(into: &fingerprinter)
     case .bookkeeper(let timer): timer.feed(into: &fingerprinter)
@@ -242,7 +242,7 @@ extension LabStore: Fingerprintable {
   public func feed(into fingerprinter: inout Fingerprinter) {
     switch self {
     case .node(let store): store.feed(into: &fingerprinter)
-    case .front: break
+    case .broker: break
     case .raft(let store): store.feed(into: &fingerprinter)
     case .kafka(let store): store.feed(into: &fingerprinter)
     case .bookkeeper(let store): store.feed(into: &fingerprinter)

@@ -11,7 +11,7 @@ import VirtualLog
 
 extension Slot where M == LabMachine {
   /// What a machine of a log does, in which epoch, and how far what it holds is stored, durable and committed. Nil for
-  /// a node or front, and for an ideal log, of which there is nothing to tell.
+  /// a node or broker, and for an ideal log, of which there is nothing to tell.
   public var replicaWords: String? {
     switch (machine, store) {
     case (.raft(let server), .raft(let disk)): words(.raft(server), .raft(disk))
@@ -19,7 +19,7 @@ extension Slot where M == LabMachine {
     case (.bookkeeper(let machine), .bookkeeper(let disk)): words(.bookkeeper(machine), .bookkeeper(disk))
     case (.multipaxos(let machine), .multipaxos(let disk)): words(.multipaxos(machine), .multipaxos(disk))
     case (.virtualLog(let machine), let disk): machine.words(disk)
-    case (.node, _), (.front, _), (.ideal, _), (.raft, _), (.kafka, _), (.bookkeeper, _), (.multipaxos, _): nil
+    case (.node, _), (.broker, _), (.ideal, _), (.raft, _), (.kafka, _), (.bookkeeper, _), (.multipaxos, _): nil
     }
   }
 }

@@ -86,19 +86,19 @@ extension NodeMachine: Embedded {
   static func embed(_ write: NodeWrite) -> LabWrite { .node(write) }
 }
 
-extension FrontMachine: Embedded {
+extension BrokerMachine: Embedded {
   static func exchange(_ outbox: inout Outbox<Self>, with workspace: inout LabWorkspace) {
-    swap(&outbox, &workspace.front)
+    swap(&outbox, &workspace.broker)
   }
   static func message(_ message: LabMessage) -> NodeMessage { NodeMachine.message(message) }
-  static func timer(_ timer: LabTimer) -> FrontTimer {
-    guard case .front(let timer) = timer else { preconditionFailure("another machine's timer at a front") }
+  static func timer(_ timer: LabTimer) -> BrokerTimer {
+    guard case .broker(let timer) = timer else { preconditionFailure("another machine's timer at a broker") }
     return timer
   }
-  static func write(_ write: LabWrite) -> NoWrite { preconditionFailure("a front writes nothing") }
+  static func write(_ write: LabWrite) -> NoWrite { preconditionFailure("a broker writes nothing") }
   static func operation(_ operation: NodeOperation) -> NodeOperation { operation }
   static func embed(_ message: NodeMessage) -> LabMessage { .node(message) }
-  static func embed(_ timer: FrontTimer) -> LabTimer { .front(timer) }
+  static func embed(_ timer: BrokerTimer) -> LabTimer { .broker(timer) }
   static func embed(_ write: NoWrite) -> LabWrite {}
 }
 

@@ -113,7 +113,7 @@ public enum TimerPurpose: UInt8, Equatable, Sendable {
   /// settles without it, because only more work would notice.
   case expiry
   /// Heartbeats and election time-outs: a settled system arms them for ever.
-  case upkeep
+  case background
 }
 
 /// Where a machine puts its outputs, in order, and its driver takes them out.

@@ -157,7 +157,7 @@ public enum WorkObservation: Equatable, Sendable {
   case replyIgnored(NodeID, request: UInt64)
 
   // MARK: Stored triggers
-  /// The channel's log holds the record; its sender is told so. Announced again when a front reads its log again.
+  /// The channel's log holds the record; its sender is told so. Announced again when a broker reads its log again.
   case stored(StoredTrigger)
   case delivered(StoredTrigger, attempt: Int)
   /// The lease ended without an acknowledgement.

@@ -57,7 +57,7 @@ public struct MultiPaxosPageserver<Payload: LogPayload>: Equatable, Sendable {
   }
 
   private func armListen(into out: inout Out) {
-    out.arm(.listen, after: .exactly(.milliseconds(200)), purpose: .upkeep)
+    out.arm(.listen, after: .exactly(.milliseconds(200)), purpose: .background)
   }
 
   /// Any safekeeper may serve WAL, so all are asked, and who is first is taken.

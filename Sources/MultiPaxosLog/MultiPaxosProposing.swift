@@ -6,7 +6,7 @@ import Quorums
 // Computes that are elected: repair of safekeepers, streaming, commit.
 extension MultiPaxosCompute {
   func armHeartbeat(into out: inout Out) {
-    out.arm(.heartbeat, after: .exactly(.milliseconds(100)), purpose: .upkeep)
+    out.arm(.heartbeat, after: .exactly(.milliseconds(100)), purpose: .background)
   }
 
   /// Tells a safekeeper up to where its log is this proposer's; it cuts the rest.

@@ -10,7 +10,7 @@ extension MultiPaxosCompute {
     .uniform(low: .milliseconds(150), high: .milliseconds(300))
   }
 
-  func armBoot(into out: inout Out) { out.arm(.boot, after: Self.bootTimeout, purpose: .upkeep) }
+  func armBoot(into out: inout Out) { out.arm(.boot, after: Self.bootTimeout, purpose: .background) }
 
   /// A new process in this place, with nothing of the one before.
   mutating func boot(into out: inout Out) {

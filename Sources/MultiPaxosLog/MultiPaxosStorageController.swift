@@ -77,7 +77,7 @@ public struct MultiPaxosStorageController<Payload: LogPayload>: Equatable, Senda
   }
 
   private func armDrive(into out: inout Out) {
-    out.arm(.drive, after: .exactly(.milliseconds(200)), purpose: .upkeep)
+    out.arm(.drive, after: .exactly(.milliseconds(200)), purpose: .background)
   }
 
   // MARK: Conditional writes

@@ -89,7 +89,7 @@ public enum FaultTarget: Hashable, Sendable {
   /// A replica, from 1, of a node's journal.
   case journalReplica(NodeID, Int)
   /// The broker in front of a channel's log: soft state only.
-  case front(ChannelID)
+  case broker(ChannelID)
 }
 
 /// An end of a link.

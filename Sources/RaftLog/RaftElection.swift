@@ -11,7 +11,7 @@ extension RaftMachine {
   }
 
   func armElectionTimer(into out: inout Outbox<Self>) {
-    out.arm(.election, after: Self.electionTimeout, purpose: .upkeep)
+    out.arm(.election, after: Self.electionTimeout, purpose: .background)
   }
 
   // MARK: Candidates

@@ -36,7 +36,7 @@ extension RaftMachine {
     if configuration.readMode == .lease, leaseRound == 0 {
       // Armed before anybody can have heard of the round, so it fires before the election timer of whoever answers.
       leaseRound = round
-      out.arm(.lease, after: Self.leaseTime, purpose: .upkeep)
+      out.arm(.lease, after: Self.leaseTime, purpose: .background)
     }
     sendToAll(into: &out)
     advanceCommit(into: &out)

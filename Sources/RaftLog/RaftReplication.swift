@@ -10,7 +10,7 @@ extension RaftMachine {
 
   /// The paper asks for a time well below the election time-out (§5.6).
   func armHeartbeatTimer(into out: inout Outbox<Self>) {
-    out.arm(.heartbeat, after: .exactly(.milliseconds(50)), purpose: .upkeep)
+    out.arm(.heartbeat, after: .exactly(.milliseconds(50)), purpose: .background)
   }
 
   // MARK: Leaders

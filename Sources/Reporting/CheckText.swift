@@ -7,8 +7,8 @@ struct CheckText {
   private let graph: GraphReport
   private let report: Report
 
-  /// Lines of a story among others; `headway run` tells the whole of it.
-  private static let storyLimit = 80
+  /// Lines of a trace among others; `headway run` tells the whole of it.
+  private static let traceLimit = 80
   /// Names of what a search has not reached; `--format json` has them all.
   private static let missingLimit = 6
 
@@ -209,7 +209,7 @@ struct CheckText {
         Excerpt.Note(label: "again", text: again("--scenario \(quoted(scenario.name))"), isCommand: true)
       ]
     ).write(to: &text)
-    write(scenario.story, to: &text)
+    write(scenario.trace, to: &text)
     text.paragraph(Epilogue(scenario).sentences.joined(separator: " "), indent: 2)
     text.line()
   }
@@ -233,12 +233,12 @@ struct CheckText {
       headline: .error, code: violation.code.rawValue, message: violation.complaint, file: graph.file,
       span: violation.span, notes: notes
     ).write(to: &text)
-    write(violation.story, to: &text)
+    write(violation.trace, to: &text)
   }
 
-  private func write(_ story: [StoryEvent], to text: inout StyledText) {
-    guard !story.isEmpty else { return }
-    StoryText(story, indent: 2, limit: Self.storyLimit).write(to: &text)
+  private func write(_ trace: [TraceEvent], to text: inout StyledText) {
+    guard !trace.isEmpty else { return }
+    TraceText(trace, indent: 2, limit: Self.traceLimit).write(to: &text)
     text.line()
   }
 

@@ -24,14 +24,14 @@ enum DecisiveEvents {
 
   /// Events that repeat each other.
   private struct Series: Hashable {
-    var lane: StoryEvent.Lane
-    var kind: StoryEvent.Kind
+    var lane: TraceEvent.Lane
+    var kind: TraceEvent.Kind
     var site: StepID?
     var role: Role
   }
 
   /// At most `limit` positions in the trace, the most decisive first.
-  static func ranked(_ trace: [StoryEvent]) -> [Int] {
+  static func ranked(_ trace: [TraceEvent]) -> [Int] {
     let roles = roles(in: trace)
     let rounds = rounds(in: zip(trace, roles).map { Series(lane: $0.lane, kind: $0.kind, site: $0.site, role: $1) })
     func rank(_ position: Int) -> (Int, Role, Int, Int) {
@@ -41,11 +41,11 @@ enum DecisiveEvents {
   }
 
   /// What a reader is told of a trace that is not shown whole; nil for one that is.
-  static func remark(showing count: Int, of trace: [StoryEvent]) -> String? {
+  static func remark(showing count: Int, of trace: [TraceEvent]) -> String? {
     count < trace.count ? "the \(count) most decisive of \(trace.count) events" : nil
   }
 
-  private static func roles(in trace: [StoryEvent]) -> [Role] {
+  private static func roles(in trace: [TraceEvent]) -> [Role] {
     var roles = trace.enumerated().map { position, event -> Role in
       if position == 0 || position == trace.count - 1 { return .turningPoint }
       switch event.kind {

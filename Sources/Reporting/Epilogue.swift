@@ -98,9 +98,9 @@ struct Epilogue {
     guard isTrusted, let last = run.anomalies.map(\.step).max() else { return [] }
     if run.faults.isEmpty { return ["No fault was needed: the design does this by itself."] }
     // A fault that struck only after the last anomaly cannot have done it.
-    let strikes = run.story.filter { $0.kind == .fault && $0.step <= last }
+    let strikes = run.trace.filter { $0.kind == .fault && $0.step <= last }
     // A shrunk run has no times.
-    let isTimed = run.story.contains { $0.time > .start }
+    let isTimed = run.trace.contains { $0.time > .start }
     let when = strikes.map { "\(clipped($0.actor)) at step \($0.step)" + (isTimed ? ", \(clock($0.time))" : "") }
     let places = when.isEmpty ? "" : " (\(enumerated(when)))"
     if run.faults.count == 1 { return ["One fault did it: \(run.faults[0])\(places)."] }

@@ -14,7 +14,7 @@ public struct MomentText {
     case time
     /// The replicas of every log and journal.
     case log
-    /// The story of the run, whole.
+    /// The trace of the run, whole.
     case events
     /// Every message, from the step that sent it to the step at which it arrived or was lost.
     case lanes

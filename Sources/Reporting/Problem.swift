@@ -32,7 +32,7 @@ struct Problem {
   /// Why it does not count; nil where it does.
   var excuse: Excuse?
   /// The run that shows it; empty where the graph alone does.
-  var story: [StoryEvent] = []
+  var trace: [TraceEvent] = []
 
   var isKnown: Bool {
     if case .baseline = excuse { true } else { false }
@@ -109,7 +109,7 @@ extension GraphReport {
       origin: .scenario(scenario.name), code: scenario.complaintCode, severity: .error, message: scenario.complaint,
       file: file, span: scenario.span, subject: "scenario \(scenario.name)",
       marks: scenario.outcome.map(\.rawValue) + scenario.violated,
-      excuse: Problem.Excuse(false, "", isKnown: scenario.isKnown), story: scenario.story)
+      excuse: Problem.Excuse(false, "", isKnown: scenario.isKnown), trace: scenario.trace)
   }
 
   private func problem(_ position: Int, _ violation: ViolationReport) -> Problem {
@@ -118,7 +118,7 @@ extension GraphReport {
       file: file, span: violation.span, subject: violation.subject,
       marks: violation.isCleanFailure ? ["told"] : [], alike: violation.alike, help: violation.wording.remedy,
       excuse: Problem.Excuse(violation.isDeclared, "declared by the file", isKnown: violation.isKnown),
-      story: violation.story)
+      trace: violation.trace)
   }
 
   private func problem(_ budget: BudgetReport) -> Problem? {

@@ -150,8 +150,8 @@ public enum ReportJUnit {
 
   private static func details(of problem: Problem) -> [String] {
     let place = problem.span.map { "\(problem.file):\($0.line):\($0.column)" } ?? problem.file
-    let events = DecisiveEvents.ranked(problem.story).sorted().map { problem.story[$0] }
-    let remark = DecisiveEvents.remark(showing: events.count, of: problem.story)
+    let events = DecisiveEvents.ranked(problem.trace).sorted().map { problem.trace[$0] }
+    let remark = DecisiveEvents.remark(showing: events.count, of: problem.trace)
     return [place, problem.help.map { "help: \($0)" }, remark].compactMap(\.self)
       + events.map { "\($0.step)  \(clock($0.time))  \($0.actor) \($0.text)" }
   }

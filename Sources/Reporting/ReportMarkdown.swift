@@ -42,7 +42,7 @@ public enum ReportMarkdown {
     let place = problem.span.map { "\(problem.file):\($0.line):\($0.column)" } ?? problem.file
     var lines = ["", "**\(problem.severity.rawValue) \(problem.code)**: \(markdownSentence(problem.message))", ""]
     lines.append("at \(markdownCode(place))" + (problem.help.map { "; what helps: \(markdownSentence($0))" } ?? ""))
-    let diagram = StoryMermaid(problem.story).lines
+    let diagram = TraceMermaid(problem.trace).lines
     if !diagram.isEmpty { lines += ["", "```mermaid"] + diagram + ["```"] }
     return lines
   }

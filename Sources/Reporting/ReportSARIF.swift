@@ -115,16 +115,16 @@ public enum ReportSARIF {
           writer.field("justification", excuse.justification)
         }
       }
-      if !result.flow.isEmpty { write(result.flow, of: problem.story, in: problem.file, to: &writer) }
+      if !result.flow.isEmpty { write(result.flow, of: problem.trace, in: problem.file, to: &writer) }
     }
   }
 
   /// One thread for each actor, in the order in which they first act; `executionOrder` puts their lines in one order.
-  private static func write(_ flow: [Int], of story: [StoryEvent], in file: String, to writer: inout JSONWriter) {
+  private static func write(_ flow: [Int], of trace: [TraceEvent], in file: String, to writer: inout JSONWriter) {
     var lanes: [(actor: String, lines: [Int])] = []
     var laneOfActor: [String: Int] = [:]
     for position in flow {
-      let event = story[position]
+      let event = trace[position]
       let lane = laneOfActor[event.actor] ?? lanes.count
       if lane == lanes.count {
         laneOfActor[event.actor] = lane
@@ -133,11 +133,11 @@ public enum ReportSARIF {
       lanes[lane].lines.append(position)
     }
     writer.list("codeFlows", [lanes]) { writer, lanes in
-      if let remark = DecisiveEvents.remark(showing: flow.count, of: story) { write("message", remark, to: &writer) }
+      if let remark = DecisiveEvents.remark(showing: flow.count, of: trace) { write("message", remark, to: &writer) }
       writer.list("threadFlows", lanes) { writer, lane in
         writer.field("id", lane.actor)
         writer.list("locations", lane.lines) { writer, position in
-          let event = story[position]
+          let event = trace[position]
           writer.field("executionOrder", position + 1)
           writer.field("importance", event.kind.isDecisive ? "essential" : "important")
           writer.object("location") { writer in
@@ -189,7 +189,7 @@ public enum ReportSARIF {
   }
 }
 
-extension StoryEvent.Kind {
+extension TraceEvent.Kind {
   /// What turned the run; the rest is how it went on.
   fileprivate var isDecisive: Bool {
     switch self {

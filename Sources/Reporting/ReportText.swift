@@ -1,7 +1,7 @@
 public import LabEngine
 import ProgressGraph
 
-/// A report for people: the checks of each graph as a block with what broke and how, or a run as a story.
+/// A report for people: the checks of each graph as a block with what broke and how, or a run as a trace.
 public enum ReportText {
   public static func bytes(of report: Report, style: TextStyle) -> [UInt8] {
     var text = StyledText(style: style)

@@ -1,7 +1,7 @@
 import LabEngine
 import ProgressGraph
 
-/// One run as a story: what was run, the lines of the story, and a closing paragraph.
+/// One run as a trace: what was run, the lines of the trace, and a closing paragraph.
 struct RunText {
   private let graph: GraphReport
   private let report: Report
@@ -31,8 +31,8 @@ struct RunText {
       text.line(fault)
     }
     text.line()
-    StoryText(run.story).write(to: &text)
-    if !run.story.isEmpty { text.line() }
+    TraceText(run.trace).write(to: &text)
+    if !run.trace.isEmpty { text.line() }
     let declarer = report.command == .replay ? "saved run" : "file"
     let epilogue = Epilogue(run, declaredBy: declarer, isTrusted: graph.replay?.holds ?? true)
     text.paragraph(epilogue.sentences.joined(separator: " "))

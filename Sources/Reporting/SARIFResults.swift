@@ -9,7 +9,7 @@ struct SARIFResults {
   struct Result {
     var problem: Problem
     var fingerprint: String
-    /// The positions in the problem's story that its code flow shows, ascending.
+    /// The positions in the problem's trace that its code flow shows, ascending.
     var flow: [Int] = []
   }
 
@@ -52,7 +52,7 @@ struct SARIFResults {
 
   /// Gives every flow its next most decisive event in turn, so that short runs stay whole and long ones share the rest.
   private mutating func addFlows(in room: Int) {
-    let ranked = results.map { DecisiveEvents.ranked($0.problem.story) }
+    let ranked = results.map { DecisiveEvents.ranked($0.problem.trace) }
     var sizeOfTurn = Array(repeating: 0, count: DecisiveEvents.limit)
     for (result, events) in zip(results, ranked) {
       for (turn, event) in events.enumerated() { sizeOfTurn[turn] += result.problem.compressedSize(ofEvent: event) }
@@ -77,6 +77,6 @@ extension Problem {
   }
 
   fileprivate func compressedSize(ofEvent position: Int) -> Int {
-    48 + story[position].actor.utf8.count + story[position].text.utf8.count + file.utf8.count
+    48 + trace[position].actor.utf8.count + trace[position].text.utf8.count + file.utf8.count
   }
 }

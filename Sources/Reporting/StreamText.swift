@@ -48,7 +48,7 @@ struct StreamText {
     if lines.isEmpty { text.line("No message has been sent.", .muted) }
   }
 
-  private func line(_ event: StoryEvent) -> Line {
+  private func line(_ event: TraceEvent) -> Line {
     Line(
       step: RunStep(event.step, at: event.time), actor: event.actor, words: event.text,
       ink: event.kind == .anomaly || event.kind == .fault ? .bad : .plain)

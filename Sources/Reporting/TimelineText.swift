@@ -62,7 +62,7 @@ struct TimelineText {
   }
 }
 
-extension StoryEvent.Kind {
+extension TraceEvent.Kind {
   /// As the legend of the timeline calls its marks.
   fileprivate var word: String {
     switch self {

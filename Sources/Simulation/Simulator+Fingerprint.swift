@@ -11,7 +11,7 @@ extension Simulator: Fingerprintable {
   public func feed(into fingerprinter: inout Fingerprinter) {
     fingerprinter.feed(cluster)
     feed(work.inOrder, into: &fingerprinter)
-    for clock in upkeep.clocks { feed(clock, into: &fingerprinter) }
+    for clock in background.clocks { feed(clock, into: &fingerprinter) }
     for generator in [network, timers, disks, choices] { fingerprinter.feed(generator) }
     for entry in forced.entries where entry.ordinal > choiceCount {
       fingerprinter.feed(entry.ordinal - choiceCount)
@@ -38,7 +38,7 @@ extension Simulator: Fingerprintable {
     }
   }
 
-  private func feed(_ clock: UpkeepClock<Content>, into fingerprinter: inout Fingerprinter) {
+  private func feed(_ clock: BackgroundClock<Content>, into fingerprinter: inout Fingerprinter) {
     let dues = clock.inOrder
     feed(dues, into: &fingerprinter)
     guard !dues.isEmpty else { return }

@@ -25,7 +25,7 @@ extension Simulator {
   /// writes of a machine the oldest.
   public var upcoming: [Upcoming] {
     var found = work.inOrder.flatMap { upcoming($0, .work) }
-    for clock in upkeep.clocks { found += clock.inOrder.flatMap { upcoming($0, .upkeep) } }
+    for clock in background.clocks { found += clock.inOrder.flatMap { upcoming($0, .background) } }
     var isWriting: Set<MachineID> = []
     return found.sorted { $0.turn < $1.turn }.filter { upcoming in
       guard case .completeWrite(let machine) = upcoming.action else { return true }
@@ -35,8 +35,8 @@ extension Simulator {
 
   /// Lets this happen next, at the instant at which it is due: what was due before it is late.
   ///
-  /// Upkeep waits as long, as if the clocks of the replicas had stood still: a message that takes a minute must not
-  /// look like a minute without heartbeats.
+  /// Background activity waits as long, as if the clocks of the replicas had stood still: a message that takes a minute
+  /// must not look like a minute without heartbeats.
   public mutating func bringForward(_ upcoming: Upcoming) { decisions.append(.next(upcoming)) }
 
   private func upcoming(_ due: Due<Content>, _ purpose: TimerPurpose) -> [Upcoming] {
@@ -86,7 +86,7 @@ extension Simulator {
     case .next(let upcoming):
       take(upcoming)
       let instant = max(now, upcoming.instant)
-      for clock in upkeep.indices { upkeep[clock].stop(from: now, until: instant) }
+      for clock in background.indices { background[clock].stop(from: now, until: instant) }
       now = instant
       return action(for: upcoming.content)
     }
@@ -96,7 +96,7 @@ extension Simulator {
     let isMeant: (Due<Content>) -> Bool = { $0.turn == upcoming.turn }
     switch upcoming.purpose {
     case .work, .expiry: outstanding -= work.remove(where: isMeant).count { $0.content.comesFromOutside }
-    case .upkeep: for clock in upkeep.indices { upkeep[clock].remove(where: isMeant) }
+    case .background: for clock in background.indices { background[clock].remove(where: isMeant) }
     }
   }
 

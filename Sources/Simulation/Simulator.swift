@@ -21,9 +21,9 @@ public struct TimingProfile: Equatable, Sendable {
 /// Owner: whoever drives a run; a copy is a snapshot from which the run goes on exactly as the original. Chance comes
 /// from four forks of one seed (network, timers, disks, choices), so that one more message does not shift the timers.
 ///
-/// Work and upkeep have schedules of their own, upkeep one for each group of machines. While nothing but a group's
-/// heartbeats happens the time until the next piece of work is skipped: the upkeep timers are moved along with it, as
-/// if the quiet stretch had been longer or shorter.
+/// Work and background activity have schedules of their own, background activity one for each group of machines. While
+/// nothing but a group's heartbeats happens the time until the next piece of work is skipped: the background activity
+/// timers are moved along with it, as if the quiet stretch had been longer or shorter.
 public struct Simulator<M: Machine>: Sendable {
   public private(set) var cluster: Cluster<M>
   public internal(set) var now = SimInstant.start
@@ -71,7 +71,7 @@ public struct Simulator<M: Machine>: Sendable {
   /// What comes from outside.
   let planned: [Action<M>]
   var work = Schedule<Content>()
-  var upkeep: UpkeepClocks<Content>
+  var background: BackgroundClocks<Content>
   private var sequence: UInt64 = 0
   /// Timed strikes come behind what the machines began with and before everything else of their instant, also those
   /// that were added to a run under way: they have numbers of their own.
@@ -115,10 +115,10 @@ public struct Simulator<M: Machine>: Sendable {
   ///   - choices: those that are made as told instead of drawn.
   public init(
     _ cluster: Cluster<M>, timing: TimingProfile, seed: UInt64, actions: [(SimInstant, Action<M>)],
-    faults: [PlannedFault<M>], groups: [UpkeepGroup] = [], choices forced: ForcedChoices = .none
+    faults: [PlannedFault<M>], groups: [BackgroundGroup] = [], choices forced: ForcedChoices = .none
   ) {
     self.cluster = cluster
-    upkeep = UpkeepClocks(groups, machineCount: cluster.slots.count)
+    background = BackgroundClocks(groups, machineCount: cluster.slots.count)
     self.timing = timing
     planned = actions.map(\.1)
     self.faults = faults
@@ -258,8 +258,8 @@ public struct Simulator<M: Machine>: Sendable {
 
 extension Simulator {
   private mutating func nextDue(until limit: SimInstant) -> Content? {
-    if let (clock, turn) = nextUpkeep() {
-      guard turn.instant <= limit, let due = upkeep[clock].popFirst() else { return nil }
+    if let (clock, turn) = nextBackground() {
+      guard turn.instant <= limit, let due = background[clock].popFirst() else { return nil }
       now = max(now, due.turn.instant)
       return due.content
     }
@@ -270,19 +270,20 @@ extension Simulator {
     return due.content
   }
 
-  /// The first piece of upkeep that comes before all work, and the clock that it goes by. Clocks of quiet groups stop.
-  private mutating func nextUpkeep() -> (clock: Int, turn: Turn)? {
+  /// The first piece of background activity that comes before all work, and the clock that it goes by. Clocks of quiet
+  /// groups stop.
+  private mutating func nextBackground() -> (clock: Int, turn: Turn)? {
     // What is still scheduled then are timers that were disarmed.
     if workInFlight == 0, outstanding == 0 { return nil }
     let next = work.first
     var earliest: (clock: Int, turn: Turn)?
-    for clock in upkeep.indices where next.map({ upkeep.mayBeDue(clock, by: $0.instant) }) ?? true {
-      while let first = upkeep[clock].first, next.map({ first < $0 }) ?? true {
-        if upkeep[clock].isQuiet {
+    for clock in background.indices where next.map({ background.mayBeDue(clock, by: $0.instant) }) ?? true {
+      while let first = background[clock].first, next.map({ first < $0 }) ?? true {
+        if background[clock].isQuiet {
           guard let next else { break }
           // Work at the end of time would be waited for without end: nothing moves there any more.
           if next.instant > now, next.instant < .distantFuture {
-            upkeep[clock].stop(from: now, until: next.instant)
+            background[clock].stop(from: now, until: next.instant)
             continue
           }
         }
@@ -376,7 +377,7 @@ extension Simulator {
       return max(now, due.turn.instant + (.zero - distance))
     }
     work.move(moved)
-    upkeep.move(moved)
+    background.move(moved)
   }
 }
 
@@ -408,21 +409,21 @@ extension Simulator {
       case .writeCompleted(_, let purpose), .writeAbandoned(_, let purpose):
         if purpose == .work { workInFlight -= 1 }
       case .resumed(let machine):
-        upkeep.disturb(machine, at: now)
+        background.disturb(machine, at: now)
         resume(machine)
       case .observed(let machine, let observation): observed(observation, of: machine)
       case .crashed(let machine, _, _):
-        upkeep.disturb(machine, at: now)
+        background.disturb(machine, at: now)
         deferred[machine.index] = deferred[machine.index].filter { !diesWithMachine($0) }
         // A crash ends a pause: what waited for its end arrives at a machine that is down.
         resume(machine)
       case .restarted(let machine):
-        upkeep.disturb(machine, at: now)
+        background.disturb(machine, at: now)
         resume(machine)
-      case .paused(let machine): upkeep.disturb(machine, at: now)
+      case .paused(let machine): background.disturb(machine, at: now)
       case .severed(let from, let to), .healed(let from, let to):
-        upkeep.disturb(from, at: now)
-        upkeep.disturb(to, at: now)
+        background.disturb(from, at: now)
+        background.disturb(to, at: now)
       case .refusing, .accepting: break
       }
     }
@@ -432,7 +433,7 @@ extension Simulator {
     switch purpose {
     case .work: workInFlight += change
     case .expiry: expiriesInFlight += change
-    case .upkeep: break
+    case .background: break
     }
   }
 
@@ -479,15 +480,16 @@ extension Simulator {
     if content.comesFromOutside { outstanding += 1 }
     switch purpose {
     case .work, .expiry: work.insert(due)
-    case .upkeep: upkeep[clock(of: content)].insert(due)
+    case .background: background[clock(of: content)].insert(due)
     }
   }
 
-  /// By which clock it is due, as a piece of upkeep.
+  /// By which clock it is due, as a piece of background activity.
   private func clock(of content: Content) -> Int {
     switch content {
-    case .deliver(let id): cluster[id].map { upkeep.clock(from: $0.from, to: $0.to) } ?? 0
-    case .fire(let machine, _), .completeWrite(let machine, _), .choose(let machine, _, _): upkeep.clock(of: machine)
+    case .deliver(let id): cluster[id].map { background.clock(from: $0.from, to: $0.to) } ?? 0
+    case .fire(let machine, _), .completeWrite(let machine, _), .choose(let machine, _, _):
+      background.clock(of: machine)
     case .act, .strike, .release: 0
     }
   }
@@ -540,7 +542,7 @@ extension Simulator {
   private mutating func observed(_ observation: Observation, of machine: MachineID) {
     switch observation {
     case .work(let observation): if !faults.isEmpty { observed(observation) }
-    case .log(.becameLeader), .log(.adoptedEpoch): upkeep.disturb(machine, at: now)
+    case .log(.becameLeader), .log(.adoptedEpoch): background.disturb(machine, at: now)
     case .log: break
     }
   }

@@ -11,7 +11,7 @@ struct Headway: ParsableCommand {
       EXAMPLES:
         headway                                  a gallery of designs to open, on a terminal
         headway check Graphs                     every design below a folder, every single fault
-        headway run checkout.yaml                one calm run, told as a story
+        headway run checkout.yaml                one calm run, told as a trace
         headway run checkout.yaml --fault '{crash: pay, after: work}'
         headway check checkout.yaml --save runs  keeps each shortest failure as a file
         headway replay runs/checkout-DUP.json    the same run again, exactly

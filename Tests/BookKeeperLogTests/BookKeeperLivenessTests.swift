@@ -159,9 +159,9 @@ import Testing
 
   /// Heartbeats may be skipped over while nothing happens; what a client waits for must not depend on them.
   @Test(arguments: [false, true])
-  func `a failure that is found late is work, and not upkeep`(losingOwner: Bool) {
+  func `a failure that is found late is work, and not background`(losingOwner: Bool) {
     var clock = TopicClock([("bookies", "5"), ("ack_quorum", "3")])
-    clock.skipsUpkeep = true
+    clock.skipsBackground = true
     clock.append(1...2)
     clock.settle(within: 1)
     clock.apply(.crash(clock.group.bookie(0), .losePending))

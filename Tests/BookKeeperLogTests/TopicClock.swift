@@ -13,7 +13,7 @@ struct TopicClock {
   /// In microseconds.
   private(set) var now: Int64 = 0
   /// True: half a second after the last fault only work goes on, as in a run that skips quiet stretches.
-  var skipsUpkeep = false
+  var skipsBackground = false
   private var lastFault: Int64 = 0
   private var due: [Due] = []
   private var order = 0
@@ -97,7 +97,7 @@ struct TopicClock {
     case .fire(let machine, let armed):
       let isArmed = cluster[machine].timers.contains { $0 == armed }
       if isArmed, cluster[machine].isPaused { plan(in: 1_000, next.content) }
-      if isArmed, skipsUpkeep, armed.purpose == .upkeep, now > lastFault + 500_000 {
+      if isArmed, skipsBackground, armed.purpose == .background, now > lastFault + 500_000 {
         plan(in: 10_000, next.content)
       } else if isArmed {
         apply(.fire(machine, armed.timer))

@@ -107,7 +107,7 @@ import Testing
   @Test func `arming a timer again replaces it, and firing or disarming removes it`() {
     let stage = Stage()
     stage.tell(one, .arm(5, after: .immediately, purpose: .work))
-    stage.tell(one, .arm(5, after: .exactly(.seconds(1)), purpose: .upkeep))
+    stage.tell(one, .arm(5, after: .exactly(.seconds(1)), purpose: .background))
     #expect(stage.cluster[one].timers.map(\.range) == [.exactly(.seconds(1))])
     #expect(stage.events.count == 2, "the old one is disarmed, then the new one armed")
     #expect(stage.apply(.fire(one, 5)))

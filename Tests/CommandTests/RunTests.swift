@@ -79,7 +79,7 @@ import Testing
     #expect(run.output.contains("FAIL  STUCK"), "\(run.output.suffix(300))")
   }
 
-  @Test func theStorySaysWhoWhatWhenWhyAndEndsInWords() throws {
+  @Test func theTraceSaysWhoWhatWhenWhyAndEndsInWords() throws {
     let folder = try naive()
     let page = try Program.run(["run", "naive.yaml", "--fault", crash], in: folder.url).output
     #expect(page.contains(/✗ pay +crashes/))

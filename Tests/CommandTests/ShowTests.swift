@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// Method: panes of the twelve-line design as text, at steps whose content the story of the same run tells.
+/// Method: panes of the twelve-line design as text, at steps whose content the trace of the same run tells.
 @Suite struct ShowTests {
   private let crash = "{crash: pay, after: work}"
 
@@ -25,10 +25,10 @@ import Testing
     #expect(!run.output.split(separator: "\n").contains { $0.hasSuffix(" ") })
   }
 
-  @Test func aStepShowsWhatTheStorySaysOfIt() throws {
+  @Test func aStepShowsWhatTheTraceSaysOfIt() throws {
     let folder = try naive()
-    let story = try Program.run(["run", "naive.yaml", "--fault", crash], in: folder.url).output
-    let step = try #require(story.firstMatch(of: /\n +(\d+) [^\n]*✗ pay +crashes/)?.1)
+    let trace = try Program.run(["run", "naive.yaml", "--fault", crash], in: folder.url).output
+    let step = try #require(trace.firstMatch(of: /\n +(\d+) [^\n]*✗ pay +crashes/)?.1)
     let arguments = ["naive.yaml", "--fault", crash, "--step"]
     let broken = try show(arguments + [String(step)], in: folder)
     #expect(broken.output.contains(/\npay +service +crashed/))

@@ -49,7 +49,7 @@ import Testing
       # Design rules
 
       What `headway lint` and `headway check` find in a graph file without running it. `headway explain HW201` tells the \
-      whole story of a rule, with a design that fails and one that passes. A finding that your team accepts goes into the \
+      whole trace of a rule, with a design that fails and one that passes. A finding that your team accepts goes into the \
       file's `allow` list, with the reason. This page is made from the rules (`Tests/DesignRulesTests`).
 
       | code | mistake | grade | looks for | do instead |

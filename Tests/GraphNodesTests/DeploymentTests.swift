@@ -18,7 +18,7 @@ import Testing
       reader: {trigger: facts, do: [{call: bank}]}
     """
 
-  @Test func `machines are numbered nodes, fronts, engine, replicas, and named`() throws {
+  @Test func `machines are numbered nodes, brokers, engine, replicas, and named`() throws {
     let graph = try graph(Self.text)
     let deployment = Deployment(graph, logs: .replicated)
     for node in graph.nodeIDs {
@@ -28,10 +28,10 @@ import Testing
     let names = (0..<deployment.machineCount).map { deployment.name(of: MachineID($0)) }
     #expect(Set(names).count == names.count, "no two machines of one name: \(names)")
     #expect(names.prefix(5) == ["web", "worker", "plan", "bank", "reader"])
-    #expect(names.dropFirst(5).prefix(4) == ["jobs/front", "facts/front", "jobs.dlq/front", "engine/front"])
+    #expect(names.dropFirst(5).prefix(4) == ["jobs/broker", "facts/broker", "jobs.dlq/broker", "engine/broker"])
     #expect(deployment.firstReplica == 9)
     let engine = try #require(deployment.engine)
-    #expect(deployment.front(of: engine) == MachineID(8))
+    #expect(deployment.broker(of: engine) == MachineID(8))
     for placement in deployment.placements {
       #expect(placement.replicas.allSatisfy { $0.index >= deployment.firstReplica })
     }

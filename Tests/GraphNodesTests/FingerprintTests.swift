@@ -184,16 +184,16 @@ import Testing
     #expect(Set(Self.fields(of: plain)) == Set(fed + constant + names))
   }
 
-  @Test func `every field of a front that decides its future is fed`() throws {
+  @Test func `every field of a broker that decides its future is fed`() throws {
     let deployment = Deployment(try graph(Self.deployed), logs: .ideal)
     let channel = ChannelID(0)
-    let plain = FrontMachine(channel, in: deployment)
-    func changed(_ change: (inout FrontMachine) -> Void) -> FrontMachine {
+    let plain = BrokerMachine(channel, in: deployment)
+    func changed(_ change: (inout BrokerMachine) -> Void) -> BrokerMachine {
       var machine = plain
       change(&machine)
       return machine
     }
-    let changes: [(String, FrontMachine)] = [
+    let changes: [(String, BrokerMachine)] = [
       ("log", changed { $0.log = LogClient(replicas: [MachineID(1)], incarnation: 1) }),
       ("isReading", changed { $0.isReading = true }),
       ("lanes", changed { $0.lanes[0].entries = [Self.entry()] }),
@@ -207,7 +207,7 @@ import Testing
       ("lanes, offset", changed { $0.lanes[0].entries = [Self.entry(offset: 1)] }),
       ("lanes, next", changed { $0.lanes[0].nextOffset = 1 }),
       ("known", changed { $0.known.insert(1) }),
-      ("storing", changed { $0.storing = [FrontMachine.PendingPut(message: Self.message(), senders: [])] }),
+      ("storing", changed { $0.storing = [BrokerMachine.PendingPut(message: Self.message(), senders: [])] }),
       ("busy", changed { $0.busy[0] = 1 }), ("hasLapsed", changed { $0.hasLapsed[0] = true }),
       ("sessions", changed { $0.sessions[0] = 1 }),
       ("lanes, processed", changed {

@@ -61,9 +61,9 @@ import Testing
     let graph = try graph(text)
     let a = try #require(graph.node(named: "a"))
     // The first message that a puts on the topic is lost with the crash.
-    let front = Deployment(graph, logs: .ideal).fronts.compactMap { $0 }[0]
+    let broker = Deployment(graph, logs: .ideal).brokers.compactMap { $0 }[0]
     let lost = PlannedFault<LabMachine>(
-      .message(MessagePattern(from: [MachineID(raw: a.raw)], to: [front]) { _, _ in true }, nth: 1, .drop))
+      .message(MessagePattern(from: [MachineID(raw: a.raw)], to: [broker]) { _, _ in true }, nth: 1, .drop))
     let bench = try Bench.seen(text, crashes: [("a", .after(.work(a)))], extra: [lost])
     #expect(bench.effects == ["one", "facts", "mail"])
   }
@@ -75,9 +75,9 @@ import Testing
       """
     let graph = try graph(text)
     let web = MachineID(raw: try #require(graph.node(named: "web")).raw)
-    let front = Deployment(graph, logs: .ideal).fronts.compactMap { $0 }[0]
+    let broker = Deployment(graph, logs: .ideal).brokers.compactMap { $0 }[0]
     let lost = (1...4).map { nth in
-      PlannedFault<LabMachine>(.message(MessagePattern(from: [web], to: [front]) { _, _ in true }, nth: nth, .drop))
+      PlannedFault<LabMachine>(.message(MessagePattern(from: [web], to: [broker]) { _, _ in true }, nth: nth, .drop))
     }
     let bench = try Bench.seen(text, extra: lost)
     #expect(bench.effects == ["jobs", "done"])
@@ -94,9 +94,9 @@ import Testing
       """
     let graph = try graph(text)
     let a = MachineID(raw: try #require(graph.node(named: "a")).raw)
-    let front = Deployment(graph, logs: .ideal).fronts.compactMap { $0 }[0]
+    let broker = Deployment(graph, logs: .ideal).brokers.compactMap { $0 }[0]
     let lost = (1...3).map { nth in
-      PlannedFault<LabMachine>(.message(MessagePattern(from: [a], to: [front]) { _, _ in true }, nth: nth, .drop))
+      PlannedFault<LabMachine>(.message(MessagePattern(from: [a], to: [broker]) { _, _ in true }, nth: nth, .drop))
     }
     let bench = try Bench.seen(text, extra: lost)
     #expect(bench.effects == ["facts", "done"])

@@ -76,11 +76,11 @@ import Testing
   @Test func `a delayed message is invisible until its delay is over`() throws {
     let text = Self.node("concurrency: 9", sends: "{send: jobs, delay: 5m}, {send: jobs}")
     #expect(try Self.intervals(text, roots: 1) == ["0-1", "300-301"])
-    // A front that comes up again does not know how long a message has waited.
-    let front = try #require(Deployment(try graph(text), logs: .ideal).fronts.compactMap { $0 }.first)
+    // A broker that comes up again does not know how long a message has waited.
+    let broker = try #require(Deployment(try graph(text), logs: .ideal).brokers.compactMap { $0 }.first)
     let crash = PlannedFault<LabMachine>(
       .at(.start + .seconds(200)),
-      [.init(.act(.crash(front, .losePending))), .init(after: .seconds(1), .act(.restart(front)))])
+      [.init(.act(.crash(broker, .losePending))), .init(after: .seconds(1), .act(.restart(broker)))])
     #expect(try Self.intervals(text, roots: 1, extra: [crash]) == ["0-1", "501-502"])
   }
 }

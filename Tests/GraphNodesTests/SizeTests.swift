@@ -22,8 +22,8 @@ import VirtualLog
     ]
   }
 
-  @Test func `machines are no larger than nodes and fronts`() {
-    let (node, front) = (MemoryLayout<NodeMachine>.size, MemoryLayout<FrontMachine>.size)
-    #expect(MemoryLayout<LabMachine>.size <= max(node, front) + 1, "\(node) \(front), \(Self.replicas)")
+  @Test func `machines are no larger than nodes and brokers`() {
+    let (node, broker) = (MemoryLayout<NodeMachine>.size, MemoryLayout<BrokerMachine>.size)
+    #expect(MemoryLayout<LabMachine>.size <= max(node, broker) + 1, "\(node) \(broker), \(Self.replicas)")
   }
 }

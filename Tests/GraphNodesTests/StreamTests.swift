@@ -114,18 +114,18 @@ import Testing
     #expect(bench.count { if case .rewound = $0 { true } else { false } } == 1)
   }
 
-  @Test func `a front that comes up again takes nothing from a job that has it in hand or processed it`() throws {
+  @Test func `a broker that comes up again takes nothing from a job that has it in hand or processed it`() throws {
     let text = Self.job()
     let graph = try graph(text)
-    let front = Deployment(graph, logs: .ideal).front(of: try #require(graph.channel(named: "clicks")))
+    let broker = Deployment(graph, logs: .ideal).broker(of: try #require(graph.channel(named: "clicks")))
     for point in [
       FaultPoint.before(.step(try step("mail", in: graph))), .after(.work(try Self.node("job", text))),
     ] {
       let crash = PlannedFault<LabMachine>(
         .observed(ObservationPattern(point), nth: 2),
-        [.init(.act(.crash(front, .losePending))), .init(after: .seconds(1), .act(.restart(front)))])
+        [.init(.act(.crash(broker, .losePending))), .init(after: .seconds(1), .act(.restart(broker)))])
       let bench = try Bench.seen(text, roots: 3, extra: [crash])
-      // What the front finds in its log again is announced again.
+      // What the broker finds in its log again is announced again.
       let counts = Self.counts(bench).merging(["clicks": 3]) { $1 }
       #expect(counts == Self.once, "\(point)")
       #expect(bench.count { if case .rewound = $0 { true } else { false } } == 0)
@@ -135,8 +135,8 @@ import Testing
   @Test func `a record whose commit never reached the channel is known by its offset`() throws {
     let text = Self.job()
     let (graph, job) = (try graph(text), try Self.node("job", text))
-    let front = Deployment(graph, logs: .ideal).front(of: try #require(graph.channel(named: "clicks")))
-    let commits = MessagePattern<LabMachine>(from: [MachineID(raw: job.raw)], to: [front]) { message, _ in
+    let broker = Deployment(graph, logs: .ideal).broker(of: try #require(graph.channel(named: "clicks")))
+    let commits = MessagePattern<LabMachine>(from: [MachineID(raw: job.raw)], to: [broker]) { message, _ in
       if case .node(.acknowledge) = message { true } else { false }
     }
     let machine = MachineID(raw: job.raw)

@@ -23,7 +23,7 @@ import Testing
     throws -> Bench
   {
     let deployment = Deployment(try graph(text), logs: .ideal)
-    let job = deployment.front(of: try #require(deployment.graph.channel(named: "view")))
+    let job = deployment.broker(of: try #require(deployment.graph.channel(named: "view")))
     let crash = instant.map { instant in
       PlannedFault<LabMachine>(
         .at(.start + instant),
@@ -64,7 +64,7 @@ import Testing
     for (key, count) in [(", key: user", 1), ("", 2)] {
       let text = Self.text.replacing("every: 1m", with: "every: 1m\(key)")
       let deployment = Deployment(try graph(text), logs: .ideal)
-      let facts = deployment.front(of: try #require(deployment.graph.channel(named: "facts")))
+      let facts = deployment.broker(of: try #require(deployment.graph.channel(named: "facts")))
       let repeated = PlannedFault<LabMachine>(.at(.start), [.init(.act(.invoke(facts, .storeTwice(nth: 1))))])
       let bench = try Bench.seen(text, extra: [repeated])
       let rows = bench.seen.compactMap { observation -> UInt64? in

@@ -100,7 +100,7 @@ import Testing
 
   // MARK: Messages
 
-  /// Method: each thing that can befall a message, on one that is under way, told in the story of the branch; the run
+  /// Method: each thing that can befall a message, on one that is under way, told in the trace of the branch; the run
   /// still comes to its end.
   @Test func oneMessageIsBroken() throws {
     var session = try session()

@@ -92,14 +92,14 @@ import Testing
     }
   }
 
-  @Test func `the story tells what was decided`() throws {
+  @Test func `the trace tells what was decided`() throws {
     let (loaded, graph) = try graph(Self.agent)
     var plan = RunPlan.calm(of: graph)
     plan.choices = try Self.forced("1=2")
-    let story = try #require(Lab.run(loaded, plan, RunOptions(logs: .ideal)).scenarios.first).story
-    let line = try #require(story.firstIndex { $0.actor == "desk" && $0.text == "decides: search" })
-    #expect(story[line].cause != nil)
-    #expect(story.contains { $0.cause == line && $0.text.hasPrefix("decides: ") }, "one decision leads to the next")
+    let trace = try #require(Lab.run(loaded, plan, RunOptions(logs: .ideal)).scenarios.first).trace
+    let line = try #require(trace.firstIndex { $0.actor == "desk" && $0.text == "decides: search" })
+    #expect(trace[line].cause != nil)
+    #expect(trace.contains { $0.cause == line && $0.text.hasPrefix("decides: ") }, "one decision leads to the next")
   }
 
   @Test func `stepping by hand goes through a decision, forward and back`() throws {

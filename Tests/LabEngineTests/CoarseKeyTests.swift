@@ -80,9 +80,9 @@ import Testing
       var run = Execution(Deployment(graph, logs: .ideal), load: load, faults: [], seed: 1)
       var used: Set<Int> = []
       while run.advance() != nil {
-        let front = run.simulator.cluster[run.deployment.front(of: ChannelID(0))].machine
-        guard case .front(let front) = front else { continue }
-        used.formUnion(front.lanes.filter { !$0.entries.isEmpty }.map(\.partition))
+        let broker = run.simulator.cluster[run.deployment.broker(of: ChannelID(0))].machine
+        guard case .broker(let broker) = broker else { continue }
+        used.formUnion(broker.lanes.filter { !$0.entries.isEmpty }.map(\.partition))
       }
       #expect(used.count == expected)
     }

@@ -128,16 +128,16 @@ import Testing
     #expect(comparison.verdict == .inconclusive)
   }
 
-  /// A design that names nothing expects all its work. Method: the front goes on with what its caller gave up on, if it
-  /// keeps a journal; without one, and where a log loses a record, something is never done.
+  /// A design that names nothing expects all its work. Method: the broker goes on with what its caller gave up on, if
+  /// it keeps a journal; without one, and where a log loses a record, something is never done.
   @Test func workIsCompleteWhoeverGaveUpWaiting() throws {
-    func design(_ name: String, _ front: String) -> LoadedGraph {
+    func design(_ name: String, _ broker: String) -> LoadedGraph {
       let text = """
         name: \(name)
         channels: {news: {kind: topic, log: {protocol: kafka}}}
         nodes:
-          web: {kind: client, do: [{call: front}]}
-          front: {\(front)do: [{call: pay}, {choose: {a: [{call: pay}], b: [{call: stock}]}}, {publish: news}]}
+          web: {kind: client, do: [{call: broker}]}
+          broker: {\(broker)do: [{call: pay}, {choose: {a: [{call: pay}], b: [{call: stock}]}}, {publish: news}]}
           pay: {do: [{write: paid, key: order_id}]}
           stock: {do: [{write: taken, key: order_id}]}
           reader: {trigger: news, do: [{write: seen, key: order_id}]}
@@ -146,12 +146,12 @@ import Testing
       return Lab.load(Array(text.utf8), file: "\(name).yaml")
     }
     let comparison = try compare(
-      [design("durable", "work: durable, "), design("plain", "")], .faults(["{crash: front, after: pay}"]))
+      [design("durable", "work: durable, "), design("plain", "")], .faults(["{crash: broker, after: pay}"]))
     let runs = try #require(comparison.rows.last).cells.compactMap(\.run)
     #expect(runs.map { $0.answers.first { $0.answer == "timed_out" }?.count } == [1, 1])
     #expect(runs.map(\.completed) == [1, 0])
     #expect(try #require(runs[0].completion) > .seconds(1) && runs[1].completion == nil)
-    let answered = try compare([design("plain", "")], .faults(["{crash: front, after: work}"]))
+    let answered = try compare([design("plain", "")], .faults(["{crash: broker, after: work}"]))
     #expect(answered.rows.last?.cells.first?.run?.completed == 1)
     let parked = try compare([design("plain", "")], .faults(["{poison: reader/seen}"]))
     #expect(parked.rows.last?.cells.first?.run?.completed == 0)

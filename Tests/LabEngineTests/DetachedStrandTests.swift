@@ -16,7 +16,7 @@ import Testing
 
   private struct Unread: Error {}
 
-  private func tells(_ run: ScenarioReport, _ text: String) -> Int { run.story.count { $0.text.contains(text) } }
+  private func tells(_ run: ScenarioReport, _ text: String) -> Int { run.trace.count { $0.text.contains(text) } }
 
   @Test func `a strand says its reply again when the unit that was asked is over`() throws {
     let design = """

@@ -149,7 +149,7 @@ import Testing
     let report = Lab.run(loaded, plan, RunOptions()).scenarios[0]
     var session = LabSession(graph, plan, RunOptions())
     #expect(session.history.branches[0].codes == report.outcome.map(\.rawValue))
-    #expect(session.history.events == report.story)
+    #expect(session.history.events == report.trace)
     session.go(to: session.history.tip)
     #expect(session.moment.stateHash == report.stateHash)
     #expect(session.moment.properties.filter { $0.verdict == .violated }.map(\.name) == report.violated)

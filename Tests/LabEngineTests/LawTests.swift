@@ -182,14 +182,14 @@ import Testing
   /// Method: every design of the library with what its first scenario breaks, twice. Every event, state and time is the
   /// same.
   @Test(arguments: Files.library)
-  func `the same seed tells the same story`(name: String) throws {
+  func `the same seed tells the same trace`(name: String) throws {
     let loaded = try Files.load(name)
     let graph = try #require(loaded.graph)
     let scenario = graph.scenarios.first { !$0.faults.isEmpty } ?? graph.scenarios.first
     let plan = try #require(Lab.plan(graph, scenario: scenario?.name, faults: []))
     let options = RunOptions(seed: 7, logs: .replicated)
     let first = Lab.run(loaded, plan, options)
-    #expect(first.scenarios.first?.story.isEmpty == false)
+    #expect(first.scenarios.first?.trace.isEmpty == false)
     #expect(first == Lab.run(loaded, plan, options))
   }
 }

@@ -39,7 +39,7 @@ import Testing
         worker: {trigger: jobs, do: [{write: done}]}
       """
     let (loaded, graph) = try graph(text)
-    let fault = "{crash: jobs/front, at: 0s, restart: never}"
+    let fault = "{crash: jobs/broker, at: 0s, restart: never}"
     guard case .plan(let plan) = Lab.plan(loaded, scenario: nil, faults: [fault], as: "fault") else {
       Issue.record("the fault is not read")
       return

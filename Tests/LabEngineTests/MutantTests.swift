@@ -101,16 +101,16 @@ import Testing
   static let mutants: [Mutant] = [
     Mutant(code: .stale, sabotage: .neverCommits, machine: "view", graph: table),
     Mutant(code: .stuck, sabotage: .neverCommits, machine: "job", graph: streamed),
-    Mutant(code: .lost, sabotage: .confirmsWithoutStoring, machine: "orders/front", graph: queued),
+    Mutant(code: .lost, sabotage: .confirmsWithoutStoring, machine: "orders/broker", graph: queued),
     Mutant(code: .lost, sabotage: .acknowledgesWithoutWork, machine: "worker", graph: queued),
     Mutant(
       code: .lost, sabotage: .acknowledgesOnArrival, machine: "worker", graph: queued,
       crash: "{crash: worker, before: work}"),
     Mutant(
-      code: .stuck, sabotage: .neverRedelivers, machine: "orders/front", graph: queued,
+      code: .stuck, sabotage: .neverRedelivers, machine: "orders/broker", graph: queued,
       crash: "{crash: worker, before: work}"),
     Mutant(
-      code: .parked, sabotage: .endsLeasesAtOnce, machine: "orders/front", graph: queued,
+      code: .parked, sabotage: .endsLeasesAtOnce, machine: "orders/broker", graph: queued,
       crash: "{crash: worker, before: work}"),
     Mutant(code: .dup, sabotage: .appliesTwice, machine: "worker", graph: queued),
     Mutant(
@@ -122,7 +122,7 @@ import Testing
       code: .saga, sabotage: .forgetsItsUndos, machine: "plan", graph: undone,
       crash: "{crash: plan, before: stock.give}"),
     Mutant(
-      code: .ooo, sabotage: .mixesUpGroups, machine: "orders/front", graph: inGroups,
+      code: .ooo, sabotage: .mixesUpGroups, machine: "orders/broker", graph: inGroups,
       crash: "{crash: worker, before: work, restart: 500ms}", shared: "customer_id"),
     Mutant(
       code: .diverge, sabotage: .forgetsItsSteps, machine: "desk", graph: decided,

@@ -32,7 +32,7 @@ import Testing
       let leader = "{crash: order/journal/1, at: \(instant)ms, restart: 1s}"
       let report = try Self.run(text, [leader, "{crash: order, \(point), restart: 1s}"])
       #expect(!report.outcome.contains(.stuck) && !report.outcome.contains(.partial), "\(leader): \(report.anomalies)")
-      hasRepeated = hasRepeated || report.story.filter { $0.text.hasPrefix("skips accepted") }.count == 1
+      hasRepeated = hasRepeated || report.trace.filter { $0.text.hasPrefix("skips accepted") }.count == 1
     }
     #expect(hasRepeated, "the node reads a step from its journal, once")
   }

@@ -31,7 +31,7 @@ import Testing
   @Test func `a saved run keeps its instants where something is judged by them, and only there`() throws {
     // The table's job is down until after the decision.
     let (loaded, design) = try graph(MutantTests.table)
-    let late = try GraphReader.decodeFault("{crash: view/front, at: 30s, restart: 20m}", in: design).get()
+    let late = try GraphReader.decodeFault("{crash: view/broker, at: 30s, restart: 20m}", in: design).get()
     let plan = try #require(Lab.plan(design, scenario: nil, faults: [late]))
     let file = try #require(Lab.record(loaded, plan, RunOptions(seed: 1, logs: .ideal)))
     #expect(file.expected.outcome == [.stale] && file.instants.count == file.actions.count)

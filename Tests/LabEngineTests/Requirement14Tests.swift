@@ -86,7 +86,7 @@ import Testing
     #expect(shrinking.run.faults == [faults[1]])
     #expect(shrinking.run.actions.count < shrinking.before)
     let scenario = try #require(shrinking.report.scenarios.first)
-    #expect(!scenario.passed && scenario.outcome == [.dup] && !scenario.story.isEmpty)
+    #expect(!scenario.passed && scenario.outcome == [.dup] && !scenario.trace.isEmpty)
     #expect(scenario.steps == shrinking.run.actions.count)
     let deployment = Deployment(try #require(loaded.graph), logs: logs.deployed)
     let violated = try #require(scenario.anomalies.first { "once \($0.subject)" == scenario.violated.first })

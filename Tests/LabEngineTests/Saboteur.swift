@@ -20,11 +20,11 @@ struct Saboteur: Machine {
 
   enum Sabotage: UInt64, CaseIterable, Sendable {
     case none
-    /// A front confirms a message that it has not put in its log, and never puts it there.
+    /// A broker confirms a message that it has not put in its log, and never puts it there.
     case confirmsWithoutStoring
     /// A consumer acknowledges a delivery as it arrives and does not look at it.
     case acknowledgesWithoutWork
-    /// A front arms no lease: a delivery that fails is never repeated.
+    /// A broker arms no lease: a delivery that fails is never repeated.
     case neverRedelivers
     /// A node's keys and rows never reach its disk.
     case forgetsItsRows
@@ -36,13 +36,13 @@ struct Saboteur: Machine {
     case forgetsItsUndos
     /// A node's journal has the steps of its runs under another run's name, so that no replay finds them.
     case forgetsItsSteps
-    /// A front takes every lease for ended as soon as it began.
+    /// A broker takes every lease for ended as soon as it began.
     case endsLeasesAtOnce
     /// A consumer acknowledges a delivery as it arrives, whatever the design says, and then works on it.
     case acknowledgesOnArrival
     /// A stream job, or a table's, never makes a checkpoint.
     case neverCommits
-    /// A front files every message under a group of its own.
+    /// A broker files every message under a group of its own.
     case mixesUpGroups
   }
 
@@ -93,7 +93,7 @@ struct Saboteur: Machine {
 
   private func tampered(_ output: Output<LabMachine>) -> [Output<Saboteur>] {
     switch (sabotage, output) {
-    case (.neverRedelivers, .arm(.front(.lease), _, _)): return []
+    case (.neverRedelivers, .arm(.broker(.lease), _, _)): return []
     case (.forgetsItsRows, .commit(.node)): return []
     case (.neverCommits, .arm(.node(.checkpoint), _, _)): return []
     case (.appliesTwice, .observe(.work(.effect(let effect)))):
@@ -108,8 +108,8 @@ struct Saboteur: Machine {
         record = .stepDone(run: run &+ 1, strand: strand, step: step, next: next, number: number)
       }
       return [.send(.node(.log(.append(request: request, record))), to: peer)]
-    case (.endsLeasesAtOnce, .arm(.front(.lease(let lease)), _, let purpose)):
-      return [.arm(.front(.lease(lease)), after: .immediately, purpose: purpose)]
+    case (.endsLeasesAtOnce, .arm(.broker(.lease(let lease)), _, let purpose)):
+      return [.arm(.broker(.lease(lease)), after: .immediately, purpose: purpose)]
     case (_, .send(let message, let peer)): return [.send(message, to: peer)]
     case (_, .sendAhead(let message, let peer)): return [.sendAhead(message, to: peer)]
     case (_, .arm(let timer, let range, let purpose)): return [.arm(timer, after: range, purpose: purpose)]

@@ -20,28 +20,28 @@ import Testing
 
   private static func run(
     _ text: String, load: Load = .single, faults: [String] = []
-  ) throws -> (report: ScenarioReport, story: [String]) {
+  ) throws -> (report: ScenarioReport, trace: [String]) {
     let (loaded, _) = try graph(text)
     guard case .plan(var plan) = Lab.plan(loaded, scenario: nil, faults: faults, as: "fault") else {
       throw Unplanned(faults: faults)
     }
     plan.load = load
     let report = try #require(Lab.run(loaded, plan, RunOptions(logs: .ideal)).scenarios.first)
-    return (report, report.story.map { "\($0.time.microseconds / 1_000_000) \($0.actor) \($0.text)" })
+    return (report, report.trace.map { "\($0.time.microseconds / 1_000_000) \($0.actor) \($0.text)" })
   }
 
   private struct Unplanned: Error { let faults: [String] }
 
-  private static func writes(_ story: [String]) -> [String] { story.filter { $0.contains("writes swept") } }
+  private static func writes(_ trace: [String]) -> [String] { trace.filter { $0.contains("writes swept") } }
 
   @Test func `a timer fires as often as the load has triggers, each firing a root trigger of its own`() throws {
     for timer in ["every 1h", "cron 1h"] {
       let once = try Self.run(Self.design(timer))
-      #expect(Self.writes(once.story) == ["3600 sweep writes swept for sweep-1"])
+      #expect(Self.writes(once.trace) == ["3600 sweep writes swept for sweep-1"])
       #expect(once.report.outcome == [])
       let thrice = try Self.run(Self.design(timer), load: Load(count: 3, every: .seconds(1)))
       #expect(
-        Self.writes(thrice.story) == [
+        Self.writes(thrice.trace) == [
           "3600 sweep writes swept for sweep-1", "7200 sweep writes swept for sweep-2",
           "10800 sweep writes swept for sweep-3",
         ])
@@ -51,25 +51,25 @@ import Testing
   @Test func `two timers of one handler are told apart`() throws {
     let run = try Self.run(Self.design("[every 2h, cron 1h]"), load: Load(count: 2, every: .zero))
     #expect(
-      Self.writes(run.story).map { $0.split(separator: " ").last } == ["sweep-2", "sweep-1", "sweep-4", "sweep-3"])
+      Self.writes(run.trace).map { $0.split(separator: " ").last } == ["sweep-2", "sweep-1", "sweep-4", "sweep-3"])
   }
 
   @Test func `a node that only its timer triggers starts with it, not with the load`() throws {
     let run = try Self.run("name: s\nnodes: {sweep: {trigger: every 1h, do: [{write: swept}]}}")
-    #expect(Self.writes(run.story) == ["3600 sweep writes swept for sweep-1"])
+    #expect(Self.writes(run.trace) == ["3600 sweep writes swept for sweep-1"])
   }
 
   @Test func `due while its node is down, a durable timer fires late and one in memory is lost`() throws {
     let outage = ["{crash: sweep, at: 59m, restart: 2m}"]
     let durable = try Self.run(Self.design("every 1h"), faults: outage)
-    #expect(Self.writes(durable.story) == ["3660 sweep writes swept for sweep-1"])
+    #expect(Self.writes(durable.trace) == ["3660 sweep writes swept for sweep-1"])
     #expect(durable.report.outcome == [])
     let memory = try Self.run(Self.design("cron 1h"), faults: outage)
-    #expect(Self.writes(memory.story) == [])
+    #expect(Self.writes(memory.trace) == [])
     #expect(memory.report.outcome == [.lost])
-    #expect(memory.story.contains { $0.contains("sweep-1 is missed") })
+    #expect(memory.trace.contains { $0.contains("sweep-1 is missed") })
     let next = try Self.run(Self.design("cron 1h"), load: Load(count: 2, every: .zero), faults: outage)
-    #expect(Self.writes(next.story) == ["7200 sweep writes swept for sweep-2"])
+    #expect(Self.writes(next.trace) == ["7200 sweep writes swept for sweep-2"])
   }
 
   @Test func `a durable timer of a node that never comes up again is stuck, and one in memory lost`() throws {
@@ -94,7 +94,7 @@ import Testing
         dep: {kind: external}
       """
     let run = try Self.run(text, faults: ["{down: dep, at: 59m, for: 65s}"])
-    #expect(Self.writes(run.story) == ["3630 sweep writes swept for sweep-1"])
+    #expect(Self.writes(run.trace) == ["3630 sweep writes swept for sweep-1"])
   }
 
   @Test func `a failed timer is nobody's clean failure`() throws {
@@ -151,10 +151,10 @@ import Testing
       let text = "name: h\nnodes: {web: {kind: client, do: [{call: a}]}, a: {work: durable, do: \(steps)}}"
       let run = try Self.run(text)
       #expect(run.report.outcome == [], "\(wait)")
-      #expect(run.story.contains { $0.hasPrefix("108000 a writes one") }, "\(run.story)")
+      #expect(run.trace.contains { $0.hasPrefix("108000 a writes one") }, "\(run.trace)")
     }
     let late = try Self.run(Self.design("every 1h"), load: Load(count: 30, every: .zero))
-    #expect(Self.writes(late.story).count == 30)
+    #expect(Self.writes(late.trace).count == 30)
     let delayed = """
       name: d
       nodes: {web: {kind: client, do: [{send: jobs, delay: 2d}]}, a: {trigger: jobs, do: [{write: one}]}}

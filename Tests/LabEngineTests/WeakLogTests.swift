@@ -30,7 +30,7 @@ import Testing
   static let faults = [
     "{crash: orders/log/2, at: 0s, restart: 10s}", "{crash: orders/log/3, at: 0s, restart: 10s}",
     "{crash: orders/log/1, at: 5s, disk: wipe, restart: 60s}", "{crash: worker, at: 6s, restart: 30s}",
-    "{crash: orders/front, at: 6s, restart: 30s}",
+    "{crash: orders/broker, at: 6s, restart: 30s}",
   ]
 
   @Test func `a leader that counts only itself loses what it confirmed`() throws {

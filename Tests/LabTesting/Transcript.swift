@@ -1,4 +1,4 @@
-/// A story as text: commands, a line of four dashes, and what happened; blocks are set apart by an empty line.
+/// A trace as text: commands, a line of four dashes, and what happened; blocks are set apart by an empty line.
 ///
 /// ```
 /// # why this is tried

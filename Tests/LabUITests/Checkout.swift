@@ -43,14 +43,14 @@ enum Checkout {
 
   static let tip = 40
 
-  static var story: [StoryEvent] {
+  static var trace: [TraceEvent] {
     let graph = try? graph()
     func place(_ actor: String) -> Edge.End? {
       let name = String(actor.prefix { $0 != "/" })
       return graph?.node(named: name).map { .node($0) } ?? graph?.channel(named: name).map { .channel($0) }
     }
-    func event(_ step: Int, _ actor: String, _ text: String, _ kind: StoryEvent.Kind, _ cause: Int?) -> StoryEvent {
-      StoryEvent(
+    func event(_ step: Int, _ actor: String, _ text: String, _ kind: TraceEvent.Kind, _ cause: Int?) -> TraceEvent {
+      TraceEvent(
         step: step, time: SimInstant(microseconds: Int64(step) * 11_500), actor: actor, place: place(actor),
         text: text, kind: kind, cause: cause)
     }
@@ -72,7 +72,7 @@ enum Checkout {
   static var explanation: Explanation {
     Explanation(
       title: "Why all_or_none shop?",
-      lines: [0, 1, 5, 6, 8, 9].map { Explanation.Line(event: story[$0], isDecisive: $0 == 5) })
+      lines: [0, 1, 5, 6, 8, 9].map { Explanation.Line(event: trace[$0], isDecisive: $0 == 5) })
   }
 
   static var report: GraphReport {
@@ -115,7 +115,7 @@ enum Checkout {
   }
 
   private static var marks: [BranchSummary.Mark] {
-    story.filter { [.fault, .recovery, .failure, .anomaly].contains($0.kind) }
+    trace.filter { [.fault, .recovery, .failure, .anomaly].contains($0.kind) }
       .map { BranchSummary.Mark(step: $0.step, kind: $0.kind) }
   }
 
@@ -127,7 +127,7 @@ enum Checkout {
   ]
 
   static func history(of graph: Graph) -> LabHistory {
-    LabHistory(tip: tip, events: story, traffic: traffic(in: graph), branches: branches, current: 1, canUndo: true)
+    LabHistory(tip: tip, events: trace, traffic: traffic(in: graph), branches: branches, current: 1, canUndo: true)
   }
 
   /// What the made-up run shows at a step: pay is crashed from 13 to 21, stock doubles its write at 30.

@@ -34,7 +34,7 @@ import Testing
     #expect(story.outcome == [.partial])
   }
 
-  /// A broken front that acknowledges instead of delivering again.
+  /// A broken broker that acknowledges instead of delivering again.
   @Test func aDroppedRedeliveryIsLost() {
     let design = QueueDesign()
     var story = Story(design.builder.graph)

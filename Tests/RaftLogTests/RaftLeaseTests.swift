@@ -36,7 +36,7 @@ import Testing
     server.win()
     server.step(appendReply(term: 2, .matches(through: 1)))
     server.step(.invoke(.read(request: 1, from: 1)))
-    guard case .arm(.lease, after: .exactly(.milliseconds(100)), purpose: .upkeep) = server.outputs.first else {
+    guard case .arm(.lease, after: .exactly(.milliseconds(100)), purpose: .background) = server.outputs.first else {
       Issue.record("\(server.outputs)")
       return
     }

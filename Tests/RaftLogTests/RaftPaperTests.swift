@@ -71,7 +71,7 @@ import Testing
     var server = OneServer()
     server.step(.start(incarnation: 0))
     let range = DurationRange.uniform(low: .milliseconds(150), high: .milliseconds(300))
-    #expect(server.outputs.contains(.arm(.election, after: range, purpose: .upkeep)))
+    #expect(server.outputs.contains(.arm(.election, after: range, purpose: .background)))
   }
 
   // MARK: Votes

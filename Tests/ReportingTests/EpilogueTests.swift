@@ -30,7 +30,7 @@ import Testing
       run.anomalies = [anomaly(.dup, "charge", "order-1")]
       run.outcome = [.dup]
       run.violated = ["once charge"]
-      run.story = Sample.story
+      run.trace = Sample.trace
     }
     #expect(
       text == """
@@ -44,7 +44,7 @@ import Testing
     let text = paragraph { run in
       run.faults = ["{crash: pay, after: work}"]
       run.anomalies = [anomaly(.orphan, "shop", "order-1", step: 3)]
-      run.story = Sample.story
+      run.trace = Sample.trace
     }
     #expect(!text.contains("step 4"))
   }

@@ -6,7 +6,7 @@ import Testing
 /// What code scanning and Jenkins accept and show. `Scripts/check-reports` holds real reports against the same limits.
 @Suite struct ReaderLimitTests {
   /// A record that fails 6,000 times; what matters stands in the middle, where cutting at either end would lose it.
-  private static let longRun: [StoryEvent] = {
+  private static let longRun: [TraceEvent] = {
     var events = (0..<12_000).map { step in
       step.isMultiple(of: 2)
         ? Sample.event(step, 0, "jobs", "delivers") : Sample.event(step, 0, "pay", "fails", .failure, cause: step - 1)
@@ -18,16 +18,16 @@ import Testing
   }()
 
   private func problem(
-    _ severity: Severity = .error, excuse: Problem.Excuse? = nil, story: [StoryEvent] = []
+    _ severity: Severity = .error, excuse: Problem.Excuse? = nil, trace: [TraceEvent] = []
   ) -> Problem {
     Problem(
       origin: .rule, code: "HW201", severity: severity, message: "wrong", file: "a.yaml", subject: "shop",
-      excuse: excuse, story: story)
+      excuse: excuse, trace: trace)
   }
 
   @Test func aLongRunShowsItsThousandDecisiveEvents() throws {
     var report = Sample.check()
-    report.graphs[0].search?.violations[0].story = Self.longRun
+    report.graphs[0].search?.violations[0].trace = Self.longRun
     let results = try JSONReader.read(ReportSARIF.bytes(of: report))["runs"]?.elements?[0]["results"]?.elements
     let flow = try #require(results?[1]["codeFlows"]?.elements?.first)
     let locations = try #require(flow["threadFlows"]?.elements).flatMap { $0["locations"]?.elements ?? [] }
@@ -46,10 +46,10 @@ import Testing
   }
 
   @Test func longFlowsGiveWayBeforeShortOnesAndBeforeResults() {
-    let problems = [problem(story: Self.longRun), problem(story: Sample.story)]
+    let problems = [problem(trace: Self.longRun), problem(trace: Sample.trace)]
     let tight = SARIFResults(of: problems, omittingSuppressed: false, within: .init(bytes: 2_000))
     #expect(tight.results[0].flow.count < 30 && tight.results[0].flow.contains(7_001))
-    #expect(tight.results[1].flow == Array(Sample.story.indices))
+    #expect(tight.results[1].flow == Array(Sample.trace.indices))
     #expect(tight.notes.count == 1)
     let tighter = SARIFResults(of: problems, omittingSuppressed: false, within: .init(bytes: 120))
     #expect(tighter.results.map(\.flow) == [[]] && tighter.notes.count == 2)

@@ -97,12 +97,12 @@ import Testing
     #expect(json.contains("\n  \"complete\": false,\n"))
   }
 
-  @Test func failedScenariosAreToldWithTheirStory() {
+  @Test func failedScenariosAreToldWithTheirTrace() {
     var report = Sample.check()
     report.graphs[0].search = nil
     report.graphs[0].scenarios[0].passed = false
     report.graphs[0].scenarios[0].expected = []
-    report.graphs[0].scenarios[0].story = Sample.story
+    report.graphs[0].scenarios[0].trace = Sample.trace
     report.seed = 7
     report.logs = .ideal
     let page = text(report)

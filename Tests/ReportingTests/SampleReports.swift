@@ -8,15 +8,15 @@ enum Sample {
     line: 11, column: 15, endLine: 11, endColumn: 29, text: "  pay: {do: [{effect: charge}]}")
 
   static func event(
-    _ step: Int, _ milliseconds: Int64, _ actor: String, _ text: String, _ kind: StoryEvent.Kind = .message,
+    _ step: Int, _ milliseconds: Int64, _ actor: String, _ text: String, _ kind: TraceEvent.Kind = .message,
     cause: Int? = nil
-  ) -> StoryEvent {
-    StoryEvent(
+  ) -> TraceEvent {
+    TraceEvent(
       step: step, time: SimInstant(microseconds: milliseconds * 1_000), actor: actor, text: text, kind: kind,
       cause: cause)
   }
 
-  static let story = [
+  static let trace = [
     event(1, 0, "web", "starts order-1", .note),
     event(1, 0, "web", "calls shop", cause: 0),
     event(3, 12, "pay", "does charge", .effect, cause: 1),
@@ -59,7 +59,7 @@ enum Sample {
     violation.expectations = ["once charge"]
     violation.key = "order-1"
     violation.count = 2
-    violation.story = story
+    violation.trace = trace
     violation.span = span
     let declared = ViolationReport(
       code: .lost, subject: "email", faults: ["{crash: shop, before: orders}"], steps: 23, isDeclared: true)
@@ -79,7 +79,7 @@ enum Sample {
     var graph = GraphReport(file: "Graphs/naive.yaml", name: "naive")
     graph.checks = [.load, .scenarios]
     var run = scenario()
-    run.story = story
+    run.trace = trace
     graph.scenarios = [run]
     return Report(command: .run, seed: 1, logs: .replicated, graphs: [graph])
   }

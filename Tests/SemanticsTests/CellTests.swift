@@ -28,7 +28,7 @@ import Testing
     // A message fault that meets no message would leave a cell that proves nothing.
     if cell.row == .f4 || cell.row == .f5, !CellFaults(cell: cell).list.isEmpty {
       let calm = try LabRun(text, scenario: nil, logs: logs)
-      #expect(run.story != calm.story, "CELL \(cell.testDescription) | table: the fault strikes | run: it did not |")
+      #expect(run.trace != calm.trace, "CELL \(cell.testDescription) | table: the fault strikes | run: it did not |")
     }
   }
 }

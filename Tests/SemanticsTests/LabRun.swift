@@ -9,7 +9,7 @@ struct LabRun {
   /// One line per anomaly, for the message of a failing test.
   let details: String
   /// Everything that happened, with its times.
-  let story: [StoryEvent]
+  let trace: [TraceEvent]
 
   /// - Parameter scenario: nil for the run without faults.
   init(_ text: String, scenario: String?, logs: LogChoice) throws {
@@ -23,7 +23,7 @@ struct LabRun {
     codes = Set(run.outcome)
     isFailure = run.failed > 0
     details = run.anomalies.map { "\($0.code.rawValue) \($0.subject) \($0.key) x\($0.count)" }.joined(separator: "; ")
-    story = run.story
+    trace = run.trace
   }
 
   var outcome: Expected { Expected(codes: codes, isFailure: isFailure) }

@@ -163,7 +163,7 @@ struct OrderCell: Equatable, Sendable, CustomTestStringConvertible {
       run.codes == cell.expected && !run.isFailure,
       "CELL \(cell.testDescription) | table: \(cell.expected) | run: \(run.outcome) | \(run.details)\n\(cell.text)")
     let calm = try LabRun(cell.text, scenario: nil, logs: logs)
-    #expect(calm.codes == [] && calm.story != run.story)
+    #expect(calm.codes == [] && calm.trace != run.trace)
   }
 
   /// Method: as the cell of the parked group, but the effect lies below a call, or is the call of an external's.

@@ -28,7 +28,7 @@ import Testing
     """
   }
 
-  private func done(_ run: LabRun) -> Int { run.story.count { $0.text.contains("writes e1") } }
+  private func done(_ run: LabRun) -> Int { run.trace.count { $0.text.contains("writes e1") } }
 
   /// Round robin: six records over three partitions. The second partition holds the poisoned one and one behind it.
   @Test(arguments: [LogChoice.ideal, .replicated])
@@ -57,7 +57,7 @@ import Testing
     text = text.replacing("scenarios:", with: "  other: {trigger: jobs, do: [{write: e2}]}\nscenarios:")
     let run = try LabRun(text, scenario: CellGraph.scenario, logs: logs)
     #expect(run.codes == [.lost] && done(run) == 0, "\(run.details)")
-    #expect(run.story.count { $0.text.contains("writes e2") } == 3)
+    #expect(run.trace.count { $0.text.contains("writes e2") } == 3)
   }
 
   /// Offsets lie in the snapshot: whenever the job of a table dies, its rows are there once.
@@ -70,7 +70,7 @@ import Testing
         nodes:
           client: {kind: client, do: [{publish: facts}]}
           reader: {trigger: facts, do: [{read: view, max_age: 1h}, {effect: decision}]}
-        scenarios: {cell: {faults: [{crash: view/front, at: \(ms)ms}]}}
+        scenarios: {cell: {faults: [{crash: view/broker, at: \(ms)ms}]}}
         """
       let run = try LabRun(text, scenario: CellGraph.scenario, logs: logs)
       #expect(run.codes == [], "\(ms) ms: \(run.details)")
@@ -85,7 +85,7 @@ import Testing
       nodes:
         client: {kind: client, do: [{call: reader}]}
         reader: {do: [{read: rates, max_age: 1h}, {effect: decision}]}
-      scenarios: {cell: {faults: [{crash: rates/front, at: 1ms}, {partition: [rates, reader], at: 0s}]}}
+      scenarios: {cell: {faults: [{crash: rates/broker, at: 1ms}, {partition: [rates, reader], at: 0s}]}}
       """
     #expect(try LabRun(text, scenario: nil, logs: .replicated).codes == [])
     #expect(try LabRun(text, scenario: "cell", logs: .replicated).codes == [])
@@ -147,7 +147,7 @@ import Testing
       faults: [
         "{crash: jobs/log/2, at: 0s, restart: 10s}", "{crash: jobs/log/3, at: 0s, restart: 10s}",
         "{crash: jobs/log/1, at: 5s, disk: wipe, restart: 60s}", "{crash: worker, at: 6s, restart: 30s}",
-        "{crash: other, at: 6s, restart: 30s}", "{crash: jobs/front, at: 6s, restart: 30s}",
+        "{crash: other, at: 6s, restart: 30s}", "{crash: jobs/broker, at: 6s, restart: 30s}",
       ], count: 1)
     text = text.replacing("scenarios:", with: "  other: {trigger: jobs, latency: 20s, do: [{write: e2}]}\nscenarios:")
     text = text.replacing("lease: 1s", with: "lease: 45s")
@@ -173,11 +173,11 @@ import Testing
             - {partition: [orders/log/4, orders/log/2], at: 0s, for: 500ms}
             - {partition: [orders/log/4, orders/log/3], at: 0s, for: 500ms}
             - {crash: shop, at: 500ms}
-            - {crash: orders/front, at: 500ms}
+            - {crash: orders/broker, at: 500ms}
             - {crash: orders/log/4, at: 500ms}
             - {partition: [orders/log/4, orders/log/1], at: 500ms, for: 4600ms}
             - {crash: orders/log/4, at: 5017ms}
-            - {crash: orders/front, at: 5017ms}
+            - {crash: orders/broker, at: 5017ms}
             - {crash: kitchen, at: 5017ms}
             - {partition: [orders/log/4, orders/log/3], at: 5017ms, for: 2s}
       """

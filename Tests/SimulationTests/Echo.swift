@@ -25,7 +25,7 @@ struct Echo: Machine {
     case .timer(let timer):
       heard.append("timer \(timer)")
       // Every timer below ten beats for ever.
-      if timer < 10 { out.arm(timer, after: .exactly(.milliseconds(50)), purpose: .upkeep) }
+      if timer < 10 { out.arm(timer, after: .exactly(.milliseconds(50)), purpose: .background) }
     case .chosen(let token, let option):
       heard.append("chosen \(token): \(option)")
     case .persisted(let write):

@@ -48,13 +48,13 @@ import Testing
       shop: {do: [{write: row, key: order_id}]}
     """
 
-  @Test func `the same seed gives the same state hash and story, another seed other times`() throws {
+  @Test func `the same seed gives the same state hash and trace, another seed other times`() throws {
     let faults = ["{down: shop, at: 0s, for: 900ms}"]
     let first = try Self.run(Self.retrying, faults: faults, seed: 4)
     let again = try Self.run(Self.retrying, faults: faults, seed: 4)
     #expect(first == again)
     let times = try (1...5).map { seed in
-      try Self.run(Self.retrying, faults: faults, seed: UInt64(seed)).story.map(\.time)
+      try Self.run(Self.retrying, faults: faults, seed: UInt64(seed)).trace.map(\.time)
     }
     #expect(Set(times).count == 5)
   }

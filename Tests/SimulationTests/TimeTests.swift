@@ -9,7 +9,7 @@ import Testing
   /// A heartbeat every 50 ms for ever, and one piece of work a day later.
   @Test func `a quiet day costs a bounded number of actions`() {
     let drive = Drive([
-      (0, one, [.arm(1, after: .exactly(.milliseconds(50)), purpose: .upkeep)]),
+      (0, one, [.arm(1, after: .exactly(.milliseconds(50)), purpose: .background)]),
       (0, two, [.arm(11, after: .exactly(.hours(24)), purpose: .work)]),
     ])
     #expect(drive.run(until: .hours(25)) == .settled)
@@ -17,8 +17,8 @@ import Testing
     #expect(drive.actions.count < 50)
   }
 
-  @Test func `a run of upkeep alone has settled`() {
-    let drive = Drive([(0, one, [.arm(1, after: .exactly(.milliseconds(50)), purpose: .upkeep)])])
+  @Test func `a run of background alone has settled`() {
+    let drive = Drive([(0, one, [.arm(1, after: .exactly(.milliseconds(50)), purpose: .background)])])
     #expect(drive.run(until: .hours(25)) == .settled)
     #expect(drive.actions.count < 50)
   }

@@ -2,7 +2,7 @@ import Foundation
 
 /// P11: the memory that a run of a million actions takes at its peak, without and with its trace saved to a file.
 ///
-/// The program runs the chain of five, judges it, and prints the report as JSON, which has no story.
+/// The program runs the chain of five, judges it, and prints the report as JSON, which has no trace.
 enum Memory {
   private static let limit = 64.0
 

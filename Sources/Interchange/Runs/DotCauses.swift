@@ -1,7 +1,8 @@
 import LabEngine
 import ProgressGraph
+import Reporting
 
-/// The story of a run as a graph of causes in the language of Graphviz: every line a box in the column of whoever did
+/// The trace of a run as a graph of causes in the language of Graphviz: every line a box in the column of whoever did
 /// it, with an arrow from the line that caused it.
 public enum DotCauses {
   public static func bytes(of record: RunRecord) -> [UInt8] {
@@ -10,7 +11,7 @@ public enum DotCauses {
       "digraph \(DotGraph.quoted("\(record.graph.name) \(record.name)")) {", "  rankdir=TB",
       "  node [fontname=\"sans-serif\" fontsize=10 shape=box]",
     ]
-    var lanes: [StoryEvent.Lane] = []
+    var lanes: [TraceEvent.Lane] = []
     for event in events where !lanes.contains(event.lane) { lanes.append(event.lane) }
     for (number, lane) in lanes.enumerated() {
       lines.append("  subgraph cluster_\(number + 1) {")
@@ -28,7 +29,7 @@ public enum DotCauses {
     return Array((lines.joined(separator: "\n") + "\n}\n").utf8)
   }
 
-  private static func look(of kind: StoryEvent.Kind) -> String {
+  private static func look(of kind: TraceEvent.Kind) -> String {
     switch kind {
     case .fault, .anomaly: " penwidth=2 color=\"#b3202c\""
     case .failure: " color=\"#b3202c\""

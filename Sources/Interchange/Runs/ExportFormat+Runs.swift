@@ -16,7 +16,7 @@ extension ExportFormat {
     case .mermaid: MermaidSequence.bytes(of: record)
     case .dot: DotCauses.bytes(of: record)
     case .svg: LanesSVG.bytes(of: record)
-    case .text: RunStory.bytes(of: record)
+    case .text: RunTrace.bytes(of: record)
     case .json: RunJSON.bytes(of: record)
     case .trace: ChromeTrace(record).bytes
     case .itf: ITFTrace.bytes(of: record)
@@ -26,7 +26,7 @@ extension ExportFormat {
 }
 
 /// The events of a run, one a line, as `headway show --pane events` prints them at the end of the run.
-enum RunStory {
+enum RunTrace {
   static func bytes(of record: RunRecord) -> [UInt8] {
     var session = record.session
     session.go(to: record.history.tip)

@@ -60,7 +60,7 @@ enum LanesSVG {
     ]
   }
 
-  private static func note(of event: StoryEvent, at lane: Int?, _ base: Int) -> [String] {
+  private static func note(of event: TraceEvent, at lane: Int?, _ base: Int) -> [String] {
     let style =
       switch event.kind {
       case .fault, .anomaly: "bad bold"

@@ -3,7 +3,7 @@ import Primitives
 import ProgressGraph
 import Reporting
 
-/// A run as data, `headway.story/1`: its story with causes, every message between places, and who did not run when.
+/// A run as data, `headway.story/1`: its trace with causes, every message between places, and who did not run when.
 public enum RunJSON {
   public static func bytes(of record: RunRecord) -> [UInt8] {
     let history = record.history

@@ -27,7 +27,7 @@ struct RunLanes {
   enum Line {
     case message(Passage)
     /// Nil: it concerns all.
-    case note(Edge.End?, StoryEvent)
+    case note(Edge.End?, TraceEvent)
 
     var step: Int {
       switch self {
@@ -88,7 +88,7 @@ struct RunLanes {
   }
 
   /// Messages and answers have arrows of their own.
-  private static func isShown(_ kind: StoryEvent.Kind) -> Bool {
+  private static func isShown(_ kind: TraceEvent.Kind) -> Bool {
     switch kind {
     case .fault, .recovery, .effect, .anomaly, .failure: true
     case .message, .timer, .log, .note: false

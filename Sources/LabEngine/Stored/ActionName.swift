@@ -66,11 +66,11 @@ struct ActionName {
     case .node(.memory): "dedup_window"
     case .node(.checkpoint): "checkpoint"
     case .node(.restartJob): "restart"
-    case .node(.resend), .node(.relay), .node(.subscription), .front(.parking): "resend"
-    case .front(.lease): "lease"
-    case .front(.visible): "delay"
-    case .front(.retention): "retention"
-    case .node(.log), .front(.log), .raft, .kafka, .bookkeeper, .multipaxos, .virtualLog, .ideal: "log"
+    case .node(.resend), .node(.relay), .node(.subscription), .broker(.parking): "resend"
+    case .broker(.lease): "lease"
+    case .broker(.visible): "delay"
+    case .broker(.retention): "retention"
+    case .node(.log), .broker(.log), .raft, .kafka, .bookkeeper, .multipaxos, .virtualLog, .ideal: "log"
     }
   }
 }

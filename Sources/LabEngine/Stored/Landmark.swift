@@ -57,7 +57,7 @@ struct Landmark: Hashable, Sendable {
     trigger = root.map { RootNumber($0).ordinal }
   }
 
-  /// `pay after pay/charge for 1`, `orders/front delivers mailer for 2`, `pay crashes`.
+  /// `pay after pay/charge for 1`, `orders/broker delivers mailer for 2`, `pay crashes`.
   func words(in deployment: Deployment) -> String {
     let graph = deployment.graph
     var words = [deployment.name(of: machine), kind.rawValue]

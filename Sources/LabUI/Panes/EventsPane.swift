@@ -2,10 +2,10 @@ import LabEngine
 import ProgressGraph
 import Screen
 
-/// The story of the branch, or those lines of it that match; what is still to come is dim. The present step is kept in
+/// The trace of the branch, or those lines of it that match; what is still to come is dim. The present step is kept in
 /// the middle.
 struct EventsPane {
-  private let events: [StoryEvent]
+  private let events: [TraceEvent]
   /// Positions of the events that are listed; nil for all of them.
   private let listed: [Int]?
   private let step: Int
@@ -22,7 +22,7 @@ struct EventsPane {
   }
 
   private var count: Int { listed?.count ?? events.count }
-  private func event(_ line: Int) -> StoryEvent { events[listed?[line] ?? line] }
+  private func event(_ line: Int) -> TraceEvent { events[listed?[line] ?? line] }
 
   /// The last line that has happened; nil before the first.
   private var present: Int? {

@@ -32,7 +32,7 @@ struct LaneChart: Sendable {
 
   /// Something that happened at a place.
   struct Mark: Sendable {
-    /// A position in the story.
+    /// A position in the trace.
     var event: Int
     var lane: Int
     var row = 0
@@ -56,7 +56,7 @@ struct LaneChart: Sendable {
   ///   - place: where an event happened; nil leaves it out.
   init(
     _ history: LabHistory, places: [Edge.End], isWanted: (Passage) -> Bool = { _ in true },
-    place: (StoryEvent) -> Edge.End?
+    place: (TraceEvent) -> Edge.End?
   ) {
     let passages = history.traffic.passages
     let wanted = passages.indices.filter { isWanted(passages[$0]) }
@@ -80,7 +80,7 @@ struct LaneChart: Sendable {
   }
 
   /// Of several things that happened at a place in one step, the one that matters most.
-  private static func marks(_ events: [StoryEvent], lane: (StoryEvent) -> Int?) -> [Mark] {
+  private static func marks(_ events: [TraceEvent], lane: (TraceEvent) -> Int?) -> [Mark] {
     var marks: [Mark] = []
     for (position, event) in events.enumerated() {
       guard let weight = event.kind.weight, let lane = lane(event) else { continue }
@@ -204,7 +204,7 @@ struct LaneChart: Sendable {
   }
 }
 
-extension StoryEvent.Kind {
+extension TraceEvent.Kind {
   /// Nil for what an arrow says already.
   fileprivate var weight: Int? {
     switch self {

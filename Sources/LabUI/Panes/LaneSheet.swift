@@ -131,7 +131,7 @@ struct LaneSheet {
 
   // MARK: Marks
 
-  private mutating func draw(_ mark: LaneChart.Mark, _ event: StoryEvent) {
+  private mutating func draw(_ mark: LaneChart.Mark, _ event: TraceEvent) {
     if event.kind != .log, let glyph = event.kind.glyph(glyphs).unicodeScalars.first {
       put(glyph, lane: mark.lane, mark.row, event.kind.style)
     }

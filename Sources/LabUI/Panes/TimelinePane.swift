@@ -127,11 +127,11 @@ struct TimelinePane {
       grid[ruler.column(of: origin.step), y] = Cell(glyph("┬", "+"), Style(.muted))
     }
     // Weak marks first, so that a strong one on the same cell covers them.
-    for kind in [StoryEvent.Kind.failure, .recovery] { mark(kind, of: branch, on: ruler, from: start, y, &grid) }
+    for kind in [TraceEvent.Kind.failure, .recovery] { mark(kind, of: branch, on: ruler, from: start, y, &grid) }
     for bookmark in history.bookmarks.map(history.owner) where bookmark.branch == position {
       grid[ruler.column(of: bookmark.step), y] = Cell("b", Style(.accent, bold: true))
     }
-    for kind in [StoryEvent.Kind.fault, .anomaly] { mark(kind, of: branch, on: ruler, from: start, y, &grid) }
+    for kind in [TraceEvent.Kind.fault, .anomaly] { mark(kind, of: branch, on: ruler, from: start, y, &grid) }
   }
 
   /// The cursor covers a mark and shows it in reverse, so that neither hides the other.
@@ -143,7 +143,7 @@ struct TimelinePane {
   }
 
   private func mark(
-    _ kind: StoryEvent.Kind, of branch: BranchSummary, on ruler: Ruler, from start: Int, _ y: Int, _ grid: inout Grid
+    _ kind: TraceEvent.Kind, of branch: BranchSummary, on ruler: Ruler, from start: Int, _ y: Int, _ grid: inout Grid
   ) {
     for mark in branch.marks where mark.kind == kind && mark.step > start {
       grid.write(kind.glyph(glyphs), at: Point(x: ruler.column(of: mark.step), y: y), style: kind.style, glyphs: glyphs)

@@ -29,7 +29,7 @@ struct WorkLedger: Sendable {
   private var messageIndex: [UInt64: Int] = [:]
   private var rootIndex: [UInt64: Int] = [:]
   private var signalIndex: [SignalKey: Int] = [:]
-  /// Records in channels that were counted as effects: a front that comes up again announces them once more.
+  /// Records in channels that were counted as effects: a broker that comes up again announces them once more.
   private var announced: Set<UInt64> = []
   /// Who put a record into its channel, by the record.
   private var origins: [UInt64: StoredRecord.Origin] = [:]

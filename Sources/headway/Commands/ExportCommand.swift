@@ -19,7 +19,7 @@ struct ExportCommand: ParsableCommand {
         headway export checkout.yaml --scenario payment-dies --to token
 
       A graph alone is exported as the design that it is; with --scenario, --fault or --calm, and from a saved run, it \
-      is the run: a sequence diagram, a graph of causes, a story. `trace` and `itf` are always about a run. A token \
+      is the run: a sequence diagram, a graph of causes, a trace. `trace` and `itf` are always about a run. A token \
       holds a whole run: whoever has it can type `headway replay TOKEN`.
       """)
 

@@ -4,11 +4,11 @@ import LabEngine
 import Primitives
 import Reporting
 
-/// One seeded run, told as a story.
+/// One seeded run, told as a trace.
 struct RunCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "run",
-    abstract: "Run a design once and tell what happened as a story.",
+    abstract: "Run a design once and tell what happened as a trace.",
     discussion: """
       EXAMPLES:
         headway run checkout.yaml

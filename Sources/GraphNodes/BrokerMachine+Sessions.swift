@@ -7,11 +7,11 @@ import ProgressGraph
 ///
 /// What a job has processed comes again when its session ends, because the job goes back to its last checkpoint then;
 /// what that checkpoint holds already, the job recognises by its offset.
-extension FrontMachine {
+extension BrokerMachine {
   func isStream(_ consumer: NodeID) -> Bool { deployment.graph[consumer].kind == .stream }
 
   /// The job is done with it but for the checkpoint; the next may go out.
-  mutating func processed(_ lease: UInt64, into out: inout Outbox<FrontMachine>) {
+  mutating func processed(_ lease: UInt64, into out: inout Outbox<BrokerMachine>) {
     guard let (lane, entry) = leased(lease), case .leased(_, let consumer, true) = lanes[lane].entries[entry].state
     else { return }
     out.disarm(.lease(lease))
@@ -22,7 +22,7 @@ extension FrontMachine {
 
   /// The job's checkpoint holds it, and with it everything before it in its lane: an offset says up to where. Returns
   /// false where no job has processed it under this lease.
-  mutating func commitProcessed(_ lease: UInt64, of holder: NodeID, into out: inout Outbox<FrontMachine>) -> Bool {
+  mutating func commitProcessed(_ lease: UInt64, of holder: NodeID, into out: inout Outbox<BrokerMachine>) -> Bool {
     guard isStream(holder) else { return false }
     let found = entry(of: holder) { entry in
       if case .processed(lease, _) = entry.state { true } else { false }
@@ -47,7 +47,7 @@ extension FrontMachine {
   ///
   /// A job asks for its session until that is confirmed, and the network may tell it twice: what has begun does not
   /// begin again, or it would take back what the job has in hand by now.
-  mutating func begin(_ session: UInt64, of consumer: NodeID, into out: inout Outbox<FrontMachine>) {
+  mutating func begin(_ session: UInt64, of consumer: NodeID, into out: inout Outbox<BrokerMachine>) {
     guard let position = consumers.firstIndex(of: consumer) else { return }
     out.send(.subscribed(channel: channel, session: session), to: deployment.machine(of: consumer))
     guard session > sessions[position] else { return }

@@ -1,8 +1,8 @@
 public import Primitives
 public import ProgressGraph
 
-/// One line of a run's story: who did what, when, and because of which earlier line.
-public struct StoryEvent: Equatable, Codable, Sendable {
+/// One line of a run's trace: who did what, when, and because of which earlier line.
+public struct TraceEvent: Equatable, Codable, Sendable {
   /// What a line is about; decides its mark and colour, never its meaning.
   public enum Kind: String, Codable, Sendable, CaseIterable {
     /// Something was broken on purpose.
@@ -32,7 +32,7 @@ public struct StoryEvent: Equatable, Codable, Sendable {
     static let network = Lane(actor: "network", place: nil)
   }
 
-  /// The action of the run, counted from 1, in which it happened. Never decreases along a story.
+  /// The action of the run, counted from 1, in which it happened. Never decreases along a trace.
   public var step: Int
   public var time: SimInstant
   /// `pay`, `orders`, `orders/log/2`, `network`.
@@ -42,7 +42,7 @@ public struct StoryEvent: Equatable, Codable, Sendable {
   /// What happened, without the actor: `calls stock`. No line breaks.
   public var text: String
   public var kind: Kind
-  /// The position in the story of the line that caused this one; always an earlier one.
+  /// The position in the trace of the line that caused this one; always an earlier one.
   public var cause: Int?
   /// The step of the graph that it is about; nil where it is about none.
   public var site: StepID?

@@ -1,13 +1,13 @@
 import LabEngine
 import Primitives
 
-/// The story of a run as columns: step, virtual time, a mark, who, what, and because of which earlier step.
+/// The trace of a run as columns: step, virtual time, a mark, who, what, and because of which earlier step.
 ///
 /// A line whose cause lies in the same step is indented below it; otherwise an arrow names the step of the cause.
-struct StoryText {
-  private let events: [StoryEvent]
+struct TraceText {
+  private let events: [TraceEvent]
   private let indent: Int
-  private let parts: [StoryPart]
+  private let parts: [TracePart]
   private let stepWidth: Int
   private let timeWidth: Int
   private let actorWidth: Int
@@ -18,12 +18,12 @@ struct StoryText {
   private static let pause = SimDuration.seconds(1)
 
   /// - Parameter limit: about how many lines there may be; what repeats is then told three times, and the middle of a
-  ///   story that is still longer is left out. A design that tries again for a day of virtual time has thousands of
+  ///   trace that is still longer is left out. A design that tries again for a day of virtual time has thousands of
   ///   lines, and they are always the same.
-  init(_ events: [StoryEvent], indent: Int = 0, limit: Int? = nil) {
+  init(_ events: [TraceEvent], indent: Int = 0, limit: Int? = nil) {
     self.events = events
     self.indent = indent
-    parts = limit.map { StoryPart.shortened(events, to: $0) } ?? events.indices.map { .line($0) }
+    parts = limit.map { TracePart.shortened(events, to: $0) } ?? events.indices.map { .line($0) }
     stepWidth = max(4, events.map { String($0.step).utf8.count }.max() ?? 0)
     timeWidth = max(6, events.map { clock($0.time).utf8.count }.max() ?? 0)
     actorWidth = max(3, min(Self.widestActor, events.map { displayWidth($0.actor) }.max() ?? 0))
@@ -107,7 +107,7 @@ struct StoryText {
     return depth
   }
 
-  private func mark(of kind: StoryEvent.Kind) -> (Sign?, Ink) {
+  private func mark(of kind: TraceEvent.Kind) -> (Sign?, Ink) {
     switch kind {
     case .fault: (.struck, .bad)
     case .recovery: (.healed, .good)

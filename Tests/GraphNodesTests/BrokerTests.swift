@@ -6,28 +6,28 @@ import Testing
 
 @testable import GraphNodes
 
-/// Drives one front by hand: messages and timers in, and the log's answers when the test gives them. A class, because
+/// Drives one broker by hand: messages and timers in, and the log's answers when the test gives them. A class, because
 /// `#expect` cannot mutate a value.
-final class FrontBench {
+final class BrokerBench {
   let deployment: Deployment
   let channel: ChannelID
-  var front: FrontMachine
+  var broker: BrokerMachine
   /// What the log holds; asked for and answered, oldest first.
   private(set) var records: [Record] = []
   private var unanswered: [NodeMessage] = []
-  /// What left the front since it was last looked at.
-  fileprivate(set) var outputs: [Output<FrontMachine>] = []
+  /// What left the broker since it was last looked at.
+  fileprivate(set) var outputs: [Output<BrokerMachine>] = []
 
   init(_ text: String, channel name: String) throws {
     deployment = Deployment(try GraphNodesTests.graph(text), logs: .ideal)
     channel = try #require(deployment.graph.channel(named: name))
-    front = FrontMachine(channel, in: deployment)
+    broker = BrokerMachine(channel, in: deployment)
     step(.start(incarnation: 0))
   }
 
-  func step(_ input: Input<FrontMachine>) {
-    var out = Outbox<FrontMachine>()
-    front.step(input, into: &out)
+  func step(_ input: Input<BrokerMachine>) {
+    var out = Outbox<BrokerMachine>()
+    broker.step(input, into: &out)
     outputs += out.outputs
     for case .send(.log(let message), _) in out.outputs {
       switch message {
@@ -58,7 +58,7 @@ final class FrontBench {
   }
 
   func acknowledge(_ lease: UInt64) {
-    let holder = front.lanes.first {
+    let holder = broker.lanes.first {
       $0.entries.contains { if case .leased(lease, _, _) = $0.state { true } else { false } }
     }?.group
     step(.message(.acknowledge(channel: channel, lease: lease), from: MachineID(holder?.index ?? 1)))
@@ -92,15 +92,15 @@ final class FrontBench {
   }
 
   func crashAndRestart(incarnation: UInt32) {
-    front = FrontMachine.restart(from: NoStore(), previous: front)
+    broker = BrokerMachine.restart(from: NoStore(), previous: broker)
     unanswered = []
     step(.start(incarnation: incarnation))
     answerLog()
   }
 }
 
-/// The rules of fronts, by hand: storing once, leases, dead letters, order, recovery.
-@Suite struct FrontTests {
+/// The rules of brokers, by hand: storing once, leases, dead letters, order, recovery.
+@Suite struct BrokerTests {
   static let queue = """
     name: q
     channels: {jobs: {kind: queue, max_deliveries: 2, dlq: true}}
@@ -119,7 +119,7 @@ final class FrontBench {
     """
 
   @Test func `a message is confirmed once the log has it, to everybody who sent it, and delivered once`() throws {
-    let bench = try FrontBench(Self.queue, channel: "jobs")
+    let bench = try BrokerBench(Self.queue, channel: "jobs")
     bench.put(7, from: 0)
     bench.put(7, from: 1)
     bench.put(7, from: 0)
@@ -129,11 +129,11 @@ final class FrontBench {
     #expect(bench.confirmed() == ["stored 7 to 0", "stored 7 to 1"])
     bench.put(7, from: 0)
     #expect(bench.confirmed() == ["stored 7 to 0"])
-    #expect(bench.front.lanes.map(\.entries.count) == [1])
+    #expect(bench.broker.lanes.map(\.entries.count) == [1])
   }
 
   @Test func `a delivery whose lease ends comes again under a new lease, and the old one counts no more`() throws {
-    let bench = try FrontBench(Self.queue, channel: "jobs")
+    let bench = try BrokerBench(Self.queue, channel: "jobs")
     bench.put(7)
     bench.answerLog()
     let first = try #require(bench.deliveries().first)
@@ -143,10 +143,10 @@ final class FrontBench {
     #expect(second.attempt == 2 && second.lease != first.lease)
     bench.acknowledge(first.lease)
     bench.answerLog()
-    #expect(bench.confirmed() == [] && bench.front.lanes[0].entries.count == 1)
+    #expect(bench.confirmed() == [] && bench.broker.lanes[0].entries.count == 1)
     bench.acknowledge(second.lease)
     bench.answerLog()
-    #expect(bench.confirmed() == ["acknowledged \(second.lease) to 1"] && bench.front.lanes[0].entries.isEmpty)
+    #expect(bench.confirmed() == ["acknowledged \(second.lease) to 1"] && bench.broker.lanes[0].entries.isEmpty)
     bench.acknowledge(second.lease)
     #expect(bench.confirmed() == ["acknowledged \(second.lease) to 1"], "asked again, confirmed again")
     bench.step(.timer(.lease(second.lease)))
@@ -154,7 +154,7 @@ final class FrontBench {
   }
 
   @Test func `who asks for an acknowledgement before its work is told when the lease is over`() throws {
-    let bench = try FrontBench(Self.queue.replacing("concurrency: 2", with: "ack: before"), channel: "jobs")
+    let bench = try BrokerBench(Self.queue.replacing("concurrency: 2", with: "ack: before"), channel: "jobs")
     bench.put(7)
     bench.answerLog()
     let first = try #require(bench.deliveries().first)
@@ -173,7 +173,7 @@ final class FrontBench {
   }
 
   @Test func `after the last delivery a message goes to the dead letters, and is retired once they have it`() throws {
-    let bench = try FrontBench(Self.queue, channel: "jobs")
+    let bench = try BrokerBench(Self.queue, channel: "jobs")
     bench.put(7)
     bench.answerLog()
     for _ in 1...2 {
@@ -186,14 +186,14 @@ final class FrontBench {
     #expect(parked.count == 1 && parked[0].channel != bench.channel && parked[0].root == 7)
     bench.step(.timer(.parking(parked[0].id)))
     #expect(bench.outputs.count { if case .send(.put, _) = $0 { true } else { false } } == 2, "not confirmed: again")
-    bench.step(.message(.stored(message: parked[0].id), from: bench.deployment.front(of: parked[0].channel)))
+    bench.step(.message(.stored(message: parked[0].id), from: bench.deployment.broker(of: parked[0].channel)))
     bench.answerLog()
     #expect(bench.announced { if case .parked = $0 { true } else { false } })
-    #expect(bench.front.lanes[0].entries.isEmpty)
+    #expect(bench.broker.lanes[0].entries.isEmpty)
   }
 
   @Test func `dead letters that are not confirmed are sent every second for a minute, then ever later`() throws {
-    let bench = try FrontBench(Self.queue, channel: "jobs")
+    let bench = try BrokerBench(Self.queue, channel: "jobs")
     bench.put(7)
     bench.answerLog()
     for _ in 1...2 {
@@ -210,7 +210,7 @@ final class FrontBench {
   }
 
   @Test func `a delivery that was refused is no attempt`() throws {
-    let bench = try FrontBench(Self.queue, channel: "jobs")
+    let bench = try BrokerBench(Self.queue, channel: "jobs")
     bench.put(7)
     bench.answerLog()
     for _ in 1...5 {
@@ -222,7 +222,7 @@ final class FrontBench {
   }
 
   @Test func `a consumer holds no more deliveries than it has room for`() throws {
-    let bench = try FrontBench(Self.queue, channel: "jobs")
+    let bench = try BrokerBench(Self.queue, channel: "jobs")
     for id in 1...4 as ClosedRange<UInt64> { bench.put(id) }
     bench.answerLog()
     let first = bench.deliveries()
@@ -235,7 +235,7 @@ final class FrontBench {
 
   /// A job asks for its session until that is confirmed: what arrives late, or twice, ends nothing.
   @Test func `a session begins once, however often a job asks for it`() throws {
-    let bench = try FrontBench(Self.streamed, channel: "clicks")
+    let bench = try BrokerBench(Self.streamed, channel: "clicks")
     bench.put(1)
     bench.answerLog()
     #expect(bench.deliveries().map(\.attempt) == [1])
@@ -269,7 +269,7 @@ final class FrontBench {
     """
 
   @Test func `of a message group only the oldest is ever out, and the next comes once it is done or parked`() throws {
-    let bench = try FrontBench(Self.fifo, channel: "jobs")
+    let bench = try BrokerBench(Self.fifo, channel: "jobs")
     for (id, key) in [(1, 7), (2, 7), (3, 8), (4, 7), (5, nil), (6, nil)] as [(UInt64, UInt64?)] {
       bench.put(id, key: key)
     }
@@ -284,7 +284,7 @@ final class FrontBench {
     bench.step(.timer(.lease(again[0].lease)))
     let put = try #require(bench.outputs.compactMap { if case .send(.put(let put), _) = $0 { put } else { nil } }.first)
     #expect(bench.deliveries().isEmpty, "nor does it overtake one that is on its way to the dead letters")
-    bench.step(.message(.stored(message: put.id), from: bench.deployment.front(of: put.channel)))
+    bench.step(.message(.stored(message: put.id), from: bench.deployment.broker(of: put.channel)))
     bench.answerLog()
     let next = bench.deliveries()
     #expect(next.map(\.message.id) == [2], "parked: later ones of the group go on")
@@ -295,23 +295,23 @@ final class FrontBench {
   }
 
   @Test func `a topic delivers to every group in order, and what is stuck holds up only its own partition`() throws {
-    let bench = try FrontBench(Self.topic, channel: "facts")
+    let bench = try BrokerBench(Self.topic, channel: "facts")
     for id in 1...12 as ClosedRange<UInt64> { bench.put(id, key: id % 4) }
     bench.answerLog()
-    #expect(bench.front.lanes.count == 4)
-    for lane in bench.front.lanes {
+    #expect(bench.broker.lanes.count == 4)
+    for lane in bench.broker.lanes {
       let keys = Set(lane.entries.compactMap(\.message.key))
       #expect(lane.entries.map(\.message.id) == lane.entries.map(\.message.id).sorted())
-      let others = bench.front.lanes.filter { $0.group == lane.group && $0.partition != lane.partition }
+      let others = bench.broker.lanes.filter { $0.group == lane.group && $0.partition != lane.partition }
       #expect(others.allSatisfy { keys.isDisjoint(with: $0.entries.compactMap(\.message.key)) })
     }
-    #expect(bench.front.lanes.map(\.entries.count).reduce(0, +) == 24, "each group has all twelve")
+    #expect(bench.broker.lanes.map(\.entries.count).reduce(0, +) == 24, "each group has all twelve")
     // One out per lane that holds anything; the lane that is never acknowledged stays where it is.
     var open = bench.deliveries()
-    #expect(open.count == bench.front.lanes.count { !$0.entries.isEmpty })
+    #expect(open.count == bench.broker.lanes.count { !$0.entries.isEmpty })
     let stuck = open.removeFirst()
     let stuckLane = try #require(
-      bench.front.lanes.firstIndex { $0.entries.first?.message.id == stuck.message.id })
+      bench.broker.lanes.firstIndex { $0.entries.first?.message.id == stuck.message.id })
     var seen: [UInt64] = []
     while let next = open.first {
       open.removeFirst()
@@ -320,15 +320,15 @@ final class FrontBench {
       bench.answerLog()
       open += bench.deliveries()
     }
-    #expect(bench.front.lanes.indices.allSatisfy { ($0 == stuckLane) != bench.front.lanes[$0].entries.isEmpty })
-    #expect(seen.count == 24 - bench.front.lanes[stuckLane].entries.count)
+    #expect(bench.broker.lanes.indices.allSatisfy { ($0 == stuckLane) != bench.broker.lanes[$0].entries.isEmpty })
+    #expect(seen.count == 24 - bench.broker.lanes[stuckLane].entries.count)
   }
 
   /// Leases, attempts and numbers are soft; which messages are known, and which lie where, is not.
-  @Test(arguments: [queue, topic]) func `what a front reads from its log is what it had before`(text: String) throws {
+  @Test(arguments: [queue, topic]) func `what a broker reads from its log is what it had before`(text: String) throws {
     for seed in 1...30 as ClosedRange<UInt64> {
       var generator = SeededGenerator(seed: seed)
-      let bench = try FrontBench(text, channel: text == Self.queue ? "jobs" : "facts")
+      let bench = try BrokerBench(text, channel: text == Self.queue ? "jobs" : "facts")
       var open: [Delivery] = []
       for _ in 0..<40 {
         switch generator.next(below: 4) {
@@ -339,20 +339,20 @@ final class FrontBench {
         bench.answerLog()
         open += bench.deliveries()
       }
-      let before = bench.front
+      let before = bench.broker
       bench.crashAndRestart(incarnation: 1)
-      #expect(bench.front.known == before.known, "seed \(seed)")
+      #expect(bench.broker.known == before.known, "seed \(seed)")
       #expect(
-        bench.front.lanes.map { $0.entries.map(\.message) } == before.lanes.map { $0.entries.map(\.message) },
+        bench.broker.lanes.map { $0.entries.map(\.message) } == before.lanes.map { $0.entries.map(\.message) },
         "seed \(seed)")
-      #expect(!bench.front.isReading && bench.front.storing.isEmpty)
+      #expect(!bench.broker.isReading && bench.broker.storing.isEmpty)
     }
   }
 
   // MARK: Retention
 
   @Test func `a record that nobody took within the retention is deleted for the groups that still lack it`() throws {
-    let bench = try FrontBench(Self.topic.replacing("partitions: 2", with: "partitions: 1"), channel: "facts")
+    let bench = try BrokerBench(Self.topic.replacing("partitions: 2", with: "partitions: 1"), channel: "facts")
     for id in 1...2 as ClosedRange<UInt64> { bench.put(id) }
     bench.answerLog()
     let first = bench.deliveries()
@@ -372,12 +372,12 @@ final class FrontBench {
     bench.answerLog()
     #expect(bench.expired() == [], "it has the first in hand")
     bench.crashAndRestart(incarnation: 1)
-    #expect(bench.front.lanes.map { $0.entries.map(\.message.id) } == [[], [1]])
+    #expect(bench.broker.lanes.map { $0.entries.map(\.message.id) } == [[], [1]])
   }
 
   @Test func `a record in hand when its time is over is deleted if that delivery comes to nothing`() throws {
     for isDone in [true, false] {
-      let bench = try FrontBench(Self.queue, channel: "jobs")
+      let bench = try BrokerBench(Self.queue, channel: "jobs")
       bench.put(7)
       bench.answerLog()
       let delivery = try #require(bench.deliveries().first)
@@ -386,13 +386,13 @@ final class FrontBench {
       bench.step(.timer(.lease(delivery.lease)))
       bench.answerLog()
       #expect(bench.expired() == (isDone ? [] : [7]))
-      #expect(bench.front.lanes[0].entries.isEmpty && bench.deliveries().isEmpty)
+      #expect(bench.broker.lanes[0].entries.isEmpty && bench.deliveries().isEmpty)
     }
   }
 
   @Test func `two groups that park the same record put two on the dead letters`() throws {
     let text = Self.topic.replacing("partitions: 2", with: "partitions: 1, dlq: true, max_deliveries: 1")
-    let bench = try FrontBench(text, channel: "facts")
+    let bench = try BrokerBench(text, channel: "facts")
     bench.put(7)
     bench.answerLog()
     for delivery in bench.deliveries() { bench.step(.timer(.lease(delivery.lease))) }
@@ -400,15 +400,15 @@ final class FrontBench {
     #expect(Set(puts).count == 2)
     for id in puts { bench.step(.message(.stored(message: id), from: MachineID(0))) }
     bench.answerLog()
-    #expect(bench.front.lanes.allSatisfy { $0.entries.isEmpty })
+    #expect(bench.broker.lanes.allSatisfy { $0.entries.isEmpty })
   }
 
   @Test func `nothing is stored or served while the log is being read`() throws {
-    let bench = try FrontBench(Self.queue, channel: "jobs")
+    let bench = try BrokerBench(Self.queue, channel: "jobs")
     bench.put(7)
     bench.answerLog()
     _ = bench.deliveries()
-    bench.front = FrontMachine.restart(from: NoStore(), previous: bench.front)
+    bench.broker = BrokerMachine.restart(from: NoStore(), previous: bench.broker)
     bench.step(.start(incarnation: 1))
     bench.put(8)
     #expect(bench.records.count == 1 && bench.deliveries().isEmpty)
@@ -418,8 +418,8 @@ final class FrontBench {
 
   // MARK: The engine
 
-  private static func engine(retry: String) throws -> (FrontBench, ChannelMessage) {
-    let bench = try FrontBench(
+  private static func engine(retry: String) throws -> (BrokerBench, ChannelMessage) {
+    let bench = try BrokerBench(
       """
       name: e
       nodes:
@@ -442,7 +442,7 @@ final class FrontBench {
       #expect(bench.requests() == [1])
       bench.step(.message(.reply(Reply(request: 7, failure: .failed)), from: MachineID(2)))
       #expect(bench.requests() == [])
-      let wait = try #require(bench.front.lanes[0].entries.first?.leaseNumber)
+      let wait = try #require(bench.broker.lanes[0].entries.first?.leaseNumber)
       bench.step(.timer(.lease(wait)))
       #expect(bench.requests() == [2])
       bench.step(.message(.reply(Reply(request: 7, failure: failure)), from: MachineID(2)))
@@ -462,14 +462,14 @@ final class FrontBench {
     let (bench, _) = try Self.engine(retry: ", retry: 1")
     for _ in 1...2 {
       bench.step(.message(.reply(Reply(request: 7, failure: .failed)), from: MachineID(2)))
-      if let wait = bench.front.lanes[0].entries.first?.leaseNumber { bench.step(.timer(.lease(wait))) }
+      if let wait = bench.broker.lanes[0].entries.first?.leaseNumber { bench.step(.timer(.lease(wait))) }
     }
-    #expect(bench.front.lanes[0].entries.map(\.state) == [.exhausted])
+    #expect(bench.broker.lanes[0].entries.map(\.state) == [.exhausted])
     #expect(bench.replies() == [.failed])
   }
 }
 
-extension FrontBench {
+extension BrokerBench {
   var graph: Graph { deployment.graph }
 
   /// The attempts of the requests since the last look.

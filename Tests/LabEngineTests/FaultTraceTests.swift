@@ -4,8 +4,8 @@ import Testing
 
 @testable import LabEngine
 
-/// Method: one run for each kind of fault; its story must say what struck, whom, and when, in a line of its own.
-@Suite struct FaultStoryTests {
+/// Method: one run for each kind of fault; its trace must say what struck, whom, and when, in a line of its own.
+@Suite struct FaultTraceTests {
   private static let design = """
     nodes:
       web: {kind: client, do: [{call: shop, retry: 2}]}
@@ -24,13 +24,13 @@ import Testing
     ("{partition: [shop, pay], for: 5s}", "network loses everything from shop to pay"),
     ("{drop: shop -> pay}", "network drops the request from shop to pay"),
     ("{duplicate: shop -> pay}", "network lets this message through a second time"),
-    ("{delay: orders -> mailer, by: 46s}", "network delays the delivery from orders/front to mailer by 46s"),
+    ("{delay: orders -> mailer, by: 46s}", "network delays the delivery from orders/broker to mailer by 46s"),
     ("{delay: pay -> shop, by: 3s}", "network delays the answer from pay to shop by 3s"),
     (
       "{reorder: orders -> mailer}",
-      "network holds the delivery from orders/front to mailer back, to be overtaken by the next"
+      "network holds the delivery from orders/broker to mailer back, to be overtaken by the next"
     ),
-    ("{duplicate: orders}", "orders/front will store record 1 twice"),
+    ("{duplicate: orders}", "orders/broker will store record 1 twice"),
   ])
   func `every fault has its line`(fault: String, line: String) throws {
     let (loaded, _) = try graph(Self.design)
@@ -39,11 +39,11 @@ import Testing
         Issue.record("\(fault) is no fault")
         return
       }
-      let story = try #require(Lab.run(loaded, plan, RunOptions(logs: logs)).scenarios.first).story
-      let lines = story.filter { $0.kind == .fault }.map { "\($0.actor) \($0.text)" }
+      let trace = try #require(Lab.run(loaded, plan, RunOptions(logs: logs)).scenarios.first).trace
+      let lines = trace.filter { $0.kind == .fault }.map { "\($0.actor) \($0.text)" }
       #expect(lines.contains(line), "\(logs): \(lines)")
-      #expect(zip(story, story.dropFirst()).allSatisfy { $0.step <= $1.step && $0.time <= $1.time })
-      #expect(story.enumerated().allSatisfy { position, event in event.cause.map { $0 < position } ?? true })
+      #expect(zip(trace, trace.dropFirst()).allSatisfy { $0.step <= $1.step && $0.time <= $1.time })
+      #expect(trace.enumerated().allSatisfy { position, event in event.cause.map { $0 < position } ?? true })
     }
   }
 
@@ -51,8 +51,8 @@ import Testing
     let (loaded, _) = try graph(Self.design)
     let faults = ["{slow: pay, by: 2s, for: 1s}", "{skew: shop, at: 1ms, by: 5s, for: 1s}"]
     guard case .plan(let plan) = Lab.plan(loaded, scenario: nil, faults: faults, as: "fault") else { return }
-    let story = try #require(Lab.run(loaded, plan, RunOptions()).scenarios.first).story
-    let lines = story.filter { $0.kind == .recovery }.map { "\($0.actor) \($0.text)" }
+    let trace = try #require(Lab.run(loaded, plan, RunOptions()).scenarios.first).trace
+    let lines = trace.filter { $0.kind == .recovery }.map { "\($0.actor) \($0.text)" }
     #expect(lines.contains("pay is as fast as before"))
     #expect(lines.contains("shop has its clock jump back by 5s"))
   }

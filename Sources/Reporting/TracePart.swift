@@ -1,8 +1,8 @@
 import LabEngine
 
-/// A piece of a story that is told in part: a line, or how much is left out in its place.
-enum StoryPart: Equatable {
-  /// A position in the story.
+/// A piece of a trace that is told in part: a line, or how much is left out in its place.
+enum TracePart: Equatable {
+  /// A position in the trace.
   case line(Int)
   /// The lines before it came this many times more.
   case again(Int)
@@ -13,8 +13,8 @@ enum StoryPart: Equatable {
   /// More lines than a delivery with its retries has.
   private static let longestRound = 24
 
-  /// The story in about `limit` lines.
-  static func shortened(_ events: [StoryEvent], to limit: Int) -> [StoryPart] {
+  /// The trace in about `limit` lines.
+  static func shortened(_ events: [TraceEvent], to limit: Int) -> [TracePart] {
     let parts = withoutRepetitions(events)
     guard parts.count > limit else { return parts }
     let (head, tail) = (parts.prefix(limit * 3 / 4), parts.suffix(limit / 4))
@@ -22,9 +22,9 @@ enum StoryPart: Equatable {
     return head + [.leftOut(between.count { if case .line = $0 { true } else { false } })] + tail
   }
 
-  private static func withoutRepetitions(_ events: [StoryEvent]) -> [StoryPart] {
+  private static func withoutRepetitions(_ events: [TraceEvent]) -> [TracePart] {
     let keys = events.map(key)
-    var parts: [StoryPart] = []
+    var parts: [TracePart] = []
     var position = 0
     while position < keys.count {
       guard let (length, rounds) = repetition(in: keys, at: position) else {
@@ -51,7 +51,7 @@ enum StoryPart: Equatable {
   }
 
   /// What makes two lines the same: everything but the numbers in them, which count attempts.
-  private static func key(of event: StoryEvent) -> String {
+  private static func key(of event: TraceEvent) -> String {
     var key = event.actor + " "
     var isInNumber = false
     for scalar in event.text.unicodeScalars {

@@ -3,8 +3,8 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// Where in its file each line of a story has its reason.
-struct StoryPlaces {
+/// Where in its file each line of a trace has its reason.
+struct TracePlaces {
   private let loaded: LoadedGraph
   private var lines: QuotedLines
 
@@ -13,15 +13,15 @@ struct StoryPlaces {
     lines = QuotedLines(source: loaded.decoded.source)
   }
 
-  mutating func located(_ story: [StoryEvent]) -> [StoryEvent] {
-    story.map { event in
+  mutating func located(_ trace: [TraceEvent]) -> [TraceEvent] {
+    trace.map { event in
       var event = event
       event.span = span(of: event)
       return event
     }
   }
 
-  private mutating func span(of event: StoryEvent) -> SourceSpan? {
+  private mutating func span(of event: TraceEvent) -> SourceSpan? {
     guard let graph = loaded.graph else { return nil }
     let sources = loaded.decoded.sources
     // Steps that a deployment adds stand behind those of the file, and nowhere in it.

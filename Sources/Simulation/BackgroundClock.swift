@@ -1,12 +1,12 @@
 public import Primitives
 
-/// Machines whose upkeep belongs together, as that of the replicas of one log does: what disturbs one of them concerns
-/// the others, and nobody else.
-public struct UpkeepGroup: Equatable, Sendable {
+/// Machines whose background activity belongs together, as that of the replicas of one log does: what disturbs one of
+/// them concerns the others, and nobody else.
+public struct BackgroundGroup: Equatable, Sendable {
   /// Their numbers.
   public var machines: Range<Int>
-  /// How long their upkeep runs on after a disturbance whether or not work is due: longer than whatever of it gets them
-  /// going again takes, such as an election time-out or the end of a session.
+  /// How long their background activity runs on after a disturbance whether or not work is due: longer than whatever of
+  /// it gets them going again takes, such as an election time-out or the end of a session.
   public var settlingTime: SimDuration
 
   public init(machines: Range<Int>, settlingTime: SimDuration) {
@@ -15,9 +15,9 @@ public struct UpkeepGroup: Equatable, Sendable {
   }
 }
 
-/// The upkeep of a group, by a clock of its own: while nothing disturbs the group the clock stands still wherever work
-/// is waited for, as if the quiet stretch had been longer or shorter.
-struct UpkeepClock<Content: Sendable>: Sendable {
+/// The background activity of a group, by a clock of its own: while nothing disturbs the group the clock stands still
+/// wherever work is waited for, as if the quiet stretch had been longer or shorter.
+struct BackgroundClock<Content: Sendable>: Sendable {
   let settlingTime: SimDuration
   /// By the clock itself, which is behind by `standstill`: to stop it moves nothing.
   private var schedule = Schedule<Content>()
@@ -65,11 +65,11 @@ struct UpkeepClock<Content: Sendable>: Sendable {
 }
 
 /// Every group's clock, and one for all machines of no group, which anything disturbs.
-struct UpkeepClocks<Content: Sendable>: Sendable {
+struct BackgroundClocks<Content: Sendable>: Sendable {
   /// The first one is that of no group.
-  private(set) var clocks: [UpkeepClock<Content>]
-  /// When the first piece of upkeep of each clock is due. Before every action somebody asks all clocks, and a large
-  /// graph has hundreds: this much of them lies side by side.
+  private(set) var clocks: [BackgroundClock<Content>]
+  /// When the first piece of background activity of each clock is due. Before every action somebody asks all clocks,
+  /// and a large graph has hundreds: this much of them lies side by side.
   private var firsts: [SimInstant]
   /// Indexed by machine.
   private let clockOfMachine: [UInt16]
@@ -77,9 +77,9 @@ struct UpkeepClocks<Content: Sendable>: Sendable {
   /// Longer than any election time-out of machines about which nothing else is said.
   private static var usualSettlingTime: SimDuration { .milliseconds(500) }
 
-  init(_ groups: [UpkeepGroup], machineCount: Int) {
+  init(_ groups: [BackgroundGroup], machineCount: Int) {
     let longest = groups.map(\.settlingTime).max() ?? Self.usualSettlingTime
-    clocks = [UpkeepClock(settlingTime: longest)] + groups.map { UpkeepClock(settlingTime: $0.settlingTime) }
+    clocks = [BackgroundClock(settlingTime: longest)] + groups.map { BackgroundClock(settlingTime: $0.settlingTime) }
     firsts = Array(repeating: .distantFuture, count: clocks.count)
     var clockOfMachine = Array(repeating: 0 as UInt16, count: machineCount)
     for (position, group) in groups.enumerated() {
@@ -88,7 +88,7 @@ struct UpkeepClocks<Content: Sendable>: Sendable {
     self.clockOfMachine = clockOfMachine
   }
 
-  subscript(clock: Int) -> UpkeepClock<Content> {
+  subscript(clock: Int) -> BackgroundClock<Content> {
     _read { yield clocks[clock] }
     _modify {
       defer { firsts[clock] = clocks[clock].first?.instant ?? .distantFuture }

@@ -4,7 +4,7 @@ import Primitives
 import ProgressGraph
 
 /// The durable-execution engine: invocations are stored, and their targets called until they complete.
-extension FrontMachine {
+extension BrokerMachine {
   /// The node that an invocation calls; nil for a message of a queue or topic.
   func target(of message: ChannelMessage) -> NodeID? { message.invocation.map { call(of: $0).target } }
 
@@ -15,13 +15,13 @@ extension FrontMachine {
     return call
   }
 
-  mutating func invokeReady(_ lane: Int, into out: inout Outbox<FrontMachine>) {
+  mutating func invokeReady(_ lane: Int, into out: inout Outbox<BrokerMachine>) {
     for entry in lanes[lane].entries.indices where lanes[lane].entries[entry].state == .ready {
       invoke(lane, entry, into: &out)
     }
   }
 
-  private mutating func invoke(_ lane: Int, _ entry: Int, into out: inout Outbox<FrontMachine>) {
+  private mutating func invoke(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
     let message = lanes[lane].entries[entry].message
     guard let invocation = message.invocation else { return }
     let call = call(of: invocation)
@@ -41,7 +41,7 @@ extension FrontMachine {
   }
 
   /// The target answered.
-  mutating func complete(_ reply: Reply, into out: inout Outbox<FrontMachine>) {
+  mutating func complete(_ reply: Reply, into out: inout Outbox<BrokerMachine>) {
     let found = entry { entry in
       if case .leased(_, _, true) = entry.state { entry.message.id == reply.request } else { false }
     }
@@ -58,7 +58,7 @@ extension FrontMachine {
   }
 
   /// No answer within the call's time-out, or the wait after a failed attempt is over.
-  mutating func invocationTimedOut(_ lane: Int, _ entry: Int, into out: inout Outbox<FrontMachine>) {
+  mutating func invocationTimedOut(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
     guard case .leased(_, let target, let isHeld) = lanes[lane].entries[entry].state else { return }
     if isHeld {
       out.observe(.leaseExpired(trigger(lanes[lane].entries[entry].message, consumer: target)))
@@ -70,7 +70,7 @@ extension FrontMachine {
   }
 
   /// A target that comes up again has forgotten what it was asked: the attempt is over.
-  mutating func targetRestarted(_ target: NodeID, into out: inout Outbox<FrontMachine>) {
+  mutating func targetRestarted(_ target: NodeID, into out: inout Outbox<BrokerMachine>) {
     for lane in lanes.indices {
       for entry in lanes[lane].entries.indices {
         guard case .leased(let number, target, true) = lanes[lane].entries[entry].state else { continue }
@@ -80,7 +80,7 @@ extension FrontMachine {
     }
   }
 
-  private mutating func waitBeforeNextAttempt(_ lane: Int, _ entry: Int, into out: inout Outbox<FrontMachine>) {
+  private mutating func waitBeforeNextAttempt(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
     let message = lanes[lane].entries[entry].message
     guard let invocation = message.invocation else { return }
     let call = call(of: invocation)
@@ -95,7 +95,7 @@ extension FrontMachine {
   }
 
   func answerCaller(
-    of message: ChannelMessage, _ failure: FailureReason?, into out: inout Outbox<FrontMachine>
+    of message: ChannelMessage, _ failure: FailureReason?, into out: inout Outbox<BrokerMachine>
   ) {
     guard let invocation = message.invocation, invocation.isAwaited else { return }
     out.send(

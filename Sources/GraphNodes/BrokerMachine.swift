@@ -6,10 +6,10 @@ import ProgressGraph
 /// The broker in front of a channel's log: soft state over a `LogClient`.
 ///
 /// What it must not forget is in the log (messages, acknowledgements); leases, deliveries and credits it may forget,
-/// and a front that comes up again reads its log from the start. One machine serves a queue, a topic and the
+/// and a broker that comes up again reads its log from the start. One machine serves a queue, a topic and the
 /// durable-execution engine: a queue is one lane from which anybody takes, a topic one ordered lane for each group and
 /// partition, the engine one lane whose entries are invocations.
-public struct FrontMachine: Equatable, Sendable {
+public struct BrokerMachine: Equatable, Sendable {
   let deployment: Deployment
   public let channel: ChannelID
   var log: LogClient<Record>
@@ -61,7 +61,7 @@ public struct FrontMachine: Equatable, Sendable {
   /// True once it has read its log and this message was not in it: it is never delivered, whoever was told "stored".
   public func lacks(_ message: UInt64) -> Bool { !isReading && !known.contains(message) }
 
-  public static func == (left: FrontMachine, right: FrontMachine) -> Bool {
+  public static func == (left: BrokerMachine, right: BrokerMachine) -> Bool {
     left.deployment === right.deployment && left.channel == right.channel && left.log == right.log
       && left.isReading == right.isReading && left.lanes == right.lanes && left.known == right.known
       && left.storing == right.storing && left.busy == right.busy && left.nextLease == right.nextLease
@@ -113,7 +113,7 @@ public struct LaneEntry: Equatable, Sendable {
   var isOverdue = false
 }
 
-public enum FrontTimer: Hashable, Sendable {
+public enum BrokerTimer: Hashable, Sendable {
   case lease(UInt64)
   /// The end of a message's `delay`.
   case visible(UInt64)
@@ -124,7 +124,7 @@ public enum FrontTimer: Hashable, Sendable {
   case log
 }
 
-/// A front keeps nothing of its own.
+/// A broker keeps nothing of its own.
 public struct NoStore: Equatable, Sendable, Fingerprintable {
   public init() {}
   public func feed(into fingerprinter: inout Fingerprinter) {}
@@ -134,20 +134,20 @@ public enum NoWrite: Equatable, Sendable, Fingerprintable {
   public func feed(into fingerprinter: inout Fingerprinter) {}
 }
 
-extension FrontMachine: LogUser {
+extension BrokerMachine: LogUser {
   public typealias Payload = Record
   public static func wrap(_ message: LogMessage<Record>) -> NodeMessage { .log(message) }
-  public static var logRetryTimer: FrontTimer { .log }
+  public static var logRetryTimer: BrokerTimer { .log }
 }
 
-extension FrontMachine: Machine {
+extension BrokerMachine: Machine {
   public typealias Message = NodeMessage
-  public typealias Timer = FrontTimer
+  public typealias Timer = BrokerTimer
   public typealias Write = NoWrite
   public typealias Store = NoStore
   public typealias Operation = NodeOperation
 
-  public mutating func step(_ input: Input<FrontMachine>, into out: inout Outbox<FrontMachine>) {
+  public mutating func step(_ input: Input<BrokerMachine>, into out: inout Outbox<BrokerMachine>) {
     switch input {
     case .start(let incarnation):
       guard incarnation > 0 else { return }
@@ -157,23 +157,23 @@ extension FrontMachine: Machine {
       log.readAll(into: &out)
     case .message(let message, let sender): receive(message, from: sender, into: &out)
     case .timer(let timer): fire(timer, into: &out)
-    case .persisted: preconditionFailure("a front writes nothing")
-    case .chosen: preconditionFailure("a front leaves nothing open")
+    case .persisted: preconditionFailure("a broker writes nothing")
+    case .chosen: preconditionFailure("a broker leaves nothing open")
     case .invoke(.storeTwice(let nth)): untilRepeat = nth
-    case .invoke: preconditionFailure("a front starts no work")
+    case .invoke: preconditionFailure("a broker starts no work")
     }
   }
 
   public static func absorb(_ write: NoWrite, into store: inout NoStore) {}
 
-  public static func restart(from store: NoStore, previous: FrontMachine) -> FrontMachine {
-    FrontMachine(previous.channel, in: previous.deployment)
+  public static func restart(from store: NoStore, previous: BrokerMachine) -> BrokerMachine {
+    BrokerMachine(previous.channel, in: previous.deployment)
   }
 
   public static func wiped(_ store: NoStore) -> NoStore { store }
 
   private mutating func receive(
-    _ message: NodeMessage, from sender: MachineID, into out: inout Outbox<FrontMachine>
+    _ message: NodeMessage, from sender: MachineID, into out: inout Outbox<BrokerMachine>
   ) {
     if case .log(let message) = message {
       if let outcome = log.receive(message, from: sender, into: &out) { take(outcome, into: &out) }
@@ -190,13 +190,13 @@ extension FrontMachine: Machine {
     case .stored(let message): parked(message, into: &out)
     case .reply(let reply): complete(reply, into: &out)
     case .request, .deliver, .acknowledged, .leaseOver, .signal, .subscribed:
-      preconditionFailure("a front is no consumer")
+      preconditionFailure("a broker is no consumer")
     case .log:
       break
     }
   }
 
-  private mutating func fire(_ timer: FrontTimer, into out: inout Outbox<FrontMachine>) {
+  private mutating func fire(_ timer: BrokerTimer, into out: inout Outbox<BrokerMachine>) {
     switch timer {
     case .lease(let number): leaseEnded(number, into: &out)
     case .visible(let message): delayEnded(message, into: &out)
@@ -209,10 +209,10 @@ extension FrontMachine: Machine {
 
 // MARK: - Storing
 
-extension FrontMachine {
+extension BrokerMachine {
   /// Stores a message once, whoever sends it how often.
   private mutating func store(
-    _ message: ChannelMessage, for sender: MachineID, into out: inout Outbox<FrontMachine>
+    _ message: ChannelMessage, for sender: MachineID, into out: inout Outbox<BrokerMachine>
   ) {
     if known.contains(message.id) {
       out.send(.stored(message: message.id), to: sender)
@@ -225,7 +225,7 @@ extension FrontMachine {
     }
   }
 
-  private mutating func take(_ outcome: LogClient<Record>.Outcome, into out: inout Outbox<FrontMachine>) {
+  private mutating func take(_ outcome: LogClient<Record>.Outcome, into out: inout Outbox<BrokerMachine>) {
     switch outcome {
     case .entries(let records):
       isReading = false
@@ -242,7 +242,7 @@ extension FrontMachine {
     }
   }
 
-  private mutating func appended(_ record: Record, into out: inout Outbox<FrontMachine>) {
+  private mutating func appended(_ record: Record, into out: inout Outbox<BrokerMachine>) {
     switch record {
     case .message(let message):
       announce(message, into: &out)
@@ -266,7 +266,7 @@ extension FrontMachine {
   }
 
   /// Reads one record of the log again. What is announced twice is counted once by its id.
-  private mutating func replay(_ record: Record, into out: inout Outbox<FrontMachine>) {
+  private mutating func replay(_ record: Record, into out: inout Outbox<BrokerMachine>) {
     switch record {
     case .message(let message):
       // A repeated append left a second copy.
@@ -292,13 +292,13 @@ extension FrontMachine {
     return lanes[found.lane].entries.remove(at: found.entry)
   }
 
-  private mutating func announce(_ message: ChannelMessage, into out: inout Outbox<FrontMachine>) {
+  private mutating func announce(_ message: ChannelMessage, into out: inout Outbox<BrokerMachine>) {
     known.insert(message.id)
     if let effect = message.effect { out.observe(.effect(effect)) }
     out.observe(.stored(trigger(message, consumer: target(of: message))))
   }
 
-  private mutating func enqueue(_ message: ChannelMessage, into out: inout Outbox<FrontMachine>) {
+  private mutating func enqueue(_ message: ChannelMessage, into out: inout Outbox<BrokerMachine>) {
     for lane in enqueue(message) {
       let last = lanes[lane].entries.count - 1
       keep(lanes[lane].entries[last], lane, into: &out)

@@ -1,18 +1,18 @@
 import LabEngine
 
-/// A story as a sequence diagram in Mermaid's language: who takes part in the order of their first lines, an arrow
+/// A trace as a sequence diagram in Mermaid's language: who takes part in the order of their first lines, an arrow
 /// where one caused what another did, a note for everything else.
-struct StoryMermaid {
-  private let events: [StoryEvent]
+struct TraceMermaid {
+  private let events: [TraceEvent]
   private let actors: [String]
-  private let numbers: [StoryEvent.Lane: Int]
+  private let numbers: [TraceEvent.Lane: Int]
   /// Lines that are drawn; a diagram of more cannot be read.
   static let limit = 60
 
-  init(_ events: [StoryEvent]) {
+  init(_ events: [TraceEvent]) {
     self.events = events
     var actors: [String] = []
-    var numbers: [StoryEvent.Lane: Int] = [:]
+    var numbers: [TraceEvent.Lane: Int] = [:]
     for event in events where numbers[event.lane] == nil {
       numbers[event.lane] = actors.count
       actors.append(event.actor)
@@ -26,7 +26,7 @@ struct StoryMermaid {
     var lines = ["sequenceDiagram"]
     lines += actors.enumerated().map { "  participant P\($0.offset) as \(MermaidText.escaped($0.element))" }
     let everybody = "P0" + (actors.count > 1 ? ",P\(actors.count - 1)" : "")
-    for part in StoryPart.shortened(events, to: Self.limit) {
+    for part in TracePart.shortened(events, to: Self.limit) {
       switch part {
       case .line(let position): lines.append("  " + line(events[position]))
       case .again(let count): lines.append("  Note over \(everybody): and again, \(counted(count, "time"))")
@@ -36,7 +36,7 @@ struct StoryMermaid {
     return lines
   }
 
-  private func line(_ event: StoryEvent) -> String {
+  private func line(_ event: TraceEvent) -> String {
     let sign =
       switch event.kind {
       case .fault, .anomaly: "✗ "
@@ -50,5 +50,5 @@ struct StoryMermaid {
     return "\(sender)->>\(receiver): \(words)"
   }
 
-  private func participant(_ lane: StoryEvent.Lane) -> String { "P\(numbers[lane] ?? 0)" }
+  private func participant(_ lane: TraceEvent.Lane) -> String { "P\(numbers[lane] ?? 0)" }
 }

@@ -10,8 +10,8 @@ import Simulation
 ///
 /// Causes are exact, not guessed: what an action sends or arms remembers the line it belongs to, and when that message
 /// arrives or that timer fires, the lines it leads to point back there.
-struct StoryWriter: Sendable {
-  private(set) var lines: [StoryEvent] = []
+struct TraceRecorder: Sendable {
+  private(set) var lines: [TraceEvent] = []
 
   let deployment: Deployment
   private var originOfEnvelope: [EnvelopeID: Int] = [:]
@@ -21,7 +21,7 @@ struct StoryWriter: Sendable {
   private var originsOfWrites: [MachineID: [Int?]] = [:]
   /// How often each effect was applied so far.
   private var applications: [EffectKey: Int] = [:]
-  /// Records announced so far: a front that reads its log again announces them once more.
+  /// Records announced so far: a broker that reads its log again announces them once more.
   private var records: Set<UInt64> = []
 
   private struct TimerKey: Hashable {
@@ -41,7 +41,7 @@ struct StoryWriter: Sendable {
   private var graph: Graph { deployment.graph }
 
   /// The same knowledge and an empty page: what one action would lead to can be read from it.
-  var withoutLines: StoryWriter {
+  var withoutLines: TraceRecorder {
     var writer = self
     writer.lines = []
     return writer
@@ -66,7 +66,7 @@ struct StoryWriter: Sendable {
       let (actor, text, kind) = line(for: interference.deed)
       let cause = interference.envelope.flatMap { originOfEnvelope[$0.id] }
       lines.append(
-        StoryEvent(step: step, time: interference.instant, in: actor, text: text, kind: kind, cause: cause))
+        TraceEvent(step: step, time: interference.instant, in: actor, text: text, kind: kind, cause: cause))
     }
   }
 
@@ -76,16 +76,16 @@ struct StoryWriter: Sendable {
     let cause = cause(of: action, events)
     let first = lines.count
     if case .invoke(let machine, let input) = action, let text = plannedMishap(input) {
-      lines.append(StoryEvent(step: step, time: time, in: lane(machine), text: text, kind: .fault))
+      lines.append(TraceEvent(step: step, time: time, in: lane(machine), text: text, kind: .fault))
     }
     // The cluster only sees one more message: that it is one too many is known here alone.
     if case .duplicate = action, let cause {
       let text = "lets this message through a second time"
-      lines.append(StoryEvent(step: step, time: time, in: .network, text: text, kind: .fault, cause: cause))
+      lines.append(TraceEvent(step: step, time: time, in: .network, text: text, kind: .fault, cause: cause))
     }
     for event in events {
       if let (actor, text, kind) = line(for: event) {
-        var line = StoryEvent(step: step, time: time, in: actor, text: text, kind: kind, cause: cause)
+        var line = TraceEvent(step: step, time: time, in: actor, text: text, kind: kind, cause: cause)
         if case .observed(_, .work(let observation)) = event { line.site = observation.step }
         lines.append(line)
       }
@@ -136,8 +136,8 @@ struct StoryWriter: Sendable {
 
   // MARK: Lines
 
-  typealias Lane = StoryEvent.Lane
-  typealias Line = (actor: Lane, text: String, kind: StoryEvent.Kind)
+  typealias Lane = TraceEvent.Lane
+  typealias Line = (actor: Lane, text: String, kind: TraceEvent.Kind)
 
   private mutating func line(for event: Event<LabMachine>) -> Line? {
     switch event {
@@ -173,7 +173,7 @@ struct StoryWriter: Sendable {
     }
   }
 
-  /// Lost heartbeats and answers of logs are no story; lost work is.
+  /// Lost heartbeats and answers of logs are no trace; lost work is.
   private func lostLine(_ envelope: Envelope<LabMachine>, _ reason: LossReason) -> Line? {
     guard case .node(let message) = envelope.message, let what = description(of: message) else { return nil }
     let route = "\(what) from \(name(envelope.from)) to \(name(envelope.to))"
@@ -320,7 +320,7 @@ struct StoryWriter: Sendable {
     return (doer, what + (effect.isCompensation ? ", as a compensation" : ""), .effect)
   }
 
-  /// A record is its sender's effect, though the channel's front announces it.
+  /// A record is its sender's effect, though the channel's broker announces it.
   private func doing(_ effect: AppliedEffect, _ actor: Lane) -> (Lane, String) {
     switch graph[effect.step].verb {
     case .write: (actor, "writes")

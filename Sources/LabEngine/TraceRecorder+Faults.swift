@@ -6,7 +6,7 @@ import ProgressGraph
 import Simulation
 
 /// The lines for faults that are no event of the cluster: nobody in it notices anything but their consequences.
-extension StoryWriter {
+extension TraceRecorder {
   func line(for deed: Simulator<LabMachine>.Interference.Deed) -> Line {
     switch deed {
     case .delayed(let envelope, let delay):

@@ -4,7 +4,7 @@ public import Primitives
 import ProgressGraph
 
 /// Leases, acknowledgements, and what happens to messages that fail on every delivery.
-extension FrontMachine {
+extension BrokerMachine {
   var consumers: [NodeID] { deployment.consumers[channel.index] }
 
   // MARK: Delivering
@@ -12,7 +12,7 @@ extension FrontMachine {
   /// Hands out everything that is ready, as far as consumers have room.
   ///
   /// - Parameter consumer: the only one for whom anything has changed, where that is known.
-  mutating func serve(_ consumer: NodeID? = nil, into out: inout Outbox<FrontMachine>) {
+  mutating func serve(_ consumer: NodeID? = nil, into out: inout Outbox<BrokerMachine>) {
     guard !isReading else { return }
     for lane in lanes(of: consumer) {
       if channel == deployment.engine {
@@ -28,7 +28,7 @@ extension FrontMachine {
   }
 
   /// In order: only the oldest is ever out, for a stream job the oldest that it has not processed.
-  private mutating func deliverNext(_ lane: Int, into out: inout Outbox<FrontMachine>) {
+  private mutating func deliverNext(_ lane: Int, into out: inout Outbox<BrokerMachine>) {
     guard let group = lanes[lane].group, isStream(group) else { return deliverIfReady(lane, 0, into: &out) }
     let next = lanes[lane].entries.firstIndex { entry in
       switch entry.state {
@@ -41,14 +41,14 @@ extension FrontMachine {
 
   /// Message groups: of each key only the oldest is ever out, whether it is in flight, waits for its redelivery or is
   /// on its way to the dead letters. Messages without a key are one group.
-  private mutating func deliverHeads(_ lane: Int, into out: inout Outbox<FrontMachine>) {
+  private mutating func deliverHeads(_ lane: Int, into out: inout Outbox<BrokerMachine>) {
     var begun: Set<UInt64?> = []
     for entry in lanes[lane].entries.indices where begun.insert(lanes[lane].entries[entry].message.key).inserted {
       deliverIfReady(lane, entry, into: &out)
     }
   }
 
-  private mutating func deliverIfReady(_ lane: Int, _ entry: Int, into out: inout Outbox<FrontMachine>) {
+  private mutating func deliverIfReady(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
     guard entry < lanes[lane].entries.count, lanes[lane].entries[entry].state == .ready,
       let consumer = consumerWithRoom(for: lane)
     else { return }
@@ -90,7 +90,7 @@ extension FrontMachine {
 
   // MARK: What becomes of a lease
 
-  mutating func acknowledge(_ lease: UInt64, for sender: MachineID, into out: inout Outbox<FrontMachine>) {
+  mutating func acknowledge(_ lease: UInt64, for sender: MachineID, into out: inout Outbox<BrokerMachine>) {
     let holder = NodeID(raw: sender.raw)
     if commitProcessed(lease, of: holder, into: &out) { return }
     guard let (lane, entry) = leased(lease, by: holder),
@@ -106,7 +106,7 @@ extension FrontMachine {
   }
 
   /// An acknowledgement that comes again, or after its lease. Who has begun its work waits for no answer.
-  private func answerLate(_ lease: UInt64, for sender: MachineID, into out: inout Outbox<FrontMachine>) {
+  private func answerLate(_ lease: UInt64, for sender: MachineID, into out: inout Outbox<BrokerMachine>) {
     if acknowledgedLeases.contains(lease) {
       out.send(.acknowledged(channel: channel, lease: lease), to: sender)
     } else if deployment.graph[NodeID(raw: sender.raw)].acknowledgement == .before, !isAcknowledging(lease) {
@@ -120,7 +120,7 @@ extension FrontMachine {
     } != nil
   }
 
-  mutating func acknowledged(_ message: UInt64, by consumer: NodeID, into out: inout Outbox<FrontMachine>) {
+  mutating func acknowledged(_ message: UInt64, by consumer: NodeID, into out: inout Outbox<BrokerMachine>) {
     let found = entry(of: consumer) { entry in
       guard case .acknowledging(_, consumer) = entry.state else { return false }
       return entry.message.id == message
@@ -137,7 +137,7 @@ extension FrontMachine {
   }
 
   /// The consumer has given up on this delivery; the message waits for its lease to end.
-  mutating func release(_ lease: UInt64, wasRefused: Bool, into out: inout Outbox<FrontMachine>) {
+  mutating func release(_ lease: UInt64, wasRefused: Bool, into out: inout Outbox<BrokerMachine>) {
     guard let (lane, entry) = leased(lease),
       case .leased(_, let consumer, true) = lanes[lane].entries[entry].state
     else { return }
@@ -148,7 +148,7 @@ extension FrontMachine {
     serve(into: &out)
   }
 
-  mutating func leaseEnded(_ lease: UInt64, into out: inout Outbox<FrontMachine>) {
+  mutating func leaseEnded(_ lease: UInt64, into out: inout Outbox<BrokerMachine>) {
     guard let (lane, entry) = leased(lease),
       case .leased(_, let consumer, let isHeld) = lanes[lane].entries[entry].state
     else { return }
@@ -162,7 +162,7 @@ extension FrontMachine {
 
   /// A delivery came to nothing: the record is handed out again, or given up.
   mutating func takeBack(
-    _ lane: Int, _ entry: Int, from consumer: NodeID, into out: inout Outbox<FrontMachine>
+    _ lane: Int, _ entry: Int, from consumer: NodeID, into out: inout Outbox<BrokerMachine>
   ) {
     switch policy(for: consumer) {
     case .park where lanes[lane].entries[entry].deliveries >= maxDeliveries:
@@ -176,7 +176,7 @@ extension FrontMachine {
   }
 
   /// A consumer that crashed holds nothing any more; its leases run on.
-  mutating func consumerRestarted(_ consumer: NodeID, _ session: UInt64, into out: inout Outbox<FrontMachine>) {
+  mutating func consumerRestarted(_ consumer: NodeID, _ session: UInt64, into out: inout Outbox<BrokerMachine>) {
     if channel == deployment.engine { return targetRestarted(consumer, into: &out) }
     guard let position = consumers.firstIndex(of: consumer) else { return }
     if isStream(consumer) { return begin(session, of: consumer, into: &out) }
@@ -211,7 +211,7 @@ extension FrontMachine {
 
   /// Puts a record on the dead-letter queue, and again, ever later, until that confirms it.
   private mutating func park(
-    _ lane: Int, _ entry: Int, by consumer: NodeID, repeats: Int, into out: inout Outbox<FrontMachine>
+    _ lane: Int, _ entry: Int, by consumer: NodeID, repeats: Int, into out: inout Outbox<BrokerMachine>
   ) {
     lanes[lane].entries[entry].state = .parking(consumer: consumer, repeats: repeats)
     guard let dead = deployment.graph[channel].deadLetters else { return }
@@ -219,16 +219,16 @@ extension FrontMachine {
     parked.id = parkedID(of: parked, by: consumer)
     parked.channel = dead
     parked.effect = nil
-    out.send(.put(parked), to: deployment.front(of: dead))
+    out.send(.put(parked), to: deployment.broker(of: dead))
     out.arm(.parking(parked.id), after: .exactly(NodeMachine.pause(after: repeats)))
   }
 
-  mutating func parkAgain(_ parkedID: UInt64, into out: inout Outbox<FrontMachine>) {
+  mutating func parkAgain(_ parkedID: UInt64, into out: inout Outbox<BrokerMachine>) {
     guard let (lane, entry, consumer, repeats) = parking(parkedID) else { return }
     park(lane, entry, by: consumer, repeats: min(repeats + 1, NodeMachine.mostRepeats), into: &out)
   }
 
-  mutating func parked(_ parkedID: UInt64, into out: inout Outbox<FrontMachine>) {
+  mutating func parked(_ parkedID: UInt64, into out: inout Outbox<BrokerMachine>) {
     guard let (lane, entry, consumer, _) = parking(parkedID) else { return }
     out.disarm(.parking(parkedID))
     retire(lane, entry, by: consumer, as: .parked, into: &out)
@@ -253,14 +253,14 @@ extension FrontMachine {
   }
 
   mutating func retire(
-    _ lane: Int, _ entry: Int, by consumer: NodeID, as retirement: Retirement, into out: inout Outbox<FrontMachine>
+    _ lane: Int, _ entry: Int, by consumer: NodeID, as retirement: Retirement, into out: inout Outbox<BrokerMachine>
   ) {
     lanes[lane].entries[entry].state = .retiring(consumer: consumer, as: retirement)
     log.append(
       .retired(message: lanes[lane].entries[entry].message.id, consumer: consumer, as: retirement), into: &out)
   }
 
-  mutating func retired(_ message: UInt64, by consumer: NodeID, into out: inout Outbox<FrontMachine>) {
+  mutating func retired(_ message: UInt64, by consumer: NodeID, into out: inout Outbox<BrokerMachine>) {
     let found = entry(of: consumer) { entry in
       guard case .retiring(consumer, _) = entry.state else { return false }
       return entry.message.id == message
@@ -270,7 +270,7 @@ extension FrontMachine {
     announce(retirement, of: trigger, into: &out)
   }
 
-  func announce(_ retirement: Retirement, of trigger: StoredTrigger, into out: inout Outbox<FrontMachine>) {
+  func announce(_ retirement: Retirement, of trigger: StoredTrigger, into out: inout Outbox<BrokerMachine>) {
     switch retirement {
     case .parked: out.observe(.parked(trigger))
     case .dropped: out.observe(.dropped(trigger))
@@ -323,7 +323,7 @@ extension LaneEntry: Fingerprintable {
   }
 }
 
-extension FrontTimer: Fingerprintable {
+extension BrokerTimer: Fingerprintable {
   public func feed(into fingerprinter: inout Fingerprinter) {
     switch self {
     case .lease(let number):

@@ -4,17 +4,17 @@ import Testing
 
 @testable import Reporting
 
-/// Method: a hand-built story is rendered in both glyph sets and compared with the page a reader should see.
-@Suite struct StoryTextTests {
-  private func render(_ story: [StoryEvent], _ style: TextStyle, indent: Int = 0) -> String {
+/// Method: a hand-built trace is rendered in both glyph sets and compared with the page a reader should see.
+@Suite struct TraceTextTests {
+  private func render(_ trace: [TraceEvent], _ style: TextStyle, indent: Int = 0) -> String {
     var text = StyledText(style: style)
-    StoryText(story, indent: indent).write(to: &text)
+    TraceText(trace, indent: indent).write(to: &text)
     return text.text
   }
 
   @Test func causesAreIndentedOrArrowed() {
     #expect(
-      render(Sample.story, .plain) == """
+      render(Sample.trace, .plain) == """
         step     time    who  what
            1   0.000s    web  starts order-1
                          web    calls shop
@@ -29,7 +29,7 @@ import Testing
   }
 
   @Test func withoutUnicodeEverythingIsASCIIAndWraps() {
-    let text = render(Sample.story, TextStyle(isColoured: false, glyphs: .ascii, width: 60), indent: 2)
+    let text = render(Sample.trace, TextStyle(isColoured: false, glyphs: .ascii, width: 60), indent: 2)
     #expect(text.utf8.allSatisfy { $0 < 0x80 })
     #expect(
       text.hasSuffix(
@@ -44,24 +44,24 @@ import Testing
   }
 
   @Test func colourIsOnlyAdded() {
-    let coloured = render(Sample.story, TextStyle(isColoured: true, glyphs: .unicode, width: 100))
+    let coloured = render(Sample.trace, TextStyle(isColoured: true, glyphs: .unicode, width: 100))
     #expect(coloured.contains("\u{1B}["))
-    #expect(coloured.replacing(/\u{1B}\[[0-9;]*m/, with: "") == render(Sample.story, .plain))
+    #expect(coloured.replacing(/\u{1B}\[[0-9;]*m/, with: "") == render(Sample.trace, .plain))
   }
 
-  @Test func aStoryCannotActOnTheTerminal() {
-    let story = [Sample.event(1, 0, "we\u{1B}[2Jb", "says \u{202E}gnp.exe\u{7}\u{9B}31m")]
-    let text = render(story, TextStyle(isColoured: false, glyphs: .unicode, width: 100))
+  @Test func aTraceCannotActOnTheTerminal() {
+    let trace = [Sample.event(1, 0, "we\u{1B}[2Jb", "says \u{202E}gnp.exe\u{7}\u{9B}31m")]
+    let text = render(trace, TextStyle(isColoured: false, glyphs: .unicode, width: 100))
     for scalar in text.unicodeScalars where scalar != "\n" {
       #expect(scalar.value >= 0x20 && !(0x7F...0x9F).contains(scalar.value) && scalar != "\u{202E}")
     }
   }
 
-  @Test func theMiddleOfALongStoryIsLeftOut() {
+  @Test func theMiddleOfALongTraceIsLeftOut() {
     let words = (0..<1_000).map { number in String(repeating: "a", count: number % 31) + String(number % 7 == 0) }
-    let story = (1...1_000).map { Sample.event($0, 0, "web", words[$0 - 1], .timer, cause: $0 > 1 ? $0 - 2 : nil) }
+    let trace = (1...1_000).map { Sample.event($0, 0, "web", words[$0 - 1], .timer, cause: $0 > 1 ? $0 - 2 : nil) }
     var text = StyledText(style: .plain)
-    StoryText(story, limit: 80).write(to: &text)
+    TraceText(trace, limit: 80).write(to: &text)
     let lines = text.text.split(separator: "\n")
     #expect(lines.count == 1 + 60 + 1 + 20)
     #expect(lines[61].hasSuffix("⋮ 920 lines left out"))
@@ -71,23 +71,23 @@ import Testing
 
   /// Method: rounds of three lines that differ in their numbers alone, between lines of other kinds.
   @Test func whatRepeatsIsToldThreeTimes() {
-    var story = [Sample.event(1, 0, "web", "calls shop")]
+    var trace = [Sample.event(1, 0, "web", "calls shop")]
     for round in 1...40 {
-      story.append(Sample.event(3 * round, 0, "jobs", "delivers web-1 to shop, delivery \(round)"))
-      story.append(Sample.event(3 * round + 1, 0, "shop", "does charge for web-1: \(round)th time", .anomaly))
-      story.append(Sample.event(3 * round + 2, 0, "shop", "fails at ship", .failure))
+      trace.append(Sample.event(3 * round, 0, "jobs", "delivers web-1 to shop, delivery \(round)"))
+      trace.append(Sample.event(3 * round + 1, 0, "shop", "does charge for web-1: \(round)th time", .anomaly))
+      trace.append(Sample.event(3 * round + 2, 0, "shop", "fails at ship", .failure))
     }
-    story.append(Sample.event(200, 0, "jobs", "parks web-1", .anomaly))
+    trace.append(Sample.event(200, 0, "jobs", "parks web-1", .anomaly))
     var text = StyledText(style: .plain)
-    StoryText(story, limit: 80).write(to: &text)
+    TraceText(trace, limit: 80).write(to: &text)
     let lines = text.text.split(separator: "\n")
     #expect(lines.count == 1 + 1 + 3 * 3 + 1 + 1)
     #expect(lines[11].hasSuffix("⋮ the same 37 more times"))
     #expect(lines[12].hasSuffix("parks web-1"))
-    // The whole story is told where no limit is asked for, and three rounds are no repetition.
-    #expect(render(story, .plain).split(separator: "\n").count == 1 + story.count)
+    // The whole trace is told where no limit is asked for, and three rounds are no repetition.
+    #expect(render(trace, .plain).split(separator: "\n").count == 1 + trace.count)
     var short = StyledText(style: .plain)
-    StoryText(Array(story.prefix(10)), limit: 80).write(to: &short)
+    TraceText(Array(trace.prefix(10)), limit: 80).write(to: &short)
     #expect(!short.text.contains("more time"))
   }
 
@@ -99,22 +99,24 @@ import Testing
     #expect(clipped("short") == "short")
   }
 
-  @Test func anEmptyStoryPrintsNothing() {
+  @Test func anEmptyTracePrintsNothing() {
     #expect(render([], .plain) == "")
   }
 
-  @Test(arguments: [
-    (0, "0.000s"), (1_999, "0.001s"), (59_999_000, "59.999s"), (3_599_999_999, "3599.999s"),
-    (3_600_000_000, "1h00m00.000s"), (86_461_234_000, "24h01m01.234s"),
-  ] as [(Int64, String)])
+  @Test(
+    arguments: [
+      (0, "0.000s"), (1_999, "0.001s"), (59_999_000, "59.999s"), (3_599_999_999, "3599.999s"),
+      (3_600_000_000, "1h00m00.000s"), (86_461_234_000, "24h01m01.234s"),
+    ] as [(Int64, String)])
   func instantsAreReadable(_ microseconds: Int64, _ expected: String) {
     #expect(clock(SimInstant(microseconds: microseconds)) == expected)
   }
 
-  @Test(arguments: [
-    (850_000, "850ms"), (29_989_000, "29.989s"), (125_000_000, "2m 5s"), (10_800_000_000, "3h 0m"),
-    (93_600_000_000, "1d 2h"),
-  ] as [(Int64, String)])
+  @Test(
+    arguments: [
+      (850_000, "850ms"), (29_989_000, "29.989s"), (125_000_000, "2m 5s"), (10_800_000_000, "3h 0m"),
+      (93_600_000_000, "1d 2h"),
+    ] as [(Int64, String)])
   func lengthsAreReadable(_ microseconds: Int64, _ expected: String) {
     #expect(length(SimDuration(microseconds: microseconds)) == expected)
   }

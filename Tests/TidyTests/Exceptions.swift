@@ -8,7 +8,7 @@ struct TidyException: Sendable {
 
   static let all: [TidyException] = [
     TidyException(
-      rule: "no-default-over-cases", path: "Sources/Reporting/TextMetrics.swift", count: 1,
+      rule: "no-default-over-cases", path: "Sources/Reporting/Markup/TextMetrics.swift", count: 1,
       because: "the general categories are the standard library's: thirty cases, of which three matter"),
     TidyException(
       rule: "no-unsafe-sharing", path: "Sources/ClusterModel/SlotTable.swift", count: 1,

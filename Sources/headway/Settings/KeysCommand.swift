@@ -35,14 +35,16 @@ struct KeysCommand: ParsableCommand {
     var files = TakenFiles()
     let delivery = try Delivery(to: output, sparing: &files)
     let keys = try ConfigFiles.current.settings().keyMap().get()
-    let lines = keys.bindings.map { binding in
-      KeyLine(action: binding.action.word, keys: binding.keys.map(\.name), name: binding.name, help: binding.help)
-    } + FaultWay.allCases.map { way in
-      let key = keys.faultKeys[way]?.name
-      return KeyLine(
-        action: Keyed.fault(way).word, keys: key.map { [$0] } ?? [], name: way.words,
-        help: "In the menu of faults: \(way.words)")
-    }
+    let lines =
+      keys.bindings.map { binding in
+        KeyLine(action: binding.action.word, keys: binding.keys.map(\.name), name: binding.name, help: binding.help)
+      }
+      + FaultWay.allCases.map { way in
+        let key = keys.faultKeys[way]?.name
+        return KeyLine(
+          action: Keyed.fault(way).word, keys: key.map { [$0] } ?? [], name: way.words,
+          help: "In the menu of faults: \(way.words)")
+      }
     switch format {
     case .text: try delivery.deliver(KeyTable.text(lines))
     case .markdown: try delivery.deliver(KeyTable.markdown(lines))

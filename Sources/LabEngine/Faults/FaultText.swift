@@ -96,7 +96,8 @@ struct FaultText {
     let step = graph[id]
     let node = graph[graph[step.handler].node]
     // Most nodes have one handler, and a large graph has tens of thousands of steps to ask about.
-    let isAmbiguous = node.handlers.count > 1
+    let isAmbiguous =
+      node.handlers.count > 1
       && graph.steps.contains { other in
         other.label == step.label && other.handler != step.handler && node.handlers.contains(other.handler)
       }

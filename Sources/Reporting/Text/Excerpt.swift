@@ -56,7 +56,8 @@ struct Excerpt {
 
   /// All marks in the order of the file. Marks of one line stand below one another, the line above them once.
   private func writeMarks(at span: SourceSpan, gutter: Int, to text: inout StyledText) {
-    let marks = [Mark(span: span, sign: "^", ink: headline.ink, message: "")]
+    let marks =
+      [Mark(span: span, sign: "^", ink: headline.ink, message: "")]
       + related.map { Mark(span: $0.span, sign: "-", ink: .accent, message: $0.message) }
     let ordered = marks.enumerated().sorted {
       ($0.element.span.line, $0.offset) < ($1.element.span.line, $1.offset)

@@ -90,7 +90,7 @@ struct SearchCoverage: Equatable, Codable, Sendable {
 extension SearchCoverage.Kind {
   init(of fault: Fault) {
     switch fault.kind {
-    case .crash(.node, _, _), .crash(.broker, _, _): self = .crash
+    case .crash(.node, _, _), .crash(.channel, _, _): self = .crash
     case .crash(.logReplica, _, _), .crash(.journalReplica, _, _): self = .replicaCrash
     case .pause: self = .pause
     // A search tries neither of the two that only slow a node down.

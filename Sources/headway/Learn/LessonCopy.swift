@@ -32,8 +32,9 @@ struct LessonCopy: Sendable {
     case .search:
       try play.carryOut(.bench, in: &practice, crew: crew, pace: pace)
       let text = practice.bench.map { BenchText.bytes(of: BenchOutcome($0), style: style) } ?? []
-      news = .searched(String(decoding: text, as: UTF8.self).split(separator: "\n", omittingEmptySubsequences: false)
-        .map(String.init))
+      news = .searched(
+        String(decoding: text, as: UTF8.self).split(separator: "\n", omittingEmptySubsequences: false)
+          .map(String.init))
     case .hint, .answer: preconditionFailure("this is done at once")
     }
   }

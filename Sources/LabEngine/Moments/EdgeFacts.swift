@@ -1,6 +1,6 @@
 import GraphFile
-public import ProgressGraph
 import Primitives
+public import ProgressGraph
 
 /// What a design says of one of its edges, as the inspector lists it: how long somebody waits there, how often it is
 /// tried again, who is given what how many times.

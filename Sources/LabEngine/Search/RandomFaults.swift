@@ -83,7 +83,8 @@ struct RandomSearch {
     if !run.isComplete { tally.isComplete = false }
     guard !run.isStopped else { return tally }
     tally.note(state: run.stateHash)
-    tally.coverage.take(run.judge, struckBy: zip(faults, run.simulator.struck).filter(\.1).map(\.0))
+    let injector = run.simulator.injector
+    tally.coverage.take(run.judge, struckBy: (0..<injector.count).filter(injector.hasInjected).map { faults[$0] })
     // Behind everything systematic, in the order of the seeds.
     let ranks = faults.indices.map {
       FaultMenu.Rank(.poison, 1 << 15 + $0, nth: Int(truncatingIfNeeded: seed &- firstSeed))

@@ -9,19 +9,13 @@ enum CourseText {
       let number = lesson.number.map(String.init) ?? "-"
       let title = "\(number.count < 2 ? " " : "")\(number)  \(lesson.title)"
       let space = String(repeating: " ", count: max(1, names + 5 - title.count))
-      return "\(title)\(space)\(standing(of: lesson, records).padded(to: 10))\(lesson.summary)"
+      let standing = Standing(in: lesson, records)
+      return "\(title)\(space)\((standing == .new ? "" : standing.text).padded(to: 10))\(lesson.summary)"
     }
     let next = lessons.first { lesson in records.first { $0.id == lesson.id }?.isDone != true }
     lines.append("")
     lines.append(next.map { "headway learn \($0.number.map(String.init) ?? $0.id)" } ?? "You have done them all.")
     return Array((lines.joined(separator: "\n") + "\n").utf8)
-  }
-
-  /// `done`, `2/4`, or nothing for one that nobody began.
-  static func standing(of lesson: Lesson, _ records: [LessonRecord]) -> String {
-    guard let record = records.first(where: { $0.id == lesson.id }) else { return "" }
-    if record.isDone { return "done" }
-    return LessonPlay(lesson, record).map { "\($0.position + 1)/\(lesson.steps.count)" } ?? ""
   }
 
   static func json(_ lessons: [Lesson], _ records: [LessonRecord]) -> [UInt8] {

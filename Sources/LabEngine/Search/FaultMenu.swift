@@ -252,4 +252,3 @@ struct FaultMenu: Sendable {
 private func sayable(_ length: SimDuration) -> SimDuration {
   .milliseconds(length.microseconds / 1_000 + (length.microseconds % 1_000 == 0 ? 0 : 1))
 }
-

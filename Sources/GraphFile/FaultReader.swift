@@ -153,7 +153,7 @@ struct FaultReader {
   private func node(_ target: FaultTarget) -> NodeID? {
     switch target {
     case .node(let id), .journalReplica(let id, _): id
-    case .logReplica, .broker: nil
+    case .logReplica, .channel: nil
     }
   }
 
@@ -199,7 +199,7 @@ struct FaultReader {
     // `front` is the word of 0.1.0.
     if parts.count == 2, parts[1] == "broker" || parts[1] == "front" {
       guard let id = channel(item, parts[0], &findings) else { return nil }
-      return .broker(id)
+      return .channel(id)
     }
     guard parts.count == 3, let number = Int(parts[2]), parts[1] == "log" || parts[1] == "journal" else {
       findings.error(
@@ -238,18 +238,10 @@ struct FaultReader {
 
   // MARK: Links
 
-  private func end(_ name: String, _ item: Item, _ findings: inout Findings) -> FaultEnd? {
+  private func end(_ name: String, _ item: Item, _ findings: inout Findings) -> FaultTarget? {
     if let id = nodes[name] { return .node(id) }
     if let id = channels[name] { return .channel(id) }
-    if name.contains("/") {
-      switch target(item, named: name, &findings) {
-      case .logReplica(let id, let number): return .logReplica(id, number)
-      case .journalReplica(let id, let number): return .journalReplica(id, number)
-      case .broker(let id): return .channel(id)
-      case .node(let id): return .node(id)
-      case nil: return nil
-      }
-    }
+    if name.contains("/") { return target(item, named: name, &findings) }
     findings.unknown(
       .unknownNode, at: item, "no node or channel is named `\(shortened(name))`", word: name,
       candidates: graph.nodes.map(\.name) + graph.channels.map(\.name))

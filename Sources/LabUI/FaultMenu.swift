@@ -27,6 +27,7 @@ struct FaultMenuBuilder {
   private var lines: [(way: FaultWay?, item: Menu.Item)] = []
   var items: [Menu.Item] { lines.map(\.item) }
   var graph: Graph { state.graph }
+  var texts: FaultText { FaultText(graph: graph) }
   /// The point as a graph file writes it.
   var at: String { "at: \(faultTimeText(state.moment.time))" }
 
@@ -96,7 +97,7 @@ struct FaultMenuBuilder {
   mutating func addPartition(_ left: Edge.End, _ right: Edge.End) {
     add(
       .partition, "partition from \(state.name(of: right)) for 10s",
-      "{partition: [\(state.name(of: left)), \(state.name(of: right))], \(at), for: 10s}",
+      "{partition: [\(written(left)), \(written(right))], \(at), for: 10s}",
       .partition(end(left), end(right), oneWay: false, for: .seconds(10)))
   }
 
@@ -111,12 +112,14 @@ struct FaultMenuBuilder {
     return found
   }
 
-  func end(_ place: Edge.End) -> FaultEnd {
+  func end(_ place: Edge.End) -> FaultTarget {
     switch place {
     case .node(let node): .node(node)
     case .channel(let channel): .channel(channel)
     }
   }
+
+  func written(_ place: Edge.End) -> String { texts.end(end(place)) }
 
   func text(of word: String, on link: String) -> String {
     word == "delay" ? "{delay: \(link), by: 5s, nth: 1}" : "{\(word): \(link), nth: 1}"

@@ -51,7 +51,7 @@ extension FaultMenuBuilder {
     let gone = state.moment.channels[channel.index].health == .crashed ? "\(name) has crashed already" : nil
     add(
       .crash, "crash \(machine), back after 1s", "{crash: \(name)/broker, \(at)}",
-      .crash(.broker(channel), restart: .seconds(1), disk: .keep), refusal: gone)
+      .crash(.channel(channel), restart: .seconds(1), disk: .keep), refusal: gone)
     addRestart(of: "\(name)/broker", isDown: gone != nil)
     addPartitions(of: .channel(channel))
     addHealing(of: [.channel(channel)], called: name)
@@ -64,7 +64,7 @@ extension FaultMenuBuilder {
     refuse([.unsynced], because: "\(machine) has no disk; replicas of logs can fail to sync")
     add(
       .pause, "pause \(machine) for 5s", "{pause: \(name)/broker, \(at), for: 5s}",
-      .pause(.broker(channel), for: .seconds(5)), refusal: gone)
+      .pause(.channel(channel), for: .seconds(5)), refusal: gone)
     if let log = graph[channel].log {
       addReplicas(log.layout, called: "\(name)/log") { .logReplica(channel, $0) }
     }
@@ -76,7 +76,7 @@ extension FaultMenuBuilder {
     let ends = edge.hops.flatMap { [$0.from, $0.to] }.map(state.name)
     refuse([.crash, .restart, .slow, .clock, .unsynced], because: "an edge is no machine; select \(ends[0])")
     for hop in edge.hops {
-      let (from, to) = (state.name(of: hop.from), state.name(of: hop.to))
+      let (from, to) = (written(hop.from), written(hop.to))
       add(
         .partition, "partition \(from) from \(to) for 10s", "{partition: [\(from), \(to)], \(at), for: 10s}",
         .partition(end(hop.from), end(hop.to), oneWay: false, for: .seconds(10)))
@@ -90,14 +90,14 @@ extension FaultMenuBuilder {
         [$0.from, $0.to] == [hop.from, hop.to] || [$0.to, $0.from] == [hop.from, hop.to]
       }
     }
-    let link = (cut ?? edge.hops.first).map { "\(machine($0.from)) -> \(machine($0.to))" } ?? ""
+    let link = (cut ?? edge.hops.first).map { "\(texts.name(end($0.from))) -> \(texts.name(end($0.to)))" } ?? ""
     add(
       .heal, "heal it", detail: "heal \(link), both ways", .heal(link),
       refusal: cut == nil ? "nothing is lost here" : nil)
     for (way, word, fault) in Self.messageWays {
       // What comes out of a channel is what its consumer sees.
       for hop in edge.hops.reversed() {
-        let (from, to) = (state.name(of: hop.from), state.name(of: hop.to))
+        let (from, to) = (written(hop.from), written(hop.to))
         add(
           way, "\(word) the next message to \(to)", text(of: word, on: "\(from) -> \(to)"),
           .message(fault, .link(from: end(hop.from), to: end(hop.to))))
@@ -129,7 +129,7 @@ extension FaultMenuBuilder {
     guard log.targets.indices.contains(row), let target = log.targets[row] else {
       return refuse(FaultWay.everywhere, because: "this log is an ideal one, which never fails")
     }
-    let name = machineName(target)
+    let name = texts.name(target)
     let gone = picture.isUp ? nil : "\(picture.name) is down already"
     add(
       .crash, "crash, back after 1s", "{crash: \(name), \(at)}", .crash(target, restart: .seconds(1), disk: .keep),
@@ -137,12 +137,11 @@ extension FaultMenuBuilder {
     addRestart(of: name, isDown: !picture.isUp)
     let others = log.targets.indices.filter { log.targets[$0] != target }
     for other in others {
-      guard let end = log.targets[other].flatMap(end), let own = self.end(target), let there = log.targets[other]
-      else { continue }
+      guard let there = log.targets[other] else { continue }
       add(
         .partition, "partition from \(log.picture.rows[other].name) for 10s",
-        "{partition: [\(name), \(machineName(there))], \(at), for: 10s}",
-        .partition(own, end, oneWay: false, for: .seconds(10)))
+        "{partition: [\(name), \(texts.name(there))], \(at), for: 10s}",
+        .partition(target, there, oneWay: false, for: .seconds(10)))
     }
     add(
       .heal, "heal all that is broken here", detail: "heal \(name)", .heal(name),
@@ -180,7 +179,7 @@ extension FaultMenuBuilder {
     }
     for (way, word, fault) in Self.messageWays {
       for target in targets {
-        let link = "\(state.name(of: place)) -> \(state.name(of: target))"
+        let link = "\(written(place)) -> \(written(target))"
         add(
           way, "\(word) the next message to \(state.name(of: target))", text(of: word, on: link),
           .message(fault, .link(from: end(place), to: end(target))))
@@ -204,34 +203,6 @@ extension FaultMenuBuilder {
       add(
         nil, "crash \(layout.name(at: replica - 1)) of \(name)", "{crash: \(name)/\(replica), \(at)}",
         .crash(target(replica), restart: .seconds(1), disk: .keep))
-    }
-  }
-
-  // MARK: Names
-
-  /// As faults name what runs at a place.
-  private func machine(_ place: Edge.End) -> String {
-    switch place {
-    case .node: state.name(of: place)
-    case .channel: "\(state.name(of: place))/broker"
-    }
-  }
-
-  private func machineName(_ target: FaultTarget) -> String {
-    switch target {
-    case .node(let node): graph[node].name
-    case .broker(let channel): "\(graph[channel].name)/broker"
-    case .logReplica(let channel, let number): "\(graph[channel].name)/log/\(number)"
-    case .journalReplica(let node, let number): "\(graph[node].name)/journal/\(number)"
-    }
-  }
-
-  private func end(_ target: FaultTarget) -> FaultEnd? {
-    switch target {
-    case .node(let node): .node(node)
-    case .broker(let channel): .channel(channel)
-    case .logReplica(let channel, let number): .logReplica(channel, number)
-    case .journalReplica(let node, let number): .journalReplica(node, number)
     }
   }
 }

@@ -64,7 +64,7 @@ public enum FaultKind: Hashable, Sendable {
   case slow(NodeID, by: SimDuration, for: SimDuration)
   /// The first trigger to reach this step fails there on every attempt. Never heals.
   case poison(StepID)
-  case partition(FaultEnd, FaultEnd, oneWay: Bool, for: SimDuration)
+  case partition(FaultTarget, FaultTarget, oneWay: Bool, for: SimDuration)
   case message(MessageFault, FaultLink)
   case skew(NodeID, by: SimDuration, for: SimDuration)
 }
@@ -81,7 +81,7 @@ public enum MessageFault: Hashable, Sendable {
   case delay(by: SimDuration)
 }
 
-/// What can crash or pause.
+/// What can crash or pause, and an end of a link.
 public enum FaultTarget: Hashable, Sendable {
   case node(NodeID)
   /// A replica, from 1, of the log under a channel.
@@ -89,22 +89,12 @@ public enum FaultTarget: Hashable, Sendable {
   /// A replica, from 1, of a node's journal.
   case journalReplica(NodeID, Int)
   /// The broker in front of a channel's log: soft state only.
-  case broker(ChannelID)
-}
-
-/// An end of a link.
-public enum FaultEnd: Hashable, Sendable {
-  case node(NodeID)
   case channel(ChannelID)
-  /// A replica, from 1, of the log under a channel.
-  case logReplica(ChannelID, Int)
-  /// A replica, from 1, of a node's journal.
-  case journalReplica(NodeID, Int)
 }
 
 /// Where a message fault strikes.
 public enum FaultLink: Hashable, Sendable {
-  case link(from: FaultEnd, to: FaultEnd)
+  case link(from: FaultTarget, to: FaultTarget)
   case channel(ChannelID)
 }
 

@@ -188,7 +188,7 @@ import Testing
     let journal = try fault("{crash: pay/journal/3, at: 0s}")
     #expect(journal.kind == .crash(.journalReplica(pay, 3), restart: second, disk: .keep))
     let broker = try fault("{crash: q/broker, before: charge/log, restart: 5s}")
-    #expect(broker.kind == .crash(.broker(ChannelID(0)), restart: .seconds(5), disk: .keep))
+    #expect(broker.kind == .crash(.channel(ChannelID(0)), restart: .seconds(5), disk: .keep))
     let split = try fault("{partition: [pay, web], for: 1m, at: 1s}")
     #expect(split.kind == .partition(.node(pay), .node(web), oneWay: false, for: .seconds(60)))
     let oneWay = try fault("{partition: web -> pay, at: 1s}")

@@ -169,7 +169,7 @@ import Testing
           switch placement.owner {
           case .channel(let channel): .logReplica(channel, number + 1)
           case .journal(let node): .journalReplica(node, number + 1)
-          case .table(let channel): .broker(channel)
+          case .table(let channel): .channel(channel)
           }
         for disk in [DiskFate.keep, .loseUnsynced] {
           let isTried = faults.contains { $0.kind == .crash(target, restart: .seconds(1), disk: disk) }

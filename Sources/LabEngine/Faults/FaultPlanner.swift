@@ -48,7 +48,7 @@ struct FaultPlanner {
   func machine(of target: FaultTarget) -> MachineID? {
     switch target {
     case .node(let node): return deployment.machine(of: node)
-    case .broker(let channel): return deployment.brokers[channel.index]
+    case .channel(let channel): return deployment.brokers[channel.index]
     case .logReplica(let channel, let number): return replica(number, of: .channel(channel))
     case .journalReplica(let node, let number): return replica(number, of: .journal(node))
     }
@@ -82,7 +82,7 @@ struct FaultPlanner {
   }
 
   private func partition(
-    _ left: FaultEnd, _ right: FaultEnd, isOneWay: Bool, _ length: SimDuration, _ fault: Fault
+    _ left: FaultTarget, _ right: FaultTarget, isOneWay: Bool, _ length: SimDuration, _ fault: Fault
   ) -> PlannedFault<LabMachine>? {
     guard let left = machine(of: left), let right = machine(of: right) else { return nil }
     var strikes: [PlannedFault<LabMachine>.Strike] = [.init(.act(.sever(from: left, to: right)))]
@@ -90,15 +90,6 @@ struct FaultPlanner {
     strikes.append(.init(after: length, .act(.heal(from: left, to: right))))
     if !isOneWay { strikes.append(.init(after: length, .act(.heal(from: right, to: left)))) }
     return PlannedFault(trigger(of: fault), strikes)
-  }
-
-  private func machine(of end: FaultEnd) -> MachineID? {
-    switch end {
-    case .node(let node): deployment.machine(of: node)
-    case .channel(let channel): deployment.brokers[channel.index]
-    case .logReplica(let channel, let number): replica(number, of: .channel(channel))
-    case .journalReplica(let node, let number): replica(number, of: .journal(node))
-    }
   }
 
   /// Between two ends every message counts; on a channel, what it delivers.

@@ -1,9 +1,11 @@
 import Primitives
-import ProgressGraph
+public import ProgressGraph
 
 /// Faults as they stand in a file, in flow style: `{crash: pay, after: work, restart: 2s}`.
-struct FaultText {
+public struct FaultText {
   let graph: Graph
+
+  public init(graph: Graph) { self.graph = graph }
 
   func text(of fault: Fault) -> String {
     var parts: [String] = []
@@ -30,7 +32,7 @@ struct FaultText {
     case .poison(let step):
       parts.append("poison: \(path(of: step))")
     case .partition(let left, let right, let isOneWay, let length):
-      parts.append("partition: " + (isOneWay ? "\(name(left)) -> \(name(right))" : "[\(name(left)), \(name(right))]"))
+      parts.append("partition: " + (isOneWay ? "\(end(left)) -> \(end(right))" : "[\(end(left)), \(end(right))]"))
       parts += point(of: fault, of: nil)
       parts.append("for: \(duration(length))")
     case .message(let kind, let link):
@@ -43,7 +45,7 @@ struct FaultText {
   private func message(_ kind: MessageFault, _ link: FaultLink) -> [String] {
     let place =
       switch link {
-      case .link(let from, let to): "\(name(from)) -> \(name(to))"
+      case .link(let from, let to): "\(end(from)) -> \(end(to))"
       case .channel(let channel): graph[channel].name
       }
     switch kind {
@@ -63,22 +65,20 @@ struct FaultText {
     }
   }
 
-  private func name(_ target: FaultTarget) -> String {
+  public func name(_ target: FaultTarget) -> String {
     switch target {
     case .node(let node): graph[node].name
     case .logReplica(let channel, let number): "\(graph[channel].name)/log/\(number)"
     case .journalReplica(let node, let number): "\(graph[node].name)/journal/\(number)"
-    case .broker(let channel): "\(graph[channel].name)/broker"
+    case .channel(let channel): "\(graph[channel].name)/broker"
     }
   }
 
-  private func name(_ end: FaultEnd) -> String {
-    switch end {
-    case .node(let node): graph[node].name
-    case .channel(let channel): graph[channel].name
-    case .logReplica(let channel, let number): name(FaultTarget.logReplica(channel, number))
-    case .journalReplica(let node, let number): name(FaultTarget.journalReplica(node, number))
-    }
+  /// An end of a link. A channel goes by its own name, unless a node has that too.
+  public func end(_ target: FaultTarget) -> String {
+    guard case .channel(let id) = target, graph[id].kind == .table || graph.node(named: graph[id].name) == nil
+    else { return name(target) }
+    return graph[id].name
   }
 
   private func name(_ site: FaultPoint.Site) -> String {

@@ -85,17 +85,9 @@ struct FaultClasses {
   private func first(like target: FaultTarget) -> FaultTarget {
     switch target {
     case .node(let node): .node(symmetry.first(like: node))
-    case .broker(let channel): .broker(symmetry.first(like: channel))
+    case .channel(let channel): .channel(symmetry.first(like: channel))
     case .logReplica(let channel, let number): .logReplica(symmetry.first(like: channel), number)
     case .journalReplica(let node, let number): .journalReplica(symmetry.first(like: node), number)
-    }
-  }
-
-  private func first(like end: FaultEnd) -> FaultEnd {
-    switch end {
-    case .node(let node): .node(symmetry.first(like: node))
-    case .channel(let channel): .channel(symmetry.first(like: channel))
-    case .logReplica, .journalReplica: end
     }
   }
 }

@@ -125,7 +125,7 @@ struct FaultMenu: Sendable {
   /// Crashes of a stream job or table around a checkpoint: with everything since the last one still to lose, and with
   /// the news of it still on its way. No step lies there.
   func faults(atCheckpointOf node: NodeID, _ instant: SimInstant, nth: Int) -> [FaultSite.Offer] {
-    let table = deployment.tableJobs.firstIndex(of: node).map { FaultTarget.broker(ChannelID($0)) }
+    let table = deployment.tableJobs.firstIndex(of: node).map { FaultTarget.channel(ChannelID($0)) }
     return [instant + .milliseconds(-1), instant].enumerated().map { position, moment in
       let sayable = SimInstant.start + sayable(moment - .start)
       return offer(
@@ -160,7 +160,7 @@ struct FaultMenu: Sendable {
   func brokerCrash(of channel: ChannelID, at instant: SimInstant) -> FaultSite.Offer? {
     guard channel != deployment.engine, graph[channel].kind != .table else { return nil }
     return offer(
-      .crash(.broker(channel), restart: .seconds(1), disk: .keep), .at(instant), 1,
+      .crash(.channel(channel), restart: .seconds(1), disk: .keep), .at(instant), 1,
       .init(.replicaCrash, channel.index))
   }
 
@@ -226,11 +226,11 @@ struct FaultMenu: Sendable {
     return FaultSite.Offer(fault: fault, rank: rank)
   }
 
-  func link(_ from: FaultEnd, _ to: FaultEnd) -> FaultWalk.Link {
+  func link(_ from: FaultTarget, _ to: FaultTarget) -> FaultWalk.Link {
     FaultWalk.Link(from: machine(at: from), to: machine(at: to))
   }
 
-  private func machine(at end: FaultEnd) -> MachineID {
+  private func machine(at end: FaultTarget) -> MachineID {
     switch end {
     case .node(let node): deployment.machine(of: node)
     case .channel(let channel): deployment.broker(of: channel)
@@ -238,7 +238,7 @@ struct FaultMenu: Sendable {
     }
   }
 
-  private func end(_ machine: MachineID) -> FaultEnd {
+  private func end(_ machine: MachineID) -> FaultTarget {
     let node = NodeID(raw: machine.raw)
     if machine.index < graph.nodes.count, !deployment.isTableJob(node) { return .node(node) }
     guard let channel = deployment.brokers.firstIndex(of: machine) else {

@@ -68,7 +68,7 @@ extension Execution {
   }
 
   /// Nil for a machine of a log.
-  private func end(_ machine: MachineID) -> FaultEnd? {
+  private func end(_ machine: MachineID) -> FaultTarget? {
     if machine.index < deployment.graph.nodes.count { return .node(NodeID(raw: machine.raw)) }
     return deployment.brokers.firstIndex(of: machine).map { .channel(ChannelID($0)) }
   }

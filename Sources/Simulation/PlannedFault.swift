@@ -3,7 +3,7 @@ public import MachineContract
 public import Primitives
 public import ProgressGraph
 
-/// A fault as a simulator carries it out: when it strikes, and what it then does, step by step.
+/// A fault as a simulator carries it out: when it is due, and what it then does, step by step.
 public struct PlannedFault<M: Machine>: Sendable {
   public enum Trigger: Sendable {
     case at(SimInstant)
@@ -13,8 +13,8 @@ public struct PlannedFault<M: Machine>: Sendable {
     case message(MessagePattern<M>, nth: Int, MessageFault)
   }
 
-  /// What a strike does: an action on the cluster, or a change of how the simulator treats a machine.
-  public enum Deed: Sendable {
+  /// What an injection does: an action on the cluster, or a change of how the simulator treats a machine.
+  public enum Operation: Sendable {
     case act(Action<M>)
     /// Everything that reaches the machine takes this much longer; zero ends it.
     case slow(MachineID, by: SimDuration)
@@ -24,22 +24,22 @@ public struct PlannedFault<M: Machine>: Sendable {
     case postpone(EnvelopeID, by: SimDuration)
   }
 
-  public struct Strike: Sendable {
+  public struct Injection: Sendable {
     public var delay: SimDuration
-    public var deed: Deed
-    public init(after delay: SimDuration = .zero, _ deed: Deed) {
+    public var operation: Operation
+    public init(after delay: SimDuration = .zero, _ operation: Operation) {
       self.delay = delay
-      self.deed = deed
+      self.operation = operation
     }
   }
 
   public var trigger: Trigger
   /// In order. Empty for a message fault.
-  public var strikes: [Strike]
+  public var injections: [Injection]
 
-  public init(_ trigger: Trigger, _ strikes: [Strike] = []) {
+  public init(_ trigger: Trigger, _ injections: [Injection] = []) {
     self.trigger = trigger
-    self.strikes = strikes
+    self.injections = injections
   }
 }
 

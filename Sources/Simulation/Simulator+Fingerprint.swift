@@ -6,7 +6,7 @@ public import Primitives
 /// each took to come here.
 ///
 /// Left out: what the past only leaves names for (steps, sequence numbers, generations, incarnations). Of the plan only
-/// what has not struck yet counts. Cost: proportional to the cluster and all that is scheduled.
+/// what is not injected yet counts. Cost: proportional to the cluster and all that is scheduled.
 extension Simulator: Fingerprintable {
   public func feed(into fingerprinter: inout Fingerprinter) {
     fingerprinter.feed(cluster)
@@ -23,18 +23,18 @@ extension Simulator: Fingerprintable {
       fingerprinter.feed(contents.count)
       for content in contents { feed(content, into: &fingerprinter) }
     }
-    fingerprinter.feed(immediate.count)
-    for strike in immediate { feed(strike.deed, into: &fingerprinter) }
+    fingerprinter.feed(injector.immediate.count)
+    for due in injector.immediate { feed(due.operation, into: &fingerprinter) }
     for decision in decisions {
       switch decision {
-      case .deed(let deed): feed(deed, into: &fingerprinter)
+      case .operation(let operation): feed(operation, into: &fingerprinter)
       case .next(let upcoming): feed(upcoming.content, into: &fingerprinter)
       }
     }
-    for fault in faults.indices where !struck[fault] || held[fault] != nil {
+    for (fault, entry) in injector.entries.enumerated() where entry.injectedAt == nil || entry.held != nil {
       fingerprinter.feed(fault)
-      fingerprinter.feed(matches[fault])
-      feed(envelope: held[fault], into: &fingerprinter)
+      fingerprinter.feed(entry.matches)
+      feed(envelope: entry.held, into: &fingerprinter)
     }
   }
 
@@ -78,12 +78,12 @@ extension Simulator: Fingerprintable {
     case .act(let position):
       fingerprinter.feed(4 as UInt64)
       feed(planned[position], into: &fingerprinter)
-    case .strike(let fault, let position):
+    case .inject(let fault, let position):
       fingerprinter.feed(5 as UInt64)
-      feed(faults[fault].strikes[position].deed, into: &fingerprinter)
+      feed(injector.operation(of: fault, at: position), into: &fingerprinter)
     case .release(let fault):
       fingerprinter.feed(6 as UInt64)
-      feed(envelope: held[fault], into: &fingerprinter)
+      feed(envelope: injector.entries[fault].held, into: &fingerprinter)
     }
   }
 
@@ -95,8 +95,8 @@ extension Simulator: Fingerprintable {
     fingerprinter.feed(envelope.message)
   }
 
-  private func feed(_ deed: PlannedFault<M>.Deed, into fingerprinter: inout Fingerprinter) {
-    switch deed {
+  private func feed(_ operation: PlannedFault<M>.Operation, into fingerprinter: inout Fingerprinter) {
+    switch operation {
     case .act(let action):
       fingerprinter.feed(1 as UInt64)
       feed(action, into: &fingerprinter)

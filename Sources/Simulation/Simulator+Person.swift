@@ -15,7 +15,7 @@ extension Simulator {
   }
 
   enum Decision: Sendable {
-    case deed(PlannedFault<M>.Deed)
+    case operation(PlannedFault<M>.Operation)
     case next(Upcoming)
   }
 
@@ -68,21 +68,21 @@ extension Simulator {
     case .act(let position):
       if case .invoke(let machine, _) = planned[position], cluster[machine].isPaused { return [] }
       return [(content, planned[position])]
-    case .strike(let fault, let position):
-      guard case .act(let action) = faults[fault].strikes[position].deed else { return [] }
+    case .inject(let fault, let position):
+      guard case .act(let action) = injector.operation(of: fault, at: position) else { return [] }
       return [(content, action)]
     case .release(let fault):
-      guard let id = held[fault], cluster[id] != nil else { return [] }
+      guard let id = injector.entries[fault].held, cluster[id] != nil else { return [] }
       return [(content, .deliver(id))]
     }
   }
 
   mutating func carryOut(_ decision: Decision) -> Action<M>? {
     switch decision {
-    case .deed(let deed):
+    case .operation(let operation):
       // Somebody who heals, or sends one more order, wants to see what comes of it.
       lastFault = max(lastFault, now)
-      return carryOut(deed)
+      return carryOut(operation)
     case .next(let upcoming):
       take(upcoming)
       let instant = max(now, upcoming.instant)
@@ -103,32 +103,31 @@ extension Simulator {
   // MARK: Healing and breaking by hand
 
   /// Does this next, whatever is due.
-  public mutating func decide(_ deed: PlannedFault<M>.Deed) { decisions.append(.deed(deed)) }
+  public mutating func decide(_ operation: PlannedFault<M>.Operation) { decisions.append(.operation(operation)) }
 
   /// Takes back a fault of the plan: what it has not done yet it will not do.
   public mutating func withdraw(fault: Int) {
-    matches[fault] = .max
-    immediate.removeAll { $0.fault == fault }
+    injector.withdraw(fault)
     withdraw { number, _ in number == fault }
   }
 
   /// Takes back what faults would do later: the end of an outage that somebody has ended already.
   ///
-  /// - Parameter isMeant: of the fault's number and the deed.
-  public mutating func withdraw(where isMeant: (Int, PlannedFault<M>.Deed) -> Bool) {
-    let faults = faults
+  /// - Parameter isMeant: of the fault's number and the operation.
+  public mutating func withdraw(where isMeant: (Int, PlannedFault<M>.Operation) -> Bool) {
+    let injector = injector
     let taken = work.remove { due in
-      guard case .strike(let fault, let position) = due.content else { return false }
-      return isMeant(fault, faults[fault].strikes[position].deed)
+      guard case .inject(let fault, let position) = due.content else { return false }
+      return isMeant(fault, injector.operation(of: fault, at: position))
     }
     outstanding -= taken.count
   }
 
   /// When each fault of the plan does what it still has to do: the end of an outage, a crash whose time is known.
-  public var scheduledStrikes: [(fault: Int, instant: SimInstant, deed: PlannedFault<M>.Deed)] {
+  public var scheduledInjections: [(fault: Int, instant: SimInstant, operation: PlannedFault<M>.Operation)] {
     work.inOrder.compactMap { due in
-      guard case .strike(let fault, let position) = due.content else { return nil }
-      return (fault, due.turn.instant, faults[fault].strikes[position].deed)
+      guard case .inject(let fault, let position) = due.content else { return nil }
+      return (fault, due.turn.instant, injector.operation(of: fault, at: position))
     }
   }
 }

@@ -29,17 +29,13 @@ public struct Simulator<M: Machine>: Sendable {
   public internal(set) var now = SimInstant.start
   /// Actions applied so far.
   public private(set) var steps = 0
-  /// When the last fault struck or ended, or will as far as is known: an outage that lasts longer than the horizon does
+  /// When the last fault began or ended, or will as far as is known: an outage that lasts longer than the horizon does
   /// not cut its own run.
   public internal(set) var lastFault = SimInstant.start
 
-  /// Whether each fault of the plan has struck, in the order of the plan.
-  public private(set) var struck: [Bool]
-  public var hasStruck: Bool { struck.contains(true) }
-  /// When each fault of the plan struck first; of one that has not, the start.
-  public private(set) var struckAt: [SimInstant]
+  public internal(set) var injector = FaultInjector<M>()
   /// Interferences since the action before the last one.
-  public private(set) var interferences: [Interference] = []
+  public internal(set) var interferences: [Interference<M>] = []
 
   /// Small, because schedules move it about: what is large is named by where it stands.
   enum Content: Sendable {
@@ -49,33 +45,28 @@ public struct Simulator<M: Machine>: Sendable {
     case choose(MachineID, generation: UInt32, option: Int)
     /// A planned action.
     case act(Int)
-    /// A strike of a fault, by its position in the plan of the fault.
-    case strike(fault: Int, position: Int)
+    /// An injection of a fault, by its position in the plan of the fault.
+    case inject(fault: Int, position: Int)
     /// A message held back to be overtaken, which nothing overtook.
     case release(fault: Int)
 
     var comesFromOutside: Bool {
       switch self {
-      case .act, .strike: true
+      case .act, .inject: true
       case .deliver, .fire, .completeWrite, .choose, .release: false
       }
     }
   }
 
-  struct Strike: Sendable {
-    let deed: PlannedFault<M>.Deed
-    let fault: Int
-  }
-
-  private let timing: TimingProfile
+  let timing: TimingProfile
   /// What comes from outside.
   let planned: [Action<M>]
   var work = Schedule<Content>()
   var background: BackgroundClocks<Content>
   private var sequence: UInt64 = 0
-  /// Timed strikes come behind what the machines began with and before everything else of their instant, also those
+  /// Timed injections come behind what the machines began with and before everything else of their instant, also those
   /// that were added to a run under way: they have numbers of their own.
-  private var strikeSequence: UInt64 = 0
+  var injectionSequence: UInt64 = 0
   private var scratch = Cluster<M>.Scratch()
   private(set) var network: SeededGenerator
   private(set) var timers: SeededGenerator
@@ -85,17 +76,10 @@ public struct Simulator<M: Machine>: Sendable {
   /// How many choices machines have left open so far.
   public private(set) var choiceCount = 0
 
-  private(set) var faults: [PlannedFault<M>]
-  /// Matches seen so far, by fault.
-  var matches: [Int]
-  /// The message each reordering fault holds back.
-  private(set) var held: [EnvelopeID?]
-  /// Deeds of a fault that has just struck: they come before anything scheduled.
-  var immediate: [Strike] = []
   /// What a person wants next, in order: it comes before everything else.
   var decisions: [Decision] = []
   /// Indexed by machine.
-  private(set) var slowness: [SimDuration]
+  var slowness: [SimDuration]
   /// What came due while its machine was paused, and durable timers of machines that are down, by machine.
   private(set) var deferred: [[Content]]
   /// Pieces of work in flight: messages, writes, armed timers.
@@ -105,8 +89,8 @@ public struct Simulator<M: Machine>: Sendable {
   /// What is yet to come from outside: the rest of the load, and of the faults whose time is known.
   var outstanding = 0
 
-  /// More timed strikes than any plan has.
-  private static var mostStrikes: UInt64 { 1 << 32 }
+  /// More timed injections than any plan has.
+  private static var mostInjections: UInt64 { 1 << 32 }
 
   /// - Parameters:
   ///   - actions: what comes from outside, by time: the load.
@@ -121,26 +105,20 @@ public struct Simulator<M: Machine>: Sendable {
     background = BackgroundClocks(groups, machineCount: cluster.slots.count)
     self.timing = timing
     planned = actions.map(\.1)
-    self.faults = faults
+    for fault in faults { _ = injector.add(fault, matches: 0) }
     let generator = SeededGenerator(seed: seed)
     network = generator.fork(label: "network")
     timers = generator.fork(label: "timers")
     disks = generator.fork(label: "disks")
-    struck = Array(repeating: false, count: faults.count)
-    struckAt = Array(repeating: .start, count: faults.count)
     choices = generator.fork(label: "choices")
     self.forced = forced
-    matches = Array(repeating: 0, count: faults.count)
-    held = Array(repeating: nil, count: faults.count)
     slowness = Array(repeating: .zero, count: cluster.slots.count)
     deferred = Array(repeating: [], count: cluster.slots.count)
     self.cluster.start(into: &scratch)
     takeInEvents()
-    strikeSequence = sequence
-    sequence += Self.mostStrikes
-    for fault in faults.indices {
-      if case .at(let instant) = faults[fault].trigger { scheduleStrikes(of: fault, at: instant) }
-    }
+    injectionSequence = sequence
+    sequence += Self.mostInjections
+    for fault in faults.indices { scheduleIfTimed(fault) }
     outstanding += actions.count
     work.foresee(
       actions.indices.map { position in
@@ -149,55 +127,11 @@ public struct Simulator<M: Machine>: Sendable {
     sequence += UInt64(actions.count)
   }
 
-  /// Adds a fault to a run under way. One that is due at this instant or was due earlier strikes next, before anything
-  /// else; the matches of an observation or a message are counted from here on.
-  public mutating func inject(_ fault: PlannedFault<M>) {
-    append(fault, matched: 0)
-    if case .at(let instant) = fault.trigger { plan(faults.count - 1, at: max(now, instant), hasBegun: true) }
-  }
-
-  /// Adds a fault as if it had been the last of the plan from the start: a run that goes on from here is the run that
-  /// had it, action by action.
-  ///
-  /// Precondition: the fault would not have struck yet; a timed one is not yet due.
-  /// - Parameter matched: how many observations or messages have fitted so far.
-  public mutating func include(_ fault: PlannedFault<M>, matched: Int) {
-    append(fault, matched: matched)
-    guard case .at(let instant) = fault.trigger else { return }
-    precondition(instant >= now, "a strike that was due belongs to another run")
-    scheduleStrikes(of: faults.count - 1, at: instant)
-  }
-
-  private mutating func append(_ fault: PlannedFault<M>, matched: Int) {
-    faults.append(fault)
-    struck.append(false)
-    struckAt.append(.start)
-    matches.append(matched)
-    held.append(nil)
-  }
-
-  /// True while a fault that has just struck is being carried out.
-  public var isStriking: Bool { !immediate.isEmpty }
-
   /// How much longer everything takes to reach a machine now.
   public func slowness(of machine: MachineID) -> SimDuration { slowness[machine.index] }
 
   /// What the last action did, in order.
   public var events: [Event<M>] { scratch.events }
-
-  /// What a fault did beside the actions: the cluster has no part in it, so no event tells of it.
-  public struct Interference: Sendable {
-    public enum Deed: Sendable {
-      /// A message that has just left arrives later by this.
-      case delayed(Envelope<M>, by: SimDuration)
-      /// A message that has just left waits until another has overtaken it.
-      case held(Envelope<M>)
-      case slowed(MachineID, by: SimDuration)
-      case clockJumped(MachineID, by: SimDuration)
-    }
-    public let instant: SimInstant
-    public let deed: Deed
-  }
 
   /// Why a simulation does not go on.
   public enum Rest: Equatable, Sendable {
@@ -225,8 +159,10 @@ public struct Simulator<M: Machine>: Sendable {
         if let action = carryOut(decisions.removeFirst()), perform(action) { return .acted(action) }
         continue
       }
-      if !immediate.isEmpty {
-        if let action = carryOut(immediate.removeFirst()), perform(action) { return .acted(action) }
+      if injector.isInjecting {
+        let (fault, operation) = injector.dequeue()
+        noteInjection(of: fault)
+        if let action = carryOut(operation), perform(action) { return .acted(action) }
         continue
       }
       guard let content = nextDue(until: limit) else { return .rested(rest(at: limit)) }
@@ -314,11 +250,11 @@ extension Simulator {
     case .act(let position):
       if case .invoke(let machine, _) = planned[position] { return unlessPaused(machine, content, planned[position]) }
       return planned[position]
-    case .strike(let fault, let position):
-      return carryOut(Strike(deed: faults[fault].strikes[position].deed, fault: fault))
+    case .inject(let fault, let position):
+      noteInjection(of: fault)
+      return carryOut(injector.operation(of: fault, at: position))
     case .release(let fault):
-      guard let id = held[fault] else { return nil }
-      held[fault] = nil
+      guard let id = injector.release(fault) else { return nil }
       return action(for: .deliver(id))
     }
   }
@@ -333,51 +269,6 @@ extension Simulator {
   private mutating func putOff(_ content: Content, until machine: MachineID) -> Action<M>? {
     deferred[machine.index].append(content)
     return nil
-  }
-
-  private mutating func carryOut(_ strike: Strike) -> Action<M>? {
-    noteStrike(of: strike.fault)
-    return carryOut(strike.deed)
-  }
-
-  private mutating func noteStrike(of fault: Int) {
-    lastFault = max(lastFault, now)
-    if !struck[fault] { struckAt[fault] = now }
-    struck[fault] = true
-  }
-
-  mutating func carryOut(_ deed: PlannedFault<M>.Deed) -> Action<M>? {
-    switch deed {
-    case .act(let action):
-      return action
-    case .slow(let machine, let delay):
-      slowness[machine.index] = delay
-      interfere(.slowed(machine, by: delay))
-    case .jump(let machine, let distance):
-      jumpClock(of: machine, by: distance)
-      interfere(.clockJumped(machine, by: distance))
-    case .postpone(let id, let delay):
-      guard let envelope = cluster[id] else { return nil }
-      let isMoved: (Due<Content>) -> Bool = { if case .deliver(id) = $0.content { true } else { false } }
-      for due in work.remove(where: isMoved) { schedule(due.content, at: max(now, due.turn.instant) + delay) }
-      interfere(.delayed(envelope, by: delay))
-    }
-    return nil
-  }
-
-  mutating func interfere(_ deed: Interference.Deed) {
-    interferences.append(Interference(instant: now, deed: deed))
-  }
-
-  /// A timer counts by the machine's clock: when that jumps ahead, it fires earlier.
-  private mutating func jumpClock(of machine: MachineID, by distance: SimDuration) {
-    let now = now
-    let moved: (Due<Content>) -> SimInstant = { due in
-      guard case .fire(machine, _) = due.content else { return due.turn.instant }
-      return max(now, due.turn.instant + (.zero - distance))
-    }
-    work.move(moved)
-    background.move(moved)
   }
 }
 
@@ -442,7 +333,7 @@ extension Simulator {
     switch content {
     case .fire(let machine, let generation): cluster[machine].timer(generation: generation) == nil
     case .completeWrite, .choose: true
-    case .deliver, .act, .strike, .release: false
+    case .deliver, .act, .inject, .release: false
     }
   }
 
@@ -464,14 +355,10 @@ extension Simulator {
   private mutating func sent(_ id: EnvelopeID) {
     guard let envelope = cluster[id] else { return }
     if envelope.purpose == .work { workInFlight += 1 }
-    var extra = slowness[envelope.to.index]
-    if !faults.isEmpty {
-      let verdict = verdict(on: envelope)
-      if verdict.isHeld { return }
-      extra = extra + verdict.delay
-    }
+    guard let delay = intercept(envelope) else { return }
+    let extra = slowness[envelope.to.index] + delay
     schedule(.deliver(id), at: now + network.draw(timing.network) + extra, envelope.purpose)
-    if !faults.isEmpty { releaseOvertaken(by: envelope, after: extra) }
+    releaseOvertaken(by: envelope, after: extra)
   }
 
   mutating func schedule(_ content: Content, at instant: SimInstant, _ purpose: TimerPurpose = .work) {
@@ -490,92 +377,15 @@ extension Simulator {
     case .deliver(let id): cluster[id].map { background.clock(from: $0.from, to: $0.to) } ?? 0
     case .fire(let machine, _), .completeWrite(let machine, _), .choose(let machine, _, _):
       background.clock(of: machine)
-    case .act, .strike, .release: 0
-    }
-  }
-
-  // MARK: Faults
-
-  private struct Verdict {
-    var isHeld = false
-    var delay = SimDuration.zero
-  }
-
-  /// Every fault counts every message that fits it, whatever the others do to it.
-  private mutating func verdict(on envelope: Envelope<M>) -> Verdict {
-    var verdict = Verdict()
-    for fault in faults.indices {
-      guard case .message(let pattern, let nth, let kind) = faults[fault].trigger, matches[fault] < nth,
-        pattern.matches(envelope)
-      else { continue }
-      matches[fault] += 1
-      guard matches[fault] == nth else { continue }
-      noteStrike(of: fault)
-      switch kind {
-      case .drop: immediate.append(Strike(deed: .act(.drop(envelope.id)), fault: fault))
-      case .duplicate: immediate.append(Strike(deed: .act(.duplicate(envelope.id)), fault: fault))
-      case .delay(let delay):
-        verdict.delay = verdict.delay + delay
-        interfere(.delayed(envelope, by: delay))
-      case .reorder:
-        guard !verdict.isHeld else { continue }
-        held[fault] = envelope.id
-        schedule(.release(fault: fault), at: now + .seconds(1))
-        verdict.isHeld = true
-        interfere(.held(envelope))
-      }
-    }
-    return verdict
-  }
-
-  /// A message held back to be overtaken goes right behind the one that overtakes it.
-  private mutating func releaseOvertaken(by envelope: Envelope<M>, after extra: SimDuration) {
-    for fault in faults.indices {
-      guard let id = held[fault], id != envelope.id, case .message(let pattern, _, _) = faults[fault].trigger,
-        pattern.matches(envelope)
-      else { continue }
-      held[fault] = nil
-      schedule(.deliver(id), at: now + timing.network.typical + extra)
+    case .act, .inject, .release: 0
     }
   }
 
   private mutating func observed(_ observation: Observation, of machine: MachineID) {
     switch observation {
-    case .work(let observation): if !faults.isEmpty { observed(observation) }
+    case .work(let observation): planFaults(triggeredBy: observation)
     case .log(.becameLeader), .log(.adoptedEpoch): background.disturb(machine, at: now)
     case .log: break
-    }
-  }
-
-  private mutating func observed(_ observation: WorkObservation) {
-    for fault in faults.indices {
-      guard case .observed(let pattern, let nth) = faults[fault].trigger, matches[fault] < nth,
-        pattern.fits(observation)
-      else { continue }
-      matches[fault] += 1
-      if matches[fault] == nth { plan(fault, at: now, hasBegun: steps > 0) }
-    }
-  }
-
-  /// - Parameter hasBegun: false before the first action: then what is due at once waits for its turn.
-  private mutating func plan(_ fault: Int, at instant: SimInstant, hasBegun: Bool) {
-    for (position, strike) in faults[fault].strikes.enumerated() {
-      if strike.delay == .zero, instant == now, hasBegun {
-        immediate.append(Strike(deed: strike.deed, fault: fault))
-      } else {
-        schedule(.strike(fault: fault, position: position), at: instant + strike.delay)
-        lastFault = max(lastFault, instant + strike.delay)
-      }
-    }
-  }
-
-  private mutating func scheduleStrikes(of fault: Int, at instant: SimInstant) {
-    for (position, strike) in faults[fault].strikes.enumerated() {
-      let content = Content.strike(fault: fault, position: position)
-      work.insert(Due(instant: instant + strike.delay, sequence: strikeSequence, content: content))
-      outstanding += 1
-      strikeSequence += 1
-      lastFault = max(lastFault, instant + strike.delay)
     }
   }
 }

@@ -163,7 +163,7 @@ import Testing
         if case .stored(let trigger) = observation { stored.insert(trigger.message) }
       }
     }
-    #expect(simulator.steps < 50_000 && (faults.isEmpty || simulator.hasStruck))
+    #expect(simulator.steps < 50_000 && (faults.isEmpty || simulator.injector.hasInjected(0)))
     let facts = RunFacts(missing: stored.subtracting(held(by: simulator.cluster)))
     return judge.verdict(settled: true, facts: facts).outcome
   }

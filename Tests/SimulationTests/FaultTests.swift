@@ -117,7 +117,7 @@ import Testing
     drive.run()
     // The second observation kills it before the timer of the same instant fires.
     #expect(drive.lines(one) == ["0 timer 11"])
-    #expect(drive.simulator.hasStruck && drive.simulator.lastFault == .start + .milliseconds(10))
+    #expect(drive.simulator.injector.hasInjected(0) && drive.simulator.lastFault == .start + .milliseconds(10))
   }
 
   @Test func `the last fault is the last strike that is known of`() {

@@ -16,9 +16,9 @@ struct FaultPlanner {
     switch fault.kind {
     case .crash(let target, let restart, let disk):
       guard let machine = machine(of: target) else { return nil }
-      var strikes = [PlannedFault<LabMachine>.Strike(.act(.crash(machine, fate(disk))))]
-      if let restart { strikes.append(.init(after: restart, .act(.restart(machine)))) }
-      return PlannedFault(trigger(of: fault), strikes)
+      var injections = [PlannedFault<LabMachine>.Injection(.act(.crash(machine, fate(disk))))]
+      if let restart { injections.append(.init(after: restart, .act(.restart(machine)))) }
+      return PlannedFault(trigger(of: fault), injections)
     case .pause(let target, let length):
       guard let machine = machine(of: target) else { return nil }
       return lasting(length, fault, .act(.pause(machine)), .act(.resume(machine)))
@@ -75,8 +75,8 @@ struct FaultPlanner {
   }
 
   private func lasting(
-    _ length: SimDuration, _ fault: Fault, _ begin: PlannedFault<LabMachine>.Deed,
-    _ end: PlannedFault<LabMachine>.Deed
+    _ length: SimDuration, _ fault: Fault, _ begin: PlannedFault<LabMachine>.Operation,
+    _ end: PlannedFault<LabMachine>.Operation
   ) -> PlannedFault<LabMachine> {
     PlannedFault(trigger(of: fault), [.init(begin), .init(after: length, end)])
   }
@@ -85,11 +85,11 @@ struct FaultPlanner {
     _ left: FaultTarget, _ right: FaultTarget, isOneWay: Bool, _ length: SimDuration, _ fault: Fault
   ) -> PlannedFault<LabMachine>? {
     guard let left = machine(of: left), let right = machine(of: right) else { return nil }
-    var strikes: [PlannedFault<LabMachine>.Strike] = [.init(.act(.sever(from: left, to: right)))]
-    if !isOneWay { strikes.append(.init(.act(.sever(from: right, to: left)))) }
-    strikes.append(.init(after: length, .act(.heal(from: left, to: right))))
-    if !isOneWay { strikes.append(.init(after: length, .act(.heal(from: right, to: left)))) }
-    return PlannedFault(trigger(of: fault), strikes)
+    var injections: [PlannedFault<LabMachine>.Injection] = [.init(.act(.sever(from: left, to: right)))]
+    if !isOneWay { injections.append(.init(.act(.sever(from: right, to: left)))) }
+    injections.append(.init(after: length, .act(.heal(from: left, to: right))))
+    if !isOneWay { injections.append(.init(after: length, .act(.heal(from: right, to: left)))) }
+    return PlannedFault(trigger(of: fault), injections)
   }
 
   /// Between two ends every message counts; on a channel, what it delivers.

@@ -159,7 +159,7 @@ struct Execution: Sendable {
   /// The fault is over now, however long it was to last: the judge must not take it for one that outlasts everybody.
   mutating func end(fault position: Int) {
     guard let number = witness.number(at: position) else { return }
-    faults[position].length = simulator.now - simulator.struckAt[number]
+    faults[position].length = simulator.now - (simulator.injector.injectedAt(number) ?? .start)
   }
 
   func isWithdrawn(_ position: Int) -> Bool { withdrawn.contains(position) }

@@ -43,8 +43,9 @@ struct Trail: Sendable {
   ///
   /// - Returns: false where it never does.
   mutating func strike(pace: () -> Pace) -> Bool {
-    while run.simulator.struck.last != true || run.simulator.isStriking {
-      guard run.advance(pace: pace) != nil else { return run.simulator.struck.last == true }
+    let last = run.simulator.injector.count - 1
+    while !run.simulator.injector.hasInjected(last) || run.simulator.injector.isInjecting {
+      guard run.advance(pace: pace) != nil else { return run.simulator.injector.hasInjected(last) }
     }
     return true
   }

@@ -8,7 +8,7 @@ import Simulation
 
 /// How a person's interventions become what the simulator does.
 extension Execution {
-  typealias Deed = PlannedFault<LabMachine>.Deed
+  typealias Operation = PlannedFault<LabMachine>.Operation
 
   /// Arranges that the intervention is the next thing to happen.
   ///
@@ -115,8 +115,8 @@ extension Execution {
     }
 
     /// True for what changes a machine or a link that is meant.
-    func covers(_ deed: Deed) -> Bool {
-      switch deed {
+    func covers(_ operation: Operation) -> Bool {
+      switch operation {
       case .act(.crash(let machine, _)), .act(.restart(let machine)), .act(.pause(let machine)),
         .act(.resume(let machine)), .act(.refuse(let machine)), .act(.accept(let machine)), .slow(let machine, _),
         .jump(let machine, _):
@@ -132,15 +132,16 @@ extension Execution {
   private mutating func heal(_ reach: Reach) -> Bool {
     let remedies = remedies(for: reach)
     guard !remedies.isEmpty else { return false }
-    let struck = simulator.struck
+    let injector = simulator.injector
     let planner = FaultPlanner(deployment: deployment)
     for position in faults.indices where lasts(position) {
-      guard let strikes = planner.plan(faults[position])?.strikes, strikes.contains(where: { reach.covers($0.deed) })
+      guard let injections = planner.plan(faults[position])?.injections,
+        injections.contains(where: { reach.covers($0.operation) })
       else { continue }
       end(fault: position)
     }
     decide { simulator in
-      simulator.withdraw { fault, deed in struck[fault] && reach.covers(deed) }
+      simulator.withdraw { fault, operation in injector.hasInjected(fault) && reach.covers(operation) }
       for remedy in remedies { simulator.decide(remedy) }
     }
     return true
@@ -148,14 +149,14 @@ extension Execution {
 
   /// True for a fault that has struck and is yet to end, or never ends.
   private func lasts(_ position: Int) -> Bool {
-    guard let number = witness.number(at: position), simulator.struck[number] else { return false }
-    return faults[position].length == nil || simulator.scheduledStrikes.contains { $0.fault == number }
+    guard let number = witness.number(at: position), simulator.injector.hasInjected(number) else { return false }
+    return faults[position].length == nil || simulator.scheduledInjections.contains { $0.fault == number }
   }
 
   /// What makes everything work again that is broken now.
-  private func remedies(for reach: Reach) -> [Deed] {
+  private func remedies(for reach: Reach) -> [Operation] {
     let cluster = simulator.cluster
-    var remedies: [Deed] = []
+    var remedies: [Operation] = []
     for machine in cluster.machineIDs where reach.covers(machine) {
       let slot = cluster[machine]
       if slot.status == .crashed { remedies.append(.act(.restart(machine))) }
@@ -167,8 +168,9 @@ extension Execution {
       remedies.append(.act(.heal(from: link.from, to: link.to)))
     }
     // A clock that jumped shows nowhere but in the jump back that is still to come.
-    for strike in simulator.scheduledStrikes where simulator.struck[strike.fault] && reach.covers(strike.deed) {
-      if case .jump = strike.deed { remedies.append(strike.deed) }
+    for injection in simulator.scheduledInjections
+    where simulator.injector.hasInjected(injection.fault) && reach.covers(injection.operation) {
+      if case .jump = injection.operation { remedies.append(injection.operation) }
     }
     return remedies
   }

@@ -234,14 +234,14 @@ struct OfferReader {
   }
 
   private func clockError(of machine: MachineID) -> SimDuration? {
-    for strike in simulator.scheduledStrikes where simulator.struck[strike.fault] {
-      if case .jump(machine, let back) = strike.deed { return .zero - back }
+    for strike in simulator.scheduledInjections where simulator.injector.hasInjected(strike.fault) {
+      if case .jump(machine, let back) = strike.operation { return .zero - back }
     }
     return nil
   }
 
-  private func end(_ isMeant: (Execution.Deed) -> Bool) -> String {
-    let end = simulator.scheduledStrikes.first { simulator.struck[$0.fault] && isMeant($0.deed) }
+  private func end(_ isMeant: (Execution.Operation) -> Bool) -> String {
+    let end = simulator.scheduledInjections.first { simulator.injector.hasInjected($0.fault) && isMeant($0.operation) }
     return end.map { "ends by itself in \(length($0.instant - simulator.now)); Enter ends it now" }
       ?? "does not end by itself; Enter ends it"
   }

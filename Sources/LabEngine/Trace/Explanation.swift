@@ -108,16 +108,14 @@ struct Explainer {
     var past = Past(
       order: HappenedBefore(machineCount: deployment.machineCount), strikes: Array(repeating: nil, count: recipe.parts))
     let planned = recipe.plan.faults.count
-    var struck = 0
     _ = recipe.perform(
       in: deployment, seed: seed, limit: limit, pace: pace,
       observe: { action, _, run in
         past.order.record(action, run.simulator)
-        let count = run.simulator.struck.count { $0 }
-        guard count != struck else { return }
-        struck = count
         for (position, fault) in run.faults.enumerated() {
-          guard let number = run.witness.number(at: position), run.simulator.struck[number] else { continue }
+          guard let number = run.witness.number(at: position), run.simulator.injector.hasInjected(number) else {
+            continue
+          }
           let part = position < planned ? position : self.part(of: fault)
           if let part, past.strikes[part] == nil { past.strikes[part] = run.simulator.steps }
         }

@@ -43,7 +43,7 @@ struct HappenedBefore: Sendable {
     let step = followed.count
     var before: [Int] = []
     for interference in simulator.interferences {
-      switch interference.deed {
+      switch interference.kind {
       case .slowed(let machine, _), .clockJumped(let machine, _): last[machine.index].append(step)
       case .delayed, .held: break
       }

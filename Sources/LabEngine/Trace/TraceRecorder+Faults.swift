@@ -7,7 +7,7 @@ import Simulation
 
 /// The lines for faults that are no event of the cluster: nobody in it notices anything but their consequences.
 extension TraceRecorder {
-  func line(for deed: Simulator<LabMachine>.Interference.Deed) -> Line {
+  func line(for deed: Interference<LabMachine>.Kind) -> Line {
     switch deed {
     case .delayed(let envelope, let delay):
       return (.network, "delays \(route(of: envelope)) by \(length(delay))", .fault)
@@ -42,10 +42,10 @@ extension TraceRecorder {
   private func length(_ duration: SimDuration) -> String { FaultText(graph: deployment.graph).duration(duration) }
 }
 
-extension Simulator<LabMachine>.Interference {
+extension Interference<LabMachine> {
   /// The message it is about; nil for what befell a machine.
   var envelope: Envelope<LabMachine>? {
-    switch deed {
+    switch kind {
     case .delayed(let envelope, _), .held(let envelope): envelope
     case .slowed, .clockJumped: nil
     }

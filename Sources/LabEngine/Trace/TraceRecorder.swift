@@ -50,7 +50,7 @@ struct TraceRecorder: Sendable {
   /// Adds what one action did, and what the faults of the plan did beside it.
   mutating func record(
     _ action: Action<LabMachine>, _ events: [Event<LabMachine>],
-    _ interferences: [Simulator<LabMachine>.Interference] = [], step: Int, at time: SimInstant
+    _ interferences: [Interference<LabMachine>] = [], step: Int, at time: SimInstant
   ) {
     // What befell a machine decided how it acted; what befell a message came after it was sent.
     tell(interferences, step: step) { $0.envelope == nil }
@@ -59,11 +59,11 @@ struct TraceRecorder: Sendable {
   }
 
   private mutating func tell(
-    _ interferences: [Simulator<LabMachine>.Interference], step: Int,
-    where isTold: (Simulator<LabMachine>.Interference) -> Bool
+    _ interferences: [Interference<LabMachine>], step: Int,
+    where isTold: (Interference<LabMachine>) -> Bool
   ) {
     for interference in interferences where isTold(interference) {
-      let (actor, text, kind) = line(for: interference.deed)
+      let (actor, text, kind) = line(for: interference.kind)
       let cause = interference.envelope.flatMap { originOfEnvelope[$0.id] }
       lines.append(
         TraceEvent(step: step, time: interference.instant, in: actor, text: text, kind: kind, cause: cause))

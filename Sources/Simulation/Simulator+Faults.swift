@@ -1,0 +1,129 @@
+import ClusterModel
+import MachineContract
+import Primitives
+import ProgressGraph
+
+/// Puts on the schedule what the fault injector says is due.
+extension Simulator {
+  // MARK: Planning
+
+  /// Adds a fault to a run under way. One that is due at this instant or was due earlier comes next, before anything
+  /// else; the matches of an observation or a message are counted from here on.
+  public mutating func inject(_ fault: PlannedFault<M>) {
+    let number = injector.add(fault, matches: 0)
+    if case .at(let instant) = fault.trigger { plan(number, at: max(now, instant), hasBegun: true) }
+  }
+
+  /// Adds a fault as if it had been the last of the plan from the start: a run that goes on from here is the run that
+  /// had it, action by action.
+  ///
+  /// Precondition: the fault would not have been injected yet.
+  /// - Parameter matched: how many observations or messages have fitted so far.
+  public mutating func include(_ fault: PlannedFault<M>, matched: Int) {
+    scheduleIfTimed(injector.add(fault, matches: matched))
+  }
+
+  mutating func scheduleIfTimed(_ fault: Int) {
+    guard case .at(let instant) = injector.entries[fault].fault.trigger else { return }
+    precondition(instant >= now, "a fault that was due belongs to another run")
+    for (position, injection) in injector.entries[fault].fault.injections.enumerated() {
+      let content = Content.inject(fault: fault, position: position)
+      work.insert(Due(instant: instant + injection.delay, sequence: injectionSequence, content: content))
+      outstanding += 1
+      injectionSequence += 1
+      lastFault = max(lastFault, instant + injection.delay)
+    }
+  }
+
+  /// - Parameter hasBegun: false before the first action: then what is due at once waits for its turn.
+  private mutating func plan(_ fault: Int, at instant: SimInstant, hasBegun: Bool) {
+    for (position, injection) in injector.entries[fault].fault.injections.enumerated() {
+      if injection.delay == .zero, instant == now, hasBegun {
+        injector.enqueue(injection.operation, of: fault)
+      } else {
+        schedule(.inject(fault: fault, position: position), at: instant + injection.delay)
+        lastFault = max(lastFault, instant + injection.delay)
+      }
+    }
+  }
+
+  // MARK: Watching
+
+  mutating func planFaults(triggeredBy observation: WorkObservation) {
+    for fault in 0..<injector.count where injector.isTriggered(fault, by: observation) {
+      plan(fault, at: now, hasBegun: steps > 0)
+    }
+  }
+
+  /// Every fault counts every message that fits it, whatever the others do to it.
+  ///
+  /// - Returns: how much later the message arrives; nil if it is held back.
+  mutating func intercept(_ envelope: Envelope<M>) -> SimDuration? {
+    var total: SimDuration? = .zero
+    for fault in 0..<injector.count {
+      guard let kind = injector.intercept(envelope, for: fault) else { continue }
+      noteInjection(of: fault)
+      switch kind {
+      case .drop: injector.enqueue(.act(.drop(envelope.id)), of: fault)
+      case .duplicate: injector.enqueue(.act(.duplicate(envelope.id)), of: fault)
+      case .delay(let delay):
+        total = total.map { $0 + delay }
+        interfere(.delayed(envelope, by: delay))
+      case .reorder:
+        guard total.take() != nil else { continue }
+        injector.hold(envelope.id, for: fault)
+        schedule(.release(fault: fault), at: now + .seconds(1))
+        interfere(.held(envelope))
+      }
+    }
+    return total
+  }
+
+  /// A message held back to be overtaken goes right behind the one that overtakes it.
+  mutating func releaseOvertaken(by envelope: Envelope<M>, after extra: SimDuration) {
+    for fault in 0..<injector.count where injector.isOvertaken(fault, by: envelope) {
+      if let id = injector.release(fault) { schedule(.deliver(id), at: now + timing.network.typical + extra) }
+    }
+  }
+
+  // MARK: Carrying out
+
+  mutating func noteInjection(of fault: Int) {
+    lastFault = max(lastFault, now)
+    injector.noteInjection(of: fault, at: now)
+  }
+
+  mutating func carryOut(_ operation: PlannedFault<M>.Operation) -> Action<M>? {
+    switch operation {
+    case .act(let action):
+      return action
+    case .slow(let machine, let delay):
+      slowness[machine.index] = delay
+      interfere(.slowed(machine, by: delay))
+    case .jump(let machine, let distance):
+      jumpClock(of: machine, by: distance)
+      interfere(.clockJumped(machine, by: distance))
+    case .postpone(let id, let delay):
+      guard let envelope = cluster[id] else { return nil }
+      let isMoved: (Due<Content>) -> Bool = { if case .deliver(id) = $0.content { true } else { false } }
+      for due in work.remove(where: isMoved) { schedule(due.content, at: max(now, due.turn.instant) + delay) }
+      interfere(.delayed(envelope, by: delay))
+    }
+    return nil
+  }
+
+  private mutating func interfere(_ kind: Interference<M>.Kind) {
+    interferences.append(Interference(instant: now, kind: kind))
+  }
+
+  /// A timer counts by the machine's clock: when that jumps ahead, it fires earlier.
+  private mutating func jumpClock(of machine: MachineID, by distance: SimDuration) {
+    let now = now
+    let moved: (Due<Content>) -> SimInstant = { due in
+      guard case .fire(machine, _) = due.content else { return due.turn.instant }
+      return max(now, due.turn.instant + (.zero - distance))
+    }
+    work.move(moved)
+    background.move(moved)
+  }
+}

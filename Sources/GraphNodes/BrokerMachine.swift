@@ -60,15 +60,6 @@ public struct BrokerMachine: Equatable, Sendable {
 
   /// True once it has read its log and this message was not in it: it is never delivered, whoever was told "stored".
   public func lacks(_ message: UInt64) -> Bool { !isReading && !known.contains(message) }
-
-  public static func == (left: BrokerMachine, right: BrokerMachine) -> Bool {
-    left.deployment === right.deployment && left.channel == right.channel && left.log == right.log
-      && left.isReading == right.isReading && left.lanes == right.lanes && left.known == right.known
-      && left.storing == right.storing && left.busy == right.busy && left.nextLease == right.nextLease
-      && left.acknowledgedLeases == right.acknowledgedLeases && left.nextPartition == right.nextPartition
-      && left.hasLapsed == right.hasLapsed && left.sessions == right.sessions
-      && left.untilRepeat == right.untilRepeat && left.results == right.results
-  }
 }
 
 /// Messages in the order in which they were stored, for one group of consumers or for all.

@@ -56,6 +56,16 @@ public struct Snapshot: Equatable, Sendable {
   }
 }
 
+/// What only a stream job keeps in memory.
+struct StreamJob: Equatable, Sendable {
+  var epoch = Epoch()
+  /// The snapshot on its way into a table's log.
+  var committing: Epoch?
+  var session = JobSession()
+  /// Failures since its last checkpoint.
+  var restarts = 0
+}
+
 /// What a stream job did since its last checkpoint, in memory alone: it becomes true as a whole or not at all.
 struct Epoch: Equatable, Sendable {
   struct Processed: Equatable, Sendable {

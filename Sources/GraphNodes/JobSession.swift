@@ -20,26 +20,26 @@ extension NodeMachine {
   /// Tells every channel that the job begins again at its last checkpoint.
   mutating func beginSession(into out: inout Outbox<NodeMachine>) {
     let first = UInt64(incarnation) << 32
-    session = JobSession(
-      number: max(session.number, first) + 1,
+    job.session = JobSession(
+      number: max(job.session.number, first) + 1,
       unconfirmed: graph.channelIDs.filter { deployment.consumers[$0.index].contains(id) })
     askForSession(into: &out)
   }
 
   /// Asks every channel that has not confirmed the session, and again, ever later, until all have.
   mutating func askForSession(into out: inout Outbox<NodeMachine>) {
-    for channel in session.unconfirmed {
-      out.send(.subscribe(channel: channel, session: session.number), to: deployment.broker(of: channel))
+    for channel in job.session.unconfirmed {
+      out.send(.subscribe(channel: channel, session: job.session.number), to: deployment.broker(of: channel))
     }
-    guard !session.unconfirmed.isEmpty else { return }
-    out.arm(.subscription, after: .exactly(Self.pause(after: session.repeats)))
-    session.repeats = min(session.repeats + 1, Self.mostRepeats)
+    guard !job.session.unconfirmed.isEmpty else { return }
+    out.arm(.subscription, after: .exactly(Self.pause(after: job.session.repeats)))
+    job.session.repeats = min(job.session.repeats + 1, Self.mostRepeats)
   }
 
   mutating func takeSession(_ number: UInt64, at channel: ChannelID, into out: inout Outbox<NodeMachine>) {
-    guard number == session.number else { return }
-    session.unconfirmed.removeAll { $0 == channel }
-    if session.unconfirmed.isEmpty { out.disarm(.subscription) }
+    guard number == job.session.number else { return }
+    job.session.unconfirmed.removeAll { $0 == channel }
+    if job.session.unconfirmed.isEmpty { out.disarm(.subscription) }
   }
 }
 

@@ -7,15 +7,16 @@ extension NodeMachine {
   // MARK: Calling
 
   mutating func performCall(_ call: Call, _ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
-    let isRepeat = units[unit].awaited != 0
-    if !isRepeat { units[unit].awaited = derivedID(step, unit) }
+    let isRepeat = units[unit].attempts.awaited != 0
+    if !isRepeat { units[unit].attempts.awaited = derivedID(step, unit) }
     if call.isReliable, node.work != .durable {
       return invokeReliably(call, step, unit, isRepeat: isRepeat, into: &out)
     }
     let request = Request(
-      id: units[unit].awaited, attempt: units[unit].retries + 1, handler: call.handler, root: units[unit].work.root,
+      id: units[unit].attempts.awaited, attempt: units[unit].attempts.retries + 1, handler: call.handler,
+      root: units[unit].work.root,
       path: pathBelow(step, unit), key: sentKey(call.key, unit), step: step, isAwaited: call.isAwaited,
-      isReliable: node.work == .durable, isCompensation: units[unit].isCompensation || units[unit].isCompensating,
+      isReliable: node.work == .durable, isCompensation: units[unit].isUndoing,
       countedKey: countedKey(call.key, unit), strand: units[unit].work.strand)
     out.observe(.called(units[unit].work, step, request: request.id, attempt: request.attempt))
     out.send(.request(request), to: deployment.machine(of: call.target))
@@ -34,17 +35,17 @@ extension NodeMachine {
       var fingerprinter = Fingerprinter()
       fingerprinter.feed(call.handler)
       fingerprinter.feed(key)
-      units[unit].awaited = fingerprinter.value
+      units[unit].attempts.awaited = fingerprinter.value
     }
-    out.observe(.called(units[unit].work, step, request: units[unit].awaited, attempt: 1))
+    out.observe(.called(units[unit].work, step, request: units[unit].attempts.awaited, attempt: 1))
     out.send(
       .put(
         ChannelMessage(
-          id: units[unit].awaited, channel: engine, root: units[unit].work.root, path: pathBelow(step, unit),
+          id: units[unit].attempts.awaited, channel: engine, root: units[unit].work.root, path: pathBelow(step, unit),
           key: key, event: nil, effect: nil,
           invocation: Invocation(
             step: step, caller: id, isAwaited: call.isAwaited, countedKey: countedKey(call.key, unit)),
-          isCompensation: units[unit].isCompensation || units[unit].isCompensating,
+          isCompensation: units[unit].isUndoing,
           strand: units[unit].work.strand)),
       to: deployment.broker(of: engine))
     units[unit].phase = .storing
@@ -89,8 +90,8 @@ extension NodeMachine {
     guard let step = currentStep(of: unit) else { return }
     out.disarm(.timeout(units[unit].serial))
     out.disarm(.resend(units[unit].serial))
-    if reason == .timedOut || reason == .failed { units[unit].isOutcomeUnknown = true }
-    out.observe(.callFailed(units[unit].work, step, request: units[unit].awaited, reason))
+    if reason == .timedOut || reason == .failed { units[unit].attempts.isOutcomeUnknown = true }
+    out.observe(.callFailed(units[unit].work, step, request: units[unit].attempts.awaited, reason))
     failStep(step, unit, reason, into: &out)
   }
 
@@ -100,19 +101,19 @@ extension NodeMachine {
     on channel: ChannelID, name: NameID, key: NameID?, event: NameID?, replyTo: NameID? = nil, _ step: StepID,
     _ unit: Int, into out: inout Outbox<NodeMachine>
   ) {
-    if units[unit].awaited == 0 { units[unit].awaited = derivedID(step, unit) }
-    let isCompensation = units[unit].isCompensation || units[unit].isCompensating
+    if units[unit].attempts.awaited == 0 { units[unit].attempts.awaited = derivedID(step, unit) }
+    let isCompensation = units[unit].isUndoing
     let message = ChannelMessage(
-      id: units[unit].awaited, channel: channel, root: units[unit].work.root, path: pathBelow(step, unit),
+      id: units[unit].attempts.awaited, channel: channel, root: units[unit].work.root, path: pathBelow(step, unit),
       key: key.map { deployment.value(of: $0, root: units[unit].work.root).packed }, event: event,
       effect: AppliedEffect(
         unit: units[unit].work, step: step, name: name, key: countedKey(key, unit), isCompensation: isCompensation,
-        record: units[unit].awaited),
+        record: units[unit].attempts.awaited),
       isCompensation: isCompensation, strand: units[unit].work.strand,
       replyTo: replyTo.map { ReplyAddress(node: id, name: $0) })
     if let transaction = transaction(of: unit) {
       units[transaction].buffer?.messages.append(message)
-      units[unit].awaited = 0
+      units[unit].attempts.awaited = 0
       return completeStep(unit, into: &out)
     }
     out.send(.put(message), to: deployment.broker(of: channel))
@@ -121,8 +122,8 @@ extension NodeMachine {
   }
 
   mutating func repeatLater(_ unit: Int, into out: inout Outbox<NodeMachine>) {
-    out.arm(.resend(units[unit].serial), after: .exactly(Self.pause(after: units[unit].repeats)))
-    units[unit].repeats = min(units[unit].repeats + 1, Self.mostRepeats)
+    out.arm(.resend(units[unit].serial), after: .exactly(Self.pause(after: units[unit].attempts.repeats)))
+    units[unit].attempts.repeats = min(units[unit].attempts.repeats + 1, Self.mostRepeats)
   }
 
   /// How long what nothing confirms waits until it is said again: for the first minute a second, so that the end of an
@@ -137,15 +138,15 @@ extension NodeMachine {
   mutating func resend(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     switch units[unit].phase {
     case .acknowledging:
-      guard let lease = units[unit].lease else { return }
+      guard let lease = units[unit].trigger.lease else { return }
       out.send(.acknowledge(channel: lease.channel, lease: lease.number), to: deployment.broker(of: lease.channel))
       repeatLater(unit, into: &out)
     case .storing, .reading:
       performAgain(unit, into: &out)
     case .replying:
       sendReply(unit, into: &out)
-    case .trying, .arrived, .accepting, .latency, .ready, .choosing, .computing, .calling, .joining, .backingOff,
-      .performed, .recording, .abandoning, .registering, .waiting, .finished, .ending, .lost:
+    case .trying, .arrived, .journaling, .latency, .ready, .choosing, .computing, .calling, .joining, .backingOff,
+      .performed, .waiting, .finished, .lost:
       break
     }
   }
@@ -178,7 +179,7 @@ extension NodeMachine {
     if reason != .terminal, triesAgain(step, unit) {
       return backOff(step, unit, into: &out)
     }
-    if units[unit].isCompensating { return abandonUndo(unit, into: &out) }
+    if units[unit].compensation.isRunning { return abandonUndo(unit, into: &out) }
     if case .call(let call) = graph[step].verb {
       switch call.onError {
       case .fail: break
@@ -200,22 +201,20 @@ extension NodeMachine {
     }
     switch retry ?? (node.work == .durable ? .forever : .times(0)) {
     case .forever: return true
-    case .times(let extra): return units[unit].retries < extra
+    case .times(let extra): return units[unit].attempts.retries < extra
     }
   }
 
   private mutating func backOff(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
-    let wait = graph.pause(at: step, afterRetries: units[unit].retries)
-    units[unit].retries += 1
+    let wait = graph.pause(at: step, afterRetries: units[unit].attempts.retries)
+    units[unit].attempts.retries += 1
     units[unit].phase = .backingOff
-    out.observe(.retrying(units[unit].work, step, attempt: units[unit].retries + 1))
+    out.observe(.retrying(units[unit].work, step, attempt: units[unit].attempts.retries + 1))
     let tenth = SimDuration(microseconds: wait.microseconds / 10)
     out.arm(.unit(units[unit].serial), after: .uniform(low: wait - tenth, high: wait + tenth))
   }
 
-  mutating func retryStep(_ unit: Int, into out: inout Outbox<NodeMachine>) { performAgain(unit, into: &out) }
-
-  private mutating func performAgain(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  mutating func performAgain(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     units[unit].phase = .ready
     performInstruction(unit, into: &out)
   }
@@ -228,29 +227,29 @@ extension NodeMachine {
     _ unit: Int, _ step: StepID, _ reason: FailureReason, into out: inout Outbox<NodeMachine>
   ) {
     if units[unit].strand != nil { return failStrand(unit, step, reason, into: &out) }
-    if units[unit].isCompensating { return abandonUndo(unit, into: &out) }
+    if units[unit].compensation.isRunning { return abandonUndo(unit, into: &out) }
     out.observe(.failed(units[unit].work, step, reason))
     units[unit].buffer = nil
-    units[unit].failure = reason == .terminal || node.work == .durable ? .terminal : .failed
+    units[unit].compensation.cause = reason == .terminal || node.work == .durable ? .terminal : .failed
     withdrawUndo(of: step, unit)
-    units[unit].undos.reverse()
+    units[unit].compensation.undos.reverse()
     if node.work == .durable {
       recordCompensation(unit, into: &out)
-    } else if units[unit].undos.isEmpty {
-      settle(unit, units[unit].failure, into: &out)
+    } else if units[unit].compensation.undos.isEmpty {
+      settle(unit, units[unit].compensation.cause, into: &out)
     } else {
       beginCompensation(unit, into: &out)
     }
   }
 
   mutating func beginCompensation(_ unit: Int, into out: inout Outbox<NodeMachine>) {
-    units[unit].isCompensating = true
-    if !units[unit].undos.isEmpty { out.observe(.compensating(units[unit].work)) }
+    units[unit].compensation.isRunning = true
+    if !units[unit].compensation.undos.isEmpty { out.observe(.compensating(units[unit].work)) }
     compensate(unit, into: &out)
   }
 
   mutating func compensate(_ unit: Int, into out: inout Outbox<NodeMachine>) {
-    if let undo = units[unit].undos.first {
+    if let undo = units[unit].compensation.undos.first {
       units[unit].position = program(of: unit).start(ofUndo: undo.step)
       advance(unit, into: &out)
     } else {
@@ -276,7 +275,7 @@ extension NodeMachine {
     } else {
       // What was done is undone: another attempt has nothing to go on from.
       forgetProgress(of: unit, into: &out)
-      settle(unit, units[unit].failure, into: &out)
+      settle(unit, units[unit].compensation.cause, into: &out)
     }
   }
 }

@@ -9,10 +9,10 @@ extension NodeMachine {
   /// back to its own checkpoint, with all that its strands did since.
   mutating func passCheckpoint(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
     let isKept = node.work != .durable && !isStream && transaction(of: unit) == nil
-    if isKept, let top = top(of: unit), !units[top].isCompensating {
+    if isKept, let top = top(of: unit), !units[top].compensation.isRunning {
       let checkpoint = Checkpoint(
         strand: units[unit].path, step: step, position: units[unit].next, turns: units[unit].turns,
-        undos: units[top].undos)
+        undos: units[top].compensation.undos)
       commit(.reached(work: progressKey(of: unit), checkpoint), into: &out)
     }
     completeStep(unit, into: &out)
@@ -25,7 +25,9 @@ extension NodeMachine {
     units[unit].position = checkpoint.position
     units[unit].turns = checkpoint.turns
     if let top = top(of: unit) {
-      for undo in checkpoint.undos where !units[top].undos.contains(undo) { units[top].undos.append(undo) }
+      for undo in checkpoint.undos where !units[top].compensation.undos.contains(undo) {
+        units[top].compensation.undos.append(undo)
+      }
     }
     out.observe(.replayed(units[unit].work, checkpoint.step))
   }

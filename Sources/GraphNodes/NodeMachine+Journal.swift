@@ -36,36 +36,38 @@ extension NodeMachine {
   // MARK: Recording
 
   mutating func recordStart(_ unit: Int, into out: inout Outbox<NodeMachine>) {
-    units[unit].phase = .accepting
+    units[unit].phase = .journaling(.start)
     let start = RunStart(
-      run: units[unit].identity, unit: units[unit].work, event: units[unit].event,
-      isCompensation: units[unit].isCompensation, replyTo: units[unit].replyTo)
+      run: units[unit].identity, unit: units[unit].work, event: units[unit].trigger.event,
+      isCompensation: units[unit].trigger.isCompensation, replyTo: units[unit].trigger.replyTo)
     journal?.append(.runStarted(start), into: &out)
   }
 
   /// Records the step in hand, and where the run goes on; a node without a journal is at the step's end at once.
   mutating func recordStep(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     guard let step = currentStep(of: unit), isRecorded(step, unit) else { return endStep(unit, into: &out) }
-    units[unit].phase = .recording
-    units[unit].recordedSteps += 1
+    units[unit].phase = .journaling(.step)
+    units[unit].replay.recordedSteps += 1
     journal?.append(
       .stepDone(
         run: units[unit].identity, strand: units[unit].path, step: step, next: units[unit].next,
-        number: units[unit].recordedSteps),
+        number: units[unit].replay.recordedSteps),
       into: &out)
   }
 
   mutating func recordCompensation(_ unit: Int, into out: inout Outbox<NodeMachine>) {
-    units[unit].phase = .abandoning
+    units[unit].phase = .journaling(.compensation)
     journal?.append(
-      .compensating(run: units[unit].identity, undos: units[unit].undos, reason: units[unit].failure), into: &out)
+      .compensating(
+        run: units[unit].identity, undos: units[unit].compensation.undos, reason: units[unit].compensation.cause),
+      into: &out)
   }
 
   /// The run is over. Without a journal it is answered at once.
   mutating func recordEnd(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     guard node.work == .durable else { return settle(unit, nil, into: &out) }
-    units[unit].phase = .ending
-    let failure = units[unit].isCompensating ? units[unit].failure : nil
+    units[unit].phase = .journaling(.end)
+    let failure = units[unit].compensation.isRunning ? units[unit].compensation.cause : nil
     journal?.append(.runEnded(run: units[unit].identity, failure: failure), into: &out)
   }
 
@@ -80,23 +82,23 @@ extension NodeMachine {
   private mutating func recorded(_ record: Record, into out: inout Outbox<NodeMachine>) {
     switch record {
     case .runStarted(let start):
-      guard let unit = position(run: start.run, .accepting) else { return }
+      guard let unit = position(run: start.run, .journaling(.start)) else { return }
       out.observe(.accepted(units[unit].work))
       acknowledgeStart(unit, into: &out)
       beginWork(unit, into: &out)
     case .stepDone(let run, let strand, _, _, _):
-      guard let unit = position(run: run, strand: strand, .recording) else { return }
+      guard let unit = position(run: run, strand: strand, .journaling(.step)) else { return }
       endStep(unit, into: &out)
     case .waiting(let run, let strand, _):
-      guard let unit = position(run: run, strand: strand, .registering) else { return }
+      guard let unit = position(run: run, strand: strand, .journaling(.wait)) else { return }
       beginWait(unit, into: &out)
     case .signalled(let signal):
       recorded(signal, into: &out)
     case .compensating(let run, _, _):
-      guard let unit = position(run: run, .abandoning) else { return }
+      guard let unit = position(run: run, .journaling(.compensation)) else { return }
       beginCompensation(unit, into: &out)
     case .runEnded(let run, let failure):
-      guard let unit = position(run: run, .ending) else { return }
+      guard let unit = position(run: run, .journaling(.end)) else { return }
       endedRuns.insert(run, failure)
       if failure != nil { out.observe(.aborted(units[unit].work)) }
       settle(unit, failure, into: &out)
@@ -113,8 +115,8 @@ extension NodeMachine {
   /// From here on the journal, not the channel, is the trigger.
   private mutating func acknowledgeStart(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     closeTick(root: units[unit].work.trigger, into: &out)
-    guard let lease = units[unit].lease else { return }
-    units[unit].lease = nil
+    guard let lease = units[unit].trigger.lease else { return }
+    units[unit].trigger.lease = nil
     out.send(.acknowledge(channel: lease.channel, lease: lease.number), to: deployment.broker(of: lease.channel))
   }
 
@@ -126,7 +128,7 @@ extension NodeMachine {
     let running = units.firstIndex { $0.identity == arrival.identity && $0.strand == nil }
     guard ended != nil || running != nil else { return false }
     out.observe(.attached(arrival.work))
-    let isRecorded = running.map { units[$0].phase != .arrived && units[$0].phase != .accepting } ?? true
+    let isRecorded = running.map { units[$0].phase != .arrived && units[$0].phase != .journaling(.start) } ?? true
     if isRecorded { closeTick(root: arrival.work.trigger, into: &out) }
     if let lease = arrival.lease {
       // A start that is not yet in the journal must not be acknowledged; its lease brings the message back.
@@ -136,12 +138,12 @@ extension NodeMachine {
           : .gaveUp(channel: lease.channel, lease: lease.number, wasRefused: false),
         to: deployment.broker(of: lease.channel))
     }
-    guard let waiter = arrival.waiter else { return true }
+    guard let waiter = arrival.waiters.first else { return true }
     if let failure = ended {
       out.observe(.replied(arrival.work, failure))
       out.send(.reply(Reply(request: waiter.request, failure: failure)), to: waiter.machine)
     } else if let running {
-      units[running].waiters.append(waiter)
+      units[running].trigger.waiters.append(waiter)
       if units[running].hasReplied { answer(running, nil, into: &out) }
     }
     return true
@@ -150,7 +152,7 @@ extension NodeMachine {
   // MARK: Recovering
 
   private mutating func recover(from records: [Record], into out: inout Outbox<NodeMachine>) {
-    isRecovering = false
+    phase = .serving
     for record in records { replay(record, into: &out) }
     for unit in units.indices { resume(unit, into: &out) }
     admitWaiting(into: &out)
@@ -163,17 +165,17 @@ extension NodeMachine {
       replay(Unit.Recorded(strand: strand, step: step, next: next, number: number), of: run, into: &out)
     case .waiting(let run, let strand, _):
       guard let unit = units.firstIndex(where: { $0.identity == run }) else { return }
-      if !units[unit].openWaits.contains(strand) { units[unit].openWaits.append(strand) }
+      if !units[unit].replay.openWaits.contains(strand) { units[unit].replay.openWaits.append(strand) }
     case .signalled(let signal):
       if signals.insert(signal) { announce(signal, into: &out) }
     case .compensating(let run, let undos, let reason):
       // Its second copy would bring back undos that are done.
-      guard let unit = units.firstIndex(where: { $0.identity == run }), !units[unit].isCompensating else { return }
-      units[unit].openWaits = []
-      units[unit].isCompensating = true
-      units[unit].history = []
-      units[unit].undos = undos
-      units[unit].failure = reason
+      guard let unit = units.firstIndex(where: { $0.identity == run }), !units[unit].compensation.isRunning else {
+        return
+      }
+      units[unit].replay.openWaits = []
+      units[unit].replay.history = []
+      units[unit].compensation = Unit.Compensation(undos: undos, isRunning: true, cause: reason)
     case .runEnded(let run, let failure):
       if failure != nil, let ended = units.first(where: { $0.identity == run }) { out.observe(.aborted(ended.work)) }
       units.removeAll { $0.identity == run }
@@ -186,12 +188,10 @@ extension NodeMachine {
   /// A repeated append can leave the start in the journal twice; the second is the same run.
   private mutating func replayStart(_ start: RunStart) {
     guard endedRuns[start.run] == nil, !units.contains(where: { $0.identity == start.run }) else { return }
-    units.append(
-      Unit(
-        serial: nextSerial, work: start.unit, identity: start.run, event: start.event,
-        isCompensation: start.isCompensation, attempt: 1, waiters: [], lease: nil, origin: nil, blackBox: nil,
-        isInvocation: false, replyTo: start.replyTo))
-    units[units.count - 1].isResumed = true
+    let trigger = Arrival(
+      work: start.unit, identity: start.run, event: start.event, isCompensation: start.isCompensation,
+      replyTo: start.replyTo)
+    units.append(Unit(serial: nextSerial, trigger: trigger, replay: Unit.Replay(isResumed: true)))
     nextSerial &+= 1
   }
 
@@ -199,8 +199,8 @@ extension NodeMachine {
   /// tells them apart.
   private mutating func replay(_ recorded: Unit.Recorded, of run: UInt64, into out: inout Outbox<NodeMachine>) {
     guard let unit = units.firstIndex(where: { $0.identity == run }), units[unit].lacks(recorded) else { return }
-    if recorded.strand.isEmpty { units[unit].recordedSteps = recorded.number }
-    units[unit].history.append(recorded)
+    if recorded.strand.isEmpty { units[unit].replay.recordedSteps = recorded.number }
+    units[unit].replay.history.append(recorded)
     if case .reply = graph[recorded.step].verb { units[unit].hasReplied = true }
     if case .wait(let wait) = graph[recorded.step].verb { replayWait(wait, recorded, unit, into: &out) }
     out.observe(.replayed(units[unit].work, recorded.step))
@@ -211,15 +211,15 @@ extension NodeMachine {
   ///
   /// - Returns: false for a step that is to be done, because the history has come to its end or never has this step.
   mutating func skipRecorded(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) -> Bool {
-    guard let top = top(of: unit), !units[top].history.isEmpty, isRecorded(step, unit) else { return false }
+    guard let top = top(of: unit), !units[top].replay.history.isEmpty, isRecorded(step, unit) else { return false }
     let path = units[unit].path
-    guard let position = units[top].history.firstIndex(where: { $0.strand == path }) else {
-      return leavesStrands(step, unit, units[top].history) ? loseWay(step, unit, into: &out) : false
+    guard let position = units[top].replay.history.firstIndex(where: { $0.strand == path }) else {
+      return leavesStrands(step, unit, units[top].replay.history) ? loseWay(step, unit, into: &out) : false
     }
-    let recorded = units[top].history[position]
+    let recorded = units[top].replay.history[position]
     guard recorded.step == step else { return loseWay(step, unit, into: &out) }
-    units[top].history.remove(at: position)
-    units[unit].recordedSteps = max(units[unit].recordedSteps, recorded.number)
+    units[top].replay.history.remove(at: position)
+    units[unit].replay.recordedSteps = max(units[unit].replay.recordedSteps, recorded.number)
     register(undo: graph[step].undo, of: step, unit)
     units[unit].position = recorded.next
     return true
@@ -234,7 +234,7 @@ extension NodeMachine {
   /// True where the journal has steps of strands that this step does not fork, and that do not run. While a run
   /// compensates, such strands may be those that nobody waited for before.
   private func leavesStrands(_ step: StepID, _ unit: Int, _ history: [Unit.Recorded]) -> Bool {
-    if let top = top(of: unit), units[top].isCompensating { return false }
+    if let top = top(of: unit), units[top].compensation.isRunning { return false }
     let path = units[unit].path
     var forked: [UInt64]?
     for recorded in history where recorded.strand.count > path.count && recorded.strand.starts(with: path) {
@@ -249,15 +249,15 @@ extension NodeMachine {
 
   /// What the journal has of strands that are over.
   mutating func forgetHistory(below path: [UInt64], of unit: Int) {
-    guard let top = top(of: unit), !units[top].history.isEmpty else { return }
-    units[top].history.removeAll { $0.strand.starts(with: path) }
+    guard let top = top(of: unit), !units[top].replay.history.isEmpty else { return }
+    units[top].replay.history.removeAll { $0.strand.starts(with: path) }
   }
 
   /// Goes on where the journal ends. The handler's latency was spent before its first step.
   private mutating func resume(_ unit: Int, into out: inout Outbox<NodeMachine>) {
-    if units[unit].isCompensating {
+    if units[unit].compensation.isRunning {
       compensate(unit, into: &out)
-    } else if units[unit].history.isEmpty {
+    } else if units[unit].replay.history.isEmpty {
       beginWork(unit, into: &out)
     } else {
       advance(unit, into: &out)

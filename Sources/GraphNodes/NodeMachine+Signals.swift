@@ -12,7 +12,7 @@ extension NodeMachine {
   mutating func performSignal(
     _ name: NameID, key: NameID?, _ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>
   ) {
-    if units[unit].awaited == 0 { units[unit].awaited = derivedID(step, unit) }
+    if units[unit].attempts.awaited == 0 { units[unit].attempts.awaited = derivedID(step, unit) }
     guard let target = deployment.waits.routes.target(of: name, from: id) else {
       return completeStep(unit, into: &out)
     }
@@ -21,23 +21,23 @@ extension NodeMachine {
     let value = isUnshared ? nil : deployment.value(of: key, root: root).packed
     units[unit].phase = .storing
     send(
-      Signal(id: units[unit].awaited, name: name, key: value, root: root), to: target, unit, into: &out)
+      Signal(id: units[unit].attempts.awaited, name: name, key: value, root: root), to: target, unit, into: &out)
   }
 
   /// The reply to the message that started the unit. It has an id of its own for each message, so that a redelivery
   /// replies the same again.
   mutating func sendReply(_ unit: Int, into out: inout Outbox<NodeMachine>) {
-    guard let address = units[unit].replyTo ?? top(of: unit).flatMap({ units[$0].replyTo }) else {
+    guard let address = units[unit].trigger.replyTo ?? top(of: unit).flatMap({ units[$0].trigger.replyTo }) else {
       preconditionFailure("nobody asked for a reply")
     }
     // A strand may outlive the unit that was asked, and still has to say again what is not confirmed.
-    units[unit].replyTo = address
+    units[unit].trigger.replyTo = address
     var fingerprinter = Fingerprinter()
     fingerprinter.feed(units[unit].work.trigger)
     fingerprinter.feed(address)
     let root = units[unit].work.root
-    units[unit].awaited = fingerprinter.value
-    if units[unit].phase != .replying { units[unit].repeats = 0 }
+    units[unit].attempts.awaited = fingerprinter.value
+    if units[unit].phase != .replying { units[unit].attempts.repeats = 0 }
     units[unit].phase = .replying
     send(
       Signal(id: fingerprinter.value, name: address.name, key: KeyValue(field: nil, root: root).packed, root: root),
@@ -72,7 +72,7 @@ extension NodeMachine {
   /// Everything is done. Before the end is recorded and the trigger acknowledged, whoever waits for this unit has what
   /// it waits for: the sender of its message a reply, and a run of the node itself its input.
   mutating func conclude(_ unit: Int, into out: inout Outbox<NodeMachine>) {
-    if units[unit].replyTo != nil, !units[unit].hasReplied { return sendReply(unit, into: &out) }
+    if units[unit].trigger.replyTo != nil, !units[unit].hasReplied { return sendReply(unit, into: &out) }
     guard let name = deployment.waits.input(of: units[unit].work.handler) else {
       return recordEnd(unit, into: &out)
     }
@@ -81,7 +81,7 @@ extension NodeMachine {
     fingerprinter.feed(node.work == .none ? freshID() : units[unit].identity)
     let root = units[unit].work.root
     units[unit].phase = .storing
-    units[unit].awaited = fingerprinter.value
+    units[unit].attempts.awaited = fingerprinter.value
     send(
       Signal(id: fingerprinter.value, name: name, key: KeyValue(field: nil, root: root).packed, root: root),
       to: id, unit, into: &out)
@@ -98,7 +98,7 @@ extension NodeMachine {
   /// Takes a signal in once, whoever sends it how often. A durable node confirms what its journal holds.
   mutating func accept(_ signal: Signal, from sender: SignalBox.Sender, into out: inout Outbox<NodeMachine>) {
     // Whoever is not told asks again.
-    guard !isRecovering else { return }
+    guard phase != .recovering else { return }
     if signals.isKnown(signal.id) { return confirm(signal, to: sender, into: &out) }
     guard node.work == .durable else { return receive(signal, [sender], into: &out) }
     guard !signals.joins(signal, sender) else { return }
@@ -132,7 +132,7 @@ extension NodeMachine {
     switch sender {
     case .machine(let machine): out.send(.stored(message: signal.id), to: machine)
     case .unit(let serial):
-      guard let unit = position(of: serial), units[unit].awaited == signal.id else { return }
+      guard let unit = position(of: serial), units[unit].attempts.awaited == signal.id else { return }
       signalArrived(unit, into: &out)
     case .outside: break
     }

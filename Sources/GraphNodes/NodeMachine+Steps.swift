@@ -8,7 +8,7 @@ extension NodeMachine {
 
   /// Goes on to the next instruction that takes an action of its own, and announces it.
   mutating func advance(_ unit: Int, into out: inout Outbox<NodeMachine>) {
-    if let blackBox = units[unit].blackBox { return applyOutside(blackBox, unit, into: &out) }
+    if let blackBox = units[unit].trigger.blackBox { return applyOutside(blackBox, unit, into: &out) }
     let instructions = program(of: unit).instructions
     while true {
       let position = units[unit].position
@@ -16,7 +16,7 @@ extension NodeMachine {
       case .jump(let target):
         units[unit].position = target
       case .skipUnless(let event, let target):
-        units[unit].position = units[unit].event == event ? position + 1 : target
+        units[unit].position = units[unit].trigger.event == event ? position + 1 : target
       case .perform(let step), .begin(let step?):
         if !skipRecorded(step, unit, into: &out) { return beginStep(step, unit, into: &out) }
       case .begin(nil), .commit:
@@ -39,7 +39,7 @@ extension NodeMachine {
       case .endStrand:
         return endStrand(unit, nil, into: &out)
       case .endUndo:
-        units[unit].undos.removeFirst()
+        units[unit].compensation.undos.removeFirst()
         return compensate(unit, into: &out)
       case .end:
         return finish(unit, into: &out)
@@ -51,10 +51,7 @@ extension NodeMachine {
   func program(of unit: Int) -> Program { deployment.programs[units[unit].work.handler.index] }
 
   mutating func beginStep(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
-    units[unit].retries = 0
-    units[unit].isOutcomeUnknown = units[unit].isResumed
-    units[unit].awaited = 0
-    units[unit].repeats = 0
+    units[unit].attempts = Unit.Attempts(isOutcomeUnknown: units[unit].replay.isResumed)
     out.observe(.began(units[unit].work, step))
     getReady(unit, into: &out)
   }
@@ -93,18 +90,18 @@ extension NodeMachine {
 
   /// Registered before the step runs, with the unit at the top; once, however often the step is tried.
   mutating func register(undo: StepID?, of step: StepID, _ unit: Int) {
-    guard let undo, let top = top(of: unit), !units[top].isCompensating else { return }
+    guard let undo, let top = top(of: unit), !units[top].compensation.isRunning else { return }
     let registered = Undo(step: undo, occurrence: occurrence(of: step, unit), strand: units[unit].work.strand)
-    if !units[top].undos.contains(registered) { units[top].undos.append(registered) }
+    if !units[top].compensation.undos.contains(registered) { units[top].compensation.undos.append(registered) }
   }
 
   /// A step that certainly did not happen needs no compensation; an unknown outcome counts as happened.
   mutating func withdrawUndo(of step: StepID, _ unit: Int) {
-    guard !units[unit].isOutcomeUnknown, let undo = graph[step].undo, let top = top(of: unit),
-      !units[top].isCompensating
+    guard !units[unit].attempts.isOutcomeUnknown, let undo = graph[step].undo, let top = top(of: unit),
+      !units[top].compensation.isRunning
     else { return }
     let occurrence = occurrence(of: step, unit)
-    units[top].undos.removeAll { $0.step == undo && $0.occurrence == occurrence }
+    units[top].compensation.undos.removeAll { $0.step == undo && $0.occurrence == occurrence }
   }
 
   // MARK: One step
@@ -176,14 +173,14 @@ extension NodeMachine {
       if case .wait = graph[step].verb { closeWait(unit, step, into: &out) }
     }
     // A decision made anew says nothing about the step behind it.
-    if node.work != .durable || isRecorded(step, unit) { units[unit].isResumed = false }
+    if node.work != .durable || isRecorded(step, unit) { units[unit].replay.isResumed = false }
     units[unit].position = units[unit].next
     advance(unit, into: &out)
   }
 
   private mutating func reply(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     let top = top(of: unit)
-    let isAsked = top.map { units[$0].replyTo != nil } ?? false
+    let isAsked = top.map { units[$0].trigger.replyTo != nil } ?? false
     if let transaction = transaction(of: unit) {
       // The answer must not overtake the commit that makes it true. A reply to a message then waits for the end.
       units[transaction].buffer?.answersAtCommit = !isAsked
@@ -203,7 +200,7 @@ extension NodeMachine {
   ) {
     var applied = AppliedEffect(
       unit: units[unit].work, step: step, name: effect, key: countedKey(key, unit),
-      isCompensation: units[unit].isCompensation || units[unit].isCompensating)
+      isCompensation: units[unit].isUndoing)
     let row = row(of: step, root: units[unit].work.root)
     let dedupKey =
       row == nil
@@ -253,14 +250,14 @@ extension NodeMachine {
       units[transaction].buffer?.take(change)
     } else {
       // A strand that outlived its record.
-      epoch.take(change)
+      job.epoch.take(change)
     }
   }
 
   /// How observers know a table's row, told once or again. An upsert of the same message leaves the same row, wherever
   /// in the topic the message stands; without a key each record is a row of its own.
   private func rowOfTable(_ step: StepID, _ unit: Int) -> UInt64? {
-    guard case .write(_, _?, _) = graph[step].verb else { return units[unit].origin?.fingerprint }
+    guard case .write(_, _?, _) = graph[step].verb else { return units[unit].trigger.origin?.fingerprint }
     var fingerprinter = Fingerprinter()
     fingerprinter.feed(step)
     fingerprinter.feed(units[unit].identity)
@@ -275,7 +272,7 @@ extension NodeMachine {
     } else {
       var applied = AppliedEffect(
         unit: units[unit].work, step: box.step, name: box.effect, key: box.countedKey,
-        isCompensation: units[unit].isCompensation)
+        isCompensation: units[unit].trigger.isCompensation)
       if let key { applied.isForgotten = remember(key, into: &out) }
       out.observe(.effect(applied))
     }

@@ -13,10 +13,7 @@ extension NodeMachine {
   /// - Parameter isJoined: the journal says that the join is over; what was left behind then goes on.
   mutating func fork(_ step: StepID, _ unit: Int, isJoined: Bool, into out: inout Outbox<NodeMachine>) {
     let fan = program(of: unit).fan(of: step)
-    if !isJoined {
-      units[unit].phase = .joining
-      units[unit].fork = Unit.Fork(needed: fan.needed, running: fan.targets.count)
-    }
+    if !isJoined { units[unit].phase = .joining(Unit.Fork(needed: fan.needed, running: fan.targets.count)) }
     let parent = units[unit]
     let keys = strandKeys(of: step, unit)
     let first = nextSerial
@@ -61,23 +58,18 @@ extension NodeMachine {
     forgetHistory(below: units[unit].path, of: unit)
     guard let strand = units.remove(at: unit).strand else { preconditionFailure("only a strand ends by itself") }
     guard !strand.isDetached, let parent = position(of: strand.parent) else { return }
-    units[parent].fork?.end(failure)
-    join(parent, into: &out)
-  }
-
-  private mutating func join(_ parent: Int, into out: inout Outbox<NodeMachine>) {
-    guard let fork = units[parent].fork, let step = currentStep(of: parent) else {
+    guard var fork = units[parent].phase.fork, let step = currentStep(of: parent) else {
       preconditionFailure("a strand that is not detached has somebody waiting for it")
     }
+    fork.end(failure)
+    units[parent].phase = .joining(fork)
     if fork.succeeded >= fork.needed {
-      units[parent].fork = nil
       for unit in units.indices where units[unit].strand?.parent == units[parent].serial {
         units[unit].strand?.isDetached = true
       }
       completeStep(parent, into: &out)
     } else if fork.running == 0 {
       // Only now: compensation has to see what the other strands did.
-      units[parent].fork = nil
       failUnit(parent, step, fork.failure ?? .failed, into: &out)
     }
   }
@@ -131,7 +123,7 @@ extension NodeMachine {
 
   /// Which execution of the step this is, among those in several strands and turns; 0 where there is only one.
   func occurrence(of step: StepID, _ unit: Int) -> UInt64 {
-    if units[unit].isCompensating, let undo = units[unit].undos.first { return undo.occurrence }
+    if units[unit].compensation.isRunning, let undo = units[unit].compensation.undos.first { return undo.occurrence }
     var fingerprinter = Fingerprinter()
     var isOneOfMany = false
     if let strand = units[unit].strand {
@@ -174,11 +166,6 @@ extension Unit {
     /// Why the first strand failed; a terminal error of any of them is stronger.
     var failure: FailureReason?
 
-    init(needed: Int, running: Int) {
-      self.needed = needed
-      self.running = running
-    }
-
     mutating func end(_ failure: FailureReason?) {
       running -= 1
       guard let failure else { return succeeded += 1 }
@@ -193,13 +180,11 @@ extension Unit {
   init(_ strand: Strand, of parent: Unit, serial: UInt32, at position: Int, number: Int) {
     var work = parent.work
     work.strand = work.strand.appending(number)
-    self.init(
-      serial: serial, work: work, identity: parent.identity, event: parent.event,
-      isCompensation: parent.isCompensation || parent.isCompensating, attempt: parent.attempt, waiters: [], lease: nil,
-      origin: nil, blackBox: nil, isInvocation: false)
-    self.strand = strand
-    self.position = position
-    isResumed = parent.isResumed
+    let trigger = Arrival(
+      work: work, identity: parent.identity, event: parent.trigger.event, isCompensation: parent.isUndoing,
+      attempt: parent.trigger.attempt)
+    self.init(serial: serial, trigger: trigger, position: position, strand: strand)
+    replay.isResumed = parent.replay.isResumed
   }
 }
 

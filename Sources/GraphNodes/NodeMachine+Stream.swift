@@ -18,7 +18,7 @@ extension NodeMachine {
   public var checkpoints: UInt64 { database.checkpoints }
 
   /// Records that are processed and not yet part of a checkpoint.
-  public var uncommittedRecords: Int { epoch.records.count + (committing?.records.count ?? 0) }
+  public var uncommittedRecords: Int { job.epoch.records.count + (job.committing?.records.count ?? 0) }
 
   // MARK: Taking records
 
@@ -27,7 +27,7 @@ extension NodeMachine {
     _ position: RecordPosition, _ delivery: Delivery, into out: inout Outbox<NodeMachine>
   ) -> Bool {
     // Without a session nothing is taken in; the subscription to come brings it again.
-    if isRestarting || isRecovering { return true }
+    if phase != .serving { return true }
     if delivery.endsSession {
       rewind(into: &out)
       subscribe(into: &out)
@@ -36,15 +36,15 @@ extension NodeMachine {
     let broker = deployment.broker(of: position.channel)
     if database.offsets.contains(position) {
       out.send(.acknowledge(channel: position.channel, lease: delivery.lease), to: broker)
-    } else if let known = epoch.records.firstIndex(where: { $0.position == position }) {
-      epoch.records[known].lease = delivery.lease
+    } else if let known = job.epoch.records.firstIndex(where: { $0.position == position }) {
+      job.epoch.records[known].lease = delivery.lease
       out.send(.processed(channel: position.channel, lease: delivery.lease), to: broker)
-    } else if let known = committing?.records.firstIndex(where: { $0.position == position }) {
-      committing?.records[known].lease = delivery.lease
+    } else if let known = job.committing?.records.firstIndex(where: { $0.position == position }) {
+      job.committing?.records[known].lease = delivery.lease
       out.send(.processed(channel: position.channel, lease: delivery.lease), to: broker)
-    } else if let unit = units.firstIndex(where: { $0.origin == position }) {
+    } else if let unit = units.firstIndex(where: { $0.trigger.origin == position }) {
       // A broker that came up again has forgotten that it is here.
-      if units[unit].lease != nil { units[unit].lease?.number = delivery.lease }
+      if units[unit].trigger.lease != nil { units[unit].trigger.lease?.number = delivery.lease }
     } else {
       return false
     }
@@ -53,10 +53,12 @@ extension NodeMachine {
 
   /// Everything is done with a record but making it last.
   mutating func process(_ unit: Int, into out: inout Outbox<NodeMachine>) {
-    guard let origin = units[unit].origin else { preconditionFailure("a stream job takes records of topics alone") }
-    if epoch.isEmpty { out.arm(.checkpoint, after: .exactly(node.checkpointInterval)) }
-    let lease = units[unit].lease
-    epoch.take(
+    guard let origin = units[unit].trigger.origin else {
+      preconditionFailure("a stream job takes records of topics alone")
+    }
+    if job.epoch.isEmpty { out.arm(.checkpoint, after: .exactly(node.checkpointInterval)) }
+    let lease = units[unit].trigger.lease
+    job.epoch.take(
       units[unit].buffer ?? Unit.Buffer(step: nil),
       of: Epoch.Processed(work: units[unit].work, position: origin, lease: lease?.number))
     if let lease {
@@ -67,11 +69,11 @@ extension NodeMachine {
   // MARK: Checkpoints
 
   mutating func checkpoint(into out: inout Outbox<NodeMachine>) {
-    guard committing == nil else { return out.arm(.checkpoint, after: .exactly(node.checkpointInterval)) }
-    let done = epoch
-    epoch = Epoch()
+    guard job.committing == nil else { return out.arm(.checkpoint, after: .exactly(node.checkpointInterval)) }
+    let done = job.epoch
+    job.epoch = Epoch()
     guard journal == nil else {
-      committing = done
+      job.committing = done
       var offsets = database.offsets
       offsets.formUnion(done.offsets)
       journal?.append(
@@ -88,8 +90,8 @@ extension NodeMachine {
 
   /// The table's snapshot is in its log.
   mutating func committed(into out: inout Outbox<NodeMachine>) {
-    guard let done = committing else { preconditionFailure("a snapshot that nobody committed") }
-    committing = nil
+    guard let done = job.committing else { preconditionFailure("a snapshot that nobody committed") }
+    job.committing = nil
     database.absorb(.checkpoint(keys: done.keys, rows: done.rows, messages: done.messages, offsets: done.offsets))
     tell(done, into: &out)
   }
@@ -97,7 +99,7 @@ extension NodeMachine {
   /// What was done since the last checkpoint is true from here on. The channels are told how far the job has come for
   /// their own sake: where it goes on after a crash is in the checkpoint.
   private mutating func tell(_ done: Epoch, into out: inout Outbox<NodeMachine>) {
-    restarts = 0
+    job.restarts = 0
     for effect in done.effects { out.observe(.effect(effect)) }
     for record in done.records {
       out.observe(.checkpointed(record.work, number: database.checkpoints))
@@ -110,7 +112,7 @@ extension NodeMachine {
 
   /// Whether the state has this id, or will have it with the checkpoint to come.
   func remembers(_ key: UInt64) -> Bool {
-    database.applied.contains(key) || epoch.keys.contains(key) || committing?.keys.contains(key) == true
+    database.applied.contains(key) || job.epoch.keys.contains(key) || job.committing?.keys.contains(key) == true
   }
 
   // MARK: Going back
@@ -124,7 +126,7 @@ extension NodeMachine {
     }
     units = []
     inbox = []
-    epoch = Epoch()
+    job.epoch = Epoch()
     out.disarm(.checkpoint)
     out.observe(.rewound(id))
   }
@@ -132,20 +134,20 @@ extension NodeMachine {
   /// A record failed: the job goes down as a whole and comes up again, later each time until a checkpoint succeeds.
   mutating func restartJob(into out: inout Outbox<NodeMachine>) {
     rewind(into: &out)
-    isRestarting = true
-    out.arm(.restartJob, after: .exactly(.seconds(1 << Int64(min(restarts, 5)))))
-    restarts += 1
+    phase = .restarting
+    out.arm(.restartJob, after: .exactly(.seconds(1 << Int64(min(job.restarts, 5)))))
+    job.restarts += 1
   }
 
   mutating func jobRestarted(into out: inout Outbox<NodeMachine>) {
-    isRestarting = false
+    phase = .serving
     subscribe(into: &out)
   }
 
   /// A table's job comes up where the last snapshot ends. A crash may have swallowed the news of it, so that it is told
   /// once more; observers know its rows by where their records lie.
   mutating func recoverTable(from records: [Record], into out: inout Outbox<NodeMachine>) {
-    isRecovering = false
+    phase = .serving
     if case .snapshot(let snapshot)? = records.last {
       database.checkpoints = snapshot.number
       database.offsets = snapshot.offsets
@@ -169,15 +171,15 @@ extension NodeMachine {
       out.observe(.read(units[unit].work, step, table: table, snapshot: 0))
       return completeStep(unit, into: &out)
     }
-    if units[unit].awaited == 0 { units[unit].awaited = derivedID(step, unit) }
+    if units[unit].attempts.awaited == 0 { units[unit].attempts.awaited = derivedID(step, unit) }
     units[unit].phase = .reading
-    out.send(.log(.read(request: units[unit].awaited, from: 1)), to: log)
+    out.send(.log(.read(request: units[unit].attempts.awaited, from: 1)), to: log)
     repeatLater(unit, into: &out)
   }
 
   mutating func takeSnapshot(_ message: LogMessage<Record>, into out: inout Outbox<NodeMachine>) {
     guard case .entries(let request, _, let records) = message,
-      let unit = units.firstIndex(where: { $0.phase == .reading && $0.awaited == request }),
+      let unit = units.firstIndex(where: { $0.phase == .reading && $0.attempts.awaited == request }),
       let step = currentStep(of: unit), case .read(_, let table?, _) = graph[step].verb
     else { return }
     out.disarm(.resend(units[unit].serial))

@@ -13,7 +13,7 @@ extension NodeMachine {
       if let row, let transaction = transaction(of: unit) {
         units[transaction].buffer?.keys.append(row)
       } else if let row {
-        epoch.keys.append(row)
+        job.epoch.keys.append(row)
       }
     } else {
       units[unit].buffer = Unit.Buffer(step: step)

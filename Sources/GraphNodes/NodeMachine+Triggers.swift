@@ -17,9 +17,7 @@ extension NodeMachine {
     var path = Fingerprinter()
     path.feed(handler)
     let work = WorkUnit(node: id, handler: handler, root: root, path: path.value, trigger: root)
-    return Arrival(
-      work: work, identity: root, event: nil, isCompensation: false, attempt: attempt, waiter: nil, lease: nil,
-      origin: nil, blackBox: nil, isInvocation: false)
+    return Arrival(work: work, identity: root, attempt: attempt)
   }
 
   /// The handler that the load starts: a client's, else the node's first.
@@ -38,8 +36,8 @@ extension NodeMachine {
     if request.isReliable, isPartOfEngine, let waiter, rejoin(request, work, waiter, into: &out) { return }
     admit(
       Arrival(
-        work: work, identity: identity(of: request), event: nil, isCompensation: request.isCompensation,
-        attempt: request.attempt, waiter: waiter, lease: nil, origin: nil, blackBox: blackBox,
+        work: work, identity: identity(of: request), isCompensation: request.isCompensation,
+        attempt: request.attempt, waiters: waiter.map { [$0] } ?? [], blackBox: blackBox,
         isInvocation: request.isReliable),
       into: &out)
   }
@@ -58,8 +56,8 @@ extension NodeMachine {
       out.send(.reply(Reply(request: request.id, failure: failure)), to: waiter.machine)
       return true
     }
-    if let running = units.firstIndex(where: { $0.cause.trigger == request.id && $0.strand == nil }) {
-      if !units[running].waiters.contains(waiter) { units[running].waiters.append(waiter) }
+    if let running = units.firstIndex(where: { $0.work.trigger == request.id && $0.strand == nil }) {
+      if !units[running].trigger.waiters.contains(waiter) { units[running].trigger.waiters.append(waiter) }
       return true
     }
     return inbox.contains { $0.work.trigger == request.id }
@@ -90,10 +88,8 @@ extension NodeMachine {
     admit(
       Arrival(
         work: work, identity: message.id, event: message.event, isCompensation: message.isCompensation,
-        attempt: delivery.attempt, waiter: nil,
-        lease: Unit.Lease(channel: message.channel, number: delivery.lease),
-        origin: isStream ? delivery.position : nil, blackBox: nil, isInvocation: false,
-        replyTo: message.replyTo),
+        attempt: delivery.attempt, lease: Unit.Lease(channel: message.channel, number: delivery.lease),
+        origin: isStream ? delivery.position : nil, replyTo: message.replyTo),
       into: &out)
   }
 
@@ -104,16 +100,11 @@ extension NodeMachine {
   }
 
   mutating func admit(_ arrival: Arrival, into out: inout Outbox<NodeMachine>) {
-    guard !isRecovering, hasRoom else { return inbox.append(arrival) }
+    guard phase != .recovering, hasRoom else { return inbox.append(arrival) }
     if node.work == .durable, attach(arrival, into: &out) { return }
     guard !isBlocked(arrival) else { return inbox.append(arrival) }
-    let unit = Unit(
-      serial: nextSerial, work: arrival.work, identity: arrival.identity, event: arrival.event,
-      isCompensation: arrival.isCompensation, attempt: arrival.attempt,
-      waiters: arrival.waiter.map { [$0] } ?? [], lease: arrival.lease, origin: arrival.origin,
-      blackBox: arrival.blackBox, isInvocation: arrival.isInvocation, replyTo: arrival.replyTo)
+    units.append(Unit(serial: nextSerial, trigger: arrival))
     nextSerial &+= 1
-    units.append(unit)
     if let lease = arrival.lease, node.acknowledgement == .before {
       units[units.count - 1].phase = .acknowledging
       out.send(.acknowledge(channel: lease.channel, lease: lease.number), to: deployment.broker(of: lease.channel))
@@ -140,22 +131,24 @@ extension NodeMachine {
     _ channel: ChannelID, _ lease: UInt64, into out: inout Outbox<NodeMachine>
   ) {
     let wanted = Unit.Lease(channel: channel, number: lease)
-    guard let unit = units.firstIndex(where: { $0.phase == .acknowledging && $0.lease == wanted }) else { return }
+    guard let unit = units.firstIndex(where: { $0.phase == .acknowledging && $0.trigger.lease == wanted }) else {
+      return
+    }
     out.disarm(.resend(units[unit].serial))
-    units[unit].lease = nil
+    units[unit].trigger.lease = nil
     arrive(unit, into: &out)
   }
 
   /// The lease ended before it was acknowledged: the record is delivered again, here or elsewhere.
   mutating func takeLeaseOver(_ channel: ChannelID, _ lease: UInt64, into out: inout Outbox<NodeMachine>) {
     let lost = Unit.Lease(channel: channel, number: lease)
-    guard let unit = units.firstIndex(where: { $0.phase == .acknowledging && $0.lease == lost }) else { return }
+    guard let unit = units.firstIndex(where: { $0.phase == .acknowledging && $0.trigger.lease == lost }) else { return }
     out.disarm(.resend(units[unit].serial))
     remove(unit, into: &out)
   }
 
   private mutating func arrive(_ unit: Int, into out: inout Outbox<NodeMachine>) {
-    out.observe(.arrived(units[unit].work, attempt: units[unit].attempt))
+    out.observe(.arrived(units[unit].work, attempt: units[unit].trigger.attempt))
     if node.failureShare > 0 { return tryToBegin(unit, into: &out) }
     begin(unit, into: &out)
   }
@@ -202,7 +195,7 @@ extension NodeMachine {
     } else {
       putOffTick(root: units[unit].work.trigger, into: &out)
     }
-    if let lease = units[unit].lease {
+    if let lease = units[unit].trigger.lease {
       let broker = deployment.broker(of: lease.channel)
       if failure == nil {
         out.send(.acknowledge(channel: lease.channel, lease: lease.number), to: broker)
@@ -214,12 +207,12 @@ extension NodeMachine {
   }
 
   mutating func answer(_ unit: Int, _ failure: FailureReason?, into out: inout Outbox<NodeMachine>) {
-    let waiters = units[unit].waiters
-    if units[unit].isInvocation, failure == nil || failure == .terminal {
+    let waiters = units[unit].trigger.waiters
+    if units[unit].trigger.isInvocation, failure == nil || failure == .terminal {
       servedInvocations.insert(units[unit].work.trigger, failure)
     }
     units[unit].hasReplied = true
-    units[unit].waiters = []
+    units[unit].trigger.waiters = []
     guard !waiters.isEmpty else { return }
     out.observe(.replied(units[unit].work, failure))
     for waiter in waiters {
@@ -236,7 +229,7 @@ extension NodeMachine {
 
   mutating func admitWaiting(into out: inout Outbox<NodeMachine>) {
     var position = 0
-    while position < inbox.count, !isRecovering, hasRoom {
+    while position < inbox.count, phase != .recovering, hasRoom {
       if isBlocked(inbox[position]) {
         position += 1
       } else {

@@ -24,7 +24,7 @@ extension NodeMachine {
   }
 
   func precedence(of row: RowVersion) -> Precedence {
-    let pending = epoch.rows.last { $0.row == row.row } ?? committing?.rows.last { $0.row == row.row }
+    let pending = job.epoch.rows.last { $0.row == row.row } ?? job.committing?.rows.last { $0.row == row.row }
     guard let stored = pending?.version ?? database.versions[row.row] else { return .newer }
     return stored < row.version ? .newer : stored == row.version ? .same : .older
   }

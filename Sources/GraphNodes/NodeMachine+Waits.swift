@@ -9,19 +9,19 @@ import ProgressGraph
 /// crash. Any other node waits in memory, and a crash forgets both the wait and its timer.
 extension NodeMachine {
   mutating func performWait(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
-    if let top = top(of: unit), let open = units[top].openWaits.firstIndex(of: units[unit].path) {
-      units[top].openWaits.remove(at: open)
-      units[unit].isWaitRecorded = true
+    if let top = top(of: unit), let open = units[top].replay.openWaits.firstIndex(of: units[unit].path) {
+      units[top].replay.openWaits.remove(at: open)
+      units[unit].replay.isWaitRecorded = true
     }
-    guard node.work == .durable, !units[unit].isWaitRecorded else { return beginWait(unit, into: &out) }
-    units[unit].phase = .registering
+    guard node.work == .durable, !units[unit].replay.isWaitRecorded else { return beginWait(unit, into: &out) }
+    units[unit].phase = .journaling(.wait)
     journal?.append(.waiting(run: units[unit].identity, strand: units[unit].path, step: step), into: &out)
   }
 
   mutating func beginWait(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     guard let (step, wait) = currentWait(of: unit) else { return }
     units[unit].phase = .waiting
-    units[unit].isWaitRecorded = node.work == .durable
+    units[unit].replay.isWaitRecorded = node.work == .durable
     out.observe(.waiting(units[unit].work, step))
     if case .signal(let name) = wait.subject,
       let signal = signals.take(name, root: units[unit].work.root, in: deployment)
@@ -86,7 +86,7 @@ extension NodeMachine {
 
   /// The end of a wait is recorded: its alarm has nothing left to say.
   mutating func closeWait(_ unit: Int, _ step: StepID, into out: inout Outbox<NodeMachine>) {
-    units[unit].isWaitRecorded = false
+    units[unit].replay.isWaitRecorded = false
     if node.work == .durable { out.disarm(alarm(units[unit].identity, units[unit].path, step)) }
   }
 
@@ -94,7 +94,7 @@ extension NodeMachine {
   mutating func replayWait(
     _ wait: Wait, _ recorded: Unit.Recorded, _ unit: Int, into out: inout Outbox<NodeMachine>
   ) {
-    units[unit].openWaits.removeAll { $0 == recorded.strand }
+    units[unit].replay.openWaits.removeAll { $0 == recorded.strand }
     out.disarm(alarm(units[unit].identity, recorded.strand, recorded.step))
     let program = deployment.program(of: units[unit].work.handler)
     if case .signal(let name) = wait.subject, program.timeoutTarget(of: recorded.step) != recorded.next {

@@ -10,6 +10,14 @@ import ProgressGraph
 /// which the node can crash. Effects on its own database are atomic commits; a durable node also records every step in
 /// its journal, and the time between doing and recording is the half point of semantics.md, section 2.1.
 public struct NodeMachine: Equatable, Sendable {
+  enum Phase: Sendable {
+    case serving
+    /// The journal is being read; triggers wait.
+    case recovering
+    /// A stream job is down after a failure.
+    case restarting
+  }
+
   let deployment: Deployment
   let id: NodeID
   /// The machine's copy of its durable store, changed together with it.
@@ -24,20 +32,10 @@ public struct NodeMachine: Equatable, Sendable {
   var freshIDs: UInt64 = 0
   /// Of a durable node, and of a table's job: the log of its snapshots.
   var journal: LogClient<Record>?
-  /// What a stream job did since its last checkpoint.
-  var epoch = Epoch()
-  /// The snapshot on its way into a table's log.
-  var committing: Epoch?
+  var phase = Phase.serving
+  var job = StreamJob()
   /// How often the outbox's head was sent in vain.
   var relayRepeats = 0
-  /// Of a stream job: what it has told the channels that it reads.
-  var session = JobSession()
-  /// A stream job is down after a failure.
-  var isRestarting = false
-  /// Failures of a stream job since its last checkpoint.
-  var restarts = 0
-  /// The journal is being read; triggers wait.
-  var isRecovering = false
   /// Runs that ended, with their result, by identity. Look-up only.
   var endedRuns = EndedRuns()
   /// Invocations of the engine that this node completed since it came up, with their result. Look-up only.
@@ -53,17 +51,6 @@ public struct NodeMachine: Equatable, Sendable {
   // Lent, not copied: a graph and a node are large, and every step looks at them.
   var graph: Graph { _read { yield deployment.graph } }
   var node: Node { _read { yield deployment.graph.nodes[id.index] } }
-
-  public static func == (left: NodeMachine, right: NodeMachine) -> Bool {
-    left.deployment === right.deployment && left.id == right.id && left.database == right.database
-      && left.incarnation == right.incarnation && left.units == right.units && left.inbox == right.inbox
-      && left.nextSerial == right.nextSerial && left.freshIDs == right.freshIDs && left.journal == right.journal
-      && left.isRecovering == right.isRecovering && left.endedRuns == right.endedRuns
-      && left.servedInvocations == right.servedInvocations && left.epoch == right.epoch
-      && left.committing == right.committing && left.isRestarting == right.isRestarting
-      && left.restarts == right.restarts && left.relayRepeats == right.relayRepeats
-      && left.session == right.session && left.signals == right.signals
-  }
 }
 
 /// A node's timers.
@@ -173,16 +160,16 @@ extension NodeMachine: Machine {
     fingerprinter.feed(units)
     fingerprinter.feed(inbox)
     fingerprinter.feed(journal)
-    fingerprinter.feed(isRecovering)
+    fingerprinter.feed(phase == .recovering)
     fingerprinter.feed(endedRuns)
     fingerprinter.feed(servedInvocations)
     fingerprinter.feed(signals)
-    fingerprinter.feed(epoch)
-    fingerprinter.feed(committing)
-    fingerprinter.feed(isRestarting)
-    fingerprinter.feed(restarts)
+    fingerprinter.feed(job.epoch)
+    fingerprinter.feed(job.committing)
+    fingerprinter.feed(phase == .restarting)
+    fingerprinter.feed(job.restarts)
     fingerprinter.feed(relayRepeats)
-    fingerprinter.feed(session)
+    fingerprinter.feed(job.session)
   }
 }
 
@@ -194,13 +181,13 @@ extension NodeMachine {
     if let owner = deployment.journalOwner(of: id) {
       journal = LogClient(replicas: deployment.logFronts(of: owner), incarnation: incarnation)
       if incarnation > 0 {
-        isRecovering = true
+        phase = .recovering
         journal?.readAll(into: &out)
       }
     }
     guard incarnation > 0 else { return }
     // A table's job has to know first how far its snapshots go.
-    if !(isStream && isRecovering) { subscribe(into: &out) }
+    if !(isStream && phase == .recovering) { subscribe(into: &out) }
     relayOutbox(into: &out)
     refireTicks(into: &out)
   }
@@ -284,12 +271,11 @@ extension NodeMachine {
     case .latency: advance(unit, into: &out)
     case .ready: performInstruction(unit, into: &out)
     case .computing: completeStep(unit, into: &out)
-    case .backingOff: retryStep(unit, into: &out)
+    case .backingOff: performAgain(unit, into: &out)
     case .performed: recordStep(unit, into: &out)
     case .finished: conclude(unit, into: &out)
     case .waiting: wake(unit, into: &out)
-    case .acknowledging, .trying, .accepting, .choosing, .calling, .joining, .storing, .reading, .registering,
-      .replying, .recording, .abandoning, .ending, .lost:
+    case .acknowledging, .trying, .journaling, .choosing, .calling, .joining, .storing, .reading, .replying, .lost:
       preconditionFailure("a unit in this phase has no timer of its own")
     }
   }
@@ -311,7 +297,7 @@ extension NodeMachine {
   /// Of the units that wait for a request or message: what it leads to for one of them may move or end the others.
   func serials(awaiting id: UInt64, in isFitting: (Unit.Phase) -> Bool) -> [UInt32] {
     var serials: [UInt32] = []
-    for position in units.indices where units[position].awaited == id && isFitting(units[position].phase) {
+    for position in units.indices where units[position].attempts.awaited == id && isFitting(units[position].phase) {
       serials.append(units[position].serial)
     }
     return serials
@@ -380,4 +366,9 @@ extension NodeOperation: Fingerprintable {
       fingerprinter.feed(signal)
     }
   }
+}
+
+/// By identity: all machines of a cluster share one.
+extension Deployment: Equatable {
+  public static func == (left: Deployment, right: Deployment) -> Bool { left === right }
 }

@@ -4,15 +4,15 @@ import Primitives
 /// A work unit while a node holds it: where it stands, what it waits for, and whom it owes an answer.
 struct Unit: Equatable, Sendable {
   /// What the unit waits for; its timer means the end of exactly this.
-  enum Phase: UInt8, Sendable {
+  enum Phase: Equatable, Sendable {
     /// The channel's confirmation of an acknowledgement given before the work.
     case acknowledging
     /// A decision on whether the attempt fails at its start.
     case trying
     /// Nothing: it has arrived and its start goes to the journal next.
     case arrived
-    /// The journal's confirmation of its start.
-    case accepting
+    /// The journal's confirmation of an entry.
+    case journaling(JournalEntry)
     /// The handler's latency to pass.
     case latency
     /// Nothing: the step has begun and is done next. A phase of its own, so that a crash fits before every step.
@@ -24,13 +24,11 @@ struct Unit: Equatable, Sendable {
     /// A reply.
     case calling
     /// Enough of its strands to end.
-    case joining
+    case joining(Fork)
     /// The next attempt at the step.
     case backingOff
     /// A channel's confirmation that a message is stored, or a node's that it has a signal.
     case storing
-    /// The journal's confirmation that a wait has begun.
-    case registering
     /// A timer, a signal or a reply.
     case waiting
     /// The asking node's confirmation that it has the reply.
@@ -40,16 +38,46 @@ struct Unit: Equatable, Sendable {
     /// Nothing: the step is done and goes to the journal next. A phase of its own, so that a crash fits between doing
     /// and recording.
     case performed
-    /// The journal's confirmation that a step is recorded.
-    case recording
-    /// The journal's confirmation that compensation begins.
-    case abandoning
     /// Nothing: all is done, and answered or acknowledged next.
     case finished
-    /// The journal's confirmation of its end.
-    case ending
     /// Nothing that could come: its replay left the way that its journal has.
     case lost
+  }
+
+  enum JournalEntry: Sendable {
+    case start, wait, step, compensation, end
+  }
+
+  /// The attempts at the step in hand; every step begins with new ones.
+  struct Attempts: Equatable, Sendable {
+    /// Beyond the first.
+    var retries = 0
+    /// One of them ended with an unknown outcome.
+    var isOutcomeUnknown = false
+    /// The request or message that they share.
+    var awaited: UInt64 = 0
+    /// How often that was sent without being confirmed.
+    var repeats = 0
+  }
+
+  /// Where a durable run, or a strand of it, stands in its journal.
+  struct Replay: Equatable, Sendable {
+    var recordedSteps = 0
+    /// What is still to be gone through, oldest first; its strands' as well.
+    var history: [Recorded] = []
+    /// Recorded waits that it has still to come to, by the path of their strand.
+    var openWaits: [[UInt64]] = []
+    /// True from recovery until a step is done: the first one may have happened in an earlier life.
+    var isResumed = false
+    /// True from when the journal has the wait in hand.
+    var isWaitRecorded = false
+  }
+
+  struct Compensation: Equatable, Sendable {
+    /// Registered so far; once it runs, those still to do, next one first.
+    var undos: [Undo] = []
+    var isRunning = false
+    var cause = FailureReason.failed
   }
 
   /// Who is told the result.
@@ -107,22 +135,7 @@ struct Unit: Equatable, Sendable {
   /// Counted per machine; names its timers.
   let serial: UInt32
   /// What started it; in a strand with the strand.
-  let cause: WorkUnit
-  /// What deduplication goes by: the business key of the request, else the id of the trigger.
-  let identity: UInt64
-  let event: NameID?
-  /// True when the unit is below a compensation.
-  let isCompensation: Bool
-  let attempt: Int
-  var waiters: [Waiter]
-  var lease: Lease?
-  /// Where its record lies; only of a stream job.
-  let origin: RecordPosition?
-  let blackBox: BlackBox?
-  /// Started by the engine or a durable caller: its result is remembered.
-  let isInvocation: Bool
-  /// Who asked for a reply to the message that started it.
-  var replyTo: ReplyAddress?
+  var trigger: Arrival
   var phase = Phase.latency
   /// Position in the handler's program.
   var position = 0
@@ -130,67 +143,31 @@ struct Unit: Equatable, Sendable {
   var next = 0
   /// Nil for a unit of its own.
   var strand: Strand?
-  /// Only while it joins.
-  var fork: Fork?
   /// Of the loops that it is in.
   var turns: [Turn] = []
-  /// Steps that the run, or the strand, has put into its journal.
-  var recordedSteps = 0
-  /// What a replay has still to go through, oldest first; its strands' as well.
-  var history: [Recorded] = []
-  /// Attempts at the step in hand beyond the first.
-  var retries = 0
-  /// True when an attempt at the step in hand ended with an unknown outcome.
-  var isOutcomeUnknown = false
-  /// True from recovery until a step is done: the first one may have happened in an earlier life.
-  var isResumed = false
-  /// The request or message it waits for.
-  var awaited: UInt64 = 0
-  /// How often it has said what nothing has confirmed.
-  var repeats = 0
-  /// Compensations registered so far; while compensating, those still to run, next one first.
-  var undos: [Undo] = []
-  var isCompensating = false
-  /// Why it compensates.
-  var failure = FailureReason.failed
   var hasReplied = false
-  /// Waits that the journal has and that a replay has still to come to, by the path of their strand.
-  var openWaits: [[UInt64]] = []
-  /// True from when the journal has the wait in hand.
-  var isWaitRecorded = false
+  var attempts = Attempts()
+  var replay = Replay()
+  var compensation = Compensation()
+  /// Only within a transaction.
   var buffer: Buffer?
 
-  init(
-    serial: UInt32, work: WorkUnit, identity: UInt64, event: NameID?, isCompensation: Bool, attempt: Int,
-    waiters: [Waiter], lease: Lease?, origin: RecordPosition?, blackBox: BlackBox?, isInvocation: Bool,
-    replyTo: ReplyAddress? = nil
-  ) {
-    self.serial = serial
-    cause = work
-    self.identity = identity
-    self.event = event
-    self.isCompensation = isCompensation
-    self.attempt = attempt
-    self.waiters = waiters
-    self.lease = lease
-    self.origin = origin
-    self.blackBox = blackBox
-    self.isInvocation = isInvocation
-    self.replyTo = replyTo
-  }
+  var identity: UInt64 { trigger.identity }
+  /// True where what it does undoes something: its own steps, or those of whoever triggered it.
+  var isUndoing: Bool { trigger.isCompensation || compensation.isRunning }
 
   /// What it speaks of: a compensation is that of the strand which registered it.
   var work: WorkUnit {
-    guard isCompensating, let undo = undos.first, undo.strand != .none else { return cause }
-    var work = cause
+    guard compensation.isRunning, let undo = compensation.undos.first, undo.strand != .none else { return trigger.work }
+    var work = trigger.work
     work.strand = undo.strand
     return work
   }
 
   /// False for a step that the history of this run has already.
   func lacks(_ recorded: Recorded) -> Bool {
-    if recorded.strand.isEmpty { return recorded.number > recordedSteps }
-    return !history.contains { $0.strand == recorded.strand && $0.number == recorded.number }
+    if recorded.strand.isEmpty { return recorded.number > replay.recordedSteps }
+    return !replay.history.contains { $0.strand == recorded.strand && $0.number == recorded.number }
   }
 }
 
@@ -198,44 +175,44 @@ extension Unit: Fingerprintable {
   /// Left out: `attempt`, which is only told to observers.
   func feed(into fingerprinter: inout Fingerprinter) {
     fingerprinter.feed(UInt64(serial))
-    fingerprinter.feed(cause)
+    fingerprinter.feed(trigger.work)
     fingerprinter.feed(identity)
-    fingerprinter.feed(event)
+    fingerprinter.feed(trigger.event)
     fingerprinter.feed(
-      UInt64(phase.rawValue) | (isCompensation ? 256 : 0) | (isCompensating ? 512 : 0)
-        | (hasReplied ? 1024 : 0) | (isOutcomeUnknown ? 2048 : 0) | (isInvocation ? 4096 : 0)
-        | (isResumed ? 8192 : 0))
-    fingerprinter.feed(openWaits.count)
-    for strand in openWaits { fingerprinter.feed(strand) }
-    fingerprinter.feed(isWaitRecorded)
-    fingerprinter.feed(replyTo)
-    fingerprinter.feed(blackBox)
-    fingerprinter.feed(waiters.count)
-    for waiter in waiters {
+      phase.code | (trigger.isCompensation ? 256 : 0) | (compensation.isRunning ? 512 : 0)
+        | (hasReplied ? 1024 : 0) | (attempts.isOutcomeUnknown ? 2048 : 0) | (trigger.isInvocation ? 4096 : 0)
+        | (replay.isResumed ? 8192 : 0))
+    fingerprinter.feed(replay.openWaits.count)
+    for strand in replay.openWaits { fingerprinter.feed(strand) }
+    fingerprinter.feed(replay.isWaitRecorded)
+    fingerprinter.feed(trigger.replyTo)
+    fingerprinter.feed(trigger.blackBox)
+    fingerprinter.feed(trigger.waiters.count)
+    for waiter in trigger.waiters {
       fingerprinter.feed(waiter.machine)
       fingerprinter.feed(waiter.request)
     }
-    fingerprinter.feed(lease?.channel)
-    fingerprinter.feed(lease?.number)
-    fingerprinter.feed(origin)
+    fingerprinter.feed(trigger.lease?.channel)
+    fingerprinter.feed(trigger.lease?.number)
+    fingerprinter.feed(trigger.origin)
     fingerprinter.feed(position)
     fingerprinter.feed(next)
     fingerprinter.feed(strand)
-    fingerprinter.feed(fork)
+    fingerprinter.feed(phase.fork)
     fingerprinter.feed(turns)
-    fingerprinter.feed(recordedSteps)
-    fingerprinter.feed(history.count)
-    for recorded in history {
+    fingerprinter.feed(replay.recordedSteps)
+    fingerprinter.feed(replay.history.count)
+    for recorded in replay.history {
       fingerprinter.feed(recorded.strand)
       fingerprinter.feed(recorded.step)
       fingerprinter.feed(recorded.next)
       fingerprinter.feed(recorded.number)
     }
-    fingerprinter.feed(retries)
-    fingerprinter.feed(repeats)
-    fingerprinter.feed(awaited)
-    fingerprinter.feed(undos)
-    fingerprinter.feed(UInt64(failure.rawValue))
+    fingerprinter.feed(attempts.retries)
+    fingerprinter.feed(attempts.repeats)
+    fingerprinter.feed(attempts.awaited)
+    fingerprinter.feed(compensation.undos)
+    fingerprinter.feed(UInt64(compensation.cause.rawValue))
     fingerprinter.feed(buffer != nil)
     guard let buffer else { return }
     fingerprinter.feed(buffer.step)
@@ -247,18 +224,56 @@ extension Unit: Fingerprintable {
   }
 }
 
-/// A trigger that reached a node and has not become a unit yet.
+extension Unit.Phase {
+  var fork: Unit.Fork? { if case .joining(let fork) = self { fork } else { nil } }
+
+  /// State hashes of saved runs rest on these numbers.
+  fileprivate var code: UInt64 {
+    switch self {
+    case .acknowledging: 0
+    case .trying: 1
+    case .arrived: 2
+    case .journaling(.start): 3
+    case .latency: 4
+    case .ready: 5
+    case .choosing: 6
+    case .computing: 7
+    case .calling: 8
+    case .joining: 9
+    case .backingOff: 10
+    case .storing: 11
+    case .journaling(.wait): 12
+    case .waiting: 13
+    case .replying: 14
+    case .reading: 15
+    case .performed: 16
+    case .journaling(.step): 17
+    case .journaling(.compensation): 18
+    case .finished: 19
+    case .journaling(.end): 20
+    case .lost: 21
+    }
+  }
+}
+
+/// A trigger that reached a node, and what the node owes for it.
 struct Arrival: Equatable, Sendable {
   let work: WorkUnit
+  /// What deduplication goes by: the business key of the request, else the id of the trigger.
   let identity: UInt64
-  let event: NameID?
-  let isCompensation: Bool
-  let attempt: Int
-  let waiter: Unit.Waiter?
-  let lease: Unit.Lease?
-  let origin: RecordPosition?
-  let blackBox: Unit.BlackBox?
-  let isInvocation: Bool
+  var event: NameID?
+  /// True when it comes from a compensation.
+  var isCompensation = false
+  var attempt = 1
+  /// At most one until it is admitted.
+  var waiters: [Unit.Waiter] = []
+  var lease: Unit.Lease?
+  /// Where its record lies; only of a stream job.
+  var origin: RecordPosition?
+  var blackBox: Unit.BlackBox?
+  /// From the engine or a durable caller: its result is remembered.
+  var isInvocation = false
+  /// Who asked for a reply to the message.
   var replyTo: ReplyAddress?
 }
 
@@ -279,8 +294,8 @@ extension Arrival: Fingerprintable {
     fingerprinter.feed(event)
     fingerprinter.feed(UInt64(isCompensation ? 1 : 0) | (isInvocation ? 2 : 0))
     fingerprinter.feed(blackBox)
-    fingerprinter.feed(waiter?.machine)
-    fingerprinter.feed(waiter?.request)
+    fingerprinter.feed(waiters.first?.machine)
+    fingerprinter.feed(waiters.first?.request)
     fingerprinter.feed(lease?.channel)
     fingerprinter.feed(lease?.number)
     fingerprinter.feed(replyTo)

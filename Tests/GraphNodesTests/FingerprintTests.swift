@@ -19,7 +19,12 @@ import Testing
     }
   }
 
-  private static func fields(of value: Any) -> [String] { Mirror(reflecting: value).children.compactMap(\.label) }
+  /// The stored properties, with those of its parts in place of the parts.
+  private static func fields(of value: Any, parts: [String] = []) -> [String] {
+    Mirror(reflecting: value).children.flatMap { label, child in
+      label.map { parts.contains($0) ? fields(of: child) : [$0] } ?? []
+    }
+  }
 
   // MARK: Units
 
@@ -28,9 +33,10 @@ import Testing
     origin: RecordPosition? = nil, blackBox: Unit.BlackBox? = nil, isInvocation: Bool = false,
     _ change: (inout Unit) -> Void = { _ in }
   ) -> Unit {
-    var unit = Unit(
-      serial: serial, work: work, identity: identity, event: event, isCompensation: isCompensation, attempt: 1,
-      waiters: [], lease: nil, origin: origin, blackBox: blackBox, isInvocation: isInvocation)
+    let trigger = Arrival(
+      work: work, identity: identity, event: event, isCompensation: isCompensation, origin: origin, blackBox: blackBox,
+      isInvocation: isInvocation)
+    var unit = Unit(serial: serial, trigger: trigger)
     change(&unit)
     return unit
   }
@@ -55,42 +61,53 @@ import Testing
 
   @Test func `every field of a unit that decides its future is fed`() {
     let changes: [(String, Unit)] = [
-      ("serial", Self.unit(serial: 2)), ("cause", Self.unit(work: WorkUnit(
-        node: NodeID(1), handler: HandlerID(1), root: 1, path: 2, trigger: 4))),
+      ("serial", Self.unit(serial: 2)),
+      (
+        "work",
+        Self.unit(
+          work: WorkUnit(
+            node: NodeID(1), handler: HandlerID(1), root: 1, path: 2, trigger: 4))
+      ),
       ("identity", Self.unit(identity: 4)), ("event", Self.unit(event: NameID(1))),
       ("isCompensation", Self.unit(isCompensation: true)),
-      ("waiters", Self.unit { $0.waiters = [Unit.Waiter(machine: MachineID(1), request: 1)] }),
-      ("lease", Self.unit { $0.lease = Unit.Lease(channel: ChannelID(1), number: 1) }),
+      ("waiters", Self.unit { $0.trigger.waiters = [Unit.Waiter(machine: MachineID(1), request: 1)] }),
+      ("lease", Self.unit { $0.trigger.lease = Unit.Lease(channel: ChannelID(1), number: 1) }),
       ("origin", Self.unit(origin: Self.place)), ("blackBox", Self.unit(blackBox: Self.box)),
       ("isInvocation", Self.unit(isInvocation: true)),
-      ("phase", Self.unit { $0.phase = .ending }), ("position", Self.unit { $0.position = 1 }),
+      ("phase", Self.unit { $0.phase = .journaling(.end) }), ("position", Self.unit { $0.position = 1 }),
       ("next", Self.unit { $0.next = 1 }),
       ("turns", Self.unit { $0.turns = [Turn(loop: StepID(1), number: 1)] }),
-      ("recordedSteps", Self.unit { $0.recordedSteps = 1 }),
-      ("history", Self.unit { $0.history = [Self.recorded()] }),
-      ("history, strand", Self.unit { $0.history = [Self.recorded(strand: [1])] }),
-      ("history, number", Self.unit { $0.history = [Self.recorded(number: 2)] }),
+      ("recordedSteps", Self.unit { $0.replay.recordedSteps = 1 }),
+      ("history", Self.unit { $0.replay.history = [Self.recorded()] }),
+      ("history, strand", Self.unit { $0.replay.history = [Self.recorded(strand: [1])] }),
+      ("history, number", Self.unit { $0.replay.history = [Self.recorded(number: 2)] }),
       ("strand", Self.unit { $0.strand = Self.strand() }),
       ("strand, detached", Self.unit { $0.strand = Self.strand(isDetached: true) }),
       ("strand, path", Self.unit { $0.strand = Self.strand(key: 2) }),
       ("strand, top", Self.unit { $0.strand = Self.strand(top: 2) }),
-      ("fork", Self.unit { $0.fork = Unit.Fork(needed: 1, running: 2) }),
-      ("fork, needed", Self.unit { $0.fork = Unit.Fork(needed: 2, running: 2) }),
-      ("fork, ended", Self.unit { $0.fork = Self.endedFork(nil) }),
-      ("fork, failed", Self.unit { $0.fork = Self.endedFork(.failed) }),
-      ("retries", Self.unit { $0.retries = 1 }), ("repeats", Self.unit { $0.repeats = 1 }),
-      ("isOutcomeUnknown", Self.unit { $0.isOutcomeUnknown = true }), ("isResumed", Self.unit { $0.isResumed = true }),
-      ("awaited", Self.unit { $0.awaited = 1 }), ("undos", Self.unit { $0.undos = [Undo(step: StepID(1))] }),
-      ("isCompensating", Self.unit { $0.isCompensating = true }), ("failure", Self.unit { $0.failure = .terminal }),
+      ("phase, joining", Self.unit { $0.phase = .joining(Unit.Fork(needed: 1, running: 2)) }),
+      ("fork, needed", Self.unit { $0.phase = .joining(Unit.Fork(needed: 2, running: 2)) }),
+      ("fork, ended", Self.unit { $0.phase = .joining(Self.endedFork(nil)) }),
+      ("fork, failed", Self.unit { $0.phase = .joining(Self.endedFork(.failed)) }),
+      ("retries", Self.unit { $0.attempts.retries = 1 }), ("repeats", Self.unit { $0.attempts.repeats = 1 }),
+      ("isOutcomeUnknown", Self.unit { $0.attempts.isOutcomeUnknown = true }),
+      ("isResumed", Self.unit { $0.replay.isResumed = true }),
+      ("awaited", Self.unit { $0.attempts.awaited = 1 }),
+      ("undos", Self.unit { $0.compensation.undos = [Undo(step: StepID(1))] }),
+      ("isRunning", Self.unit { $0.compensation.isRunning = true }),
+      ("cause", Self.unit { $0.compensation.cause = .terminal }),
       ("hasReplied", Self.unit { $0.hasReplied = true }),
-      ("replyTo", Self.unit { $0.replyTo = ReplyAddress(node: NodeID(1), name: NameID(1)) }),
-      ("openWaits", Self.unit { $0.openWaits = [[]] }), ("openWaits, strand", Self.unit { $0.openWaits = [[1]] }),
-      ("isWaitRecorded", Self.unit { $0.isWaitRecorded = true }),
+      ("replyTo", Self.unit { $0.trigger.replyTo = ReplyAddress(node: NodeID(1), name: NameID(1)) }),
+      ("openWaits", Self.unit { $0.replay.openWaits = [[]] }),
+      ("openWaits, strand", Self.unit { $0.replay.openWaits = [[1]] }),
+      ("isWaitRecorded", Self.unit { $0.replay.isWaitRecorded = true }),
       ("buffer", Self.unit { $0.buffer = Unit.Buffer(step: nil) }),
     ]
     Self.expectAllDiffer(changes, Self.unit())
     let fed = changes.map(\.0).filter { !$0.contains(",") }
-    #expect(Set(Self.fields(of: Self.unit())) == Set(fed + ["attempt"]), "attempt is only told")
+    #expect(
+      Set(Self.fields(of: Self.unit(), parts: ["trigger", "attempts", "replay", "compensation"]))
+        == Set(fed + ["attempt"]), "attempt is only told")
   }
 
   @Test func `what a buffer and a call from outside hold is fed`() {
@@ -143,9 +160,7 @@ import Testing
       change(&machine)
       return machine
     }
-    let arrival = Arrival(
-      work: Self.work, identity: 1, event: nil, isCompensation: false, attempt: 1, waiter: nil, lease: nil,
-      origin: nil, blackBox: nil, isInvocation: false)
+    let arrival = Arrival(work: Self.work, identity: 1)
     let changes: [(String, NodeMachine)] = [
       ("id", NodeMachine(NodeID(2), in: deployment)), ("database", changed { $0.database.applied.insert(1) }),
       ("database, a version", changed { $0.database.versions.set(RowVersion(row: 1, version: 2)) }),
@@ -153,35 +168,38 @@ import Testing
       ("database, another row", changed { $0.database.versions.set(RowVersion(row: 2, version: 2)) }),
       ("units", changed { $0.units = [Self.unit()] }), ("inbox", changed { $0.inbox = [arrival] }),
       ("journal", changed { $0.journal = LogClient(replicas: [MachineID(1)], incarnation: 0) }),
-      ("isRecovering", changed { $0.isRecovering = true }), ("endedRuns", changed { $0.endedRuns.insert(1, nil) }),
+      ("phase", changed { $0.phase = .recovering }), ("endedRuns", changed { $0.endedRuns.insert(1, nil) }),
       ("endedRuns, failed", changed { $0.endedRuns.insert(1, .terminal) }),
       ("servedInvocations", changed { $0.servedInvocations.insert(1, nil) }),
       ("signals", changed { _ = $0.signals.insert(Self.signal()) }),
-      ("signals, read", changed {
-        _ = $0.signals.insert(Self.signal())
-        _ = $0.signals.take(NameID(1), root: 1, in: deployment)
-      }),
+      (
+        "signals, read",
+        changed {
+          _ = $0.signals.insert(Self.signal())
+          _ = $0.signals.take(NameID(1), root: 1, in: deployment)
+        }
+      ),
       ("signals, on their way", changed { $0.signals.record(Self.signal(), for: .unit(1)) }),
       ("signals, for another", changed { $0.signals.record(Self.signal(), for: .machine(MachineID(1))) }),
       ("database, offsets", changed { $0.database.offsets.insert(Self.place) }),
       ("database, checkpoints", changed { $0.database.checkpoints = 1 }),
-      ("isRestarting", changed { $0.isRestarting = true }), ("restarts", changed { $0.restarts = 1 }),
-      ("relayRepeats", changed { $0.relayRepeats = 1 }), ("session", changed { $0.session.number = 1 }),
-      ("session, unconfirmed", changed { $0.session.unconfirmed = [ChannelID(0)] }),
-      ("session, repeats", changed { $0.session.repeats = 1 }),
-      ("committing", changed { $0.committing = Epoch() }),
-      ("epoch", changed { $0.epoch.records = [Self.processed(lease: nil)] }),
-      ("epoch, leased", changed { $0.epoch.records = [Self.processed(lease: 1)] }),
-      ("epoch, effects", changed { $0.epoch.effects = [Self.effect] }),
-      ("epoch, keys", changed { $0.epoch.keys = [1] }),
-      ("epoch, rows", changed { $0.epoch.rows = [RowVersion(row: 1, version: 1)] }),
-      ("epoch, messages", changed { $0.epoch.messages = [Self.message()] }),
+      ("phase, restarting", changed { $0.phase = .restarting }), ("restarts", changed { $0.job.restarts = 1 }),
+      ("relayRepeats", changed { $0.relayRepeats = 1 }), ("session", changed { $0.job.session.number = 1 }),
+      ("session, unconfirmed", changed { $0.job.session.unconfirmed = [ChannelID(0)] }),
+      ("session, repeats", changed { $0.job.session.repeats = 1 }),
+      ("committing", changed { $0.job.committing = Epoch() }),
+      ("epoch", changed { $0.job.epoch.records = [Self.processed(lease: nil)] }),
+      ("epoch, leased", changed { $0.job.epoch.records = [Self.processed(lease: 1)] }),
+      ("epoch, effects", changed { $0.job.epoch.effects = [Self.effect] }),
+      ("epoch, keys", changed { $0.job.epoch.keys = [1] }),
+      ("epoch, rows", changed { $0.job.epoch.rows = [RowVersion(row: 1, version: 1)] }),
+      ("epoch, messages", changed { $0.job.epoch.messages = [Self.message()] }),
     ]
     Self.expectAllDiffer(changes, plain)
     let constant = ["deployment"]
     let names = ["incarnation", "nextSerial", "freshIDs"]
     let fed = changes.map(\.0).filter { !$0.contains(",") }
-    #expect(Set(Self.fields(of: plain)) == Set(fed + constant + names))
+    #expect(Set(Self.fields(of: plain, parts: ["job"])) == Set(fed + constant + names))
   }
 
   @Test func `every field of a broker that decides its future is fed`() throws {
@@ -210,9 +228,12 @@ import Testing
       ("storing", changed { $0.storing = [BrokerMachine.PendingPut(message: Self.message(), senders: [])] }),
       ("busy", changed { $0.busy[0] = 1 }), ("hasLapsed", changed { $0.hasLapsed[0] = true }),
       ("sessions", changed { $0.sessions[0] = 1 }),
-      ("lanes, processed", changed {
-        $0.lanes[0].entries = [Self.entry { $0.state = .processed(number: 1, consumer: NodeID(2)) }]
-      }),
+      (
+        "lanes, processed",
+        changed {
+          $0.lanes[0].entries = [Self.entry { $0.state = .processed(number: 1, consumer: NodeID(2)) }]
+        }
+      ),
       ("acknowledgedLeases", changed { $0.acknowledgedLeases.insert(1) }),
       ("nextPartition", changed { $0.nextPartition = 1 }), ("untilRepeat", changed { $0.untilRepeat = 2 }),
       ("results", changed { $0.results.insert(1, nil) }),

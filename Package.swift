@@ -114,14 +114,14 @@ let package = Package(
       "Reporting",
       [
         "CouplingAnalysis", "DesignRules", "LabEngine", "LogBench", "LogPictures", "DesignDiff", "GraphDrawing",
-        "ProgressGraph", "Primitives",
+        "GraphNodes", "MachineContract", "ProgressGraph", "Primitives",
       ]),
-    // Layer 9
+    // Layers 9 and 10
     house(
       "LabUI",
       [
         "CouplingAnalysis", "LabEngine", "Lessons", "LogPictures", "GraphDrawing", "Screen", "ProgressGraph",
-        "Primitives",
+        "Reporting", "Primitives",
       ]),
     house(
       "Interchange",
@@ -130,11 +130,11 @@ let package = Package(
       "Lessons",
       [
         "LabEngine", "LogBench", "CouplingAnalysis", "DesignRules", "GraphFile", "LogPictures", "ProgressGraph",
-        "Primitives",
+        "Reporting", "Primitives",
       ]),
     .target(name: "CNcurses", swiftSettings: house),
     house("Curses", ["Screen", "CNcurses"]),
-    // Layer 10
+    // Layer 11
     .executableTarget(
       name: "headway",
       dependencies: [
@@ -197,7 +197,7 @@ let package = Package(
       ]),
     tests(
       "SimulationTests",
-      ["Simulation", "LabEngine", "ClusterModel", "MachineContract", "ProgressGraph", "Primitives"]),
+      ["Simulation", "LabEngine", "Reporting", "ClusterModel", "MachineContract", "ProgressGraph", "Primitives"]),
     tests(
       "ExplorationTests",
       [
@@ -212,7 +212,7 @@ let package = Package(
     tests("DesignDiffTests", ["DesignDiff", "DesignRules", "GraphFile", "ProgressGraph", "Primitives"]),
     tests("DesignRulesTests", ["DesignRules", "GraphFile", "ProgressGraph", "LabTesting", "Primitives"]),
     tests(
-      "SemanticsTests", ["LabEngine", "LabTesting", "ProgressGraph", "Properties", "Primitives"],
+      "SemanticsTests", ["LabEngine", "Reporting", "LabTesting", "ProgressGraph", "Properties", "Primitives"],
       exclude: ["AMBIGUITIES.md"]),
     tests(
       "LabEngineTests",
@@ -220,11 +220,13 @@ let package = Package(
         "LabEngine", "LabWorld", "LogPictures", "Simulation", "Exploration", "Properties", "GraphNodes", "GraphFile",
         "CouplingAnalysis", "DesignRules", "LabTesting", "ClusterModel", "LogContract", "IdealLog", "RaftLog",
         "MultiPaxosLog", "KafkaLog", "BookKeeperLog", "VirtualLog", "MachineContract", "ProgressGraph", "Primitives",
+        "Reporting",
       ]),
     tests(
       "ReportingTests",
       [
         "Reporting", "LabEngine", "LogBench", "LogPictures", "DesignRules", "LabTesting", "ProgressGraph", "Primitives",
+        "MachineContract",
       ]),
     tests(
       "InterchangeTests",
@@ -236,7 +238,7 @@ let package = Package(
       "LabUITests",
       [
         "LabUI", "Reporting", "LabEngine", "Lessons", "LogPictures", "ProgressGraph", "Screen", "LabTesting",
-        "Primitives",
+        "MachineContract", "Primitives",
       ],
       exclude: ["Goldens"]),
     tests("CommandTests", ["headway", "LabEngine", "LogBench", "Reporting", "LabTesting", "Primitives"]),

@@ -26,7 +26,7 @@ scenarios:
     outcome: []
   the-tables-job-dies-before-a-commit:
     summary: No commit, no rows and no offsets. It reads the same records again and commits them once.
-    faults: [{crash: orders_table/front, at: 30s}]
+    faults: [{crash: orders_table/broker, at: 30s}]
     outcome: []
   the-table-falls-behind:
     summary: Cut off for two hours. The readers go on with what lies there, and `max_age` tells them that it is too old.

@@ -29,7 +29,7 @@ scenarios:
       - {partition: [clicks/log/1, clicks/log/2], at: 0s, for: 30s}
       - {partition: [clicks/log/1, clicks/log/3], at: 0s, for: 30s}
       - {crash: clicks/log/1, at: 2s, restart: 2m}
-      - {crash: clicks/front, at: 2s, restart: 30s}
+      - {crash: clicks/broker, at: 2s, restart: 30s}
       - {crash: counter, at: 2s, restart: 1m}
     outcome: [LOST]
   the-last-replica-standing:
@@ -40,7 +40,7 @@ scenarios:
       - {crash: orders/log/2, at: 2s, restart: 1m}
       - {crash: orders/log/3, at: 2s, restart: 1m}
       - {crash: orders/log/1, at: 15s, disk: wipe, restart: 30s}
-      - {crash: orders/front, at: 15s, restart: 30s}
+      - {crash: orders/broker, at: 15s, restart: 30s}
       - {crash: shop, at: 15s, restart: 1m}
     outcome: [LOST]
   one-disk-is-lost:
@@ -49,7 +49,7 @@ scenarios:
       - {crash: audits/log/2, at: 0s, restart: 1m}
       - {crash: audits/log/3, at: 0s, restart: 1m}
       - {crash: audits/log/1, at: 2s, disk: wipe, restart: 2m}
-      - {crash: audits/front, at: 2s, restart: 30s}
+      - {crash: audits/broker, at: 2s, restart: 30s}
       - {crash: archive, at: 2s, restart: 1m}
     outcome: [LOST]
   a-record-that-nobody-can-work-on: {summary: No log helps., faults: [{poison: counter/count}], outcome: [STUCK]}

@@ -97,7 +97,7 @@ extension GraphAssembly {
     strands *= count
     guard strands <= Self.mostStrands else {
       findings.error(
-        .outOfRange, at: value, "within the `each` around it this makes \(strands) strands of one work unit",
+        .outOfRange, at: value, "within the `each` around it this makes \(strands) branches of one work unit",
         hint: "there may be \(Self.mostStrands); hand the rest to a queue")
       return nil
     }

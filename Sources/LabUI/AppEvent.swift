@@ -1,6 +1,7 @@
 public import LabEngine
 public import Lessons
 public import ProgressGraph
+public import Reporting
 public import Screen
 
 /// What reaches the lab from outside.

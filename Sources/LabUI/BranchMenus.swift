@@ -1,5 +1,6 @@
 import LabEngine
 import ProgressGraph
+import Reporting
 import Screen
 
 /// Branches, bookmarks and views: going from one to another.
@@ -90,7 +91,7 @@ extension AppState {
   /// What happened there, where the trace of its branch is at hand.
   private func sign(at point: LabPoint) -> String {
     guard point.branch == history.current else { return history.branches[point.branch].summary }
-    return history.events.last { $0.step <= point.step }.map { "\($0.actor) \($0.text)" } ?? ""
+    return history.events.last { $0.step <= point.step }.map { $0.sentence } ?? ""
   }
 }
 

@@ -1,5 +1,6 @@
 import LabEngine
 import ProgressGraph
+import Reporting
 import Screen
 
 /// Comparing the present step with another one.

@@ -1,4 +1,5 @@
 import LabEngine
+import Reporting
 import Screen
 
 /// What can be taken from the screen to another program's clipboard.

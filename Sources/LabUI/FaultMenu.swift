@@ -77,14 +77,11 @@ struct FaultMenuBuilder {
 
   // MARK: What several things have in common
 
-  mutating func addHealing(of places: [Edge.End], called name: String) {
+  mutating func addHealing(of place: Edge.End, _ scope: HealScope) {
     let isBroken =
-      state.moment.activeFaults.contains { $0.hasPrefix(name + "/") }
-      || places.contains { place in
-        state.moment[place].health != .up || state.moment.cuts.contains { $0.from == place || $0.to == place }
-      }
+      state.moment.activeFaults.contains { $0.machine.place == place } || state.moment.cuts.contains { $0.to == place }
     add(
-      .heal, "heal all that is broken here", detail: "heal \(name)", .heal(name),
+      .heal, "heal all that is broken here", detail: "heal \(scope.written)", .heal(scope),
       refusal: isBroken ? nil : "nothing is broken here")
   }
 

@@ -15,7 +15,7 @@ extension FaultMenuBuilder {
       refusal: gone)
     addRestart(of: name, isDown: health == .crashed)
     addPartitions(of: .node(node))
-    addHealing(of: [.node(node)], called: name)
+    addHealing(of: .node(node), .node(name))
     addMessageFaults(from: .node(node))
     add(
       .slow, "slow by 500ms for 10s", "{slow: \(name), \(at), by: 500ms, for: 10s}",
@@ -54,7 +54,7 @@ extension FaultMenuBuilder {
       .crash(.channel(channel), restart: .seconds(1), disk: .keep), refusal: gone)
     addRestart(of: "\(name)/broker", isDown: gone != nil)
     addPartitions(of: .channel(channel))
-    addHealing(of: [.channel(channel)], called: name)
+    addHealing(of: .channel(channel), .channel(name))
     for (way, word, fault) in Self.messageWays {
       add(
         way, "\(word) the next record", text(of: word, on: name), .message(fault, .channel(channel)),
@@ -90,9 +90,10 @@ extension FaultMenuBuilder {
         [$0.from, $0.to] == [hop.from, hop.to] || [$0.to, $0.from] == [hop.from, hop.to]
       }
     }
-    let link = (cut ?? edge.hops.first).map { "\(texts.name(end($0.from))) -> \(texts.name(end($0.to)))" } ?? ""
+    let hop = cut ?? edge.hops[0]
+    let link = HealScope.link(texts.name(end(hop.from)), texts.name(end(hop.to)))
     add(
-      .heal, "heal it", detail: "heal \(link), both ways", .heal(link),
+      .heal, "heal it", detail: "heal \(link.written), both ways", .heal(link),
       refusal: cut == nil ? "nothing is lost here" : nil)
     for (way, word, fault) in Self.messageWays {
       // What comes out of a channel is what its consumer sees.
@@ -144,7 +145,7 @@ extension FaultMenuBuilder {
         .partition(target, there, oneWay: false, for: .seconds(10)))
     }
     add(
-      .heal, "heal all that is broken here", detail: "heal \(name)", .heal(name),
+      .heal, "heal all that is broken here", detail: "heal \(name)", .heal(.machine(name)),
       refusal: picture.isUp && !picture.isPaused ? "it runs" : nil)
     refuse(
       [.drop, .duplicate, .delay, .reorder], because: "the messages of a log are many; a partition loses them all")
@@ -168,7 +169,7 @@ extension FaultMenuBuilder {
 
   private mutating func addRestart(of name: String, isDown: Bool) {
     add(
-      .restart, "restart now", detail: "heal \(name)", .heal(name),
+      .restart, "restart now", detail: "heal \(name)", .heal(.machine(name)),
       refusal: isDown ? nil : "it runs")
   }
 

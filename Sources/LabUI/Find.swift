@@ -1,4 +1,5 @@
 import LabEngine
+import Reporting
 import Screen
 
 /// What `/` looks for among events: words as they stand there, and `kind:fault` or `at:pay` to narrow them.

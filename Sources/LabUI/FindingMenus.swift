@@ -1,5 +1,6 @@
 import LabEngine
 import ProgressGraph
+import Reporting
 import Screen
 
 /// Menus of what took longer than a key press: reasons, findings of a check, a shrunk run.
@@ -19,7 +20,7 @@ extension AppState {
   /// Whether work at the selection waits for somebody.
   var isWaiting: Bool {
     func waits(_ work: WorkReport) -> Bool {
-      let isHere = work.place.prefix { $0 != "." } == name(of: selection)
+      let isHere = graph.node(named: work.node).map(Edge.End.node) == selection
       return work.steps.contains { step in (isHere && step.waitsFor != nil) || step.below.contains(where: waits) }
     }
     return moment.progress.contains { $0.works.contains(where: waits) }
@@ -31,7 +32,7 @@ extension AppState {
       let detail = line.isDecisive ? "without this fault it would not have come to that" : clockText(line.event.time)
       return Menu.Item(
         keyName: "s\(line.event.step)",
-        label: "\(line.event.actor) \(line.event.text)\(line.isDecisive ? "  <- decisive" : "")",
+        label: "\(line.event.sentence)\(line.isDecisive ? "  <- decisive" : "")",
         detail: detail, effect: .step(line.event.step))
     }
     if items.isEmpty { items = [Menu.Item(label: "nothing", effect: nil, refusal: "no step had a part in it")] }

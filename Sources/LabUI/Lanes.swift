@@ -1,6 +1,7 @@
 import GraphDrawing
 import LabEngine
 import ProgressGraph
+import Reporting
 import Screen
 
 /// The chart of a branch with what it was made for.

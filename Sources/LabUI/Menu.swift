@@ -1,4 +1,5 @@
 public import LabEngine
+public import Reporting
 public import Screen
 
 /// Lines to choose from, over the screen.

@@ -3,6 +3,7 @@ import GraphDrawing
 import LabEngine
 import Primitives
 import ProgressGraph
+import Reporting
 import Screen
 
 /// What the places of the graph tell beside their names.
@@ -147,10 +148,8 @@ struct OverlayView {
 
   /// What lies in a channel, as far as the engine counts it.
   private func stock(of channel: ChannelID) -> OverlayMark {
-    let facts = moment.channels[channel.index].facts
-    let words = ["waiting", "delivered", "given up"].compactMap { label in
-      facts.first { $0.label == label }.map { "\(label) \($0.value)" }
-    }
+    let words = [Fact.Key.waiting, .delivered, .givenUp].compactMap { moment[.channel(channel)][$0] }
+      .map { "\($0.label) \($0.value)" }
     return OverlayMark(glyph: sign("↻", "r"), words: words, style: Style(.accent))
   }
 

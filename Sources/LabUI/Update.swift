@@ -1,6 +1,7 @@
 import GraphDrawing
 import LabEngine
 import Lessons
+import Reporting
 import Screen
 
 /// The one place where the state of the lab changes. Effects are returned, never performed.

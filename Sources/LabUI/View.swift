@@ -2,6 +2,7 @@ import GraphDrawing
 import LabEngine
 import LogPictures
 import ProgressGraph
+import Reporting
 public import Screen
 
 /// Draws the state into a grid of its size. A pure function: the same state gives the same cells.
@@ -35,7 +36,7 @@ private func viewTiny(_ state: AppState, into grid: inout Grid) {
   }
   head.append(" " + state.name(of: state.selection), Style(.plain))
   let last = state.history.events.last { $0.step <= state.moment.step }
-  let event = last.map { StyledLine("\($0.actor) \($0.text)", $0.kind.style) } ?? StyledLine(state.file)
+  let event = last.map { StyledLine($0.sentence, $0.kind.style) } ?? StyledLine(state.file)
   // On a screen of a few columns the digits are worth more than the mark of a cut.
   let isNarrow = grid.width < 8
   if isNarrow { grid.write(first.text, at: Point(x: 0, y: 0), style: Style(.title, bold: true), glyphs: state.glyphs) }
@@ -134,7 +135,7 @@ private func drawNotice(of state: AppState, in area: Rect, into grid: inout Grid
     line.append(
       "\(broken.name) is broken\(place): \(state.keys.keyName(of: .explain)) explains it", Style(.bad, bold: true))
   } else if let fault = state.moment.activeFaults.first {
-    line.append(fault, Style(.warning))
+    line.append(fault.text, Style(.warning))
   } else if !state.history.weakened.isEmpty {
     line.append("WEAKENED: " + state.history.weakened.map(\.words).joined(separator: ", "), Style(.bad, bold: true))
   } else {

@@ -1,6 +1,7 @@
 public import LabEngine
 import LogBench
 public import Primitives
+import Reporting
 
 /// How far somebody has come in a lesson, and what the lesson says to what they do.
 ///
@@ -181,7 +182,7 @@ extension LessonStep.Question {
       let readings = [typed.replacing(",", with: "."), typed.replacing(/,(?=[0-9]{3})/, with: "")]
         .filter { !$0.contains(",") }.compactMap { Value.text($0).number }
       guard let wanted = value.number, !readings.isEmpty else {
-        if case .text(let wanted) = value { return Self.plain(wanted) == Self.plain(text) }
+        if let wanted = value.text { return Self.plain(wanted) == Self.plain(text) }
         return false
       }
       // A hair wider: neither side is written with all of its digits.
@@ -197,6 +198,7 @@ extension LessonStep.Question {
       switch practice.value(of: expression) {
       case .number(let number): number == number.rounded() && abs(number) < 1e9 ? String(Int(number)) : String(number)
       case .text(let text): text
+      case .fact(let fact): fact.value
       case .nothing: "nothing"
       }
     }

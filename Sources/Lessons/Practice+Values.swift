@@ -3,11 +3,14 @@ import LabEngine
 import LogBench
 import LogPictures
 import ProgressGraph
+import Reporting
 
 /// What an expression comes to.
 enum Value: Equatable, Sendable {
   case number(Double)
   case text(String)
+  /// A line of the inspector: its text beside a text, its count beside a number.
+  case fact(Fact)
   /// Of what is not there.
   case nothing
 
@@ -18,18 +21,28 @@ enum Value: Equatable, Sendable {
     switch self {
     case .number(let number): number != 0
     case .text(let text): !text.isEmpty
+    case .fact: true
     case .nothing: false
     }
   }
 
-  /// Of a text, the number that it begins with: `3, failed 1` is 3.
+  /// Of a text, the number that somebody typed: `99.5%`.
   var number: Double? {
     switch self {
     case .number(let number): return number
     case .text(let text):
       let digits = text.prefix { $0.isASCII && ($0.isNumber || $0 == ".") }
       return Double(digits).map { text.dropFirst(digits.count).first == "%" ? $0 / 100 : $0 }
+    case .fact(let fact): return fact.count.map(Double.init)
     case .nothing: return nil
+    }
+  }
+
+  var text: String? {
+    switch self {
+    case .text(let text): text
+    case .fact(let fact): fact.value
+    case .number, .nothing: nil
     }
   }
 }
@@ -43,11 +56,7 @@ extension Practice {
     switch term {
     case .number(let number): return .number(number)
     case .text(let text): return .text(text)
-    case .fact(let name):
-      let fact = place(named: name.place).flatMap { place in
-        session.moment[place].facts.first { $0.label == name.label }?.value
-      }
-      return fact.map { .text($0) } ?? .nothing
+    case .fact(let name): return name.fact(in: session.graph) { session.moment[$0].facts }.map(Value.fact) ?? .nothing
     case .measure(let measure, let arguments): return value(of: measure, arguments)
     case .sum(let summands):
       return .number(
@@ -62,7 +71,7 @@ extension Practice {
 
   /// Two texts are compared as they stand; where one is a number, the other is read as one.
   private static func holds(_ left: Value, _ relation: Expression.Relation, _ right: Value) -> Bool {
-    if case (.text(let left), .text(let right)) = (left, right) {
+    if let left = left.text, let right = right.text {
       if relation == .equal { return left == right }
       if relation == .different { return left != right }
     }
@@ -85,12 +94,12 @@ extension Practice {
     switch measure {
     case .step: return .count(session.moment.step)
     case .tip: return .count(session.history.tip)
-    case .ended: return .flag(session.moment.step == session.history.tip && !session.history.isCut)
+    case .ended: return .flag(session.isOver)
     case .branches: return .count(session.history.listed.count)
     case .checked: return .flag(check != nil)
     case .seen: return .count(session.anomalies.count { Self.fits($0.code, $0.subject, first, second) })
-    case .times: return .count(times(first))
-    case .struck: return .count(session.strikes.count { Self.fits($0, first, second) })
+    case .times: return .count(session.applications(of: first))
+    case .struck: return .count(session.injectedFaults.count { fits($0, first, second) })
     case .selected: return .flag(selection != nil && selection == place(named: first))
     case .viewed: return .flag(View(rawValue: first).map { viewed.contains($0) } ?? false)
     case .found: return .count(found(first, second))
@@ -109,23 +118,14 @@ extension Practice {
     (wanted == "any" || code.rawValue == wanted) && (place == nil || place == subject)
   }
 
-  /// A fault is named by its first word, and is about every place that it names: `{partition: [shop, pay], at: 5s}`.
-  private static func fits(_ strike: String, _ kind: String, _ place: String?) -> Bool {
-    let words = strike.split { !($0.isLetter || $0.isNumber || "-_./".contains($0)) }.map(String.init)
-    return (kind == "any" || words.first == kind) && (place.map { words.dropFirst().contains($0) } ?? true)
+  private func fits(_ fault: Fault, _ kind: String, _ place: String?) -> Bool {
+    (kind == "any" || fault.kind.keyword == kind)
+      && (place.map { session.names(in: fault).contains(where: [$0, withCurrentNames($0)].contains) } ?? true)
   }
 
   private static func fits(_ finding: FindingReport, _ wanted: String, _ place: String?) -> Bool {
     (wanted == "any" || finding.rule == wanted || finding.severity.rawValue == wanted)
       && (place.map { $0 == finding.subject || finding.names.contains($0) } ?? true)
-  }
-
-  private func times(_ effect: String) -> Int {
-    let lists = session.moment.nodes.flatMap(\.facts).filter { $0.label == "effects" }.map(\.value)
-    return lists.reduce(0) { sum, list in
-      let own = list.split(separator: ",").map { $0.drop { $0 == " " } }.first { $0.hasPrefix(effect + " ") }
-      return sum + (own.flatMap { Int($0.dropFirst(effect.count + 1)) } ?? 0)
-    }
   }
 
   private func found(_ code: String, _ subject: String?) -> Int {
@@ -191,7 +191,7 @@ extension Practice {
   private static func committed(_ picture: LogPicture) -> Set<UInt64> {
     var positions: Set<UInt64> = []
     for row in picture.rows {
-      for (offset, cell) in row.cells.enumerated() where cell.state == .committed && cell.text != "·" {
+      for (offset, cell) in row.cells.enumerated() where cell.state == .committed && !cell.isNoOp {
         positions.insert(row.firstPosition + UInt64(offset))
       }
     }
@@ -201,7 +201,7 @@ extension Practice {
   /// Replicas that hold the last record that any of them has.
   private static func copies(_ picture: LogPicture) -> Int {
     let ends = picture.rows.compactMap { row in
-      row.cells.lastIndex { $0.text != "·" && $0.state != .hole }.map { row.firstPosition + UInt64($0) }
+      row.cells.lastIndex { !$0.isNoOp && $0.state != .hole }.map { row.firstPosition + UInt64($0) }
     }
     return ends.max().map { last in ends.count { $0 == last } } ?? 0
   }

@@ -4,6 +4,7 @@ public import LabEngine
 public import LogBench
 import Primitives
 public import ProgressGraph
+import Reporting
 
 /// The lab as a lesson sees it: a design, a session on it, and what the learner has looked at and found out.
 ///
@@ -78,7 +79,7 @@ extension Practice {
     case .previous: try goToNotable(after: false)
     case .until(let expression): try go(until: expression)
     case .fault(let text): try breakSomething(text)
-    case .heal(let place): try intervene(place.map { .heal($0) } ?? .healAll)
+    case .heal(let place): try intervene(place.map { .heal(HealScope(written: $0)) } ?? .healAll)
     case .quiet: try intervene(.quiet)
     case .input(let text): try take(text, from: .inputs)
     case .choose(let text): try take(text, from: .next)
@@ -137,10 +138,14 @@ extension Practice {
   }
 
   private mutating func take(_ text: String, from subject: Offer.Subject) throws(LessonMistake) {
-    let offers = session.offers(subject).filter { $0.intervention != nil && $0.refusal == nil }
-    guard let offer = offers.first(where: { text.isEmpty || $0.text.contains(text) }),
-      let intervention = offer.intervention
-    else {
+    func possible(_ printer: TracePrinter) -> [Offer] {
+      session.offers(subject, printer: printer).filter { $0.refusal == nil }
+    }
+    func isMeant(_ offer: Offer) -> Bool { text.isEmpty || offer.text.contains(withCurrentNames(text)) }
+    // A lesson that was written against 0.1.0 names actions in its words, and the branches that they begin.
+    let (offers, former) = (possible(.current), possible(.former))
+    let named = former.firstIndex(where: isMeant).map { isMeant(offers[$0]) ? offers[$0] : former[$0] }
+    guard let intervention = (named ?? offers.first(where: isMeant))?.intervention else {
       let known = offers.prefix(5).map(\.text).joined(separator: "; ")
       throw LessonMistake(line: 1, known.isEmpty ? "nothing can be done here" : "no `\(text)` here; there is: \(known)")
     }
@@ -160,7 +165,9 @@ extension Practice {
   }
 
   private mutating func showBranch(_ name: String) throws(LessonMistake) {
-    guard let position = session.history.branches.firstIndex(where: { $0.name == name }) else {
+    guard
+      let position = session.history.branches.firstIndex(where: { [name, withCurrentNames(name)].contains($0.name) })
+    else {
       let known = session.history.listed.map { session.history.branches[$0].name }.joined(separator: ", ")
       throw LessonMistake(line: 1, "there is no branch `\(name)`; there are \(known)")
     }

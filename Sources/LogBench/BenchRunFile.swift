@@ -51,7 +51,7 @@ public struct BenchRunFile: Equatable, Sendable {
     }
     let broken = replay.steps.last?.broken ?? []
     if broken.contains(where: { $0.id == law }) { return nil }
-    let now = broken.first.map { "\($0.id) is broken" } ?? "no law is broken"
+    let now = broken.first.map { "\($0.id) is broken" } ?? "no invariant is broken"
     return Difference(step: max(1, choices.count), what: "it broke \(law), and now \(now)")
   }
 }

@@ -38,6 +38,8 @@ public struct LogPicture: Equatable, Sendable {
     }
     /// The payload, `·` for an entry of the protocol's own.
     public var text: String
+    public var isNoOp: Bool { text == Self.noOp }
+    static let noOp = "·"
     public var epoch: UInt64
     public var isDurable: Bool
     public var state: State

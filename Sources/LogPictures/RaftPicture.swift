@@ -77,7 +77,7 @@ extension RaftContent {
   public func words(_ word: (Payload) -> String) -> String {
     switch self {
     case .value(let payload): word(payload)
-    case .noOp: "·"
+    case .noOp: LogPicture.Cell.noOp
     case .membership(let membership): "{\(membership.words)}"
     }
   }

@@ -104,7 +104,7 @@ import Testing
     #expect(run.output.hasPrefix("raft · one run · seed 1\n"))
     #expect(run.output.contains("append a") && run.output.contains(/● client: a is acknowledged at 2/))
     #expect(run.output.contains(/S1 +leader t1 +\[·\/1\] \[a\/1\]/))
-    #expect(run.output.hasSuffix("\nPASS  no law is broken\n"))
+    #expect(run.output.hasSuffix("\nPASS  no invariant is broken\n"))
     #expect(run.messages.contains(/^raft: pass, \d+ steps, depth \d+, \d+\.\d s\n$/))
   }
 

@@ -1,6 +1,7 @@
 import LabEngine
 import Primitives
 import ProgressGraph
+import Reporting
 import Testing
 
 /// What a person does to a run beside breaking it: healing, sending, deciding what comes next.
@@ -44,12 +45,12 @@ import Testing
     session.go(to: 5)
     #expect(session.moment.nodes[stock.index].health == .crashed)
     #expect(!session.history.events.contains { $0.text.contains("writes reserved") })
-    session.act(.heal("stock"))
+    session.act(.heal(.address("stock")))
     session.go(to: 6)
     #expect(session.moment.nodes[stock.index].health == .up)
     #expect(session.moment.activeFaults.isEmpty)
     #expect(session.history.events.contains { $0.text.contains("writes reserved") })
-    session.refuse(.heal("stock"), "what works cannot be healed")
+    session.refuse(.heal(.address("stock")), "what works cannot be healed")
   }
 
   /// Method: every kind of outage, each healed as the list of faults offers it; nothing is broken then, and the end
@@ -77,7 +78,7 @@ import Testing
     session.go(to: 6)
     session.act(try fault("{crash: mailer, at: 0s, restart: never}", in: session))
     session.act(try fault("{crash: pay, after: work}", in: session))
-    #expect(session.offers(.faults).contains { $0.text.contains("is yet to strike") })
+    #expect(session.offers(.faults).contains { $0.text.contains("is pending") })
     #expect(!session.history.branches[2].codes.isEmpty)
     session.go(to: 8)
     session.act(.quiet)
@@ -91,11 +92,11 @@ import Testing
     var session = try session()
     session.go(to: 6)
     session.act(try fault("{drop: shop -> pay, nth: 2}", in: session))
-    #expect(session.offers(.faults).contains { $0.text == "{drop: shop -> pay, nth: 2} is yet to strike" })
+    #expect(session.offers(.faults).contains { $0.text == "{drop: shop -> pay, nth: 2} is pending" })
     session.go(to: session.history.tip)
     let end = session.offers(.faults)
-    #expect(end.contains { $0.text == "{drop: shop -> pay, nth: 2} never struck" && $0.refusal != nil })
-    #expect(!end.contains { $0.text.contains("is yet to strike") })
+    #expect(end.contains { $0.text == "{drop: shop -> pay, nth: 2} was never injected" && $0.refusal != nil })
+    #expect(!end.contains { $0.text.contains("is pending") })
   }
 
   // MARK: Messages

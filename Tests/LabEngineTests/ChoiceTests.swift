@@ -4,6 +4,7 @@ import MachineContract
 import Primitives
 import ProgressGraph
 import Properties
+import Reporting
 import Simulation
 import Testing
 

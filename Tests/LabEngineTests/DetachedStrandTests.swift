@@ -1,6 +1,7 @@
 import GraphNodes
 import Primitives
 import ProgressGraph
+import Reporting
 import Testing
 
 @testable import LabEngine

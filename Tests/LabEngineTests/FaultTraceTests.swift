@@ -1,5 +1,6 @@
 import Primitives
 import ProgressGraph
+import Reporting
 import Testing
 
 @testable import LabEngine
@@ -16,16 +17,16 @@ import Testing
 
   @Test(arguments: [
     ("{crash: pay, after: work}", "pay crashes"),
-    ("{pause: pay, before: work, for: 2s}", "pay stops without dying"),
+    ("{pause: pay, before: work, for: 2s}", "pay pauses"),
     ("{down: pay, for: 2s}", "pay refuses all work"),
     ("{slow: pay, by: 2s, for: 5s}", "pay becomes slow: everything reaches it 2s later"),
     ("{skew: pay, at: 1ms, by: 5s, for: 3s}", "pay has its clock jump ahead by 5s"),
     ("{poison: pay/charge}", "pay can never get past charge with this trigger"),
     ("{partition: [shop, pay], for: 5s}", "network loses everything from shop to pay"),
     ("{drop: shop -> pay}", "network drops the request from shop to pay"),
-    ("{duplicate: shop -> pay}", "network lets this message through a second time"),
+    ("{duplicate: shop -> pay}", "network duplicates this message"),
     ("{delay: orders -> mailer, by: 46s}", "network delays the delivery from orders/broker to mailer by 46s"),
-    ("{delay: pay -> shop, by: 3s}", "network delays the answer from pay to shop by 3s"),
+    ("{delay: pay -> shop, by: 3s}", "network delays the reply from pay to shop by 3s"),
     (
       "{reorder: orders -> mailer}",
       "network holds the delivery from orders/broker to mailer back, to be overtaken by the next"

@@ -60,7 +60,7 @@ import Testing
         isThere && run.steps == violation.steps && run.unstruck.isEmpty,
         """
         \(seed): \(violation.code) \(violation.subject) by \(violation.faults) in \(violation.steps) steps;
-        again \(run.anomalies.map { "\($0.code) \($0.subject)" }) in \(run.steps) steps, \(run.unstruck) never struck
+        again \(run.anomalies.map { "\($0.code) \($0.subject)" }) in \(run.steps) steps, missed \(run.unstruck)
         \(text)
         """)
     }

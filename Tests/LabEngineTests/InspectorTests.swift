@@ -1,5 +1,6 @@
 import LabEngine
 import ProgressGraph
+import Reporting
 import Testing
 
 /// Method: a shop whose payment crashes while the shop waits for it; what the places say of each other at that step.

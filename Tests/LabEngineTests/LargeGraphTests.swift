@@ -1,5 +1,6 @@
 import LabEngine
 import ProgressGraph
+import Reporting
 import Testing
 
 /// Method: thousands of places with an edge each. What looks through all edges for every place, or through all places

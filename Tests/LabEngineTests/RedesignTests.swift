@@ -1,5 +1,6 @@
 import LabEngine
 import ProgressGraph
+import Reporting
 import Testing
 
 /// A design is changed while somebody has branches of it: they run again on the new one, and tell whether it helped.

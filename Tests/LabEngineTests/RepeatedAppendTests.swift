@@ -1,5 +1,6 @@
 import Primitives
 import ProgressGraph
+import Reporting
 import Testing
 
 @testable import LabEngine

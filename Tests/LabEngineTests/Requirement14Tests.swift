@@ -25,7 +25,7 @@ import Testing
     session.go(to: 8)
     session.intervene(try fault("{crash: pay, after: work}", in: session))
     session.go(to: 9)
-    session.intervene(.heal("mailer"))
+    session.intervene(.heal(.address("mailer")))
     let branches = session.history.branches
     let outcome = session.shrink()
     let shrinking = try #require(outcome)

@@ -2,6 +2,7 @@ import GraphNodes
 import Primitives
 import ProgressGraph
 import Properties
+import Reporting
 import Testing
 
 @testable import LabEngine
@@ -94,7 +95,7 @@ import Testing
       let node = try #require(graph.node(named: "a"))
       for fact in session.moment.nodes[node.index].facts where fact.label == "running" { facts.insert(fact.value) }
     }
-    #expect(facts.contains("1, 2 strands") && facts.contains("0"), "\(facts)")
+    #expect(facts.contains("1, 2 branches") && facts.contains("0"), "\(facts)")
     let lines = session.history.events.map(\.text)
     #expect(lines.contains { $0.hasPrefix("writes row for web-1/1") }, "\(lines)")
   }

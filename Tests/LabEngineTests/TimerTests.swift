@@ -2,6 +2,7 @@ import GraphNodes
 import Primitives
 import ProgressGraph
 import Properties
+import Reporting
 import Testing
 
 @testable import LabEngine

@@ -1,5 +1,6 @@
 import LabEngine
 import ProgressGraph
+import Reporting
 import Testing
 
 /// Method: runs of one small design whose messages can be counted by hand.

@@ -29,7 +29,7 @@ import Testing
     let scenario = try #require(report.scenarios.first)
     #expect(scenario.outcome == [] && scenario.expected == [] && !scenario.passed && scenario.unstruck == [fault])
     let finding = try #require(report.diagnostics.first { $0.code == Lab.unstruckFaultCode })
-    #expect(finding.severity == .warning && finding.span.line == 7 && finding.message.contains("never struck"))
+    #expect(finding.severity == .warning && finding.span.line == 7 && finding.message.contains("was never injected"))
     #expect(report.verdict(failOn: .error) == .fail)
   }
 

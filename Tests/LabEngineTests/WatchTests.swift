@@ -1,6 +1,7 @@
 import LabEngine
 import Primitives
 import ProgressGraph
+import Reporting
 import Testing
 
 /// Method: values watched over a run with an injected fault, compared with what the moment of each step shows.

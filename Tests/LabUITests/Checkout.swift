@@ -1,6 +1,7 @@
 import LabEngine
 import LabUI
 import LogPictures
+import MachineContract
 import Primitives
 import ProgressGraph
 import Screen
@@ -49,29 +50,33 @@ enum Checkout {
       let name = String(actor.prefix { $0 != "/" })
       return graph?.node(named: name).map { .node($0) } ?? graph?.channel(named: name).map { .channel($0) }
     }
-    func event(_ step: Int, _ actor: String, _ text: String, _ kind: TraceEvent.Kind, _ cause: Int?) -> TraceEvent {
-      TraceEvent(
-        step: step, time: SimInstant(microseconds: Int64(step) * 11_500), actor: actor, place: place(actor),
-        text: text, kind: kind, cause: cause)
+    func event(
+      _ step: Int, _ actor: String, _ verb: TraceEvent.Verb, _ subject: String?, _ cause: Int?,
+      _ detail: TraceEvent.Detail? = nil
+    ) -> TraceEvent {
+      let lane = TraceEvent.Lane(actor: actor, place: place(actor))
+      var event = TraceEvent(lane, verb, subject.map { .name($0) }, for: "order-1", detail: detail)
+      (event.step, event.time, event.cause) = (step, SimInstant(microseconds: Int64(step) * 11_500), cause)
+      return event
     }
     return [
-      event(1, "web", "starts order-1", .note, nil),
-      event(3, "web", "calls shop", .message, 0),
-      event(5, "shop", "begins work for order-1", .message, 1),
-      event(8, "stock", "writes reserved for order-1", .effect, 2),
-      event(12, "psp", "does psp for order-1", .effect, 2),
-      event(13, "pay", "crashes", .fault, nil),
-      event(20, "shop", "gives up on pay: no answer in time", .failure, 2),
-      event(22, "pay", "comes up again", .recovery, nil),
-      event(25, "web", "calls shop, attempt 2", .message, 6),
-      event(30, "stock", "writes reserved for order-1: second time", .anomaly, 8),
-      event(38, "shipper", "does parcel for order-1", .effect, 8),
+      event(1, "web", .started, nil, nil),
+      event(3, "web", .called, "shop", 0),
+      event(5, "shop", .began, nil, 1),
+      event(8, "stock", .wrote, "reserved", 2),
+      event(12, "psp", .did, "psp", 2),
+      event(13, "pay", .crashed, nil, nil),
+      event(20, "shop", .gaveUp, "pay", 2, .failure(.timedOut)),
+      event(22, "pay", .restarted, nil, nil),
+      event(25, "web", .called, "shop", 6, .number(2)),
+      event(30, "stock", .wrote, "reserved", 8, .repeated(2, isKeyForgotten: false)),
+      event(38, "shipper", .did, "parcel", 8),
     ]
   }
 
   static var explanation: Explanation {
     Explanation(
-      title: "Why all_or_none shop?",
+      .violation("all_or_none shop"),
       lines: [0, 1, 5, 6, 8, 9].map { Explanation.Line(event: trace[$0], isDecisive: $0 == 5) })
   }
 
@@ -102,7 +107,7 @@ enum Checkout {
         fate: end.map { .arrived(at($0)) } ?? .underWay)
     }
     var lost = passage("shop", "pay", .call, 11, nil)
-    lost.fate = .lost(at(15), "the receiver is down")
+    lost.fate = .lost(at(15), .receiverDown)
     var second = passage("pay", "shop", .ok, 27, 31)
     second.isDuplicate = true
     return Traffic(
@@ -134,14 +139,16 @@ enum Checkout {
   static func moment(_ step: Int, of graph: Graph) -> LabMoment {
     let nodes = graph.nodeIDs.map { node -> PlaceStatus in
       let work = graph[node].work.rawValue
-      var status = PlaceStatus(facts: [Fact("state", "up"), Fact("work", work), Fact("inbox", "0")])
+      var status = PlaceStatus(facts: [Fact(.state, "up"), Fact(.work, work), Fact(.inbox, 0)])
       switch graph[node].name {
       case "shop":
         status.note = "1 running"
-        status.facts[2] = Fact("inbox", "1", before: "0")
+        status.facts[2] = Fact(.inbox, 1)
+        status.facts[2].before = "0"
       case "pay" where (13..<22).contains(step):
         status.health = .crashed
-        status.facts[0] = Fact("state", "CRASHED", before: step == 13 ? "up" : nil)
+        status.facts[0] = Fact(.state, "CRASHED")
+        status.facts[0].before = step == 13 ? "up" : nil
       case "mailer" where step > 15: status.health = .paused
       case "shipper" where step > 15: status.health = .down
       case "psp" where step > 15: status.health = .slow
@@ -151,7 +158,7 @@ enum Checkout {
     }
     let channels = graph.channelIDs.map { channel in
       let name = graph[channel].name
-      return PlaceStatus(note: "2 waiting", facts: [Fact("broker", "up"), Fact("waiting", "2"), Fact("log", name)])
+      return PlaceStatus(note: "2 waiting", facts: [Fact(.broker, "up"), Fact(.waiting, "2"), Fact(.log, name)])
     }
     var moment = LabMoment(
       step: step, time: SimInstant(microseconds: Int64(step) * 11_500), nodes: nodes, channels: channels,
@@ -167,7 +174,7 @@ enum Checkout {
     }
     moment.logs = graph.channelIDs.map { log(of: $0, named: graph[$0].name) }
     moment.progress = progress(at: step)
-    if (13..<22).contains(step) { moment.activeFaults = ["pay is crashed"] }
+    if (13..<22).contains(step) { moment.activeFaults = [ActiveFault(trace[5].lane, .crashed, scope: .machine("pay"))] }
     return moment
   }
 
@@ -197,16 +204,16 @@ enum Checkout {
   private static func progress(at step: Int) -> [WorkflowReport] {
     guard step > 0 else { return [] }
     let pay = WorkReport(
-      place: "pay", state: "failed", attempts: 2, steps: [StepReport(step: "psp", state: "pending")])
+      node: "pay", state: "failed", attempts: 2, steps: [StepReport(step: "psp", state: "pending")])
     let shop = WorkReport(
-      place: "shop", state: "running", attempts: 1,
+      node: "shop", state: "running", attempts: 1,
       steps: [
-        StepReport(step: "stock", state: "done", below: [WorkReport(place: "stock", state: "done", attempts: 1)]),
+        StepReport(step: "stock", state: "done", below: [WorkReport(node: "stock", state: "done", attempts: 1)]),
         StepReport(step: "pay", state: "running", waitsFor: "pay", retries: 1, below: [pay]),
         StepReport(step: "order", state: "pending"),
       ])
     let web = WorkReport(
-      place: "web", state: "running", attempts: 1,
+      node: "web", state: "running", attempts: 1,
       steps: [StepReport(step: "shop", state: "running", waitsFor: "shop", below: [shop])])
     return [
       WorkflowReport(trigger: "order-1", isComplete: false, isCut: true, works: [web]),

@@ -1,5 +1,6 @@
 import LabEngine
 import LabUI
+import Lessons
 import ProgressGraph
 import Screen
 import Testing
@@ -41,7 +42,7 @@ import Testing
     let design = GalleryEntry(.library, path: "a.yaml", folder: "", name: "a")
     var state = GalleryState(entries: shelves + [design], folders: [], glyphs: .unicode, width: 100, height: 30)
     let lesson = try Teaching.lesson()
-    for (position, standing) in ["done", "2/4", ""].enumerated() {
+    for (position, standing) in [Standing.done, .step(2, of: 4), .new].enumerated() {
       state.fill(position, with: .lesson(lesson, standing: standing, try Checkout.graph()))
     }
     state.fill(3, with: Lab.load(Array(Self.outbox.utf8), file: "a.yaml"))

@@ -4,6 +4,7 @@ import LabUI
 import LogPictures
 import Primitives
 import ProgressGraph
+import Reporting
 import Screen
 import Testing
 

@@ -41,7 +41,7 @@ import Testing
     let passages = Checkout.traffic(in: graph).passages
     var seen: Set<String> = []
     let end = RunStep(9, at: .start)
-    for fate in [Passage.Fate.underWay, .arrived(end), .lost(end, "")] {
+    for fate in [Passage.Fate.underWay, .arrived(end), .lost(end, .dropped)] {
       for content in [Passage.Content.call, .record] {
         var state = try Checkout.state(step: 40, glyphs: glyphs)
         var passage = passages[0]

@@ -1,4 +1,5 @@
 import LabEngine
+import Reporting
 import Screen
 import Testing
 

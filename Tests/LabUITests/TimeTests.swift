@@ -1,6 +1,7 @@
 import LabEngine
 import LabUI
 import ProgressGraph
+import Reporting
 import Screen
 import Testing
 

@@ -17,6 +17,21 @@ import Testing
     return play.look(at: &practice)
   }
 
+  @Test(arguments: [
+    ("gets the answer from shop and has the answer of", "web gets the answer from shop and has the answer of shop"),
+    ("receives the reply", "web gets the reply from shop and receives the reply of shop"),
+    ("jobs/front gets the message", "jobs/broker gets the message from shop"),
+  ])
+  func `an action is chosen by its words of today or of the first release`(written: String, chosen: String) throws {
+    let text = "nodes:\n  web: {kind: client, do: [{call: shop}]}\n  shop: {do: [{send: jobs}]}\n"
+    let play = try begin().play
+    var practice = try #require(Practice(Lab.load(Array(text.utf8), file: "a.yaml")))
+    while !practice.session.isOver, (try? play.carryOut(Move("choose \(written)"), in: &practice)) == nil {
+      practice.session.go(to: practice.session.moment.step + 1)
+    }
+    #expect(practice.session.history.branches.last?.summary == chosen)
+  }
+
   @Test func `every way to the goal counts, and nothing counts twice`() throws {
     var (play, practice) = try begin()
     #expect(play.look(at: &practice) == nil)

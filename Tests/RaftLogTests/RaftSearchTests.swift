@@ -48,7 +48,7 @@ import Testing
   }
 
   /// An entry counts as committed after its other copy was lost. Committed before, and the copy lost then, the servers
-  /// end up the same, and no law is broken: what was met first must not hide the other.
+  /// end up the same, and no invariant is broken: what was met first must not hide the other.
   @Test func `two ways to the same servers, of which one breaks a law`() throws {
     let finding = try search(
       [.elections: 1, .unsyncedCrashes: 1], settings: [("replicas", "2")],

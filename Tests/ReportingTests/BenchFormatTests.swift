@@ -78,7 +78,7 @@ import Testing
   }
 
   @Test func nothingToDrawIsSaid() {
-    #expect(diagram(BenchSample.report(broken: false)).hasSuffix("  Note over M0,M1: no law is broken\n"))
+    #expect(diagram(BenchSample.report(broken: false)).hasSuffix("  Note over M0,M1: no invariant is broken\n"))
   }
 
   @Test(arguments: [

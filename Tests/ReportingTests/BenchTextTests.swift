@@ -62,7 +62,7 @@ import Testing
     #expect(page.contains("\nlooked at 321 distinct states, 1234 steps from state to state, 7 deep, complete\n"))
     #expect(page.contains("\nnote      no append was acknowledged"))
     #expect(page.contains("\ntime      1.5 s, 822 a second\n"))
-    #expect(page.hasSuffix("\nPASS  no law is broken\n"))
+    #expect(page.hasSuffix("\nPASS  no invariant is broken\n"))
     #expect(!page.contains("leader t1"), "there is no step to tell")
   }
 
@@ -70,7 +70,7 @@ import Testing
     var report = BenchSample.report(broken: false)
     report.finding.verdict = .inconclusive
     report.finding.isComplete = false
-    let end = "\nINCONCLUSIVE  no law is broken so far; it was stopped before the end\n"
+    let end = "\nINCONCLUSIVE  no invariant is broken so far; it was stopped before the end\n"
     #expect(text(BenchOutcome(report)).hasSuffix(end))
     var beyond = BenchSample.report()
     beyond.finding.verdict = .inconclusive

@@ -9,11 +9,11 @@ import Testing
   private static let longRun: [TraceEvent] = {
     var events = (0..<12_000).map { step in
       step.isMultiple(of: 2)
-        ? Sample.event(step, 0, "jobs", "delivers") : Sample.event(step, 0, "pay", "fails", .failure, cause: step - 1)
+        ? Sample.event(step, 0, "jobs", .delivered) : Sample.event(step, 0, "pay", .failed, cause: step - 1)
     }
-    events[4_001] = Sample.event(4_001, 0, "pay", "crashes", .fault)
-    events[5_001] = Sample.event(5_001, 0, "pay", "does charge", .effect)
-    events[7_001] = Sample.event(7_001, 0, "pay", "does charge again", .anomaly, cause: 6_000)
+    events[4_001] = Sample.event(4_001, 0, "pay", .crashed)
+    events[5_001] = Sample.event(5_001, 0, "pay", .did, "charge")
+    events[7_001] = Sample.event(7_001, 0, "pay", .did, "charge", .repeated(2, isKeyForgotten: false), cause: 6_000)
     return events
   }()
 

@@ -43,12 +43,12 @@ import Testing
           step     time    who  what
              1   0.000s    web  starts order-1
                            web    calls shop
-             3   0.012s  ● pay  does charge  ← 1
+             3   0.012s  ● pay  does charge for order-1  ← 1
              4           ✗ pay  crashes  ← 3
-             6   1.002s  – web  hears nothing from shop in time  ← 1
-             7   1.012s  ↑ pay  is up again  ← 4
+             6   1.002s  – web  gives up on shop: no answer in time  ← 1
+             7   1.012s  ↑ pay  restarts  ← 4
                          ⋮ 30.188s later
-             9  31.200s  ! pay  does charge again for the same order  ← 6
+             9  31.200s  ! pay  does charge for order-1: second time  ← 6
 
 
         headway \(RunFile.engineVersion)
@@ -110,7 +110,7 @@ import Testing
     #expect(page.contains("error[DUP]: scenario payment-dies shows DUP ORPHAN, declared is none\n"))
     #expect(
       page.contains("headway run Graphs/naive.yaml --scenario payment-dies --seed 7 --logs ideal\n"))
-    #expect(page.contains("pay  does charge again for the same order"))
+    #expect(page.contains("pay  does charge for order-1: second time"))
   }
 
   @Test func keysStandInTheOrderOfTheContract() throws {

@@ -48,7 +48,7 @@ import Testing
     }
     #expect(
       page.contains("name=\"expect once charge\">\n      <failure type=\"DUP\" message=\"`charge` happened twice"))
-    #expect(page.contains("9  31.200s  pay does charge again for the same order"))
+    #expect(page.contains("9  31.200s  pay does charge for order-1: second time"))
   }
 
   /// Method: each way in which a check can remain open, alone in a report that otherwise passes.

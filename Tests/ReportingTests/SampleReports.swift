@@ -1,4 +1,5 @@
 import LabEngine
+import MachineContract
 import Primitives
 import ProgressGraph
 
@@ -8,22 +9,23 @@ enum Sample {
     line: 11, column: 15, endLine: 11, endColumn: 29, text: "  pay: {do: [{effect: charge}]}")
 
   static func event(
-    _ step: Int, _ milliseconds: Int64, _ actor: String, _ text: String, _ kind: TraceEvent.Kind = .message,
-    cause: Int? = nil
+    _ step: Int, _ milliseconds: Int64, _ actor: String, _ verb: TraceEvent.Verb, _ subject: String? = nil,
+    _ detail: TraceEvent.Detail? = nil, cause: Int? = nil
   ) -> TraceEvent {
-    TraceEvent(
-      step: step, time: SimInstant(microseconds: milliseconds * 1_000), actor: actor, text: text, kind: kind,
-      cause: cause)
+    var event = TraceEvent(
+      .init(actor: actor, place: nil), verb, subject.map { .name($0) }, for: "order-1", detail: detail)
+    (event.step, event.time, event.cause) = (step, SimInstant(microseconds: milliseconds * 1_000), cause)
+    return event
   }
 
   static let trace = [
-    event(1, 0, "web", "starts order-1", .note),
-    event(1, 0, "web", "calls shop", cause: 0),
-    event(3, 12, "pay", "does charge", .effect, cause: 1),
-    event(4, 12, "pay", "crashes", .fault, cause: 2),
-    event(6, 1_002, "web", "hears nothing from shop in time", .failure, cause: 1),
-    event(7, 1_012, "pay", "is up again", .recovery, cause: 3),
-    event(9, 31_200, "pay", "does charge again for the same order", .anomaly, cause: 4),
+    event(1, 0, "web", .started),
+    event(1, 0, "web", .called, "shop", cause: 0),
+    event(3, 12, "pay", .did, "charge", cause: 1),
+    event(4, 12, "pay", .crashed, cause: 2),
+    event(6, 1_002, "web", .gaveUp, "shop", .failure(.timedOut), cause: 1),
+    event(7, 1_012, "pay", .restarted, cause: 3),
+    event(9, 31_200, "pay", .did, "charge", .repeated(2, isKeyForgotten: false), cause: 4),
   ]
 
   static func scenario() -> ScenarioReport {

@@ -18,12 +18,12 @@ import Testing
         step     time    who  what
            1   0.000s    web  starts order-1
                          web    calls shop
-           3   0.012s  ● pay  does charge  ← 1
+           3   0.012s  ● pay  does charge for order-1  ← 1
            4           ✗ pay  crashes  ← 3
-           6   1.002s  – web  hears nothing from shop in time  ← 1
-           7   1.012s  ↑ pay  is up again  ← 4
+           6   1.002s  – web  gives up on shop: no answer in time  ← 1
+           7   1.012s  ↑ pay  restarts  ← 4
                        ⋮ 30.188s later
-           9  31.200s  ! pay  does charge again for the same order  ← 6
+           9  31.200s  ! pay  does charge for order-1: second time  ← 6
 
         """)
   }
@@ -34,10 +34,10 @@ import Testing
     #expect(
       text.hasSuffix(
         """
-             7   1.012s  ^ pay  is up again  <- 4
+             7   1.012s  ^ pay  restarts  <- 4
                          : 30.188s later
-             9  31.200s  ! pay  does charge again for the
-                                same order  <- 6
+             9  31.200s  ! pay  does charge for order-1:
+                                second time  <- 6
 
         """))
     #expect(text.split(separator: "\n").allSatisfy { $0.count <= 60 })
@@ -50,7 +50,7 @@ import Testing
   }
 
   @Test func aTraceCannotActOnTheTerminal() {
-    let trace = [Sample.event(1, 0, "we\u{1B}[2Jb", "says \u{202E}gnp.exe\u{7}\u{9B}31m")]
+    let trace = [Sample.event(1, 0, "we\u{1B}[2Jb", .called, "\u{202E}gnp.exe\u{7}\u{9B}31m")]
     let text = render(trace, TextStyle(isColoured: false, glyphs: .unicode, width: 100))
     for scalar in text.unicodeScalars where scalar != "\n" {
       #expect(scalar.value >= 0x20 && !(0x7F...0x9F).contains(scalar.value) && scalar != "\u{202E}")
@@ -59,7 +59,7 @@ import Testing
 
   @Test func theMiddleOfALongTraceIsLeftOut() {
     let words = (0..<1_000).map { number in String(repeating: "a", count: number % 31) + String(number % 7 == 0) }
-    let trace = (1...1_000).map { Sample.event($0, 0, "web", words[$0 - 1], .timer, cause: $0 > 1 ? $0 - 2 : nil) }
+    let trace = (1...1_000).map { Sample.event($0, 0, "web", .retrying, words[$0 - 1], cause: $0 > 1 ? $0 - 2 : nil) }
     var text = StyledText(style: .plain)
     TraceText(trace, limit: 80).write(to: &text)
     let lines = text.text.split(separator: "\n")
@@ -71,19 +71,19 @@ import Testing
 
   /// Method: rounds of three lines that differ in their numbers alone, between lines of other kinds.
   @Test func whatRepeatsIsToldThreeTimes() {
-    var trace = [Sample.event(1, 0, "web", "calls shop")]
+    var trace = [Sample.event(1, 0, "web", .called, "shop")]
     for round in 1...40 {
-      trace.append(Sample.event(3 * round, 0, "jobs", "delivers web-1 to shop, delivery \(round)"))
-      trace.append(Sample.event(3 * round + 1, 0, "shop", "does charge for web-1: \(round)th time", .anomaly))
-      trace.append(Sample.event(3 * round + 2, 0, "shop", "fails at ship", .failure))
+      trace.append(Sample.event(3 * round, 0, "jobs", .delivered, "shop", .number(UInt64(round))))
+      trace.append(Sample.event(3 * round + 1, 0, "shop", .did, "charge", .repeated(round + 1, isKeyForgotten: false)))
+      trace.append(Sample.event(3 * round + 2, 0, "shop", .failed, "ship"))
     }
-    trace.append(Sample.event(200, 0, "jobs", "parks web-1", .anomaly))
+    trace.append(Sample.event(200, 0, "jobs", .parked))
     var text = StyledText(style: .plain)
     TraceText(trace, limit: 80).write(to: &text)
     let lines = text.text.split(separator: "\n")
     #expect(lines.count == 1 + 1 + 3 * 3 + 1 + 1)
     #expect(lines[11].hasSuffix("⋮ the same 37 more times"))
-    #expect(lines[12].hasSuffix("parks web-1"))
+    #expect(lines[12].hasSuffix("parks order-1 in its dead-letter queue"))
     // The whole trace is told where no limit is asked for, and three rounds are no repetition.
     #expect(render(trace, .plain).split(separator: "\n").count == 1 + trace.count)
     var short = StyledText(style: .plain)
@@ -93,7 +93,7 @@ import Testing
 
   @Test func aNameOfMegabytesIsCut() {
     let name = String(repeating: "日", count: 1_000_000)
-    let text = render([Sample.event(1, 0, name, "calls \(name)")], .plain)
+    let text = render([Sample.event(1, 0, name, .called, name)], .plain)
     #expect(text.utf8.count < 4_000)
     #expect(clipped(name).hasSuffix("...") && clipped(name).count == 100)
     #expect(clipped("short") == "short")

@@ -1,5 +1,6 @@
 import LabEngine
 import ProgressGraph
+import Reporting
 import Testing
 
 /// Table 2.6 cell by cell, and what tables 2.5 and 2.6 say of the records beside the one that fails.

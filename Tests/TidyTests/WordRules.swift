@@ -4,6 +4,19 @@ extension TidyRule {
   private static let unfinished = ["TO" + "DO", "FIX" + "ME", "XX" + "X"]
 
   static let words: [TidyRule] = [
+    pattern(
+      "no-printer-in-the-engine", #"\bimport Reporting\b|\bTracePrinter\b|\.sentence\b"#,
+      why: "the engine works on trace events; words are made where they are printed",
+      applies: { $0.path.hasPrefix("Sources/LabEngine/") || $0.path.hasPrefix("Sources/Primitives/") },
+      bad: ["import Reporting", "let key = event.sentence"], good: ["let key = event.verb"]),
+    pattern(
+      "no-logic-on-printed-events",
+      #"(\.sentence|\b(event|outcome|(events|trace)\[[^\]]*\])\??\.text)\b"#
+        + #"( [=!]= |\.(has(Pre|Suf)fix|contains|split|replacing|prefix|drop\w*|firstIndex)\b)"#,
+      why: "the words of an event may change; its verb, lane and subject say what it is",
+      applies: { $0.path.hasPrefix("Sources/") },
+      bad: ["if event.text == other {}", "trace[last].text.hasPrefix(word)", "$0.sentence.split(separator: slash)"],
+      good: ["text.line(event.sentence)", "if event.verb == .crashed {}"]),
     TidyRule(
       name: "no-unfinished-work", why: "what is left to do is an issue with a number",
       applies: { _ in true },

@@ -34,13 +34,13 @@ steps:
       here runs by itself: each of them waits for a trigger.
 
       The customer stares at the screen until `web` has its answer.
-    task: Go on until `web` has the answer of `shop`.
+    task: Go on until `web` receives the reply of `shop`.
     begin: [run calm]
     goal: web.finished >= 1
     ask: Which program does its work only after that?
     answer: [mailer, the mailer, email, mail]
     hints:
-      - The list of events is the story of this run, from top to bottom.
+      - The list of events is the trace of this run, from top to bottom.
       - Press <nextNotable> a few times, until the customer has the answer.
       - Press <tip> for the end of the run, and read the last lines of the events.
     solution: ["until web.finished >= 1"]

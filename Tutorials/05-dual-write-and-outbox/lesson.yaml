@@ -59,7 +59,7 @@ steps:
     hints:
       - One line takes the place of two; the blanks in front stay as they are.
       - Stop at `writes order`, break `shop` there, and compare the times in the events.
-      - "Change the lines and save. Then <nextNotable>, <nextPlace> until the inspector says `shop`, <faultMenu>, <crash>, <tip>. Read when `shop` comes up again."
+      - "Change the lines and save. Then <nextNotable>, <nextPlace> until the inspector says `shop`, <faultMenu>, <crash>, <tip>. Read when `shop` restarts."
     solution:
       - design outbox.yaml
       - select shop

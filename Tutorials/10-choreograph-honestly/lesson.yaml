@@ -16,7 +16,7 @@ steps:
     begin: [run calm]
     goal: struck(crash, pay) and seen(STUCK) and times(paid) = 0 and step = tip
     ask: "What answer did `web` get from `shop`?"
-    answer: [ok, okay, an ok, done, answers ok]
+    answer: [ok, okay, an ok, done, replies ok, answers ok]
     dead_end:
       when: struck(crash, pay) and times(shipped) >= 1 and ended
       say: "`pay` came back, and the topic had kept the order for it. This time let it crash for good."

@@ -20,12 +20,12 @@ scenarios:
       - {partition: [orders/log/4, orders/log/3], at: 0s, for: 500ms}
       # The power fails. The next compute reaches B and C, and there the second order is confirmed.
       - {crash: shop, at: 500ms}
-      - {crash: orders/front, at: 500ms}
+      - {crash: orders/broker, at: 500ms}
       - {crash: orders/log/4, at: 500ms}
       - {partition: [orders/log/4, orders/log/1], at: 500ms, for: 4600ms}
       # It fails once more, and the one after that reaches A and B.
       - {crash: orders/log/4, at: 5017ms}
-      - {crash: orders/front, at: 5017ms}
+      - {crash: orders/broker, at: 5017ms}
       - {crash: kitchen, at: 5017ms}
       - {partition: [orders/log/4, orders/log/3], at: 5017ms, for: 2s}
     outcome: []

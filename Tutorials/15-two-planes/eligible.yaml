@@ -18,6 +18,6 @@ scenarios:
       - {crash: orders/log/2, at: 2s, restart: 1m}
       - {crash: orders/log/3, at: 2s, restart: 1m}
       - {crash: orders/log/1, at: 15s, disk: wipe, restart: 30s}
-      - {crash: orders/front, at: 15s, restart: 30s}
+      - {crash: orders/broker, at: 15s, restart: 30s}
       - {crash: kitchen, at: 15s, restart: 1m}
     outcome: []

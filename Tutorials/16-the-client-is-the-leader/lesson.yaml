@@ -47,7 +47,7 @@ steps:
       teaching storage nodes to agree on a leader.
   - say: |
       The dangerous case: broker 1 is not dead. It hangs for three seconds, and
-      then goes on as if nothing had happened. It still believes that it writes
+      then resumes. It still believes that it writes
       `L1`, and it has an order in its hands.
 
       Nobody tells it that it was replaced. So who stops it?

@@ -150,7 +150,7 @@ public struct ChromeTrace {
     let losses = record.history.traffic.passages.compactMap { passage -> Entry? in
       guard case .lost(let step, let reason) = passage.fate else { return nil }
       return Entry(
-        name: "\(passage.words) is lost: \(reason)", category: "fault", phase: "i",
+        name: "\(passage.words) is lost: \(reason.text)", category: "fault", phase: "i",
         time: step.number * Self.microsecondsPerStep + 500, track: track(of: passage.from))
     }
     let events = record.history.events.compactMap { event -> Entry? in
@@ -158,7 +158,7 @@ public struct ChromeTrace {
       case .fault, .recovery, .anomaly:
         let place = event.place
         return Entry(
-          name: "\(event.actor) \(event.text)", category: event.kind.rawValue, phase: "i",
+          name: event.sentence, category: event.kind.rawValue, phase: "i",
           time: event.step * Self.microsecondsPerStep + 100, track: place.map { track(of: $0) } ?? (1, 0))
       case .effect, .failure, .message, .timer, .log, .note: return nil
       }

@@ -14,7 +14,7 @@ public enum ITFTrace {
       session.go(to: step)
       var happened: [ITFValue] = []
       while next < events.count, events[next].step <= step {
-        happened.append(.text("\(events[next].actor) \(events[next].text)"))
+        happened.append(.text(events[next].sentence))
         next += 1
       }
       states.append(state(session.moment, happened, record))

@@ -1,5 +1,6 @@
 import LabEngine
 import ProgressGraph
+import Reporting
 import Screen
 
 /// A run as a picture with a lane for each place: messages as arrows, what broke or took effect as words in its lane.
@@ -33,7 +34,7 @@ enum LanesSVG {
     if rows.count < lanes.lines.count {
       elements.append(text("\(lanes.lines.count - rows.count) further lines are left out", at: 150, height, "muted"))
     }
-    let words = record.history.events.map { "\($0.step) \($0.actor) \($0.text)" }.joined(separator: "\n")
+    let words = record.history.events.map { "\($0.step) \($0.sentence)" }.joined(separator: "\n")
     let page = SVGPage(
       width: margin + max(2, lanes.places.count) * laneWidth, height: height,
       title: "\(record.graph.name), \(record.name)")
@@ -69,7 +70,7 @@ enum LanesSVG {
       case .effect: "plain bold"
       case .message, .timer, .log, .note: "muted"
       }
-    let words = lane == nil ? "\(event.actor) \(event.text)" : event.text
+    let words = lane == nil ? event.sentence : event.text
     return [text(words, at: lane.map { centre(of: $0) } ?? 200, base, style)]
   }
 

@@ -1,67 +1,62 @@
-import Primitives
+public import Primitives
 public import ProgressGraph
 
 /// Faults as they stand in a file, in flow style: `{crash: pay, after: work, restart: 2s}`.
-public struct FaultText {
+public struct FaultText: Sendable {
   let graph: Graph
 
   public init(graph: Graph) { self.graph = graph }
 
   func text(of fault: Fault) -> String {
-    var parts: [String] = []
-    switch fault.kind {
-    case .crash(let target, let restart, let disk):
-      parts.append("crash: \(name(target))")
-      parts += point(of: fault, of: target)
-      parts.append("restart: \(restart.map(duration) ?? "never")")
-      if disk != .keep { parts.append("disk: \(disk.rawValue)") }
-    case .pause(let target, let length):
-      parts.append("pause: \(name(target))")
-      parts += point(of: fault, of: target)
-      parts.append("for: \(duration(length))")
-    case .down(let node, let length):
-      parts.append("down: \(graph[node].name)")
-      parts += point(of: fault, of: .node(node))
-      parts.append("for: \(duration(length))")
-    case .slow(let node, let delay, let length):
-      parts.append("slow: \(graph[node].name)")
-      parts += point(of: fault, of: .node(node)) + ["by: \(duration(delay))", "for: \(duration(length))"]
-    case .skew(let node, let distance, let length):
-      parts.append("skew: \(graph[node].name)")
-      parts += point(of: fault, of: .node(node)) + ["by: \(duration(distance))", "for: \(duration(length))"]
-    case .poison(let step):
-      parts.append("poison: \(path(of: step))")
-    case .partition(let left, let right, let isOneWay, let length):
-      parts.append("partition: " + (isOneWay ? "\(end(left)) -> \(end(right))" : "[\(end(left)), \(end(right))]"))
-      parts += point(of: fault, of: nil)
-      parts.append("for: \(duration(length))")
-    case .message(let kind, let link):
-      parts += message(kind, link)
-    }
-    if fault.nth != 1 { parts.append("nth: \(fault.nth)") }
-    return "{\(parts.joined(separator: ", "))}"
-  }
-
-  private func message(_ kind: MessageFault, _ link: FaultLink) -> [String] {
-    let place =
-      switch link {
-      case .link(let from, let to): "\(end(from)) -> \(end(to))"
-      case .channel(let channel): graph[channel].name
+    let point = point(of: fault)
+    var parts: [String] =
+      switch fault.kind {
+      case .crash(let target, let restart, let disk):
+        [name(target), point, "restart: \(restart?.written ?? "never")"]
+          + (disk == .keep ? [] : ["disk: \(disk.rawValue)"])
+      case .pause(let target, let length): [name(target), point, "for: \(length.written)"]
+      case .down(let node, let length): [graph[node].name, point, "for: \(length.written)"]
+      case .slow(let node, let amount, let length), .skew(let node, let amount, let length):
+        [graph[node].name, point, "by: \(amount.written)", "for: \(length.written)"]
+      case .poison(let step): [path(of: step)]
+      case .partition(let left, let right, let isOneWay, let length):
+        [isOneWay ? "\(end(left)) -> \(end(right))" : "[\(end(left)), \(end(right))]", point, "for: \(length.written)"]
+      case .message(.delay(let delay), let link): [name(link), "by: \(delay.written)"]
+      case .message(_, let link): [name(link)]
       }
-    switch kind {
-    case .drop: return ["drop: \(place)"]
-    case .duplicate: return ["duplicate: \(place)"]
-    case .reorder: return ["reorder: \(place)"]
-    case .delay(let delay): return ["delay: \(place)", "by: \(duration(delay))"]
+    if fault.nth != 1 { parts.append("nth: \(fault.nth)") }
+    return "{\(fault.kind.keyword): \(parts.joined(separator: ", "))}"
+  }
+
+  func names(in fault: Fault) -> [String] {
+    let places: [String] =
+      switch fault.kind {
+      case .crash(let target, _, _), .pause(let target, _): [name(target)]
+      case .down(let node, _), .slow(let node, _, _), .skew(let node, _, _): [graph[node].name]
+      case .poison(let step): [path(of: step)]
+      case .partition(let left, let right, _, _), .message(_, .link(let left, let right)):
+        [end(left), name(left), end(right), name(right)]
+      case .message(_, .channel(let channel)): [graph[channel].name]
+      }
+    switch fault.point {
+    case .at: return places
+    case .before(let site), .during(let site), .after(let site): return places + [name(site)]
     }
   }
 
-  private func point(of fault: Fault, of target: FaultTarget?) -> [String] {
+  private func name(_ link: FaultLink) -> String {
+    switch link {
+    case .link(let from, let to): "\(end(from)) -> \(end(to))"
+    case .channel(let channel): graph[channel].name
+    }
+  }
+
+  private func point(of fault: Fault) -> String {
     switch fault.point {
-    case .at(let instant): instant == .start ? ["at: 0s"] : ["at: \(duration(instant - .start))"]
-    case .before(let site): ["before: \(name(site))"]
-    case .during(let site): ["during: \(name(site))"]
-    case .after(let site): ["after: \(name(site))"]
+    case .at(let instant): instant == .start ? "at: 0s" : "at: \((instant - .start).written)"
+    case .before(let site): "before: \(name(site))"
+    case .during(let site): "during: \(name(site))"
+    case .after(let site): "after: \(name(site))"
     }
   }
 
@@ -104,10 +99,12 @@ public struct FaultText {
     guard isAmbiguous, let handler = graph[step.handler].name else { return step.label }
     return "\(handler)/\(step.label)"
   }
+}
 
-  /// In the largest unit that leaves no rest; microseconds are beneath what a file can say and are rounded up.
-  func duration(_ duration: SimDuration) -> String {
-    let milliseconds = (min(duration.microseconds, .max - 999) + 999) / 1_000
+extension SimDuration {
+  /// As a file says it: in the largest unit that leaves no rest. Microseconds are rounded up.
+  public var written: String {
+    let milliseconds = (min(microseconds, .max - 999) + 999) / 1_000
     for (unit, length) in [("d", 86_400_000), ("h", 3_600_000), ("m", 60_000), ("s", 1_000)] as [(String, Int64)]
     where milliseconds != 0 && milliseconds % length == 0 {
       return "\(milliseconds / length)\(unit)"
@@ -115,3 +112,6 @@ public struct FaultText {
     return "\(milliseconds)ms"
   }
 }
+
+/// What somebody wrote, with machines called as they are today: 0.1.0 called a broker `orders/front`.
+public func withCurrentNames(_ written: String) -> String { written.replacing(/\/front\b/, with: "/broker") }

@@ -15,14 +15,15 @@ public struct EdgeFacts: Equatable, Sendable {
 extension LabMoment {
   /// What is on its way along an edge, and what this step lost there.
   public func traffic(on edge: Edge) -> Fact {
-    func counted(_ flights: [Flight], _ isReply: Bool, _ word: String) -> String? {
+    func counted(_ flights: [Flight], _ isReply: Bool) -> String? {
       let ends = isReply ? (edge.to, edge.from) : (edge.from, edge.to)
       let count = flights.count { ($0.from, $0.to) == ends && $0.isReply == isReply }
-      return count == 0 ? nil : "\(count) \(word)\(count == 1 ? "" : "s")"
+      let (one, many) = isReply ? ("reply", "replies") : ("message", "messages")
+      return count == 0 ? nil : "\(count) \(count == 1 ? one : many)"
     }
     let parts = [
-      counted(inFlight, false, "message"), counted(inFlight, true, "answer"),
-      counted(lost, false, "message").map { "\($0) lost" }, counted(lost, true, "answer").map { "\($0) lost" },
+      counted(inFlight, false), counted(inFlight, true),
+      counted(lost, false).map { "\($0) lost" }, counted(lost, true).map { "\($0) lost" },
     ].compactMap { $0 }
     return Fact("on its way", parts.isEmpty ? "nothing" : parts.joined(separator: ", "))
   }
@@ -33,7 +34,6 @@ struct EdgeReader {
   let graph: Graph
   /// Nil where nobody knows the file.
   let sources: PlaceSources?
-  private var text: FaultText { FaultText(graph: graph) }
 
   func edges() -> [EdgeFacts] {
     let routes = SignalRoutes(graph)
@@ -56,10 +56,10 @@ struct EdgeReader {
     switch graph[step].verb {
     case .call(let call): facts = self.facts(of: call, in: graph[graph[graph[step].handler].node])
     case .send(let send):
-      facts = key(send.key) + (send.delay > .zero ? [Fact("delay", text.duration(send.delay))] : [])
+      facts = key(send.key) + (send.delay > .zero ? [Fact("delay", send.delay.written)] : [])
     case .publish(let publish):
       facts = (publish.event.map { [Fact("event", graph[$0])] } ?? []) + key(publish.key)
-    case .read(_, _, let age): facts = age.map { [Fact("max age", text.duration($0))] } ?? []
+    case .read(_, _, let age): facts = age.map { [Fact("max age", $0.written)] } ?? []
     case .signal(let name, _): facts = [Fact("signal", graph[name])]
     case .compute, .write, .effect, .transaction, .checkpoint, .wait, .choose, .parallel, .each, .reply, .fail: break
     }
@@ -68,7 +68,7 @@ struct EdgeReader {
 
   private func facts(of call: Call, in caller: Node) -> [Fact] {
     let retry = call.retry ?? (caller.work == .durable || call.isReliable ? .forever : .times(0))
-    let backoff = Fact("back-off", "\(text.duration(call.backoff)), doubled each time")
+    let backoff = Fact("back-off", "\(call.backoff.written), doubled each time")
     let retries =
       switch retry {
       case .times(0): [Fact("retries", "none")]
@@ -76,9 +76,9 @@ struct EdgeReader {
       case .forever: [Fact("retries", "for ever"), backoff]
       }
     guard call.isAwaited else {
-      return [Fact("time-out", "none: nobody waits for the answer")] + (call.isReliable ? retries : []) + key(call.key)
+      return [Fact("time-out", "none: nobody waits for the reply")] + (call.isReliable ? retries : []) + key(call.key)
     }
-    return [Fact("time-out", text.duration(call.timeout))] + retries + key(call.key)
+    return [Fact("time-out", call.timeout.written)] + retries + key(call.key)
   }
 
   private func key(_ name: NameID?) -> [Fact] { name.map { [Fact("key", graph[$0])] } ?? [] }
@@ -93,13 +93,13 @@ struct EdgeReader {
     let deliveries = Fact("deliveries", channel.maxDeliveries.map { "at most \($0)" } ?? "until it is done")
     switch edge.to {
     case .channel(let next) where graph[next].source == id:
-      return [Fact("commits", "every \(text.duration(graph[next].commitInterval))")] + source { $0[.channel(next)] }
+      return [Fact("commits", "every \(graph[next].commitInterval.written)")] + source { $0[.channel(next)] }
     case .channel: return [deliveries, Fact("then", "parked")] + source { $0[edge.from] }
     case .node(let node):
       let isEarly = graph[node].acknowledgement == .before
       return [
         Fact("delivery", isEarly ? "at most once: confirmed before the work" : "at least once"), deliveries,
-        Fact("lease", text.duration(channel.lease)),
+        Fact("lease", channel.lease.written),
       ] + key(channel.key) + source { $0.trigger(of: node) }
     }
   }

@@ -19,8 +19,7 @@ public struct LabMoment: Equatable, Sendable {
   public var inFlight: [Flight]
   /// Those that this step lost.
   public var lost: [Flight] = []
-  /// Faults that act at this moment, as texts.
-  public var activeFaults: [String]
+  public var activeFaults: [ActiveFault]
   /// Pairs of places of which the first cannot reach the second.
   public var cuts: [Cut]
   /// Expectations first, in the order of the file, then the anomalies seen so far.
@@ -32,7 +31,7 @@ public struct LabMoment: Equatable, Sendable {
 
   public init(
     step: Int, time: SimInstant, nodes: [PlaceStatus], channels: [PlaceStatus], logs: [LogStatus] = [],
-    inFlight: [Flight] = [], activeFaults: [String] = [], cuts: [Cut] = [], properties: [PropertyStatus] = [],
+    inFlight: [Flight] = [], activeFaults: [ActiveFault] = [], cuts: [Cut] = [], properties: [PropertyStatus] = [],
     progress: [WorkflowReport] = [], stateHash: UInt64 = 0
   ) {
     self.step = step
@@ -72,6 +71,8 @@ public struct PlaceStatus: Equatable, Sendable {
     self.note = note
     self.facts = facts
   }
+
+  public subscript(key: Fact.Key) -> Fact? { facts.first { $0.key == key } }
 }
 
 /// A replicated log at a moment.
@@ -99,20 +100,6 @@ public struct LogStatus: Equatable, Sendable {
     self.name = name
     self.runs = runs
     self.picture = picture
-    self.before = before
-  }
-}
-
-/// One line of the inspector.
-public struct Fact: Equatable, Sendable {
-  public var label: String
-  public var value: String
-  /// The value one step earlier, where it was another.
-  public var before: String?
-
-  public init(_ label: String, _ value: String, before: String? = nil) {
-    self.label = label
-    self.value = value
     self.before = before
   }
 }

@@ -22,52 +22,52 @@ extension MomentReader {
     var facts: [Fact] = []
     if case .node(let node) = place {
       let targets = waits.targets(of: node)
-      if !targets.isEmpty { facts.append(Fact("waits on", targets.joined(separator: ", "))) }
+      if !targets.isEmpty { facts.append(Fact(.waitsOn, targets.joined(separator: ", "))) }
     }
     let waiters = waits.waiters(for: place)
-    if !waiters.isEmpty { facts.append(Fact("blocks", waiters.joined(separator: ", "))) }
-    return facts + track.troubles.facts(of: place, in: track.trace.lines)
+    if !waiters.isEmpty { facts.append(Fact(.blocks, waiters.joined(separator: ", "))) }
+    return facts + track.troubles.facts(of: place, in: track.trace.events)
   }
 
-  private func source(of place: Edge.End) -> [Fact] { sources.map { [Fact("source", $0[place])] } ?? [] }
+  private func source(of place: Edge.End) -> [Fact] { sources.map { [Fact(.source, $0[place])] } ?? [] }
 
   func facts(of node: NodeID, in track: LabTrack, _ waits: Waits) -> [Fact] {
     let machine = deployment.machine(of: node)
     let slot = track.execution.simulator.cluster[machine]
     let count = track.tally.nodes[node.index]
-    var facts = [Fact("state", state(of: machine, in: track))] + trouble(at: .node(node), in: track, waits)
+    var facts = [Fact(.state, state(of: machine, in: track))] + trouble(at: .node(node), in: track, waits)
     facts += [
-      Fact("running", "\(count.running)" + strands(slot)),
-      Fact("attempts", "\(count.attempts)"),
-      Fact("finished", count.failed > 0 ? "\(count.finished), failed \(count.failed)" : "\(count.finished)"),
+      Fact(.running, count.running, strands(slot)),
+      Fact(.attempts, count.attempts),
+      Fact(.finished, count.finished, count.failed > 0 ? ", failed \(count.failed)" : ""),
     ]
     let effects = count.effects.map { "\(deployment.graph[$0.name]) \($0.count)" }
-    if !effects.isEmpty { facts.append(Fact("effects", effects.joined(separator: ", "))) }
+    if !effects.isEmpty { facts.append(Fact(.effects, effects.joined(separator: ", "), count: count.effects[0].count)) }
     if count.openCalls + count.callsFailed > 0 {
-      facts.append(Fact("calls", "\(count.openCalls) open, \(count.callsFailed) failed"))
+      facts.append(Fact(.calls, count.openCalls, " open, \(count.callsFailed) failed"))
     }
     if case .node(let state) = slot.machine, state.waitingUnits + state.unreadSignals > 0 {
-      facts.append(Fact("waits", "\(state.waitingUnits), unread signals \(state.unreadSignals)"))
+      facts.append(Fact(.waits, state.waitingUnits, ", unread signals \(state.unreadSignals)"))
     }
     facts += streamFacts(of: slot)
-    facts.append(Fact("inbox", "\(inbox(of: machine, in: track))"))
-    facts.append(Fact("disk", "\(slot.pendingWrites.count) unsynced"))
-    facts.append(Fact("timers", "\(slot.timers.filter { $0.purpose == .work }.count)"))
+    facts.append(Fact(.inbox, inbox(of: machine, in: track)))
+    facts.append(Fact(.disk, slot.pendingWrites.count, " unsynced"))
+    facts.append(Fact(.timers, slot.timers.filter { $0.purpose == .work }.count))
     facts += logFacts(of: .journal(node), in: track) + links.facts(of: .node(node))
-    return facts + [Fact("work", graph[node].work.rawValue)] + source(of: .node(node))
+    return facts + [Fact(.work, graph[node].work.rawValue)] + source(of: .node(node))
   }
 
   private func strands(_ slot: Slot<LabMachine>) -> String {
     guard slot.status == .up, case .node(let machine) = slot.machine, machine.strandCount > 0 else { return "" }
-    return ", \(machine.strandCount) strand\(machine.strandCount == 1 ? "" : "s")"
+    return ", \(machine.strandCount) branch\(machine.strandCount == 1 ? "" : "es")"
   }
 
   /// What a stream job, or a table's, has made last and what a crash would take back.
   private func streamFacts(of slot: Slot<LabMachine>) -> [Fact] {
     guard case .node(let machine) = slot.machine, machine.isStream else { return [] }
     return [
-      Fact("checkpoint", machine.checkpoints == 0 ? "none yet" : "\(machine.checkpoints)"),
-      Fact("since then", slot.isRunning ? "\(machine.uncommittedRecords) processed" : "nothing"),
+      machine.checkpoints == 0 ? Fact(.checkpoint, "none yet") : Fact(.checkpoint, Int(machine.checkpoints)),
+      slot.isRunning ? Fact(.sinceThen, machine.uncommittedRecords, " processed") : Fact(.sinceThen, "nothing"),
     ]
   }
 
@@ -102,21 +102,21 @@ extension MomentReader {
   func facts(of channel: ChannelID, in track: LabTrack, _ waits: Waits) -> [Fact] {
     let count = track.tally.channels[channel.index]
     var facts: [Fact] = []
-    if let broker = deployment.brokers[channel.index] { facts.append(Fact("broker", state(of: broker, in: track))) }
+    if let broker = deployment.brokers[channel.index] { facts.append(Fact(.broker, state(of: broker, in: track))) }
     facts += trouble(at: .channel(channel), in: track, waits)
     if let job = deployment.tableJobs[channel.index] {
       facts += streamFacts(of: track.execution.simulator.cluster[deployment.machine(of: job)])
       return facts + links.facts(of: .channel(channel)) + source(of: .channel(channel))
     }
-    facts.append(Fact("waiting", waiting(in: channel, track).map(String.init) ?? "-"))
+    facts.append(waiting(in: channel, track).map { Fact(.waiting, $0) } ?? Fact(.waiting, "-"))
     let consumers = consumers(of: channel, in: track)
-    if !consumers.isEmpty { facts.append(Fact("consumers", consumers.joined(separator: "; "))) }
-    facts.append(Fact("stored", "\(count.stored)"))
-    facts.append(Fact("delivered", "\(count.delivered), lease ended \(count.expired)"))
-    facts.append(Fact("done", "\(count.acknowledged)"))
-    if count.deleted > 0 { facts.append(Fact("deleted", "\(count.deleted)")) }
+    if !consumers.isEmpty { facts.append(Fact(.consumers, consumers.joined(separator: "; "))) }
+    facts.append(Fact(.stored, count.stored))
+    facts.append(Fact(.delivered, count.delivered, ", lease ended \(count.expired)"))
+    facts.append(Fact(.done, count.acknowledged))
+    if count.deleted > 0 { facts.append(Fact(.deleted, count.deleted)) }
     if count.parked + count.dropped > 0 {
-      facts.append(Fact("given up", "\(count.parked) parked, \(count.dropped) dropped"))
+      facts.append(Fact(.givenUp, count.parked, " parked, \(count.dropped) dropped"))
     }
     facts += logFacts(of: .channel(channel), in: track) + links.facts(of: .channel(channel))
     return facts + source(of: .channel(channel))
@@ -126,9 +126,9 @@ extension MomentReader {
 
   private func logFacts(of owner: Deployment.LogOwner, in track: LabTrack) -> [Fact] {
     guard let placement = deployment.placements.first(where: { $0.owner == owner }) else { return [] }
-    var facts = [Fact("log", placement.runs.rawValue)]
+    var facts = [Fact(.log, placement.runs.rawValue)]
     let weakened = placement.specification.weakenedKnobs
-    if !weakened.isEmpty { facts.append(Fact("weakened", weakened.joined(separator: " "))) }
+    if !weakened.isEmpty { facts.append(Fact(.weakened, weakened.joined(separator: " "))) }
     let layout = placement.specification.layout
     for (position, machine) in placement.replicas.enumerated() {
       let slot = track.execution.simulator.cluster[machine]

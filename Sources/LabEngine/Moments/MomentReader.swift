@@ -66,7 +66,7 @@ struct MomentReader {
     var moment = LabMoment(
       step: track.step, time: track.execution.simulator.now, nodes: nodes, channels: channels,
       logs: logs(track, facts.logs, before: before?.logs), inFlight: flights(cluster),
-      activeFaults: activeFaults(track), cuts: cuts(cluster), properties: properties(at: track.step),
+      activeFaults: track.execution.activeFaults, cuts: cuts(cluster), properties: properties(at: track.step),
       progress: track.execution.judge.workflows(in: deployment.graph), stateHash: track.execution.stateHash)
     moment.lost = track.execution.simulator.events.compactMap { event in
       if case .lost(let envelope, _) = event { flight(envelope) } else { nil }
@@ -89,10 +89,10 @@ struct MomentReader {
   func watch(_ expression: WatchExpression) -> Watch {
     var watch = Watch(expression.text, changes: [])
     // The work in hand is looked through only where somebody asks who waits.
-    let asksWhoWaits = expression.terms.contains { $0.label == "waits on" || $0.label == "blocks" }
+    let asksWhoWaits = expression.terms.contains { $0.fact.key == .waitsOn || $0.fact.key == .blocks }
     branch.walk { track in
       let waits = Waits(asksWhoWaits ? track.execution.judge.progress() : [], in: deployment.graph)
-      let value = expression.value { place in
+      let value = expression.value(in: graph) { place in
         switch place {
         case .node(let node): facts(of: node, in: track, waits)
         case .channel(let channel): facts(of: channel, in: track, waits)
@@ -112,8 +112,10 @@ struct MomentReader {
   private func marked(_ facts: [Fact], before: [Fact]?) -> [Fact] {
     guard let before else { return facts }
     return facts.map { fact in
-      let old = before.first { $0.label == fact.label }?.value ?? ""
-      return old == fact.value ? fact : Fact(fact.label, fact.value, before: old)
+      var marked = fact
+      let old = before.first { $0.key == fact.key && (fact.key != nil || $0.label == fact.label) }
+      if old != fact { marked.before = old?.reading ?? "" }
+      return marked
     }
   }
 
@@ -153,19 +155,6 @@ struct MomentReader {
       guard let from = deployment.place(of: link.from), let to = deployment.place(of: link.to) else { return nil }
       return Cut(from: from, to: to)
     }
-  }
-
-  /// Everything that is broken now, by machine and link.
-  private func activeFaults(_ track: LabTrack) -> [String] {
-    let cluster = track.execution.simulator.cluster
-    var faults = cluster.machineIDs.compactMap { machine -> String? in
-      let health = health(of: machine, in: track)
-      return health == .up ? nil : "\(deployment.name(of: machine)) is \(health.rawValue)"
-    }
-    faults += cluster.severedLinks.map {
-      "\(deployment.name(of: $0.from)) cannot reach \(deployment.name(of: $0.to))"
-    }
-    return faults
   }
 
   /// The judgement of the whole branch, as far as it can be known at this step.

@@ -24,8 +24,8 @@ struct PlaceLinks {
 
   func facts(of place: Edge.End) -> [Fact] {
     let names = self[place]
-    return (names.to.isEmpty ? [] : [Fact("to", names.to.joined(separator: ", "))])
-      + (names.from.isEmpty ? [] : [Fact("from", names.from.joined(separator: ", "))])
+    return (names.to.isEmpty ? [] : [Fact(.to, names.to.joined(separator: ", "))])
+      + (names.from.isEmpty ? [] : [Fact(.from, names.from.joined(separator: ", "))])
   }
 
   private subscript(place: Edge.End) -> Names {

@@ -19,7 +19,7 @@ extension Graph {
     case .runEnded(_, let failure): failure == nil ? "end" : "failed"
     case .retired(_, _, let retirement): "\(retirement)"
     case .snapshot: "snapshot"
-    case .runStarted(let start): label(ofKey: KeyValue(field: nil, root: start.unit.root).packed)
+    case .runStarted(let start): label(ofRoot: start.unit.root)
     case .stepDone(_, _, let step, _, _): self[step].label
     case .waiting: "wait"
     case .signalled(let signal): self[signal.name]

@@ -24,7 +24,11 @@ struct TroubleTally: Sendable {
 
   /// The latest first.
   func facts(of place: Edge.End, in trace: [TraceEvent]) -> [Fact] {
-    (positions[place] ?? []).reversed().map { Fact("at s\(trace[$0].step)", trace[$0].text) }
+    (positions[place] ?? []).reversed().map { position in
+      var fact = Fact("at s\(trace[position].step)", "")
+      fact.event = trace[position]
+      return fact
+    }
   }
 }
 

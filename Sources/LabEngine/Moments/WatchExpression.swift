@@ -1,38 +1,22 @@
 import ProgressGraph
 
-/// A line of the inspector as people write it: `pay.waits-on`, a place and a label, with `-` for blanks.
-public struct FactName: Equatable, Sendable {
-  public var place: String
-  public var label: String
-
-  /// Nil for a word that names no fact.
-  public init?(_ word: String) {
-    // A name may hold a dot itself, as `parcels.dlq` does; a label never does.
-    guard let dot = word.lastIndex(of: ".") else { return nil }
-    place = String(word[..<dot])
-    label = String(word[word.index(after: dot)...].replacing("-", with: " "))
-  }
-}
-
 /// A value that a person watches, made from what the inspector shows of places:
 ///
 ///     orders.waiting                     a fact, as it stands there
 ///     shop.running + pay.running         sums and differences of numbers
 ///     orders.stored - orders.done
 ///
-/// A fact is named by its label, with `-` for blanks (`pay.waits-on`); of a text in a sum, the first number counts. The
-/// signs of a sum stand between blanks, for names may hold a `-`.
+/// The signs of a sum stand between blanks, for names may hold a `-`.
 struct WatchExpression: Equatable, Sendable {
   struct Term: Equatable, Sendable {
-    var place: Edge.End
-    var label: String
+    var fact: FactName
     var isNegative: Bool
   }
   let text: String
   let terms: [Term]
 
-  /// - Parameter labels: of the facts that a place has now; a fact that it has only at other steps is not refused.
-  init(_ text: String, in graph: Graph, labels: (Edge.End) -> [String]) throws(WatchMistake) {
+  /// - Parameter facts: those that a place has now; a fact that it has only at other steps is not refused.
+  init(_ text: String, in graph: Graph, facts: (Edge.End) -> [Fact]) throws(WatchMistake) {
     let words = text.split(separator: " ").map(String.init)
     var terms: [Term] = []
     var isNegative = false
@@ -44,7 +28,7 @@ struct WatchExpression: Equatable, Sendable {
         isNegative = word == "-"
         continue
       }
-      terms.append(try Self.term(word, isNegative, in: graph, labels))
+      terms.append(try Self.term(word, isNegative, in: graph, facts))
     }
     guard !terms.isEmpty else { throw WatchMistake("write PLACE.FACT, as in orders.waiting") }
     self.terms = terms
@@ -52,36 +36,25 @@ struct WatchExpression: Equatable, Sendable {
   }
 
   private static func term(
-    _ word: String, _ isNegative: Bool, in graph: Graph, _ labels: (Edge.End) -> [String]
+    _ word: String, _ isNegative: Bool, in graph: Graph, _ facts: (Edge.End) -> [Fact]
   ) throws(WatchMistake) -> Term {
     guard let fact = FactName(word) else { throw WatchMistake("`\(word)` names no fact: write \(word).state") }
-    let (name, label) = (fact.place, fact.label)
-    let place: Edge.End? =
-      graph.node(named: name).map { .node($0) } ?? graph.channel(named: name).map { .channel($0) }
-    guard let place else { throw WatchMistake("there is no node or channel `\(name)`") }
-    let known = labels(place)
-    guard known.contains(label) || occasional.contains(label) else {
-      let written = known.map { $0.replacing(" ", with: "-") }.joined(separator: ", ")
-      throw WatchMistake("\(name) has no `\(label)`; it has \(written)")
+    let known = fact.places(in: graph).flatMap(facts).filter { $0.event == nil }
+    guard !known.isEmpty else { throw WatchMistake("there is no node or channel `\(fact.place)`") }
+    guard fact.fact(in: graph, { _ in known }) != nil || occasional.contains(fact.key) else {
+      let written = known.map { $0.label.replacing(" ", with: "-") }.joined(separator: ", ")
+      throw WatchMistake("\(fact.place) has no `\(fact.name)`; it has \(written)")
     }
-    return Term(place: place, label: label, isNegative: isNegative)
+    return Term(fact: fact, isNegative: isNegative)
   }
 
   /// Facts that a place has only while there is something to tell.
-  private static let occasional = ["waits on", "blocks", "effects", "calls", "waits", "deleted", "given up"]
+  private static let occasional: [Fact.Key?] = [.waitsOn, .blocks, .effects, .calls, .waits, .deleted, .givenUp]
 
   /// - Parameter facts: of a place at the same moment.
-  func value(_ facts: (Edge.End) -> [Fact]) -> String {
-    let values = terms.map { term in facts(term.place).first { $0.label == term.label }?.value ?? "" }
-    guard terms.count > 1 else { return values[0].isEmpty ? "-" : values[0] }
-    let sum = zip(terms, values).reduce(0) { sum, term in
-      sum + (term.0.isNegative ? -1 : 1) * Self.number(in: term.1)
-    }
-    return String(sum)
-  }
-
-  private static func number(in text: String) -> Int {
-    Int(text.drop { !$0.isASCII || !$0.isNumber }.prefix { $0.isASCII && $0.isNumber }) ?? 0
+  func value(in graph: Graph, _ facts: (Edge.End) -> [Fact]) -> String {
+    guard terms.count > 1 else { return terms[0].fact.fact(in: graph, facts)?.reading ?? "-" }
+    return String(terms.reduce(0) { $0 + ($1.isNegative ? -1 : 1) * ($1.fact.fact(in: graph, facts)?.count ?? 0) })
   }
 }
 

@@ -1,9 +1,19 @@
+public import GraphNodes
+public import MachineContract
 public import Primitives
 public import ProgressGraph
 
 /// How values of lower layers travel in the part of a report: as the text or the number that they are made of.
 
 extension AnomalyCode: Codable {}
+extension FailureReason: Codable {}
+extension MessageKind: Codable {}
+
+extension SimDuration: Codable {
+  public init(from decoder: any Decoder) throws { self.init(microseconds: try Int64(from: decoder)) }
+
+  public func encode(to encoder: any Encoder) throws { try microseconds.encode(to: encoder) }
+}
 
 extension SimInstant: Codable {
   public init(from decoder: any Decoder) throws { self.init(microseconds: try Int64(from: decoder)) }

@@ -22,15 +22,17 @@ public struct WorkflowReport: Equatable, Codable, Sendable {
 
 /// One piece of work of a workflow.
 public struct WorkReport: Equatable, Codable, Sendable {
-  /// The node, with the handler where it has a name: `shop`, `payment.charge`.
-  public var place: String
+  public var node: String
+  public var handler: String?
+  /// `shop`, `payment.charge`.
+  public var place: String { handler.map { "\(node).\($0)" } ?? node }
   public var state: String
   /// Attempts that arrived.
   public var attempts: Int
   public var steps: [StepReport]
 
-  public init(place: String, state: String, attempts: Int, steps: [StepReport] = []) {
-    self.place = place
+  public init(node: String, handler: String? = nil, state: String, attempts: Int, steps: [StepReport] = []) {
+    (self.node, self.handler) = (node, handler)
     self.state = state
     self.attempts = attempts
     self.steps = steps
@@ -61,7 +63,7 @@ extension WorkJudge {
   func workflows(in graph: Graph) -> [WorkflowReport] {
     progress().map { workflow in
       WorkflowReport(
-        trigger: graph.label(ofKey: KeyValue(field: nil, root: workflow.root).packed), isComplete: workflow.isComplete,
+        trigger: graph.label(ofRoot: workflow.root), isComplete: workflow.isComplete,
         isCut: workflow.isCut, works: workflow.works.map { $0.report(in: graph) })
     }
   }
@@ -69,9 +71,8 @@ extension WorkJudge {
 
 extension WorkProgress {
   fileprivate func report(in graph: Graph) -> WorkReport {
-    let node = graph[graph[handler].node].name
-    return WorkReport(
-      place: graph[handler].name.map { "\(node).\($0)" } ?? node, state: state.rawValue, attempts: attempts,
+    WorkReport(
+      node: graph[graph[handler].node].name, handler: graph[handler].name, state: state.rawValue, attempts: attempts,
       steps: steps.map { $0.report(in: graph) })
   }
 }

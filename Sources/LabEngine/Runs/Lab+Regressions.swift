@@ -193,7 +193,7 @@ extension Lab {
       guard let action = ActionCode.action(text, in: cluster), cluster.apply(action, into: &scratch) else { break }
       trace.record(action, scratch.events, step: position + 1, at: .start)
     }
-    return trace.lines
+    return trace.events
   }
 }
 

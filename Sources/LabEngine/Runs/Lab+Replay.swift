@@ -154,7 +154,6 @@ private struct Replay {
   private var hashes = 0
   private var divergedAt: Int?
   private var difference: String?
-  private var trace: TraceRecorder
   private(set) var isStopped = false
 
   init(file: RunFile, deployment: Deployment) {
@@ -162,7 +161,6 @@ private struct Replay {
     self.deployment = deployment
     cluster = Cluster(deployment)
     judge = WorkJudge(graph: deployment.graph, same: file.load.load(in: deployment.graph).same)
-    trace = TraceRecorder(deployment)
   }
 
   mutating func run(pace: () -> Pace) {
@@ -174,7 +172,7 @@ private struct Replay {
         return
       }
       guard let action = ActionCode.action(text, in: cluster), cluster.apply(action, into: &scratch) else {
-        return diverge("`\(text)` cannot be done here")
+        return diverge("`\(text)` cannot be done here", at: steps + 1)
       }
       steps += 1
       let instant = file.instants.indices.contains(steps - 1) ? file.instants[steps - 1] : .start
@@ -182,11 +180,10 @@ private struct Replay {
         guard let observation = judge.take(event, in: deployment, step: steps, at: instant) else { continue }
         promises.observe(observation)
       }
-      trace.record(action, scratch.events, step: steps, at: .start)
-      guard compareHash() else { return diverge("the state hash differs") }
+      guard compareHash() else { return diverge("the state hash differs", at: steps) }
     }
     hashes += 1
-    if stateHash != file.hashes.final { diverge("the last state hash differs") }
+    if stateHash != file.hashes.final { diverge("the last state hash differs", at: steps) }
   }
 
   private mutating func compareHash() -> Bool {
@@ -198,10 +195,7 @@ private struct Replay {
 
   private var stateHash: UInt64 { LabEngine.stateHash(of: cluster, judge) }
 
-  private mutating func diverge(_ what: String) {
-    divergedAt = steps + (what.hasPrefix("`") ? 1 : 0)
-    difference = what
-  }
+  private mutating func diverge(_ what: String, at step: Int) { (difference, divergedAt) = (what, step) }
 
   /// The replay came as far as the saved run did, and that was to its end.
   var isWhole: Bool { divergedAt == nil && !isStopped && file.expected.isComplete }

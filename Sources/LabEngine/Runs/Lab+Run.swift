@@ -96,7 +96,7 @@ extension Lab {
     }
     return FinishedRun(
       plan: plan, deployment: deployment, execution: execution,
-      judgement: execution.isStopped ? nil : execution.judgement, trace: trace.lines)
+      judgement: execution.isStopped ? nil : execution.judgement, trace: trace.events)
   }
 }
 

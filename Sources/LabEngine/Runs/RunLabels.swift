@@ -1,4 +1,4 @@
-import ProgressGraph
+public import ProgressGraph
 
 extension RunFile {
   /// What is wrong with the label `faults`, which the trace and the verdict blame: an action that none of the faults
@@ -6,7 +6,7 @@ extension RunFile {
   ///
   /// Only the kinds are compared: which machine and when is in the actions, and a shrunk run may have lost a part.
   func unexplained(by faults: [Fault]) -> String? {
-    let kinds = faults.map(Self.kind)
+    let kinds = faults.map(\.kind.keyword)
     let action = actions.first { action in
       let verb = action.prefix { $0 != " " }
       return Self.culprits.first { $0.verb == verb }.map { !kinds.contains($0.fault) } ?? false
@@ -20,9 +20,12 @@ extension RunFile {
     ("accept", "down"), ("sever", "partition"), ("heal", "partition"), ("poison", "poison"), ("drop", "drop"),
     ("duplicate", "duplicate"), ("twice", "duplicate"),
   ]
+}
 
-  private static func kind(of fault: Fault) -> String {
-    switch fault.kind {
+extension FaultKind {
+  /// The key that a file writes it with.
+  public var keyword: String {
+    switch self {
     case .crash: "crash"
     case .pause: "pause"
     case .down: "down"

@@ -79,7 +79,7 @@ struct RunRecipe: Sendable {
 
 extension Intervention {
   /// True for what appends one to the faults of the run.
-  fileprivate var addsFault: Bool {
+  var addsFault: Bool {
     switch self {
     case .fault, .message: true
     case .heal, .withdraw, .healAll, .quiet, .input, .next, .skipped: false

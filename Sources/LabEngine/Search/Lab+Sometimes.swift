@@ -16,7 +16,7 @@ extension Lab {
     return scenario.unstruck.map { fault in
       DiagnosticReport(
         code: unstruckFaultCode, severity: .warning,
-        message: "\(fault) never struck in scenario `\(scenario.name)`: the run shows nothing about it",
+        message: "\(fault) was never injected in scenario `\(scenario.name)`: the run shows nothing about it",
         hint: "name a point that the run comes to, or a lower `nth`", span: span)
     }
   }

@@ -21,7 +21,7 @@ extension Execution {
       inject(fault, planned)
       return true
     case .message(let fault, let code, _): return breakMessage(code, fault)
-    case .heal(let place): return heal(Reach(place, in: deployment))
+    case .heal(let scope): return heal(Reach(scope, in: deployment))
     case .withdraw(let position, _):
       guard pendingFaults.contains(position) else { return false }
       withdraw(fault: position)
@@ -90,27 +90,31 @@ extension Execution {
 
   /// Which machines and links a person means.
   struct Reach {
-    private let machines: Set<MachineID>?
-    private let link: (from: MachineID, to: MachineID)?
+    /// Nil for all.
+    private var machines: Set<MachineID>? = []
+    private var link: Set<MachineID>?
 
-    /// A machine, all machines of a node or channel, or a link both ways: `pay`, `orders/log/2`, `shop -> pay`.
-    init(_ place: String, in deployment: Deployment) {
-      let named = (0..<deployment.machineCount).map { (id: MachineID($0), name: deployment.name(of: MachineID($0))) }
-      let ends = place.split(separator: " -> ").compactMap { end in named.first { $0.name == end }?.id }
-      link = ends.count == 2 ? (ends[0], ends[1]) : nil
-      machines = Set(named.filter { $0.name == place || $0.name.hasPrefix(place + "/") }.map(\.id))
+    init(_ scope: HealScope, in deployment: Deployment) {
+      let graph = deployment.graph
+      func all(_ isMeant: (MachineID) -> Bool) -> Set<MachineID> { Set(deployment.allMachines.filter(isMeant)) }
+      func owned(by place: Edge.End?) -> Set<MachineID> { all { place != nil && deployment.owner(of: $0) == place } }
+      func named(_ name: String) -> Set<MachineID> { all { deployment.address(of: $0) == name } }
+      switch scope {
+      case .machine(let name): machines = named(name)
+      case .node(let name): machines = owned(by: graph.node(named: name).map { .node($0) })
+      case .channel(let name): machines = owned(by: graph.channel(named: name).map { .channel($0) })
+      case .link(let from, let to): link = named(from).union(named(to))
+      case .address(let name): machines = named(name).union(all { deployment.address(of: $0).hasPrefix(name + "/") })
+      }
     }
 
-    private init() {
-      machines = nil
-      link = nil
-    }
-    static let everything = Reach()
+    init(machines: Set<MachineID>? = [], link: Set<MachineID>? = nil) { (self.machines, self.link) = (machines, link) }
+    static let everything = Reach(machines: nil)
 
     func covers(_ machine: MachineID) -> Bool { machines?.contains(machine) ?? true }
 
     func covers(from: MachineID, to: MachineID) -> Bool {
-      if let link { return link == (from, to) || link == (to, from) }
+      if let link { return link == [from, to] }
       return covers(from) || covers(to)
     }
 

@@ -13,8 +13,7 @@ public enum Intervention: Equatable, Sendable {
   case fault(Fault)
   /// Does this to one message that is under way (`Flight.code`).
   case message(MessageFault, String, text: String)
-  /// Ends what is broken at a place with all that belongs to it (`pay`, `orders/log/2`), or on a link (`shop -> pay`).
-  case heal(String)
+  case heal(HealScope)
   /// Takes back a fault that has not struck, by its position among the faults of the branch.
   case withdraw(Int, text: String)
   /// Ends everything that is broken now.
@@ -33,10 +32,36 @@ public enum Intervention: Equatable, Sendable {
     switch self {
     case .fault(let fault): fault.text
     case .message(_, _, let text), .withdraw(_, let text), .input(_, let text), .next(_, let text): text
-    case .heal(let place): "heal \(place)"
+    case .heal(let scope): "heal \(scope.written)"
     case .healAll: "heal everything"
     case .quiet: "quiet from here on"
     case .skipped(let code): "not possible any more: \(code)"
+    }
+  }
+}
+
+/// Where to end what is broken. By name, so that it means the same in a changed design.
+public enum HealScope: Equatable, Sendable {
+  case machine(String)
+  /// With the replicas of its journal.
+  case node(String)
+  /// Its broker and the replicas of its log.
+  case channel(String)
+  /// Between two machines, both ways.
+  case link(String, String)
+  /// Every machine at this address or below it: `orders`, `orders/log`.
+  case address(String)
+
+  /// As people type it, and as 0.1.0 saved it. No name holds `->` or `/`.
+  public init(written: String) {
+    let ends = withCurrentNames(written).split(separator: " -> ").map(String.init)
+    self = ends.count == 2 ? .link(ends[0], ends[1]) : .address(ends.joined())
+  }
+
+  public var written: String {
+    switch self {
+    case .machine(let name), .node(let name), .channel(let name), .address(let name): name
+    case .link(let from, let to): "\(from) -> \(to)"
     }
   }
 }
@@ -57,7 +82,10 @@ extension Intervention {
     case .message(.reorder, let message, let text): return "reorder \(message): \(text)"
     case .message(.delay(let delay), let message, let text):
       return "delay \(delay.microseconds) \(message): \(text)"
-    case .heal(let place): return "heal \(place)"
+    case .heal(.machine(let name)): return "heal-machine \(name)"
+    case .heal(.node(let name)): return "heal-node \(name)"
+    case .heal(.channel(let name)): return "heal-channel \(name)"
+    case .heal(let scope): return "heal \(scope.written)"
     case .withdraw(let position, let text): return "withdraw \(position): \(text)"
     case .healAll: return "heal-all"
     case .quiet: return "quiet"
@@ -100,7 +128,10 @@ extension Intervention {
       let words = what.split(separator: " ", maxSplits: 1)
       guard words.count == 2, let delay = Int64(words[0]), delay >= 0 else { return nil }
       self = .message(.delay(by: SimDuration(microseconds: delay)), String(words[1]), text: text)
-    case "heal": self = .heal(String(rest))
+    case "heal": self = .heal(HealScope(written: String(rest)))
+    case "heal-machine": self = .heal(.machine(String(rest)))
+    case "heal-node": self = .heal(.node(String(rest)))
+    case "heal-channel": self = .heal(.channel(String(rest)))
     case "withdraw":
       guard let position = Int(what) else { return nil }
       self = .withdraw(position, text: text)

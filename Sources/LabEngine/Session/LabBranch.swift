@@ -31,7 +31,7 @@ struct LabTrack: Sendable {
     guard let action = execution.advance() else { return false }
     let simulator = execution.simulator
     trace.record(action, simulator.events, simulator.interferences, step: simulator.steps, at: simulator.now)
-    troubles.record(trace.lines)
+    troubles.record(trace.events)
     tally.record(simulator.events)
     commits.record(simulator.events)
     traffic.record(action, simulator.events, in: simulator.cluster, RunStep(simulator.steps, at: simulator.now))
@@ -122,7 +122,7 @@ struct LabBranch: Sendable {
     self.chronology = chronology
     tip = track.step
     stateHash = track.execution.stateHash
-    trace = track.trace.lines
+    trace = track.trace.events
     marks = trace.filter(\.kind.isMark).map { BranchSummary.Mark(step: $0.step, kind: $0.kind) }
     traffic = track.traffic.traffic
     let end = Self.end(of: track.execution)

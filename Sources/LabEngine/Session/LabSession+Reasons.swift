@@ -15,7 +15,7 @@ extension LabSession {
     case .property(let name):
       let violations = branch.judgement.violations.filter { $0.expectation.name(in: deployment.graph) == name }
       guard let first = violations.min(by: { $0.cause.step < $1.cause.step }) else {
-        return Explanation(title: "\(name) holds", lines: [])
+        return Explanation(.holds(name), lines: [])
       }
       let failure = SeenFailure(first.cause, in: deployment.graph)
       return explainer.explain(failure, at: min(first.cause.step, branch.tip), called: name, pace: pace)
@@ -23,7 +23,7 @@ extension LabSession {
       return explainer.explain(deployment.machine(of: node), at: moment.step, called: graph[node].name)
     case .place(.channel(let channel)):
       guard let broker = deployment.brokers[channel.index] else {
-        return Explanation(title: "\(graph[channel].name) has no machine", lines: [])
+        return Explanation(.wait(graph[channel].name), lines: [])
       }
       return explainer.explain(broker, at: moment.step, called: "\(graph[channel].name)/broker")
     }
@@ -41,6 +41,13 @@ extension LabSession {
       recipe.deeds.append(RunRecipe.Deed(step: point.step, instant: instant, intervention: intervention))
       return recipe
     }
+  }
+
+  /// The faults of the present branch: those it began with, then those that a person added.
+  public var faults: [Fault] {
+    let recipe = recipe(of: point.branch)
+    return recipe.plan.faults
+      + recipe.deeds.compactMap { if case .fault(let fault) = $0.intervention { fault } else { nil } }
   }
 
   // MARK: Shrinking

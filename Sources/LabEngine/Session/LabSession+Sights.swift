@@ -13,18 +13,6 @@ extension LabSession {
     return all.map { $0.report(in: deployment.graph) }
   }
 
-  /// What has broken something by now, in the words that brought it in: `{crash: pay, after: work}`.
-  public var strikes: [String] {
-    let execution = present.execution
-    let missed = execution.unstruck
-    let struck = execution.faults.filter { !missed.contains($0) }.map(\.text)
-    let deeds = recipe(of: point.branch).deeds.filter { $0.step <= moment.step }
-    return struck
-      + deeds.compactMap { deed in
-        if case .message(_, _, let text) = deed.intervention { text } else { nil }
-      }
-  }
-
   /// Reads a fault that is written as in a graph file. One that names no point strikes now.
   public func fault(written text: String) throws(FaultMistake) -> Fault {
     switch GraphReader.decodeFault(text, in: deployment.graph) {
@@ -33,7 +21,7 @@ extension LabSession {
       let hasNoPoint = mistakes.diagnostics.contains { $0.code == DiagnosticCode.faultPoint.rawValue }
       guard hasNoPoint, text.hasSuffix("}") else { throw FaultMistake(mistakes) }
     }
-    let now = FaultText(graph: deployment.graph).duration(moment.time - .start)
+    let now = (moment.time - .start).written
     let pointed = "\(text.dropLast()), at: \(now)}"
     switch GraphReader.decodeFault(pointed, in: deployment.graph) {
     case .success(var fault):

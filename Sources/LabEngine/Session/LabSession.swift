@@ -111,7 +111,7 @@ public struct LabSession: Sendable {
 
   /// Watches a value over the whole of every branch (`WatchExpression`); one that is watched already is no longer.
   public mutating func watch(_ text: String) throws(WatchMistake) {
-    let expression = try WatchExpression(text, in: graph) { moment[$0].facts.map(\.label) }
+    let expression = try WatchExpression(text, in: graph) { moment[$0].facts }
     if let known = watched.firstIndex(of: expression) {
       watched.remove(at: known)
       watches.remove(at: known)
@@ -229,11 +229,6 @@ public struct LabSession: Sendable {
   }
 
   // MARK: Looking
-
-  /// What can be done at the present step, tried out where its words need it.
-  public func offers(_ subject: Offer.Subject) -> [Offer] {
-    OfferReader(deployment: deployment, track: present).offers(subject)
-  }
 
   public var history: LabHistory {
     let branch = branches[current]

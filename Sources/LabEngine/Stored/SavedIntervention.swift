@@ -66,9 +66,8 @@ extension LabTrack {
       targets = execution.simulator.upcoming.map(\.action)
         .map { ($0, .next(ActionCode.text(of: $0, in: cluster), text: text)) }
     case .input(_, let text):
-      targets = OfferReader(deployment: execution.deployment, track: self).offers(.inputs).compactMap { offer in
-        guard case .input(let code, _)? = offer.intervention else { return nil }
-        return ActionCode.action(code, in: cluster).map { ($0, .input(code, text: text)) }
+      targets = inputs.compactMap { input in
+        ActionCode.action(input.code, in: cluster).map { ($0, .input(input.code, text: text)) }
       }
     case .withdraw(_, let text): return pendingFaults.map { ($0.name, .withdraw($0.position, text: text)) }
     case .fault, .heal, .healAll, .quiet, .skipped: return []

@@ -4,6 +4,8 @@ import ProgressGraph
 
 /// From machines back to the nodes and channels of the file. What a deployment adds, the engine, has no place there.
 extension Deployment {
+  var allMachines: [MachineID] { (0..<machineCount).map { MachineID($0) } }
+
   /// The place that a machine stands for; nil for replicas.
   func place(of machine: MachineID) -> Edge.End? {
     if let channel = brokers.firstIndex(of: machine) { return place(of: .channel(ChannelID(channel))) }
@@ -15,6 +17,15 @@ extension Deployment {
     case .channel(let channel), .table(let channel): channel == engine ? nil : .channel(channel)
     case .journal(let node): .node(node)
     }
+  }
+
+  /// How a fault names the machine. The job of a table has the table's name, and counts as its broker.
+  func address(of machine: MachineID) -> String {
+    brokers.firstIndex(of: machine).map { "\(graph.channels[$0].name)/broker" } ?? name(of: machine)
+  }
+
+  func lane(of machine: MachineID) -> TraceEvent.Lane {
+    TraceEvent.Lane(actor: name(of: machine), place: owner(of: machine))
   }
 
   /// The place that a machine stands for, or whose log it holds.

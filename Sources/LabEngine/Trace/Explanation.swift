@@ -25,12 +25,18 @@ public struct Explanation: Equatable, Sendable {
       self.isDecisive = isDecisive
     }
   }
-  public var title: String
+  public enum Question: Equatable, Sendable {
+    case violation(String)
+    /// The expectation that was asked about is not violated.
+    case holds(String)
+    case wait(String)
+  }
+  public var question: Question
   /// Empty where there is nothing to explain.
   public var lines: [Line]
 
-  public init(title: String, lines: [Line]) {
-    self.title = title
+  public init(_ question: Question, lines: [Line]) {
+    self.question = question
     self.lines = lines
   }
 }
@@ -53,7 +59,7 @@ struct Explainer {
   }
 
   func explain(_ failure: SeenFailure, at step: Int, called name: String, pace: () -> Pace) -> Explanation {
-    guard let end = lastSign(at: step) else { return Explanation(title: "Why \(name)?", lines: []) }
+    guard let end = lastSign(at: step) else { return Explanation(.violation(name), lines: []) }
     let past = past(upTo: LabSession.stepLimit, pace)
     let decisive = (0..<recipe.parts).filter { part in
       past.strikes[part] != nil && !isShown(failure, by: recipe.without(part), pace)
@@ -73,7 +79,7 @@ struct Explainer {
       if let notice = notice(of: fault, before: end, past.order) { chain.insert(notice) }
     }
     return Explanation(
-      title: "Why \(name)?",
+      .violation(name),
       lines: chain.sorted().filter { before[trace[$0].step] }.map { position in
         Explanation.Line(event: trace[position], isDecisive: isStrike(position, of: faults))
       })
@@ -83,21 +89,20 @@ struct Explainer {
   func explain(_ machine: MachineID, at step: Int, called name: String) -> Explanation {
     let past = past(upTo: step)
     let silence = past.order.silence(around: machine)
-    let title = "Why does \(name) wait?"
-    guard !silence.isEmpty else { return Explanation(title: title, lines: []) }
+    guard !silence.isEmpty else { return Explanation(.wait(name), lines: []) }
     let ends = past.order.lastSteps(of: machine) + silence
     let before = past.order.ancestors(of: ends)
     var chain: Set<Int> = []
     for end in ends { chain.formUnion(trace.lastIndex { $0.step <= end && before[$0.step] }.map { [$0] } ?? []) }
     let place = deployment.owner(of: machine)
-    if let own = trace.lastIndex(where: { $0.step <= step && $0.place == place }) {
+    if let own = trace.lastIndex(where: { $0.step <= step && $0.place == place && $0.verb != .acknowledged }) {
       chain.formUnion(causes(of: own))
     }
     for strike in past.strikes.compactMap({ $0 }) where before[strike] {
       if let fault = trace.firstIndex(where: { $0.step >= strike && $0.kind == .fault }) { chain.insert(fault) }
     }
     return Explanation(
-      title: title,
+      .wait(name),
       lines: chain.sorted().filter { trace[$0].step <= step && before[trace[$0].step] }.suffix(30)
         .map { Explanation.Line(event: trace[$0], isDecisive: false) })
   }
@@ -108,29 +113,24 @@ struct Explainer {
     var past = Past(
       order: HappenedBefore(machineCount: deployment.machineCount), strikes: Array(repeating: nil, count: recipe.parts))
     let planned = recipe.plan.faults.count
+    // The parts of the recipe that add a fault to those of the plan, in order.
+    let adding = recipe.deeds.indices.filter { recipe.deeds[$0].intervention.addsFault }.map { planned + $0 }
     _ = recipe.perform(
       in: deployment, seed: seed, limit: limit, pace: pace,
       observe: { action, _, run in
         past.order.record(action, run.simulator)
-        for (position, fault) in run.faults.enumerated() {
+        for position in run.faults.indices {
           guard let number = run.witness.number(at: position), run.simulator.injector.hasInjected(number) else {
             continue
           }
-          let part = position < planned ? position : self.part(of: fault)
-          if let part, past.strikes[part] == nil { past.strikes[part] = run.simulator.steps }
+          let part = position < planned ? position : adding[position - planned]
+          if past.strikes[part] == nil { past.strikes[part] = run.simulator.steps }
         }
       })
     for (position, deed) in recipe.deeds.enumerated() {
       if case .message = deed.intervention { past.strikes[planned + position] = deed.step + 1 }
     }
     return past
-  }
-
-  /// The part of the recipe that brought a fault in.
-  private func part(of fault: Fault) -> Int? {
-    recipe.deeds.firstIndex { deed in
-      if case .fault(let own) = deed.intervention { own.text == fault.text && own.point == fault.point } else { false }
-    }.map { recipe.plan.faults.count + $0 }
   }
 
   private func isShown(_ failure: SeenFailure, by recipe: RunRecipe, _ pace: () -> Pace) -> Bool {
@@ -165,8 +165,4 @@ struct Explainer {
   private func isStrike(_ position: Int, of strikes: [Int]) -> Bool {
     strikes.contains { step in trace.firstIndex { $0.step >= step && $0.kind == .fault } == position }
   }
-}
-
-extension Deployment {
-  fileprivate var allMachines: [MachineID] { (0..<machineCount).map { MachineID($0) } }
 }

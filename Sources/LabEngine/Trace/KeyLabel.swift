@@ -2,6 +2,8 @@ import Primitives
 import ProgressGraph
 
 extension Graph {
+  func label(ofRoot root: UInt64) -> String { label(ofKey: KeyValue(field: nil, root: root).packed) }
+
   /// How people read a key: the field without its `_id`, and the number of the root trigger (`order-1`); a root without
   /// a field by the node that started it (`web-1`), and a timer's by the node that it triggers.
   func label(ofKey packed: UInt64) -> String {

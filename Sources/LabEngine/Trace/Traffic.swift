@@ -37,8 +37,10 @@ public struct Passage: Equatable, Sendable {
   public enum Fate: Equatable, Sendable {
     case underWay
     case arrived(RunStep)
-    /// Why, as in `lost: the receiver is down`.
-    case lost(RunStep, String)
+    case lost(RunStep, Loss)
+  }
+  public enum Loss: Sendable {
+    case dropped, partitioned, receiverDown
   }
   public var from: Edge.End
   public var to: Edge.End
@@ -62,9 +64,6 @@ public struct Passage: Equatable, Sendable {
     self.sent = sent
     self.fate = fate
   }
-
-  /// `call order-1`.
-  public var words: String { (isDuplicate ? "duplicate " : "") + content.rawValue + (about.isEmpty ? "" : " \(about)") }
 
   /// Nil while it is under way.
   public var ended: RunStep? {

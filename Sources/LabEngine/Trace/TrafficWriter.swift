@@ -36,7 +36,7 @@ struct TrafficWriter: Sendable {
         if case .duplicate = action { isDuplicate = true }
         if let envelope = cluster[id] { begin(envelope, isDuplicate: isDuplicate, step) }
       case .delivered(let envelope), .refused(let envelope): end(envelope, .arrived(step), step)
-      case .lost(let envelope, let reason): end(envelope, .lost(step, words(for: reason)), step)
+      case .lost(let envelope, let reason): end(envelope, .lost(step, loss(reason)), step)
       case .crashed(let machine, _, _), .paused(let machine): stop(machine, step)
       case .restarted(let machine), .resumed(let machine): goOn(machine, step)
       case .armed, .disarmed, .fired, .choiceOpened, .chosen, .choiceAbandoned, .writeStarted, .writeCompleted,
@@ -125,14 +125,14 @@ struct TrafficWriter: Sendable {
   private func label(ofPassage position: Int?) -> String { position.map { traffic.passages[$0].about } ?? "" }
 
   private func label(_ root: UInt64) -> String {
-    deployment.graph.label(ofKey: KeyValue(field: nil, root: root).packed)
+    deployment.graph.label(ofRoot: root)
   }
 
-  private func words(for reason: LossReason) -> String {
+  private func loss(_ reason: LossReason) -> Passage.Loss {
     switch reason {
-    case .dropped: "dropped on the way"
-    case .linkSevered: "no way there"
-    case .receiverCrashed: "the receiver is down"
+    case .dropped: .dropped
+    case .linkSevered: .partitioned
+    case .receiverCrashed: .receiverDown
     }
   }
 }

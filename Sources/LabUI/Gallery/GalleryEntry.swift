@@ -24,7 +24,7 @@ public struct GalleryEntry: Sendable {
     case unread
     case design(Graph)
     /// With how far somebody is, `done` or `2/4`, and the design that it begins with.
-    case lesson(Lesson, standing: String, Graph?)
+    case lesson(Lesson, standing: Standing, Graph?)
     /// The first error, with its place: `3:5: …`.
     case broken(String)
   }
@@ -52,10 +52,7 @@ public struct GalleryEntry: Sendable {
   }
 
   /// How far somebody is in a lesson; empty for everything else.
-  var standing: String {
-    guard case .lesson(_, let standing, _) = content else { return "" }
-    return standing.isEmpty ? "new" : standing
-  }
+  var standing: Standing? { if case .lesson(_, let standing, _) = content { standing } else { nil } }
 
   var title: String { folder.isEmpty ? name : "\(folder)/\(name)" }
 

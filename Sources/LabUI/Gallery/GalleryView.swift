@@ -1,4 +1,5 @@
 import GraphDrawing
+import Lessons
 import ProgressGraph
 public import Screen
 
@@ -51,11 +52,11 @@ struct GalleryRows {
         line = StyledLine("\(state.glyphs == .unicode ? "✗" : "x") \(entry.name)", Style(.bad))
         margin = ""
       }
-      if !entry.standing.isEmpty {
+      if let standing = entry.standing {
         // In a column of its own: which one comes next is seen at a glance.
-        let blanks = String(repeating: " ", count: max(1, 5 - entry.standing.count))
-        let style = Style(entry.standing == "done" ? .good : .accent)
-        line.pieces.insert(StyledLine.Piece("\(entry.standing)\(blanks)", style), at: 0)
+        let blanks = String(repeating: " ", count: max(1, 5 - standing.text.count))
+        let style = Style(standing == .done ? .good : .accent)
+        line.pieces.insert(StyledLine.Piece("\(standing.text)\(blanks)", style), at: 0)
       }
       line.pieces.insert(StyledLine.Piece(margin, .plain), at: 0)
       line.append("  \(entry.summary)", Style(.muted, dim: true))

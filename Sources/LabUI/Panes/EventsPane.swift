@@ -1,5 +1,6 @@
 import LabEngine
 import ProgressGraph
+import Reporting
 import Screen
 
 /// The trace of the branch, or those lines of it that match; what is still to come is dim. The present step is kept in

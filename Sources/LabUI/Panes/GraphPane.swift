@@ -3,6 +3,7 @@ import LabEngine
 import LogPictures
 import Primitives
 import ProgressGraph
+import Reporting
 import Screen
 
 /// The graph as a drawing, with the state of each box and the messages on their way.
@@ -71,7 +72,7 @@ struct GraphPane {
     }
     let id = drawing.diagram.boxes[box].id
     // A channel's note says already what waits in it.
-    let depth = status.facts.first { $0.label == "inbox" && $0.value != "0" }.map { "inbox \($0.value)" }
+    let depth = status[.inbox].flatMap { $0.count == 0 ? nil : "inbox \($0.value)" }
     let known = [depth, log(of: id), control(of: id), kind(of: id)].compactMap { $0 }
     return [mark + word] + known.prefix(2)
   }

@@ -1,6 +1,7 @@
 import CouplingAnalysis
 import LabEngine
 import ProgressGraph
+import Reporting
 import Screen
 
 /// Everything about the selected node, channel or edge; what changed in this step shows its old value. A long value

@@ -1,5 +1,6 @@
 import LabEngine
 import Primitives
+import Reporting
 import Screen
 
 /// Some rows of a chart drawn over the whole width of all lanes.

@@ -2,6 +2,7 @@ import GraphDrawing
 import LabEngine
 import LogPictures
 import ProgressGraph
+import Reporting
 import Screen
 
 /// The graph as a list, for small screens and for those who cannot see a drawing: each place with its state, and below

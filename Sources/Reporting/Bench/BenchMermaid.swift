@@ -10,7 +10,7 @@ public enum BenchMermaid {
     if let title = title(of: report) { lines.append(note(over: report, title)) }
     for warning in report.warnings { lines.append(note(over: report, warning)) }
     for step in report.told { lines += self.lines(of: step, report) }
-    if report.told.isEmpty { lines.append(note(over: report, "no law is broken")) }
+    if report.told.isEmpty { lines.append(note(over: report, "no invariant is broken")) }
     let text = lines.enumerated().map { $0.offset == 0 ? $0.element : "  " + $0.element }.joined(separator: "\n")
     return Array((text + "\n").utf8)
   }

@@ -143,14 +143,16 @@ public struct BenchText {
     let finding = report.finding
     if let violation = finding.violation {
       line("broken", ["\(violation.law.id) \(violation.law.name): \(violation.law.message)"], "", ink: .bad, to: &text)
-      if finding.brokenLaws.count > 1 { line("all laws", finding.brokenLaws, ", ", ink: .bad, to: &text) }
+      if finding.brokenLaws.count > 1 { line("all broken", finding.brokenLaws, ", ", ink: .bad, to: &text) }
       if !violation.isWithinTolerance {
         line("beyond", ["it took more faults than the sound configuration claims to survive"], "", to: &text)
       }
     }
     line("looked at", lookedAt, ", ", to: &text)
     if finding.acknowledging == 0, finding.violation == nil, report.order.limits[.appends] > 0 {
-      line("note", ["no append was acknowledged: the laws were hardly put to the test"], "", ink: .warning, to: &text)
+      line(
+        "note", ["no append was acknowledged: the invariants were hardly put to the test"], "", ink: .warning, to: &text
+      )
     }
     if let milliseconds = outcome.milliseconds {
       let rate = outcome.statesPerSecond.map { ["\($0) a second"] } ?? []
@@ -186,8 +188,8 @@ public struct BenchText {
     let finding = report.finding
     guard let violation = finding.violation else {
       switch finding.verdict {
-      case .inconclusive: return "no law is broken so far; it was stopped before the end"
-      case .pass, .fail, .beyond: return "no law is broken"
+      case .inconclusive: return "no invariant is broken so far; it was stopped before the end"
+      case .pass, .fail, .beyond: return "no invariant is broken"
       }
     }
     let steps = counted(violation.steps.count, "step")

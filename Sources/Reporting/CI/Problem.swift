@@ -170,7 +170,9 @@ extension ScenarioReport {
   /// What speaks against it, as a clause. Where a fault never struck, the outcome is that of another scenario, whatever
   /// it is.
   var complaint: String {
-    if !unstruck.isEmpty { return "scenario \(clipped(name)) shows nothing: \(enumerated(unstruck)) never struck" }
+    if !unstruck.isEmpty {
+      return "scenario \(clipped(name)) shows nothing: \(enumerated(unstruck)) was never injected"
+    }
     guard let expected else {
       return "scenario \(clipped(name)) violates \(enumerated(violated.map { "`\(clipped($0))`" }))"
     }

@@ -153,6 +153,6 @@ public enum ReportJUnit {
     let events = DecisiveEvents.ranked(problem.trace).sorted().map { problem.trace[$0] }
     let remark = DecisiveEvents.remark(showing: events.count, of: problem.trace)
     return [place, problem.help.map { "help: \($0)" }, remark].compactMap(\.self)
-      + events.map { "\($0.step)  \(clock($0.time))  \($0.actor) \($0.text)" }
+      + events.map { "\($0.step)  \(clock($0.time))  \($0.sentence)" }
   }
 }

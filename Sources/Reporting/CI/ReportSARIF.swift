@@ -122,13 +122,15 @@ public enum ReportSARIF {
   /// One thread for each actor, in the order in which they first act; `executionOrder` puts their lines in one order.
   private static func write(_ flow: [Int], of trace: [TraceEvent], in file: String, to writer: inout JSONWriter) {
     var lanes: [(actor: String, lines: [Int])] = []
-    var laneOfActor: [String: Int] = [:]
+    var laneOfActor: [TraceEvent.Lane: Int] = [:]
     for position in flow {
       let event = trace[position]
-      let lane = laneOfActor[event.actor] ?? lanes.count
+      let lane = laneOfActor[event.lane] ?? lanes.count
       if lane == lanes.count {
-        laneOfActor[event.actor] = lane
-        lanes.append((event.actor, []))
+        laneOfActor[event.lane] = lane
+        // The ids of threads must differ, and a queue may be named like its consumer.
+        let isTaken = lanes.contains { $0.actor == event.actor }
+        lanes.append((isTaken ? "\(event.actor)/thread/\(lane + 1)" : event.actor, []))
       }
       lanes[lane].lines.append(position)
     }
@@ -142,7 +144,7 @@ public enum ReportSARIF {
           writer.field("importance", event.kind.isDecisive ? "essential" : "important")
           writer.object("location") { writer in
             write(place: event.span, in: file, to: &writer)
-            write("message", "\(event.actor) \(event.text)", to: &writer)
+            write("message", event.sentence, to: &writer)
           }
         }
       }

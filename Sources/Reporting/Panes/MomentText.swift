@@ -76,11 +76,11 @@ public struct MomentText {
     text.warn(ofWeakened: history.weakened)
     for fault in moment.activeFaults {
       text.add("now    ", .muted)
-      text.line(fault, .bad)
+      text.line(fault.text, .bad)
     }
     for event in history.events where event.step == moment.step && moment.step > 0 {
       text.add("event  ", .muted)
-      text.line("\(event.actor) \(event.text)")
+      text.line(event.sentence)
     }
     text.line()
   }
@@ -93,7 +93,7 @@ public struct MomentText {
       text.add(graph.name(of: place), padded: column + 2, .strong)
       text.add(kind(of: place), padded: 10, .muted)
       text.add(status.health.rawValue, padded: 9, ink(of: status.health))
-      let depth = status.facts.first { $0.label == "inbox" && $0.value != "0" }.map { "inbox \($0.value)" }
+      let depth = status[.inbox].flatMap { $0.count == 0 ? nil : "inbox \($0.value)" }
       text.line([status.note, depth ?? ""].filter { !$0.isEmpty }.joined(separator: ", "))
       edges.write(from: place, to: &text)
     }

@@ -59,7 +59,7 @@ struct StreamText {
       switch passage.fate {
       case .underWay: ("still under way at the end", .plain)
       case .arrived(let step): ("arrives at step \(step.number)", .plain)
-      case .lost(let step, let reason): ("lost at step \(step.number): \(reason)", .bad)
+      case .lost(let step, let reason): ("lost at step \(step.number): \(reason.text)", .bad)
       }
     return Line(
       step: passage.sent, actor: graph.name(of: passage.from),

@@ -49,7 +49,7 @@ struct TimelineText {
     var waiting = position == history.current ? history.events : []
     let texts = branch.marks.map { mark in
       let found = waiting.firstIndex { ($0.step, $0.kind) == (mark.step, mark.kind) }.map { waiting.remove(at: $0) }
-      return found.map { "\($0.actor) \($0.text)" } ?? ""
+      return found.map { $0.sentence } ?? ""
     }
     var marks = zip(branch.marks, texts).filter { $0.0.step > start }.map { mark, text in
       Mark(step: mark.step, word: mark.kind.word, text: text, ink: mark.kind.ink)

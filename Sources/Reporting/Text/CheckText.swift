@@ -103,9 +103,9 @@ struct CheckText {
   private func judgement(of scenario: ScenarioReport) -> String {
     guard let expected = scenario.expected else {
       if scenario.passed { return "violates nothing" }
-      return scenario.violated.isEmpty ? "its fault never struck" : "violates \(enumerated(scenario.violated))"
+      return scenario.violated.isEmpty ? "its fault was never injected" : "violates \(enumerated(scenario.violated))"
     }
-    if !scenario.unstruck.isEmpty { return "its fault never struck" }
+    if !scenario.unstruck.isEmpty { return "its fault was never injected" }
     return scenario.passed ? "as declared" : "declared: \(words(of: expected))"
   }
 

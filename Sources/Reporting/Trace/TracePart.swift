@@ -23,7 +23,7 @@ enum TracePart: Equatable {
   }
 
   private static func withoutRepetitions(_ events: [TraceEvent]) -> [TracePart] {
-    let keys = events.map(key)
+    let keys = events.map(likeness)
     var parts: [TracePart] = []
     var position = 0
     while position < keys.count {
@@ -40,7 +40,7 @@ enum TracePart: Equatable {
   }
 
   /// The shortest round that is told over and over from here on, and how often; nil where none comes often enough.
-  private static func repetition(in keys: [String], at start: Int) -> (length: Int, rounds: Int)? {
+  private static func repetition(in keys: [TraceEvent], at start: Int) -> (length: Int, rounds: Int)? {
     for length in 1...longestRound where start + length * (roundsTold + 1) <= keys.count {
       var end = start + length
       while end < keys.count, keys[end] == keys[end - length] { end += 1 }
@@ -50,17 +50,14 @@ enum TracePart: Equatable {
     return nil
   }
 
-  /// What makes two lines the same: everything but the numbers in them, which count attempts.
-  private static func key(of event: TraceEvent) -> String {
-    var key = event.actor + " "
-    var isInNumber = false
-    for scalar in event.text.unicodeScalars {
-      let isDigit = ("0"..."9").contains(scalar)
-      // The letters right behind a number belong to it: `3rd`, `4th`.
-      isInNumber = isDigit || isInNumber && scalar.properties.isAlphabetic
-      if isDigit { key += key.hasSuffix("#") ? "" : "#" }
-      if !isInNumber { key.unicodeScalars.append(scalar) }
-    }
-    return key
+  /// What an event shares with its repetitions: all but when it was, for which trigger, and the counts in it.
+  private static func likeness(of event: TraceEvent) -> TraceEvent {
+    let detail: TraceEvent.Detail? =
+      switch event.detail {
+      case .number: nil
+      case .repeated(_, let isKeyForgotten): .repeated(2, isKeyForgotten: isKeyForgotten)
+      case .duration, .failure, .compensation, nil: event.detail
+      }
+    return TraceEvent(event.lane, event.verb, event.subject, detail: detail)
   }
 }

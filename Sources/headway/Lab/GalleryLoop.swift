@@ -69,7 +69,7 @@ struct GalleryLoop {
     do throws(CommandFailure) {
       let lesson = try LessonFolder.read(path)
       let graph = lesson.designs.first.flatMap { Lab.load($0.bytes, file: $0.name).graph }
-      return .lesson(lesson, standing: CourseText.standing(of: lesson, records), graph)
+      return .lesson(lesson, standing: Standing(in: lesson, records), graph)
     } catch {
       return .broken(error.message ?? "it cannot be read")
     }

@@ -84,7 +84,8 @@ struct LabCommand: ParsableCommand {
     let path = try chosenPath()
     guard Console.isInteractive else {
       let told = path.map { savedRun == nil ? "run \($0)" : "replay \($0)" } ?? "run GRAPH"
-      throw CommandFailure.cannot("the lab needs a terminal that can draw; `headway \(told)` tells the same as a trace")
+      throw CommandFailure.cannot(
+        "the lab needs a terminal that can draw; `headway \(told)` prints the same as a trace")
     }
     guard let path else { return try browse() }
     let settings = try settings()

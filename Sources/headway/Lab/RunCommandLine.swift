@@ -10,11 +10,8 @@ enum RunCommandLine {
     guard let path = design.path else { return nil }
     let history = session.history
     var branch = history.branches[history.current]
-    var faults = mappings(in: branch.summary)
-    while let origin = branch.origin {
-      branch = history.branches[origin.branch]
-      faults = mappings(in: branch.summary) + faults
-    }
+    while let origin = branch.origin { branch = history.branches[origin.branch] }
+    let faults = session.faults.map(\.text)
     // The faults of a scenario are its own, and the command line adds to them.
     let named = session.graph.scenarios.first { $0.name == branch.name }
     let added = Array(faults.dropFirst(named?.faults.count ?? 0))
@@ -43,20 +40,5 @@ enum RunCommandLine {
     var session = session
     session.go(to: session.history.tip)
     return session.moment.stateHash
-  }
-
-  /// `{a: 1} {b: {c: 2}}` as its two parts.
-  private static func mappings(in text: String) -> [String] {
-    var parts: [String] = []
-    var depth = 0
-    for character in text {
-      if character == "{" {
-        depth += 1
-        if depth == 1 { parts.append("") }
-      }
-      if depth > 0 { parts[parts.count - 1].append(character) }
-      if character == "}" { depth -= 1 }
-    }
-    return parts
   }
 }

@@ -6,7 +6,7 @@ import Reporting
 struct ExplainCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "explain",
-    abstract: "Explain a rule, an anomaly, a metric, a law of a log or a term, with an example to run.",
+    abstract: "Explain a rule, an anomaly, a metric, an invariant of a log or a term, with an example to run.",
     discussion: """
       EXAMPLES:
         headway explain                                everything that can be looked up

@@ -210,7 +210,7 @@ struct PlainLesson {
       let passed = history.events.filter { $0.step > before.step && $0.step <= step }
       let most = 12
       if passed.count > most { say("  ... \(passed.count - most) events before") }
-      for event in passed.suffix(most) { say("  s\(event.step) \(event.actor) \(event.text)") }
+      for event in passed.suffix(most) { say("  s\(event.step) \(event.sentence)") }
     }
     let seen = session.anomalies.map { "\($0.code.rawValue) \($0.subject)" }
     let trouble = seen.isEmpty ? "" : "; seen: " + seen.joined(separator: ", ")
@@ -234,7 +234,7 @@ struct PlainLesson {
     let explanation = session.explain(.property(broken.name))
     say(explanation.title)
     for line in explanation.lines {
-      say("  s\(line.event.step) \(line.event.actor) \(line.event.text)\(line.isDecisive ? "  <- decisive" : "")")
+      say("  s\(line.event.step) \(line.event.sentence)\(line.isDecisive ? "  <- decisive" : "")")
     }
   }
 

@@ -72,7 +72,7 @@ struct LogCommand: ParsableCommand {
     transform: SearchBudget.argument)
   var budget: SearchBudget?
 
-  @Flag(help: "Go on after a violation, to see every law that can be broken. For --exhaustive.")
+  @Flag(help: "Go on after a violation, to see every invariant that can be broken. For --exhaustive.")
   var goOn = false
 
   @Option(

@@ -8,7 +8,7 @@ import Reporting
 struct RunCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "run",
-    abstract: "Run a design once and tell what happened as a trace.",
+    abstract: "Run a design once and print its trace.",
     discussion: """
       EXAMPLES:
         headway run checkout.yaml

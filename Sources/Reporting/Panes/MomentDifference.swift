@@ -1,3 +1,4 @@
+public import LabEngine
 import LogPictures
 import Primitives
 public import ProgressGraph

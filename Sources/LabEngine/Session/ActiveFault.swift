@@ -1,0 +1,90 @@
+import ClusterModel
+import GraphNodes
+import LabWorld
+public import Primitives
+public import ProgressGraph
+import Simulation
+
+/// Something that is broken at a moment.
+public struct ActiveFault: Equatable, Sendable {
+  public enum Condition: Equatable, Sendable {
+    case crashed, paused, down
+    case slow(by: SimDuration)
+    case skewed(by: SimDuration)
+    case cutOff(from: String)
+  }
+
+  public let machine: TraceEvent.Lane
+  public let condition: Condition
+  /// What has to be healed to end it.
+  public let scope: HealScope
+  /// Nil where it does not end by itself.
+  public let endsIn: SimDuration?
+
+  public init(_ machine: TraceEvent.Lane, _ condition: Condition, scope: HealScope, endsIn: SimDuration? = nil) {
+    (self.machine, self.condition, self.scope, self.endsIn) = (machine, condition, scope, endsIn)
+  }
+}
+
+extension Execution {
+  /// Machines first, then links.
+  var activeFaults: [ActiveFault] {
+    let cluster = simulator.cluster
+    let ends = faults.isEmpty ? [] : simulator.scheduledInjections.filter { simulator.injector.hasInjected($0.fault) }
+    func fault(_ machine: MachineID, _ condition: ActiveFault.Condition, _ scope: HealScope, _ reach: Reach)
+      -> ActiveFault
+    {
+      let end = ends.first { reach.covers($0.operation) }
+      return ActiveFault(
+        deployment.lane(of: machine), condition, scope: scope, endsIn: end.map { $0.instant - simulator.now })
+    }
+    let machines = cluster.machineIDs.compactMap { machine in
+      condition(of: machine, ends.map(\.operation)).map {
+        fault(machine, $0, .machine(deployment.address(of: machine)), Reach(machines: [machine]))
+      }
+    }
+    return machines
+      + cluster.severedLinks.map { link in
+        let scope = HealScope.link(deployment.address(of: link.from), deployment.address(of: link.to))
+        return fault(link.from, .cutOff(from: deployment.name(of: link.to)), scope, Reach(link: [link.from, link.to]))
+      }
+  }
+
+  private func condition(of machine: MachineID, _ ends: [Operation]) -> ActiveFault.Condition? {
+    let slot = simulator.cluster[machine]
+    if slot.status == .crashed { return .crashed }
+    if slot.isPaused { return .paused }
+    if slot.isRefusing { return .down }
+    if simulator.slowness(of: machine) > .zero { return .slow(by: simulator.slowness(of: machine)) }
+    for case .jump(machine, let back) in ends { return .skewed(by: .zero - back) }
+    return nil
+  }
+}
+
+extension LabSession {
+  /// Faults that are not injected yet and can be withdrawn, by their position among those of the branch.
+  public var pendingFaults: [(position: Int, fault: Fault)] {
+    present.execution.pendingFaults.map { ($0, present.execution.faults[$0]) }
+  }
+
+  /// Faults that were arranged at the start and wait for their message.
+  public var armedFaults: [Fault] { present.execution.faults.filter(\.liesInWait) }
+
+  /// The faults that have broken something by now.
+  public var injectedFaults: [Fault] {
+    let missed = present.execution.unstruck
+    return present.execution.faults.filter { !missed.contains($0) }
+  }
+
+  /// True behind the last step of a run that has come to rest.
+  public var isOver: Bool { moment.step == branches[point.branch].tip && !branches[point.branch].isCut }
+
+  /// How often an effect has been applied by now.
+  public func applications(of effect: String) -> Int {
+    present.tally.nodes.prefix(graph.nodes.count).flatMap(\.effects).filter { deployment.graph[$0.name] == effect }
+      .reduce(0) { $0 + $1.count }
+  }
+
+  /// The nodes, channels, machines and steps that a fault names.
+  public func names(in fault: Fault) -> [String] { FaultText(graph: deployment.graph).names(in: fault) }
+}

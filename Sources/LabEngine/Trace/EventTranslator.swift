@@ -1,0 +1,203 @@
+import ClusterModel
+import GraphNodes
+import LabWorld
+import MachineContract
+import Primitives
+import ProgressGraph
+import Simulation
+
+/// Turns what happens to machines into trace events, in the names of the design. Nil means: not worth an event.
+struct EventTranslator: Sendable {
+  private struct Effect: Hashable {
+    let name: NameID
+    let key: UInt64
+    let root: UInt64
+    let strand: StrandPath
+    let step: StepID
+  }
+
+  private let deployment: Deployment
+  private var applications: [Effect: Int] = [:]
+  /// Records announced so far: a broker that reads its log again announces them once more.
+  private var records: Set<UInt64> = []
+  private var acknowledged: Set<StoredTrigger> = []
+  private var graph: Graph { deployment.graph }
+
+  init(_ deployment: Deployment) { self.deployment = deployment }
+
+  // MARK: Machines and the network
+
+  /// Of a fault that is arranged at the very start.
+  func event(for action: Action<LabMachine>) -> TraceEvent? {
+    guard case .invoke(let machine, let operation) = action else { return nil }
+    return switch operation {
+    case .poison(let step, _): TraceEvent(lane(machine), .poisoned, name(step))
+    case .storeTwice(let nth): TraceEvent(lane(machine), .storingTwice, detail: number(nth))
+    case .trigger, .tick, .signal: nil
+    }
+  }
+
+  func event(for interference: Interference<LabMachine>) -> TraceEvent {
+    switch interference.kind {
+    case .delayed(let envelope, let delay):
+      TraceEvent(.network, .delayed, .message(message(envelope)), detail: .duration(delay))
+    case .held(let envelope): TraceEvent(.network, .heldBack, .message(message(envelope)))
+    case .slowed(let machine, .zero): TraceEvent(lane(machine), .spedUp)
+    case .slowed(let machine, let delay): TraceEvent(lane(machine), .slowed, detail: .duration(delay))
+    case .clockJumped(let machine, let jump):
+      TraceEvent(lane(machine), jump > .zero ? .clockAhead : .clockBack, detail: .duration(max(jump, .zero - jump)))
+    }
+  }
+
+  mutating func event(for event: Event<LabMachine>) -> TraceEvent? {
+    switch event {
+    case .observed(let machine, .work(let observation)):
+      if case .delivered(let record, _) = observation { acknowledged.remove(record) }
+      var event = self.event(for: observation, at: lane(machine))
+      event?.site = observation.step
+      return event
+    case .observed(let machine, .log(.becameLeader(let epoch))):
+      return TraceEvent(lane(machine), .becameLeader, detail: .number(epoch))
+    case .observed(let machine, .log(.truncated(let index))):
+      return TraceEvent(lane(machine), .truncated, detail: .number(index))
+    case .crashed(let machine, .wipeDisk, _): return TraceEvent(lane(machine), .wiped)
+    case .crashed(let machine, let fate, let lost):
+      return TraceEvent(lane(machine), .crashed, detail: number(fate == .losePending ? lost : 0))
+    case .restarted(let machine): return TraceEvent(lane(machine), .restarted)
+    case .paused(let machine): return TraceEvent(lane(machine), .paused)
+    case .resumed(let machine): return TraceEvent(lane(machine), .resumed)
+    case .refusing(let machine): return TraceEvent(lane(machine), .refusing)
+    case .accepting(let machine): return TraceEvent(lane(machine), .accepting)
+    case .severed(let from, let to): return TraceEvent(.network, .severed, link(from, to))
+    case .healed(let from, let to): return TraceEvent(.network, .healed, link(from, to))
+    case .lost(let envelope, .dropped): return loss(of: envelope, .dropped)
+    case .lost(let envelope, .linkSevered): return loss(of: envelope, .lost)
+    case .lost(let envelope, .receiverCrashed): return loss(of: envelope, .undeliverable)
+    case .observed(_, .log), .sent, .delivered, .refused, .armed, .disarmed, .fired, .choiceOpened, .chosen,
+      .choiceAbandoned, .writeStarted, .writeCompleted, .writeAbandoned:
+      return nil
+    }
+  }
+
+  /// Lost work is worth an event; lost heartbeats and notices are not.
+  private func loss(of envelope: Envelope<LabMachine>, _ verb: TraceEvent.Verb) -> TraceEvent? {
+    switch envelope.message.kind {
+    case .request, .reply, .record, .stored, .delivery, .ack, .signal, .processed:
+      TraceEvent(.network, verb, .message(message(envelope)))
+    case .acked, .revoked, .subscribe, .subscribed, .nack, .log: nil
+    }
+  }
+
+  func message(_ envelope: Envelope<LabMachine>) -> TraceEvent.Message {
+    let kind: MessageKind? = if case .node(let message) = envelope.message { message.kind } else { nil }
+    let signal: String? = if case .node(.signal(let signal)) = envelope.message { graph[signal.name] } else { nil }
+    return TraceEvent.Message(
+      kind: kind, signal: signal, from: deployment.name(of: envelope.from), to: deployment.name(of: envelope.to))
+  }
+
+  // MARK: Work
+
+  private mutating func event(for observation: WorkObservation, at lane: TraceEvent.Lane) -> TraceEvent? {
+    switch observation {
+    case .began, .performed, .ended, .finished: nil
+    case .started(_, let root): TraceEvent(lane, .started, for: label(root))
+    case .arrived(let unit, _) where unit.trigger == unit.root || deployment.isTableJob(unit.node): nil
+    case .arrived(let unit, let attempt):
+      TraceEvent(
+        lane, .began, graph[unit.handler].name.map { .name($0) }, for: label(unit.root), detail: number(attempt))
+    // The rows that a table's snapshot adds are effects.
+    case .checkpointed(let unit, _) where deployment.isTableJob(unit.node): nil
+    case .checkpointed(let unit, _): TraceEvent(lane, .checkpointed, for: label(unit.root))
+    case .rewound: TraceEvent(lane, .rewound)
+    case .read(_, _, let table, let snapshot):
+      TraceEvent(lane, .readTable, .name(graph[table].name), detail: .number(snapshot))
+    case .accepted: TraceEvent(lane, .journaled)
+    case .attached: TraceEvent(lane, .attached)
+    case .replayed(let unit, let step):
+      TraceEvent(lane, graph[unit.node].work == .durable ? .replayed : .skipped, name(step))
+    case .chose(_, let step, let option, _): choice(option, of: step, at: lane)
+    case .failed(_, let step, let reason): TraceEvent(lane, .failed, step.map(name), detail: .failure(reason))
+    case .strandFailed(_, let step, let reason): TraceEvent(lane, .branchFailed, name(step), detail: .failure(reason))
+    case .aborted: TraceEvent(lane, .aborted)
+    case .retrying(_, let step, let attempt): TraceEvent(lane, .retrying, name(step), detail: number(attempt))
+    case .compensating: TraceEvent(lane, .compensating)
+    case .effect(let effect): event(for: effect, at: lane)
+    case .deduplicated(_, let step): TraceEvent(lane, .deduplicated, name(step))
+    case .outdated(_, let step): TraceEvent(lane, .outdated, name(step))
+    case .called(_, let step, _, let attempt): TraceEvent(lane, .called, name(step), detail: number(attempt))
+    case .answered(_, let step, _): TraceEvent(lane, .receivedReply, name(step))
+    case .callFailed(_, let step, _, let reason): TraceEvent(lane, .gaveUp, name(step), detail: .failure(reason))
+    case .replied(_, nil): TraceEvent(lane, .replied)
+    case .replied(_, let reason?): TraceEvent(lane, .repliedError, detail: .failure(reason))
+    case .replyIgnored: TraceEvent(lane, .ignoredReply)
+    case .waiting(_, let step): wait(step, .waiting, at: lane)
+    case .timedOut(_, let step): wait(step, .timedOut, at: lane)
+    case .signalTaken(_, let step, _): wait(step, .tookSignal, at: lane)
+    case .signalled(let signal): TraceEvent(lane, .receivedSignal, .name(graph[signal.name]), for: label(signal.root))
+    case .due(let timer): TraceEvent(lane, timer.isDurable ? .durableTimerFired : .timerFired, for: label(timer.root))
+    case .missed(let timer): TraceEvent(lane, .timerMissed, for: label(timer.root))
+    case .stored(let record):
+      record.consumer != nil && records.insert(record.message).inserted ? event(.storedInvocation, record) : nil
+    case .delivered(let record, let attempt): event(.delivered, record, detail: number(attempt))
+    case .leaseExpired(let record): event(.leaseExpired, record)
+    case .acknowledged(let record) where !acknowledged.insert(record).inserted: nil
+    case .acknowledged(let record):
+      record.consumer.map {
+        TraceEvent(self.lane($0), .acknowledged, .name(graph[record.channel].name), for: label(record.root))
+      }
+    case .parked(let record): event(.parked, record)
+    case .dropped(let record): event(.discarded, record)
+    case .expired(let record): event(.expired, record)
+    }
+  }
+
+  private func event(_ verb: TraceEvent.Verb, _ record: StoredTrigger, detail: TraceEvent.Detail? = nil) -> TraceEvent {
+    let lane = TraceEvent.Lane(actor: graph[record.channel].name, place: deployment.place(of: .channel(record.channel)))
+    return TraceEvent(
+      lane, verb, record.consumer.map { .name(graph[$0].name) }, for: label(record.root), detail: detail)
+  }
+
+  private func choice(_ option: Int, of step: StepID, at lane: TraceEvent.Lane) -> TraceEvent {
+    guard case .choose(let choose) = graph[step].verb, choose.branches.indices.contains(option) else {
+      return TraceEvent(lane, .leftLoop)
+    }
+    return TraceEvent(lane, .chose, .name(choose.branches[option].name))
+  }
+
+  private func wait(_ step: StepID, _ verb: TraceEvent.Verb, at lane: TraceEvent.Lane) -> TraceEvent? {
+    guard case .wait(let wait) = graph[step].verb else { return nil }
+    return switch wait.subject {
+    case .duration(let length): TraceEvent(lane, .sleeping, detail: .duration(length))
+    case .signal(let name): TraceEvent(lane, verb, .name(graph[name]), detail: wait.timeout.map { .duration($0) })
+    }
+  }
+
+  private mutating func event(for effect: AppliedEffect, at lane: TraceEvent.Lane) -> TraceEvent? {
+    if let record = effect.record, !records.insert(record).inserted { return nil }
+    let identity = Effect(
+      name: effect.name, key: effect.key, root: effect.unit.root, strand: effect.strand, step: effect.step)
+    let count = applications[identity, default: 0] + 1
+    applications[identity] = count
+    let key = graph.label(ofKey: effect.key) + (effect.strand.numbers ?? []).map { "/\($0)" }.joined()
+    var event = TraceEvent(lane, .did, .name(graph[effect.name]), for: key)
+    if effect.isCompensation { event.detail = .compensation }
+    if count > 1 { event.detail = .repeated(count, isKeyForgotten: effect.isForgotten) }
+    if case .write = graph[effect.step].verb { event.verb = .wrote }
+    // A record is its sender's effect, though the channel's broker announces it.
+    if case .send = graph[effect.step].verb { (event.lane, event.verb) = (self.lane(effect.unit.node), .sent) }
+    if case .publish = graph[effect.step].verb { (event.lane, event.verb) = (self.lane(effect.unit.node), .published) }
+    return event
+  }
+
+  // MARK: Names
+
+  private func lane(_ machine: MachineID) -> TraceEvent.Lane { deployment.lane(of: machine) }
+  private func lane(_ node: NodeID) -> TraceEvent.Lane { lane(deployment.machine(of: node)) }
+  private func label(_ root: UInt64) -> String { graph.label(ofRoot: root) }
+  private func name(_ step: StepID) -> TraceEvent.Subject { .name(graph[step].label) }
+  private func number(_ count: Int) -> TraceEvent.Detail { .number(UInt64(clamping: count)) }
+
+  private func link(_ from: MachineID, _ to: MachineID) -> TraceEvent.Subject {
+    .link(from: deployment.name(of: from), to: deployment.name(of: to))
+  }
+}

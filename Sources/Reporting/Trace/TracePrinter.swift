@@ -1,0 +1,213 @@
+import GraphNodes
+public import LabEngine
+import MachineContract
+import Primitives
+
+/// Makes the words for trace events: the same on the command line, in the lab, in reports and in lessons.
+public enum TracePrinter: Sendable {
+  case current
+  /// The words of 0.1.0, by which lesson files may name an action.
+  case former
+
+  /// What happened, without the actor: `calls stock`. No line breaks.
+  func text(of event: TraceEvent) -> String {
+    let parts = Parts(event, self)
+    return (self == .former ? parts.formerPhrase : nil) ?? parts.phrase
+  }
+
+  func noun(for message: TraceEvent.Message) -> String {
+    switch message.kind {
+    case .request: "the request"
+    case .reply: self == .former ? "the answer" : "the reply"
+    case .record: "the message"
+    case .stored: "the confirmation"
+    case .delivery: "the delivery"
+    case .ack: "the acknowledgement"
+    case .signal: "the signal \(message.signal ?? "")"
+    case .processed: self == .former ? "the news of progress" : "the progress report"
+    case .acked, .revoked, .subscribe, .subscribed, .nack, .log: "a message"
+    case nil: "a message of the log"
+    }
+  }
+
+  /// The parts of an event as words, each empty where the event has none.
+  struct Parts {
+    let verb: TraceEvent.Verb
+    let actor: String
+    let key: String
+    private(set) var subject = ""
+    private(set) var detail = ""
+    private(set) var number: UInt64 = 0
+
+    init(_ event: TraceEvent, _ printer: TracePrinter) {
+      (verb, actor, key) = (event.verb, event.actor, event.key ?? "")
+      switch event.subject {
+      case .name(let name): subject = name
+      case .message(let message): subject = "\(printer.noun(for: message)) from \(message.from) to \(message.to)"
+      case .link(let from, let to): subject = "from \(from) to \(to)"
+      case nil: break
+      }
+      switch event.detail {
+      case .number(let value): number = value
+      case .duration(let duration): detail = duration.written
+      case .failure(let reason): detail = Self.text(of: reason)
+      case .repeated(let count, let isForgotten):
+        detail = ": \(Self.ordinal(count)) time" + (isForgotten ? " (key forgotten)" : "")
+      case .compensation: detail = ", as a compensation"
+      case nil: break
+      }
+    }
+  }
+}
+
+extension TracePrinter.Parts {
+  fileprivate var phrase: String {
+    switch verb {
+    case .started: "starts \(key)"
+    case .began: "begins \(subject.isEmpty ? "work" : subject) for \(key)\(again("attempt"))"
+    case .journaled: "records the run in its journal"
+    case .attached: "already has this run and starts nothing"
+    case .replayed: "skips \(subject): it is in the journal"
+    case .skipped: "skips \(subject): an earlier attempt completed it"
+    case .chose: "decides: \(subject)"
+    case .leftLoop: "decides: no further turn"
+    case .failed: "fails\(subject.isEmpty ? "" : " at \(subject)"): \(detail)"
+    case .branchFailed: "fails in one branch at \(subject): \(detail)"
+    case .aborted: "ends the run with an error"
+    case .retrying: "will retry \(subject) (attempt \(number))"
+    case .compensating: "compensates, last step first"
+    case .checkpointed: "checkpoints \(key)"
+    case .rewound: "rolls back to its last checkpoint"
+    case .readTable: "reads \(number == 0 ? "the empty" : "snapshot \(number) of") \(subject)"
+    case .wrote: "writes \(subject) for \(key)\(detail)"
+    case .sent: "has sent \(subject) for \(key)\(detail)"
+    case .published: "has published \(subject) for \(key)\(detail)"
+    case .did: "does \(subject) for \(key)\(detail)"
+    case .deduplicated: "detects a duplicate and skips \(subject)"
+    case .outdated: "rejects a stale version of \(subject)"
+    case .called: "calls \(subject)\(again("attempt"))"
+    case .receivedReply: "receives the reply of \(subject)"
+    case .gaveUp: "gives up on \(subject): \(detail)"
+    case .replied: "replies ok"
+    case .repliedError: "replies: \(detail)"
+    case .ignoredReply: "ignores a reply that nobody waits for"
+    case .sleeping: "waits \(detail)"
+    case .waiting: "waits for \(subject)" + (detail.isEmpty ? "" : ", at most \(detail)")
+    case .timedOut: "times out waiting for \(subject)"
+    case .receivedSignal: "receives \(subject) for \(key)"
+    case .tookSignal: "continues after \(subject)"
+    case .timerFired: "fires its timer: \(key)"
+    case .durableTimerFired: "fires its durable timer: \(key)"
+    case .timerMissed: "is down when its timer is due: \(key) is missed"
+    case .storedInvocation: "stores the invocation for \(subject)"
+    case .delivered: "delivers \(key) to \(subject)\(again("delivery"))"
+    case .leaseExpired: "gets no acknowledgement from \(subject): the lease expires"
+    case .acknowledged: "acknowledges \(key)"
+    case .parked: "parks \(key) in its dead-letter queue"
+    case .discarded: "drops \(key) after its last delivery"
+    case .expired: "deletes \(key), which nobody finished in time"
+    case .becameLeader: "leads term \(number)"
+    case .truncated: "truncates its log from \(number)"
+    case .crashed: "crashes" + (number == 0 ? "" : " and loses \(counted(Int(clamping: number), "unsynced write"))")
+    case .wiped: "crashes and loses its disk"
+    case .restarted: "restarts"
+    case .paused: "pauses"
+    case .resumed: "resumes"
+    case .refusing: "refuses all work"
+    case .accepting: "accepts work again"
+    case .slowed: "becomes slow: everything reaches it \(detail) later"
+    case .spedUp: "is as fast as before"
+    case .clockAhead: "has its clock jump ahead by \(detail)"
+    case .clockBack: "has its clock jump back by \(detail)"
+    case .poisoned: "can never get past \(subject) with this trigger"
+    case .storingTwice: "will store record \(number) twice"
+    case .severed: "loses everything \(subject)"
+    case .healed: "carries messages \(subject) again"
+    case .dropped: "drops \(subject)"
+    case .lost: "loses \(subject)"
+    case .undeliverable: "cannot deliver \(subject): it is down"
+    case .duplicated: "duplicates this message"
+    case .delayed: "delays \(subject) by \(detail)"
+    case .heldBack: "holds \(subject) back, to be overtaken by the next"
+    }
+  }
+
+  /// Nil where the words have stayed.
+  fileprivate var formerPhrase: String? {
+    let phrases: [TraceEvent.Verb: String] = [
+      .journaled: "has the run in its journal", .attached: "has this run already and starts nothing",
+      .skipped: "skips \(subject): an earlier attempt came past it",
+      .branchFailed: "has a strand fail at \(subject): \(detail)",
+      .retrying: "will try \(subject) again (attempt \(number))", .compensating: "undoes what it did, last step first",
+      .checkpointed: "has \(key) in its checkpoint", .rewound: "goes back to its last checkpoint",
+      .deduplicated: "knows this one and skips \(subject)",
+      .outdated: "has a newer \(subject) and rejects this one as old", .receivedReply: "has the answer of \(subject)",
+      .replied: "answers ok", .repliedError: "answers: \(detail)",
+      .ignoredReply: "ignores an answer that nobody waits for", .timedOut: "has waited long enough for \(subject)",
+      .receivedSignal: "has \(subject) for \(key)", .tookSignal: "has what it waits for and goes on: \(subject)",
+      .timerFired: "has its timer go off: \(key)", .durableTimerFired: "has its durable timer go off: \(key)",
+      .timerMissed: "is down when its timer should go off: \(key) is missed",
+      .leaseExpired: "has no acknowledgement from \(subject) and its lease ends",
+      .acknowledged: "is done with \(key) for \(actor)", .truncated: "cuts its log back to before \(number)",
+      .wiped: "crashes and its disk is gone", .restarted: "comes up again", .paused: "stops without dying",
+      .resumed: "goes on as if nothing had happened", .accepting: "takes work again",
+    ]
+    return phrases[verb]
+  }
+
+  private func again(_ noun: String) -> String { number > 1 ? ", \(noun) \(number)" : "" }
+
+  fileprivate static func ordinal(_ count: Int) -> String {
+    if count <= 3 { return count == 2 ? "second" : "third" }
+    let endings = (11...13).contains(count % 100) ? [:] : [1: "st", 2: "nd", 3: "rd"]
+    return "\(count)\(endings[count % 10] ?? "th")"
+  }
+
+  fileprivate static func text(of reason: FailureReason) -> String {
+    switch reason {
+    case .timedOut: "no answer in time"
+    case .refused: "refused"
+    case .failed: "the attempt failed"
+    case .terminal: "a terminal error"
+    case .poisoned: "this trigger never gets past it"
+    case .killed: "it ran longer than it may"
+    case .mismatched: "the journal has another step here"
+    }
+  }
+}
+
+extension TraceEvent {
+  /// `calls stock`
+  public var text: String { TracePrinter.current.text(of: self) }
+  /// `shop calls stock`
+  public var sentence: String { "\(actor) \(text)" }
+}
+
+extension Explanation {
+  public var title: String {
+    switch question {
+    case .violation(let name): "Why \(name)?"
+    case .holds(let name): "\(name) holds"
+    case .wait(let name): "Why does \(name) wait?"
+    }
+  }
+}
+
+extension Fact {
+  public var value: String { event?.text ?? reading }
+}
+
+extension Passage {
+  /// `call order-1`
+  public var words: String { (isDuplicate ? "duplicate " : "") + content.rawValue + (about.isEmpty ? "" : " \(about)") }
+}
+
+extension Passage.Loss {
+  public var text: String {
+    switch self {
+    case .dropped: "dropped on the way"
+    case .partitioned: "no way there"
+    case .receiverDown: "the receiver is down"
+    }
+  }
+}

@@ -1,6 +1,6 @@
 import ProgressGraph
 
-/// The tables of graph-format's sections 2, 4 and 5, as data.
+/// The tables of keys in docs/graph-file.md, as data.
 enum Tables {
   static let many = 1...1_000_000
   static let small = 1...9

@@ -86,7 +86,7 @@ public enum FailureReason: UInt8, Equatable, Sendable, CaseIterable {
   case mismatched
 }
 
-/// What happens to work (semantics.md): the events from which every anomaly is judged.
+/// What happens to work (docs/semantics.md#terms): the events from which every anomaly is judged.
 ///
 /// The order within one unit: `arrived`, `accepted` (durable units only), then for each step `began`, `performed`,
 /// `ended`, then `finished`, then `settled` once the trigger is acknowledged, committed or answered.
@@ -184,7 +184,7 @@ public enum WorkObservation: Equatable, Sendable {
 public struct AppliedEffect: Equatable, Sendable {
   public var unit: WorkUnit
   public var step: StepID
-  /// What the checkers count by: the effect's name, and its key's value or else the root (graph-format.md, section 3).
+  /// What the checkers count by: the effect's name, and its key's value or else the root (docs/graph-file.md#keys).
   public var name: NameID
   public var key: UInt64
   /// True when a compensation did it.

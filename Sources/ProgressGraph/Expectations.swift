@@ -1,6 +1,6 @@
 public import Primitives
 
-/// The anomaly codes of semantics.md, section 1, in the order in which they are printed.
+/// The anomaly codes of docs/semantics.md#anomaly-codes, in the order in which they are printed.
 public enum AnomalyCode: String, CaseIterable, Comparable, Sendable {
   case diverge = "DIVERGE"
   case dup = "DUP"
@@ -16,7 +16,7 @@ public enum AnomalyCode: String, CaseIterable, Comparable, Sendable {
   public static func < (left: AnomalyCode, right: AnomalyCode) -> Bool { left.rawValue < right.rawValue }
 }
 
-/// What must hold (graph-format.md, section 4). Defaults that follow from the graph are already filled in.
+/// What must hold (docs/graph-file.md#expectations). Defaults that follow from the graph are already filled in.
 public struct Expectations: Equatable, Sendable {
   /// Effects that happen exactly once per trigger.
   public var once: [NameID]

@@ -36,7 +36,7 @@ public struct LogSpecification: Hashable, Sendable {
       }
     }
   }
-  /// A key of graph-format.md's table, or a knob of protocols.md, with its value.
+  /// A setting (docs/logs.md#settings) or a weakened rule (docs/ablations.md), with its value.
   public struct Entry: Hashable, Sendable {
     public var key: String
     public var value: Setting

@@ -98,7 +98,7 @@ public enum FaultLink: Hashable, Sendable {
   case channel(ChannelID)
 }
 
-/// When a fault strikes (semantics.md, section 1).
+/// When a fault strikes (docs/graph-file.md#points).
 public enum FaultPoint: Hashable, Sendable {
   case at(SimInstant)
   case before(Site)

@@ -43,7 +43,7 @@ public struct PlannedFault<M: Machine>: Sendable {
   }
 }
 
-/// A point of a work unit's life (semantics.md, section 1).
+/// A point of a work unit's life (docs/graph-file.md#points).
 public struct ObservationPattern: Hashable, Sendable {
   public var point: FaultPoint
   public init(_ point: FaultPoint) { self.point = point }

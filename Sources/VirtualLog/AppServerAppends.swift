@@ -17,7 +17,7 @@ public struct PendingAppend<Payload: LogPayload>: Equatable, Sendable, Fingerpri
   }
 }
 
-// Appends: 5.5, and what becomes of those whose loglet ends.
+// Appends, and what becomes of those whose loglet ends.
 extension AppServer {
   mutating func append(_ payload: Payload, _ number: UInt64, for client: MachineID?, into out: inout Out) {
     let request = AppendID(client: client, number: number)

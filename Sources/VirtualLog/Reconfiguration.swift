@@ -3,7 +3,7 @@ import MachineContract
 public import Primitives
 public import Quorums
 
-/// A client's way from one loglet to the next (5.6), or to the end of a sealed one.
+/// A client's way from one loglet to the next, or to the end of a sealed one.
 public struct Reconfiguration<Payload: LogPayload>: Equatable, Sendable, Fingerprintable {
   public enum Step: Equatable, Sendable {
     /// Every LogServer is told to seal. `tail` where it was looked for before.

@@ -5,8 +5,7 @@ public import Primitives
 /// A machine of a virtual log, after Balakrishnan et al., Virtual Consensus in Delos (OSDI 2020): the closed enum over
 /// its roles. What differs from the paper is listed in this target's README.md.
 ///
-/// Owner: the driver that steps it. Section numbers in comments are those of the paper's algorithms as README.md tells
-/// them.
+/// Owner: the driver that steps it.
 public enum VirtualLogMachine<Payload: LogPayload>: Machine {
   case appServer(AppServer<Payload>)
   /// Disaggregated placement.

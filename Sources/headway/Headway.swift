@@ -1,7 +1,7 @@
 import ArgumentParser
 import Glibc
 
-/// The program: finds the command, runs it, and turns what it throws into an exit code (interface.md, section 2).
+/// The program: finds the command, runs it, and turns what it throws into an exit code (docs/commands.md#exit-codes).
 @main
 struct Headway: ParsableCommand {
   static let configuration = CommandConfiguration(

@@ -3,8 +3,8 @@ import ClusterModel
 import LogBench
 import Testing
 
-/// The ablation cards of fencing and recovery: one scripted execution each, run with the weakened knob, where it must
-/// break what the card says, and as the control with the sound value, where the same steps must break nothing.
+/// The ablations of fencing and recovery: one scripted execution each, run with the weakened knob, where it must
+/// break its invariant, and as the control with the sound value, where the same steps must break nothing.
 @Suite struct BookKeeperAblationTests {
   typealias Knobs = [(String, String)]
 
@@ -168,7 +168,7 @@ import Testing
     #expect(stage.broken.isEmpty && stage.lost.isEmpty && stage.metadata[1]?.lastEntry == 1)
   }
 
-  // MARK: Knobs without a card
+  // MARK: Knobs without a numbered ablation
 
   @Test(arguments: ["fencing_on", "fence_unknown_ledger"])
   func `bookies that do not fence what they do not hold take what comes after the end`(knob: String) {

@@ -5,7 +5,7 @@ import MachineContract
 import Quorums
 import Testing
 
-/// The managed ledger: taking over, opening and rolling, and the cards of the ledger list.
+/// The managed ledger: taking over, opening and rolling, and the ablations of the ledger list.
 @Suite struct BookKeeperChainTests {
   typealias Knobs = [(String, String)]
 

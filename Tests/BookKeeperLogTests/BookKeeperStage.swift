@@ -8,7 +8,7 @@ import Primitives
 typealias BookKeeper = BookKeeperMachine<BenchPayload>
 
 /// A group on the bench as a test drives it, with its laws judged after every action. Bookies and brokers count from 1,
-/// as in the cards: `b1`, `w1`.
+/// like this: `b1`, `w1`.
 struct BookKeeperStage {
   let bench: BookKeeperBench
   private(set) var cluster: Cluster<BookKeeper>

@@ -5,7 +5,7 @@ import MachineContract
 import Quorums
 import Testing
 
-/// The ablation cards of writers, metadata and disks.
+/// The ablations of writers, metadata and disks.
 @Suite struct BookKeeperStorageCardTests {
   typealias Knobs = [(String, String)]
 

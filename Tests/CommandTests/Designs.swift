@@ -2,7 +2,7 @@ import Foundation
 
 /// Graph files that the tests give to the program.
 enum Designs {
-  /// The twelve lines of graph-format.md, section 6.
+  /// A checkout in twelve lines, with no protection against failures.
   static let naive = """
     name: naive-checkout
     nodes:

@@ -2,8 +2,8 @@ import Foundation
 import LogBench
 import Testing
 
-/// Method: the real program with small orders of every mode; streams, exit codes and files compared with interface.md,
-/// section 4, and with each other. Nothing here depends on which protocols there are, but for Raft's examples.
+/// Method: the real program with small orders of every mode; streams, exit codes and files compared with docs/logs.md
+/// and with each other. Nothing here depends on which protocols there are, but for Raft's examples.
 @Suite struct LogTests {
   private struct JSON {
     let root: [String: Any]

@@ -1,6 +1,6 @@
 import Testing
 
-/// Requirement 3: the same file, seed and command give the same bytes, whoever runs them and where.
+/// The same file, seed and command give the same bytes, whoever runs them and where.
 @Suite struct Requirement03Tests {
   /// Method: two processes with another folder, home, locale and time zone. Each start of a process orders sets anew.
   @Test(arguments: [

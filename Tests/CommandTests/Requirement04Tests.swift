@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// Requirement 4: green means that everything asked for was checked and holds.
+/// Green means that everything asked for was checked and holds.
 ///
 /// Method: a table of ways to look green without being it, each done to the real program, with the exit code it has to
 /// end with.

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// Requirement 20: every lesson provably works. `.ci/run` proves it of the whole course (`headway learn --check-all`);
+/// Every lesson provably works. `.ci/run` proves it of the whole course (`headway learn --check-all`);
 /// here the proof itself is tried, on a lesson that works and on the same one broken in two ways.
 @Suite struct Requirement20Tests {
   @Test func `what is wrong with a lesson is told with its place`() throws {

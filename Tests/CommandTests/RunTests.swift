@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// Method: runs of the twelve-line design as the real program, compared with what semantics.md predicts, with each
+/// Method: runs of the twelve-line design as the real program, compared with what docs/semantics.md predicts, with each
 /// other, and with their replays.
 @Suite struct RunTests {
   private let crash = "{crash: pay, after: work}"

@@ -2,7 +2,7 @@ import Foundation
 import Testing
 
 /// Method: the real program is run with right and wrong command lines; streams and exit codes are compared with
-/// interface.md, sections 1, 2 and 7.
+/// docs/commands.md.
 @Suite struct UsageTests {
   @Test(arguments: [["--help"], ["-h"], ["help"]])
   func helpIsDataWithExamplesFirst(_ arguments: [String]) throws {

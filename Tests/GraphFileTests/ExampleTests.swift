@@ -4,7 +4,7 @@ import Primitives
 import ProgressGraph
 import Testing
 
-/// The examples of the format's own description, read and compared with what they say.
+/// The example designs in `Fixtures/valid`, read and compared with what they say.
 @Suite struct ExampleTests {
   @Test(arguments: FixtureFolder.files(in: "valid", ".yaml"))
   func `a valid file has no errors`(file: URL) throws {

@@ -5,7 +5,7 @@ import MachineContract
 import Primitives
 import Testing
 
-/// The ablation cards: one schedule each, with a rule left out that breaks what the card names, and with it that breaks
+/// The ablations: one schedule each, with a rule left out that breaks an invariant, and with it that breaks
 /// nothing. Brokers are r1, r2 and r3; r1 leads at the start.
 @Suite struct KafkaCardTests {
   /// A broker that the controller does not hear of any more.

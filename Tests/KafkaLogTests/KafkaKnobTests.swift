@@ -6,7 +6,7 @@ import MachineContract
 import Primitives
 import Testing
 
-/// The rules that no card names: left out, and kept.
+/// The rules without a numbered ablation: left out, and kept.
 @Suite struct KafkaKnobTests {
   private func loseSight(of broker: Int, _ script: inout KafkaScript) {
     script.cut(0, broker)

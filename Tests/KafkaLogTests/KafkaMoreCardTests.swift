@@ -5,7 +5,7 @@ import MachineContract
 import Primitives
 import Testing
 
-/// The ablation cards from K-A11 on, and the rules that no card names. See `KafkaCardTests`.
+/// The ablations from K-A11 on, and the rules without a numbered ablation. See `KafkaCardTests`.
 @Suite struct KafkaMoreCardTests {
   private func loseSight(of broker: Int, _ script: inout KafkaScript) {
     script.cut(0, broker)

@@ -12,7 +12,7 @@ typealias Broker = KafkaBroker<BenchPayload>
 typealias Knobs = [(String, String)]
 
 /// A partition's machines in a cluster of their own, with its laws judged after every action. Brokers are counted from
-/// 1, as on the cards.
+/// 1.
 struct KafkaScript {
   private(set) var cluster: Cluster<Kafka>
   private(set) var laws: KafkaLaws

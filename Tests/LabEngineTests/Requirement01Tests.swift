@@ -3,7 +3,7 @@ import Primitives
 import ProgressGraph
 import Testing
 
-/// Requirement 1: nothing is lost. Whatever is done before the tip opens a branch of its own, and every earlier branch
+/// Nothing is lost. Whatever is done before the tip opens a branch of its own, and every earlier branch
 /// keeps its steps.
 @Suite struct Requirement01Tests {
   private func session() throws -> LabSession {

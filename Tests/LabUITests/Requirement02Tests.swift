@@ -6,7 +6,7 @@ import ProgressGraph
 import Screen
 import Testing
 
-/// Requirement 2: back is exact. Whoever steps forward and back again sees the same state and the same screen.
+/// Back is exact. Whoever steps forward and back again sees the same state and the same screen.
 @Suite struct Requirement02Tests {
   /// Method: 200 random designs with random faults. Each is stepped forward over a stretch at a random place and back
   /// over the same one; every step must show the same hash and the same cells both times.

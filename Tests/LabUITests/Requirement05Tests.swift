@@ -8,7 +8,7 @@ import Reporting
 import Screen
 import Testing
 
-/// Requirement 5: what changed is visible. A step marks what it changed in every pane, the inspector tells old and new,
+/// What changed is visible. A step marks what it changed in every pane, the inspector tells old and new,
 /// and any two steps can be compared.
 @Suite struct Requirement05Tests {
   private func session(seed: UInt64) throws -> LabSession {

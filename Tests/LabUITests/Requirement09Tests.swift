@@ -3,7 +3,7 @@ import Testing
 
 @testable import LabUI
 
-/// Requirement 9: the lab runs at every size. From 1x1 to 300x100 nothing breaks and nothing is refused, and at 80x24
+/// The lab runs at every size. From 1x1 to 300x100 nothing breaks and nothing is refused, and at 80x24
 /// every command can be given.
 @Suite struct Requirement09Tests {
   static let sizes = [

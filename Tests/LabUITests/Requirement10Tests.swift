@@ -4,7 +4,7 @@ import Testing
 
 @testable import LabUI
 
-/// Requirement 10: nobody needs a manual. Every action has a name and a line of help; hints, help and texts follow the
+/// Nobody needs a manual. Every action has a name and a line of help; hints, help and texts follow the
 /// keys as they are, and show what works now.
 @Suite struct Requirement10Tests {
   @Test func everyActionIsDescribed() {

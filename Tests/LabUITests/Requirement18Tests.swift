@@ -4,7 +4,7 @@ import Primitives
 import Screen
 import Testing
 
-/// Requirement 18: colour only repeats what a glyph or a word says, and the default colours can be read on black and on
+/// Colour only repeats what a glyph or a word says, and the default colours can be read on black and on
 /// white. That NO_COLOR takes away colour and nothing else is seen at the terminal itself (`LabTerminalTests`).
 @Suite struct Requirement18Tests {
   /// Method: every state that a thing can be in, one after the other in the same place of the same pane, as characters

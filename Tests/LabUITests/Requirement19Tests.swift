@@ -5,7 +5,7 @@ import Testing
 
 @testable import LabUI
 
-/// Requirement 19, for everything that is drawn: with the ASCII set no cell holds anything else, whatever names a file
+/// In everything that is drawn with the ASCII set, no cell holds anything else, whatever names a file
 /// has. `LabTerminalTests` looks at the bytes of the real program.
 @Suite struct Requirement19Tests {
   @Test(arguments: Requirement09Tests.sizes)
@@ -13,7 +13,7 @@ import Testing
     for pane in Pane.allCases {
       for text in ["", ":", "?", "f", "S", "B", "e", "O", "P", "y", "/é", "t1"] {
         var state = try Checkout.state(step: 31, width: width, height: height, glyphs: .ascii)
-        state.history.events[0].text = "schläft ☾ 眠"
+        state.history.events[0].key = "schläft ☾ 眠"
         state.focus(on: pane)
         _ = Checkout.press(text, on: &state)
         expectAscii(state.drawn(), "\(pane) after \(text)")

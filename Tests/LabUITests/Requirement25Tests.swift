@@ -6,7 +6,7 @@ import Reporting
 import Screen
 import Testing
 
-/// Requirement 25: whatever a pane of the lab shows is also there as plain lines, for those who do not look at a
+/// Whatever a pane of the lab shows is also there as plain lines, for those who do not look at a
 /// screen: `headway show RUN --step N --pane PANE`.
 ///
 /// Method: one real run under a fault at several steps; every word that a pane shows on a screen so large that nothing

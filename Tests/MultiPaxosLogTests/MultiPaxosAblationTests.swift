@@ -6,10 +6,10 @@ import Primitives
 import Quorums
 import Testing
 
-/// The ablation cards: one scripted execution each, run with the weakened knob, where it must break what the card says,
+/// The ablations: one scripted execution each, run with the weakened knob, where it must break its invariant,
 /// and as the control with the sound value, where the same steps must break nothing.
 ///
-/// A compute's start is two elections, so where a card counts terms 1, 2, 3 the second compute writes in term 3 and the
+/// A compute's start is two elections, so the second compute writes in term 3 and the
 /// third in term 5, unless the script starts computes without a sync.
 @Suite struct MultiPaxosAblationTests {
   /// Starts a compute with these safekeepers and the pageserver; the others hear nothing.

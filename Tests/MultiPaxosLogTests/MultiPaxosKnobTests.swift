@@ -5,7 +5,7 @@ import MultiPaxosLog
 import Primitives
 import Testing
 
-/// The knobs that no card names, each with the execution that shows what it is for, and its control.
+/// The knobs without a numbered ablation, each with the execution that shows what it is for, and its control.
 @Suite struct MultiPaxosKnobTests {
   // MARK: quorum
 

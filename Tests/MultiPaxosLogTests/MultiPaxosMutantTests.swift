@@ -9,7 +9,7 @@ import Testing
 @testable import MultiPaxosLog
 
 /// For each law a machine that is broken from the start, and the law that has to see it; N-I5 and N-I8 are seen in the
-/// cards of `donor_rule` and `learner_bound`.
+/// ablations of `donor_rule` and `learner_bound`.
 @Suite struct MultiPaxosMutantTests {
   typealias Machines = [(machine: MultiPaxos, store: MultiPaxos.Store)]
   typealias Safekeeper = MultiPaxosSafekeeper<BenchPayload>

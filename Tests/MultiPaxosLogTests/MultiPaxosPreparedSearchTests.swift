@@ -3,9 +3,9 @@ import MultiPaxosLog
 import Primitives
 import Testing
 
-/// Method: the three cards that lie too deep for a search from the beginning, each searched exhaustively from where its
-/// first half has led; the control is the same search with the sound rule, as far as several times the states in which
-/// the weakened one found its violation.
+/// Method: the three ablations that lie too deep for a search from the beginning, each searched exhaustively from where
+/// its first half has led; the control is the same search with the sound rule, as far as several times the states in
+/// which the weakened one found its violation.
 @Suite struct MultiPaxosPreparedSearchTests {
   /// N-A1: A has two records of term 1 that nobody else has, B and C one of P2's, which is committed.
   private struct RecordsOnA: Prologue {

@@ -10,7 +10,7 @@ typealias MultiPaxos = MultiPaxosMachine<BenchPayload>
 typealias Knobs = [(String, String)]
 
 /// A timeline on the bench as a test drives it, with its laws judged after every action. Safekeepers are called A, B, C
-/// and computes P1, P2, P3, as on the cards.
+/// and computes P1, P2, P3.
 struct MultiPaxosStage {
   let bench: MultiPaxosBench
   private(set) var cluster: Cluster<MultiPaxos>

@@ -5,8 +5,8 @@ import Testing
 
 @testable import RaftLog
 
-/// The ablation cards of Raft: one scripted execution each, run with the weakened knob, where it must break what the
-/// card says, and as the control with the sound value, where the same steps must break nothing. Servers count from 0.
+/// The ablations of Raft: one scripted execution each, run with the weakened knob, where it must break its
+/// invariant, and as the control with the sound value, where the same steps must break nothing. Servers count from 0.
 @Suite struct AblationTests {
   typealias Knobs = [(String, String)]
 

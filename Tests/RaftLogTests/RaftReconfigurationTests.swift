@@ -6,7 +6,7 @@ import Testing
 
 @testable import RaftLog
 
-/// Membership changes (§6; thesis §4), and the cards R-A9 and R-A10. Servers count from 0; members come first.
+/// Membership changes (§6; thesis §4), and the ablations R-A9 and R-A10. Servers count from 0; members come first.
 @Suite struct RaftReconfigurationTests {
   typealias Knobs = [(String, String)]
 

@@ -5,7 +5,7 @@ import Testing
 @testable import Reporting
 
 /// Method: the hand-built reports of `Sample`, printed in every format and compared with the expected pages; the JSON
-/// is also walked by key, in the order of interface.md, section 3.
+/// is also walked by key, in the order in which it is written.
 @Suite struct ReportGoldenTests {
   private func text(_ report: Report, _ style: TextStyle = .plain) -> String {
     String(decoding: ReportText.bytes(of: report, style: style), as: UTF8.self)

@@ -4,7 +4,7 @@ import Testing
 
 @testable import Reporting
 
-/// Requirement 12: pipelines can rely on every format.
+/// Pipelines can rely on every format.
 ///
 /// Method: the hand-built report of `Sample` in the formats that other tools read, as whole pages where they are short
 /// and by their structure where not. `Scripts/check-reports` holds real reports against the official schemas.

@@ -2,7 +2,7 @@ import LabEngine
 import ProgressGraph
 import Testing
 
-/// Method: the rules of interface.md, section 2, one row each, on hand-built reports.
+/// Method: the rules of docs/commands.md#exit-codes, one row each, on hand-built reports.
 @Suite struct VerdictTests {
   private func verdict(failOn: Severity = .error, _ build: (inout GraphReport) -> Void) -> Verdict {
     var graph = GraphReport(file: "a.yaml", name: "a")

@@ -3,8 +3,8 @@ import Primitives
 import ProgressGraph
 import Testing
 
-/// The rows of table 2.8 about agents that die and decide again: the first decision is the left branch, and any other
-/// one the right branch.
+/// The cells of docs/semantics.md#agents. They die and decide again: the first decision is the left branch, and any
+/// other one the right branch.
 struct AgentCell: Sendable, CustomTestStringConvertible {
   enum Memory: String, CaseIterable, Sendable {
     case none = "no D"
@@ -75,7 +75,7 @@ struct AgentCell: Sendable, CustomTestStringConvertible {
     #expect(run.violated.contains("exclusive refunded, replaced") == cell.expected.contains(.diverge))
   }
 
-  /// "Model timeout is F5 (cost doubled, effect none)": the model was paid twice, and the agent did its own part once.
+  /// A model that times out is F5: the model was paid twice, and the agent did its own part once.
   @Test(arguments: ["none", "idempotent", "durable"], LogChoice.allCases)
   func `a model that answers late is paid twice, and its answer used once`(_ work: String, _ logs: LogChoice) throws {
     let text = """

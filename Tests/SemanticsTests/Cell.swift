@@ -1,7 +1,7 @@
 import Testing
 
-/// One cell of the tables 2.2 to 2.5 of the semantics: a trigger, a control, a fault row, and what the cell's
-/// text tells apart besides.
+/// One cell of the tables of calls, queues and topics in docs/semantics.md: a trigger, a control, a fault row, and what
+/// the cell's text tells apart besides.
 ///
 /// A cell is only a question. `Expected(of:)` answers it from the tables, `CellGraph` turns it into a design and
 /// faults; neither looks at the other.
@@ -78,18 +78,18 @@ struct Cell: Equatable, Sendable, CustomTestStringConvertible {
 
 enum TriggerForm: String, Sendable {
   /// Plain RPC, one attempt.
-  case rpcOnce = "2.2"
+  case rpcOnce = "call"
   /// Plain RPC, a caller that stays alive and retries.
-  case rpcRetried = "2.2-retried"
+  case rpcRetried = "call-retried"
   /// Plain RPC whose caller would retry and dies first.
-  case rpcCallerDies = "2.2-caller-dies"
+  case rpcCallerDies = "call-caller-dies"
   /// Plain RPC from a caller that a queue re-drives: the tree is one unit.
-  case rpcBelowQueue = "2.2-below-queue"
-  case reliable = "2.3"
-  case queueAckAfter = "2.4"
-  case queueAckBefore = "2.4-ack-before"
-  case topicCommitAfter = "2.5"
-  case topicCommitBefore = "2.5-commit-before"
+  case rpcBelowQueue = "call-below-queue"
+  case reliable = "reliable-call"
+  case queueAckAfter = "queue"
+  case queueAckBefore = "queue-ack-before"
+  case topicCommitAfter = "topic"
+  case topicCommitBefore = "topic-commit-before"
 
   var isCall: Bool {
     switch self {

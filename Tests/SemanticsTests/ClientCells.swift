@@ -2,7 +2,7 @@ import LabEngine
 import ProgressGraph
 import Testing
 
-/// One cell of the row `client` of table 2.8: a person presses twice, or a script asks again.
+/// One cell of docs/semantics.md#clients: a person presses twice, or a script asks again.
 struct ClientCell: Sendable, CustomTestStringConvertible {
   enum Client: String, CaseIterable, Sendable {
     /// A fresh id for each press.
@@ -67,13 +67,13 @@ struct ClientCell: Sendable, CustomTestStringConvertible {
     let run = try LabRun(cell.text, scenario: CellGraph.scenario, logs: logs)
     #expect(
       run.codes == cell.expected && !run.isFailure,
-      "CELL 2.8 \(cell.testDescription): \(run.details)\n\(cell.text)")
+      "CELL \(cell.testDescription): \(run.details)\n\(cell.text)")
   }
 }
 
-/// The row `service` of table 2.8: nothing but that a crash takes its memory and leaves its database.
+/// A service (docs/semantics.md#kinds-of-nodes): a crash takes its memory and leaves its database.
 @Suite struct ServiceCellTests {
-  /// Method: every cell of table 2.2, its worker named a service.
+  /// Method: every cell of docs/semantics.md#plain-calls, its worker named a service.
   @Test(arguments: RpcCells.all.filter { $0.trigger == .rpcOnce })
   func `a service adds nothing to the tables`(_ cell: Cell) throws {
     let text = CellGraph(cell: cell).text.replacing("  worker:\n", with: "  worker:\n    kind: service\n")

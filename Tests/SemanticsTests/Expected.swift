@@ -5,7 +5,7 @@ struct Expected: Equatable, Sendable, CustomStringConvertible {
   var codes: Set<AnomalyCode> = []
   var isFailure = false
 
-  /// `OK` and `OK*`.
+  /// `OK`: the work is done once, though maybe late.
   static let fine = Expected()
   static let failure = Expected(codes: [], isFailure: true)
 
@@ -42,7 +42,7 @@ struct Expected: Equatable, Sendable, CustomStringConvertible {
     if cell.mustComplete { self = countedAsLost(cell) }
   }
 
-  /// Section 1: under `must_complete` a clean failure counts as LOST, except under poison and under an outage longer
+  /// Under `must_complete` a clean failure counts as LOST, except under poison and under an outage longer
   /// than the whole retry budget, which no design heals.
   private func countedAsLost(_ cell: Cell) -> Expected {
     switch cell.row {

@@ -2,8 +2,8 @@ import LabEngine
 import ProgressGraph
 import Testing
 
-/// The `external` row of table 2.8: who asks an external a second time after a time-out gets the effect a second time,
-/// unless the external accepts keys and has one.
+/// The cells of docs/semantics.md#external-systems: who asks an external a second time after a time-out gets the effect
+/// a second time, unless the external accepts keys and has one.
 ///
 /// Method: a lookup by caller and external, and one generated graph for each cell: the first request takes longer than
 /// the caller waits, the second is answered.
@@ -96,7 +96,7 @@ import Testing
     #expect(blind.codes == (isExecuted ? [.dup] : []), "\(blind.details)")
   }
 
-  /// "Never PARTIAL visible to you": what an external has half done is its own affair, and shows as an unknown outcome.
+  /// Never PARTIAL: what an external has half done is its own affair, and shows as an unknown outcome.
   @Test(arguments: ["none", "idempotent", "durable"], LogChoice.allCases)
   func `an external that dies halfway shows nothing but an unknown outcome`(
     _ caller: String, _ logs: LogChoice

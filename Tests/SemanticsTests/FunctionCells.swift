@@ -2,9 +2,10 @@ import LabEngine
 import ProgressGraph
 import Testing
 
-/// One cell of the row `function` of table 2.8: the platform kills a function that needs longer than `max_runtime`.
+/// One cell about functions (docs/semantics.md#kinds-of-nodes): the platform kills a function that needs longer than
+/// `max_runtime`.
 ///
-/// A kill is a forced F2, so that the cells are those of the tables 2.2 to 2.4 whose crash comes between two steps.
+/// A kill is a forced F2, so that the cells are those of calls and queues whose crash comes between two steps.
 /// Where the work never fits into the limit each attempt is killed, which is F6 at the step that comes too late.
 struct FunctionCell: Sendable, CustomTestStringConvertible {
   /// The row of the other table.
@@ -85,7 +86,7 @@ struct FunctionCell: Sendable, CustomTestStringConvertible {
     let run = try LabRun(cell.text, scenario: CellGraph.scenario, logs: logs)
     #expect(
       run.outcome == cell.expected,
-      "CELL 2.8 \(cell.testDescription) | table: \(cell.expected) | run: \(run.outcome) | \(run.details)\n\(cell.text)")
+      "CELL \(cell.testDescription) | table: \(cell.expected) | run: \(run.outcome) | \(run.details)\n\(cell.text)")
   }
 
   /// Method: the overlapping cells of row F8, where a service with two hands becomes a function, which has a hundred of
@@ -95,7 +96,7 @@ struct FunctionCell: Sendable, CustomTestStringConvertible {
     let function = cell.text.replacing("    concurrency: 2\n", with: "    kind: function\n")
     #expect(function != cell.text)
     let run = try LabRun(function, scenario: CellGraph.scenario, logs: logs)
-    #expect(run.codes == cell.expected, "CELL 2.8 function \(cell.testDescription): \(run.details)\n\(function)")
+    #expect(run.codes == cell.expected, "CELL function \(cell.testDescription): \(run.details)\n\(function)")
     // A durable run gives its hand back while it waits.
     guard cell.control != .durable else { return }
     let service = cell.text.replacing("    concurrency: 2\n", with: "")

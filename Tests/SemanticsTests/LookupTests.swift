@@ -1,7 +1,7 @@
 import ProgressGraph
 import Testing
 
-/// The lookup itself, without any engine: the laws of semantics.md, section 3, that hold between cells of one table.
+/// The lookup itself, without any engine: the relations that must hold between cells of one table.
 ///
 /// Method: every cell of the lists, compared with the same cell changed in one respect.
 @Suite struct LookupTests {

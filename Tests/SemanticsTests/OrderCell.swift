@@ -2,17 +2,17 @@ import LabEngine
 import ProgressGraph
 import Testing
 
-/// One cell of the rows F8 of tables 2.2, 2.3 and 2.4, and of row F9 of a FIFO group: two triggers of one key, of which
+/// One cell of docs/semantics.md#order (F8, and F9 of a FIFO group): two triggers of one key, of which
 /// the first comes late. A row of its own kind, because every other row is about one trigger.
 ///
 /// `expected` is read off the tables, `text` is the design with its faults; neither looks at the other.
 struct OrderCell: Equatable, Sendable, CustomTestStringConvertible {
   enum Trigger: String, CaseIterable, Sendable {
-    case rpc = "2.2"
-    case reliable = "2.3"
-    case queue = "2.4"
+    case rpc = "call"
+    case reliable = "reliable-call"
+    case queue
     /// A FIFO queue with a message group for each key.
-    case group = "2.4-fifo"
+    case group = "queue-fifo"
   }
 
   /// How the first trigger comes to be late.

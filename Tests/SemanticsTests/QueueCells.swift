@@ -1,4 +1,4 @@
-/// The cells of table 2.4.
+/// The cells of docs/semantics.md#queues.
 enum QueueCells {
   static var all: [Cell] { ackAfter + exhaustion + ackBefore + belowQueue + boundaries + singleDelivery }
 

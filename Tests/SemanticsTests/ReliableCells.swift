@@ -1,4 +1,4 @@
-/// The cells of table 2.3.
+/// The cells of docs/semantics.md#reliable-calls.
 enum ReliableCells {
   static var all: [Cell] { byClient + byDurableNode + endings + boundaries }
 

@@ -1,4 +1,4 @@
-/// The cells of table 2.2.
+/// The cells of docs/semantics.md#plain-calls.
 enum RpcCells {
   static var all: [Cell] { once + endings + retried + callerDies + boundaries }
 

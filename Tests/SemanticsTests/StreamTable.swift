@@ -1,7 +1,7 @@
 import ProgressGraph
 import Testing
 
-/// One cell of table 2.6: where a stream job's effects go, and what goes wrong.
+/// One cell of docs/semantics.md#stream-jobs: where a stream job's effects go, and what goes wrong.
 struct StreamCell: Equatable, Sendable, CustomTestStringConvertible {
   /// The rows.
   enum Location: String, CaseIterable, Sendable {
@@ -36,7 +36,7 @@ struct StreamCell: Equatable, Sendable, CustomTestStringConvertible {
   static let n = 2
 
   var testDescription: String {
-    "2.6 \(location.rawValue) \(column.rawValue) k=\(k)/\(Self.n)\(hasSideOutput ? " side output" : "")"
+    "stream \(location.rawValue) \(column.rawValue) k=\(k)/\(Self.n)\(hasSideOutput ? " side output" : "")"
   }
 
   /// `PARTIAL(k)`, where effects happen at once.

@@ -2,9 +2,9 @@ import LabEngine
 import ProgressGraph
 import Testing
 
-/// The simulated outcome of every cell of table 2.7 equals the cell, over both kinds of log.
+/// The simulated outcome of every cell of docs/semantics.md#timers-and-signals equals the cell, over both kinds of log.
 ///
-/// Method: as for the other tables, one generated design per cell; webhooks are table 2.2 with another sender.
+/// Method: as for the other tables, one generated design per cell; webhooks are plain calls with another sender.
 @Suite struct TimerCellTests {
   @Test(arguments: TimerCells.all, [LogChoice.ideal, .replicated])
   func cell(_ cell: TimerCell, _ logs: LogChoice) throws {
@@ -13,7 +13,7 @@ import Testing
     let run = try LabRun(text, scenario: CellGraph.scenario, logs: logs)
     #expect(
       run.outcome == expected,
-      "CELL 2.7 \(cell.testDescription) | table: \(expected) | run: \(run.outcome) | \(run.details)\n\(text)")
+      "CELL \(cell.testDescription) | table: \(expected) | run: \(run.outcome) | \(run.details)\n\(text)")
   }
 
   @Test func cellsHaveDistinctNames() {
@@ -25,12 +25,12 @@ import Testing
   @Test(arguments: TimerCells.all.filter { $0.column != .late || $0.waker != .signal && $0.waker != .reply })
   func calmRunsAreClean(_ cell: TimerCell) throws {
     let run = try LabRun(TimerGraph(cell: cell).text, scenario: nil, logs: .ideal)
-    #expect(run.outcome == .fine, "CELL 2.7 \(cell.testDescription): \(run.details)")
+    #expect(run.outcome == .fine, "CELL \(cell.testDescription): \(run.details)")
   }
 
   // MARK: - Webhooks
 
-  /// An external that tries again is the client of table 2.2 with a budget.
+  /// An external that tries again is the client of a plain call with a budget.
   static let webhooks = RpcCells.all.filter { cell in
     switch (cell.trigger, cell.row) {
     case (.rpcRetried, .f1), (.rpcRetried, .f2), (.rpcRetried, .f3), (.rpcRetried, .f4), (.rpcRetried, .f5): true
@@ -44,7 +44,7 @@ import Testing
     let run = try LabRun(text, scenario: CellGraph.scenario, logs: logs)
     #expect(
       run.outcome == Expected(of: cell),
-      "CELL 2.7 webhook \(cell.testDescription) | table: \(Expected(of: cell)) | run: \(run.outcome)\n\(text)")
+      "CELL webhook \(cell.testDescription) | table: \(Expected(of: cell)) | run: \(run.outcome)\n\(text)")
   }
 
   @Test(arguments: EdgeCase.callbacks, [LogChoice.ideal, .replicated])

@@ -1,4 +1,5 @@
-/// The smallest design that a cell of table 2.7 is about, with its faults as the scenario `cell`.
+/// The smallest design that a cell of docs/semantics.md#timers-and-signals is about, with its faults as the scenario
+/// `cell`.
 struct TimerGraph {
   let cell: TimerCell
 

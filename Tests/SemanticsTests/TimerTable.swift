@@ -1,6 +1,6 @@
 import ProgressGraph
 
-/// Table 2.7: timers, signals and callbacks.
+/// The outcomes of docs/semantics.md#timers-and-signals.
 enum TimerTable {
   static func lookup(_ cell: TimerCell) -> Expected {
     switch cell.waker {
@@ -29,7 +29,7 @@ enum TimerTable {
     }
   }
 
-  /// At least once, as table 2.4's F2 to F4: what nothing recognises is done again.
+  /// At least once, as F2 to F4 of a queue: what nothing recognises is done again.
   private static func durableTimer(_ cell: TimerCell) -> Expected {
     switch cell.column {
     case .late: return .fine

@@ -1,4 +1,4 @@
-/// The cells of table 2.5.
+/// The cells of docs/semantics.md#topics.
 enum TopicCells {
   static var all: [Cell] { commitAfter + exhaustion + commitBefore }
 

@@ -1,7 +1,7 @@
 import ProgressGraph
 
-/// Table 2.5: the trigger is a topic. One record, so that b = 1; what happens to the records behind it is the matter of
-/// `TopicTests`.
+/// The outcomes of docs/semantics.md#topics: the trigger is a topic. One record; what happens to the records behind it
+/// is the matter of `TopicTests`.
 enum TopicTable {
   /// The offset is committed after the work.
   static func commitAfter(_ cell: Cell) -> Expected {
@@ -26,7 +26,7 @@ enum TopicTable {
     // The run waits, and the partition goes on.
     case (.f7, .durable): return .fine
 
-    // "= F6".
+    // As F6.
     case (.f9, .none), (.f9, .idempotent), (.f9, .transactional): return poisoned(cell)
     case (.f9, .durable): return cell.terminal
     }
@@ -55,7 +55,7 @@ enum TopicTable {
     }
   }
 
-  /// The offset is committed before the work: F1, F2 "LOST or PARTIAL", and the rest as by table 2.4.
+  /// The offset is committed before the work: F1 and F2 are LOST or PARTIAL, and the rest as for a queue.
   static func commitBefore(_ cell: Cell) -> Expected {
     switch (cell.row, cell.column) {
     case (.f1, .none), (.f1, .idempotent), (.f1, .transactional): return Expected(.lost)

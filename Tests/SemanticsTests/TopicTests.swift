@@ -3,7 +3,7 @@ import ProgressGraph
 import Reporting
 import Testing
 
-/// Table 2.6 cell by cell, and what tables 2.5 and 2.6 say of the records beside the one that fails.
+/// The cells of docs/semantics.md#stream-jobs, and what becomes of the records beside the one that fails.
 @Suite struct TopicTests {
   @Test(arguments: StreamCell.all, [LogChoice.ideal, .replicated])
   func streamCell(_ cell: StreamCell, _ logs: LogChoice) throws {

@@ -2,10 +2,10 @@ import LabEngine
 import ProgressGraph
 import Testing
 
-/// The simulated outcome of every cell of table 2.9 equals the cell, over both kinds of log.
+/// The simulated outcome of every cell of docs/semantics.md#workflows equals the cell, over both kinds of log.
 ///
-/// Method: as for the other tables, one generated design for each cell. For the last column whoever is in the middle
-/// dies for good, and what is left stored is what anybody could still ask.
+/// Method: as for the other tables, one generated design for each cell. To see who knows the status, whoever is in the
+/// middle dies for good, and what is left stored is what anybody could still ask.
 @Suite struct WorkflowCellTests {
   @Test(arguments: WorkflowCell.all, LogChoice.allCases)
   func cell(_ cell: WorkflowCell, _ logs: LogChoice) throws {
@@ -14,7 +14,7 @@ import Testing
     let run = try LabRun(text, scenario: CellGraph.scenario, logs: logs)
     #expect(
       run.outcome == expected,
-      "CELL 2.9 \(cell.testDescription) | table: \(expected) | run: \(run.outcome) | \(run.details)\n\(text)")
+      "CELL \(cell.testDescription) | table: \(expected) | run: \(run.outcome) | \(run.details)\n\(text)")
   }
 
   @Test func cellsHaveDistinctNames() {
@@ -26,7 +26,7 @@ import Testing
   @Test(arguments: WorkflowCell.all.filter { $0.design != .outbox || $0.mishap != .refuses })
   func calmRunsAreClean(_ cell: WorkflowCell) throws {
     let run = try LabRun(WorkflowGraph(cell: cell).text, scenario: nil, logs: .ideal)
-    #expect(run.outcome == .fine, "CELL 2.9 \(cell.testDescription): \(run.details)")
+    #expect(run.outcome == .fine, "CELL \(cell.testDescription): \(run.details)")
   }
 
   // MARK: - Who knows status

@@ -1,4 +1,4 @@
-/// The smallest design that a cell of table 2.9 is about, with its faults as the scenario `cell`.
+/// The smallest design that a cell of docs/semantics.md#workflows is about, with its faults as the scenario `cell`.
 struct WorkflowGraph {
   let cell: WorkflowCell
   /// Who dies stays dead.

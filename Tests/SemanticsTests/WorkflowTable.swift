@@ -1,6 +1,6 @@
 import ProgressGraph
 
-/// Table 2.9: designs of a whole workflow.
+/// The outcomes of docs/semantics.md#workflows: designs of a whole workflow.
 enum WorkflowTable {
   static func lookup(_ cell: WorkflowCell) -> Expected {
     switch cell.design {
@@ -44,7 +44,7 @@ enum WorkflowTable {
   private static func durablePlan(_ cell: WorkflowCell) -> Expected {
     switch cell.mishap {
     case .coordinatorDies: return .fine
-    // Retried for ever it is F6 of table 2.3, its effects in several nodes; with an end it is compensated.
+    // Retried for ever it is F6 of a reliable call, its effects in several nodes; with an end it is compensated.
     case .refuses:
       guard cell.variant == .plain else { return .fine }
       return Expected(.stuck).and(Expected(.saga), if: cell.position > 1)
@@ -97,7 +97,7 @@ enum WorkflowTable {
   }
 }
 
-/// The last column of table 2.9: where the workflow can be found once whoever is in the middle of it is gone for good.
+/// Where the workflow can be found once whoever is in the middle of it is gone for good.
 enum StatusHolder: Equatable, Sendable {
   /// Nothing stored tells of it.
   case nobody

@@ -5,8 +5,8 @@ import Primitives
 import Testing
 import VirtualLog
 
-/// The ablation cards of the virtual log: one scripted execution each, run with the weakened knob, where it must break
-/// what the card says, and as the control with the sound value, where the same steps must break nothing.
+/// The ablations of the virtual log: one scripted execution each, run with the weakened knob, where it must break
+/// its invariant, and as the control with the sound value, where the same steps must break nothing.
 ///
 /// L1 is on S1, S2 and S3 (machines 0, 1, 2), its sequencer on S1; c1, c2 and c3 are clients 0, 1 and 2.
 @Suite struct VirtualLogAblationTests {

@@ -1,6 +1,6 @@
 import Foundation
 
-/// R16 and R17, two requirements on the lab as a person feels them: how long it takes to open and to check a design,
+/// R16 and R17, two delays that a person notices in the lab: how long it takes to open and to check a design,
 /// and to understand that Escape was all that was pressed. A key to its frame is P9.
 enum Answering {
   private static let rounds = 50

@@ -60,7 +60,8 @@ struct RetryBudgets {
       neverHeals: neverHeals(faults), outlastsCallers: faults.contains(where: outlastsCallers), missing: missing)
   }
 
-  /// True under poison, and under an outage that outlasts every budget (semantics.md, section 1).
+  /// True under poison, and under an outage that outlasts every budget
+  /// (docs/semantics.md#when-an-anomaly-fails-a-check).
   func neverHeals(_ faults: [Fault]) -> Bool {
     let longest = longest
     return faults.contains { fault in

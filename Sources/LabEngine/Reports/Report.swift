@@ -53,7 +53,7 @@ public enum Verdict: String, Comparable, Sendable, CaseIterable {
     }
   }
 
-  /// The exit code of interface.md, section 2.
+  /// As listed in docs/commands.md#exit-codes.
   public var exitCode: Int32 {
     switch self {
     case .pass: 0
@@ -130,7 +130,7 @@ public struct GraphReport: Equatable, Codable, Sendable {
     coverage = nil
   }
 
-  /// The rule from findings to verdict (interface.md, section 2).
+  /// The rule from findings to verdict (docs/commands.md#exit-codes).
   ///
   /// An error of the reader outweighs everything. A violation that the file declares does not fail; everything else
   /// that was found does, but for what was known before (`isKnown`). What remains open — a bound that was reached, a

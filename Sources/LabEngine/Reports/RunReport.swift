@@ -148,7 +148,8 @@ public struct ViolationReport: Equatable, Codable, Sendable {
   /// Choices that are made as told, where the seed would draw others.
   public var choices: ForcedChoices
   public var steps: Int
-  /// True for LOST where a caller was told FAIL, truthfully, of work that must complete (semantics.md, section 1).
+  /// True for LOST where a caller was told FAIL, truthfully, of work that must complete
+  /// (docs/semantics.md#when-an-anomaly-fails-a-check).
   public var isCleanFailure: Bool
   /// How it came to that, where the cure depends on it.
   public var cause: AnomalyCause?

@@ -1,7 +1,7 @@
 public import Primitives
 public import ProgressGraph
 
-/// A saved run: all that is needed to execute it again, offline, on any machine (interface.md, section 5).
+/// A saved run: all that is needed to execute it again, offline, on any machine (docs/commands.md#saved-runs).
 ///
 /// Chosen actions are kept, not random draws, so that a change of the generator breaks no saved run. An action is a
 /// short word list in the engine's own notation; this file does not interpret it.

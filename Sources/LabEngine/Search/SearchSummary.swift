@@ -100,7 +100,8 @@ struct SearchSummary {
   }
 
   private func violation(_ finding: SearchTally.Finding) -> ViolationReport {
-    // A caller told "failed" where the work must complete is lost work (semantics.md, section 1).
+    // A caller told "failed" where the work must complete is lost work
+    // (docs/semantics.md#when-an-anomaly-fails-a-check).
     let code = finding.anomaly?.code ?? .lost
     let subject = finding.anomaly?.subject.name(in: graph) ?? graph.workflow.start.map { graph[$0].name } ?? graph.name
     var report = ViolationReport(

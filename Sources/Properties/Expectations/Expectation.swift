@@ -1,7 +1,7 @@
 public import Primitives
 public import ProgressGraph
 
-/// One thing that must hold (graph-format.md, section 4), as one line of a report.
+/// One thing that must hold (docs/graph-file.md#expectations), as one line of a report.
 ///
 /// `compensated_by` and `tolerate` are no lines of their own: they say how the others are judged.
 public enum Expectation: Hashable, Sendable {

@@ -2,7 +2,7 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// Which anomaly violates which expectation (semantics.md, section 1).
+/// Which anomaly violates which expectation (docs/semantics.md#when-an-anomaly-fails-a-check).
 ///
 /// A tolerated anomaly violates nothing. Where a fault never heals, PARKED, FAIL, compensation and the STUCK of a
 /// durable run are right answers and violate nothing, nor do the missing effects that they stand for; silence does.

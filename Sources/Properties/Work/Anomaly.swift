@@ -38,7 +38,7 @@ public enum AnomalySubject: Hashable, Sendable {
   }
 }
 
-/// One thing that went wrong with work (semantics.md, section 1).
+/// One thing that went wrong with work (docs/semantics.md#anomaly-codes).
 public struct Anomaly: Equatable, Sendable {
   public var code: AnomalyCode
   public var subject: AnomalySubject

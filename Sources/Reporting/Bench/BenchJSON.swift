@@ -1,6 +1,6 @@
 import LogBench
 
-/// A report of the bench as one JSON object, `headway.log/1`: the contract of interface.md, section 4.
+/// A report of the bench as one JSON object, `headway.log/1`. Other programs rely on its fields.
 ///
 /// Keys beyond that page, all additions: `title`, `seed`, `schedules`, `bounds`, `clients`, `without`, `warnings`,
 /// `brokenLaws`, `acknowledging`; `script` where one was played; `steps` of a run that broke nothing; `replay` where a

@@ -1,8 +1,8 @@
 import LabEngine
 import ProgressGraph
 
-/// What each anomaly code says in a sentence about one subject, and what cures it: the predicates of semantics.md,
-/// section 2.1, for people who have not read them.
+/// What each anomaly code says in a sentence about one subject, and what cures it: the definitions of
+/// docs/semantics.md#anomaly-codes, for people who have not read them.
 struct AnomalyWording {
   let code: AnomalyCode
   /// True where LOST means a caller who was told FAIL, truthfully, of work that must complete.

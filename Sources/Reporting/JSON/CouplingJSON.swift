@@ -1,7 +1,7 @@
 import CouplingAnalysis
 public import LabEngine
 
-/// The coupling of several graphs as one JSON object (interface.md, section 3): a metric is a key of `metrics`, under
+/// The coupling of several graphs as one JSON object: a metric is a key of `metrics`, under
 /// its number. Unbounded values, and sets that are too many to list, are `null`. Times are milliseconds.
 public enum CouplingJSON {
   public static func bytes(of designs: [CoupledDesign]) -> [UInt8] {

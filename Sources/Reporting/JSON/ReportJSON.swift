@@ -2,7 +2,7 @@ public import LabEngine
 import Primitives
 import ProgressGraph
 
-/// A report as one JSON object, `headway.report/1`: the contract of interface.md, section 3.
+/// A report as one JSON object, `headway.report/1`: the contract of docs/commands.md#json.
 ///
 /// Keys beyond that page, all additions: `logs`, `complete`, `rulesOff` where design rules are switched off and,
 /// within a graph, `checks`, `replay` and `weakened`, the logs with the knobs that the file has weakened; within a

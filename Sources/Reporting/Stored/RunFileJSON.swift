@@ -2,7 +2,7 @@ public import LabEngine
 import Primitives
 import ProgressGraph
 
-/// A saved run as JSON, and back (interface.md, section 5).
+/// A saved run as JSON, and back (docs/commands.md#saved-runs).
 public enum RunFileJSON {
   /// Larger files are refused unread: a run of that size is no counterexample any more.
   public static let sizeLimit = 16 << 20

@@ -5,7 +5,7 @@ enum GraphInput {
   case text(bytes: [UInt8], file: String)
   case unreadable(GraphReport)
 
-  /// The limit of graph-format.md, rule 7.
+  /// The largest graph file that is read: 4 MiB.
   static let sizeLimit = 4 << 20
 
   /// Reads one after the other, as the caller comes to it.

@@ -2,7 +2,7 @@ import Foundation
 import Glibc
 import Testing
 
-/// Requirement 8: however the lab ends, the terminal is as it was: modes, main screen, cursor and mouse.
+/// However the lab ends, the terminal is as it was: modes, main screen, cursor and mouse.
 @Suite(.serialized) struct Requirement08Tests {
   /// Method: the program is ended in every way a signal can end it; the terminal's modes are compared with those before
   /// it began, and the bytes with what turns everything off.

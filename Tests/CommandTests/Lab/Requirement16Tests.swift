@@ -1,6 +1,6 @@
 import Testing
 
-/// Requirement 16: the lab is fast. How fast is measured by `Benchmarks/run P9 R16`; what makes it so can be told
+/// The lab is fast. How fast is measured by `Benchmarks/run P9 R16`; what makes it so can be told
 /// without a clock.
 @Suite(.serialized) struct Requirement16Tests {
   /// Method: the lab is left alone while other programs start and end. It writes nothing and is never woken up.

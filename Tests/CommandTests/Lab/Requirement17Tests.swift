@@ -1,6 +1,6 @@
 import Testing
 
-/// Requirement 17: Escape works at once. `Benchmarks/run R17` measures how soon; here is what decides it.
+/// Escape works at once. `Benchmarks/run R17` measures how soon; here is what decides it.
 @Suite(.serialized) struct Requirement17Tests {
   /// Method: Escape alone closes a menu, with no other byte behind it. What is typed once it is closed are keys of
   /// their own, and not the end of a sequence.

@@ -1,7 +1,7 @@
 import Glibc
 import Testing
 
-/// Requirement 21: a lesson waits for the learner exactly as they left it, whatever ended the program, and a wrong way
+/// A lesson waits for the learner exactly as they left it, whatever ended the program, and a wrong way
 /// costs nothing: the lab goes back to where the step began and keeps the try.
 @Suite struct Requirement21Tests {
   /// Method: the shop is broken too early, which is a dead end; after it a hint and two steps, and the program is

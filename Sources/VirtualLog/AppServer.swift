@@ -191,7 +191,7 @@ public struct AppServer<Payload: LogPayload>: Equatable, Sendable, Fingerprintab
     askForEntries(ofAll: true, into: &out)
   }
 
-  /// Whatever it is that does not answer, another loglet will (5.6: roll forward).
+  /// Whatever it is that does not answer, another loglet will (roll forward).
   private mutating func onReconfigureTimer(into out: inout Out) {
     armReconfigureTimer(into: &out)
     if !appends.isEmpty || !reads.isEmpty { reconfigure(on: nil, into: &out) }

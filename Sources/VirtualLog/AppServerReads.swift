@@ -34,7 +34,7 @@ public struct PendingRead: Equatable, Sendable, Fingerprintable {
   }
 }
 
-/// A question for the tail of the last loglet (5.6, checkTail).
+/// A question for the tail of the last loglet (checkTail).
 struct TailCheck: Equatable, Sendable, Fingerprintable {
   /// What was told of one stripe.
   struct Answers: Equatable, Sendable {

@@ -154,7 +154,7 @@ public struct VirtualLogChain: Equatable, Sendable, Fingerprintable {
     return chain
   }
 
-  /// The chain without the closed segments that lie below a position (5.3, reconfigTruncate).
+  /// The chain without the closed segments that lie below a position (reconfigTruncate).
   func truncated(before position: UInt64) -> VirtualLogChain {
     VirtualLogChain(version: version, segments: segments.filter { $0.stop.map { $0 > position } ?? true })
   }

@@ -66,7 +66,7 @@ import VirtualLog
     #expect(bench.told.contains(.acknowledged(.y, index: 2)) && bench.broken.isEmpty)
   }
 
-  /// 5.5: the first entry leaves its sequencer only once the own disk shows that the loglet was begun.
+  /// The first entry leaves its sequencer only once the own disk shows that the loglet was begun.
   @Test func `the first position waits for the sequencer's own disk`() {
     var bench = VirtualBench()
     bench.append(0, .x)
@@ -76,7 +76,7 @@ import VirtualLog
     #expect(bench.cluster.inFlight.count == 2)
   }
 
-  /// 5.6, case a.
+  /// checkTail, case a.
   @Test func `a tail that is not known as committed is waited for`() {
     var bench = VirtualBench()
     bench.storeOnSequencerAlone(.x)
@@ -92,7 +92,7 @@ import VirtualLog
     #expect(bench.broken.isEmpty)
   }
 
-  /// 5.6, case c.
+  /// checkTail, case c.
   @Test func `what only one LogServer holds below a sealed tail is copied before the chain says so`() {
     var bench = VirtualBench()
     bench.storeOnSequencerAlone(.x)
@@ -106,7 +106,7 @@ import VirtualLog
     #expect(bench.told.contains(.acknowledged(.x, index: 1)) && bench.broken.isEmpty)
   }
 
-  /// 5.6: whoever meets a sealed loglet finishes what somebody else began.
+  /// Whoever meets a sealed loglet finishes what somebody else began.
   @Test func `a half-done reconfiguration is rolled forward by another client`() {
     var bench = VirtualBench()
     bench.append(0, .x)
@@ -123,7 +123,6 @@ import VirtualLog
     #expect(bench.chain.version == 2 && bench.told.contains(.acknowledged(.y, index: 2)) && bench.broken.isEmpty)
   }
 
-  /// 5.11.
   @Test func `without the MetaStore appends and reads go on, and a reconfiguration waits`() {
     var bench = VirtualBench()
     bench.apply(.crash(bench.metaStore, .losePending))

@@ -17,7 +17,7 @@ import VirtualLog
     return bench
   }
 
-  /// 5.6: reconfigModify, with no seal and no downtime.
+  /// reconfigModify, with no seal and no downtime.
   @Test func `a closed segment is moved to the backup store and read from there`() {
     var bench = closing([])
     #expect(bench.chain.version == 3 && bench.stops == [1, nil] && bench.broken.isEmpty)

@@ -2,7 +2,7 @@
 extension DiagnosticGuide {
   static let unknownNode = DiagnosticGuide(
     title: "unknown node",
-    what: "Something is about a node that the file does not have.",
+    what: "The file refers to a node that it does not define.",
     fix: "correct the name, or add the node",
     failing: """
       nodes:
@@ -12,7 +12,7 @@ extension DiagnosticGuide {
 
   static let unknownChannel = DiagnosticGuide(
     title: "unknown channel",
-    what: "Something is about a queue, topic or table that nobody writes to and the file does not declare.",
+    what: "The file refers to a queue, topic or table that is not declared and that no step writes to.",
     fix: "correct the name, or declare it under `channels`",
     failing: """
       nodes:
@@ -22,7 +22,7 @@ extension DiagnosticGuide {
 
   static let unknownLog = DiagnosticGuide(
     title: "unknown log",
-    what: "A channel or a journal asks for a log that `logs` does not have.",
+    what: "A channel or journal names a log that is not defined under `logs`.",
     fix: "correct the name, or describe the log under `logs`",
     failing: """
       logs: {main: {protocol: raft}}
@@ -32,7 +32,7 @@ extension DiagnosticGuide {
 
   static let unknownHandler = DiagnosticGuide(
     title: "unknown handler",
-    what: "A call asks a node for something that it does not offer, or does not say for which of several things.",
+    what: "A call names a handler that the node does not have, or names none although the node has several.",
     fix: "call one of its `handlers`, as `NODE.HANDLER`",
     failing: """
       nodes:
@@ -43,8 +43,7 @@ extension DiagnosticGuide {
   static let unknownStep = DiagnosticGuide(
     title: "unknown step",
     what: """
-      A fault is to strike at a step that its node does not have. A step is called by what it does: `{write: order}` \
-      is `order`.
+      A fault names a step that its node does not have. A step is named after its object: `{write: order}` is `order`.
       """,
     fix: "name a step of that node, or `work` for all of it",
     failing: """
@@ -67,8 +66,8 @@ extension DiagnosticGuide {
 
   static let unknownName = DiagnosticGuide(
     title: "unknown effect or event",
-    what: "An expectation, a load or a waiver is about something that no step does. It would always hold.",
-    fix: "correct the name, or take the entry out",
+    what: "An expectation, load or waiver names something that no step produces, so it has no effect.",
+    fix: "correct the name, or remove the entry",
     failing: """
       nodes:
         pay: {do: [{effect: charge}]}
@@ -77,7 +76,7 @@ extension DiagnosticGuide {
 
   static let unknownCode = DiagnosticGuide(
     title: "unknown code",
-    what: "There is no anomaly and no rule of this code.",
+    what: "No anomaly or rule has this code.",
     fix: "`headway explain` lists all of them",
     failing: """
       nodes:
@@ -87,7 +86,7 @@ extension DiagnosticGuide {
 
   static let unknownReplica = DiagnosticGuide(
     title: "unknown replica",
-    what: "A fault is to strike a replica that the log does not have, or the journal of a node that keeps none.",
+    what: "A fault names a replica that the log does not have, or the journal of a node that has none.",
     fix: "count the replicas from 1, as in `jobs/log/3`",
     failing: """
       nodes:

@@ -2,7 +2,7 @@
 extension DiagnosticGuide {
   static let missingVerb = DiagnosticGuide(
     title: "step without a verb",
-    what: "A step says how and not what, or a fault does not say what happens.",
+    what: "A step or fault has options, but does not say what happens.",
     fix: "add the verb, such as `call`, `write` or `crash`",
     failing: """
       nodes:
@@ -11,8 +11,8 @@ extension DiagnosticGuide {
 
   static let severalVerbs = DiagnosticGuide(
     title: "step with two verbs",
-    what: "One step does one thing: of two nobody would know which comes first.",
-    fix: "make two steps of it; a `tx` makes them one commit",
+    what: "A step can have only one verb, because the order of two would be unclear.",
+    fix: "split it into two steps; a `tx` commits them together",
     failing: """
       nodes:
         shop: {do: [{write: order, publish: orders}]}
@@ -20,8 +20,8 @@ extension DiagnosticGuide {
 
   static let misplacedKey = DiagnosticGuide(
     title: "key that belongs elsewhere",
-    what: "The key exists, and does nothing for this kind of thing.",
-    fix: "take it out, or move it to where the message says",
+    what: "The key is valid elsewhere, but has no effect here.",
+    fix: "remove it, or move it to where the message says",
     failing: """
       nodes:
         shop: {do: [{write: order, timeout: 3s}]}
@@ -29,8 +29,8 @@ extension DiagnosticGuide {
 
   static let conflictingKeys = DiagnosticGuide(
     title: "keys that exclude each other",
-    what: "Two keys say two things about one question, or one needs another that is not there.",
-    fix: "decide for one of them",
+    what: "Two keys contradict each other, or a key needs another that is missing.",
+    fix: "keep one of them, or add the missing key",
     failing: """
       nodes:
         shop: {do: [{write: order}], handlers: {place: []}}
@@ -38,7 +38,7 @@ extension DiagnosticGuide {
 
   static let wrongChannelKind = DiagnosticGuide(
     title: "channel of the wrong kind",
-    what: "`send` puts a message into a queue, for one consumer; `publish` tells a topic, for all who listen.",
+    what: "`send` writes to a queue, for one consumer; `publish` writes to a topic, for every subscriber.",
     fix: "use the other verb, or declare the other kind",
     failing: """
       channels: {jobs: queue}
@@ -48,7 +48,7 @@ extension DiagnosticGuide {
 
   static let faultPoint = DiagnosticGuide(
     title: "fault without a moment",
-    what: "A fault has to strike somewhere: at an instant, or at one point of the work.",
+    what: "This fault needs a time, or a point in the work, at which it is injected.",
     fix: "add one of `at`, `before`, `during` and `after`",
     failing: """
       nodes:
@@ -59,8 +59,8 @@ extension DiagnosticGuide {
 
   static let streamTrigger = DiagnosticGuide(
     title: "stream job that no topic starts",
-    what: "A stream job reads topics from a position that its checkpoints keep. Queues, calls and timers have none.",
-    fix: "trigger it by topics alone, or make it a service",
+    what: "A stream job resumes from the topic offsets in its checkpoint. Queues, calls and timers have no offsets.",
+    fix: "trigger it only from topics, or make it a service",
     failing: """
       nodes:
         web: {kind: client, do: [{call: job}]}
@@ -69,8 +69,8 @@ extension DiagnosticGuide {
 
   static let journalledStream = DiagnosticGuide(
     title: "stream job with a journal",
-    what: "A stream job goes back to its last checkpoint. A journal of its steps would contradict it.",
-    fix: "take out `work: durable`, or make it a service",
+    what: "A stream job recovers from its last checkpoint, so it cannot also recover from a journal.",
+    fix: "remove `work: durable`, or make it a service",
     failing: """
       nodes:
         web: {kind: client, do: [{publish: orders}]}
@@ -79,7 +79,7 @@ extension DiagnosticGuide {
 
   static let tableTrigger = DiagnosticGuide(
     title: "table as a trigger",
-    what: "A table is read, and tells nobody that it has changed.",
+    what: "A table can be read, but does not announce its changes.",
     fix: "trigger the node by the topic that the table is made from",
     failing: """
       channels: {stock: {kind: table, from: changes, every: 1m}}

@@ -3,15 +3,14 @@ extension DiagnosticGuide {
   static let unreadableFile = DiagnosticGuide(
     title: "file that cannot be read",
     what: """
-      A design, or a run saved beside it, is not there, may not be opened, or is no file of its kind. Nothing is \
-      known of what it says, so nothing passes.
+      A design or one of its saved runs is missing, unreadable or the wrong kind of file, so it cannot be checked.
       """,
     fix: "correct the path, the permissions or the file")
 
   static let malformedYaml = DiagnosticGuide(
     title: "text that is not YAML",
-    what: "The text breaks off or contradicts itself as YAML, mostly by a bracket, a quote or an indentation.",
-    fix: "look a little before the place that is named: a bracket or a quote is often open there",
+    what: "The file has a YAML syntax error, usually in a bracket, a quote or the indentation.",
+    fix: "look for an unclosed bracket or quote just before the reported position",
     failing: """
       nodes:
         web: {kind: client, do: [}
@@ -19,16 +18,16 @@ extension DiagnosticGuide {
 
   static let notUtf8 = DiagnosticGuide(
     title: "file that is not UTF-8",
-    what: "Some byte belongs to no character of UTF-8, as in a binary file or one in an old encoding.",
+    what: "The file is not valid UTF-8. It may be binary, or use another encoding.",
     fix: "save the file as UTF-8")
 
   static let controlCharacter = DiagnosticGuide(
     title: "invisible character",
     what: """
-      A control character, or one that hides or reorders the text around it: people would read another design than \
-      the program.
+      The file has a control character, or one that hides or reorders text, so a reviewer could see a different design \
+      than Headway does.
       """,
-    fix: "delete it; editors find it by its number",
+    fix: "delete it; search for its code point in your editor",
     failing: """
       name: shop\u{7}
       nodes: {web: {kind: client, do: []}}
@@ -36,19 +35,19 @@ extension DiagnosticGuide {
 
   static let tooLarge = DiagnosticGuide(
     title: "file that is too large",
-    what: "The file has more than 4 MiB or more than 500,000 values. No design that somebody drew is so large.",
-    fix: "keep one system in a file, and data out of it",
+    what: "The file is larger than 4 MiB or has more than 500,000 values.",
+    fix: "describe one system per file, and leave data out",
     failing: String(repeating: "#", count: TextGuard.maximumBytes + 1))
 
   static let emptyFile = DiagnosticGuide(
     title: "empty file",
-    what: "There is no value in the file, or nothing but remarks.",
+    what: "The file is empty or has only comments.",
     fix: "begin with `nodes:` and one node; `headway init` writes a first design",
     failing: "# nothing yet")
 
   static let severalDocuments = DiagnosticGuide(
     title: "second document",
-    what: "`---` or `...` ends the design, and more follows that nobody would check.",
+    what: "More text follows the `---` or `...` that ends the design, and it would not be checked.",
     fix: "write each system into a file of its own",
     failing: """
       name: shop
@@ -59,22 +58,22 @@ extension DiagnosticGuide {
 
   static let tooDeep = DiagnosticGuide(
     title: "nesting without an end",
-    what: "Lists and maps lie within each other more than a hundred levels deep.",
-    fix: "close the brackets; no part of a design needs a tenth of that",
+    what: "Lists and maps are nested more than a hundred levels deep.",
+    fix: "close the brackets, or reduce the nesting",
     failing: "nodes: " + String(repeating: "[", count: TextGuard.maximumBrackets + 1))
 
   static let aliasBomb = DiagnosticGuide(
     title: "aliases that stand for too much",
-    what: "The aliases of the file, each standing for others, come to more values than a computer should unfold.",
-    fix: "write out what is meant",
+    what: "The file's nested aliases expand to too many values.",
+    fix: "replace the nested aliases with the values you need",
     failing: (1...8).reduce("a0: &a0 [x, x, x, x, x, x, x, x, x, x]") { text, level in
       text + "\na\(level): &a\(level) [" + String(repeating: "*a\(level - 1), ", count: 10) + "]"
     })
 
   static let unknownAlias = DiagnosticGuide(
     title: "alias without an anchor",
-    what: "`*name` repeats what was marked by `&name` before it, and nothing was.",
-    fix: "mark the value by `&name` above, or write it out",
+    what: "The alias `*name` has no anchor `&name` before it.",
+    fix: "add the anchor `&name` above, or write the value out",
     failing: """
       nodes:
         web: {kind: client, do: *steps}
@@ -82,9 +81,7 @@ extension DiagnosticGuide {
 
   static let mergeKey = DiagnosticGuide(
     title: "merge key",
-    what: """
-      `<<` joins maps in some YAML libraries and not in others. In a graph file every key is seen where it counts.
-      """,
+    what: "Graph files do not support `<<`, because only some YAML libraries merge maps with it.",
     fix: "write the keys out, or repeat the whole value by an alias",
     failing: """
       nodes:
@@ -103,7 +100,7 @@ extension DiagnosticGuide {
 
   static let furtherMistakes = DiagnosticGuide(
     title: "more mistakes than are listed",
-    what: "After ten thousand mistakes of one severity the others are only counted. Most have one cause.",
-    fix: "mend the first ones, and check again",
+    what: "After ten thousand problems of one severity, the rest are only counted. They often share a cause.",
+    fix: "fix the first ones, and check again",
     failing: "nodes: {shop: {do: [" + String(repeating: "{}, ", count: Findings.most + 1) + "]}}")
 }

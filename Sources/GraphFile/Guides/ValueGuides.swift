@@ -2,8 +2,8 @@
 extension DiagnosticGuide {
   static let unknownKey = DiagnosticGuide(
     title: "unknown key",
-    what: "A key that this part of a design does not have. It would do nothing, whoever wrote it counts on it.",
-    fix: "take the name that the message suggests; `headway schema` gives editors the list",
+    what: "This part of a design has no such key. Ignoring it would hide a typo.",
+    fix: "use the name that the message suggests; `headway schema` gives editors the list",
     failing: """
       nodes:
         web: {kind: client, do: [{call: shop, retries: 2}]}
@@ -12,8 +12,8 @@ extension DiagnosticGuide {
 
   static let duplicateName = DiagnosticGuide(
     title: "name that stands twice",
-    what: "Two entries of one name, of which only one could count.",
-    fix: "rename one of them, or join them",
+    what: "Two entries have the same name.",
+    fix: "rename one of them, or merge them",
     failing: """
       nodes:
         shop: {do: [{write: order}]}
@@ -22,14 +22,14 @@ extension DiagnosticGuide {
 
   static let missingKey = DiagnosticGuide(
     title: "missing key",
-    what: "Something is not said that nobody can guess.",
+    what: "A required key is missing.",
     fix: "add the key that is named",
     failing: "name: nothing")
 
   static let wrongType = DiagnosticGuide(
     title: "value of the wrong type",
-    what: "A map stands where a list belongs, a text where a number does, or nothing at all.",
-    fix: "write what the message expects; steps are a list, also a single one",
+    what: "The value is empty or has the wrong type, such as a map instead of a list.",
+    fix: "use the type that the message names; steps are always a list, even a single one",
     failing: """
       nodes:
         shop: {do: {write: order}}
@@ -37,8 +37,8 @@ extension DiagnosticGuide {
 
   static let unknownWord = DiagnosticGuide(
     title: "unknown word",
-    what: "Only certain words are possible here, and this is none of them.",
-    fix: "take one of the words that the message names",
+    what: "The value is not one of those allowed here.",
+    fix: "use one of the values that the message lists",
     failing: """
       nodes:
         shop: {kind: servise, do: [{write: order}]}
@@ -55,7 +55,7 @@ extension DiagnosticGuide {
 
   static let malformedValue = DiagnosticGuide(
     title: "value that cannot be read",
-    what: "The value is of the right kind and says nothing: a date that is none, a reason without words.",
+    what: "The value has the right type but is not valid, such as an impossible date or an empty reason.",
     fix: "write it as the message shows",
     failing: """
       nodes:
@@ -64,7 +64,7 @@ extension DiagnosticGuide {
 
   static let outOfRange = DiagnosticGuide(
     title: "value out of range",
-    what: "A number, a length or a count beyond what makes sense here, or beyond what can be executed.",
+    what: "A number, length or count is outside the allowed range.",
     fix: "stay within the bounds that the message names",
     failing: """
       nodes:
@@ -73,10 +73,7 @@ extension DiagnosticGuide {
 
   static let malformedName = DiagnosticGuide(
     title: "name that nobody could refer to",
-    what: """
-      Calls are written `NODE.HANDLER` and faults `NODE/STEP`: a name with a `.` or a `/` in it would be taken \
-      apart.
-      """,
+    what: "Calls are written `NODE.HANDLER` and faults `NODE/STEP`, so a name cannot contain `.` or `/`.",
     fix: "use a hyphen instead",
     failing: """
       nodes:
@@ -85,16 +82,13 @@ extension DiagnosticGuide {
 
   static let tooMany = DiagnosticGuide(
     title: "more parts than can be counted",
-    what: "More than 65,535 nodes, channels, steps or names: a file that a program wrote, and not about one system.",
+    what: "The design has more than 65,535 nodes, channels, steps or names.",
     fix: "check one system at a time",
     failing: "nodes:\n" + (0...GraphAssembly.most).map { "  n\($0): {do: []}\n" }.joined())
 
   static let unknownVersion = DiagnosticGuide(
     title: "unknown version of the format",
-    what: """
-      The file says by `headway:` that it is written for another version of the format, and might mean something \
-      else.
-      """,
+    what: "The `headway:` key names a version of the format that this program does not support.",
     fix: "use the version of headway that the file asks for, or leave the key out",
     failing: """
       headway: 2

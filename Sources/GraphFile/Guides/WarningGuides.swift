@@ -2,8 +2,8 @@
 extension DiagnosticGuide {
   static let untriggeredNode = DiagnosticGuide(
     title: "node that nothing triggers",
-    what: "No call, message or timer ever reaches the node: nothing that is checked says anything about it.",
-    fix: "call it, give it a `trigger`, or take it out",
+    what: "No call, message or timer reaches the node, so no check exercises it.",
+    fix: "call it, give it a `trigger`, or remove it",
     failing: """
       nodes:
         web: {kind: client, do: [{write: order}]}
@@ -13,7 +13,7 @@ extension DiagnosticGuide {
 
   static let nothingExpected = DiagnosticGuide(
     title: "design that expects nothing",
-    what: "Without expectations and scenarios hardly anything can be wrong, and a check that passes says little.",
+    what: "The design has no expectations or scenarios, so a passing check proves little.",
     fix: "say under `expect` what must hold, such as `once: [charge]`",
     failing: """
       nodes:
@@ -22,7 +22,7 @@ extension DiagnosticGuide {
 
   static let unansweredWait = DiagnosticGuide(
     title: "wait that nobody ends",
-    what: "The work stops until a `signal`, a reply or a handler of this name goes on with it, and there is none.",
+    what: "The step waits for a `signal`, reply or handler of this name, and the design has none.",
     fix: "send the `signal`, or give the wait a `timeout`",
     failing: """
       nodes:

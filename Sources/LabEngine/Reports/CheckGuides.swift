@@ -8,20 +8,20 @@ extension Lab {
     CodeGuide(
       code: unstruckFaultCode, kind: .check, title: "a fault that never struck",
       what: """
-        A scenario declares a fault whose moment never comes. Its run is that of another scenario, and fails, whatever \
-        its outcome: it would stay green for ever.
+        The run never reaches the point at which a scenario's fault is injected. The scenario fails whatever its \
+        outcome, because it does not test what it claims to.
         """,
-      fix: "name a point that the run comes to, or a lower `nth`; `headway run` tells what it comes to",
+      fix: "name a point that the run reaches, or lower `nth`; `headway run` shows the steps",
       example: .design(
         shop("scenarios: {dies: {faults: [{crash: pay, after: work, nth: 9}], outcome: []}}"),
         then: ["check", "--faults", "0"])),
     CodeGuide(
       code: neverReachedCode, kind: .check, title: "an expectation that no run put to the test",
       what: """
-        No run of the check came to what is expected to happen once, or to the end of the workflow. Whatever is said \
-        about it holds, because nothing happens.
+        No run reached an effect that is expected to happen once, or the end of the workflow. The expectation holds \
+        only because nothing happened.
         """,
-      fix: "add a scenario that gets there, or take it out of `expect`",
+      fix: "add a scenario that reaches it, or remove it from `expect`",
       example: .design(
         """
         name: unheard
@@ -33,26 +33,23 @@ extension Lab {
     CodeGuide(
       code: staleRunCode, kind: .check, title: "a saved run that no longer fits",
       what: """
-        A run in `headway-regressions` was saved on a design that has changed so much that the same steps are not \
-        possible any more. It guards nothing.
+        The design has changed so much that a run in `headway-regressions` can no longer be replayed, so the run \
+        cannot catch a regression.
         """,
-      fix: "delete it, or save the failure anew with `headway check --save`",
+      fix: "delete it, or save the failure again with `headway check --save`",
       example: .commands([
         "headway explain HW202 --example try.yaml", "headway check try.yaml --save headway-regressions",
         "headway explain HW402 --example try.yaml", "headway check try.yaml --faults 0",
       ])),
     CodeGuide(
       code: RuleBook.unusedWaiverCode, kind: .check, title: "a waiver that waives nothing",
-      what: """
-        An entry of `allow` excuses a finding that is not there. The next one of its kind would be excused before \
-        anybody has seen it.
-        """,
+      what: "An `allow` entry matches no finding. It would silently hide the next finding of that kind.",
       fix: "delete the entry",
       example: .design(shop("allow: [{rule: HW302, because: the circle is known}]"), then: ["lint"])),
     CodeGuide(
       code: RuleBook.expiredWaiverCode, kind: .check, title: "a waiver that has ended",
-      what: "An entry of `allow` was to last until a day that is over, and what it excused is still there.",
-      fix: "mend what it excused, or decide anew and write the next date",
+      what: "An `allow` entry has expired, and the finding that it waived is still there.",
+      fix: "fix the finding, or set a later date",
       example: .design(
         """
         name: payment
@@ -64,11 +61,8 @@ extension Lab {
         """, then: ["lint"])),
     CodeGuide(
       code: staleBaselineCode, kind: .check, title: "a baseline entry for what is not found any more",
-      what: """
-        The baseline lists a problem that has been mended. While the entry is there the problem could come back and \
-        nobody would be told.
-        """,
-      fix: "write the baseline anew with `--write-baseline`, or delete the entry",
+      what: "The baseline lists a problem that has been fixed. The entry would hide it if it came back.",
+      fix: "regenerate the baseline with `--write-baseline`, or delete the entry",
       example: .commands([
         "headway explain HW202 --example try.yaml", "headway lint try.yaml --write-baseline known.json",
         "headway explain HW402 --example try.yaml", "headway lint try.yaml --baseline known.json",

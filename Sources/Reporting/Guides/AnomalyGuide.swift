@@ -17,7 +17,7 @@ struct AnomalyGuide {
     }
     if !rules.isEmpty {
       sections.append(
-        .init(heading: "Rules that see it coming", text: rules.map { "\($0.code) \($0.title)" }.joined(separator: "\n"))
+        .init(heading: "Rules that warn about it", text: rules.map { "\($0.code) \($0.title)" }.joined(separator: "\n"))
       )
     }
     return Article(code: code, title: title, kind: .anomaly, sections: sections, example: example)
@@ -26,59 +26,56 @@ struct AnomalyGuide {
   static let all: [AnomalyGuide] = [
     AnomalyGuide(
       code: "DIVERGE", title: "two branches that exclude each other",
-      what: "One piece of work took a decision twice, and acted on both answers.",
-      why:
-        "The customer gets the refund and the replacement. Keys do not help: the second plan is no repetition.",
+      what: "A work unit made one decision twice, got different results, and acted on both.",
+      why: "The customer gets both a refund and a replacement. Keys do not help, because the effects differ.",
       example: Article.example(of: "HW507", "{crash: offers, during: discount}", choices: "1=1")),
     AnomalyGuide(
       code: "DUP", title: "duplicate effect", what: "An effect happened more than once for one trigger.",
-      why:
-        "Somebody asked again: a lost answer looks like a lost request. Two charges, one order.",
+      why: "A caller cannot tell a lost reply from a lost request, so it retries. One order is charged twice.",
       example: Article.example(of: "HW202", "{drop: pay -> web}")),
     AnomalyGuide(
       code: "LOST", title: "lost work",
-      what:
-        "Whoever asked was told that the work is accepted, and it never happened. Nothing stored will bring it back.",
-      why: "No queue is longer and no log has an error. It is found by the customer.",
+      what: "The work was accepted, none of its effects happened, and nothing will retry it.",
+      why: "There is no backlog and no error to alert on, so the customer notices first.",
       example: Article.example(of: "HW102", "{crash: store, before: work}")),
     AnomalyGuide(
       code: "OOO", title: "out of order",
       what: "The effect of an older trigger overwrote that of a newer one with the same key.",
-      why: "The last change wins, and the last one to arrive is not the last one that was made.",
+      why: "The last write wins, so a delayed update replaces newer data with older data.",
       example: Article.example(of: "HW501", "{crash: profile, before: work}")),
     AnomalyGuide(
       code: "ORPHAN", title: "orphaned caller",
-      what: "A caller saw an error or no answer, although the effects exist.",
-      why: "A time-out says nothing about what happened. The customer orders again elsewhere, and gets two parcels.",
+      what: "A caller saw an error or a timeout, although the effects happened.",
+      why: "The caller assumes that nothing happened. The customer orders again and gets two parcels.",
       example: Article.example(of: "HW307", "{drop: shop -> web}")),
     AnomalyGuide(
       code: "PARKED", title: "parked work",
-      what: "A trigger was given up after its last delivery and lies in a dead-letter queue.",
-      why: "It is stuck with evidence: somebody can find it, repair it and put it back. If somebody looks.",
+      what: "A message used up its deliveries and was moved to a dead-letter queue.",
+      why: "The work is not lost, but it waits until someone fixes the cause and redrives the message.",
       example: Article.example(of: "HW104", "{poison: mailer/email}")),
     AnomalyGuide(
       code: "PARTIAL", title: "partial effect",
-      what: "A piece of work did some of its effects, and nothing is left that would do the others.",
-      why: "An account without its welcome is a nuisance; a payment without its order is a call from a lawyer.",
+      what: "A work unit did some of its effects, and nothing will do the rest.",
+      why: "The data stays inconsistent, such as a payment without its order, until someone repairs it by hand.",
       example: Article.example(of: "HW207", "{crash: accounts, after: account}")),
     AnomalyGuide(
       code: "SAGA", title: "inconsistent saga",
-      what: "A group of effects on several nodes ended half done, and nobody took the first half back.",
-      why: "Every service is right for itself. Only together are they wrong, and no service looks at all of them.",
+      what: "A workflow across several nodes ended half done, and its finished steps were not compensated.",
+      why: "Each service's own data looks correct, so none of them notices that they disagree.",
       example: Article.example(of: "HW403", "{poison: trip/car.book}")),
     AnomalyGuide(
       code: "STALE", title: "stale read", what: "A decision was made on data older than the design allows.",
-      why: "The numbers were right once. What was bought for them is delivered tomorrow.",
+      why: "The system acts on facts that have changed, such as reordering stock that has already arrived.",
       example: Article.example(of: "HW508")),
     AnomalyGuide(
       code: "STUCK", title: "stuck work",
-      what: "A trigger is stored and its work unfinished, and nothing will move it again.",
-      why: "It waits for a person, and so does everything behind it in its partition.",
+      what: "The trigger is still stored, but its work never finishes.",
+      why: "Someone has to step in. In a topic, it also blocks every later record of its partition.",
       example: Article.example(of: "HW103", "{poison: shipping/parcel}")),
     AnomalyGuide(
       code: "FAIL", title: "clean failure",
-      what: "The caller was told that it failed, and nothing happened. This is no anomaly, and it is counted apart.",
-      why: "It is the best that a plain call can do. Where the work must complete it counts as LOST all the same.",
+      what: "The caller got an error and no effect remains. This is not an anomaly, and is counted separately.",
+      why: "The caller can safely try again. If the workflow is `must_complete`, it still counts as LOST.",
       example: Article.example(of: "HW307", "{down: shop, at: 0s, for: 10m}")),
   ]
 }

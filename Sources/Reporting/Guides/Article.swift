@@ -13,11 +13,11 @@ public struct Article: Sendable {
       switch self {
       case .rule: "DESIGN RULES"
       case .budget: "BUDGETS"
-      case .check: "CHECKS AND EXCUSES THAT SAY NOTHING"
-      case .file: "MISTAKES OF A FILE"
+      case .check: "INEFFECTIVE CHECKS AND WAIVERS"
+      case .file: "PROBLEMS IN A FILE"
       case .anomaly: "ANOMALIES"
       case .metric: "COUPLING METRICS"
-      case .law: "LAWS OF REPLICATED LOGS"
+      case .law: "INVARIANTS OF REPLICATED LOGS"
       case .term: "TERMS"
       }
     }

@@ -29,7 +29,7 @@ public enum ArticleMarkdown {
 
   /// Everything that can be looked up; anomalies and terms have a page of their own.
   public static func list() -> [UInt8] {
-    var lines = ["# What the words mean", ""]
+    var lines = ["# Codes and terms", ""]
     for kind in Article.Kind.allCases {
       let heading = kind.heading.lowercased()
       lines += ["## \(heading.prefix(1).uppercased() + heading.dropFirst())", "", "| | |", "|---|---|"]

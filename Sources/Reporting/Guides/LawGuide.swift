@@ -14,12 +14,12 @@ struct LawGuide {
     let isBroken = search.contains("--weaken") || search.contains("--set acks=1")
     let example =
       isBroken
-      ? "The search below weakens the protocol in one place, and finds the law broken."
-      : "The search below tries random schedules, and the law holds in all of them."
+      ? "The search below weakens the protocol and finds a violation."
+      : "The search below tries random schedules, and the invariant holds in all of them."
     return Article(
       code: code, title: name, kind: .law,
       sections: [
-        .init(heading: "The law", text: law), .init(heading: "Where", text: "\(owner) \(example)"),
+        .init(heading: "The invariant", text: law), .init(heading: "Where", text: "\(owner) \(example)"),
       ],
       example: .command("headway log \(search)"))
   }
@@ -39,53 +39,53 @@ struct LawGuide {
 
   private static let common = [
     LawGuide(
-      "C1", "AckDurable", "An acknowledged entry stays where its client was told that it is.",
+      "C1", "AckDurable", "An acknowledged entry stays at the position reported to its client.",
       "kafka --exhaustive --elections 1 --reads 0 --set acks=1"),
     LawGuide(
-      "C2", "Agreement", "No two readers ever see two committed entries at one position.", "raft --seeds 100"),
+      "C2", "Agreement", "Readers never see different committed entries at one position.", "raft --seeds 100"),
     LawGuide("C3", "NoHoles", "Everything up to the committed tail can be read.", "bookkeeper --seeds 100"),
     LawGuide("C4", "CommittedTailMonotone", "The committed tail never goes back.", "multipaxos --seeds 100"),
     LawGuide(
-      "C5", "RealTimeOrder", "What is appended after an acknowledgement stands behind what was acknowledged.",
+      "C5", "RealTimeOrder", "An append that starts after another was acknowledged gets a later position.",
       "virtual_log --seeds 100"),
     LawGuide(
-      "C6", "ReadRecency", "A read that claims to be current sees all that was acknowledged before it was asked for.",
+      "C6", "ReadRecency", "A linearizable read sees every entry acknowledged before the read started.",
       "raft --exhaustive --elections 1 --budget 40000 --weaken read_mode=leader_local"),
     LawGuide(
-      "C7", "Validity", "The log holds what was asked for, once, and nothing that was turned away for good.",
+      "C7", "Validity", "The log holds only submitted entries, each once, and none that was definitely rejected.",
       "raft --seeds 100"),
-    LawGuide("C8", "SingleActiveLeader", "No two machines are told that they lead the same epoch.", "raft --seeds 100"),
+    LawGuide("C8", "SingleActiveLeader", "At most one machine becomes the leader of an epoch.", "raft --seeds 100"),
     LawGuide(
       "S-1", "AckInOrderingSegment",
-      "An entry is acknowledged only in the part of the log that may order at that moment.",
+      "An entry is acknowledged only in the segment that is currently allowed to order entries.",
       "raft --seeds 100"),
     LawGuide(
-      "S-2", "ChangeAfterSeal", "Whoever orders next begins only after a quorum has promised to serve nobody before.",
+      "S-2", "ChangeAfterSeal", "A new leader starts only after a quorum has promised to reject earlier leaders.",
       "raft --exhaustive --elections 2 --reads 0 --budget 40000 --weaken election_quorum=1"),
   ]
 
   private static let raft = [
     LawGuide("R-I1", "ElectionSafety", "At most one server ever leads a term.", "raft --seeds 100"),
     LawGuide(
-      "R-I2", "LogMatching", "Two logs with an entry of one term at one index are equal up to there.",
+      "R-I2", "LogMatching", "If two logs have the same term at an index, they are identical up to that index.",
       "raft --exhaustive --appends 2 --elections 1 --reads 0 --budget 40000 --weaken prev_log_check=off"),
     LawGuide("R-I3", "LeaderAppendOnly", "A leader never deletes an entry of its own log.", "raft --seeds 100"),
     LawGuide(
-      "R-I4", "LeaderCompleteness", "What was committed is in the log of every later leader.",
+      "R-I4", "LeaderCompleteness", "A committed entry is in the log of every later leader.",
       "raft --exhaustive --appends 2 --elections 2 --reads 0 --budget 40000 --weaken up_to_date_check=off"),
-    LawGuide("R-I5", "NoLogDivergence", "Logs agree as far as their servers call them committed.", "raft --seeds 100"),
+    LawGuide("R-I5", "NoLogDivergence", "Logs agree up to their servers' commit indexes.", "raft --seeds 100"),
     LawGuide(
       "R-I6", "CommittedEntriesReachMajority", "An entry is committed once a quorum holds it, and not before.",
       "raft --exhaustive --reads 0 --weaken replication_quorum=1"),
     LawGuide(
-      "R-I7", "VoteOnce", "All votes of a server in one term name one candidate, across its restarts.",
+      "R-I7", "VoteOnce", "A server votes for at most one candidate per term, even across restarts.",
       "raft --exhaustive --elections 2 --crashes 1 --reads 0 --budget 40000 --weaken persist_vote=off"),
     LawGuide("R-I8", "TermMonotone", "A server's term and commit index never decrease.", "raft --seeds 100"),
     LawGuide(
-      "R-I9", "MaxOneReconfigurationAtATime", "Of the memberships in a leader's log all but the last are committed.",
+      "R-I9", "MaxOneReconfigurationAtATime", "Only the last membership change in a leader's log can be uncommitted.",
       "raft --seeds 100 --reconfigurations 1"),
     LawGuide(
-      "R-I10", "SnapshotsAreCommitted", "A snapshot covers nothing that was not committed.",
+      "R-I10", "SnapshotsAreCommitted", "A snapshot covers only committed entries.",
       "raft --seeds 100 --set snapshot_entries=1 --appends 3"),
   ]
 
@@ -96,15 +96,15 @@ struct LawGuide {
       "multipaxos --seeds 100 --appends 3 --elections 4 --crashes 1 --unsynced-crashes 2 --drops 2 "
         + "--weaken persist_vote=off"),
     LawGuide("N-I3", "LogIsMonotonic", "Along a write-ahead log terms never decrease.", "multipaxos --seeds 100"),
-    LawGuide("N-I4", "LogSafety", "What was ever committed at a position is one record.", "multipaxos --seeds 100"),
-    LawGuide("N-I5", "CommittedNotTruncated", "Cutting a log takes no committed record.", "multipaxos --seeds 100"),
+    LawGuide("N-I4", "LogSafety", "Only one record is ever committed at a position.", "multipaxos --seeds 100"),
+    LawGuide("N-I5", "CommittedNotTruncated", "Truncation removes no committed record.", "multipaxos --seeds 100"),
     LawGuide(
-      "N-I6", "ConfigSafety", "A generation is one configuration, whoever follows it.",
+      "N-I6", "ConfigSafety", "All machines agree on the configuration of a generation.",
       "multipaxos --seeds 100 --reconfigurations 1"),
     LawGuide(
-      "N-I7", "CommitWithinFlush", "What a safekeeper calls committed is on its disk.", "multipaxos --seeds 100"),
+      "N-I7", "CommitWithinFlush", "A safekeeper has flushed all it reports as committed.", "multipaxos --seeds 100"),
     LawGuide(
-      "N-I8", "LearnerPrefix", "Readers apply nothing but what is committed.",
+      "N-I8", "LearnerPrefix", "Readers apply only committed records.",
       "multipaxos --exhaustive --reads 0 --weaken learner_bound=flush"),
     LawGuide(
       "N-I9", "StateAtStart", "A database starts from exactly the log below its term.",
@@ -115,10 +115,10 @@ struct LawGuide {
   private static let kafka = [
     LawGuide("K-I1", "LeaderCompleteness", "A leader has every committed record.", "kafka --seeds 100"),
     LawGuide(
-      "K-I2", "LeaderCandidateCompleteness", "Everybody who may be elected has every committed record.",
+      "K-I2", "LeaderCandidateCompleteness", "Every electable replica has every committed record.",
       "kafka --exhaustive --elections 1 --reads 0 --weaken maximal_isr=off"),
     LawGuide(
-      "K-I3", "ReplicationQuorumSuperset", "A leader waits for all whom the controller would elect.",
+      "K-I3", "ReplicationQuorumSuperset", "A leader waits for every replica that the controller could elect.",
       "kafka --seeds 100"),
     LawGuide("K-I4", "LogMatching", "Two replicas agree below both their high watermarks.", "kafka --seeds 100"),
     LawGuide("K-I5", "MetadataLogMatching", "Brokers see prefixes of the controller's log.", "kafka --seeds 100"),
@@ -127,12 +127,12 @@ struct LawGuide {
       "K-I7", "NoCommittedRecordLostGlobally", "Every committed record is on some replica.",
       "kafka --exhaustive --elections 2 --unsynced-crashes 1 --reads 0 --budget 40000 --weaken protocol_version=v3_5"),
     LawGuide(
-      "K-I8", "MinISRRecoveryQuorum", "When nobody may be elected, the last who could are remembered.",
+      "K-I8", "MinISRRecoveryQuorum", "When no replica is electable, the controller remembers the last that were.",
       "kafka --seeds 100"),
     LawGuide(
-      "K-I9", "ValidControllerISRAndELR", "Who is in sync and who is eligible beside them are two sets of replicas.",
+      "K-I9", "ValidControllerISRAndELR", "The ISR and the ELR are disjoint sets of the partition's replicas.",
       "kafka --seeds 100"),
-    LawGuide("K-I10", "TrueHighWatermarkMonotone", "What is committed never becomes less.", "kafka --seeds 100"),
+    LawGuide("K-I10", "TrueHighWatermarkMonotone", "The committed prefix never shrinks.", "kafka --seeds 100"),
     LawGuide(
       "K-I11", "UncleanExclusion", "A broker that may have lost records is elected only after it has caught up.",
       "kafka --seeds 100 --unsynced-crashes 1"),
@@ -141,25 +141,25 @@ struct LawGuide {
 
   private static let bookKeeper = [
     LawGuide(
-      "B-I1", "NoDivergenceBetweenClientAndMetadata", "A ledger is closed behind everything its writer confirmed.",
+      "B-I1", "NoDivergenceBetweenClientAndMetadata", "A closed ledger includes every entry its writer confirmed.",
       "bookkeeper --exhaustive --set bookies=2 --set ensemble=2 --set write_quorum=2 --set ack_quorum=1 --clients 2 "
         + "--reads 0 --weaken fencing_on=off"),
     LawGuide(
       "B-I2", "AllAckedEntriesAreReadable", "A confirmed entry is on a bookie that the metadata names.",
       "bookkeeper --seeds 100"),
     LawGuide(
-      "B-I3", "AllCommittedEntriesReachAckQuorum", "A confirmed entry is on as many bookies as had to acknowledge it.",
+      "B-I3", "AllCommittedEntriesReachAckQuorum", "A confirmed entry is stored on an ack quorum of bookies.",
       "bookkeeper --exhaustive --set bookies=3 --set ensemble=2 --set write_quorum=2 --reconfigurations 1 --reads 0 "
         + "--weaken drop_failed_acks=off"),
     LawGuide(
-      "B-I4", "NoOutOfOrderEntries", "An entry's number stands for what its writer sent under it.",
+      "B-I4", "NoOutOfOrderEntries", "Each entry id holds the entry that the writer sent with that id.",
       "bookkeeper --seeds 100"),
     LawGuide(
-      "B-I5", "OnlyValidFragments", "The parts of a ledger begin one behind the other, the first at its beginning.",
+      "B-I5", "OnlyValidFragments", "A ledger's fragments are in order, and the first starts at its first entry.",
       "bookkeeper --seeds 100 --reconfigurations 1"),
-    LawGuide("B-I6", "LACIsContiguous", "A writer confirms one entry after the other.", "bookkeeper --seeds 100"),
+    LawGuide("B-I6", "LACIsContiguous", "A writer confirms entries in order, without gaps.", "bookkeeper --seeds 100"),
     LawGuide(
-      "B-I7", "ClosedLedgersStay", "A closed ledger never changes its end.",
+      "B-I7", "ClosedLedgersStay", "The last entry of a closed ledger never changes.",
       "bookkeeper --exhaustive --set bookies=1 --set ensemble=1 --set write_quorum=1 --set ack_quorum=1 --clients 2 "
         + "--appends 2 --reconfigurations 1 --reads 0 --weaken metadata_cas=off"),
     LawGuide(
@@ -175,22 +175,22 @@ struct LawGuide {
 
   private static let virtualLog = [
     LawGuide(
-      "D-I1", "ChainWellFormed", "Each change of the chain closes its last segment and adds one behind it.",
+      "D-I1", "ChainWellFormed", "Each change to the chain closes its last segment and appends a new one.",
       "virtual_log --exhaustive --set placement=disaggregated --set log_servers=1 --clients 2 --reconfigurations 2 "
         + "--reads 0 --budget 40000 --weaken meta_cas=off"),
     LawGuide(
-      "D-I2", "SealedBeforeClosed", "A segment that has an end is sealed on a majority of its servers.",
+      "D-I2", "SealedBeforeClosed", "A closed segment is sealed on a majority of its servers.",
       "virtual_log --exhaustive --set placement=disaggregated --set log_servers=1 --reconfigurations 1 --reads 0 "
         + "--weaken seal_first=off"),
     LawGuide(
-      "D-I3", "StopCoversAcked", "A segment ends behind everything that was acknowledged in it.",
+      "D-I3", "StopCoversAcked", "A closed segment includes every entry that was acknowledged in it.",
       "virtual_log --exhaustive --set placement=disaggregated --set log_servers=1 --clients 2 --reconfigurations 1 "
         + "--reads 0 --weaken order_of_seal_and_tail=tail_then_seal"),
     LawGuide(
-      "D-I4", "NoAckAfterSealedTail", "Nothing is acknowledged behind the end that a sealed loglet has told.",
+      "D-I4", "NoAckAfterSealedTail", "Nothing is acknowledged past the tail that a sealed loglet has reported.",
       "virtual_log --seeds 100 --reconfigurations 1"),
     LawGuide(
-      "D-I5", "SealMonotone", "A seal that was announced stays, across restarts.",
+      "D-I5", "SealMonotone", "An acknowledged seal survives restarts.",
       "virtual_log --exhaustive --set placement=disaggregated --crashes 1 --reconfigurations 1 --reads 0 "
         + "--budget 20000 --weaken seal_persisted=off"),
     LawGuide(
@@ -199,15 +199,15 @@ struct LawGuide {
     LawGuide(
       "D-I7", "SingleAssignment", "A position of a loglet is acknowledged for one payload.", "virtual_log --seeds 100"),
     LawGuide(
-      "D-I8", "VirtualAgreement", "A virtual position holds one entry for everybody.", "virtual_log --seeds 100"),
+      "D-I8", "VirtualAgreement", "All clients see the same entry at a virtual position.", "virtual_log --seeds 100"),
     LawGuide(
-      "D-I9", "TailLinearizable", "The tail that is told covers all that was acknowledged before somebody asked.",
+      "D-I9", "TailLinearizable", "The reported tail covers every entry acknowledged before the query started.",
       "virtual_log --seeds 100"),
     LawGuide(
-      "D-I10", "OneOpenSegment", "One segment of the chain at most can be appended to.",
+      "D-I10", "OneOpenSegment", "At most one segment of the chain accepts appends.",
       "virtual_log --seeds 100 --reconfigurations 1"),
     LawGuide(
-      "D-I11", "ReadableAfterLosses", "As many lost servers as are survived leave everything readable.",
+      "D-I11", "ReadableAfterLosses", "Every entry stays readable after a tolerated number of servers is lost.",
       "virtual_log --exhaustive --set placement=disaggregated --reconfigurations 1 --reads 0 --budget 40000 "
         + "--weaken repair_on_sealed_tail=off"),
   ]

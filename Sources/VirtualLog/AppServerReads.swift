@@ -120,7 +120,7 @@ extension AppServer {
   }
 
   /// With every answer unsealed, whatever was acknowledged before lies below the largest local tail; what lies below it
-  /// may yet be lost, so it has to be known as committed (case a).
+  /// may yet be lost, so it has to be known as committed.
   private mutating func finishTailCheck(into out: inout Out) {
     let quorum = group.configuration.tailQuorumSize
     guard let check = tailCheck,

@@ -134,7 +134,7 @@ extension AppServer {
       guard round == change?.round || (isSealed && report.isSealed), change?.reports[position]?.isSealed != true
       else { return }
       if isSealed, !report.isSealed {
-        // Some are sealed and some are not: this one is next (case b). Ahead of the disk: a command.
+        // Some are sealed and some are not: this one is next. Ahead of the disk: a command.
         out.sendAhead(.seal(ending.address(at: position)), to: group.logServers[position])
         return
       }
@@ -175,7 +175,7 @@ extension AppServer {
 
   // MARK: Repair
 
-  /// Case c: what lies below the tail and may have too few copies gets them, seal notwithstanding.
+  /// What lies below the tail and may have too few copies gets them, seal notwithstanding.
   private mutating func repair(upTo tail: UInt64, _ reports: [TailReport], at position: Int?, into out: inout Out) {
     let known = reports.map(\.knownTail).max() ?? 0
     let copies = reports.filter { $0.localTail == tail }.count

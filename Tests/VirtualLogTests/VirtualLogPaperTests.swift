@@ -76,7 +76,6 @@ import VirtualLog
     #expect(bench.cluster.inFlight.count == 2)
   }
 
-  /// checkTail, case a.
   @Test func `a tail that is not known as committed is waited for`() {
     var bench = VirtualBench()
     bench.storeOnSequencerAlone(.x)
@@ -92,7 +91,6 @@ import VirtualLog
     #expect(bench.broken.isEmpty)
   }
 
-  /// checkTail, case c.
   @Test func `what only one LogServer holds below a sealed tail is copied before the chain says so`() {
     var bench = VirtualBench()
     bench.storeOnSequencerAlone(.x)

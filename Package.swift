@@ -212,8 +212,7 @@ let package = Package(
     tests("DesignDiffTests", ["DesignDiff", "DesignRules", "GraphFile", "ProgressGraph", "Primitives"]),
     tests("DesignRulesTests", ["DesignRules", "GraphFile", "ProgressGraph", "LabTesting", "Primitives"]),
     tests(
-      "SemanticsTests", ["LabEngine", "Reporting", "LabTesting", "ProgressGraph", "Properties", "Primitives"],
-      exclude: ["AMBIGUITIES.md"]),
+      "SemanticsTests", ["LabEngine", "Reporting", "LabTesting", "ProgressGraph", "Properties", "Primitives"]),
     tests(
       "LabEngineTests",
       [

@@ -112,9 +112,12 @@ enum Control: String, CaseIterable, Sendable {
   case idempotent = "I"
   case transactional = "T"
   case durable = "D"
+
+  /// The value of `work` in a graph file.
+  var word: String { String(describing: self) }
 }
 
-/// The fault rows about one trigger. F8 is about two: `OrderCell`.
+/// The faults of docs/semantics.md#faults that are about one trigger. F8 is about two: `OrderCell`.
 enum FaultRow: String, CaseIterable, Sendable {
   case f1, f2, f3, f4, f5, f6, f7, f9
 }

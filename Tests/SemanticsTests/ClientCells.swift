@@ -42,18 +42,11 @@ struct ClientCell: Sendable, CustomTestStringConvertible {
     let key = isKeyed ? ", key: order_id" : ""
     let steps = "{write: e1\(key)}, {write: e2\(key)}"
     let work = control == .transactional ? "{tx: [\(steps)]}" : steps
-    let word =
-      switch control {
-      case .none: "none"
-      case .idempotent: "idempotent"
-      case .transactional: "transactional"
-      case .durable: "durable"
-      }
     return """
       name: client
       nodes:
         web: {kind: client, do: [\(asks)]}
-        shop: {work: \(word), do: [\(work)]}
+        shop: {work: \(control.word), do: [\(work)]}
       scenarios:
         cell: \(client == .script ? "{faults: [{drop: shop -> web}]}" : "{summary: pressed twice}")
 

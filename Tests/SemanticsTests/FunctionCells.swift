@@ -61,22 +61,13 @@ struct FunctionCell: Sendable, CustomTestStringConvertible {
           max_runtime: 2s
           \(isQueue ? "trigger: jobs" : "trigger: rpc")
           ack: \(cell.trigger == .queueAckBefore ? "before" : "after")
-          work: \(word)
+          work: \(cell.control.word)
           do: [\(cell.control == .transactional ? "{tx: [\(work)]}" : work)]
         model: {do: [{compute: think}]}
       scenarios:
         cell: \(isKilledAlways ? "{summary: no fault}" : "{faults: [{drop: model -> worker}]}")
 
       """
-  }
-
-  private var word: String {
-    switch cell.control {
-    case .none: "none"
-    case .idempotent: "idempotent"
-    case .transactional: "transactional"
-    case .durable: "durable"
-    }
   }
 }
 

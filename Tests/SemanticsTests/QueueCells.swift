@@ -16,6 +16,7 @@ enum QueueCells {
     for row in [FaultRow.f3, .f4] {
       cells.append(Cell(.queueAckAfter, row, .transactional) { $0.hasInbox = false })
     }
+    cells.append(Cell(.queueAckAfter, .f5, .transactional) { ($0.hasInbox, $0.lateness) = (false, .slowWorker) })
     return cells
   }
 
@@ -35,6 +36,7 @@ enum QueueCells {
       .filter { $0.control != .durable }
     cells += RpcCells.shared(.queueAckAfter, rows: [.f6]) { $0.isRetentionShort = true }.boundary(k: 0)
       .filter { $0.control != .durable }
+    cells += cells.filter { $0.row == .f9 || $0.isOutageLong }.boundary(k: 0)
     cells += RpcCells.terminal(.queueAckAfter, [.f6, .f9]) { $0.deadLetters = .after(3) }
     cells += RpcCells.terminal(.queueAckAfter, [.f6]) { _ in }
     return cells
@@ -51,6 +53,7 @@ enum QueueCells {
     cells += RpcCells.shared(.queueAckBefore, rows: [.f2]).boundary(k: 3)
     cells += RpcCells.shared(.queueAckBefore, rows: [.f6]).boundary(k: 0, n: 1)
     cells.append(Cell(.queueAckBefore, .f1, .durable) { $0.isPersisted = true })
+    cells.append(Cell(.queueAckBefore, .f4, .transactional) { $0.hasInbox = false })
     return cells
   }
 

@@ -63,7 +63,7 @@ enum Outage: String, Sendable {
 
 /// Every cell, each once, in the order of the table.
 enum TimerCells {
-  static let all: [TimerCell] = sleeps + timersInMemory + durableWaits + durableTimers + signals + replies
+  static let all: [TimerCell] = sleeps + durableWaits + timersInMemory + durableTimers + signals + replies
 
   private static let inMemory: [Control] = [.none, .idempotent, .transactional]
 

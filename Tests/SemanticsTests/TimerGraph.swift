@@ -31,14 +31,7 @@ struct TimerGraph {
   private let idle = ["nodes:", "  client: {kind: client, do: [{compute: nothing}]}"]
 
   private func worker(_ keys: String, _ steps: [String]) -> String {
-    let work =
-      switch cell.control {
-      case .none: "none"
-      case .idempotent: "idempotent"
-      case .transactional: "transactional"
-      case .durable: "durable"
-      }
-    return "  worker: {\(keys)work: \(work), do: [\(steps.joined(separator: ", "))]}"
+    "  worker: {\(keys)work: \(cell.control.word), do: [\(steps.joined(separator: ", "))]}"
   }
 
   // MARK: - Effects and sleep

@@ -14,6 +14,7 @@ enum TopicCells {
     for row in [FaultRow.f3, .f4] {
       cells.append(Cell(.topicCommitAfter, row, .transactional) { $0.hasInbox = false })
     }
+    cells.append(Cell(.topicCommitAfter, .f5, .transactional) { ($0.hasInbox, $0.lateness) = (false, .slowWorker) })
     cells += RpcCells.shared(.topicCommitAfter, rows: [.f2, .f7]).boundary(k: 0)
     cells += RpcCells.shared(.topicCommitAfter, rows: [.f2]).boundary(k: 3)
     cells += RpcCells.shared(.topicCommitAfter, rows: [.f2, .f7]).boundary(k: 1, n: 1)
@@ -40,6 +41,7 @@ enum TopicCells {
     cells += RpcCells.shared(.topicCommitAfter, rows: [.f7]) { $0.isRetentionShort = true }
     cells += RpcCells.shared(.topicCommitAfter, rows: [.f6]) { $0.deadLetters = .after(3) }.boundary(k: 0)
     cells += RpcCells.shared(.topicCommitAfter, rows: [.f6]).boundary(k: 0, n: 1)
+    cells += cells.filter { $0.row == .f9 || $0.isOutageLong }.boundary(k: 0)
     cells += RpcCells.terminal(.topicCommitAfter, [.f6, .f9]) { $0.deadLetters = .after(3) }
     return cells
   }
@@ -53,6 +55,7 @@ enum TopicCells {
     cells += RpcCells.terminal(.topicCommitBefore, [.f6]) { _ in }
     cells += RpcCells.shared(.topicCommitBefore, rows: [.f2, .f6, .f7]).boundary(k: 0)
     cells.append(Cell(.topicCommitBefore, .f1, .durable) { $0.isPersisted = true })
+    cells.append(Cell(.topicCommitBefore, .f4, .transactional) { $0.hasInbox = false })
     return cells
   }
 }

@@ -63,10 +63,10 @@ struct WorkflowCell: Equatable, Sendable, CustomTestStringConvertible {
 }
 
 enum WorkflowDesign: String, CaseIterable, Sendable {
-  case chain = "sync chain"
-  case tryAndUndo = "in-memory try/undo"
-  case durablePlan = "durable plan"
-  case queueFedTree = "queue-fed tree"
+  case chain = "chain of calls"
+  case tryAndUndo = "in-memory orchestrator"
+  case durablePlan = "durable orchestrator"
+  case queueFedTree = "orchestrator behind a queue"
   case outbox = "choreography, outbox"
   case dualWrite = "choreography, dual write"
 }
@@ -81,19 +81,19 @@ enum Mishap: String, CaseIterable, Sendable {
 enum WorkflowVariant: String, Sendable {
   case plain
   /// The client makes a second attempt, after which nothing is late any more.
-  case callerAsksAgain = "caller asks again"
+  case callerAsksAgain = "the caller retries"
   /// Where an undo is due its target is down; the refusal is the third participant's.
-  case undoTargetIsDown = "undo target down"
+  case undoTargetIsDown = "down when its undo is due"
   /// The participant does one thing at a time, so that the undo comes after the late success.
-  case undoWaitsBehind = "undo waits behind"
+  case undoWaitsBehind = "the undo runs after the late step"
   /// The crash falls between doing and recording.
   case inFlight = "in flight"
   /// The plan's retries are used up; otherwise it asks for ever.
-  case givesUp = "gives up"
+  case givesUp = "limited `retry`"
   /// An undo at each step, or a subscription to the event that tells of the refusal.
-  case takesBack = "takes back"
+  case takesBack = "with compensation"
   /// Every node knows what it has done for a trigger.
   case idempotent
   /// Consumers commit before their work.
-  case acknowledgedBefore = "ack before"
+  case acknowledgedBefore = "`ack: before`"
 }

@@ -12,6 +12,6 @@ struct TidyException: Sendable {
       because: "the general categories are the standard library's: thirty cases, of which three matter"),
     TidyException(
       rule: "no-unsafe-sharing", path: "Sources/ClusterModel/SlotTable.swift", count: 1,
-      because: "copies of a cluster share slots; one is written to by its only holder alone (decision 0021)"),
+      because: "copies of a cluster share slots; only a sole owner writes to one (docs/decisions/kernel.md)"),
   ]
 }

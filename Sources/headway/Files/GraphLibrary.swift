@@ -1,7 +1,7 @@
 import Glibc
 import LabUI
 
-/// The designs that come with the program (`docs/decisions`, the page about the library).
+/// The designs that come with the program (`docs/decisions/program.md#the-library-is-a-folder`).
 enum GraphLibrary {
   /// Where `HEADWAY_LIBRARY` says; else near the program: in `share/headway` of the prefix that it is installed under,
   /// or in the source tree that it was built in. Nil for a program that was copied away from both.

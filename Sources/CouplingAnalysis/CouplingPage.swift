@@ -4,13 +4,17 @@ public enum CouplingPage {
     var text = """
       # Coupling metrics
 
-      Each is computed from the graph alone, without running it: `headway coupling GRAPH`. This page is printed from the
-      metrics themselves; `HEADWAY_ACCEPT=1` with the test `CouplingPageTests` prints it anew.
+      `headway coupling GRAPH` computes these metrics from a design without running it. `CouplingPageTests` generates
+      this page from the metrics when `HEADWAY_ACCEPT=1` is set.
 
-      **Notation.** V are the nodes and E the edges. An edge is synchronous where its source holds its execution until
-      the answer: an awaited call, except by a durable node, which is unloaded meanwhile. S is the graph of synchronous
-      edges. S*(v) are the nodes that can be reached from v in S, without v; S^-1*(v) those that reach v. Queues, topics,
-      tables and calls through an engine store what they carry. Core nodes are those that the workflow's goal needs.
+      | term | meaning |
+      |---|---|
+      | `V`, `E` | the nodes and the edges |
+      | synchronous edge | an awaited call, unless the caller is durable and so is suspended while it waits |
+      | `S` | the graph of synchronous edges |
+      | `S*(v)`, `S^-1*(v)` | the nodes that `v` reaches in `S`, and those that reach `v`, without `v` itself |
+      | stored edge | a queue, a topic, a table or a call through a durable-execution engine |
+      | core node | a node that the workflow's goal needs |
 
       """
     for theme in MetricTheme.allCases {

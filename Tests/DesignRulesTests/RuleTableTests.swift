@@ -8,8 +8,9 @@ import Testing
 @Suite struct RuleTableTests {
   private static let path = #filePath.split(separator: "/").dropLast(3).map { "/\($0)" }.joined() + "/docs/rules.md"
 
-  @Test func theTableInTheDocumentationIsCurrent() {
-    let text = Self.table
+  @Test func thePageIsCurrent() {
+    let text = Self.page
+    #expect(RuleBook.guides.allSatisfy { text.contains("### \($0.code) ") }, "a rule belongs to no section")
     if TextFile.acceptsChanges { #expect(TextFile.write(text, to: Self.path)) }
     #expect(TextFile.read(Self.path) == text, "run this test with HEADWAY_ACCEPT=1")
   }
@@ -44,21 +45,30 @@ import Testing
     #expect(!guide.references.isEmpty && guide.references.allSatisfy { $0.contains("https://") })
   }
 
-  private static var table: String {
+  private static let sections = [
+    ("HW1", "Triggers and delivery"),
+    ("HW2", "Work that is repeated"),
+    ("HW3", "Calls and coupling"),
+    ("HW4", "Workflows and compensation"),
+    ("HW5", "Ordering, streams, agents and tables"),
+  ]
+
+  private static var page: String {
     var text = """
       # Design rules
 
-      What `headway lint` and `headway check` find in a graph file without running it. `headway explain HW201` tells the \
-      whole trace of a rule, with a design that fails and one that passes. A finding that your team accepts goes into the \
-      file's `allow` list, with the reason. This page is made from the rules (`Tests/DesignRulesTests`).
-
-      | code | mistake | grade | looks for | do instead |
-      |---|---|---|---|---|
+      `headway lint` and `headway check` apply these rules to a design without running it. \
+      `headway explain HW201` explains a rule, with a design that fails and one that passes. \
+      To accept a finding, add a [waiver](graph-file.md#waivers). \
+      `RuleTableTests` generates this page from the rules.
 
       """
-    for guide in RuleBook.guides {
-      let cells = [guide.code, guide.title, guide.grade.rawValue, guide.what, guide.fix]
-      text += "| " + cells.map { $0.split(separator: "|").joined(separator: "\\|") }.joined(separator: " | ") + " |\n"
+    for (prefix, title) in sections {
+      text += "\n## \(title)\n"
+      for guide in RuleBook.guides where guide.code.hasPrefix(prefix) {
+        text += "\n### \(guide.code) \(guide.title)\n\n\(guide.what)\n\n"
+        text += "- Severity: \(guide.grade.rawValue)\n- Fix: \(guide.fix).\n"
+      }
     }
     return text
   }

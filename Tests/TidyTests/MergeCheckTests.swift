@@ -25,10 +25,11 @@ import Testing
     #expect(result.output.hasSuffix("== failed: Scripts/test (exit code 1)\n"))
   }
 
-  @Test func `a README that drifted stops it`() throws {
-    let result = try check { try $0.write("README.md", "```sh\n$ echo hi\nho\n```\n") }
+  @Test(arguments: ["README.md", "docs/new/page.md"])
+  func `any page that drifted stops it`(page: String) throws {
+    let result = try check { try $0.write(page, "```sh\n$ echo hi\nho\n```\n") }
     #expect(result.status == 1)
-    #expect(result.output.contains("== failed: Scripts/check-readme"))
+    #expect(result.output.contains("== failed: Scripts/check-docs"))
   }
 
   @Test func `a graph that does not hold stops it`() throws {
@@ -62,8 +63,6 @@ import Testing
     let bench = try ScriptBench()
     try bench.write("Graphs/a.yaml", "name: a\n")
     try bench.write("README.md", "```sh\n$ echo hi\nhi\n```\n")
-    let pages = ["stories/README", "ci", "tour", "graph-file", "commands", "lab", "lessons", "logs"]
-    for page in pages { try bench.write("docs/\(page).md", "none\n") }
     try bench.write("Scripts/protocols.txt", "# none\n")
     // What the stand-in for the program says to `explain`.
     try bench.write("docs/concepts/README.md", "in \(bench.root.path)\n<explain><--format><markdown>")

@@ -18,7 +18,7 @@ import Testing
         two
       one two
       ```
-      ```sh norun
+      ```sh run-by=Scripts/check-package
       $ bash -c 'exit 9'
       ```
       """
@@ -64,6 +64,29 @@ import Testing
     let (result, text) = try check(block + "name: none\n```", accepting: true)
     #expect(result.status == 0)
     #expect(text == block + "name: shop\n```\n")
+  }
+
+  @Test(arguments: ["sh norun\n$ true", "bash\n$ true", "sh run-by=Scripts/check", "sh\ntrue"])
+  func `a block that nothing runs fails`(_ block: String) throws {
+    #expect(try check("```\(block)\n```").result.status == 1)
+  }
+
+  @Test(arguments: [
+    ("`headway exit 1` or `Scripts/headway exit 3`", "2 passed, 0 failed"),
+    ("| `headway exit 64` | `headway exit 2` |", "0 passed, 2 failed"),
+    ("`headway exit`, `headway exit CODE`, `headway exit [CODE]`", "0 passed, 0 failed"),
+    ("`headway lab 0`, `headway lab 2`", "1 passed, 1 failed"),
+  ])
+  func `commands in prose run, in a terminal if they need one`(prose: String, tally: String) throws {
+    let bench = try ScriptBench()
+    let program = """
+      #!/bin/bash
+      if [ $1 = lab ]; then [ -t 0 ] && read -n 1 || { echo 'needs a terminal' >&2; exit 2; }; fi
+      exit $2
+      """
+    try bench.write("Scripts/headway", program)
+    try bench.write("README.md", prose)
+    #expect(try bench.run("Scripts/check-readme").output.hasSuffix("README: \(tally)\n"))
   }
 
   @Test func `a block that never ends fails`() throws {

@@ -18,7 +18,8 @@ final class ScriptBench {
   /// What the scripts use of the system.
   private static let systemTools = [
     "awk", "bash", "basename", "cat", "cksum", "cmp", "cp", "diff", "dirname", "env", "find", "grep", "head", "ln",
-    "mkdir", "mktemp", "mv", "readlink", "rm", "sed", "sort", "tail", "tee", "timeout", "touch",
+    "mkdir", "mktemp", "mv", "readlink", "rm", "script", "sed", "sleep", "sort", "stty", "tail", "tee", "timeout",
+    "touch",
   ]
 
   init() throws {

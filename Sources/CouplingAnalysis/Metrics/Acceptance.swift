@@ -5,11 +5,13 @@ public import ProgressGraph
 public struct Acceptance: CouplingMetric {
   public static let card = MetricCard(
     id: "M6", theme: .progress, title: "done in the end",
-    definition: "Acceptance: everything is up that must be before the first stored edge. Completion: certain in the "
-      + "end where a reliable trigger stands behind every core effect, otherwise all core nodes must be up at once.",
+    definition: """
+      Acceptance is the chance that everything before the first stored edge is up. Completion is eventually certain if \
+      every core effect has a reliable trigger; otherwise it needs all core nodes up at once.
+      """,
     formula: "acceptance = M5 from the start, without the client itself; completion = 1 if M11 = 1, else product of "
       + "a(v) over the core",
-    advice: "The difference between the two designs' figures is what a queue buys.",
+    advice: "Compare the figures with and without a queue to see what the queue gains you.",
     source: "M5 and M11 put side by side")
 
   public let acceptance: Double

@@ -5,11 +5,9 @@ public import ProgressGraph
 public struct AfferentCoupling: WeightedCoupling {
   public static let card = MetricCard(
     id: "M15", theme: .change, title: "depended on by",
-    definition: "The nodes that call a node, and, for half as much, those that read the records it puts into "
-      + "channels.",
+    definition: "The nodes that call a node, plus half a point for each node that reads its records.",
     formula: "Ca(v) = |callers of v| + 0.5 |consumers of the channels v writes|",
-    advice: "A high figure is no fault: it says where an interface must be stable, versioned, and announced before "
-      + "it changes.",
+    advice: "A high figure is fine. It shows where to keep the interface stable, version it and announce changes.",
     source: "afferent coupling as in R. C. Martin, *OO Design Quality Metrics* (1994), for services")
 
   /// Indexed by node.

@@ -5,10 +5,11 @@ public import ProgressGraph
 public struct BlastRadius: CouplingMetric {
   public static let card = MetricCard(
     id: "M3", theme: .runtime, title: "fails at once",
-    definition: "The node itself and all nodes that wait for it, directly or through others: their requests fail "
-      + "while it is down.",
+    definition: """
+      The node and every node that waits for it, directly or indirectly. Their requests fail while it is down.
+      """,
     formula: "B0(v) = {v} + S^-1*(v)",
-    advice: "The larger the set, the more the node deserves replicas, or an edge that stores what is meant for it.",
+    advice: "If the set is large, replicate the node or put a queue in front of it.",
     source: "the inverse of M1; the word as in operations")
 
   /// Indexed by node, the node itself included.

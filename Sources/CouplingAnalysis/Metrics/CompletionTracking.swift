@@ -5,12 +5,15 @@ public import ProgressGraph
 public struct CompletionTracking: CouplingMetric {
   public static let card = MetricCard(
     id: "M22", theme: .progress, title: "end is observed",
-    definition: "A node that learns of the start and of every end: because it does it, waits for who does it, or "
-      + "subscribes to what says so. Ends are the channels that the core publishes to and nobody in the core "
-      + "reads; without any, the last effect of the core.",
+    definition: """
+      A node that sees the start and every end of the workflow, by doing it, waiting for it or subscribing to it. The \
+      ends are the channels that the core writes but does not read, or else the core's last effect.
+      """,
     formula: "exists v that observes the start and all end events",
-    advice: "Without one, a workflow that stalls is noticed by the customer. An orchestrator knows by itself; "
-      + "choreography needs a tracker with a time-out.",
+    advice: """
+      Without one, the customer is the first to notice a stalled workflow. An orchestrator tracks this already; \
+      choreography needs a tracker with a timeout.
+      """,
     source: "process manager as in G. Hohpe and B. Woolf, *Enterprise Integration Patterns* (2003)")
 
   /// In the order of the file.

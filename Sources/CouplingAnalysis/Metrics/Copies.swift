@@ -5,11 +5,9 @@ public import ProgressGraph
 public struct Copies: CouplingMetric {
   public static let card = MetricCard(
     id: "M27", theme: .data, title: "copies of a topic",
-    definition: "The tables made from a topic, and the consumers that do nothing with its records but write them "
-      + "down.",
+    definition: "The tables built from a topic, plus the consumers that only store its records.",
     formula: "copies(c) = |tables from c| + |consumers of c whose steps are writes alone|",
-    advice: "Each copy drifts, is repaired and is paid for by itself. From two on, think of one table that all of "
-      + "them read.",
+    advice: "Each copy drifts, needs repair and costs money. With two or more, consider one shared table.",
     source: "sharing by copy and by reference as in J. Vanlightly, *Towards composable data platforms* (2024)")
 
   /// Topics, in the order of the file.

@@ -4,10 +4,12 @@ public import ProgressGraph
 public struct CrossTeamCoupling: CouplingMetric {
   public static let card = MetricCard(
     id: "M18", theme: .change, title: "edges between teams",
-    definition: "The share of edges whose ends belong to different teams, and by what they cross.",
+    definition: "The share of edges that cross team boundaries, by kind of edge.",
     formula: "XT = |edges whose ends differ in team| / |E|",
-    advice: "Edges between teams are normal. Calls among them should become fewer: two teams that call each other "
-      + "release, and wake up, together.",
+    advice: """
+      Edges between teams are normal, but keep calls few. Teams that call each other release together and get paged \
+      together.
+      """,
     source: "M. Skelton and M. Pais, *Team Topologies* (2019)")
 
   /// Nil without an edge.

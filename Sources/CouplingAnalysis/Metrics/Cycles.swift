@@ -5,12 +5,16 @@ public import ProgressGraph
 public struct Cycles: CouplingMetric {
   public static let card = MetricCard(
     id: "M19", theme: .runtime, title: "cycles",
-    definition: "Nodes that wait for each other in a circle, or for themselves; nodes whose records come back to "
-      + "them; and nodes of which each must know something of the next.",
+    definition: """
+      Three kinds of cycle: nodes that wait for each other or themselves, nodes whose records come back to them, and \
+      nodes that depend on each other's interfaces.
+      """,
     formula: "strongly connected components of S, of all edges with a channel among them, and of the design graph "
       + "(M14)",
-    advice: "A synchronous circle is a deadlock that waits for load: turn one direction into an event. A circle of "
-      + "events needs a condition that ends it. A circle of knowledge can only be released as one.",
+    advice: """
+      A synchronous cycle deadlocks under load, so turn one direction into an event. An event cycle needs an exit \
+      condition. Nodes in a dependency cycle must be released together.
+      """,
     source: "R. Tarjan (1972) for the components; acyclic dependencies as in R. C. Martin's package principles")
 
   /// Each in the order of the file.

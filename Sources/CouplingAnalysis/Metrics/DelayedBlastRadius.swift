@@ -5,11 +5,15 @@ public import ProgressGraph
 public struct DelayedBlastRadius: CouplingMetric {
   public static let card = MetricCard(
     id: "M4", theme: .runtime, title: "lags later",
-    definition: "The nodes that get their work over stored edges from those that fail at once: they go on with what "
-      + "they have, and then have nothing new.",
+    definition: """
+      The nodes that get their work over stored edges from the nodes that fail at once. They finish their backlog and \
+      then get nothing new.
+      """,
     formula: "B1(v) = nodes reachable from B0(v) over stored asynchronous edges, without B0(v)",
-    advice: "These hurt after a while: when a retention ends, or when somebody decides on what is old. Watch their "
-      + "lag, not their errors.",
+    advice: """
+      Monitor their lag, not their errors. The damage comes later, when retention expires or a decision uses stale \
+      data.
+      """,
     source: "M3 with edges that store")
 
   /// Indexed by node.

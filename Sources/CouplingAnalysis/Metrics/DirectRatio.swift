@@ -4,11 +4,15 @@ public import ProgressGraph
 public struct DirectRatio: CouplingMetric {
   public static let card = MetricCard(
     id: "M10", theme: .change, title: "direct edges",
-    definition: "Direct edges lie on the way to the goal, the others are reactions that it does not wait for. An "
-      + "edge is a pair of nodes that a call or one channel joins.",
+    definition: """
+      Direct edges lead to the goal. Indirect edges are reactions that the goal does not wait for. An edge is a pair \
+      of nodes joined by a call or a channel.
+      """,
     formula: "DR = |direct| / |E|; DSR = |direct and synchronous| / |direct|",
-    advice: "Many direct edges over topics hide a plan in events; many indirect ones over calls let a report stop "
-      + "an order.",
+    advice: """
+      Many direct edges over topics make the workflow hard to see. Indirect edges over calls let side work, such as a \
+      report, block an order.
+      """,
     source: "J. Vanlightly, *Coordinated Progress* (2025), parts 1 and 3: direct and indirect edges")
 
   /// Nil without an edge.

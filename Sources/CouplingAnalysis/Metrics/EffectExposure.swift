@@ -5,13 +5,17 @@ public import ProgressGraph
 public struct EffectExposure: CouplingMetric {
   public static let card = MetricCard(
     id: "M24", theme: .progress, title: "exposed effects",
-    definition: "For each effect what a crash at the wrong moment leaves of it, by three questions: does something "
-      + "ask again, would the second time be recognised, and can what stands half done be finished. Beside it the "
-      + "anomalies that any single fault can show.",
+    definition: """
+      What a badly timed crash does to each effect. That depends on whether it is retried, whether a repeat is \
+      deduplicated, and whether half-done work can be finished. Also lists the anomalies that a single fault can \
+      cause.
+      """,
     formula: "lost: nothing asks again and it stands alone; partial: nothing asks again and others stand beside it; "
       + "dup: asked again and not recognised; else safe",
-    advice: "Begin with `lost` and `partial`: they need a reliable trigger. `dup` needs a key. `headway check` "
-      + "shows the runs in which it happens.",
+    advice: """
+      Fix `lost` and `partial` first, with a reliable trigger. Fix `dup` with a key. `headway check` shows the failing \
+      runs.
+      """,
     source: "the tables of failures that the simulator is tested against")
 
   public enum Exposure: String, CaseIterable, Comparable, Sendable {

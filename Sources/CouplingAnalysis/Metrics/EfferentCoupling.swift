@@ -5,11 +5,12 @@ public import ProgressGraph
 public struct EfferentCoupling: WeightedCoupling {
   public static let card = MetricCard(
     id: "M14", theme: .change, title: "depends on",
-    definition: "The nodes whose interface a node calls, and, for half as much, the channels whose records it must "
-      + "understand.",
+    definition: "The nodes that a node calls, plus half a point for each channel whose records it must understand.",
     formula: "Ce(v) = |nodes v calls| + 0.5 |channels v consumes|",
-    advice: "Each of them can break this node by changing. A schema counts half because a compatibility rule can be "
-      + "checked before a release.",
+    advice: """
+      A change to any of them can break this node. A schema counts half because compatibility can be checked before a \
+      release.
+      """,
     source: "efferent coupling as in R. C. Martin, *OO Design Quality Metrics* (1994), for services")
 
   /// Indexed by node.

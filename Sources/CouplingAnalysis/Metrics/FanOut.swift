@@ -5,11 +5,14 @@ public import ProgressGraph
 public struct FanOut: CouplingMetric {
   public static let card = MetricCard(
     id: "M23", theme: .data, title: "fan-out",
-    definition: "The nodes that get each record of a channel, times the records that one run of a producer puts "
-      + "into it (`each`).",
+    definition: """
+      The number of nodes that get each record of a channel, times the records that a producer writes per run \
+      (`each`).
+      """,
     formula: "out(c) = consumers(c) x records per run; for a queue 1 x records per run",
-    advice: "The load that one trigger becomes. A large figure needs a limit somewhere: batches, or a consumer that "
-      + "sets its own pace.",
+    advice: """
+      This is the load that one trigger causes. If it is large, use batches or let consumers set their own pace.
+      """,
     source: "messages per request in capacity planning")
 
   /// Channels that somebody reads, in the order of the file.

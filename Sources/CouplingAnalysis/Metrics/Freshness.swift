@@ -5,10 +5,12 @@ public import ProgressGraph
 public struct Freshness: CouplingMetric {
   public static let card = MetricCard(
     id: "M26", theme: .data, title: "age of tables",
-    definition: "How long a record needs at most, while everything is up, until a table shows it: the table's "
-      + "commit interval and the checkpoints of all stream jobs on the way there.",
+    definition: """
+      The longest time for a record to reach a table when nothing fails: the table's commit interval plus the \
+      checkpoint intervals of all upstream stream jobs.
+      """,
     formula: "F(t) = every(t) + sum of checkpoint(j) over the stream jobs j upstream, on the longest way",
-    advice: "Compare it with `max_age` of the reads: a bound below this figure is broken on every ordinary day.",
+    advice: "Compare it with each read's `max_age`. A smaller limit is violated even in normal operation.",
     source: "log-to-table materialisation as in J. Vanlightly on composable data platforms (2025)")
 
   public struct Late: Equatable, Sendable {

@@ -5,10 +5,12 @@ public import ProgressGraph
 public struct Instability: CouplingMetric {
   public static let card = MetricCard(
     id: "M16", theme: .change, title: "instability",
-    definition: "The share of a node's coupling that points away from it: 0 is only depended on, 1 only depends.",
+    definition: "The outgoing share of a node's coupling. At 0 it has only dependents; at 1 it has only dependencies.",
     formula: "I(v) = Ce(v) / (Ca(v) + Ce(v))",
-    advice: "Dependencies should point to the lower figure. An edge to a node that changes more easily than its "
-      + "caller is the one to turn round, with an event.",
+    advice: """
+      Dependencies should point to the lower figure. If a node calls a less stable one, invert that edge with an \
+      event.
+      """,
     source: "stable dependencies as in R. C. Martin, *OO Design Quality Metrics* (1994)")
 
   /// Indexed by node; nil for one that is joined to nothing.

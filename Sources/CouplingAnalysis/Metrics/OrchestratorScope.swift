@@ -5,11 +5,15 @@ public import ProgressGraph
 public struct OrchestratorScope: CouplingMetric {
   public static let card = MetricCard(
     id: "M20", theme: .change, title: "orchestrator's scope",
-    definition: "For each core node that directs two nodes or more, by calls or commands: the share of them that "
-      + "the goal does not need, and the teams they belong to.",
+    definition: """
+      For each core node that calls or commands two or more nodes: the share of them that the goal does not need, and \
+      their teams.
+      """,
     formula: "OSC(o) = targets of o outside the core / targets of o",
-    advice: "Over a quarter, or over three teams, and every release of theirs waits for this node. Let it publish "
-      + "what has happened, and let those who care subscribe.",
+    advice: """
+      Above a quarter, or above three teams, this node holds up their releases. Have it publish events that the others \
+      subscribe to.
+      """,
     source: "J. Vanlightly, *Coordinated Progress* (2025), part 4, on orchestrators that take in ancillary work")
 
   public struct Orchestrator: Equatable, Sendable {

@@ -5,11 +5,9 @@ public import ProgressGraph
 public struct ParkingPlaces: CouplingMetric {
   public static let card = MetricCard(
     id: "M25", theme: .progress, title: "parked work's owners",
-    definition: "For each channel that parks what fails every time: the nodes that consume its dead letters, or "
-      + "whoever `redrive` names.",
+    definition: "For each channel with a dead-letter queue: the nodes that consume it, or the owner in `redrive`.",
     formula: "owners(c) = consumers(c.dlq) + redrive(c)",
-    advice: "Parked work without an owner is stuck work with better manners. Name one, and give them a way to send "
-      + "it again.",
+    advice: "Parked work without an owner never gets done. Name an owner, and give them a way to requeue it.",
     source: "dead letter channel as in G. Hohpe and B. Woolf, *Enterprise Integration Patterns* (2003)")
 
   /// Channels that park, in the order of the file, with the names of the owners.

@@ -5,11 +5,15 @@ public import ProgressGraph
 public struct PathAvailability: CouplingMetric {
   public static let card = MetricCard(
     id: "M5", theme: .runtime, title: "can answer",
-    definition: "The availability of a node times that of every node it waits for, each counted once. A call whose "
-      + "failure is ignored costs nothing.",
+    definition: """
+      A node's availability multiplied by that of every node it waits for, each counted once. Calls whose errors are \
+      ignored do not count.
+      """,
     formula: "A(v) = a(v) * product of a(u) over the mandatory part of TC(v); with retries a'(u) = 1 - (1 - a(u))^r",
-    advice: "Five dependencies at 99.9% leave 99.5%. Retries help against hiccups, never against an outage, so the "
-      + "figure with retries is the best that can be hoped for.",
+    advice: """
+      Five dependencies at 99.9% leave 99.5%. Retries help with transient errors but not with outages, so treat the \
+      figure with retries as a best case.
+      """,
     source: "series systems in reliability engineering")
 
   /// Indexed by node, a share of one.

@@ -4,11 +4,13 @@ public import ProgressGraph
 public struct PlanePosition: CouplingMetric {
   public static let card = MetricCard(
     id: "M28", theme: .progress, title: "place on the plane",
-    definition: "Two shares of the direct edges: those that address somebody (calls and commands) instead of "
-      + "telling a fact, and those that are stored on the way.",
+    definition: """
+      Two shares of the direct edges: those that are calls or commands rather than events, and those that are stored.
+      """,
     formula: "x = |addressed direct edges| / |direct|; y = |durable direct edges| / |direct|",
-    advice: "No corner is wrong. Designs of one system far apart on the plane will fail in different ways: compare "
-      + "them under the same faults.",
+    advice: """
+      No position is wrong. Designs that are far apart fail in different ways, so compare them under the same faults.
+      """,
     source: "J. Vanlightly, *Coordinated Progress* (2025), part 4: coordination and durability as two axes")
 
   /// 0 is choreography, 1 orchestration; nil without a direct edge.

@@ -5,11 +5,14 @@ public import ProgressGraph
 public struct ProgressabilityGap: CouplingMetric {
   public static let card = MetricCard(
     id: "M13", theme: .progress, title: "not safe to repeat",
-    definition: "Nodes inside a responsibility boundary that have an effect without a key and no control of their "
-      + "own: when the trigger fires again, the effect happens again.",
+    definition: """
+      The nodes inside a responsibility boundary that have an effect with no key and no `work` protection. If the \
+      trigger fires again, the effect is duplicated.
+      """,
     formula: "{v in R(t) : v has an effect without key, work(v) = none}",
-    advice: "Must be empty wherever a duplicate hurts. Give each effect a key made from its cause, or the node a "
-      + "control.",
+    advice: """
+      Keep this empty wherever duplicates matter. Give each effect a key from its trigger, or set `work` on the node.
+      """,
     source: "the second half of reliable progress: see M11")
 
   /// In the order of the file.

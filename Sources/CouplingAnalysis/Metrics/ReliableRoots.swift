@@ -5,12 +5,15 @@ public import ProgressGraph
 public struct ReliableRoots: CouplingMetric {
   public static let card = MetricCard(
     id: "M11", theme: .progress, title: "reliable triggers",
-    definition: "For each effect of a core node the reliable trigger above it: the nearest thing upstream that is "
-      + "stored and fires until the work is done. Its gap is the number of calls between the client and that "
-      + "trigger.",
+    definition: """
+      For each core effect, its root: the nearest upstream trigger that is stored and fires until the work is done. \
+      The gap is the number of calls between the client and that trigger.
+      """,
     formula: "RTC = core effects with a root(x) / core effects; gap(x) = synchronous hops from the client to root(x)",
-    advice: "An effect without a root is lost or left half done by one crash. A gap is what a client that goes away "
-      + "takes with it: move the first stored edge towards the client.",
+    advice: """
+      Without a root, one crash can lose the effect or leave it half done. Work in the gap is lost if the client goes \
+      away, so move the first stored edge closer to the client.
+      """,
     source: "J. Vanlightly, *Coordinated Progress* (2025), part 2: reliable progress is a reliable trigger and "
       + "progressable work")
 

@@ -5,11 +5,14 @@ public import ProgressGraph
 public struct ResponsibilityBoundary: CouplingMetric {
   public static let card = MetricCard(
     id: "M12", theme: .progress, title: "runs again together",
-    definition: "For each node that a reliable trigger strikes: the node and everything it calls, up to the next "
-      + "reliable trigger. A failure anywhere inside repeats the whole of it.",
+    definition: """
+      For each node with a reliable trigger: the node and everything it calls, up to the next reliable trigger. A \
+      failure anywhere inside this boundary repeats all of it.
+      """,
     formula: "R(t) = nodes reachable from t over calls that nothing stores",
-    advice: "Every node inside must bear to run again. A boundary of one node is cheap to repeat and easy to reason "
-      + "about.",
+    advice: """
+      Make every node inside safe to repeat. A boundary with one node is cheap to repeat and easy to reason about.
+      """,
     source: "J. Vanlightly on responsibility boundaries (2025)")
 
   /// The nodes that a reliable trigger strikes, in the order of the file.

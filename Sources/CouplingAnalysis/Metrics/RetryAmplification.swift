@@ -5,11 +5,15 @@ public import ProgressGraph
 public struct RetryAmplification: CouplingMetric {
   public static let card = MetricCard(
     id: "M9", theme: .runtime, title: "retry amplification",
-    definition: "The product of the attempts along a path of calls that wait for each other. The path ends where a "
-      + "node has answered or stored the work: from there on its engine sets the pace, and not its callers.",
+    definition: """
+      The product of the attempts along a synchronous call chain. The chain ends where a node has replied or stored \
+      the work, because its engine controls the retries from there.
+      """,
     formula: "RA(path) = product of attempts(e) over synchronous edges",
-    advice: "Three attempts at four levels are 81 requests to a node that is already in trouble. Retry at one level "
-      + "only, and best at the one that knows whether it is worth it.",
+    advice: """
+      Three attempts at four levels send 81 requests to a node that is already struggling. Retry at one level only, \
+      ideally the one that knows whether a retry can help.
+      """,
     source: "B. Beyer et al., *Site Reliability Engineering* (2016), chapter 22, on retries at several levels")
 
   /// Indexed by node: requests it can get for one trigger over one path; infinite with a retry that has no end.

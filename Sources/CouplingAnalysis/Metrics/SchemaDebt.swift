@@ -5,10 +5,11 @@ public import ProgressGraph
 public struct SchemaDebt: CouplingMetric {
   public static let card = MetricCard(
     id: "M17", theme: .change, title: "readers at risk",
-    definition: "For each topic and table without a compatibility rule: its readers. They break, far away and "
-      + "later, when a producer renames a field.",
+    definition: """
+      The readers of each topic or table that has no compatibility rule. They break when a producer renames a field.
+      """,
     formula: "consumers(c) x (1 if compat(c) = none, else 0)",
-    advice: "Declare `schema` and `compat`. An unversioned schema that many read is the hidden monolith.",
+    advice: "Declare `schema` and `compat`. An unversioned schema with many readers couples them like a monolith.",
     source: "schema compatibility as in M. Kleppmann, *Designing Data-Intensive Applications* (2017), chapter 4")
 
   /// Topics and tables, in the order of the file, with their readers where no rule protects them, else 0.

@@ -5,11 +5,12 @@ public import ProgressGraph
 public struct SinglePoints: CouplingMetric {
   public static let card = MetricCard(
     id: "M21", theme: .runtime, title: "must-haves",
-    definition: "Nodes and channels that every path from the start to some expected effect leads through. Those of "
-      + "which there is one copy are single points of failure.",
+    definition: """
+      The nodes and channels that are on every path from the start to some expected effect. Those with one copy are \
+      single points of failure.
+      """,
     formula: "dominators of the nodes that bear an effect named in `expect`, from the start",
-    advice: "The list to begin with when you decide what gets a second instance, a third replica, or an alarm at "
-      + "night.",
+    advice: "Start with these when you add instances, replicas or alerts.",
     source: "dominators as in K. Cooper, T. Harvey and K. Kennedy, *A simple, fast dominance algorithm* (2001)")
 
   /// Nodes, then channels, each in the order of the file, without the start and without clients.

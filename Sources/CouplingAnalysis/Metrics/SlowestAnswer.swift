@@ -5,12 +5,15 @@ public import ProgressGraph
 public struct SlowestAnswer: CouplingMetric {
   public static let card = MetricCard(
     id: "M8", theme: .runtime, title: "slowest answer",
-    definition: "The time a handler needs if every call below it takes as long as its caller lets it. Its caller "
-      + "waits for the steps before the `reply` alone. Attempts that an engine adds by itself are left out: they "
-      + "are there for outages.",
+    definition: """
+      A handler's worst-case time, if every downstream call takes as long as its caller allows. The caller waits only \
+      for the steps before the `reply`. An engine's automatic retries are for outages and do not count.
+      """,
     formula: "W(v) = latency(v) + sum of attempts x min(timeout, W(u)) + back-offs; of parallel branches the slowest",
-    advice: "A caller whose time-out is shorter gives up on work that then succeeds. Time-outs must shrink on the "
-      + "way down, and leases must be longer than the work.",
+    advice: """
+      Make timeouts shorter at each level down, and leases longer than the work. Otherwise callers give up on work \
+      that then succeeds.
+      """,
     source: "deadline propagation as in B. Beyer et al., *Site Reliability Engineering* (2016), chapter 22")
 
   /// Indexed by handler, all of its work; nil is for ever.

@@ -5,11 +5,12 @@ public import ProgressGraph
 public struct SynchronousDepth: CouplingMetric {
   public static let card = MetricCard(
     id: "M7", theme: .runtime, title: "synchronous depth",
-    definition: "The calls on the longest path on which every node needs the answer of the next one for its own, "
-      + "counted from the client.",
+    definition: "The number of calls in the longest synchronous chain, counted from the client.",
     formula: "edges of the longest path in S; unbounded on a cycle",
-    advice: "Beyond three, latencies add up and availabilities multiply further than anybody plans for. Cut the "
-      + "chain at the first call whose result the answer does not need.",
+    advice: """
+      Keep it to three, because latencies add up and availabilities multiply. Cut the chain at the first call whose \
+      result the reply does not need.
+      """,
     source: "call depth in studies of microservice outages")
 
   /// Indexed by node: from there on; nil where the path runs into a cycle.

@@ -5,11 +5,12 @@ public import ProgressGraph
 public struct TemporalCoupling: CouplingMetric {
   public static let card = MetricCard(
     id: "M1", theme: .runtime, title: "up at once",
-    definition: "The nodes that must be up now for a node to answer: those it waits for, those they wait for, and "
-      + "so on.",
+    definition: "The nodes that must be up for a node to reply: everything it waits for, directly or indirectly.",
     formula: "TC(v) = S*(v)",
-    advice: "None to two is a service that can be operated alone. Cut the set where an answer is not needed at "
-      + "once: put a queue or a topic there.",
+    advice: """
+      A service with up to two can be operated on its own. Where a reply is not needed right away, use a queue or a \
+      topic.
+      """,
     source: "temporal coupling as in J. Vanlightly, *Coordinated Progress* (2025), part 3")
 
   /// Indexed by node: how many it needs.

@@ -4,10 +4,9 @@ public import ProgressGraph
 public struct TemporalCouplingIndex: CouplingMetric {
   public static let card = MetricCard(
     id: "M2", theme: .runtime, title: "share that waits",
-    definition: "Of all ordered pairs of nodes, those of which the first needs the second to be up.",
+    definition: "The share of ordered node pairs in which the first needs the second to be up.",
     formula: "TCI = sum |TC(v)| / (|V| (|V| - 1))",
-    advice: "0: every node answers alone. 1: everything waits for everything, and the system is one program with a "
-      + "network inside.",
+    advice: "At 0, every node replies on its own. At 1, every node waits for all others: a distributed monolith.",
     source: "the density of the relation M1")
 
   public let share: Double

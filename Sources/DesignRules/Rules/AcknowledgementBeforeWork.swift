@@ -5,8 +5,7 @@ import ProgressGraph
 enum AcknowledgementBeforeWork: Rule {
   static let guide = RuleGuide(
     code: "HW102", title: "acknowledged before the work", grade: .error,
-    what:
-      "A node that takes records from a queue or a topic with `ack: before`, and then has an effect or makes a call.",
+    what: "A node consumes a queue or topic with `ack: before`, and then has an effect or makes a call.",
     why: """
       The queue keeps a message so that somebody is reminded of it. Acknowledged first, it reminds nobody: a crash in \
       the middle loses the rest of the work, and no log and no queue shows that anything is missing. Consumers that \

@@ -5,7 +5,7 @@ import ProgressGraph
 enum AwaitedBystander: Rule {
   static let guide = RuleGuide(
     code: "HW307", title: "indirect edge made synchronous", grade: .warning,
-    what: "An awaited call without `on_error: ignore` from a core node to a node that `workflow.core` does not name.",
+    what: "A core node awaits a call to a node outside `workflow.core`, without `on_error: ignore`.",
     why: """
       The customer system is down, so nobody can buy. Nothing in the purchase needed it; somebody only wanted to know. \
       Each such call multiplies its availability into the goal's, and adds its latency.

@@ -6,10 +6,9 @@ enum BlindRetry: Rule {
   static let guide = RuleGuide(
     code: "HW204", title: "blind retry to a third party", grade: .error,
     what: """
-      A call to an external node with `idempotency: false` that is made more than once, by its own `retry` or because \
-      its caller runs again, without a look at what became of the first one. A look is a `read` before the call that \
-      has the name of the called node or of its effect, and that comes before each attempt: the call has no `retry`, \
-      and no journal answers in place of the `read`.
+      A call to an external node with `idempotency: false` can be repeated, by its `retry` or because its caller runs \
+      again, without a status check. A status check is an earlier `read` named after the called node or its effect. It \
+      must run before every attempt, so it does not count if the call has `retry` or a journal replays the `read`.
       """,
     why: """
       A time-out says nothing about what happened at the other end. Without a key the provider takes the second \

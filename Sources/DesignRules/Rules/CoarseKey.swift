@@ -6,8 +6,8 @@ enum CoarseKey: Rule {
   static let guide = RuleGuide(
     code: "HW209", title: "key coarser than the trigger", grade: .error,
     what: """
-      A `write` without `version`, or an `effect`, whose `key` is a field that several triggers share: one that the \
-      file orders by (`ordered`, `serial`) or that a scenario holds `same`.
+      An `effect`, or a `write` without `version`, has a `key` that several triggers share: a field used in `ordered`, \
+      `serial` or a scenario's `same`.
       """,
     why: """
       The receiver remembers the key and skips what it has seen. With the customer's number as the key, the second \

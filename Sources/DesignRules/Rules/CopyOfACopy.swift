@@ -5,7 +5,7 @@ import ProgressGraph
 enum CopyOfACopy: Rule {
   static let guide = RuleGuide(
     code: "HW509", title: "copy of a copy", grade: .warning,
-    what: "A table whose source is written by a handler that only reads another table and passes it on.",
+    what: "A table's source is written by a handler that only reads another table and forwards it.",
     why: """
       Each copy has its own delay, its own owner and its own way to drift. A correction at the source arrives hours \
       later or never, and two reports of one company show two numbers.

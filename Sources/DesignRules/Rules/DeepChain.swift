@@ -9,7 +9,7 @@ enum DeepChain: Rule {
 
   static let guide = RuleGuide(
     code: "HW301", title: "synchronous chain too deep", grade: .warning,
-    what: "More than \(fair) calls on a path on which everybody waits for the next one (M7); an error beyond \(most).",
+    what: "A synchronous chain has more than \(fair) calls (M7). More than \(most) is an error.",
     why: """
       Latencies add up and availabilities multiply. A chain of six services of which each is there 99.9 % of the time \
       fails six times as often as one of them, and the slowest sets the pace for all.

@@ -6,8 +6,8 @@ enum DualWrite: Rule {
   static let guide = RuleGuide(
     code: "HW201", title: "dual write", grade: .error,
     what: """
-      One handler that writes to its database and puts a message into a channel, not in the same `tx`. Durable and \
-      transactional nodes and stream jobs are safe from it.
+      A handler writes to its database and sends a message, but not in the same `tx`. Durable nodes, transactional \
+      nodes and stream jobs are exempt.
       """,
     why: """
       Two systems, two commits, and a process that can die between them. Then the order exists and nobody ships it, or \

@@ -5,7 +5,7 @@ import ProgressGraph
 enum EffectOutsideCheckpoint: Rule {
   static let guide = RuleGuide(
     code: "HW503", title: "stream side effect outside the checkpoint", grade: .error,
-    what: "A `call`, an `effect`, or a `send` outside of a `tx`, without a `key`, in a node of `kind: stream`.",
+    what: "A stream job has a `call`, an `effect`, or a `send` outside a `tx`, with no `key`.",
     why: """
       "Exactly once" is true of the job's own state and of the offsets it has read, because both are one checkpoint. \
       After a crash it goes back to the last one and reads again. Every call since then is made again, too.

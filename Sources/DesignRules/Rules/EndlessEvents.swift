@@ -6,8 +6,8 @@ enum EndlessEvents: Rule {
   static let guide = RuleGuide(
     code: "HW406", title: "event loop without an end", grade: .warning,
     what: """
-      A circle of messages in which every hop is certain: each event makes its reader publish the next one, and none of \
-      them stands in a branch of a `choose`, an `else` or an `on_error`.
+      Events form a cycle with no exit: each makes its consumer publish the next, and no hop is inside a `choose`, \
+      `else` or `on_error`.
       """,
     why: """
       No call waits and no log has an error. The loop is as reliable as the topic under it: it survives every restart, \

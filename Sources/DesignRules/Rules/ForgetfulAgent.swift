@@ -6,10 +6,9 @@ enum ForgetfulAgent: Rule {
   static let guide = RuleGuide(
     code: "HW504", title: "agent acts without durable steps", grade: .error,
     what: """
-      A node of `kind: agent` that is not durable and has a `choose` with an effect or a call in one of its branches; or \
-      any agent that calls, without a key, a node whose effects nothing recognises the second time. A warning where an \
-      agent's decision leads, by a message or a call that nobody waits for, to the same decision again: no `loop` \
-      counts such rounds and no time-out ends them. A `choose` by itself is made once.
+      An agent that is not durable has an effect or call inside a `choose`, or any agent makes an unkeyed call to a \
+      node that does not deduplicate. It is a warning if a decision leads back to itself through a message or one-way \
+      call, because no `loop` or timeout limits those rounds. A plain `choose` runs once.
       """,
     why: """
       A model asked twice answers twice. The run that is started again makes another plan, and uses other tools than \

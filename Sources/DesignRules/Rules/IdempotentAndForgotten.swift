@@ -5,8 +5,9 @@ import ProgressGraph
 enum IdempotentAndForgotten: Rule {
   static let guide = RuleGuide(
     code: "HW207", title: "idempotent and never asked again", grade: .warning,
-    what:
-      "A node with `work: idempotent` and a handler of two effects or calls that nothing ever starts a second time.",
+    what: """
+      A node has `work: idempotent` and a handler with two effects or calls, but nothing ever retries that handler.
+      """,
     why: """
       Idempotency makes a second attempt harmless; it does not make one. After a crash in the middle the first half is \
       done, and nobody asks for the second. What is paid for here is protection against something that does not happen.

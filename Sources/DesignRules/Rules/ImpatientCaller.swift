@@ -7,8 +7,8 @@ enum ImpatientCaller: Rule {
   static let guide = RuleGuide(
     code: "HW303", title: "time-outs that are not nested", grade: .error,
     what: """
-      An awaited call whose `timeout` ends before the called handler has answered at its slowest: its own time, and all \
-      attempts and back-offs of the calls below it (M8). A retried call to a durable node finds the run that it began.
+      An awaited call's `timeout` is shorter than the handler's worst-case time, including all downstream attempts and \
+      backoffs (M8). A retried call to a durable node joins the run that it started.
       """,
     why: """
       The caller reports an error, the work succeeds all the same. The customer tries again, so the slow service has \

@@ -6,8 +6,8 @@ enum KeyPerAttempt: Rule {
   static let guide = RuleGuide(
     code: "HW203", title: "key made for each attempt", grade: .error,
     what: """
-      A step whose `key` is `uuid`, `now`, `random` or `attempt`, or the result of a `compute` of the same handler \
-      that no journal records.
+      A step's `key` is `uuid`, `now`, `random`, `attempt`, or the result of an unjournaled `compute` in the same \
+      handler.
       """,
     why: """
       A key tells the receiver "this is the same order again". One that is made when the request is made says the \

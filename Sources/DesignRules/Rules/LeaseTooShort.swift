@@ -6,8 +6,10 @@ import ProgressGraph
 enum LeaseTooShort: Rule {
   static let guide = RuleGuide(
     code: "HW106", title: "lease shorter than the work", grade: .error,
-    what:
-      "A queue whose `lease` ends before its consumer is through at its slowest (M8). Durable nodes accept at once.",
+    what: """
+      A queue's `lease` is shorter than its consumer's worst-case time (M8). Durable nodes are exempt, because they \
+      accept a record at once.
+      """,
     why: """
       The queue cannot tell a slow worker from a dead one. When the lease ends it gives the message to the next worker, \
       and both finish. It happens on every slow day, which is when nobody needs twice the load.

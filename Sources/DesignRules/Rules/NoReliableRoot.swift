@@ -7,9 +7,9 @@ enum NoReliableRoot: Rule {
   static let guide = RuleGuide(
     code: "HW101", title: "no reliable root", grade: .error,
     what: """
-      With `workflow.must_complete`, a core effect above which nothing is stored: no queue, no topic, no durable node, \
-      and no first handler that commits all it does together with a message. A client that retries does not count: it \
-      can go away.
+      The workflow has `must_complete`, but nothing upstream of a core effect is stored: there is no queue, topic or \
+      durable node, and the first handler does not commit its work together with a message. Client retries do not \
+      count, because the client can go away.
       """,
     why: """
       The process dies with the request in its memory. Whoever asked has closed the page. Nothing in the system knows \

@@ -7,8 +7,8 @@ enum OnlyCopy: Rule {
   static let guide = RuleGuide(
     code: "HW310", title: "single replica on every path", grade: .warning,
     what: """
-      In a design that gives some nodes several `instances`: a core node that has one, and that every path from the \
-      start to an expected effect leads through (M21).
+      A core node with one instance is on every path from the start to an expected effect (M21). This applies only if \
+      other nodes have several `instances`.
       """,
     why: """
       Three copies of the shop do not help while the only gateway in front of them is being deployed. Copies are bought \

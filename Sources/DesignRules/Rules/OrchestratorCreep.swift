@@ -10,8 +10,8 @@ enum OrchestratorCreep: Rule {
   static let guide = RuleGuide(
     code: "HW401", title: "orchestrator that grows", grade: .warning,
     what: """
-      A core node that directs several others, by calls or commands, if more than a quarter of them are not core, or if \
-      they belong to more than \(teams) teams (M20).
+      A core node calls or commands several others, and more than a quarter of them are not core, or they belong to \
+      more than \(teams) teams (M20).
       """,
     why: """
       Each new reaction is one more line in somebody else's service. In the end every team's release waits for one \

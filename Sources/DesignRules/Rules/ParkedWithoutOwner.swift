@@ -5,7 +5,7 @@ import ProgressGraph
 enum ParkedWithoutOwner: Rule {
   static let guide = RuleGuide(
     code: "HW104", title: "parked work without an owner", grade: .warning,
-    what: "A channel that parks what fails, no node that consumes its dead-letter queue, and no `redrive` owner.",
+    what: "A channel parks failing records, but its dead-letter queue has no consumer and no `redrive` owner.",
     why: """
       Parking moves the problem out of the way, and out of sight. Until somebody repairs the record and puts it back, \
       the customer behind it waits. Queues of this kind are found full and years old, past their retention.

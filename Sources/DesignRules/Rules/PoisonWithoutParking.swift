@@ -6,8 +6,8 @@ enum PoisonWithoutParking: Rule {
   static let guide = RuleGuide(
     code: "HW103", title: "no way out for a record that always fails", grade: .warning,
     what: """
-      A queue or topic without `dlq` with a reader that tries a failing record again for ever. An error where records \
-      stand in a line behind it and the goal depends on them: a FIFO queue, or a topic that a core node reads.
+      A queue or topic has no `dlq`, so a consumer retries a failing record forever. This is an error if it blocks \
+      records that the goal needs: in a FIFO queue, or in a topic that a core node reads.
       """,
     why: """
       Sooner or later a record cannot be processed: a field is missing, a customer was deleted. It is delivered again \

@@ -5,7 +5,7 @@ import ProgressGraph
 enum RemoteEffectInTransaction: Rule {
   static let guide = RuleGuide(
     code: "HW205", title: "remote effect inside a transaction", grade: .error,
-    what: "A `call` or an `effect` among the steps of a `tx`.",
+    what: "A `tx` contains a `call` or an `effect`.",
     why: """
       A database can roll back its rows and not a payment. And while the answer is under way, the transaction holds its \
       locks: a slow partner becomes a slow database for everybody.

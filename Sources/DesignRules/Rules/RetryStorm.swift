@@ -8,7 +8,9 @@ enum RetryStorm: Rule {
 
   static let guide = RuleGuide(
     code: "HW304", title: "retry amplification", grade: .warning,
-    what: "A path of awaited calls on which one request can become more than \(Int(most)) at its last node (M9).",
+    what: """
+      Retries along a chain of awaited calls can turn one request into more than \(Int(most)) at the last node (M9).
+      """,
     why: """
       Each level retries in good faith. The service at the bottom is in trouble, and gets ten times its load for it; it \
       cannot recover until everybody has given up.

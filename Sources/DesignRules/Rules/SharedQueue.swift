@@ -5,7 +5,7 @@ import ProgressGraph
 enum SharedQueue: Rule {
   static let guide = RuleGuide(
     code: "HW308", title: "queue shared by different consumers", grade: .error,
-    what: "A queue that triggers more than one node. Instances of one node are meant to share.",
+    what: "A queue triggers more than one node. Several instances of one node are fine.",
     why: """
       A queue gives each message to one reader. With two kinds of readers a part of the orders is shipped and never \
       invoiced, the rest invoiced and never shipped, and which is which depends on who was faster.

@@ -7,9 +7,8 @@ enum ShortMemory: Rule {
   static let guide = RuleGuide(
     code: "HW208", title: "deduplication window shorter than the redrive horizon", grade: .warning,
     what: """
-      A `dedup_window` that ends while the work can still be asked for again: as long as a queue delivers it, a caller \
-      retries it, or somebody may put it back out of a dead-letter queue. An error where the first redelivery already \
-      comes too late.
+      A `dedup_window` ends while the work can still come back, through redelivery, a retry or a redrive from a \
+      dead-letter queue. This is an error if even the first redelivery is too late.
       """,
     why: """
       Keys are cheap to check and costly to keep, so they are deleted: Stripe may prune them after a day, Amazon SQS \

@@ -6,8 +6,8 @@ enum StaleDecision: Rule {
   static let guide = RuleGuide(
     code: "HW508", title: "decision on a table that is too old", grade: .error,
     what: """
-      A `read` of a table with a `max_age` shorter than what the table lags by design: its commit interval, and the \
-      checkpoints of the stream jobs that feed it.
+      A `read` has a `max_age` shorter than the table's normal lag: its commit interval plus the checkpoint intervals \
+      of the stream jobs that feed it.
       """,
     why: """
       Bought at noon on the stock of last night. No part is broken; the numbers were never meant for each other, and \

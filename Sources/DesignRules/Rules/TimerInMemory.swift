@@ -5,7 +5,7 @@ import ProgressGraph
 enum TimerInMemory: Rule {
   static let guide = RuleGuide(
     code: "HW107", title: "timer in memory", grade: .warning,
-    what: "On core, a `cron` trigger, or `wait: DURATION` in a node whose work is not durable.",
+    what: "A core node has a `cron` trigger, or uses `wait: DURATION` without being durable.",
     why: """
       The process that counts the minutes is deployed twice a week. What it was waiting for is gone with it, and a \
       timer that does not fire makes no noise. A night in which `cron` had no machine to run on is simply skipped.

@@ -6,10 +6,7 @@ import ProgressGraph
 enum UnattainableAvailability: Rule {
   static let guide = RuleGuide(
     code: "HW306", title: "availability under the objective", grade: .error,
-    what: """
-      `budgets.availability` above what is left when the availabilities of all nodes that a request waits for are \
-      multiplied (M5).
-      """,
+    what: "The combined availability of the nodes that a request waits for is below `budgets.availability` (M5).",
     why: """
       Five services at 99.9 % make a sixth at 99.5 %: half a minute of an outage each hour becomes three. No operation \
       and no alarm can win back what the arithmetic takes.

@@ -5,7 +5,7 @@ import ProgressGraph
 enum UnboundedRetry: Rule {
   static let guide = RuleGuide(
     code: "HW305", title: "unbounded retry on a synchronous path", grade: .error,
-    what: "An awaited call with `retry: forever` in a node that is not durable.",
+    what: "A node that is not durable awaits a call with `retry: forever`.",
     why: """
       The other side is down, so every request stays: with its thread, its connection and its own caller, who waits \
       too. The outage climbs up the chain, and when the other side comes back, all of it arrives at once.

@@ -6,8 +6,8 @@ enum UncompensatedSaga: Rule {
   static let guide = RuleGuide(
     code: "HW403", title: "saga without compensation", grade: .error,
     what: """
-      A group of `all_or_none` across two nodes or more, with a member after which something can still fail, and that \
-      has neither an `undo` nor an entry in `compensated_by`. A durable node that asks for ever cannot fail.
+      An `all_or_none` group spans several nodes, and one member has no `undo` or `compensated_by` entry although a \
+      later step can fail. A durable node that retries forever cannot fail.
       """,
     why: """
       No transaction spans two services. When the third step is refused, the first two have happened: money taken, room \

@@ -6,8 +6,7 @@ enum UndoListInMemory: Rule {
   static let guide = RuleGuide(
     code: "HW405", title: "undo list in memory", grade: .error,
     what: """
-      An `undo` in a node that is not durable, and that does not `read` back at its start what an earlier run has \
-      written down.
+      A node that is not durable has an `undo`, and does not start with a `read` of what an earlier attempt wrote.
       """,
     why: """
       Try, and undo in the `catch` block: complete in every test, because in tests the process survives. In production \

@@ -6,10 +6,10 @@ enum UnorderedWork: Rule {
   static let guide = RuleGuide(
     code: "HW501", title: "order needed and not provided", grade: .error,
     what: """
-      `expect.ordered` names a channel or a node, and its records are not kept in order by that field: another `key` \
-      or none, a queue without `fifo`, or two of one value worked on side by side without `serial`. A topic and a \
-      `fifo` queue hand out the next one only when the last is done, whatever the `concurrency`; but `work: durable` \
-      and `ack: before` are done with it before the work is. Writes with a `version` need no order.
+      A channel or node in `expect.ordered` does not keep that order: its `key` is different or missing, a queue lacks \
+      `fifo`, or records with the same value run concurrently without `serial`. Topics and `fifo` queues wait for each \
+      acknowledgement, whatever the `concurrency`, but `work: durable` and `ack: before` acknowledge before the work \
+      is done. Writes with a `version` need no order.
       """,
     why: """
       Two changes of one customer are a second apart, and two workers take one each. The faster one wins, whichever it \

@@ -6,9 +6,9 @@ enum UnprotectedWork: Rule {
   static let guide = RuleGuide(
     code: "HW202", title: "unprotected work behind at-least-once", grade: .error,
     what: """
-      A handler that one trigger can start twice, and in it a `write` or an `effect` that nothing recognises the second \
-      time: no `key` or `version`, no `tx` with its inbox, no `work`. Started twice are the readers of queues and \
-      topics, whoever is called with `retry` or by a durable node, and all that they call in turn.
+      A handler can run twice for one trigger, and has a `write` or `effect` that nothing deduplicates: no `key`, \
+      `version`, `tx` inbox or `work`. This applies to consumers of queues and topics, to nodes called with `retry` or \
+      by a durable node, and to everything they call.
       """,
     why: """
       "At least once" is a promise that is kept. An answer that was lost looks like a request that was lost, so it is \

@@ -5,9 +5,7 @@ import ProgressGraph
 enum UnrecordedChance: Rule {
   static let guide = RuleGuide(
     code: "HW507", title: "non-determinism outside a recorded step", grade: .error,
-    what: """
-      In a durable node: a `choose` with `recorded: false`, or a `compute` named `now`, `random` or `uuid`.
-      """,
+    what: "A durable node has a `choose` with `recorded: false`, or a `compute` named `now`, `random` or `uuid`.",
     why: """
       A durable run comes back by going through its code again, with the answers from its journal. What is not in the \
       journal is decided anew: the second time the clock says "after midnight", and the run takes the other branch, \

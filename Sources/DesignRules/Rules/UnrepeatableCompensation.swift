@@ -6,9 +6,8 @@ enum UnrepeatableCompensation: Rule {
   static let guide = RuleGuide(
     code: "HW404", title: "compensation that cannot be repeated", grade: .error,
     what: """
-      An `undo` whose effect nothing recognises the second time: no `key` on it or on the effects of the handler it \
-      calls, and no `work` there. `work: durable` is not enough: the journal notes what is done afterwards, and a crash \
-      in between makes it happen again.
+      Nothing deduplicates an `undo`: it has no `key`, and the handler it calls has neither keys nor `work`. `work: \
+      durable` is not enough, because a crash between the effect and its journal entry repeats it.
       """,
     why: """
       Taking back must not fail, so it is tried until it works, and its answers get lost like any others. A refund \

@@ -6,9 +6,9 @@ enum UnreplicatedTrigger: Rule {
   static let guide = RuleGuide(
     code: "HW105", title: "replication can lose what it confirmed", grade: .error,
     what: """
-      The log under a channel that a core node consumes, or the journal of a core node, that confirms records before a \
-      second replica has them: `acks` other than `all`, fewer than 2 replicas, `min_isr` or `ack_quorum` below 2, \
-      `unclean_election: true`, `elr: false`, or anything under `weaken`.
+      A core node's input channel or journal uses a log that can lose acknowledged records: `acks` other than `all`, \
+      fewer than 2 replicas, `min_isr` or `ack_quorum` below 2, `unclean_election: true`, `elr: false`, or anything \
+      under `weaken`.
       """,
     why: """
       A reliable trigger is a promise: whoever was told "stored" stops remembering. If the one broker that has the \

@@ -6,8 +6,8 @@ enum UnstoredWaiter: Rule {
   static let guide = RuleGuide(
     code: "HW407", title: "asynchronous reply without a stored waiter", grade: .error,
     what: """
-      A `wait` for a signal, or a `send` with `reply_to`, in a node that is not durable and has written nothing before \
-      that the answer could be matched with. Also a `wait` for a signal without `timeout`.
+      A node that is not durable waits for a signal or sends with `reply_to`, without first storing anything to match \
+      the reply to. Also reported: a `wait` for a signal with no `timeout`.
       """,
     why: """
       The answer comes minutes or days later. By then the process that asked has been replaced, and the new one does \

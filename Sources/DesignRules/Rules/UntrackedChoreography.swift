@@ -9,8 +9,8 @@ enum UntrackedChoreography: Rule {
   static let guide = RuleGuide(
     code: "HW402", title: "nobody tracks completion", grade: .warning,
     what: """
-      A core of \(least) nodes or more of which none is durable and directs the others, and no node that learns of \
-      both the start and the end (M22).
+      The core has \(least) or more nodes, no durable orchestrator, and no node that sees both the start and the end \
+      (M22).
       """,
     why: """
       Each service did its part, and each log is clean. An order that got stuck between two of them is nobody's order. \

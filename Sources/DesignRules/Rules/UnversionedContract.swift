@@ -5,9 +5,7 @@ import ProgressGraph
 enum UnversionedContract: Rule {
   static let guide = RuleGuide(
     code: "HW309", title: "event between teams without a contract", grade: .warning,
-    what: """
-      A topic or a table whose writer and reader belong to different teams, and that has no `schema`, or `compat: none`.
-      """,
+    what: "A topic or table is written and read by different teams, and has no `schema` or has `compat: none`.",
     why: """
       The producer renames a column on a Tuesday. Its own tests pass. Another team's job fails at night, or worse, goes \
       on with empty fields. An event decouples in time; what still couples is its shape.

@@ -6,10 +6,7 @@ import ProgressGraph
 enum WaitingInACircle: Rule {
   static let guide = RuleGuide(
     code: "HW302", title: "synchronous cycle", grade: .error,
-    what: """
-      Nodes that call each other in a circle, each needing the answer of the next for its own; and a node that waits \
-      for an answer of itself (M19).
-      """,
+    what: "Nodes call each other in a cycle and each waits for the next, or a node waits for its own reply (M19).",
     why: """
       Each request holds a thread in every node of the circle, more than once. Under load the last free thread waits for \
       an answer that needs a free thread. Nothing is broken, nothing moves, and a restart helps for an hour.

@@ -6,8 +6,8 @@ enum WebhookAnsweredFirst: Rule {
   static let guide = RuleGuide(
     code: "HW109", title: "webhook answered before it is stored", grade: .error,
     what: """
-      A handler that an external node calls, in which `reply` stands before the first `write`, `send`, `publish` or \
-      `tx`, although there is something left to do.
+      A handler that an external node calls has work left to do, but replies before its first `write`, `send`, \
+      `publish` or `tx`.
       """,
     why: """
       Whoever sends a webhook repeats it until it is answered. The answer ends that. If the process dies a moment \

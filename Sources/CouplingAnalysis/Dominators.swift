@@ -1,3 +1,5 @@
+import ProgressGraph
+
 /// For every vertex the last one that all paths from the root to it lead through.
 ///
 /// Source: K. Cooper, T. Harvey and K. Kennedy, *A simple, fast dominance algorithm* (2001).
@@ -22,8 +24,8 @@ struct Dominators: Sendable {
       hasChanged = false
       for vertex in sequence.dropFirst() {
         var common: Int?
-        for source in sources[vertex] where source == root || parents[Int(source)] != nil {
-          common = common.map { meeting($0, Int(source)) } ?? Int(source)
+        for source in sources[vertex] where source == root || parents[source] != nil {
+          common = common.map { meeting($0, source) } ?? source
         }
         if parents[vertex] != common { (parents[vertex], hasChanged) = (common, true) }
       }
@@ -51,7 +53,7 @@ struct Dominators: Sendable {
         continue
       }
       path[path.count - 1].next += 1
-      let target = Int(arcs[vertex][next])
+      let target = arcs[vertex][next]
       if !isSeen[target] {
         isSeen[target] = true
         path.append((target, arcs[target].startIndex))

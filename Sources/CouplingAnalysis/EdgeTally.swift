@@ -47,7 +47,7 @@ struct EdgeTally: Sendable {
       }
     acrossTeams[Carrier.allCases.firstIndex(of: carrier) ?? 0] += pairsAcrossTeams(sources, targets, graph)
     let leading = sources.filter { wiring.isSourceOfPath($0) }
-    let needed = targets.filter { wiring.isCore[$0.index] }
+    let needed = targets.filter { wiring.index.isCore($0) }
     let pairs = leading.count * needed.count - leading.count { needed.contains($0) }
     direct += pairs
     directDurable += pairs

@@ -8,6 +8,7 @@ import ProgressGraph
 struct Forecast {
   private let wiring: Wiring
   private var graph: Graph { wiring.graph }
+  private var index: GraphIndex { wiring.index }
   private let triggers: TriggerPaths
   private let redrive: RedriveHorizon
   /// Indexed by handler: what it does in one stroke, counted; a transaction is one.
@@ -16,7 +17,6 @@ struct Forecast {
   private var isAskedAnew: [Bool] = []
   /// Indexed by handler: it changes something when its caller has been answered and will not ask again.
   private let actsAfterReply: [Bool]
-  private let isAside: [Bool]
   /// A record can come back to whoever sent it: the work feeds itself.
   private let hasEventLoop: Bool
 
@@ -26,16 +26,9 @@ struct Forecast {
     self.redrive = redrive
     hasEventLoop = !cycles.events.isEmpty
     let graph = wiring.graph
-    isAside = graph.forwardSteps.map { !$0 }
-    var commits = Array(repeating: 0, count: graph.handlers.count)
-    for id in graph.stepIDs where !isAside[id.index] && graph.isStroke(id) { commits[graph[id].handler.index] += 1 }
-    self.commits = commits
-    let isAfterReply = graph.stepsAfterReply
-    var actsAfterReply = Array(repeating: false, count: graph.handlers.count)
-    for id in graph.stepIDs where isAfterReply[id.index] && graph.isStroke(id) {
-      actsAfterReply[graph[id].handler.index] = true
-    }
-    self.actsAfterReply = actsAfterReply
+    let strokes = graph.handlerIDs.map { wiring.index.steps(of: $0).filter(graph.isStroke).map { wiring.index[$0] } }
+    commits = strokes.map { $0.count { $0.role == .forward } }
+    actsAfterReply = strokes.map { $0.contains(where: \.isAfterReply) }
     isAskedAnew = askedAnew()
   }
 
@@ -49,10 +42,10 @@ struct Forecast {
       case .ooo: graph.usualLoad != .single || hasEventLoop || isStartedTwice
       case .orphan: wiring.calls.contains { canOrphan($0) }
       case .parked:
-        graph.channelIDs.contains { channel in consumers(of: channel).contains { parks($0, from: channel) } }
+        graph.channelIDs.contains { channel in index.consumers(of: channel).contains { parks($0, from: channel) } }
       case .partial: graph.handlerIDs.contains { canStopHalfWay($0) }
       case .saga:
-        graph.expectations.allOrNone.contains { bearers(of: $0).count > 1 }
+        graph.expectations.allOrNone.contains { wiring.bearers(of: $0).count > 1 }
           || graph.stepIDs.contains { canAbort(at: $0) }
       case .stale: graph.steps.contains { $0.verb.boundsAge }
       case .stuck: canStick
@@ -72,7 +65,8 @@ struct Forecast {
       return true
     }
     guard node.kind != .client, hasMessage(handler) else { return false }
-    if redrive.outlastsMemory(of: receiver(of: id)) { return true }
+    // It is the callee's memory that keeps a call from happening twice.
+    if redrive.outlastsMemory(of: graph[id].verb.callee ?? handler) { return true }
     if let key = graph[id].verb.identity { return graph.isFresh(key) }
     if isInInbox(id) { return isAskedAnew[handler.index] }
     switch node.work {
@@ -94,12 +88,6 @@ struct Forecast {
     }
   }
 
-  /// Whose memory keeps the step from happening twice: of a call the callee's.
-  private func receiver(of id: StepID) -> HandlerID {
-    if case .call(let call) = graph[id].verb { return call.handler }
-    return graph[id].handler
-  }
-
   private func isInInbox(_ id: StepID) -> Bool {
     guard let parent = graph[id].parent, case .transaction(_, let dedup) = graph[parent].verb else { return false }
     return dedup && !graph[id].verb.isOutside
@@ -117,28 +105,13 @@ struct Forecast {
 
   /// Spreads from handlers that can repeat a call or a message of theirs under another identity.
   private func askedAnew() -> [Bool] {
-    var isAnew = Array(repeating: false, count: graph.handlers.count)
-    var hasChanged = true
-    while hasChanged {
-      hasChanged = false
-      for id in graph.stepIDs {
-        let handler = graph[id].handler
-        let node = graph[graph[handler].node]
-        guard graph[id].verb.identity == nil, node.work != .durable, hasMessage(handler) else { continue }
-        let isRecognised = isInInbox(id) || node.work == .idempotent || node.work == .transactional
-        guard !isRecognised || isAnew[handler.index] else { continue }
-        for receiver in receivers(of: id) where !isAnew[receiver.index] {
-          isAnew[receiver.index] = true
-          hasChanged = true
-        }
-      }
+    func work(_ id: StepID) -> WorkControl { graph[graph[graph[id].handler].node].work }
+    func passesOn(_ id: StepID) -> Bool {
+      graph[id].verb.identity == nil && work(id) != .durable && hasMessage(graph[id].handler)
     }
-    return isAnew
-  }
-
-  private func receivers(of id: StepID) -> [HandlerID] {
-    if case .call(let call) = graph[id].verb { return [call.handler] }
-    return graph[id].verb.output.map { consumers(of: $0) } ?? []
+    let origins = graph.stepIDs.filter { passesOn($0) && work($0) == .none && !isInInbox($0) }
+    let reached = Set(index.flow(through: passesOn).reached(from: origins.compactMap(index.vertex(after:))))
+    return graph.handlers.indices.map(reached.contains)
   }
 
   private func canDecideTwice(_ id: StepID) -> Bool {
@@ -151,7 +124,7 @@ struct Forecast {
   private var isStartedTwice: Bool {
     var isStarted = Array(repeating: false, count: graph.handlers.count)
     for id in graph.stepIDs {
-      let receivers = receivers(of: id)
+      let receivers = index.receivers(of: id)
       if !receivers.isEmpty, graph.mostExecutions(of: id) > 1 { return true }
       for receiver in receivers {
         if isStarted[receiver.index] { return true }
@@ -175,7 +148,7 @@ struct Forecast {
     if wiring.calls.contains(where: isSentAway) || graph.stepIDs.contains(where: waitsInMemory) { return true }
     // What nobody can finish is deleted before the run is judged.
     let isShort = graph.channelIDs.contains { id in
-      !consumers(of: id).isEmpty && graph[id].retention.map { $0 <= graph.horizon } ?? false
+      !index.consumers(of: id).isEmpty && graph[id].retention.map { $0 <= graph.horizon } ?? false
     }
     if isShort { return true }
     return graph.handlerIDs.contains { handler in
@@ -192,7 +165,7 @@ struct Forecast {
     }
   }
 
-  private func isCore(_ handler: HandlerID) -> Bool { wiring.isCore[graph[handler].node.index] }
+  private func isCore(_ handler: HandlerID) -> Bool { index.isCore(graph[handler].node) }
 
   private func isUnprotected(_ handler: HandlerID) -> Bool {
     triggers.isReached[handler.index] && triggers.roots[handler.index] == nil
@@ -200,7 +173,7 @@ struct Forecast {
 
   /// By somebody who does not look back.
   private func isSentAway(_ call: WiredCall) -> Bool {
-    !call.isStored && (!graph.isAwaited(call.step) || call.isAfterReply) && triggers.isReached[call.caller.index]
+    !call.isStored && (!call.isAwaited || call.isAfterReply) && triggers.isReached[call.caller.index]
   }
 
   private func waitsInMemory(_ id: StepID) -> Bool {
@@ -208,8 +181,6 @@ struct Forecast {
     let node = graph[graph[graph[id].handler].node]
     return node.work != .durable && node.kind != .client
   }
-
-  private func consumers(of channel: ChannelID) -> [HandlerID] { wiring.handlers[channel.index] }
 
   private func parks(_ handler: HandlerID, from channel: ChannelID) -> Bool {
     switch graph[graph[handler].node].poisonPolicy {
@@ -225,7 +196,7 @@ struct Forecast {
     if wiring.calls.contains(where: \.isStored) || graph.handlers.contains(where: \.isFiredByTimer) { return true }
     if graph.channels.contains(where: { $0.kind == .table }) { return true }
     return graph.channelIDs.contains { channel in
-      consumers(of: channel).contains { handler in
+      index.consumers(of: channel).contains { handler in
         let node = graph[graph[handler].node]
         guard node.acknowledgement == .after else { return false }
         switch node.poisonPolicy {
@@ -260,14 +231,6 @@ struct Forecast {
       return false
     }
   }
-
-  private func bearers(of group: [NameID]) -> [NodeID] {
-    let names = Set(group.map { graph[$0] })
-    return eachOnce(
-      graph.stepIDs.filter { graph.effectName(of: $0).map(names.contains) ?? false }.map {
-        graph[graph[$0].handler].node
-      })
-  }
 }
 
 extension Graph {
@@ -280,16 +243,6 @@ extension Graph {
 }
 
 extension Verb {
-  /// True for what the node itself changes, as against a message.
-  var isEffect: Bool {
-    switch self {
-    case .write, .effect: true
-    case .compute, .call, .send, .publish, .read, .transaction, .checkpoint, .wait, .choose, .parallel, .each, .signal,
-      .reply, .fail:
-      false
-    }
-  }
-
   /// No commit of the node covers it.
   fileprivate var isOutside: Bool {
     switch self {
@@ -297,17 +250,6 @@ extension Verb {
     case .compute, .send, .publish, .write, .read, .transaction, .checkpoint, .wait, .choose, .parallel, .each, .signal,
       .reply, .fail:
       false
-    }
-  }
-
-  /// What its receiver recognises it by.
-  fileprivate var identity: NameID? {
-    switch self {
-    case .write(_, let key, let version): version ?? key
-    case .effect(_, let key), .signal(_, let key): key
-    case .call(let call): call.key
-    case .compute, .send, .publish, .read, .transaction, .checkpoint, .wait, .choose, .parallel, .each, .reply, .fail:
-      nil
     }
   }
 

@@ -56,11 +56,7 @@ public struct NodeCoupling: Equatable, Sendable {
   /// Where its edges lead, those that the goal needs apart from the others.
   private static func edges(of node: NodeID, _ wiring: Wiring) -> [Remark] {
     let graph = wiring.graph
-    var targets = wiring.calls.filter { $0.from == node && $0.to != node }.map(\.to)
-    for channel in graph.channelIDs where wiring.producers[channel.index].contains(node) {
-      targets += wiring.consumers[channel.index].filter { $0 != node }
-    }
-    let all = eachOnce(targets)
+    let all = wiring.targets(of: node).filter { $0 != node }
     let direct = all.filter { wiring.isDirect(from: node, to: $0) }
     let indirect = all.filter { !direct.contains($0) }
     return [("direct to", direct), ("aside to", indirect)].compactMap { label, nodes in

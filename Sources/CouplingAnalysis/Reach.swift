@@ -1,3 +1,5 @@
+import ProgressGraph
+
 /// Who can be reached from whom, for all vertices at once.
 ///
 /// The whole relation would be a square of bits. It is made in bands of columns instead, each of them closed over the
@@ -46,7 +48,7 @@ struct Reach: Sendable {
       for component in 0..<components.count {
         for vertex in components[component] {
           for next in arcs[vertex] {
-            let successor = components.number[Int(next)]
+            let successor = components.number[next]
             guard successor != component else { continue }
             let (row, other) = (component * Band.words, successor * Band.words)
             for word in 0..<Band.words { bits[row + word] |= bits[other + word] }

@@ -11,9 +11,6 @@ public struct RedriveHorizon: Sendable {
   /// set.
   private var horizons: [SimDuration?]
   private let graph: Graph
-  /// Indexed by handler: the calls it makes, and the channels it puts records into.
-  private var calls: [[WiredCall]]
-  private var outputs: [[ChannelID]]
 
   /// What a crash adds to the time that the design plans for.
   private static let restart = SimDuration.seconds(60)
@@ -22,16 +19,9 @@ public struct RedriveHorizon: Sendable {
     graph = wiring.graph
     let handlers = graph.handlers.count
     horizons = Array(repeating: .zero, count: handlers + graph.channels.count)
-    calls = Array(repeating: [], count: handlers)
-    outputs = Array(repeating: [], count: handlers)
-    for call in wiring.calls { calls[call.caller.index].append(call) }
-    for step in graph.steps { if let channel = step.verb.output { outputs[step.handler.index].append(channel) } }
-    // Whoever asks stands in a later component than whoever is asked.
-    let components = Components(arcs(wiring))
-    for component in (0..<components.count).reversed() {
-      for place in components[component] {
-        if place < handlers { askFurther(HandlerID(place)) } else { deliver(ChannelID(place - handlers), wiring) }
-      }
+    // Whoever asks comes before whoever is asked.
+    for place in Components(wiring.index.flow()).sourcesFirst {
+      if place < handlers { askFurther(HandlerID(place), wiring) } else { deliver(ChannelID(place - handlers), wiring) }
     }
   }
 
@@ -45,32 +35,21 @@ public struct RedriveHorizon: Sendable {
     return horizon > .zero && horizon + Self.restart > window
   }
 
-  private func place(of channel: ChannelID) -> Int { graph.handlers.count + channel.index }
-
-  private func arcs(_ wiring: Wiring) -> Arcs {
-    var pairs = wiring.calls.map { (from: $0.caller.index, to: $0.callee.index) }
-    for handler in graph.handlerIDs { pairs += outputs[handler.index].map { (handler.index, place(of: $0)) } }
-    for channel in graph.channelIDs {
-      pairs += wiring.handlers[channel.index].map { (place(of: channel), $0.index) }
-    }
-    return Arcs(vertices: horizons.count, pairs)
-  }
-
-  private mutating func askFurther(_ handler: HandlerID) {
+  private mutating func askFurther(_ handler: HandlerID, _ wiring: Wiring) {
     let own = horizons[handler.index]
     let work = graph[graph[handler].node].work
-    for call in calls[handler.index] {
+    for call in wiring.calls(by: handler) {
       // Of a journalled run only the step that it was at comes again, and that is what its engine's patience is for.
       extend(call.callee.index, to: work == .durable ? .zero : own, and: graph.patience(of: call))
     }
     // With any control a record has the same id again, and its channel drops it.
     guard work == .none else { return }
-    for channel in outputs[handler.index] { extend(place(of: channel), to: own, and: .zero) }
+    for channel in wiring.index.outputs(of: handler) { extend(wiring.index.vertex(of: channel), to: own, and: .zero) }
   }
 
   private mutating func deliver(_ channel: ChannelID, _ wiring: Wiring) {
-    for consumer in wiring.handlers[channel.index] where graph[graph[consumer].node].acknowledgement == .after {
-      extend(consumer.index, to: horizons[place(of: channel)], and: wiring.patience(of: channel))
+    for consumer in wiring.index.consumers(of: channel) where graph[graph[consumer].node].acknowledgement == .after {
+      extend(consumer.index, to: horizons[wiring.index.vertex(of: channel)], and: wiring.patience(of: channel))
     }
   }
 
@@ -84,7 +63,7 @@ extension Wiring {
   /// For how long a channel gives out a record again; nil for ever.
   fileprivate func patience(of channel: ChannelID) -> SimDuration? {
     // Whoever puts dead letters back, a person or a node that reads them, can do so for as long as they are kept.
-    let isRedriven = graph[channel].deadLetters.map { graph[channel].redrive != nil || !handlers[$0.index].isEmpty }
+    let isRedriven = graph[channel].deadLetters.map { graph[channel].redrive != nil || !consumers[$0.index].isEmpty }
     guard let deliveries = graph[channel].maxDeliveries, isRedriven != true else { return graph[channel].retention }
     return graph[channel].lease * Int64(deliveries)
   }

@@ -19,31 +19,29 @@ struct TriggerPaths: Sendable {
   /// Indexed by handler: it commits all it does together with a message that carries the rest.
   let isAtomic: [Bool]
 
+  private let wiring: Wiring
   private let graph: Graph
-  /// Indexed by handler: the calls it makes.
-  private var calls: [[WiredCall]]
   /// Indexed by channel: the handlers it triggers.
   private var triggered: [[HandlerID]]
 
   init(_ wiring: Wiring) {
     let graph = wiring.graph
+    self.wiring = wiring
     self.graph = graph
     isAtomic = graph.handlerIDs.map { graph.acceptsAtomically($0) }
     roots = Array(repeating: nil, count: graph.handlers.count)
     hops = Array(repeating: 0, count: graph.handlers.count)
     isReached = Array(repeating: false, count: graph.handlers.count)
     isResponsible = Array(repeating: false, count: graph.nodes.count)
-    calls = Array(repeating: [], count: graph.handlers.count)
-    triggered = wiring.handlers
-    for call in wiring.calls { calls[call.caller.index].append(call) }
+    triggered = graph.channelIDs.map(wiring.index.consumers)
     for channel in graph.channelIDs {
       // What is put into a topic arrives in its tables, and what a channel gives up on in its dead letters.
       if let origin = graph[channel].source ?? graph[channel].parksFor {
-        triggered[origin.index] += wiring.handlers[channel.index]
+        triggered[origin.index] += wiring.index.consumers(of: channel)
       }
     }
-    let struck = strikes(of: wiring.calls)
-    let bare = unprotected(wiring.calls, struck)
+    let struck = strikes()
+    let bare = unprotected()
     spread(struck, except: bare)
     measure()
   }
@@ -57,7 +55,7 @@ struct TriggerPaths: Sendable {
   // MARK: Roots
 
   /// Where a reliable trigger comes in, by handler.
-  private mutating func strikes(of all: [WiredCall]) -> [ReliableRoots.Root?] {
+  private mutating func strikes() -> [ReliableRoots.Root?] {
     var struck: [ReliableRoots.Root?] = graph.handlerIDs.map { id in
       let node = graph[id].node
       if graph[node].work == .durable { return .durableNode(node) }
@@ -70,7 +68,7 @@ struct TriggerPaths: Sendable {
       }
       return nil
     }
-    for call in all where struck[call.callee.index] == nil {
+    for call in wiring.calls where struck[call.callee.index] == nil {
       if call.isStored { struck[call.callee.index] = .reliableCall(call.from) }
       if isPersistent(call) { struck[call.callee.index] = .sender(call.from) }
     }
@@ -88,17 +86,18 @@ struct TriggerPaths: Sendable {
   }
 
   /// Handlers that work comes to with nothing behind it that would ask again, by handler.
-  private func unprotected(_ all: [WiredCall], _ struck: [ReliableRoots.Root?]) -> [Bool] {
+  private func unprotected() -> [Bool] {
     var isBare = Array(repeating: false, count: graph.handlers.count)
     var waiting = graph.handlerIDs.filter { id in
       graph[graph[id].node].work != .durable && graph[id].triggers.contains { isForgetful($0, of: id) }
     }
     // Nobody waits for the answer to these, so nobody notices that it does not come.
-    waiting += all.filter { !$0.isStored && isDetached($0) && graph[$0.to].work != .durable }.map(\.callee)
+    waiting += wiring.calls.filter { !$0.isStored && isDetached($0) && graph[$0.to].work != .durable }.map(\.callee)
     while let handler = waiting.popLast() {
       guard !isBare[handler.index] else { continue }
       isBare[handler.index] = true
-      for call in calls[handler.index] where !call.isStored && graph[call.to].work != .durable && !isPersistent(call) {
+      for call in wiring.calls(by: handler)
+      where !call.isStored && graph[call.to].work != .durable && !isPersistent(call) {
         waiting.append(call.callee)
       }
     }
@@ -116,8 +115,7 @@ struct TriggerPaths: Sendable {
   /// One-way, or made after the caller has given its own answer and so has ended its caller's interest. A record's
   /// acknowledgement is no answer: it comes after all of the work.
   private func isDetached(_ call: WiredCall) -> Bool {
-    if case .call(let verb) = graph[call.step].verb, !verb.isAwaited { return true }
-    return call.isAfterReply && graph[call.caller].triggers.contains(.rpc)
+    !call.isAwaited || call.isAfterReply && graph[call.caller].triggers.contains(.rpc)
   }
 
   /// A reliable trigger asks again for everything below it that nothing else asks for.
@@ -128,7 +126,7 @@ struct TriggerPaths: Sendable {
     while next < waiting.count {
       let handler = waiting[next]
       next += 1
-      for call in calls[handler.index] where roots[call.callee.index] == nil && !isBare[call.callee.index] {
+      for call in wiring.calls(by: handler) where roots[call.callee.index] == nil && !isBare[call.callee.index] {
         roots[call.callee.index] = roots[handler.index]
         waiting.append(call.callee)
       }
@@ -140,13 +138,7 @@ struct TriggerPaths: Sendable {
   /// Breadth first from the outside, nearer handlers before farther ones: a call costs a hop as long as nothing has
   /// stored the work.
   private mutating func measure() {
-    var level = graph.handlerIDs.filter { id in
-      graph[id].triggers.contains { $0 != .rpc && !isRecord($0) }
-    }
-    var writes: [[ChannelID]] = Array(repeating: [], count: graph.handlers.count)
-    for step in graph.steps {
-      if let channel = step.verb.output { writes[step.handler.index].append(channel) }
-    }
+    var level = graph.handlerIDs.filter { graph[$0].startsItself }
     var distance = 0
     while !level.isEmpty {
       var farther: [HandlerID] = []
@@ -154,37 +146,17 @@ struct TriggerPaths: Sendable {
         guard !isReached[handler.index] else { continue }
         isReached[handler.index] = true
         hops[handler.index] = distance
-        for call in calls[handler.index] {
+        for call in wiring.calls(by: handler) {
           if roots[handler.index] != nil || call.isStored {
             level.append(call.callee)
           } else {
             farther.append(call.callee)
           }
         }
-        for channel in writes[handler.index] { level += triggered[channel.index] }
+        for channel in wiring.index.outputs(of: handler) { level += triggered[channel.index] }
       }
       level = farther
       distance += 1
-    }
-  }
-
-  private func isRecord(_ trigger: Trigger) -> Bool {
-    switch trigger {
-    case .channel: true
-    case .rpc, .every, .cron, .start: false
-    }
-  }
-}
-
-extension Verb {
-  /// The channel that a step puts a record into.
-  var output: ChannelID? {
-    switch self {
-    case .send(let send): send.channel
-    case .publish(let publish): publish.channel
-    case .compute, .call, .write, .read, .effect, .transaction, .checkpoint, .wait, .choose, .parallel, .each, .signal,
-      .reply, .fail:
-      nil
     }
   }
 }

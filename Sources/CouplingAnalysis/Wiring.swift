@@ -8,6 +8,8 @@ public struct WiredCall: Equatable, Sendable {
   public var callee: HandlerID
   public var from: NodeID
   public var to: NodeID
+  /// False for a one-way call.
+  public var isAwaited: Bool
   /// The caller holds its execution until the answer. A durable node does not: it is unloaded and goes on later.
   public var isSynchronous: Bool
   /// An engine has stored the invocation, and repeats it until it is done.
@@ -29,46 +31,38 @@ public struct WiredCall: Equatable, Sendable {
 /// hundred producers and a hundred consumers is two hundred arcs, and not ten thousand.
 public struct Wiring: Sendable {
   public let graph: Graph
+  public let index: GraphIndex
   /// Every call, in the order of the file.
   public let calls: [WiredCall]
+  private let callsByCaller: [HandlerID: [WiredCall]]
   /// Indexed by channel: the nodes that put records into it, each once, in the order of the file. Those of a table are
   /// the producers of its source; a dead-letter queue has none.
   public let producers: [[NodeID]]
   /// Indexed by channel: the nodes that it triggers or that read it, each once, in the order of the file.
   public let consumers: [[NodeID]]
-  /// Indexed by channel: the handlers that it triggers, in the order of the file.
-  let handlers: [[HandlerID]]
-  /// Indexed by node.
-  public let isCore: [Bool]
-  /// The nodes that take triggers from outside: what a client or a foreign system addresses, and what a timer fires.
-  public let entries: [NodeID]
   /// From a node to those whose answer it needs for its own.
   let waits: Arcs
   /// The same against the arrow.
   let waiters: Arcs
-  /// Over places: what is stored on its way. Dead-letter queues are left out, because nothing flows there in health.
-  let stored: Arcs
 
   public init(_ graph: Graph) {
     self.graph = graph
-    calls = Self.calls(of: graph)
-    let ends = ChannelEnds(graph)
-    (producers, consumers, handlers) = (ends.producers, ends.consumers, ends.handlers)
-    var isCore = Array(repeating: false, count: graph.nodes.count)
-    for node in graph.workflow.core { isCore[node.index] = true }
-    self.isCore = isCore
-    entries = Self.entries(of: graph, calls, ends)
+    let index = GraphIndex(graph)
+    self.index = index
+    calls = Self.calls(in: index)
+    callsByCaller = Dictionary(grouping: calls, by: \.caller)
+    producers = graph.channelIDs.map { index.nodes(of: index.publishers(to: $0)) }
+    consumers = graph.channelIDs.map(index.readingNodes)
     let waiting = calls.filter(\.isBeforeAnswer).map { ($0.from.index, $0.to.index) }
     waits = Arcs(vertices: graph.nodes.count, waiting)
     waiters = waits.reversed
-    stored = Self.stored(graph, calls, ends)
   }
 
   /// True on the way to the goal: between core nodes, or from where the workflow starts into them.
-  public func isDirect(from: NodeID, to: NodeID) -> Bool { isCore[to.index] && isSourceOfPath(from) }
+  public func isDirect(from: NodeID, to: NodeID) -> Bool { index.isCore(to) && isSourceOfPath(from) }
 
   func isSourceOfPath(_ node: NodeID) -> Bool {
-    isCore[node.index] || graph.workflow.start == node || graph[node].kind == .client
+    index.isCore(node) || graph.workflow.start == node || graph[node].kind == .client
   }
 
   func place(of channel: ChannelID) -> Int { graph.nodes.count + channel.index }
@@ -91,48 +85,52 @@ public struct Wiring: Sendable {
     return pairs
   }
 
-  // MARK: Making
+  func calls(by caller: HandlerID) -> [WiredCall] { callsByCaller[caller] ?? [] }
 
-  private static func calls(of graph: Graph) -> [WiredCall] {
-    let isAfterReply = graph.stepsAfterReply
+  /// The nodes that take triggers from outside: what a client or a foreign system addresses, and what a timer fires.
+  var entries: [NodeID] {
+    let isOutside = graph.nodes.map { $0.kind == .client || $0.kind == .external }
+    let started = graph.handlers.filter(\.startsItself).map(\.node)
+    let called = calls.filter { isOutside[$0.from.index] }.map(\.to)
+    let fed = graph.channelIDs.filter { producers[$0.index].contains { isOutside[$0.index] } }
+    return eachOnce((started + called).filter { !isOutside[$0.index] } + fed.flatMap { consumers[$0.index] })
+  }
+
+  /// The nodes that a node calls, or that get its records, each once.
+  func targets(of node: NodeID) -> [NodeID] {
+    let fed = graph.channelIDs.filter { producers[$0.index].contains(node) }
+    return eachOnce(graph[node].handlers.flatMap(calls(by:)).map(\.to) + fed.flatMap { consumers[$0.index] })
+  }
+
+  /// The nodes that have an effect of one of these names.
+  func bearers(of effects: [NameID]) -> [NodeID] {
+    let names = Set(effects.map { graph[$0] })
+    return index.nodes(of: graph.stepIDs.filter { graph.effectName(of: $0).map(names.contains) ?? false })
+  }
+
+  /// Over places: these calls, and all channels but dead-letter queues, because nothing flows there in health.
+  func paths(over calls: [WiredCall]) -> Arcs {
+    var pairs = calls.map { ($0.from.index, $0.to.index) }
+    for channel in graph.channelIDs where graph[channel].parksFor == nil {
+      let origins = graph[channel].source.map { [place(of: $0)] } ?? producers[channel.index].map(\.index)
+      pairs += origins.map { ($0, place(of: channel)) }
+      pairs += consumers[channel.index].map { (place(of: channel), $0.index) }
+    }
+    return Arcs(vertices: graph.nodes.count + graph.channels.count, pairs)
+  }
+
+  private static func calls(in index: GraphIndex) -> [WiredCall] {
+    let graph = index.graph
     return graph.stepIDs.compactMap { id in
       guard case .call(let call) = graph[id].verb else { return nil }
       let from = graph[graph[id].handler].node
       let isDurable = graph[from].work == .durable
       return WiredCall(
         step: id, caller: graph[id].handler, callee: call.handler, from: from, to: call.target,
-        isSynchronous: call.isAwaited && !isDurable, isStored: call.isReliable || isDurable,
-        isMandatory: call.isAwaited && call.onError == .fail, isAfterReply: isAfterReply[id.index],
+        isAwaited: call.isAwaited, isSynchronous: call.isAwaited && !isDurable, isStored: call.isReliable || isDurable,
+        isMandatory: call.isAwaited && call.onError == .fail, isAfterReply: index[id].isAfterReply,
         attempts: call.attempts(inDurableNode: isDurable))
     }
-  }
-
-  private static func entries(of graph: Graph, _ calls: [WiredCall], _ ends: ChannelEnds) -> [NodeID] {
-    let isOutside = graph.nodes.map { $0.kind == .client || $0.kind == .external }
-    var isEntry = graph.nodeIDs.map { id in
-      !isOutside[id.index]
-        && graph[id].handlers.contains { graph[$0].triggers.contains(.start) || graph[$0].isFiredByTimer }
-    }
-    for call in calls where isOutside[call.from.index] && !isOutside[call.to.index] { isEntry[call.to.index] = true }
-    for channel in graph.channelIDs where ends.producers[channel.index].contains(where: { isOutside[$0.index] }) {
-      for consumer in ends.consumers[channel.index] { isEntry[consumer.index] = true }
-    }
-    return graph.nodeIDs.filter { isEntry[$0.index] }
-  }
-
-  private static func stored(_ graph: Graph, _ calls: [WiredCall], _ ends: ChannelEnds) -> Arcs {
-    let nodes = graph.nodes.count
-    var pairs = calls.filter { $0.isStored && !$0.isSynchronous }.map { ($0.from.index, $0.to.index) }
-    for channel in graph.channelIDs where graph[channel].parksFor == nil {
-      let place = nodes + channel.index
-      if let source = graph[channel].source {
-        pairs.append((nodes + source.index, place))
-      } else {
-        pairs += ends.producers[channel.index].map { ($0.index, place) }
-      }
-      pairs += ends.consumers[channel.index].map { (place, $0.index) }
-    }
-    return Arcs(vertices: nodes + graph.channels.count, pairs)
   }
 }
 
@@ -142,52 +140,6 @@ struct CallPair: Equatable {
   var to: NodeID
   var isSynchronous: Bool
   var isStored: Bool
-}
-
-/// Who writes to each channel and who reads it.
-private struct ChannelEnds {
-  private(set) var producers: [[NodeID]]
-  private(set) var consumers: [[NodeID]]
-  private(set) var handlers: [[HandlerID]]
-
-  init(_ graph: Graph) {
-    producers = Array(repeating: [], count: graph.channels.count)
-    consumers = producers
-    handlers = Array(repeating: [], count: graph.channels.count)
-    for id in graph.handlerIDs {
-      for case .channel(let channel) in graph[id].triggers {
-        handlers[channel.index].append(id)
-        consumers[channel.index].append(graph[id].node)
-      }
-    }
-    for step in graph.steps {
-      let node = graph[step.handler].node
-      switch step.verb {
-      case .send(let send): producers[send.channel.index].append(node)
-      case .publish(let publish): producers[publish.channel.index].append(node)
-      case .read(_, let table?, _): consumers[table.index].append(node)
-      case .compute, .call, .write, .read, .effect, .transaction, .checkpoint, .wait, .choose, .parallel, .each,
-        .signal, .reply, .fail:
-        break
-      }
-    }
-    for (index, channel) in graph.channels.enumerated() {
-      if let source = channel.source { producers[index] = producers[source.index] }
-    }
-    for channel in graph.channels.indices {
-      producers[channel] = eachOnce(producers[channel])
-      consumers[channel] = eachOnce(consumers[channel])
-    }
-  }
-}
-
-/// In ascending order, each once.
-func eachOnce<ID: Identifier>(_ identifiers: [ID]) -> [ID] {
-  var last: ID?
-  return identifiers.sorted().filter { identifier in
-    defer { last = identifier }
-    return identifier != last
-  }
 }
 
 extension Call {
@@ -200,45 +152,6 @@ extension Call {
     case nil: 1
     case .times(let extra): 1 + extra
     case .forever: inDurableNode ? 1 : nil
-    }
-  }
-}
-
-extension Graph {
-  /// Indexed by step: it comes after the step of its handler that answers the caller.
-  var stepsAfterReply: [Bool] {
-    var isAfter = Array(repeating: false, count: steps.count)
-    for handler in handlers {
-      var hasReplied = false
-      for step in handler.steps {
-        isAfter[step.index] = hasReplied
-        if case .reply = self[step].verb { hasReplied = true }
-      }
-    }
-    // What is nested comes when the step around it does.
-    for id in stepIDs {
-      var around = id
-      while let parent = self[around].parent { around = parent }
-      isAfter[id.index] = isAfter[around.index]
-    }
-    return isAfter
-  }
-
-  /// Indexed by step: it lies on the way forward, and in no `undo`, `else` or `on_error`.
-  var forwardSteps: [Bool] {
-    var isAside = Array(repeating: false, count: steps.count)
-    for step in steps {
-      if let undo = step.undo { isAside[undo.index] = true }
-      switch step.verb {
-      case .call(let call): if case .steps(let steps) = call.onError { for id in steps { isAside[id.index] = true } }
-      case .wait(let wait): for id in wait.otherwise { isAside[id.index] = true }
-      case .compute, .send, .publish, .write, .read, .effect, .transaction, .checkpoint, .choose, .parallel, .each,
-        .signal, .reply, .fail:
-        break
-      }
-    }
-    return stepIDs.map { id in
-      !sequence(first: id) { self[$0].parent }.contains { isAside[$0.index] }
     }
   }
 }

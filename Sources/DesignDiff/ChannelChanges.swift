@@ -6,14 +6,15 @@ import ProgressGraph
 extension DesignDiff {
   func channelChanges() -> [DesignChange] {
     // Dead-letter queues come and go with the channel whose records they hold.
-    let gone = old.channelIDs.filter { new.channel(named: old[$0].name) == nil && old[$0].parksFor == nil }.map { id in
+    let gone = old.channelIDs.filter { newIndex.channel(named: old[$0].name) == nil && old[$0].parksFor == nil }.map {
+      id in
       DesignChange(
         .breaking, old[id].name, "is gone", because: "records that nobody has finished are lost with it",
         at: .channel(id), inOld: true)
     }
     var changes: [DesignChange] = []
     for id in new.channelIDs where new[id].parksFor == nil {
-      if let before = old.channel(named: new[id].name) {
+      if let before = oldIndex.channel(named: new[id].name) {
         changes += self.changes(of: old[before], to: id)
       } else {
         changes.append(

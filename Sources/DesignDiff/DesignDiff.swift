@@ -12,12 +12,15 @@ public struct DesignDiff: Sendable {
 
   let old: Graph
   let new: Graph
+  let oldIndex: GraphIndex
+  let newIndex: GraphIndex
   /// Who of the new version waits for which event.
   let listeners: [Ear]
 
   public init(from old: Graph, to new: Graph) {
     self.old = old
     self.new = new
+    (oldIndex, newIndex) = (GraphIndex(old), GraphIndex(new))
     listeners = Self.ears(of: new)
     var found = nodeChanges() + eventChanges() + channelChanges() + effectChanges() + couplingChanges()
     found += expectationChanges() + gateChanges() + ruleChanges()
@@ -87,8 +90,7 @@ public struct DesignDiff: Sendable {
 
   /// Nodes that both versions have, in the order of the new one.
   var sharedNodes: [(name: String, old: NodeID, new: NodeID)] {
-    let known = old.nodesByName
-    return new.nodeIDs.compactMap { id in known[new[id].name].map { (new[id].name, $0, id) } }
+    new.nodeIDs.compactMap { id in oldIndex.node(named: new[id].name).map { (new[id].name, $0, id) } }
   }
 
   func listed(_ names: [String]) -> String {

@@ -20,7 +20,7 @@ extension DesignDiff {
       if let same, same.isDeaf { return nil }
       let channel = new[ear.channel].name
       let change = "never acts on `\(ear.event)`"
-      guard old.node(named: ear.node) != nil else {
+      guard oldIndex.node(named: ear.node) != nil else {
         return DesignChange(
           ear.node, .risky(change, because: "nobody publishes it to `\(channel)`"), at: .step(ear.step, key: "when"))
       }
@@ -45,7 +45,7 @@ extension DesignDiff {
     {
       return remark
     }
-    let (before, after) = (old.event(of: one).map { old[$0] }, new.event(of: other).map { new[$0] })
+    let (before, after) = (oldIndex[one].event.map { old[$0] }, newIndex[other].event.map { new[$0] })
     guard before != after else { return nil }
     guard let after else { return .risky("acts on every event", because: "before, only `\(before ?? "")` started it") }
     let node = new[new[new[other].handler].node].name
@@ -83,10 +83,7 @@ extension DesignDiff {
     return graph.stepIDs.compactMap { step in
       guard let event = graph[step].when else { return nil }
       let handler = graph[graph[step].handler]
-      let channels = handler.triggers.compactMap { trigger -> ChannelID? in
-        if case .channel(let channel) = trigger { return channel }
-        return nil
-      }
+      let channels = handler.channels
       guard let first = channels.first, seen.insert(Listening(node: handler.node, event: event)).inserted else {
         return nil
       }

@@ -23,7 +23,7 @@ extension DesignDiff {
         DesignChange("the workflow", remark, at: .path(["workflow", "must_complete"]), inOld: !after.mustComplete))
     }
     let starts = (before.start.map { old[$0].name }, after.start.map { new[$0].name })
-    if starts.0 != starts.1, let start = starts.1, old.node(named: start) != nil {
+    if starts.0 != starts.1, let start = starts.1, oldIndex.node(named: start) != nil {
       changes.append(
         DesignChange(
           "the workflow",

@@ -5,9 +5,8 @@ import ProgressGraph
 /// What became of the nodes.
 extension DesignDiff {
   func nodeChanges() -> [DesignChange] {
-    let names = (old.nodesByName, new.nodesByName)
-    let gone = old.nodeIDs.filter { names.1[old[$0].name] == nil }.map { goneNode($0) }
-    let added = new.nodeIDs.filter { names.0[new[$0].name] == nil }.map { id in
+    let gone = old.nodeIDs.filter { newIndex.node(named: old[$0].name) == nil }.map { goneNode($0) }
+    let added = new.nodeIDs.filter { oldIndex.node(named: new[$0].name) == nil }.map { id in
       DesignChange(.safe, new[id].name, "is new", because: "nobody relies on it yet", at: .node(id))
     }
     return gone + sharedNodes.flatMap { changes(of: $0.old, to: $0.new) } + added
@@ -89,13 +88,7 @@ extension DesignDiff {
   }
 
   private func callers(of handlers: [HandlerID]) -> [String] {
-    var names: [String] = []
-    for step in old.steps {
-      guard case .call(let call) = step.verb, handlers.contains(call.handler) else { continue }
-      let name = old[old[step.handler].node].name
-      if !names.contains(name) { names.append(name) }
-    }
-    return names
+    oldIndex.nodes(of: handlers.flatMap(oldIndex.callers)).map { old[$0].name }
   }
 
   private static func rank(_ work: WorkControl) -> Int {

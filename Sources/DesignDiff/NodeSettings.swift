@@ -9,15 +9,15 @@ extension DesignDiff {
     let channels = (before.handlers.flatMap(old.channels), after.handlers.flatMap(new.channels))
     var changes: [DesignChange] = []
     for name in channels.0 where !channels.1.contains(name) {
-      guard let channel = new.channel(named: name) else { continue }
-      let isRead = !new.readers(of: channel).isEmpty
+      guard let channel = newIndex.channel(named: name) else { continue }
+      let isRead = !newIndex.consumingNodes(of: channel).isEmpty
       let reason = isRead ? "its part of the work is not done any more" : "nobody else does: its records pile up"
       changes.append(
         DesignChange(
           isRead ? .risky : .breaking, after.name, "does not read `\(name)` any more", because: reason,
           at: .node(other, key: "trigger")))
     }
-    for name in channels.1 where !channels.0.contains(name) && old.channel(named: name) != nil {
+    for name in channels.1 where !channels.0.contains(name) && oldIndex.channel(named: name) != nil {
       changes.append(
         DesignChange(
           .safe, after.name, "reads `\(name)` now", because: "nobody relies on it yet", at: .node(other, key: "trigger")
@@ -34,12 +34,7 @@ extension DesignDiff {
   }
 
   private func timers(of node: Node, in graph: Graph) -> [Trigger] {
-    node.handlers.flatMap { graph[$0].triggers }.filter { trigger in
-      switch trigger {
-      case .every, .cron: true
-      case .rpc, .channel, .start: false
-      }
-    }
+    node.handlers.flatMap { graph[$0].triggers }.filter(\.isTimer)
   }
 
   // MARK: Settings

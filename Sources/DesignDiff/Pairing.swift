@@ -9,12 +9,12 @@ struct Pairing<Part> {
   private(set) var added: [Part] = []
 
   /// - Parameter likeness: what a part is known by, from everything about it to its name; as many for each part.
-  init(_ old: [Part], _ new: [Part], likeness: (_ part: Part, _ isNew: Bool) -> [String]) {
+  init(_ old: [Part], _ new: [Part], likeness: (_ part: Part, _ isNew: Bool) -> [[String?]]) {
     let (known, wanted) = (old.map { likeness($0, false) }, new.map { likeness($0, true) })
     var isTaken = Array(repeating: false, count: old.count)
     var partners: [Int?] = Array(repeating: nil, count: new.count)
     for level in 0..<(wanted.first?.count ?? 0) {
-      var free: [String: [Int]] = [:]
+      var free: [[String?]: [Int]] = [:]
       // Backwards, because they are taken from the end.
       for index in old.indices.reversed() where !isTaken[index] { free[known[index][level], default: []].append(index) }
       for index in new.indices where partners[index] == nil {

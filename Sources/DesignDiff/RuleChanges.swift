@@ -9,7 +9,7 @@ import ProgressGraph
 extension DesignDiff {
   func ruleChanges() -> [DesignChange] {
     let (before, after) = (Self.findings(in: old), Self.findings(in: new))
-    let fair = Self.findings(in: new.demanding(whatIsDemandedOf: old))
+    let fair = Self.findings(in: newIndex.demanding(whatIsDemandedOf: oldIndex))
     let pairing = Self.pairing(before, fair)
     let unseen = Self.pairing(fair, after)
     let added = pairing.added.map { ruling in
@@ -53,25 +53,26 @@ extension DesignDiff {
     Pairing(before, after) { ruling, _ in
       let finding = ruling.finding
       // A circle is named after whichever of its members the file has first.
-      let members = Set([finding.subject] + finding.names).sorted().joined(separator: ", ")
-      return ["\(finding.subject): \(finding.message)", members, finding.subject].map { "\(ruling.code) \($0)" }
+      let members = Set([finding.subject] + finding.names).sorted()
+      return [
+        [ruling.code, finding.subject, finding.message], [ruling.code] + members, [ruling.code, finding.subject],
+      ]
     }
   }
 }
 
-extension Graph {
+extension GraphIndex {
   /// The same design, of which no more and no less is demanded than of another version. What only this version has
   /// keeps its own demands.
-  fileprivate func demanding(whatIsDemandedOf other: Graph) -> Graph {
+  fileprivate func demanding(whatIsDemandedOf other: GraphIndex) -> Graph {
     let translation = Translation(from: other, to: self)
-    var graph = self
-    graph.budgets = other.budgets
-    graph.workflow.mustComplete = other.workflow.mustComplete
-    let (known, cores) = (other.nodesByName, (Set(other.workflow.core), Set(workflow.core)))
-    graph.workflow.core = nodeIDs.filter { node in
-      known[self[node].name].map { cores.0.contains($0) } ?? cores.1.contains(node)
+    var graph = graph
+    graph.budgets = other.graph.budgets
+    graph.workflow.mustComplete = other.graph.workflow.mustComplete
+    graph.workflow.core = graph.nodeIDs.filter { node in
+      other.node(named: graph[node].name).map(other.isCore) ?? isCore(node)
     }
-    let (mine, theirs) = (expectations, other.expectations)
+    let (mine, theirs) = (graph.expectations, other.graph.expectations)
     graph.expectations.once = translation.merged(theirs.once.map { [$0] }, mine.once.map { [$0] }).flatMap { $0 }
     graph.expectations.eventually = translation.merged(theirs.eventually.map { [$0] }, mine.eventually.map { [$0] })
       .flatMap { $0 }
@@ -83,13 +84,14 @@ extension Graph {
       theirs.ordered.compactMap { ordering in
         guard let field = translation[ordering.field] else { return nil }
         switch ordering.place {
-        case .node(let node): return self.node(named: other[node].name).map { .init(place: .node($0), field: field) }
+        case .node(let node):
+          return self.node(named: other.graph[node].name).map { .init(place: .node($0), field: field) }
         case .channel(let channel):
-          return self.channel(named: other[channel].name).map { .init(place: .channel($0), field: field) }
+          return self.channel(named: other.graph[channel].name).map { .init(place: .channel($0), field: field) }
         }
       }
       + mine.ordered.filter {
-        other.node(named: name(of: $0.place)) == nil && other.channel(named: name(of: $0.place)) == nil
+        other.node(named: graph.name(of: $0.place)) == nil && other.channel(named: graph.name(of: $0.place)) == nil
       }
     return graph
   }
@@ -97,24 +99,16 @@ extension Graph {
 
 /// Names of one version as the other one knows them.
 private struct Translation {
-  private let from: Graph
-  private let to: Graph
-  private var known: [String: NameID] = [:]
-  private let old: Set<String>
-
-  init(from: Graph, to: Graph) {
-    (self.from, self.to) = (from, to)
-    for (index, name) in to.names.enumerated() { known[name] = NameID(index) }
-    old = Set(from.names)
-  }
+  let from: GraphIndex
+  let to: GraphIndex
 
   /// Nil for a name that the other version does not have.
-  subscript(_ name: NameID) -> NameID? { known[from[name]] }
+  subscript(_ name: NameID) -> NameID? { to.name(spelled: from.graph[name]) }
 
   /// The groups of the one version, as far as the other one has their members, and those of its own that are about
   /// something new.
   func merged(_ theirs: [[NameID]], _ mine: [[NameID]]) -> [[NameID]] {
     theirs.map { $0.compactMap { self[$0] } }.filter { !$0.isEmpty }
-      + mine.filter { group in group.contains { !old.contains(to[$0]) } }
+      + mine.filter { group in group.contains { from.name(spelled: to.graph[$0]) == nil } }
   }
 }

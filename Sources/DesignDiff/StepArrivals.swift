@@ -15,14 +15,12 @@ extension DesignDiff {
     case .send(let send): return silence(change, on: send.channel)
     case .publish(let publish): return silence(change, on: publish.channel)
     case .call(let call):
-      guard let target = new.node(named: old[call.target].name) else { return nil }
-      let isTold = new[target].handlers.flatMap { new[$0].triggers }.contains { trigger in
-        if case .channel(let channel) = trigger { return writes(new[same].node, to: channel, in: new) }
-        return false
-      }
+      guard let target = newIndex.node(named: old[call.target].name) else { return nil }
+      let publishers = new[target].handlers.flatMap { new[$0].channels }.flatMap(newIndex.publishers)
+      let isTold = newIndex.nodes(of: publishers).contains(new[same].node)
       // A call that only moved from one node to another.
-      let before = callers(of: new[target].name, in: old)
-      if let heir = callers(of: new[target].name, in: new).first(where: { !before.contains($0) }) {
+      let before = callers(of: new[target].name, in: oldIndex)
+      if let heir = callers(of: new[target].name, in: newIndex).first(where: { !before.contains($0) }) {
         return .safe(change, because: "`\(heir)` calls it now")
       }
       return isTold
@@ -50,7 +48,7 @@ extension DesignDiff {
     case .send(let send): return news(change, on: send.channel, event: nil)
     case .publish(let publish): return news(change, on: publish.channel, event: publish.event)
     case .call(let call):
-      let wasCalled = callers(of: new[call.target].name, in: old).contains(old[old[handler].node].name)
+      let wasCalled = callers(of: new[call.target].name, in: oldIndex).contains(old[old[handler].node].name)
       // Whom else it waits for is the question of M1.
       let isTold = call.isAwaited && new[new[new[step].handler].node].work != .durable && !wasCalled
       return isTold ? nil : .safe(change, because: "nobody relies on it yet")
@@ -62,49 +60,35 @@ extension DesignDiff {
     }
   }
 
-  /// By name, each as often as it has such a call.
-  private func callers(of target: String, in graph: Graph) -> [String] {
-    graph.steps.compactMap { step in
-      guard case .call(let call) = step.verb, graph[call.target].name == target else { return nil }
-      return graph[graph[step.handler].node].name
-    }
+  /// By name, in the order of the file.
+  private func callers(of target: String, in index: GraphIndex) -> [String] {
+    let handlers = index.node(named: target).map { index.graph[$0].handlers } ?? []
+    return index.nodes(of: handlers.flatMap(index.callers)).map { index.graph[$0].name }
   }
 
   // MARK: Messages
 
   /// A channel that gets less than before.
   private func silence(_ change: String, on channel: ChannelID) -> Remark? {
-    guard let id = new.channel(named: old[channel].name) else { return nil }
-    let readers = new.readers(of: id).map { new[$0].name }
+    guard let id = newIndex.channel(named: old[channel].name) else { return nil }
+    let readers = newIndex.consumingNodes(of: id).map { new[$0].name }
     guard !readers.isEmpty else { return .safe(change, because: "nobody reads that channel") }
-    return new.nodeIDs.contains { writes($0, to: id, in: new) }
+    return !newIndex.publishers(to: id).isEmpty
       ? .risky(change, because: "\(listed(readers)) will not learn of this any more")
       : .breaking(change, because: "nothing else starts \(listed(readers)) from there")
   }
 
   /// A channel that gets more than before.
   private func news(_ change: String, on channel: ChannelID, event: NameID?) -> Remark {
-    let readers = old.channel(named: new[channel].name).map { old.readers(of: $0).map { old[$0].name } } ?? []
-    let acting = new.handlerIDs.filter { handler in
-      new[handler].triggers.contains(.channel(channel)) && readers.contains(new[new[handler].node].name)
-        && new.steps(of: handler).contains { new.event(of: $0) == nil || new.event(of: $0) == event }
+    let readers =
+      oldIndex.channel(named: new[channel].name).map { oldIndex.consumingNodes(of: $0).map { old[$0].name } } ?? []
+    let acting = newIndex.consumers(of: channel).filter { handler in
+      readers.contains(new[new[handler].node].name)
+        && newIndex.steps(of: handler).contains { newIndex[$0].event == nil || newIndex[$0].event == event }
     }.map { new[new[$0].node].name }
     return acting.isEmpty
       ? .safe(change, because: "nobody relies on it yet")
       : .risky(change, because: "\(listed(acting)) will act on it as on all the others")
-  }
-
-  private func writes(_ node: NodeID, to channel: ChannelID, in graph: Graph) -> Bool {
-    graph.steps.contains { step in
-      guard graph[step.handler].node == node else { return false }
-      switch step.verb {
-      case .send(let send): return send.channel == channel
-      case .publish(let publish): return publish.channel == channel
-      case .compute, .call, .write, .read, .effect, .transaction, .checkpoint, .wait, .choose, .parallel, .each,
-        .signal, .reply, .fail:
-        return false
-      }
-    }
   }
 
   private func makes(_ graph: Graph, _ effect: String) -> Bool {

@@ -5,8 +5,8 @@ import ProgressGraph
 /// What became of the steps of a handler that both versions have.
 extension DesignDiff {
   func stepChanges(of handler: HandlerID, to same: HandlerID) -> [DesignChange] {
-    let pairing = Pairing(old.steps(of: handler), new.steps(of: same)) { step, isNew in
-      likeness(of: step, in: isNew ? new : old)
+    let pairing = Pairing(oldIndex.steps(of: handler), newIndex.steps(of: same)) { step, isNew in
+      likeness(of: step, in: isNew ? newIndex : oldIndex)
     }
     let name = new[new[same].node].name
     var changes = pairing.pairs.flatMap { pair in
@@ -30,13 +30,13 @@ extension DesignDiff {
     return changes
   }
 
-  private func likeness(of step: StepID, in graph: Graph) -> [String] {
+  private func likeness(of step: StepID, in index: GraphIndex) -> [[String?]] {
+    let graph = index.graph
     let phrase = graph.phrase(of: step)
-    var said = phrase
-    if case .publish(let publish) = graph[step].verb, let event = publish.event { said += " \(graph[event])" }
-    let heard = said + " when " + (graph.event(of: step).map { graph[$0] } ?? "")
-    let placed = heard + " in " + graph.conditions(of: step).joined(separator: "/")
-    return [placed + " by " + (graph.key(of: step).map { graph[$0] } ?? ""), placed, heard, said, phrase]
+    let said = [phrase, graph[step].verb.event.map { graph[$0] }]
+    let heard = said + [index[step].event.map { graph[$0] }]
+    let placed = heard + graph.conditions(of: step)
+    return [placed + [graph[step].verb.key.map { graph[$0] }], placed, heard, said, [phrase]]
   }
 
   // MARK: Around the step
@@ -68,7 +68,7 @@ extension DesignDiff {
       )
     }
     return .flip(
-      from: old.isInTransaction(one), to: new.isInTransaction(other),
+      from: oldIndex[one].transaction != nil, to: newIndex[other].transaction != nil,
       on: .safe("does `\(label)` in a `tx`", because: "it is done with all the rest or not at all", by: "HW201"),
       off: .risky("does `\(label)` outside of the `tx`", because: "a crash can come in between", by: "HW201"))
   }
@@ -136,7 +136,7 @@ extension DesignDiff {
 
   /// Effects, writes and calls are recognised by their key when they come again; messages keep their order by it.
   private func keyRemark(on one: StepID, _ other: StepID) -> Remark? {
-    let keys = (old.key(of: one), new.key(of: other))
+    let keys = (old[one].verb.key, new[other].verb.key)
     let names = (keys.0.map { old[$0] }, keys.1.map { new[$0] })
     guard names.0 != names.1 else { return nil }
     let change = "has the key \(names.1 ?? "none") at `\(new[other].label)` instead of \(names.0 ?? "none")"
@@ -170,7 +170,7 @@ extension DesignDiff {
 
   private func orderRemark(_ change: String, _ had: Bool, _ key: String?, channel: ChannelID) -> Remark? {
     // A step without a key of its own follows its channel, whose change is told.
-    if let before = old.channel(named: new[channel].name), old[before].key.map({ old[$0] }) == key,
+    if let before = oldIndex.channel(named: new[channel].name), old[before].key.map({ old[$0] }) == key,
       old[before].key.map({ old[$0] }) != new[channel].key.map({ new[$0] })
     {
       return nil

@@ -1,4 +1,3 @@
-import CouplingAnalysis
 import Primitives
 import ProgressGraph
 
@@ -27,21 +26,15 @@ struct Hops {
       let handler = graph[step].handler
       arcs.append((graph.steps.count + handler.index, step.index))
       if let parent = graph[step].parent, counts(parent) { arcs.append((parent.index, step.index)) }
-      switch graph[step].verb {
-      case .send(let send): lead(from: step, to: Event(channel: send.channel, name: nil))
-      case .publish(let publish): lead(from: step, to: Event(channel: publish.channel, name: publish.event))
-      case .call(let call): arcs.append((step.index, graph.steps.count + call.handler.index))
-      case .compute, .write, .read, .effect, .transaction, .checkpoint, .wait, .choose, .parallel, .each, .signal,
-        .reply, .fail:
-        break
-      }
+      let verb = graph[step].verb
+      if let channel = verb.output { lead(from: step, to: Event(channel: channel, name: verb.event)) }
+      if let callee = verb.callee { arcs.append((step.index, graph.steps.count + callee.index)) }
       for channel in graph[handler].channels {
-        arcs.append((place(of: Event(channel: channel, name: design.events[step.index])), step.index))
+        arcs.append((place(of: Event(channel: channel, name: design.index[step].event)), step.index))
       }
     }
-    let components = Components(Arcs(vertices: vertices, arcs))
-    circles = (0..<components.count).filter { components.isCyclic[$0] }.map { component in
-      components[component].filter { $0 < graph.steps.count }.map { StepID($0) }
+    circles = Components(Arcs(vertices: vertices, arcs)).cycles.map { cycle in
+      cycle.filter { $0 < graph.steps.count }.map { StepID($0) }
     }.sorted { left, right in left.lexicographicallyPrecedes(right) }
   }
 

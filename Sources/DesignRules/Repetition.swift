@@ -18,7 +18,7 @@ extension Design {
     var waiting = graph.handlerIDs.filter { repetitions[$0.index] != nil }
     var next = 0
     while next < waiting.count {
-      for step in steps(of: waiting[next]) {
+      for step in index.steps(of: waiting[next]) {
         guard case .call(let call) = graph[step].verb, repetitions[call.handler.index] == nil else { continue }
         repetitions[call.handler.index] = .rerun(step)
         waiting.append(call.handler)
@@ -32,7 +32,7 @@ extension Design {
     for case .channel(let channel) in graph[handler].triggers where node(of: handler).acknowledgement == .after {
       return .delivery(channel)
     }
-    return callers[handler.index].first { isRetried($0) }.map { .retry($0) }
+    return index.callers(of: handler).first { isRetried($0) }.map { .retry($0) }
   }
 
   /// True for a call with more than one attempt.
@@ -80,7 +80,7 @@ extension Design {
 
   /// True for a write that one commit holds together with the note that its trigger is done.
   func isInInbox(_ step: StepID) -> Bool {
-    guard let transaction = transactions[step.index], case .transaction(_, dedup: true) = graph[transaction].verb
+    guard let transaction = index[step].transaction, case .transaction(_, dedup: true) = graph[transaction].verb
     else { return false }
     return isWrite(step)
   }

@@ -1,3 +1,5 @@
+import ProgressGraph
+
 /// Which links run against the direction of the drawing.
 ///
 /// A depth-first walk in declared order, first from the boxes that nothing triggers: a link to a box that is still
@@ -7,8 +9,9 @@ struct CycleBreaking {
   private(set) var isTurned: [Bool]
 
   init(_ diagram: Diagram) {
-    let outgoing = Adjacency(
-      count: diagram.boxes.count, pairs: diagram.links.indices.map { (diagram.links[$0].from, $0) })
+    // From each box to the positions of its links.
+    let outgoing = Arcs(
+      vertices: diagram.boxes.count, diagram.links.indices.map { (diagram.links[$0].from, $0) })
     isTurned = Array(repeating: false, count: diagram.links.count)
     var hasIncoming = Array(repeating: false, count: diagram.boxes.count)
     for link in diagram.links where link.from != link.to { hasIncoming[link.to] = true }

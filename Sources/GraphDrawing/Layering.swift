@@ -1,3 +1,5 @@
+import ProgressGraph
+
 /// The column of each box: as far left as the boxes before it allow, then drawn towards what it feeds.
 struct Layering {
   /// By box; columns of one connected part start at 0 and none is empty.
@@ -11,7 +13,7 @@ struct Layering {
     for net in nets where !net.isLoop {
       for target in net.targets { arcs.append((net.source, target)) }
     }
-    let after = Adjacency(count: boxCount, pairs: arcs)
+    let after = Arcs(vertices: boxCount, arcs.map { ($0.tail, $0.head) })
     layer = Array(repeating: 0, count: boxCount)
     part = Array(repeating: -1, count: boxCount)
     partCount = 0
@@ -22,7 +24,7 @@ struct Layering {
   }
 
   /// Returns the boxes in topological order, declared order first.
-  private mutating func assignLongestPaths(arcs: [(tail: Int, head: Int)], after: Adjacency) -> [Int] {
+  private mutating func assignLongestPaths(arcs: [(tail: Int, head: Int)], after: Arcs) -> [Int] {
     var waiting = Array(repeating: 0, count: layer.count)
     for arc in arcs { waiting[arc.head] += 1 }
     var order = layer.indices.filter { waiting[$0] == 0 }
@@ -41,7 +43,7 @@ struct Layering {
   }
 
   /// Moves a box next to what it feeds where that shortens more links than it lengthens.
-  private mutating func pullRight(order: [Int], arcs: [(tail: Int, head: Int)], after: Adjacency) {
+  private mutating func pullRight(order: [Int], arcs: [(tail: Int, head: Int)], after: Arcs) {
     var incoming = Array(repeating: 0, count: layer.count)
     for arc in arcs { incoming[arc.head] += 1 }
     for box in order.reversed() where after[box].count > incoming[box] {
@@ -50,8 +52,8 @@ struct Layering {
   }
 
   private mutating func findParts(arcs: [(tail: Int, head: Int)]) {
-    let around = Adjacency(
-      count: layer.count, pairs: arcs.map { ($0.tail, $0.head) } + arcs.map { ($0.head, $0.tail) })
+    let around = Arcs(
+      vertices: layer.count, arcs.map { ($0.tail, $0.head) } + arcs.map { ($0.head, $0.tail) })
     for root in part.indices where part[root] < 0 {
       part[root] = partCount
       var stack = [root]

@@ -1,3 +1,5 @@
+import ProgressGraph
+
 extension Part {
   /// Orders each column so that few lines cross: barycentre sweeps to and fro, each followed by swaps of neighbours,
   /// a fixed number of times. The best order seen is kept, the first one in a tie.
@@ -30,8 +32,8 @@ private struct Ordering {
   var row: [Int]
   /// By item: its row in an older arrangement; those that have one keep their order.
   let formerRow: [Int?]
-  let left: Adjacency
-  let right: Adjacency
+  let left: Arcs
+  let right: Arcs
 
   init(_ part: Part) {
     columns = part.columns
@@ -43,8 +45,8 @@ private struct Ordering {
         for item in wire.right { pairs.append((wire.left, item)) }
       }
     }
-    right = Adjacency(count: row.count, pairs: pairs)
-    left = Adjacency(count: row.count, pairs: pairs.map { ($0.1, $0.0) })
+    right = Arcs(vertices: row.count, pairs)
+    left = Arcs(vertices: row.count, pairs.map { ($0.1, $0.0) })
     for column in columns { number(column) }
   }
 
@@ -68,7 +70,7 @@ private struct Ordering {
   }
 
   /// Items without a neighbour on that side keep their row; the others are sorted among the remaining rows.
-  private mutating func sortByBarycentre(_ index: Int, neighbours: Adjacency, preferringLater: Bool) {
+  private mutating func sortByBarycentre(_ index: Int, neighbours: Arcs, preferringLater: Bool) {
     let column = columns[index]
     var keyed: [(key: Int, tie: Int, item: Int)] = []
     for (place, item) in column.enumerated() where !neighbours[item].isEmpty {

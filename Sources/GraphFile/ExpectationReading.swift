@@ -9,7 +9,7 @@ extension GraphAssembly {
     let known = producedNames()
     if let item { readDeclared(item, known) }
     completeCore(wanted: mentionedNames())
-    completeExpectations(item, Usage(graph))
+    completeExpectations(item, GraphIndex(graph))
   }
 
   /// Effect, write and event names, and channels: what an expectation can be about.
@@ -124,26 +124,17 @@ extension GraphAssembly {
 
   // MARK: Defaults
 
-  private mutating func completeExpectations(_ item: Item?, _ usage: Usage) {
-    let roots = graph.handlerIDs.filter { id in
-      let triggers = graph[id].triggers
-      let startsItself = triggers.contains { trigger in
-        switch trigger {
-        case .start, .every, .cron: true
-        case .rpc, .channel: false
-        }
-      }
-      return startsItself || !usage.isTriggered(id, in: graph)
-    }
+  private mutating func completeExpectations(_ item: Item?, _ design: GraphIndex) {
+    let roots = graph.handlerIDs.filter { graph[$0].startsItself || !design.isTriggered($0) }
     let compensations = Set(graph.expectations.compensatedBy.map(\.undoneBy))
-    if item?["once"] == nil { completeOnce(MainPath(graph, usage: usage, roots: roots), compensations) }
+    if item?["once"] == nil { completeOnce(MainPath(design, roots: roots), compensations) }
     let declared = Set(graph.expectations.once)
     for pair in graph.expectations.compensatedBy
     where !declared.contains(pair.undoneBy) && !graph.expectations.atMostOnce.contains(pair.undoneBy) {
       graph.expectations.atMostOnce.append(pair.undoneBy)
     }
     if item?["eventually"] == nil, graph.workflow.mustComplete, let start = graph.workflow.start {
-      completeEventually(MainPath(graph, usage: usage, roots: graph[start].handlers), compensations)
+      completeEventually(MainPath(design, roots: graph[start].handlers), compensations)
     }
     if item?["exclusive"] == nil { completeExclusive() }
   }
@@ -169,13 +160,7 @@ extension GraphAssembly {
     let core = Set(graph.workflow.core)
     var seen = compensations
     for (index, step) in graph.steps.enumerated() where path.steps[index] && core.contains(graph[step.handler].node) {
-      switch step.verb {
-      case .effect(let name, _), .write(let name, _, _):
-        if seen.insert(name).inserted { graph.expectations.eventually.append(name) }
-      case .compute, .call, .send, .publish, .read, .transaction, .checkpoint, .wait, .choose, .parallel, .each,
-        .signal, .reply, .fail:
-        break
-      }
+      if let name = step.verb.ownEffect, seen.insert(name).inserted { graph.expectations.eventually.append(name) }
     }
   }
 
@@ -208,8 +193,9 @@ extension GraphAssembly {
 
   mutating func addWarnings() {
     guard !findings.hasError else { return }
-    let usage = Usage(graph)
-    for (index, node) in graph.nodes.enumerated() where !node.isImplied && !usage.isTriggered(node, in: graph) {
+    let design = GraphIndex(graph)
+    for (index, node) in graph.nodes.enumerated()
+    where !node.isImplied && !node.handlers.contains(where: design.isTriggered) {
       let isStart = graph.workflow.start == NodeID(index)
       if !isStart {
         findings.warning(

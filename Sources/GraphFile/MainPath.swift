@@ -16,9 +16,7 @@ struct MainPath {
   }
 
   private let graph: Graph
-  private let usage: Usage
-  /// Indexed by step: it hangs off its parent by a conditional link.
-  private var isConditional: [Bool]
+  private let design: GraphIndex
   /// Indexed by step: the first step behind its nested ones.
   private var ends: [Int]
   private var isReached: [Bool]
@@ -31,14 +29,15 @@ struct MainPath {
   private(set) var steps: [Bool]
 
   /// - Parameter roots: the handlers that start by themselves.
-  init(_ graph: Graph, usage: Usage, roots: [HandlerID]) {
-    self.graph = graph
-    self.usage = usage
-    isConditional = Array(repeating: false, count: graph.steps.count)
+  init(_ design: GraphIndex, roots: [HandlerID]) {
+    graph = design.graph
+    self.design = design
     ends = Array(1..<(graph.steps.count + 1))
     isReached = Array(repeating: false, count: graph.handlers.count)
     steps = Array(repeating: false, count: graph.steps.count)
-    markConditional()
+    for index in graph.steps.indices.reversed() {
+      if let parent = graph.steps[index].parent { ends[parent.index] = max(ends[parent.index], ends[index]) }
+    }
     for root in roots { reach(root) }
     while true {
       if let handler = handlersToDo.popLast() {
@@ -53,24 +52,6 @@ struct MainPath {
     }
   }
 
-  private mutating func markConditional() {
-    func mark(_ ids: [StepID], _ flags: inout [Bool]) { for id in ids { flags[id.index] = true } }
-    for step in graph.steps {
-      if let undo = step.undo { isConditional[undo.index] = true }
-      switch step.verb {
-      case .wait(let wait): mark(wait.otherwise, &isConditional)
-      case .choose(let choose): for branch in choose.branches { mark(branch.steps, &isConditional) }
-      case .call(let call): if case .steps(let ids) = call.onError { mark(ids, &isConditional) }
-      case .compute, .send, .publish, .write, .read, .effect, .transaction, .checkpoint, .parallel, .each, .signal,
-        .reply, .fail:
-        break
-      }
-    }
-    for index in graph.steps.indices.reversed() {
-      if let parent = graph.steps[index].parent { ends[parent.index] = max(ends[parent.index], ends[index]) }
-    }
-  }
-
   private mutating func reach(_ handler: HandlerID) {
     guard !isReached[handler.index] else { return }
     isReached[handler.index] = true
@@ -81,40 +62,30 @@ struct MainPath {
     var index = range.lowerBound
     while index < range.upperBound {
       let step = graph.steps[index]
-      if isConditional[index] && !(index == range.lowerBound && steps[index]) {
+      if !design[StepID(index)].isCertain {
         index = ends[index]
       } else if let event = step.when, !steps[index], !hears(event, handler) {
         expecting[Expected(handler: handler, event: event), default: []].append(index)
         index = ends[index]
       } else {
         steps[index] = true
-        follow(step.verb)
+        follow(StepID(index))
         index += 1
       }
     }
   }
 
   private func hears(_ event: NameID, _ handler: HandlerID) -> Bool {
-    graph[handler].triggers.contains { trigger in
-      if case .channel(let channel) = trigger { return events.contains(Event(channel: channel, name: event)) }
-      return false
-    }
+    graph[handler].channels.contains { events.contains(Event(channel: $0, name: event)) }
   }
 
-  private mutating func follow(_ verb: Verb) {
-    switch verb {
-    case .call(let call): reach(call.handler)
-    case .send(let send): for handler in usage.consumers[send.channel.index] { reach(handler) }
-    case .publish(let publish):
-      for handler in usage.consumers[publish.channel.index] { reach(handler) }
-      guard let name = publish.event, events.insert(Event(channel: publish.channel, name: name)).inserted
-      else { return }
-      for handler in usage.consumers[publish.channel.index] {
-        stepsToDo += expecting.removeValue(forKey: Expected(handler: handler, event: name)) ?? []
-      }
-    case .compute, .write, .read, .effect, .transaction, .checkpoint, .wait, .choose, .parallel, .each, .signal,
-      .reply, .fail:
-      break
+  private mutating func follow(_ step: StepID) {
+    for handler in design.receivers(of: step) { reach(handler) }
+    guard case .publish(let publish) = graph[step].verb, let name = publish.event,
+      events.insert(Event(channel: publish.channel, name: name)).inserted
+    else { return }
+    for handler in design.consumers(of: publish.channel) {
+      stepsToDo += expecting.removeValue(forKey: Expected(handler: handler, event: name)) ?? []
     }
   }
 }

@@ -89,15 +89,4 @@ public struct SourceMap: Sendable {
     }
     return source.span(of: item)
   }
-
-  /// The key at a path, as `span(at:)`.
-  public func keySpan(at path: [String]) -> SourceSpan? {
-    guard let last = path.last else { return nil }
-    var item = root
-    for name in path.dropLast() {
-      guard let value = item[name] else { return nil }
-      item = value
-    }
-    return item.pair(last).map { source.span(of: $0.key) }
-  }
 }

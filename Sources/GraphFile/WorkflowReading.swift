@@ -46,10 +46,11 @@ extension GraphAssembly {
 
   /// An external with `do` that nobody calls starts by itself: it sends webhooks.
   private mutating func startWebhooks() {
-    let usage = Usage(graph)
+    let design = GraphIndex(graph)
     for (index, node) in graph.nodes.enumerated() where node.kind == .external {
       let item = sources.nodes[index].value
-      guard item["do"] != nil, item["trigger"] == nil, !usage.isTriggered(node, in: graph) else { continue }
+      guard item["do"] != nil, item["trigger"] == nil, !node.handlers.contains(where: design.isTriggered)
+      else { continue }
       for handler in node.handlers { graph.handlers[handler.index].triggers = [.start] }
     }
   }
@@ -58,12 +59,12 @@ extension GraphAssembly {
     // Nil where there are stream jobs alone: a load cannot start one.
     let declared = graph.nodes.indices.filter { !graph.nodes[$0].isImplied && graph.nodes[$0].kind != .stream }
     if let client = declared.first(where: { graph.nodes[$0].kind == .client }) { return NodeID(client) }
-    let usage = Usage(graph)
+    let design = GraphIndex(graph)
     let untriggered = declared.first { index in
       let node = graph.nodes[index]
       let isPassive = node.kind == .external && node.handlers.allSatisfy { graph[$0].steps.isEmpty }
       let starts = node.kind == .external && node.handlers.contains { graph[$0].triggers == [.start] }
-      return !isPassive && (starts || !usage.isTriggered(node, in: graph))
+      return !isPassive && (starts || !node.handlers.contains(where: design.isTriggered))
     }
     return (untriggered ?? declared.first).map { NodeID($0) }
   }
@@ -74,22 +75,18 @@ extension GraphAssembly {
   /// - Parameter wanted: the names that the file's expectations mention.
   mutating func completeCore(wanted: Set<NameID>) {
     guard root["workflow"]?["core"] == nil, let start = graph.workflow.start else { return }
-    let usage = Usage(graph)
-    let leads = handlersLeading(to: wanted, usage)
+    let design = GraphIndex(graph)
+    let leads = verticesLeading(to: wanted, design)
     var isReached = Array(repeating: false, count: graph.handlers.count)
     var waiting = Array(graph[start].handlers.reversed())
-    let steps = stepsByHandler()
     while let handler = waiting.popLast() {
       guard !isReached[handler.index] else { continue }
       isReached[handler.index] = true
-      for index in steps[handler.index] {
-        switch graph.steps[index].verb {
-        case .call(let call): if call.isAwaited { waiting.append(call.handler) }
-        case .send(let send): waiting += usage.consumers[send.channel.index].filter { leads[$0.index] }
-        case .publish(let publish): waiting += usage.consumers[publish.channel.index].filter { leads[$0.index] }
-        case .compute, .write, .read, .effect, .transaction, .checkpoint, .wait, .choose, .parallel, .each, .signal,
-          .reply, .fail:
-          break
+      for step in design.steps(of: handler) {
+        if case .call(let call) = graph[step].verb {
+          if call.isAwaited { waiting.append(call.handler) }
+        } else {
+          waiting += design.receivers(of: step).filter { leads.contains($0.index) }
         }
       }
     }
@@ -98,40 +95,9 @@ extension GraphAssembly {
     }
   }
 
-  private func stepsByHandler() -> [[Int]] {
-    var result: [[Int]] = Array(repeating: [], count: graph.handlers.count)
-    for (index, step) in graph.steps.enumerated() { result[step.handler.index].append(index) }
-    return result
-  }
-
-  /// Indexed by handler: following its calls and channels arrives at one of these names.
-  private func handlersLeading(to wanted: Set<NameID>, _ usage: Usage) -> [Bool] {
-    var sources: [[HandlerID]] = Array(repeating: [], count: graph.handlers.count)
-    var leads = Array(repeating: false, count: graph.handlers.count)
-    var waiting: [HandlerID] = []
-    for step in graph.steps {
-      let name: NameID?
-      switch step.verb {
-      case .call(let call):
-        name = nil
-        sources[call.handler.index].append(step.handler)
-      case .send(let send):
-        name = nil
-        for consumer in usage.consumers[send.channel.index] { sources[consumer.index].append(step.handler) }
-      case .publish(let publish):
-        name = publish.event
-        for consumer in usage.consumers[publish.channel.index] { sources[consumer.index].append(step.handler) }
-      case .write(let effect, _, _), .effect(let effect, _): name = effect
-      case .compute, .read, .transaction, .checkpoint, .wait, .choose, .parallel, .each, .signal, .reply, .fail:
-        name = nil
-      }
-      if let name, wanted.contains(name) { waiting.append(step.handler) }
-    }
-    while let handler = waiting.popLast() {
-      guard !leads[handler.index] else { continue }
-      leads[handler.index] = true
-      waiting += sources[handler.index]
-    }
-    return leads
+  /// The vertices of the flow from which calls and channels arrive at one of these names.
+  private func verticesLeading(to wanted: Set<NameID>, _ design: GraphIndex) -> Set<Int> {
+    let bearers = graph.steps.filter { ($0.verb.ownEffect ?? $0.verb.event).map(wanted.contains) ?? false }
+    return Set(design.flow().reversed.reached(from: bearers.map(\.handler.index)))
   }
 }

@@ -80,7 +80,8 @@ public final class Deployment: Sendable {
     self.engine = engine
     self.tableJobs = tableJobs
     impliedEffects = implied
-    waits = WaitIndex(graph)
+    let index = GraphIndex(graph)
+    waits = WaitIndex(index)
     programs = graph.handlerIDs.map { Program(handler: $0, in: graph) }
     var next = graph.nodes.count
     brokers = graph.channelIDs.map { channel in
@@ -90,11 +91,7 @@ public final class Deployment: Sendable {
     }
     firstReplica = next
     placements = Self.place(graph, logs: logs, from: next)
-    consumers = graph.channelIDs.map { channel in
-      graph.nodeIDs.filter { node in
-        graph[node].handlers.contains { graph[$0].triggers.contains(.channel(channel)) }
-      }
-    }
+    consumers = graph.channelIDs.map(index.consumingNodes)
     isShared = Array(repeating: false, count: graph.names.count)
     self.graph = graph
   }

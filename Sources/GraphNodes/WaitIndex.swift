@@ -9,11 +9,11 @@ struct WaitIndex: Sendable {
   /// Indexed by handler: true for one that completes a wait of its own node.
   private var completesOwn: [Bool]
 
-  init(_ graph: Graph) {
+  init(_ index: GraphIndex) {
+    let graph = index.graph
     let routes = SignalRoutes(graph)
-    let names = Dictionary(graph.names.enumerated().map { ($0.element, NameID($0.offset)) }) { first, _ in first }
     inputs = graph.handlers.map { handler in
-      handler.name.flatMap { names[$0] }.flatMap { routes.isAwaited($0, at: handler.node) ? $0 : nil }
+      handler.name.flatMap(index.name(spelled:)).flatMap { routes.isAwaited($0, at: handler.node) ? $0 : nil }
     }
     completesOwn = inputs.map { $0 != nil }
     for step in graph.steps {

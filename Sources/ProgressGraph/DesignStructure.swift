@@ -23,6 +23,7 @@ struct DesignStructure: Sendable {
   private(set) var edges: [(from: Int, role: Int, to: Int)] = []
   /// Steps that run one after the other.
   private(set) var sequences: [[Int]] = []
+  private let index: GraphIndex
   private let positions: [Part: Int]
   /// Of the next reference of the part that is being labelled.
   private var role = 0
@@ -34,6 +35,7 @@ struct DesignStructure: Sendable {
     parts += graph.names.indices.map { Part.name(NameID($0)) }
     parts += expected.allOrNone.indices.map(Part.allOrNone) + expected.exclusive.indices.map(Part.exclusive)
     self.parts = parts
+    index = GraphIndex(graph)
     positions = Dictionary(uniqueKeysWithValues: zip(parts, 0...))
     for part in parts {
       role = 0
@@ -85,13 +87,13 @@ struct DesignStructure: Sendable {
   private mutating func label(_ name: NameID, in graph: Graph) -> Label {
     let expected = graph.expectations
     // Expectations mean a channel, a node, or a handler of an external (`psp.charge`) by a name of the same spelling.
-    let node = graph.node(named: graph[name]) ?? graph.node(named: String(graph[name].prefix { $0 != "." }))
+    let node = index.node(named: graph[name]) ?? index.node(named: String(graph[name].prefix { $0 != "." }))
     let handlers = node.map { node in
       graph[node].handlers.filter { handler in graph[handler].name.map { graph[name].hasSuffix(".\($0)") } ?? false }
     }
     refer(to: node.map { [.node($0)] } ?? [])
     refer(to: handlers?.map(Part.handler) ?? [])
-    _ = blank(graph.channel(named: graph[name]))
+    _ = blank(index.channel(named: graph[name]))
     refer(to: expected.compensatedBy.filter { $0.effect == name }.map { .name($0.undoneBy) })
     return .name(
       isFresh: graph.isFresh(name),

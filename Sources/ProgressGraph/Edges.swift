@@ -33,12 +33,9 @@ extension Graph {
       if seen.insert(edge).inserted { edges.append(edge) }
     }
     let routes = SignalRoutes(self)
-    for handlerID in handlerIDs {
-      let handler = self[handlerID]
-      for trigger in handler.triggers {
-        if case .channel(let channel) = trigger {
-          add(Edge(from: .channel(channel), to: .node(handler.node), kind: kind(of: channel)))
-        }
+    for handler in handlers {
+      for channel in handler.channels {
+        add(Edge(from: .channel(channel), to: .node(handler.node), kind: kind(of: channel)))
       }
     }
     for step in steps {

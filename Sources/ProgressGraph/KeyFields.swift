@@ -5,7 +5,7 @@ extension Graph {
   /// expectations, each once. Words that stand for a new value on every attempt are no fields.
   public var keyFields: [NameID] {
     var fields = channels.map(\.key) + nodes.map(\.serial)
-    for step in steps { fields += step.fields }
+    for step in steps { fields += [step.verb.key, step.verb.version] }
     fields += expectations.ordered.map { $0.field }
     var seen: Set<NameID> = []
     return fields.compactMap { $0 }.filter { !isFresh($0) && seen.insert($0).inserted }
@@ -18,20 +18,6 @@ extension Graph {
     return switch isCapitalized ? self[key].lowercased() : self[key] {
     case "uuid", "now", "random", "attempt": true
     default: false
-    }
-  }
-}
-
-extension Step {
-  /// The key and the version of the step; nil where it has none.
-  fileprivate var fields: [NameID?] {
-    switch verb {
-    case .call(let call): [call.key]
-    case .send(let send): [send.key]
-    case .publish(let publish): [publish.key]
-    case .write(_, let key, let version): [key, version]
-    case .effect(_, let key), .signal(_, let key): [key]
-    case .compute, .read, .transaction, .checkpoint, .wait, .choose, .parallel, .each, .reply, .fail: []
     }
   }
 }

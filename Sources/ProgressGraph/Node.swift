@@ -88,6 +88,13 @@ public enum Trigger: Hashable, Sendable {
   case cron(SimDuration)
   /// The scenario's load: a client, or the node the workflow starts at.
   case start
+
+  public var isTimer: Bool {
+    switch self {
+    case .every, .cron: true
+    case .rpc, .channel, .start: false
+    }
+  }
 }
 
 /// The steps that one kind of trigger starts in a node.
@@ -99,14 +106,15 @@ public struct Handler: Equatable, Sendable {
   /// Top level steps, in order. Empty for an external that only answers.
   public var steps: [StepID]
 
-  public var isFiredByTimer: Bool {
-    triggers.contains { trigger in
-      switch trigger {
-      case .every, .cron: true
-      case .rpc, .channel, .start: false
-      }
-    }
+  public var isFiredByTimer: Bool { triggers.contains(where: \.isTimer) }
+
+  /// The channels whose records start it.
+  public var channels: [ChannelID] {
+    triggers.compactMap { if case .channel(let channel) = $0 { channel } else { nil } }
   }
+
+  /// True where the load or a timer starts it, and no other part of the design has to.
+  public var startsItself: Bool { triggers.contains(.start) || isFiredByTimer }
 
   public init(name: String?, node: NodeID, triggers: [Trigger], steps: [StepID]) {
     self.name = name

@@ -15,29 +15,11 @@ extension Graph {
   private var orderedFields: [NameID] {
     var fields = expectations.ordered.map(\.field) + nodes.compactMap(\.serial)
     for channel in channelIDs where self[channel].isFifo {
-      fields += (self[channel].key.map { [$0] } ?? []) + steps.compactMap { $0.groupKey(in: channel) }
+      if let key = self[channel].key { fields.append(key) }
+      fields += steps.compactMap { $0.verb.output == channel ? $0.verb.key : nil }
     }
-    let identities = Set(steps.compactMap(\.identityKey))
+    let identities = Set(steps.compactMap(\.verb.identity))
     var seen = identities
     return fields.filter { !isFresh($0) && seen.insert($0).inserted }
-  }
-}
-
-extension Step {
-  /// The message group that a step puts a command into.
-  fileprivate func groupKey(in channel: ChannelID) -> NameID? {
-    guard case .send(let send) = verb, send.channel == channel else { return nil }
-    return send.key
-  }
-
-  /// The field by which the receiver of this step recognises it. A versioned write is recognised by its version.
-  fileprivate var identityKey: NameID? {
-    switch verb {
-    case .call(let call): call.key
-    case .write(_, let key, let version): version ?? key
-    case .effect(_, let key), .signal(_, let key): key
-    case .compute, .send, .publish, .read, .transaction, .checkpoint, .wait, .choose, .parallel, .each, .reply, .fail:
-      nil
-    }
   }
 }

@@ -25,11 +25,10 @@ public struct CompletionTracking: CouplingMetric {
   init(_ wiring: Wiring) {
     let graph = wiring.graph
     let awaited = Arcs(
-      vertices: graph.nodes.count,
-      wiring.calls.filter { graph.isAwaited($0.step) }.map { ($0.to.index, $0.from.index) })
+      vertices: graph.nodes.count, wiring.calls.filter(\.isAwaited).map { ($0.to.index, $0.from.index) })
     let ends = graph.channelIDs.filter { channel in
-      graph[channel].source == nil && wiring.producers[channel.index].contains { wiring.isCore[$0.index] }
-        && !wiring.consumers[channel.index].contains { wiring.isCore[$0.index] }
+      graph[channel].source == nil && wiring.producers[channel.index].contains { wiring.index.isCore($0) }
+        && !wiring.consumers[channel.index].contains { wiring.index.isCore($0) }
     }
     self.ends = ends
     /// Who learns that these nodes have done it, or reads what says so.
@@ -59,9 +58,7 @@ public struct CompletionTracking: CouplingMetric {
     let graph = wiring.graph
     guard let start = graph.workflow.start else { return [] }
     if graph[start].kind != .client && graph[start].kind != .external { return [start] }
-    let called = wiring.calls.filter { $0.from == start }.map(\.to)
-    let fed = graph.channelIDs.filter { wiring.producers[$0.index].contains(start) }
-    return eachOnce(called + fed.flatMap { wiring.consumers[$0.index] })
+    return wiring.targets(of: start)
   }
 
   public func value(in graph: Graph) -> MetricValue {
@@ -77,13 +74,6 @@ public struct CompletionTracking: CouplingMetric {
   }
 }
 
-extension Graph {
-  func isAwaited(_ call: StepID) -> Bool {
-    if case .call(let call) = self[call].verb { return call.isAwaited }
-    return false
-  }
-}
-
 /// The core's effects in the order in which an undisturbed run does them.
 private struct MainPath {
   /// Who does the last one.
@@ -93,9 +83,7 @@ private struct MainPath {
   init(_ wiring: Wiring) {
     let graph = wiring.graph
     guard let start = graph.workflow.start else { return }
-    var steps: [[StepID]] = Array(repeating: [], count: graph.handlers.count)
-    let isForward = graph.forwardSteps
-    for id in graph.stepIDs where isForward[id.index] { steps[graph[id].handler.index].append(id) }
+    let steps = graph.handlerIDs.map(wiring.index.forwardSteps)
     var isSeen = Array(repeating: false, count: graph.handlers.count)
     var later = graph[start].handlers
     var next = 0
@@ -115,9 +103,9 @@ private struct MainPath {
         path[path.count - 1].step += 1
         let id = steps[handler.index][position]
         let node = graph[handler].node
-        if wiring.isCore[node.index], graph.effectName(of: id) != nil { lastDoer = node }
+        if wiring.index.isCore(node), graph.effectName(of: id) != nil { lastDoer = node }
         if case .call(let call) = graph[id].verb { path.append((call.handler, 0)) }
-        if let channel = graph[id].verb.output { later += wiring.handlers[channel.index] }
+        if let channel = graph[id].verb.output { later += wiring.index.consumers(of: channel) }
       }
     }
   }

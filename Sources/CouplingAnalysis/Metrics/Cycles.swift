@@ -48,9 +48,7 @@ public struct Cycles: CouplingMetric {
 
   /// - Parameter through: only those with a place that is no node.
   private static func cycles(in arcs: Arcs, of nodes: Int, through: Bool = false) -> [[NodeID]] {
-    let components = Components(arcs)
-    let cycles = (0..<components.count).filter { components.isCyclic[$0] }.map { components[$0] }
-    return cycles.filter { !through || $0.contains { $0 >= nodes } }
+    Components(arcs).cycles.filter { !through || $0.contains { $0 >= nodes } }
       .map { $0.filter { $0 < nodes }.map { NodeID($0) } }.sorted { $0[0] < $1[0] }
   }
 

@@ -22,7 +22,8 @@ public struct DelayedBlastRadius: CouplingMetric {
   private let stored: Arcs
 
   init(_ wiring: Wiring) {
-    (waiters, stored) = (wiring.waiters, wiring.stored)
+    waiters = wiring.waiters
+    stored = wiring.paths(over: wiring.calls.filter { $0.isStored && !$0.isSynchronous })
     sizes = Self.sizes(waiters: Reach(waiters), stored: Reach(stored))
   }
 

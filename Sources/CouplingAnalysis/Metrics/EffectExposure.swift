@@ -47,9 +47,8 @@ public struct EffectExposure: CouplingMetric {
   init(_ wiring: Wiring, _ triggers: TriggerPaths, _ cycles: Cycles, _ redrive: RedriveHorizon) {
     let graph = wiring.graph
     let forecast = Forecast(wiring, triggers, cycles, redrive)
-    let isForward = graph.forwardSteps
     effects = graph.stepIDs.compactMap { id in
-      guard isForward[id.index], graph[id].verb.isEffect, let name = graph.effectName(of: id) else { return nil }
+      guard wiring.index[id].role == .forward, let name = graph[id].verb.ownEffect else { return nil }
       let handler = graph[id].handler
       guard triggers.isReached[handler.index], graph[graph[handler].node].kind != .client else { return nil }
       let exposure: Exposure
@@ -60,7 +59,7 @@ public struct EffectExposure: CouplingMetric {
       } else {
         exposure = triggers.isAtomic[handler.index] ? .safe : .lost
       }
-      return Effect(step: id, name: name, exposure: exposure)
+      return Effect(step: id, name: graph[name], exposure: exposure)
     }
     self.forecast = forecast.codes
   }

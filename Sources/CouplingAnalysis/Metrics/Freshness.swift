@@ -87,7 +87,7 @@ private struct StreamDelays {
     for component in 0..<components.count {
       for place in components[component] {
         let own = place < nodes ? graph.nodes[place].checkpointInterval : .zero
-        let above = arcs[place].map { delays[Int($0)] }
+        let above = arcs[place].map { delays[$0] }
         let isEndless = components.isCyclic[component] || above.contains(nil)
         delays[place] = isEndless ? nil : own + (above.compactMap { $0 }.max() ?? .zero)
       }

@@ -42,11 +42,11 @@ public struct OrchestratorScope: CouplingMetric {
       }
     }
     orchestrators = graph.nodeIDs.compactMap { node in
-      guard wiring.isCore[node.index] else { return nil }
+      guard wiring.index.isCore(node) else { return nil }
       let directed = eachOnce(targets[node.index])
       guard directed.count > 1 else { return nil }
       return Orchestrator(
-        node: node, targets: directed, indirect: directed.filter { !wiring.isCore[$0.index] },
+        node: node, targets: directed, indirect: directed.filter { !wiring.index.isCore($0) },
         teams: Set(directed.map { graph[$0].team }).sorted())
     }
   }

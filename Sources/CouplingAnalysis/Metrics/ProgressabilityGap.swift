@@ -28,7 +28,9 @@ public struct ProgressabilityGap: CouplingMetric {
   init(_ wiring: Wiring, _ boundary: ResponsibilityBoundary) {
     let graph = wiring.graph
     var isExposed = Array(repeating: false, count: graph.nodes.count)
-    for step in graph.steps where step.verb.isUnkeyedEffect { isExposed[graph[step.handler].node.index] = true }
+    for step in graph.steps where step.verb.ownEffect != nil && step.verb.identity == nil {
+      isExposed[graph[step.handler].node.index] = true
+    }
     // The state of a stream job goes back with its checkpoint.
     let isSafe = graph.nodeIDs.map { !isExposed[$0.index] || graph[$0].work != .none || graph[$0].kind == .stream }
     self.isSafe = isSafe
@@ -50,18 +52,5 @@ public struct ProgressabilityGap: CouplingMetric {
       return MetricReading("by retries", .bad, "A caller that tries again makes \(graph.listed(retried)) do it twice.")
     }
     return MetricReading("0", .good, "Everything that can run again bears it.")
-  }
-}
-
-extension Verb {
-  /// A write or an effect that its receiver cannot recognise when it comes again.
-  var isUnkeyedEffect: Bool {
-    switch self {
-    case .write(_, let key, let version): key == nil && version == nil
-    case .effect(_, let key): key == nil
-    case .compute, .call, .send, .publish, .read, .transaction, .checkpoint, .wait, .choose, .parallel, .each, .signal,
-      .reply, .fail:
-      false
-    }
   }
 }

@@ -52,7 +52,7 @@ public struct ReliableRoots: CouplingMetric {
     let graph = wiring.graph
     effects = graph.stepIDs.compactMap { id in
       let handler = graph[id].handler
-      guard wiring.isCore[graph[handler].node.index], triggers.isReached[handler.index],
+      guard wiring.index.isCore(graph[handler].node), triggers.isReached[handler.index],
         let name = graph.effectName(of: id)
       else { return nil }
       if let root = triggers.roots[handler.index] {

@@ -24,9 +24,10 @@ public struct SinglePoints: CouplingMetric {
       (needed, single) = ([], [])
       return
     }
-    let dominators = Dominators(Self.flow(wiring), from: start.index)
+    let dominators = Dominators(wiring.paths(over: wiring.calls), from: start.index)
     var isNeeded = Array(repeating: false, count: dominators.parents.count)
-    for node in Self.bearers(of: graph) {
+    let expected = graph.expectations
+    for node in wiring.bearers(of: expected.once + expected.eventually + expected.allOrNone.joined()) {
       var place: Int? = node.index
       while let current = place, !isNeeded[current], dominators.isReached(current) {
         isNeeded[current] = true
@@ -37,32 +38,6 @@ public struct SinglePoints: CouplingMetric {
     let needed = places.indices.filter { isNeeded[$0] && $0 != start.index }.map { places[$0] }
     self.needed = needed.filter { !graph.isClient($0) }
     single = self.needed.filter { graph.isSingle($0) }
-  }
-
-  /// Everything that leads on, over places.
-  private static func flow(_ wiring: Wiring) -> Arcs {
-    let graph = wiring.graph
-    var pairs = wiring.calls.map { ($0.from.index, $0.to.index) }
-    for channel in graph.channelIDs where graph[channel].parksFor == nil {
-      let place = wiring.place(of: channel)
-      if let source = graph[channel].source {
-        pairs.append((wiring.place(of: source), place))
-      } else {
-        pairs += wiring.producers[channel.index].map { ($0.index, place) }
-      }
-      pairs += wiring.consumers[channel.index].map { (place, $0.index) }
-    }
-    return Arcs(vertices: graph.nodes.count + graph.channels.count, pairs)
-  }
-
-  /// The nodes that do something which an expectation names.
-  private static func bearers(of graph: Graph) -> [NodeID] {
-    let expected = graph.expectations
-    let names = Set((expected.once + expected.eventually + expected.allOrNone.flatMap { $0 }).map { graph[$0] })
-    return eachOnce(
-      graph.stepIDs.filter { graph.effectName(of: $0).map(names.contains) ?? false }.map {
-        graph[graph[$0].handler].node
-      })
   }
 
   public func value(in graph: Graph) -> MetricValue {
@@ -82,13 +57,6 @@ public struct SinglePoints: CouplingMetric {
 }
 
 extension Graph {
-  func name(of place: Edge.End) -> String {
-    switch place {
-    case .node(let node): self[node].name
-    case .channel(let channel): self[channel].name
-    }
-  }
-
   fileprivate func isClient(_ place: Edge.End) -> Bool {
     switch place {
     case .node(let node): self[node].kind == .client

@@ -30,8 +30,8 @@ public struct SynchronousDepth: CouplingMetric {
         if components.isCyclic[component] { depths[vertex] = nil }
         for target in waits[vertex] {
           guard let known = depths[vertex] else { break }
-          let below = depths[Int(target)].map { $0 + 1 }
-          if below.map({ $0 > known }) ?? true { (depths[vertex], next[vertex]) = (below, Int(target)) }
+          let below = depths[target].map { $0 + 1 }
+          if below.map({ $0 > known }) ?? true { (depths[vertex], next[vertex]) = (below, target) }
         }
       }
     }

@@ -41,7 +41,7 @@ enum AcknowledgementBeforeWork: Rule {
       guard node.acknowledgement == .before, node.work != .durable else { return nil }
       for handler in node.handlers {
         let channels = graph[handler].channels
-        guard let channel = channels.first, let work = design.steps(of: handler).first(where: { bearsWork($0, design) })
+        guard let channel = channels.first, let work = design.index.steps(of: handler).first(where: design.bearsWork)
         else { continue }
         return Finding(
           node.name,
@@ -51,10 +51,5 @@ enum AcknowledgementBeforeWork: Rule {
       }
       return nil
     }
-  }
-
-  private static func bearsWork(_ step: StepID, _ design: Design) -> Bool {
-    if case .call = design.graph[step].verb { return true }
-    return design.effectName(of: step) != nil
   }
 }

@@ -40,8 +40,8 @@ enum AwaitedBystander: Rule {
     let graph = design.graph
     return graph.stepIDs.compactMap { step in
       guard case .call(let call) = graph[step].verb, call.isAwaited, call.onError == .fail,
-        design.roles[step.index] == .forward, design.isCore[graph[graph[step].handler].node.index],
-        !design.isCore[call.target.index]
+        design.index[step].role == .forward, design.index.isCore(graph[graph[step].handler].node),
+        !design.index.isCore(call.target)
       else { return nil }
       let caller = design.node(of: step).name
       let target = graph[call.target].name

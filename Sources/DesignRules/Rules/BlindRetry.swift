@@ -63,7 +63,7 @@ enum BlindRetry: Rule {
     // A run that goes on from its journal is told once more what it read before the first attempt.
     guard design.node(of: step).work != .durable else { return false }
     let subjects = [graph[call.target].name] + effects(of: call, design)
-    return design.steps(of: graph[step].handler).prefix { $0 < step }.contains { earlier in
+    return design.index.steps(of: graph[step].handler).prefix { $0 < step }.contains { earlier in
       guard case .read(let name, _, _) = graph[earlier].verb else { return false }
       return subjects.contains(graph[name]) && design.canBothRun(earlier, step)
     }
@@ -74,10 +74,10 @@ enum BlindRetry: Rule {
     let target = design.graph[call.target]
     guard target.kind == .external, !target.acceptsKeys else { return false }
     return design.graph[call.handler].steps.isEmpty
-      || design.steps(of: call.handler).contains { !design.isRecognised($0) }
+      || design.index.steps(of: call.handler).contains { !design.isRecognised($0) }
   }
 
   private static func effects(of call: Call, _ design: Design) -> [String] {
-    design.steps(of: call.handler).compactMap { design.effectName(of: $0) }
+    design.index.steps(of: call.handler).compactMap { design.effectName(of: $0) }
   }
 }

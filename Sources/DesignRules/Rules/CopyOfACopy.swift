@@ -43,7 +43,7 @@ enum CopyOfACopy: Rule {
     let graph = design.graph
     return graph.channelIDs.compactMap { id in
       guard let source = graph[id].source else { return nil }
-      for writer in design.writers[source.index] {
+      for writer in design.index.publishers(to: source) {
         guard let (read, original) = copiedTable(in: graph[writer].handler, design) else { continue }
         return Finding(
           graph[id].name, "`\(graph[id].name)` is a copy of `\(graph[original].name)`, which is a copy itself",
@@ -57,7 +57,7 @@ enum CopyOfACopy: Rule {
   /// The table that a handler reads, where passing it on is all that it does.
   private static func copiedTable(in handler: HandlerID, _ design: Design) -> (StepID, ChannelID)? {
     var found: (StepID, ChannelID)?
-    for step in design.steps(of: handler) {
+    for step in design.index.steps(of: handler) {
       switch design.graph[step].verb {
       case .read(_, let table?, _): found = found ?? (step, table)
       case .compute, .publish, .read, .transaction, .each, .parallel: continue

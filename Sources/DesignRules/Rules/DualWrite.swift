@@ -58,16 +58,15 @@ enum DualWrite: Rule {
   }
 
   private static func finding(in handler: HandlerID, of node: Node, _ design: Design) -> Finding? {
-    let steps = Array(design.forwardSteps(of: handler))
+    let steps = design.index.forwardSteps(of: handler)
     let writes = steps.filter { design.isWrite($0) }
     let messages = steps.filter { design.graph[$0].isMessage }
     // What is committed with a partner of the other kind has what it needs.
-    let tiedWrites = Set(writes.compactMap { design.transactions[$0.index] })
-    let tiedMessages = Set(messages.compactMap { design.transactions[$0.index] })
-    let looseMessages = messages.filter { design.transactions[$0.index].map { !tiedWrites.contains($0) } ?? true }
-    for write in writes.filter({ design.transactions[$0.index].map { !tiedMessages.contains($0) } ?? true }).prefix(
-      most)
-    {
+    let tiedWrites = Set(writes.compactMap { design.index[$0].transaction })
+    let tiedMessages = Set(messages.compactMap { design.index[$0].transaction })
+    let looseMessages = messages.filter { design.index[$0].transaction.map { !tiedWrites.contains($0) } ?? true }
+    let looseWrites = writes.filter { design.index[$0].transaction.map { !tiedMessages.contains($0) } ?? true }
+    for write in looseWrites.prefix(most) {
       guard let message = looseMessages.prefix(most).first(where: { design.canBothRun(write, $0) }),
         let row = design.effectName(of: write), let channel = design.effectName(of: message)
       else { continue }

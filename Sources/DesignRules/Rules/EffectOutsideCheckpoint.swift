@@ -52,7 +52,7 @@ enum EffectOutsideCheckpoint: Rule {
     case .call(let call): return call.key == nil ? graph[call.target].name : nil
     case .effect(let name, nil): return graph[name]
     case .send(let send):
-      return send.key == nil && design.transactions[step.index] == nil ? graph[send.channel].name : nil
+      return send.key == nil && design.index[step].transaction == nil ? graph[send.channel].name : nil
     case .effect, .compute, .publish, .write, .read, .transaction, .checkpoint, .wait, .choose, .parallel, .each,
       .signal, .reply, .fail:
       return nil

@@ -40,7 +40,8 @@ enum EndlessEvents: Rule {
 
   static func findings(in design: Design) -> [Finding] {
     let graph = design.graph
-    return Hops(design, where: { isCertain($0, design) }).circles.compactMap { hops in
+    let certain = Hops(design) { (graph[$0].isMessage || graph[$0].isCall) && design.index[$0].isCertain }
+    return certain.circles.compactMap { hops in
       // A circle of calls alone is a deadlock, and has a rule of its own.
       guard let first = hops.first(where: { graph[$0].isMessage }) else { return nil }
       let node = design.node(of: first).name
@@ -49,17 +50,5 @@ enum EndlessEvents: Rule {
         names: hops.map { design.node(of: $0).name },
         related: hops.filter { $0 != first }.prefix(3).map { .init(.step($0), "which leads to this") })
     }
-  }
-
-  private static func isCertain(_ step: StepID, _ design: Design) -> Bool {
-    guard design.graph[step].isMessage || design.graph[step].isCall, design.roles[step.index] == .forward else {
-      return false
-    }
-    var around = design.graph[step].parent
-    while let parent = around {
-      if case .choose = design.graph[parent].verb { return false }
-      around = design.graph[parent].parent
-    }
-    return true
   }
 }

@@ -60,7 +60,7 @@ enum ForgetfulAgent: Rule {
   }
 
   private static func decision(_ step: StepID, _ choose: Choose, _ design: Design) -> Finding? {
-    let acts = choose.branches.flatMap(\.steps).first { design.effectName(of: $0) != nil || design.graph[$0].isCall }
+    let acts = choose.branches.flatMap(\.steps).first { design.bearsWork($0) }
     guard let acts else { return nil }
     let name = design.node(of: step).name
     return Finding(
@@ -72,7 +72,7 @@ enum ForgetfulAgent: Rule {
     let target = design.graph[call.target]
     // What a third party makes of a second request is the question of HW204.
     guard call.key == nil, target.kind != .external,
-      let effect = design.steps(of: call.handler).first(where: { !design.isRecognised($0) })
+      let effect = design.index.steps(of: call.handler).first(where: { !design.isRecognised($0) })
     else { return nil }
     let name = design.node(of: step).name
     return Finding(

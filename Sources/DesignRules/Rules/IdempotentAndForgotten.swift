@@ -41,7 +41,7 @@ enum IdempotentAndForgotten: Rule {
         node.handlers.allSatisfy({ design.repetitions[$0.index] == nil })
       else { return nil }
       for handler in node.handlers {
-        let work = design.forwardSteps(of: handler).filter { design.effectName(of: $0) != nil || graph[$0].isCall }
+        let work = design.index.forwardSteps(of: handler).filter { design.bearsWork($0) }
         guard work.count > 1 else { continue }
         return Finding(
           node.name, "`\(node.name)` may be asked twice, and nobody does: a crash leaves its work half done",

@@ -36,9 +36,9 @@ enum KeyPerAttempt: Rule {
     return graph.handlerIDs.flatMap { handler -> [Finding] in
       let node = design.node(of: handler)
       var computed: [String: StepID] = [:]
-      return design.steps(of: handler).compactMap { step in
+      return design.index.steps(of: handler).compactMap { step in
         if case .compute = graph[step].verb, node.work != .durable { computed[graph[step].label] = step }
-        guard let key = graph[step].key else { return nil }
+        guard let key = graph[step].verb.key else { return nil }
         let origin = computed[graph[key]]
         guard graph.isFresh(key) || origin != nil else { return nil }
         return Finding(

@@ -42,7 +42,7 @@ enum LeaseTooShort: Rule {
     return graph.channelIDs.compactMap { id in
       let channel = graph[id]
       guard channel.kind == .queue else { return nil }
-      let slow = design.consumers[id.index].first { handler in
+      let slow = design.index.consumers(of: id).first { handler in
         design.node(of: handler).work != .durable
           && design.coupling.slowest.work[handler.index].map { $0 > channel.lease } ?? true
       }

@@ -44,7 +44,7 @@ enum OnlyCopy: Rule {
     // A design that says nothing about copies is not about them.
     guard graph.nodes.contains(where: { $0.instances > 1 }) else { return [] }
     return design.coupling.singlePoints.single.compactMap { place in
-      guard case .node(let node) = place, design.isCore[node.index] else { return nil }
+      guard case .node(let node) = place, design.index.isCore(node) else { return nil }
       return Finding(
         graph[node].name, "there is no way around `\(graph[node].name)`, and one copy of it", at: .node(node))
     }

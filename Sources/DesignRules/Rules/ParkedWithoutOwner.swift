@@ -36,7 +36,7 @@ enum ParkedWithoutOwner: Rule {
   static func findings(in design: Design) -> [Finding] {
     let graph = design.graph
     return graph.channelIDs.compactMap { id in
-      guard let parked = graph[id].deadLetters, design.consumers[parked.index].isEmpty, graph[id].redrive == nil
+      guard let parked = graph[id].deadLetters, design.index.consumers(of: parked).isEmpty, graph[id].redrive == nil
       else { return nil }
       return Finding(
         graph[id].name, "what `\(graph[id].name)` parks belongs to nobody", at: .channel(id, key: "dlq"),

@@ -44,11 +44,11 @@ enum PoisonWithoutParking: Rule {
     return graph.channelIDs.compactMap { id in
       let channel = graph[id]
       guard channel.kind != .table, channel.deadLetters == nil, channel.parksFor == nil else { return nil }
-      let blocked = design.consumers[id.index].filter { isHeldUp(by: design.node(of: $0)) }
+      let blocked = design.index.consumers(of: id).filter { isHeldUp(by: design.node(of: $0)) }
       let tables = graph.channelIDs.filter { graph[$0].source == id }
       guard let place = blocked.first.map({ Place.node(graph[$0].node) }) ?? tables.first.map({ .channel($0) })
       else { return nil }
-      let isOnCore = blocked.contains { design.isCore[graph[$0].node.index] }
+      let isOnCore = blocked.contains { design.index.isCore(graph[$0].node) }
       let isInLine = channel.kind == .topic || channel.isFifo
       let what =
         isInLine ? "one record that always fails stops all behind it" : "a message that always fails never leaves"

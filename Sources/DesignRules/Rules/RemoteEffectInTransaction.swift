@@ -35,7 +35,7 @@ enum RemoteEffectInTransaction: Rule {
   static func findings(in design: Design) -> [Finding] {
     let graph = design.graph
     return graph.stepIDs.compactMap { step in
-      guard let transaction = design.transactions[step.index] else { return nil }
+      guard let transaction = design.index[step].transaction else { return nil }
       let name: String
       switch graph[step].verb {
       case .call(let call): name = graph[call.target].name

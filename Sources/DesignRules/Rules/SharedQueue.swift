@@ -37,11 +37,9 @@ enum SharedQueue: Rule {
   static func findings(in design: Design) -> [Finding] {
     let graph = design.graph
     return graph.channelIDs.compactMap { id in
-      guard graph[id].kind == .queue, let first = design.consumers[id.index].first.map({ graph[$0].node }) else {
-        return nil
-      }
-      let others = design.consumers[id.index].map { graph[$0].node }.filter { $0 != first }
-      guard let second = others.first else { return nil }
+      let readers = design.index.consumingNodes(of: id)
+      guard graph[id].kind == .queue, readers.count > 1 else { return nil }
+      let (first, second) = (readers[0], readers[1])
       return Finding(
         graph[id].name, "`\(graph[first].name)` and `\(graph[second].name)` each get a part of `\(graph[id].name)`",
         at: .channel(id), names: [first, second].map { graph[$0].name },

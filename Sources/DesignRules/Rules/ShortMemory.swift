@@ -51,7 +51,8 @@ enum ShortMemory: Rule {
         graph[id].name,
         "`\(graph[id].name)` remembers keys for \(window.words), and its work can be asked for again "
           + latest(of: handler, after: window, design),
-        at: .node(id, key: "dedup_window"), names: design.steps(of: handler).compactMap { design.effectName(of: $0) },
+        at: .node(id, key: "dedup_window"),
+        names: design.index.steps(of: handler).compactMap { design.effectName(of: $0) },
         related: repetition.map { [design.explanation(of: $0, of: handler)] } ?? [],
         grade: isTooLateAtOnce(repetition, window, graph) ? .error : nil)
     }

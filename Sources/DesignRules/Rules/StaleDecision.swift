@@ -56,7 +56,7 @@ enum StaleDecision: Rule {
   /// Commit interval, and the longest checkpoint of a job that writes the table's source.
   private static func lag(of table: ChannelID, _ design: Design) -> SimDuration {
     let graph = design.graph
-    let jobs = graph[table].source.map { design.writers[$0.index] } ?? []
+    let jobs = design.index.publishers(to: table)
     let checkpoints = jobs.map { design.node(of: $0) }.filter { $0.kind == .stream }.map(\.checkpointInterval)
     return graph[table].commitInterval + (checkpoints.max() ?? .zero)
   }

@@ -31,7 +31,7 @@ enum TimerInMemory: Rule {
   static func findings(in design: Design) -> [Finding] {
     let graph = design.graph
     var findings: [Finding] = []
-    for handler in graph.handlerIDs where design.isCore[graph[handler].node.index] {
+    for handler in graph.handlerIDs where design.index.isCore(graph[handler].node) {
       let node = design.node(of: handler)
       if graph[handler].triggers.contains(where: \.isInMemory) {
         findings.append(
@@ -40,7 +40,7 @@ enum TimerInMemory: Rule {
             at: .node(graph[handler].node, key: "trigger")))
       }
       guard node.work != .durable else { continue }
-      for step in design.steps(of: handler) {
+      for step in design.index.steps(of: handler) {
         guard case .wait(let wait) = graph[step].verb, case .duration = wait.subject else { continue }
         findings.append(
           Finding(

@@ -43,13 +43,13 @@ enum UncompensatedSaga: Rule {
     let graph = design.graph
     guard !graph.expectations.allOrNone.isEmpty else { return [] }
     var bearers: [String: [StepID]] = [:]
-    for step in graph.stepIDs where design.roles[step.index] == .forward {
+    for step in graph.stepIDs where design.index[step].role == .forward {
       for name in design.names(of: step) { bearers[name, default: []].append(step) }
     }
     let compensated = Set(graph.expectations.compensatedBy.map { graph[$0.effect] })
     return graph.expectations.allOrNone.compactMap { group in
       let steps = group.flatMap { bearers[graph[$0]] ?? [] }
-      guard Set(steps.map { graph[graph[$0].handler].node }).count > 1 else { return nil }
+      guard design.index.nodes(of: steps).count > 1 else { return nil }
       var saga = SagaPaths(design, members: Set(steps))
       for step in steps where !isCompensated(step, compensated, design) {
         guard let failure = saga.failure(after: step), let name = design.effectName(of: step) else { continue }
@@ -63,7 +63,7 @@ enum UncompensatedSaga: Rule {
 
   private static func isCompensated(_ step: StepID, _ compensated: Set<String>, _ design: Design) -> Bool {
     design.names(of: step).contains { compensated.contains($0) } || design.graph[step].undo != nil
-      || design.callers[design.graph[step].handler.index].contains { design.graph[$0].undo != nil }
+      || design.index.callers(of: design.graph[step].handler).contains { design.graph[$0].undo != nil }
   }
 }
 
@@ -90,12 +90,12 @@ private struct SagaPaths {
     while let step = waiting.popLast() {
       guard seen.insert(step).inserted else { continue }
       let handler = graph[step].handler
-      let following = design.forwardSteps(of: handler).filter { other in
+      let following = design.index.forwardSteps(of: handler).filter { other in
         other > step && graph[other].parent != step && design.canBothRun(step, other)
       }
-      let apart = following.filter { design.transactions[$0.index] == nil || !isCommitted($0, with: step) }
+      let apart = following.filter { design.index[$0].transaction == nil || !isCommitted($0, with: step) }
       if let failure = apart.first(where: canFail) { return failure }
-      let together = design.steps(of: handler).filter { $0 != step && isCommitted($0, with: step) }
+      let together = design.index.steps(of: handler).filter { $0 != step && isCommitted($0, with: step) }
       for message in together + following {
         if let failure = lostReader(of: message) { return failure }
       }
@@ -106,7 +106,7 @@ private struct SagaPaths {
   }
 
   private func isCommitted(_ one: StepID, with other: StepID) -> Bool {
-    design.transactions[one.index].map { $0 == design.transactions[other.index] } ?? false
+    design.index[one].transaction.map { $0 == design.index[other].transaction } ?? false
   }
 
   private func canFail(_ step: StepID) -> Bool {
@@ -127,7 +127,7 @@ private struct SagaPaths {
   /// Where the work goes on once this handler is through: behind the calls that wait for it, or behind the signals that
   /// woke it up.
   private func continuations(of step: StepID, in handler: HandlerID) -> [StepID] {
-    let before = design.forwardSteps(of: handler).filter { $0 < step }
+    let before = design.index.forwardSteps(of: handler).filter { $0 < step }
     for earlier in before.reversed() {
       if case .wait(let wait) = graph[earlier].verb, case .signal(let name) = wait.subject {
         return signals(name, to: graph[handler].node)
@@ -135,8 +135,8 @@ private struct SagaPaths {
     }
     if before.contains(where: { graph[$0].isReply }) { return [] }
     // Whoever sent the record may not be through yet either.
-    let writers = graph[handler].channels.flatMap { design.writers[$0.index] }
-    return (design.callers[handler.index] + writers).filter { design.node(of: $0).kind != .client }
+    let writers = graph[handler].channels.flatMap { design.index.publishers(to: $0) }
+    return (design.index.callers(of: handler) + writers).filter { design.node(of: $0).kind != .client }
   }
 
   private func signals(_ name: NameID, to node: NodeID) -> [StepID] {
@@ -152,19 +152,13 @@ private struct SagaPaths {
 
   /// A member of the group that a reader of this message has to do, and may fail at for good.
   private func lostReader(of step: StepID) -> StepID? {
-    switch graph[step].verb {
-    case .send(let send): member(below: design.consumers[send.channel.index])
-    case .publish(let publish): member(below: design.consumers[publish.channel.index])
-    case .compute, .call, .write, .read, .effect, .transaction, .checkpoint, .wait, .choose, .parallel, .each, .signal,
-      .reply, .fail:
-      nil
-    }
+    graph[step].verb.output.flatMap { member(below: design.index.consumers(of: $0)) }
   }
 
   /// Another reader of the record that started this handler.
   private func siblingReader(of handler: HandlerID) -> StepID? {
     graph[handler].channels.lazy.compactMap { channel in
-      member(below: design.consumers[channel.index].filter { $0 != handler })
+      member(below: design.index.consumers(of: channel).filter { $0 != handler })
     }.first
   }
 
@@ -172,7 +166,7 @@ private struct SagaPaths {
     var waiting = handlers.filter { design.node(of: $0).work != .durable }
     var reached = Set(waiting)
     while let handler = waiting.popLast() {
-      for step in design.forwardSteps(of: handler) {
+      for step in design.index.forwardSteps(of: handler) {
         if members.contains(step), step != origin { return step }
         if case .call(let call) = graph[step].verb, reached.insert(call.handler).inserted {
           waiting.append(call.handler)

@@ -41,7 +41,7 @@ enum UndoListInMemory: Rule {
     return graph.handlerIDs.compactMap { handler in
       let node = design.node(of: handler)
       guard node.work != .durable else { return nil }
-      let steps = Array(design.steps(of: handler))
+      let steps = design.index.steps(of: handler)
       let undone = steps.filter { graph[$0].undo != nil }
       guard let first = undone.first, !readsBack(steps.prefix { $0 < first }, graph) else { return nil }
       return Finding(

@@ -43,7 +43,7 @@ enum UnorderedWork: Rule {
     return graph.expectations.ordered.flatMap { ordering -> [Finding] in
       switch ordering.place {
       case .channel(let channel):
-        let readers = design.consumers[channel.index].filter { needsOrder($0, design) }
+        let readers = design.index.consumers(of: channel).filter { needsOrder($0, design) }
         return (readers.isEmpty ? [] : disorder(in: channel, ordering.field, design))
           + readers.compactMap { race(at: graph[$0].node, for: .channel(channel), ordering.field, graph) }
       case .node(let node):
@@ -59,7 +59,7 @@ enum UnorderedWork: Rule {
   private static func needsOrder(_ handler: HandlerID, _ design: Design) -> Bool {
     var hasEffects = false
     var hasVersions = false
-    for step in design.steps(of: handler) {
+    for step in design.index.steps(of: handler) {
       switch design.graph[step].verb {
       case .write(_, _, let version):
         if version == nil { return true }
@@ -82,9 +82,9 @@ enum UnorderedWork: Rule {
           at: .channel(id))
       ]
     }
-    return design.writers[id.index].filter { graph[$0].key != field }.prefix(1).map { writer in
-      let isOwn = graph[writer].key != channel.key
-      let key = graph[writer].key.map { "by `\(graph[$0])`" } ?? "to any partition"
+    return design.index.publishers(to: id).filter { graph[$0].verb.key != field }.prefix(1).map { writer in
+      let isOwn = graph[writer].verb.key != channel.key
+      let key = graph[writer].verb.key.map { "by `\(graph[$0])`" } ?? "to any partition"
       return Finding(
         channel.name, "`\(channel.name)` spreads its records \(key), so those of one `\(name)` can overtake each other",
         at: isOwn ? .step(writer, key: "key") : .channel(id, key: "key"))

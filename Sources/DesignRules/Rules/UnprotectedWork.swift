@@ -47,7 +47,7 @@ enum UnprotectedWork: Rule {
       case .service, .function, .agent: break
       }
       if isCompensation(handler, design) { return nil }
-      let effects = design.steps(of: handler).filter { !design.isRecognised($0) }
+      let effects = design.index.steps(of: handler).filter { !design.isRecognised($0) }
       guard let first = effects.first else { return nil }
       let names = effects.compactMap { design.effectName(of: $0) }
       return Finding(
@@ -60,7 +60,7 @@ enum UnprotectedWork: Rule {
 
   /// True for a handler that only takes back. HW404 is about those.
   private static func isCompensation(_ handler: HandlerID, _ design: Design) -> Bool {
-    let callers = design.callers[handler.index]
-    return !callers.isEmpty && callers.allSatisfy { design.roles[$0.index] == .compensating }
+    let callers = design.index.callers(of: handler)
+    return !callers.isEmpty && callers.allSatisfy { design.index[$0].role == .compensating }
   }
 }

@@ -45,7 +45,7 @@ enum UnrepeatableCompensation: Rule {
         let target = graph[call.target]
         subject = target.name
         if target.kind != .external || !target.acceptsKeys || call.key == nil {
-          weak = design.steps(of: call.handler).first { !isRepeatable($0, design) }
+          weak = design.index.steps(of: call.handler).first { !isRepeatable($0, design) }
         }
       } else {
         subject = design.node(of: step).name

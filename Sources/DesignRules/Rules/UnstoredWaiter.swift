@@ -49,7 +49,7 @@ enum UnstoredWaiter: Rule {
       // A person who waits is not a process that is replaced.
       guard node.kind != .client else { return [] }
       var isStored = node.work == .durable
-      return design.steps(of: handler).compactMap { step in
+      return design.index.steps(of: handler).compactMap { step in
         if design.isWrite(step) { isStored = true }
         guard let timeout = question(step, design.graph) else { return nil }
         if !isStored {

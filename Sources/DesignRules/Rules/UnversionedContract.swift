@@ -35,16 +35,12 @@ enum UnversionedContract: Rule {
 
   static func findings(in design: Design) -> [Finding] {
     let graph = design.graph
-    var readers: [[NodeID]] = design.consumers.map { $0.map { graph[$0].node } }
-    for step in graph.steps {
-      if case .read(_, let table?, _) = step.verb { readers[table.index].append(graph[step.handler].node) }
-    }
     return graph.channelIDs.compactMap { id in
       let channel = graph[id]
       let hasContract = channel.schema != nil && channel.compatibility != "none"
       guard channel.kind != .queue, !hasContract,
-        let writer = design.writers[(channel.source ?? id).index].first,
-        let reader = readers[id.index].first(where: { graph[$0].team != design.node(of: writer).team })
+        let writer = design.index.publishers(to: id).first,
+        let reader = design.index.readingNodes(of: id).first(where: { graph[$0].team != design.node(of: writer).team })
       else { return nil }
       let teams = (design.node(of: writer).team, graph[reader].team)
       return Finding(

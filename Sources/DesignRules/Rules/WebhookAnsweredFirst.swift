@@ -39,12 +39,12 @@ enum WebhookAnsweredFirst: Rule {
       let node = design.node(of: handler)
       // A durable node has stored the request before it runs.
       guard node.work != .durable,
-        let sender = design.callers[handler.index].first(where: { design.node(of: $0).kind == .external })
+        let sender = design.index.callers(of: handler).first(where: { design.node(of: $0).kind == .external })
       else { return nil }
-      let steps = Array(design.forwardSteps(of: handler))
+      let steps = design.index.forwardSteps(of: handler)
       guard let reply = steps.firstIndex(where: { graph[$0].isReply }),
         !steps[..<reply].contains(where: { design.effectName(of: $0) != nil }),
-        let late = steps[reply...].first(where: { design.effectName(of: $0) != nil || graph[$0].isCall })
+        let late = steps[reply...].first(where: { design.bearsWork($0) })
       else { return nil }
       return Finding(
         node.name, "`\(node.name)` answers before it has stored anything: a crash then loses the news for good",

@@ -40,7 +40,7 @@ struct SketchPlan {
   init(_ sketch: Sketch) {
     self.sketch = sketch
     addHandlers()
-    deal(among: StrongParts(of: possibleWays()))
+    deal(among: Components(Arcs(possibleWays())))
     findRepeated()
   }
 
@@ -107,7 +107,7 @@ struct SketchPlan {
   }
 
   /// Only what stays within one part can lead back; everything else needs no search.
-  private mutating func deal(among parts: StrongParts) {
+  private mutating func deal(among parts: Components) {
     isSplit = handlers.map { list in list.count > 1 && list.contains(where: \.isReply) }
     for action in sketch.actions where handlers[action.node].count > 1 {
       let end = vertex(of: action.deed)
@@ -149,7 +149,7 @@ struct SketchPlan {
 
   /// Counts the ways from each client and each clock. They have an order by now: nothing leads back.
   private mutating func findRepeated() {
-    let order = StrongParts(of: ways).order
+    let order = Components(Arcs(ways)).sourcesFirst
     let keepers = keepers()
     let clocks = Set(sketch.timers.map(\.node))
     for node in handlers.indices where sketch.nodes[node].kind == .client || clocks.contains(node) {

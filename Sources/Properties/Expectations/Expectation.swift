@@ -32,13 +32,7 @@ public enum Expectation: Hashable, Sendable {
     case .wholeHandler(let handler):
       let node = graph[graph[handler].node].name
       return "all_or_none \(graph[handler].name.map { "\(node).\($0)" } ?? node)"
-    case .ordered(let ordering):
-      let place =
-        switch ordering.place {
-        case .node(let node): graph[node].name
-        case .channel(let channel): graph[channel].name
-        }
-      return "ordered \(place) by \(graph[ordering.field])"
+    case .ordered(let ordering): return "ordered \(graph.name(of: ordering.place)) by \(graph[ordering.field])"
     case .exclusive(let group): return "exclusive \(group.map { graph[$0] }.joined(separator: ", "))"
     case .eventually(let name): return "eventually \(graph[name])"
     case .mustComplete: return "must_complete"

@@ -151,7 +151,7 @@ struct ExpectationJudge {
     let workflow = evidence.graph.workflow
     guard !workflow.core.isEmpty, let handler = anomaly.handler else { return true }
     let node = evidence.graph[handler].node
-    return workflow.core.contains(node) || workflow.start == node
+    return evidence.catalogue.index.isCore(node) || workflow.start == node
   }
 
   // MARK: Effects

@@ -73,6 +73,13 @@ public struct Anomaly: Equatable, Sendable {
     self.root = root
   }
 
+  /// What happened to one piece of work; without a subject it is about the work's node.
+  init(_ code: AnomalyCode, about subject: AnomalySubject? = nil, in unit: WorkUnit, count: Int = 1, step: Int) {
+    self.init(
+      code: code, subject: subject ?? .node(unit.node), key: unit.root, count: count, step: step, unit: unit,
+      handler: unit.handler, root: unit.root)
+  }
+
   /// By code as printed, then subject in the order of the file, then key, then step.
   static func precedes(_ left: Anomaly, _ right: Anomaly) -> Bool {
     if left.code != right.code { return left.code < right.code }

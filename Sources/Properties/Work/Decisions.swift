@@ -39,9 +39,7 @@ extension EffectCatalogue {
     var fanOuts = 0
     var current = step
     while let parent = graph[current].parent {
-      if case .choose(let choose) = graph[parent].verb,
-        let option = choose.branches.firstIndex(where: { $0.steps.contains(current) })
-      {
+      if let option = index[current].branch {
         places.append(BranchPlace(choose: parent, option: option, fanOuts: fanOuts))
       }
       if graph[parent].verb.forks { fanOuts += 1 }

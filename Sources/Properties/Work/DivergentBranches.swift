@@ -35,9 +35,7 @@ extension Evidence {
         }
         guard options.count > 1, let second = effects.first(where: { $0.decision.option == options[1] })
         else { continue }
-        let anomaly = Anomaly(
-          code: .diverge, subject: .node(work.unit.node), key: work.unit.root, count: options.count, step: second.at,
-          unit: work.unit, handler: work.unit.handler, root: work.unit.root)
+        let anomaly = Anomaly(.diverge, in: work.unit, count: options.count, step: second.at)
         found.append(Divergence(anomaly: anomaly, choose: turn.choose, options: options))
       }
       return found
@@ -71,7 +69,7 @@ extension EffectCatalogue {
   func isNamed(_ name: NameID, branch option: Int, of choose: StepID) -> Bool {
     guard case .choose(let choice) = graph[choose].verb else { return false }
     if choice.branches[option].name == graph[name] { return true }
-    return graph.stepIDs.contains { step in
+    return index.steps(of: graph[choose].handler).contains { step in
       guard decisions[step.index].contains(where: { $0.choose == choose && $0.option == option }) else { return false }
       if names[step.index].contains(name) { return true }
       guard case .call(let call) = graph[step].verb else { return false }

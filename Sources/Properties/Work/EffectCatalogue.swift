@@ -3,24 +3,8 @@ import ProgressGraph
 
 /// What the graph says about effects before anything runs. Owner: the judge, made once per graph and shared by copies.
 struct EffectCatalogue: Sendable {
-  /// Where a step stands in its handler.
-  enum Place: Sendable {
-    /// On the way to the goal.
-    case forward
-    /// Inside an `undo`.
-    case compensating
-    /// Inside an `else` or `on_error`.
-    case fallback
-  }
-
-  struct Consumer: Sendable {
-    var node: NodeID
-    var handler: HandlerID
-  }
-
   let graph: Graph
-  /// Indexed by step.
-  private(set) var places: [Place] = []
+  let index: GraphIndex
   /// Indexed by step: which one it is among the steps of its handler that share an effect name. A handler that names
   /// an effect twice means two effects.
   private(set) var ordinals: [Int] = []
@@ -38,10 +22,6 @@ struct EffectCatalogue: Sendable {
   private(set) var reach: [IdentifierSet<NameID>] = []
   /// Indexed by handler: true when it has an effect or a call, so that skipping it loses something.
   private(set) var bearsWork: [Bool] = []
-  /// Indexed by handler: the names of the signals it waits for.
-  private var awaited: [IdentifierSet<NameID>] = []
-  /// Indexed by channel, in the order of the file.
-  private(set) var consumers: [[Consumer]] = []
   /// Indexed by node.
   let isDurable: [Bool]
   /// Indexed by node: work of a stream job is done at its checkpoint, not at its last step.
@@ -59,6 +39,7 @@ struct EffectCatalogue: Sendable {
 
   init(graph: Graph, same shared: [NameID]) {
     self.graph = graph
+    index = GraphIndex(graph)
     self.shared = shared
     isDurable = graph.nodes.map { $0.work == .durable }
     isStream = graph.nodes.map { $0.kind == .stream }
@@ -83,12 +64,29 @@ struct EffectCatalogue: Sendable {
   func isSingleEffect(_ handler: HandlerID) -> Bool { graph[handler].steps.isEmpty }
 
   /// True for a handler with a wait of this name.
-  func waits(_ handler: HandlerID, for name: NameID) -> Bool { awaited[handler.index].contains(name) }
+  func waits(_ handler: HandlerID, for name: NameID) -> Bool {
+    index.steps(of: handler).contains { step in
+      if case .wait(let wait) = graph[step].verb { wait.subject == .signal(name) } else { false }
+    }
+  }
+
+  /// Who consumes the channel. Nobody, for the durable-execution engine: it may even lie beyond the graph's channels.
+  func consumers(of record: StoredRecord) -> [HandlerID] {
+    record.channel.index < graph.channels.count ? index.consumers(of: record.channel) : []
+  }
+
+  /// Who has to work on a record: of a topic every consumer; of a queue the one that had it last, or the first where
+  /// none had it.
+  func takers(of record: StoredRecord) -> [HandlerID] {
+    let all = consumers(of: record)
+    guard let first = all.first, graph[record.channel].kind == .queue else { return all }
+    return [all.first { graph[$0].node == record.consumers.last?.node } ?? first]
+  }
 
   /// The nodes that bear an effect of this name on the way forward.
   func nodes(bearing name: NameID) -> IdentifierSet<NodeID> {
     var nodes = IdentifierSet<NodeID>()
-    for step in graph.stepIDs where names[step.index].contains(name) && places[step.index] == .forward {
+    for step in graph.stepIDs where names[step.index].contains(name) && index[step].role == .forward {
       nodes.insert(graph[graph[step].handler].node)
     }
     return nodes
@@ -98,13 +96,8 @@ struct EffectCatalogue: Sendable {
 
   private mutating func indexSteps() {
     var latest: [[Int]] = Array(repeating: [], count: graph.handlers.count)
-    awaited = Array(repeating: IdentifierSet(), count: graph.handlers.count)
     for id in graph.stepIDs {
       let step = graph[id]
-      if case .wait(let wait) = step.verb, case .signal(let name) = wait.subject {
-        awaited[step.handler.index].insert(name)
-      }
-      places.append(place(of: id))
       undos.append(undo(around: id))
       decisions.append(decisions(around: id))
       let own = effectNames(of: step)
@@ -131,25 +124,9 @@ struct EffectCatalogue: Sendable {
         let source = graph[table].source
       else { continue }
       // The deployment adds the job under the table's name.
-      let job = consumers[source.index].map(\.node).first { isStream[$0.index] && graph[$0].name == graph[table].name }
+      let job = index.consumingNodes(of: source).first { isStream[$0.index] && graph[$0].name == graph[table].name }
       if let job { boundedTables.append((table, job)) }
     }
-  }
-
-  private func place(of id: StepID) -> Place {
-    guard let parent = graph[id].parent else { return .forward }
-    if graph[parent].undo == id { return .compensating }
-    switch graph[parent].verb {
-    case .call(let call):
-      if case .steps(let steps) = call.onError, steps.contains(id) { return .fallback }
-    case .wait(let wait):
-      if wait.otherwise.contains(id) { return .fallback }
-    case .compute, .send, .publish, .write, .read, .effect, .transaction, .checkpoint, .choose, .parallel, .each,
-      .signal, .reply, .fail:
-      break
-    }
-    // Parents come before their children in the order of the file.
-    return parent < id ? places[parent.index] : place(of: parent)
   }
 
   private func undo(around id: StepID) -> StepID? {
@@ -176,57 +153,26 @@ struct EffectCatalogue: Sendable {
     }
   }
 
-  private func named(_ text: String) -> [NameID] {
-    graph.names.firstIndex(of: text).map { [NameID($0)] } ?? []
-  }
+  private func named(_ text: String) -> [NameID] { index.name(spelled: text).map { [$0] } ?? [] }
 
   private mutating func indexHandlers() {
-    consumers = Array(repeating: [], count: graph.channels.count)
-    effectSteps = Array(repeating: [], count: graph.handlers.count)
-    bearsWork = graph.handlers.map(\.steps.isEmpty)
-    for id in graph.handlerIDs {
-      for case .channel(let channel) in graph[id].triggers {
-        consumers[channel.index].append(Consumer(node: graph[id].node, handler: id))
-      }
+    let forward = graph.handlerIDs.map(index.forwardSteps)
+    for (handler, steps) in zip(graph.handlerIDs, forward) {
+      let effects = steps.filter { graph[$0].verb.ownEffect != nil || graph[$0].verb.output != nil }
+      let calls = steps.contains { graph[$0].verb.callee != nil }
+      effectSteps.append(effects)
+      bearsWork.append(isSingleEffect(handler) || !effects.isEmpty || calls)
     }
-    var reached: [IdentifierSet<NameID>] = Array(repeating: IdentifierSet(), count: graph.handlers.count)
-    var next: [[HandlerID]] = Array(repeating: [], count: graph.handlers.count)
-    for id in graph.stepIDs where places[id.index] == .forward {
-      let handler = graph[id].handler.index
-      for name in names[id.index] { reached[handler].insert(name) }
-      switch graph[id].verb {
-      case .write, .effect: effectSteps[handler].append(id)
-      case .send(let send):
-        effectSteps[handler].append(id)
-        next[handler] += consumers[send.channel.index].map(\.handler)
-      case .publish(let publish):
-        effectSteps[handler].append(id)
-        next[handler] += consumers[publish.channel.index].map(\.handler)
-      case .call(let call):
-        bearsWork[handler] = true
-        next[handler].append(call.handler)
-      case .compute, .read, .transaction, .checkpoint, .wait, .choose, .parallel, .each, .signal, .reply, .fail:
-        break
-      }
-      if !effectSteps[handler].isEmpty { bearsWork[handler] = true }
+    // All members of a cycle reach the same, and what a component leads to is known before it.
+    let flow = index.flow { index[$0].role == .forward }
+    let components = Components(flow)
+    var reached = Array(repeating: IdentifierSet<NameID>(), count: components.count)
+    for (steps, component) in zip(forward, components.number) {
+      for name in steps.flatMap({ names[$0.index] }) { reached[component].insert(name) }
     }
-    reach = closure(of: reached, over: next)
-  }
-
-  /// What each handler reaches in any number of hops; graphs may have cycles.
-  private func closure(
-    of own: [IdentifierSet<NameID>], over next: [[HandlerID]]
-  ) -> [IdentifierSet<NameID>] {
-    var reach = own
-    var changed = true
-    while changed {
-      changed = false
-      for handler in reach.indices {
-        let before = reach[handler]
-        for follower in next[handler] { reach[handler].formUnion(reach[follower.index]) }
-        if reach[handler] != before { changed = true }
-      }
+    for vertex in components.sourcesFirst.reversed() {
+      for next in flow[vertex] { reached[components.number[vertex]].formUnion(reached[components.number[next]]) }
     }
-    return reach
+    reach = forward.indices.map { reached[components.number[$0]] }
   }
 }

@@ -11,23 +11,11 @@ extension EffectCatalogue {
     if let serial = graph[node].serial { fields.append(serial) }
     for case .channel(let channel) in graph[handler].triggers {
       fields += graph.expectations.ordered.filter { $0.place == .channel(channel) }.map(\.field)
-      fields += orderingKeys(of: channel)
+      if let key = graph[channel].key { fields.append(key) }
+      fields += index.publishers(to: channel).compactMap { graph[$0].verb.key }
     }
     var seen: Set<NameID> = []
     return fields.filter { !graph.isFresh($0) && seen.insert($0).inserted }
-  }
-
-  private func orderingKeys(of channel: ChannelID) -> [NameID] {
-    let puts = graph.steps.compactMap { step -> NameID? in
-      switch step.verb {
-      case .send(let send): send.channel == channel ? send.key : nil
-      case .publish(let publish): publish.channel == channel ? publish.key : nil
-      case .compute, .call, .write, .read, .effect, .transaction, .checkpoint, .wait, .choose, .parallel, .each,
-        .signal, .reply, .fail:
-        nil
-      }
-    }
-    return (graph[channel].key.map { [$0] } ?? []) + puts
   }
 
   /// The value of a field for a root trigger, packed.

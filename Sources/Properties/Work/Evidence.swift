@@ -129,7 +129,7 @@ struct Evidence {
       for _ in ledger.works.indices {
         guard let current = call else { break }
         let caller = ledger.calls[current].work
-        isStarted[index] = isStarted[caller] || catalogue.places[ledger.calls[current].step.index] == .compensating
+        isStarted[index] = isStarted[caller] || catalogue.index[ledger.calls[current].step].role == .compensating
         if isStarted[index] || caller < index { break }
         call = ledger.works[caller].parentCall
       }
@@ -140,7 +140,7 @@ struct Evidence {
   // MARK: Compensation
 
   private func isCompensating(_ effect: EffectRecord) -> Bool {
-    effect.isCompensation || catalogue.places[effect.step.index] == .compensating
+    effect.isCompensation || catalogue.index[effect.step].role == .compensating
       || catalogue.compensatingNames.contains(effect.identity.name)
       || effect.works.allSatisfy { isCompensatingWork[$0] }
   }

@@ -37,12 +37,6 @@ struct IdentifierSet<Element: Identifier>: Equatable, Sendable {
     return word <= rest.count && rest[word - 1] >> UInt64(bit) & 1 == 1
   }
 
-  func intersects(_ other: IdentifierSet) -> Bool {
-    if first & other.first != 0 { return true }
-    for (mine, others) in zip(rest, other.rest) where mine & others != 0 { return true }
-    return false
-  }
-
   var count: Int { rest.reduce(first.nonzeroBitCount) { $0 + $1.nonzeroBitCount } }
   var isEmpty: Bool { count == 0 }
 }

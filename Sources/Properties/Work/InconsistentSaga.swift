@@ -44,15 +44,12 @@ private func abandonedRuns(_ evidence: Evidence) -> [Anomaly] {
     let judged = covering.filter { !evidence.catalogue.spansNodes($0) }
     let left = evidence.effects(below: index).filter { effect in
       guard evidence.stands(effect),
-        evidence.catalogue.places[evidence.ledger.effects[effect].step.index] == .forward
+        evidence.catalogue.index[evidence.ledger.effects[effect].step].role == .forward
       else { return false }
       return covering.isEmpty || judged.joined().contains { evidence.isNamed($0, effect) }
     }
     guard !left.isEmpty else { continue }
-    anomalies.append(
-      Anomaly(
-        code: .saga, subject: .node(work.unit.node), key: work.unit.root, count: left.count, step: work.abortedAt,
-        unit: work.unit, handler: work.unit.handler, root: work.unit.root))
+    anomalies.append(Anomaly(.saga, in: work.unit, count: left.count, step: work.abortedAt))
   }
   return anomalies
 }

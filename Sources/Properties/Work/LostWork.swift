@@ -16,20 +16,21 @@ private func lostRecords(_ evidence: Evidence) -> [Anomaly] {
   var anomalies: [Anomaly] = []
   for record in evidence.ledger.stored {
     let isMissing = evidence.facts.missing.contains(record.message)
-    for consumer in evidence.consumers(of: record) {
-      guard evidence.catalogue.bearsWork[consumer.handler.index] else { continue }
-      let seen = record.consumers.first { $0.node == consumer.node }
+    for consumer in evidence.catalogue.consumers(of: record) {
+      guard evidence.catalogue.bearsWork[consumer.index] else { continue }
+      let node = evidence.graph[consumer].node
+      let seen = record.consumers.first { $0.node == node }
       if let seen, seen.parkedAt >= 0 { continue }
       let done = seen.map { max($0.acknowledgedAt, $0.droppedAt) } ?? never
-      let isOwed = isMissing && evidence.waitingConsumers(of: record).contains { $0.node == consumer.node }
+      let isOwed = isMissing && evidence.waitingConsumers(of: record).contains { evidence.graph[$0].node == node }
       guard done >= 0 || isOwed else { continue }
-      let work = evidence.ledger.work(of: record, at: consumer.node, handler: consumer.handler)
+      let work = evidence.ledger.work(of: record, at: node, handler: consumer)
       if let work, work.isFinished || work.acceptedAt >= 0 || evidence.hasStandingEffect(work) { continue }
       if let work, !work.outdated.isEmpty, evidence.catalogue.expectedEffects(of: work) == 0 { continue }
       anomalies.append(
         Anomaly(
           code: .lost, subject: .channel(record.channel), key: record.root, count: 1,
-          step: done >= 0 ? done : record.seenAt, unit: work?.unit, handler: consumer.handler, root: record.root))
+          step: done >= 0 ? done : record.seenAt, unit: work?.unit, handler: consumer, root: record.root))
     }
   }
   return anomalies
@@ -41,7 +42,7 @@ private func lostRuns(_ evidence: Evidence) -> [Anomaly] {
     guard evidence.isUnfinishedRun(work), evidence.facts.missing.contains(work.unit.trigger),
       evidence.catalogue.bearsWork[work.unit.handler.index], !evidence.hasStandingEffect(work)
     else { return nil }
-    return lost(work, step: work.acceptedAt)
+    return Anomaly(.lost, in: work.unit, step: work.acceptedAt)
   }
 }
 
@@ -57,7 +58,7 @@ private func lostTimers(_ evidence: Evidence) -> [Anomaly] {
     }
     let work = evidence.ledger.works[index]
     guard !work.isFinished, work.acceptedAt < 0, !evidence.hasStandingEffect(work) else { return nil }
-    return lost(work, step: work.lastSeenAt)
+    return Anomaly(.lost, in: work.unit, step: work.lastSeenAt)
   }
 }
 
@@ -72,7 +73,7 @@ private func lostAfterAnswer(_ evidence: Evidence) -> [Anomaly] {
       evidence.catalogue.bearsWork[last.unit.handler.index]
     else { return nil }
     if !last.outdated.isEmpty, evidence.catalogue.expectedEffects(of: last) == 0 { return nil }
-    return lost(last, step: last.lastSeenAt)
+    return Anomaly(.lost, in: last.unit, step: last.lastSeenAt)
   }
 }
 
@@ -99,14 +100,8 @@ private func brokenPromises(_ evidence: Evidence, _ failures: [CleanFailure]) ->
   else { return [] }
   return failures.compactMap { failure in
     guard let root = evidence.ledger.root(failure.root), let index = root.work else { return nil }
-    return lost(evidence.ledger.works[index], step: failure.step)
+    return Anomaly(.lost, in: evidence.ledger.works[index].unit, step: failure.step)
   }
-}
-
-private func lost(_ work: WorkRecord, step: EventStep) -> Anomaly {
-  Anomaly(
-    code: .lost, subject: .node(work.unit.node), key: work.unit.root, count: 1, step: step, unit: work.unit,
-    handler: work.unit.handler, root: work.unit.root)
 }
 
 extension Evidence {

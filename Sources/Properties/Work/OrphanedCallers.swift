@@ -17,10 +17,7 @@ func orphanedCallers(_ evidence: Evidence) -> [Anomaly] {
     // An answer that found no waiter is an orphan even where it tells of no effect.
     guard !below.isEmpty || record.ignoredAt == seenAt else { continue }
     let caller = evidence.ledger.works[record.work]
-    anomalies.append(
-      Anomaly(
-        code: .orphan, subject: .node(caller.unit.node), key: caller.unit.root, count: below.count, step: seenAt,
-        unit: caller.unit, handler: caller.unit.handler, root: caller.unit.root))
+    anomalies.append(Anomaly(.orphan, in: caller.unit, count: below.count, step: seenAt))
   }
   return anomalies + orphanedReplies(evidence)
 }
@@ -42,7 +39,7 @@ extension Evidence {
   /// When the caller last learnt nothing good of this call; nil where it has nothing to wonder about.
   func uncertainty(of record: CallRecord) -> EventStep? {
     guard case .call(let call) = graph[record.step].verb, call.isAwaited,
-      catalogue.places[record.step.index] != .compensating
+      catalogue.index[record.step].role != .compensating
     else { return nil }
     let caller = ledger.works[record.work]
     // A durable caller goes on trying while its run lasts, and an aborted one is judged as a saga.

@@ -165,13 +165,7 @@ private struct EffectOrder {
 
   /// A record stands in its channel, whoever put it there.
   private func place(of step: StepID, at node: NodeID) -> Row.Place {
-    switch catalogue.graph[step].verb {
-    case .send(let send): .channel(send.channel)
-    case .publish(let publish): .channel(publish.channel)
-    case .compute, .call, .write, .read, .effect, .transaction, .checkpoint, .wait, .choose, .parallel, .each, .signal,
-      .reply, .fail:
-      .node(node)
-    }
+    catalogue.graph[step].verb.output.map { .channel($0) } ?? .node(node)
   }
 
   // MARK: Reporting
@@ -205,7 +199,7 @@ extension EffectCatalogue {
     while next < handlers.count {
       let current = handlers[next]
       next += 1
-      for id in graph.stepIDs where graph[id].handler == current && places[id.index] == .forward {
+      for id in index.forwardSteps(of: current) {
         guard case .call(let call) = graph[id].verb else {
           if !names[id.index].isEmpty { effects.append((id, graph[current].node)) }
           continue

@@ -21,11 +21,8 @@ func partialWork(_ evidence: Evidence) -> [Anomaly] {
     let expected = evidence.catalogue.expectedEffects(of: work)
     guard standing > 0, standing < expected || evidence.abandonsCalls(work) else { continue }
     let last = work.effects.map { evidence.ledger.effects[$0].lastAt }.max() ?? work.lastSeenAt
-    anomalies.append(
-      Anomaly(
-        code: .partial, subject: .node(work.unit.node), key: work.unit.root, count: standing,
-        step: max(last, work.failedAt, work.interruptedAt), unit: work.unit, handler: work.unit.handler,
-        root: work.unit.root))
+    let step = max(last, work.failedAt, work.interruptedAt)
+    anomalies.append(Anomaly(.partial, in: work.unit, count: standing, step: step))
   }
   return anomalies
 }
@@ -53,7 +50,7 @@ extension Evidence {
   /// How many distinct forward effects of this work exist and were not taken back.
   func standingEffects(ofWork index: Int) -> Int {
     let work = ledger.works[index]
-    let applied = work.effects.filter { catalogue.places[ledger.effects[$0].step.index] == .forward }
+    let applied = work.effects.filter { catalogue.index[ledger.effects[$0].step].role == .forward }
     let elsewhere = work.recognised.reduce(0) { sum, step in
       sum + catalogue.recognisedEffects(of: step).filter { own in
         !applied.contains { ledger.effects[$0].step == own }
@@ -68,7 +65,7 @@ extension EffectCatalogue {
   func recognisedEffects(of step: StepID) -> [StepID] {
     switch graph[step].verb {
     case .transaction(let steps, _): steps.flatMap { recognisedEffects(of: $0) }
-    case .write, .effect, .send, .publish: places[step.index] == .forward ? [step] : []
+    case .write, .effect, .send, .publish: index[step].role == .forward ? [step] : []
     case .compute, .call, .read, .checkpoint, .wait, .choose, .parallel, .each, .signal, .reply, .fail: []
     }
   }
@@ -76,16 +73,13 @@ extension EffectCatalogue {
   /// How many effects of its own the work would have had, had it gone on along its path.
   func expectedEffects(of work: WorkRecord) -> Int {
     let path = WorkPath(work: work, isEnded: hasRefused(work))
-    return count(graph[work.unit.handler].steps, on: path) - work.outdated.count { places[$0.index] == .forward }
+    return count(graph[work.unit.handler].steps, on: path) - work.outdated.count { index[$0].role == .forward }
   }
 
   /// True when the work came to a `fail` step of its own: its path ends there.
   func hasRefused(_ work: WorkRecord) -> Bool {
-    graph.stepIDs.contains { id in
-      guard graph[id].handler == work.unit.handler, work.begun.contains(id), case .fail = graph[id].verb else {
-        return false
-      }
-      return true
+    index.steps(of: work.unit.handler).contains { id in
+      if case .fail = graph[id].verb { work.begun.contains(id) } else { false }
     }
   }
 
@@ -95,7 +89,7 @@ extension EffectCatalogue {
     let step = graph[id]
     let hasBegun = path.work.begun.contains(id)
     // Whether a `when` matches is known only once the step began.
-    if !hasBegun, step.when != nil || path.isEnded && isLeaf(step.verb) { return 0 }
+    if !hasBegun, step.when != nil || path.isEnded && isLeaf(id) { return 0 }
     switch step.verb {
     // With a key it is one effect, whichever strands do it.
     case .write(_, let key?, _), .effect(_, let key?): return graph.isFresh(key) ? path.strands : min(1, path.strands)
@@ -129,8 +123,8 @@ extension EffectCatalogue {
     return expected + (branches.map { count($0, on: path.with(strands: open)) }.min() ?? 0)
   }
 
-  private func isLeaf(_ verb: Verb) -> Bool {
-    switch verb {
+  func isLeaf(_ step: StepID) -> Bool {
+    switch graph[step].verb {
     case .transaction, .choose, .parallel, .each: false
     case .compute, .call, .send, .publish, .write, .read, .effect, .checkpoint, .wait, .signal, .reply, .fail: true
     }

@@ -73,10 +73,8 @@ extension Evidence {
       return false
     }
     return standingEffects(ofWork: index) >= catalogue.expectedEffects(of: work)
-      && graph.stepIDs.allSatisfy { step in
-        guard graph[step].handler == work.unit.handler, catalogue.places[step.index] == .forward,
-          case .call = graph[step].verb, !isPassedBy(step, work)
-        else { return true }
+      && catalogue.index.forwardSteps(of: work.unit.handler).allSatisfy { step in
+        guard case .call = graph[step].verb, !isPassedBy(step, work) else { return true }
         return work.calls.contains { ledger.calls[$0].step == step && !ledger.calls[$0].callees.isEmpty }
       }
   }
@@ -94,7 +92,7 @@ extension Evidence {
     ledger.stored.contains { record in
       record.root == root
         && waitingConsumers(of: record).contains { consumer in
-          let work = ledger.work(of: record, at: consumer.node, handler: consumer.handler)
+          let work = ledger.work(of: record, at: graph[consumer].node, handler: consumer)
           return !(work?.isFinished ?? false)
         }
     }

@@ -8,10 +8,6 @@ import ProgressGraph
 /// ago it was committed.
 func staleReads(_ evidence: Evidence) -> [Anomaly] {
   evidence.ledger.works.flatMap { work in
-    work.stale.map { decision in
-      Anomaly(
-        code: .stale, subject: .channel(decision.table), key: work.unit.root, count: 1, step: decision.at,
-        unit: work.unit, handler: work.unit.handler, root: work.unit.root)
-    }
+    work.stale.map { Anomaly(.stale, about: .channel($0.table), in: work.unit, step: $0.at) }
   }
 }

@@ -13,19 +13,19 @@ func stuckWork(_ evidence: Evidence) -> [Anomaly] {
   guard evidence.facts.isEndless, stored.isEmpty,
     let last = evidence.ledger.works.max(by: { $0.lastSeenAt < $1.lastSeenAt })
   else { return stored }
-  return [stuck(last, step: last.lastSeenAt)]
+  return [Anomaly(.stuck, in: last.unit, step: last.lastSeenAt)]
 }
 
 private func stuckRecords(_ evidence: Evidence) -> [Anomaly] {
   var anomalies: [Anomaly] = []
   for record in evidence.ledger.stored where !evidence.facts.missing.contains(record.message) {
     for consumer in evidence.waitingConsumers(of: record) {
-      let work = evidence.ledger.work(of: record, at: consumer.node, handler: consumer.handler)
+      let work = evidence.ledger.work(of: record, at: evidence.graph[consumer].node, handler: consumer)
       if let work, work.isFinished || work.acceptedAt >= 0 { continue }
       anomalies.append(
         Anomaly(
           code: .stuck, subject: .channel(record.channel), key: record.root, count: 1,
-          step: max(record.seenAt, work?.lastSeenAt ?? record.seenAt), unit: work?.unit, handler: consumer.handler,
+          step: max(record.seenAt, work?.lastSeenAt ?? record.seenAt), unit: work?.unit, handler: consumer,
           root: record.root))
     }
   }
@@ -35,7 +35,7 @@ private func stuckRecords(_ evidence: Evidence) -> [Anomaly] {
 private func stuckRuns(_ evidence: Evidence) -> [Anomaly] {
   evidence.ledger.works.compactMap { work in
     guard evidence.isUnfinishedRun(work), !evidence.facts.missing.contains(work.unit.trigger) else { return nil }
-    return stuck(work, step: work.lastSeenAt)
+    return Anomaly(.stuck, in: work.unit, step: work.lastSeenAt)
   }
 }
 
@@ -63,14 +63,8 @@ private func stuckTimers(_ evidence: Evidence) -> [Anomaly] {
     }
     let work = evidence.ledger.works[index]
     guard !work.isFinished, work.acceptedAt < 0 else { return nil }
-    return stuck(work, step: work.lastSeenAt)
+    return Anomaly(.stuck, in: work.unit, step: work.lastSeenAt)
   }
-}
-
-private func stuck(_ work: WorkRecord, step: EventStep) -> Anomaly {
-  Anomaly(
-    code: .stuck, subject: .node(work.unit.node), key: work.unit.root, count: 1, step: step, unit: work.unit,
-    handler: work.unit.handler, root: work.unit.root)
 }
 
 extension Evidence {
@@ -89,25 +83,10 @@ extension Evidence {
     return !record.callees.contains { ledger.works[$0].isFinished || ledger.works[$0].acceptedAt >= 0 }
   }
 
-  /// Who consumes the channel. Nobody, for the durable-execution engine: it may even lie beyond the graph's channels.
-  func consumers(of record: StoredRecord) -> [EffectCatalogue.Consumer] {
-    record.channel.index < catalogue.consumers.count ? catalogue.consumers[record.channel.index] : []
-  }
-
-  /// The consumers that still owe work for a record: of a queue the one that had it last, or the first subscribed
-  /// where none had it; of a topic every group that is not done.
-  func waitingConsumers(of record: StoredRecord) -> [EffectCatalogue.Consumer] {
-    let subscribed = consumers(of: record)
-    guard !subscribed.isEmpty else { return [] }
-    switch graph[record.channel].kind {
-    case .queue:
-      if record.consumers.contains(where: \.isDone) { return [] }
-      let last = record.consumers.last?.node
-      return (subscribed.first { $0.node == last } ?? subscribed.first).map { [$0] } ?? []
-    case .topic, .table:
-      return subscribed.filter { group in
-        !record.consumers.contains { $0.node == group.node && $0.isDone }
-      }
+  /// The consumers that still owe work for a record. In a queue the work of one counts for all.
+  func waitingConsumers(of record: StoredRecord) -> [HandlerID] {
+    catalogue.takers(of: record).filter { taker in
+      !record.consumers.contains { $0.isDone && (graph[record.channel].kind == .queue || $0.node == graph[taker].node) }
     }
   }
 }

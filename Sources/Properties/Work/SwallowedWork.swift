@@ -8,10 +8,7 @@ func swallowedTriggers(_ evidence: Evidence) -> [Anomaly] {
   for work in evidence.ledger.works where work.isFinished {
     for step in work.recognised where evidence.bearsEffect(step, in: work) && !evidence.isKnown(step, in: work) {
       let name = evidence.catalogue.names[step.index].first
-      anomalies.append(
-        Anomaly(
-          code: .lost, subject: name.map { .effect($0) } ?? .node(work.unit.node), key: work.unit.root, count: 1,
-          step: work.finishedAt, unit: work.unit, handler: work.unit.handler, root: work.unit.root))
+      anomalies.append(Anomaly(.lost, about: name.map { .effect($0) }, in: work.unit, step: work.finishedAt))
     }
   }
   return anomalies

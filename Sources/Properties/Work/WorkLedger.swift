@@ -69,7 +69,7 @@ struct WorkLedger: Sendable {
       noteStep(unit, at, step: step, catalogue: catalogue)
       if case .replayed = observation { note(unit, step) { $0.noteEnd(of: at, in: unit.strand) } }
       // Not `ended`: a compensation that failed on its one try ends as well.
-      if catalogue.places[at.index] == .compensating {
+      if catalogue.index[at].role == .compensating {
         note(unit, step) { $0.noteUndone(at, unit.strand, step: step) }
       }
     case .finished(let unit):
@@ -267,7 +267,7 @@ struct WorkLedger: Sendable {
     if let record = effect.record { origins[record] = StoredRecord.Origin(work: work, step: effect.step) }
     works[work].lastSeenAt = step
     works[work].begun.insert(effect.step)
-    if catalogue.places[effect.step.index] == .compensating {
+    if catalogue.index[effect.step].role == .compensating {
       works[work].noteUndone(effect.step, effect.unit.strand, step: step)
     }
     let ordinal = catalogue.ordinals[effect.step.index]
@@ -310,7 +310,7 @@ struct WorkLedger: Sendable {
     var current: (work: Int, step: StepID, strand: StrandPath)? = (work, place.step, place.unit.strand)
     // A call is recorded before the work it starts, so the chain is at most as long as the list of works.
     for _ in works.indices {
-      guard let (index, at, strand) = current, catalogue.places[at.index] != .compensating else { return }
+      guard let (index, at, strand) = current, catalogue.index[at].role != .compensating else { return }
       if !works[index].decisions.isEmpty, works[index].unit.handler == catalogue.graph[at].handler {
         for place in catalogue.decisions[at.index] {
           guard let decision = works[index].decision(at: place, from: strand) else { continue }
@@ -360,7 +360,7 @@ struct WorkLedger: Sendable {
     calls[index].outcome = .answered
     calls[index].answeredAt = step
     calls[index].answeredAttemptAt = requests[request]?.calledAt ?? calls[index].calledAt
-    if catalogue.places[at.index] == .compensating { works[calls[index].work].noteUndone(at, unit.strand, step: step) }
+    if catalogue.index[at].role == .compensating { works[calls[index].work].noteUndone(at, unit.strand, step: step) }
   }
 
   private mutating func noteFailure(

@@ -114,7 +114,7 @@ private struct ProgressReader {
     let state = state(of: work, record: record)
     if state != .done { isComplete = false }
     var steps: [StepProgress] = []
-    for id in catalogue.graph.stepIDs where catalogue.graph[id].handler == work.unit.handler && isTold(id, work) {
+    for id in catalogue.index.steps(of: work.unit.handler) where isTold(id, work) {
       steps.append(step(id, of: index, state, depth: depth))
     }
     return WorkProgress(handler: work.unit.handler, state: state, attempts: work.arrivals, steps: steps)
@@ -131,11 +131,7 @@ private struct ProgressReader {
 
   /// Leaves of the way to the goal, and of every other way that the work has taken.
   private func isTold(_ id: StepID, _ work: WorkRecord) -> Bool {
-    switch catalogue.graph[id].verb {
-    case .transaction, .choose, .parallel, .each: false
-    case .compute, .call, .send, .publish, .write, .read, .effect, .checkpoint, .wait, .signal, .reply, .fail:
-      catalogue.places[id.index] == .forward || work.begun.contains(id)
-    }
+    catalogue.isLeaf(id) && (catalogue.index[id].role == .forward || work.begun.contains(id))
   }
 
   // MARK: Steps
@@ -191,22 +187,16 @@ private struct ProgressReader {
   }
 
   private mutating func below(record: StoredRecord, depth: Int) -> [WorkProgress] {
-    guard record.channel.index < catalogue.consumers.count else { return [] }
-    var consumers = catalogue.consumers[record.channel.index]
-    // Of a queue one consumer takes the record, and it is seen which once it does.
-    if catalogue.graph[record.channel].kind == .queue {
-      let taker = record.consumers.last?.node
-      consumers = consumers.first { $0.node == taker }.map { [$0] } ?? Array(consumers.prefix(1))
-    }
-    return consumers.compactMap { consumer in
+    catalogue.takers(of: record).compactMap { consumer in
       guard isRoom(depth) else { return nil }
-      let seen = record.consumers.first { $0.node == consumer.node }
-      if let index = ledger.workPosition(of: record, at: consumer.node, handler: consumer.handler) {
+      let node = catalogue.graph[consumer].node
+      let seen = record.consumers.first { $0.node == node }
+      if let index = ledger.workPosition(of: record, at: node, handler: consumer) {
         return work(index, record: seen, depth: depth)
       }
       let isParked = seen.map { $0.parkedAt >= 0 } ?? false
       let isDropped = seen.map { $0.droppedAt >= 0 } ?? false
-      return unseen(consumer.handler, isParked ? .parked : isDropped ? .dropped : .stored)
+      return unseen(consumer, isParked ? .parked : isDropped ? .dropped : .stored)
     }
   }
 

@@ -5,7 +5,7 @@
 /// file may hold a chain of tens of thousands of calls.
 public struct Components: Sendable {
   /// Indexed by vertex.
-  private(set) var number: [Int]
+  public private(set) var number: [Int]
   /// Vertices, those of one component side by side; each component in ascending order.
   private var vertices: [Int] = []
   /// Where the vertices of each component begin, and one past the last.
@@ -17,13 +17,19 @@ public struct Components: Sendable {
 
   public subscript(_ component: Int) -> ArraySlice<Int> { vertices[starts[component]..<starts[component + 1]] }
 
+  /// All vertices, each component behind those that lead to it.
+  public var sourcesFirst: [Int] { (0..<count).reversed().flatMap { self[$0] } }
+
+  /// The vertices of each cyclic component.
+  public var cycles: [ArraySlice<Int>] { (0..<count).filter { isCyclic[$0] }.map { self[$0] } }
+
   public init(_ arcs: Arcs) {
     number = Array(repeating: -1, count: arcs.count)
     vertices.reserveCapacity(arcs.count)
     var search = Search(vertices: arcs.count)
     for root in 0..<arcs.count where search.order[root] == 0 { explore(root, arcs, &search) }
     for component in 0..<count {
-      let isLoop = self[component].contains { vertex in arcs[vertex].contains(Int32(vertex)) }
+      let isLoop = self[component].contains { vertex in arcs[vertex].contains(vertex) }
       isCyclic.append(self[component].count > 1 || isLoop)
     }
   }
@@ -62,7 +68,7 @@ public struct Components: Sendable {
         continue
       }
       path[path.count - 1].next += 1
-      let target = Int(targets[next])
+      let target = targets[next]
       if search.order[target] == 0 {
         search.enter(target)
         path.append((target, arcs[target].startIndex))

@@ -13,10 +13,11 @@ private struct TableDesign {
   let rows, handler: HandlerID
   let read, decision: StepID
 
-  init() {
+  init(hasNamesake: Bool) {
     facts = builder.channel("facts", .topic)
     view = builder.channel("view", .table)
     builder.graph.channels[view.index].source = facts
+    if hasNamesake { _ = builder.handler(builder.node("view", kind: .stream), .channel(facts)) }
     job = builder.node("view", kind: .stream)
     rows = builder.handler(job, .channel(facts))
     _ = builder.write(rows, "view")
@@ -43,8 +44,8 @@ private struct TableDesign {
   private typealias Moment = (second: Int64, observations: [WorkObservation])
 
   /// Each event with its instant in seconds; the reader's work ends well, and so does the table's.
-  private func judged(_ events: (TableDesign) -> [Moment]) -> Judgement {
-    let design = TableDesign()
+  private func judged(hasNamesake: Bool = false, _ events: (TableDesign) -> [Moment]) -> Judgement {
+    let design = TableDesign(hasNamesake: hasNamesake)
     var story = Story(design.builder.graph)
     for (second, observations) in events(design) {
       story.now = .start + .seconds(second)
@@ -77,9 +78,10 @@ private struct TableDesign {
     #expect(broken == [Expectation.maxAge(ChannelID(1))])
   }
 
-  @Test func aSnapshotThatLacksNothingIsNeverOld() {
+  /// Also where a stream job of the file reads the same topic and is called like the table.
+  @Test(arguments: [false, true]) func aSnapshotThatLacksNothingIsNeverOld(hasNamesake: Bool) {
     #expect(
-      judged { design -> [Moment] in
+      judged(hasNamesake: hasNamesake) { design -> [Moment] in
         [
           (0, [.stored(design.record(1))]), (60, [.checkpointed(design.row(1), number: 1)]),
           (90_000, reads(design, 1) + [decides(design)]),

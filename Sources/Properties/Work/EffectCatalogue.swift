@@ -123,8 +123,8 @@ struct EffectCatalogue: Sendable {
       guard case .read(_, let table?, _?) = step.verb, !boundedTables.contains(where: { $0.table == table }),
         let source = graph[table].source
       else { continue }
-      // The deployment adds the job under the table's name.
-      let job = index.consumingNodes(of: source).first { isStream[$0.index] && graph[$0].name == graph[table].name }
+      // The deployment adds the job under the table's name, behind any node of the file that has that name too.
+      let job = index.consumingNodes(of: source).last { isStream[$0.index] && graph[$0].name == graph[table].name }
       if let job { boundedTables.append((table, job)) }
     }
   }

@@ -137,7 +137,7 @@ extension DesignDiff {
             inOld: true))
         continue
       }
-      if trial(scenario, in: old) != trial(after, in: new) {
+      if !isSameTrial(scenario, after) {
         changes.append(
           DesignChange(
             scenario.name, .risky("tries something else", because: "what it tried before is not tried any more"),
@@ -158,14 +158,11 @@ extension DesignDiff {
     return changes
   }
 
-  /// Load and faults in words, in an order that is not the file's.
-  private func trial(_ scenario: Scenario, in graph: Graph) -> [String] {
-    let load = scenario.load
-    let faults = scenario.faults.map { fault in
-      fault.text.split { "{},".contains($0) }.map { $0.split(separator: " ").joined(separator: " ") }.sorted().joined(
-        separator: ", ")
-    }
-    return ["\(load.count) every \(load.every.microseconds)"] + load.same.map { graph[$0] }.sorted() + faults.sorted()
+  /// The same load and the same faults, in whatever order the files have them.
+  private func isSameTrial(_ before: Scenario, _ after: Scenario) -> Bool {
+    let faults = [before, after].map { Dictionary(grouping: $0.faults, by: \.entries).mapValues(\.count) }
+    return faults[0] == faults[1] && (before.load.count, before.load.every) == (after.load.count, after.load.every)
+      && Set(before.load.same.map { old[$0] }) == Set(after.load.same.map { new[$0] })
   }
 
   private func outcomeChanges(from before: [AnomalyCode]?, to after: [AnomalyCode]?, of name: String) -> [DesignChange]

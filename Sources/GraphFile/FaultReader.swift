@@ -58,7 +58,9 @@ struct FaultReader {
     }
     let point = point(of: item, pair, own: own, isTargetKnown: kind != nil, &findings)
     guard let kind, let point else { return nil }
-    return Fault(kind: kind, point: point, nth: item["nth"]?.count ?? 1, text: FlowText.text(of: item))
+    var fault = Fault(kind: kind, point: point, nth: item["nth"]?.count ?? 1, text: FlowText.text(of: item))
+    for entry in item.pairs ?? [] { fault.entries[entry.name] = FlowText.text(of: entry.value) }
+    return fault
   }
 
   // MARK: Points

@@ -46,12 +46,19 @@ public struct Fault: Equatable, Sendable {
   public var nth: Int
   /// The fault as it stands in the file or on the command line, in flow style.
   public var text: String
+  /// The same key by key, which can be compared between two designs; empty for a fault that nobody wrote.
+  public var entries: [String: String] = [:]
 
   public init(kind: FaultKind, point: FaultPoint, nth: Int = 1, text: String) {
     self.kind = kind
     self.point = point
     self.nth = nth
     self.text = text
+  }
+
+  /// `entries` say nothing that `text` does not.
+  public static func == (left: Fault, right: Fault) -> Bool {
+    (left.kind, left.point, left.nth, left.text) == (right.kind, right.point, right.nth, right.text)
   }
 }
 

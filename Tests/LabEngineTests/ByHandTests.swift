@@ -109,7 +109,7 @@ import Testing
     let tip = session.history.tip
     let flight = try #require(session.moment.inFlight.first)
     let faults: [(MessageFault, String)] = [
-      (.drop, "drops the request"), (.duplicate, "a second time"), (.delay(by: .seconds(5)), "delays the request"),
+      (.drop, "drops the request"), (.duplicate, "duplicates"), (.delay(by: .seconds(5)), "delays the request"),
     ]
     for (fault, words) in faults {
       session.switchBranch(to: 0)

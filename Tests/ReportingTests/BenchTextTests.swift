@@ -42,7 +42,7 @@ import Testing
               = box 2  follower   [·/1]   -     (a/12)
 
         broken    R-I4 LeaderCompleteness: S2 leads term 2 without a
-        all laws  C1, R-I4
+        in all    C1, R-I4
         looked at 321 distinct states, 1234 steps from state to state, 7 deep, not all
         again     headway log raft \(options) --exhaustive
         saved     headway replay s/x.json

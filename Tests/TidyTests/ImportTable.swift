@@ -73,22 +73,24 @@ enum ImportTable {
       ]),
     ImportRow(
       layer: 8, target: "Reporting",
-
       imports: [
-        "CouplingAnalysis", "DesignRules", "LabEngine", "LogBench", "LogPictures", "GraphDrawing", "DesignDiff",
+        "GraphNodes", "MachineContract", "CouplingAnalysis", "DesignRules", "LabEngine", "LogBench", "LogPictures",
+        "GraphDrawing", "DesignDiff",
         "ProgressGraph", "Primitives",
       ]),
     ImportRow(
-      layer: 8, target: "Lessons",
+      layer: 9, target: "Lessons",
       imports: [
-        "LabEngine", "LogBench", "CouplingAnalysis", "DesignRules", "GraphFile", "LogPictures", "ProgressGraph",
+        "Reporting", "LabEngine", "LogBench", "CouplingAnalysis", "DesignRules", "GraphFile", "LogPictures",
+        "ProgressGraph",
         "Primitives",
       ]),
     ImportRow(layer: 8, target: "CNcurses", imports: []),
     ImportRow(
-      layer: 9, target: "LabUI",
+      layer: 10, target: "LabUI",
       imports: [
-        "CouplingAnalysis", "LabEngine", "Lessons", "LogPictures", "GraphDrawing", "Screen", "ProgressGraph",
+        "Reporting", "CouplingAnalysis", "LabEngine", "Lessons", "LogPictures", "GraphDrawing", "Screen",
+        "ProgressGraph",
         "Primitives",
       ]),
     ImportRow(
@@ -96,7 +98,7 @@ enum ImportTable {
       imports: ["LabEngine", "Reporting", "GraphDrawing", "GraphFile", "Screen", "ProgressGraph", "Primitives"]),
     ImportRow(layer: 9, target: "Curses", imports: ["Screen", "CNcurses"]),
     ImportRow(
-      layer: 10, target: "headway",
+      layer: 11, target: "headway",
       imports: [
         "LabEngine", "LogBench", "Lessons", "Reporting", "Interchange", "LabUI", "Curses", "DesignRules", "DesignDiff",
         "Screen", "ProgressGraph", "Primitives",

@@ -5,7 +5,7 @@ extension TidyRule {
 
   static let words: [TidyRule] = [
     pattern(
-      "no-printer-in-the-engine", #"\bimport Reporting\b|\bTracePrinter\b|\.sentence\b"#,
+      "no-printer-in-the-engine", #"\bimport Reporting\b|\bTracePrinter\b|\bevent\.(sentence|text)\b"#,
       why: "the engine works on trace events; words are made where they are printed",
       applies: { $0.path.hasPrefix("Sources/LabEngine/") || $0.path.hasPrefix("Sources/Primitives/") },
       bad: ["import Reporting", "let key = event.sentence"], good: ["let key = event.verb"]),

@@ -143,7 +143,7 @@ public struct BenchText {
     let finding = report.finding
     if let violation = finding.violation {
       line("broken", ["\(violation.law.id) \(violation.law.name): \(violation.law.message)"], "", ink: .bad, to: &text)
-      if finding.brokenLaws.count > 1 { line("all broken", finding.brokenLaws, ", ", ink: .bad, to: &text) }
+      if finding.brokenLaws.count > 1 { line("in all", finding.brokenLaws, ", ", ink: .bad, to: &text) }
       if !violation.isWithinTolerance {
         line("beyond", ["it took more faults than the sound configuration claims to survive"], "", to: &text)
       }

@@ -167,7 +167,8 @@ let package = Package(
     tests(
       "KafkaLogTests",
       [
-        "KafkaLog", "LogBench", "LogContract", "ClusterModel", "MachineContract", "Quorums", "LabTesting", "Primitives",
+        "KafkaLog", "LogBench", "LogPictures", "LogContract", "ClusterModel", "MachineContract", "Quorums",
+        "LabTesting", "Primitives",
       ], exclude: ["Transcripts"]),
     tests(
       "BookKeeperLogTests",

@@ -5,7 +5,7 @@ summary: Three logs that confirm early, and for each the fault that takes back w
 horizon: 10m
 logs:
   quick: {protocol: kafka, acks: 1}
-  standing: {protocol: kafka, elr: false}
+  standing: {protocol: kafka, weaken: {protocol_version: v3_5}}
   thin: {protocol: bookkeeper, ack_quorum: 1}
 channels:
   clicks: {kind: topic, key: order_id, log: quick}
@@ -35,10 +35,10 @@ scenarios:
   the-last-replica-standing:
     summary: >-
       All three have the record. Two are away for a while, and the third is in sync with itself when its disk is
-      replaced. It is still the only one that may lead, and the two that come back cut their logs to its empty one.
+      replaced. Kafka 3.5 lets it lead again, and the two that come back cut their logs to its empty one.
     faults:
-      - {crash: orders/log/2, at: 2s, restart: 1m}
-      - {crash: orders/log/3, at: 2s, restart: 1m}
+      - {crash: orders/log/3, at: 1s, restart: 1m}
+      - {pause: orders/log/2, at: 3s, for: 59s}
       - {crash: orders/log/1, at: 15s, disk: wipe, restart: 30s}
       - {crash: orders/broker, at: 15s, restart: 30s}
       - {crash: shop, at: 15s, restart: 1m}

@@ -33,10 +33,10 @@ scenarios:
   the-last-replica-standing:
     summary: >-
       The controller remembers who was in sync when there were still enough. A broker that lost its disk is not among
-      them any more, and one of those that come back leads, with the record.
+      them any more, and the one that only hung leads when it comes back, with the record.
     faults:
-      - {crash: orders/log/2, at: 2s, restart: 1m}
-      - {crash: orders/log/3, at: 2s, restart: 1m}
+      - {crash: orders/log/3, at: 1s, restart: 1m}
+      - {pause: orders/log/2, at: 3s, for: 59s}
       - {crash: orders/log/1, at: 15s, disk: wipe, restart: 30s}
       - {crash: orders/broker, at: 15s, restart: 30s}
       - {crash: shop, at: 15s, restart: 1m}

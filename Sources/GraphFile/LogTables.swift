@@ -34,6 +34,7 @@ enum LogTables {
         .init("acks", .scalar([.word(["all"]), .count(0...1)]), "What a producer waits for."),
         .init("elr", .flag, "Keep the eligible leader replicas."),
         .init("unclean_election", .flag, "Let a replica lead that may have lost records."),
+        .init("unreleased_longest_log", .flag, "With nobody eligible, elect the longest log. In no Kafka release."),
         .init("fsync", .flag, "Sync before answering."),
       ]
     case .bookkeeper:

@@ -28,6 +28,7 @@ public struct KafkaBroker<Payload: LogPayload>: Equatable, Sendable {
   var incarnation: UInt32 = 0
   /// From the clean-shutdown file; nil once it is registered.
   var cleanShutdown: UInt64?
+  var directory = KafkaDirectoryID.first
   /// Of this uptime; 0 before the registration.
   public internal(set) var brokerEpoch: UInt64 = 0
   /// Metadata as this broker has it.
@@ -62,7 +63,7 @@ public struct KafkaBroker<Payload: LogPayload>: Equatable, Sendable {
       epochStart: 0, followers: followers, maximalISR: image.partition.isr, pendingChange: nil, lagMark: 0)
   }
 
-  /// Nothing but the log, its checkpoint and the clean-shutdown file is known.
+  /// Nothing but the log, its checkpoint, the directory id and the clean-shutdown file is known.
   init(restarting previous: Self, from store: KafkaBrokerStore<Payload>) {
     id = previous.id
     group = previous.group
@@ -73,6 +74,7 @@ public struct KafkaBroker<Payload: LogPayload>: Equatable, Sendable {
     checkpointed = store.highWatermark
     if configuration.fsync { durableEnd = log.endOffset }
     cleanShutdown = store.cleanShutdown
+    directory = store.directory
   }
 
   var position: Int {
@@ -212,6 +214,7 @@ extension KafkaBroker: Fingerprintable {
     fingerprinter.feed(UInt64(status.rawValue))
     fingerprinter.feed(UInt64(incarnation))
     fingerprinter.feed(cleanShutdown)
+    fingerprinter.feed(directory)
     fingerprinter.feed(brokerEpoch)
     fingerprinter.feed(image)
     fingerprinter.feed(log)

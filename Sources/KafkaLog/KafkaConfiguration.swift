@@ -16,16 +16,16 @@ public struct KafkaConfiguration: Equatable, Sendable {
   }
 
   public enum ProtocolVersion: String, Equatable, Sendable, CaseIterable {
-    /// With eligible leader replicas (KIP-966).
+    /// As in Kafka 4: with eligible leader replicas (KIP-966) and directory ids (KIP-858).
     case kip966 = "kip_966"
-    /// As in Kafka 3.5: the last in-sync replica stays one, whatever becomes of it, and the high watermark does not
-    /// wait for `min_isr`.
+    /// As in Kafka 3.5: the last in-sync replica stays one, whatever becomes of its disk, and the high watermark does
+    /// not wait for `min_isr`.
     case v35 = "v3_5"
   }
 
   /// What the controller does when no replica that is known to be complete can lead (KIP-966, unclean recovery).
   public enum RecoveryStrategy: String, Equatable, Sendable, CaseIterable {
-    /// Waits for every replica of the last known eligible ones, and takes the one with the most.
+    /// Waits until nobody is eligible. Then the last known leader leads, or the longest log (`unreleasedLongestLog`).
     case balanced
     /// Waits to be told.
     case manual
@@ -54,6 +54,9 @@ public struct KafkaConfiguration: Equatable, Sendable {
   public var fsync = false
   /// `replica.lag.time.max.ms`, in milliseconds.
   public var lagTimeout = 30_000
+  /// True: a balanced recovery waits for all that were last eligible and compares their logs. This is the second part
+  /// of KIP-966, which no release of Kafka has.
+  public var unreleasedLongestLog = false
 
   public var protocolVersion = ProtocolVersion.kip966
   public var uncleanRecoveryStrategy = RecoveryStrategy.balanced
@@ -87,8 +90,14 @@ public struct KafkaConfiguration: Equatable, Sendable {
   /// Whether the controller keeps eligible leader replicas, with all that hangs on them.
   public var usesELR: Bool { elr && protocolVersion == .kip966 }
 
-  /// Whether the high watermark stands still below `min_isr`.
-  var commitsNeedMinISR: Bool { usesELR && hwmRequiresMinISR }
+  /// Whether the high watermark stands still below `min_isr`. A broker does not ask whether `elr` is on.
+  var commitsNeedMinISR: Bool { protocolVersion == .kip966 && hwmRequiresMinISR }
+
+  /// Whether the controller can tell a new disk from the one that held the replica.
+  public var usesDirectoryIDs: Bool { protocolVersion == .kip966 }
+
+  /// Whether the last leader leads again, whatever its log holds, once nobody is in sync or eligible.
+  var electsLastKnownLeader: Bool { usesELR && uncleanRecoveryStrategy == .balanced && !unreleasedLongestLog }
 }
 
 extension KafkaConfiguration: LogConfiguration {
@@ -100,6 +109,9 @@ extension KafkaConfiguration: LogConfiguration {
     uncleanElectionKnob,
     .flag("fsync", \.fsync, default: false, "whether a copy counts only once it is on the disk"),
     .count("lag_timeout", \.lagTimeout, 1...600_000, default: 30_000, "ms after which a slow replica is out of sync"),
+    .flag(
+      "unreleased_longest_log", \.unreleasedLongestLog, default: false,
+      "with nobody eligible the longest log leads; in no Kafka release"),
   ]
 
   public static let knobs: [LogKnob<Self>] = [

@@ -65,8 +65,9 @@ extension KafkaController {
     _ message: KafkaMessage<Payload>, from position: Int, into out: inout Outbox<KafkaMachine<Payload>>
   ) {
     switch message {
-    case .register(let incarnation, let previousEpoch):
-      onRegister(KafkaIncarnation(incarnation), previousEpoch: previousEpoch, from: position, into: &out)
+    case .register(let incarnation, let previousEpoch, let directory):
+      onRegister(
+        KafkaIncarnation(incarnation), previousEpoch: previousEpoch, directory: directory, from: position, into: &out)
     case .heartbeat(let heartbeat): onHeartbeat(heartbeat, from: position, into: &out)
     case .alterPartition(let change): onAlterPartition(change, from: position, into: &out)
     case .logInfo(let info): onLogInfo(info, from: position, into: &out)

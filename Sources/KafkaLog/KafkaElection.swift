@@ -16,7 +16,7 @@ extension KafkaController {
 
   /// A broker's process started. Its earlier one is gone, so that is fenced first, if it was not yet.
   mutating func onRegister<Payload>(
-    _ incarnation: KafkaIncarnation, previousEpoch: UInt64?, from position: Int,
+    _ incarnation: KafkaIncarnation, previousEpoch: UInt64?, directory: KafkaDirectoryID, from position: Int,
     into out: inout Outbox<KafkaMachine<Payload>>
   ) {
     guard incarnation >= incarnations[position] else { return }
@@ -31,7 +31,8 @@ extension KafkaController {
     let wasClean = !configuration.cleanShutdownMarker || previousEpoch == registration.epoch
     // Nobody knows what an unclean shutdown left of its log (KIP-966).
     if configuration.usesELR, !wasClean { newer.partition.excludeUnclean(position) }
-    newer.brokers[position] = KafkaRegistration(epoch: image.offset + 1, isFenced: true)
+    if configuration.usesDirectoryIDs, directory != registration.directory { newer.partition.newDisks.insert(position) }
+    newer.brokers[position] = KafkaRegistration(epoch: image.offset + 1, isFenced: true, directory: directory)
     incarnations[position] = incarnation
     electIfNeeded(in: &newer)
     out.disarm(.session(group.broker(at: position)))
@@ -92,7 +93,9 @@ extension KafkaController {
   /// Whoever leaves the set while it is too small to commit stays eligible: it misses nothing (KIP-966).
   func changeISR(to isr: ServerSet, in partition: inout KafkaPartition) {
     let left = partition.isr.subtracting(isr)
+    let joined = isr.subtracting(partition.isr)
     partition.isr = isr
+    partition.newDisks = partition.newDisks.subtracting(joined)
     guard configuration.usesELR else { return }
     if isr.count >= configuration.minISR {
       partition.elr.removeAll()
@@ -106,28 +109,35 @@ extension KafkaController {
   // MARK: Elections
 
   /// Keeps the leader where it can lead; else the first replica in order of preference that is in sync, then the first
-  /// that is eligible, leads; else nobody, or with `unclean_election` anybody.
+  /// that is eligible, leads; then the last known leader; else nobody, or with `unclean_election` anybody. This is the
+  /// order of Kafka's `PartitionChangeBuilder`.
   func electIfNeeded(in image: inout KafkaImage) {
-    if let leader = image.partition.leader, canLead(leader, from: image.partition.isr, image) { return }
-    let candidates = image.partition.replicas
-    image.partition.leader = nil
-    if let leader = candidates.first(where: { canLead($0, from: image.partition.isr, image) }) {
+    let partition = image.partition
+    let candidates = partition.replicas.filter { isAlive($0, image) && !isMember($0, of: partition.newDisks) }
+    if let leader = partition.leader, candidates.contains(leader), isMember(leader, of: partition.isr) { return }
+    image.partition.lastKnownLeader = nil
+    if let leader = candidates.first(where: { isMember($0, of: partition.isr) }) {
       image.partition.leader = leader
-    } else if let leader = candidates.first(where: { canLead($0, from: image.partition.elr, image) }),
+    } else if let leader = candidates.first(where: { isMember($0, of: partition.elr) }),
       let position = group.position(of: leader)
     {
       image.partition.leader = leader
-      var isr = image.partition.isr
+      var isr = partition.isr
       isr.insert(position)
       changeISR(to: isr, in: &image.partition)
-    } else if configuration.uncleanElection {
-      guard let leader = candidates.first(where: { isAlive($0, image) }) else { return }
+    } else if let leader = partition.lastResort, candidates.contains(leader) {
       electUnclean(leader, in: &image)
+    } else if configuration.uncleanElection, let leader = candidates.first {
+      electUnclean(leader, in: &image)
+    } else {
+      image.partition.leader = nil
+      guard configuration.electsLastKnownLeader else { return }
+      image.partition.lastKnownLeader = partition.leader ?? partition.lastKnownLeader
     }
   }
 
-  private func canLead(_ broker: MachineID, from set: ServerSet, _ image: KafkaImage) -> Bool {
-    group.position(of: broker).map { set.contains($0) } ?? false && isAlive(broker, image)
+  private func isMember(_ broker: MachineID, of set: ServerSet) -> Bool {
+    group.position(of: broker).map { set.contains($0) } ?? false
   }
 
   func isAlive(_ broker: MachineID, _ image: KafkaImage) -> Bool {
@@ -143,6 +153,8 @@ extension KafkaController {
     image.partition.leader = leader
     image.partition.isr = isr
     image.partition.elr.removeAll()
+    image.partition.lastKnownLeader = nil
+    image.partition.newDisks.remove(position)
     guard configuration.usesELR else { return }
     let isEnough = isr.count >= configuration.minISR
     image.partition.lastKnownELR =

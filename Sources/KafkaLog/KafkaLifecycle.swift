@@ -51,7 +51,8 @@ extension KafkaBroker {
 
   private func sendRegistration(into out: inout Out) {
     // Nothing was written in this uptime that could be waited for.
-    out.send(.register(incarnation: incarnation, previousEpoch: cleanShutdown), to: group.controller)
+    out.send(
+      .register(incarnation: incarnation, previousEpoch: cleanShutdown, directory: directory), to: group.controller)
   }
 
   private func sendHeartbeat(into out: inout Out) {

@@ -50,7 +50,7 @@ public enum KafkaMachine<Payload: LogPayload>: Machine {
   /// metadata log back.
   public static func wiped(_ store: Store) -> Store {
     switch store {
-    case .broker: .broker(KafkaBrokerStore())
+    case .broker(let lost): .broker(KafkaBrokerStore(directory: lost.directory.next))
     case .controller: store
     }
   }

@@ -9,7 +9,7 @@ public enum KafkaMessage<Payload: LogPayload>: Equatable, Sendable {
   case fetchReply(KafkaFetchReply<Payload>)
 
   // From a broker to the controller.
-  case register(incarnation: UInt32, previousEpoch: UInt64?)
+  case register(incarnation: UInt32, previousEpoch: UInt64?, directory: KafkaDirectoryID = .first)
   case heartbeat(KafkaHeartbeat)
   case alterPartition(KafkaAlterPartition)
   case logInfo(KafkaLogInfo)
@@ -139,9 +139,10 @@ extension KafkaMessage: Fingerprintable {
     switch self {
     case .fetch(let fetch): feed(1, fetch, into: &fingerprinter)
     case .fetchReply(let reply): feed(2, reply, into: &fingerprinter)
-    case .register(let incarnation, let previousEpoch):
+    case .register(let incarnation, let previousEpoch, let directory):
       feed(3, previousEpoch, into: &fingerprinter)
       fingerprinter.feed(UInt64(incarnation))
+      fingerprinter.feed(directory)
     case .heartbeat(let heartbeat): feed(4, heartbeat, into: &fingerprinter)
     case .alterPartition(let change): feed(5, change, into: &fingerprinter)
     case .logInfo(let info): feed(6, info, into: &fingerprinter)

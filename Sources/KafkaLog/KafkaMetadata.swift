@@ -14,6 +14,10 @@ public struct KafkaPartition: Equatable, Sendable {
   public var elr = ServerSet()
   /// Were eligible until they crashed, since `isr` was last large enough.
   public var lastKnownELR = ServerSet()
+  /// Who led last, while nobody leads and the controller may fall back on it.
+  public var lastKnownLeader: MachineID?
+  /// Registered with another directory id than their replica was in, and have not caught up since (KIP-858).
+  public var newDisks = ServerSet()
   /// Grows with each change of the leader.
   public var leaderEpoch: UInt64 = 0
   /// Grows with each change of any of this.
@@ -25,6 +29,9 @@ public struct KafkaPartition: Equatable, Sendable {
   public init() {}
 
   public var isBeingReassigned: Bool { !adding.isEmpty || !removing.isEmpty }
+
+  /// The last known leader, once nobody is in sync or eligible.
+  public var lastResort: MachineID? { isr.isEmpty && elr.isEmpty ? lastKnownLeader : nil }
 }
 
 /// What the controller knows of a broker.
@@ -35,8 +42,10 @@ public struct KafkaRegistration: Equatable, Sendable {
   public var isFenced: Bool
   /// The offset of the last record that changed any of this.
   public var changedAt: UInt64
+  public var directory: KafkaDirectoryID
 
-  public init(epoch: UInt64, isFenced: Bool) {
+  public init(epoch: UInt64, isFenced: Bool, directory: KafkaDirectoryID = .first) {
+    self.directory = directory
     self.epoch = epoch
     self.isFenced = isFenced
     changedAt = epoch
@@ -68,6 +77,10 @@ extension KafkaPartition: Fingerprintable {
     fingerprinter.feed(partitionEpoch)
     fingerprinter.feed(adding)
     fingerprinter.feed(removing)
+    // Fed only where set, so that saved runs which never come here keep their fingerprints.
+    guard lastKnownLeader != nil || !newDisks.isEmpty else { return }
+    fingerprinter.feed(lastKnownLeader)
+    fingerprinter.feed(newDisks)
   }
 }
 
@@ -76,6 +89,7 @@ extension KafkaRegistration: Fingerprintable {
     fingerprinter.feed(epoch)
     fingerprinter.feed(isFenced)
     fingerprinter.feed(changedAt)
+    fingerprinter.feed(directory)
   }
 }
 

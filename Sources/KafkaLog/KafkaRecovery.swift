@@ -3,7 +3,7 @@ import MachineContract
 public import Primitives
 import Quorums
 
-/// An unclean recovery: the controller asks replicas how far their logs go (KIP-966).
+/// An unclean recovery: the controller asks replicas how far their logs go (KIP-966; in no release of Kafka).
 public struct KafkaRecovery: Equatable, Sendable, Fingerprintable {
   /// The state of the partition that it is for.
   public var partitionEpoch: UInt64
@@ -51,7 +51,7 @@ extension KafkaController {
     case .manual:
       return []
     case .balanced:
-      guard partition.isr.isEmpty, partition.elr.isEmpty else { return [] }
+      guard configuration.unreleasedLongestLog, partition.isr.isEmpty, partition.elr.isEmpty else { return [] }
       let lastKnown = replicas.filter { partition.lastKnownELR.contains($0) }
       return lastKnown.allSatisfy { alive.contains($0) } ? lastKnown : []
     case .proactive:

@@ -15,13 +15,15 @@ public struct KafkaBrokerStore<Payload: LogPayload>: Equatable, Sendable, Finger
   public var highWatermark: UInt64 = 0
   /// The clean-shutdown file: the broker's epoch when it shut down, the last thing that it wrote then.
   public var cleanShutdown: UInt64?
+  public let directory: KafkaDirectoryID
 
-  public init() {}
+  public init(directory: KafkaDirectoryID = .first) { self.directory = directory }
 
   public func feed(into fingerprinter: inout Fingerprinter) {
     fingerprinter.feed(log)
     fingerprinter.feed(highWatermark)
     fingerprinter.feed(cleanShutdown)
+    fingerprinter.feed(directory)
   }
 }
 

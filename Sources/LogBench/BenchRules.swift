@@ -315,6 +315,7 @@ struct BenchRules<Log: BenchedLog>: ExplorationRules {
   /// Whether what was broken counts against the configuration as it is meant to be.
   func isWithinTolerance(_ memory: Memory) -> Bool {
     let used = limits.used(leaving: memory.left)
+    if used[.unsyncedCrashes] > 0, memory.laws.hasGivenUpUnsyncedWrites { return false }
     let tolerance = log.tolerance
     return used[.unsyncedCrashes] <= tolerance.unsyncedCrashes ?? .max && used[.wipes] <= tolerance.wipes ?? .max
   }

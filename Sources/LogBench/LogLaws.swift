@@ -28,6 +28,13 @@ public protocol LogLaws: Fingerprintable, Equatable, Sendable {
   /// that the protocol has readers go to come up again; nil where there is none. Positions that nothing was ever
   /// written at are no holes, nor are those that were trimmed.
   func hole(upTo tail: UInt64, in cluster: Cluster<M>) -> UInt64?
+
+  /// Whether the protocol took a last resort, after which it no longer claims to survive the loss of unsynced writes.
+  var hasGivenUpUnsyncedWrites: Bool { get }
+}
+
+extension LogLaws {
+  public var hasGivenUpUnsyncedWrites: Bool { false }
 }
 
 /// A law that an execution broke.

@@ -33,6 +33,8 @@ public struct KafkaPicture<Payload: LogPayload> {
       "elr \(group.words(for: partition.elr))", "committed \(committed)",
     ]
     if !partition.lastKnownELR.isEmpty { facts.append("last known elr \(group.words(for: partition.lastKnownELR))") }
+    if let last = partition.lastResort { facts.append("last known leader \(group.name(of: last))") }
+    if !partition.newDisks.isEmpty { facts.append("new disk \(group.words(for: partition.newDisks))") }
     if !partition.adding.isEmpty { facts.append("adding \(group.words(for: partition.adding))") }
     if !partition.removing.isEmpty { facts.append("removing \(group.words(for: partition.removing))") }
     return LogPicture(rows: rows, facts: facts)

@@ -72,13 +72,30 @@ public struct KafkaView<Payload: LogPayload> {
   }
 
   /// The leader, where it runs; else whoever may be elected at once; else, when everybody who could be has crashed,
-  /// also whoever a recovery will ask.
+  /// all of `recoverable`.
   public var successors: [Int] {
     let partition = image.partition
     if let leader = partition.leader.flatMap({ group.position(of: $0) }), isRunning(leader) { return [leader] }
     let candidates = partition.isr.union(partition.elr)
-    let ready = candidates.filter { isRunning($0) || stoppedCleanly($0) }
-    return ready.isEmpty ? Array(candidates.union(partition.lastKnownELR)) : ready
+    let ready = candidates.filter { (isRunning($0) || stoppedCleanly($0)) && !hasNewDisk($0) }
+    return ready.isEmpty ? recoverable : ready
+  }
+
+  /// Whoever is or was last known to be complete. If all of them lost their disks, a person chooses among the replicas.
+  public var recoverable: [Int] {
+    let partition = image.partition
+    let known = Array(partition.isr.union(partition.elr).union(partition.lastKnownELR))
+    let needsPerson = !known.isEmpty && known.allSatisfy(hasNewDisk)
+    return needsPerson ? partition.replicas.compactMap { group.position(of: $0) } : known
+  }
+
+  /// Whether its directory id keeps it from being elected, or will once it registers.
+  public func hasNewDisk(_ position: Int) -> Bool {
+    let slot = cluster[group.broker(at: position)]
+    guard case .broker(let broker) = slot.machine, case .broker(let store) = slot.store,
+      broker.configuration.usesDirectoryIDs
+    else { return false }
+    return image.partition.newDisks.contains(position) || store.directory != image.brokers[position].directory
   }
 }
 

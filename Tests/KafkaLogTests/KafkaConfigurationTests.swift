@@ -24,7 +24,9 @@ import Testing
 
   @Test func `the keys of a graph file are settings, and names are not used twice in a list`() {
     let names = KafkaConfiguration.settings.map(\.name)
-    let keys = ["replicas", "min_isr", "acks", "elr", "unclean_election", "fsync", "lag_timeout"]
+    let keys = [
+      "replicas", "min_isr", "acks", "elr", "unclean_election", "fsync", "lag_timeout", "unreleased_longest_log",
+    ]
     #expect(names == keys)
     #expect(Set(KafkaConfiguration.knobs.map(\.name)).count == KafkaConfiguration.knobs.count)
   }

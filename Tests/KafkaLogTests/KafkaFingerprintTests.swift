@@ -39,7 +39,8 @@ import Testing
   @Test func `every field of a broker is fed`() {
     let changes: [(String, (inout Broker) -> Void)] = [
       ("status", { $0.status = .stopping }), ("incarnation", { $0.incarnation = 7 }),
-      ("cleanShutdown", { $0.cleanShutdown = 7 }), ("brokerEpoch", { $0.brokerEpoch = 7 }),
+      ("cleanShutdown", { $0.cleanShutdown = 7 }), ("directory", { $0.directory = .first.next }),
+      ("brokerEpoch", { $0.brokerEpoch = 7 }),
       ("image", { $0.image.offset = 77 }), ("log", { $0.log.append(Self.record) }),
       ("highWatermark", { $0.highWatermark = 7 }), ("checkpointed", { $0.checkpointed = 7 }),
       ("durableEnd", { $0.durableEnd = 7 }), ("leadership", { $0.leadership = nil }),
@@ -82,6 +83,7 @@ import Testing
     let changes: [(String, (inout KafkaPartition) -> Void)] = [
       ("replicas", { $0.replicas.reverse() }), ("leader", { $0.leader = nil }), ("isr", { $0.isr.remove(1) }),
       ("elr", { $0.elr.insert(1) }), ("lastKnownELR", { $0.lastKnownELR.insert(1) }),
+      ("lastKnownLeader", { $0.lastKnownLeader = MachineID(0) }), ("newDisks", { $0.newDisks.insert(1) }),
       ("leaderEpoch", { $0.leaderEpoch = 9 }), ("partitionEpoch", { $0.partitionEpoch = 9 }),
       ("adding", { $0.adding.insert(1) }), ("removing", { $0.removing.insert(1) }),
     ]
@@ -89,6 +91,7 @@ import Testing
     let images = changes.map { change in Self.changed(plain) { change.1(&$0.partition) } } + [
       Self.changed(plain) { $0.offset = 9 }, Self.changed(plain) { $0.brokers[1].epoch = 9 },
       Self.changed(plain) { $0.brokers[1].isFenced = true }, Self.changed(plain) { $0.brokers[1].changedAt = 9 },
+      Self.changed(plain) { $0.brokers[1].directory = .first.next },
     ]
     expectDistinct([plain.fingerprint] + images.map(\.fingerprint))
   }
@@ -124,6 +127,7 @@ import Testing
       ].map { .fetchReply(Self.changed(reply, $0)) }
       + [
         .register(incarnation: 1, previousEpoch: nil), .register(incarnation: 1, previousEpoch: 1),
+        .register(incarnation: 1, previousEpoch: nil, directory: .first.next),
         .register(incarnation: 2, previousEpoch: nil), .registered(incarnation: 1, KafkaImage()),
         .registered(incarnation: 2, KafkaImage()), .metadata(KafkaImage()),
         .heartbeat(KafkaHeartbeat(brokerEpoch: 1, metadataOffset: 2, wantsShutdown: false)),
@@ -139,7 +143,7 @@ import Testing
     let store = KafkaBrokerStore<BenchPayload>()
     let stores = [
       store, Self.changed(store) { $0.log.append(Self.record) }, Self.changed(store) { $0.highWatermark = 1 },
-      Self.changed(store) { $0.cleanShutdown = 1 },
+      Self.changed(store) { $0.cleanShutdown = 1 }, KafkaBrokerStore(directory: .first.next),
     ]
     expectDistinct(stores.map(\.fingerprint))
   }

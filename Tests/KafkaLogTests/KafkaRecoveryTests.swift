@@ -30,8 +30,8 @@ import Testing
   }
 
   @Test(arguments: [[], [1]])
-  func `balanced: all that were eligible are waited for, and the longest log leads`(lost: [Int]) {
-    var script = losingEverybody([], losing: lost)
+  func `unreleased: all that were eligible are waited for, and the longest log leads`(lost: [Int]) {
+    var script = losingEverybody([("unreleased_longest_log", "on")], losing: lost)
     #expect(script.leader == nil && script.elr == [2] && script.lastKnownELR == [1])
     script.restart(2)
     script.settle()
@@ -40,8 +40,8 @@ import Testing
     #expect(script.lastKnownELR.isEmpty)
   }
 
-  @Test func `balanced: questions that are lost are asked again`() {
-    var script = losingEverybody([])
+  @Test func `unreleased: questions that are lost are asked again`() {
+    var script = losingEverybody([("unreleased_longest_log", "on")])
     script.restart(2)
     script.deliver(2, 0)
     script.deliver(0, 2, "Registered")
@@ -54,6 +54,44 @@ import Testing
     script.fire(0, .recovery)
     script.settle()
     #expect(script.leader == 1 && script.broken.isEmpty)
+  }
+
+  @Test func `the last known leader waits while somebody is eligible, and is remembered over a restart`() {
+    var script = losingEverybody([])
+    #expect(script.leader == nil && script.elr == [2])
+    script.crash(0)
+    script.restart(0)
+    script.restart(2)
+    script.settle()
+    #expect(script.leader == 1 && script.log(3) == "a" && script.broken.isEmpty)
+    #expect(script.partition.lastKnownLeader == nil)
+  }
+
+  @Test func `a broker with a new disk leads again once it has caught up`() {
+    var script = KafkaScript()
+    script.append(1, at: 1)
+    script.settle()
+    script.crash(1, .wipeDisk)
+    script.restart(1)
+    script.settle()
+    #expect(script.leader == 2 && script.isr == [1, 2, 3])
+    script.fence(2)
+    #expect(script.leader == 1 && script.log(1) == "a" && script.broken.isEmpty)
+  }
+
+  @Test func `a new disk stays new over another restart, until somebody names a leader`() {
+    var script = losingEverybody([])
+    for fate in [CrashFate.wipeDisk, .keepPending] {
+      script.crash(1, fate)
+      script.restart(1)
+      script.settle()
+    }
+    script.restart(2)
+    script.settle()
+    #expect(script.leader == nil && script.elr.isEmpty)
+    script.apply(.invoke(script.controllerID, .electUnclean(script.id(2))))
+    script.settle()
+    #expect(script.isr == [1, 2, 3] && script.log(1) == "a" && script.broken.isEmpty)
   }
 
   @Test func `manual: nobody leads until somebody is named`() {

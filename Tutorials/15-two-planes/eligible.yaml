@@ -1,4 +1,4 @@
-# The same with `elr` as it comes: the controller remembers every replica that cannot lack a confirmed record.
+# The same on Kafka 4: the controller remembers every replica that cannot lack a confirmed record.
 name: eligible
 summary: A controller that remembers who was complete.
 horizon: 10m
@@ -15,8 +15,8 @@ expect: {once: [meal]}
 scenarios:
   the-last-one-loses-its-disk:
     faults:
-      - {crash: orders/log/2, at: 2s, restart: 1m}
-      - {crash: orders/log/3, at: 2s, restart: 1m}
+      - {crash: orders/log/3, at: 1s, restart: 1m}
+      - {pause: orders/log/2, at: 3s, for: 59s}
       - {crash: orders/log/1, at: 15s, disk: wipe, restart: 30s}
       - {crash: orders/broker, at: 15s, restart: 30s}
       - {crash: kitchen, at: 15s, restart: 1m}

@@ -47,11 +47,11 @@ steps:
       nothing, until you need a decision.
   - say: |
       Now its decisions. One order lies at all three brokers, and `shop` was told
-      so. Brokers 2 and 3 go down for a minute. Broker 1 is the last one in the
-      set, and then it loses its disk.
+      so. Broker 3 crashes, then broker 2 hangs, each for a minute. Broker 1 is
+      the last one in the set, and then it loses its disk.
 
-      It comes back first, and empty. This design lets whoever was last in the
-      set lead (`elr: false`).
+      It comes back first, and empty. This design runs Kafka 3.5, which lets
+      whoever was last in the set lead (`protocol_version: v3_5`).
     task: Go to the end of the run, and see what becomes of the order.
     begin:
       - design last-standing.yaml
@@ -73,19 +73,20 @@ steps:
   - say: |
       The controller could have known better. When the second broker dropped out,
       too few were left to commit anything new. So that broker cannot lack a
-      confirmed record. The controller only has to remember it, as an eligible
-      leader replica, and to strike out whoever lost its disk.
-    task: Take `elr` out of the design, and run the scenario to its end again.
+      confirmed record. Kafka 4 remembers it as an eligible leader replica
+      (`elr`), and strikes out whoever crashed or has a new disk.
+    task: Take `weaken` out of the design, and run the scenario to its end again.
     goal: seen(LOST) = 0 and ended and struck(crash, orders/log/1) and struck(crash, orders/log/3)
     hints:
-      - The setting stands where the channel `orders` names its log, and it is on by default.
+      - The setting stands where the channel `orders` names its log. Without it you get Kafka 4.
       - <editSource> opens the file. After saving, <scenarioMenu> runs the scenario and <tip> goes to its end.
-      - "<editSource>, delete `, elr: false`, save and quit. Then <scenarioMenu>,
+      - "<editSource>, delete `, weaken: {protocol_version: v3_5}`, save and quit. Then <scenarioMenu>,
         `the-last-one-loses-its-disk`, <tip>."
     solution: [design eligible.yaml, run the-last-one-loses-its-disk, go end]
     done: >-
       The empty broker had to wait for somebody with the data. That is 17 seconds without a leader,
-      and no order lost.
+      and no order lost. Had broker 2 crashed too, nobody would be eligible. Kafka then elects the last
+      known leader, whatever its log holds. If that one has a new disk, a person has to decide.
 aha: The data plane keeps your records. The control plane decides whose copy is the truth.
 read:
   - {explain: ISR}

@@ -75,8 +75,7 @@ enum UnreplicatedTrigger: Rule {
     case ("acks", .count), ("acks", .word("0")), ("acks", .word("1")), ("acks", .flag):
       return "a record is confirmed that only the leader has, and the leader can die"
     case ("unclean_election", .flag(true)): return "a replica that lacks confirmed records may lead"
-    // The same as `weaken: {protocol_version: v3_5}`, under a name of its own.
-    case ("elr", .flag(false)): return "the last replica in sync leads again, even if it has lost its disk"
+    case ("elr", .flag(false)): return "the last replica in sync leads again, even if it has lost unsynced records"
     case ("min_isr", .count(0...1)), ("ack_quorum", .count(0...1)):
       return "one replica is enough to confirm a record, and one can be lost"
     case ("replicas", .count(0...1)), ("acceptors", .count(0...1)), ("bookies", .count(0...1)),

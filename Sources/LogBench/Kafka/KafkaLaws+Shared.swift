@@ -91,8 +91,7 @@ extension KafkaLaws {
   public func hole(upTo tail: UInt64, in cluster: Cluster<M>) -> UInt64? {
     guard !committed.isEmpty else { return nil }
     let view = KafkaView(group, cluster)
-    let partition = view.image.partition
-    let logs = partition.isr.union(partition.elr).union(partition.lastKnownELR).map { view.log($0) }
+    let logs = view.recoverable.map { view.log($0) }
     let lost = (0..<min(tail, UInt64(committed.count))).first { !stands(committed[Int($0)], at: $0, in: logs) }
     return lost.map { $0 + 1 }
   }

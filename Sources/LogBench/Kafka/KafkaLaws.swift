@@ -21,6 +21,8 @@ public struct KafkaLaws: LogLaws {
   private var unproven = ServerSet()
   /// What the controller had decided before this action. Not fed: it is what the controller has.
   private(set) var decided: KafkaPartition?
+  /// Set once the last known leader was elected after a crash that took committed records from it.
+  public private(set) var hasGivenUpUnsyncedWrites = false
   var steady = SteadyOn()
 
   init(_ group: KafkaGroup, _ configuration: KafkaConfiguration) {
@@ -48,6 +50,7 @@ public struct KafkaLaws: LogLaws {
         break
       }
     }
+    noteLastResort(view)
     decided = view.image.partition
     lookAtEpochs(view)
     notePerfectCopies(view)
@@ -66,6 +69,7 @@ public struct KafkaLaws: LogLaws {
     fingerprinter.feed(committed)
     fingerprinter.feed(unproven)
     fingerprinter.feed(steady)
+    if hasGivenUpUnsyncedWrites { fingerprinter.feed(UInt64.max) }
   }
 
   // MARK: History
@@ -85,6 +89,16 @@ public struct KafkaLaws: LogLaws {
       let text = "\(machine.index) committed another record at \(index)"
       violations.append(LawViolation("K-I6", "ConsistentRead", text))
     }
+  }
+
+  /// Kafka promises to survive `min_isr - 1` unclean shutdowns, and it takes `min_isr` of them to come here. Counting
+  /// crashes instead would excuse every other fault in a schedule that has so many.
+  private mutating func noteLastResort(_ view: KafkaView) {
+    guard !configuration.fsync, !configuration.uncleanElection, let decided, let last = decided.lastKnownLeader,
+      view.image.partition.leader == last, let position = group.position(of: last),
+      decided.lastKnownELR.contains(position), !holdsCommitted(view.log(position))
+    else { return }
+    hasGivenUpUnsyncedWrites = true
   }
 
   private mutating func notePerfectCopies(_ view: KafkaView) {
@@ -146,7 +160,7 @@ public struct KafkaLaws: LogLaws {
     let candidates = partition.isr.union(partition.elr)
     let leader = partition.leader.flatMap { group.position(of: $0) }
     for position in group.positions where view.isRunning(position) {
-      guard candidates.contains(position) || leader == position else { continue }
+      guard candidates.contains(position) && !view.hasNewDisk(position) || leader == position else { continue }
       if candidates.contains(position), view.log(position).endOffset < UInt64(committed.count) {
         let text = "\(name(position)) may be elected and lacks what was committed"
         violations.append(LawViolation("K-I2", "LeaderCandidateCompleteness", text))

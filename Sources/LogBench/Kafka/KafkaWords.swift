@@ -20,7 +20,7 @@ extension KafkaBench {
       let confirm = fetch.confirms == nil ? "" : " confirms"
       return "Fetch e\(fetch.leaderEpoch) at \(fetch.offset)/e\(fetch.lastEpoch)\(confirm)"
     case .fetchReply(let reply): return words(for: reply)
-    case .register(let incarnation, let previousEpoch):
+    case .register(let incarnation, let previousEpoch, _):
       let clean = previousEpoch.map { "clean after b\($0)" } ?? "unclean"
       return "RegisterBroker \(incarnation) \(clean)"
     case .heartbeat(let heartbeat):

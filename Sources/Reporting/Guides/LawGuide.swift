@@ -134,7 +134,8 @@ struct LawGuide {
       "kafka --seeds 100"),
     LawGuide("K-I10", "TrueHighWatermarkMonotone", "The committed prefix never shrinks.", "kafka --seeds 100"),
     LawGuide(
-      "K-I11", "UncleanExclusion", "A broker that may have lost records is elected only after it has caught up.",
+      "K-I11", "UncleanExclusion",
+      "A broker that may have lost records is elected only after it has caught up. A last known leader can break this.",
       "kafka --seeds 100 --unsynced-crashes 1"),
     LawGuide("K-I12", "EpochsMonotone", "Epochs only grow, and each has one leader.", "kafka --seeds 100"),
   ]

@@ -1,0 +1,17 @@
+public import Primitives
+
+/// The id that a broker's disk gets when it is formatted (KIP-858). Kafka draws it at random; here disks are counted.
+public struct KafkaDirectoryID: Equatable, Sendable, Fingerprintable {
+  public static let first = Self(replacements: 0)
+
+  private let replacements: UInt32
+
+  /// The id of the disk that replaces this one.
+  var next: Self { Self(replacements: replacements + 1) }
+
+  /// The first disk adds nothing, so that saved runs without a lost disk keep their fingerprints. Later ones are
+  /// inverted, which tells them from the small numbers that may follow.
+  public func feed(into fingerprinter: inout Fingerprinter) {
+    if self != .first { fingerprinter.feed(~UInt64(replacements)) }
+  }
+}

@@ -121,8 +121,10 @@ extension GraphAssembly {
     }
     var call = Call(target: target, handler: callee)
     if let timeout = item["timeout"]?.duration { call.timeout = timeout }
-    if let retry = item["retry"] { call.retry = retry.text == "forever" ? .forever : retry.count.map { .times($0) } }
-    if let backoff = item["backoff"]?.duration { call.backoff = backoff }
+    if let retry = item["retry"] {
+      call.policy.retry = retry.text == "forever" ? .forever : retry.count.map { .times($0) }
+    }
+    if let backoff = item["backoff"]?.duration { call.policy.backoff = backoff }
     call.key = intern(item["key"])
     if let flag = item["await"]?.flag { call.isAwaited = flag }
     if let flag = item["reliable"]?.flag { call.isReliable = flag }

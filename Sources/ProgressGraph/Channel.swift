@@ -5,20 +5,51 @@ public enum ChannelKind: String, CaseIterable, Sendable {
   case queue, topic, table
 }
 
+/// What uses up one of a record's deliveries.
+public enum DeliveryCount: String, CaseIterable, Sendable {
+  /// Each that was received and not acknowledged.
+  case all
+  /// Those whose consumer reports a failure.
+  case failures
+  /// Those whose consumer dies.
+  case crashes
+  /// As `all`, and those that nobody took.
+  case calls
+}
+
+/// How long a channel recognises a repeated send. Outside of that, it stores a second record with a new id.
+public enum SendMemory: Hashable, Sendable {
+  case none, forever
+  case window(SimDuration)
+  /// Until the sender restarts.
+  case session
+}
+
+/// Where a subscriber without a position begins.
+public enum StartPosition: String, CaseIterable, Sendable {
+  case earliest, latest
+}
+
+/// Within what a topic delivers its records in order.
+public enum TopicOrder: Sendable {
+  case partition, key, none
+}
+
 /// A durable buffer between nodes: a queue, a topic, or a table materialised from one.
 public struct Channel: Hashable, Sendable {
   public var name: String
   public var kind: ChannelKind
   /// The replicated log under it; a table has none.
   public var log: LogSpecification?
-  /// The queue that takes what failed `maxDeliveries` times; nil where nothing is parked.
+  /// The channel that takes what failed `maxDeliveries` times; nil where nothing is parked.
   public var deadLetters: ChannelID?
-  /// Deliveries before parking; nil is unlimited.
+  /// Deliveries before a record is parked, or dropped; nil is unlimited.
   public var maxDeliveries: Int?
   /// Who redrives parked work: an owner, a team or a node, as a label.
   public var redrive: String?
-  /// A queue's visibility timeout, or a topic consumer's session.
+  /// After how long without a sign of life a delivery goes to another consumer. May be `forever`.
   public var lease: SimDuration
+  /// Of a queue.
   public var isFifo: Bool
   /// The field that orders or partitions records; nil spreads them round robin.
   public var key: NameID?
@@ -32,8 +63,34 @@ public struct Channel: Hashable, Sendable {
   public var commitInterval: SimDuration
   /// False for one that steps or triggers imply, and for a dead-letter queue.
   public var isDeclared: Bool
-  /// The channel whose parked records this one holds; nil for every other.
+  /// Of `NAME.dlq`: the channel of that name. Nil for every other, also for one that a `dlq` names.
   public var parksFor: ChannelID?
+  /// The product whose defaults it has; only a label.
+  public var product: String?
+  /// Nil where the file is silent; see `hold`.
+  public var maxHold: SimDuration?
+  /// The wait before a failed record comes again; nil for the rest of the lease.
+  public var backoff: Backoff?
+  public var counts = DeliveryCount.all
+  /// Nil where the file is silent; see `sendMemory`.
+  public var dedup: SendMemory?
+  public var start = StartPosition.earliest
+  public var order = TopicOrder.partition
+  /// Expired records are parked, too.
+  public var parksExpired = false
+  /// The retention of a parked record counts from its first send.
+  public var keepsAge = false
+  /// False for a topic that keeps records for its subscribers only: as a `dlq` that nobody reads, it loses them.
+  public var keepsUnread = true
+  /// Of a queue: the topics from which it takes a copy of each record.
+  public var subscriptions: [ChannelID] = []
+
+  /// How long a living consumer may work on a delivery; until then its lease is renewed. May be `forever`.
+  public var hold: SimDuration { maxHold ?? (kind == .topic ? max(lease, .seconds(5 * 60)) : lease) }
+
+  public var sendMemory: SendMemory {
+    dedup ?? (kind == .topic ? .session : isFifo ? .window(.seconds(5 * 60)) : .none)
+  }
 
   public init(name: String, kind: ChannelKind) {
     self.name = name

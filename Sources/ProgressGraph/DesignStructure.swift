@@ -10,8 +10,8 @@ struct DesignStructure: Sendable {
   enum Label: Hashable, Sendable {
     case node(Node, isStart: Bool, isCore: Bool)
     case channel(Channel)
-    case handler([Trigger])
-    case step(Verb)
+    case handler([Trigger], [Reader])
+    case step(Verb, isRecorded: Bool)
     case name(isFresh: Bool, isExpected: [Bool], tolerated: [AnomalyCode])
     case allOrNone, exclusive
   }
@@ -66,14 +66,22 @@ struct DesignStructure: Sendable {
       (channel.name, channel.redrive, channel.schema, channel.key) = ("", nil, nil, blank(channel.key))
       channel.deadLetters = blank(channel.deadLetters)
       (channel.source, channel.parksFor) = (blank(channel.source), blank(channel.parksFor))
+      refer(to: channel.subscriptions.map(Part.channel))
+      channel.subscriptions = []
       return .channel(channel)
     case .handler(let id):
       _ = blank([graph[id].steps])
-      return .handler(graph[id].triggers.map { if case .channel(let from) = $0 { .channel(blank(from)) } else { $0 } })
+      let readers = graph[id].readers.map { reader in
+        var reader = reader
+        (reader.channel, reader.deadLetters) = (blank(reader.channel), blank(reader.deadLetters))
+        return reader
+      }
+      return .handler(
+        graph[id].triggers.map { if case .channel(let from) = $0 { .channel(blank(from)) } else { $0 } }, readers)
     case .step(let id):
       _ = blank(graph[id].when)
       refer(to: graph[id].undo.map { [.step($0)] } ?? [])
-      return .step(blank(graph[id].verb))
+      return .step(blank(graph[id].verb), isRecorded: graph[id].isRecorded)
     case .name(let id): return label(id, in: graph)
     case .allOrNone(let group):
       refer(to: graph.expectations.allOrNone[group].map(Part.name))

@@ -18,11 +18,4 @@ extension Graph {
     }
     return min(executions, 1_000_000)
   }
-
-  /// How long a step waits before another attempt: twice as long each time. Each differs from that by up to a tenth.
-  public func pause(at step: StepID, afterRetries count: Int) -> SimDuration {
-    var base = SimDuration.milliseconds(100)
-    if case .call(let call) = self[step].verb { base = call.backoff }
-    return base * (1 << Int64(min(max(0, count), 40)))
-  }
 }

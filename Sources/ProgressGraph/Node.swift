@@ -13,6 +13,27 @@ public enum WorkControl: String, CaseIterable, Sendable {
 /// When a trigger is acknowledged relative to the work it starts.
 public enum Acknowledgement: String, CaseIterable, Sendable {
   case after, before
+  /// The record is gone while it is worked on. A failure puts it back, a crash does not.
+  case fetch
+  /// Of a durable node: the record stays until its run has ended, and comes again if the run fails.
+  case end
+}
+
+/// How long a durable node remembers the id of a start, so that the same start begins no second run.
+public enum StartMemory: Hashable, Sendable {
+  case none, running, forever
+  /// While the run lasts, and so long after its end.
+  case window(SimDuration)
+  /// The same for a request with a `key`; `none` for every other start.
+  case keyed(SimDuration)
+}
+
+/// What a restart of a stream job does to the records that it publishes.
+public enum Guarantee: String, CaseIterable, Sendable {
+  case exactlyOnce = "exactly_once"
+  case atLeastOnce = "at_least_once"
+  /// Nobody waits for the broker's confirmation: records may be doubled or lost.
+  case none
 }
 
 /// What happens to a trigger that fails on every attempt.
@@ -52,6 +73,24 @@ public struct Node: Hashable, Sendable {
   public var handlers: [HandlerID]
   /// True for a call target that the file does not declare.
   public var isImplied: Bool
+  /// The engine whose defaults it has; only a label.
+  public var engine: String?
+  /// A provider runs it: searches do not try its own crashes, pauses and outages.
+  public var isManaged = false
+  /// For its steps that are no calls. Each call has its own.
+  public var policy = RetryPolicy()
+  public var startMemory = StartMemory.forever
+  public var guarantee = Guarantee.exactlyOnce
+  /// How long the output of a checkpoint waits for its commit; nil for ever.
+  public var transactionTimeout: SimDuration?
+
+  /// Further instances share the last machine.
+  public static let mostMachines = 16
+
+  /// On how many machines its instances run. A journal or a checkpoint has one owner at a time, and clients never fail.
+  public var machineCount: Int {
+    work == .durable || kind == .stream || kind == .client ? 1 : min(instances, Self.mostMachines)
+  }
 
   public init(name: String, kind: NodeKind = .service) {
     self.name = name
@@ -105,6 +144,8 @@ public struct Handler: Equatable, Sendable {
   public var triggers: [Trigger]
   /// Top level steps, in order. Empty for an external that only answers.
   public var steps: [StepID]
+  /// For those of its channels that it reads otherwise than `Reader(of:)` would. Ask `Graph.reader(_:of:)`.
+  public var readers: [Reader] = []
 
   public var isFiredByTimer: Bool { triggers.contains(where: \.isTimer) }
 

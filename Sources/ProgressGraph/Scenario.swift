@@ -44,6 +44,8 @@ public struct Fault: Equatable, Sendable {
   public var point: FaultPoint
   /// Which occurrence of the point or message, from 1.
   public var nth: Int
+  /// Of a crash, pause, outage or slowness of a node: the one instance that it takes, from 1. Nil for all.
+  public var instance: Int?
   /// The fault as it stands in the file or on the command line, in flow style.
   public var text: String
   /// The same key by key, which can be compared between two designs; empty for a fault that nobody wrote.
@@ -58,7 +60,9 @@ public struct Fault: Equatable, Sendable {
 
   /// `entries` say nothing that `text` does not.
   public static func == (left: Fault, right: Fault) -> Bool {
-    (left.kind, left.point, left.nth, left.text) == (right.kind, right.point, right.nth, right.text)
+    (left.kind, left.point, left.nth, left.instance, left.text) == (
+      right.kind, right.point, right.nth, right.instance, right.text
+    )
   }
 }
 
@@ -67,7 +71,7 @@ public enum FaultKind: Hashable, Sendable {
   case crash(FaultTarget, restart: SimDuration?, disk: DiskFate)
   case pause(FaultTarget, for: SimDuration)
   case down(NodeID, for: SimDuration)
-  /// Adds latency to everything the node does.
+  /// Every work unit of the node takes this much longer.
   case slow(NodeID, by: SimDuration, for: SimDuration)
   /// The first trigger to reach this step fails there on every attempt. Never heals.
   case poison(StepID)
@@ -117,5 +121,7 @@ public enum FaultPoint: Hashable, Sendable {
     /// The whole handler, whichever of the node's handlers runs.
     case work(NodeID)
     case step(StepID)
+    /// Only `during`: the checkpoint of a stream job is stored, and its output not yet committed.
+    case checkpoint(NodeID)
   }
 }

@@ -13,6 +13,9 @@ public struct Step: Equatable, Sendable {
   public var when: NameID?
   /// The compensation registered before this step runs.
   public var undo: StepID?
+  /// False for a step of a durable node that is not in the journal: it runs again at every replay, and after each wait.
+  /// A `choose` has a flag of its own.
+  public var isRecorded = true
 
   public init(
     handler: HandlerID, parent: StepID?, label: String, verb: Verb, when: NameID? = nil, undo: StepID? = nil
@@ -64,23 +67,25 @@ public enum Verb: Hashable, Sendable {
 public struct Call: Hashable, Sendable {
   public var target: NodeID
   public var handler: HandlerID
+  /// May be `forever`.
   public var timeout: SimDuration
-  /// Nil where the file is silent: no extra attempt, or for ever in a durable node.
-  public var retry: Retry?
-  public var backoff: SimDuration
+  public var policy = RetryPolicy()
   public var key: NameID?
   /// False: one-way, nothing is waited for.
   public var isAwaited: Bool
   /// Through the durable-execution engine. Calls of durable nodes are reliable anyway.
   public var isReliable: Bool
   public var onError: ErrorPolicy
+  /// Which of the steps of `onError` are for which error; empty where all of them are for any.
+  public var catches: [Catch] = []
+
+  public var retry: Retry? { policy.retry }
+  public var backoff: SimDuration { policy.backoff }
 
   public init(target: NodeID, handler: HandlerID) {
     self.target = target
     self.handler = handler
     timeout = .seconds(1)
-    retry = nil
-    backoff = .milliseconds(100)
     key = nil
     isAwaited = true
     isReliable = false
@@ -88,10 +93,18 @@ public struct Call: Hashable, Sendable {
   }
 }
 
-/// Extra attempts after the first.
-public enum Retry: Hashable, Sendable {
-  case times(Int)
-  case forever
+/// One entry of `on_error` as a map. An error that no entry names fails the handler.
+public struct Catch: Hashable, Sendable {
+  public enum Error: Hashable, Sendable {
+    case kind(ErrorKind)
+    /// The text of a `fail` below the call; it goes before `kind(.failed)`.
+    case named(NameID)
+  }
+  public var error: Error
+  /// Positions in the steps of `Call.onError`; may be empty.
+  public var steps: Range<Int>
+
+  public init(_ error: Error, steps: Range<Int>) { (self.error, self.steps) = (error, steps) }
 }
 
 /// What a failed call does to its handler.

@@ -95,14 +95,16 @@ extension GraphAssembly {
 
   mutating func readChannels() {
     for pair in root["channels"]?.pairs ?? [] {
-      let word = pair.value.text ?? pair.value["kind"]?.text
-      let kind = word.flatMap(ChannelKind.init(rawValue:)) ?? .topic
-      guard let id = addChannel(Channel(name: pair.name, kind: kind), at: pair) else { return }
-      if pair.value.pairs != nil { readChannel(pair.value, id, kind) }
+      let keys = Settings(pair.value, of: RealSystem.product(of: pair.value))
+      guard let id = addChannel(Channel(name: pair.name, kind: keys.channelKind ?? .topic), at: pair) else { return }
+      channelSettings[id] = keys
+      readStorage(keys, id)
+      readChannel(keys, id)
+      readDeliveries(keys, id)
     }
   }
 
-  mutating func addChannel(_ channel: Channel, at pair: Pair) -> ChannelID? {
+  private mutating func addChannel(_ channel: Channel, at pair: Pair) -> ChannelID? {
     guard hasRoom(graph.channels.count, for: "channels", at: pair.key) else { return nil }
     let id = ChannelID(graph.channels.count)
     graph.channels.append(channel)
@@ -111,20 +113,52 @@ extension GraphAssembly {
     return id
   }
 
-  private mutating func readChannel(_ item: Item, _ id: ChannelID, _ kind: ChannelKind) {
+  mutating func implyChannel(_ name: String, _ kind: ChannelKind, at cause: Item) -> ChannelID? {
+    var channel = Channel(name: name, kind: kind)
+    channel.isDeclared = false
+    return addChannel(channel, at: Pair(key: cause, value: Item(content: .faulty, place: cause.place)))
+  }
+
+  mutating func readStorage(_ keys: Settings, _ id: ChannelID) {
+    if let log = keys["log"].flatMap({ log($0) }), graph[id].kind != .table { graph.channels[id.index].log = log }
+    if let retention = keys["retention"] { graph.channels[id.index].retention = retention.duration }
+  }
+
+  private mutating func readChannel(_ item: Settings, _ id: ChannelID) {
     var channel = graph[id]
-    if let log = item["log"].flatMap({ log($0) }), kind != .table { channel.log = log }
-    if let count = item["max_deliveries"]?.count { channel.maxDeliveries = count }
+    channel.product = item.system?.name
     channel.redrive = item["redrive"]?.text
-    if let lease = item["lease"]?.duration { channel.lease = lease }
-    if let flag = item["fifo"]?.flag { channel.isFifo = flag }
     channel.key = intern(item["key"])
     if let count = item["partitions"]?.count { channel.partitions = count }
-    if let retention = item["retention"] { channel.retention = retention.text == "forever" ? nil : retention.duration }
     channel.schema = item["schema"]?.text
     channel.compatibility = item["compat"]?.text ?? (channel.schema == nil ? nil : "backward")
     if let interval = item["every"]?.duration { channel.commitInterval = interval }
     graph.channels[id.index] = channel
+  }
+
+  private mutating func readDeliveries(_ keys: Settings, _ id: ChannelID) {
+    var channel = graph[id]
+    channel.maxDeliveries = keys.maxDeliveries(isParking: false)
+    if let lease = keys["lease"]?.limit { channel.lease = lease }
+    channel.maxHold = keys["max_hold"]?.limit
+    channel.backoff = keys.redeliveryBackoff
+    if let counts = keys["counts"]?.word(DeliveryCount.self) { channel.counts = counts }
+    channel.dedup = keys["dedup"]?.sendMemory
+    channel.parksExpired = keys["dlq_expired"]?.flag ?? false
+    channel.keepsAge = keys["keeps_age"]?.flag ?? false
+    if channel.kind == .topic {
+      if let fifo = keys["fifo"] { channel.order = fifo.flag.map { $0 ? .partition : TopicOrder.none } ?? .key }
+      if let start = keys["start"]?.word(StartPosition.self) { channel.start = start }
+      channel.keepsUnread = keys.traits.keepsUnread
+    } else if let fifo = keys["fifo"] {
+      // The order of a queue is within a key anyway.
+      channel.isFifo = fifo.flag ?? true
+    }
+    graph.channels[id.index] = channel
+    checkFactor(in: keys.written)
+    if channel.maxHold == .zero, let hold = keys.written["max_hold"] {
+      findings.error(.outOfRange, at: hold, "`max_hold` must be longer than zero", hint: "`forever` is no limit")
+    }
   }
 
   /// The channel a step writes to, implied by its first use.
@@ -134,16 +168,12 @@ extension GraphAssembly {
       if graph[known].kind != kind, !isUnknownKind(known) { reportKind(known, value, kind) }
       return known
     }
-    var channel = Channel(name: name, kind: kind)
-    channel.isDeclared = false
-    return addChannel(channel, at: Pair(key: value, value: Item(content: .faulty, place: value.place)))
+    return implyChannel(name, kind, at: value)
   }
 
   /// True for a declared channel whose kind could not be read.
   private func isUnknownKind(_ id: ChannelID) -> Bool {
-    let item = sources.channels[id.index].value
-    if item.isFaulty { return false }
-    return (item.text ?? item["kind"]?.text).flatMap(ChannelKind.init(rawValue:)) == nil
+    !sources.channels[id.index].value.isFaulty && settings(of: id).channelKind == nil
   }
 
   private mutating func reportKind(_ id: ChannelID, _ value: Item, _ kind: ChannelKind) {
@@ -161,5 +191,20 @@ extension GraphAssembly {
         message: "`\(verb)` needs a \(kind.rawValue), and `\(shortened(channel.name))` is a \(channel.kind.rawValue)",
         hint: hint, span: findings.source.span(of: value),
         related: [.init(span: sources.span(of: id), message: "it is a \(channel.kind.rawValue) here")]))
+  }
+}
+
+extension Settings {
+  fileprivate var channelKind: ChannelKind? { (self["kind"] ?? written).word(ChannelKind.self) }
+}
+
+extension Item {
+  fileprivate var sendMemory: SendMemory? {
+    switch text {
+    case "none": SendMemory.none
+    case "session": .session
+    case "forever": .forever
+    default: duration.map { .window($0) }
+    }
   }
 }

@@ -23,7 +23,8 @@ struct FaultReader {
   /// The fault of a checked item; nil where a mistake is reported.
   func read(_ item: Item, _ findings: inout Findings) -> Fault? {
     let kinds = (item.pairs ?? []).filter { StepTables.faults.table($0.name) != nil }
-    guard kinds.count == 1, let pair = kinds.first, !pair.value.isEmpty, !pair.value.isFaulty else { return nil }
+    guard kinds.count == 1, var pair = kinds.first, !pair.value.isEmpty, !pair.value.isFaulty else { return nil }
+    let instance = takeInstance(from: &pair, of: item, &findings)
     let lasting = item["for"]?.duration ?? .seconds(10)
     let by = item["by"]?.duration ?? .seconds(1)
     var own: NodeID?
@@ -59,8 +60,20 @@ struct FaultReader {
     let point = point(of: item, pair, own: own, isTargetKnown: kind != nil, &findings)
     guard let kind, let point else { return nil }
     var fault = Fault(kind: kind, point: point, nth: item["nth"]?.count ?? 1, text: FlowText.text(of: item))
+    fault.instance = instance
     for entry in item.pairs ?? [] { fault.entries[entry.name] = FlowText.text(of: entry.value) }
     return fault
+  }
+
+  /// Leaves `crash: mailer` of `crash: mailer/2`, and returns the number. The only instance is the whole node.
+  private func takeInstance(from kind: inout Pair, of fault: Item, _ findings: inout Findings) -> Int? {
+    guard ["crash", "pause", "down", "slow"].contains(kind.name), let text = kind.value.text,
+      let name = InstanceName(text)
+    else { return nil }
+    kind.value = Item(content: .scalar(name.node, isPlain: true), place: kind.value.place, typed: text)
+    guard let id = nodes[name.node] else { return nil }
+    name.check(kind, of: fault, in: graph[id], &findings)
+    return graph[id].instances > 1 ? name.number : nil
   }
 
   // MARK: Points
@@ -111,7 +124,27 @@ struct FaultReader {
       }
       return own.map { .work($0) }
     }
-    return step(steps.find(text, own: own), pair.value, text, own: own, &findings).map { .step($0) }
+    let job = streamJob(withCheckpoint: text, own: own)
+    if let job, pair.name == "during" { return .checkpoint(job) }
+    let found = steps.find(text, own: own)
+    if case .unknown = found, job != nil || text == "checkpoint", !unread.mayIncludeStep(text) {
+      guard isTargetKnown else { return nil }
+      findings.error(
+        .faultPoint, at: pair.value,
+        job == nil ? "`checkpoint` is a point of stream jobs" : "a checkpoint has no `\(pair.name)`",
+        hint: job == nil ? "name a step, or a job's as `JOB/checkpoint`" : "write `during: \(shortened(text))`")
+      return nil
+    }
+    return step(found, pair.value, text, own: own, &findings).map { .step($0) }
+  }
+
+  /// The job that `checkpoint` or `JOB/checkpoint` means, unless it has a step of that name.
+  private func streamJob(withCheckpoint text: String, own: NodeID?) -> NodeID? {
+    let parts = text.split(separator: "/", maxSplits: 1, omittingEmptySubsequences: false)
+    guard parts.last == "checkpoint", let job = parts.count == 1 ? own : nodes[String(parts[0])],
+      graph[job].kind == .stream, case .unknown = steps.find(inside: job, "checkpoint")
+    else { return nil }
+    return job
   }
 
   private func step(
@@ -160,6 +193,11 @@ struct FaultReader {
   }
 
   private func unknownNode(_ item: Item, _ name: String, _ findings: inout Findings) {
+    if let instance = InstanceName(name), nodes[instance.node] != nil {
+      return findings.error(
+        .malformedValue, at: item, "only `crash`, `pause`, `down` and `slow` take a single instance",
+        hint: "write `\(shortened(instance.node))`")
+    }
     findings.unknown(
       .unknownNode, at: item, "no node is named `\(shortened(name))`", word: name,
       candidates: graph.nodes.map(\.name))
@@ -187,7 +225,7 @@ struct FaultReader {
 
   private func target(_ item: Item, named text: String, _ findings: inout Findings) -> FaultTarget? {
     let parts = text.split(separator: "/", omittingEmptySubsequences: false).map(String.init)
-    if parts.count == 1 {
+    if parts.count == 1 || InstanceName(text) != nil {
       if let id = nodes[text] { return .node(id) }
       if channels[text] != nil {
         findings.error(
@@ -205,7 +243,8 @@ struct FaultReader {
     }
     guard parts.count == 3, let number = Int(parts[2]), parts[1] == "log" || parts[1] == "journal" else {
       findings.error(
-        .malformedValue, at: item, "what crashes is `NODE`, `CHANNEL/log/2`, `CHANNEL/broker` or `NODE/journal/1`")
+        .malformedValue, at: item,
+        "what crashes is `NODE`, `NODE/2`, `CHANNEL/log/2`, `CHANNEL/broker` or `NODE/journal/1`")
       return nil
     }
     if parts[1] == "log" {

@@ -5,7 +5,7 @@ import ProgressGraph
 ///
 /// Owner: one decode. Phases, in this order, because each needs what the earlier ones named: shapes, node and handler
 /// names, logs, declared channels, nodes, steps (which imply channels), triggers (which may name implied channels),
-/// dead-letter queues, workflow, expectations, scenarios, warnings.
+/// dead-letter queues, readers, workflow, expectations, scenarios, warnings.
 struct GraphAssembly {
   /// What an identifier can count.
   static let most = 65_535
@@ -21,6 +21,13 @@ struct GraphAssembly {
   /// Handlers by name, for each node; the single handler of `do` is under "".
   var handlerIDs: [[String: HandlerID]] = []
   var logs: [String: LogSpecification] = [:]
+  /// Of the declared channels and nodes.
+  var channelSettings: [ChannelID: Settings] = [:]
+  var nodeSettings: [NodeID: Settings] = [:]
+  /// The map form of each node's `trigger`, by the name of the channel.
+  var readerItems: [NodeID: [String: Item]] = [:]
+  /// The text of every `fail` in the file.
+  var failureTexts: Set<String> = []
   /// How many strands the steps in hand run in: the product of the `each` around them.
   var strands = 1
   /// Of the steps that could not be understood.
@@ -46,6 +53,7 @@ struct GraphAssembly {
     readNodes()
     readAllSteps()
     readTriggers()
+    readConsumers()
     readWorkflow()
     readExpectations()
     readBudgetsAndWaivers()
@@ -53,6 +61,9 @@ struct GraphAssembly {
     countMachines()
     addWarnings()
   }
+
+  func settings(of channel: ChannelID) -> Settings { channelSettings[channel] ?? Settings() }
+  func settings(of node: NodeID) -> Settings { nodeSettings[node] ?? Settings() }
 
   /// Every replica of every log is a machine of the run, and machines are numbered like everything else.
   private mutating func countMachines() {
@@ -62,8 +73,9 @@ struct GraphAssembly {
     let journals = graph.nodes.reduce(0) { count, node in
       count + (node.work == .durable ? (node.journal ?? journal).layout.machineCount : 0)
     }
+    let instances = graph.nodes.reduce(0) { $0 + $1.machineCount }
     // Beside its log a channel has a front, and a table a job and a log of its own; the engine may come on top.
-    _ = hasRoom(graph.nodes.count + 4 * graph.channels.count + logs + journals + 1, for: "machines", at: root)
+    _ = hasRoom(instances + 4 * graph.channels.count + logs + journals + 1, for: "machines", at: root)
   }
 
   private mutating func readHeader() {
@@ -118,6 +130,14 @@ extension Item {
     guard let text, case .success(let value) = ScalarReading.duration(text) else { return nil }
     return value
   }
+
+  /// A duration that may be without end.
+  var limit: SimDuration? { text == "none" || text == "forever" ? .forever : duration }
+
+  var number: Double? { text.flatMap { try? ScalarReading.number($0).get() } }
+
+  /// The elements of a list, or else the value itself.
+  var oneOrMore: [Item] { elements ?? [self] }
 
   var latency: DurationRange? {
     guard let text, case .success(let value) = ScalarReading.latency(text) else { return nil }

@@ -5,7 +5,9 @@ enum Tables {
   static let many = 1...1_000_000
   static let small = 1...9
 
-  static let graph = Table("a graph", [
+  private static let reserved = ["from": "infrastructure files", "parameters": "the values of infrastructure files"]
+
+  static let graph = Table("a graph", reserved: reserved, [
     .init("headway", .count(1...Int.max), "Format version; 1 where absent."),
     .init("name", .text, "The name of the system."),
     .init("summary", .text, "One line for the gallery."),
@@ -21,19 +23,19 @@ enum Tables {
     .init("allow", .list(.table(waiver)), "Findings that the owners accept, with the reason."),
   ])
 
-  static let node = Table("a node", [
+  static let node = Table("a node", nodeKeys + DeliveryTables.retries)
+
+  private static let nodeKeys: [Table.Key] = [
     .init("kind", .scalar([.word(NodeKind.allCases.map(\.rawValue))]), "What the node is."),
     .init(
       "trigger",
-      .mixed(
-        scalar: [.timer, .name(.other)], list: .list(.scalar([.timer, .name(.other)]), minimum: 1, maximum: .max),
-        map: nil),
-      "What starts `do`: a channel or several, `rpc`, `every 1h` or `cron 1h`."),
+      .oneOrMore([.timer, .name(.other)], map: .names(.other, .table(DeliveryTables.reader), minimum: 1)),
+      "What starts `do`: a channel or several, `rpc`, `every 1h` or `cron 1h`; as a map, how each channel is read."),
     .init("do", .steps, "The steps of the single handler."),
     .init("handlers", .names(.other, .steps, minimum: 1), "Steps by channel, method or signal."),
     .init("work", .scalar([.word(WorkControl.allCases.map(\.rawValue))]), "How the work is made safe to repeat."),
     .init("journal", log, "The log of a durable node."),
-    .init("ack", .scalar([.word(Acknowledgement.allCases.map(\.rawValue))]), "Acknowledge after or before the work."),
+    .init("ack", .scalar([.word(Acknowledgement.allCases.map(\.rawValue))]), "When a record is acknowledged."),
     .init("team", .text, "Who owns the node."),
     .init("availability", .percentage, "Share of time the node is up."),
     .init("latency", .latency, "Time a handler takes once, before its first step."),
@@ -44,12 +46,17 @@ enum Tables {
     .init("checkpoint", .duration, "Interval between the checkpoints of a stream job."),
     .init("idempotency", .flag, "An external that accepts keys."),
     .init(
-      "dedup_window", .scalar([.word(["forever"]), .duration]), "How long the keys of its effects are remembered."),
+      "dedup_window", .scalar([.word(["forever", "running", "none"]), .duration]),
+      "How long the keys of its effects are remembered, and in a durable node the id of a start."),
     .init("serial", .anyName, "One work unit at a time for each value of this field."),
     .init(
       "skip_poison", .scalar([.word(PoisonPolicy.allCases.map(\.rawValue))]),
       "What becomes of a trigger that fails on every attempt."),
-  ])
+    .init("engine", .scalar([.word(RealSystem.engines.map(\.name))]), "The real system whose defaults it has."),
+    .init("managed", .flag, "A provider runs it: its own crashes, pauses and outages are not tried."),
+    .init("guarantee", .word(of: Guarantee.self), "What a restart of a stream job does to published records."),
+    .init("transaction_timeout", DeliveryTables.limit, "How long the output of a checkpoint waits for its commit."),
+  ]
 
   static let workflow = Table("a workflow", [
     .init("start", .nodeName, "The node whose start is the root trigger."),
@@ -111,18 +118,12 @@ enum Tables {
 
   static let channels = Variants(
     noun: "a channel", discriminator: .value(of: "kind", fallback: nil),
-    tables: [("queue", queue), ("topic", topic), ("table", materialised)])
+    tables: [("queue", queue), ("topic", topic), ("table", materialised)],
+    substitute: ("product", { RealSystem.kind(ofProduct: $0) }))
 
   private static func kind(_ word: String) -> Table.Key {
-    .init("kind", .scalar([.word([word])]), required: true, "What the channel is.")
+    .init("kind", .scalar([.word([word])]), "What the channel is; a `product` implies it.")
   }
-  private static let parking: [Table.Key] = [
-    .init("log", log, "The replicated log under the channel."),
-    .init("dlq", .flag, "Park what fails on every delivery in `NAME.dlq`."),
-    .init("max_deliveries", .count(1...10_000), "Deliveries before parking."),
-    .init("redrive", .text, "Who redrives parked work."),
-    .init("lease", .duration, "How long a consumer may hold a delivery."),
-  ]
   private static let contract: [Table.Key] = [
     .init("retention", .scalar([.word(["forever"]), .duration]), "How long records are kept."),
     .init("schema", .text, "The contract of the records."),
@@ -130,14 +131,17 @@ enum Tables {
       "compat", .word("none", "backward", "forward", "full"), "How the schema may change."),
   ]
 
-  static let queue = Table(
-    "a queue",
-    [kind("queue")] + parking + [.init("fifo", .flag, "First in, first out.")]
-      + [.init("key", .anyName, "The field that orders records.")] + contract)
-  static let topic = Table(
-    "a topic",
-    [kind("topic")] + parking + [.init("key", .anyName, "The field that partitions records.")]
-      + [.init("partitions", .count(1...1_000), "How many partitions.")] + contract)
+  private static let queueKeys: [Table.Key] = [
+    kind("queue"), .init("key", .anyName, "The field that orders records."),
+    .init("from", .oneOrMore([.name(.other)]), "The topics from which it takes a copy of each record."),
+  ]
+  private static let topicKeys: [Table.Key] = [
+    kind("topic"), .init("key", .anyName, "The field that partitions records."),
+    .init("partitions", .count(1...1_000), "How many partitions."), DeliveryTables.start,
+  ]
+
+  static let queue = Table("a queue", queueKeys + DeliveryTables.channel + contract)
+  static let topic = Table("a topic", topicKeys + DeliveryTables.channel + contract)
   static let materialised = Table(
     "a table",
     [kind("table"), .init("from", .anyName, "The topic it is made from.")]

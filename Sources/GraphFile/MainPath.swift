@@ -76,7 +76,8 @@ struct MainPath {
   }
 
   private func hears(_ event: NameID, _ handler: HandlerID) -> Bool {
-    graph[handler].channels.contains { events.contains(Event(channel: $0, name: event)) }
+    graph[handler].channels.flatMap { [$0] + graph[$0].subscriptions }
+      .contains { events.contains(Event(channel: $0, name: event)) }
   }
 
   private mutating func follow(_ step: StepID) {
@@ -84,7 +85,7 @@ struct MainPath {
     guard case .publish(let publish) = graph[step].verb, let name = publish.event,
       events.insert(Event(channel: publish.channel, name: name)).inserted
     else { return }
-    for handler in design.consumers(of: publish.channel) {
+    for handler in design.receivers(of: step) {
       stepsToDo += expecting.removeValue(forKey: Expected(handler: handler, event: name)) ?? []
     }
   }

@@ -9,7 +9,9 @@ extension GraphAssembly {
   mutating func readNodeNames() {
     for pair in declaredNodes {
       guard hasRoom(graph.nodes.count, for: "nodes", at: pair.key) else { return }
-      let kind = pair.value["kind"]?.word(NodeKind.self) ?? .service
+      let keys = Settings(pair.value, of: RealSystem.engine(of: pair.value))
+      let kind = keys["kind"]?.word(NodeKind.self) ?? .service
+      nodeSettings[NodeID(graph.nodes.count)] = keys
       nodeIDs[pair.name] = NodeID(graph.nodes.count)
       graph.nodes.append(Node(name: pair.name, kind: kind))
       sources.nodes.append(pair)
@@ -55,12 +57,7 @@ extension GraphAssembly {
   private mutating func calledMethods() -> [String: [String]] {
     var methods: [String: [String]] = [:]
     var seen: Set<String> = []
-    var calls: [Item] = []
-    for pair in declaredNodes {
-      if let steps = pair.value["do"] { collectCalls(in: steps, into: &calls) }
-      for handler in pair.value["handlers"]?.pairs ?? [] { collectCalls(in: handler.value, into: &calls) }
-    }
-    for call in calls {
+    for call in objects(of: "call") {
       guard let text = call.text, problem(ofName: text, as: .other) == nil, seen.insert(text).inserted else { continue }
       let (name, method) = callTarget(text)
       guard !name.isEmpty else { continue }
@@ -75,15 +72,21 @@ extension GraphAssembly {
     return methods
   }
 
-  private func collectCalls(in item: Item, into calls: inout [Item]) {
-    for element in item.elements ?? [] { collectCalls(in: element, into: &calls) }
-    for pair in item.pairs ?? [] {
-      if pair.value.text != nil {
-        if pair.name == "call" { calls.append(pair.value) }
-      } else {
-        collectCalls(in: pair.value, into: &calls)
+  /// The object of every step with this verb, before the steps are read.
+  func objects(of verb: String) -> [Item] {
+    var objects: [Item] = []
+    func collect(in item: Item) {
+      for element in item.elements ?? [] { collect(in: element) }
+      for pair in item.pairs ?? [] {
+        if pair.name == verb, pair.value.text != nil { objects.append(pair.value) }
+        collect(in: pair.value)
       }
     }
+    for pair in declaredNodes {
+      if let steps = pair.value["do"] { collect(in: steps) }
+      for handler in pair.value["handlers"]?.pairs ?? [] { collect(in: handler.value) }
+    }
+    return objects
   }
 
   /// `order.place` is the handler `place` of the node `order`.
@@ -101,10 +104,9 @@ extension GraphAssembly {
   }
 
   private mutating func readNode(_ pair: Pair, _ index: Int) {
-    let item = pair.value
+    let item = settings(of: NodeID(index))
     var node = graph.nodes[index]
     if let work = item["work"]?.word(WorkControl.self) { node.work = work }
-    if let ack = item["ack"]?.word(Acknowledgement.self) { node.acknowledgement = ack }
     if let team = item["team"]?.text { node.team = team }
     if let share = item["availability"]?.percentage { node.availability = share }
     if let latency = item["latency"]?.latency { node.latency = latency }
@@ -114,14 +116,52 @@ extension GraphAssembly {
     if let limit = item["max_runtime"] { node.maxRuntime = limit.text == "none" ? nil : limit.duration }
     if let interval = item["checkpoint"]?.duration { node.checkpointInterval = interval }
     if let flag = item["idempotency"]?.flag { node.acceptsKeys = flag }
-    if let window = item["dedup_window"], window.text != "forever" { node.dedupWindow = window.duration }
+    // How long an engine remembers a start says nothing about the receivers of its effects.
+    node.dedupWindow = item.written["dedup_window"]?.duration
+    node.engine = item.system?.name
+    node.isManaged = item["managed"]?.flag ?? false
+    node.policy = item.retryPolicy(in: node)
+    node.readIntake(item)
+    if node.kind == .stream {
+      if let guarantee = item["guarantee"]?.word(Guarantee.self) { node.guarantee = guarantee }
+      node.transactionTimeout = item["transaction_timeout"]?.duration
+    }
     if let policy = item["skip_poison"]?.word(PoisonPolicy.self) { node.poisonPolicy = policy }
     node.serial = intern(item["serial"])
     if node.work == .durable {
       node.journal = item["journal"].flatMap { log($0) } ?? LogSpecification(protocol: .virtualLog)
     }
     graph.nodes[index] = node
-    checkCombinations(item, node)
+    checkCombinations(pair.value, node)
+    checkEngineKeys(item, of: NodeID(index))
+  }
+
+  private mutating func checkEngineKeys(_ keys: Settings, of id: NodeID) {
+    checkRetries(in: keys.written, of: id)
+    for (key, word) in [("ack", "end"), ("dedup_window", "running"), ("dedup_window", "none")] {
+      guard let value = keys.written[key], value.text == word, keys.defaults[key]?.text != word else { continue }
+      requireDurable(id, for: "\(key): \(word)", at: value)
+    }
+    guard graph[id].kind == .stream else { return }
+    if let ack = keys.written["ack"], ack.text == "fetch" {
+      findings.error(.misplacedKey, at: ack, "`ack: fetch` is not for stream jobs, which commit with their checkpoints")
+    }
+    if let system = keys.system, system.required.contains(.checkpoint), keys["checkpoint"] == nil,
+      let engine = keys.written["engine"]
+    {
+      findings.mustSet(.checkpoint, of: system, at: engine, hint: "add the job's interval, such as `checkpoint: 1m`")
+    }
+  }
+
+  mutating func requireDurable(_ id: NodeID, for words: String, at item: Item) {
+    let (node, keys) = (graph[id], settings(of: id))
+    // A misspelt `work` or `engine` is one mistake, not two.
+    guard node.work != .durable, keys["engine"]?.text == node.engine,
+      keys["work"] == nil || keys["work"]?.text == node.work.rawValue
+    else { return }
+    findings.error(
+      .misplacedKey, at: item, "`\(words)` is for durable nodes, and `\(shortened(node.name))` is not one",
+      hint: node.kind == .stream ? "leave it out" : "give the node `work: durable`, or leave this out")
   }
 
   private mutating func checkCombinations(_ item: Item, _ node: Node) {
@@ -136,25 +176,44 @@ extension GraphAssembly {
       guard !isAllowed, let pair = item.pair(key) else { return }
       findings.error(.misplacedKey, at: pair.key, "`\(key)` is for \(reason)")
     }
-    guard item["kind"].map({ $0.word(NodeKind.self) != nil }) ?? true else { return }
+    guard item["kind"].map({ $0.word(NodeKind.self) != nil }) ?? true, item["engine"]?.text == node.engine
+    else { return }
     misplaced("idempotency", node.kind == .external, "externals only")
     misplaced("dedup_window", node.kind != .client, "nodes that remember keys, and a client remembers none")
     misplaced("dedup_window", node.kind != .external || node.acceptsKeys, "externals with `idempotency: true`")
-    misplaced("checkpoint", node.kind == .stream, "stream jobs only")
-    if node.kind == .stream, node.work == .durable, let work = item["work"] {
+    for key in ["checkpoint", "guarantee", "transaction_timeout"] {
+      misplaced(key, node.kind == .stream, "stream jobs only")
+    }
+    if node.kind == .stream, node.work == .durable, let work = item.pair("work") ?? item.pair("engine") {
       findings.error(
-        .journalledStream, at: work,
+        .journalledStream, at: work.value,
         "a stream job's checkpoints are its durable state; a journal would be a second one",
-        hint: "leave `work` out, or write `kind: service`")
+        hint: "leave `\(work.name)` out, or write `kind: service`")
     }
     if item["work"].map({ $0.word(WorkControl.self) != nil }) ?? true {
       misplaced("journal", node.work == .durable, "durable nodes only (`work: durable`)")
     }
     if let trigger = item.pair("trigger"), item["handlers"] != nil, item["do"] == nil {
+      guard trigger.value.oneOrMore.contains(where: { $0.pairs == nil }) else { return }
       findings.error(
         .conflictingKeys, at: trigger.key, "`trigger` goes with `do`: under `handlers` the names are the triggers")
     } else if let trigger = item.pair("trigger"), item["do"] == nil, node.kind == .external {
       findings.error(.conflictingKeys, at: trigger.key, "`trigger` needs `do`")
+    }
+  }
+}
+
+extension Node {
+  /// Reads how it accepts work: the keys whose defaults may depend on the channels that trigger it.
+  mutating func readIntake(_ keys: Settings) {
+    if let ack = keys["ack"]?.word(Acknowledgement.self) { acknowledgement = ack }
+    guard work == .durable || engine != nil, let window = keys["dedup_window"] else { return }
+    if keys.written["dedup_window"] == nil, let length = keys.traits.keyedStartMemory {
+      startMemory = .keyed(length)
+    } else if let length = window.duration {
+      startMemory = .window(length)
+    } else {
+      startMemory = window.text == "running" ? .running : window.text == "none" ? .none : .forever
     }
   }
 }

@@ -65,7 +65,8 @@ struct Respelling {
         ?? keys.first.flatMap { guess.nearest(to: $0, among: variants.tables.map(\.name)) }
       return verb.flatMap(variants.table)
     case .value(let key, _):
-      return item[key]?.text.flatMap { Spelling.word($0, among: variants.tables.map(\.name)) }.flatMap(variants.table)
+      let word = item[key]?.text ?? variants.impliedVariant(of: item)
+      return word.flatMap { Spelling.word($0, among: variants.tables.map(\.name)) }.flatMap(variants.table)
     }
   }
 

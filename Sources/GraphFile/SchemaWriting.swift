@@ -83,7 +83,10 @@ private struct SchemaWriter {
   }
 
   func schema(of variants: Variants) -> Json {
-    .object([("anyOf", .list(variants.tables.map { schema(of: $0.table) }))])
+    let tables = Json.object([("anyOf", .list(variants.tables.map { schema(of: $0.table) }))])
+    guard case .value(let key, _) = variants.discriminator, let substitute = variants.substitute else { return tables }
+    let either = [key, substitute.key].map { Json.object([("required", .list([.text($0)]))]) }
+    return .object([("allOf", .list([tables, .object([("anyOf", .list(either))])]))])
   }
 
   func schema(of shape: Shape) -> Json {

@@ -70,9 +70,12 @@ struct Table: Sendable {
   /// What the table describes, with its article: "a node".
   let noun: String
   let keys: [Key]
+  /// Keys that the format keeps for later, each with what it is for.
+  let reserved: [String: String]
   private let positions: [String: Int]
 
-  init(_ noun: String, _ keys: [Key]) {
+  init(_ noun: String, reserved: [String: String] = [:], _ keys: [Key]) {
+    self.reserved = reserved
     self.noun = noun
     self.keys = keys
     positions = Dictionary(uniqueKeysWithValues: keys.enumerated().map { ($0.element.name, $0.offset) })
@@ -93,6 +96,10 @@ struct Variants: Sendable {
   let discriminator: Discriminator
   /// In the order of the documentation.
   let tables: [(name: String, table: Table)]
+  /// A key that can stand in for the discriminator, and the variant that each of its values implies.
+  var substitute: (key: String, variant: @Sendable (String) -> String?)?
+
+  func impliedVariant(of item: Item) -> String? { substitute.flatMap { item[$0.key]?.text.flatMap($0.variant) } }
 
   func table(_ name: String) -> Table? { tables.first { $0.name == name }?.table }
 }
@@ -108,6 +115,14 @@ extension Shape {
   static let latency = Shape.scalar([.latency])
   static let percentage = Shape.scalar([.percentage])
   static func word(_ words: String...) -> Shape { .scalar([.word(words)]) }
+  static func word<Word: CaseIterable & RawRepresentable<String>>(of _: Word.Type) -> Shape {
+    .scalar([.word(Word.allCases.map(\.rawValue))])
+  }
+  /// One value, or a list of them.
+  static func oneOrMore(_ forms: [Scalar], map: Shape? = nil) -> Shape {
+    let element: Shape = map == nil ? .scalar(forms) : .mixed(scalar: forms, list: nil, map: map)
+    return .mixed(scalar: forms, list: .list(element, minimum: 1, maximum: .max), map: map)
+  }
   static func count(_ range: ClosedRange<Int>) -> Shape { .scalar([.count(range)]) }
   static func list(_ element: Shape) -> Shape { .list(element, minimum: 0, maximum: .max) }
 }

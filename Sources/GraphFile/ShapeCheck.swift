@@ -83,6 +83,11 @@ extension Findings {
 
   private mutating func unknownKey(_ pair: Pair, in table: Table, elsewhere: Variants?) {
     let word = shortened(pair.name)
+    if let purpose = table.reserved[pair.name] {
+      return error(
+        .unknownKey, at: pair.key, "`\(word)` is reserved for \(purpose), which this version does not read",
+        hint: "leave it out, and declare the nodes and channels in this file")
+    }
     if let hint = hint(forText: pair.key) {
       return error(.unknownKey, at: pair.key, "\(table.noun) has no key `\(word)`", hint: hint)
     }
@@ -118,7 +123,11 @@ extension Findings {
   private mutating func missingDiscriminator(
     _ word: String, _ pairs: [Pair], of item: Item, _ variants: Variants, key: Item?
   ) {
-    if let stranger = pairs.first(where: { pair in !variants.tables.contains { $0.table.key(pair.name) != nil } }) {
+    if let table = variants.impliedVariant(of: item).flatMap(variants.table) {
+      check(pairs, of: item, table, key: key, elsewhere: variants)
+    } else if let substitute = variants.substitute.flatMap({ item.pair($0.key) }) {
+      checkLoosely([substitute], variants)
+    } else if let stranger = pairs.first(where: { pair in !variants.tables.contains { $0.table.key(pair.name) != nil } }) {
       let keys = variants.tables.flatMap { $0.table.keys.map(\.name) }
       unknown(
         .unknownKey, at: stranger.key, "\(variants.noun) has no key `\(shortened(stranger.name))`",
@@ -263,6 +272,8 @@ extension Findings {
     let isWord = text.utf8.first.map { !(0x30...0x39).contains($0) } ?? false
     if words.isEmpty || !isWord || hint(forText: item) != nil {
       wrongType(item, expected, key: nil)
+    } else if let hint = RealSystem.hint(for: text, insteadOf: words) {
+      error(.unknownWord, at: item, "expected \(expected), found `\(shortened(text))`", hint: hint)
     } else {
       unknown(.unknownWord, at: item, "expected \(expected), found `\(shortened(text))`", word: text, candidates: words)
     }

@@ -4,6 +4,7 @@ import ProgressGraph
 /// The steps of every handler, in the order of the file.
 extension GraphAssembly {
   mutating func readAllSteps() {
+    failureTexts = Set(objects(of: "fail").compactMap(\.text))
     for index in graph.handlers.indices {
       let pair = sources.handlers[index]
       // An implied handler stands where its node stands, and has no list.
@@ -29,7 +30,7 @@ extension GraphAssembly {
     }
   }
 
-  private mutating func readSteps(_ item: Item?, _ handler: HandlerID, parent: StepID?) -> [StepID] {
+  mutating func readSteps(_ item: Item?, _ handler: HandlerID, parent: StepID?) -> [StepID] {
     (item?.elements ?? []).compactMap { readStep($0, handler, parent: parent) }
   }
 
@@ -45,6 +46,7 @@ extension GraphAssembly {
     graph.steps.append(
       Step(handler: handler, parent: parent, label: label(verb), verb: .checkpoint, when: intern(item["when"])))
     sources.steps.append(item)
+    if verb.name != "choose" { readRecording(of: id) }
     guard let meaning = meaning(verb, item, id, handler) else {
       unread.add(item)
       return id
@@ -52,6 +54,17 @@ extension GraphAssembly {
     graph.steps[id.index].verb = meaning
     if let undo = item["undo"] { graph.steps[id.index].undo = readStep(undo, handler, parent: id) }
     return id
+  }
+
+  /// A group does nothing by itself, so its `recorded` is the default of the steps in it.
+  private mutating func readRecording(of id: StepID) {
+    if let pair = sources.steps[id.index].pair("recorded") {
+      requireDurable(graph[graph[id].handler].node, for: "recorded", at: pair.key)
+      graph.steps[id.index].isRecorded = pair.value.flag ?? true
+    } else if let parent = graph[id].parent, !graph[parent].isRecorded {
+      let isInGroup = ["tx", "parallel", "each"].contains { sources.steps[parent.index][$0] != nil }
+      graph.steps[id.index].isRecorded = !isInGroup
+    }
   }
 
   /// The object of the step, or the verb where the object is no name of its own; still without a number.
@@ -120,21 +133,15 @@ extension GraphAssembly {
       return nil
     }
     var call = Call(target: target, handler: callee)
-    if let timeout = item["timeout"]?.duration { call.timeout = timeout }
-    if let retry = item["retry"] {
-      call.policy.retry = retry.text == "forever" ? .forever : retry.count.map { .times($0) }
-    }
-    if let backoff = item["backoff"]?.duration { call.policy.backoff = backoff }
+    let caller = graph[handler].node
+    let keys = settings(of: caller).overridden(by: item)
+    if let timeout = keys["timeout"]?.limit { call.timeout = timeout }
+    call.policy = keys.retryPolicy(in: graph[caller])
+    checkRetries(in: item, of: caller)
     call.key = intern(item["key"])
     if let flag = item["await"]?.flag { call.isAwaited = flag }
     if let flag = item["reliable"]?.flag { call.isReliable = flag }
-    if let policy = item["on_error"] {
-      if policy.elements != nil {
-        call.onError = .steps(readSteps(policy, handler, parent: id))
-      } else if policy.text == "ignore" {
-        call.onError = .ignore
-      }
-    }
+    if let policy = item["on_error"] { readErrorPolicy(policy, into: &call, at: id) }
     return call
   }
 
@@ -200,8 +207,7 @@ extension GraphAssembly {
           .unknownName, at: weight.key, "this `choose` has no branch `\(shortened(weight.name))`", word: weight.name,
           candidates: pairs.map(\.name))
       }
-      let number = weight.value.text.flatMap { try? ScalarReading.number($0).get() }
-      weights[weight.name] = weight.value.percentage ?? number
+      weights[weight.name] = weight.value.percentage ?? weight.value.number
     }
     let branches = pairs.map { pair in
       Choose.Branch(

@@ -13,8 +13,13 @@ enum StepTables {
     Table(
       "`\(verb.name)`",
       [.init(verb.name, verb.object, required: true, verb.summary)] + verb.modifiers
-        + [.init("when", .anyName, "Only for this event.")])
+        + common)
   }
+
+  private static let common: [Table.Key] = [
+    .init("when", .anyName, "Only for this event."),
+    .init("recorded", .flag, "Whether a durable node journals the step; of a `choose`, whether the decision is kept."),
+  ]
 
   /// Steps of these kinds are numbered within their handler instead of being called after their object.
   static let verbsWithoutObject = ["tx", "wait", "choose", "parallel", "each"]
@@ -26,7 +31,9 @@ enum StepTables {
     VerbKeys(
       name: "compute", object: .anyName, summary: "Pure local work.",
       modifiers: [.init("takes", .latency, "How long it takes.")]),
-    VerbKeys(name: "call", object: .anyName, summary: "An RPC: `node` or `node.handler`.", modifiers: call),
+    VerbKeys(
+      name: "call", object: .anyName, summary: "An RPC: `node` or `node.handler`.",
+      modifiers: DeliveryTables.retries + call),
     VerbKeys(
       name: "send", object: .anyName, summary: "A command on a queue.",
       modifiers: [
@@ -54,7 +61,6 @@ enum StepTables {
     VerbKeys(
       name: "choose", object: .names(.other, .steps, minimum: 1), summary: "A branch the design does not determine.",
       modifiers: [
-        .init("recorded", .flag, "Whether the decision is recorded."),
         .init("weights", .names(.other, .scalar([.number, .percentage]), minimum: 1), "How likely the branches are."),
         .init("loop", .count(1...10_000), "At most this many turns."),
       ]),
@@ -73,16 +79,17 @@ enum StepTables {
     "join", .scalar([.word(["all", "any"]), .count(1...10_000)]), "How many branches to wait for.")
 
   private static let call: [Table.Key] = [
-    .init("timeout", .duration, "How long an attempt is waited for."),
-    .init("retry", .scalar([.count(0...1_000_000), .word(["forever"])]), "Extra attempts."),
-    .init("backoff", .duration, "The wait before the first extra attempt; it doubles."),
     key,
     .init("await", .flag, "False: one-way."),
     .init("reliable", .flag, "Through the durable-execution engine."),
     undo,
     .init(
-      "on_error", .mixed(scalar: [.word(["fail", "ignore"])], list: .steps, map: nil), "What a failed call does."),
+      "on_error", .mixed(scalar: [.word(["fail", "ignore"])], list: .steps, map: catches), "What a failed call does."),
   ]
+
+  /// By kind of error, or by the text of a `fail`.
+  private static let catches = Shape.names(
+    .path, .mixed(scalar: [.word(["ignore"])], list: .steps, map: nil), minimum: 1)
 
   // MARK: Faults
 
@@ -99,7 +106,7 @@ enum StepTables {
   private static func fault(_ kind: FaultKeys) -> Table {
     let points: [Table.Key] = [
       .init("at", .duration, "A moment of virtual time."), .init("before", .path, "Before this step, or `work`."),
-      .init("during", .path, "When the step's effect is applied and not yet recorded."),
+      .init("during", .path, "When the step's effect is applied and not yet recorded, or `checkpoint`."),
       .init("after", .path, "After this step, or `work`."),
     ]
     return Table(
@@ -119,8 +126,8 @@ enum StepTables {
         .init("disk", .word("keep", "lose_unsynced", "wipe"), "What becomes of its disk."),
       ]),
     FaultKeys(name: "pause", object: .path, summary: "It stops without dying, then goes on.", modifiers: [lasting]),
-    FaultKeys(name: "down", object: .nodeName, summary: "It refuses all work.", modifiers: [lasting]),
-    FaultKeys(name: "slow", object: .nodeName, summary: "It adds latency.", modifiers: [lasting, by]),
+    FaultKeys(name: "down", object: .path, summary: "It refuses all work.", modifiers: [lasting]),
+    FaultKeys(name: "slow", object: .path, summary: "Its work takes longer.", modifiers: [lasting, by]),
     FaultKeys(
       name: "poison", object: .path, summary: "`NODE/STEP` fails on every attempt.", hasPoint: false),
     FaultKeys(
@@ -131,7 +138,7 @@ enum StepTables {
     FaultKeys(name: "duplicate", object: link, summary: "A message arrives twice.", hasPoint: false),
     FaultKeys(name: "delay", object: link, summary: "A message arrives late.", hasPoint: false, modifiers: [by]),
     FaultKeys(name: "reorder", object: link, summary: "A message is overtaken.", hasPoint: false),
-    FaultKeys(name: "skew", object: .nodeName, summary: "Its clock runs off.", modifiers: [by, lasting]),
+    FaultKeys(name: "skew", object: .path, summary: "Its clock runs off.", modifiers: [by, lasting]),
   ]
 
   private static let link = Shape.scalar([.link, .name(.other)])

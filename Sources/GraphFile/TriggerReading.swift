@@ -1,18 +1,17 @@
 import Primitives
 import ProgressGraph
 
-/// What starts each handler, and the dead-letter queues of what fails every time.
+/// What starts each handler, and what feeds each channel.
 extension GraphAssembly {
   mutating func readTriggers() {
-    for id in graph.channelIDs where sources.channels[id.index].value["dlq"]?.flag == true {
-      addDeadLetters(to: id, at: sources.channels[id.index].value.pair("dlq") ?? sources.channels[id.index])
-    }
+    collectReaderKeys()
+    addOwnDeadLetterQueues()
     // A dead-letter queue that only a consumer's policy implies is known once the other triggers are.
     var waiting: [(handler: HandlerID, item: Item, name: String)] = []
     for index in graph.nodes.indices {
       for handler in graph.nodes[index].handlers { readTriggers(of: handler, of: index, &waiting) }
     }
-    parkWhatConsumersPark()
+    addConsumersDeadLetterQueues()
     for (handler, item, name) in waiting {
       if let channel = channelIDs[name] {
         add(.channel(channel), to: handler, at: item.isFaulty ? sources.handlers[handler.index].key : item)
@@ -22,8 +21,9 @@ extension GraphAssembly {
         reportTrigger(item, name)
       }
     }
-    parkWhatConsumersPark()
-    readTableSources()
+    addConsumersDeadLetterQueues()
+    readNamedDeadLetters()
+    readSources()
     checkCalledHandlers()
   }
 
@@ -52,22 +52,28 @@ extension GraphAssembly {
       add(kind == .client ? .start : .rpc, to: handler, at: sources.nodes[node].key)
       return
     }
-    for item in trigger.elements ?? [trigger] {
-      guard let text = item.text else { continue }
-      if let timer = ScalarReading.timer(text) {
-        if case .success(let timer) = timer {
-          add(timer.isDurable ? .every(timer.interval) : .cron(timer.interval), to: handler, at: item)
+    for entry in trigger.oneOrMore {
+      for item in entry.pairs?.map(\.key) ?? [entry] {
+        guard let text = item.text else { continue }
+        // The check of shapes has reported a malformed timer, unless it is a key.
+        let isTimer = entry.pairs == nil && ScalarReading.timer(text) != nil
+        if !isTimer, let channel = channelIDs[text] {
+          add(.channel(channel), to: handler, at: item)
+        } else if let builtIn = builtInTrigger(text, of: kind) {
+          add(builtIn, to: handler, at: item)
+        } else if !isTimer, problem(ofName: text, as: .other) == nil {
+          waiting.append((handler, item, text))
         }
-      } else if let channel = channelIDs[text] {
-        add(.channel(channel), to: handler, at: item)
-      } else if text == "rpc" {
-        add(.rpc, to: handler, at: item)
-      } else if text == "start", kind == .client {
-        add(.start, to: handler, at: item)
-      } else if problem(ofName: text, as: .other) == nil {
-        waiting.append((handler, item, text))
       }
     }
+  }
+
+  /// A trigger that is no channel.
+  func builtInTrigger(_ text: String, of kind: NodeKind) -> Trigger? {
+    if case .success(let timer) = ScalarReading.timer(text) {
+      return timer.isDurable ? .every(timer.interval) : .cron(timer.interval)
+    }
+    return text == "rpc" ? .rpc : text == "start" && kind == .client ? .start : nil
   }
 
   private mutating func reportTrigger(_ item: Item, _ name: String) {
@@ -78,66 +84,37 @@ extension GraphAssembly {
       word: name, candidates: graph.channels.map(\.name) + ["rpc"])
   }
 
-  // MARK: Dead letters
-
-  private mutating func parkWhatConsumersPark() {
-    for handler in graph.handlers where graph[handler.node].poisonPolicy == .park {
-      for trigger in handler.triggers {
-        guard case .channel(let channel) = trigger, graph[channel].deadLetters == nil,
-          graph[channel].parksFor == nil, graph[channel].kind != .table
-        else { continue }
-        let pair = sources.nodes[handler.node.index]
-        addDeadLetters(to: channel, at: pair.value.pair("skip_poison") ?? pair)
-      }
-    }
-  }
-
-  private mutating func addDeadLetters(to id: ChannelID, at pair: Pair) {
-    guard graph[id].kind != .table, graph[id].deadLetters == nil else { return }
-    let name = graph[id].name + ".dlq"
-    let parked: ChannelID
-    if let known = channelIDs[name] {
-      guard graph[known].kind == .queue else {
-        findings.error(
-          .wrongChannelKind, at: pair.key, "the dead letters go to `\(shortened(name))`, which is no queue")
-        return
-      }
-      parked = known
-    } else {
-      var queue = Channel(name: name, kind: .queue)
-      queue.isDeclared = false
-      guard let added = addChannel(queue, at: Pair(key: pair.key, value: Item(content: .faulty, place: pair.key.place)))
-      else { return }
-      parked = added
-    }
-    graph.channels[parked.index].parksFor = id
-    graph.channels[id.index].deadLetters = parked
-    if graph.channels[id.index].maxDeliveries == nil { graph.channels[id.index].maxDeliveries = 5 }
-  }
-
   // MARK: References that need every channel
 
-  private mutating func readTableSources() {
-    for id in graph.channelIDs where graph[id].kind == .table {
-      guard let from = sources.channels[id.index].value["from"], let name = from.text,
-        problem(ofName: name, as: .other) == nil
-      else { continue }
-      guard let source = channelIDs[name] else {
-        if !unread.mayInclude(name) {
-          findings.unknown(
-            .unknownChannel, at: from, "nothing publishes to `\(shortened(name))`, and it is not declared", word: name,
-            candidates: graph.channels.filter { $0.kind == .topic }.map(\.name))
-        }
-        continue
+  private mutating func readSources() {
+    for id in graph.channelIDs where graph[id].kind != .topic {
+      let kind = graph[id].kind
+      let topics = sources.channels[id.index].value["from"]?.oneOrMore.compactMap { topic($0, feeding: kind) } ?? []
+      if kind == .table {
+        graph.channels[id.index].source = topics.first
+      } else {
+        graph.channels[id.index].subscriptions = eachOnce(topics)
       }
-      guard graph[source].kind == .topic else {
-        findings.error(
-          .wrongChannelKind, at: from,
-          "a table is made from a topic, and `\(shortened(name))` is a \(graph[source].kind.rawValue)")
-        continue
-      }
-      graph.channels[id.index].source = source
     }
+  }
+
+  private mutating func topic(_ from: Item, feeding kind: ChannelKind) -> ChannelID? {
+    guard let name = from.text, problem(ofName: name, as: .other) == nil else { return nil }
+    guard let source = channelIDs[name] else {
+      if !unread.mayInclude(name) {
+        findings.unknown(
+          .unknownChannel, at: from, "nothing publishes to `\(shortened(name))`, and it is not declared", word: name,
+          candidates: graph.channels.filter { $0.kind == .topic }.map(\.name))
+      }
+      return nil
+    }
+    guard graph[source].kind == .topic else {
+      let rule = kind == .table ? "a table is made from a topic" : "a queue takes copies from a topic"
+      findings.error(
+        .wrongChannelKind, at: from, "\(rule), and `\(shortened(name))` is a \(graph[source].kind.rawValue)")
+      return nil
+    }
+    return source
   }
 
   /// A handler that only a channel or a timer triggers answers no calls.

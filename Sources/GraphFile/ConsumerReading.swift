@@ -1,0 +1,129 @@
+import Primitives
+import ProgressGraph
+
+/// How each handler reads its channels, and the defaults that depend on who reads what.
+extension GraphAssembly {
+  /// Keeps the map form of each `trigger` by channel. Beside `handlers` it only configures their readers.
+  mutating func collectReaderKeys() {
+    for node in graph.nodeIDs {
+      for entry in readerEntries(of: node) {
+        guard readerItems[node, default: [:]].updateValue(entry.value, forKey: entry.name) != nil else { continue }
+        findings.error(.duplicateName, at: entry.key, "`\(shortened(entry.name))` stands twice in `trigger`")
+      }
+    }
+  }
+
+  /// What the file says about this one reader.
+  func readerKeys(of handler: HandlerID, _ channel: ChannelID) -> Item {
+    readerItems[graph[handler].node]?[graph[channel].name] ?? .noKeys
+  }
+
+  mutating func readConsumers() {
+    var longestRuntimes: [ChannelID: SimDuration] = [:]
+    for node in graph.nodeIDs {
+      for entry in readerEntries(of: node) { checkReader(entry, of: node) }
+      for handler in graph[node].handlers {
+        for channel in graph[handler].channels {
+          let reader = reader(handler, of: channel)
+          if reader != Reader(of: channel, in: graph) { graph.handlers[handler.index].readers.append(reader) }
+          longestRuntimes[channel] = [longestRuntimes[channel], graph[node].maxRuntime].compactMap { $0 }.max()
+        }
+      }
+      applyConsumerDefaults(to: node)
+    }
+    for id in graph.channelIDs { deriveLease(of: id, runtime: longestRuntimes[id]) }
+  }
+
+  private func readerEntries(of node: NodeID) -> [Pair] {
+    sources.nodes[node.index].value["trigger"]?.oneOrMore.flatMap { $0.pairs ?? [] } ?? []
+  }
+
+  private mutating func reader(_ handler: HandlerID, of channel: ChannelID) -> Reader {
+    let (node, own) = (graph[handler].node, readerKeys(of: handler, channel))
+    var keys = settings(of: channel).overridden(by: own)
+    let usual: Defaults? =
+      switch graph[node].kind {
+      case .stream: settings(of: node).system?.reader
+      case .function: keys.system?.functionReader ?? keys.system?.reader
+      case .service, .agent, .external, .client: keys.system?.reader
+      }
+    if let usual { keys.defaults = usual.item.over(keys.defaults) }
+    checkRequiredKeys(keys, of: handler, channel)
+
+    var reader = Reader(of: channel, in: graph)
+    if let count = keys["batch"]?.count { reader.batch = count }
+    if let window = keys["window"]?.duration { reader.window = window }
+    if let partial = keys["partial"]?.word(Reader.Partial.self) { reader.partial = partial }
+    if keys["commit"]?.text == "batch" { reader.commit = .batch }
+    if let interval = keys["commit"]?.duration, interval > .zero { reader.commit = .every(interval) }
+    if graph[channel].kind == .topic, let start = keys["start"]?.word(StartPosition.self) { reader.start = start }
+    reader.concurrency = keys["concurrency"]?.count
+    reader.backoff = keys.redeliveryBackoff
+    reader.deadLetters = deadLetters(of: channel, readWith: own, by: graph[node])
+    reader.maxDeliveries = keys.maxDeliveries(isParking: reader.deadLetters != nil)
+    return reader
+  }
+
+  private mutating func applyConsumerDefaults(to id: NodeID) {
+    let channels = graph[id].handlers.flatMap { graph[$0].channels }
+    guard !channels.isEmpty, graph[id].kind != .stream else { return }
+    var keys = settings(of: id)
+    for system in channels.map({ settings(of: $0).system }) + [graph[id].work == .durable ? keys.system : nil] {
+      if let system { keys.defaults = system.consumer.item.over(keys.defaults) }
+    }
+    graph.nodes[id.index].readIntake(keys)
+  }
+
+  /// - Parameter runtime: the longest `max_runtime` among its readers; nil where none has one.
+  private mutating func deriveLease(of id: ChannelID, runtime: SimDuration?) {
+    let keys = settings(of: id)
+    if keys["lease"] == nil, let margin = keys.traits.leaseBeyondRuntime,
+      let runtime = runtime ?? Node(name: "", kind: .function).maxRuntime
+    {
+      graph.channels[id.index].lease = runtime + margin
+    }
+    if keys["max_hold"] == nil, !keys.traits.renewsLease { graph.channels[id.index].maxHold = graph[id].lease }
+  }
+
+  // MARK: Checks
+
+  private mutating func checkRequiredKeys(_ keys: Settings, of handler: HandlerID, _ channel: ChannelID) {
+    guard let system = keys.system, let product = keys.written["product"] else { return }
+    let missing = system.required.filter { keys.written[$0.rawValue] == nil }
+    if missing.contains(.start), graph[channel].kind == .topic {
+      findings.mustSet(
+        .start, of: system, at: product,
+        hint: "add `start: earliest` or `start: latest`, to the channel or to each of its readers")
+    }
+    let node = graph[handler].node
+    if missing.contains(.commit), graph[node].kind != .stream {
+      findings.mustSet(
+        .commit, of: system, at: sources.nodes[node.index].value["trigger"] ?? sources.handlers[handler.index].key,
+        hint: "write `trigger: {\(shortened(graph[channel].name)): {commit: batch}}`, or `record`, or an interval")
+    }
+  }
+
+  private mutating func checkReader(_ entry: Pair, of node: NodeID) {
+    let (name, channel) = (shortened(entry.name), channelIDs[entry.name])
+    let handlers = sources.nodes[node.index].value["handlers"]?.pairs
+    if let handlers, handlerIDs[node.index][entry.name] == nil {
+      return findings.unknown(
+        .unknownHandler, at: entry.key, "`\(shortened(graph[node].name))` has no handler `\(name)`", word: entry.name,
+        candidates: handlers.map(\.name))
+    }
+    for pair in entry.value.pairs ?? [] where DeliveryTables.reader.key(pair.name) != nil {
+      guard let channel else {
+        // Any other name is reported as an unknown channel.
+        guard handlers != nil || builtInTrigger(entry.name, of: graph[node].kind) != nil else { return }
+        return findings.error(.misplacedKey, at: pair.key, "`\(pair.name)` is for channels, and `\(name)` is none")
+      }
+      if pair.name == "start", graph[channel].kind == .queue {
+        findings.error(.misplacedKey, at: pair.key, "`start` is for topics, and `\(name)` is a queue")
+      } else if graph[node].kind == .stream, ["batch", "window", "partial", "commit"].contains(pair.name) {
+        findings.error(
+          .misplacedKey, at: pair.key, "`\(pair.name)` is not for stream jobs, which commit with their checkpoints",
+          hint: "set the node's `checkpoint`")
+      }
+    }
+  }
+}

@@ -1,0 +1,56 @@
+import ProgressGraph
+
+/// The keys that say how records are delivered and how steps are retried. Each may stand in several places.
+enum DeliveryTables {
+  /// A duration that may be without end.
+  static let limit = Shape.scalar([.word(["none", "forever"]), .duration])
+
+  /// Of queues and topics.
+  static let channel: [Table.Key] = [
+    .init("product", .scalar([.word(RealSystem.products.map(\.name))]), "The real system whose defaults it has."),
+    .init("log", Tables.log, "The replicated log under the channel."), deadLetters, maxDeliveries,
+    .init("redrive", .text, "Who redrives parked work."),
+    .init("lease", hold, "After how long without a sign of life a delivery goes to another consumer."),
+    .init("max_hold", hold, "How long a living consumer may work on a delivery."), backoff, factor, maxBackoff,
+    .init("counts", .word(of: DeliveryCount.self), "What uses up a delivery."),
+    .init(
+      "dedup", .scalar([.word(["none", "session", "forever"]), .duration]), "How long a repeated send is recognised."),
+    .init("dlq_expired", .flag, "Expired records are parked, too."),
+    .init("keeps_age", .flag, "The retention of a parked record counts from its first send."),
+    .init("fifo", .scalar([.flag, .word(["key"])]), "Whether records are delivered in order; `key`: within a key."),
+  ]
+
+  static let start = Table.Key("start", .word(of: StartPosition.self), "Where a subscriber without a position begins.")
+
+  static let reader = Table(
+    "a reader",
+    [
+      .init("batch", .count(1...10_000), "Records in one attempt."),
+      .init("window", .duration, "How long a batch is filled."),
+      .init("partial", .word(of: Reader.Partial.self), "What comes again if one record of a batch fails."),
+      .init("commit", .scalar([.word(["record", "batch"]), .duration]), "When acknowledgements become final."),
+      .init("concurrency", .count(Tables.many), "Parallel attempts per instance."),
+      maxDeliveries, deadLetters, backoff, start,
+    ])
+
+  /// Of a call, and of a node for all its calls.
+  static let retries: [Table.Key] = [
+    .init("timeout", limit, "How long an attempt of a call is waited for."),
+    .init("retry", .mixed(scalar: attempts, list: nil, map: .table(retryByKind)), "Extra attempts."),
+    .init("backoff", .duration, "The wait before the first extra attempt."), factor, maxBackoff,
+    .init("exhausted", .word(of: Exhaustion.self), "What a durable run does after the last attempt."),
+  ]
+
+  private static let hold = Shape.scalar([.word(["forever"]), .duration])
+  private static let deadLetters = Table.Key(
+    "dlq", .scalar([.flag, .name(.other)]), "Where parked records go: a queue, a topic, or `true` for `NAME.dlq`.")
+  private static let maxDeliveries = Table.Key(
+    "max_deliveries", .scalar([.count(1...10_000), .word(["none"])]), "Deliveries before parking or dropping.")
+  private static let backoff = Table.Key(
+    "backoff", .oneOrMore([.duration]), "The wait before a failed record comes again; the last of a list repeats.")
+  private static let factor = Table.Key("factor", .scalar([.number]), "By how much the wait grows each time.")
+  private static let maxBackoff = Table.Key("max_backoff", limit, "The longest wait.")
+  private static let attempts: [Shape.Scalar] = [.count(0...1_000_000), .word(["forever"])]
+  private static let retryByKind = Table(
+    "`retry`", ErrorKind.allCases.map { .init($0.rawValue, .scalar(attempts), "Extra attempts after such an error.") })
+}

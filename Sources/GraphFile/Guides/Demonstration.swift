@@ -1,0 +1,87 @@
+import ProgressGraph
+
+/// A small design that shows one behaviour: `shop` hands `orders` to `worker`, and something goes wrong.
+struct Demonstration: Sendable {
+  static let scenario = "demo"
+
+  var shows: AnomalyCode
+  var faults = ""
+  /// Keys of the channel, of its reader and of the worker.
+  var channel = ""
+  var reader = ""
+  var worker = ""
+  var steps = "{effect: charge}"
+  var load: String?
+
+  static func poison(_ shows: AnomalyCode, channel: String = "", reader: String = "") -> Self {
+    Self(shows: shows, faults: "{poison: worker/charge}", channel: channel, reader: reader)
+  }
+
+  static func crash(_ point: String, _ shows: AnomalyCode, channel: String = "", worker: String = "") -> Self {
+    Self(shows: shows, faults: "{crash: worker, \(point): charge}", channel: channel, worker: worker)
+  }
+
+  static func workerDown(for length: String, _ shows: AnomalyCode, channel: String = "", reader: String = "") -> Self {
+    Self(shows: shows, faults: "{down: worker, at: 0s, for: \(length)}", channel: channel, reader: reader)
+  }
+
+  static func bankDown(for length: String, _ shows: AnomalyCode, channel: String = "", worker: String = "") -> Self {
+    Self(
+      shows: shows, faults: "{down: bank, at: 0s, for: \(length)}", channel: channel, worker: worker,
+      steps: "{call: bank}")
+  }
+
+  /// The first step stands, and the second fails.
+  static func halfDone(bankDownFor length: String, worker: String = "") -> Self {
+    var example = bankDown(for: length, .saga, worker: worker)
+    example.steps = "{call: warehouse}, {call: bank}"
+    return example
+  }
+
+  static func lostConfirmation(channel: String = "") -> Self {
+    Self(shows: .dup, faults: "{drop: orders -> shop}", channel: channel, worker: "work: idempotent")
+  }
+
+  static func stalledInstance(for length: String, channel: String = "") -> Self {
+    Self(
+      shows: .dup, faults: "{pause: worker/1, before: charge, for: \(length)}", channel: channel,
+      worker: "instances: 2")
+  }
+
+  /// Of a stream job.
+  static func repeatedOutput(worker: String = "") -> Self {
+    Self(shows: .dup, faults: "{crash: worker, after: receipts}", worker: worker, steps: "{publish: receipts}")
+  }
+
+  /// Of a stream job.
+  static func expiredTransaction(worker: String) -> Self {
+    Self(
+      shows: .lost, faults: "{crash: worker, during: checkpoint, restart: 30m}", worker: worker,
+      steps: "{publish: receipts}")
+  }
+
+  /// The graph file, without a last line feed.
+  func design(name: String, on kind: ChannelKind, product: String? = nil, engine: String? = nil) -> String {
+    func map(_ keys: String?...) -> String {
+      "{" + keys.compactMap { $0 }.filter { !$0.isEmpty }.joined(separator: ", ") + "}"
+    }
+    let trigger = reader.isEmpty ? "orders" : "{orders: {\(reader)}}"
+    var lines = [
+      "name: \(name)", "channels:",
+      "  orders: " + map(product.map { "product: \($0)" } ?? "kind: \(kind.rawValue)", channel), "nodes:",
+      "  shop: {kind: client, do: [{\(kind == .queue ? "send" : "publish"): orders}]}",
+      "  worker: " + map(engine.map { "engine: \($0)" }, worker, "trigger: \(trigger)", "do: [\(steps)]"),
+    ]
+    lines += Self.neighbours.filter { steps.contains($0.name) }.map(\.line)
+    if shows == .saga { lines.append("expect: {all_or_none: [[parcel, charge]]}") }
+    lines += ["scenarios:", "  \(Self.scenario): " + map(load.map { "load: \($0)" }, "faults: [\(faults)]")]
+    return lines.joined(separator: "\n")
+  }
+
+  /// What the worker's steps may name, and the node that this brings into the design.
+  private static let neighbours = [
+    (name: "warehouse", line: "  warehouse: {do: [{effect: parcel}]}"),
+    (name: "bank", line: "  bank: {do: [{effect: charge}]}"),
+    (name: "receipts", line: "  mailer: {trigger: receipts, do: [{effect: mail}]}"),
+  ]
+}

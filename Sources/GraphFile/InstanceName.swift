@@ -1,0 +1,43 @@
+import ProgressGraph
+
+/// `mailer/2`: one instance of a node, as a fault names it.
+struct InstanceName {
+  let node: String
+  /// From 1 if it is valid.
+  let number: Int
+
+  init?(_ text: String) {
+    let parts = text.split(separator: "/", omittingEmptySubsequences: false)
+    guard parts.count == 2, let number = Int(parts[1]) else { return nil }
+    (node, self.number) = (String(parts[0]), number)
+  }
+
+  /// Reports where the node has no such instance, or the fault cannot take it alone.
+  ///
+  /// - Parameter kind: the entry of `fault` that names the instance.
+  func check(_ kind: Pair, of fault: Item, in node: Node, _ findings: inout Findings) {
+    let name = shortened(node.name)
+    let whole = "`\(kind.name): \(name)` takes all instances"
+    guard number >= 1, number <= node.instances else {
+      let count = node.instances == 1 ? "1 instance" : "\(node.instances) instances"
+      return findings.error(
+        .unknownReplica, at: kind.value, "`\(name)` has \(count), counted from 1",
+        hint: "the node's `instances` sets how many; \(whole)")
+    }
+    guard node.instances > 1 else { return }
+    if node.machineCount == 1, kind.name != "crash" {
+      let noun = node.kind == .client ? "client" : node.kind == .stream ? "stream job" : "durable node"
+      findings.error(
+        .conflictingKeys, at: kind.value, "a single instance of a \(noun) can only crash",
+        hint: "write `crash: \(name)/\(number)`; \(whole)")
+    } else if node.instances > Node.mostMachines, number >= Node.mostMachines {
+      findings.error(
+        .outOfRange, at: kind.value, "the instances of `\(name)` from \(Node.mostMachines) on share one machine",
+        hint: "name one from 1 to \(Node.mostMachines - 1)")
+    } else if let disk = fault["disk"], disk.word(DiskFate.self) == .wipe {
+      findings.error(
+        .conflictingKeys, at: disk, "the instances of `\(name)` share a database, which one alone cannot lose",
+        hint: whole)
+    }
+  }
+}

@@ -1,0 +1,201 @@
+import ProgressGraph
+
+/// Open-source brokers and logs.
+extension RealSystem {
+  static let brokers: [RealSystem] = [
+    RealSystem(
+      name: "rabbitmq", title: "RabbitMQ 4.3, quorum queue",
+      defaults: """
+        kind: queue, log: {protocol: raft, replicas: 3}, lease: 60s, max_hold: 30m, max_deliveries: 21, backoff: 0s, \
+        counts: crashes, fifo: false, dedup: none, retention: forever
+        """,
+      behaviour: """
+        The broker pushes messages to connected consumers. It requeues a message when the connection dies, or after \
+        30 minutes without an acknowledgement.
+        """,
+      surprises: [
+        "After 20 redeliveries a message is dropped, unless the queue has a dead-letter exchange.",
+        """
+        Neither `basic.nack` nor a timeout counts towards that limit, so such a message can circle forever. For a \
+        consumer that uses `basic.reject`, set `counts: all`.
+        """,
+      ],
+      sources: [
+        "rabbitmq/rabbitmq-website 0acf2a4: docs/quorum-queues/index.md, docs/consumers.md, docs/heartbeats.md"
+      ],
+      example: .poison(.lost, channel: "counts: all")),
+    RealSystem(
+      name: "rabbitmq_classic", title: "RabbitMQ 4.3, classic queue",
+      defaults: """
+        kind: queue, log: {protocol: raft, replicas: 1}, lease: 60s, max_hold: forever, backoff: 0s, fifo: false, \
+        dedup: none, retention: forever
+        """,
+      behaviour: "The queue lives on one machine. It counts no deliveries, and requeues a failed message at once.",
+      surprises: [
+        "Classic queues have had no replicas since 4.0: losing the disk loses the queue.",
+        "A publisher that misses its confirm sends a second copy.",
+      ],
+      sources: ["rabbitmq/rabbitmq-website 0acf2a4: docs/classic-queues.md, docs/confirms.md, docs/reliability.md"],
+      example: .lostConfirmation()),
+    RealSystem(
+      name: "rabbitmq_stream", title: "RabbitMQ stream",
+      defaults: """
+        kind: topic, log: {protocol: raft, replicas: 3}, max_hold: forever, fifo: true, dedup: none, retention: \
+        forever, start: latest
+        """,
+      behaviour: "A replicated log that keeps every message. Each consumer reads it in order from its own offset.",
+      surprises: [
+        "A new consumer skips everything that is already in the stream.",
+        "Only named producers can have their sends deduplicated.",
+      ],
+      sources: ["rabbitmq/rabbitmq-website 0acf2a4: docs/streams.md"],
+      example: .workerDown(for: "1h", .lost)),
+    RealSystem(
+      name: "kafka", title: "Apache Kafka, consumer group",
+      defaults: """
+        kind: topic, log: {protocol: kafka}, lease: 45s, max_hold: 5m, fifo: true, dedup: session, retention: 7d, \
+        start: latest
+        """,
+      reader: "commit: 5s", functionReader: "batch: 100, partial: all, commit: batch",
+      behaviour: """
+        Each partition is read in order by one member of the group. It moves to another after 45 seconds without a \
+        heartbeat, or five minutes without a poll.
+        """,
+      surprises: [
+        "Offsets are committed every five seconds, so a crash repeats records that were already done.",
+        "A new group starts at the end of the topic, and never reads what was published before.",
+        "Work that takes more than five minutes loses its partition, cannot commit, and starts again.",
+        "An idempotent producer is recognised only until it restarts.",
+      ],
+      caveats: [
+        """
+        The log is replicated, while Kafka's own default is one replica. For that, set `log: {protocol: kafka, \
+        replicas: 1}`.
+        """
+      ],
+      sources: [
+        "apache/kafka 1eb7644: ConsumerConfig.java, ProducerConfig.java, LogConfig.java",
+        "https://docs.aws.amazon.com/lambda/latest/api/API_CreateEventSourceMapping.html",
+      ],
+      example: .workerDown(for: "1h", .lost)),
+    RealSystem(
+      name: "kafka_spring", title: "Spring for Apache Kafka",
+      defaults: """
+        kind: topic, log: {protocol: kafka}, lease: 45s, max_hold: 5m, max_deliveries: 10, backoff: 0s, fifo: true, \
+        dedup: session, retention: 7d, start: latest
+        """,
+      reader: "commit: batch",
+      behaviour: "A Kafka consumer group whose error handler tries a record ten times, then logs it and moves on.",
+      surprises: ["There is no pause between the attempts, so even a short outage of a dependency loses records."],
+      caveats: ["`commit: batch` is unverified."],
+      sources: ["spring-projects/spring-kafka: SeekUtils.java", "apache/kafka 1eb7644: ConsumerConfig.java"],
+      example: .bankDown(for: "1m", .lost)),
+    RealSystem(
+      name: "kafka_share", title: "Apache Kafka, share group",
+      defaults: """
+        kind: topic, log: {protocol: kafka}, lease: 30s, max_deliveries: 5, backoff: 0s, fifo: false, dedup: \
+        session, retention: 7d, start: latest
+        """,
+      traits: Traits(renewsLease: false),
+      behaviour: """
+        Consumers share a topic like a queue. Each record is locked for 30 seconds and acknowledged by itself.
+        """,
+      surprises: [
+        "After five deliveries a record is archived, and no consumer sees it again.",
+        "There is no order, not even within a partition.",
+      ],
+      sources: [
+        "apache/kafka 1eb7644: ShareGroupConfig.java",
+        "https://kafka.apache.org/44/configuration/group-configs/",
+      ],
+      example: .poison(.lost)),
+    RealSystem(
+      name: "pulsar", title: "Apache Pulsar, exclusive or failover subscription",
+      defaults: """
+        kind: topic, log: {protocol: bookkeeper}, lease: 30s, max_hold: forever, backoff: [1m], fifo: true, dedup: \
+        none, retention: forever, start: latest
+        """,
+      traits: Traits(keepsUnread: false),
+      behaviour: "One consumer reads each partition in order. It may hold a message for as long as it stays connected.",
+      surprises: ["A new subscription starts at the end of the topic.", "Deduplication of sends is off by default."],
+      sources: [
+        "apache/pulsar-site: docs/concepts-messaging.md, docs/cookbooks-retention-expiry.md",
+        "apache/pulsar: conf/broker.conf, ConsumerConfigurationData.java",
+      ],
+      example: .workerDown(for: "1h", .lost)),
+    RealSystem(
+      name: "pulsar_shared", title: "Apache Pulsar, shared subscription",
+      defaults: """
+        kind: topic, log: {protocol: bookkeeper}, lease: 30s, max_hold: forever, backoff: [1m], fifo: false, dedup: \
+        none, retention: forever, start: latest
+        """,
+      traits: Traits(keepsUnread: false),
+      behaviour: """
+        Messages are spread over the consumers in no order. A rejected one returns after a minute, without a limit.
+        """,
+      surprises: ["A dead-letter topic starts without a subscription, and keeps nothing until it has one."],
+      sources: [
+        "apache/pulsar-site: docs/concepts-messaging.md, docs/cookbooks-retention-expiry.md",
+        "apache/pulsar: conf/broker.conf, ConsumerConfigurationData.java",
+      ],
+      example: .poison(.stuck)),
+    RealSystem(
+      name: "pulsar_key_shared", title: "Apache Pulsar, key-shared subscription",
+      defaults: """
+        kind: topic, log: {protocol: bookkeeper}, lease: 30s, max_hold: forever, backoff: [1m], fifo: key, dedup: \
+        none, retention: forever, start: latest
+        """,
+      traits: Traits(keepsUnread: false),
+      behaviour: "Keys are spread over the consumers, and the messages of one key are delivered in order.",
+      surprises: ["Without a dead-letter policy, a failing message returns every minute, forever."],
+      caveats: ["Pulsar lets later messages overtake a negatively acknowledged one. Here they wait for it."],
+      sources: [
+        "apache/pulsar-site: docs/concepts-messaging.md, docs/cookbooks-retention-expiry.md",
+        "apache/pulsar: conf/broker.conf, ConsumerConfigurationData.java",
+      ],
+      example: .poison(.stuck, channel: "key: customer_id")),
+    RealSystem(
+      name: "redis_stream", title: "Redis Streams, consumer group",
+      defaults: """
+        kind: topic, log: {protocol: raft, replicas: 1, fsync: false}, lease: forever, max_hold: forever, fifo: \
+        false, dedup: none, retention: forever
+        """,
+      required: [.start],
+      behaviour: """
+        A delivered entry stays pending with its consumer until it is acknowledged, or another consumer claims it.
+        """,
+      surprises: [
+        """
+        Redis never takes entries back from a dead consumer. If your code claims idle entries, set `lease` to its \
+        threshold.
+        """,
+        "A power failure can lose the last second of entries.",
+      ],
+      sources: [
+        "redis/docs 63f31f6: content/develop/data-types/streams/_index.md",
+        "redis/docs 63f31f6: content/operate/oss_and_stack/management/persistence.md",
+      ],
+      example: .crash("before", .stuck, channel: "start: earliest")),
+    RealSystem(
+      name: "jetstream", title: "NATS JetStream",
+      defaults: """
+        kind: topic, log: {protocol: raft, replicas: 3, fsync: false}, lease: 30s, backoff: 0s, fifo: false, dedup: \
+        none, retention: forever, start: earliest
+        """,
+      traits: Traits(renewsLease: false, parksAtLimit: true),
+      behaviour: """
+        Each message is acknowledged by itself. It is delivered again after 30 seconds, or at once when it is \
+        rejected.
+        """,
+      surprises: [
+        "A message that reaches `MaxDeliver` stays in the stream, where nothing delivers it again.",
+        "Writes are synced every two minutes: a power failure of all replicas loses confirmed messages.",
+        "Deduplication needs a header from the sender. If you send it, set `dedup: 2m`.",
+      ],
+      sources: [
+        "nats-io/nats.docs 9885608: nats-concepts/jetstream/consumers.md, streams.md",
+        "nats-io/nats-server 1787eee: server/consumer.go, server/filestore.go",
+      ],
+      example: .bankDown(for: "10m", .parked, channel: "max_deliveries: 5")),
+  ]
+}

@@ -1,0 +1,114 @@
+import ProgressGraph
+
+/// Libraries for background jobs.
+extension RealSystem {
+  static let jobQueues: [RealSystem] = [
+    RealSystem(
+      name: "celery_redis", title: "Celery on Redis",
+      defaults: """
+        kind: queue, log: {protocol: raft, replicas: 1, fsync: false}, lease: 1h, max_deliveries: 1, counts: \
+        failures, fifo: false, dedup: none, retention: forever
+        """,
+      consumer: "ack: before", traits: Traits(renewsLease: false),
+      behaviour: "A worker acknowledges a task before it runs it, and does not retry one that raises an error.",
+      surprises: [
+        "A worker that crashes loses its task.",
+        "With `task_acks_late` (`ack: after`), a task that takes more than an hour runs again and again.",
+      ],
+      sources: [
+        "celery/celery 5dc781f: docs/userguide/configuration.rst",
+        "celery/kombu 9ee8595: kombu/transport/redis.py",
+      ],
+      example: .crash("before", .lost)),
+    RealSystem(
+      name: "celery_sqs", title: "Celery on Amazon SQS",
+      defaults: """
+        kind: queue, log: {protocol: ideal}, lease: 30m, max_deliveries: 1, counts: failures, fifo: false, dedup: \
+        none, retention: 4d
+        """,
+      consumer: "ack: before", traits: Traits(renewsLease: false),
+      behaviour: "A worker deletes the message before it runs the task. The visibility timeout is 30 minutes.",
+      surprises: ["SQS does not bring back a task that crashed or failed, because its message is already gone."],
+      sources: [
+        "celery/celery 5dc781f: docs/userguide/configuration.rst",
+        "celery/kombu 9ee8595: kombu/transport/SQS/__init__.py",
+      ],
+      example: .crash("before", .lost)),
+    RealSystem(
+      name: "sidekiq", title: "Sidekiq",
+      defaults: """
+        kind: queue, log: {protocol: raft, replicas: 1, fsync: false}, max_hold: forever, max_deliveries: 26, dlq: \
+        true, backoff: [\(fourthPowers(0...24, plus: 15))], fifo: false, dedup: none, retention: forever
+        """,
+      consumer: "ack: fetch",
+      behaviour: """
+        Fetching a job removes it from Redis. One that fails is retried 25 times over about three weeks, and then \
+        joins the dead set.
+        """,
+      surprises: ["Retries cover errors only: killing the process loses the jobs that it was running."],
+      caveats: ["Sidekiq deletes dead jobs after six months. Here they stay."],
+      sources: ["sidekiq/sidekiq 8.1.7: lib/sidekiq/fetch.rb, job_retry.rb, config.rb"],
+      example: .crash("before", .lost)),
+    RealSystem(
+      name: "bullmq", title: "BullMQ",
+      defaults: """
+        kind: queue, log: {protocol: raft, replicas: 1, fsync: false}, lease: 30s, max_hold: forever, \
+        max_deliveries: 1, dlq: true, backoff: 0s, counts: failures, fifo: false, dedup: none, retention: forever
+        """,
+      behaviour: """
+        A worker renews the lock on its job while its event loop runs. A job that fails goes to the failed set.
+        """,
+      surprises: [
+        "There are no retries by default.",
+        "An event loop that is blocked for 30 seconds loses the lock, and a second worker runs the same job.",
+      ],
+      caveats: ["BullMQ fails a job that stalls twice. Here it is delivered again each time."],
+      sources: ["taskforcesh/bullmq 6.2.0: src/classes/worker.ts, src/interfaces/base-job-options.ts"],
+      example: .stalledInstance(for: "45s")),
+    RealSystem(
+      name: "river", title: "River",
+      defaults: """
+        kind: queue, log: {protocol: raft, replicas: 1}, lease: 1h, max_hold: 1m, max_deliveries: 25, dlq: true, \
+        backoff: [\(fourthPowers(1...24, plus: 0))], fifo: false, dedup: none, retention: forever
+        """,
+      behaviour: "Jobs are rows in Postgres. Each gets 25 attempts, with waits that grow from a second to days.",
+      surprises: [
+        "A job is cancelled after one minute.",
+        "The job of a dead worker waits for an hour, and then runs again from its start.",
+      ],
+      caveats: ["River deletes discarded jobs after seven days. Here they stay."],
+      sources: ["riverqueue/river fdf6cdf: client.go, river_common.go, retry_policy.go"],
+      example: .crash("after", .dup)),
+    RealSystem(
+      name: "pgboss", title: "pg-boss",
+      defaults: """
+        kind: queue, log: {protocol: raft, replicas: 1}, lease: 15m, max_deliveries: 3, dlq: true, backoff: 0s, \
+        fifo: false, dedup: none, retention: 14d
+        """,
+      traits: Traits(renewsLease: false),
+      behaviour: "Jobs are rows in Postgres. Each gets three attempts of up to 15 minutes.",
+      surprises: [
+        "The attempts follow each other at once, so they outlast no outage.",
+        "A job that waits for 14 days is deleted.",
+      ],
+      sources: ["timgit/pg-boss 55ee32f: docs/api/queues.md"],
+      example: .bankDown(for: "1m", .parked)),
+    RealSystem(
+      name: "solid_queue", title: "Solid Queue",
+      defaults: """
+        kind: queue, log: {protocol: raft, replicas: 1}, lease: 5m, max_hold: forever, max_deliveries: 1, dlq: true, \
+        fifo: false, dedup: none, retention: forever
+        """,
+      behaviour: """
+        Jobs are database rows, and each runs once. A worker counts as dead after five minutes without a heartbeat.
+        """,
+      surprises: ["The job of a killed worker is marked as failed, and waits for somebody to retry it."],
+      sources: ["rails/solid_queue 29e818d: README.md"],
+      example: .crash("before", .parked)),
+  ]
+
+  /// The waits of a backoff of n⁴ seconds and a constant.
+  private static func fourthPowers(_ retries: ClosedRange<Int>, plus seconds: Int) -> String {
+    retries.map { (n: Int) in "\(n * n * n * n + seconds)s" }.joined(separator: ", ")
+  }
+}

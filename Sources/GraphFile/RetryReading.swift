@@ -1,0 +1,84 @@
+import Primitives
+import ProgressGraph
+
+/// What happens after a failure: retries, the waits between them, and `on_error`.
+extension Settings {
+  /// Of a node or a call.
+  func retryPolicy(in node: Node) -> RetryPolicy {
+    var policy = RetryPolicy()
+    if let kinds = self["retry"], kinds.pairs != nil {
+      func retry(_ kind: ErrorKind) -> Retry { kinds[kind.rawValue]?.retry ?? .times(0) }
+      policy.byKind = RetryByKind(refused: retry(.refused), failed: retry(.failed), timeout: retry(.timeout))
+    }
+    policy.retry = policy.byKind?.total ?? self["retry"]?.retry
+    if let wait = self["backoff"]?.duration { policy.backoff = wait }
+    if let factor = self["factor"]?.number { policy.factor = factor }
+    policy.maxBackoff = maxBackoff(allowing: policy.backoff)
+    if node.work == .durable, let ending = self["exhausted"]?.word(Exhaustion.self) { policy.exhausted = ending }
+    return policy
+  }
+
+  /// Of a channel or a reader.
+  var redeliveryBackoff: Backoff? {
+    let waits = self["backoff"]?.oneOrMore.compactMap(\.duration) ?? []
+    guard let longest = waits.max() else { return nil }
+    // The last wait of a list repeats, unless the list is a product's and the file asks for growth.
+    let usual: Double = self["backoff"]?.elements == nil ? 2 : 1
+    let asked = written["backoff"]?.elements == nil ? self["factor"]?.number : nil
+    return Backoff(waits, factor: asked ?? usual, limit: maxBackoff(allowing: longest) ?? .forever)
+  }
+}
+
+extension Item {
+  fileprivate var retry: Retry? { text == "forever" ? .forever : count.map { .times($0) } }
+}
+
+extension GraphAssembly {
+  mutating func checkFactor(in item: Item) {
+    guard let value = item["factor"], let factor = value.number, !(1...1_000).contains(factor) else { return }
+    findings.error(.outOfRange, at: value, "`factor` must be between 1 and 1000", hint: "1 keeps the wait constant")
+  }
+
+  /// The keys that a node and a call have in common.
+  mutating func checkRetries(in item: Item, of node: NodeID) {
+    checkFactor(in: item)
+    if let value = item["exhausted"], value.text == "pause" { requireDurable(node, for: "exhausted: pause", at: value) }
+  }
+
+  mutating func readErrorPolicy(_ item: Item, into call: inout Call, at step: StepID) {
+    let handler = graph[step].handler
+    if item.elements != nil {
+      call.onError = .steps(readSteps(item, handler, parent: step))
+    } else if let entries = item.pairs {
+      var steps: [StepID] = []
+      for entry in entries {
+        let (error, first) = (caughtError(entry), steps.count)
+        if call.catches.contains(where: { $0.error == error }) {
+          findings.error(.duplicateName, at: entry.key, "`\(shortened(entry.name))` stands twice in `on_error`")
+        }
+        steps += readSteps(entry.value, handler, parent: step)
+        call.catches.append(Catch(error, steps: first..<steps.count))
+      }
+      call.onError = .steps(steps)
+    } else if item.text == "ignore" {
+      call.onError = .ignore
+    }
+  }
+
+  /// `Timeout` is the kind of error, unless some step says `fail: Timeout`.
+  private mutating func caughtError(_ entry: Pair) -> Catch.Error {
+    let kinds = ErrorKind.allCases.map(\.rawValue)
+    let isRaised = failureTexts.contains(entry.name)
+    let word = isRaised ? entry.name : Spelling.word(entry.name, among: kinds)
+    if let kind = word.flatMap(ErrorKind.init(rawValue:)) { return .kind(kind) }
+    if !isRaised {
+      let candidates = findings.names.isExhausted ? [] : kinds + failureTexts.sorted()
+      let nearest = findings.names.nearest(to: entry.name, among: candidates)
+      findings.warning(
+        .unknownName, at: entry.key, "no step fails with `\(shortened(entry.name))`, so this entry catches nothing",
+        hint: nearest.map { "did you mean `\(shortened($0))`?" }
+          ?? "name `refused`, `failed`, `timeout`, or the text of a `fail`")
+    }
+    return .named(intern(entry.name, at: entry.key))
+  }
+}

@@ -11,6 +11,7 @@ struct Forecast {
   private var index: GraphIndex { wiring.index }
   private let triggers: TriggerPaths
   private let redrive: RedriveHorizon
+  private let consumptions: [Consumption]
   /// Indexed by handler: what it does in one stroke, counted; a transaction is one.
   let commits: [Int]
   /// Indexed by handler: a message can come in twice as two, so that no inbox recognises the second.
@@ -24,6 +25,7 @@ struct Forecast {
     self.wiring = wiring
     self.triggers = triggers
     self.redrive = redrive
+    consumptions = wiring.index.consumptions()
     hasEventLoop = !cycles.events.isEmpty
     let graph = wiring.graph
     let strokes = graph.handlerIDs.map { wiring.index.steps(of: $0).filter(graph.isStroke).map { wiring.index[$0] } }
@@ -40,9 +42,8 @@ struct Forecast {
       case .dup: graph.stepIDs.contains { graph.effectName(of: $0) != nil && canRepeat($0) }
       case .lost: canLose
       case .ooo: graph.usualLoad != .single || hasEventLoop || isStartedTwice
-      case .orphan: wiring.calls.contains { canOrphan($0) }
-      case .parked:
-        graph.channelIDs.contains { channel in index.consumers(of: channel).contains { parks($0, from: channel) } }
+      case .orphan: canOrphan
+      case .parked: canPark
       case .partial: graph.handlerIDs.contains { canStopHalfWay($0) }
       case .saga:
         graph.expectations.allOrNone.contains { wiring.bearers(of: $0).count > 1 }
@@ -64,10 +65,11 @@ struct Forecast {
     if case .call(let call) = graph[id].verb, graph[call.target].kind == .external, !graph[call.target].acceptsKeys {
       return true
     }
-    guard node.kind != .client, hasMessage(handler) else { return false }
+    guard node.kind != .client, hasMessage(handler) || graph.isOutsideJournal(id) else { return false }
     // It is the callee's memory that keeps a call from happening twice.
     if redrive.outlastsMemory(of: graph[id].verb.callee ?? handler) { return true }
     if let key = graph[id].verb.identity { return graph.isFresh(key) }
+    if graph.isOutsideJournal(id) { return true }
     if isInInbox(id) { return isAskedAnew[handler.index] }
     switch node.work {
     case .idempotent: return isAskedAnew[handler.index]
@@ -103,21 +105,29 @@ struct Forecast {
     }
   }
 
-  /// Spreads from handlers that can repeat a call or a message of theirs under another identity.
+  /// Spreads from wherever the same work gets another identity: a sender without control, a channel that does not
+  /// recognise a repeated send, an engine that forgets a start, and dead letters, which may be half done.
   private func askedAnew() -> [Bool] {
-    func work(_ id: StepID) -> WorkControl { graph[graph[graph[id].handler].node].work }
-    func passesOn(_ id: StepID) -> Bool {
-      graph[id].verb.identity == nil && work(id) != .durable && hasMessage(graph[id].handler)
+    func passesOn(_ id: StepID) -> Bool { graph[id].verb.identity == nil && hasMessage(graph[id].handler) }
+    let steps = graph.stepIDs.filter { id in
+      let isUncontrolled = graph[graph[graph[id].handler].node].work == .none && !isInInbox(id)
+      return passesOn(id) && isUncontrolled || graph.canStoreTwice(id) || graph.isOutsideJournal(id)
     }
-    let origins = graph.stepIDs.filter { passesOn($0) && work($0) == .none && !isInInbox($0) }
-    let reached = Set(index.flow(through: passesOn).reached(from: origins.compactMap(index.vertex(after:))))
+    let runs = graph.handlerIDs.filter { id in
+      let node = graph[graph[id].node]
+      return node.work == .durable && (node.startMemory != .forever || node.acknowledgement == .end)
+    }
+    let parked = graph.channelIDs.flatMap(index.deadLetters(of:))
+    let origins = steps.compactMap(index.vertex(after:)) + runs.map(\.index) + parked.map(index.vertex(of:))
+    let reached = Set(index.flow(through: passesOn).reached(from: origins))
     return graph.handlers.indices.map(reached.contains)
   }
 
   private func canDecideTwice(_ id: StepID) -> Bool {
     guard case .choose(let choose) = graph[id].verb, hasMessage(graph[id].handler) else { return false }
     let isRecorded = choose.isRecorded ?? (graph[graph[graph[id].handler].node].work == .durable)
-    return !isRecorded && choose.branches.count { !$0.steps.isEmpty } > 1
+    let decidesAnew = !isRecorded || graph.isOutsideJournal(id) || isAskedAnew[graph[id].handler.index]
+    return decidesAnew && choose.branches.count { !$0.steps.isEmpty } > 1
   }
 
   /// One trigger can lead to a handler in two ways, or more than once in one: then the older can come last.
@@ -140,29 +150,50 @@ struct Forecast {
     // Whoever asks once loses the work with the message; whoever asks again outlasts a single fault.
     if graph.workflow.mustComplete,
       wiring.calls.contains(where: {
-        isCore($0.callee) && $0.attempts == 1 && (isUnprotected($0.callee) || isUnprotected($0.caller))
+        isCore($0.callee) && givesUpSoon($0) && (isUnprotected($0.callee) || isUnprotected($0.caller))
       })
     {
       return true
     }
     if wiring.calls.contains(where: isSentAway) || graph.stepIDs.contains(where: waitsInMemory) { return true }
-    // What nobody can finish is deleted before the run is judged.
-    let isShort = graph.channelIDs.contains { id in
-      !index.consumers(of: id).isEmpty && graph[id].retention.map { $0 <= graph.horizon } ?? false
-    }
-    if isShort { return true }
+    if consumptions.contains(where: canLoseRecord) || graph.nodes.contains(where: \.canLoseOutput) { return true }
+    if graph.stepIDs.contains(where: canExhaustRun) { return true }
     return graph.handlerIDs.contains { handler in
       let node = graph[graph[handler].node]
       guard triggers.isReached[handler.index], node.kind != .client else { return false }
       if actsAfterReply[handler.index], node.work != .durable { return true }
       return graph[handler].triggers.contains { trigger in
         switch trigger {
-        case .channel: node.acknowledgement == .before || node.poisonPolicy == .drop
+        case .channel: node.acknowledgement.isEarly
         case .cron: true
         case .rpc, .every, .start: false
         }
       }
     }
+  }
+
+  /// At once after some kind of error, or after waits that do not grow.
+  private func givesUpSoon(_ call: WiredCall) -> Bool {
+    let policy = graph.policy(of: call.step)
+    return call.attempts == 1 || policy.byKind != nil || policy.maxBackoff != nil || policy.factor < 2
+  }
+
+  private func canLoseRecord(_ consumption: Consumption) -> Bool {
+    let (channel, reader) = (consumption.channel, consumption.reader)
+    if consumption.limit?.then == .drop || reader.deadLetters.map(index.discardsEverything) == true { return true }
+    if reader.start == .latest { return true }
+    // What nobody can finish is deleted before the run is judged, which is after all that the file puts off.
+    let lastWait = reader.backoff?.wait(afterRetries: 1_000) ?? .zero
+    let end = graph.horizon + (consumption.deliverySpan ?? lastWait) + (channel.hold.finite ?? .zero) * 2
+    return [channel.retention, reader.deadLetters.flatMap { graph[$0].retention }].contains {
+      $0.map { $0 <= end } ?? false
+    }
+  }
+
+  /// A journalled run can use up its attempts at this step, and fail.
+  private func canExhaustRun(at id: StepID) -> Bool {
+    let handler = graph[id].handler
+    return graph[graph[handler].node].work == .durable && triggers.isReached[handler.index] && graph.canGiveUp(at: id)
   }
 
   private func isCore(_ handler: HandlerID) -> Bool { index.isCore(graph[handler].node) }
@@ -182,12 +213,9 @@ struct Forecast {
     return node.work != .durable && node.kind != .client
   }
 
-  private func parks(_ handler: HandlerID, from channel: ChannelID) -> Bool {
-    switch graph[graph[handler].node].poisonPolicy {
-    case .block, .drop: false
-    case .park: true
-    case nil: graph[channel].deadLetters != nil
-    }
+  private var canPark: Bool {
+    consumptions.contains { $0.limit?.then == .park } || graph.channels.contains(where: \.parksExpired)
+      || graph.stepIDs.contains { graph.policy(of: $0).exhausted == .pause && graph.canExhaustAttempts(at: $0) }
   }
 
   private var canStick: Bool {
@@ -195,41 +223,46 @@ struct Forecast {
     if hasEventLoop || graph.nodes.contains(where: { $0.work == .durable }) { return true }
     if wiring.calls.contains(where: \.isStored) || graph.handlers.contains(where: \.isFiredByTimer) { return true }
     if graph.channels.contains(where: { $0.kind == .table }) { return true }
-    return graph.channelIDs.contains { channel in
-      index.consumers(of: channel).contains { handler in
-        let node = graph[graph[handler].node]
-        guard node.acknowledgement == .after else { return false }
-        switch node.poisonPolicy {
-        case .block: return true
-        case .park, .drop: return false
-        case nil: return graph[channel].deadLetters == nil
-        }
-      }
+    if graph.steps.contains(where: \.verb.waitsWithoutTimeout) { return true }
+    return consumptions.contains { consumption in
+      let channel = consumption.channel
+      guard consumption.node.acknowledgement != .before else { return false }
+      // A delivery that ends with its hold is no reported failure.
+      return consumption.retriesFailuresForever || channel.counts == .failures || channel.lease == .forever
     }
   }
 
   // MARK: PARTIAL, ORPHAN, SAGA
 
   private func canStopHalfWay(_ handler: HandlerID) -> Bool {
-    let kind = graph[graph[handler].node].kind
-    return kind != .client && kind != .stream && triggers.isReached[handler.index] && commits[handler.index] > 1
+    let node = graph[graph[handler].node]
+    guard node.kind != .client, triggers.isReached[handler.index], commits[handler.index] > 1 else { return false }
+    return node.kind != .stream || node.guarantee != .exactlyOnce || node.canLoseOutput
+      || graph[handler].channels.contains { graph.reader(handler, of: $0).limit(at: node)?.then == .drop }
   }
 
   /// The caller gives up and something has happened: an outage of the way back outlasts any number of attempts. Who is
-  /// asked again itself asks again, and has its answer then.
-  private func canOrphan(_ call: WiredCall) -> Bool { call.isSynchronous && isUnprotected(call.caller) }
+  /// asked again itself asks again, and has its answer then, unless its own record is dropped.
+  private var canOrphan: Bool {
+    let drops = consumptions.contains { $0.limit?.then == .drop }
+    return wiring.calls.contains { call in
+      call.isSynchronous ? drops || isUnprotected(call.caller) : call.isAwaited && canExhaustRun(at: call.step)
+    }
+  }
 
   /// A journalled run that gives up leaves what it has done, unless it undoes all of it.
   private func canAbort(at id: StepID) -> Bool {
     let handler = graph[id].handler
     guard graph[graph[handler].node].work == .durable, triggers.isReached[handler.index] else { return false }
-    switch graph[id].verb {
-    case .fail: return true
-    case .call(let call): if case .times? = call.retry { return true } else { return false }
-    case .compute, .send, .publish, .write, .read, .effect, .transaction, .checkpoint, .wait, .choose, .parallel, .each,
-      .signal, .reply:
-      return false
-    }
+    if case .fail = graph[id].verb { return true }
+    return graph.canExhaustAttempts(at: id)
+  }
+}
+
+extension Node {
+  /// Of a stream job: it does not wait for confirmations, or its broker does not wait for its commit.
+  fileprivate var canLoseOutput: Bool {
+    kind == .stream && (guarantee == .none || guarantee == .exactlyOnce && transactionTimeout != nil)
   }
 }
 
@@ -251,6 +284,10 @@ extension Verb {
       .reply, .fail:
       false
     }
+  }
+
+  fileprivate var waitsWithoutTimeout: Bool {
+    if case .call(let call) = self { call.timeout == .forever } else { false }
   }
 
   fileprivate var boundsAge: Bool {

@@ -39,6 +39,7 @@ func decimal(_ value: Double, places: Int) -> String {
 extension SimDuration {
   /// In the largest unit that leaves no fraction: `90s`, `2h`.
   public var words: String {
+    if self == .forever { return "forever" }
     let units: [(Int64, String)] = [
       (86_400_000_000, "d"), (3_600_000_000, "h"), (60_000_000, "m"), (1_000_000, "s"), (1_000, "ms"),
     ]

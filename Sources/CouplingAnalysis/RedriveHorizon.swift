@@ -11,12 +11,13 @@ public struct RedriveHorizon: Sendable {
   /// set.
   private var horizons: [SimDuration?]
   private let graph: Graph
+  private let index: GraphIndex
 
   /// What a crash adds to the time that the design plans for.
   private static let restart = SimDuration.seconds(60)
 
   init(_ wiring: Wiring) {
-    graph = wiring.graph
+    (graph, index) = (wiring.graph, wiring.index)
     let handlers = graph.handlers.count
     horizons = Array(repeating: .zero, count: handlers + graph.channels.count)
     // Whoever asks comes before whoever is asked.
@@ -35,6 +36,22 @@ public struct RedriveHorizon: Sendable {
     return horizon > .zero && horizon + Self.restart > window
   }
 
+  /// True where a durable node can be given the same start after it has forgotten its id, and begins a second run.
+  public func outlastsStartMemory(of handler: HandlerID) -> Bool {
+    let node = graph[graph[handler].node]
+    guard node.work == .durable, self[handler] != .zero else { return false }
+    switch node.startMemory {
+    case .forever: return false
+    case .none, .running: return true
+    case .keyed where hasStartWithoutKey(handler): return true
+    case .window(let window), .keyed(let window): return (self[handler] ?? .forever) + Self.restart > window
+    }
+  }
+
+  private func hasStartWithoutKey(_ handler: HandlerID) -> Bool {
+    !graph[handler].channels.isEmpty || index.callers(of: handler).contains { graph[$0].verb.key == nil }
+  }
+
   private mutating func askFurther(_ handler: HandlerID, _ wiring: Wiring) {
     let own = horizons[handler.index]
     let work = graph[graph[handler].node].work
@@ -42,30 +59,37 @@ public struct RedriveHorizon: Sendable {
       // Of a journalled run only the step that it was at comes again, and that is what its engine's patience is for.
       extend(call.callee.index, to: work == .durable ? .zero : own, and: graph.patience(of: call))
     }
-    // With any control a record has the same id again, and its channel drops it.
-    guard work == .none else { return }
-    for channel in wiring.index.outputs(of: handler) { extend(wiring.index.vertex(of: channel), to: own, and: .zero) }
+    // With any control a record has the same id again, which helps for as long as its channel remembers it.
+    for channel in wiring.index.outputs(of: handler) where work == .none || graph[channel].dedup == SendMemory.none {
+      extend(wiring.index.vertex(of: channel), to: own, and: .zero)
+    }
   }
 
   private mutating func deliver(_ channel: ChannelID, _ wiring: Wiring) {
-    for consumer in wiring.index.consumers(of: channel) where graph[graph[consumer].node].acknowledgement == .after {
-      extend(consumer.index, to: horizons[wiring.index.vertex(of: channel)], and: wiring.patience(of: channel))
+    let own = horizons[index.vertex(of: channel)]
+    for queue in index.subscribers(of: channel) { extend(index.vertex(of: queue), to: own, and: .zero) }
+    for consumption in index.consumptions(of: channel) where consumption.node.acknowledgement != .before {
+      extend(consumption.handler.index, to: own, and: wiring.redeliveryTime(of: consumption))
     }
   }
 
   private mutating func extend(_ place: Int, to first: SimDuration?, and second: SimDuration?) {
     guard let known = horizons[place], let first, let second else { return horizons[place] = nil }
-    horizons[place] = max(known, first + second)
+    horizons[place] = max(known, first + second).bounded
   }
 }
 
 extension Wiring {
   /// For how long a channel gives out a record again; nil for ever.
-  fileprivate func patience(of channel: ChannelID) -> SimDuration? {
+  fileprivate func redeliveryTime(of consumption: Consumption) -> SimDuration? {
+    let (reader, retention) = (consumption.reader, consumption.channel.retention)
     // Whoever puts dead letters back, a person or a node that reads them, can do so for as long as they are kept.
-    let isRedriven = graph[channel].deadLetters.map { graph[channel].redrive != nil || !consumers[$0.index].isEmpty }
-    guard let deliveries = graph[channel].maxDeliveries, isRedriven != true else { return graph[channel].retention }
-    return graph[channel].lease * Int64(deliveries)
+    if let dead = reader.deadLetters, !owners(of: dead, from: reader.channel).isEmpty {
+      return graph[dead].isDeclared ? max(retention ?? .forever, graph[dead].retention ?? .forever).finite : retention
+    }
+    guard let span = consumption.deliverySpan else { return retention }
+    guard case .every(let interval) = reader.commit else { return span }
+    return span + interval
   }
 }
 
@@ -73,22 +97,10 @@ extension Graph {
   /// For how long a caller asks again; nil for ever.
   fileprivate func patience(of call: WiredCall) -> SimDuration? {
     guard case .call(let verb) = self[call.step].verb else { return .zero }
-    switch verb.retry {
+    switch retry(of: call.step) {
     case .times(0): return .zero
-    case .times(let extra): return verb.duration(attempts: 1 + extra, each: verb.timeout)
+    case .times(let extra): return duration(of: call.step, attempts: 1 + extra, each: verb.timeout)
     case .forever: return nil
-    // An engine asks until it is answered.
-    case nil: return call.isStored ? nil : .zero
     }
-  }
-}
-
-extension Call {
-  /// How long so many attempts take, with the pauses between them, each twice as long as the one before.
-  func duration(attempts: Int, each: SimDuration) -> SimDuration {
-    var total = each * Int64(attempts)
-    // The sum saturates long before the shift could overflow.
-    for extra in 0..<min(attempts - 1, 40) { total = total + backoff * (1 << Int64(extra)) }
-    return total
   }
 }

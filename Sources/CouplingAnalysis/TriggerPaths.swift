@@ -21,8 +21,6 @@ struct TriggerPaths: Sendable {
 
   private let wiring: Wiring
   private let graph: Graph
-  /// Indexed by channel: the handlers it triggers.
-  private var triggered: [[HandlerID]]
 
   init(_ wiring: Wiring) {
     let graph = wiring.graph
@@ -33,13 +31,6 @@ struct TriggerPaths: Sendable {
     hops = Array(repeating: 0, count: graph.handlers.count)
     isReached = Array(repeating: false, count: graph.handlers.count)
     isResponsible = Array(repeating: false, count: graph.nodes.count)
-    triggered = graph.channelIDs.map(wiring.index.consumers)
-    for channel in graph.channelIDs {
-      // What is put into a topic arrives in its tables, and what a channel gives up on in its dead letters.
-      if let origin = graph[channel].source ?? graph[channel].parksFor {
-        triggered[origin.index] += wiring.index.consumers(of: channel)
-      }
-    }
     let struck = strikes()
     let bare = unprotected()
     spread(struck, except: bare)
@@ -61,7 +52,7 @@ struct TriggerPaths: Sendable {
       if graph[node].work == .durable { return .durableNode(node) }
       for trigger in graph[id].triggers {
         switch trigger {
-        case .channel(let channel): if graph[node].acknowledgement == .after { return .channel(channel) }
+        case .channel(let channel): if !isForgetful(trigger, of: id) { return .channel(channel) }
         case .every: return .timer(node)
         case .rpc, .cron, .start: break
         }
@@ -107,7 +98,7 @@ struct TriggerPaths: Sendable {
   private func isForgetful(_ trigger: Trigger, of handler: HandlerID) -> Bool {
     switch trigger {
     case .cron, .start: true
-    case .channel: graph[graph[handler].node].acknowledgement == .before
+    case .channel(let channel): !Consumption(of: channel, by: handler, in: graph).returnsAfterCrash
     case .rpc, .every: false
     }
   }
@@ -140,6 +131,8 @@ struct TriggerPaths: Sendable {
   private mutating func measure() {
     var level = graph.handlerIDs.filter { graph[$0].startsItself }
     var distance = 0
+    let forwarding = wiring.index.forwarding()
+    var filled: Set<Int> = []
     while !level.isEmpty {
       var farther: [HandlerID] = []
       while let handler = level.popLast() {
@@ -153,7 +146,12 @@ struct TriggerPaths: Sendable {
             farther.append(call.callee)
           }
         }
-        for channel in wiring.index.outputs(of: handler) { level += triggered[channel.index] }
+        var channels = wiring.index.outputs(of: handler).map(\.index)
+        while let channel = channels.popLast() {
+          guard filled.insert(channel).inserted else { continue }
+          level += wiring.index.consumers(of: ChannelID(channel))
+          channels += forwarding[channel]
+        }
       }
       level = farther
       distance += 1

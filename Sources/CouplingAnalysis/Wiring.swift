@@ -36,7 +36,7 @@ public struct Wiring: Sendable {
   public let calls: [WiredCall]
   private let callsByCaller: [HandlerID: [WiredCall]]
   /// Indexed by channel: the nodes that put records into it, each once, in the order of the file. Those of a table are
-  /// the producers of its source; a dead-letter queue has none.
+  /// the producers of its source, and a queue also has those of its topics. Parking does not count.
   public let producers: [[NodeID]]
   /// Indexed by channel: the nodes that it triggers or that read it, each once, in the order of the file.
   public let consumers: [[NodeID]]
@@ -63,6 +63,16 @@ public struct Wiring: Sendable {
 
   func isSourceOfPath(_ node: NodeID) -> Bool {
     index.isCore(node) || graph.workflow.start == node || graph[node].kind == .client
+  }
+
+  /// The producers that address the channel itself, and not a topic that feeds it.
+  func senders(to channel: ChannelID) -> [NodeID] {
+    index.nodes(of: index.publishers(to: channel).filter { graph[$0].verb.output == channel })
+  }
+
+  /// The consumers of a channel and of the queues that subscribe to it, each once.
+  public func audience(of channel: ChannelID) -> [NodeID] {
+    eachOnce(([channel] + index.subscribers(of: channel)).flatMap { consumers[$0.index] })
   }
 
   func place(of channel: ChannelID) -> Int { graph.nodes.count + channel.index }
@@ -112,7 +122,8 @@ public struct Wiring: Sendable {
   func paths(over calls: [WiredCall]) -> Arcs {
     var pairs = calls.map { ($0.from.index, $0.to.index) }
     for channel in graph.channelIDs where graph[channel].parksFor == nil {
-      let origins = graph[channel].source.map { [place(of: $0)] } ?? producers[channel.index].map(\.index)
+      let feeds = graph[channel].source.map { [$0] } ?? graph[channel].subscriptions
+      let origins = feeds.map(place(of:)) + senders(to: channel).map(\.index)
       pairs += origins.map { ($0, place(of: channel)) }
       pairs += consumers[channel.index].map { (place(of: channel), $0.index) }
     }
@@ -128,8 +139,9 @@ public struct Wiring: Sendable {
       return WiredCall(
         step: id, caller: graph[id].handler, callee: call.handler, from: from, to: call.target,
         isAwaited: call.isAwaited, isSynchronous: call.isAwaited && !isDurable, isStored: call.isReliable || isDurable,
-        isMandatory: call.isAwaited && call.onError == .fail, isAfterReply: index[id].isAfterReply,
-        attempts: call.attempts(inDurableNode: isDurable))
+        isMandatory: call.isAwaited && call.failsHandler(after: [.refused, .timeout]),
+        isAfterReply: index[id].isAfterReply,
+        attempts: graph.ordinaryAttempts(of: id))
     }
   }
 }
@@ -140,18 +152,4 @@ struct CallPair: Equatable {
   var to: NodeID
   var isSynchronous: Bool
   var isStored: Bool
-}
-
-extension Call {
-  /// How often it is tried at most; nil for ever.
-  ///
-  /// - Parameter inDurableNode: the engine repeats what it runs; what it adds by itself is there for outages, and is
-  ///   one attempt of an ordinary run.
-  func attempts(inDurableNode: Bool) -> Int? {
-    switch retry {
-    case nil: 1
-    case .times(let extra): 1 + extra
-    case .forever: inDurableNode ? 1 : nil
-    }
-  }
 }

@@ -41,8 +41,9 @@ extension Graph {
     for step in steps {
       if let edge = edge(of: step, routes) { add(edge) }
     }
-    for id in channelIDs {
-      if let dead = self[id].deadLetters { add(Edge(from: .channel(id), to: .channel(dead), kind: .queue)) }
+    for (id, deadLetters) in zip(channelIDs, deadLettersByChannel()) {
+      for dead in deadLetters { add(Edge(from: .channel(id), to: .channel(dead), kind: .queue)) }
+      for topic in self[id].subscriptions { add(Edge(from: .channel(topic), to: .channel(id), kind: .topic)) }
       if let source = self[id].source { add(Edge(from: .channel(source), to: .channel(id), kind: .topic)) }
     }
     return edges
@@ -64,6 +65,13 @@ extension Graph {
     case .compute, .write, .read, .effect, .transaction, .checkpoint, .wait, .choose, .parallel, .each, .reply, .fail:
       return nil
     }
+  }
+
+  /// Indexed by channel: where it or one of its readers parks records, each once.
+  func deadLettersByChannel() -> [[ChannelID]] {
+    var all = channels.map { [$0.deadLetters] }
+    for reader in handlers.lazy.flatMap(\.readers) { all[reader.channel.index].append(reader.deadLetters) }
+    return all.map { eachOnce($0.compactMap(\.self)) }
   }
 
   private func kind(of channel: ChannelID) -> Edge.Kind {

@@ -9,6 +9,9 @@ public final class GraphIndex: Sendable {
   /// Each table is indexed like the graph's own array of what it is asked about.
   private let consumers: [[HandlerID]]
   private let publishers: [[StepID]]
+  private let subscribers: [[ChannelID]]
+  private let deadLetters: [[ChannelID]]
+  private let parkingChannels: [[ChannelID]]
   private let reads: [[StepID]]
   private let callers: [[StepID]]
   private let steps: [[StepID]]
@@ -32,6 +35,16 @@ public final class GraphIndex: Sendable {
     for id in graph.handlerIDs {
       for channel in graph[id].channels { consumers[channel.index].append(id) }
     }
+    func inverted(_ lists: [[ChannelID]]) -> [[ChannelID]] {
+      var inverse: [[ChannelID]] = Array(repeating: [], count: lists.count)
+      for (id, list) in zip(graph.channelIDs, lists) {
+        for other in list { inverse[other.index].append(id) }
+      }
+      return inverse
+    }
+    subscribers = inverted(graph.channels.map(\.subscriptions))
+    deadLetters = graph.deadLettersByChannel()
+    parkingChannels = inverted(deadLetters)
     self.graph = graph
     self.consumers = consumers
     publishers = grouped(graph.channels.count) { $0.verb.output }
@@ -79,8 +92,27 @@ public final class GraphIndex: Sendable {
     eachOnce(consumingNodes(of: channel) + nodes(of: reads[channel.index]))
   }
 
-  /// The steps that send or publish to the channel. Those of a table are those of its source.
-  public func publishers(to channel: ChannelID) -> [StepID] { publishers[(graph[channel].source ?? channel).index] }
+  /// The queues that take a copy of each record of the topic.
+  public func subscribers(of topic: ChannelID) -> [ChannelID] { subscribers[topic.index] }
+
+  /// The handlers that get the channel's records: from itself, or from a queue that subscribes to it.
+  public func recipients(of channel: ChannelID) -> [HandlerID] {
+    consumers(of: channel) + subscribers(of: channel).flatMap(consumers(of:))
+  }
+
+  /// Where the channel or one of its readers parks records, each once.
+  public func deadLetters(of channel: ChannelID) -> [ChannelID] { deadLetters[channel.index] }
+
+  /// The channels whose records are parked in this one.
+  public func channels(parkingIn channel: ChannelID) -> [ChannelID] { parkingChannels[channel.index] }
+
+  /// The steps that send or publish to the channel, or to a topic that it subscribes to. Those of a table are those of
+  /// its source.
+  public func publishers(to channel: ChannelID) -> [StepID] {
+    let origin = graph[channel].source ?? channel
+    let topics = graph[origin].subscriptions
+    return topics.isEmpty ? publishers[origin.index] : eachOnce(([origin] + topics).flatMap { publishers[$0.index] })
+  }
 
   /// The channel of each step by which the handler sends or publishes.
   public func outputs(of handler: HandlerID) -> [ChannelID] { steps(of: handler).compactMap { graph[$0].verb.output } }
@@ -89,18 +121,20 @@ public final class GraphIndex: Sendable {
 
   /// The handlers that a step starts, by a call or by a record.
   public func receivers(of step: StepID) -> [HandlerID] {
-    graph[step].verb.callee.map { [$0] } ?? graph[step].verb.output.map(consumers(of:)) ?? []
+    graph[step].verb.callee.map { [$0] } ?? graph[step].verb.output.map(recipients(of:)) ?? []
   }
 
   /// The nodes that these steps belong to, each once.
   public func nodes(of steps: [StepID]) -> [NodeID] { eachOnce(steps.map { graph[graph[$0].handler].node }) }
 
-  /// True when something can start the handler. A dead-letter queue is written by the channel that it parks for.
+  /// True when something can start the handler. A dead-letter queue is written by the channels that park in it.
   public func isTriggered(_ handler: HandlerID) -> Bool {
     graph[handler].triggers.contains { trigger in
       switch trigger {
       case .rpc: !callers(of: handler).isEmpty
-      case .channel(let channel): !publishers(to: channel).isEmpty || graph[channel].parksFor != nil
+      case .channel(let channel):
+        !publishers(to: channel).isEmpty
+          || ([channel] + graph[channel].subscriptions).contains { !channels(parkingIn: $0).isEmpty }
       case .every, .cron, .start: true
       }
     }
@@ -115,8 +149,19 @@ public final class GraphIndex: Sendable {
   public func flow(through counts: (StepID) -> Bool = { _ in true }) -> Arcs {
     var pairs = graph.stepIDs.filter(counts).compactMap { id in vertex(after: id).map { (graph[id].handler.index, $0) }
     }
-    for channel in graph.channelIDs { pairs += consumers(of: channel).map { (vertex(of: channel), $0.index) } }
+    for channel in graph.channelIDs {
+      let next = consumers(of: channel).map(\.index) + subscribers(of: channel).map(vertex(of:))
+      pairs += next.map { (vertex(of: channel), $0) }
+    }
     return Arcs(vertices: graph.handlers.count + graph.channels.count, pairs)
+  }
+
+  /// From each channel to those that get its records without a step: tables, subscribing queues and dead letters.
+  public func forwarding() -> Arcs {
+    let origins = graph.channelIDs.map { id in
+      (graph[id].source.map { [$0] } ?? []) + graph[id].subscriptions + channels(parkingIn: id)
+    }
+    return Arcs(origins.map { $0.map(\.index) }).reversed
   }
 
   public func vertex(of channel: ChannelID) -> Int { graph.handlers.count + channel.index }

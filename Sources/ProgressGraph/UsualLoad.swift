@@ -4,17 +4,20 @@ extension Graph {
   /// The load of runs that are no scenario: the calm run, runs with faults of the command line, and the search.
   ///
   /// One trigger; two where the design cares for their order, right after one another and with one value of the fields
-  /// it goes by, because one alone can neither overtake nor be overtaken.
+  /// it goes by, because one alone can neither overtake nor be overtaken. Two at once where one record of a batch can
+  /// bring others back.
   public var usualLoad: Load {
     let fields = orderedFields
-    return fields.isEmpty ? .single : Load(count: 2, every: .milliseconds(1), same: fields)
+    guard fields.isEmpty else { return Load(count: 2, every: .milliseconds(1), same: fields) }
+    let sharesFate = handlers.contains { $0.readers.contains { $0.batch > 1 && $0.partial != .record } }
+    return sharesFate ? Load(count: 2, every: .zero) : .single
   }
 
-  /// The fields of `ordered`, of `serial` and of FIFO queues. A field by which a receiver recognises work is left out:
-  /// it names one piece of work, and two triggers that shared it would be one.
+  /// The fields of `ordered`, of `serial`, of FIFO queues and of topics with `fifo: key`. A field by which a receiver
+  /// recognises work is left out: it names one piece of work, and two triggers that shared it would be one.
   private var orderedFields: [NameID] {
     var fields = expectations.ordered.map(\.field) + nodes.compactMap(\.serial)
-    for channel in channelIDs where self[channel].isFifo {
+    for channel in channelIDs where self[channel].isFifo || self[channel].order == .key {
       if let key = self[channel].key { fields.append(key) }
       fields += steps.compactMap { $0.verb.output == channel ? $0.verb.key : nil }
     }

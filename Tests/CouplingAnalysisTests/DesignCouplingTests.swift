@@ -118,8 +118,10 @@ import Testing
     ("{kind: client, do: [{send: jobs}]}", "trigger: jobs, do: [{write: x}, {write: y}]", .dup),
     ("{kind: client, do: [{send: jobs}]}", "trigger: jobs, do: [{write: x, key: order_id}, {write: y}]", .safe),
     ("{kind: client, do: [{send: jobs}]}", "trigger: jobs, do: [{write: x, key: uuid}]", .dup),
-    ("{kind: client, do: [{send: jobs}]}", "trigger: jobs, work: idempotent, do: [{write: x}]", .safe),
-    ("{kind: client, do: [{send: jobs}]}", "trigger: jobs, do: [{tx: [{write: x}]}]", .safe),
+    // The id of a record protects only where a repeated send keeps it.
+    ("{kind: client, do: [{send: jobs}]}", "trigger: jobs, work: idempotent, do: [{write: x}]", .dup),
+    ("{kind: client, do: [{publish: jobs}]}", "trigger: jobs, work: idempotent, do: [{write: x}]", .safe),
+    ("{kind: client, do: [{publish: jobs}]}", "trigger: jobs, do: [{tx: [{write: x}]}]", .safe),
     ("{kind: client, do: [{send: jobs}]}", "ack: before, trigger: jobs, do: [{write: x}]", .lost),
   ])
   func `M24 what a crash leaves of an effect`(

@@ -25,6 +25,11 @@ import Testing
     try expectForetold(design.text())
   }
 
+  @Test(arguments: 1...40 as ClosedRange<UInt64>)
+  func everyAnomalyOfARandomSystemWasForetold(_ seed: UInt64) throws {
+    try expectForetold(RandomSystem.text(seed: seed))
+  }
+
   /// Each of these showed something that was missed once.
   @Test(arguments: [
     "n: {do: [{reply: ok}, {publish: t}]}", "n: {do: [{reply: ok}, {effect: mail}]}", "n: {do: [{wait: 10ms}]}",

@@ -27,15 +27,15 @@ public struct CompletionTracking: CouplingMetric {
     let awaited = Arcs(
       vertices: graph.nodes.count, wiring.calls.filter(\.isAwaited).map { ($0.to.index, $0.from.index) })
     let ends = graph.channelIDs.filter { channel in
-      graph[channel].source == nil && wiring.producers[channel.index].contains { wiring.index.isCore($0) }
-        && !wiring.consumers[channel.index].contains { wiring.index.isCore($0) }
+      wiring.senders(to: channel).contains { wiring.index.isCore($0) }
+        && !wiring.audience(of: channel).contains { wiring.index.isCore($0) }
     }
     self.ends = ends
     /// Who learns that these nodes have done it, or reads what says so.
     func observes(_ doers: [NodeID], _ channels: [ChannelID]) -> [Bool] {
       var learns = Array(repeating: false, count: graph.nodes.count)
       for node in awaited.reached(from: doers.map(\.index)) { learns[node] = true }
-      for node in channels.flatMap({ wiring.consumers[$0.index] }) { learns[node.index] = true }
+      for node in channels.flatMap(wiring.audience) { learns[node.index] = true }
       return learns
     }
     let starts = Self.starts(wiring)
@@ -105,7 +105,7 @@ private struct MainPath {
         let node = graph[handler].node
         if wiring.index.isCore(node), graph.effectName(of: id) != nil { lastDoer = node }
         if case .call(let call) = graph[id].verb { path.append((call.handler, 0)) }
-        if let channel = graph[id].verb.output { later += wiring.index.consumers(of: channel) }
+        if let channel = graph[id].verb.output { later += wiring.index.recipients(of: channel) }
       }
     }
   }

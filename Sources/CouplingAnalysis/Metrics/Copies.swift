@@ -18,7 +18,7 @@ public struct Copies: CouplingMetric {
     var copies = Array(repeating: 0, count: graph.channels.count)
     for channel in graph.channels { if let source = channel.source { copies[source.index] += 1 } }
     for handler in graph.handlers where graph.onlyWrites(handler) {
-      for case .channel(let channel) in handler.triggers { copies[channel.index] += 1 }
+      for channel in handler.channels.flatMap({ [$0] + graph[$0].subscriptions }) { copies[channel.index] += 1 }
     }
     topics = graph.channelIDs.filter { graph[$0].kind == .topic }.map { ($0, copies[$0.index]) }
   }

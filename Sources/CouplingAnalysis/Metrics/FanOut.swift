@@ -30,7 +30,7 @@ public struct FanOut: CouplingMetric {
       records[channel.index] = max(records[channel.index], graph.repetitions(of: id))
     }
     channels = graph.channelIDs.compactMap { channel in
-      let readers = wiring.consumers[channel.index].count
+      let readers = wiring.consumers[channel.index].count + wiring.index.subscribers(of: channel).count
       guard readers > 0 else { return nil }
       let (factor, isTooMany) = records[channel.index].multipliedReportingOverflow(
         by: graph[channel].kind == .queue ? 1 : readers)

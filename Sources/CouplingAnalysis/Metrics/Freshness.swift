@@ -62,6 +62,11 @@ public struct Freshness: CouplingMetric {
   }
 }
 
+extension Node {
+  /// How long a stream job holds back what it publishes: only `exactly_once` waits for the checkpoint.
+  public var outputDelay: SimDuration { guarantee == .exactlyOnce ? checkpointInterval : .zero }
+}
+
 /// What stream jobs add to the way of a record into each channel.
 private struct StreamDelays {
   /// Indexed by place; nil in and behind a circle.
@@ -86,7 +91,7 @@ private struct StreamDelays {
     delays = Array(repeating: .zero, count: arcs.count)
     for component in 0..<components.count {
       for place in components[component] {
-        let own = place < nodes ? graph.nodes[place].checkpointInterval : .zero
+        let own = place < nodes ? graph.nodes[place].outputDelay : .zero
         let above = arcs[place].map { delays[$0] }
         let isEndless = components.isCyclic[component] || above.contains(nil)
         delays[place] = isEndless ? nil : own + (above.compactMap { $0 }.max() ?? .zero)

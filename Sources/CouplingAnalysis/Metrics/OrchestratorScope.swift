@@ -37,7 +37,7 @@ public struct OrchestratorScope: CouplingMetric {
     var targets: [[NodeID]] = Array(repeating: [], count: graph.nodes.count)
     for call in wiring.calls where call.to != call.from { targets[call.from.index].append(call.to) }
     for channel in graph.channelIDs where graph[channel].kind == .queue {
-      for producer in wiring.producers[channel.index] {
+      for producer in wiring.senders(to: channel) {
         targets[producer.index] += wiring.consumers[channel.index].filter { $0 != producer }
       }
     }

@@ -12,14 +12,19 @@ public struct ParkingPlaces: CouplingMetric {
 
   /// Channels that park, in the order of the file, with the names of the owners.
   public let places: [(channel: ChannelID, owners: [String])]
-  public var orphaned: [ChannelID] { places.filter { $0.owners.isEmpty }.map(\.channel) }
+  /// Those of them with dead letters that have no owner.
+  public let orphaned: [ChannelID]
 
   init(_ wiring: Wiring) {
-    let graph = wiring.graph
-    places = graph.channelIDs.compactMap { channel in
-      guard let dead = graph[channel].deadLetters else { return nil }
-      let readers = wiring.consumers[dead.index].map { graph[$0].name }
-      return (channel, readers + [graph[channel].redrive].compactMap { $0 })
+    let index = wiring.index
+    let parking = wiring.graph.channelIDs.filter { !index.deadLetters(of: $0).isEmpty }
+    places = parking.map { channel in
+      var seen: Set<String> = []
+      let owners = index.deadLetters(of: channel).flatMap { wiring.owners(of: $0, from: channel) }
+      return (channel, owners.filter { seen.insert($0).inserted })
+    }
+    orphaned = parking.filter { channel in
+      index.deadLetters(of: channel).contains { wiring.owners(of: $0, from: channel).isEmpty }
     }
   }
 
@@ -33,5 +38,12 @@ public struct ParkingPlaces: CouplingMetric {
     }
     guard let first = orphaned.first else { return MetricReading("all", .good, "Somebody owns all parked work.") }
     return MetricReading("\(orphaned.count) open", .bad, "Nobody looks at what \(graph[first].name) parks.")
+  }
+}
+
+extension Wiring {
+  /// Who looks after what a channel parks in these dead letters: their readers, and the `redrive` of either.
+  public func owners(of deadLetters: ChannelID, from channel: ChannelID) -> [String] {
+    audience(of: deadLetters).map { graph[$0].name } + [channel, deadLetters].compactMap { graph[$0].redrive }
   }
 }

@@ -28,11 +28,13 @@ public struct ProgressabilityGap: CouplingMetric {
   init(_ wiring: Wiring, _ boundary: ResponsibilityBoundary) {
     let graph = wiring.graph
     var isExposed = Array(repeating: false, count: graph.nodes.count)
-    for step in graph.steps where step.verb.ownEffect != nil && step.verb.identity == nil {
-      isExposed[graph[step.handler].node.index] = true
+    for (id, step) in zip(graph.stepIDs, graph.steps) where step.verb.ownEffect != nil && step.verb.identity == nil {
+      let node = graph[step.handler].node
+      // The state of a stream job goes back with its checkpoint.
+      let isProtected = graph[node].work != .none || graph[node].kind == .stream
+      if !isProtected || graph.isOutsideJournal(id) { isExposed[node.index] = true }
     }
-    // The state of a stream job goes back with its checkpoint.
-    let isSafe = graph.nodeIDs.map { !isExposed[$0.index] || graph[$0].work != .none || graph[$0].kind == .stream }
+    let isSafe = isExposed.map { !$0 }
     self.isSafe = isSafe
     let nodes = boundary.repeated.filter { !isSafe[$0.index] }
     self.nodes = nodes

@@ -18,7 +18,7 @@ public struct SchemaDebt: CouplingMetric {
   init(_ wiring: Wiring) {
     let graph = wiring.graph
     channels = graph.channelIDs.filter { graph[$0].kind != .queue }.map { channel in
-      (channel, graph.hasContract(channel) ? 0 : wiring.consumers[channel.index].count)
+      (channel, graph.hasContract(channel) ? 0 : wiring.audience(of: channel).count)
     }
   }
 

@@ -66,7 +66,7 @@ extension Graph {
 
   fileprivate func isSingle(_ place: Edge.End) -> Bool {
     switch place {
-    case .node(let node): self[node].instances == 1 && self[node].kind != .external
+    case .node(let node): self[node].instances == 1 && self[node].kind != .external && !self[node].isManaged
     case .channel(let channel): self[channel].log?.sizes.first.map { $0.value == 1 } ?? false
     }
   }

@@ -44,7 +44,7 @@ public struct SlowestAnswer: CouplingMetric {
     impatient = wiring.calls.compactMap { call in
       guard call.isSynchronous, case .call(let verb) = graph[call.step].verb else { return nil }
       let answer = clock.answer[call.callee.index]
-      guard answer.map({ $0 > verb.timeout }) ?? true else { return nil }
+      guard answer ?? .forever > verb.timeout else { return nil }
       return Impatience(call: call, timeout: verb.timeout, answer: answer)
     }
   }
@@ -106,7 +106,7 @@ private struct HandlerClock {
   private func time(of id: StepID) -> SimDuration? {
     switch graph[id].verb {
     case .compute(let takes): return takes.typical
-    case .call(let call): return time(of: call, by: graph[graph[id].handler].node)
+    case .call(let call): return time(of: call, at: id)
     case .wait(let wait): return sum(wait.limit, time(of: wait.otherwise))
     case .transaction(let steps, _): return time(of: steps)
     case .choose(let choose):
@@ -117,13 +117,12 @@ private struct HandlerClock {
     }
   }
 
-  private func time(of call: Call, by node: NodeID) -> SimDuration? {
+  private func time(of call: Call, at step: StepID) -> SimDuration? {
     guard call.isAwaited else { return .zero }
-    guard let attempts = call.attempts(inDurableNode: graph[node].work == .durable) else { return nil }
+    guard let attempts = graph.ordinaryAttempts(of: step) else { return nil }
     let one = answer[call.handler.index].map { min(call.timeout, $0) } ?? call.timeout
-    let total = call.duration(attempts: attempts, each: one)
-    if case .steps(let steps) = call.onError { return sum(total, time(of: steps)) }
-    return total
+    let fallback = slowest(call.fallbacks.map { time(of: $0.steps) })
+    return sum(graph.duration(of: step, attempts: attempts, each: one), fallback)
   }
 
   private func slowest(_ times: [SimDuration?]) -> SimDuration? {

@@ -20,6 +20,11 @@ struct Design: Sendable {
   func node(of step: StepID) -> Node { graph[graph[graph[step].handler].node] }
   func node(of handler: HandlerID) -> Node { graph[graph[handler].node] }
 
+  /// Where the file says what starts a handler, and how it reads.
+  func trigger(of handler: HandlerID) -> Place {
+    graph[handler].name == nil ? .node(graph[handler].node, key: "trigger") : .handler(handler)
+  }
+
   /// True for a call whose caller holds a thread until it is answered.
   func isWaiting(_ step: StepID) -> Bool {
     guard case .call(let call) = graph[step].verb else { return false }

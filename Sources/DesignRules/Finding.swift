@@ -13,6 +13,8 @@ public struct Finding: Equatable, Sendable {
   public var related: [Related]
   /// Nil where the rule's own grade holds.
   public var grade: Grade?
+  /// Nil where the rule's own remedy helps.
+  public var fix: String?
 
   public struct Related: Equatable, Sendable {
     public var place: Place
@@ -26,7 +28,7 @@ public struct Finding: Equatable, Sendable {
 
   public init(
     _ subject: String, _ message: String, at place: Place, names: [String] = [], related: [Related] = [],
-    grade: Grade? = nil
+    grade: Grade? = nil, fix: String? = nil
   ) {
     self.subject = subject
     self.names = names
@@ -34,6 +36,7 @@ public struct Finding: Equatable, Sendable {
     self.place = place
     self.related = related
     self.grade = grade
+    self.fix = fix
   }
 }
 

@@ -29,7 +29,7 @@ struct Hops {
       let verb = graph[step].verb
       if let channel = verb.output { lead(from: step, to: Event(channel: channel, name: verb.event)) }
       if let callee = verb.callee { arcs.append((step.index, graph.steps.count + callee.index)) }
-      for channel in graph[handler].channels {
+      for channel in graph[handler].channels.flatMap({ [$0] + graph[$0].subscriptions }) {
         arcs.append((place(of: Event(channel: channel, name: design.index[step].event)), step.index))
       }
     }

@@ -1,3 +1,4 @@
+import CouplingAnalysis
 import Primitives
 import ProgressGraph
 
@@ -29,32 +30,32 @@ extension Design {
   }
 
   private func directRepetition(of handler: HandlerID) -> Repetition? {
-    for case .channel(let channel) in graph[handler].triggers where node(of: handler).acknowledgement == .after {
+    for case .channel(let channel) in graph[handler].triggers where node(of: handler).acknowledgement != .before {
       return .delivery(channel)
     }
     return index.callers(of: handler).first { isRetried($0) }.map { .retry($0) }
   }
 
-  /// True for a call with more than one attempt.
-  func isRetried(_ step: StepID) -> Bool {
-    guard case .call(let call) = graph[step].verb else { return false }
-    switch call.retry {
-    case .times(let count): return count > 0
-    case .forever: return true
-    // Where the file is silent a durable node asks until it is answered.
-    case nil: return call.isReliable || node(of: step).work == .durable
-    }
+  /// True for a call that is made again although it may have done something. One that was refused has not.
+  func isRetried(_ step: StepID) -> Bool { isRetried(step, after: .timeout) || isRetried(step, after: .failed) }
+
+  func isRetried(_ step: StepID, after kind: ErrorKind) -> Bool {
+    guard case .call(let call) = graph[step].verb, kind != .timeout || call.timeout != .forever else { return false }
+    return graph.retry(of: step, after: kind) != .times(0)
   }
+
+  /// What makes a retried call ask again, in words.
+  func causeOfRetry(_ step: StepID) -> String { isRetried(step, after: .timeout) ? "a time-out" : "a failure" }
 
   /// The place that repeats a handler, in words.
   func explanation(of repetition: Repetition, of handler: HandlerID) -> Finding.Related {
     switch repetition {
     case .delivery(let channel):
-      let place: Place =
-        graph[handler].name == nil ? .node(graph[handler].node, key: "trigger") : .handler(handler)
+      let place = trigger(of: handler)
       return Finding.Related(place, "`\(graph[channel].name)` delivers again whatever was not acknowledged")
     case .retry(let step):
-      return Finding.Related(.step(step, key: "retry"), "`\(node(of: step).name)` asks again after a time-out")
+      return Finding.Related(
+        .step(step, key: "retry"), "`\(node(of: step).name)` asks again after \(causeOfRetry(step))")
     case .rerun(let step):
       return Finding.Related(.step(step), "`\(node(of: step).name)` runs again, and calls again")
     }
@@ -75,6 +76,13 @@ extension Design {
     case .compute, .call, .send, .publish, .read, .transaction, .checkpoint, .wait, .choose, .parallel, .each, .signal,
       .reply, .fail:
       return true
+    }
+  }
+
+  /// The writes and effects of a handler that only the id of its trigger protects.
+  func effectsKnownByID(in handler: HandlerID) -> [StepID] {
+    index.steps(of: handler).filter {
+      graph[$0].verb.ownEffect != nil && graph[$0].verb.identity == nil && isRecognised($0)
     }
   }
 

@@ -19,10 +19,11 @@ public enum RuleBook {
   private static let triggers: [any Rule.Type] = [
     NoReliableRoot.self, AcknowledgementBeforeWork.self, PoisonWithoutParking.self, ParkedWithoutOwner.self,
     UnreplicatedTrigger.self, LeaseTooShort.self, TimerInMemory.self, WebhookAnsweredFirst.self,
+    SilentDrop.self, VanishingDeadLetters.self, EndlessLease.self,
   ]
   private static let work: [any Rule.Type] = [
     DualWrite.self, UnprotectedWork.self, KeyPerAttempt.self, BlindRetry.self, RemoteEffectInTransaction.self,
-    IdempotentAndForgotten.self, ShortMemory.self, CoarseKey.self,
+    IdempotentAndForgotten.self, ShortMemory.self, CoarseKey.self, ReturningBatch.self, SecondRecord.self,
   ]
   private static let coupling: [any Rule.Type] = [
     DeepChain.self, WaitingInACircle.self, ImpatientCaller.self, RetryStorm.self, UnboundedRetry.self,
@@ -34,7 +35,7 @@ public enum RuleBook {
   ]
   private static let order: [any Rule.Type] = [
     UnorderedWork.self, EffectOutsideCheckpoint.self, ForgetfulAgent.self, UnrecordedChance.self, StaleDecision.self,
-    CopyOfACopy.self,
+    CopyOfACopy.self, UnrecordedEffect.self, LossyStreamOutput.self,
   ]
 
   /// What the rules say about a graph, and what its owners say to that: findings by rule, in the order of the codes,
@@ -49,7 +50,7 @@ public enum RuleBook {
       guard let usual = options.grade(of: guide) else { continue }
       for finding in rule.findings(in: design) {
         let grade = options.isRegraded(guide.code) ? usual : finding.grade ?? usual
-        rulings.append(Ruling(code: guide.code, grade: grade, finding: finding, fix: guide.fix))
+        rulings.append(Ruling(code: guide.code, grade: grade, finding: finding, fix: finding.fix ?? guide.fix))
       }
     }
     // A rule that is off finds nothing, and nobody knows what its waivers are good for.

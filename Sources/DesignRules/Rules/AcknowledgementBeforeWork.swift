@@ -1,3 +1,4 @@
+import CouplingAnalysis
 import Primitives
 import ProgressGraph
 
@@ -5,7 +6,8 @@ import ProgressGraph
 enum AcknowledgementBeforeWork: Rule {
   static let guide = RuleGuide(
     code: "HW102", title: "acknowledged before the work", grade: .error,
-    what: "A node consumes a queue or topic with `ack: before`, and then has an effect or makes a call.",
+    what:
+      "A node consumes a queue or topic with `ack: before` or `ack: fetch`, and then has an effect or makes a call.",
     why: """
       The queue keeps a message so that somebody is reminded of it. Acknowledged first, it reminds nobody: a crash in \
       the middle loses the rest of the work, and no log and no queue shows that anything is missing. Consumers that \
@@ -38,7 +40,7 @@ enum AcknowledgementBeforeWork: Rule {
     return graph.nodeIDs.compactMap { id in
       let node = graph[id]
       // A durable node has the trigger in its journal by then.
-      guard node.acknowledgement == .before, node.work != .durable else { return nil }
+      guard node.acknowledgement.isEarly, node.work != .durable else { return nil }
       for handler in node.handlers {
         let channels = graph[handler].channels
         guard let channel = channels.first, let work = design.index.steps(of: handler).first(where: design.bearsWork)

@@ -1,3 +1,4 @@
+import CouplingAnalysis
 import Primitives
 import ProgressGraph
 
@@ -39,7 +40,7 @@ enum AwaitedBystander: Rule {
   static func findings(in design: Design) -> [Finding] {
     let graph = design.graph
     return graph.stepIDs.compactMap { step in
-      guard case .call(let call) = graph[step].verb, call.isAwaited, call.onError == .fail,
+      guard case .call(let call) = graph[step].verb, call.isAwaited, call.failsHandler(after: [.refused, .timeout]),
         design.index[step].role == .forward, design.index.isCore(graph[graph[step].handler].node),
         !design.index.isCore(call.target)
       else { return nil }

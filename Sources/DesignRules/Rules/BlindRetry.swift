@@ -45,7 +45,7 @@ enum BlindRetry: Rule {
       let target = graph[call.target].name
       let cause: Finding.Related
       if design.isRetried(step) {
-        cause = .init(.step(step, key: "retry"), "asked again after a time-out that says nothing")
+        cause = .init(.step(step, key: "retry"), "asked again after \(design.causeOfRetry(step)) that says nothing")
       } else if let repetition = design.repetitions[handler.index], !isLookedUp(call, before: step, design) {
         cause = design.explanation(of: repetition, of: handler)
       } else {

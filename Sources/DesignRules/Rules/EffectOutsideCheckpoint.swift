@@ -42,7 +42,9 @@ enum EffectOutsideCheckpoint: Rule {
       return Finding(
         node.name,
         "a job that goes back to its checkpoint does `\(target)` again, and nothing tells that it is the second time",
-        at: .step(step), names: [target])
+        at: .step(step), names: [target],
+        fix: node.guarantee == .exactlyOnce ? nil : "give it a `key`: without `exactly_once` a topic gets it twice, too"
+      )
     }
   }
 

@@ -38,10 +38,20 @@ enum ImpatientCaller: Rule {
     ],
     anomalies: [.orphan, .dup])
 
+  private static func joinsItsRun(_ wired: WiredCall, _ design: Design) -> Bool {
+    let target = design.graph[wired.to]
+    guard target.work == .durable, design.isRetried(wired.step, after: .timeout) else { return false }
+    switch target.startMemory {
+    case .none: return wired.isStored
+    case .keyed: return wired.isStored || design.graph[wired.step].verb.key != nil
+    case .running, .window, .forever: return true
+    }
+  }
+
   static func findings(in design: Design) -> [Finding] {
     let graph = design.graph
     return design.coupling.slowest.impatient.compactMap { impatience in
-      if graph[impatience.call.to].work == .durable, design.isRetried(impatience.call.step) { return nil }
+      if joinsItsRun(impatience.call, design) { return nil }
       let caller = graph[impatience.call.from].name
       let target = graph[impatience.call.to].name
       return Finding(

@@ -1,3 +1,4 @@
+import CouplingAnalysis
 import Primitives
 import ProgressGraph
 
@@ -37,7 +38,9 @@ enum KeyPerAttempt: Rule {
       let node = design.node(of: handler)
       var computed: [String: StepID] = [:]
       return design.index.steps(of: handler).compactMap { step in
-        if case .compute = graph[step].verb, node.work != .durable { computed[graph[step].label] = step }
+        if case .compute = graph[step].verb, node.work != .durable || graph.isOutsideJournal(step) {
+          computed[graph[step].label] = step
+        }
         guard let key = graph[step].verb.key else { return nil }
         let origin = computed[graph[key]]
         guard graph.isFresh(key) || origin != nil else { return nil }

@@ -7,8 +7,9 @@ enum LeaseTooShort: Rule {
   static let guide = RuleGuide(
     code: "HW106", title: "lease shorter than the work", grade: .error,
     what: """
-      A queue's `lease` is shorter than its consumer's worst-case time (M8). Durable nodes are exempt, because they \
-      accept a record at once.
+      A consumer's worst-case time (M8), for a whole `batch` and its `window`, is longer than it may hold a delivery: \
+      `max_hold`, or else a queue's `lease`. Topics are checked if they have a `product`, `max_hold` or batches. \
+      Durable nodes are exempt unless they have `ack: end`, because they accept a record at once.
       """,
     why: """
       The queue cannot tell a slow worker from a dead one. When the lease ends it gives the message to the next worker, \
@@ -41,17 +42,37 @@ enum LeaseTooShort: Rule {
     let graph = design.graph
     return graph.channelIDs.compactMap { id in
       let channel = graph[id]
-      guard channel.kind == .queue else { return nil }
-      let slow = design.index.consumers(of: id).first { handler in
-        design.node(of: handler).work != .durable
-          && design.coupling.slowest.work[handler.index].map { $0 > channel.lease } ?? true
-      }
+      let slow = design.index.consumptions(of: id).first { timeHeld(by: $0, design) > channel.hold }
       guard let slow else { return nil }
-      let node = design.node(of: slow).name
+      let key =
+        channel.hold == channel.lease && (channel.maxHold == nil || channel.product != nil) ? "lease" : "max_hold"
+      let isBatch = slow.reader.batch > 1 && slow.node.work != .durable
+      let work = isBatch ? " for a batch of \(slow.reader.batch)" : ""
+      let other = isBatch ? "make the `batch` or its `window` smaller" : "split the work"
       return Finding(
-        channel.name, "`\(node)` can need longer than the lease of `\(channel.name)`, and then a second one begins",
-        at: .channel(id, key: "lease"), names: [node],
-        related: [.init(.node(graph[slow].node), "still at work by then")])
+        channel.name,
+        "`\(slow.node.name)` can need longer\(work) than the \(key == "lease" ? key : "`max_hold`") of "
+          + "`\(channel.name)`, and then a second one begins",
+        at: .channel(id, key: key), names: [slow.node.name],
+        related: [.init(.node(graph[slow.handler].node), "still at work by then")],
+        fix: isPlain(slow) ? nil : "make `\(key)` longer than the slowest run, or \(other)")
     }
+  }
+
+  /// From a delivery to its acknowledgement at the slowest; zero where the work does not hold the record.
+  private static func timeHeld(by consumption: Consumption, _ design: Design) -> SimDuration {
+    let (node, reader) = (consumption.node, consumption.reader)
+    let work = design.coupling.slowest.work[consumption.handler.index] ?? .forever
+    if isPlain(consumption) { return consumption.channel.kind == .queue && node.work != .durable ? work : .zero }
+    guard consumption.returnsAfterFailure, !node.acknowledgement.isEarly, node.kind != .stream else { return .zero }
+    // A durable node starts a run for each record.
+    let all = work * Int64(node.work == .durable ? 1 : reader.batch)
+    return reader.window + min(all, node.maxRuntime ?? .forever)
+  }
+
+  /// True where the design says nothing about holding records but the `lease`.
+  private static func isPlain(_ consumption: Consumption) -> Bool {
+    consumption.channel.product == nil && consumption.channel.maxHold == nil && consumption.reader.batch == 1
+      && [.after, .before].contains(consumption.node.acknowledgement)
   }
 }

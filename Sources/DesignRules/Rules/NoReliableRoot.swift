@@ -42,11 +42,15 @@ enum NoReliableRoot: Rule {
     let uncovered = design.coupling.roots.uncovered
     guard let first = uncovered.first else { return [] }
     let nodes = uncovered.map { design.node(of: $0.step).name }
+    let forgetful = design.index.consumptions().first { !$0.returnsAfterCrash && nodes.contains($0.node.name) }
+    let fix = forgetful.map {
+      "let `\($0.channel.name)` deliver again after a crash: `ack: after`, and a `lease` that ends"
+    }
     return [
       Finding(
         nodes[0], "\(listed(uncovered.map(\.name))) must happen, and after a crash nothing asks for it again",
         at: .step(first.step), names: nodes + uncovered.map(\.name),
-        related: uncovered.dropFirst().prefix(3).map { .init(.step($0.step), "and this") })
+        related: uncovered.dropFirst().prefix(3).map { .init(.step($0.step), "and this") }, fix: fix)
     ]
   }
 }

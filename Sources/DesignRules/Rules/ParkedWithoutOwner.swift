@@ -1,3 +1,4 @@
+import CouplingAnalysis
 import Primitives
 import ProgressGraph
 
@@ -36,11 +37,15 @@ enum ParkedWithoutOwner: Rule {
   static func findings(in design: Design) -> [Finding] {
     let graph = design.graph
     return graph.channelIDs.compactMap { id in
-      guard let parked = graph[id].deadLetters, design.index.consumers(of: parked).isEmpty, graph[id].redrive == nil
-      else { return nil }
+      // Where nothing is kept an owner would not help: HW111.
+      let parked = design.index.deadLetters(of: id).first { dead in
+        design.coupling.wiring.owners(of: dead, from: id).isEmpty && !design.index.discardsEverything(dead)
+      }
+      guard let parked else { return nil }
+      let fix = "name the owner with `redrive: TEAM`, or add a node with `trigger: \(graph[parked].name)`"
       return Finding(
         graph[id].name, "what `\(graph[id].name)` parks belongs to nobody", at: .channel(id, key: "dlq"),
-        names: [graph[parked].name])
+        names: [graph[parked].name], fix: graph[parked].parksFor == nil ? fix : nil)
     }
   }
 }

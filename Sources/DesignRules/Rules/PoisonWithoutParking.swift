@@ -1,3 +1,4 @@
+import CouplingAnalysis
 import Primitives
 import ProgressGraph
 
@@ -6,8 +7,9 @@ enum PoisonWithoutParking: Rule {
   static let guide = RuleGuide(
     code: "HW103", title: "no way out for a record that always fails", grade: .warning,
     what: """
-      A queue or topic has no `dlq`, so a consumer retries a failing record forever. This is an error if it blocks \
-      records that the goal needs: in a FIFO queue, or in a topic that a core node reads.
+      A queue or topic has no `dlq`, so a consumer retries a failing record forever, or drops it after \
+      `max_deliveries`. With `counts: crashes` a failure never reaches the limit. This is an error if a core node \
+      reads the records in order: from a FIFO queue, or from a topic without `fifo: false`.
       """,
     why: """
       Sooner or later a record cannot be processed: a field is missing, a customer was deleted. It is delivered again \
@@ -43,24 +45,38 @@ enum PoisonWithoutParking: Rule {
     let graph = design.graph
     return graph.channelIDs.compactMap { id in
       let channel = graph[id]
-      guard channel.kind != .table, channel.deadLetters == nil, channel.parksFor == nil else { return nil }
-      let blocked = design.index.consumers(of: id).filter { isHeldUp(by: design.node(of: $0)) }
-      let tables = graph.channelIDs.filter { graph[$0].source == id }
-      guard let place = blocked.first.map({ Place.node(graph[$0].node) }) ?? tables.first.map({ .channel($0) })
+      guard channel.kind != .table, channel.parksFor == nil else { return nil }
+      // Dead letters need no dead letters of their own.
+      guard design.index.channels(parkingIn: id).isEmpty || !design.index.publishers(to: id).isEmpty else { return nil }
+      let readers = design.index.consumptions(of: id).filter(hasNoWayOut)
+      let table = channel.deadLetters == nil ? graph.channelIDs.first { graph[$0].source == id } : nil
+      guard let place = readers.first.map({ Place.node(graph[$0.handler].node) }) ?? table.map({ .channel($0) })
       else { return nil }
-      let isOnCore = blocked.contains { design.index.isCore(graph[$0].node) }
-      let isInLine = channel.kind == .topic || channel.isFifo
-      let what =
-        isInLine ? "one record that always fails stops all behind it" : "a message that always fails never leaves"
+      let isOnCore = readers.contains { design.index.isCore(graph[$0.handler].node) }
+      let isDropped = readers.first?.retriesFailuresForever == false
+      let isUncounted = channel.counts == .crashes
+      let cause = isUncounted ? "counts only crashes" : "has no `dlq`"
+      let what = isDropped ? "a record that keeps failing is dropped" : consequence(in: channel)
       return Finding(
-        channel.name, "`\(channel.name)` has no `dlq`: \(what)", at: .channel(id),
-        names: blocked.map { design.node(of: $0).name },
-        related: [.init(place, "this reader tries it again for ever")], grade: isInLine && isOnCore ? .error : .warning)
+        channel.name, "`\(channel.name)` \(cause): \(what)", at: .channel(id), names: readers.map(\.node.name),
+        related: [
+          .init(place, isDropped ? "this reader uses up its deliveries" : "this reader tries it again for ever")
+        ],
+        grade: channel.deliversInTurn && isOnCore ? .error : .warning,
+        fix: isUncounted ? "reject what fails, so that it counts (`counts: all`), and let a `dlq` take it" : nil)
     }
   }
 
-  /// A durable node takes a record into its journal, and only that one run gets stuck.
-  private static func isHeldUp(by node: Node) -> Bool {
-    node.work != .durable && node.acknowledgement == .after && (node.poisonPolicy ?? .block) == .block
+  private static func hasNoWayOut(_ consumption: Consumption) -> Bool {
+    guard consumption.returnsAfterFailure else { return false }
+    if consumption.channel.counts == .crashes { return true }
+    guard consumption.reader.deadLetters == nil, consumption.node.poisonPolicy ?? .block == .block else { return false }
+    // What a product drops is the subject of HW110.
+    return consumption.limit == nil || consumption.channel.product == nil
+  }
+
+  private static func consequence(in channel: Channel) -> String {
+    guard channel.deliversInTurn else { return "a message that always fails never leaves" }
+    return "one record that always fails stops all \(channel.order == .key ? "of its key " : "")behind it"
   }
 }

@@ -8,7 +8,8 @@ enum ShortMemory: Rule {
     code: "HW208", title: "deduplication window shorter than the redrive horizon", grade: .warning,
     what: """
       A `dedup_window` ends while the work can still come back, through redelivery, a retry or a redrive from a \
-      dead-letter queue. This is an error if even the first redelivery is too late.
+      dead-letter queue. This is an error if even the first redelivery is too late. A durable node also has a \
+      window for the ids of its starts, which matters if it has effects without a `key`.
       """,
     why: """
       Keys are cheap to check and costly to keep, so they are deleted: Stripe may prune them after a day, Amazon SQS \
@@ -45,7 +46,7 @@ enum ShortMemory: Rule {
     return graph.nodeIDs.compactMap { id in
       guard let window = graph[id].dedupWindow,
         let handler = graph[id].handlers.first(where: { design.coupling.redrive.outlastsMemory(of: $0) })
-      else { return nil }
+      else { return graph[id].handlers.lazy.compactMap { secondRun(of: $0, design) }.first }
       let repetition = design.repetitions[handler.index]
       return Finding(
         graph[id].name,
@@ -58,6 +59,22 @@ enum ShortMemory: Rule {
     }
   }
 
+  private static func secondRun(of handler: HandlerID, _ design: Design) -> Finding? {
+    let graph = design.graph
+    let effects = design.effectsKnownByID(in: handler).compactMap(design.effectName)
+    guard design.coupling.redrive.outlastsStartMemory(of: handler), !effects.isEmpty,
+      let repetition = design.repetitions[handler.index]
+    else { return nil }
+    // The engine's own start always joins its run.
+    if case .retry(let step) = repetition, case .call(let call) = graph[step].verb, call.isReliable { return nil }
+    let name = design.node(of: handler).name
+    return Finding(
+      name, "`\(name)` forgets the id of a start that can come again: a second run repeats \(listed(effects))",
+      at: .node(graph[handler].node, key: "dedup_window"), names: effects,
+      related: [design.explanation(of: repetition, of: handler)],
+      fix: "give each effect a `key`, or let the engine remember ids for longer (`dedup_window`)")
+  }
+
   private static func latest(of handler: HandlerID, after window: SimDuration, _ design: Design) -> String {
     guard let horizon = design.coupling.redrive[handler] else { return "for as long as it takes" }
     return horizon > window ? "up to \(horizon.words) later" : "after a restart"
@@ -66,6 +83,6 @@ enum ShortMemory: Rule {
   /// The first delivery after a crash comes when the lease has ended.
   private static func isTooLateAtOnce(_ repetition: Repetition?, _ window: SimDuration, _ graph: Graph) -> Bool {
     guard case .delivery(let channel)? = repetition else { return false }
-    return graph[channel].lease >= window
+    return graph[channel].lease.finite.map { $0 >= window } ?? false
   }
 }

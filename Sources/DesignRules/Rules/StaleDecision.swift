@@ -1,3 +1,4 @@
+import CouplingAnalysis
 import Primitives
 import ProgressGraph
 
@@ -57,7 +58,7 @@ enum StaleDecision: Rule {
   private static func lag(of table: ChannelID, _ design: Design) -> SimDuration {
     let graph = design.graph
     let jobs = design.index.publishers(to: table)
-    let checkpoints = jobs.map { design.node(of: $0) }.filter { $0.kind == .stream }.map(\.checkpointInterval)
+    let checkpoints = jobs.map { design.node(of: $0) }.filter { $0.kind == .stream }.map(\.outputDelay)
     return graph[table].commitInterval + (checkpoints.max() ?? .zero)
   }
 }

@@ -1,3 +1,4 @@
+import CouplingAnalysis
 import Primitives
 import ProgressGraph
 
@@ -7,7 +8,7 @@ enum UncompensatedSaga: Rule {
     code: "HW403", title: "saga without compensation", grade: .error,
     what: """
       An `all_or_none` group spans several nodes, and one member has no `undo` or `compensated_by` entry although a \
-      later step can fail. A durable node that retries forever cannot fail.
+      later step can fail. A durable node that retries forever, or pauses, cannot fail.
       """,
     why: """
       No transaction spans two services. When the third step is refused, the first two have happened: money taken, room \
@@ -113,13 +114,11 @@ private struct SagaPaths {
     let isDurable = design.node(of: step).work == .durable
     switch graph[step].verb {
     case .call(let call):
-      guard call.isAwaited, call.onError == .fail else { return false }
-      guard isDurable else { return true }
-      if case .times = call.retry { return true }
-      return false
+      guard call.isAwaited, call.failsHandler() else { return false }
+      return !isDurable || graph.canGiveUp(at: step)
     case .fail: return true
     // A process that dies before it leaves the group half done, unless its journal brings it back.
-    case .write, .effect, .publish, .send: return !isDurable && members.contains(step)
+    case .write, .effect, .publish, .send: return (!isDurable || graph.canGiveUp(at: step)) && members.contains(step)
     case .compute, .read, .transaction, .checkpoint, .wait, .choose, .parallel, .each, .signal, .reply: return false
     }
   }
@@ -152,13 +151,13 @@ private struct SagaPaths {
 
   /// A member of the group that a reader of this message has to do, and may fail at for good.
   private func lostReader(of step: StepID) -> StepID? {
-    graph[step].verb.output.flatMap { member(below: design.index.consumers(of: $0)) }
+    graph[step].verb.output.flatMap { member(below: design.index.recipients(of: $0)) }
   }
 
   /// Another reader of the record that started this handler.
   private func siblingReader(of handler: HandlerID) -> StepID? {
-    graph[handler].channels.lazy.compactMap { channel in
-      member(below: design.index.consumers(of: channel).filter { $0 != handler })
+    graph[handler].channels.flatMap { [$0] + graph[$0].subscriptions }.lazy.compactMap { channel in
+      member(below: design.index.recipients(of: channel).filter { $0 != handler })
     }.first
   }
 

@@ -1,3 +1,4 @@
+import CouplingAnalysis
 import Primitives
 import ProgressGraph
 
@@ -7,9 +8,9 @@ enum UnorderedWork: Rule {
     code: "HW501", title: "order needed and not provided", grade: .error,
     what: """
       A channel or node in `expect.ordered` does not keep that order: its `key` is different or missing, a queue lacks \
-      `fifo`, or records with the same value run concurrently without `serial`. Topics and `fifo` queues wait for each \
-      acknowledgement, whatever the `concurrency`, but `work: durable` and `ack: before` acknowledge before the work \
-      is done. Writes with a `version` need no order.
+      `fifo`, a topic has `fifo: false`, or records with the same value run concurrently without `serial`. Ordered \
+      channels wait for each acknowledgement, whatever the `concurrency`, but `work: durable`, `ack: before` and \
+      `ack: fetch` acknowledge before the work is done. Writes with a `version` need no order.
       """,
     why: """
       Two changes of one customer are a second apart, and two workers take one each. The faster one wins, whichever it \
@@ -75,11 +76,16 @@ enum UnorderedWork: Rule {
     let graph = design.graph
     let channel = graph[id]
     let name = graph[field]
-    if channel.kind == .queue, !channel.isFifo {
+    if let topic = channel.subscriptions.first(where: { !graph[$0].deliversInTurn }), channel.isFifo {
+      return disorder(in: topic, field, design)
+    }
+    if channel.kind != .table, !channel.deliversInTurn {
       return [
         Finding(
           channel.name, "`\(channel.name)` gives its messages to whoever is free, not in the order of each `\(name)`",
-          at: .channel(id))
+          at: .channel(id),
+          fix: channel.kind == .topic
+            ? "say `fifo: key` and key the topic by that field; or write with a `version`" : nil)
       ]
     }
     return design.index.publishers(to: id).filter { graph[$0].verb.key != field }.prefix(1).map { writer in
@@ -95,14 +101,16 @@ enum UnorderedWork: Rule {
   private static func race(at id: NodeID, for trigger: Trigger, _ field: NameID, _ graph: Graph) -> Finding? {
     let node = graph[id]
     guard node.serial != field else { return nil }
+    if node.acknowledgement == .end, comesInTurn(trigger, graph) { return nil }
     if node.work == .durable {
       return Finding(
         node.name,
         "`\(node.name)` notes a trigger and takes the next: its runs race, two of one `\(graph[field])` among them",
         at: .node(id, key: "work"))
     }
-    let places = node.concurrency * node.instances
-    guard places > 1, node.acknowledgement == .before || !comesInTurn(trigger, graph) else { return nil }
+    let own: Int? = if case .channel(let channel) = trigger { graph.reader(id, of: channel).concurrency } else { nil }
+    let places = (own ?? node.concurrency) * node.instances
+    guard places > 1, node.acknowledgement.isEarly || !comesInTurn(trigger, graph) else { return nil }
     return Finding(
       node.name, "`\(node.name)` works on \(places) at a time, two of one `\(graph[field])` among them",
       at: .node(id, key: node.concurrency > 1 ? "concurrency" : "instances"))
@@ -111,7 +119,7 @@ enum UnorderedWork: Rule {
   /// True for what is handed out only when the one before it is acknowledged.
   private static func comesInTurn(_ trigger: Trigger, _ graph: Graph) -> Bool {
     switch trigger {
-    case .channel(let channel): graph[channel].kind == .topic || graph[channel].isFifo
+    case .channel(let channel): graph[channel].deliversInTurn
     case .rpc, .every, .cron, .start: false
     }
   }

@@ -44,9 +44,15 @@ enum UnreplicatedTrigger: Rule {
     let triggers = graph.channelIDs.flatMap { id -> [Finding] in
       let channel = graph[id]
       guard channel.parksFor == nil, let log = channel.log,
-        design.index.consumers(of: id).contains(where: { design.index.isCore(graph[$0].node) })
+        design.index.recipients(of: id).contains(where: { design.index.isCore(graph[$0].node) })
       else { return [] }
-      return weaknesses(of: log, under: channel.name, in: ["channels", channel.name, "log"])
+      return weaknesses(of: log, under: channel.name, in: ["channels", channel.name, "log"]).map { finding in
+        guard let product = channel.product else { return finding }
+        var finding = finding
+        finding.fix =
+          "if your `\(product)` is replicated and syncs its writes, say so under `log`; else use one that is"
+        return finding
+      }
     }
     let journals = graph.workflow.core.flatMap { id -> [Finding] in
       guard let log = graph[id].journal else { return [] }

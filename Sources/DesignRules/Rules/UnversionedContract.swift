@@ -1,3 +1,4 @@
+import CouplingAnalysis
 import Primitives
 import ProgressGraph
 
@@ -40,7 +41,9 @@ enum UnversionedContract: Rule {
       let hasContract = channel.schema != nil && channel.compatibility != "none"
       guard channel.kind != .queue, !hasContract,
         let writer = design.index.publishers(to: id).first,
-        let reader = design.index.readingNodes(of: id).first(where: { graph[$0].team != design.node(of: writer).team })
+        let reader = design.coupling.wiring.audience(of: id).first(where: {
+          graph[$0].team != design.node(of: writer).team
+        })
       else { return nil }
       let teams = (design.node(of: writer).team, graph[reader].team)
       return Finding(

@@ -1,0 +1,70 @@
+import CouplingAnalysis
+import Primitives
+import ProgressGraph
+
+/// HW111: dead letters that are gone before anybody looks.
+enum VanishingDeadLetters: Rule {
+  static let guide = RuleGuide(
+    code: "HW111", title: "dead letters that are not kept", grade: .warning,
+    what: """
+      A `dlq` is a topic that keeps records only for subscribers, and has none. Or records keep their age when they \
+      are parked (`keeps_age`), and a named `dlq` has no longer `retention` than its source. Any `dlq` is reported \
+      if the deliveries alone, or `dlq_expired`, can use up its retention.
+      """,
+    why: """
+      A dead-letter queue is trusted to hold what went wrong until somebody has time. A record that spent its days \
+      in a backlog arrives there with minutes left, and the owner finds an empty queue.
+      """,
+    failing: """
+      name: mails
+      channels:
+        mails: {product: sqs, dlq: failed, redrive: messaging}
+        failed: {product: sqs, retention: 4d}
+      nodes:
+        web: {kind: client, do: [{send: mails}]}
+        mailer: {trigger: mails, do: [{effect: email, key: order_id}]}
+      expect: {once: [email]}
+      """,
+    passing: """
+      name: mails
+      channels:
+        mails: {product: sqs, dlq: failed, redrive: messaging}
+        failed: {product: sqs, retention: 14d}
+      nodes:
+        web: {kind: client, do: [{send: mails}]}
+        mailer: {trigger: mails, do: [{effect: email, key: order_id}]}
+      expect: {once: [email]}
+      """,
+    fix: "make `dlq` name a queue with a longer `retention` than that of its source",
+    references: [
+      "Amazon SQS, Dead-letter queues: "
+        + "https://docs.aws.amazon.com/AWSSimpleQueueService/latest/SQSDeveloperGuide/sqs-dead-letter-queues.html"
+    ],
+    anomalies: [.lost])
+
+  static func findings(in design: Design) -> [Finding] {
+    design.graph.channelIDs.flatMap { id in
+      design.index.deadLetters(of: id).compactMap { finding(from: id, to: $0, design) }
+    }
+  }
+
+  private static func finding(from id: ChannelID, to parked: ChannelID, _ design: Design) -> Finding? {
+    let (source, dead) = (design.graph[id], design.graph[parked])
+    if design.index.discardsEverything(parked) {
+      return Finding(
+        source.name, "`\(dead.name)` has no subscriber, so it discards what `\(source.name)` parks there",
+        at: .channel(id, key: "dlq"), names: [dead.name],
+        fix: "add a queue with `from: \(dead.name)`, or a node with `trigger: \(dead.name)`")
+    }
+    guard source.keepsAge, let retention = dead.retention else { return nil }
+    let readers = design.index.consumptions(of: id).filter { $0.reader.deadLetters == parked }
+    let oldest =
+      dead.isDeclared || source.parksExpired
+      ? source.retention ?? .forever : readers.compactMap(\.deliverySpan).max() ?? .zero
+    guard oldest >= retention else { return nil }
+    return Finding(
+      source.name,
+      "`\(dead.name)` deletes a record \(retention.words) after its first send, which can be as soon as it is parked",
+      at: .channel(id, key: "dlq"), names: [dead.name])
+  }
+}

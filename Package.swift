@@ -210,7 +210,7 @@ let package = Package(
       "GraphDrawingTests", ["GraphDrawing", "ProgressGraph", "GraphFile", "Screen", "LabTesting", "Primitives"],
       exclude: ["Goldens"]),
     tests("CouplingAnalysisTests", ["CouplingAnalysis", "LabTesting", "ProgressGraph", "GraphFile", "Primitives"]),
-    tests("DesignDiffTests", ["DesignDiff", "DesignRules", "GraphFile", "ProgressGraph", "Primitives"]),
+    tests("DesignDiffTests", ["DesignDiff", "DesignRules", "GraphFile", "LabTesting", "ProgressGraph", "Primitives"]),
     tests("DesignRulesTests", ["DesignRules", "GraphFile", "ProgressGraph", "LabTesting", "Primitives"]),
     tests(
       "SemanticsTests", ["LabEngine", "Reporting", "LabTesting", "ProgressGraph", "Properties", "Primitives"]),

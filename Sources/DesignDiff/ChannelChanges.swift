@@ -33,7 +33,7 @@ extension DesignDiff {
           because: "old and new consumers take its records in different ways", at: .channel(id, key: "kind"))
       ]
     }
-    let settings = lifetime(before, after) + parking(before, after) + feeding(before, after)
+    let settings = lifetime(before, after) + parking(before, after) + feeding(before, after) + broker(before, after)
     return orderChanges(of: before, to: id) + schemaChanges(of: before, to: id)
       + settings.changes(of: after.name) { .channel(id, key: $0) }
       + logChanges(from: before.log, to: after.log, of: after.name, at: .channel(id, key: "log"))
@@ -105,7 +105,7 @@ extension DesignDiff {
       Setting(
         "retention",
         .shift(
-          from: before.retention ?? .endless, to: after.retention ?? .endless,
+          from: before.retention ?? .forever, to: after.retention ?? .forever,
           up: .safe("keeps its records for a longer time", because: "a consumer may be down for longer"),
           down: .risky("keeps its records for a shorter time", because: "a consumer that is down for longer loses them")
         )),
@@ -113,8 +113,11 @@ extension DesignDiff {
         "lease",
         .shift(
           from: before.lease, to: after.lease,
-          up: .safe(
-            "waits longer for an acknowledgement", because: "slow work is not begun a second time", by: "HW106"),
+          up: after.lease == .forever
+            ? .risky(
+              "waits for an acknowledgement for ever", because: "nobody takes over from a dead consumer", by: "HW112")
+            : .safe(
+              "waits longer for an acknowledgement", because: "slow work is not begun a second time", by: "HW106"),
           down: .risky(
             "waits less long for an acknowledgement", because: "work that takes longer is begun a second time",
             by: "HW106"))),
@@ -150,7 +153,9 @@ extension DesignDiff {
             up: after.maxDeliveries == nil
               ? .risky("delivers a record for ever", because: "one that always fails is never given up", by: "HW103")
               : .safe("delivers a record more often", because: "its readers may fail for longer"),
-            down: .risky("delivers a record less often", because: "a shorter outage is enough to give it up"))),
+            down: .risky(
+              "delivers a record less often",
+              because: parks.1 ? "a shorter outage is enough to give it up" : "it is dropped after the last delivery"))),
     ]
   }
 

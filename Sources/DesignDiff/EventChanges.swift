@@ -79,6 +79,7 @@ extension DesignDiff {
   /// Each node and event once.
   static func ears(of graph: Graph) -> [Ear] {
     let said = Set(graph.steps.compactMap { saying(of: $0) })
+    let feeds = GraphIndex(graph).forwarding().reversed
     var seen: Set<Listening> = []
     return graph.stepIDs.compactMap { step in
       guard let event = graph[step].when else { return nil }
@@ -87,8 +88,8 @@ extension DesignDiff {
       guard let first = channels.first, seen.insert(Listening(node: handler.node, event: event)).inserted else {
         return nil
       }
-      // Dead letters and tables have the records of another channel.
-      let origins = channels.map { graph[$0].parksFor ?? graph[$0].source ?? $0 }
+      // Dead letters, tables and subscribing queues have the records of another channel.
+      let origins = feeds.reached(from: channels.map(\.index)).map { ChannelID($0) }
       return Ear(
         node: graph[handler.node].name, event: graph[event], channel: first, step: step,
         isDeaf: !origins.contains { said.contains(Saying(channel: $0, event: event)) })

@@ -1,3 +1,4 @@
+import CouplingAnalysis
 import DesignRules
 import Primitives
 import ProgressGraph
@@ -5,7 +6,7 @@ import ProgressGraph
 /// Durable nodes whose runs would not find their way after the update.
 ///
 /// A journal tells which steps are done by their order, and decisions by their names. So steps may only be added behind
-/// the last one, and branches anywhere.
+/// the last one, and branches and unrecorded steps anywhere.
 extension DesignDiff {
   func replayChange(of handler: HandlerID, to same: HandlerID) -> DesignChange? {
     let (one, other) = (old[handler].node, new[same].node)
@@ -22,6 +23,7 @@ extension DesignDiff {
 
   /// The first place where the two ways part; nil where the new one is the old one, or goes on behind it.
   private func fork(_ before: [StepID], _ after: [StepID], isOpen: Bool) -> (old: StepID?, new: StepID?)? {
+    let (before, after) = (before.filter { old[$0].isRecorded }, after.filter { new[$0].isRecorded })
     for (index, step) in before.enumerated() {
       guard after.indices.contains(index), old.phrase(of: step) == new.phrase(of: after[index]) else {
         return (step, after.indices.contains(index) ? after[index] : nil)
@@ -45,8 +47,7 @@ extension DesignDiff {
     case .parallel(let branches, _): return undo + branches.enumerated().map { ("\($0.offset)", $0.element) }
     case .wait(let wait): return undo + [("else", wait.otherwise)]
     case .call(let call):
-      if case .steps(let steps) = call.onError { return undo + [("on_error", steps)] }
-      return undo
+      return undo + call.fallbacks.map { ($0.error.map(graph.word(for:)) ?? "on_error", $0.steps) }
     case .compute, .send, .publish, .write, .read, .effect, .checkpoint, .signal, .reply, .fail: return undo
     }
   }

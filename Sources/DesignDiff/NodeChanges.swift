@@ -38,14 +38,6 @@ extension DesignDiff {
           because: isBetter ? "more faults leave no trace" : "what is tried again happens twice, or is left half done",
           at: .node(other, key: "work")))
     }
-    if before.acknowledgement != after.acknowledgement {
-      let isEarly = after.acknowledgement == .before
-      changes.append(
-        DesignChange(
-          isEarly ? .risky : .safe, name, "acknowledges \(after.acknowledgement.rawValue) its work",
-          because: isEarly ? "what it is doing when it dies is lost" : "what it is doing when it dies is done again",
-          at: .node(other, key: "ack")))
-    }
     return changes + settingChanges(of: one, to: other)
   }
 
@@ -69,7 +61,7 @@ extension DesignDiff {
         continue
       }
       if let change = replayChange(of: handler, to: same) { changes.append(change) }
-      changes += stepChanges(of: handler, to: same)
+      changes += stepChanges(of: handler, to: same) + readerChanges(of: handler, to: same)
     }
     for handler in new[other].handlers where new.channels(of: handler).isEmpty {
       guard let name = new[handler].name, !old[one].handlers.contains(where: { old[$0].name == name }) else { continue }

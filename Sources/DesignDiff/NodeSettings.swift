@@ -42,7 +42,7 @@ extension DesignDiff {
   func settingChanges(of one: NodeID, to other: NodeID) -> [DesignChange] {
     let (before, after) = (old[one], new[other])
     let settings =
-      health(before, after) + capacity(before, after) + [
+      execution(before, after) + health(before, after) + capacity(before, after) + [
         Setting("serial", serialRemark(before.serial.map { old[$0] }, after.serial.map { new[$0] })),
         Setting("skip_poison", poisonRemark(before.poisonPolicy, after.poisonPolicy)),
         Setting(
@@ -54,7 +54,7 @@ extension DesignDiff {
         Setting(
           "dedup_window",
           .shift(
-            from: before.dedupWindow ?? .endless, to: after.dedupWindow ?? .endless,
+            from: before.dedupWindow ?? .forever, to: after.dedupWindow ?? .forever,
             up: .safe("remembers keys for longer", because: "more of what comes back is recognised", by: "HW208"),
             down: .risky("remembers keys less long", because: "what comes back later happens again", by: "HW208"))),
         Setting(
@@ -97,7 +97,7 @@ extension DesignDiff {
       Setting(
         "max_runtime",
         .shift(
-          from: before.maxRuntime ?? .endless, to: after.maxRuntime ?? .endless,
+          from: before.maxRuntime ?? .forever, to: after.maxRuntime ?? .forever,
           up: .safe("may take longer", because: "it is stopped later"),
           down: .risky("may take less long", because: "what is not done by then is stopped halfway"))),
     ]

@@ -25,6 +25,12 @@ struct Remark {
   static func flip(from old: Bool, to new: Bool, on: Remark, off: Remark) -> Remark? {
     old == new ? nil : new ? on : off
   }
+  /// Of a product or an engine. To name one, or to stop naming it, moves nothing.
+  static func system(from old: String?, to new: String?, moving state: String) -> Remark? {
+    guard old != new else { return nil }
+    if let old, let new { return .breaking("runs on \(new) instead of \(old)", because: "\(state) have to be moved") }
+    return .safe("has the defaults of \(new ?? "no real system") now", because: "each setting that differs is listed")
+  }
 }
 
 extension DesignChange {

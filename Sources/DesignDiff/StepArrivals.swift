@@ -71,7 +71,7 @@ extension DesignDiff {
   /// A channel that gets less than before.
   private func silence(_ change: String, on channel: ChannelID) -> Remark? {
     guard let id = newIndex.channel(named: old[channel].name) else { return nil }
-    let readers = newIndex.consumingNodes(of: id).map { new[$0].name }
+    let readers = eachOnce(newIndex.recipients(of: id).map { new[$0].node }).map { new[$0].name }
     guard !readers.isEmpty else { return .safe(change, because: "nobody reads that channel") }
     return !newIndex.publishers(to: id).isEmpty
       ? .risky(change, because: "\(listed(readers)) will not learn of this any more")
@@ -81,8 +81,9 @@ extension DesignDiff {
   /// A channel that gets more than before.
   private func news(_ change: String, on channel: ChannelID, event: NameID?) -> Remark {
     let readers =
-      oldIndex.channel(named: new[channel].name).map { oldIndex.consumingNodes(of: $0).map { old[$0].name } } ?? []
-    let acting = newIndex.consumers(of: channel).filter { handler in
+      oldIndex.channel(named: new[channel].name).map { oldIndex.recipients(of: $0).map { old[old[$0].node].name } }
+      ?? []
+    let acting = newIndex.recipients(of: channel).filter { handler in
       readers.contains(new[new[handler].node].name)
         && newIndex.steps(of: handler).contains { newIndex[$0].event == nil || newIndex[$0].event == event }
     }.map { new[new[$0].node].name }

@@ -46,6 +46,12 @@ extension DesignDiff {
     return [
       Setting("key", keyRemark(on: one, other)), Setting("undo", undoRemark(old[one].undo, new[other].undo, label)),
       Setting(nil, hasConsequence(other, in: new) ? surroundings(of: one, other, label) : nil),
+      Setting(
+        "recorded",
+        .flip(
+          from: old[one].isRecorded, to: new[other].isRecorded,
+          on: .safe("records `\(label)` in its journal", because: "a replay skips it", by: "HW510"),
+          off: .risky("does not record `\(label)` any more", because: "every replay does it again", by: "HW510"))),
     ] + modifiers(of: one, other)
   }
 

@@ -1,3 +1,4 @@
+import CouplingAnalysis
 import Primitives
 import ProgressGraph
 
@@ -42,10 +43,19 @@ extension Graph {
     case .choose(let choose): return around + choose.branches.filter { $0.steps.contains(step) }.map(\.name)
     case .each(let count, _, _): return around + ["each \(count)"]
     case .wait: return around + ["else"]
-    case .call: return around + ["on_error"]
+    case .call(let call):
+      return around + call.fallbacks.filter { $0.steps.contains(step) }.map { $0.error.map(word(for:)) ?? "on_error" }
     case .parallel, .transaction, .compute, .send, .publish, .write, .read, .effect, .checkpoint, .signal, .reply,
       .fail:
       return around
+    }
+  }
+
+  /// As a key of `on_error`.
+  func word(for error: Catch.Error) -> String {
+    switch error {
+    case .kind(let kind): kind.rawValue
+    case .named(let name): self[name]
     }
   }
 

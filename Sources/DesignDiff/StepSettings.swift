@@ -1,3 +1,4 @@
+import CouplingAnalysis
 import DesignRules
 import Primitives
 import ProgressGraph
@@ -9,17 +10,19 @@ extension DesignDiff {
     switch (old[one].verb, new[other].verb) {
     case (.call(let before), .call(let after)):
       return [Setting("retry", retryRemark(before, after, on: one, other))] + patience(before, after, label)
+        + retryWaits(
+          before.policy, after.policy, at: "`\(label)`", isDurable: new[new[new[other].handler].node].work == .durable)
         + bonds(before, after, label)
     case (.send(let before), .send(let after)): return delivery(before, after, label)
     case (.write(_, _, let before), .write(_, _, let after)):
       return [Setting("version", versionRemark(before.map { old[$0] }, after.map { new[$0] }, label))]
     case (.read(_, _, let before), .read(_, _, let after)):
-      let change = "decides on \(before ?? .endless < after ?? .endless ? "older" : "fresher") data of `\(label)`"
+      let change = "decides on \(before ?? .forever < after ?? .forever ? "older" : "fresher") data of `\(label)`"
       return [
         Setting(
           "max_age",
           .shift(
-            from: before ?? .endless, to: after ?? .endless,
+            from: before ?? .forever, to: after ?? .forever,
             up: .risky(change, because: "what it does not know yet counts"),
             down: .safe(change, because: "less of what it goes by is out of date")))
       ]
@@ -88,12 +91,12 @@ extension DesignDiff {
   private func retryRemark(_ before: Call, _ after: Call, on one: StepID, _ other: StepID) -> Remark? {
     let caller = new[new[new[other].handler].node]
     // Where the file is silent the node's `work` decides, and its change is told.
-    if before.retry == after.retry { return nil }
-    let attempts = (
-      extraAttempts(of: before, by: old[old[old[one].handler].node]), extraAttempts(of: after, by: caller)
-    )
+    if before.retry == after.retry, before.policy.byKind == after.policy.byKind { return nil }
+    let change = Self.decisiveAttempts(from: { old.retry(of: one, after: $0) }, to: { new.retry(of: other, after: $0) })
+    guard let attempts = change else { return nil }
     let label = new[other].label
-    let less = attempts.1 == 0 ? "does not ask `\(label)` again any more" : "asks `\(label)` again less often"
+    let less =
+      new.retry(of: other) == .times(0) ? "does not ask `\(label)` again any more" : "asks `\(label)` again less often"
     return .shift(
       from: attempts.0, to: attempts.1,
       up: .safe("asks `\(label)` again more often", because: "it gets over a longer outage, and asks more", by: "M9"),
@@ -104,21 +107,15 @@ extension DesignDiff {
         by: caller.kind == .client ? "M11" : nil))
   }
 
-  private func extraAttempts(of call: Call, by caller: Node) -> Int {
-    switch call.retry {
-    case .times(let count): count
-    case .forever: .max
-    case nil: call.isReliable || caller.work == .durable ? .max : 0
-    }
-  }
-
   private func patience(_ before: Call, _ after: Call, _ label: String) -> [Setting] {
     [
       Setting(
         "timeout",
         .shift(
           from: before.timeout, to: after.timeout,
-          up: .safe("waits longer for `\(label)`", because: "a slow answer still counts", by: "M8"),
+          up: after.timeout == .forever
+            ? .risky("waits for `\(label)` for ever", because: "an answer that is lost holds it up")
+            : .safe("waits longer for `\(label)`", because: "a slow answer still counts", by: "M8"),
           down: .risky(
             "waits less long for `\(label)`", because: "it gives up on work that is done all the same", by: "HW303"))),
       Setting(
@@ -132,14 +129,15 @@ extension DesignDiff {
 
   /// How the fate of the called node is the caller's.
   private func bonds(_ before: Call, _ after: Call, _ label: String) -> [Setting] {
-    func outcome(_ policy: ErrorPolicy) -> String {
-      switch policy {
+    func outcome(_ call: Call, in graph: Graph) -> String {
+      let errors = call.catches.map { "`\(graph.word(for: $0.error))`" }.sorted()
+      return switch call.onError {
       case .fail: "it fails as a whole"
       case .ignore: "it goes on, and nobody learns of it"
-      case .steps: "it does something else"
+      case .steps: errors.isEmpty ? "it does something else" : "it handles only \(errors.joined(separator: ", "))"
       }
     }
-    let outcomes = (outcome(before.onError), outcome(after.onError))
+    let outcomes = (outcome(before, in: old), outcome(after, in: new))
     return [
       Setting(
         "await",
@@ -164,7 +162,7 @@ extension DesignDiff {
 
   private func waitRemark(_ before: Wait, _ after: Wait, _ label: String) -> Remark? {
     .shift(
-      from: before.limit ?? .endless, to: after.limit ?? .endless,
+      from: before.limit ?? .forever, to: after.limit ?? .forever,
       up: after.limit == nil
         ? .risky("waits at `\(label)` for ever", because: "an answer that does not come holds it up", by: "HW407")
         : .safe("waits longer at `\(label)`", because: "a late answer still counts"),
@@ -199,9 +197,4 @@ extension DesignDiff {
           ? nil : .safe("expects other decisions at `\(label)`", because: "each of them could be made before")),
     ]
   }
-}
-
-extension SimDuration {
-  /// For what has no end.
-  static let endless = SimDuration(microseconds: .max)
 }

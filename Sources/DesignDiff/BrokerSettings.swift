@@ -1,0 +1,198 @@
+import CouplingAnalysis
+import DesignRules
+import Primitives
+import ProgressGraph
+
+/// How a channel holds, repeats and recognises records, and how each of its readers takes them.
+extension DesignDiff {
+  func broker(_ before: Channel, _ after: Channel) -> [Setting] {
+    // Where the file is silent these follow `lease` and `fifo`, whose changes are told.
+    let hold = Remark.shift(
+      from: before.hold, to: after.hold,
+      up: .safe("lets a consumer work for longer", because: "slow work is not begun a second time", by: "HW106"),
+      down: .risky("lets a consumer work less long", because: "slow work is begun a second time", by: "HW106"))
+    let counts = Remark.risky(
+      "counts `\(after.counts.rawValue)` instead of `\(before.counts.rawValue)` as deliveries",
+      because: "a record is given up sooner, or never")
+    return [
+      Setting("product", .system(from: before.product, to: after.product, moving: "its records")),
+      Setting("max_hold", before.maxHold == after.maxHold ? nil : hold),
+      Setting("dedup", before.dedup == after.dedup ? nil : dedupRemark(before.sendMemory, after.sendMemory)),
+      Setting("counts", before.counts == after.counts ? nil : counts),
+      Setting("backoff", backoffRemark(before.backoff, after.backoff, of: after)),
+      Setting("start", startRemark(before.start, after.start, of: after)),
+      Setting("fifo", orderRemark(before.order, after.order)),
+    ] + deadLetters(before, after) + subscriptions(before, after)
+  }
+
+  private func dedupRemark(_ before: SendMemory, _ after: SendMemory) -> Remark? {
+    guard before != after else { return nil }
+    // A session and a window each recognise something that the other does not.
+    var isWider = before == .none || after == .forever
+    if case (.window(let was), .window(let now)) = (before, after) { isWider = now > was }
+    return isWider
+      ? .safe("recognises more repeated sends", because: "fewer become a second record", by: "HW211")
+      : .risky("misses repeated sends that it recognised", because: "they become a second record", by: "HW211")
+  }
+
+  private func orderRemark(_ before: TopicOrder, _ after: TopicOrder) -> Remark? {
+    guard before != after else { return nil }
+    let scope = after == .none ? "no order" : after == .key ? "the order of each key" : "the order of each partition"
+    return before == .none || after == .partition
+      ? .safe("keeps \(scope) now", because: "fewer records can overtake each other")
+      : .risky("keeps \(scope) now", because: "more records can overtake each other", by: "HW501")
+  }
+
+  private func backoffRemark(_ before: Backoff?, _ after: Backoff?, of channel: Channel) -> Remark? {
+    guard before != after else { return nil }
+    let listed = max(before?.waits.count ?? 0, after?.waits.count ?? 0)
+    let waits = (0..<listed + 64).map { retries in
+      (
+        old: before?.wait(afterRetries: retries) ?? channel.lease,
+        new: after?.wait(afterRetries: retries) ?? channel.lease
+      )
+    }
+    let change = "retries a failed record of `\(channel.name)`"
+    if waits.contains(where: { $0.new < $0.old }) {
+      return .risky("\(change) sooner", because: "a shorter outage uses up its deliveries")
+    }
+    return waits.contains { $0.new > $0.old }
+      ? .safe("\(change) later", because: "what is down has time to come back") : nil
+  }
+
+  private func startRemark(_ before: StartPosition, _ after: StartPosition, of channel: Channel) -> Remark? {
+    .flip(
+      from: before == .latest, to: after == .latest,
+      on: .risky("starts at the end of `\(channel.name)`", because: "a new subscriber misses what came before it"),
+      off: .safe("starts at the beginning of `\(channel.name)`", because: "a new subscriber misses nothing"))
+  }
+
+  private func deadLetters(_ before: Channel, _ after: Channel) -> [Setting] {
+    let bothPark = before.deadLetters != nil && after.deadLetters != nil
+    return [
+      Setting("dlq", bothPark ? parkingRemark(before.deadLetters, after.deadLetters, of: after) : nil),
+      Setting(
+        "dlq_expired",
+        .flip(
+          from: before.parksExpired, to: after.parksExpired,
+          on: .safe("parks expired records", because: "somebody can still put them back"),
+          off: .risky("deletes expired records", because: "they are lost, and nobody is told"))),
+      Setting(
+        "keeps_age",
+        .flip(
+          from: before.keepsAge, to: after.keepsAge,
+          on: .risky("parks records with their age", because: "they expire sooner", by: "HW111"),
+          off: .safe("parks records as new ones", because: "they expire later", by: "HW111"))),
+    ]
+  }
+
+  private func parkingRemark(_ before: ChannelID?, _ after: ChannelID?, of channel: Channel) -> Remark? {
+    let (was, now) = (before.map { old[$0].name }, after.map { new[$0].name })
+    guard was != now else { return nil }
+    guard let now else {
+      return .risky(
+        "parks nothing of `\(channel.name)` any more", because: "what always fails stays or is lost", by: "HW103")
+    }
+    let change = "parks records of `\(channel.name)` in `\(now)`"
+    return was.map { .risky(change, because: "whoever watches `\($0)` does not see them", by: "HW104") }
+      ?? .safe(change, because: "a record that always fails holds up no other", by: "HW103")
+  }
+
+  private func subscriptions(_ before: Channel, _ after: Channel) -> [Setting] {
+    let (was, now) = (before.subscriptions.map { old[$0].name }, after.subscriptions.map { new[$0].name })
+    let gone = was.filter { !now.contains($0) }.map { topic in
+      Remark.breaking("does not subscribe to `\(topic)` any more", because: "its consumers miss those records")
+    }
+    let added = now.filter { !was.contains($0) }.map { topic in
+      Remark.risky("subscribes to `\(topic)` now", because: "its consumers act on those records, too")
+    }
+    return (gone + added).map { Setting("from", $0) }
+  }
+
+  // MARK: Readers
+
+  func readerChanges(of handler: HandlerID, to same: HandlerID) -> [DesignChange] {
+    let remarks = new[same].channels.flatMap { id -> [Remark?] in
+      guard let known = oldIndex.channel(named: new[id].name), old[handler].channels.contains(known) else { return [] }
+      let (before, after) = (Consumption(of: known, by: handler, in: old), Consumption(of: id, by: same, in: new))
+      return batching(before.reader, after.reader, "`\(new[id].name)`") + overrides(before, after)
+    }
+    let place: Place = new[same].name == nil ? .node(new[same].node, key: "trigger") : .handler(same)
+    return remarks.compactMap(\.self).map { DesignChange(new[new[same].node].name, $0, at: place) }
+  }
+
+  private func batching(_ before: Reader, _ after: Reader, _ channel: String) -> [Remark?] {
+    let batch = "takes \(after.batch) of \(channel) at a time instead of \(before.batch)"
+    return [
+      .shift(
+        from: before.batch, to: after.batch,
+        up: .risky(batch, because: "all of them must be done before the hold ends", by: "HW106"),
+        down: .safe(batch, because: "fewer records share one attempt")),
+      .shift(
+        from: before.window, to: after.window,
+        up: .risky("fills a batch of \(channel) for longer", because: "the lease runs meanwhile", by: "HW106"),
+        down: .safe("fills a batch of \(channel) less long", because: "more of the lease is left for the work")),
+      .shift(
+        from: before.partial.extent, to: after.partial.extent,
+        up: .risky("returns more of a failed batch to \(channel)", because: "finished work is repeated", by: "HW210"),
+        down: .safe("returns less of a failed batch to \(channel)", because: "less work is repeated", by: "HW210")),
+      .shift(
+        from: before.commit.lag, to: after.commit.lag,
+        up: .risky("commits to \(channel) less often", because: "more is done again after a crash", by: "HW202"),
+        down: .safe("commits to \(channel) more often", because: "less is done again after a crash")),
+    ]
+  }
+
+  /// What a reader takes from its channel or its node in both versions is told of those.
+  private func overrides(_ before: Consumption, _ after: Consumption) -> [Remark?] {
+    let (was, now, channel) = (before.reader, after.reader, after.channel)
+    let inherited = (Reader(of: was.channel, in: old), Reader(of: now.channel, in: new))
+    func own(_ setting: KeyPath<Reader, some Equatable>, _ remark: Remark?) -> Remark? {
+      was[keyPath: setting] == inherited.0[keyPath: setting] && now[keyPath: setting] == inherited.1[keyPath: setting]
+        ? nil : remark
+    }
+    let tries = "tries a record of `\(channel.name)`"
+    let limit = Remark.shift(
+      from: was.maxDeliveries ?? .max, to: now.maxDeliveries ?? .max,
+      up: now.maxDeliveries == nil
+        ? .risky("\(tries) for ever", because: "one that always fails is never given up", by: "HW103")
+        : .safe("\(tries) more often", because: "it may fail for longer"),
+      down: .risky("\(tries) less often", because: "a shorter outage is enough to give it up"))
+    let places = was.concurrency ?? before.node.concurrency
+    let more = "works on more of `\(channel.name)` at a time"
+    let concurrency = Remark.shift(
+      from: places, to: now.concurrency ?? after.node.concurrency,
+      up: places * before.node.instances == 1 && after.node.serial == nil
+        ? .risky(more, because: "records can overtake each other", by: "HW501")
+        : .safe(more, because: "less has to wait"),
+      down: .risky("works on less of `\(channel.name)` at a time", because: "more has to wait"))
+    return [
+      own(\.deadLetters, parkingRemark(was.deadLetters, now.deadLetters, of: channel)),
+      // A dead-letter queue brings a limit with it.
+      own(\.maxDeliveries, (was.deadLetters == nil) == (now.deadLetters == nil) ? limit : nil),
+      own(\.backoff, backoffRemark(was.backoff, now.backoff, of: channel)),
+      own(\.start, startRemark(was.start, now.start, of: channel)), own(\.concurrency, concurrency),
+    ]
+  }
+}
+
+extension Reader.Partial {
+  fileprivate var extent: Int {
+    switch self {
+    case .record: 0
+    case .rest: 1
+    case .all: 2
+    }
+  }
+}
+
+extension Reader.Commit {
+  /// Only for comparing: a batch lies between a record and any interval.
+  fileprivate var lag: SimDuration {
+    switch self {
+    case .record: .zero
+    case .batch: .microseconds(1)
+    case .every(let interval): interval
+    }
+  }
+}

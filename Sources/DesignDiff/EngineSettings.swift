@@ -1,0 +1,129 @@
+import CouplingAnalysis
+import Primitives
+import ProgressGraph
+
+/// How a node is run: when it acknowledges, what it retries, what it remembers and what it guarantees.
+extension DesignDiff {
+  func execution(_ before: Node, _ after: Node) -> [Setting] {
+    let guarantee = "guarantees `\(after.guarantee.rawValue)` instead of `\(before.guarantee.rawValue)`"
+    return [
+      Setting("ack", acknowledgementRemark(before.acknowledgement, after.acknowledgement)),
+      Setting("engine", .system(from: before.engine, to: after.engine, moving: "runs that are under way")),
+      Setting(
+        "managed",
+        .flip(
+          from: before.isManaged, to: after.isManaged,
+          on: .risky("is managed now", because: "the gate lets more through: its own faults are not tried"),
+          off: .safe("is not managed any more", because: "the gate lets less through"))),
+      Setting("dedup_window", startMemoryRemark(before, after)),
+      Setting(
+        "guarantee",
+        before.guarantee == after.guarantee
+          ? nil
+          : before.guarantee == .none || after.guarantee == .exactlyOnce
+            ? .safe(guarantee, because: "a restart does less to its output")
+            : .risky(guarantee, because: "its output can be \(after.guarantee == .none ? "lost or " : "")doubled")),
+      Setting(
+        "transaction_timeout",
+        .shift(
+          from: before.transactionTimeout ?? .forever, to: after.transactionTimeout ?? .forever,
+          up: .safe("has longer to commit its output", because: "it survives a longer outage", by: "HW511"),
+          down: .risky("has less long to commit its output", because: "a shorter outage loses it", by: "HW511"))),
+    ] + retries(before, after)
+  }
+
+  private func acknowledgementRemark(_ before: Acknowledgement, _ after: Acknowledgement) -> Remark? {
+    guard before != after else { return nil }
+    let loss = "what it is doing when it dies is lost"
+    switch after {
+    case .before: return .risky("acknowledges before its work", because: loss)
+    case .fetch:
+      let change = "acknowledges when it fetches a record"
+      return before.isEarly ? .safe(change, because: "a failure puts it back") : .risky(change, because: loss)
+    case .end:
+      return .risky(
+        "acknowledges when its run has ended", because: "a slow or failed run is started again", by: "HW106")
+    case .after:
+      return before == .end
+        ? .risky("acknowledges when its run has begun", because: "the record of a failed run does not come again")
+        : .safe("acknowledges after its work", because: "what it is doing when it dies is done again")
+    }
+  }
+
+  private func startMemoryRemark(_ before: Node, _ after: Node) -> Remark? {
+    let (was, now) = (before.startMemory.spans, after.startMemory.spans)
+    // A window that also holds for the keys of effects is told as that.
+    let isTold = was.plain == before.dedupWindow ?? .forever && now.plain == after.dedupWindow ?? .forever
+    guard before.work == .durable, after.work == .durable, was != now, !isTold else { return nil }
+    return now.plain < was.plain || now.keyed < was.keyed
+      ? .risky("remembers its starts less long", because: "a repeated start begins a second run", by: "HW208")
+      : .safe("remembers its starts for longer", because: "more repeated starts join their run", by: "HW208")
+  }
+
+  // MARK: Retries
+
+  private func retries(_ before: Node, _ after: Node) -> [Setting] {
+    guard before.policy != after.policy else { return [] }
+    func retry(_ node: Node, _ kind: ErrorKind) -> Retry {
+      node.policy.byKind?[kind] ?? node.policy.retry ?? (node.work == .durable ? .forever : .times(0))
+    }
+    let attempts = Self.decisiveAttempts(from: { retry(before, $0) }, to: { retry(after, $0) }) ?? (0, 0)
+    return [
+      Setting("retry", endurance(from: attempts.0, to: attempts.1, "retries its steps", "more often", "less often")),
+      Setting(
+        "backoff",
+        endurance(from: before.policy.backoff, to: after.policy.backoff, "retries its steps", "later", "sooner")),
+    ] + retryWaits(before.policy, after.policy, at: "its steps", isDurable: after.work == .durable)
+  }
+
+  /// The extra attempts before and after, of a kind of error that has fewer now, or else of one that has more.
+  static func decisiveAttempts(from old: (ErrorKind) -> Retry, to new: (ErrorKind) -> Retry) -> (Int, Int)? {
+    func count(_ retry: Retry) -> Int { if case .times(let count) = retry { count } else { .max } }
+    let pairs = ErrorKind.allCases.map { (count(old($0)), count(new($0))) }
+    return pairs.first { $0.1 < $0.0 } ?? pairs.first { $0.1 > $0.0 }
+  }
+
+  /// How the waits between attempts grow, and what follows the last attempt.
+  func retryWaits(_ before: RetryPolicy, _ after: RetryPolicy, at steps: String, isDurable: Bool) -> [Setting] {
+    let usualCap = isDurable ? after.backoff * 100 : .forever
+    return [
+      Setting(
+        "factor", endurance(from: before.factor, to: after.factor, "backs off from \(steps)", "faster", "slower")),
+      Setting(
+        "max_backoff",
+        endurance(
+          from: before.maxBackoff ?? usualCap, to: after.maxBackoff ?? usualCap, "caps the back-off of \(steps)",
+          "higher",
+          "lower")),
+      Setting(
+        "exhausted",
+        .flip(
+          from: before.exhausted == .pause, to: after.exhausted == .pause,
+          on: .risky("pauses after the last attempt at \(steps)", because: "nothing is undone until a person acts"),
+          off: .risky("fails after the last attempt at \(steps)", because: "nobody can resume the run"))),
+    ]
+  }
+
+  /// Of a value of which more gets over a longer outage.
+  private func endurance<Value: Comparable>(
+    from before: Value, to after: Value, _ change: String, _ more: String, _ less: String
+  ) -> Remark? {
+    .shift(
+      from: before, to: after, up: .safe("\(change) \(more)", because: "it gets over a longer outage"),
+      down: .risky("\(change) \(less)", because: "a shorter outage uses up its attempts"))
+  }
+}
+
+extension StartMemory {
+  /// How long after the end of its run a start is known, without a key and with one; below zero where it never is.
+  fileprivate var spans: (plain: SimDuration, keyed: SimDuration) {
+    let never = SimDuration.microseconds(-1)
+    return switch self {
+    case .none: (never, never)
+    case .running: (.zero, .zero)
+    case .window(let window): (window, window)
+    case .keyed(let window): (never, window)
+    case .forever: (.forever, .forever)
+    }
+  }
+}

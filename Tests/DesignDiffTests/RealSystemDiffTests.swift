@@ -1,0 +1,78 @@
+import DesignDiff
+import LabTesting
+import Testing
+
+/// Method: one setting goes from a first value to a second, which is a risk, and back, which is none.
+@Suite struct RealSystemDiffTests {
+  private static let queue = WorkerDesign(jobs: "kind: queue, dlq: true, %")
+  private static let reader = WorkerDesign(reader: "batch: 5, %")
+  private static let durable = WorkerDesign(worker: "work: durable, %")
+  private static let call = WorkerDesign(steps: "{call: bank, %}")
+  private static let topic = WorkerDesign(topic: "key: user, %")
+  private static let job = WorkerDesign(topic: "dlq: true", worker: "kind: stream, %")
+
+  private static let risks: [(WorkerDesign, String, String, String, String)] = [
+    (queue, "lease", "1m", "forever", "for ever"),
+    (queue, "max_hold", "forever", "1m", "work less long"),
+    (queue, "backoff", "[1s, 1m]", "[1s, 2s]", "sooner"),
+    (queue, "backoff: 1s, factor", "3", "2", "sooner"),
+    (queue, "backoff: 1s, max_backoff", "1h", "1m", "sooner"),
+    (queue, "dedup", "5m", "none", "misses repeated sends"),
+    (queue, "dlq_expired", "true", "false", "deletes expired"),
+    (queue, "keeps_age", "false", "true", "with their age"),
+    (topic, "start", "earliest", "latest", "at the end"),
+    (topic, "fifo", "key", "false", "no order"),
+    (WorkerDesign(reader: "%"), "batch", "2", "9", "takes 9"),
+    (reader, "window", "1s", "5s", "fills a batch"),
+    (reader, "partial", "rest", "all", "returns more"),
+    (reader, "commit", "batch", "5s", "commits"),
+    (reader, "max_deliveries", "9", "2", "less often"),
+    (reader, "dlq", "true", "false", "parks nothing"),
+    (reader, "backoff", "9s", "1s", "sooner"),
+    (reader, "concurrency", "4", "2", "works on less"),
+    (WorkerDesign(worker: "%"), "ack", "after", "fetch", "fetches"),
+    (durable, "managed", "false", "true", "is managed"),
+    (durable, "dedup_window", "running", "none", "starts less long"),
+    (durable, "retry", "5", "2", "less often"),
+    (WorkerDesign(worker: "work: durable", steps: "{effect: x, %}"), "recorded", "true", "false", "does not record"),
+    (call, "retry", "{refused: 2, failed: 1}", "{refused: 2}", "less often"),
+    (call, "retry: 3, factor", "2", "1", "slower"),
+    (call, "retry: 3, max_backoff", "none", "1s", "lower"),
+    (call, "timeout", "1s", "none", "for ever"),
+    (job, "guarantee", "exactly_once", "at_least_once", "guarantees"),
+    (job, "transaction_timeout", "none", "15m", "less long to commit"),
+  ]
+
+  @Test(arguments: risks) func aRiskHasADirection(
+    design: WorkerDesign, key: String, from: String, to: String, words: String
+  ) throws {
+    let (old, new) = design.versions("\(key): \(from)", "\(key): \(to)")
+    #expect(try ShopVersions.changes(old, new).contains { $0.weight == .risky && $0.change.contains(words) })
+    // An end where there was none has a risk of its own.
+    let back = try ShopVersions.changes(new, old)
+    #expect(back.contains { $0.weight == (words == "for ever" ? .risky : .safe) })
+  }
+
+  private static let exchanges: [(WorkerDesign, String, String, DesignChange.Weight, String)] = [
+    (queue, "product: sqs", "product: servicebus", .breaking, "runs on"),
+    (durable, "engine: dbos", "engine: temporal", .breaking, "runs on"),
+    (
+      WorkerDesign(jobs: "kind: queue, from: %", channel: "a: topic\n  b: topic"), "a", "b", .breaking,
+      "does not subscribe"
+    ),
+    (WorkerDesign(jobs: "kind: queue, dlq: %", channel: "a: queue\n  b: queue"), "a", "b", .risky, "parks records"),
+    (queue, "counts: all", "counts: calls", .risky, "counts"),
+    (queue, "dedup: 5m", "dedup: session", .risky, "misses"),
+    (durable, "ack: after", "ack: end", .risky, "when its run"),
+    (durable, "retry: 1", "retry: 1, exhausted: pause", .risky, "last attempt"),
+    (call, "on_error: {timeout: []}", "on_error: {refused: []}", .risky, "in another way"),
+  ]
+
+  @Test(arguments: exchanges) func anExchangeWeighsTheSameBothWays(
+    design: WorkerDesign, one: String, other: String, weight: DesignChange.Weight, words: String
+  ) throws {
+    for (old, new) in [design.versions(one, other), design.versions(other, one)] {
+      #expect(try ShopVersions.changes(old, new).contains { $0.weight == weight && $0.change.contains(words) })
+    }
+  }
+}

@@ -36,12 +36,15 @@ struct Detail: Sendable {
 
   func title(_ text: String) -> String { TextWidth.cut(text, to: titleLimit, glyphs: glyphs) }
 
-  /// The width of a box with this name, borders included.
-  func width(ofBoxTitled text: String) -> Int {
-    switch zoom {
+  /// The width of a box with its texts, borders included.
+  func width(of box: Diagram.Box) -> Int {
+    let text = box.title
+    return switch zoom {
     case 0: 1
     case 1: max(leastWidth, TextWidth.of(title(text), glyphs: glyphs) + 2)
-    default: max(leastWidth, TextWidth.of(title(text), glyphs: glyphs) + 4)
+    default:
+      max(
+        leastWidth, TextWidth.of(title(text), glyphs: glyphs) + 4, TextWidth.of(box.caption ?? "", glyphs: glyphs) + 4)
     }
   }
 }

@@ -16,6 +16,8 @@ public struct Diagram: Hashable, Sendable {
     public var id: Edge.End
     public var title: String
     public var kind: Kind
+    /// A line that the box has room for below its title: `temporal`, `service x3`.
+    public var caption: String?
 
     public init(id: Edge.End, title: String, kind: Kind) {
       self.id = id

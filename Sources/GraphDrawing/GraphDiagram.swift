@@ -1,12 +1,12 @@
-public import ProgressGraph
 import Primitives
+public import ProgressGraph
 
 extension Diagram {
   /// The drawing of a graph: its nodes as boxes, its calls as links, and its channels as links from each producer to
   /// each consumer.
   ///
   /// A channel is a box of its own where it has no producer or no consumer, where a box takes fewer lines than links
-  /// between all of them would, and where it is a table, which is a place to read from. What a channel parks comes
+  /// between all of them would, and where it is a table or a queue that a topic feeds. What a channel parks comes
   /// from its consumers. A timer is a link from a node to itself.
   public init(_ graph: Graph) {
     var builder = DiagramBuilder(graph)
@@ -14,6 +14,25 @@ extension Diagram {
     builder.addBoxes()
     builder.addLinks()
     self.init(boxes: builder.boxes, links: builder.links)
+  }
+
+  /// The same with what its parts run on: products, engines and the number of instances.
+  public init(deploymentOf graph: Graph) {
+    self.init(graph)
+    for position in boxes.indices {
+      switch boxes[position].id {
+      case .channel(let id): boxes[position].caption = graph[id].product
+      case .node(let id):
+        let node = graph[id]
+        boxes[position].caption =
+          node.instances > 1 ? "\(node.engine ?? node.kind.rawValue) x\(node.instances)" : node.engine
+      }
+    }
+    for position in links.indices {
+      if let product = links[position].channel.flatMap({ graph[$0].product }) {
+        links[position].label += " (\(product))"
+      }
+    }
   }
 }
 
@@ -25,6 +44,8 @@ private struct DiagramBuilder {
   var consumers: [[Edge.End]]
   /// The position of a channel's box, nil for one drawn as links.
   var channelBoxes: [Int?]
+  /// By dead-letter channel: who parks records in it.
+  var parkers: [[Edge.End]]
   var boxes: [Diagram.Box] = []
   var links: [Diagram.Link] = []
   var seen: Set<Diagram.Link> = []
@@ -33,7 +54,7 @@ private struct DiagramBuilder {
     self.graph = graph
     edges = graph.edges()
     producers = Array(repeating: [], count: graph.channels.count)
-    consumers = producers
+    (consumers, parkers) = (producers, producers)
     channelBoxes = Array(repeating: nil, count: graph.channels.count)
   }
 
@@ -42,11 +63,20 @@ private struct DiagramBuilder {
       if case .channel(let channel) = edge.from { consumers[channel.index].append(edge.to) }
       if case .channel(let channel) = edge.to { producers[channel.index].append(edge.from) }
     }
-    for id in graph.channelIDs {
-      guard let parent = graph[id].parksFor else { continue }
+    for edge in edges where isParking(edge) {
+      guard case (.channel(let source), .channel(let dead)) = (edge.from, edge.to) else { continue }
       // A record is parked by whoever failed on it; without consumers the channel itself is all there is to name.
-      let parking = consumers[parent.index]
-      producers[id.index] += parking.isEmpty ? [.channel(parent)] : parking
+      let readers = consumers[source.index]
+      let parking = readers.isEmpty ? [edge.from] : readers.filter { deadLetters(of: $0, behind: source) == dead }
+      parkers[dead.index] += parking
+      producers[dead.index] += parking
+    }
+  }
+
+  private func deadLetters(of reader: Edge.End, behind channel: ChannelID) -> ChannelID? {
+    switch reader {
+    case .node(let node): graph.reader(node, of: channel).deadLetters
+    case .channel: graph[channel].deadLetters
     }
   }
 
@@ -62,9 +92,9 @@ private struct DiagramBuilder {
 
   mutating func addLinks() {
     for edge in edges where !isParking(edge) { addLinks(of: edge) }
-    for id in graph.channelIDs where graph[id].parksFor != nil {
-      for producer in producers[id.index] {
-        addLinks(of: Edge(from: producer, to: .channel(id), kind: .queue))
+    for id in graph.channelIDs {
+      for producer in parkers[id.index] {
+        addLinks(of: Edge(from: producer, to: .channel(id), kind: graph[id].kind == .topic ? .topic : .queue))
       }
     }
     for id in graph.handlerIDs {
@@ -100,13 +130,13 @@ private struct DiagramBuilder {
   }
 
   private func needsBox(_ channel: ChannelID) -> Bool {
+    guard graph[channel].subscriptions.isEmpty else { return true }
     let count = (producers[channel.index].count, consumers[channel.index].count)
     return graph[channel].kind == .table || count.0 == 0 || count.1 == 0 || count.0 * count.1 > count.0 + count.1
   }
 
   private func isParking(_ edge: Edge) -> Bool {
-    guard case .channel(let from) = edge.from, case .channel(let to) = edge.to else { return false }
-    return graph[from].deadLetters == to
+    if case (.channel, .channel, .queue) = (edge.from, edge.to, edge.kind) { true } else { false }
   }
 
   private func box(of end: Edge.End) -> Int? {

@@ -54,7 +54,7 @@ struct Sockets: Sendable {
   init(_ part: Part, nets: [Net], diagram: Diagram, detail: Detail) {
     frames = part.items.map { item in
       guard let box = item.box else { return Frame() }
-      return Frame(leastWidth: detail.width(ofBoxTitled: diagram.boxes[box].title))
+      return Frame(leastWidth: detail.width(of: diagram.boxes[box]))
     }
     left = part.gaps.map { Array(repeating: .passing, count: $0.count) }
     right = part.gaps.map { gap in gap.map { Array(repeating: .passing, count: $0.right.count) } }

@@ -1,6 +1,7 @@
 import Foundation
 import GraphDrawing
 import Interchange
+import LabTesting
 import ProgressGraph
 import Screen
 import Testing
@@ -107,6 +108,14 @@ import Testing
 
   /// Method: heads that enter a box from above and from below, in cells of 18 pixels whose border runs through the
   /// middle. A head ends as close to a border as one that comes from the side.
+  @Test func dataHasTheDefaultsOfProducts() throws {
+    let design = WorkerDesign(jobs: "product: sqs, max_hold: forever", worker: "kind: function, instances: 3")
+    let json = try text(design.text, .json)
+    for field in [#""product": "sqs""#, #""maxHold": "forever""#, #""batch": 10"#, #""instances": 3"#] {
+      #expect(json.contains(field))
+    }
+  }
+
   @Test func headsReachTheirBoxes() throws {
     var grid = Grid(width: 1, height: 6)
     for (row, glyph) in ["│", "▼", "─", "─", "▲", "│"].enumerated() {

@@ -40,6 +40,7 @@ public enum GraphJSON {
       node.handlers.flatMap { handler in
         graph.stepIDs.filter { graph[$0].handler == handler }.map { graph[$0].label }
       })
+    writeSettings(of: node, in: graph, to: &writer)
   }
 
   private static func write(_ channel: Channel, of graph: Graph, to writer: inout JSONWriter) {
@@ -50,6 +51,7 @@ public enum GraphJSON {
     writer.field("deadLetters", channel.deadLetters.map { graph[$0].name })
     writer.field("from", channel.source.map { graph[$0].name })
     writer.field("declared", channel.isDeclared)
+    writeSettings(of: channel, in: graph, to: &writer)
   }
 
   private static func word(for trigger: Trigger, in graph: Graph) -> String {

@@ -18,13 +18,13 @@ public enum GraphPicture {
   }
 
   private static func drawing(of graph: Graph, _ glyphs: GlyphSet) -> Drawing {
-    draw(Diagram(graph), zoom: 2, glyphs: glyphs)
+    draw(Diagram(deploymentOf: graph), zoom: 2, glyphs: glyphs)
   }
 
   /// Where the lab shows the state of a box stands what it is.
   private static func grid(of drawing: Drawing) -> Grid {
     var grid = Grid(width: drawing.width, height: drawing.height)
-    let faces = drawing.diagram.boxes.map { Face(lines: [word(for: $0.kind)]) }
+    let faces = drawing.diagram.boxes.map { Face(lines: [$0.caption ?? word(for: $0.kind)]) }
     drawing.paint(into: &grid, viewport: grid.bounds, faces: faces)
     return grid
   }

@@ -1,0 +1,111 @@
+import Primitives
+import ProgressGraph
+import Reporting
+
+/// The settings of brokers, readers and engines, with the defaults of their products filled in. Durations are
+/// words: `30000ms`, `forever`.
+extension GraphJSON {
+  static func writeSettings(of node: Node, in graph: Graph, to writer: inout JSONWriter) {
+    writer.field("engine", node.engine)
+    writer.field("managed", node.isManaged)
+    writer.field("instances", node.instances)
+    writer.field("ack", node.acknowledgement.rawValue)
+    writer.field("startMemory", node.work == .durable ? word(for: node.startMemory) : nil)
+    writer.field("guarantee", node.kind == .stream ? node.guarantee.rawValue : nil)
+    writer.field("transactionTimeout", node.transactionTimeout.map(time))
+    let readers = node.handlers.flatMap { handler in graph[handler].channels.map { graph.reader(handler, of: $0) } }
+    writer.list("readers", readers) { writer, reader in
+      writer.field("channel", graph[reader.channel].name)
+      writer.field("batch", reader.batch)
+      writer.field("window", time(reader.window))
+      writer.field("partial", reader.partial.rawValue)
+      writer.field("commit", word(for: reader.commit))
+      writer.field("concurrency", reader.concurrency ?? node.concurrency)
+      writer.field("maxDeliveries", reader.maxDeliveries)
+      writer.field("deadLetters", reader.deadLetters.map { graph[$0].name })
+      writer.field("start", reader.start.rawValue)
+      write(reader.backoff, to: &writer)
+    }
+    let steps = graph.stepIDs.filter { node.handlers.contains(graph[$0].handler) }
+    writer.words("unrecorded", steps.filter { !graph[$0].isRecorded }.map { graph[$0].label })
+    writer.list("calls", steps.filter { graph[$0].verb.callee != nil }) { writer, step in
+      guard case .call(let call) = graph[step].verb else { return }
+      writer.field("step", graph[step].label)
+      writer.field("timeout", time(call.timeout))
+      writer.object("retry") { writer in
+        for kind in ErrorKind.allCases { writer.field(kind.rawValue, word(for: graph.retry(of: step, after: kind))) }
+      }
+      write(graph.backoff(of: step), to: &writer)
+      writer.field("exhausted", call.policy.exhausted.rawValue)
+    }
+  }
+
+  static func writeSettings(of channel: Channel, in graph: Graph, to writer: inout JSONWriter) {
+    guard channel.kind != .table else { return }
+    writer.field("product", channel.product)
+    writer.words("subscriptions", channel.subscriptions.map { graph[$0].name })
+    writer.field("lease", time(channel.lease))
+    writer.field("maxHold", time(channel.hold))
+    writer.field("retention", time(channel.retention ?? .forever))
+    writer.field("maxDeliveries", channel.maxDeliveries)
+    writer.field("counts", channel.counts.rawValue)
+    write(channel.backoff, to: &writer)
+    writer.field("dedup", word(for: channel.sendMemory))
+    writer.field("order", word(for: channel.kind == .topic ? channel.order : channel.isFifo ? .key : .none))
+    writer.field("start", channel.start.rawValue)
+    writer.field("parksExpired", channel.parksExpired)
+    writer.field("keepsAge", channel.keepsAge)
+  }
+
+  private static func write(_ backoff: Backoff?, to writer: inout JSONWriter) {
+    guard let backoff else { return writer.null("backoff") }
+    writer.object("backoff") { writer in
+      writer.words("waits", backoff.waits.map(time))
+      writer.field("factor", backoff.factor)
+      writer.field("limit", time(backoff.limit))
+    }
+  }
+
+  private static func time(_ duration: SimDuration) -> String {
+    duration.finite.map { "\($0.microseconds / 1_000)ms" } ?? "forever"
+  }
+
+  private static func word(for retry: Retry) -> String {
+    if case .times(let count) = retry { String(count) } else { "forever" }
+  }
+
+  private static func word(for commit: Reader.Commit) -> String {
+    switch commit {
+    case .record: "record"
+    case .batch: "batch"
+    case .every(let interval): time(interval)
+    }
+  }
+
+  private static func word(for order: TopicOrder) -> String {
+    switch order {
+    case .partition: "partition"
+    case .key: "key"
+    case .none: "none"
+    }
+  }
+
+  private static func word(for memory: SendMemory) -> String {
+    switch memory {
+    case .none: "none"
+    case .session: "session"
+    case .window(let window): time(window)
+    case .forever: "forever"
+    }
+  }
+
+  private static func word(for memory: StartMemory) -> String {
+    switch memory {
+    case .none: "none"
+    case .running: "running"
+    case .window(let window): time(window)
+    case .keyed(let window): "\(time(window)) with a key"
+    case .forever: "forever"
+    }
+  }
+}

@@ -79,7 +79,7 @@ extension GraphAssembly {
     let target: ChannelID? =
       switch settings.parking(of: graph[channel]) {
       case .ownQueue: channelIDs[graph[channel].name + ".dlq"]
-      case .named(let value): deadLetters(named: value, of: channel)
+      case .named(let value): own["dlq"] == nil ? graph[channel].deadLetters : deadLetters(named: value, of: channel)
       case .nowhere: isOptedOut && node.poisonPolicy != .park ? nil : graph[channel].deadLetters
       }
     if target != nil { requireDeliveryLimit(in: settings.written) }

@@ -127,7 +127,8 @@ extension Findings {
       check(pairs, of: item, table, key: key, elsewhere: variants)
     } else if let substitute = variants.substitute.flatMap({ item.pair($0.key) }) {
       checkLoosely([substitute], variants)
-    } else if let stranger = pairs.first(where: { pair in !variants.tables.contains { $0.table.key(pair.name) != nil } }) {
+    } else if let stranger = pairs.first(where: { pair in !variants.tables.contains { $0.table.key(pair.name) != nil } }
+    ) {
       let keys = variants.tables.flatMap { $0.table.keys.map(\.name) }
       unknown(
         .unknownKey, at: stranger.key, "\(variants.noun) has no key `\(shortened(stranger.name))`",

@@ -9,7 +9,7 @@ import Testing
     for word in ["HW201", "DUP", "R-I4", "lease"] { #expect(run.output.contains("  \(word) ")) }
   }
 
-  @Test(arguments: ["HW201", "DUP", "quorum"])
+  @Test(arguments: ["HW201", "DUP", "quorum", "sqs", "max_hold"])
   func whatItTellsToTryWorks(_ code: String) throws {
     let folder = try Folder()
     let article = try Program.run(["explain", code], in: folder.url)

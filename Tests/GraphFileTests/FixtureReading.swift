@@ -1,5 +1,6 @@
 import Foundation
 import GraphFile
+import Primitives
 import ProgressGraph
 import Testing
 
@@ -18,4 +19,36 @@ enum FixtureFolder {
 
 func messages(_ decoded: Decoded) -> String {
   decoded.diagnostics.map { render($0, source: decoded.source) }.joined(separator: "\n")
+}
+
+/// A node `worker` that reads the channel `orders`, beside the topic `news`, the queue `failed` and the table `totals`.
+struct OneReader {
+  var channel = "kind: queue"
+  var node = "team: a"
+  var reader = ""
+  var steps = "{call: bank}"
+  var fault = ""
+
+  var decoded: Decoded {
+    let text = """
+      channels: {orders: {\(channel)}, news: topic, failed: queue, totals: {kind: table, from: news}}
+      nodes:
+        worker: {\(node), trigger: {orders: {\(reader)}}, do: [\(steps)]}
+        web: {kind: client, do: [{publish: news}]}
+      scenarios: {s: {faults: [\(fault)]}}
+      """
+    return GraphReader.decode(text, file: "reader.yaml")
+  }
+
+  func read() throws -> (graph: Graph, channel: Channel, node: Node, reader: Reader) {
+    let decoded = decoded
+    let graph = try #require(decoded.graph, "\(messages(decoded))")
+    return (graph, graph.channels[0], graph.nodes[0], graph.reader(NodeID(0), of: ChannelID(0)))
+  }
+
+  /// The first step.
+  func call() throws -> Call {
+    let call: Call? = if case .call(let call) = try read().graph.steps[0].verb { call } else { nil }
+    return try #require(call)
+  }
 }

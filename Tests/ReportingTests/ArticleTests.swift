@@ -48,6 +48,12 @@ import Testing
     #expect(try outcome(of: article).unstruck.isEmpty)
   }
 
+  @Test(arguments: Lab.wordGuides.map { ($0.word, $0.shows) })
+  func aWordsExampleShowsWhatItSays(_ word: String, _ code: AnomalyCode) throws {
+    let run = try outcome(of: try #require(Article.find(word)))
+    #expect(run.codes.contains(code) && run.unstruck.isEmpty, "\(run)")
+  }
+
   /// The laws are found where they are judged, so that a new one cannot be forgotten here.
   @Test func everyLawHasAnArticle() {
     var count = 0
@@ -90,7 +96,9 @@ import Testing
     let pairs = stride(from: 0, to: run.count, by: 2).map { (option: run[$0], value: run[$0 + 1]) }
     let faults = pairs.filter { $0.option == "--fault" }.map(\.value)
     let choices = pairs.first { $0.option == "--choose" }.flatMap { ForcedChoices($0.value) } ?? .none
-    guard case .plan(let plan) = Lab.plan(loaded, scenario: nil, faults: faults, choices: choices, as: "--fault") else {
+    let name = pairs.first { $0.option == "--scenario" }?.value
+    guard case .plan(let plan) = Lab.plan(loaded, scenario: name, faults: faults, choices: choices, as: "--fault")
+    else {
       throw Unrunnable(why: "\(article.code): \(faults) is no run of its example")
     }
     let report = Lab.run(loaded, plan, RunOptions())

@@ -2,8 +2,6 @@ import ProgressGraph
 
 /// A small design that shows one behaviour: `shop` hands `orders` to `worker`, and something goes wrong.
 struct Demonstration: Sendable {
-  static let scenario = "demo"
-
   var shows: AnomalyCode
   var faults = ""
   /// Keys of the channel, of its reader and of the worker.
@@ -74,7 +72,7 @@ struct Demonstration: Sendable {
     ]
     lines += Self.neighbours.filter { steps.contains($0.name) }.map(\.line)
     if shows == .saga { lines.append("expect: {all_or_none: [[parcel, charge]]}") }
-    lines += ["scenarios:", "  \(Self.scenario): " + map(load.map { "load: \($0)" }, "faults: [\(faults)]")]
+    lines += ["scenarios:", "  \(WordGuide.scenario): " + map(load.map { "load: \($0)" }, "faults: [\(faults)]")]
     return lines.joined(separator: "\n")
   }
 

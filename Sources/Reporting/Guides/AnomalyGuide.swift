@@ -8,6 +8,8 @@ struct AnomalyGuide {
   var what: String
   var why: String
   var example: Article.Example
+  /// What the same word means as a key of the graph file.
+  var key: String?
 
   var article: Article {
     let rules = RuleBook.guides.filter { $0.anomalies.contains { $0.rawValue == code } }
@@ -20,6 +22,7 @@ struct AnomalyGuide {
         .init(heading: "Rules that warn about it", text: rules.map { "\($0.code) \($0.title)" }.joined(separator: "\n"))
       )
     }
+    if let key { sections.append(.init(heading: "The key of the same name", text: key)) }
     return Article(code: code, title: title, kind: .anomaly, sections: sections, example: example)
   }
 
@@ -57,7 +60,9 @@ struct AnomalyGuide {
       code: "PARTIAL", title: "partial effect",
       what: "A work unit did some of its effects, and nothing will do the rest.",
       why: "The data stays inconsistent, such as a payment without its order, until someone repairs it by hand.",
-      example: Article.example(of: "HW207", "{crash: accounts, after: account}")),
+      example: Article.example(of: "HW207", "{crash: accounts, after: account}"),
+      key: "A reader's `partial` says what comes again when one record of a `batch` fails: only that `record` (the "
+        + "default), the `rest` from it on, or `all` of the batch."),
     AnomalyGuide(
       code: "SAGA", title: "inconsistent saga",
       what: "A workflow across several nodes ended half done, and its finished steps were not compensated.",

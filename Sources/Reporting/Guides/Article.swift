@@ -4,10 +4,10 @@ import LabEngine
 import ProgressGraph
 
 /// Something that this program says and that can be looked up: a rule or another code, an anomaly, a metric, a law of a
-/// log or a term.
+/// log, a term, or a word of the graph file.
 public struct Article: Sendable {
   public enum Kind: String, CaseIterable, Sendable {
-    case rule, budget, check, file, anomaly, metric, law, term
+    case rule, budget, check, file, anomaly, metric, law, term, product, engine, key
 
     var heading: String {
       switch self {
@@ -19,6 +19,9 @@ public struct Article: Sendable {
       case .metric: "COUPLING METRICS"
       case .law: "INVARIANTS OF REPLICATED LOGS"
       case .term: "TERMS"
+      case .product: "PRODUCTS"
+      case .engine: "ENGINES"
+      case .key: "KEYS OF THE GRAPH FILE"
       }
     }
   }
@@ -50,7 +53,9 @@ public struct Article: Sendable {
 
 extension Article {
   /// In the order in which they are listed.
-  public static let all: [Article] =
+  public static let all: [Article] = codesAndTerms + Lab.wordGuides.map { Article(word: $0) }
+
+  private static let codesAndTerms: [Article] =
     RuleBook.guides.map { Article($0) } + CodeGuide.all.map { Article($0) } + AnomalyGuide.all.map(\.article)
     + CouplingPage.cards.map { Article($0) } + LawGuide.all.map(\.article)
     + Glossary.all.map(\.article)
@@ -96,6 +101,20 @@ extension Article {
       if Self.isReadable(text) { sections.append(Section(heading: "Shows it", text: text, isVerbatim: true)) }
     }
     sections.append(Section(heading: "What to do", text: guide.fix + "."))
+  }
+
+  init(word guide: WordGuide) {
+    code = guide.word
+    title = guide.title
+    kind =
+      switch guide.kind {
+      case .product: .product
+      case .engine: .engine
+      case .key: .key
+      }
+    sections = guide.sections.map { Section(heading: $0.heading, text: $0.paragraphs.joined(separator: "\n")) }
+    example = .design(text: guide.design, then: ["run", "--scenario", WordGuide.scenario])
+    sections.append(Section(heading: "An example of \(guide.shows.rawValue)", text: guide.design, isVerbatim: true))
   }
 
   /// False for a file whose mistake is its size.

@@ -57,7 +57,9 @@ struct Glossary {
 
   private static let channels = [
     Glossary(
-      "lease", "How long a consumer has to acknowledge a message before it is delivered again.",
+      "lease",
+      "How long a consumer has to acknowledge a message before it is delivered again. "
+        + "A living consumer's lease is renewed until `max_hold` is over.",
       Article.example(of: "HW104", "{pause: mailer, before: email, for: 45s}")),
     Glossary(
       "dead-letter queue",

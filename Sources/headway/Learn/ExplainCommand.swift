@@ -6,12 +6,13 @@ import Reporting
 struct ExplainCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "explain",
-    abstract: "Explain a rule, an anomaly, a metric, an invariant of a log or a term, with an example to run.",
+    abstract: "Explain a rule, an anomaly, a metric, an invariant, a term, a product or a key, with an example to run.",
     discussion: """
       EXAMPLES:
         headway explain                                everything that can be looked up
         headway explain HW201
         headway explain DUP
+        headway explain sqs                            its defaults and surprises
         headway explain HW201 --example try.yaml       writes the design that fails to a file
         headway explain outbox --format markdown       a page for your own documentation
       """)

@@ -1,0 +1,223 @@
+import ProgressGraph
+
+/// The keys that products and engines set. `lease` and `partial` share their articles with a term and an anomaly.
+enum KeyGuides {
+  static let all = (channels + readers + retries + nodes).sorted { $0.word < $1.word }
+
+  private static let channels: [WordGuide] = [
+    key(
+      "product", "the defaults of a real broker",
+      """
+      Gives a channel and its readers the documented defaults of a real system, including its `kind` and `log`. Any \
+      key that you write yourself wins. `headway explain` lists the products.
+      """,
+      .lostConfirmation(channel: "product: sqs")),
+    key(
+      "max_hold", "how long a living consumer may work on a delivery",
+      """
+      The `lease` is renewed for this long while the consumer lives. After that the record is delivered again, \
+      although the work goes on. The default is the `lease` on a queue, and 5m on a topic.
+      """,
+      Demonstration(
+        shows: .dup, channel: "max_hold: 1m, dlq: true, max_deliveries: 2", worker: "instances: 2, latency: 90s")),
+    key(
+      "max_deliveries", "how often a record is delivered",
+      """
+      After the last delivery a record is parked if there is a `dlq`, and dropped if there is not. `none` lifts the \
+      limit of a product.
+      """,
+      .poison(.lost, channel: "max_deliveries: 3")),
+    key(
+      "counts", "what uses up a delivery",
+      """
+      `all`, the default, counts every delivery that was received and not acknowledged. `failures` counts only \
+      reported errors, and `crashes` only consumers that die. `calls` also counts deliveries that nobody took.
+      """,
+      .workerDown(for: "10m", .lost, channel: "counts: calls, max_deliveries: 3, backoff: 1s")),
+    key(
+      "dedup", "how long a channel recognises a repeated send",
+      """
+      A sender that misses its confirmation sends again. Outside of `dedup` that makes a second record with a new \
+      id, which only a business `key` can recognise. The default is `none` on a queue, 5m with `fifo`, and `session` \
+      (until the sender restarts) on a topic. On a `tx`, `dedup` turns the inbox on or off.
+      """,
+      .lostConfirmation(channel: "dedup: none")),
+    key(
+      "start", "where a new subscriber begins",
+      """
+      With `latest`, a subscriber never sees what was published before it first came up. The default is `earliest`. \
+      A scenario that has a node `down` from 0s says that it was never up. Under `workflow`, `start` names the node \
+      where the load begins.
+      """,
+      .workerDown(for: "1h", .lost, channel: "start: latest"), on: .topic),
+    key(
+      "dlq", "where parked records go",
+      """
+      `true` parks records in the queue `NAME.dlq`. A name parks them in that queue or topic, which several channels \
+      may share.
+      """,
+      .poison(.parked, channel: "dlq: true")),
+    key(
+      "dlq_expired", "park records that expire",
+      """
+      A record that outlives the `retention` is parked instead of deleted. It implies `dlq: true` unless you name a \
+      `dlq`.
+      """,
+      .workerDown(for: "2h", .parked, channel: "retention: 1h, dlq_expired: true")),
+    key(
+      "keeps_age", "a parked record keeps its age",
+      """
+      The retention of a parked record counts from its first send. Give the dead-letter queue a longer `retention` \
+      than its source, or records expire there early.
+      """,
+      .poison(.parked, channel: "dlq: true, keeps_age: true")),
+    key(
+      "fifo", "which records are delivered in order",
+      """
+      On a queue, `true` orders the records of one `key`. On a topic, `true` (the default) orders a partition, `key` \
+      orders one key, and `false` nothing. A failing record holds up whatever is ordered behind it.
+      """,
+      .poison(.stuck, channel: "fifo: key, key: customer_id"), on: .topic),
+  ]
+
+  private static let readers: [WordGuide] = [
+    key(
+      "batch", "how many records a reader takes at once",
+      """
+      One attempt covers up to this many records, within one hold and one `max_runtime`. `partial` says what a \
+      failure brings back.
+      """,
+      Demonstration(
+        shows: .dup, faults: "{poison: worker/charge, nth: 3}", channel: "dlq: true, max_deliveries: 2",
+        reader: "batch: 10, window: 1s, partial: all", load: "{count: 3, every: 1ms}")),
+    key(
+      "window", "how long a reader fills a batch",
+      "The reader waits this long for a full `batch`. The lease of the first record is already running.",
+      Demonstration(
+        shows: .dup, faults: "{poison: worker/charge, nth: 3}", channel: "dlq: true, max_deliveries: 2",
+        reader: "batch: 10, window: 5s, partial: all", load: "{count: 3, every: 1ms}")),
+    key(
+      "commit", "when acknowledgements become final",
+      """
+      After each `record` (the default), after each `batch`, or at an interval. A crash brings back everything since \
+      the last commit.
+      """,
+      Demonstration(
+        shows: .dup, faults: "{crash: worker, before: charge, nth: 3}", channel: "partitions: 1", reader: "commit: 5s",
+        load: "{count: 3, every: 10ms}"), on: .topic),
+  ]
+
+  private static let retries: [WordGuide] = [
+    key(
+      "retry", "how often a failed step is tried again",
+      """
+      A number, `forever`, or a map such as `{refused: 5, failed: 2, timeout: 0}`, in which a missing kind gets no \
+      retry. On a node it is the default for all calls and effects.
+      """,
+      .halfDone(bankDownFor: "1m", worker: "work: durable, retry: {timeout: 5}")),
+    key(
+      "timeout", "how long a call waits for its answer",
+      """
+      It applies to each attempt, and the callee works on after it. With `none`, a lost answer is waited for \
+      forever. On a node it is the default for all calls. On a `wait`, it starts the `else` steps.
+      """,
+      Demonstration(shows: .dup, faults: "{slow: bank, at: 0s, by: 3s}", worker: "timeout: 2s", steps: "{call: bank}")),
+    key(
+      "on_error", "what a handler does when a call has failed",
+      """
+      `fail` (the default), `ignore`, or steps. A map picks steps by `refused`, `failed`, `timeout` or the text of a \
+      `fail`, and any other error fails the handler.
+      """,
+      Demonstration(shows: .dup, faults: "{drop: bank -> worker}", steps: "{call: bank, on_error: {refused: ignore}}")),
+    key(
+      "backoff", "the wait before the next attempt",
+      """
+      One duration grows by `factor` up to `max_backoff`. A channel or reader also takes a list, whose last wait \
+      repeats. The waits together are the longest outage that the attempts survive.
+      """,
+      .bankDown(for: "1m", .lost, channel: "max_deliveries: 3, backoff: [1s, 10s]")),
+    key(
+      "factor", "how fast a backoff grows",
+      "Each wait is this many times the one before. The default is 2, and 1 keeps the wait constant.",
+      .bankDown(for: "1m", .lost, channel: "max_deliveries: 8, backoff: 1s, factor: 1")),
+    key(
+      "max_backoff", "the longest wait between attempts",
+      """
+      The default is 100 times the `backoff` in a durable node, and no limit elsewhere. A lower limit uses up the \
+      attempts sooner.
+      """,
+      .bankDown(for: "1m", .lost, channel: "max_deliveries: 8, backoff: 1s, max_backoff: 2s")),
+    key(
+      "exhausted", "what a durable run does after the last attempt",
+      "With `fail`, the default, the step fails. With `pause`, the run waits for a person and counts as PARKED.",
+      .bankDown(for: "1m", .parked, worker: "work: durable, retry: 2, exhausted: pause")),
+  ]
+
+  private static let nodes: [WordGuide] = [
+    key(
+      "engine", "the defaults of a real engine",
+      """
+      Gives a node the documented defaults of a workflow engine or a stream processor. Any key that you write \
+      yourself wins. `headway explain` lists the engines.
+      """,
+      .crash("during", .dup, worker: "engine: temporal")),
+    key(
+      "managed", "a node that a provider runs",
+      """
+      `headway check` tries no crash, pause or outage of the node itself. Its messages, and whatever it calls, can \
+      still fail.
+      """,
+      .halfDone(bankDownFor: "10s", worker: "work: durable, managed: true, retry: 0")),
+    key(
+      "instances", "how many copies of a node run",
+      """
+      A fault of `worker` takes all instances, and one of `worker/2` takes one. The others take over what it held, \
+      so an instance that was only paused wakes up beside its successor.
+      """,
+      .stalledInstance(for: "45s")),
+    key(
+      "ack", "when a record is acknowledged",
+      """
+      `after` the work (the default), or `before` it. With `fetch`, a failure puts the record back but a crash does \
+      not. With `end`, a durable node keeps the record until its run has ended.
+      """,
+      .crash("before", .lost, worker: "ack: fetch")),
+    key(
+      "dedup_window", "how long a node remembers keys and starts",
+      """
+      A repeat that arrives later is new work. A durable node also takes `running` or `none`: the id of a start is \
+      then remembered only during its run, or not at all.
+      """,
+      Demonstration(shows: .dup, faults: "{duplicate: orders}", worker: "work: durable, dedup_window: none")),
+    key(
+      "recorded", "whether a step is in the journal",
+      """
+      In a durable node, a step with `recorded: false` runs again at every replay and after each wait. On a `choose` \
+      in any node, it says whether the decision is kept.
+      """,
+      Demonstration(
+        shows: .dup, worker: "work: durable", steps: "{effect: charge, recorded: false}, {wait: 1m}, {write: order}")),
+    key(
+      "guarantee", "what a restart does to a stream job's output",
+      """
+      `exactly_once`, the default, commits output with the checkpoint. `at_least_once` publishes at once, and again \
+      after a restart. `none` does not wait for the broker, so it can also lose records.
+      """,
+      .repeatedOutput(worker: "kind: stream, guarantee: at_least_once"), on: .topic),
+    key(
+      "transaction_timeout", "how long a checkpoint's output waits for its commit",
+      """
+      An `exactly_once` stream job that is down for longer between a checkpoint and its commit loses that output. \
+      The fault point `during: checkpoint` is that moment.
+      """,
+      .expiredTransaction(worker: "kind: stream, transaction_timeout: 15m"), on: .topic),
+  ]
+
+  private static func key(
+    _ word: String, _ title: String, _ meaning: String, _ example: Demonstration, on kind: ChannelKind = .queue
+  ) -> WordGuide {
+    WordGuide(
+      word, kind: .key, title: title, sections: [("Meaning", [meaning])], design: example.design(name: word, on: kind),
+      shows: example.shows)
+  }
+}

@@ -1,0 +1,25 @@
+/// What a word of the graph file means, with a design that shows it.
+public struct WordGuide: Sendable {
+  public enum Kind: Sendable {
+    case product, engine, key
+  }
+
+  public typealias Section = (heading: String, paragraphs: [String])
+
+  /// The name of the one scenario in `design`.
+  public static let scenario = "demo"
+
+  public var word: String
+  public var kind: Kind
+  public var title: String
+  public var sections: [Section]
+  /// A graph file.
+  public var design: String
+  /// One of the anomalies that its scenario ends with.
+  public var shows: AnomalyCode
+
+  public init(_ word: String, kind: Kind, title: String, sections: [Section], design: String, shows: AnomalyCode) {
+    (self.word, self.kind, self.title) = (word, kind, title)
+    (self.sections, self.design, self.shows) = (sections, design, shows)
+  }
+}

@@ -1,0 +1,195 @@
+import GraphFile
+import Primitives
+import ProgressGraph
+import Testing
+
+/// Method: a file that names only the system is read, and the values in effect are compared with a row that was written
+/// from the system's documented defaults, apart from the program's own table.
+@Suite struct RealSystemTests {
+  /// Kind, log, lease, hold, deliveries, the first three waits, order, dedup, retention, start, counts, flags.
+  static let products = """
+    sqs queue ideal 30s 30s block - none none 4d earliest all keeps-age
+    sqs_fifo queue ideal 30s 30s block - fifo 5m 4d earliest all
+    lambda_async queue ideal 16m 16m 3,drop 1m,2m,2m none none 6h earliest all
+    sns_sqs topic ideal 30s 30s block - none none 4d earliest all loses-unread
+    sns_http topic ideal 45s 5m 4,drop 20s,20s,20s none none 1h earliest calls loses-unread
+    eventbridge topic ideal 45s 5m 186,drop 1s,2s,4s none none 1d earliest calls loses-unread
+    kinesis topic ideal 45s 5m block - partition none 1d earliest all
+    dynamodb_streams topic ideal 45s 5m block - partition none 1d earliest all
+    rabbitmq queue raft,3 1m 30m 21,drop 0,0,0 none none forever earliest crashes
+    rabbitmq_classic queue raft,1 1m forever block 0,0,0 none none forever earliest all
+    rabbitmq_stream topic raft,3 45s forever block - partition none forever latest all
+    kafka topic kafka 45s 5m block - partition session 7d latest all
+    kafka_spring topic kafka 45s 5m 10,drop 0,0,0 partition session 7d latest all
+    kafka_share topic kafka 30s 30s 5,drop 0,0,0 none session 7d latest all
+    pulsar topic bookkeeper 30s forever block 1m,1m,1m partition none forever latest all loses-unread
+    pulsar_shared topic bookkeeper 30s forever block 1m,1m,1m none none forever latest all loses-unread
+    pulsar_key_shared topic bookkeeper 30s forever block 1m,1m,1m key none forever latest all loses-unread
+    pubsub topic ideal 10s 1h block 0,0,0 none none 7d earliest all loses-unread
+    pubsub_ordered topic ideal 10s 1h block 0,0,0 key none 7d earliest all loses-unread
+    servicebus queue ideal 1m 5m 10,park 0,0,0 none none forever earliest all
+    servicebus_sessions queue ideal 1m 5m 10,park 0,0,0 fifo none forever earliest all
+    eventhubs topic ideal 3m forever block - partition none 1h latest all
+    redis_stream topic raft,1,false forever forever block - none none forever earliest all
+    jetstream topic raft,3,false 30s 30s block 0,0,0 none none forever earliest all
+    celery_redis queue raft,1,false 1h 1h 1,drop - none none forever earliest failures
+    celery_sqs queue ideal 30m 30m 1,drop - none none 4d earliest failures
+    sidekiq queue raft,1,false 30s forever 26,park 15s,16s,31s none none forever earliest all
+    bullmq queue raft,1,false 30s forever 1,park 0,0,0 none none forever earliest failures
+    river queue raft,1 1h 1m 25,park 1s,16s,81s none none forever earliest all
+    pgboss queue raft,1 15m 15m 3,park 0,0,0 none none 14d earliest all
+    solid_queue queue raft,1 5m forever 1,park - none none forever earliest all
+    """.split(separator: "\n").map(String.init)
+
+  /// Work, retries after a refusal, a failure and a timeout, first wait, factor, longest wait, what follows the last
+  /// attempt, memory of starts, managed, timeout, runtime.
+  static let engines = """
+    temporal durable forever,forever,forever 1s 2.0 100s fail running false 1s forever
+    restate durable 69,69,69 50ms 2.0 1m pause 1d false 1s forever
+    step_functions durable 0,0,0 1s 2.0 forever fail 90d true forever forever
+    step_functions_express none 0,0,0 1s 2.0 forever fail none true forever 5m
+    lambda_durable durable 5,5,5 5s 2.0 1m fail 14d false 1s forever
+    durable_functions durable 0,0,0 100ms 1.0 forever fail running false 1s forever
+    inngest durable 4,4,4 15s 2.0 25m fail keyed,1d false 1s forever
+    dbos durable 0,0,0 1s 2.0 forever fail forever false 1s forever
+    camunda durable forever,2,forever 0 2.0 0 pause none false 1s forever
+    airflow durable 0,0,0 5m 1.0 500m fail none false 1s forever
+    """.split(separator: "\n").map(String.init)
+
+  /// Guarantee, checkpoint, transaction timeout, start.
+  static let streamEngines = [
+    "kafka_streams at_least_once 30s forever earliest", "flink none 7s 15m earliest",
+    "spark at_least_once 1s forever latest",
+  ]
+
+  @Test func `every system has a row`() {
+    let rows = (Self.products + Self.engines + Self.streamEngines).map(name)
+    #expect(rows.sorted() == GraphReader.wordGuides.filter { $0.kind != .key }.map(\.word).sorted())
+  }
+
+  @Test(arguments: products)
+  func `a product has its documented defaults`(row: String) throws {
+    let (_, channel, node, reader) = try design(name(row), kind: "function").read()
+    let log = try #require(channel.log)
+    let waits = reader.backoff.map { backoff in (0..<3).map { text(backoff.wait(afterRetries: $0)) } }
+    let dedup = if case .window(let length) = channel.sendMemory { text(length) } else { "\(channel.sendMemory)" }
+    let order = channel.kind == .topic ? "\(channel.order)" : channel.isFifo ? "fifo" : "none"
+    let storage = ([log.protocol.rawValue] + log.settings.map(\.value.text)).joined(separator: ",")
+    let found: [String?] = [
+      channel.product, channel.kind.rawValue, storage, text(channel.lease), text(channel.hold), limit(reader, node),
+      waits?.joined(separator: ",") ?? "-", order, dedup, text(channel.retention), reader.start.rawValue,
+      channel.counts.rawValue, channel.keepsAge ? "keeps-age" : nil, channel.keepsUnread ? nil : "loses-unread",
+    ]
+    #expect(found.compactMap { $0 }.joined(separator: " ") == row)
+  }
+
+  @Test(arguments: products, ["function", "service"])
+  func `a product's readers have theirs`(row: String, kind: String) throws {
+    let expected: (Int, Reader.Partial, Reader.Commit, Acknowledgement) =
+      switch (name(row), kind) {
+      case ("sqs", "function"), ("sqs_fifo", "function"): (10, .all, .record, .after)
+      case ("kinesis", "function"), ("dynamodb_streams", "function"), ("kafka", "function"): (100, .all, .batch, .after)
+      case ("kinesis", _), ("dynamodb_streams", _), ("kafka_spring", _): (1, .record, .batch, .after)
+      case ("kafka", _): (1, .record, .every(.seconds(5)), .after)
+      case ("pubsub_ordered", _): (1, .rest, .record, .after)
+      case ("celery_redis", _), ("celery_sqs", _): (1, .record, .record, .before)
+      case ("sidekiq", _): (1, .record, .record, .fetch)
+      default: (1, .record, .record, .after)
+      }
+    let (_, _, node, reader) = try design(name(row), kind: kind).read()
+    let found = (reader.batch, reader.partial, reader.commit, node.acknowledgement)
+    #expect(found == expected)
+  }
+
+  @Test(arguments: [
+    ("sqs", "dlq: true", "10,park"), ("sqs_fifo", "dlq: failed", "10,park"), ("sns_sqs", "dlq: true", "10,park"),
+    ("pubsub", "dlq: news", "5,park"), ("pubsub_ordered", "dlq: true", "5,park"), ("rabbitmq", "dlq: true", "21,park"),
+    ("jetstream", "max_deliveries: 7", "7,park"), ("jetstream", "max_deliveries: 7, dlq: false", "7,drop"),
+    ("servicebus", "dlq: false", "10,drop"), ("servicebus", "max_deliveries: none", "block"),
+  ])
+  func `limits follow the keys of the channel or the reader`(product: String, keys: String, expected: String) throws {
+    let channel = "product: \(product)"
+    for design in [OneReader(channel: "\(channel), \(keys)"), OneReader(channel: channel, reader: keys)] {
+      let (_, _, node, reader) = try design.read()
+      #expect(limit(reader, node) == expected)
+    }
+  }
+
+  @Test(arguments: [("sidekiq", 24, "331791s"), ("river", 23, "331776s"), ("eventbridge", 184, "8m")])
+  func `the last wait`(product: String, retries: Int, expected: String) throws {
+    #expect(try text(design(product).read().channel.backoff?.wait(afterRetries: retries)) == expected)
+  }
+
+  @Test func `a hold that is not renewed follows the lease`() throws {
+    for product in "sqs sqs_fifo sns_sqs kafka_share jetstream celery_redis celery_sqs pgboss".split(separator: " ") {
+      #expect(try text(OneReader(channel: "product: \(product), lease: 7s").read().channel.hold) == "7s")
+    }
+    #expect(try text(OneReader(channel: "product: lambda_async", node: "max_runtime: 3s").read().channel.hold) == "63s")
+  }
+
+  @Test(arguments: engines)
+  func `an engine has its documented defaults`(row: String) throws {
+    let file = "nodes: {run: {engine: \(name(row)), do: [{call: bank}]}}"
+    let graph = try #require(GraphReader.decode(file, file: "engine.yaml").graph)
+    let (node, backoff) = (graph.nodes[0], graph.backoff(of: StepID(0)))
+    let retries: [String] = ErrorKind.allCases.map { kind in
+      if case .times(let count) = graph.retry(of: StepID(0), after: kind) { "\(count)" } else { "forever" }
+    }
+    let memory =
+      switch node.startMemory {
+      case .window(let length): text(length)
+      case .keyed(let length): "keyed,\(text(length))"
+      case .none, .running, .forever: "\(node.startMemory)"
+      }
+    let call = try OneReader(node: "engine: \(name(row))").call()
+    let found: [String] = [
+      node.engine ?? "", node.work.rawValue, retries.joined(separator: ","), text(backoff.waits[0]),
+      "\(backoff.factor)", text(backoff.limit), node.policy.exhausted.rawValue, memory, "\(node.isManaged)",
+      text(call.timeout), text(node.maxRuntime),
+    ]
+    #expect(found.joined(separator: " ") == row)
+    #expect(call.policy == node.policy && node.dedupWindow == nil && node.acknowledgement == .after)
+  }
+
+  @Test func `a durable function behind a queue starts anew for each delivery`() throws {
+    let node = try OneReader(node: "engine: lambda_durable").read().node
+    #expect(node.startMemory == .none && node.acknowledgement == .end)
+  }
+
+  @Test(arguments: streamEngines)
+  func `a stream engine has its documented defaults`(row: String) throws {
+    let keys = "engine: \(name(row))" + (name(row) == "flink" ? ", checkpoint: 7s" : "")
+    let (_, _, node, reader) = try OneReader(channel: "product: kafka", node: keys).read()
+    let times = "\(text(node.checkpointInterval)) \(text(node.transactionTimeout))"
+    #expect("\(name(row)) \(node.guarantee.rawValue) \(times) \(reader.start)" == row)
+    #expect(node.kind == .stream && reader.commit == .record)
+  }
+
+  @Test(arguments: [
+    (OneReader(channel: "product: kinesis"), "start"), (OneReader(channel: "product: dynamodb_streams"), "start"),
+    (OneReader(channel: "product: redis_stream"), "start"), (OneReader(channel: "product: eventhubs"), "commit"),
+    (OneReader(channel: "kind: topic", node: "engine: flink"), "checkpoint"),
+  ])
+  func `a value without a default must be set`(design: OneReader, key: String) {
+    #expect(design.decoded.graph == nil && messages(design.decoded).contains("`\(key)` must be set"))
+  }
+
+  private func design(_ product: String, kind: String = "service") -> OneReader {
+    let start = ["kinesis", "dynamodb_streams", "redis_stream"].contains(product) ? "start: earliest" : ""
+    return OneReader(
+      channel: "product: \(product)", node: "kind: \(kind)", reader: product == "eventhubs" ? "commit: record" : start)
+  }
+
+  private func name(_ row: String) -> String { String(row.prefix { $0 != " " }) }
+
+  private func limit(_ reader: Reader, _ node: Node) -> String {
+    reader.limit(at: node).map { "\($0.deliveries),\($0.then)" } ?? "block"
+  }
+
+  private func text(_ duration: SimDuration?) -> String {
+    guard let milliseconds = duration?.finite.map({ $0.microseconds / 1000 }) else { return "forever" }
+    let units: [(Int64, String)] = [(86_400_000, "d"), (3_600_000, "h"), (60_000, "m"), (1000, "s"), (1, "ms")]
+    let unit = units.first { milliseconds > 0 && milliseconds.isMultiple(of: $0.0) }
+    return unit.map { "\(milliseconds / $0.0)\($0.1)" } ?? "0"
+  }
+}

@@ -16,6 +16,8 @@ public struct Cluster<M: Machine>: Equatable, Sendable {
   private var nextSerial: UInt32 = 0
   /// Directed links that lose everything, sorted.
   public private(set) var severedLinks: [Link] = []
+  /// By machine: the instances of its service, which share one store. Empty where no service has several.
+  private(set) var services: [[MachineID]] = []
 
   public struct Link: Hashable, Comparable, Sendable {
     public let from: MachineID
@@ -28,6 +30,8 @@ public struct Cluster<M: Machine>: Equatable, Sendable {
     /// What the last `apply` did, in order.
     public internal(set) var events: [Event<M>] = []
     var outbox = Outbox<M>()
+    /// Instant messages of the step under way.
+    var instant: [(message: M.Message, to: MachineID)] = []
     public init() {}
 
     /// What the last `apply` did, for whoever keeps it.
@@ -43,10 +47,15 @@ public struct Cluster<M: Machine>: Equatable, Sendable {
     }
   }
 
-  /// - Parameter machines: each with what is on its disk at the start. No machine has had its `.start` yet: `start`
-  ///   does.
-  public init(_ machines: [(machine: M, store: M.Store)]) {
+  /// - Parameters:
+  ///   - machines: each with what is on its disk at the start. No machine has had its `.start` yet: `start` does.
+  ///   - services: machines that are instances of one service.
+  public init(_ machines: [(machine: M, store: M.Store)], services: [[MachineID]] = []) {
     slots = SlotTable(machines.map { Slot(machine: $0.machine, store: $0.store) })
+    for instances in services where instances.count > 1 {
+      if self.services.isEmpty { self.services = Array(repeating: [], count: machines.count) }
+      for machine in instances { self.services[machine.index] = instances }
+    }
   }
 
   init(slots: [Slot<M>]) { self.slots = SlotTable(slots) }
@@ -91,7 +100,7 @@ public struct Cluster<M: Machine>: Equatable, Sendable {
     case .pause(let machine): return set(\.isPaused, true, .paused(machine), machine, &scratch)
     case .resume(let machine): return set(\.isPaused, false, .resumed(machine), machine, &scratch)
     case .refuse(let machine): return set(\.isRefusing, true, .refusing(machine), machine, &scratch)
-    case .accept(let machine): return set(\.isRefusing, false, .accepting(machine), machine, &scratch)
+    case .accept(let machine): return accept(machine, &scratch)
     case .sever(let from, let to): return sever(Link(from: from, to: to), &scratch)
     case .heal(let from, let to): return heal(Link(from: from, to: to), &scratch)
     case .invoke(let machine, let operation): return invoke(operation, at: machine, &scratch)
@@ -127,8 +136,10 @@ extension Cluster {
     take(id)
     if isSevered(from: envelope.from, to: envelope.to) {
       scratch.events.append(.lost(envelope, .linkSevered))
+      bounce(envelope.message, from: envelope.from, to: envelope.to, &scratch)
     } else if self[envelope.to].status == .crashed {
       scratch.events.append(.lost(envelope, .receiverCrashed))
+      bounce(envelope.message, from: envelope.from, to: envelope.to, &scratch)
     } else if self[envelope.to].isRefusing, let refusal = M.refusal(of: envelope.message) {
       scratch.events.append(.refused(envelope))
       post(refusal, from: envelope.to, to: envelope.from, envelope.purpose, &scratch)
@@ -137,6 +148,25 @@ extension Cluster {
       step(envelope.to, .message(envelope.message, from: envelope.from), envelope.purpose, &scratch)
     }
     return true
+  }
+
+  private mutating func bounce(_ message: M.Message, from: MachineID, to: MachineID, _ scratch: inout Scratch) {
+    guard self[from].isRunning, let notice = M.bounce(message, hasCrashed: self[to].status == .crashed) else { return }
+    step(from, .message(notice, from: to), .work, &scratch)
+  }
+
+  /// A connection needs both ways.
+  private mutating func deliverInstant(from sender: MachineID, _ scratch: inout Scratch) {
+    let messages = scratch.instant
+    scratch.instant.removeAll()
+    for (message, addressee) in messages {
+      let receiver = route(message, from: sender, to: addressee)
+      if self[receiver].isRunning, !isSevered(from: sender, to: receiver), !isSevered(from: receiver, to: sender) {
+        step(receiver, .message(message, from: sender), .work, &scratch)
+      } else {
+        bounce(message, from: sender, to: receiver, &scratch)
+      }
+    }
   }
 
   private mutating func drop(_ id: EnvelopeID, _ scratch: inout Scratch) -> Bool {
@@ -161,6 +191,7 @@ extension Cluster {
   private mutating func post(
     _ message: M.Message, from: MachineID, to: MachineID, _ purpose: TimerPurpose, _ scratch: inout Scratch
   ) {
+    let to = services.isEmpty ? to : route(message, from: from, to: to)
     let position = freePositions.popLast() ?? UInt32(envelopes.count)
     let id = EnvelopeID(slot: position, serial: nextSerial)
     nextSerial &+= 1
@@ -215,14 +246,26 @@ extension Cluster {
   private mutating func invoke(_ operation: M.Operation, at machine: MachineID, _ scratch: inout Scratch) -> Bool {
     if self[machine].status == .crashed { return miss(operation, at: machine, &scratch) }
     guard self[machine].isRunning else { return false }
+    if self[machine].isRefusing, miss(operation, at: machine, &scratch) { return true }
     step(machine, .invoke(operation), .work, &scratch)
     return true
   }
 
   private mutating func miss(_ operation: M.Operation, at machine: MachineID, _ scratch: inout Scratch) -> Bool {
     guard let missed = M.miss(operation) else { return false }
-    if let write = missed.write { M.absorb(write, into: &slots[machine.index].store) }
+    if let write = missed.write {
+      commit(write, at: machine)
+      slots[machine.index].machine.learn(write)
+    }
     scratch.events.append(.observed(machine, .work(missed.observation)))
+    return true
+  }
+
+  private mutating func accept(_ machine: MachineID, _ scratch: inout Scratch) -> Bool {
+    guard set(\.isRefusing, false, .accepting(machine), machine, &scratch) else { return false }
+    if self[machine].status == .up, let timer = self[machine].machine.catchUp(afterCrash: false) {
+      interpret(.arm(timer, after: .immediately, purpose: .work), of: machine, .work, &scratch)
+    }
     return true
   }
 
@@ -246,6 +289,7 @@ extension Cluster {
       interpret(consume output, of: machine, purpose, &scratch)
     }
     scratch.outbox.clear()
+    if !scratch.instant.isEmpty { deliverInstant(from: machine, &scratch) }
   }
 
   private mutating func interpret(
@@ -253,6 +297,7 @@ extension Cluster {
   ) {
     switch output {
     case .send(let message, let receiver):
+      if M.isInstant(message) { return scratch.instant.append((message, receiver)) }
       sendWhenDurable(message, from: machine, to: receiver, purpose, &scratch)
     case .sendAhead(let message, let receiver):
       post(message, from: machine, to: receiver, purpose, &scratch)
@@ -270,7 +315,7 @@ extension Cluster {
       slots[machine.index].pending.append(Slot.PendingWrite(write: write, purpose: purpose))
       scratch.events.append(.writeStarted(machine, purpose))
     case .commit(let write):
-      M.absorb(write, into: &slots[machine.index].store)
+      commit(write, at: machine)
     case .observe(let observation):
       scratch.events.append(.observed(machine, observation))
     }
@@ -342,6 +387,14 @@ extension Cluster {
       Slot.HeldMessage(message: message, receiver: receiver, purpose: purpose, writesNeeded: needed))
   }
 
+  private mutating func commit(_ write: M.Write, at machine: MachineID) {
+    M.absorb(write, into: &slots[machine.index].store)
+    for other in instances(of: machine) where other != machine {
+      M.absorb(write, into: &slots[other.index].store)
+      slots[other.index].machine.learn(write)
+    }
+  }
+
   private mutating func completeWrite(_ machine: MachineID, _ scratch: inout Scratch) -> Bool {
     guard slots[machine.index].isRunning, !slots[machine.index].pending.isEmpty else { return false }
     let done = slots[machine.index].pending.removeFirst()
@@ -385,6 +438,11 @@ extension Cluster {
     slots[machine.index].isPaused = false
     slots[machine.index].status = .crashed
     scratch.events.append(.crashed(machine, fate, lostWrites: fate == .keepPending ? 0 : pending.count))
+    if let successor = instances(of: machine).first(where: { isAvailable($0, to: machine) }),
+      let timer = self[successor].machine.catchUp(afterCrash: true)
+    {
+      interpret(.arm(timer, after: .exactly(.seconds(1)), purpose: .work), of: successor, .work, &scratch)
+    }
     return true
   }
 

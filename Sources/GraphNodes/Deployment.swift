@@ -4,8 +4,8 @@ public import ProgressGraph
 /// A graph laid out on machines: who is where, and each handler's program.
 ///
 /// Machines are numbered nodes first (a node's machine has the node's number), then brokers in the order of the
-/// channels, then the engine, then the machines of every log. One deployment is shared by all machines of a cluster and
-/// never changes.
+/// channels, then the engine, then the further instances of nodes, then the machines of every log. One deployment is
+/// shared by all machines of a cluster and never changes.
 public final class Deployment: Sendable {
   /// The graph with what running it implies: names for implied effects of externals, and the engine as a channel.
   public let graph: Graph
@@ -27,6 +27,16 @@ public final class Deployment: Sendable {
   public let consumers: [[NodeID]]
   /// Indexed by `ChannelID`: the name under which a record put there counts as an effect.
   public let channelNames: [NameID]
+  /// Indexed like `consumers`.
+  let readers: [[Reader]]
+  /// Indexed by `ChannelID`: the queues that take a copy of each of its records.
+  let subscribers: [[ChannelID]]
+  /// True where some `on_error` goes by the text of a `fail`.
+  let catchesByName: Bool
+  /// Indexed by `NodeID`.
+  private let instances: [[MachineID]]
+  /// Indexed by `NodeID`: the most units that one instance works on at once.
+  private let concurrency: [Int]
   let waits: WaitIndex
   /// Effects of externals without steps, by handler.
   private let impliedEffects: [HandlerID: NameID]
@@ -89,9 +99,23 @@ public final class Deployment: Sendable {
       defer { next += 1 }
       return MachineID(next)
     }
+    instances = graph.nodeIDs.map { node in
+      let further = next..<next + graph[node].machineCount - 1
+      next = further.upperBound
+      return [MachineID(raw: node.raw)] + further.map { MachineID($0) }
+    }
     firstReplica = next
     placements = Self.place(graph, logs: logs, from: next)
     consumers = graph.channelIDs.map(index.consumingNodes)
+    readers = zip(graph.channelIDs, consumers).map { channel, nodes in nodes.map { graph.reader($0, of: channel) } }
+    concurrency = graph.nodes.map { node in
+      node.handlers.flatMap { graph[$0].readers }.compactMap(\.concurrency).reduce(node.concurrency, max)
+    }
+    subscribers = graph.channelIDs.map(index.subscribers)
+    catchesByName = graph.steps.contains { step in
+      guard case .call(let call) = step.verb else { return false }
+      return call.catches.contains { if case .named = $0.error { true } else { false } }
+    }
     isShared = Array(repeating: false, count: graph.names.count)
     self.graph = graph
   }
@@ -109,6 +133,8 @@ public final class Deployment: Sendable {
     channelNames = other.channelNames
     impliedEffects = other.impliedEffects
     waits = other.waits
+    (readers, subscribers, catchesByName) = (other.readers, other.subscribers, other.catchesByName)
+    (instances, concurrency) = (other.instances, other.concurrency)
     var isShared = other.isShared
     for field in fields where field.index < isShared.count { isShared[field.index] = true }
     self.isShared = isShared
@@ -125,7 +151,23 @@ public final class Deployment: Sendable {
     return KeyValue(field: field, root: 1)
   }
 
+  /// The first of its machines, to which others address it.
   public func machine(of node: NodeID) -> MachineID { MachineID(raw: node.raw) }
+
+  public func machines(of node: NodeID) -> [MachineID] { instances[node.index] }
+
+  /// The node that runs on a machine; nil for brokers and replicas.
+  public func node(at machine: MachineID) -> NodeID? {
+    if machine.index < instances.count { return NodeID(raw: machine.raw) }
+    guard machine.index < firstReplica, !brokers.contains(machine) else { return nil }
+    return instances.firstIndex { $0.contains(machine) }.map { NodeID($0) }
+  }
+
+  /// Which instance of its node the machine is, from 1; nil where the node has one machine.
+  public func instance(at machine: MachineID) -> Int? {
+    guard let node = node(at: machine), instances[node.index].count > 1 else { return nil }
+    return instances[node.index].firstIndex(of: machine).map { $0 + 1 }
+  }
 
   public func broker(of channel: ChannelID) -> MachineID {
     guard let broker = brokers[channel.index] else { preconditionFailure("a table without a source") }
@@ -150,20 +192,27 @@ public final class Deployment: Sendable {
   /// What a call to a handler without steps counts as; nil for a handler with steps.
   public func impliedEffect(of handler: HandlerID) -> NameID? { impliedEffects[handler] }
 
-  /// How many units a node works on at once. A person does not queue behind another, and a suspended durable run holds
-  /// no thread.
-  public func capacity(of node: NodeID) -> Int {
-    let position = node.index
-    let holdsNoThread = graph.nodes[position].kind == .client || graph.nodes[position].work == .durable
-    return holdsNoThread ? .max : graph.nodes[position].concurrency * graph.nodes[position].instances
+  /// How many units one machine of a node works on at once. The last one runs all instances that have none of their
+  /// own.
+  public func capacity(of node: NodeID, instance: Int = 0) -> Int {
+    let isLast = instance == instances[node.index].count - 1
+    return holdsNoThread(node) ? .max : concurrency[node.index] * (isLast ? graph[node].instances - instance : 1)
   }
+
+  /// How many attempts a node makes at once for one of its readers.
+  func capacity(of node: NodeID, reading concurrency: Int?) -> Int {
+    holdsNoThread(node) && concurrency == nil ? .max : (concurrency ?? graph[node].concurrency) * graph[node].instances
+  }
+
+  /// A person does not queue behind another, and a suspended durable run holds no thread.
+  private func holdsNoThread(_ node: NodeID) -> Bool { graph[node].kind == .client || graph[node].work == .durable }
 
   /// How many machines there are.
   public var machineCount: Int { placements.last.flatMap { $0.replicas.last.map { $0.index + 1 } } ?? firstReplica }
 
-  /// How people call a machine: `shop`, `orders/broker`, `orders/log/2`, `order/journal/1`.
+  /// How people call a machine: `shop`, `mailer/2`, `orders/broker`, `orders/log/2`, `order/journal/1`.
   public func name(of machine: MachineID) -> String {
-    if machine.index < graph.nodes.count { return graph[NodeID(raw: machine.raw)].name }
+    if let node = node(at: machine) { return graph[node].name + (instance(at: machine).map { "/\($0)" } ?? "") }
     if let channel = brokers.firstIndex(of: machine) { return "\(graph.channels[channel].name)/broker" }
     for placement in placements {
       guard let position = placement.replicas.firstIndex(of: machine) else { continue }
@@ -268,4 +317,9 @@ extension Graph {
     names.append(name)
     return NameID(names.count - 1)
   }
+}
+
+/// By identity: all machines of a cluster share one.
+extension Deployment: Equatable {
+  public static func == (left: Deployment, right: Deployment) -> Bool { left === right }
 }

@@ -22,6 +22,7 @@ extension NodeMessage {
     case .gaveUp: .nack
     case .signal: .signal
     case .log: .log
+    case .instant: preconditionFailure("it is never in flight")
     }
   }
 }

@@ -32,6 +32,30 @@ public enum NodeMessage: Equatable, Sendable {
   /// To the node that waits; confirmed as stored.
   case signal(Signal)
   indirect case log(LogMessage<Record>)
+  /// Arrives in the action that sends it, and so is never part of a state.
+  case instant(Notice)
+}
+
+/// What a standing connection tells.
+public enum Notice: Equatable, Sendable {
+  public enum Liveness: Sendable {
+    case holding
+    /// The consumer has crashed, or does not have the delivery.
+    case gone
+    /// It is paused or cut off.
+    case silent
+  }
+
+  /// A broker listens for a consumer's heartbeat. `isDue`: because the lease's timer has fired.
+  case probe(ChannelID, lease: UInt64, isDue: Bool)
+  case liveness(Liveness, lease: UInt64, isDue: Bool)
+  /// Goes with a delivery, and comes back as `unreceived` if no instance of the consumer runs to take it.
+  case offer(lease: UInt64)
+  case unreceived(lease: UInt64)
+  /// To a dead-letter queue: this record is as old as the queue keeps them.
+  case agedOut(message: UInt64)
+  /// To the instances of the sender's own node: one of them is to do the work of this durable timer.
+  case overdue(root: UInt64)
 }
 
 /// An RPC on the wire.
@@ -78,8 +102,11 @@ public struct Request: Equatable, Sendable {
 public struct Reply: Equatable, Sendable {
   public var request: UInt64
   public var failure: FailureReason?
+  /// The text of the `fail` that led to a terminal error, where a caller may go by it.
+  public var error: NameID?
 
-  public init(request: UInt64, failure: FailureReason?) {
+  public init(request: UInt64, failure: FailureReason?, error: NameID? = nil) {
+    self.error = error
     self.request = request
     self.failure = failure
   }
@@ -94,6 +121,10 @@ public struct Delivery: Equatable, Sendable {
   public var position: RecordPosition
   /// To a stream job: its session is over, and whatever it did since its last checkpoint counts no more.
   public var endsSession: Bool
+  /// The further records of its batch.
+  public var others: [Delivery] = []
+  /// The lease of an uncommitted record before it: whoever has that one owns the partition.
+  public var follows: UInt64?
 
   public init(message: ChannelMessage, lease: UInt64, attempt: Int, position: RecordPosition, endsSession: Bool) {
     self.message = message
@@ -124,6 +155,7 @@ extension NodeMessage: Fingerprintable {
       fingerprinter.feed(2 as UInt64)
       fingerprinter.feed(reply.request)
       fingerprinter.feed(reply.failure.map { UInt64($0.rawValue) })
+      if let error = reply.error { fingerprinter.feed(error) }
     case .put(let message):
       fingerprinter.feed(3 as UInt64)
       fingerprinter.feed(message)
@@ -140,11 +172,8 @@ extension NodeMessage: Fingerprintable {
       fingerprinter.feed(session)
     case .deliver(let delivery):
       fingerprinter.feed(6 as UInt64)
-      fingerprinter.feed(delivery.message)
-      fingerprinter.feed(delivery.lease)
-      fingerprinter.feed(delivery.attempt)
-      fingerprinter.feed(delivery.position)
-      fingerprinter.feed(delivery.endsSession)
+      fingerprinter.feed(delivery)
+    case .instant: break
     case .acknowledge(let channel, let lease):
       fingerprinter.feed(7 as UInt64)
       fingerprinter.feed(channel)
@@ -173,5 +202,17 @@ extension NodeMessage: Fingerprintable {
       fingerprinter.feed(channel)
       fingerprinter.feed(lease)
     }
+  }
+}
+
+extension Delivery: Fingerprintable {
+  /// Left out: `follows`, which has decided where it goes.
+  public func feed(into fingerprinter: inout Fingerprinter) {
+    fingerprinter.feed(message)
+    fingerprinter.feed(lease)
+    fingerprinter.feed(attempt)
+    fingerprinter.feed(position)
+    fingerprinter.feed(endsSession)
+    if !others.isEmpty { fingerprinter.feed(others) }
   }
 }

@@ -32,17 +32,19 @@ public enum Record: LogPayload {
 
 /// How a channel gives a record up.
 public enum Retirement: UInt8, Equatable, Sendable {
-  /// Skipped by `skip_poison: drop`.
+  /// Dropped after its last delivery.
   case dropped
   /// In the dead-letter queue.
   case parked
   /// Deleted: nobody finished it within the channel's retention.
   case expired
+  /// Stored before its subscriber had a position.
+  case passedOver
 }
 
 /// A record of a queue, a topic or the durable-execution engine.
 public struct ChannelMessage: Equatable, Sendable {
-  /// Chosen by the sender; the channel keeps one record per id.
+  /// Chosen by the sender; a repeated send that the channel does not recognise gets another.
   public var id: UInt64
   public var channel: ChannelID
   public var root: UInt64
@@ -61,6 +63,11 @@ public struct ChannelMessage: Equatable, Sendable {
   public var strand: StrandPath
   /// Who waits for the consumer's reply.
   public var replyTo: ReplyAddress?
+  /// The life of the sender, where the channel recognises a repeated send only within one.
+  public var session: UInt64 = 0
+
+  /// The id that its sender gave it.
+  var sentID: UInt64 { effect?.record ?? id }
 
   public init(
     id: UInt64, channel: ChannelID, root: UInt64, path: UInt64, key: UInt64?, event: NameID?,
@@ -193,6 +200,7 @@ extension ChannelMessage: Fingerprintable {
     fingerprinter.feed(effect)
     fingerprinter.feed(invocation)
     fingerprinter.feed(isCompensation)
+    if session != 0 { fingerprinter.feed(session) }
     if strand != .none { fingerprinter.feed(strand) }
     fingerprinter.feed(replyTo)
   }

@@ -14,6 +14,7 @@ extension FaultMenuBuilder {
       .crash, "crash, back after 1s", "{crash: \(name), \(at)}", .crash(.node(node), restart: .seconds(1), disk: .keep),
       refusal: gone)
     addRestart(of: name, isDown: health == .crashed)
+    addInstances(of: node)
     addPartitions(of: .node(node))
     addHealing(of: .node(node), .node(name))
     addMessageFaults(from: .node(node))
@@ -184,6 +185,23 @@ extension FaultMenuBuilder {
         add(
           way, "\(word) the next message to \(state.name(of: target))", text(of: word, on: link),
           .message(fault, .link(from: end(place), to: end(target))))
+      }
+    }
+  }
+
+  private mutating func addInstances(of node: NodeID) {
+    guard graph[node].machineCount > 1 else { return }
+    // Work goes to the first ones.
+    for instance in 1...min(3, graph[node].machineCount) {
+      let name = "\(graph[node].name)/\(instance)"
+      let ways: [(label: String, text: String, kind: FaultKind)] = [
+        ("crash only \(name)", "{crash: \(name), \(at)}", .crash(.node(node), restart: .seconds(1), disk: .keep)),
+        ("pause only \(name) for 1m", "{pause: \(name), \(at), for: 1m}", .pause(.node(node), for: .seconds(60))),
+      ]
+      for way in ways {
+        var fault = Fault(kind: way.kind, point: .at(state.moment.time), text: way.text)
+        fault.instance = instance
+        add(nil, way.label, detail: way.text, .fault(fault))
       }
     }
   }

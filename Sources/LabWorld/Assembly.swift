@@ -20,8 +20,13 @@ extension Cluster where M == LabMachine {
     for channel in deployment.graph.channelIDs where deployment.graph[channel].kind != .table {
       machines.append((.broker(BrokerMachine(channel, in: deployment)), .broker))
     }
+    for node in deployment.graph.nodeIDs {
+      for instance in 1..<deployment.machines(of: node).count {
+        machines.append((.node(NodeMachine(node, instance: instance, in: deployment)), .node(NodeStore())))
+      }
+    }
     for placement in deployment.placements { machines += LabMachine.group(of: placement) }
-    self.init(machines)
+    self.init(machines, services: deployment.graph.nodeIDs.map(deployment.machines))
   }
 }
 

@@ -180,6 +180,42 @@ extension LabMachine: Machine {
     }
   }
 
+  public static func isInstant(_ message: LabMessage) -> Bool {
+    if case .node(let message) = message { NodeMachine.isInstant(message) } else { false }
+  }
+
+  public static func bounce(_ message: LabMessage, hasCrashed: Bool) -> LabMessage? {
+    guard case .node(let message) = message else { return nil }
+    return NodeMachine.bounce(message, hasCrashed: hasCrashed).map { .node($0) }
+  }
+
+  public static func routing(of message: LabMessage) -> Routing {
+    if case .node(let message) = message { NodeMachine.routing(of: message) } else { .direct }
+  }
+
+  public func claim(on message: LabMessage?) -> Claim {
+    guard case .node(let node) = self else { preconditionFailure("only nodes have instances") }
+    return node.claim(on: message.map(NodeMachine.message))
+  }
+
+  public mutating func learn(_ write: LabWrite) {
+    guard case .node(var node) = consume self else { preconditionFailure("only nodes share a store") }
+    node.learn(NodeMachine.write(write))
+    self = .node(node)
+  }
+
+  public func catchUp(afterCrash: Bool) -> LabTimer? {
+    if case .node(let node) = self { node.catchUp(afterCrash: afterCrash).map { .node($0) } } else { nil }
+  }
+
+  public func pacing(of timer: LabTimer) -> Pacing {
+    if case .node(let timer) = timer, case .node(let node) = self { return node.pacing(of: timer) }
+    if case .broker(.lease(let lease)) = timer, case .broker(let broker) = self {
+      return broker.pacing(of: .lease(lease))
+    }
+    return .fixed
+  }
+
   public func feed(into fingerprinter: inout Fingerprinter) {
     switch self {
     case .node(let machine): machine.feed(into: &fingerprinter)

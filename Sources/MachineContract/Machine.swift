@@ -43,12 +43,47 @@ public protocol Machine: Fingerprintable, Equatable, Sendable {
   static func isWork(_ message: Message) -> Bool
 
   static func makeWorkspace() -> Workspace
+
+  // MARK: Connections
+
+  /// Whether a message arrives within the action that sends it. That stands for what a standing connection tells, such
+  /// as heartbeats, which as messages of their own would outnumber all others.
+  static func isInstant(_ message: Message) -> Bool
+
+  /// What the sender learns at once of a message whose receiver cannot be reached; nil where it learns nothing.
+  static func bounce(_ message: Message, hasCrashed: Bool) -> Message?
+
+  // MARK: Instances
+
+  static func routing(of message: Message) -> Routing
+
+  /// - Parameter message: nil for work from outside.
+  func claim(on message: Message?) -> Claim
+
+  /// Takes in a write to its store that it has not made itself.
+  mutating func learn(_ write: Write)
+
+  /// The timer by which it picks up what is left undone in its store, after its own outage or the crash of another
+  /// instance; nil where nothing is.
+  func catchUp(afterCrash: Bool) -> Timer?
+
+  // MARK: Time
+
+  /// - Parameter timer: armed by its last step.
+  func pacing(of timer: Timer) -> Pacing
 }
 
 extension Machine {
   public static func isWork(_ message: Message) -> Bool { false }
   public static func refusal(of message: Message) -> Message? { nil }
   public static func miss(_ operation: Operation) -> MissedOperation<Self>? { nil }
+  public static func isInstant(_ message: Message) -> Bool { false }
+  public static func bounce(_ message: Message, hasCrashed: Bool) -> Message? { nil }
+  public static func routing(of message: Message) -> Routing { .direct }
+  public func claim(on message: Message?) -> Claim { .load(0, capacity: .max) }
+  public mutating func learn(_ write: Write) {}
+  public func catchUp(afterCrash: Bool) -> Timer? { nil }
+  public func pacing(of timer: Timer) -> Pacing { .fixed }
 }
 
 extension Machine where Workspace == Void {
@@ -114,6 +149,18 @@ public enum TimerPurpose: UInt8, Equatable, Sendable {
   case expiry
   /// Heartbeats and election time-outs: a settled system arms them for ever.
   case background
+}
+
+/// What may change the length of a timer.
+public enum Pacing: Sendable {
+  case fixed
+  /// It stands for work, and is longer while its machine is slow.
+  case processing
+  /// The wait before one more of many attempts that nothing limits or counts. A simulator may leave some of them out.
+  case polling
+
+  /// So many attempts are always made.
+  public static let attemptsBeforePolling = 64
 }
 
 /// Where a machine puts its outputs, in order, and its driver takes them out.

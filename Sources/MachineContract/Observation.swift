@@ -111,6 +111,10 @@ public enum WorkObservation: Equatable, Sendable {
   case finished(WorkUnit)
   /// A stream job's checkpoint, or a table's snapshot, of this number holds what the unit did: only now is it done.
   case checkpointed(WorkUnit, number: UInt64)
+  /// A stream job's checkpoint is stored, and its output not yet committed (`during: checkpoint`).
+  case checkpointStored(NodeID)
+  /// The output of a checkpoint was not committed within the `transaction_timeout`, and is gone.
+  case outputAborted(NodeID)
   /// A stream job goes back to its last checkpoint.
   case rewound(NodeID)
   /// This attempt is over without finishing. `step` is where it failed; nil before the first.
@@ -119,6 +123,8 @@ public enum WorkObservation: Equatable, Sendable {
   case strandFailed(WorkUnit, StepID, FailureReason)
   /// A durable run ended with a terminal error, its compensations done.
   case aborted(WorkUnit)
+  /// A durable run has used up its attempts at the step, and waits for a person.
+  case suspended(WorkUnit, StepID)
   /// A durable unit sleeps before it tries the step again.
   case retrying(WorkUnit, StepID, attempt: Int)
   /// A trigger for a run that exists under the same id: it starts nothing, and gets that run's result.
@@ -159,6 +165,8 @@ public enum WorkObservation: Equatable, Sendable {
   // MARK: Stored triggers
   /// The channel's log holds the record; its sender is told so. Announced again when a broker reads its log again.
   case stored(StoredTrigger)
+  /// The record is a second one, of a repeated send that the channel did not recognise.
+  case storedAgain(StoredTrigger)
   case delivered(StoredTrigger, attempt: Int)
   /// The lease ended without an acknowledgement.
   case leaseExpired(StoredTrigger)
@@ -166,7 +174,9 @@ public enum WorkObservation: Equatable, Sendable {
   case acknowledged(StoredTrigger)
   /// In the dead-letter queue.
   case parked(StoredTrigger)
-  /// Skipped by `skip_poison: drop`.
+  /// Stored before a subscriber that starts at the latest record had a position.
+  case passedOver(StoredTrigger)
+  /// Dropped after its last delivery.
   case dropped(StoredTrigger)
   /// Deleted: nobody finished it within the channel's retention.
   case expired(StoredTrigger)

@@ -117,6 +117,14 @@ extension Graph {
     return isInDurableNode(step) ? .forever : .times(0)
   }
 
+  /// The most retries of a step that a limit allows; nil where no kind of error has one.
+  public func limitedRetries(of step: StepID) -> Int? {
+    if case .times(let total) = retry(of: step) { return total }
+    return ErrorKind.allCases.compactMap {
+      if case .times(let count) = retry(of: step, after: $0) { count } else { nil }
+    }.max()
+  }
+
   /// The waits between the attempts at a step. In a run each differs from that by up to a tenth.
   public func backoff(of step: StepID) -> Backoff {
     let policy = policy(of: step)

@@ -29,6 +29,18 @@ public struct FaultInjector<M: Machine>: Sendable {
   public func injectedAt(_ fault: Int) -> SimInstant? { entries[fault].injectedAt }
   public func hasInjected(_ fault: Int) -> Bool { injectedAt(fault) != nil }
 
+  /// How far it is to the nearest beginning or end of a fault that has begun, or to the start of the run. Faults yet to
+  /// come must not count: a run is the same up to a fault whether or not that was planned from the start.
+  func calm(around now: SimInstant) -> SimDuration {
+    var distance = now - .start
+    for entry in entries {
+      guard let begun = entry.injectedAt else { continue }
+      let end = begun + (entry.fault.injections.last?.delay ?? .zero)
+      distance = min(distance, now - begun, max(now - end, end - now))
+    }
+    return distance
+  }
+
   func operation(of fault: Int, at position: Int) -> PlannedFault<M>.Operation {
     entries[fault].fault.injections[position].operation
   }
@@ -52,9 +64,9 @@ public struct FaultInjector<M: Machine>: Sendable {
   mutating func dequeue() -> (fault: Int, operation: PlannedFault<M>.Operation) { immediate.removeFirst() }
 
   /// Counts the observation, and returns true if it is the one that the fault waits for.
-  mutating func isTriggered(_ fault: Int, by observation: WorkObservation) -> Bool {
+  mutating func isTriggered(_ fault: Int, by observation: WorkObservation, at machine: MachineID) -> Bool {
     guard case .observed(let pattern, let nth) = entries[fault].fault.trigger, entries[fault].matches < nth,
-      pattern.fits(observation)
+      pattern.machine ?? machine == machine, pattern.fits(observation)
     else { return false }
     entries[fault].matches += 1
     return entries[fault].matches == nth

@@ -16,7 +16,7 @@ public struct PlannedFault<M: Machine>: Sendable {
   /// What an injection does: an action on the cluster, or a change of how the simulator treats a machine.
   public enum Operation: Sendable {
     case act(Action<M>)
-    /// Everything that reaches the machine takes this much longer; zero ends it.
+    /// Every piece of work of the machine takes this much longer; zero ends it.
     case slow(MachineID, by: SimDuration)
     /// The machine's clock jumps ahead (or back, when negative) by this.
     case jump(MachineID, by: SimDuration)
@@ -46,7 +46,9 @@ public struct PlannedFault<M: Machine>: Sendable {
 /// A point of a work unit's life (docs/graph-file.md#points).
 public struct ObservationPattern: Hashable, Sendable {
   public var point: FaultPoint
-  public init(_ point: FaultPoint) { self.point = point }
+  /// Nil where it counts at every instance.
+  public var machine: MachineID?
+  public init(_ point: FaultPoint, at machine: MachineID? = nil) { (self.point, self.machine) = (point, machine) }
 
   public func fits(_ observation: WorkObservation) -> Bool {
     switch (point, observation) {
@@ -58,6 +60,7 @@ public struct ObservationPattern: Hashable, Sendable {
     case (.after(.step(let step)), .ended(_, let ended)): ended == step
     case (.after(.work(let node)), .finished(let unit)), (.during(.work(let node)), .finished(let unit)):
       unit.node == node
+    case (.during(.checkpoint(let node)), .checkpointStored(let job)): job == node
     case (.at, _), (.before, _), (.during, _), (.after, _): false
     }
   }

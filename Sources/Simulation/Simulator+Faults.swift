@@ -49,8 +49,8 @@ extension Simulator {
 
   // MARK: Watching
 
-  mutating func planFaults(triggeredBy observation: WorkObservation) {
-    for fault in 0..<injector.count where injector.isTriggered(fault, by: observation) {
+  mutating func planFaults(triggeredBy observation: WorkObservation, at machine: MachineID) {
+    for fault in 0..<injector.count where injector.isTriggered(fault, by: observation, at: machine) {
       plan(fault, at: now, hasBegun: steps > 0)
     }
   }

@@ -127,7 +127,7 @@ public struct Simulator<M: Machine>: Sendable {
     sequence += UInt64(actions.count)
   }
 
-  /// How much longer everything takes to reach a machine now.
+  /// How much longer each piece of work takes at a machine now.
   public func slowness(of machine: MachineID) -> SimDuration { slowness[machine.index] }
 
   /// What the last action did, in order.
@@ -248,8 +248,9 @@ extension Simulator {
       guard let choice = cluster[machine].choices.first(where: { $0.generation == generation }) else { return nil }
       return unlessPaused(machine, content, .choose(machine, choice.token, option: option))
     case .act(let position):
-      if case .invoke(let machine, _) = planned[position] { return unlessPaused(machine, content, planned[position]) }
-      return planned[position]
+      guard case .invoke(let first, let operation) = planned[position] else { return planned[position] }
+      let machine = cluster.instanceForWork(at: first)
+      return unlessPaused(machine, content, .invoke(machine, operation))
     case .inject(let fault, let position):
       noteInjection(of: fault)
       return carryOut(injector.operation(of: fault, at: position))
@@ -281,7 +282,7 @@ extension Simulator {
       case .sent(let id): sent(id)
       case .armed(let machine, let timer):
         count(timer.purpose, 1)
-        let wait = timers.draw(timer.range)
+        let wait = paced(timers.draw(timer.range), timer, of: machine)
         schedule(.fire(machine, generation: timer.generation), at: now + wait, timer.purpose)
       case .disarmed(_, let timer), .fired(_, let timer):
         count(timer.purpose, -1)
@@ -320,6 +321,20 @@ extension Simulator {
     }
   }
 
+  /// A day of attempts every few milliseconds shows no more than its first and its last ones. So polling thins out away
+  /// from the beginning and the end of faults, and has its true rhythm around them.
+  private func paced(_ wait: SimDuration, _ timer: ArmedTimer<M>, of machine: MachineID) -> SimDuration {
+    guard timer.purpose == .work else { return wait }
+    let thinned =
+      wait == .zero ? wait : min(.hours(1), SimDuration(microseconds: injector.calm(around: now).microseconds / 4))
+    guard thinned > wait || slowness[machine.index] > .zero else { return wait }
+    return switch cluster[machine].machine.pacing(of: timer.timer) {
+    case .fixed: wait
+    case .processing: wait + slowness[machine.index]
+    case .polling: max(wait, thinned)
+    }
+  }
+
   private mutating func count(_ purpose: TimerPurpose, _ change: Int) {
     switch purpose {
     case .work: workInFlight += change
@@ -355,8 +370,7 @@ extension Simulator {
   private mutating func sent(_ id: EnvelopeID) {
     guard let envelope = cluster[id] else { return }
     if envelope.purpose == .work { workInFlight += 1 }
-    guard let delay = intercept(envelope) else { return }
-    let extra = slowness[envelope.to.index] + delay
+    guard let extra = intercept(envelope) else { return }
     schedule(.deliver(id), at: now + network.draw(timing.network) + extra, envelope.purpose)
     releaseOvertaken(by: envelope, after: extra)
   }
@@ -383,7 +397,7 @@ extension Simulator {
 
   private mutating func observed(_ observation: Observation, of machine: MachineID) {
     switch observation {
-    case .work(let observation): planFaults(triggeredBy: observation)
+    case .work(let observation): planFaults(triggeredBy: observation, at: machine)
     case .log(.becameLeader), .log(.adoptedEpoch): background.disturb(machine, at: now)
     case .log: break
     }

@@ -58,7 +58,12 @@ import Testing
     let design = CallDesign()
     var story = Story(design.builder.graph)
     story.ask(design)
-    story.serve(design, [])
+    var harmless = story
+    harmless.serve(design, [])
+    harmless.finish(design)
+    harmless.tell(.replyIgnored(design.web, request: 100))
+    #expect(harmless.outcome == [], "no effect stands below the call")
+    story.serve(design, [design.a, design.b])
     story.finish(design)
     story.tell(.replyIgnored(design.web, request: 100))
     #expect(story.outcome == [.orphan])

@@ -38,6 +38,9 @@ struct Echo: Machine {
   static func absorb(_ write: UInt64, into store: inout Disk) { store.lines.append(write) }
   static func restart(from store: Disk, previous: Echo) -> Echo { Echo() }
   static func wiped(_ store: Disk) -> Disk { Disk() }
+  func pacing(of timer: UInt64) -> Pacing { timer == Self.work ? .processing : .fixed }
+  /// The timer that stands for work.
+  static let work: UInt64 = 77
   static func refusal(of message: UInt64) -> UInt64? { nil }
 
   func feed(into fingerprinter: inout Fingerprinter) {

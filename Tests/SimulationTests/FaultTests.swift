@@ -49,11 +49,15 @@ import Testing
     #expect(Self.four(PlannedFault(.message(back, nth: 1, .drop))).lines(two).count == 4)
   }
 
-  @Test func `a slow machine gets everything later while it is slow`() {
+  @Test func `a slow machine takes longer for its work, and for nothing else`() {
     let slow = PlannedFault<Echo>(
       .at(.start + .milliseconds(15)),
       [.init(.slow(two, by: .milliseconds(7))), .init(after: .milliseconds(20), .slow(two, by: .zero))])
-    #expect(Self.four(slow).lines(two) == ["11 message 10", "28 message 20", "38 message 30", "41 message 40"])
+    #expect(Self.four(slow).lines(two) == ["11 message 10", "21 message 20", "31 message 30", "41 message 40"])
+    let timers = [Echo.work, 5].map { Output<Echo>.arm($0, after: .exactly(.milliseconds(1)), purpose: .work) }
+    let drive = Drive([(20, two, timers), (40, two, timers)], faults: [slow])
+    _ = drive.run()
+    #expect(drive.lines(two) == ["21 timer 5", "28 timer 77", "41 timer 77", "41 timer 5"])
   }
 
   // MARK: Machines

@@ -35,7 +35,9 @@ import Testing
   }
 
   private static func paths(in file: ProjectFile) throws -> [String] {
-    try matches(of: #"(?:(?<![\w/-])|(?<=root/))docs/[\w/-]+\.(?:md|txt|steps)(?:#[\w-]+)?"#, in: file.text)
+    // These cite the documentation in other projects' repositories.
+    if ["RealSystems/", "real-systems", "Fixtures/reports/"].contains(where: file.path.contains) { return [] }
+    return try matches(of: #"(?:(?<![\w/-])|(?<=root/))docs/[\w/-]+\.(?:md|txt|steps)(?:#[\w-]+)?"#, in: file.text)
   }
 
   /// Markdown's relative links, as paths from the project's root. A golden report is no page.

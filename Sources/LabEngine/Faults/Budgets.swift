@@ -11,14 +11,19 @@ struct RetryBudgets {
   /// signals with a time-out, and deliveries of channels that park or drop. What tries for ever has no budget.
   var longest: SimDuration {
     var longest = SimDuration.zero
-    for step in graph.steps {
-      if case .call(let call) = step.verb, let budget = budget(of: call, in: graph[graph[step.handler].node]) {
-        longest = max(longest, budget)
+    for (id, step) in zip(graph.stepIDs, graph.steps) {
+      if case .call(let call) = step.verb, call.isAwaited, let extra = graph.limitedRetries(of: id) {
+        longest = max(longest, budget(of: id, attempt: call.timeout.finite ?? .zero, extra: extra))
       }
       if case .wait(let wait) = step.verb, let timeout = wait.timeout { longest = max(longest, timeout) }
     }
-    for channel in graph.channels {
-      if let deliveries = channel.maxDeliveries { longest = max(longest, channel.lease * Int64(deliveries)) }
+    for (id, handler) in zip(graph.handlerIDs, graph.handlers) {
+      for channel in handler.channels {
+        let reader = graph.reader(id, of: channel)
+        guard let deliveries = reader.maxDeliveries else { continue }
+        let leases = (graph[channel].lease.finite ?? .zero) * Int64(deliveries)
+        longest = max(longest, reader.backoff?.total(ofRetries: deliveries - 1) ?? leases)
+      }
     }
     return longest
   }
@@ -27,50 +32,46 @@ struct RetryBudgets {
   var longestWait: SimDuration {
     var longest = SimDuration.seconds(1)
     for step in graph.steps {
-      if case .call(let call) = step.verb, call.isAwaited { longest = max(longest, call.timeout) }
+      if case .call(let call) = step.verb, call.isAwaited { longest = max(longest, call.timeout.finite ?? .zero) }
       if case .wait(let wait) = step.verb, let timeout = wait.timeout { longest = max(longest, timeout) }
     }
-    for channel in graph.channels where channel.parksFor == nil { longest = max(longest, channel.lease) }
+    for channel in graph.channels where channel.parksFor == nil {
+      longest = max(longest, channel.lease.finite ?? channel.hold.finite ?? .zero)
+    }
     return longest
   }
 
-  private func budget(of call: Call, in node: Node) -> SimDuration? {
-    guard call.isAwaited else { return nil }
-    guard let extra = extraAttempts(of: call, in: node) else { return nil }
-    return budget(of: call, attempt: call.timeout, extra: extra)
-  }
-
-  /// Nil for a call that is tried for ever.
-  private func extraAttempts(of call: Call, in node: Node) -> Int? {
-    switch call.retry ?? (node.work == .durable || call.isReliable ? .forever : .times(0)) {
-    case .forever: nil
-    case .times(let count): count
-    }
-  }
-
-  private func budget(of call: Call, attempt: SimDuration, extra: Int) -> SimDuration {
-    var budget = attempt
-    for retry in 0..<min(extra, 40) { budget = budget + attempt + call.backoff * (1 << Int64(retry)) }
-    return budget
+  private func budget(of step: StepID, attempt: SimDuration, extra: Int) -> SimDuration {
+    attempt * Int64(extra + 1) + graph.backoff(of: step).total(ofRetries: extra)
   }
 
   /// What the judge is told of a run's faults, and of what its logs no longer hold.
   func facts(of faults: [Fault], missing: Set<UInt64>) -> RunFacts {
     RunFacts(
-      neverHeals: neverHeals(faults), outlastsCallers: faults.contains(where: outlastsCallers), missing: missing)
+      neverHeals: neverHeals(faults), outlastsCallers: faults.contains { !isSurvived($0) && outlastsCallers($0) },
+      missing: missing)
   }
 
   /// True under poison, and under an outage that outlasts every budget
   /// (docs/semantics.md#when-an-anomaly-fails-a-check).
   func neverHeals(_ faults: [Fault]) -> Bool {
     let longest = longest
-    return faults.contains { fault in
+    return faults.filter { !isSurvived($0) }.contains { fault in
       switch fault.kind {
       case .poison: true
       case .crash(_, let restart, _): restart == nil
       case .pause(_, let length), .down(_, let length), .partition(_, _, _, let length): length > longest
       case .slow, .message, .skew: false
       }
+    }
+  }
+
+  /// The other instances go on.
+  private func isSurvived(_ fault: Fault) -> Bool {
+    switch fault.kind {
+    case .crash(.node(let node), _, _), .pause(.node(let node), _), .down(let node, _):
+      fault.instance != nil && graph[node].instances > 1
+    case .crash, .pause, .slow, .poison, .partition, .message, .skew: false
     }
   }
 
@@ -109,15 +110,16 @@ struct RetryBudgets {
     if let answer = known[node] { return answer }
     known[node] = .some(nil)
     var longest: SimDuration?
-    for step in graph.steps where graph[step.handler].node == node {
+    for (id, step) in zip(graph.stepIDs, graph.steps) where graph[step.handler].node == node {
       guard case .call(let call) = step.verb, call.isAwaited else { continue }
       // A call that is tried for ever tells nobody of a failure: it is the other calls that run out of patience.
-      guard let extra = extraAttempts(of: call, in: graph[node]) else { continue }
+      let kind: ErrorKind? = call.target != target ? nil : isRefusing ? .refused : .timeout
+      guard case .times(let extra) = graph.retry(of: id, after: kind) else { continue }
       let budget: SimDuration
       if call.target == target {
-        budget = self.budget(of: call, attempt: isRefusing ? .zero : call.timeout, extra: extra)
+        budget = self.budget(of: id, attempt: isRefusing ? .zero : call.timeout, extra: extra)
       } else if let below = patience(of: call.target, with: target, isRefusing: isRefusing, &known) {
-        budget = self.budget(of: call, extra: extra, below: below)
+        budget = self.budget(of: call, at: id, extra: extra, below: below)
       } else {
         continue
       }
@@ -128,11 +130,11 @@ struct RetryBudgets {
   }
 
   /// How long a call keeps trying whose target itself gives up after `below`.
-  private func budget(of call: Call, extra: Int, below: SimDuration) -> SimDuration {
+  private func budget(of call: Call, at id: StepID, extra: Int, below: SimDuration) -> SimDuration {
     switch graph[call.target].work {
-    case .none, .idempotent, .transactional: budget(of: call, attempt: min(below, call.timeout), extra: extra)
+    case .none, .idempotent, .transactional: budget(of: id, attempt: min(below, call.timeout), extra: extra)
     // Attempts join the run in hand, and its terminal error is not tried again.
-    case .durable: min(below, budget(of: call, attempt: call.timeout, extra: extra))
+    case .durable: min(below, budget(of: id, attempt: call.timeout, extra: extra))
     }
   }
 }

@@ -8,34 +8,41 @@ import Simulation
 
 /// Turns the faults of a file into what a simulator carries out on the machines of a deployment.
 struct FaultPlanner {
+  private typealias Operation = PlannedFault<LabMachine>.Operation
+
   let deployment: Deployment
+  private var graph: Graph { deployment.graph }
 
   /// Nil for a fault on a machine that does not exist: an ideal log has no replica to break, a table without a source
   /// no job.
   func plan(_ fault: Fault) -> PlannedFault<LabMachine>? {
     switch fault.kind {
-    case .crash(let target, let restart, let disk):
-      guard let machine = machine(of: target) else { return nil }
-      var injections = [PlannedFault<LabMachine>.Injection(.act(.crash(machine, fate(disk))))]
-      if let restart { injections.append(.init(after: restart, .act(.restart(machine)))) }
-      return PlannedFault(trigger(of: fault), injections)
+    case .crash(let target, var restart, let disk):
+      // Of a journal or a checkpoint another instance becomes the owner, and goes on as after a restart.
+      if case .node(let node) = target, fault.instance != nil, graph[node].instances > 1, graph[node].machineCount == 1
+      {
+        restart = min(restart ?? .forever, .seconds(1))
+      }
+      return plan(fault, on: target, for: restart) { (.act(.crash($0, fate(disk))), .act(.restart($0))) }
     case .pause(let target, let length):
-      guard let machine = machine(of: target) else { return nil }
-      return lasting(length, fault, .act(.pause(machine)), .act(.resume(machine)))
+      return plan(fault, on: target, for: length) { (.act(.pause($0)), .act(.resume($0))) }
     case .down(let node, let length):
-      let machine = deployment.machine(of: node)
-      return lasting(length, fault, .act(.refuse(machine)), .act(.accept(machine)))
+      var planned = plan(fault, on: .node(node), for: length) { (.act(.refuse($0)), .act(.accept($0))) }
+      guard fault.point == .at(.start), fault.instance == nil || graph[node].instances == 1 else { return planned }
+      for topic in graph.topicsReadFromLatest(by: node) {
+        planned?.injections.insert(
+          .init(.act(.invoke(deployment.broker(of: topic), .startLate(node, after: length)))), at: 0)
+      }
+      return planned
     case .slow(let node, let delay, let length):
-      let machine = deployment.machine(of: node)
-      return lasting(length, fault, .slow(machine, by: delay), .slow(machine, by: .zero))
+      return plan(fault, on: .node(node), for: length) { (.slow($0, by: delay), .slow($0, by: .zero)) }
     case .skew(let node, let distance, let length):
-      let machine = deployment.machine(of: node)
-      return lasting(length, fault, .jump(machine, by: distance), .jump(machine, by: .zero - distance))
+      return plan(fault, on: .node(node), for: length) { (.jump($0, by: distance), .jump($0, by: .zero - distance)) }
     case .poison(let step):
       let machine = deployment.machine(of: deployment.graph[deployment.graph[step].handler].node)
       return PlannedFault(.at(.start), [.init(.act(.invoke(machine, .poison(step, nth: fault.nth))))])
     case .partition(let left, let right, let isOneWay, let length):
-      return partition(left, right, isOneWay: isOneWay, length, fault)
+      return plan(fault, cuts(from: left, to: right) + (isOneWay ? [] : cuts(from: right, to: left)), for: length)
     case .message(.duplicate, .channel(let channel)):
       let broker = deployment.broker(of: channel)
       return PlannedFault(.at(.start), [.init(.act(.invoke(broker, .storeTwice(nth: fault.nth))))])
@@ -69,37 +76,49 @@ struct FaultPlanner {
     }
   }
 
-  private func trigger(of fault: Fault) -> PlannedFault<LabMachine>.Trigger {
-    if case .at(let instant) = fault.point { return .at(instant) }
-    return .observed(ObservationPattern(fault.point), nth: fault.nth)
+  private func machines(of target: FaultTarget, instance: Int? = nil) -> [MachineID] {
+    guard case .node(let node) = target else { return machine(of: target).map { [$0] } ?? [] }
+    let all = deployment.machines(of: node)
+    return instance.map { [all[min($0, all.count) - 1]] } ?? all
   }
 
-  private func lasting(
-    _ length: SimDuration, _ fault: Fault, _ begin: PlannedFault<LabMachine>.Operation,
-    _ end: PlannedFault<LabMachine>.Operation
-  ) -> PlannedFault<LabMachine> {
-    PlannedFault(trigger(of: fault), [.init(begin), .init(after: length, end)])
-  }
-
-  private func partition(
-    _ left: FaultTarget, _ right: FaultTarget, isOneWay: Bool, _ length: SimDuration, _ fault: Fault
+  private func plan(
+    _ fault: Fault, on target: FaultTarget, for length: SimDuration?,
+    _ operations: (MachineID) -> (Operation, Operation)
   ) -> PlannedFault<LabMachine>? {
-    guard let left = machine(of: left), let right = machine(of: right) else { return nil }
-    var injections: [PlannedFault<LabMachine>.Injection] = [.init(.act(.sever(from: left, to: right)))]
-    if !isOneWay { injections.append(.init(.act(.sever(from: right, to: left)))) }
-    injections.append(.init(after: length, .act(.heal(from: left, to: right))))
-    if !isOneWay { injections.append(.init(after: length, .act(.heal(from: right, to: left)))) }
-    return PlannedFault(trigger(of: fault), injections)
+    let machines = machines(of: target, instance: fault.instance)
+    return plan(fault, machines.map(operations), for: length, countedAt: fault.instance == nil ? nil : machines.first)
+  }
+
+  /// - Parameters:
+  ///   - operations: what begins the fault and what ends it, for each machine or link.
+  ///   - length: nil for one that never ends.
+  private func plan(
+    _ fault: Fault, _ operations: [(Operation, Operation)], for length: SimDuration?,
+    countedAt machine: MachineID? = nil
+  ) -> PlannedFault<LabMachine>? {
+    guard !operations.isEmpty else { return nil }
+    var planned = PlannedFault<LabMachine>(
+      .observed(ObservationPattern(fault.point, at: machine), nth: fault.nth), operations.map { .init($0.0) })
+    if case .at(let instant) = fault.point { planned.trigger = .at(instant) }
+    if let length { planned.injections += operations.map { .init(after: length, $0.1) } }
+    return planned
+  }
+
+  private func cuts(from: FaultTarget, to: FaultTarget) -> [(Operation, Operation)] {
+    machines(of: from).flatMap { from in
+      machines(of: to).map { (.act(.sever(from: from, to: $0)), .act(.heal(from: from, to: $0))) }
+    }
   }
 
   /// Between two ends every message counts; on a channel, what it delivers.
   private func pattern(of link: FaultLink) -> MessagePattern<LabMachine>? {
     switch link {
     case .link(let from, let to):
-      guard let from = machine(of: from), let to = machine(of: to) else { return nil }
-      return linkPattern(from: from, to: to)
+      let (senders, receivers) = (machines(of: from), machines(of: to))
+      return senders.isEmpty || receivers.isEmpty ? nil : linkPattern(from: senders, to: receivers)
     case .channel(let channel):
-      let consumers = deployment.consumers[channel.index].map { deployment.machine(of: $0) }
+      let consumers = deployment.consumers[channel.index].flatMap(deployment.machines)
       return MessagePattern(from: [deployment.broker(of: channel)], to: consumers) { message, _ in
         if case .node(.deliver) = message { true } else { false }
       }
@@ -108,15 +127,24 @@ struct FaultPlanner {
 
   /// A file knows nodes and edges, not the engine: a request that the engine makes on a node's behalf is a message from
   /// that node.
-  private func linkPattern(from: MachineID, to: MachineID) -> MessagePattern<LabMachine> {
-    guard let engine = deployment.engine.map({ deployment.broker(of: $0) }), from != engine else {
-      return MessagePattern(from: [from], to: [to]) { _, _ in true }
+  private func linkPattern(from: [MachineID], to: [MachineID]) -> MessagePattern<LabMachine> {
+    guard let engine = deployment.engine.map({ deployment.broker(of: $0) }), from != [engine] else {
+      return MessagePattern(from: from, to: to) { _, _ in true }
     }
     let graph = deployment.graph
-    return MessagePattern(from: [from, engine], to: [to]) { message, sender in
+    return MessagePattern(from: from + [engine], to: to) { message, sender in
       guard sender == engine else { return true }
       guard case .node(.request(let request)) = message else { return false }
-      return graph[graph[request.step].handler].node.raw == from.raw
+      return graph[graph[request.step].handler].node.raw == from[0].raw
+    }
+  }
+}
+
+extension Graph {
+  /// A node that is down from the very start has no position in these, and misses what they get meanwhile.
+  func topicsReadFromLatest(by node: NodeID) -> [ChannelID] {
+    eachOnce(self[node].handlers.flatMap { self[$0].channels }).filter {
+      self[$0].kind == .topic && reader(node, of: $0).start == .latest
     }
   }
 }

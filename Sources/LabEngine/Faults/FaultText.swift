@@ -24,12 +24,13 @@ public struct FaultText: Sendable {
       case .message(.delay(let delay), let link): [name(link), "by: \(delay.written)"]
       case .message(_, let link): [name(link)]
       }
+    if let instance = fault.instance { parts[0] += "/\(instance)" }
     if fault.nth != 1 { parts.append("nth: \(fault.nth)") }
     return "{\(fault.kind.keyword): \(parts.joined(separator: ", "))}"
   }
 
   func names(in fault: Fault) -> [String] {
-    let places: [String] =
+    var places: [String] =
       switch fault.kind {
       case .crash(let target, _, _), .pause(let target, _): [name(target)]
       case .down(let node, _), .slow(let node, _, _), .skew(let node, _, _): [graph[node].name]
@@ -38,6 +39,7 @@ public struct FaultText: Sendable {
         [end(left), name(left), end(right), name(right)]
       case .message(_, .channel(let channel)): [graph[channel].name]
       }
+    if let instance = fault.instance { places.append("\(places[0])/\(instance)") }
     switch fault.point {
     case .at: return places
     case .before(let site), .during(let site), .after(let site): return places + [name(site)]
@@ -79,6 +81,7 @@ public struct FaultText: Sendable {
   private func name(_ site: FaultPoint.Site) -> String {
     switch site {
     case .work: "work"
+    case .checkpoint: "checkpoint"
     case .step(let step): stepName(step)
     }
   }
@@ -104,6 +107,7 @@ public struct FaultText: Sendable {
 extension SimDuration {
   /// As a file says it: in the largest unit that leaves no rest. Microseconds are rounded up.
   public var written: String {
+    guard self != .forever else { return "forever" }
     let milliseconds = (min(microseconds, .max - 999) + 999) / 1_000
     for (unit, length) in [("d", 86_400_000), ("h", 3_600_000), ("m", 60_000), ("s", 1_000)] as [(String, Int64)]
     where milliseconds != 0 && milliseconds % length == 0 {

@@ -54,7 +54,7 @@ struct EdgeReader {
   private func facts(of step: StepID) -> [Fact] {
     var facts: [Fact] = []
     switch graph[step].verb {
-    case .call(let call): facts = self.facts(of: call, in: graph[graph[graph[step].handler].node])
+    case .call(let call): facts = self.facts(of: call, at: step)
     case .send(let send):
       facts = key(send.key) + (send.delay > .zero ? [Fact("delay", send.delay.written)] : [])
     case .publish(let publish):
@@ -66,9 +66,8 @@ struct EdgeReader {
     return facts + source { $0[step] }
   }
 
-  private func facts(of call: Call, in caller: Node) -> [Fact] {
-    let retry = call.retry ?? (caller.work == .durable || call.isReliable ? .forever : .times(0))
-    let backoff = Fact("back-off", "\(call.backoff.written), doubled each time")
+  private func facts(of call: Call, at step: StepID) -> [Fact] {
+    let (retry, backoff) = (graph.retry(of: step), fact(graph.backoff(of: step)))
     let retries =
       switch retry {
       case .times(0): [Fact("retries", "none")]
@@ -78,7 +77,16 @@ struct EdgeReader {
     guard call.isAwaited else {
       return [Fact("time-out", "none: nobody waits for the reply")] + (call.isReliable ? retries : []) + key(call.key)
     }
-    return [Fact("time-out", call.timeout.written)] + retries + key(call.key)
+    return [Fact("time-out", call.timeout.finite?.written ?? "none")] + retries + key(call.key)
+  }
+
+  private func fact(_ backoff: Backoff) -> Fact {
+    let growth =
+      backoff.factor == 1 ? [] : [backoff.factor == 2 ? "doubled each time" : "times \(backoff.factor) each time"]
+    let waits = backoff.waits.prefix(4).map(\.written) + (backoff.waits.count > 4 ? ["..."] : [])
+    return Fact(
+      "back-off",
+      (waits + growth + (backoff.limit.finite.map { ["at most \($0.written)"] } ?? [])).joined(separator: ", "))
   }
 
   private func key(_ name: NameID?) -> [Fact] { name.map { [Fact("key", graph[$0])] } ?? [] }
@@ -94,13 +102,31 @@ struct EdgeReader {
     switch edge.to {
     case .channel(let next) where graph[next].source == id:
       return [Fact("commits", "every \(graph[next].commitInterval.written)")] + source { $0[.channel(next)] }
+    case .channel(let next) where graph[next].subscriptions.contains(id):
+      return [Fact("copies", "every record")] + source { $0[.channel(next)] }
     case .channel: return [deliveries, Fact("then", "parked")] + source { $0[edge.from] }
-    case .node(let node):
-      let isEarly = graph[node].acknowledgement == .before
-      return [
-        Fact("delivery", isEarly ? "at most once: confirmed before the work" : "at least once"), deliveries,
-        Fact("lease", channel.lease.written),
-      ] + key(channel.key) + source { $0.trigger(of: node) }
+    case .node(let node): return facts(of: graph.reader(node, of: id), at: node) + source { $0.trigger(of: node) }
     }
+  }
+
+  private func facts(of reader: Reader, at node: NodeID) -> [Fact] {
+    let channel = graph[reader.channel]
+    let delivery =
+      switch graph[node].acknowledgement {
+      case .before: "at most once: confirmed before the work"
+      case .fetch: "gone while it is worked on"
+      case .after, .end: "at least once"
+      }
+    let limit = reader.limit(at: graph[node]).map {
+      "at most \($0.deliveries)\($0.then == .drop ? ", then dropped" : "")"
+    }
+    var facts = [
+      Fact("delivery", delivery), Fact("deliveries", limit ?? "until it is done"), Fact("lease", channel.lease.written),
+    ]
+    if channel.maxHold != nil { facts.append(Fact("max hold", channel.hold.written)) }
+    if let backoff = reader.backoff { facts.append(fact(backoff)) }
+    if reader.batch > 1 { facts.append(Fact("batch", "\(reader.batch), partial: \(reader.partial.rawValue)")) }
+    if case .every(let interval) = reader.commit { facts.append(Fact("commit", "every \(interval.written)")) }
+    return facts + key(channel.key)
   }
 }

@@ -5,7 +5,7 @@ public struct Fact: Equatable, Sendable {
   /// What code, watches and lessons know a fact by. People write these words, with `-` for blanks: none may change.
   public enum Key: String, Sendable {
     case state, blocks, running, attempts, finished, effects, calls, waits, inbox, disk, timers, work, checkpoint
-    case broker, waiting, consumers, stored, delivered, done, deleted, log, weakened, source, to, from
+    case broker, waiting, consumers, stored, delivered, done, deleted, log, weakened, source, to, from, engine, product
     case waitsOn = "waits on"
     case sinceThen = "since then"
     case givenUp = "given up"

@@ -31,11 +31,26 @@ extension MomentReader {
 
   private func source(of place: Edge.End) -> [Fact] { sources.map { [Fact(.source, $0[place])] } ?? [] }
 
+  /// A node is as well as its best instance.
+  func representative(of node: NodeID, in track: LabTrack) -> MachineID {
+    deployment.machines(of: node).first { health(of: $0, in: track) == .up } ?? deployment.machine(of: node)
+  }
+
+  private func instances(of node: NodeID, in track: LabTrack) -> [Fact] {
+    deployment.machines(of: node).compactMap { machine in
+      guard let number = deployment.instance(at: machine) else { return nil }
+      return Fact(
+        "instance \(number)", "\(state(of: machine, in: track)), \(track.tally.inHand[machine.index].running) running")
+    }
+  }
+
   func facts(of node: NodeID, in track: LabTrack, _ waits: Waits) -> [Fact] {
-    let machine = deployment.machine(of: node)
+    let machine = representative(of: node, in: track)
     let slot = track.execution.simulator.cluster[machine]
     let count = track.tally.nodes[node.index]
-    var facts = [Fact(.state, state(of: machine, in: track))] + trouble(at: .node(node), in: track, waits)
+    var facts =
+      [Fact(.state, state(of: machine, in: track))] + instances(of: node, in: track)
+      + trouble(at: .node(node), in: track, waits)
     facts += [
       Fact(.running, count.running, strands(slot)),
       Fact(.attempts, count.attempts),
@@ -54,6 +69,7 @@ extension MomentReader {
     facts.append(Fact(.disk, slot.pendingWrites.count, " unsynced"))
     facts.append(Fact(.timers, slot.timers.filter { $0.purpose == .work }.count))
     facts += logFacts(of: .journal(node), in: track) + links.facts(of: .node(node))
+    if let engine = graph[node].engine { facts.append(Fact(.engine, engine)) }
     return facts + [Fact(.work, graph[node].work.rawValue)] + source(of: .node(node))
   }
 
@@ -119,6 +135,7 @@ extension MomentReader {
       facts.append(Fact(.givenUp, count.parked, " parked, \(count.dropped) dropped"))
     }
     facts += logFacts(of: .channel(channel), in: track) + links.facts(of: .channel(channel))
+    if let product = graph[channel].product { facts.append(Fact(.product, product)) }
     return facts + source(of: .channel(channel))
   }
 

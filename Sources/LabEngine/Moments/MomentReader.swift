@@ -54,7 +54,7 @@ struct MomentReader {
     let cluster = track.execution.simulator.cluster
     let nodes = graph.nodeIDs.map { node in
       PlaceStatus(
-        health: health(of: deployment.machine(of: node), in: track), note: note(track.tally.nodes[node.index]),
+        health: health(of: representative(of: node, in: track), in: track), note: note(track.tally.nodes[node.index]),
         facts: marked(facts.nodes[node.index], before: before?.nodes[node.index]))
     }
     let channels = graph.channelIDs.map { channel in
@@ -146,7 +146,7 @@ struct MomentReader {
     switch message {
     case .request, .put, .deliver, .signal: false
     case .reply, .stored, .acknowledge, .processed, .acknowledged, .leaseOver, .gaveUp: true
-    case .subscribe, .subscribed, .log: nil
+    case .subscribe, .subscribed, .log, .instant: nil
     }
   }
 

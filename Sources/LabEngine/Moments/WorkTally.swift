@@ -40,7 +40,13 @@ struct WorkTally: Sendable {
   /// Indexed by `ChannelID`, the durable-execution engine included.
   private(set) var channels: [ChannelCount]
 
+  private let deployment: Deployment
+  /// By machine: the attempts and calls that end with it.
+  private(set) var inHand: [(running: Int, openCalls: Int)]
+
   init(_ deployment: Deployment) {
+    self.deployment = deployment
+    inHand = Array(repeating: (0, 0), count: deployment.firstReplica)
     nodes = deployment.graph.nodes.map { _ in NodeCount() }
     channels = deployment.graph.channels.map { _ in ChannelCount() }
   }
@@ -48,11 +54,17 @@ struct WorkTally: Sendable {
   mutating func record(_ events: [Event<LabMachine>]) {
     for event in events {
       switch event {
-      case .observed(_, .work(let observation)): record(observation)
+      case .observed(let machine, .work(let observation)):
+        let before = deployment.node(at: machine).map { (node: $0.index, count: nodes[$0.index]) }
+        record(observation)
+        guard let (node, count) = before else { continue }
+        inHand[machine.index].running += nodes[node].running - count.running
+        inHand[machine.index].openCalls += nodes[node].openCalls - count.openCalls
       case .crashed(let machine, _, _):
-        guard machine.index < nodes.count else { continue }
-        nodes[machine.index].running = 0
-        nodes[machine.index].openCalls = 0
+        guard let node = deployment.node(at: machine) else { continue }
+        nodes[node.index].running -= inHand[machine.index].running
+        nodes[node.index].openCalls -= inHand[machine.index].openCalls
+        inHand[machine.index] = (0, 0)
       case .observed(_, .log), .sent, .delivered, .lost, .refused, .armed, .disarmed, .fired, .choiceOpened,
         .chosen, .choiceAbandoned, .writeStarted, .writeCompleted, .writeAbandoned, .restarted, .paused, .resumed,
         .refusing, .accepting, .severed, .healed:
@@ -91,10 +103,11 @@ struct WorkTally: Sendable {
     case .acknowledged(let trigger): channels[trigger.channel.index].acknowledged += 1
     case .parked(let trigger): channels[trigger.channel.index].parked += 1
     case .expired(let trigger): channels[trigger.channel.index].deleted += 1
-    case .dropped(let trigger): channels[trigger.channel.index].dropped += 1
+    case .dropped(let trigger), .passedOver(let trigger): channels[trigger.channel.index].dropped += 1
     case .rewound(let node): nodes[node.index].running = 0
     case .accepted, .attached, .began, .performed, .ended, .replayed, .chose, .checkpointed, .strandFailed, .retrying,
-      .compensating, .deduplicated, .outdated, .read, .replied, .replyIgnored, .started, .due, .missed, .waiting,
+      .compensating, .deduplicated, .outdated, .read, .replied, .replyIgnored, .started, .due, .missed, .suspended,
+      .checkpointStored, .outputAborted, .storedAgain, .waiting,
       .timedOut, .signalled, .signalTaken:
       break
     }

@@ -35,6 +35,7 @@ enum ActionCode {
       "tick \(machine.raw) \(firing.handler.raw) \(firing.root) \(firing.isDurable ? "every" : "cron")"
     case .invoke(let machine, .poison(let step, let nth)): "poison \(machine.raw) \(step.raw) \(nth)"
     case .invoke(let machine, .storeTwice(let nth)): "twice \(machine.raw) \(nth)"
+    case .invoke(let machine, .startLate(let node, let delay)): "late \(machine.raw) \(node.raw) \(delay.microseconds)"
     case .invoke(let machine, .signal(let signal)):
       "signal \(machine.raw) \(signal.name.raw) \(signal.root) \(signal.id)"
     }
@@ -62,7 +63,7 @@ enum ActionCode {
     case "accept": return reader.machine(of: 1).map { .accept($0) }
     case "sever": return reader.link().map { .sever(from: $0, to: $1) }
     case "heal": return reader.link().map { .heal(from: $0, to: $1) }
-    case "trigger", "tick", "poison", "twice", "signal": return reader.operation(verb)
+    case "trigger", "tick", "poison", "twice", "late", "signal": return reader.operation(verb)
     default: return nil
     }
   }
@@ -146,6 +147,9 @@ enum ActionCode {
       case .broker where verb == "twice" && words.count == 2:
         guard let nth = Int(words[1]), nth > 0 else { return nil }
         return .invoke(machine, .storeTwice(nth: nth))
+      case .broker where verb == "late" && words.count == 3:
+        guard let node = UInt16(words[1]), let delay = Int64(words[2]), delay >= 0 else { return nil }
+        return .invoke(machine, .startLate(NodeID(raw: node), after: SimDuration(microseconds: delay)))
       case .node, .broker, .raft, .kafka, .bookkeeper, .multipaxos, .virtualLog, .ideal:
         return nil
       }

@@ -9,11 +9,13 @@ import Properties
 /// pause before another attempt that began before the last fault was over: it may outlast that by as much again. A
 /// wait counts as often as its loops can come to it: a piece of work that is tried again for ever, waits and all, is
 /// stuck at the horizon like any other. So is a circle of events or calls, which counts for its first time round.
+/// Long work counts once for each trigger, and so does each of a limited number of attempts or deliveries.
 struct Horizon: Sendable {
   private let graph: Graph
   private(set) var start: SimInstant
   private var begun: [Place: Int] = [:]
-  /// What `begun` holds, as a sum of fingerprints: its order decides nothing.
+  private var delays: Set<UInt64> = []
+  /// What `begun` and `delays` hold, as a sum of fingerprints: its order decides nothing.
   private(set) var turns: UInt64 = 0
 
   private struct Place: Hashable {
@@ -41,8 +43,15 @@ struct Horizon: Sendable {
   ///   - judge: it has seen the observation already, and knows what led to the work.
   mutating func observe(_ observation: WorkObservation, at now: SimInstant, isDisturbed: Bool, judge: WorkJudge) {
     if isDisturbed, case .retrying(_, let step, let attempt) = observation {
-      let pause = graph.pause(at: step, afterRetries: attempt - 2)
+      let pause = graph.backoff(of: step).wait(afterRetries: attempt - 2)
       start = max(start, now + pause + SimDuration(microseconds: pause.microseconds / 10))
+    }
+    // Most delays end well before the horizon, and need no memory.
+    if let (length, id) = delay(observation, isDisturbed), (now + length - start) * 2 > graph.horizon,
+      delays.insert(id).inserted
+    {
+      turns &+= id
+      start = now + length
     }
     guard let (unit, step, length) = putOff(observation), !judge.hasComeRound(unit) else { return }
     let place = Place(unit, step)
@@ -56,6 +65,37 @@ struct Horizon: Sendable {
     start = max(start, now + length)
   }
 
+  /// How long the file lets the next thing take, and what tells this delay from others.
+  private func delay(_ observation: WorkObservation, _ isDisturbed: Bool) -> (SimDuration, UInt64)? {
+    func id(_ kind: Int, _ root: UInt64, _ part: Int, _ attempt: Int = 0) -> UInt64 {
+      (root.fingerprint ^ UInt64(kind | part << 2 | attempt << 36)).fingerprint
+    }
+    // A short `horizon` is there to cut ordinary work and leases short.
+    func isLong(_ length: SimDuration) -> Bool { length > .hours(12) }
+    if case .arrived(let unit, _) = observation, isLong(graph[unit.node].latency.typical) {
+      return (graph[unit.node].latency.typical, id(0, unit.root, unit.handler.index))
+    }
+    if case .began(let unit, let step) = observation, case .compute(let takes) = graph[step].verb, isLong(takes.typical)
+    {
+      return (takes.typical, id(1, unit.root, step.index))
+    }
+    if case .retrying(let unit, let step, let attempt) = observation, attempt - 1 <= graph.limitedRetries(of: step) ?? 1
+    {
+      let wait = graph.backoff(of: step).wait(afterRetries: attempt - 2)
+      return (wait + SimDuration(microseconds: wait.microseconds / 10), id(2, unit.root, step.index, attempt))
+    }
+    guard case .delivered(let record, let attempt) = observation, let consumer = record.consumer else { return nil }
+    let reader = graph.reader(consumer, of: record.channel)
+    let isCounted = attempt <= reader.limit(at: graph[consumer])?.deliveries ?? 1
+    let lease = graph[record.channel].lease.finite ?? .zero
+    var wait = isCounted && (attempt > 1 || isLong(lease)) ? lease : .zero
+    if isCounted || isDisturbed, let backoff = reader.backoff {
+      wait = max(wait, backoff.wait(afterRetries: attempt - 1))
+    }
+    guard wait > .zero || isCounted && reader.window > .zero else { return nil }
+    return (wait + reader.window, id(3, record.root, record.channel.index << 16 | consumer.index, attempt))
+  }
+
   private func putOff(_ observation: WorkObservation) -> (WorkUnit, StepID, SimDuration)? {
     switch observation {
     case .waiting(let unit, let step):
@@ -67,7 +107,8 @@ struct Horizon: Sendable {
     case .arrived, .attached, .accepted, .began, .performed, .ended, .replayed, .chose, .finished, .checkpointed,
       .rewound, .failed, .strandFailed, .aborted, .retrying, .compensating, .timedOut, .signalled, .signalTaken,
       .deduplicated, .outdated, .read, .called, .answered, .callFailed, .replied, .replyIgnored, .stored, .delivered,
-      .leaseExpired, .acknowledged, .parked, .dropped, .expired, .started, .due, .missed:
+      .leaseExpired, .acknowledged, .parked, .dropped, .expired, .started, .due, .missed, .suspended, .checkpointStored,
+      .outputAborted, .storedAgain, .passedOver:
       return nil
     }
   }

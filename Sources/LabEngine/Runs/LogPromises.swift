@@ -25,7 +25,8 @@ struct LogPromises: Sendable, Fingerprintable {
     case .arrived, .attached, .began, .performed, .ended, .replayed, .chose, .finished, .checkpointed, .rewound,
       .failed, .strandFailed, .aborted, .retrying, .compensating, .effect, .deduplicated, .outdated, .read, .called,
       .answered, .callFailed, .replied, .replyIgnored, .delivered, .leaseExpired, .acknowledged, .parked, .dropped,
-      .expired, .started, .due, .missed, .waiting, .timedOut, .signalled, .signalTaken:
+      .expired, .started, .due, .missed, .suspended, .checkpointStored, .outputAborted, .storedAgain, .passedOver,
+      .waiting, .timedOut, .signalled, .signalTaken:
       break
     }
   }

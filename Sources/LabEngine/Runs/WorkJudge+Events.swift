@@ -19,8 +19,7 @@ extension WorkJudge {
       observe(observation, step: step, at: instant)
       return observation
     case .crashed(let machine, _, _):
-      // Nodes are the first machines.
-      if machine.index < deployment.graph.nodes.count { noteLostMemory(of: NodeID(machine.index), step: step) }
+      if let node = deployment.node(at: machine) { noteLostMemory(of: node, step: step) }
       return nil
     case .observed, .sent, .delivered, .lost, .refused, .armed, .disarmed, .fired, .choiceOpened, .chosen,
       .choiceAbandoned, .writeStarted, .writeCompleted, .writeAbandoned, .restarted, .paused, .resumed, .refusing,

@@ -34,6 +34,7 @@ struct FaultClasses {
   private struct Key: Hashable {
     let kind: FaultKind
     let point: FaultPoint
+    let instance: Int?
     let message: MessageKind?
     let step: StepID?
     let lineage: UInt64?
@@ -44,7 +45,8 @@ struct FaultClasses {
   private func key(of site: FaultSite) -> Key {
     let work = site.occasion?.work
     return Key(
-      kind: first(like: site.offer.fault.kind), point: first(like: site.offer.fault.point), message: site.message,
+      kind: first(like: site.offer.fault.kind), point: first(like: site.offer.fault.point),
+      instance: site.offer.fault.instance, message: site.message,
       step: site.occasion?.step.map(symmetry.first), lineage: work.flatMap { lineages[$0.path] },
       trigger: work.map { RootNumber($0.root).ordinal })
   }
@@ -77,6 +79,7 @@ struct FaultClasses {
 
   private func first(like site: FaultPoint.Site) -> FaultPoint.Site {
     switch site {
+    case .checkpoint(let node): .checkpoint(symmetry.first(like: node))
     case .work(let node): .work(symmetry.first(like: node))
     case .step(let step): .step(symmetry.first(like: step))
     }
@@ -107,7 +110,9 @@ extension WorkObservation {
     case .stored(let record), .delivered(let record, _), .leaseExpired(let record), .acknowledged(let record),
       .parked(let record), .dropped(let record), .expired(let record):
       (record.root, record.path)
-    case .rewound, .signalled, .replyIgnored, .started, .due, .missed: nil
+    case .rewound, .signalled, .replyIgnored, .started, .due, .missed, .suspended, .checkpointStored, .outputAborted,
+      .storedAgain, .passedOver:
+      nil
     }
   }
 }

@@ -31,7 +31,7 @@ struct FaultMenu: Sendable {
   let delay: SimDuration
   /// Shorter than the retry budget, and longer.
   let outages: [SimDuration]
-  /// Indexed by node: clients are outside, and what never started was never promised.
+  /// Indexed by node: whose own faults are tried. Clients are outside, and a managed node is its provider's affair.
   let isWorker: [Bool]
   /// Indexed by step: how many points of its node stand before its own.
   private let pointsBefore: [Int]
@@ -49,6 +49,7 @@ struct FaultMenu: Sendable {
     outages = [sayable(SimDuration(microseconds: longest.microseconds / 2)), sayable(longest * 2)]
     isWorker = graph.nodeIDs.map { node in
       graph[node].kind != .client && !graph[node].handlers.isEmpty && !deployment.isTableJob(node)
+        && !graph[node].isManaged
     }
     var seen = Array(repeating: 0, count: graph.nodes.count)
     pointsBefore = graph.steps.map { step in
@@ -75,7 +76,9 @@ struct FaultMenu: Sendable {
   // MARK: At a point of a node's work
 
   /// A crash, and before work and steps, and in a wait, also a pause.
-  func faults(at point: FaultPoint, nth: Int) -> [FaultSite.Offer] {
+  ///
+  /// - Parameter instance: the one to break, which has come to the point for the `nth` time; nil for all.
+  func faults(at point: FaultPoint, nth: Int, instance: Int? = nil) -> [FaultSite.Offer] {
     let (site, place, hasPause): (FaultPoint.Site, Int, Bool) =
       switch point {
       case .before(let site): (site, 0, true)
@@ -88,12 +91,22 @@ struct FaultMenu: Sendable {
     let rank =
       switch site {
       case .work: place == 0 ? 0 : 3 * graph.steps.count + 1
+      case .checkpoint: 3 * graph.steps.count + 3
       case .step(let step): pointsBefore[step.index] + place
       }
-    let crash = FaultKind.crash(.node(node), restart: .seconds(1), disk: .keep)
-    var offers = [offer(crash, point, nth, .init(.crash, node.index, rank, nth: nth))]
+    var restart = SimDuration.seconds(1)
+    if case .checkpoint = site {
+      // Without a time-out, the crashes around each checkpoint show all that this one would.
+      guard let timeout = graph[node].transactionTimeout, graph[node].guarantee == .exactlyOnce else { return [] }
+      restart = sayable(timeout * 2)
+    }
+    let order = nth + (instance ?? 0) << 22
+    let crash = FaultKind.crash(.node(node), restart: restart, disk: .keep)
+    var offers = [offer(crash, point, nth, .init(.crash, node.index, rank, nth: order), instance: instance)]
     if hasPause {
-      offers.append(offer(.pause(.node(node), for: pause), point, nth, .init(.pause, node.index, rank, nth: nth)))
+      offers.append(
+        offer(
+          .pause(.node(node), for: pause), point, nth, .init(.pause, node.index, rank, nth: order), instance: instance))
     }
     return offers
   }
@@ -117,7 +130,7 @@ struct FaultMenu: Sendable {
 
   private func node(of site: FaultPoint.Site) -> NodeID {
     switch site {
-    case .work(let node): node
+    case .work(let node), .checkpoint(let node): node
     case .step(let step): graph[graph[step].handler].node
     }
   }
@@ -125,6 +138,7 @@ struct FaultMenu: Sendable {
   /// Crashes of a stream job or table around a checkpoint: with everything since the last one still to lose, and with
   /// the news of it still on its way. No step lies there.
   func faults(atCheckpointOf node: NodeID, _ instant: SimInstant, nth: Int) -> [FaultSite.Offer] {
+    guard !graph[node].isManaged else { return [] }
     let table = deployment.tableJobs.firstIndex(of: node).map { FaultTarget.channel(ChannelID($0)) }
     return [instant + .milliseconds(-1), instant].enumerated().map { position, moment in
       let sayable = SimInstant.start + sayable(moment - .start)
@@ -188,9 +202,15 @@ struct FaultMenu: Sendable {
 
   func outages(of node: NodeID) -> [FaultSite.Offer] {
     guard isWorker[node.index] else { return [] }
-    return outages.enumerated().map { position, length in
-      offer(.down(node, for: length), .at(.start), 1, .init(.outage, node.index, position))
+    // Down from the very start would mean that it never had a position.
+    let start = SimInstant.start + (graph.topicsReadFromLatest(by: node).isEmpty ? .zero : .milliseconds(1))
+    let all = outages.enumerated().map { position, length in
+      offer(.down(node, for: length), .at(start), 1, .init(.outage, node.index, position))
     }
+    guard graph[node].machineCount > 1 else { return all }
+    return all + [
+      offer(.down(node, for: outages[1]), .at(start), 1, .init(.outage, node.index, all.count), instance: 1)
+    ]
   }
 
   func partitions(of link: FaultWalk.Link, number: Int) -> [FaultSite.Offer] {
@@ -201,13 +221,18 @@ struct FaultMenu: Sendable {
     }
   }
 
-  func poison(of step: StepID) -> FaultSite.Offer? {
-    guard isWorker[graph[graph[step].handler].node.index] else { return nil }
+  func poisons(of step: StepID) -> [FaultSite.Offer] {
+    let node = graph[graph[step].handler].node
+    guard isWorker[node.index] || graph[node].isManaged else { return [] }
     switch graph[step].verb {
-    case .transaction, .fail: return nil
+    case .transaction, .fail: return []
     case .compute, .call, .send, .publish, .write, .read, .effect, .checkpoint, .wait, .choose, .parallel, .each,
       .signal, .reply:
-      return offer(.poison(step), .at(.start), 1, .init(.poison, step.index))
+      // Only a bad record behind a good one brings that back with it.
+      let isBatched = graph[graph[step].handler].readers.contains { $0.batch > 1 && $0.partial == .all }
+      return (isBatched ? [1, 2] : [1]).map {
+        offer(.poison(step), .at(.start), $0, .init(.poison, step.index, nth: $0))
+      }
     }
   }
 
@@ -220,8 +245,11 @@ struct FaultMenu: Sendable {
 
   // MARK: What a file can say
 
-  private func offer(_ kind: FaultKind, _ point: FaultPoint, _ nth: Int, _ rank: Rank) -> FaultSite.Offer {
+  private func offer(_ kind: FaultKind, _ point: FaultPoint, _ nth: Int, _ rank: Rank, instance: Int? = nil)
+    -> FaultSite.Offer
+  {
     var fault = Fault(kind: kind, point: point, nth: nth, text: "")
+    fault.instance = instance
     fault.text = texts.text(of: fault)
     return FaultSite.Offer(fault: fault, rank: rank)
   }

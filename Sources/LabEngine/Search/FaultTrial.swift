@@ -72,6 +72,7 @@ extension [FaultSite] {
       }
       let twin = distinct.firstIndex { other in
         other.isImmediate && other.action == site.action && other.offer.fault.kind == site.offer.fault.kind
+          && other.offer.fault.instance == site.offer.fault.instance
       }
       guard let twin else {
         distinct.append(site)

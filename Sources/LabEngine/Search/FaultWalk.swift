@@ -39,15 +39,21 @@ struct FaultWalk: Sendable {
     let to: MachineID
   }
 
+  /// A point of a node's work: at all its instances, or at one.
+  private struct Place: Hashable, Sendable {
+    let point: FaultPoint
+    let instance: Int?
+  }
+
   let menu: FaultMenu
   /// Occurrences of one point, messages of one link, appends to one log: how many of each are told, from where this
   /// was last set.
   private var limit: Int?
   /// Messages of each link over the whole run, where that is known: the last one has no successor to be overtaken by.
   private var totals: [Link: Int]?
-  private var counts: [FaultPoint: Int] = [:]
+  private var counts: [Place: Int] = [:]
   /// Occurrences before the limit was set.
-  private var uncounted: [FaultPoint: Int] = [:]
+  private var uncounted: [Place: Int] = [:]
   /// In the order of their first message.
   private(set) var links: [Link] = []
   private(set) var messages: [Link: Int] = [:]
@@ -119,7 +125,8 @@ struct FaultWalk: Sendable {
       switch event {
       case .observed(let machine, .log(.appended)): noteAppend(at: machine, now)
       case .observed(_, .work(.checkpointed(let unit, _))): noteCheckpoint(of: unit.node, now, &found)
-      case .observed(_, .work(let observation)):
+      case .observed(let machine, .work(let observation)):
+        found.machine = machine
         found.occasion = observation
         note(observation, &found)
       case .sent(let id):
@@ -145,8 +152,9 @@ struct FaultWalk: Sendable {
     let isFromStart: Bool
     var sites: [FaultSite] = []
     var occasion: WorkObservation?
+    var machine = MachineID(0)
     /// What has been counted in this action so far, as often as it was.
-    var points: [FaultPoint] = []
+    var points: [Place] = []
     var links: [Link] = []
 
     mutating func add(_ offers: [FaultSite.Offer], matched: Int = 0, message: MessageKind? = nil) {
@@ -182,7 +190,7 @@ struct FaultWalk: Sendable {
     case .began(_, let step):
       if !isPoisonTold[step.index] {
         isPoisonTold[step.index] = true
-        if let poison = menu.poison(of: step) { found.addFromStart([poison]) }
+        found.addFromStart(menu.poisons(of: step))
       }
       note(.before(.step(step)), &found)
     case .performed(let unit, let step):
@@ -193,6 +201,7 @@ struct FaultWalk: Sendable {
     case .waiting(_, let step): note(.during(.step(step)), &found)
     case .ended(_, let step): note(.after(.step(step)), &found)
     case .finished(let unit): note(.after(.work(unit.node)), &found)
+    case .checkpointStored(let node): note(.during(.checkpoint(node)), &found)
     case .stored(let trigger):
       guard !isDoublingTold[trigger.channel.index] else { return }
       isDoublingTold[trigger.channel.index] = true
@@ -200,6 +209,7 @@ struct FaultWalk: Sendable {
     case .accepted, .attached, .replayed, .chose, .checkpointed, .rewound, .failed, .strandFailed, .aborted, .retrying,
       .compensating, .effect, .deduplicated, .outdated, .read, .called, .answered, .callFailed, .replied,
       .replyIgnored, .delivered, .leaseExpired, .acknowledged, .parked, .dropped, .expired, .started, .due, .missed,
+      .suspended, .outputAborted, .storedAgain, .passedOver,
       .timedOut, .signalled, .signalTaken:
       break
     }
@@ -207,12 +217,21 @@ struct FaultWalk: Sendable {
 
   /// - Parameter isTold: false for what counts as an occurrence of the point, and is no place for a fault.
   private mutating func note(_ point: FaultPoint, isTold: Bool = true, _ found: inout Found) {
-    found.points.append(point)
-    counts[point, default: 0] += 1
-    let nth = counts[point] ?? 1
+    note(Place(point: point, instance: nil), isTold: isTold, &found)
+    if let instance = deployment.instance(at: found.machine) {
+      note(Place(point: point, instance: instance), isTold: isTold, &found)
+    }
+  }
+
+  private mutating func note(_ place: Place, isTold: Bool, _ found: inout Found) {
+    found.points.append(place)
+    counts[place, default: 0] += 1
+    let nth = counts[place] ?? 1
     guard isTold else { return }
-    if let limit, nth - (uncounted[point] ?? 0) > limit { return }
-    found.add(menu.faults(at: point, nth: nth), matched: nth - found.points.count { $0 == point })
+    if let limit, nth - (uncounted[place] ?? 0) > limit { return }
+    found.add(
+      menu.faults(at: place.point, nth: nth, instance: place.instance),
+      matched: nth - found.points.count { $0 == place })
   }
 
   private mutating func noteInvolvement(of node: NodeID, _ found: inout Found) {
@@ -233,11 +252,11 @@ struct FaultWalk: Sendable {
   /// Only messages among nodes and brokers: what a log says to itself is the log's affair.
   private mutating func note(_ envelope: Envelope<LabMachine>, _ found: inout Found) {
     guard envelope.from.index < deployment.firstReplica, envelope.to.index < deployment.firstReplica else { return }
-    if let node = node(at: envelope.to) { noteInvolvement(of: node, &found) }
-    let link = Link(from: envelope.from, to: envelope.to)
+    if let node = deployment.node(at: envelope.to) { noteInvolvement(of: node, &found) }
+    let link = Link(from: end(envelope.from), to: end(envelope.to))
     let number = number(of: link)
     count(link, &found)
-    if let caller = menu.caller(of: envelope) { count(Link(from: caller, to: envelope.to), &found) }
+    if let caller = menu.caller(of: envelope) { count(Link(from: caller, to: link.to), &found) }
     if isPartitionTold.insert(link).inserted, isPartitionTold.insert(Link(from: link.to, to: link.from)).inserted {
       found.addFromStart(menu.partitions(of: link, number: number))
     }
@@ -260,8 +279,9 @@ struct FaultWalk: Sendable {
     return links.count - 1
   }
 
-  private func node(at machine: MachineID) -> NodeID? {
-    machine.index < deployment.graph.nodes.count ? NodeID(raw: machine.raw) : nil
+  /// A file knows links between nodes, whichever instances use them.
+  private func end(_ machine: MachineID) -> MachineID {
+    deployment.node(at: machine).map(deployment.machine) ?? machine
   }
 
   // MARK: Logs

@@ -70,8 +70,9 @@ struct GraphRules: ExplorationRules {
     guard !choices.isEmpty else { return [] }
     if memory.budgets.crashes > 0 {
       for node in deployment.graph.nodeIDs where menu.isWorker[node.index] {
-        let machine = deployment.machine(of: node)
-        if cluster[machine].status == .up { choices.append(.crash(machine, .keepPending)) }
+        for machine in deployment.machines(of: node) where cluster[machine].status == .up {
+          choices.append(.crash(machine, .keepPending))
+        }
       }
     }
     if memory.budgets.early != 0 { choices += memory.clock.hasty(cluster) }

@@ -9,21 +9,23 @@ import ProgressGraph
 struct PathCrashes {
   let deployment: Deployment
   private(set) var faults: [Fault] = []
-  private var counts: [FaultPoint: Int] = [:]
-  /// By node.
+  /// Both by machine.
+  private var counts: [[FaultPoint: Int]]
   private var latest: [FaultPoint?]
 
   init(deployment: Deployment) {
     self.deployment = deployment
-    latest = Array(repeating: nil, count: deployment.graph.nodes.count)
+    latest = Array(repeating: nil, count: deployment.firstReplica)
+    counts = Array(repeating: [:], count: deployment.firstReplica)
   }
 
   mutating func note(_ action: Action<LabMachine>) {
-    guard case .crash(let machine, _) = action, machine.index < latest.count else { return }
+    guard case .crash(let machine, _) = action, let node = deployment.node(at: machine) else { return }
     let point = latest[machine.index] ?? .at(.start)
     var fault = Fault(
-      kind: .crash(.node(NodeID(raw: machine.raw)), restart: .seconds(1), disk: .keep), point: point,
-      nth: counts[point] ?? 1, text: "")
+      kind: .crash(.node(node), restart: .seconds(1), disk: .keep), point: point,
+      nth: counts[machine.index][point] ?? 1, text: "")
+    fault.instance = deployment.instance(at: machine)
     fault.text = FaultText(graph: deployment.graph).text(of: fault)
     faults.append(fault)
   }
@@ -33,7 +35,7 @@ struct PathCrashes {
       guard case .observed(let machine, .work(let observation)) = event, machine.index < latest.count,
         let point = point(of: observation)
       else { continue }
-      counts[point, default: 0] += 1
+      counts[machine.index][point, default: 0] += 1
       latest[machine.index] = point
     }
   }

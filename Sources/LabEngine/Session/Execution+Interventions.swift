@@ -69,7 +69,7 @@ extension Execution {
 
   /// Nil for a machine of a log.
   private func end(_ machine: MachineID) -> FaultTarget? {
-    if machine.index < deployment.graph.nodes.count { return .node(NodeID(raw: machine.raw)) }
+    if let node = deployment.node(at: machine) { return .node(node) }
     return deployment.brokers.firstIndex(of: machine).map { .channel(ChannelID($0)) }
   }
 
@@ -98,7 +98,10 @@ extension Execution {
       let graph = deployment.graph
       func all(_ isMeant: (MachineID) -> Bool) -> Set<MachineID> { Set(deployment.allMachines.filter(isMeant)) }
       func owned(by place: Edge.End?) -> Set<MachineID> { all { place != nil && deployment.owner(of: $0) == place } }
-      func named(_ name: String) -> Set<MachineID> { all { deployment.address(of: $0) == name } }
+      func named(_ name: String) -> Set<MachineID> {
+        let node = graph.node(named: name)
+        return all { deployment.address(of: $0) == name || node != nil && deployment.node(at: $0) == node }
+      }
       switch scope {
       case .machine(let name): machines = named(name)
       case .node(let name): machines = owned(by: graph.node(named: name).map { .node($0) })
@@ -114,7 +117,7 @@ extension Execution {
     func covers(_ machine: MachineID) -> Bool { machines?.contains(machine) ?? true }
 
     func covers(from: MachineID, to: MachineID) -> Bool {
-      if let link { return link == [from, to] }
+      if let link { return link.isSuperset(of: [from, to]) }
       return covers(from) || covers(to)
     }
 

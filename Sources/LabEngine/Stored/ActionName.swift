@@ -44,6 +44,7 @@ struct ActionName {
     case .invoke(let machine, .trigger): "trigger \(name(machine))"
     case .invoke(let machine, .tick): "tick \(name(machine))"
     case .invoke(let machine, .poison): "poison \(name(machine))"
+    case .invoke(let machine, .startLate): "late \(name(machine))"
     case .invoke(let machine, .storeTwice): "twice \(name(machine))"
     case .invoke(let machine, .signal(let signal)):
       "signal \(deployment.graph[signal.name]) \(name(machine)) for \(RootNumber(signal.root).ordinal)"
@@ -66,10 +67,16 @@ struct ActionName {
     case .node(.memory): "dedup_window"
     case .node(.checkpoint): "checkpoint"
     case .node(.restartJob): "restart"
-    case .node(.resend), .node(.relay), .node(.subscription), .broker(.parking): "resend"
+    case .node(.resend), .node(.relay), .node(.subscription), .broker(.parking), .broker(.forwarding): "resend"
+    case .node(.commit), .node(.commitOutput), .node(.outputCommitted): "commit"
+    case .node(.transactionTimeout): "transaction_timeout"
+    case .node(.catchUp): "catch_up"
+    case .broker(.window): "window"
+    case .broker(.dedup): "dedup"
+    case .broker(.firstStart): "start"
     case .broker(.lease): "lease"
     case .broker(.visible): "delay"
-    case .broker(.retention): "retention"
+    case .broker(.retention), .broker(.age): "retention"
     case .node(.log), .broker(.log), .raft, .kafka, .bookkeeper, .multipaxos, .virtualLog, .ideal: "log"
     }
   }

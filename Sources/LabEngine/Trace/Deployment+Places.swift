@@ -9,7 +9,7 @@ extension Deployment {
   /// The place that a machine stands for; nil for replicas.
   func place(of machine: MachineID) -> Edge.End? {
     if let channel = brokers.firstIndex(of: machine) { return place(of: .channel(ChannelID(channel))) }
-    return machine.index < graph.nodes.count ? .node(NodeID(raw: machine.raw)) : nil
+    return node(at: machine).map { .node($0) }
   }
 
   func place(of log: LogOwner) -> Edge.End? {

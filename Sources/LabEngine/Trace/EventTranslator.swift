@@ -33,7 +33,7 @@ struct EventTranslator: Sendable {
     return switch operation {
     case .poison(let step, _): TraceEvent(lane(machine), .poisoned, name(step))
     case .storeTwice(let nth): TraceEvent(lane(machine), .storingTwice, detail: number(nth))
-    case .trigger, .tick, .signal: nil
+    case .trigger, .tick, .signal, .startLate: nil
     }
   }
 
@@ -99,7 +99,9 @@ struct EventTranslator: Sendable {
 
   private mutating func event(for observation: WorkObservation, at lane: TraceEvent.Lane) -> TraceEvent? {
     switch observation {
-    case .began, .performed, .ended, .finished: nil
+    case .began, .performed, .ended, .finished, .checkpointStored: nil
+    case .suspended(_, let step): TraceEvent(lane, .suspended, name(step))
+    case .outputAborted: TraceEvent(lane, .outputAborted)
     case .started(_, let root): TraceEvent(lane, .started, for: label(root))
     case .arrived(let unit, _) where unit.trigger == unit.root || deployment.isTableJob(unit.node): nil
     case .arrived(let unit, let attempt):
@@ -145,6 +147,8 @@ struct EventTranslator: Sendable {
       record.consumer.map {
         TraceEvent(self.lane($0), .acknowledged, .name(graph[record.channel].name), for: label(record.root))
       }
+    case .storedAgain(let record): event(.storedAgain, record)
+    case .passedOver(let record): event(.passedOver, record)
     case .parked(let record): event(.parked, record)
     case .dropped(let record): event(.discarded, record)
     case .expired(let record): event(.expired, record)
@@ -192,7 +196,9 @@ struct EventTranslator: Sendable {
   // MARK: Names
 
   private func lane(_ machine: MachineID) -> TraceEvent.Lane { deployment.lane(of: machine) }
-  private func lane(_ node: NodeID) -> TraceEvent.Lane { lane(deployment.machine(of: node)) }
+  private func lane(_ node: NodeID) -> TraceEvent.Lane {
+    TraceEvent.Lane(actor: graph[node].name, place: deployment.owner(of: deployment.machine(of: node)))
+  }
   private func label(_ root: UInt64) -> String { graph.label(ofRoot: root) }
   private func name(_ step: StepID) -> TraceEvent.Subject { .name(graph[step].label) }
   private func number(_ count: Int) -> TraceEvent.Detail { .number(UInt64(clamping: count)) }

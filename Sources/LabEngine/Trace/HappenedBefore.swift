@@ -159,10 +159,13 @@ extension LabTimer {
   fileprivate var guardsAnAnswer: Bool {
     switch self {
     case .node(.timeout), .node(.resend), .node(.relay), .node(.runtime), .node(.subscription), .node(.alarm),
-      .broker(.lease), .broker(.parking), .node(.log), .broker(.log):
+      .broker(.lease), .broker(.parking), .broker(.forwarding), .node(.log), .broker(.log):
       true
     case .node(.unit), .node(.tick), .node(.checkpoint), .node(.restartJob), .node(.memory), .broker(.visible),
-      .broker(.retention), .raft, .kafka, .bookkeeper, .multipaxos, .virtualLog, .ideal:
+      .node(.commit), .node(.commitOutput), .node(.outputCommitted), .node(.transactionTimeout), .node(.catchUp),
+      .broker(.age),
+      .broker(.window), .broker(.dedup), .broker(.firstStart), .broker(.retention), .raft, .kafka, .bookkeeper,
+      .multipaxos, .virtualLog, .ideal:
       false
     }
   }

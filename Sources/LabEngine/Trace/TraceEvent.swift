@@ -28,7 +28,7 @@ public struct TraceEvent: Equatable, Codable, Sendable {
   public enum Verb: String, Codable, Sendable, CaseIterable {
     // Work
     case started, began, journaled, attached, replayed, skipped, chose, leftLoop, failed, branchFailed, aborted
-    case retrying, compensating, checkpointed, rewound, readTable
+    case retrying, compensating, checkpointed, rewound, readTable, suspended, outputAborted
     // Effects
     case wrote, sent, published, did, deduplicated, outdated
     // Calls
@@ -36,7 +36,7 @@ public struct TraceEvent: Equatable, Codable, Sendable {
     // Waits and timers
     case sleeping, waiting, timedOut, receivedSignal, tookSignal, timerFired, durableTimerFired, timerMissed
     // Channels
-    case storedInvocation, delivered, leaseExpired, acknowledged, parked, discarded, expired
+    case storedInvocation, delivered, leaseExpired, acknowledged, parked, discarded, expired, storedAgain, passedOver
     // Logs
     case becameLeader, truncated
     // Faults of machines
@@ -98,13 +98,13 @@ public struct TraceEvent: Equatable, Codable, Sendable {
   public var kind: Kind {
     switch verb {
     case .wrote, .sent, .published, .did: if case .repeated = detail { .anomaly } else { .effect }
-    case .parked, .discarded, .expired: .anomaly
+    case .parked, .discarded, .expired, .suspended, .outputAborted, .passedOver: .anomaly
     case .crashed, .wiped, .paused, .refusing, .slowed, .clockAhead, .poisoned, .storingTwice, .severed, .dropped,
       .duplicated, .delayed, .heldBack:
       .fault
     case .restarted, .resumed, .accepting, .spedUp, .clockBack, .healed: .recovery
     case .failed, .branchFailed, .aborted, .rewound, .gaveUp, .repliedError, .timedOut, .timerMissed, .lost,
-      .undeliverable:
+      .undeliverable, .storedAgain:
       .failure
     case .began, .journaled, .checkpointed, .readTable, .called, .receivedReply, .replied, .receivedSignal,
       .storedInvocation, .delivered, .acknowledged:

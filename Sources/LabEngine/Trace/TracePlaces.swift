@@ -47,7 +47,7 @@ extension WorkObservation {
     case .effect(let effect): effect.step
     case .arrived, .accepted, .finished, .checkpointed, .rewound, .aborted, .attached, .compensating, .signalled,
       .replied, .replyIgnored, .stored, .delivered, .leaseExpired, .acknowledged, .parked, .dropped, .expired, .started,
-      .due, .missed:
+      .due, .missed, .suspended, .checkpointStored, .outputAborted, .storedAgain, .passedOver:
       nil
     }
   }

@@ -16,7 +16,7 @@ struct TrafficWriter: Sendable {
   private var calls: [UInt64: Int] = [:]
   /// By lease and channel: the position of the delivery's passage.
   private var deliveries: [Lease: Int] = [:]
-  private var downSince: [MachineID: Int] = [:]
+  private var downSince: [Edge.End: Int] = [:]
 
   private struct Lease: Hashable {
     let channel: ChannelID
@@ -37,7 +37,7 @@ struct TrafficWriter: Sendable {
         if let envelope = cluster[id] { begin(envelope, isDuplicate: isDuplicate, step) }
       case .delivered(let envelope), .refused(let envelope): end(envelope, .arrived(step), step)
       case .lost(let envelope, let reason): end(envelope, .lost(step, loss(reason)), step)
-      case .crashed(let machine, _, _), .paused(let machine): stop(machine, step)
+      case .crashed(let machine, _, _), .paused(let machine): if isOut(machine, in: cluster) { stop(machine, step) }
       case .restarted(let machine), .resumed(let machine): goOn(machine, step)
       case .armed, .disarmed, .fired, .choiceOpened, .chosen, .choiceAbandoned, .writeStarted, .writeCompleted,
         .writeAbandoned, .refusing, .accepting, .severed, .healed, .observed:
@@ -61,14 +61,18 @@ struct TrafficWriter: Sendable {
     traffic.passages[position].fate = fate
   }
 
+  private func isOut(_ machine: MachineID, in cluster: Cluster<LabMachine>) -> Bool {
+    !cluster.instances(of: machine).contains { cluster[$0].isRunning }
+  }
+
   private mutating func stop(_ machine: MachineID, _ step: RunStep) {
-    guard let place = deployment.place(of: machine), downSince[machine] == nil else { return }
-    downSince[machine] = traffic.outages.count
+    guard let place = deployment.place(of: machine), downSince[place] == nil else { return }
+    downSince[place] = traffic.outages.count
     traffic.outages.append(Outage(place, from: step.number))
   }
 
   private mutating func goOn(_ machine: MachineID, _ step: RunStep) {
-    guard let position = downSince.removeValue(forKey: machine) else { return }
+    guard let place = deployment.place(of: machine), let position = downSince.removeValue(forKey: place) else { return }
     traffic.outages[position].to = step.number
   }
 
@@ -88,7 +92,7 @@ struct TrafficWriter: Sendable {
     case .deliver(let delivery):
       deliveries[Lease(channel: delivery.message.channel, number: delivery.lease)] = position
     case .reply, .put, .stored, .subscribe, .subscribed, .acknowledge, .processed, .acknowledged, .leaseOver, .gaveUp,
-      .signal, .log:
+      .signal, .log, .instant:
       break
     }
   }
@@ -104,7 +108,7 @@ struct TrafficWriter: Sendable {
     case .acknowledge: .ack
     case .signal: .signal
     case .processed, .acknowledged, .leaseOver, .gaveUp: .notice
-    case .subscribe, .subscribed, .log: nil
+    case .subscribe, .subscribed, .log, .instant: nil
     }
   }
 
@@ -112,13 +116,14 @@ struct TrafficWriter: Sendable {
     switch message {
     case .request(let request): label(request.root)
     case .put(let record): label(record.root)
-    case .deliver(let delivery): label(delivery.message.root)
+    case .deliver(let delivery):
+      label(delivery.message.root) + (delivery.others.isEmpty ? "" : " +\(delivery.others.count)")
     case .signal(let signal): deployment.graph[signal.name]
     case .reply(let reply): label(ofPassage: calls[reply.request])
     case .acknowledge(let channel, let lease), .processed(let channel, let lease),
       .acknowledged(let channel, let lease), .leaseOver(let channel, let lease), .gaveUp(let channel, let lease, _):
       label(ofPassage: deliveries[Lease(channel: channel, number: lease)])
-    case .stored, .subscribe, .subscribed, .log: ""
+    case .stored, .subscribe, .subscribed, .log, .instant: ""
     }
   }
 

@@ -16,6 +16,8 @@ struct WorkRecord: Sendable {
   var acceptedAt: EventStep = never
   var finishedAt: EventStep = never
   var abortedAt: EventStep = never
+  /// From here on it waits for a person.
+  var suspendedAt: EventStep = never
   /// The end of the last attempt that did not finish.
   var failedAt: EventStep = never
   /// When the last attempt went with the memory of its node. Only told: what comes of it is judged by what follows.
@@ -214,6 +216,8 @@ struct StoredRecord: Sendable {
     var parkedAt: EventStep = never
     /// Dropped, or deleted after its retention.
     var droppedAt: EventStep = never
+    /// A delivery was not acknowledged in time.
+    var hasLapsed = false
 
     /// The channel will not deliver it to this consumer again.
     var isDone: Bool { acknowledgedAt >= 0 || parkedAt >= 0 || droppedAt >= 0 }
@@ -226,6 +230,8 @@ struct StoredRecord: Sendable {
   var origin: Origin?
   var seenAt: EventStep
   var consumers: [Consumer] = []
+  /// Deleted after its retention.
+  var expiredAt: EventStep = never
 }
 
 /// A signal or reply at the node that it is for.

@@ -9,6 +9,7 @@ import ProgressGraph
 func lostWork(_ evidence: Evidence, failures: [CleanFailure]) -> [Anomaly] {
   lostRecords(evidence) + lostRuns(evidence) + lostTimers(evidence) + lostRequests(evidence) + lostAfterAnswer(evidence)
     + swallowedTriggers(evidence) + swallowedCalls(evidence) + brokenPromises(evidence, failures)
+    + lostInChannels(evidence)
 }
 
 /// Records that were acknowledged or dropped before their work was done, or that no log holds any more.
@@ -25,7 +26,7 @@ private func lostRecords(_ evidence: Evidence) -> [Anomaly] {
       let isOwed = isMissing && evidence.waitingConsumers(of: record).contains { evidence.graph[$0].node == node }
       guard done >= 0 || isOwed else { continue }
       let work = evidence.ledger.work(of: record, at: node, handler: consumer)
-      if let work, work.isFinished || work.acceptedAt >= 0 || evidence.hasStandingEffect(work) { continue }
+      if let work, work.isFinished || evidence.isTakenOver(work) || evidence.hasStandingEffect(work) { continue }
       if let work, !work.outdated.isEmpty, evidence.catalogue.expectedEffects(of: work) == 0 { continue }
       anomalies.append(
         Anomaly(
@@ -34,6 +35,27 @@ private func lostRecords(_ evidence: Evidence) -> [Anomaly] {
     }
   }
   return anomalies
+}
+
+private func lostInChannels(_ evidence: Evidence) -> [Anomaly] {
+  deadLetters(evidence).filter { $0.code == .lost } + evidence.ledger.works.flatMap { lostOutput(of: $0, evidence) }
+}
+
+/// What a stream job has published and checkpointed, and no channel has: nobody waited for the confirmation, or the
+/// transaction timed out.
+private func lostOutput(of work: WorkRecord, _ evidence: Evidence) -> [Anomaly] {
+  let (graph, node) = (evidence.graph, work.unit.node)
+  guard work.isFinished, graph[node].kind == .stream,
+    graph[node].guarantee == .none || graph[node].transactionTimeout != nil
+  else { return [] }
+  return evidence.catalogue.index.steps(of: work.unit.handler).compactMap { step in
+    guard let channel = graph[step].verb.output, work.begun.contains(step), !work.recognised.contains(step),
+      !work.effects.contains(where: { evidence.ledger.effects[$0].step == step })
+    else { return nil }
+    return Anomaly(
+      code: .lost, subject: .channel(channel), key: work.unit.root, count: 1, step: work.finishedAt, unit: work.unit,
+      handler: work.unit.handler, root: work.unit.root)
+  }
 }
 
 /// Durable runs whose journal forgot them before they did anything.

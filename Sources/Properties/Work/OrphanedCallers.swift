@@ -14,8 +14,7 @@ func orphanedCallers(_ evidence: Evidence) -> [Anomaly] {
     let record = evidence.ledger.calls[index]
     guard let seenAt = evidence.uncertainty(of: record), !evidence.isCleared(record, since: seenAt) else { continue }
     let below = evidence.effects(belowCall: index).filter(evidence.stands)
-    // An answer that found no waiter is an orphan even where it tells of no effect.
-    guard !below.isEmpty || record.ignoredAt == seenAt else { continue }
+    guard !below.isEmpty else { continue }
     let caller = evidence.ledger.works[record.work]
     anomalies.append(Anomaly(.orphan, in: caller.unit, count: below.count, step: seenAt))
   }

@@ -2,19 +2,58 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// PARKED: a trigger lies in a dead-letter queue and its work was not finished later, by a redrive.
+/// PARKED: a trigger lies in a dead-letter queue and its work was not finished later, by a redrive; or a durable run
+/// has used up its attempts and waits for a person.
 func parkedWork(_ evidence: Evidence) -> [Anomaly] {
+  let runs = evidence.ledger.works.filter { $0.suspendedAt >= 0 && evidence.isUnfinishedRun($0) }
+  return deadLetters(evidence).filter { $0.code == .parked }
+    + runs.map { Anomaly(.parked, in: $0.unit, step: $0.suspendedAt) }
+}
+
+/// One anomaly for each parked record that nobody redrove: PARKED, or LOST where the dead-letter queue has not kept it.
+func deadLetters(_ evidence: Evidence) -> [Anomaly] {
+  let (ledger, graph) = (evidence.ledger, evidence.graph)
+  guard ledger.stored.contains(where: { $0.consumers.contains { $0.parkedAt >= 0 } }) else { return [] }
+  let byWork = Dictionary(grouping: ledger.stored) { [$0.root, $0.path] }
   var anomalies: [Anomaly] = []
-  for record in evidence.ledger.stored {
+  for record in ledger.stored {
     for consumer in record.consumers where consumer.parkedAt >= 0 {
-      let handler = evidence.catalogue.consumers(of: record).first { evidence.graph[$0].node == consumer.node }
-      let work = handler.flatMap { evidence.ledger.work(of: record, at: consumer.node, handler: $0) }
-      if let work, work.finishedAt > consumer.parkedAt { continue }
+      let handler = evidence.catalogue.consumers(of: record).first { graph[$0].node == consumer.node }
+      let work = handler.flatMap { ledger.work(of: record, at: consumer.node, handler: $0) }
+      let copies = byWork[[record.root, record.path], default: []]
+      // Work that outlasts its last delivery finishes later, too, and leaves the record where it is.
+      let isLate =
+        consumer.hasLapsed
+        && !copies.contains { copy in
+          copy.consumers.contains { $0.node == consumer.node && $0.parkedAt < 0 }
+        }
+      if let work, work.finishedAt > consumer.parkedAt, !isLate { continue }
+      var (code, step) = (AnomalyCode.parked, consumer.parkedAt)
+      if let handler, let queue = graph.reader(handler, of: record.channel).deadLetters {
+        let isRead = evidence.isRead(queue)
+        let expiry = copies.first { $0.channel == queue && $0.expiredAt >= 0 }?.expiredAt
+        // Whoever reads the queue has lost the record, and `lostWork` says so.
+        if expiry != nil, evidence.losesWork(in: queue) { continue }
+        if expiry != nil || !isRead && !graph[queue].keepsUnread {
+          if work?.isFinished == true { continue }
+          (code, step) = (.lost, expiry ?? step)
+        }
+      }
       anomalies.append(
         Anomaly(
-          code: .parked, subject: .channel(record.channel), key: record.root, count: 1, step: consumer.parkedAt,
+          code: code, subject: .channel(record.channel), key: record.root, count: 1, step: step,
           unit: work?.unit, handler: handler, root: record.root))
     }
   }
   return anomalies
+}
+
+extension Evidence {
+  fileprivate func losesWork(in channel: ChannelID) -> Bool {
+    catalogue.index.consumers(of: channel).contains { catalogue.bearsWork[$0.index] }
+  }
+
+  fileprivate func isRead(_ channel: ChannelID) -> Bool {
+    !catalogue.index.consumers(of: channel).isEmpty || !catalogue.index.subscribers(of: channel).isEmpty
+  }
 }

@@ -21,7 +21,11 @@ private func stuckRecords(_ evidence: Evidence) -> [Anomaly] {
   for record in evidence.ledger.stored where !evidence.facts.missing.contains(record.message) {
     for consumer in evidence.waitingConsumers(of: record) {
       let work = evidence.ledger.work(of: record, at: evidence.graph[consumer].node, handler: consumer)
-      if let work, work.isFinished || work.acceptedAt >= 0 { continue }
+      // Work that is done and never acknowledged in time comes again for ever. A stream job goes by its checkpoint.
+      let node = evidence.graph[consumer].node
+      let hasLapsed =
+        !evidence.catalogue.isStream[node.index] && record.consumers.contains { $0.node == node && $0.hasLapsed }
+      if let work, work.isFinished && !hasLapsed || evidence.isTakenOver(work) { continue }
       anomalies.append(
         Anomaly(
           code: .stuck, subject: .channel(record.channel), key: record.root, count: 1,
@@ -34,7 +38,8 @@ private func stuckRecords(_ evidence: Evidence) -> [Anomaly] {
 
 private func stuckRuns(_ evidence: Evidence) -> [Anomaly] {
   evidence.ledger.works.compactMap { work in
-    guard evidence.isUnfinishedRun(work), !evidence.facts.missing.contains(work.unit.trigger) else { return nil }
+    guard evidence.isUnfinishedRun(work), work.suspendedAt < 0, !evidence.facts.missing.contains(work.unit.trigger)
+    else { return nil }
     return Anomaly(.stuck, in: work.unit, step: work.lastSeenAt)
   }
 }
@@ -68,6 +73,11 @@ private func stuckTimers(_ evidence: Evidence) -> [Anomaly] {
 }
 
 extension Evidence {
+  /// True where a durable run, and no longer its record, stands for the work. With `ack: end` that ends with the run.
+  func isTakenOver(_ work: WorkRecord) -> Bool {
+    graph[work.unit.node].acknowledgement == .end ? isUnfinishedRun(work) : work.acceptedAt >= 0
+  }
+
   /// An accepted durable run that came to no end.
   func isUnfinishedRun(_ work: WorkRecord) -> Bool {
     work.acceptedAt >= 0 && !work.isFinished && work.abortedAt < 0

@@ -78,6 +78,7 @@ extension WorkRecord {
     for event in [arrivedAt, finishedAt, abortedAt, failedAt] { fingerprinter.feed(ranks[event]) }
     fingerprinter.feed(acceptedAt >= 0)
     fingerprinter.feed(hasAnswered)
+    if suspendedAt >= 0 { fingerprinter.feed(true) }
     begun.feed(into: &fingerprinter)
     fingerprinter.feed(positions: effects)
     fingerprinter.feed(recognised)
@@ -153,10 +154,11 @@ extension StoredRecord {
     fingerprinter.feed(root)
     fingerprinter.feed(path)
     fingerprinter.feed(consumers.count)
+    if expiredAt >= 0 { fingerprinter.feed(true) }
     for consumer in consumers {
       fingerprinter.feed(consumer.node)
       fingerprinter.feed(consumer.acknowledgedAt >= 0)
-      fingerprinter.feed(consumer.droppedAt >= 0)
+      fingerprinter.feed((consumer.droppedAt >= 0 ? 1 : 0) | (consumer.hasLapsed && !consumer.isDone ? 2 : 0))
       fingerprinter.feed(ranks[consumer.parkedAt])
     }
   }

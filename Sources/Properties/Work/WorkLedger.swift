@@ -89,7 +89,8 @@ struct WorkLedger: Sendable {
       note(unit, step) { if !$0.recognised.contains(at) { $0.recognised.append(at) } }
     case .outdated(let unit, let at): note(unit, step) { if !$0.outdated.contains(at) { $0.outdated.append(at) } }
     case .read(let unit, let at, _, _): note(unit, step) { $0.begun.insert(at) }
-    case .rewound: break
+    case .suspended(let unit, _): note(unit, step) { $0.suspendedAt = step }
+    case .rewound, .checkpointStored, .outputAborted, .storedAgain: break
     case .called(let unit, let at, let request, _): noteCall(unit, at, request: request, step: step)
     case .answered(let unit, let at, let request):
       noteAnswer(unit, at, request: request, step: step, catalogue: catalogue)
@@ -100,20 +101,16 @@ struct WorkLedger: Sendable {
       requests[unit.trigger]?.hasSucceeded = true
       note(unit, step) { $0.hasAnswered = true }
     case .replyIgnored(_, let request): noteIgnoredReply(request, step: step)
-    case .stored(let trigger), .leaseExpired(let trigger), .delivered(let trigger, _):
-      noteConsumer(of: trigger, step: step) { _ in }
+    case .stored(let trigger), .delivered(let trigger, _): noteConsumer(of: trigger, step: step) { _ in }
+    case .leaseExpired(let trigger): noteConsumer(of: trigger, step: step) { $0.hasLapsed = true }
     case .acknowledged(let trigger): noteConsumer(of: trigger, step: step) { $0.acknowledgedAt = step }
     case .parked(let trigger): noteConsumer(of: trigger, step: step) { $0.parkedAt = step }
-    case .dropped(let trigger), .expired(let trigger): noteConsumer(of: trigger, step: step) { $0.droppedAt = step }
-    case .started(let node, let root):
-      let index = rootRecord(of: root)
-      roots[index].node = node
-      roots[index].startedAt = step
-    case .due(let timer), .missed(let timer):
-      let index = rootRecord(of: timer.root)
-      roots[index].node = timer.node
-      roots[index].timer = timer
-      roots[index].startedAt = step
+    case .dropped(let trigger), .passedOver(let trigger): noteConsumer(of: trigger, step: step) { $0.droppedAt = step }
+    case .expired(let trigger):
+      noteConsumer(of: trigger, step: step) { $0.droppedAt = step }
+      stored[record(of: trigger, step: step)].expiredAt = step
+    case .started(let node, let root): noteRoot(root, at: node, timer: nil, step: step)
+    case .due(let timer), .missed(let timer): noteRoot(timer.root, at: timer.node, timer: timer, step: step)
     }
   }
 
@@ -249,7 +246,8 @@ struct WorkLedger: Sendable {
         works[index].stale.append(StaleDecision(table: read.table, at: step))
       }
     case .attached, .accepted, .began, .performed, .ended, .replayed, .chose, .finished, .failed, .strandFailed,
-      .aborted, .retrying, .waiting, .timedOut, .signalled, .signalTaken, .due, .missed, .compensating, .deduplicated,
+      .aborted, .retrying, .waiting, .timedOut, .signalled, .signalTaken, .due, .missed, .suspended, .checkpointStored,
+      .outputAborted, .storedAgain, .passedOver, .compensating, .deduplicated,
       .outdated, .rewound, .called, .answered, .callFailed, .replied, .replyIgnored, .delivered, .leaseExpired,
       .acknowledged, .parked, .dropped, .expired, .started:
       break
@@ -423,6 +421,11 @@ struct WorkLedger: Sendable {
   }
 
   // MARK: Roots
+
+  private mutating func noteRoot(_ root: UInt64, at node: NodeID, timer: TimerFiring?, step: EventStep) {
+    let index = rootRecord(of: root)
+    (roots[index].node, roots[index].timer, roots[index].startedAt) = (node, timer, step)
+  }
 
   private mutating func rootRecord(of root: UInt64) -> Int {
     if let known = rootIndex[root] { return known }

@@ -13,7 +13,9 @@ extension NodeMachine {
       units[top].replay.openWaits.remove(at: open)
       units[unit].replay.isWaitRecorded = true
     }
-    guard node.work == .durable, !units[unit].replay.isWaitRecorded else { return beginWait(unit, into: &out) }
+    guard node.work == .durable, graph[step].isRecorded, !units[unit].replay.isWaitRecorded else {
+      return beginWait(unit, into: &out)
+    }
     units[unit].phase = .journaling(.wait)
     journal?.append(.waiting(run: units[unit].identity, strand: units[unit].path, step: step), into: &out)
   }
@@ -44,7 +46,7 @@ extension NodeMachine {
   /// Units that wait now.
   public var waitingUnits: Int { units.count { $0.phase == .waiting } }
 
-  private func currentWait(of unit: Int) -> (StepID, Wait)? {
+  func currentWait(of unit: Int) -> (StepID, Wait)? {
     guard let step = currentStep(of: unit), case .wait(let wait) = graph[step].verb else { return nil }
     return (step, wait)
   }

@@ -168,7 +168,10 @@ extension Unit {
 
     mutating func end(_ failure: FailureReason?) {
       running -= 1
-      guard let failure else { return succeeded += 1 }
+      guard let failure else {
+        succeeded += 1
+        return
+      }
       if self.failure == nil || failure == .terminal { self.failure = failure }
     }
   }

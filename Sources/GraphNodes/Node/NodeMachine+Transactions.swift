@@ -63,7 +63,8 @@ extension NodeMachine {
     commit(.transaction(keys: keys, rows: rows, messages: buffer.messages), into: &out)
     for observation in told { out.observe(observation) }
     if buffer.answersAtCommit, let top = top(of: unit) { answer(top, nil, into: &out) }
-    relayOutbox(into: &out)
+    // A relay that is under way goes on by itself, and sending its message again might store it twice.
+    if database.outbox.count == buffer.messages.count { relayOutbox(into: &out) }
     completeStep(unit, into: &out)
   }
 
@@ -125,9 +126,9 @@ extension NodeMachine {
 
   /// Sends the oldest committed message, and again, ever later, until its channel confirms it.
   mutating func relayOutbox(into out: inout Outbox<NodeMachine>) {
-    guard let head = database.outbox.first else { return out.disarm(.relay) }
-    out.send(.put(head), to: deployment.broker(of: head.channel))
-    out.arm(.relay, after: .exactly(Self.pause(after: relayRepeats)))
+    guard let head = database.outbox.dropLast(database.uncommittedOutput).first else { return out.disarm(.relay) }
+    send(head, into: &out)
+    out.arm(.relay, after: .exactly(resendInterval(after: relayRepeats)))
   }
 
   mutating func relayAgain(into out: inout Outbox<NodeMachine>) {

@@ -54,7 +54,9 @@ public struct Program: Equatable, Sendable {
 
   public private(set) var instructions: [Instruction] = []
   /// Where a failed call with `on_error` steps goes on, and a wait that was not answered in time.
-  private var fallbackTargets: [StepID: Int] = [:]
+  private var fallbackTargets: [StepID: [Int]] = [:]
+  private(set) var hasUnrecordedSteps = false
+  private(set) var waitsForSignals = false
   private var decisions: [StepID: Decision] = [:]
   private var fans: [StepID: Fan] = [:]
   /// Where each compensation begins: behind the end, by its step.
@@ -74,10 +76,11 @@ public struct Program: Equatable, Sendable {
     appendUndos(of: graph)
   }
 
-  public func errorTarget(of call: StepID) -> Int? { fallbackTargets[call] }
+  /// - Parameter fallback: a position in `Call.catches`.
+  public func errorTarget(of call: StepID, _ fallback: Int = 0) -> Int? { fallbackTargets[call]?[fallback] }
 
   /// Never where the wait would go on otherwise, so that a journal tells the two apart.
-  public func timeoutTarget(of wait: StepID) -> Int? { fallbackTargets[wait] }
+  public func timeoutTarget(of wait: StepID) -> Int? { fallbackTargets[wait]?.first }
 
   public func decision(of step: StepID) -> Decision {
     guard let decision = decisions[step] else { preconditionFailure("every `choose` of the program has its decision") }
@@ -143,6 +146,7 @@ public struct Program: Equatable, Sendable {
   private mutating func append(_ id: StepID, of graph: Graph) {
     let step = graph[id]
     if let undo = step.undo, undoStarts[undo] == nil { undos.append(undo) }
+    if !step.isRecorded { hasUnrecordedSteps = true }
     let guardPosition = instructions.count
     if step.when != nil { instructions.append(.jump(0)) }
     switch step.verb {
@@ -159,9 +163,13 @@ public struct Program: Equatable, Sendable {
       append(choose, id, in: graph)
     case .call(let call):
       instructions.append(.perform(id))
-      if case .steps(let recovery) = call.onError { appendFallback(recovery, of: id, in: graph) }
+      guard case .steps(let recovery) = call.onError else { break }
+      for steps in call.catches.isEmpty ? [recovery.indices] : call.catches.map(\.steps) {
+        appendFallback(Array(recovery[steps]), of: id, in: graph)
+      }
     case .wait(let wait):
       instructions.append(.perform(id))
+      if case .signal = wait.subject { waitsForSignals = true }
       if wait.timeout != nil { appendFallback(wait.otherwise, of: id, in: graph) }
     case .parallel(let branches, let join):
       appendFan(id, branches: branches, strands: Array(branches.indices), join, in: graph)
@@ -178,7 +186,7 @@ public struct Program: Equatable, Sendable {
   private mutating func appendFallback(_ steps: [StepID], of step: StepID, in graph: Graph) {
     let jumpPosition = instructions.count
     instructions.append(.jump(0))
-    fallbackTargets[step] = instructions.count
+    fallbackTargets[step, default: []].append(instructions.count)
     append(steps, of: graph)
     instructions[jumpPosition] = .jump(instructions.count)
   }

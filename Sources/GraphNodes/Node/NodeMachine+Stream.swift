@@ -107,7 +107,20 @@ extension NodeMachine {
       let channel = record.position.channel
       out.send(.acknowledge(channel: channel, lease: lease), to: deployment.broker(of: channel))
     }
-    relayOutbox(into: &out)
+    out.observe(.checkpointStored(id))
+    guard let timeout = node.transactionTimeout, !done.messages.isEmpty else { return relayOutbox(into: &out) }
+    // Two phases, so that a crash fits between them. The broker's clock runs on meanwhile.
+    commit(.prepared(messages: done.messages.count), into: &out)
+    out.armDurably(.transactionTimeout, after: .exactly(timeout))
+    out.arm(.commitOutput, after: .immediately)
+  }
+
+  mutating func endTransaction(isCommitted: Bool, into out: inout Outbox<NodeMachine>) {
+    out.disarm(.commitOutput)
+    out.disarm(.outputCommitted)
+    out.disarm(.transactionTimeout)
+    commit(.resolved(isCommitted: isCommitted), into: &out)
+    if isCommitted { relayOutbox(into: &out) } else { out.observe(.outputAborted(id)) }
   }
 
   /// Whether the state has this id, or will have it with the checkpoint to come.

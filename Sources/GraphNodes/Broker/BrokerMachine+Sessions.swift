@@ -10,16 +10,6 @@ import ProgressGraph
 extension BrokerMachine {
   func isStream(_ consumer: NodeID) -> Bool { deployment.graph[consumer].kind == .stream }
 
-  /// The job is done with it but for the checkpoint; the next may go out.
-  mutating func processed(_ lease: UInt64, into out: inout Outbox<BrokerMachine>) {
-    guard let (lane, entry) = leased(lease), case .leased(_, let consumer, true) = lanes[lane].entries[entry].state
-    else { return }
-    out.disarm(.lease(lease))
-    lanes[lane].entries[entry].state = .processed(number: lease, consumer: consumer)
-    finished(by: consumer)
-    serve(into: &out)
-  }
-
   /// The job's checkpoint holds it, and with it everything before it in its lane: an offset says up to where. Returns
   /// false where no job has processed it under this lease.
   mutating func commitProcessed(_ lease: UInt64, of holder: NodeID, into out: inout Outbox<BrokerMachine>) -> Bool {

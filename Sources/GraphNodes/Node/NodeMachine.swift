@@ -20,6 +20,8 @@ public struct NodeMachine: Equatable, Sendable {
 
   let deployment: Deployment
   let id: NodeID
+  /// Which of the node's machines it is, from 0.
+  let instance: Int
   /// The machine's copy of its durable store, changed together with it.
   var database: NodeStore
   var incarnation: UInt32 = 0
@@ -41,9 +43,12 @@ public struct NodeMachine: Equatable, Sendable {
   /// Invocations of the engine that this node completed since it came up, with their result. Look-up only.
   var servedInvocations = EndedRuns()
   var signals = SignalBox()
+  /// Processed, and acknowledged with the next `commit` of their reader.
+  var uncommitted: [Unit.Lease] = []
 
-  public init(_ id: NodeID, in deployment: Deployment, store: NodeStore = NodeStore()) {
+  public init(_ id: NodeID, instance: Int = 0, in deployment: Deployment, store: NodeStore = NodeStore()) {
     self.id = id
+    self.instance = instance
     self.deployment = deployment
     database = store
   }
@@ -51,47 +56,6 @@ public struct NodeMachine: Equatable, Sendable {
   // Lent, not copied: a graph and a node are large, and every step looks at them.
   var graph: Graph { _read { yield deployment.graph } }
   var node: Node { _read { yield deployment.graph.nodes[id.index] } }
-}
-
-/// A node's timers.
-public enum NodeTimer: Hashable, Sendable {
-  /// The end of the unit's phase.
-  case unit(UInt32)
-  /// The unit's call gets no answer in time.
-  case timeout(UInt32)
-  /// The unit says again what was not confirmed.
-  case resend(UInt32)
-  /// The unit has run longer than it may.
-  case runtime(UInt32)
-  /// The end of a durable run's wait: kept by the engine.
-  case alarm(run: UInt64, strand: UInt64, StepID)
-  /// A durable timer whose work failed comes again.
-  case tick(root: UInt64)
-  /// A key has been remembered for as long as its node's `dedup_window`.
-  case memory(DedupKey)
-  /// The outbox's head was not confirmed.
-  case relay
-  /// A stream job's checkpoint is due.
-  case checkpoint
-  /// A stream job comes up again.
-  case restartJob
-  /// Not every channel has confirmed the session of a stream job.
-  case subscription
-  case log
-}
-
-/// What the outside asks of a node or broker directly.
-public enum NodeOperation: Equatable, Sendable {
-  /// Starts the workflow.
-  case trigger(root: UInt64)
-  /// A timer that triggers a handler is due.
-  case tick(TimerFiring)
-  /// From now on the `nth` trigger to reach the step fails there on every attempt.
-  case poison(StepID, nth: Int)
-  /// A broker's `nth` record from now on stands in its log twice.
-  case storeTwice(nth: Int)
-  /// Brings what a wait is for from outside of the graph, as a webhook does or a person who presses a button.
-  case signal(Signal)
 }
 
 extension NodeMachine: LogUser {
@@ -121,7 +85,7 @@ extension NodeMachine: Machine {
   public static func absorb(_ write: NodeWrite, into store: inout NodeStore) { store.absorb(write) }
 
   public static func restart(from store: NodeStore, previous: NodeMachine) -> NodeMachine {
-    NodeMachine(previous.id, in: previous.deployment, store: store)
+    NodeMachine(previous.id, instance: previous.instance, in: previous.deployment, store: store)
   }
 
   public static func wiped(_ store: NodeStore) -> NodeStore {
@@ -140,7 +104,8 @@ extension NodeMachine: Machine {
     case .deliver(let delivery):
       .gaveUp(channel: delivery.message.channel, lease: delivery.lease, wasRefused: true)
     case .reply, .put, .stored, .subscribe, .subscribed,
-      .acknowledge, .processed, .acknowledged, .leaseOver, .gaveUp, .log: nil
+      .acknowledge, .processed, .acknowledged, .leaseOver, .gaveUp, .log, .instant:
+      nil
     }
   }
 
@@ -149,11 +114,12 @@ extension NodeMachine: Machine {
     case .tick(let firing) where firing.isDurable:
       MissedOperation(write: .tickDue(firing), observation: .due(firing))
     case .tick(let firing): MissedOperation(write: nil, observation: .missed(firing))
-    case .trigger, .poison, .storeTwice, .signal: nil
+    case .trigger, .poison, .storeTwice, .startLate, .signal: nil
     }
   }
 
-  /// Left out: `incarnation`, `nextSerial` and `freshIDs`, which only name what is still to come.
+  /// Left out: `incarnation`, `nextSerial` and `freshIDs`, which only name what is still to come, and `instance`, which
+  /// its slot tells.
   public func feed(into fingerprinter: inout Fingerprinter) {
     fingerprinter.feed(id)
     fingerprinter.feed(database)
@@ -170,6 +136,7 @@ extension NodeMachine: Machine {
     fingerprinter.feed(job.restarts)
     fingerprinter.feed(relayRepeats)
     fingerprinter.feed(job.session)
+    if !uncommitted.isEmpty { fingerprinter.feed(uncommitted) }
   }
 }
 
@@ -188,6 +155,7 @@ extension NodeMachine {
     guard incarnation > 0 else { return }
     // A table's job has to know first how far its snapshots go.
     if !(isStream && phase == .recovering) { subscribe(into: &out) }
+    if database.uncommittedOutput > 0 { out.arm(.commitOutput, after: .immediately) }
     relayOutbox(into: &out)
     refireTicks(into: &out)
   }
@@ -221,7 +189,13 @@ extension NodeMachine {
         takeSnapshot(message, into: &out)
       }
     case .signal(let signal): accept(signal, from: .machine(sender), into: &out)
-    case .put, .subscribe, .acknowledge, .processed, .gaveUp:
+    case .instant(.probe(let channel, let lease, let isDue)):
+      let isHeld = holds(Unit.Lease(channel: channel, number: lease))
+      out.send(.instant(.liveness(isHeld ? .holding : .gone, lease: lease, isDue: isDue)), to: sender)
+    case .instant(.offer): break
+    case .instant(.overdue(let root)): refireTick(root: root, into: &out)
+    case .put, .subscribe, .acknowledge, .processed, .gaveUp, .instant(.liveness), .instant(.agedOut),
+      .instant(.unreceived):
       preconditionFailure("\(node.name) is no broker")
     }
   }
@@ -239,6 +213,13 @@ extension NodeMachine {
     case .alarm(let run, let strand, let step): soundAlarm(run: run, strand: strand, step, into: &out)
     case .tick(let root): refireTick(root: root, into: &out)
     case .memory(let key): forget(key, into: &out)
+    case .commit(let channel): commitPositions(in: channel, into: &out)
+    case .commitOutput: out.arm(.outputCommitted, after: graph.networkLatency)
+    case .outputCommitted: endTransaction(isCommitted: true, into: &out)
+    case .transactionTimeout: endTransaction(isCommitted: false, into: &out)
+    case .catchUp(let afterCrash):
+      if afterCrash { relayOutbox(into: &out) }
+      refireTicks(into: &out)
     case .relay:
       relayAgain(into: &out)
     case .subscription:
@@ -259,7 +240,7 @@ extension NodeMachine {
     case .poison(let step, let nth):
       database.poisons.append(Poison(step: step, nth: nth))
       out.commit(.poisons(database.poisons))
-    case .storeTwice: preconditionFailure("\(node.name) is no broker")
+    case .storeTwice, .startLate: preconditionFailure("\(node.name) is no broker")
     case .signal(let signal): accept(signal, from: .outside, into: &out)
     }
   }
@@ -275,7 +256,8 @@ extension NodeMachine {
     case .performed: recordStep(unit, into: &out)
     case .finished: conclude(unit, into: &out)
     case .waiting: wake(unit, into: &out)
-    case .acknowledging, .trying, .journaling, .choosing, .calling, .joining, .storing, .reading, .replying, .lost:
+    case .acknowledging, .trying, .journaling, .choosing, .calling, .joining, .storing, .reading, .replying, .lost,
+      .suspended:
       preconditionFailure("a unit in this phase has no timer of its own")
     }
   }
@@ -303,12 +285,15 @@ extension NodeMachine {
     return serials
   }
 
+  /// Differs for every instance of the node and every restart.
+  var life: UInt64 { UInt64(instance) << 32 | UInt64(incarnation) }
+
   /// An id that no other message of this node in any of its lives has.
   mutating func freshID() -> UInt64 {
     freshIDs += 1
     var fingerprinter = Fingerprinter()
     fingerprinter.feed(id)
-    fingerprinter.feed(UInt64(incarnation))
+    fingerprinter.feed(life)
     fingerprinter.feed(freshIDs)
     return fingerprinter.value
   }
@@ -317,58 +302,4 @@ extension NodeMachine {
   func endPhaseNext(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     out.arm(.unit(units[unit].serial), after: .immediately)
   }
-}
-
-extension NodeTimer: Fingerprintable {
-  public func feed(into fingerprinter: inout Fingerprinter) {
-    switch self {
-    case .unit(let serial): fingerprinter.feed(1 << 32 | UInt64(serial))
-    case .timeout(let serial): fingerprinter.feed(2 << 32 | UInt64(serial))
-    case .resend(let serial): fingerprinter.feed(3 << 32 | UInt64(serial))
-    case .runtime(let serial): fingerprinter.feed(4 << 32 | UInt64(serial))
-    case .alarm(let run, let strand, let step):
-      fingerprinter.feed(9 << 32 | UInt64(step.raw))
-      fingerprinter.feed(run)
-      fingerprinter.feed(strand)
-    case .tick(let root):
-      fingerprinter.feed(10 << 32 as UInt64)
-      fingerprinter.feed(root)
-    case .memory(let key):
-      fingerprinter.feed(12 << 32 as UInt64)
-      fingerprinter.feed(key)
-    case .relay: fingerprinter.feed(5 << 32 as UInt64)
-    case .log: fingerprinter.feed(6 << 32 as UInt64)
-    case .checkpoint: fingerprinter.feed(7 << 32 as UInt64)
-    case .restartJob: fingerprinter.feed(8 << 32 as UInt64)
-    case .subscription: fingerprinter.feed(11 << 32 as UInt64)
-    }
-  }
-}
-
-extension NodeOperation: Fingerprintable {
-  public func feed(into fingerprinter: inout Fingerprinter) {
-    switch self {
-    case .trigger(let root):
-      fingerprinter.feed(1 as UInt64)
-      fingerprinter.feed(root)
-    case .tick(let tick):
-      fingerprinter.feed(4 as UInt64)
-      fingerprinter.feed(tick)
-    case .poison(let step, let nth):
-      fingerprinter.feed(2 as UInt64)
-      fingerprinter.feed(step)
-      fingerprinter.feed(nth)
-    case .storeTwice(let nth):
-      fingerprinter.feed(3 as UInt64)
-      fingerprinter.feed(nth)
-    case .signal(let signal):
-      fingerprinter.feed(5 as UInt64)
-      fingerprinter.feed(signal)
-    }
-  }
-}
-
-/// By identity: all machines of a cluster share one.
-extension Deployment: Equatable {
-  public static func == (left: Deployment, right: Deployment) -> Bool { left === right }
 }

@@ -1,5 +1,6 @@
 import MachineContract
 import Primitives
+import ProgressGraph
 
 /// A work unit while a node holds it: where it stands, what it waits for, and whom it owes an answer.
 struct Unit: Equatable, Sendable {
@@ -42,6 +43,8 @@ struct Unit: Equatable, Sendable {
     case finished
     /// Nothing that could come: its replay left the way that its journal has.
     case lost
+    /// A person: its attempts at the step are used up.
+    case suspended
   }
 
   enum JournalEntry: Sendable {
@@ -58,6 +61,8 @@ struct Unit: Equatable, Sendable {
     var awaited: UInt64 = 0
     /// How often that was sent without being confirmed.
     var repeats = 0
+    /// The errors so far of kinds that have a limit of their own.
+    var errors: [ErrorKind] = []
   }
 
   /// Where a durable run, or a strand of it, stands in its journal.
@@ -71,6 +76,10 @@ struct Unit: Equatable, Sendable {
     var isResumed = false
     /// True from when the journal has the wait in hand.
     var isWaitRecorded = false
+    /// All that the journal has of the run; kept only where a step is not recorded, and a replay can be seen.
+    var journal: [Recorded] = []
+    /// A wait is over, and the run begins again at its first step.
+    var isDue = false
   }
 
   struct Compensation: Equatable, Sendable {
@@ -97,9 +106,14 @@ struct Unit: Equatable, Sendable {
   }
 
   /// What is acknowledged when the work is done.
-  struct Lease: Equatable, Sendable {
+  struct Lease: Equatable, Sendable, Fingerprintable {
     let channel: ChannelID
     var number: UInt64
+
+    func feed(into fingerprinter: inout Fingerprinter) {
+      fingerprinter.feed(channel)
+      fingerprinter.feed(number)
+    }
   }
 
   /// A call to an external without steps: the call itself is the one effect.
@@ -172,7 +186,8 @@ struct Unit: Equatable, Sendable {
 }
 
 extension Unit: Fingerprintable {
-  /// Left out: `attempt`, which is only told to observers.
+  /// Left out: `attempt`, which is only told to observers; `memory`, which has admitted it; `journal`, which the log
+  /// has.
   func feed(into fingerprinter: inout Fingerprinter) {
     fingerprinter.feed(UInt64(serial))
     fingerprinter.feed(trigger.work)
@@ -181,7 +196,9 @@ extension Unit: Fingerprintable {
     fingerprinter.feed(
       phase.code | (trigger.isCompensation ? 256 : 0) | (compensation.isRunning ? 512 : 0)
         | (hasReplied ? 1024 : 0) | (attempts.isOutcomeUnknown ? 2048 : 0) | (trigger.isInvocation ? 4096 : 0)
-        | (replay.isResumed ? 8192 : 0))
+        | (replay.isResumed ? 8192 : 0) | (replay.isDue ? 16384 : 0))
+    if let batch = trigger.batch { fingerprinter.feed(batch) }
+    for kind in attempts.errors { fingerprinter.feed(name: kind.rawValue) }
     fingerprinter.feed(replay.openWaits.count)
     for strand in replay.openWaits { fingerprinter.feed(strand) }
     fingerprinter.feed(replay.isWaitRecorded)
@@ -252,6 +269,7 @@ extension Unit.Phase {
     case .finished: 19
     case .journaling(.end): 20
     case .lost: 21
+    case .suspended: 22
     }
   }
 }
@@ -260,7 +278,7 @@ extension Unit.Phase {
 struct Arrival: Equatable, Sendable {
   let work: WorkUnit
   /// What deduplication goes by: the business key of the request, else the id of the trigger.
-  let identity: UInt64
+  var identity: UInt64
   var event: NameID?
   /// True when it comes from a compensation.
   var isCompensation = false
@@ -275,6 +293,9 @@ struct Arrival: Equatable, Sendable {
   var isInvocation = false
   /// Who asked for a reply to the message.
   var replyTo: ReplyAddress?
+  /// How long an earlier run of this identity keeps it from starting one.
+  var memory = StartMemory.forever
+  var batch: Batch?
 }
 
 extension Unit.BlackBox: Fingerprintable {
@@ -292,7 +313,8 @@ extension Arrival: Fingerprintable {
     fingerprinter.feed(work)
     fingerprinter.feed(identity)
     fingerprinter.feed(event)
-    fingerprinter.feed(UInt64(isCompensation ? 1 : 0) | (isInvocation ? 2 : 0))
+    fingerprinter.feed(UInt64(isCompensation ? 1 : 0) | (isInvocation ? 2 : 0) | (memory == .forever ? 0 : 4))
+    if let batch { fingerprinter.feed(batch) }
     fingerprinter.feed(blackBox)
     fingerprinter.feed(waiters.first?.machine)
     fingerprinter.feed(waiters.first?.request)

@@ -34,17 +34,19 @@ extension NodeMachine {
       Unit.BlackBox(effect: $0, step: request.step, key: request.key, countedKey: request.countedKey)
     }
     if request.isReliable, isPartOfEngine, let waiter, rejoin(request, work, waiter, into: &out) { return }
+    // The engine repeats its own start until it has the result; that is no second start.
+    let isEngine = deployment.engine.map(deployment.broker) == sender
     admit(
       Arrival(
         work: work, identity: identity(of: request), isCompensation: request.isCompensation,
         attempt: request.attempt, waiters: waiter.map { [$0] } ?? [], blackBox: blackBox,
-        isInvocation: request.isReliable),
+        isInvocation: request.isReliable, memory: isEngine ? .forever : startMemory(hasKey: request.key != nil)),
       into: &out)
   }
 
   /// Whether the engine's ids mean anything here. A durable node has its journal instead, and an external that accepts
   /// no keys knows no second request from a first: whoever asks it again asks for the effect again.
-  private var isPartOfEngine: Bool { node.work != .durable && (node.kind != .external || node.acceptsKeys) }
+  var isPartOfEngine: Bool { node.work != .durable && (node.kind != .external || node.acceptsKeys) }
 
   /// An invocation that the node has in hand, or completed since it came up, is not begun again: its caller gets the
   /// one result. Only a crash makes the node forget, and then nothing but its own work control protects it.
@@ -53,7 +55,7 @@ extension NodeMachine {
   ) -> Bool {
     if let failure = servedInvocations[request.id] {
       out.observe(.replied(work, failure))
-      out.send(.reply(Reply(request: request.id, failure: failure)), to: waiter.machine)
+      reply(to: waiter, failure, of: work, into: &out)
       return true
     }
     if let running = units.firstIndex(where: { $0.work.trigger == request.id && $0.strand == nil }) {
@@ -76,32 +78,19 @@ extension NodeMachine {
     return fingerprinter.value
   }
 
-  mutating func take(_ delivery: Delivery, into out: inout Outbox<NodeMachine>) {
-    let message = delivery.message
-    guard
-      let handler = node.handlers.first(where: { graph[$0].triggers.contains(.channel(message.channel)) })
-    else { preconditionFailure("\(node.name) does not consume this channel") }
-    if isStream, recognises(delivery.position, delivery, into: &out) { return }
-    let work = WorkUnit(
-      node: id, handler: handler, root: message.root, path: message.path, trigger: message.id,
-      strand: message.strand)
-    admit(
-      Arrival(
-        work: work, identity: message.id, event: message.event, isCompensation: message.isCompensation,
-        attempt: delivery.attempt, lease: Unit.Lease(channel: message.channel, number: delivery.lease),
-        origin: isStream ? delivery.position : nil, replyTo: message.replyTo),
-      into: &out)
-  }
-
   /// Strands take no room of their own.
-  private var hasRoom: Bool {
-    let capacity = deployment.capacity(of: id)
+  var hasRoom: Bool {
+    let capacity = deployment.capacity(of: id, instance: instance)
     return units.count < capacity || units.count(where: { $0.strand == nil }) < capacity
   }
 
   mutating func admit(_ arrival: Arrival, into out: inout Outbox<NodeMachine>) {
     guard phase != .recovering, hasRoom else { return inbox.append(arrival) }
-    if node.work == .durable, attach(arrival, into: &out) { return }
+    var arrival = arrival
+    if node.work == .durable { arrival.identity = run(for: arrival) }
+    if node.work == .durable, attach(arrival, into: &out) {
+      return dissolve(arrival.batch, of: arrival.work.handler, into: &out)
+    }
     guard !isBlocked(arrival) else { return inbox.append(arrival) }
     units.append(Unit(serial: nextSerial, trigger: arrival))
     nextSerial &+= 1
@@ -116,12 +105,12 @@ extension NodeMachine {
 
   /// True while work with the same value of the node's `serial` field is in hand. What completes a wait of the node is
   /// no such work, or a run could wait for what it keeps out itself.
-  private func isBlocked(_ arrival: Arrival) -> Bool {
+  private func isBlocked(_ arrival: Arrival, besides ending: UInt32? = nil) -> Bool {
     guard let field = node.serial, !deployment.waits.completesOwnWait(arrival.work.handler) else { return false }
     let value = deployment.value(of: field, root: arrival.work.root)
     return units.contains { unit in
       // A trigger of a durable run in hand starts nothing: it is attached.
-      deployment.value(of: field, root: unit.work.root) == value
+      unit.serial != ending && deployment.value(of: field, root: unit.work.root) == value
         && !deployment.waits.completesOwnWait(unit.work.handler) && unit.strand == nil
         && (node.work != .durable || unit.identity != arrival.identity)
     }
@@ -168,7 +157,8 @@ extension NodeMachine {
     units[unit].phase = .latency
     out.arm(.unit(units[unit].serial), after: node.latency)
     // A durable run is suspended between its steps; no limit on running time applies to it.
-    if let limit = node.maxRuntime, node.work != .durable {
+    if let limit = node.maxRuntime, node.work != .durable, units[unit].trigger.batch?.isTimed != true {
+      units[unit].trigger.batch?.isTimed = true
       out.arm(.runtime(units[unit].serial), after: .exactly(limit))
     }
   }
@@ -182,7 +172,9 @@ extension NodeMachine {
   }
 
   /// Answers, acknowledges, and makes room for the next trigger.
-  mutating func settle(_ unit: Int, _ failure: FailureReason?, into out: inout Outbox<NodeMachine>) {
+  mutating func settle(
+    _ unit: Int, _ failure: FailureReason?, isKilled: Bool = false, into out: inout Outbox<NodeMachine>
+  ) {
     if isStream {
       if failure != nil { return restartJob(into: &out) }
       process(unit, into: &out)
@@ -195,15 +187,17 @@ extension NodeMachine {
     } else {
       putOffTick(root: units[unit].work.trigger, into: &out)
     }
-    if let lease = units[unit].trigger.lease {
-      let broker = deployment.broker(of: lease.channel)
-      if failure == nil {
-        out.send(.acknowledge(channel: lease.channel, lease: lease.number), to: broker)
-      } else {
-        out.send(.gaveUp(channel: lease.channel, lease: lease.number, wasRefused: false), to: broker)
-      }
+    guard var next = report(unit, hasFailed: failure != nil, isKilled: isKilled, into: &out) else {
+      return remove(unit, into: &out)
     }
-    remove(unit, into: &out)
+    guard node.work != .durable, !isBlocked(next, besides: units[unit].serial) else {
+      // It has to wait for its turn, or may join a run.
+      next.batch?.isTimed = false
+      inbox.insert(next, at: 0)
+      return remove(unit, into: &out)
+    }
+    units[unit] = Unit(serial: units[unit].serial, trigger: next)
+    arrive(unit, into: &out)
   }
 
   mutating func answer(_ unit: Int, _ failure: FailureReason?, into out: inout Outbox<NodeMachine>) {
@@ -215,9 +209,7 @@ extension NodeMachine {
     units[unit].trigger.waiters = []
     guard !waiters.isEmpty else { return }
     out.observe(.replied(units[unit].work, failure))
-    for waiter in waiters {
-      out.send(.reply(Reply(request: waiter.request, failure: failure)), to: waiter.machine)
-    }
+    for waiter in waiters { reply(to: waiter, failure, of: units[unit].work, into: &out) }
   }
 
   private mutating func remove(_ unit: Int, into out: inout Outbox<NodeMachine>) {
@@ -246,6 +238,6 @@ extension NodeMachine {
     out.disarm(.resend(serial))
     removeStrands(below: serial, into: &out)
     out.observe(.failed(units[unit].work, currentStep(of: unit), .killed))
-    settle(unit, .failed, into: &out)
+    settle(unit, .failed, isKilled: true, into: &out)
   }
 }

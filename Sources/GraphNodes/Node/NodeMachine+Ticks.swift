@@ -15,11 +15,17 @@ extension NodeMachine {
 
   /// Fires everything again that was due and is not done.
   mutating func refireTicks(into out: inout Outbox<NodeMachine>) {
-    for tick in database.dueTicks { admit(tick, attempt: 2, into: &out) }
+    for tick in database.dueTicks {
+      if node.machineCount == 1 {
+        refireTick(root: tick.root, into: &out)
+      } else {
+        out.send(.instant(.overdue(root: tick.root)), to: deployment.machine(of: id))
+      }
+    }
   }
 
   mutating func refireTick(root: UInt64, into out: inout Outbox<NodeMachine>) {
-    guard let tick = dueTick(root), !units.contains(where: { $0.work.trigger == root }) else { return }
+    guard let tick = dueTick(root), !has(trigger: root) else { return }
     admit(tick, attempt: 2, into: &out)
   }
 

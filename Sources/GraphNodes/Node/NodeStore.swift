@@ -12,6 +12,8 @@ public struct NodeStore: Equatable, Sendable {
   public var progress = Progress()
   /// Committed and not yet relayed, oldest first.
   public var outbox: [ChannelMessage] = []
+  /// How many messages at the end of the outbox wait for a stream job to commit their transaction.
+  public var uncommittedOutput = 0
   public var poisons: [Poison] = []
   /// Durable timers that fired and whose work is not done, oldest first. The schedule's, not the disk's: a lost disk
   /// leaves them as they are.
@@ -49,6 +51,8 @@ public enum NodeWrite: Equatable, Sendable {
   case versioned(RowVersion)
   /// One atomic commit of a stream job: keyed state, the transactional sink's messages, and the input offsets.
   case checkpoint(keys: [UInt64], rows: [RowVersion], messages: [ChannelMessage], offsets: CommittedOffsets)
+  case prepared(messages: Int)
+  case resolved(isCommitted: Bool)
   case relayed(message: UInt64)
   case poisons([Poison])
   case reached(work: UInt64, Checkpoint)
@@ -78,6 +82,11 @@ extension NodeStore {
       checkpoints += 1
     case .versioned(let row):
       versions.set(row)
+    case .prepared(let messages):
+      uncommittedOutput += messages
+    case .resolved(let isCommitted):
+      if !isCommitted { outbox.removeLast(uncommittedOutput) }
+      uncommittedOutput = 0
     case .relayed(let message):
       outbox.removeAll { $0.id == message }
     case .poisons(let poisons):
@@ -103,6 +112,7 @@ extension NodeStore: Fingerprintable {
     fingerprinter.feed(versions)
     fingerprinter.feed(progress)
     fingerprinter.feed(outbox)
+    if uncommittedOutput > 0 { fingerprinter.feed(uncommittedOutput) }
     fingerprinter.feed(poisons)
     fingerprinter.feed(dueTicks)
     fingerprinter.feed(offsets)
@@ -133,6 +143,8 @@ extension NodeWrite: Fingerprintable {
       fingerprinter.feed(keys)
       fingerprinter.feed(rows)
       fingerprinter.feed(messages)
+    case .prepared(let messages): fingerprinter.feed(13 | UInt64(messages) << 8)
+    case .resolved(let isCommitted): fingerprinter.feed(isCommitted ? 14 : 15 as UInt64)
     case .relayed(let message):
       fingerprinter.feed(4 as UInt64)
       fingerprinter.feed(message)

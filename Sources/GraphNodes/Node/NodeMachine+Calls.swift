@@ -2,7 +2,7 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// Calls, messages to channels, and what failure does to a unit.
+/// Calls, and messages to channels.
 extension NodeMachine {
   // MARK: Calling
 
@@ -16,13 +16,13 @@ extension NodeMachine {
       id: units[unit].attempts.awaited, attempt: units[unit].attempts.retries + 1, handler: call.handler,
       root: units[unit].work.root,
       path: pathBelow(step, unit), key: sentKey(call.key, unit), step: step, isAwaited: call.isAwaited,
-      isReliable: node.work == .durable, isCompensation: units[unit].isUndoing,
+      isReliable: node.work == .durable && graph[step].isRecorded, isCompensation: units[unit].isUndoing,
       countedKey: countedKey(call.key, unit), strand: units[unit].work.strand)
     out.observe(.called(units[unit].work, step, request: request.id, attempt: request.attempt))
     out.send(.request(request), to: deployment.machine(of: call.target))
     guard call.isAwaited else { return completeStep(unit, into: &out) }
     units[unit].phase = .calling
-    out.arm(.timeout(units[unit].serial), after: .exactly(call.timeout))
+    if let timeout = call.timeout.finite { out.arm(.timeout(units[unit].serial), after: .exactly(timeout)) }
   }
 
   /// Hands the invocation to the engine, which stores it and calls the target until it completes.
@@ -51,7 +51,9 @@ extension NodeMachine {
     units[unit].phase = .storing
     repeatLater(unit, into: &out)
     // Saying it again gives the engine no more time.
-    if call.isAwaited, !isRepeat { out.arm(.timeout(units[unit].serial), after: .exactly(call.timeout)) }
+    if call.isAwaited, !isRepeat, let timeout = call.timeout.finite {
+      out.arm(.timeout(units[unit].serial), after: .exactly(timeout))
+    }
   }
 
   /// The value of `key` as it travels; nil where the step has none.
@@ -75,8 +77,9 @@ extension NodeMachine {
     guard let step = currentStep(of: unit) else { return }
     if let failure = reply.failure {
       // The answer to an attempt that was given up is no news; only success still counts.
-      if units[unit].phase == .calling { failCall(unit, failure, into: &out) }
-      return
+      guard units[unit].phase == .calling else { return }
+      note(error: reply.error, of: units[unit].work, into: &out)
+      return failCall(unit, failure, into: &out)
     }
     out.disarm(.timeout(units[unit].serial))
     out.disarm(.resend(units[unit].serial))
@@ -111,18 +114,30 @@ extension NodeMachine {
         record: units[unit].attempts.awaited),
       isCompensation: isCompensation, strand: units[unit].work.strand,
       replyTo: replyTo.map { ReplyAddress(node: id, name: $0) })
-    if let transaction = transaction(of: unit) {
+    if let transaction = transaction(of: unit), !isStream || node.guarantee == .exactlyOnce {
       units[transaction].buffer?.messages.append(message)
       units[unit].attempts.awaited = 0
       return completeStep(unit, into: &out)
     }
-    out.send(.put(message), to: deployment.broker(of: channel))
+    send(message, into: &out)
+    if isStream, node.guarantee == .none { return completeStep(unit, into: &out) }
     units[unit].phase = .storing
     repeatLater(unit, into: &out)
   }
 
+  func send(_ message: ChannelMessage, into out: inout Outbox<NodeMachine>) {
+    var message = message
+    if graph[message.channel].sendMemory == .session { message.session = life }
+    out.send(.put(message), to: deployment.broker(of: message.channel))
+  }
+
+  /// A sender waits long enough for a confirmation over a slow network, for a repeated send may be a second record.
+  func resendInterval(after repeats: Int) -> SimDuration {
+    max(Self.pause(after: repeats), graph.networkLatency.typical * 16)
+  }
+
   mutating func repeatLater(_ unit: Int, into out: inout Outbox<NodeMachine>) {
-    out.arm(.resend(units[unit].serial), after: .exactly(Self.pause(after: units[unit].attempts.repeats)))
+    out.arm(.resend(units[unit].serial), after: .exactly(resendInterval(after: units[unit].attempts.repeats)))
     units[unit].attempts.repeats = min(units[unit].attempts.repeats + 1, Self.mostRepeats)
   }
 
@@ -146,7 +161,7 @@ extension NodeMachine {
     case .replying:
       sendReply(unit, into: &out)
     case .trying, .arrived, .journaling, .latency, .ready, .choosing, .computing, .calling, .joining, .backingOff,
-      .performed, .waiting, .finished, .lost:
+      .performed, .waiting, .finished, .lost, .suspended:
       break
     }
   }
@@ -167,115 +182,6 @@ extension NodeMachine {
       units[unit].phase = .calling
     } else {
       signalArrived(unit, into: &out)
-    }
-  }
-
-  // MARK: Failing and trying again
-
-  /// An attempt at a step failed: try again, recover as the step says, or fail the unit.
-  mutating func failStep(
-    _ step: StepID, _ unit: Int, _ reason: FailureReason, into out: inout Outbox<NodeMachine>
-  ) {
-    if reason != .terminal, triesAgain(step, unit) {
-      return backOff(step, unit, into: &out)
-    }
-    if units[unit].compensation.isRunning { return abandonUndo(unit, into: &out) }
-    if case .call(let call) = graph[step].verb {
-      switch call.onError {
-      case .fail: break
-      case .ignore: return completeStep(unit, into: &out)
-      case .steps:
-        units[unit].next = deployment.program(of: units[unit].work.handler).errorTarget(of: step) ?? units[unit].next
-        return recordStep(unit, into: &out)
-      }
-    }
-    failUnit(unit, step, reason, into: &out)
-  }
-
-  private func triesAgain(_ step: StepID, _ unit: Int) -> Bool {
-    var retry: Retry?
-    if case .call(let call) = graph[step].verb {
-      // The engine has done the repeating; what it gives up is given up.
-      if call.isReliable, node.work != .durable { return false }
-      retry = call.retry
-    }
-    switch retry ?? (node.work == .durable ? .forever : .times(0)) {
-    case .forever: return true
-    case .times(let extra): return units[unit].attempts.retries < extra
-    }
-  }
-
-  private mutating func backOff(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
-    let wait = graph.pause(at: step, afterRetries: units[unit].attempts.retries)
-    units[unit].attempts.retries += 1
-    units[unit].phase = .backingOff
-    out.observe(.retrying(units[unit].work, step, attempt: units[unit].attempts.retries + 1))
-    let tenth = SimDuration(microseconds: wait.microseconds / 10)
-    out.arm(.unit(units[unit].serial), after: .uniform(low: wait - tenth, high: wait + tenth))
-  }
-
-  mutating func performAgain(_ unit: Int, into out: inout Outbox<NodeMachine>) {
-    units[unit].phase = .ready
-    performInstruction(unit, into: &out)
-  }
-
-  // MARK: Compensating
-
-  /// The attempt is over without success: a strand's, or the whole unit's. Registered compensations run in reverse
-  /// order first.
-  mutating func failUnit(
-    _ unit: Int, _ step: StepID, _ reason: FailureReason, into out: inout Outbox<NodeMachine>
-  ) {
-    if units[unit].strand != nil { return failStrand(unit, step, reason, into: &out) }
-    if units[unit].compensation.isRunning { return abandonUndo(unit, into: &out) }
-    out.observe(.failed(units[unit].work, step, reason))
-    units[unit].buffer = nil
-    units[unit].compensation.cause = reason == .terminal || node.work == .durable ? .terminal : .failed
-    withdrawUndo(of: step, unit)
-    units[unit].compensation.undos.reverse()
-    if node.work == .durable {
-      recordCompensation(unit, into: &out)
-    } else if units[unit].compensation.undos.isEmpty {
-      settle(unit, units[unit].compensation.cause, into: &out)
-    } else {
-      beginCompensation(unit, into: &out)
-    }
-  }
-
-  mutating func beginCompensation(_ unit: Int, into out: inout Outbox<NodeMachine>) {
-    units[unit].compensation.isRunning = true
-    if !units[unit].compensation.undos.isEmpty { out.observe(.compensating(units[unit].work)) }
-    compensate(unit, into: &out)
-  }
-
-  mutating func compensate(_ unit: Int, into out: inout Outbox<NodeMachine>) {
-    if let undo = units[unit].compensation.undos.first {
-      units[unit].position = program(of: unit).start(ofUndo: undo.step)
-      advance(unit, into: &out)
-    } else {
-      endCompensation(unit, into: &out)
-    }
-  }
-
-  /// A compensation has failed for good: outside a durable node each has one try. The next one follows.
-  private mutating func abandonUndo(_ unit: Int, into out: inout Outbox<NodeMachine>) {
-    let program = program(of: unit)
-    units[unit].next = program.endOfUndo(around: units[unit].position)
-    // A transaction is recorded as a whole, also when it comes to nothing.
-    if let transaction = units[unit].buffer?.step {
-      units[unit].position = program.begin(of: transaction, before: units[unit].position)
-    }
-    units[unit].buffer = nil
-    recordStep(unit, into: &out)
-  }
-
-  private mutating func endCompensation(_ unit: Int, into out: inout Outbox<NodeMachine>) {
-    if node.work == .durable {
-      recordEnd(unit, into: &out)
-    } else {
-      // What was done is undone: another attempt has nothing to go on from.
-      forgetProgress(of: unit, into: &out)
-      settle(unit, units[unit].compensation.cause, into: &out)
     }
   }
 }

@@ -26,7 +26,7 @@ extension NodeMachine {
     case .choosing:
       decide(option, unit, into: &out)
     case .acknowledging, .arrived, .journaling, .latency, .ready, .computing, .calling, .joining, .backingOff, .storing,
-      .reading, .waiting, .replying, .performed, .finished, .lost:
+      .reading, .waiting, .replying, .performed, .finished, .lost, .suspended:
       preconditionFailure("a unit in this phase has left nothing open")
     }
   }
@@ -54,11 +54,11 @@ extension NodeMachine {
   }
 
   /// Whether the end of this step goes to the journal: every step of a durable node, except in a transaction, which is
-  /// recorded as a whole, and a decision that the file says is not recorded.
+  /// recorded as a whole, and a step that the file says is not recorded.
   func isRecorded(_ step: StepID?, _ unit: Int) -> Bool {
     guard node.work == .durable, transaction(of: unit) == nil else { return false }
     if let step, case .choose(let choose) = graph[step].verb { return choose.isRecorded ?? true }
-    return true
+    return step.map { graph[$0].isRecorded } ?? true
   }
 }
 

@@ -107,6 +107,7 @@ extension NodeMachine {
   // MARK: One step
 
   private mutating func perform(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
+    if wasSuspended(at: step, unit) { return suspend(unit, into: &out) }
     if isPoisoned(step, unit, into: &out) {
       // An earlier attempt may still be waiting for its answer.
       out.disarm(.timeout(units[unit].serial))
@@ -143,7 +144,8 @@ extension NodeMachine {
       performWait(step, unit, into: &out)
     case .signal(let name, let key):
       performSignal(name, key: key, step, unit, into: &out)
-    case .fail:
+    case .fail(let reason):
+      note(error: reason, of: units[unit].work, into: &out)
       failStep(step, unit, .terminal, into: &out)
     case .choose:
       choose(step, unit, into: &out)
@@ -175,6 +177,7 @@ extension NodeMachine {
     // A decision made anew says nothing about the step behind it.
     if node.work != .durable || isRecorded(step, unit) { units[unit].replay.isResumed = false }
     units[unit].position = units[unit].next
+    replayIfDue(after: step, unit)
     advance(unit, into: &out)
   }
 
@@ -309,7 +312,7 @@ extension NodeMachine {
 
   /// The id of what this step sends: the same on every attempt where the work has a control, else a new one.
   mutating func derivedID(_ step: StepID, _ unit: Int) -> UInt64 {
-    guard node.work != .none || node.kind == .client else { return freshID() }
+    guard node.work != .none || node.kind == .client, graph[step].isRecorded else { return freshID() }
     var fingerprinter = Fingerprinter()
     feed(step, unit, into: &fingerprinter)
     return fingerprinter.value

@@ -86,12 +86,13 @@ extension NodeMachine {
       out.observe(.accepted(units[unit].work))
       acknowledgeStart(unit, into: &out)
       beginWork(unit, into: &out)
-    case .stepDone(let run, let strand, _, _, _):
+    case .stepDone(let run, let strand, let step, let next, let number):
       guard let unit = position(run: run, strand: strand, .journaling(.step)) else { return }
+      keepForReplay(Unit.Recorded(strand: strand, step: step, next: next, number: number), unit)
       endStep(unit, into: &out)
     case .waiting(let run, let strand, _):
       guard let unit = position(run: run, strand: strand, .journaling(.wait)) else { return }
-      beginWait(unit, into: &out)
+      if currentWait(of: unit) == nil { suspend(unit, into: &out) } else { beginWait(unit, into: &out) }
     case .signalled(let signal):
       recorded(signal, into: &out)
     case .compensating(let run, _, _):
@@ -99,7 +100,7 @@ extension NodeMachine {
       beginCompensation(unit, into: &out)
     case .runEnded(let run, let failure):
       guard let unit = position(run: run, .journaling(.end)) else { return }
-      endedRuns.insert(run, failure)
+      noteEnd(of: run, failure, into: &out)
       if failure != nil { out.observe(.aborted(units[unit].work)) }
       settle(unit, failure, into: &out)
     case .snapshot: committed(into: &out)
@@ -115,38 +116,30 @@ extension NodeMachine {
   /// From here on the journal, not the channel, is the trigger.
   private mutating func acknowledgeStart(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     closeTick(root: units[unit].work.trigger, into: &out)
-    guard let lease = units[unit].trigger.lease else { return }
-    units[unit].trigger.lease = nil
-    out.send(.acknowledge(channel: lease.channel, lease: lease.number), to: deployment.broker(of: lease.channel))
+    guard node.acknowledgement != .end, let lease = units[unit].trigger.lease.take() else { return }
+    acknowledge(lease, for: units[unit].work.handler, into: &out)
   }
 
-  // MARK: Attaching
+  // MARK: Replaying after a wait
 
-  /// A trigger for a run that exists starts nothing: it is acknowledged, or gets the result when there is one.
-  mutating func attach(_ arrival: Arrival, into out: inout Outbox<NodeMachine>) -> Bool {
-    let ended = endedRuns[arrival.identity]
-    let running = units.firstIndex { $0.identity == arrival.identity && $0.strand == nil }
-    guard ended != nil || running != nil else { return false }
-    out.observe(.attached(arrival.work))
-    let isRecorded = running.map { units[$0].phase != .arrived && units[$0].phase != .journaling(.start) } ?? true
-    if isRecorded { closeTick(root: arrival.work.trigger, into: &out) }
-    if let lease = arrival.lease {
-      // A start that is not yet in the journal must not be acknowledged; its lease brings the message back.
-      out.send(
-        isRecorded
-          ? .acknowledge(channel: lease.channel, lease: lease.number)
-          : .gaveUp(channel: lease.channel, lease: lease.number, wasRefused: false),
-        to: deployment.broker(of: lease.channel))
+  private mutating func keepForReplay(_ recorded: Unit.Recorded, _ unit: Int) {
+    if program(of: unit).hasUnrecordedSteps, let top = top(of: unit) { units[top].replay.journal.append(recorded) }
+  }
+
+  /// A run that waits is unloaded, and comes back by a replay. Only steps that are not recorded show that. After a wait
+  /// in a strand, the replay comes once the strands are joined.
+  mutating func replayIfDue(after step: StepID?, _ unit: Int) {
+    guard program(of: unit).hasUnrecordedSteps, let step, let top = top(of: unit), isRecorded(step, unit) else {
+      return
     }
-    guard let waiter = arrival.waiters.first else { return true }
-    if let failure = ended {
-      out.observe(.replied(arrival.work, failure))
-      out.send(.reply(Reply(request: waiter.request, failure: failure)), to: waiter.machine)
-    } else if let running {
-      units[running].trigger.waiters.append(waiter)
-      if units[running].hasReplied { answer(running, nil, into: &out) }
-    }
-    return true
+    if case .wait = graph[step].verb { units[top].replay.isDue = true }
+    guard units[unit].replay.isDue, !units[unit].compensation.isRunning,
+      !units.contains(where: { $0.strand?.top == units[unit].serial })
+    else { return }
+    units[unit].replay.isDue = false
+    units[unit].replay.history = units[unit].replay.journal
+    units[unit].position = 0
+    units[unit].turns = []
   }
 
   // MARK: Recovering
@@ -179,7 +172,7 @@ extension NodeMachine {
     case .runEnded(let run, let failure):
       if failure != nil, let ended = units.first(where: { $0.identity == run }) { out.observe(.aborted(ended.work)) }
       units.removeAll { $0.identity == run }
-      endedRuns.insert(run, failure)
+      noteEnd(of: run, failure, into: &out)
     case .message, .repeated, .acknowledged, .retired, .snapshot:
       preconditionFailure("another log's record in a journal")
     }
@@ -201,6 +194,7 @@ extension NodeMachine {
     guard let unit = units.firstIndex(where: { $0.identity == run }), units[unit].lacks(recorded) else { return }
     if recorded.strand.isEmpty { units[unit].replay.recordedSteps = recorded.number }
     units[unit].replay.history.append(recorded)
+    keepForReplay(recorded, unit)
     if case .reply = graph[recorded.step].verb { units[unit].hasReplied = true }
     if case .wait(let wait) = graph[recorded.step].verb { replayWait(wait, recorded, unit, into: &out) }
     out.observe(.replayed(units[unit].work, recorded.step))

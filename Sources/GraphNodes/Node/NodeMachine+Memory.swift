@@ -45,7 +45,9 @@ extension NodeWrite {
     switch self {
     case .applied(let key): [key]
     case .transaction(let keys, _, _), .checkpoint(let keys, _, _, _): keys.map { DedupKey($0) }
-    case .expired, .versioned, .relayed, .poisons, .reached, .decided, .forgotten, .tickDue, .tickDone: []
+    case .expired, .versioned, .prepared, .resolved, .relayed, .poisons, .reached, .decided, .forgotten, .tickDue,
+      .tickDone:
+      []
     }
   }
 }

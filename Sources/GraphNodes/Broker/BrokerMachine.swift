@@ -22,6 +22,8 @@ public struct BrokerMachine: Equatable, Sendable {
   var storing: [PendingPut] = []
   /// Indexed like `deployment.consumers[channel]`: deliveries that the consumer has not finished.
   var busy: [Int]
+  /// By batch: its records that take room, and one more while it is filled. Follows from the lanes; look-up only.
+  var heldInBatch: [UInt64: Int] = [:]
   /// Indexed likewise: stream jobs whose session ended and that have not begun another.
   var hasLapsed: [Bool]
   /// Indexed likewise: the session of a stream job that began last.
@@ -35,6 +37,21 @@ public struct BrokerMachine: Equatable, Sendable {
   var untilRepeat = 0
   /// Results of completed invocations, for callers that ask again.
   var results = EndedRuns()
+  /// The texts of their terminal errors, where a caller may go by them.
+  var errors = RowVersions()
+  /// Sends that it still recognises, where that is not all or none of `known`.
+  var recent = KeySet()
+  /// Copies that the queues with `from` have not confirmed, oldest first, and how often they were sent again.
+  var forwarding: [ChannelMessage] = []
+  var forwardingRepeats = 0
+  /// Subscribers that start at the latest record and have never been up.
+  var absent: [NodeID] = []
+
+  var settings: Channel { _read { yield deployment.graph.channels[channel.index] } }
+  var consumers: [NodeID] { deployment.consumers[channel.index] }
+  var readers: [Reader] { deployment.readers[channel.index] }
+
+  func reader(of consumer: NodeID) -> Reader { readers[consumers.firstIndex(of: consumer) ?? 0] }
 
   struct PendingPut: Equatable, Sendable {
     let message: ChannelMessage
@@ -60,59 +77,6 @@ public struct BrokerMachine: Equatable, Sendable {
 
   /// True once it has read its log and this message was not in it: it is never delivered, whoever was told "stored".
   public func lacks(_ message: UInt64) -> Bool { !isReading && !known.contains(message) }
-}
-
-/// Messages in the order in which they were stored, for one group of consumers or for all.
-public struct Lane: Equatable, Sendable {
-  /// A topic's consumer group: deliveries are in order. Nil: anybody takes anything.
-  public let group: NodeID?
-  public let partition: Int
-  public internal(set) var entries: [LaneEntry] = []
-  /// The offset of the record to come.
-  var nextOffset: UInt64 = 0
-
-  mutating func append(_ message: ChannelMessage) {
-    entries.append(LaneEntry(message: message, offset: nextOffset))
-    nextOffset += 1
-  }
-}
-
-public struct LaneEntry: Equatable, Sendable {
-  public enum State: Equatable, Sendable {
-    case ready
-    /// Invisible until its sender's `delay` is over.
-    case delayed
-    /// With a consumer until the lease ends. `isHeld` false: it gave up, and the lease runs on.
-    case leased(number: UInt64, consumer: NodeID, isHeld: Bool)
-    /// A stream job has processed it; its offset is committed with the job's next checkpoint.
-    case processed(number: UInt64, consumer: NodeID)
-    /// The acknowledgement is on its way into the log.
-    case acknowledging(number: UInt64, consumer: NodeID)
-    /// On its way to the dead-letter queue, which was told of it again this often.
-    case parking(consumer: NodeID, repeats: Int)
-    /// The retirement is on its way into the log.
-    case retiring(consumer: NodeID, as: Retirement)
-    /// An invocation that used up its attempts: nothing will move it.
-    case exhausted
-  }
-  public let message: ChannelMessage
-  /// Its place in the lane since the log began, counted from 0.
-  public let offset: UInt64
-  public internal(set) var deliveries = 0
-  public internal(set) var state = State.ready
-  /// It has outlived the channel's retention while somebody was at work on it: deleted once that comes to nothing.
-  var isOverdue = false
-}
-
-public enum BrokerTimer: Hashable, Sendable {
-  case lease(UInt64)
-  /// The end of a message's `delay`.
-  case visible(UInt64)
-  /// The dead-letter queue has not confirmed this record, by its id there.
-  case parking(UInt64)
-  /// The record has lain in its channel as long as the channel keeps it.
-  case retention(lane: Int, offset: UInt64)
-  case log
 }
 
 /// A broker keeps nothing of its own.
@@ -151,6 +115,9 @@ extension BrokerMachine: Machine {
     case .persisted: preconditionFailure("a broker writes nothing")
     case .chosen: preconditionFailure("a broker leaves nothing open")
     case .invoke(.storeTwice(let nth)): untilRepeat = nth
+    case .invoke(.startLate(let subscriber, let delay)):
+      absent.append(subscriber)
+      out.armDurably(.firstStart(subscriber), after: .exactly(delay))
     case .invoke: preconditionFailure("a broker starts no work")
     }
   }
@@ -158,7 +125,10 @@ extension BrokerMachine: Machine {
   public static func absorb(_ write: NoWrite, into store: inout NoStore) {}
 
   public static func restart(from store: NoStore, previous: BrokerMachine) -> BrokerMachine {
-    BrokerMachine(previous.channel, in: previous.deployment)
+    var broker = BrokerMachine(previous.channel, in: previous.deployment)
+    // That is a fact about the subscribers.
+    broker.absent = previous.absent
+    return broker
   }
 
   public static func wiped(_ store: NoStore) -> NoStore { store }
@@ -174,13 +144,20 @@ extension BrokerMachine: Machine {
     guard !isReading else { return }
     switch message {
     case .put(let message): store(message, for: sender, into: &out)
-    case .subscribe(_, let session): consumerRestarted(NodeID(raw: sender.raw), session, into: &out)
+    case .subscribe(_, let session): consumerRestarted(node(at: sender), session, into: &out)
     case .acknowledge(_, let lease): acknowledge(lease, for: sender, into: &out)
     case .processed(_, let lease): processed(lease, into: &out)
     case .gaveUp(_, let lease, let wasRefused): release(lease, wasRefused: wasRefused, into: &out)
-    case .stored(let message): parked(message, into: &out)
+    case .stored(let message):
+      parked(message, into: &out)
+      forwarded(message, into: &out)
+    case .instant(.liveness(let liveness, let lease, let isDue)): take(liveness, of: lease, isDue: isDue, into: &out)
+    case .instant(.unreceived(let lease)):
+      for (lane, entry) in batch(lease) { lanes[lane].entries[entry].lease.isUnreceived = true }
+    case .instant(.agedOut(let message)): expire(parked: message, into: &out)
     case .reply(let reply): complete(reply, into: &out)
-    case .request, .deliver, .acknowledged, .leaseOver, .signal, .subscribed:
+    case .request, .deliver, .acknowledged, .leaseOver, .signal, .subscribed, .instant(.probe), .instant(.overdue),
+      .instant(.offer):
       preconditionFailure("a broker is no consumer")
     case .log:
       break
@@ -189,33 +166,30 @@ extension BrokerMachine: Machine {
 
   private mutating func fire(_ timer: BrokerTimer, into out: inout Outbox<BrokerMachine>) {
     switch timer {
-    case .lease(let number): leaseEnded(number, into: &out)
+    case .lease(let number): leaseTimerFired(number, into: &out)
     case .visible(let message): delayEnded(message, into: &out)
     case .parking(let parked): parkAgain(parked, into: &out)
     case .retention(let lane, let offset): expire(lane, offset, into: &out)
+    case .age(let lane, let message): ageOut(message, of: lane, into: &out)
+    case .window(let lane):
+      closeBatch(lane, into: &out)
+      serve(into: &out)
+    case .dedup(let message): recent.expire(message)
+    case .forwarding: forwardAgain(into: &out)
+    case .firstStart(let subscriber): absent.removeAll { $0 == subscriber }
     case .log: log.retry(into: &out)
     }
+  }
+
+  func node(at machine: MachineID) -> NodeID {
+    guard let node = deployment.node(at: machine) else { preconditionFailure("only nodes consume") }
+    return node
   }
 }
 
 // MARK: - Storing
 
 extension BrokerMachine {
-  /// Stores a message once, whoever sends it how often.
-  private mutating func store(
-    _ message: ChannelMessage, for sender: MachineID, into out: inout Outbox<BrokerMachine>
-  ) {
-    if known.contains(message.id) {
-      out.send(.stored(message: message.id), to: sender)
-      if let failure = results[message.id] { answerCaller(of: message, failure, into: &out) }
-    } else if let position = storing.firstIndex(where: { $0.message.id == message.id }) {
-      if !storing[position].senders.contains(sender) { storing[position].senders.append(sender) }
-    } else {
-      storing.append(PendingPut(message: message, senders: [sender]))
-      log.append(.message(message), into: &out)
-    }
-  }
-
   private mutating func take(_ outcome: LogClient<Record>.Outcome, into out: inout Outbox<BrokerMachine>) {
     switch outcome {
     case .entries(let records):
@@ -236,9 +210,11 @@ extension BrokerMachine {
   private mutating func appended(_ record: Record, into out: inout Outbox<BrokerMachine>) {
     switch record {
     case .message(let message):
+      if message.id != message.sentID { out.disarm(.dedup(message.sentID)) }
       announce(message, into: &out)
+      if message.id != message.sentID { out.observe(.storedAgain(trigger(message, consumer: nil))) }
       if let position = storing.firstIndex(where: { $0.message.id == message.id }) {
-        for sender in storing.remove(at: position).senders { out.send(.stored(message: message.id), to: sender) }
+        for sender in storing.remove(at: position).senders { out.send(.stored(message: message.sentID), to: sender) }
       }
       enqueue(message, into: &out)
       if untilRepeat > 0 {
@@ -267,24 +243,29 @@ extension BrokerMachine {
     case .repeated(let message):
       enqueue(message)
     case .acknowledged(let message, let consumer, let failure):
-      guard let entry = removeEntry(message, of: consumer) else { return }
+      guard let entry = removeEntry(message, of: consumer, into: &out) else { return }
       out.observe(.acknowledged(trigger(entry.message, consumer: consumer)))
       if entry.message.invocation != nil { results.insert(message, failure) }
     case .retired(let message, let consumer, let retirement):
-      guard let entry = removeEntry(message, of: consumer) else { return }
+      guard let entry = removeEntry(message, of: consumer, into: &out) else { return }
       announce(retirement, of: trigger(entry.message, consumer: consumer), into: &out)
     case .runStarted, .stepDone, .waiting, .signalled, .compensating, .runEnded, .snapshot:
       preconditionFailure("another log's record in a channel")
     }
   }
 
-  private mutating func removeEntry(_ message: UInt64, of consumer: NodeID) -> LaneEntry? {
+  private mutating func removeEntry(_ message: UInt64, of consumer: NodeID, into out: inout Outbox<BrokerMachine>)
+    -> LaneEntry?
+  {
     guard let found = entry(of: consumer, where: { $0.message.id == message }) else { return nil }
+    out.disarm(.retention(lane: found.lane, offset: lanes[found.lane].entries[found.entry].offset))
     return lanes[found.lane].entries.remove(at: found.entry)
   }
 
   private mutating func announce(_ message: ChannelMessage, into out: inout Outbox<BrokerMachine>) {
     known.insert(message.id)
+    remember(message, into: &out)
+    forward(message, into: &out)
     if let effect = message.effect { out.observe(.effect(effect)) }
     out.observe(.stored(trigger(message, consumer: target(of: message))))
   }
@@ -294,6 +275,9 @@ extension BrokerMachine {
       let last = lanes[lane].entries.count - 1
       keep(lanes[lane].entries[last], lane, into: &out)
       hide(lane, last, into: &out)
+      if let group = lanes[lane].group, absent.contains(group) {
+        retire(lane, last, by: group, as: .passedOver, into: &out)
+      }
     }
   }
 
@@ -301,7 +285,7 @@ extension BrokerMachine {
   @discardableResult
   private mutating func enqueue(_ message: ChannelMessage) -> [Int] {
     let partition = partition(of: message)
-    let receiving = lanes.indices.filter { lanes[$0].group == nil || lanes[$0].partition == partition }
+    let receiving = lanes.indices.filter { lanes[$0].partition == (order(of: $0) == .partition ? partition : 0) }
     for lane in receiving { lanes[lane].append(message) }
     return receiving
   }
@@ -339,7 +323,7 @@ extension BrokerMachine {
     return position * partitions..<(position + 1) * partitions
   }
 
-  /// Left out: `nextLease`, which only names the leases to come.
+  /// Left out: `nextLease`, which only names the leases to come, and what decides nothing with these settings.
   public func feed(into fingerprinter: inout Fingerprinter) {
     fingerprinter.feed(channel)
     fingerprinter.feed(log)
@@ -358,5 +342,20 @@ extension BrokerMachine {
     fingerprinter.feed(nextPartition)
     fingerprinter.feed(untilRepeat)
     fingerprinter.feed(results)
+    if deployment.catchesByName { fingerprinter.feed(errors) }
+    // Within a session it follows from the log.
+    if case .window = settings.sendMemory { fingerprinter.feed(recent) }
+    if !forwarding.isEmpty || !absent.isEmpty {
+      fingerprinter.feed(forwarding)
+      fingerprinter.feed(forwardingRepeats)
+      fingerprinter.feed(absent)
+    }
+    guard
+      settings.counts != .all || readers.contains(where: { $0.backoff != nil })
+        || consumers.contains(where: {
+          deployment.graph[$0].instances > 1 || deployment.graph[$0].acknowledgement == .fetch
+        })
+    else { return }
+    for entry in lanes.flatMap(\.entries) { fingerprinter.feed(entry.lease.end?.rawValue) }
   }
 }

@@ -37,7 +37,7 @@ extension BrokerMachine {
           key: message.key, step: invocation.step, isAwaited: true, isReliable: true,
           isCompensation: message.isCompensation, countedKey: invocation.countedKey, strand: message.strand)),
       to: deployment.machine(of: call.target))
-    out.arm(.lease(number), after: .exactly(call.timeout))
+    if let timeout = call.timeout.finite { out.arm(.lease(number), after: .exactly(timeout)) }
   }
 
   /// The target answered.
@@ -50,10 +50,11 @@ extension BrokerMachine {
     out.disarm(.lease(number))
     if reply.failure == nil || reply.failure == .terminal {
       lanes[lane].entries[entry].state = .acknowledging(number: number, consumer: target)
+      if let error = reply.error { errors.set(RowVersion(row: reply.request, version: UInt64(error.index))) }
       results.insert(reply.request, reply.failure)
       log.append(.acknowledged(message: reply.request, consumer: target, failure: reply.failure), into: &out)
     } else {
-      waitBeforeNextAttempt(lane, entry, into: &out)
+      waitBeforeNextAttempt(lane, entry, after: reply.failure?.kind ?? .failed, into: &out)
     }
   }
 
@@ -62,7 +63,7 @@ extension BrokerMachine {
     guard case .leased(_, let target, let isHeld) = lanes[lane].entries[entry].state else { return }
     if isHeld {
       out.observe(.leaseExpired(trigger(lanes[lane].entries[entry].message, consumer: target)))
-      waitBeforeNextAttempt(lane, entry, into: &out)
+      waitBeforeNextAttempt(lane, entry, after: .timeout, into: &out)
     } else {
       lanes[lane].entries[entry].state = .ready
       serve(into: &out)
@@ -75,23 +76,26 @@ extension BrokerMachine {
       for entry in lanes[lane].entries.indices {
         guard case .leased(let number, target, true) = lanes[lane].entries[entry].state else { continue }
         out.disarm(.lease(number))
-        waitBeforeNextAttempt(lane, entry, into: &out)
+        waitBeforeNextAttempt(lane, entry, after: .timeout, into: &out)
       }
     }
   }
 
-  private mutating func waitBeforeNextAttempt(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
+  private mutating func waitBeforeNextAttempt(
+    _ lane: Int, _ entry: Int, after kind: ErrorKind, into out: inout Outbox<BrokerMachine>
+  ) {
     let message = lanes[lane].entries[entry].message
     guard let invocation = message.invocation else { return }
     let call = call(of: invocation)
     let attempts = lanes[lane].entries[entry].deliveries
-    if case .times(let extra) = call.retry ?? .forever, attempts > extra {
+    if !deployment.graph.retry(of: invocation.step, after: kind).allowsAnother(after: attempts - 1) {
       lanes[lane].entries[entry].state = .exhausted
       return answerCaller(of: message, .failed, into: &out)
     }
     let number = newLease()
     lanes[lane].entries[entry].state = .leased(number: number, consumer: call.target, isHeld: false)
-    out.arm(.lease(number), after: .exactly(call.backoff * (1 << Int64(min(attempts - 1, 40)))))
+    out.arm(
+      .lease(number), after: .exactly(deployment.graph.backoff(of: invocation.step).wait(afterRetries: attempts - 1)))
   }
 
   func answerCaller(
@@ -99,6 +103,7 @@ extension BrokerMachine {
   ) {
     guard let invocation = message.invocation, invocation.isAwaited else { return }
     out.send(
-      .reply(Reply(request: message.id, failure: failure)), to: deployment.machine(of: invocation.caller))
+      .reply(Reply(request: message.id, failure: failure, error: errors[message.id].map { NameID(Int($0)) })),
+      to: deployment.machine(of: invocation.caller))
   }
 }

@@ -1,0 +1,97 @@
+import LogContract
+import MachineContract
+import Primitives
+import ProgressGraph
+
+/// What consumers say of their deliveries.
+extension BrokerMachine {
+  mutating func acknowledge(_ lease: UInt64, for sender: MachineID, into out: inout Outbox<BrokerMachine>) {
+    let consumer = node(at: sender)
+    if commitProcessed(lease, of: consumer, into: &out) { return }
+    guard let found = leased(lease, by: consumer) else { return answerLate(lease, for: sender, into: &out) }
+    // Who acknowledges before its work does so for the whole batch.
+    let batch = deployment.graph[consumer].acknowledgement == .before ? batch(lease) : []
+    for (lane, entry) in batch.isEmpty ? [found] : batch { commit(lane, entry, into: &out) }
+    offerUntaken(to: consumer, into: &out)
+    serve(consumer, into: &out)
+  }
+
+  mutating func commit(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
+    guard let (lease, consumer) = lanes[lane].entries[entry].holder else { return }
+    out.disarm(.lease(lease))
+    move(lane, entry, to: .acknowledging(number: lease, consumer: consumer))
+    lanes[lane].entries[entry].lease = LeaseState()
+    log.append(.acknowledged(message: lanes[lane].entries[entry].message.id, consumer: consumer), into: &out)
+  }
+
+  /// The consumer is done with it but for the commit; the next may go out.
+  mutating func processed(_ lease: UInt64, into out: inout Outbox<BrokerMachine>) {
+    guard let (lane, entry) = leased(lease),
+      case .leased(_, let consumer, let isHeld) = lanes[lane].entries[entry].state,
+      isHeld || !isStream(consumer)
+    else { return }
+    // A stream job has its session instead.
+    if isStream(consumer) { out.disarm(.lease(lease)) }
+    move(lane, entry, to: .processed(number: lease, consumer: consumer))
+    offerUntaken(to: consumer, into: &out)
+    serve(into: &out)
+  }
+
+  /// The consumer has given up on this delivery, or never took it.
+  mutating func release(_ lease: UInt64, wasRefused: Bool, into out: inout Outbox<BrokerMachine>) {
+    let entries = wasRefused ? batch(lease) : leased(lease).map { [$0] } ?? []
+    for (lane, entry) in entries where lanes[lane].entries[entry].lease.end == nil {
+      guard case .leased(let number, let consumer, _) = lanes[lane].entries[entry].state else { continue }
+      move(lane, entry, to: .leased(number: number, consumer: consumer, isHeld: false))
+      let isUntaken = wasRefused && settings.counts != .calls
+      lanes[lane].entries[entry].lease = LeaseState(end: isUntaken ? .untaken : .failed)
+      if isUntaken {
+        lanes[lane].entries[entry].deliveries -= 1
+        lanes[lane].entries[entry].refusals += 1
+      }
+      awaitRedelivery(lane, entry, into: &out)
+    }
+    if !entries.isEmpty { serve(into: &out) }
+  }
+
+  /// An instance has room again: what found none need not wait any longer.
+  private mutating func offerUntaken(to consumer: NodeID, into out: inout Outbox<BrokerMachine>) {
+    guard deployment.machines(of: consumer).count > 1 else { return }
+    for lane in lanes(of: consumer) {
+      for entry in lanes[lane].entries.indices where lanes[lane].entries[entry].lease.end == .untaken {
+        revoke(lane, entry, into: &out)
+      }
+    }
+  }
+
+  /// An acknowledgement that comes again, or after its lease. Who has begun its work waits for no answer.
+  private func answerLate(_ lease: UInt64, for sender: MachineID, into out: inout Outbox<BrokerMachine>) {
+    if acknowledgedLeases.contains(lease) {
+      out.send(.acknowledged(channel: channel, lease: lease), to: sender)
+    } else if deployment.graph[node(at: sender)].acknowledgement == .before, !isAcknowledging(lease) {
+      out.send(.leaseOver(channel: channel, lease: lease), to: sender)
+    }
+  }
+
+  private func isAcknowledging(_ lease: UInt64) -> Bool {
+    entry { entry in
+      if case .acknowledging(lease, _) = entry.state { true } else { false }
+    } != nil
+  }
+
+  mutating func acknowledged(_ message: UInt64, by consumer: NodeID, into out: inout Outbox<BrokerMachine>) {
+    let found = entry(of: consumer) { entry in
+      guard case .acknowledging(_, consumer) = entry.state else { return false }
+      return entry.message.id == message
+    }
+    guard let found, case .acknowledging(let lease, _) = lanes[found.lane].entries[found.entry].state else { return }
+    let entry = remove(found.lane, found.entry, into: &out)
+    out.observe(.acknowledged(trigger(entry.message, consumer: consumer)))
+    if entry.message.invocation != nil {
+      answerCaller(of: entry.message, results[message] ?? nil, into: &out)
+    } else {
+      acknowledgedLeases.insert(lease)
+      out.send(.acknowledged(channel: channel, lease: lease), to: deployment.machine(of: consumer))
+    }
+  }
+}

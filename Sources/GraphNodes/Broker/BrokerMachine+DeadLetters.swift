@@ -1,0 +1,114 @@
+import LogContract
+import MachineContract
+import Primitives
+import ProgressGraph
+
+/// What becomes of a record whose deliveries come to nothing.
+extension BrokerMachine {
+  /// The record is handed out again, or given up.
+  mutating func takeBack(_ lane: Int, _ entry: Int, from consumer: NodeID, into out: inout Outbox<BrokerMachine>) {
+    let fate = fate(of: lanes[lane].entries[entry], at: consumer)
+    if !counts(lanes[lane].entries[entry].lease) { lanes[lane].entries[entry].uncounted += 1 }
+    lanes[lane].entries[entry].lease = LeaseState()
+    switch fate {
+    case .park: park(lane, entry, by: consumer, repeats: 0, into: &out)
+    case .drop: retire(lane, entry, by: consumer, as: .dropped, into: &out)
+    case .block where lanes[lane].entries[entry].isOverdue: delete(lane, entry, for: consumer, into: &out)
+    case .block: lanes[lane].entries[entry].state = .ready
+    }
+  }
+
+  /// What follows the delivery that is out, as it has ended; `block` while the record has deliveries left.
+  func fate(of entry: LaneEntry, at consumer: NodeID) -> PoisonPolicy {
+    guard counts(entry.lease), let limit = reader(of: consumer).limit(at: deployment.graph[consumer]) else {
+      return .block
+    }
+    return entry.deliveries - entry.uncounted >= limit.deliveries ? limit.then : .block
+  }
+
+  /// Whether it uses up a delivery. One that nobody took has been taken off the count already.
+  func counts(_ lease: LeaseState) -> Bool {
+    switch (settings.counts, lease.end) {
+    case (_, .lapsed) where lease.isUnreceived: false
+    case (.all, _), (.calls, _), (_, nil), (_, .untaken), (.failures, .failed), (.crashes, .lapsed): true
+    case (.failures, _), (.crashes, _): false
+    }
+  }
+
+  /// Puts a record on the dead-letter queue, and again, ever later, until that confirms it.
+  mutating func park(
+    _ lane: Int, _ entry: Int, by consumer: NodeID, repeats: Int, into out: inout Outbox<BrokerMachine>
+  ) {
+    if lanes[lane].entries[entry].hasAgedOut, repeats == 0 {
+      return retire(lane, entry, by: consumer, as: .expired, into: &out)
+    }
+    lanes[lane].entries[entry].state = .parking(consumer: consumer, repeats: repeats)
+    guard let dead = reader(of: consumer).deadLetters else { return }
+    var parked = lanes[lane].entries[entry].message
+    parked.id = parkedID(of: parked.id, by: consumer)
+    parked.channel = dead
+    parked.effect = nil
+    out.send(.put(parked), to: deployment.broker(of: dead))
+    out.arm(.parking(parked.id), after: .exactly(NodeMachine.pause(after: repeats)))
+  }
+
+  mutating func parkAgain(_ parkedID: UInt64, into out: inout Outbox<BrokerMachine>) {
+    guard let (lane, entry, consumer, repeats) = parking(parkedID) else { return }
+    park(lane, entry, by: consumer, repeats: min(repeats + 1, NodeMachine.mostRepeats), into: &out)
+  }
+
+  mutating func parked(_ parkedID: UInt64, into out: inout Outbox<BrokerMachine>) {
+    guard let (lane, entry, consumer, _) = parking(parkedID) else { return }
+    out.disarm(.parking(parkedID))
+    retire(lane, entry, by: consumer, as: .parked, into: &out)
+  }
+
+  private func parking(_ id: UInt64) -> (lane: Int, entry: Int, consumer: NodeID, repeats: Int)? {
+    let found = entry { entry in
+      if case .parking(let consumer, _) = entry.state {
+        parkedID(of: entry.message.id, by: consumer) == id
+      } else {
+        false
+      }
+    }
+    guard let found, case .parking(let consumer, let repeats) = lanes[found.lane].entries[found.entry].state
+    else { return nil }
+    return (found.lane, found.entry, consumer, repeats)
+  }
+
+  /// Two groups of a topic park the same record each for itself.
+  func parkedID(of message: UInt64, by consumer: NodeID) -> UInt64 {
+    var fingerprinter = Fingerprinter()
+    fingerprinter.feed(message)
+    fingerprinter.feed(channel)
+    if deployment.graph[channel].kind == .topic { fingerprinter.feed(consumer) }
+    return fingerprinter.value
+  }
+
+  mutating func retire(
+    _ lane: Int, _ entry: Int, by consumer: NodeID, as retirement: Retirement, into out: inout Outbox<BrokerMachine>
+  ) {
+    lanes[lane].entries[entry].state = .retiring(consumer: consumer, as: retirement)
+    log.append(
+      .retired(message: lanes[lane].entries[entry].message.id, consumer: consumer, as: retirement), into: &out)
+  }
+
+  mutating func retired(_ message: UInt64, by consumer: NodeID, into out: inout Outbox<BrokerMachine>) {
+    let found = entry(of: consumer) { entry in
+      guard case .retiring(consumer, _) = entry.state else { return false }
+      return entry.message.id == message
+    }
+    guard let found, case .retiring(_, let retirement) = lanes[found.lane].entries[found.entry].state else { return }
+    let trigger = trigger(remove(found.lane, found.entry, into: &out).message, consumer: consumer)
+    announce(retirement, of: trigger, into: &out)
+  }
+
+  func announce(_ retirement: Retirement, of trigger: StoredTrigger, into out: inout Outbox<BrokerMachine>) {
+    switch retirement {
+    case .parked: out.observe(.parked(trigger))
+    case .dropped: out.observe(.dropped(trigger))
+    case .passedOver: out.observe(.passedOver(trigger))
+    case .expired: out.observe(.expired(trigger))
+    }
+  }
+}

@@ -1,0 +1,178 @@
+import LogContract
+public import MachineContract
+import Primitives
+import ProgressGraph
+
+/// How long a delivery stays with its consumer.
+///
+/// Where `max_hold` differs from the lease, the broker listens for a heartbeat three times in each lease. The delivery
+/// is taken away after a whole lease without one, or when it is as old as the hold.
+extension BrokerMachine {
+  /// How long a record that nobody took waits at most before it is offered again.
+  private static let pollInterval = SimDuration.seconds(60)
+
+  private func isRenewed(by consumer: NodeID) -> Bool { settings.hold != settings.lease || isFetched(by: consumer) }
+  private func isFetched(by consumer: NodeID) -> Bool { deployment.graph[consumer].acknowledgement == .fetch }
+
+  /// Until its timer fires next.
+  private func interval(of entry: LaneEntry, at consumer: NodeID) -> SimDuration {
+    if isFetched(by: consumer) { return min(settings.lease, Self.pollInterval) }
+    guard isRenewed(by: consumer), entry.isHeld || entry.isProcessed else { return settings.lease }
+    let untilHold = entry.lease.age < settings.hold ? settings.hold - entry.lease.age : .forever
+    guard let lease = settings.lease.finite else { return untilHold }
+    return min(SimDuration(microseconds: (lease.microseconds + 2) / 3), lease - entry.lease.silence, untilHold)
+  }
+
+  mutating func armLease(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
+    guard let (lease, consumer) = lanes[lane].entries[entry].holder else { return }
+    guard let interval = interval(of: lanes[lane].entries[entry], at: consumer).finite else {
+      return out.disarm(.lease(lease))
+    }
+    out.arm(.lease(lease), after: .exactly(interval))
+  }
+
+  /// A record that is back waits for its back-off, or else for the rest of its lease.
+  mutating func awaitRedelivery(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
+    let record = lanes[lane].entries[entry]
+    guard let (lease, consumer) = record.holder else { return }
+    if record.lease.end == .failed, let backoff = reader(of: consumer).backoff {
+      guard fate(of: record, at: consumer) == .block else { return revoke(lane, entry, into: &out) }
+      // Never no time at all, or a record that always fails would stop the clock.
+      out.arm(.lease(lease), after: .exactly(max(.milliseconds(1), backoff.wait(afterRetries: record.deliveries - 1))))
+    } else if record.lease.end == .untaken, settings.lease > Self.pollInterval {
+      out.arm(.lease(lease), after: .exactly(Self.pollInterval))
+    } else if isRenewed(by: consumer) {
+      armLease(lane, entry, into: &out)
+    }
+  }
+
+  public func pacing(of timer: BrokerTimer) -> Pacing {
+    guard case .lease(let lease) = timer, let (lane, entry) = leased(lease), channel != deployment.engine else {
+      return .fixed
+    }
+    let record = lanes[lane].entries[entry]
+    guard record.deliveries + record.refusals > Pacing.attemptsBeforePolling, let consumer = record.holder?.consumer
+    else { return .fixed }
+    let reader = reader(of: consumer)
+    let isUnlimited = reader.limit(at: deployment.graph[consumer]) == nil || !counts(record.lease)
+    return record.lease.end == .untaken || record.lease.end == .failed && isUnlimited && reader.backoff != nil
+      ? .polling : .fixed
+  }
+
+  // MARK: Heartbeats
+
+  mutating func leaseTimerFired(_ lease: UInt64, into out: inout Outbox<BrokerMachine>) {
+    guard let (lane, entry) = leased(lease), let consumer = lanes[lane].entries[entry].holder?.consumer else { return }
+    if channel == deployment.engine { return invocationTimedOut(lane, entry, into: &out) }
+    if let end = lanes[lane].entries[entry].lease.end { return expireLease(lane, entry, as: end, into: &out) }
+    guard isRenewed(by: consumer) || settings.counts == .crashes else {
+      return expireLease(lane, entry, as: .lapsed, into: &out)
+    }
+    if isFilling(lane, entry) { return take(.holding, of: lease, isDue: true, into: &out) }
+    out.send(.instant(.probe(channel, lease: lease, isDue: true)), to: deployment.machine(of: consumer))
+  }
+
+  mutating func take(_ liveness: Notice.Liveness, of lease: UInt64, isDue: Bool, into out: inout Outbox<BrokerMachine>)
+  {
+    guard let (lane, entry) = leased(lease), let consumer = lanes[lane].entries[entry].holder?.consumer else { return }
+    if liveness == .gone, !isDue || isFetched(by: consumer) {
+      abandon(lane, entry, into: &out)
+      return serve(into: &out)
+    }
+    guard isDue else { return }
+    guard !isFetched(by: consumer) else { return armLease(lane, entry, into: &out) }
+    var state = lanes[lane].entries[entry].lease
+    let passed = interval(of: lanes[lane].entries[entry], at: consumer)
+    // An age that nothing limits would only make equal states differ.
+    if settings.hold != .forever { state.age = state.age + passed }
+    state.silence = liveness == .holding ? .zero : state.silence + passed
+    if liveness == .holding { state.isUnreceived = false }
+    lanes[lane].entries[entry].lease = state
+    let isInWork = liveness == .holding && !(lanes[lane].entries[entry].isProcessed && isRenewed(by: consumer))
+    if state.silence >= settings.lease {
+      expireLease(lane, entry, as: .lapsed, into: &out)
+    } else if isInWork, state.age >= settings.hold {
+      expireLease(lane, entry, as: .overdue, into: &out)
+    } else {
+      armLease(lane, entry, into: &out)
+    }
+  }
+
+  /// A consumer that crashed holds nothing any more. Of several instances, the others still hold theirs.
+  mutating func consumerRestarted(_ consumer: NodeID, _ session: UInt64, into out: inout Outbox<BrokerMachine>) {
+    if channel == deployment.engine { return targetRestarted(consumer, into: &out) }
+    guard consumers.contains(consumer) else { return }
+    if isStream(consumer) { return begin(session, of: consumer, into: &out) }
+    for lane in lanes(of: consumer) {
+      for entry in lanes[lane].entries.indices
+      where (lanes[lane].entries[entry].isHeld || lanes[lane].entries[entry].isProcessed) && !isFilling(lane, entry) {
+        guard case (let lease, consumer)? = lanes[lane].entries[entry].holder else { continue }
+        if deployment.machines(of: consumer).count == 1 {
+          abandon(lane, entry, into: &out)
+        } else {
+          out.send(.instant(.probe(channel, lease: lease, isDue: false)), to: deployment.machine(of: consumer))
+        }
+      }
+    }
+    serve(into: &out)
+  }
+
+  /// Its consumer does not have it. A record that was fetched is gone with that; of any other the lease runs on.
+  private mutating func abandon(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
+    guard let (lease, consumer) = lanes[lane].entries[entry].holder else { return }
+    if isFetched(by: consumer) { return commit(lane, entry, into: &out) }
+    if lanes[lane].entries[entry].isProcessed { return rewindGroup(lane, entry, into: &out) }
+    move(lane, entry, to: .leased(number: lease, consumer: consumer, isHeld: false))
+    if isRenewed(by: consumer) { armLease(lane, entry, into: &out) }
+  }
+
+  // MARK: Ending
+
+  private mutating func expireLease(
+    _ lane: Int, _ entry: Int, as end: LeaseState.End, into out: inout Outbox<BrokerMachine>
+  ) {
+    guard let consumer = lanes[lane].entries[entry].holder?.consumer else { return }
+    if end != .failed || reader(of: consumer).backoff == nil {
+      out.observe(.leaseExpired(trigger(lanes[lane].entries[entry].message, consumer: consumer)))
+    }
+    lanes[lane].entries[entry].lease.end = end
+    if isStream(consumer) { endSession(of: consumer) }
+    if end == .lapsed, case .every = reader(of: consumer).commit {
+      rewindGroup(lane, entry, into: &out)
+    } else {
+      revoke(lane, entry, into: &out)
+    }
+    serve(into: &out)
+  }
+
+  /// A position says up to where: everything of the record's group since the last commit comes again, in order.
+  private mutating func rewindGroup(_ lane: Int, _ first: Int, into out: inout Outbox<BrokerMachine>) {
+    let order = order(of: lane)
+    let lost = group(of: lanes[lane].entries[first], in: order)
+    for entry in lost == nil ? first..<first + 1 : lanes[lane].entries.indices
+    where lanes[lane].entries[entry].holder != nil && group(of: lanes[lane].entries[entry], in: order) == lost {
+      lanes[lane].entries[entry].lease.end = lanes[lane].entries[entry].lease.end ?? .lapsed
+      revoke(lane, entry, into: &out)
+    }
+  }
+
+  mutating func revoke(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
+    guard let (lease, consumer) = lanes[lane].entries[entry].holder else { return }
+    out.disarm(.lease(lease))
+    move(lane, entry, to: .ready)
+    takeBack(lane, entry, from: consumer, into: &out)
+  }
+
+  /// Changes the state of a record that is out, and gives its consumer the room back.
+  mutating func move(_ lane: Int, _ entry: Int, to state: LaneEntry.State) {
+    let former = lanes[lane].entries[entry].state
+    lanes[lane].entries[entry].state = state
+    if case .leased(_, let consumer, true) = former {
+      finished(by: consumer, batch: lanes[lane].entries[entry].lease.batch)
+    }
+  }
+
+  func leased(_ lease: UInt64, by consumer: NodeID? = nil) -> (lane: Int, entry: Int)? {
+    entry(of: consumer) { $0.holder?.lease == lease }
+  }
+}

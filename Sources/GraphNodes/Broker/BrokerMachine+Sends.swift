@@ -1,0 +1,78 @@
+import LogContract
+import MachineContract
+import Primitives
+import ProgressGraph
+
+/// Taking records in: what is recognised as sent before, and the copies for queues that subscribe.
+extension BrokerMachine {
+  /// A send that is repeated before its first confirmation has left is always one record: its sender is still waiting.
+  mutating func store(_ message: ChannelMessage, for sender: MachineID, into out: inout Outbox<BrokerMachine>) {
+    if let position = storing.firstIndex(where: { $0.message.sentID == message.id }) {
+      if !storing[position].senders.contains(sender) { storing[position].senders.append(sender) }
+    } else if recognises(message) {
+      out.send(.stored(message: message.id), to: sender)
+      if let failure = results[message.id] { answerCaller(of: message, failure, into: &out) }
+    } else {
+      var record = message
+      while known.contains(record.id) { record.id = record.id.fingerprint }
+      storing.append(PendingPut(message: record, senders: [sender]))
+      log.append(.message(record), into: &out)
+    }
+  }
+
+  private func recognises(_ message: ChannelMessage) -> Bool {
+    switch memory(for: message) {
+    case .none: false
+    case .forever: known.contains(message.id)
+    case .window, .session: recent.contains(message.id ^ message.session)
+    }
+  }
+
+  mutating func remember(_ message: ChannelMessage, into out: inout Outbox<BrokerMachine>) {
+    switch memory(for: message) {
+    case .none, .forever: break
+    case .session: recent.insert(message.sentID ^ message.session)
+    case .window(let length):
+      recent.insert(message.sentID)
+      out.armDurably(.dedup(message.sentID), after: .exactly(length), purpose: .expiry)
+    }
+  }
+
+  /// Invocations, what brokers pass among themselves, and the transactions of stream jobs are stored exactly once.
+  private func memory(for message: ChannelMessage) -> SendMemory {
+    guard let sender = message.effect?.unit.node else { return .forever }
+    return isStream(sender) && deployment.graph[sender].guarantee == .exactlyOnce ? .forever : settings.sendMemory
+  }
+
+  // MARK: Copies
+
+  /// One at a time to each queue, which keeps their order. After a restart all are sent again, and recognised.
+  mutating func forward(_ message: ChannelMessage, into out: inout Outbox<BrokerMachine>) {
+    for queue in deployment.subscribers[channel.index] {
+      var copy = message
+      (copy.id, copy.channel, copy.effect) = ((message.id ^ queue.fingerprint).fingerprint, queue, nil)
+      copy.key = deployment.graph[queue].key.map { deployment.value(of: $0, root: message.root).packed } ?? message.key
+      let isNext = !forwarding.contains { $0.channel == queue }
+      forwarding.append(copy)
+      if isNext { forwardNext(to: queue, into: &out) }
+    }
+  }
+
+  mutating func forwarded(_ id: UInt64, into out: inout Outbox<BrokerMachine>) {
+    guard let position = forwarding.firstIndex(where: { $0.id == id }) else { return }
+    forwardingRepeats = 0
+    forwardNext(to: forwarding.remove(at: position).channel, into: &out)
+    if forwarding.isEmpty { out.disarm(.forwarding) }
+  }
+
+  mutating func forwardAgain(into out: inout Outbox<BrokerMachine>) {
+    forwardingRepeats = min(forwardingRepeats + 1, NodeMachine.mostRepeats)
+    for queue in deployment.subscribers[channel.index] { forwardNext(to: queue, into: &out) }
+  }
+
+  private mutating func forwardNext(to queue: ChannelID, into out: inout Outbox<BrokerMachine>) {
+    guard let copy = forwarding.first(where: { $0.channel == queue }) else { return }
+    out.send(.put(copy), to: deployment.broker(of: queue))
+    out.arm(.forwarding, after: .exactly(NodeMachine.pause(after: forwardingRepeats)))
+  }
+}

@@ -1,0 +1,53 @@
+public import Primitives
+
+/// What a broker waits for.
+public enum BrokerTimer: Hashable, Sendable {
+  case lease(UInt64)
+  /// The end of a message's `delay`.
+  case visible(UInt64)
+  /// The dead-letter queue has not confirmed this record, by its id there.
+  case parking(UInt64)
+  /// The record has lain in its channel as long as the channel keeps it.
+  case retention(lane: Int, offset: UInt64)
+  /// The record is as old as its dead-letter queue keeps them (`keeps_age`).
+  case age(lane: Int, message: UInt64)
+  /// The lane's batch has been filled for long enough.
+  case window(lane: Int)
+  /// A repeated send with this id is no longer recognised.
+  case dedup(UInt64)
+  /// A queue has not confirmed its copy of a record.
+  case forwarding
+  /// A subscriber without a position comes up for the first time.
+  case firstStart(NodeID)
+  case log
+}
+
+extension BrokerTimer: Fingerprintable {
+  public func feed(into fingerprinter: inout Fingerprinter) {
+    switch self {
+    case .lease(let number):
+      fingerprinter.feed(1 as UInt64)
+      fingerprinter.feed(number)
+    case .parking(let message):
+      fingerprinter.feed(2 as UInt64)
+      fingerprinter.feed(message)
+    case .visible(let message):
+      fingerprinter.feed(5 as UInt64)
+      fingerprinter.feed(message)
+    case .age(let lane, let message):
+      fingerprinter.feed(6 | UInt64(lane) << 8)
+      fingerprinter.feed(message)
+    case .window(let lane): fingerprinter.feed(7 | UInt64(lane) << 8)
+    case .dedup(let message):
+      fingerprinter.feed(8 as UInt64)
+      fingerprinter.feed(message)
+    case .forwarding: fingerprinter.feed(9 as UInt64)
+    case .firstStart(let node): fingerprinter.feed(10 | UInt64(node.raw) << 8)
+    case .log: fingerprinter.feed(3 as UInt64)
+    case .retention(let lane, let offset):
+      fingerprinter.feed(4 as UInt64)
+      fingerprinter.feed(lane)
+      fingerprinter.feed(offset)
+    }
+  }
+}

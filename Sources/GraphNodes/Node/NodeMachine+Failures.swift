@@ -1,0 +1,173 @@
+import LogContract
+import MachineContract
+import Primitives
+import ProgressGraph
+
+/// What failure does to a unit: another attempt, a fallback, a wait for a person, or compensation.
+extension NodeMachine {
+  // MARK: Trying again
+
+  /// An attempt at a step failed: try again, recover as the step says, or fail the unit.
+  mutating func failStep(_ step: StepID, _ unit: Int, _ reason: FailureReason, into out: inout Outbox<NodeMachine>) {
+    if reason != .terminal {
+      if triesAgain(step, unit, after: reason.kind) { return backOff(step, unit, into: &out) }
+      if pauses(at: step, unit) { return recordSuspension(at: step, unit, into: &out) }
+      note(error: nil, of: units[unit].work, into: &out)
+    }
+    if units[unit].compensation.isRunning { return abandonUndo(unit, into: &out) }
+    guard case .call(let call) = graph[step].verb, call.onError != .fail else {
+      return failUnit(unit, step, reason, into: &out)
+    }
+    if call.onError == .ignore { return completeStep(unit, into: &out) }
+    let named = error(of: units[unit].work).flatMap { name in call.catches.firstIndex { $0.error == .named(name) } }
+    guard
+      let fallback = call.catches.isEmpty
+        ? 0 : named ?? call.catches.firstIndex(where: { $0.error == .kind(reason.kind) })
+    else { return failUnit(unit, step, reason, into: &out) }
+    units[unit].next = program(of: unit).errorTarget(of: step, fallback) ?? units[unit].next
+    recordStep(unit, into: &out)
+  }
+
+  private mutating func triesAgain(_ step: StepID, _ unit: Int, after kind: ErrorKind) -> Bool {
+    // The engine has done the repeating; what it gives up is given up.
+    if case .call(let call) = graph[step].verb, call.isReliable, node.work != .durable { return false }
+    let retry = graph.retry(of: step, after: kind)
+    guard graph.policy(of: step).byKind != nil, retry != .forever else {
+      return retry.allowsAnother(after: units[unit].attempts.retries)
+    }
+    defer { units[unit].attempts.errors.append(kind) }
+    return retry.allowsAnother(after: units[unit].attempts.errors.count { $0 == kind })
+  }
+
+  private mutating func backOff(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
+    // Never no time at all, or a step that always fails would stop the clock.
+    let wait = max(.microseconds(10), graph.backoff(of: step).wait(afterRetries: units[unit].attempts.retries))
+    units[unit].attempts.retries += 1
+    units[unit].phase = .backingOff
+    out.observe(.retrying(units[unit].work, step, attempt: units[unit].attempts.retries + 1))
+    let tenth = SimDuration(microseconds: wait.microseconds / 10)
+    out.arm(.unit(units[unit].serial), after: .uniform(low: wait - tenth, high: wait + tenth))
+  }
+
+  mutating func performAgain(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+    units[unit].phase = .ready
+    performInstruction(unit, into: &out)
+  }
+
+  // MARK: Waiting for a person
+
+  private func pauses(at step: StepID, _ unit: Int) -> Bool {
+    guard node.work == .durable, graph.policy(of: step).exhausted == .pause else { return false }
+    // The journal tells this wait from others by its step.
+    if case .wait = graph[step].verb { return false }
+    return true
+  }
+
+  private mutating func recordSuspension(at step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
+    units[unit].phase = .journaling(.wait)
+    journal?.append(.waiting(run: units[unit].identity, strand: units[unit].path, step: step), into: &out)
+  }
+
+  /// True where a replay has come to the step at which the run was suspended.
+  func wasSuspended(at step: StepID, _ unit: Int) -> Bool {
+    guard pauses(at: step, unit), isRecorded(step, unit), let top = top(of: unit) else { return false }
+    return units[top].replay.openWaits.contains(units[unit].path)
+  }
+
+  mutating func suspend(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+    units[unit].phase = .suspended
+    if let step = currentStep(of: unit) { out.observe(.suspended(units[unit].work, step)) }
+  }
+
+  // MARK: The texts of errors
+
+  /// Keeps the text of a terminal error with the work, as a row of the database: whoever asks again, also after a
+  /// crash, is told the same.
+  mutating func note(error: NameID?, of work: WorkUnit, into out: inout Outbox<NodeMachine>) {
+    guard deployment.catchesByName, error != self.error(of: work) else { return }
+    commit(
+      .versioned(RowVersion(row: errorRow(of: work), version: error.map { UInt64($0.index + 1) } ?? 0)), into: &out)
+  }
+
+  private func error(of work: WorkUnit) -> NameID? {
+    database.versions[errorRow(of: work)].flatMap { $0 == 0 ? nil : NameID(Int($0 - 1)) }
+  }
+
+  private func errorRow(of work: WorkUnit) -> UInt64 { work.root.fingerprint ^ work.path }
+
+  func reply(to waiter: Unit.Waiter, _ failure: FailureReason?, of work: WorkUnit, into out: inout Outbox<NodeMachine>)
+  {
+    let error = failure == .terminal ? error(of: work) : nil
+    out.send(.reply(Reply(request: waiter.request, failure: failure, error: error)), to: waiter.machine)
+  }
+
+  // MARK: Compensating
+
+  /// The attempt is over without success: a strand's, or the whole unit's. Registered compensations run in reverse
+  /// order first.
+  mutating func failUnit(
+    _ unit: Int, _ step: StepID, _ reason: FailureReason, into out: inout Outbox<NodeMachine>
+  ) {
+    if units[unit].strand != nil { return failStrand(unit, step, reason, into: &out) }
+    if units[unit].compensation.isRunning { return abandonUndo(unit, into: &out) }
+    out.observe(.failed(units[unit].work, step, reason))
+    units[unit].buffer = nil
+    units[unit].compensation.cause = reason == .terminal || node.work == .durable ? .terminal : .failed
+    withdrawUndo(of: step, unit)
+    units[unit].compensation.undos.reverse()
+    if node.work == .durable {
+      recordCompensation(unit, into: &out)
+    } else if units[unit].compensation.undos.isEmpty {
+      settle(unit, units[unit].compensation.cause, into: &out)
+    } else {
+      beginCompensation(unit, into: &out)
+    }
+  }
+
+  mutating func beginCompensation(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+    units[unit].compensation.isRunning = true
+    if !units[unit].compensation.undos.isEmpty { out.observe(.compensating(units[unit].work)) }
+    compensate(unit, into: &out)
+  }
+
+  mutating func compensate(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+    if let undo = units[unit].compensation.undos.first {
+      units[unit].position = program(of: unit).start(ofUndo: undo.step)
+      advance(unit, into: &out)
+    } else {
+      endCompensation(unit, into: &out)
+    }
+  }
+
+  /// A compensation has failed for good: outside a durable node each has one try. The next one follows.
+  private mutating func abandonUndo(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+    let program = program(of: unit)
+    units[unit].next = program.endOfUndo(around: units[unit].position)
+    // A transaction is recorded as a whole, also when it comes to nothing.
+    if let transaction = units[unit].buffer?.step {
+      units[unit].position = program.begin(of: transaction, before: units[unit].position)
+    }
+    units[unit].buffer = nil
+    recordStep(unit, into: &out)
+  }
+
+  private mutating func endCompensation(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+    if node.work == .durable {
+      recordEnd(unit, into: &out)
+    } else {
+      // What was done is undone: another attempt has nothing to go on from.
+      forgetProgress(of: unit, into: &out)
+      settle(unit, units[unit].compensation.cause, into: &out)
+    }
+  }
+}
+
+extension FailureReason {
+  var kind: ErrorKind {
+    switch self {
+    case .timedOut: .timeout
+    case .refused: .refused
+    case .failed, .terminal, .poisoned, .killed, .mismatched: .failed
+    }
+  }
+}

@@ -1,0 +1,81 @@
+public import MachineContract
+import Primitives
+import ProgressGraph
+
+/// What the cluster asks of a node to connect it and to balance work among its instances.
+extension NodeMachine {
+  public static func isInstant(_ message: NodeMessage) -> Bool { if case .instant = message { true } else { false } }
+
+  /// A consumer that is away fetches nothing, so its broker has not handed the record out.
+  public static func bounce(_ message: NodeMessage, hasCrashed: Bool) -> NodeMessage? {
+    if case .deliver = message { return refusal(of: message) }
+    if case .instant(.offer(let lease)) = message, !hasCrashed { return .instant(.unreceived(lease: lease)) }
+    guard case .instant(.probe(_, let lease, let isDue)) = message else { return nil }
+    return .instant(.liveness(hasCrashed ? .gone : .silent, lease: lease, isDue: isDue))
+  }
+
+  public static func routing(of message: NodeMessage) -> Routing {
+    switch message {
+    case .deliver(let delivery): delivery.follows == nil ? .balanced : .pinned
+    case .request, .signal, .instant(.overdue), .instant(.offer): .balanced
+    case .reply, .acknowledged, .instant(.probe): .toOwner
+    case .put, .stored, .subscribe, .subscribed, .acknowledge, .processed, .leaseOver, .gaveUp, .log, .instant: .direct
+    }
+  }
+
+  public func claim(on message: NodeMessage?) -> Claim {
+    let load = Claim.load(
+      units.count { $0.strand == nil } + inbox.count, capacity: deployment.capacity(of: id, instance: instance))
+    switch message {
+    case .deliver(let delivery):
+      let isOwner = delivery.follows.map { holds(Unit.Lease(channel: delivery.message.channel, number: $0)) } ?? false
+      return isOwner ? .owner : affinity(to: delivery.message.root) ?? load
+    case .request(let request):
+      let isKnown =
+        request.isReliable && isPartOfEngine && (servedInvocations[request.id] != nil || has(trigger: request.id))
+      return isKnown ? .preferred(rank: -1) : affinity(to: request.root) ?? load
+    case .signal(let signal):
+      return units.contains { $0.work.root == signal.root || isWaiting($0, for: signal) }
+        ? .owner : affinity(to: signal.root) ?? load
+    case .reply(let reply): return units.contains { $0.attempts.awaited == reply.request } ? .owner : load
+    case .acknowledged(let channel, let lease), .instant(.probe(let channel, let lease, _)):
+      return holds(Unit.Lease(channel: channel, number: lease)) ? .owner : load
+    case .instant(.overdue(let root)): return has(trigger: root) ? .owner : load
+    case nil: return node.serial == nil ? load : .preferred(rank: instance)
+    case .put, .stored, .subscribe, .subscribed, .acknowledge, .processed, .leaseOver, .gaveUp, .log, .instant:
+      return load
+    }
+  }
+
+  /// Work that has to meet in one memory goes by its key: the turns of a `serial` node, and a wait with its signal.
+  func affinity(to root: UInt64) -> Claim? {
+    guard node.serial != nil || node.handlers.contains(where: { deployment.program(of: $0).waitsForSignals }) else {
+      return nil
+    }
+    let first = Int((deployment.value(of: node.serial, root: root).root &- 1) % UInt64(node.machineCount))
+    return .preferred(rank: (instance - first + node.machineCount) % node.machineCount)
+  }
+
+  func has(trigger: UInt64) -> Bool {
+    units.contains { $0.work.trigger == trigger } || inbox.contains { $0.work.trigger == trigger }
+  }
+
+  public mutating func learn(_ write: NodeWrite) { database.absorb(write) }
+
+  public func catchUp(afterCrash: Bool) -> NodeTimer? {
+    !database.dueTicks.isEmpty || afterCrash && !database.outbox.isEmpty ? .catchUp(afterCrash: afterCrash) : nil
+  }
+
+  public func pacing(of timer: NodeTimer) -> Pacing {
+    if timer == .relay { return relayRepeats > Pacing.attemptsBeforePolling ? .polling : .fixed }
+    if case .resend(let serial) = timer, let unit = position(of: serial) {
+      return units[unit].attempts.repeats > Pacing.attemptsBeforePolling ? .polling : .fixed
+    }
+    guard case .unit(let serial) = timer, let unit = position(of: serial) else { return .fixed }
+    if units[unit].phase == .latency { return .processing }
+    guard units[unit].phase == .backingOff, units[unit].attempts.retries > Pacing.attemptsBeforePolling,
+      let step = currentStep(of: unit)
+    else { return .fixed }
+    return units[unit].attempts.retries > graph.limitedRetries(of: step) ?? 0 ? .polling : .fixed
+  }
+}

@@ -1,0 +1,42 @@
+public import MachineContract
+public import Primitives
+
+/// What the outside asks of a node or broker directly.
+public enum NodeOperation: Equatable, Sendable {
+  /// Starts the workflow.
+  case trigger(root: UInt64)
+  /// A timer that triggers a handler is due.
+  case tick(TimerFiring)
+  /// From now on the `nth` trigger to reach the step fails there on every attempt.
+  case poison(StepID, nth: Int)
+  /// A broker's `nth` record from now on stands in its log twice.
+  case storeTwice(nth: Int)
+  /// Tells a broker that this subscriber has no position until so much later.
+  case startLate(NodeID, after: SimDuration)
+  /// Brings what a wait is for from outside of the graph, as a webhook does or a person who presses a button.
+  case signal(Signal)
+}
+
+extension NodeOperation: Fingerprintable {
+  public func feed(into fingerprinter: inout Fingerprinter) {
+    switch self {
+    case .trigger(let root):
+      fingerprinter.feed(1 as UInt64)
+      fingerprinter.feed(root)
+    case .tick(let tick):
+      fingerprinter.feed(4 as UInt64)
+      fingerprinter.feed(tick)
+    case .poison(let step, let nth):
+      fingerprinter.feed(2 as UInt64)
+      fingerprinter.feed(step)
+      fingerprinter.feed(nth)
+    case .startLate(let node, _): fingerprinter.feed(6 | UInt64(node.raw) << 8)
+    case .storeTwice(let nth):
+      fingerprinter.feed(3 as UInt64)
+      fingerprinter.feed(nth)
+    case .signal(let signal):
+      fingerprinter.feed(5 as UInt64)
+      fingerprinter.feed(signal)
+    }
+  }
+}

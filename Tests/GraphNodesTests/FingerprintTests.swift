@@ -100,6 +100,8 @@ import Testing
       ("replyTo", Self.unit { $0.trigger.replyTo = ReplyAddress(node: NodeID(1), name: NameID(1)) }),
       ("openWaits", Self.unit { $0.replay.openWaits = [[]] }),
       ("openWaits, strand", Self.unit { $0.replay.openWaits = [[1]] }),
+      ("isDue", Self.unit { $0.replay.isDue = true }), ("errors", Self.unit { $0.attempts.errors = [.refused] }),
+      ("batch", Self.unit { $0.trigger.batch = Batch(channel: ChannelID(0), rest: []) }),
       ("isWaitRecorded", Self.unit { $0.replay.isWaitRecorded = true }),
       ("buffer", Self.unit { $0.buffer = Unit.Buffer(step: nil) }),
     ]
@@ -107,7 +109,7 @@ import Testing
     let fed = changes.map(\.0).filter { !$0.contains(",") }
     #expect(
       Set(Self.fields(of: Self.unit(), parts: ["trigger", "attempts", "replay", "compensation"]))
-        == Set(fed + ["attempt"]), "attempt is only told")
+        == Set(fed + ["attempt", "memory", "journal"]), "these decide nothing more")
   }
 
   @Test func `what a buffer and a call from outside hold is fed`() {
@@ -138,10 +140,10 @@ import Testing
 
   private static let deployed = """
     name: f
-    channels: {facts: {kind: topic, partitions: 2}}
+    channels: {facts: {kind: topic, partitions: 2, dedup: 5m, counts: failures}}
     nodes:
-      web: {kind: client, do: [{call: a}]}
-      a: {work: durable, do: [{publish: facts}]}
+      web: {kind: client, do: [{call: a, on_error: {Full: [{write: sorry}]}}]}
+      a: {work: durable, do: [{publish: facts}, {fail: Full}]}
       b: {trigger: facts, do: [{write: one}]}
     """
 
@@ -187,6 +189,8 @@ import Testing
       ("relayRepeats", changed { $0.relayRepeats = 1 }), ("session", changed { $0.job.session.number = 1 }),
       ("session, unconfirmed", changed { $0.job.session.unconfirmed = [ChannelID(0)] }),
       ("session, repeats", changed { $0.job.session.repeats = 1 }),
+      ("uncommitted", changed { $0.uncommitted = [Unit.Lease(channel: ChannelID(0), number: 1)] }),
+      ("database, output", changed { $0.database.uncommittedOutput = 1 }),
       ("committing", changed { $0.job.committing = Epoch() }),
       ("epoch", changed { $0.job.epoch.records = [Self.processed(lease: nil)] }),
       ("epoch, leased", changed { $0.job.epoch.records = [Self.processed(lease: 1)] }),
@@ -196,7 +200,7 @@ import Testing
       ("epoch, messages", changed { $0.job.epoch.messages = [Self.message()] }),
     ]
     Self.expectAllDiffer(changes, plain)
-    let constant = ["deployment"]
+    let constant = ["deployment", "instance"]
     let names = ["incarnation", "nextSerial", "freshIDs"]
     let fed = changes.map(\.0).filter { !$0.contains(",") }
     #expect(Set(Self.fields(of: plain, parts: ["job"])) == Set(fed + constant + names))
@@ -224,6 +228,14 @@ import Testing
       ("lanes, overdue", changed { $0.lanes[0].entries = [Self.entry { $0.isOverdue = true }] }),
       ("lanes, offset", changed { $0.lanes[0].entries = [Self.entry(offset: 1)] }),
       ("lanes, next", changed { $0.lanes[0].nextOffset = 1 }),
+      ("recent", changed { $0.recent.insert(1) }), ("absent", changed { $0.absent = [NodeID(2)] }),
+      ("errors", changed { $0.errors.set(RowVersion(row: 1, version: 1)) }),
+      ("forwarding", changed { $0.forwarding = [Self.message()] }),
+      ("forwardingRepeats", changed { ($0.forwarding, $0.forwardingRepeats) = ([Self.message()], 1) }),
+      ("lanes, failed", changed { $0.lanes[0].entries = [Self.entry { $0.lease.end = .failed }] }),
+      ("lanes, silent", changed { $0.lanes[0].entries = [Self.entry { $0.lease.silence = .seconds(1) }] }),
+      ("lanes, in a batch", changed { $0.lanes[0].entries = [Self.entry { $0.lease.batch = 1 }] }),
+      ("lanes, uncounted", changed { $0.lanes[0].entries = [Self.entry { $0.uncounted = 1 }] }),
       ("known", changed { $0.known.insert(1) }),
       ("storing", changed { $0.storing = [BrokerMachine.PendingPut(message: Self.message(), senders: [])] }),
       ("busy", changed { $0.busy[0] = 1 }), ("hasLapsed", changed { $0.hasLapsed[0] = true }),
@@ -241,7 +253,7 @@ import Testing
     ]
     Self.expectAllDiffer(changes, plain)
     let fed = changes.map(\.0).filter { !$0.contains(",") }
-    #expect(Set(Self.fields(of: plain)) == Set(fed + ["deployment", "channel", "nextLease"]))
+    #expect(Set(Self.fields(of: plain)) == Set(fed + ["deployment", "channel", "nextLease", "heldInBatch"]))
   }
 
   private static let parking = LaneEntry.State.parking(consumer: NodeID(2), repeats: 0)
@@ -305,6 +317,7 @@ import Testing
       ("isCompensation", Self.message { $0.isCompensation = true }),
       ("strand", Self.message { $0.strand = StrandPath.none.appending(0) }),
       ("replyTo", Self.message { $0.replyTo = ReplyAddress(node: NodeID(1), name: NameID(1)) }),
+      ("session", Self.message { $0.session = 1 }),
     ]
     Self.expectAllDiffer(changes, Self.message())
     #expect(Self.fields(of: Self.message()) == changes.map(\.0))

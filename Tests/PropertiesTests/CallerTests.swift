@@ -101,7 +101,7 @@ import Testing
 
   private func retrying(_ design: CallDesign, _ extra: Int) -> Call {
     var call = Call(target: design.shop, handler: design.shopHandler)
-    call.retry = .times(extra)
+    call.policy.retry = .times(extra)
     return call
   }
 

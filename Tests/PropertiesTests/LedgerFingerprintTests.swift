@@ -17,14 +17,17 @@ import Testing
   @Test func everyFieldIsDecidedOn() {
     #expect(
       Self.fields(of: WorkRecord(unit: Self.unit)) == [
-        "unit", "arrivedAt", "acceptedAt", "finishedAt", "abortedAt", "failedAt", "hasAnswered", "begun", "effects",
+        "unit", "arrivedAt", "acceptedAt", "finishedAt", "abortedAt", "suspendedAt", "failedAt", "hasAnswered", "begun",
+        "effects",
         "recognised", "outdated", "stale", "calls", "undone", "parentCall",
         "decisions", "branchEffects",
         "lastSeenAt", "reads", "arrivals", "ended", "current", "retries", "depth", "interruptedAt",
       ])
     #expect(
-      Self.fields(of: EffectRecord(
-        identity: EffectKey(name: NameID(1), key: 1, root: 1, ordinal: 0), step: StepID(1), isCompensation: false)) == [
+      Self.fields(
+        of: EffectRecord(
+          identity: EffectKey(name: NameID(1), key: 1, root: 1, ordinal: 0), step: StepID(1), isCompensation: false))
+        == [
           "identity", "step", "isCompensation", "count", "lastAt", "repeatedBy", "isForgotten", "works",
           "repeatedAt", "firstAt",
         ])
@@ -36,11 +39,11 @@ import Testing
       ])
     #expect(
       Self.fields(of: StoredRecord.Consumer(node: NodeID(1))) == [
-        "node", "acknowledgedAt", "parkedAt", "droppedAt",
+        "node", "acknowledgedAt", "parkedAt", "droppedAt", "hasLapsed",
       ])
     #expect(
       Self.fields(of: StoredRecord(channel: ChannelID(1), message: 1, root: 1, path: 1, seenAt: 1)) == [
-        "channel", "message", "root", "path", "consumers",
+        "channel", "message", "root", "path", "consumers", "expiredAt",
         "seenAt", "origin",
       ])
     #expect(Self.fields(of: RootRecord(root: 1)) == ["root", "node", "startedAt", "timer", "work", "effects"])
@@ -83,8 +86,15 @@ import Testing
   }
 
   @Test func whatNoMachineRemembersIsRemembered() {
-    let once = Self.judge { $0.ask($1); $0.serve($1, [$1.a]) }
-    let twice = Self.judge { $0.ask($1); $0.serve($1, [$1.a]); $0.apply($1.shopUnit(), $1.a) }
+    let once = Self.judge {
+      $0.ask($1)
+      $0.serve($1, [$1.a])
+    }
+    let twice = Self.judge {
+      $0.ask($1)
+      $0.serve($1, [$1.a])
+      $0.apply($1.shopUnit(), $1.a)
+    }
     let thrice = Self.judge { story, design in
       story.ask(design)
       story.serve(design, [design.a, design.a, design.a])
@@ -94,15 +104,66 @@ import Testing
 
   @Test func whatCanBeToldApartLaterIsToldApartNow() {
     let stories: [(inout Story, CallDesign) -> Void] = [
-      { _, _ in }, { $0.ask($1) }, { $0.ask($1); $0.giveUp($1) }, { $0.ask($1); $0.giveUp($1, .refused) },
-      { $0.ask($1); $0.serve($1, []) }, { $0.ask($1); $0.serve($1, [$1.a]) }, { $0.ask($1); $0.serve($1, [$1.b]) },
-      { $0.ask($1); $0.serve($1, [$1.a, $1.b]) }, { $0.ask($1); $0.serve($1, [$1.b, $1.a]) },
-      { $0.ask($1); $0.serve($1, [$1.a, $1.b]); $0.finish($1) },
-      { $0.ask($1); $0.serve($1, [$1.a, $1.b]); $0.finish($1); $0.answer($1) },
-      { $0.ask($1); $0.serve($1, [$1.a, $1.b]); $0.finish($1); $0.giveUp($1) },
-      { $0.ask($1); $0.serve($1, [$1.a, $1.b]); $0.giveUp($1); $0.finish($1) },
-      { $0.ask($1); $0.tell(.replyIgnored($1.web, request: 100)) },
-      { $0.ask($1); $0.ask($1, request: 101, isFirst: false) },
+      { _, _ in }, { $0.ask($1) },
+      {
+        $0.ask($1)
+        $0.giveUp($1)
+      },
+      {
+        $0.ask($1)
+        $0.giveUp($1, .refused)
+      },
+      {
+        $0.ask($1)
+        $0.serve($1, [])
+      },
+      {
+        $0.ask($1)
+        $0.serve($1, [$1.a])
+      },
+      {
+        $0.ask($1)
+        $0.serve($1, [$1.b])
+      },
+      {
+        $0.ask($1)
+        $0.serve($1, [$1.a, $1.b])
+      },
+      {
+        $0.ask($1)
+        $0.serve($1, [$1.b, $1.a])
+      },
+      {
+        $0.ask($1)
+        $0.serve($1, [$1.a, $1.b])
+        $0.finish($1)
+      },
+      {
+        $0.ask($1)
+        $0.serve($1, [$1.a, $1.b])
+        $0.finish($1)
+        $0.answer($1)
+      },
+      {
+        $0.ask($1)
+        $0.serve($1, [$1.a, $1.b])
+        $0.finish($1)
+        $0.giveUp($1)
+      },
+      {
+        $0.ask($1)
+        $0.serve($1, [$1.a, $1.b])
+        $0.giveUp($1)
+        $0.finish($1)
+      },
+      {
+        $0.ask($1)
+        $0.tell(.replyIgnored($1.web, request: 100))
+      },
+      {
+        $0.ask($1)
+        $0.ask($1, request: 101, isFirst: false)
+      },
       { $0.tell(.chose($1.webUnit(), $1.call, option: 0, turn: 0)) },
       { $0.tell(.chose($1.webUnit(), $1.call, option: 1, turn: 0)) },
       { $0.tell(.chose($1.webUnit(), $1.call, option: 0, turn: 1)) },

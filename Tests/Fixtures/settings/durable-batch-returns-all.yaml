@@ -1,0 +1,11 @@
+# One failed run brings back the whole batch.
+channels:
+  referrals: {product: sqs, lease: 10m, dlq: true, max_deliveries: 2}
+nodes:
+  clinic: {kind: client, do: [{send: referrals}]}
+  desk: {trigger: {referrals: {batch: 5, partial: all}}, engine: lambda_durable, do: [{effect: letter}]}
+scenarios:
+  third-of-five-fails:
+    load: {count: 5, every: 1ms}
+    faults: [{poison: desk/letter, nth: 3}]
+    outcome: [DUP, PARKED]

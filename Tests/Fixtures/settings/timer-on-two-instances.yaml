@@ -1,0 +1,20 @@
+# A timer fires once, on an instance that is up.
+nodes:
+  cashier: {trigger: cron 1m, instances: 2, do: [{effect: bill}]}
+scenarios:
+  calm:
+    load: {count: 3, every: 1m}
+    faults: []
+    outcome: []
+  one-off:
+    load: {count: 3, every: 1m}
+    faults: [{down: cashier/1, for: 1h}]
+    outcome: []
+  one-dead:
+    load: {count: 3, every: 1m}
+    faults: [{crash: cashier/1, at: 0s, restart: never}]
+    outcome: []
+  all-off:
+    load: {count: 3, every: 1m}
+    faults: [{down: cashier, for: 1h}]
+    outcome: [LOST]

@@ -1,0 +1,11 @@
+# A replay repeats what is not in the journal.
+nodes:
+  hotel: {kind: client, do: [{call: cashier, await: false, reliable: true}]}
+  cashier: {engine: temporal, instances: 2, do: [{effect: bill, recorded: false}, {write: file}]}
+scenarios:
+  calm:
+    faults: []
+    outcome: []
+  dies:
+    faults: [{crash: cashier/1, after: file}]
+    outcome: [DUP]

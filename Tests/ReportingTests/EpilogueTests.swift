@@ -31,12 +31,13 @@ import Testing
       run.outcome = [.dup]
       run.violated = ["once charge"]
       run.trace = Sample.trace
+      run.advice = Sample.advice
     }
     #expect(
       text == """
         `charge` happened twice for order-1 (DUP, step 9). One fault did it: {crash: pay, after: work} \
-        (pay at step 4, 0.012s). Broken expectation: `once charge`. What would help: give the step a `key` and its \
-        node `work: idempotent`, or do it inside a `tx`.
+        (pay at step 4, 0.012s). Broken expectation: `once charge`. What would help: make repeats harmless (a `key` \
+        on step `charge` of `pay`).
         """)
   }
 
@@ -102,13 +103,5 @@ import Testing
       #expect(AnomalyWording(code: other).clause(subject: "thing", key: "order-1", count: 3) != clause)
       #expect(AnomalyWording(code: other).remedy != wording.remedy)
     }
-  }
-
-  @Test func everyCauseHasACureOfItsOwn() {
-    let remedies = AnomalyCause.allCases.map { AnomalyWording(code: .lost, cause: $0).remedy }
-    #expect(Set(remedies + [AnomalyWording(code: .lost).remedy]).count == remedies.count + 1)
-    let early = AnomalyWording(code: .lost, cause: .acknowledgedEarly).remedy
-    #expect(remedies.filter { $0.contains("ack: after") } == [early])
-    #expect(AnomalyWording(code: .lost, isCleanFailure: true).remedy.contains("retry"))
   }
 }

@@ -38,7 +38,7 @@ import Testing
             |               ^^^^^^^^^^^^^^
             = did:   reached in 9 steps (seed 1): {crash: pay, after: work}
             = again: headway run Graphs/naive.yaml --fault '{crash: pay, after: work}'
-            = help:  give the step a `key` and its node `work: idempotent`, or do it inside a `tx`
+            = help:  make repeats harmless (a `key` on step `charge` of `pay`)
 
           step     time    who  what
              1   0.000s    web  starts order-1
@@ -71,8 +71,8 @@ import Testing
         no answer for order-1, although its effects exist (ORPHAN,
         step 6). One fault did it: {crash: pay, after: work} (pay at
         step 4, 0.012s). The file declares exactly this outcome.
-        What would help: give the step a `key` and its node `work:
-        idempotent`, or do it inside a `tx`.
+        What would help: make repeats harmless (a `key` on step
+        `charge` of `pay`).
 
         PASS  DUP ORPHAN, 57 steps, state 00abcdef01234567
 

@@ -28,6 +28,8 @@ enum Sample {
     event(9, 31_200, "pay", .did, "charge", .repeated(2, isKeyForgotten: false), cause: 4),
   ]
 
+  static let advice = Advice([.step(StepName(StepID(0), handler: "pay", label: "charge"), .key)])
+
   static func scenario() -> ScenarioReport {
     var run = ScenarioReport(name: "payment-dies")
     run.faults = ["{crash: pay, after: work}"]
@@ -37,6 +39,7 @@ enum Sample {
       AnomalyReport(code: .dup, subject: "charge", key: "order-1", count: 2, step: 9),
       AnomalyReport(code: .orphan, subject: "shop", key: "order-1", count: 1, step: 6),
     ]
+    run.advice = advice
     run.failed = 1
     run.steps = 57
     run.stateHash = 0x00AB_CDEF_0123_4567
@@ -61,6 +64,7 @@ enum Sample {
     violation.expectations = ["once charge"]
     violation.key = "order-1"
     violation.count = 2
+    violation.advice = advice
     violation.trace = trace
     violation.span = span
     let declared = ViolationReport(

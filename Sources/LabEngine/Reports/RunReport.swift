@@ -12,16 +12,13 @@ public struct AnomalyReport: Equatable, Codable, Sendable {
   public var count: Int
   /// The step of the run at which it can first be seen.
   public var step: Int
-  /// How it came to that, where the cure depends on it.
-  public var cause: AnomalyCause?
 
-  public init(code: AnomalyCode, subject: String, key: String, count: Int, step: Int, cause: AnomalyCause? = nil) {
+  public init(code: AnomalyCode, subject: String, key: String, count: Int, step: Int) {
     self.code = code
     self.subject = subject
     self.key = key
     self.count = count
     self.step = step
-    self.cause = cause
   }
 }
 
@@ -44,6 +41,8 @@ public struct ScenarioReport: Equatable, Codable, Sendable {
   public var violatingCodes: [AnomalyCode] = []
   /// Sorted by code, then subject, then key.
   public var anomalies: [AnomalyReport]
+  /// Nil until `Lab.advise` has looked for some.
+  public var advice: Advice?
   /// How many callers were told that nothing happened, truthfully.
   public var failed: Int
   public var steps: Int
@@ -151,8 +150,8 @@ public struct ViolationReport: Equatable, Codable, Sendable {
   /// True for LOST where a caller was told FAIL, truthfully, of work that must complete
   /// (docs/semantics.md#when-an-anomaly-fails-a-check).
   public var isCleanFailure: Bool
-  /// How it came to that, where the cure depends on it.
-  public var cause: AnomalyCause?
+  /// Nil until `Lab.advise` has looked for some.
+  public var advice: Advice?
   /// True when the file declares the code (an `outcome` or a `tolerate`): shown, but no failure.
   public var isDeclared: Bool
   /// True when the baseline lists it.

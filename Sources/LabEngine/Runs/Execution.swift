@@ -76,7 +76,7 @@ struct Execution: Sendable {
 
   /// How many actions are done before somebody is asked whether to go on: well under a tenth of a second's worth, also
   /// where a single action has become slow.
-  private static let stepsPerQuestion = 256
+  static let stepsPerQuestion = 256
 
   /// The load, and as many firings of every timer.
   static func actions(of load: Load, in deployment: Deployment) -> [(SimInstant, Action<LabMachine>)] {

@@ -138,9 +138,7 @@ struct FinishedRun {
 
 extension Anomaly {
   func report(in graph: Graph) -> AnomalyReport {
-    AnomalyReport(
-      code: code, subject: subject.name(in: graph), key: graph.label(ofKey: key), count: count, step: step,
-      cause: cause(in: graph))
+    AnomalyReport(code: code, subject: subject.name(in: graph), key: graph.label(ofKey: key), count: count, step: step)
   }
 }
 

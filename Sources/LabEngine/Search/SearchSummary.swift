@@ -112,7 +112,6 @@ struct SearchSummary {
     report.key = graph.label(ofKey: finding.anomaly?.key ?? root)
     report.count = finding.anomaly?.count ?? 1
     report.isCleanFailure = finding.anomaly == nil
-    report.cause = finding.anomaly.map { $0.cause(in: graph) } ?? .toldOfFailure
     report.span = span(of: finding)
     if let path = finding.path {
       report.path = path

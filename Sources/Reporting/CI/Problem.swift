@@ -108,7 +108,7 @@ extension GraphReport {
     Problem(
       origin: .scenario(scenario.name), code: scenario.complaintCode, severity: .error, message: scenario.complaint,
       file: file, span: scenario.span, subject: "scenario \(scenario.name)",
-      marks: scenario.outcome.map(\.rawValue) + scenario.violated,
+      marks: scenario.outcome.map(\.rawValue) + scenario.violated, help: scenario.advice?.help,
       excuse: Problem.Excuse(false, "", isKnown: scenario.isKnown), trace: scenario.trace)
   }
 
@@ -116,7 +116,7 @@ extension GraphReport {
     Problem(
       origin: .violation(position), code: violation.code.rawValue, severity: .error, message: violation.complaint,
       file: file, span: violation.span, subject: violation.subject,
-      marks: violation.isCleanFailure ? ["told"] : [], alike: violation.alike, help: violation.wording.remedy,
+      marks: violation.isCleanFailure ? ["told"] : [], alike: violation.alike, help: violation.advice?.help,
       excuse: Problem.Excuse(violation.isDeclared, "declared by the file", isKnown: violation.isKnown),
       trace: violation.trace)
   }
@@ -181,7 +181,7 @@ extension ScenarioReport {
 }
 
 extension ViolationReport {
-  var wording: AnomalyWording { AnomalyWording(code: code, isCleanFailure: isCleanFailure, cause: cause) }
+  var wording: AnomalyWording { AnomalyWording(code: code, isCleanFailure: isCleanFailure) }
 
   /// What happened, and which expectations it breaks.
   var complaint: String {

@@ -104,7 +104,9 @@ public enum ReportSARIF {
       let problem = result.problem
       writer.field("ruleId", problem.code)
       writer.field("level", problem.severity.rawValue)
-      write("message", problem.message, to: &writer)
+      // The help of an anomaly's rule is the same for every design; what helps here belongs to the result.
+      let advice = AnomalyCode(rawValue: problem.code) == nil ? nil : problem.help
+      write("message", problem.message + (advice.map { "\nhelp: \($0)" } ?? ""), to: &writer)
       writer.list("locations", [problem]) { writer, problem in
         write(place: problem.span, in: problem.file, to: &writer)
       }

@@ -1,4 +1,3 @@
-import LabEngine
 import ProgressGraph
 
 /// What each anomaly code says in a sentence about one subject, and what cures it: the definitions of
@@ -7,8 +6,6 @@ struct AnomalyWording {
   let code: AnomalyCode
   /// True where LOST means a caller who was told FAIL, truthfully, of work that must complete.
   var isCleanFailure = false
-  /// How it came to that, where the cure depends on it.
-  var cause: AnomalyCause?
 
   /// A clause without a full stop: `charge happened 2 times for order-1`.
   ///
@@ -40,14 +37,13 @@ struct AnomalyWording {
     }
   }
 
-  /// The smallest change of the file that usually ends it.
+  /// The smallest change of the file that usually ends it: for guides. A finding has its own `Advice`.
   var remedy: String {
     switch code {
     case .dup:
-      cause.map { remedy(against: $0) }
-        ?? "give the step a `key` and its node `work: idempotent`, or do it inside a `tx`"
+      "give the step a `key` and its node `work: idempotent`, or do it inside a `tx`"
     case .lost:
-      isCleanFailure ? remedy(against: .toldOfFailure) : remedy(against: cause)
+      "leave the work in a log until it is done: take it through a queue, or make the node `work: durable`"
     case .stuck:
       "give the channel `dlq: true`, or the node `skip_poison: park`, so that one bad trigger does not block the rest"
     case .parked:
@@ -64,27 +60,6 @@ struct AnomalyWording {
       "record the choice: `work: durable`, with the `choose` in a step of its own"
     case .stale:
       "read closer to the decision, or lower the table's `every`"
-    }
-  }
-
-  private func remedy(against cause: AnomalyCause?) -> String {
-    switch cause {
-    case .acknowledgedEarly:
-      "acknowledge after the work (`ack: after`)"
-    case .deleted:
-      "let the channel keep what fails (`retention`, `skip_poison: park`), on a log that loses nothing it has confirmed"
-    case .coarseKey:
-      "use a `key` that no two triggers share"
-    case .timerInMemory:
-      "let a durable timer trigger it: `every` instead of `cron`"
-    case .unattended:
-      "wait for the answer and give it after the work, or take the request through a queue"
-    case .toldOfFailure:
-      "take the request through a queue, or `retry` for longer than the outage"
-    case .forgottenKey:
-      "remember keys for longer than work can come back (`dedup_window`)"
-    case nil:
-      "leave the work in a log until it is done: take it through a queue, or make the node `work: durable`"
     }
   }
 }

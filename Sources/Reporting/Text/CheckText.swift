@@ -228,7 +228,7 @@ struct CheckText {
     } else {
       notes.append(Excerpt.Note(label: "again", text: again(violation), isCommand: true))
     }
-    notes.append(Excerpt.Note(label: "help", text: violation.wording.remedy))
+    if let advice = violation.advice { notes.append(Excerpt.Note(label: "help", text: advice.help)) }
     Excerpt(
       headline: .error, code: violation.code.rawValue, message: violation.complaint, file: graph.file,
       span: violation.span, notes: notes

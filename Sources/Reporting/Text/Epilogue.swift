@@ -23,10 +23,7 @@ struct Epilogue {
     sentences += losses.map(sentence)
     sentences += blame
     sentences += judgement
-    if let loss = losses.first {
-      let wording = AnomalyWording(code: loss.code, cause: loss.cause)
-      sentences.append("What would help: \(wording.remedy).")
-    }
+    if let advice = run.advice { sentences.append(advice.sentence) }
     return sentences
   }
 
@@ -39,8 +36,6 @@ struct Epilogue {
     var keys: [String]
     var count: Int
     var firstStep: Int
-    /// How it came to the first of them.
-    var cause: AnomalyCause?
   }
 
   private var losses: [Loss] {
@@ -54,7 +49,7 @@ struct Epilogue {
         losses.append(
           Loss(
             code: anomaly.code, subject: anomaly.subject, keys: [anomaly.key], count: anomaly.count,
-            firstStep: anomaly.step, cause: anomaly.cause))
+            firstStep: anomaly.step))
       }
     }
     return losses

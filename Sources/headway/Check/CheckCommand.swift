@@ -176,7 +176,10 @@ struct CheckCommand: ParsableCommand {
           line.update("\(file) (\(position + 1) of \(paths.count)): \(status.words)")
           return limit.pace(at: status)
         }
-        let report = Lab.join([part], of: loaded, options, isAll: shard == nil)
+        var report = Lab.join([part], of: loaded, options, isAll: shard == nil)
+        if shard == nil, output.format != .json {
+          Lab.advise(onCheck: &report, of: loaded, options.run) { Interruption.signal == nil ? .goOn : .stop }
+        }
         limit.finish(states: report.search?.states ?? 0)
         // The graphs of ten thousand files are not held for nothing.
         guard shard != nil else { return Checked(report: report, loaded: save == nil ? nil : loaded) }

@@ -48,6 +48,9 @@ struct MergeCommand: ParsableCommand {
       }
       guard let (joined, loaded) = try design(at: position, of: parts) else { continue }
       var graph = joined
+      if let loaded, output.format != .json {
+        Lab.advise(onCheck: &graph, of: loaded, parts.order.options.run) { Interruption.signal == nil ? .goOn : .stop }
+      }
       if let loaded { saving.save(failuresIn: &graph, of: loaded, parts.order.options.run) }
       report.graphs.append(graph)
     }

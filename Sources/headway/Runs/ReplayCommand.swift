@@ -34,7 +34,9 @@ struct ReplayCommand: ParsableCommand {
   }
 
   private func replay(_ run: RunFile, _ delivery: Delivery) throws {
-    let graph = Lab.replay(run) { Interruption.signal == nil ? .goOn : .stop }
+    let pace: () -> Pace = { Interruption.signal == nil ? .goOn : .stop }
+    var graph = Lab.replay(run, pace: pace)
+    if output.format == .text { Lab.advise(onReplay: &graph, of: run, pace: pace) }
     Notes(isSilent: output.quiet).tell(graph)
     let report = Report(
       command: .replay, seed: run.seed, logs: run.logs, failOn: verdict.failOn,

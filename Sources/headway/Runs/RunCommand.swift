@@ -71,9 +71,12 @@ struct RunCommand: ParsableCommand {
       guard loaded.graph != nil else { return Lab.report(on: loaded) }
       switch Lab.plan(loaded, scenario: scenario, faults: fault, choices: choose, as: "--fault") {
       case .plan(let plan):
-        if shrink, let report = try shrunk(plan, of: loaded, saving) { return report }
-        try saving.save(plan, of: loaded, engine.run)
-        return Lab.run(loaded, plan, engine.run, isTold: output.format == .text) { _ in pace }
+        var report = try graphReport(of: plan, on: loaded, saving)
+        // The formats of other tools list only what fails.
+        if output.format == .text || output.format != .json && report.scenarios.contains(where: { !$0.passed }) {
+          Lab.advise(onRun: &report, of: loaded, plan, engine.run) { pace }
+        }
+        return report
       case .mistakes(let mistakes):
         var report = Lab.report(on: loaded)
         report.diagnostics += mistakes
@@ -82,6 +85,12 @@ struct RunCommand: ParsableCommand {
         throw RunRequest.unknownScenario(scenario ?? "", among: known)
       }
     }
+  }
+
+  private func graphReport(of plan: RunPlan, on loaded: LoadedGraph, _ saving: SavedRuns) throws -> GraphReport {
+    if shrink, let report = try shrunk(plan, of: loaded, saving) { return report }
+    try saving.save(plan, of: loaded, engine.run)
+    return Lab.run(loaded, plan, engine.run, isTold: output.format == .text) { _ in pace }
   }
 
   private var pace: Pace { Interruption.signal == nil ? .goOn : .stop }

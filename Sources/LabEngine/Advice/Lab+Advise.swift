@@ -1,0 +1,68 @@
+import Primitives
+import ProgressGraph
+
+/// Advice costs further runs, so it is added to a finished report by whoever will print it. Where `pace` stops it, the
+/// report stays without.
+extension Lab {
+  /// Actions for one finding and for all of one design; a million take about a second.
+  private static let adviceBudget = (finding: 600_000, design: 2_000_000)
+
+  /// Adds advice to the report of one run.
+  public static func advise(
+    onRun report: inout GraphReport, of loaded: LoadedGraph, _ plan: RunPlan, _ options: RunOptions,
+    pace: () -> Pace = { .goOn }
+  ) {
+    guard let graph = loaded.graph, let run = report.scenarios.first, !run.anomalies.isEmpty else { return }
+    var search = RemedySearch(
+      graph: graph, load: plan.load, faults: run.faults, choices: plan.choices, options: options,
+      budget: adviceBudget.finding)
+    let advice = search.advice(against: run.symptoms, steps: run.steps, pace: pace)
+    if pace() == .goOn { report.scenarios[0].advice = advice }
+  }
+
+  /// Adds advice to the report of a replay.
+  public static func advise(onReplay report: inout GraphReport, of file: RunFile, pace: () -> Pace = { .goOn }) {
+    let loaded = load(Array(file.graphText.utf8), file: file.file)
+    guard report.replay?.holds == true, case .plan(let plan) = plan(of: file, in: loaded) else { return }
+    advise(onRun: &report, of: loaded, plan, RunOptions(seed: file.seed, logs: file.logs), pace: pace)
+  }
+
+  /// Adds advice to what fails a check. What the file declares gets none.
+  public static func advise(
+    onCheck report: inout GraphReport, of loaded: LoadedGraph, _ options: RunOptions, pace: () -> Pace = { .goOn }
+  ) {
+    guard let graph = loaded.graph else { return }
+    var left = adviceBudget.design
+    func advice(
+      against symptoms: [Advice.Symptom], load: Load, faults: [String], choices: ForcedChoices = .none,
+      seed: UInt64? = nil, steps: Int
+    ) -> Advice? {
+      let budget = min(left, adviceBudget.finding)
+      var search = RemedySearch(
+        graph: graph, load: load, faults: faults, choices: choices,
+        options: RunOptions(seed: seed ?? options.seed, logs: options.logs), budget: budget)
+      let advice = search.advice(against: symptoms, steps: steps, pace: pace)
+      left -= budget - search.budget
+      return pace() == .goOn ? advice : nil
+    }
+    for (position, run) in report.scenarios.enumerated() where !run.passed {
+      let undeclared = run.symptoms.filter { run.expected?.contains($0.code) != true }
+      guard !undeclared.isEmpty, let scenario = graph.scenarios.first(where: { $0.name == run.name }) else { continue }
+      report.scenarios[position].advice = advice(
+        against: undeclared, load: scenario.load, faults: run.faults, steps: run.steps)
+    }
+    let load = graph.usualLoad
+    for (position, found) in (report.search?.violations ?? []).enumerated() where !found.isDeclared {
+      report.search?.violations[position].advice = advice(
+        against: [Advice.Symptom(found.code, found.subject)], load: load, faults: found.faults, choices: found.choices,
+        seed: found.seed, steps: found.steps)
+    }
+  }
+}
+
+extension ScenarioReport {
+  fileprivate var symptoms: [Advice.Symptom] {
+    var seen: Set<Advice.Symptom> = []
+    return anomalies.map { Advice.Symptom($0.code, $0.subject) }.filter { seen.insert($0).inserted }
+  }
+}

@@ -1,0 +1,184 @@
+import LabEngine
+import ProgressGraph
+import Testing
+
+@testable import Reporting
+
+/// Method: a design has its remedy written into it as `«before|after»`. The advice on the first version must name that
+/// change and no other, and the second version, read from its text, must show what the advice promised.
+@Suite struct AdviceTests {
+  struct Case: CustomTestStringConvertible {
+    var advice: [String]
+    var nodes: [String]
+    var fault = ""
+    var load = "1"
+    var rest = ""
+    var leaves: [AnomalyCode] = []
+
+    var testDescription: String { advice.joined(separator: ", ") }
+
+    /// A client, the channel `jobs`, and a worker that reads it.
+    static func worker(
+      _ advice: String, _ channel: String, reader: String = "", node: String = "", steps: String = "{effect: mail}",
+      fault: String = "", load: String = "1", leaves: [AnomalyCode] = []
+    ) -> Case {
+      let nodes = [
+        "web: {kind: client, do: [{\(channel.contains("topic") ? "publish" : "send"): jobs}]}",
+        "worker: {trigger: {jobs: {\(reader)}}, do: [\(steps)], \(node)}",
+      ]
+      return Case(
+        advice: [advice], nodes: nodes, fault: fault, load: load, rest: "channels: {jobs: {\(channel)}}", leaves: leaves
+      )
+    }
+
+    func loaded(isMended: Bool = false) -> LoadedGraph {
+      let scenario = "scenarios: {it: {load: \(load), faults: [\(fault)]}}"
+      let text = (["nodes:"] + nodes.map { "  " + $0 } + [rest, scenario]).joined(separator: "\n")
+      return Lab.load(Array(text.replacing(/«(.*?)\|(.*?)»/) { isMended ? $0.2 : $0.1 }.utf8), file: "test.yaml")
+    }
+
+    func run(isMended: Bool = false, steps: Int? = nil, pace: Pace = .goOn) throws -> ScenarioReport {
+      let (loaded, options) = (loaded(isMended: isMended), RunOptions(logs: .ideal))
+      let graph = try #require(loaded.graph, "\(loaded.diagnostics.map(\.message))")
+      let plan = try #require(Lab.plan(graph, scenario: "it", faults: []))
+      var report = Lab.run(loaded, plan, options, isTold: false)
+      if let steps { report.scenarios[0].steps = steps }
+      Lab.advise(onRun: &report, of: loaded, plan, options) { pace }
+      return report.scenarios[0]
+    }
+  }
+
+  static let doubled = Case.worker(
+    "a `key` on step `mail` of `worker`", "kind: queue, dlq: true", steps: "{effect: mail«|, key: id»}",
+    fault: "{crash: worker, after: mail}")
+
+  static let deliveries: [Case] = [
+    doubled,
+    // No `dlq` for a lease that is too short.
+    .worker(
+      "`lease: 4h` on `jobs`", "kind: queue, lease: «1h|4h»", node: "latency: 3h", steps: "{effect: mail, key: id}"),
+    .worker("`lease: 1m`", "product: sqs, dlq: true«|, lease: 1m»", node: "latency: 40s"),
+    .worker("`max_hold: 10m`", "kind: topic, dlq: true«|, max_hold: 10m»", node: "latency: 7m"),
+    .worker("`lease: 1m`", "kind: queue, lease: «forever|1m»", fault: "{crash: worker, before: mail}"),
+    .worker("`dedup: 5m`", "kind: queue«|, dedup: 5m»", node: "work: idempotent", fault: "{drop: jobs -> web}"),
+    .worker("a `key`", "product: sqs", steps: "{effect: mail«|, key: id»}", fault: "{drop: jobs -> web}"),
+    .worker("`ack: after`", "product: sidekiq", node: "«|ack: after»", fault: "{crash: worker, before: mail}"),
+    .worker("`retention: 4h`", "kind: queue, retention: «1h|4h»", fault: "{crash: worker, at: 0s, restart: 2h}"),
+    .worker(
+      "`start: earliest`", "kind: topic", reader: "start: «latest|earliest»", fault: "{down: worker, at: 0s, for: 1m}"),
+    .worker(
+      "`dlq: true`", "kind: queue, max_deliveries: 3", reader: "«|dlq: true»", fault: "{poison: worker/mail}",
+      leaves: [.parked]),
+    .worker(
+      "`skip_poison: park`", "kind: queue", node: "skip_poison: «drop|park»", fault: "{poison: worker/mail}",
+      leaves: [.parked]),
+    .worker(
+      "`partial: record`", "kind: queue, dlq: true", reader: "batch: 3, window: 1s, partial: «all|record»",
+      fault: "{poison: worker/mail, nth: 3}", load: "{count: 3, every: 1ms}", leaves: [.parked]),
+    .worker(
+      "`commit: record`", "kind: topic, partitions: 1", reader: "commit: «5s|record»",
+      fault: "{crash: worker, before: mail, nth: 3}", load: "{count: 3, every: 100ms}"),
+    .worker(
+      "`max_deliveries: 10`", "kind: queue, max_deliveries: 2", reader: "«|max_deliveries: 10»", steps: "{call: smtp}",
+      fault: "{down: smtp, at: 0s, for: 3m}"),
+    .worker(
+      "`backoff: [10m]`", "kind: queue, lease: 2s, max_deliveries: 3", reader: "«|backoff: [10m]»",
+      steps: "{call: smtp}", fault: "{down: smtp, at: 0s, for: 10m}"),
+    .worker(
+      "`recorded: true`", "kind: queue", node: "work: durable",
+      steps: "{effect: mail, recorded: «false|true»}, {wait: 1m}"),
+    .worker(
+      "`guarantee: exactly_once`", "kind: topic", node: "kind: stream, guarantee: «at_least_once|exactly_once»",
+      steps: "{publish: sums}", fault: "{crash: worker, after: sums}"),
+    .worker(
+      "`transaction_timeout: 2h`", "kind: topic", node: "kind: stream, transaction_timeout: «15m|2h»",
+      steps: "{publish: sums}", fault: "{crash: worker, during: checkpoint, restart: 1h}"),
+    .worker("`max_runtime: 10s`", "kind: queue, dlq: true", node: "kind: function, latency: 5s, max_runtime: «3s|10s»"),
+    .worker(
+      "`work: idempotent`", "kind: queue", node: "«|work: idempotent»", steps: "{each: 2, do: [{effect: mail}]}",
+      fault: "{crash: worker, after: work}"),
+  ]
+
+  static let calls: [Case] = [
+    // No "let the caller retry" where it did.
+    Case(
+      advice: ["wait longer for the answer (`timeout: 10s`"],
+      nodes: [
+        "web: {kind: client, do: [{call: shop, retry: 2«|, timeout: 10s»}]}",
+        "shop: {latency: 5s, do: [{write: order, key: id}]}",
+      ]),
+    Case(
+      advice: ["make the attempts outlast the fault (`retry: 10`"],
+      nodes: ["web: {kind: client, do: [{call: shop, retry: «2|10»}]}", "shop: {do: [{write: order, key: id}]}"],
+      fault: "{crash: shop, after: order, restart: 1m}"),
+    // No `serial` against reordering on the way.
+    Case(
+      advice: ["a `version` on step `status` of `app`"],
+      nodes: ["web: {kind: client, do: [{call: app, timeout: 10s}]}", "app: {do: [{write: status«|, version: at»}]}"],
+      fault: "{reorder: web -> app}", load: "{count: 2, every: 10ms, same: [user]}",
+      rest: "expect: {ordered: [{app: user}]}"),
+    Case(
+      advice: ["let the caller retry (`retry: 3`", "a `key` on step `order`"],
+      nodes: ["web: {kind: client, do: [{call: shop«|, retry: 3»}]}", "shop: {do: [{write: order«|, key: id»}]}"],
+      fault: "{drop: shop -> web}"),
+    Case(
+      advice: ["`dedup_window: 2d`"],
+      nodes: [
+        "web: {kind: client, do: [{call: bank, key: id, retry: 1, backoff: 30h}]}",
+        "bank: {kind: external, idempotency: true, dedup_window: «1d|2d»}",
+      ], fault: "{drop: bank -> web}"),
+    Case(
+      advice: ["`work: durable` on `shop`"],
+      nodes: [
+        "web: {kind: client, do: [{call: shop}]}", "shop: {«|work: durable, »do: [{reply: ok}, {effect: mail}]}",
+      ],
+      fault: "{crash: shop, before: mail}"),
+    Case(
+      advice: ["`every` instead of `cron`"], nodes: ["job: {trigger: «cron|every» 1m, do: [{effect: report}]}"],
+      fault: "{down: job, at: 0s, for: 150s}", load: "{count: 3, every: 1m}"),
+    Case(
+      advice: ["`retry: 10`", "`exhausted: pause`"],
+      nodes: [
+        "web: {kind: client, do: [{call: shop, await: false, reliable: true}]}",
+        "shop: {work: durable, «|retry: 10, exhausted: pause, »do: [{effect: mail}]}",
+      ], fault: "{poison: shop/mail}", rest: "horizon: 10m", leaves: [.parked]),
+  ]
+
+  @Test(arguments: deliveries + calls)
+  func theRemedyFitsTheCauseAndHelps(_ design: Case) throws {
+    let advice = try #require(try design.run().advice)
+    #expect(
+      advice.remedies.count == design.advice.count && design.advice.allSatisfy(advice.help.contains), "\(advice.help)")
+    #expect(try design.run(isMended: true).outcome == design.leaves)
+  }
+
+  @Test func whereNoSettingHelpsTheReasonIsTold() throws {
+    let parked = Case.worker("", "kind: queue, dlq: true", fault: "{poison: worker/mail}")
+    #expect(
+      try parked.run().advice?.sentence == """
+        No setting was found that helps: step `mail` of `worker` fails on every attempt, until its input or its code \
+        is fixed.
+        """)
+    let saga = Case.worker(
+      "", "kind: queue", node: "work: durable", steps: "{effect: pay}, {fail: SoldOut}, {effect: ship}")
+    #expect(try saga.run().advice?.help.contains("step `pay` of `worker` has no `undo`") == true)
+  }
+
+  @Test func nothingIsNamedThatWasNotTried() throws {
+    #expect(try Self.doubled.run(pace: .stop).advice == nil)
+    #expect(try Self.doubled.run(steps: 400_000).advice == Advice(remaining: [.init(.dup, "mail")], obstacle: .budget))
+  }
+
+  @Test func everyFormatOfACheckHasTheAdvice() {
+    let (loaded, options) = (Self.doubled.loaded(), RunOptions(logs: .ideal))
+    var graph = Lab.check(loaded, CheckOptions(run: options))
+    Lab.advise(onCheck: &graph, of: loaded, options)
+    #expect(graph.problems.count > 1 && graph.problems.allSatisfy { $0.help != nil })
+    let report = Report(command: .check, seed: 1, logs: .ideal, failOn: .error, graphs: [graph])
+    let formats = [
+      ReportSARIF.bytes(of: report), ReportJUnit.bytes(of: report), ReportGitHub.bytes(of: report),
+      ReportMarkdown.bytes(of: report),
+    ]
+    for bytes in formats { #expect(String(decoding: bytes, as: UTF8.self).contains("make repeats harmless")) }
+  }
+}

@@ -3,10 +3,10 @@
 name: choreographed-outbox
 summary: Checkout by events. All that heals goes on by itself, and nobody can say where an order is.
 horizon: 1h                             # an order still stuck by then is judged as it stands
-channels:
-  orders: {kind: topic, key: order_id, schema: order.v1}
-  reservations: {kind: topic, key: order_id, schema: reservation.v1}
-  payments: {kind: topic, key: order_id, schema: payment.v1}
+channels:                               # `dedup`: brokers that know a repeated publish by its outbox row's number
+  orders: {kind: topic, key: order_id, schema: order.v1, dedup: forever}
+  reservations: {kind: topic, key: order_id, schema: reservation.v1, dedup: forever}
+  payments: {kind: topic, key: order_id, schema: payment.v1, dedup: forever}
 nodes:
   web: {kind: client, do: [{call: shop, key: order_id, retry: 3}]}
   shop:
@@ -40,7 +40,7 @@ scenarios:
     faults: [{down: ship, at: 0s, for: 10m}]
     outcome: []
   an-event-arrives-twice:
-    summary: An outbox may publish twice; the inbox makes that harmless.
+    summary: Both copies have the same id, so the inbox makes the second harmless.
     faults: [{duplicate: reservations}]
     outcome: []
   shop-dies-after-the-commit:

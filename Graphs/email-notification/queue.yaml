@@ -18,7 +18,7 @@ expect:
 scenarios:
   calm: {outcome: []}
   the-mailer-is-down-for-five-minutes:
-    summary: The queue waits. Twenty leases of 30 s are patience for ten minutes; that number is a decision.
+    summary: The queue waits. A mailer that is off takes nothing, and uses up none of the twenty deliveries.
     faults: [{down: mailer, at: 0s, for: 5m}]
     outcome: []
   the-acknowledgement-gets-lost:
@@ -34,9 +34,9 @@ scenarios:
     faults: [{poison: mailer/email}]
     outcome: [PARKED, SAGA]
   shop-dies-after-the-commit:
-    summary: The order stands, the mail goes out, and web asks again and is told of it.
+    summary: The order stands. The relay missed the queue's confirmation and sends again, so there are two mails.
     faults: [{crash: shop, after: work}]
-    outcome: []
+    outcome: [DUP]
 
 allow:
   - {rule: HW202, on: mailer, because: "see tolerate; the file queue-and-key ends it"}

@@ -11,8 +11,8 @@ nodes:
       book: [{tx: [{publish: stock_changes, event: StockChanged}]}]     # "booked" means: it will be in the log
       # Whoever asks inventory before this has run reads the stock of a moment ago, its own write included. A check
       # such as "is there one left?" made in `book` would decide on old data.
-      stock_changes: [{tx: [{write: stock}]}]
-  shop_window: {team: shop, trigger: stock_changes, do: [{tx: [{write: availability}]}]}
+      stock_changes: [{write: stock, key: receipt_id}]
+  shop_window: {team: shop, trigger: stock_changes, do: [{write: availability, key: receipt_id}]}
 workflow: {start: dock, core: [inventory, shop_window], must_complete: true}
 expect:
   once: [stock, availability]
@@ -25,7 +25,7 @@ scenarios:
     faults: [{crash: inventory, before: stock}]
     outcome: []
   inventory-dies-after-writing:
-    summary: Written and not yet acknowledged. The inbox row tells the second delivery that nothing is left to do.
+    summary: Written and not yet acknowledged. The key tells the second delivery that nothing is left to do.
     faults: [{crash: inventory, after: work, nth: 2}]
     outcome: []
   the-dock-is-never-told:

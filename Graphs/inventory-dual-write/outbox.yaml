@@ -14,7 +14,7 @@ nodes:
   shop_window:
     team: shop
     trigger: stock_changes
-    do: [{tx: [{write: availability}]}] # with the inbox: the event's id is a row in the same commit as its effect
+    do: [{write: availability, key: receipt_id}]    # not the record's id: what is published again gets a new one
 workflow: {start: dock, core: [inventory, shop_window], must_complete: true}
 expect:
   once: [stock, availability]
@@ -27,11 +27,11 @@ scenarios:
     faults: [{crash: inventory, after: stock}]
     outcome: []
   inventory-dies-after-the-commit:
-    summary: The relay finds the row after the restart. The dock asks again and is told that it is done already.
+    summary: The relay publishes the row again, and the key stops it. The dock asks again and is told that it is done.
     faults: [{crash: inventory, after: work}]
     outcome: []
   the-event-arrives-twice:
-    summary: A relay that dies after publishing publishes again. The inbox makes the second copy harmless.
+    summary: The key makes the second copy harmless.
     faults: [{duplicate: stock_changes}]
     outcome: []
   the-window-is-down-for-ten-minutes:

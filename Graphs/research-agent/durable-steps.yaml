@@ -4,7 +4,7 @@
 name: durable-steps
 summary: An agent that remembers its own decisions. A crash costs one more call of the model at most.
 channels:
-  questions: {kind: queue, lease: 2m, dlq: true, redrive: team-agents}
+  questions: {product: sqs_fifo, lease: 2m, dlq: true, redrive: team-agents}    # a send repeated within 5m is one run
 nodes:
   user: {kind: client, do: [{send: questions, key: question_id}]}
   agent:

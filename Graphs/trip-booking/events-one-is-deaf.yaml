@@ -39,7 +39,7 @@ scenarios:
   rental-sleeps-and-books-late:
     summary: The same without any poison. Car gave up too early, and only car takes its booking back.
     faults: [{pause: rental, before: work, for: 70s}]
-    outcome: [ORPHAN, SAGA]
+    outcome: [SAGA]
 
 allow:
   - {rule: HW402, because: "no tracker either: nobody knows that this trip fell through and its hotel did not"}

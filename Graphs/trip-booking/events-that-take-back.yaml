@@ -47,9 +47,9 @@ scenarios:
     outcome: []
   no-car-and-flight-is-down: {faults: [{poison: rental/book/car_booked}, {down: flight, at: 2s, for: 10m}], outcome: []}
   rental-sleeps-and-books-late:
-    summary: Car gave up, so the answer is an ORPHAN. The booking is not, because it is cancelled, however late.
+    summary: Car gave up, and the rental books all the same. That leaves no ORPHAN, because the booking is cancelled.
     faults: [{pause: rental, before: work, for: 70s}]
-    outcome: [ORPHAN]
+    outcome: []
   one-trip-breaks-flight:
     summary: No event announces a failure of this kind. The trip is parked half booked, and its owner has to look.
     faults: [{poison: flight/hotels/flight_booked}]

@@ -29,7 +29,7 @@ steps:
       that.
   - say: |
       So teach it. With `work: idempotent`, every effect carries the number of the
-      order that caused it, and whoever does the effect keeps that number. What
+      message that caused it, and whoever does the effect keeps that number. What
       comes a second time with the same number is recognised, and skipped.
 
       In the file that is one word: `none` becomes `idempotent`. <editSource> opens it; save
@@ -79,24 +79,29 @@ steps:
       Paid, and never sent. `billing` is ready to be asked a second time, and
       nobody asks. To be safe to repeat finishes nothing.
   - say: |
-      Give the queue its `ack: after` back. Three crashes prove little, though.
-      The lab can break the design in every way that it knows, at every step, one
-      fault at a time. Let it.
-    task: "Restore `ack: after`, and check the design with every single fault."
+      Give the queue its `ack: after` back. One gap is left: if `shop` misses the
+      queue's confirmation, it sends again, and that message has a new number. Only
+      the order's own number is the same in both. Give it to charge and parcel:
+
+        - {effect: charge, key: order_id}
+
+      Three crashes prove little. Let the lab try every fault, at every step.
+    task: "Restore `ack: after`, give both effects a key, and check the design."
     begin: [run calm, go start]
     goal: checked and found(DUP) = 0 and found(LOST) = 0 and lint(HW102) = 0
     hints:
-      - The word first. Then one key tries all faults.
-      - "After <editSource> the lines are `ack: after` and `work: idempotent`. Then press <check>, and wait."
-      - "Change `before` to `after`, save, press <check>. Anything found? Then one of the two words is still wrong."
-    solution: [design recognised.yaml, check]
+      - Three lines change. Then <check> tries all faults.
+      - "After <editSource> it is `ack: after`, and each effect stands in braces with `key: order_id`. Then press <check>."
+      - "Change `before` to `after`, add both keys, save, press <check>. A DUP names the effect that still has none."
+    solution: [design with-keys.yaml, check]
     done: |
       More than sixty ways to break it, and always one charge and one parcel, or
-      an order put aside where somebody sees it. It took two words: one for asking
-      again, one for recognising.
+      an order put aside where somebody sees it. It took two things: a queue that
+      asks again, and a key that recognises.
 aha: A retry alone does it twice. A key alone does it halfway. Progress is both.
 read:
   - {explain: idempotent}
   - {explain: HW202}
   - {explain: HW207}
+  - {explain: HW211}
   - {source: "Pat Helland, Idempotence Is Not a Medical Condition, 2012", for: why messages come twice and what to do about it}

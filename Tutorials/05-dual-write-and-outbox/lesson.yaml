@@ -90,28 +90,30 @@ steps:
       problem has moved to whoever listens.
   - say: |
       `packer` can end it with the same trick. In one commit it writes the parcel,
-      and the number of the event beside it. An event whose number is there
-      already is not for packing. This is the inbox, and every `tx` has one:
+      and what it has seen beside it. This is the inbox. The number of the event is
+      not enough for it: a relay that restarts publishes its row again, and the topic
+      gives that a new number. The number of the order stays the same:
 
-        - tx: [write: parcel]
+        - tx: [{write: parcel, key: order_id}]
 
       Change the line of `packer`. Then let the lab try everything once more.
-    task: "Put `write: parcel` into a `tx`, and check until nothing is found."
+    task: "Put `write: parcel` into a `tx`, with a key. Check until nothing is found."
     begin: [run calm, go start]
     goal: lint(HW201) = 0 and checked and found(DUP) = 0 and found(PARTIAL) = 0
     hints:
       - It is the last line of `packer`.
       - Change the line, save, and press <check>.
-      - "After <editSource> the last line of `packer` is `- tx: [write: parcel]`. Save, press <check>, and wait."
+      - "After <editSource> the last line of `packer` is `- tx: [{write: parcel, key: order_id}]`. Save, press <check>, and wait."
     solution: [design outbox-and-inbox.yaml, check]
     done: |
       Nearly a hundred ways to break it, and every order has one parcel. No clever
       protocol between the two: one commit here, one commit there, and a message
       that may come as often as it likes.
-aha: The outbox moves the problem to the consumer. The inbox ends it there.
+aha: The outbox moves the problem to the consumer. An inbox with a business key ends it there.
 read:
   - {explain: HW201}
   - {explain: outbox}
   - {explain: inbox}
+  - {explain: HW211}
   - {source: "Chris Richardson, Microservices Patterns, 2018", for: the transactional outbox and idempotent consumers}
   - {source: "Pat Helland, Life beyond Distributed Transactions, 2007", for: why there is no one big commit}

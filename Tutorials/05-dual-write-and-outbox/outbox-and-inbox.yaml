@@ -1,4 +1,4 @@
-# The outbox sends at least once, the inbox lets in at most once.
+# The outbox sends at least once, the inbox lets each order in at most once.
 name: order-and-parcel
 summary: Every order gets a parcel, and every parcel has an order.
 channels:
@@ -11,7 +11,7 @@ nodes:
   packer:
     trigger: orders
     do:
-      - tx: [write: parcel]
+      - tx: [{write: parcel, key: order_id}]
 
 expect: {once: [order, parcel]}
 scenarios:

@@ -37,7 +37,7 @@ steps:
     goal: lint(error) = 0
     hints:
       - Each finding has a code, and `headway explain CODE` shows the mistake and its cure.
-      - The usual cures are one `tx` for what belongs together, and `work` that recognises what it has done.
+      - The usual cures are one `tx` for what belongs together, and a business `key` on each effect.
       - <editSource> opens the file. Save it, and the lab goes on with the new design.
     solution: [design: mended.yaml]
     done: |

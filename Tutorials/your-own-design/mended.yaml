@@ -13,4 +13,4 @@ nodes:
     trigger: orders
     work: idempotent
     do:
-      - effect: parcel
+      - {effect: parcel, key: order_id}

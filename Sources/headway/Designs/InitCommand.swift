@@ -56,7 +56,8 @@ struct InitCommand: ParsableCommand {
       warehouse:
         trigger: parcels
         work: idempotent
-        do: [{write: parcel}]
+        # A send that is repeated arrives under a new id. The key is the same in both copies.
+        do: [{write: parcel, key: order_id}]
     workflow: {start: web, core: [shop, warehouse]}
     expect:
       once: [order, parcel]

@@ -31,7 +31,8 @@ import Testing
 
   @Test func workThatMayBeRepeated() throws {
     try play(
-      "04-progressable-work", edits: ["s/none/idempotent/", "s/after/before/", "s/before/after/"],
+      "04-progressable-work",
+      edits: ["s/none/idempotent/", "s/after/before/", "s/before/after/; s/effect: .*/{&, key: order_id}/"],
       [
         [.keys("T>>s"), Self.crash, .keys("G")], [.keys("T"), .editing, .keys(">>"), Self.crash, .keys("G")],
         [.keys("T"), .editing, .keys(">>"), Self.crash, .keys("G"), .answer("0")], [.keys("T"), .editing, .check],

@@ -32,7 +32,9 @@ REASONS = {
     ("checkout/durable-orchestrator.yaml", "key removed"): SHOWN_UNNAMED,
     ("checkout/durable-orchestrator.yaml", "undo dropped"):
         "no single fault lets the last step happen and its answer be lost as often as it is asked",
+    ("gift-card/started-by-the-queue.yaml", "key removed"): SHOWN_ANYWAY,
     ("iot-ingestion/keyed-by-version.yaml", "key removed"): VERSIONED,
+    ("loyalty-points/by-message-id.yaml", "tx opened"): SHOWN_ANYWAY,
     ("payout/again-on-monday.yaml", "acknowledged before"): TWICE,
     ("payout/again-on-monday.yaml", "key removed"): SHOWN_ANYWAY,
     ("payout/again-on-saturday.yaml", "acknowledged before"): TWICE,

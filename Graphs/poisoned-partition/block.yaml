@@ -3,7 +3,7 @@ name: block
 summary: One bad order in a keyed topic, and its whole partition stops. Nobody wrote that down; it is the default.
 horizon: 1h
 channels:
-  orders: {kind: topic, key: customer_id, partitions: 3, schema: order.v1}
+  orders: {product: kafka, start: earliest, key: customer_id, partitions: 3, schema: order.v1}
 nodes:
   web: {kind: client, do: [{publish: orders, event: OrderPlaced}]}
   shipping:

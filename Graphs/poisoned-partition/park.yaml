@@ -3,7 +3,8 @@ name: park
 summary: One bad order in a keyed topic, parked. Its customer's next event overtakes it, and then it comes back.
 horizon: 1h
 channels:
-  orders: {kind: topic, key: customer_id, max_deliveries: 3, dlq: true, redrive: shipping, schema: order.v1}
+  orders: {product: kafka, start: earliest, key: customer_id, max_deliveries: 3, dlq: true, redrive: shipping,
+    schema: order.v1}
 nodes:
   web: {kind: client, do: [{publish: orders, event: OrderPlaced}]}
   shipping:

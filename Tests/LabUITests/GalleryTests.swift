@@ -79,6 +79,20 @@ import Testing
     #expect(press(typed("/" + words) + [.enter], on: &state) == [.open(position)])
   }
 
+  @Test(arguments: ["sqs", "temporal", "batch", "consumer group"])
+  func searchFindsRealSystems(_ words: String) {
+    let design = """
+      channels: {jobs: {product: sqs}}
+      nodes:
+        web: {kind: client, do: [{send: jobs}]}
+        starter: {kind: function, instances: 2, trigger: jobs, do: [{call: flow}]}
+        flow: {engine: temporal, do: [{effect: mail}]}
+      """
+    var state = Self.state()
+    state.fill(3, with: Lab.load(Array(design.utf8), file: "3.yaml"))
+    #expect(press(typed("/" + words) + [.enter], on: &state) == [.open(3)])
+  }
+
   @Test func whatIsNowhereIsToldAndEscapeShowsAllAgain() {
     var state = Self.state()
     _ = press(typed("/zebra"), on: &state)

@@ -80,8 +80,9 @@ steps:
       nobody asks. To be safe to repeat finishes nothing.
   - say: |
       Give the queue its `ack: after` back. One gap is left: if `shop` misses the
-      queue's confirmation, it sends again, and that message has a new number. Only
-      the order's own number is the same in both. Give it to charge and parcel:
+      queue's confirmation, it sends again, and that message has a new number.
+      Only the order's own number is the same in both. Give it to charge and
+      parcel:
 
         - {effect: charge, key: order_id}
 

@@ -90,9 +90,9 @@ steps:
       problem has moved to whoever listens.
   - say: |
       `packer` can end it with the same trick. In one commit it writes the parcel,
-      and what it has seen beside it. This is the inbox. The number of the event is
-      not enough for it: a relay that restarts publishes its row again, and the topic
-      gives that a new number. The number of the order stays the same:
+      and what it has seen beside it. This is the inbox. The number of the event
+      is not enough for it: a relay that restarts publishes its row again, and the
+      topic gives that a new number. The number of the order stays the same:
 
         - tx: [{write: parcel, key: order_id}]
 

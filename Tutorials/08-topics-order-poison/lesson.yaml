@@ -91,4 +91,5 @@ read:
   - {explain: HW103}
   - {explain: HW501}
   - {explain: OOO}
+  - {explain: kafka}
   - {source: "Martin Kleppmann, Designing Data-Intensive Applications, 2017, chapter 11", for: "logs, partitions and their readers"}

@@ -120,5 +120,6 @@ aha: An unknown outcome has not happened when you try again, and has happened wh
 read:
   - {explain: HW404}
   - {explain: SAGA}
+  - {explain: temporal}
   - {source: "Hector Garcia-Molina and Kenneth Salem, Sagas, 1987", for: where plans that run backwards come from}
   - {source: "Pat Helland, Idempotence Is Not a Medical Condition, 2012", for: why every message needs a key}

@@ -97,4 +97,5 @@ read:
   - {explain: HW504}
   - {explain: HW503}
   - {explain: DIVERGE}
+  - {explain: flink}
   - {source: "Paris Carbone et al., State Management in Apache Flink, 2017", for: how a checkpoint of a running job is taken}

@@ -4,7 +4,8 @@ summary: A controller that remembers who was complete.
 horizon: 10m
 channels:
   orders:
-    kind: topic
+    product: kafka
+    start: earliest
     partitions: 1
     log: {protocol: kafka, replicas: 3, min_isr: 2}
 nodes:

@@ -5,7 +5,8 @@ summary: A controller that remembers only who was in sync last.
 horizon: 10m
 channels:
   orders:
-    kind: topic
+    product: kafka
+    start: earliest
     partitions: 1
     log: {protocol: kafka, replicas: 3, min_isr: 2, weaken: {protocol_version: v3_5}}
 nodes:

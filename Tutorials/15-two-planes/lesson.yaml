@@ -91,4 +91,5 @@ aha: The data plane keeps your records. The control plane decides whose copy is 
 read:
   - {explain: ISR}
   - {explain: ELR}
+  - {explain: kafka}
   - {source: "KIP-966: Eligible Leader Replicas, Apache Kafka, 2023", for: "the last replica standing, and its cure"}

@@ -13,12 +13,18 @@ struct Concept: Sendable {
     self.isPresent = isPresent
   }
 
-  static func names(in graph: Graph) -> [String] { all.filter { $0.isPresent(graph) }.map(\.name) }
+  static func names(in graph: Graph) -> [String] { concepts(of: graph).map(\.name) }
 
   /// Everything by which the design can be found, in lower case.
   static func words(of graph: Graph?) -> String {
     guard let graph else { return "" }
-    return all.filter { $0.isPresent(graph) }.map { "\($0.name) \($0.synonyms)" }.joined(separator: " ").lowercased()
+    return concepts(of: graph).map { "\($0.name) \($0.synonyms)" }.joined(separator: " ").lowercased()
+  }
+
+  /// The real systems that it names come first: they are what people know their own design by.
+  private static func concepts(of graph: Graph) -> [Concept] {
+    let systems = Set(graph.channels.compactMap(\.product) + graph.nodes.compactMap(\.engine))
+    return systems.sorted().map { Concept($0) { _ in true } } + all.filter { $0.isPresent(graph) }
   }
 
   static let all: [Concept] = [
@@ -50,6 +56,8 @@ struct Concept: Sendable {
         || graph.channels.contains { [.bookkeeper, .virtualLog].contains($0.log?.protocol) }
     },
     Concept("dead-letter queue", "dlq, parked, poison message") { $0.channels.contains { $0.parksFor != nil } },
+    Concept("batch", "partial failure") { $0.handlers.flatMap(\.readers).contains { $0.batch > 1 } },
+    Concept("instances", "consumer group, competing consumers, rebalance") { $0.nodes.contains { $0.instances > 1 } },
     Concept("retry", "attempt, backoff") { graph in
       graph.steps.contains { if case .call(let call) = $0.verb { call.retry != nil } else { false } }
     },

@@ -1,0 +1,33 @@
+# Design (a): the queue triggers the durable function itself. The message stays until the execution has ended, and a
+# delivery cannot name its execution. So a message that comes again starts a new one, with an empty journal.
+name: started-by-the-queue
+summary: A durable function behind SQS. A late step fails, the message returns, and the finished steps are done again.
+channels:
+  orders: {product: sqs, lease: 15m, max_deliveries: 3, dlq: true, redrive: support}
+nodes:
+  shop: {kind: client, do: [{send: orders}]}
+  issue:
+    engine: lambda_durable
+    trigger: orders
+    do:
+      - {call: cards}                   # each attempt of one execution has the same id, which `cards` recognises
+      - {call: mailer}
+  cards: {work: idempotent, do: [{write: card}]}
+  mailer: {work: idempotent, do: [{effect: email}]}
+workflow: {start: shop, core: [issue, cards, mailer], must_complete: true}
+expect: {once: [card, email]}
+
+scenarios:
+  calm: {outcome: []}
+  the-mailer-is-down-for-a-minute:
+    summary: The step is tried again within its execution, and the journal has the card.
+    faults: [{down: mailer, at: 0s, for: 1m}]
+    outcome: []
+  the-mailer-is-down-for-ten-minutes:
+    summary: Six attempts, and the execution fails. The next one knows nothing of it, and issues a second card.
+    faults: [{down: mailer, at: 0s, for: 10m}]
+    outcome: [DUP]
+  the-order-is-delivered-twice:
+    summary: Two executions, two cards, two mails.
+    faults: [{duplicate: orders}]
+    outcome: [DUP]

@@ -1,0 +1,30 @@
+# Design (a): a Kafka consumer group as it comes. A member that does not poll for five minutes loses its partition, and
+# a statement takes seven. It still mails the statement, but can no longer commit; by then the other member is at work
+# on the same record, and will fare no better.
+name: default-poll-interval
+summary: Seven minutes of work in a Kafka consumer group. Nothing breaks, and the same statement is mailed for ever.
+horizon: 30m
+channels:
+  closings: {product: kafka, key: account_id, partitions: 2, start: earliest, schema: closing.v1}
+nodes:
+  ledger: {kind: client, do: [{publish: closings, event: MonthClosed}]}
+  printer:
+    instances: 2
+    trigger: closings
+    do: [{compute: render, takes: 7m}, {effect: statement}]
+workflow: {start: ledger, core: [printer], must_complete: true}
+expect: {once: [statement]}
+
+scenarios:
+  calm:
+    summary: No fault is needed. The partition goes back and forth, and its offset never moves.
+    outcome: [DUP, STUCK]
+  one-member-dies:
+    summary: The other member takes over, and is too slow in just the same way.
+    faults: [{crash: printer/1, at: 1m, restart: 10m}]
+    outcome: [DUP, STUCK]
+
+allow:
+  - {rule: HW103, because: "a limit would only park a statement that was mailed already"}
+  - {rule: HW106, because: "work that outlasts the poll interval is the point of this file"}
+  - {rule: HW202, because: "a key would stop the mails and leave the partition stuck; longer-poll-interval mends both"}

@@ -1,0 +1,28 @@
+# Design (b): `max_hold` (max.poll.interval.ms) covers the work twice over. A member that dies is still missed after 45
+# seconds, by its heartbeat. One that only hangs wakes up and finishes what its successor has begun, so the statement
+# needs a key as well.
+name: longer-poll-interval
+summary: The same consumer group with time to finish, and a key for when two members do meet.
+horizon: 30m
+channels:
+  closings: {product: kafka, key: account_id, partitions: 2, start: earliest, schema: closing.v1,
+    max_hold: 15m, max_deliveries: 3, dlq: true, redrive: accounts-team}
+nodes:
+  ledger: {kind: client, do: [{publish: closings, event: MonthClosed}]}
+  printer:
+    instances: 2
+    trigger: closings
+    do: [{compute: render, takes: 7m}, {effect: statement, key: statement_id}]
+workflow: {start: ledger, core: [printer], must_complete: true}
+expect: {once: [statement]}
+
+scenarios:
+  calm: {outcome: []}
+  one-member-dies:
+    summary: Its heartbeat stops, and the other member has the partition long before the 15 minutes are over.
+    faults: [{crash: printer/1, at: 1m, restart: 10m}]
+    outcome: []
+  one-member-hangs:
+    summary: It loses the partition and does not know. Both members finish the statement, and the key makes it one.
+    faults: [{pause: printer/1, at: 1m, for: 2m}]
+    outcome: []

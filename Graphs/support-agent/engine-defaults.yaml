@@ -1,0 +1,40 @@
+# Design (a): the agent is a Temporal workflow, so its decision survives a crash. Two gaps are left. A tool whose worker
+# dies before it reports is run again. And a workflow id is taken only while its run is open: the same ticket a little
+# later is a new run, and the model decides anew.
+name: engine-defaults
+summary: An agent on Temporal as it comes. It never changes its mind within a run, but a ticket can get two runs.
+nodes:
+  helpdesk: {kind: client, do: [{call: agent, key: ticket_id, timeout: 30s, retry: 3}]}
+  agent:
+    kind: agent
+    engine: temporal
+    do:
+      - reply: started
+      - {compute: think, takes: 4s}
+      - choose:
+          refund: [{effect: money_back}]
+          replace: [{effect: new_parcel}]
+          excuse: [{effect: voucher}]
+      - {effect: email}
+workflow: {start: helpdesk, core: [agent]}
+expect:
+  once: [email]
+  exclusive: [[money_back, new_parcel, voucher]]
+
+scenarios:
+  calm: {outcome: []}
+  agent-dies-between-two-tools:
+    summary: What the engine is for. The history has the decision and the first tool, and the run goes on.
+    faults: [{crash: agent, before: email}]
+    outcome: []
+  agent-dies-before-a-tool-reports:
+    summary: The mail has left and the history does not say so. The activity runs again.
+    faults: [{crash: agent, during: email}]
+    outcome: [DUP]
+  the-answer-is-lost:
+    summary: The helpdesk asks again when the run has closed. A second run makes amends in a second way.
+    faults: [{drop: agent -> helpdesk}]
+    outcome: [DIVERGE, DUP]
+
+allow:
+  - {rule: HW208, because: "the forgotten id is the point of this file; one-run-per-ticket keeps it"}

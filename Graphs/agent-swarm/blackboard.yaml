@@ -3,7 +3,7 @@
 # which is what makes the loop reliable.
 name: blackboard
 summary: Agents that answer each other's notes on a shared topic. Nothing is lost, and nothing ends.
-horizon: 30s                            # it would go on for ever, so it is judged after a few rounds
+horizon: 2m                             # it would go on for ever, so it is judged after a few rounds
 channels:
   board: {kind: topic, key: run_id, schema: note.v1, dlq: true, redrive: team-agents}
 nodes:
@@ -13,18 +13,18 @@ nodes:
     team: agents
     trigger: board
     do:
-      - {when: Question, call: model, timeout: 10s}
+      - {when: Question, call: model, timeout: 2m}
       - {when: Question, publish: board, event: Draft}
-      - {when: Critique, call: model, timeout: 10s}
+      - {when: Critique, call: model, timeout: 2m}
       - {when: Critique, publish: board, event: Draft}
   critic:
     kind: agent
     team: agents
     trigger: board
     do:
-      - {when: Draft, call: model, timeout: 10s}
+      - {when: Draft, call: model, timeout: 2m}
       - {when: Draft, publish: board, event: Critique}
-  model: {kind: external, latency: 4s}
+  model: {kind: external, latency: 40s}
 workflow: {start: user, core: [writer, critic, model], must_complete: true}
 
 scenarios:

@@ -1,6 +1,7 @@
 # Design (d): publish only, and be the first reader of your own event. One commit again: the log's.
 name: listen-to-yourself
 summary: Inventory that reads its own topic. The event is the truth and the database follows, a moment late.
+horizon: 1h
 channels:
   stock_changes: {kind: topic, key: receipt_id, schema: stock-change.v1}
 nodes:

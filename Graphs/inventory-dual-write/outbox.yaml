@@ -1,6 +1,7 @@
 # Design (c): one commit. The event is a row beside the stock, and a relay publishes it afterwards, at least once.
 name: outbox
 summary: Inventory with an outbox. Stock and event exist together or not at all; duplicates are the consumer's to drop.
+horizon: 1h
 channels:
   stock_changes: {kind: topic, key: receipt_id, schema: stock-change.v1}
 nodes:

@@ -1,6 +1,7 @@
 # Design (b): the event first. Now it cannot be forgotten; but it can tell of something that never happened.
 name: publish-then-write
 summary: Inventory, the other order. A crash between the two commits, and the shop sells goods that are not there.
+horizon: 1h
 channels:
   stock_changes: {kind: topic, key: receipt_id, schema: stock-change.v1}
 nodes:

@@ -1,6 +1,7 @@
 # Design (a): the database first, then the event. Two systems, two commits, and nothing that ties them together.
 name: write-then-publish
 summary: Inventory, dual write. A crash between the two commits, and the shop window never learns of the stock.
+horizon: 1h
 channels:
   stock_changes: {kind: topic, key: receipt_id, schema: stock-change.v1}
 nodes:

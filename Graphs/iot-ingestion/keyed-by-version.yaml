@@ -1,6 +1,7 @@
 # Design (d): keyed, acknowledged after the work, and a row that takes no reading older than the one it has.
 name: keyed-by-version
 summary: Readings keyed by device, written by version. A burst is lag, a restart is a repetition, and order holds.
+horizon: 1h
 channels:
   readings: {kind: topic, key: device_id, partitions: 3, schema: reading.v1}
 nodes:

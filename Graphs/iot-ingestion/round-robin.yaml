@@ -1,6 +1,7 @@
 # Design (b): a topic takes the burst. Its records are dealt out one by one, so every worker is as busy as the others.
 name: round-robin
 summary: Readings in a topic without a key. No burst hurts any more, and an old reading may be the last one written.
+horizon: 1h
 channels:
   readings: {kind: topic, partitions: 3, schema: reading.v1}
 nodes:

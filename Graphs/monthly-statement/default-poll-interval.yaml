@@ -3,7 +3,7 @@
 # on the same record, and will fare no better.
 name: default-poll-interval
 summary: Seven minutes of work in a Kafka consumer group. Nothing breaks, and the same statement is mailed for ever.
-horizon: 30m
+horizon: 15m
 channels:
   closings: {product: kafka, key: account_id, partitions: 2, start: earliest, schema: closing.v1}
 nodes:

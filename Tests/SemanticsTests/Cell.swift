@@ -30,6 +30,8 @@ struct Cell: Equatable, Sendable, CustomTestStringConvertible {
   var waiting = Waiting.briefly
   var caller = Caller.client
   var lateness = Lateness.delayedRequest
+  /// F5 of a slow consumer of a topic: the work outlasts the lease, but not the default `max_hold`.
+  var isWithinHold = false
   var deadLetters = DeadLetters.none
   /// F7 on a queue: the outage outlasts every delivery (`outage > m*L`).
   var isOutageLong = false
@@ -69,6 +71,7 @@ struct Cell: Equatable, Sendable, CustomTestStringConvertible {
     if trigger.isCall { words += [waiting.rawValue, caller.rawValue] }
     if row == .f5 { words.append(lateness.rawValue) }
     if case .after(let deliveries) = deadLetters { words.append("dlq m=\(deliveries)") }
+    if isWithinHold { words.append("within-hold") }
     if isOutageLong { words.append("long-outage") }
     if isRetentionShort { words.append("short-retention") }
     if mustComplete { words.append("must-complete") }

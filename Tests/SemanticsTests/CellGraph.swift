@@ -86,6 +86,7 @@ struct CellGraph {
       }
     guard usesChannel else { return [] }
     var words = "kind: \(cell.trigger.isTopic ? "topic" : "queue"), lease: \(leaseMs)ms"
+    if cell.trigger.isTopic && cell.lateness == .slowWorker && !cell.isWithinHold { words += ", max_hold: 1200ms" }
     if cell.isRetentionShort { words += ", retention: 10s" }
     if case .after(let deliveries) = cell.deadLetters {
       words += ", dlq: true, max_deliveries: \(deliveries), redrive: owner"

@@ -28,22 +28,24 @@ struct EdgeCase: Sendable, CustomTestStringConvertible {
 
   // MARK: - Lease against work
 
-  private static func consumer(_ latency: String, _ work: String) -> String {
+  private static func consumer(_ latency: String, _ work: String, hold: String? = nil) -> String {
     """
-    channels: {jobs: {kind: queue, lease: 1s}}
+    channels: {jobs: {kind: queue, lease: 1s\(hold.map { ", max_hold: \($0)" } ?? "")}}
     nodes:
       client: {kind: client, do: [{send: jobs}]}
       worker: {trigger: jobs, latency: \(latency), work: \(work), do: [{write: e1}, {effect: e2}]}
     """
   }
 
-  /// A worker that always needs its whole lease is a zombie at every delivery; its work is done all the same.
+  /// A worker that always needs its whole lease never acknowledges in time: the record stays, though its work is done.
   private static let leases = [
     EdgeCase("W below L, N", consumer("900ms", "none")),
-    EdgeCase("W equal to L, N", consumer("1s", "none"), .dup),
-    EdgeCase("W equal to L, I", consumer("1s", "idempotent")),
-    EdgeCase("W above L, I", consumer("1100ms", "idempotent")),
+    EdgeCase("W equal to L, N", consumer("1s", "none"), .dup, .stuck),
+    EdgeCase("W equal to L, I", consumer("1s", "idempotent"), .stuck),
+    EdgeCase("W above L, I", consumer("1100ms", "idempotent"), .stuck),
     EdgeCase("W above L, D", consumer("1100ms", "durable")),
+    EdgeCase("W above L, within the hold, N", consumer("1100ms", "none", hold: "2s")),
+    EdgeCase("W above the hold, N", consumer("2100ms", "none", hold: "2s"), .dup, .stuck),
   ]
 
   // MARK: - Outage against deliveries
@@ -78,13 +80,15 @@ struct EdgeCase: Sendable, CustomTestStringConvertible {
 
   // MARK: - The producer's side
 
-  private static func producer(_ shop: String, retry: Int = 0, worker: String = "idempotent") -> String {
+  private static func producer(
+    _ shop: String, retry: Int = 0, worker: String = "idempotent", key: String = ""
+  ) -> String {
     """
     channels: {jobs: {kind: queue, lease: 1s}}
     nodes:
       client: {kind: client, do: [{call: shop, retry: \(retry)}]}
       shop: \(shop)
-      worker: {trigger: jobs, work: \(worker), do: [{write: e1}, {effect: e2}]}
+      worker: {trigger: jobs, work: \(worker), do: [{write: e1\(key)}, {effect: e2\(key)}]}
     """
   }
 
@@ -102,11 +106,18 @@ struct EdgeCase: Sendable, CustomTestStringConvertible {
       faults: ["{crash: shop, after: order, restart: 500ms}"], .dup),
     EdgeCase(
       "outbox, crash before the commit", producer(outbox), faults: ["{crash: shop, after: order, restart: 2s}"]),
+    // The relay sends again, and the second record has a new id: only a business key recognises it.
     EdgeCase(
       "outbox, crash after the commit", producer(outbox), faults: ["{crash: shop, during: tx, restart: 2s}"],
-      .orphan),
+      .dup, .orphan),
+    EdgeCase(
+      "outbox, crash after the commit, keyed", producer(outbox, key: ", key: order_id"),
+      faults: ["{crash: shop, during: tx, restart: 2s}"], .orphan),
     EdgeCase(
       "outbox, crash after the commit, caller retries", producer(outbox, retry: 3),
+      faults: ["{crash: shop, during: tx, restart: 500ms}"], .dup),
+    EdgeCase(
+      "outbox, crash after the commit, caller retries, keyed", producer(outbox, retry: 3, key: ", key: order_id"),
       faults: ["{crash: shop, during: tx, restart: 500ms}"]),
     EdgeCase(
       "outbox without inbox, response lost, caller retries", producer(outboxWithoutInbox, retry: 3),

@@ -154,6 +154,7 @@ enum TimerCells {
     }
     // With an effect of the waiter's own still to come.
     cells += Control.allCases.map { control in TimerCell(.reply, .crash, control) { $0.k = 1 } }
+    cells += [0, 1].map { k in TimerCell(.reply, .crash, .transactional) { ($0.k, $0.isKeyed) = (k, true) } }
     return cells
   }
 }

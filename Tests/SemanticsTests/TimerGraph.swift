@@ -77,7 +77,7 @@ struct TimerGraph {
     return [
       "channels: {jobs: {kind: queue, lease: 10s}}", "nodes:", "  client: {kind: client, do: [{call: worker}]}",
       worker("", steps + last),
-      "  other: {trigger: jobs, work: idempotent, do: [{compute: long, takes: 3s}, {write: e2}]}",
+      "  other: {trigger: jobs, work: idempotent, do: [{compute: long, takes: 3s}, \(effects[1])]}",
     ] + expected
   }
 

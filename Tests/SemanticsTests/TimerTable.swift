@@ -60,7 +60,10 @@ enum TimerTable {
     case .late: return Expected(.saga, .orphan)
     case .crash:
       guard cell.control != .durable else { return .fine }
-      return cell.k == 0 ? Expected(.orphan) : Expected(.orphan, .partial)
+      // The wait begins before the outbox has its confirmation, so the message is sent again under a new id.
+      let isSentTwice = cell.control == .transactional && cell.outage == .brief
+      return Expected(.orphan).and(Expected(.partial), if: cell.k > 0)
+        .and(Expected(.dup), if: isSentTwice && !cell.isKeyed)
     case .early: preconditionFailure("no reply is early")
     }
   }

@@ -15,6 +15,7 @@ enum TopicCells {
       cells.append(Cell(.topicCommitAfter, row, .transactional) { $0.hasInbox = false })
     }
     cells.append(Cell(.topicCommitAfter, .f5, .transactional) { ($0.hasInbox, $0.lateness) = (false, .slowWorker) })
+    cells += cells.filter { $0.lateness == .slowWorker }.map { $0.with { $0.isWithinHold = true } }
     cells += RpcCells.shared(.topicCommitAfter, rows: [.f2, .f7]).boundary(k: 0)
     cells += RpcCells.shared(.topicCommitAfter, rows: [.f2]).boundary(k: 3)
     cells += RpcCells.shared(.topicCommitAfter, rows: [.f2, .f7]).boundary(k: 1, n: 1)

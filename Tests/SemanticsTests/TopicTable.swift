@@ -5,6 +5,8 @@ import ProgressGraph
 enum TopicTable {
   /// The offset is committed after the work.
   static func commitAfter(_ cell: Cell) -> Expected {
+    // The lease of a living consumer is renewed, so there is no second delivery.
+    if cell.isWithinHold { return .fine }
     switch (cell.row, cell.column) {
     case (.f1, .none), (.f1, .idempotent), (.f1, .transactional), (.f1, .durable): return .fine
 

@@ -54,7 +54,7 @@ struct WorkflowCell: Equatable, Sendable, CustomTestStringConvertible {
     case (.durablePlan, .succeedsLate): [.plain, .undoWaitsBehind, .givesUp]
     case (.queueFedTree, .refuses), (.queueFedTree, .staysDown): [.plain, .takesBack]
     case (.queueFedTree, .coordinatorDies), (.queueFedTree, .succeedsLate): [.plain]
-    case (.outbox, .coordinatorDies): [.plain, .inFlight]
+    case (.outbox, .coordinatorDies): [.plain, .afterCommit, .afterCommitWithKeys]
     case (.outbox, .refuses): [.plain, .takesBack]
     case (.outbox, .staysDown), (.outbox, .succeedsLate): [.plain]
     case (.dualWrite, _): [.plain, .idempotent, .acknowledgedBefore]
@@ -88,6 +88,9 @@ enum WorkflowVariant: String, Sendable {
   case undoWaitsBehind = "the undo runs after the late step"
   /// The crash falls between doing and recording.
   case inFlight = "in flight"
+  /// The crash comes before the outbox knows that its event is stored.
+  case afterCommit = "just after the commit"
+  case afterCommitWithKeys = "just after the commit, effects have a `key`"
   /// The plan's retries are used up; otherwise it asks for ever.
   case givesUp = "limited `retry`"
   /// An undo at each step, or a subscription to the event that tells of the refusal.

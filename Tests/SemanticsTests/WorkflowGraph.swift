@@ -81,11 +81,15 @@ struct WorkflowGraph {
 
   // MARK: - Events
 
+  /// With a hold that a late participant outlasts.
+  private let topic = "{kind: topic, lease: 2s, max_hold: 2s}"
+
   /// `t0` starts it, `t1` and `t2` carry it on, and a refusal is an event, too.
   private var outbox: [String] {
     let participants = (1...3).map { number in
+      let key = cell.variant == .afterCommitWithKeys ? ", key: order_id" : ""
       let next = number < 3 ? ", {publish: t\(number)}" : ""
-      let books = "{tx: [{write: e\(number)}\(next)]}"
+      let books = "{tx: [{write: e\(number)\(key)}\(next)]}"
       let refuses = cell.mishap == .refuses && cell.position == number
       let work =
         refuses
@@ -96,7 +100,7 @@ struct WorkflowGraph {
     }
     let isUndone = cell.variant == .takesBack
     return [
-      "channels: {\((0...2).map { "t\($0): {kind: topic, lease: 2s}" }.joined(separator: ", ")), failures: topic}",
+      "channels: {\((0...2).map { "t\($0): \(topic)" }.joined(separator: ", ")), failures: topic}",
       "nodes:", "  client: {kind: client, do: [{publish: t0}]}",
     ] + participants + [isUndone ? agreedOrUndone : agreed]
   }
@@ -106,7 +110,7 @@ struct WorkflowGraph {
     let ack = cell.variant == .acknowledgedBefore ? "ack: before, " : ""
     let work = cell.variant == .idempotent ? "work: idempotent, " : ""
     return [
-      "channels: {t1: {kind: topic, lease: 2s}, t2: {kind: topic, lease: 2s}}", "nodes:",
+      "channels: {t1: \(topic), t2: \(topic)}", "nodes:",
       "  client: {kind: client, do: [{call: p1, timeout: 3s}]}",
       "  p1: {\(work)do: [{write: e1}, {publish: t1}]}",
       "  p2: {trigger: t1, \(ack)\(work)concurrency: 2, do: [{write: e2}, {publish: t2}]}",
@@ -167,7 +171,7 @@ struct WorkflowGraph {
     case .tryAndUndo, .durablePlan, .queueFedTree:
       return number == 0
         ? "plan, before: p1.book" : "plan, \(cell.variant == .inFlight ? "during" : "after"): p\(number).book"
-    case .outbox: return "p\(number), \(cell.variant == .inFlight ? "during: tx" : "after: e\(number)")"
+    case .outbox: return "p\(number), \(cell.variant == .plain ? "after: e\(number)" : "during: tx")"
     case .dualWrite: return "p\(number), after: e\(number)"
     }
   }

@@ -36,8 +36,8 @@ enum WorkflowTable {
     case .coordinatorDies: return cell.position == 0 ? .failure : cell.position == 3 ? Expected(.orphan) : halfDone
     case .refuses: return .failure
     case .staysDown: return cell.variant == .undoTargetIsDown ? halfDone : .failure
-    // A race: the late success stands where it comes after its undo. The plan waits for neither answer any more.
-    case .succeedsLate: return cell.variant == .undoWaitsBehind ? .failure + Expected(.orphan) : halfDone
+    // A race: the late success stands where it comes after its undo. One that is undone leaves no orphan.
+    case .succeedsLate: return cell.variant == .undoWaitsBehind ? .failure : halfDone
     }
   }
 
@@ -64,7 +64,11 @@ enum WorkflowTable {
 
   private static func outbox(_ cell: WorkflowCell) -> Expected {
     switch cell.mishap {
-    case .coordinatorDies, .staysDown, .succeedsLate: .fine
+    // A key protects the next participant's write, but not the event that it publishes in turn.
+    case .coordinatorDies where cell.variant == .afterCommitWithKeys: cell.position == 1 ? Expected(.dup) : .fine
+    // The restarted relay publishes again under a new id, which the next inbox does not know.
+    case .coordinatorDies: cell.variant == .afterCommit && cell.position < 3 ? Expected(.dup) : .fine
+    case .staysDown, .succeedsLate: .fine
     case .refuses: cell.position > 1 && cell.variant != .takesBack ? Expected(.saga) : .fine
     }
   }
@@ -78,14 +82,16 @@ enum WorkflowTable {
       switch cell.variant {
       case .acknowledgedBefore: return Expected(.partial, .saga)
       case .idempotent: return .fine
-      case .plain, .callerAsksAgain, .undoTargetIsDown, .undoWaitsBehind, .inFlight, .givesUp, .takesBack:
+      case .plain, .callerAsksAgain, .undoTargetIsDown, .undoWaitsBehind, .inFlight, .givesUp, .takesBack, .afterCommit,
+        .afterCommitWithKeys:
         return Expected(.dup)
       }
     case (.refuses, _):
       switch cell.variant {
       case .acknowledgedBefore: return Expected(.partial, .saga)
       case .idempotent: return Expected(.partial, .saga, .stuck)
-      case .plain, .callerAsksAgain, .undoTargetIsDown, .undoWaitsBehind, .inFlight, .givesUp, .takesBack:
+      case .plain, .callerAsksAgain, .undoTargetIsDown, .undoWaitsBehind, .inFlight, .givesUp, .takesBack, .afterCommit,
+        .afterCommitWithKeys:
         return Expected(.dup, .partial, .saga, .stuck)
       }
     // An outage alone comes between no two writes.

@@ -21,6 +21,7 @@ extension Cell {
         "the caller waits for the end": waiting == .long,
         "`await: false`": waiting == .oneWay && trigger != .reliable,
         "`must_complete`": mustComplete,
+        "slow but alive, within `max_hold`": isWithinHold,
         "long outage": isOutageLong,
         "`dlq`": deadLetters != .none,
         "`max_deliveries: 1`": deadLetters == .after(1),
@@ -163,11 +164,15 @@ extension ClientCell {
 extension WorkflowCell {
   var entry: FailureTable.Entry {
     let countsEffects = mishap == .coordinatorDies && design != .outbox && design != .dualWrite
+    let hasKeys = variant == .afterCommitWithKeys
     return .init(
       design.rawValue, mishap.rawValue, WorkflowTable.lookup(self),
       [
-        variant.rawValue: variant != .plain, "at the first step": position == (countsEffects ? 0 : 1),
+        (hasKeys ? .afterCommit : variant).rawValue: variant != .plain, keyed: hasKeys,
+        "at the first step": position == (countsEffects ? 0 : 1),
         allEffects: countsEffects && position == 3,
+        "nothing to publish": variant == .afterCommit && position == 3,
+        "the next one publishes too": hasKeys && position == 1,
       ])
   }
 }

@@ -19,7 +19,7 @@ public enum RuleBook {
   private static let triggers: [any Rule.Type] = [
     NoReliableRoot.self, AcknowledgementBeforeWork.self, PoisonWithoutParking.self, ParkedWithoutOwner.self,
     UnreplicatedTrigger.self, LeaseTooShort.self, TimerInMemory.self, WebhookAnsweredFirst.self,
-    SilentDrop.self, VanishingDeadLetters.self, EndlessLease.self,
+    SilentDrop.self, VanishingDeadLetters.self, EndlessLease.self, BatchTooLong.self,
   ]
   private static let work: [any Rule.Type] = [
     DualWrite.self, UnprotectedWork.self, KeyPerAttempt.self, BlindRetry.self, RemoteEffectInTransaction.self,

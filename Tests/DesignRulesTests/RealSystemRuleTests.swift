@@ -25,6 +25,9 @@ import Testing
     ("HW111", WorkerDesign(jobs: "kind: queue, dlq: bad", channel: "bad: {product: %}"), "sns_sqs", "kafka"),
     ("HW111", WorkerDesign(jobs: "product: sqs, dlq: true, lease: %, retention: 14d, max_deliveries: 30"), "12h", "1h"),
     ("HW112", WorkerDesign(topic: "product: redis_stream, start: earliest%"), "", ", lease: 1m"),
+    ("HW113", WorkerDesign(jobs: "product: sqs", worker: "kind: function, latency: 2s, max_runtime: %"), "20s", "21s"),
+    ("HW113", WorkerDesign(reader: "batch: %", worker: "max_runtime: 9s", steps: "{compute: x, takes: 2s}"), "5", "4"),
+    ("HW113", WorkerDesign(reader: "batch: 9", worker: "latency: 2s, max_runtime: 9s, work: %"), "none", "durable"),
     (
       "HW203", WorkerDesign(worker: "work: durable", steps: "{compute: id, recorded: %}, {effect: x, key: id}"),
       "false", "true"
@@ -90,7 +93,7 @@ import Testing
     for seed in UInt64(1)...60 {
       var design = RandomGraph(seed: seed)
       let codes = RuleBook.judge(try #require(GraphReader.decode(design.text(), file: "a.yaml").graph)).map(\.code)
-      #expect(Set(codes).isDisjoint(with: ["HW110", "HW111", "HW112", "HW210", "HW211", "HW510", "HW511"]))
+      #expect(Set(codes).isDisjoint(with: ["HW110", "HW111", "HW112", "HW113", "HW210", "HW211", "HW510", "HW511"]))
     }
   }
 }

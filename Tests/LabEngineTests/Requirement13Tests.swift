@@ -18,7 +18,8 @@ import Testing
     "HW308": "orders", "HW309": "orders", "HW403": "effect: hotel_booked", "HW404": "call: hotel.cancel",
     "HW405": "{call: hotel.cancel}", "HW406": "publish: notes", "HW407": "wait: approval", "HW501": "changes",
     "HW503": "effect: card_blocked", "HW504": "choose", "HW507": "false", "HW508": "5m", "HW509": "finance_table",
-    "HW110": "lambda_async", "HW111": "failed", "HW112": "forever", "HW210": "effect: email", "HW211": "effect: email",
+    "HW110": "lambda_async", "HW111": "failed", "HW112": "forever", "HW113": "10s",
+    "HW210": "effect: email", "HW211": "effect: email",
     "HW510": "false", "HW511": "none",
   ]
 

@@ -236,7 +236,16 @@ struct Forecast {
 
   private func canStopHalfWay(_ handler: HandlerID) -> Bool {
     let node = graph[graph[handler].node]
-    guard node.kind != .client, triggers.isReached[handler.index], commits[handler.index] > 1 else { return false }
+    guard node.kind != .client, triggers.isReached[handler.index] else { return false }
+    guard commits[handler.index] > 1 else {
+      // One effect is half of the work where a call is still owed when the record is gone.
+      let calls = graph[handler].steps.contains { graph[$0].verb.callee != nil }
+      return commits[handler.index] == 1 && calls
+        && graph[handler].channels.contains { channel in
+          let reader = graph.reader(handler, of: channel)
+          return node.acknowledgement.isEarly || reader.limit(at: node)?.then == .drop || graph[channel].keepsAge
+        }
+    }
     return node.kind != .stream || node.guarantee != .exactlyOnce || node.canLoseOutput
       || graph[handler].channels.contains { graph.reader(handler, of: $0).limit(at: node)?.then == .drop }
   }

@@ -29,7 +29,8 @@ import Testing
     ("check try.yaml --faults 0", 1, "order-events-PARTIAL-shop.json still shows PARTIAL"),
     ("lint try.yaml --baseline baseline.json", 0, "0 findings, 0 waived, 1 known"),
     ("config show", 0, "step_forward = [\".\", \"n\"]"),
-    ("check proj --faults 0", 0, "2 scenarios"),
+    // A corrected result: its outbox sends again, and its consumer goes by the id of the record.
+    ("check proj --faults 0", 1, "scenario shop-dies shows DUP"),
     ("learn 3 --plain", 0, "as you left it; --fresh begins anew\n\nStep 2 of 4"),
   ])
   func aCommandOpensIt(command: String, status: Int, expected: String) throws {

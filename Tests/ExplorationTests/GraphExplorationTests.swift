@@ -54,7 +54,7 @@ import Testing
 
   /// A change of these numbers means that something else is explored; that needs a reason.
   @Test(arguments: [
-    ("call", call, 0, 11), ("call", call, 1, 38), ("queue", queue, 0, 33), ("queue", queue, 1, 159),
+    ("call", call, 0, 11), ("call", call, 1, 38), ("queue", queue, 0, 33), ("queue", queue, 1, 167),
     ("topic", topic, 0, 532),
   ])
   func knownNumbersOfStates(_ name: String, _ text: String, _ crashes: Int, _ states: Int) throws {

@@ -19,7 +19,7 @@ import Testing
     ("{crash: pay, after: work}", "pay crashes"),
     ("{pause: pay, before: work, for: 2s}", "pay pauses"),
     ("{down: pay, for: 2s}", "pay refuses all work"),
-    ("{slow: pay, by: 2s, for: 5s}", "pay becomes slow: everything reaches it 2s later"),
+    ("{slow: pay, by: 2s, for: 5s}", "pay becomes slow: each piece of work takes 2s longer"),
     ("{skew: pay, at: 1ms, by: 5s, for: 3s}", "pay has its clock jump ahead by 5s"),
     ("{poison: pay/charge}", "pay can never get past charge with this trigger"),
     ("{partition: [shop, pay], for: 5s}", "network loses everything from shop to pay"),

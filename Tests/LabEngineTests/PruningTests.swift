@@ -12,7 +12,8 @@ import Testing
   private static func graph(_ name: String) throws -> Graph {
     var graph = try #require(try Files.load(name).graph)
     // What is stuck is stuck: a day of retries shows nothing that five minutes do not.
-    graph.horizon = .seconds(300)
+    let computations = graph.steps.compactMap { if case .compute(let takes) = $0.verb { takes } else { nil } }
+    graph.horizon = .seconds(300) + (graph.nodes.map(\.latency) + computations).map(\.typical).reduce(.zero, max)
     return graph
   }
 
@@ -41,7 +42,10 @@ import Testing
       let kept = sites.withoutRepetitions()
       tried += kept.count
       for site in sites where !kept.contains(where: { $0.offer.fault == site.offer.fault }) {
-        let twin = try #require(kept.first { $0.offer.fault.kind == site.offer.fault.kind })
+        let twin = try #require(
+          kept.first {
+            ($0.offer.fault.kind, $0.offer.fault.instance) == (site.offer.fault.kind, site.offer.fault.instance)
+          })
         #expect(
           Self.told(site, before, planner) == Self.told(twin, before, planner),
           "\(site.offer.fault.text) and \(twin.offer.fault.text)")

@@ -17,7 +17,7 @@ import Testing
       a: {trigger: orders, work: \(work), do: [\(steps)]}
       c: {work: idempotent, handlers: {take: [{write: taken}], give: [{write: given}]}}
       d: {trigger: lines, do: [{effect: shipped}]}
-    channels: {lines: {kind: queue}}
+    channels: {lines: {kind: queue, dedup: forever}}
     expect: \(expect)
     """
   }

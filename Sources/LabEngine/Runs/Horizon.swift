@@ -88,7 +88,7 @@ struct Horizon: Sendable {
     let reader = graph.reader(consumer, of: record.channel)
     let isCounted = attempt <= reader.limit(at: graph[consumer])?.deliveries ?? 1
     let lease = graph[record.channel].lease.finite ?? .zero
-    var wait = isCounted && (attempt > 1 || isLong(lease)) ? lease : .zero
+    var wait = isCounted && (attempt > 1 || isLong(lease) || graph[record.channel].product != nil) ? lease : .zero
     if isCounted || isDisturbed, let backoff = reader.backoff {
       wait = max(wait, backoff.wait(afterRetries: attempt - 1))
     }

@@ -56,6 +56,8 @@ public enum Notice: Equatable, Sendable {
   case agedOut(message: UInt64)
   /// To the instances of the sender's own node: one of them is to do the work of this durable timer.
   case overdue(root: UInt64)
+  /// To the sender's other instances: the engine's reply to an invocation that they may have asked for, too.
+  case result(Reply)
 }
 
 /// An RPC on the wire.

@@ -157,7 +157,7 @@ extension BrokerMachine: Machine {
     case .instant(.agedOut(let message)): expire(parked: message, into: &out)
     case .reply(let reply): complete(reply, into: &out)
     case .request, .deliver, .acknowledged, .leaseOver, .signal, .subscribed, .instant(.probe), .instant(.overdue),
-      .instant(.offer):
+      .instant(.offer), .instant(.result):
       preconditionFailure("a broker is no consumer")
     case .log:
       break

@@ -62,8 +62,12 @@ extension NodeMachine {
     return isFresh(key) ? freshID() : deployment.value(of: key, root: units[unit].work.root).packed
   }
 
+  func callers(awaiting reply: Reply) -> [UInt32] {
+    serials(awaiting: reply.request) { $0 == .calling || $0 == .backingOff || $0 == .storing }
+  }
+
   mutating func take(_ reply: Reply, into out: inout Outbox<NodeMachine>) {
-    let waiting = serials(awaiting: reply.request) { $0 == .calling || $0 == .backingOff || $0 == .storing }
+    let waiting = callers(awaiting: reply)
     // A node that refuses a signal is asked again when it is time to.
     if !serials(awaiting: reply.request, in: { $0 == .replying }).isEmpty { return }
     if waiting.isEmpty { out.observe(.replyIgnored(id, request: reply.request)) }

@@ -37,7 +37,7 @@ extension NodeMachine {
     case .signal(let signal):
       return units.contains { $0.work.root == signal.root || isWaiting($0, for: signal) }
         ? .owner : affinity(to: signal.root) ?? load
-    case .reply(let reply): return units.contains { $0.attempts.awaited == reply.request } ? .owner : load
+    case .reply(let reply): return callers(awaiting: reply).isEmpty ? load : .owner
     case .acknowledged(let channel, let lease), .instant(.probe(let channel, let lease, _)):
       return holds(Unit.Lease(channel: channel, number: lease)) ? .owner : load
     case .instant(.overdue(let root)): return has(trigger: root) ? .owner : load
@@ -58,6 +58,12 @@ extension NodeMachine {
 
   func has(trigger: UInt64) -> Bool {
     units.contains { $0.work.trigger == trigger } || inbox.contains { $0.work.trigger == trigger }
+  }
+
+  func share(_ reply: Reply, into out: inout Outbox<NodeMachine>) {
+    for (other, machine) in deployment.machines(of: id).enumerated() where other != instance {
+      out.send(.instant(.result(reply)), to: machine)
+    }
   }
 
   public mutating func learn(_ write: NodeWrite) { database.absorb(write) }

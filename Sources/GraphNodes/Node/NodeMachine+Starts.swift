@@ -45,7 +45,8 @@ extension NodeMachine {
     let running = units.firstIndex { $0.identity == arrival.identity && $0.strand == nil }
     guard ended != nil || running != nil else { return false }
     out.observe(.attached(arrival.work))
-    let isRecorded = running.map { units[$0].phase != .arrived && units[$0].phase != .journaling(.start) } ?? true
+    let isRecorded =
+      running.map { ![.acknowledging, .trying, .arrived, .journaling(.start)].contains(units[$0].phase) } ?? true
     if isRecorded { closeTick(root: arrival.work.trigger, into: &out) }
     if let lease = arrival.lease {
       if let running, node.acknowledgement == .end {

@@ -177,7 +177,10 @@ extension NodeMachine {
     switch message {
     case .request(let request): take(request, from: sender, into: &out)
     case .deliver(let delivery): take(delivery, into: &out)
-    case .reply(let reply): take(reply, into: &out)
+    case .reply(let reply):
+      take(reply, into: &out)
+      if node.machineCount > 1, sender == deployment.engine.map(deployment.broker) { share(reply, into: &out) }
+    case .instant(.result(let reply)): if !callers(awaiting: reply).isEmpty { take(reply, into: &out) }
     case .stored(let message): takeConfirmation(of: message, into: &out)
     case .subscribed(let channel, let session): takeSession(session, at: channel, into: &out)
     case .acknowledged(let channel, let lease): takeAcknowledged(channel, lease, into: &out)

@@ -73,7 +73,12 @@ struct EventTranslator: Sendable {
     case .lost(let envelope, .dropped): return loss(of: envelope, .dropped)
     case .lost(let envelope, .linkSevered): return loss(of: envelope, .lost)
     case .lost(let envelope, .receiverCrashed): return loss(of: envelope, .undeliverable)
-    case .observed(_, .log), .sent, .delivered, .refused, .armed, .disarmed, .fired, .choiceOpened, .chosen,
+    case .delivered(let envelope):
+      guard case .node(.gaveUp(let channel, _, wasRefused: true)) = envelope.message,
+        deployment.instance(at: envelope.from) != nil
+      else { return nil }
+      return TraceEvent(lane(envelope.from), .declined, .name(graph[channel].name))
+    case .observed(_, .log), .sent, .refused, .armed, .disarmed, .fired, .choiceOpened, .chosen,
       .choiceAbandoned, .writeStarted, .writeCompleted, .writeAbandoned:
       return nil
     }

@@ -36,7 +36,8 @@ public struct TraceEvent: Equatable, Codable, Sendable {
     // Waits and timers
     case sleeping, waiting, timedOut, receivedSignal, tookSignal, timerFired, durableTimerFired, timerMissed
     // Channels
-    case storedInvocation, delivered, leaseExpired, acknowledged, parked, discarded, expired, storedAgain, passedOver
+    case storedInvocation, delivered, leaseExpired, acknowledged, parked, discarded, expired, storedAgain, passedOver,
+      declined
     // Logs
     case becameLeader, truncated
     // Faults of machines
@@ -112,7 +113,7 @@ public struct TraceEvent: Equatable, Codable, Sendable {
     case .retrying, .sleeping, .waiting, .timerFired, .durableTimerFired, .leaseExpired: .timer
     case .becameLeader, .truncated: .log
     case .started, .attached, .replayed, .skipped, .chose, .leftLoop, .compensating, .deduplicated, .outdated,
-      .ignoredReply, .tookSignal:
+      .ignoredReply, .declined, .tookSignal:
       .note
     }
   }

@@ -106,6 +106,7 @@ extension TracePrinter.Parts {
     case .parked: "parks \(key) in its dead-letter queue"
     case .discarded: "drops \(key) after its last delivery"
     case .expired: "deletes \(key), which nobody finished in time"
+    case .declined: "cannot take the delivery now, and leaves it in \(subject)"
     case .storedAgain: "does not recognise the repeated send: \(key) is stored again, with a new id"
     case .passedOver: "never delivers \(key): \(subject) has no position yet and will start at the latest record"
     case .suspended: "has no attempt left at \(subject), and waits for a person"

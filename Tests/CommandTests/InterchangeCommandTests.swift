@@ -34,6 +34,17 @@ import Testing
     #expect(run.messages.hasPrefix("stdin:1:1: warning: "))
   }
 
+  @Test func onlyVariablesBelowTheFolderAreReadAndTheyAreSpared() throws {
+    let folder = try Folder()
+    try folder.write("app/compose.yaml", "services: {a: {env_file: ../far.env, environment: [B_HOST]}, b: {}}")
+    try folder.write("app/.env", "B_HOST=b")
+    try folder.write("far.env", "C_HOST=c")
+    let run = try Program.run(["import", "app/compose.yaml"], in: folder.url)
+    #expect(run.output.contains("- call: b  # guessed"))
+    #expect(run.messages.contains("`../far.env` is not read"))
+    #expect(try Program.run(["import", "app/compose.yaml", "--output", "app/.env"], in: folder.url).status == 64)
+  }
+
   /// A name could clear the screen or hide what is wrong.
   @Test func namesCannotSteerTheTerminal() throws {
     let text = "flowchart LR\n  a[\"\u{1B}[31mred\u{202E}\"] --> a\n"

@@ -56,10 +56,10 @@ import Testing
     #expect(result.text.contains("- write: b_db") && result.text.contains("- write: d_db"))
     #expect(
       result.remarks == [
-        "2: there is no service `store`",
+        "2: there is no service `store`, named by `a`",
         "5: the address in `AUTH_ADDR` of `d` is set elsewhere and not seen",
         "5: `.env` is not read: what addresses it gives `d` is not seen",
-        "8: `cards.test` in `CARDS` is no service of this file, and left out",
+        "8: `cards.test` in `CARDS` of `e` is no service of this file, and left out",
         "10: `other.yaml` is not read; name it beside this file",
         "10: `third.yaml` is not read; name it beside this file",
       ])
@@ -85,6 +85,45 @@ import Testing
       ])
   }
 
+  @Test(arguments: [
+    "$HOST:80", "${URL}", "${NONE:-${HOST}}:80", "${EMPTY:-pay}", "${EMPTY-other}pay", "${HOST:?needed}",
+    "${HOST:+pay}",
+    "http://pay:${PORT}/x", "${HOST:-other}",
+  ])
+  func variablesAreFilledIn(_ address: String) throws {
+    let result = try Imported(
+      ["services:\n  shop: {environment: {PAY_ADDR: '\(address)'}}\n  pay: {build: .}"],
+      beside: [".env": "# hosts\r\nexport HOST=pay # ours\r\nEMPTY=\r\nURL=\"http://${HOST}\"\r\n"])
+    #expect(result.drawn == ["shop -rpc-> pay"])
+    #expect(result.remarks.isEmpty)
+  }
+
+  @Test func theEnvironmentWinsOverItsFiles() throws {
+    let result = try Imported(
+      ["services: {a: {env_file: a.env, environment: {X_HOST: b, Z_HOST: }}, b: {}, c: {}, d: {}, e: {}}"],
+      beside: ["a.env": "X_HOST=c\nY_HOST=d", ".env": "Z_HOST=e"])
+    #expect(result.drawn == ["a -rpc-> b", "a -rpc-> d", "a -rpc-> e"])
+  }
+
+  @Test func aNoteStandsOnceAndIsAboutHostsOnly() throws {
+    let own = "{environment: {AT: '03:00', ADDR: ':8080', PASSWORD: 'me:1234', BANK: 'https://bank.test'}}"
+    let result = try Imported(["services:\n  a: \(own)\n  b: \(own)\n  c: \(own)"])
+    #expect(result.remarks == ["2: `bank.test` in `BANK` of `a`, `b` and `c` is no service of this file, and left out"])
+  }
+
+  @Test func variablesTellWhichWayRecordsGo() throws {
+    let result = try Imported([
+      """
+      services:
+        a: {environment: {TOPIC: raw, TOPIC_PARTITIONS: 3, QUEUE_CONNECTION: sync}}
+        b: {environment: {INPUT_TOPIC: raw, DLQ_TOPIC: bad, GROUP_ID: b, QUEUE_URL: 'http://localhost:1/0/jobs'}}
+        worker: {environment: {QUEUE_NAME: jobs}}
+      """
+    ])
+    #expect(Set(result.drawn).isSuperset(of: ["a -topic:raw-> b", "b -queue:jobs-> worker"]))
+    #expect(result.text.contains("raw: {kind: topic, dlq: bad}") && result.remarks.isEmpty)
+  }
+
   @Test func laterFilesChangeEarlierOnes() throws {
     let result = try Imported(
       [
@@ -92,7 +131,7 @@ import Testing
         "services:\n  a: {environment: {PAY: 'http://c'}}\n  b: {depends_on: [c, d]}\n  c: {image: c}\n",
       ], from: .compose)
     #expect(result.drawn == ["a -rpc-> b", "a -rpc-> c", "b -rpc-> c"])
-    #expect(result.remarks == ["3: there is no service `d`"])
+    #expect(result.remarks == ["3: there is no service `d`, named by `b`"])
   }
 
   @Test func whatALaterFileTakesBackIsNamed() throws {

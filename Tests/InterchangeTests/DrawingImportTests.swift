@@ -53,6 +53,47 @@ import Testing
     #expect(result.remarks.isEmpty)
   }
 
+  // MARK: Shapes and names
+
+  /// Method: `Imported` requires that each result loads and comes to rest.
+  @Test(arguments: ["([x])", "[[x]]", "[(x)]", "[/x/]", "{{x}}", "(x)", "{x?}", "[DLQ]"])
+  func everyShapeLoadsWhereverItStands(_ shape: String) throws {
+    for lines in [
+      "a --> x", "x --> a -.->|e| x", "a -.-> x", "a ==> x --> b", "a -.-> x -.-> b", "x --> a & b", "a --> x --> x",
+    ] {
+      _ = try mermaid("x\(shape)\n\(lines)")
+    }
+  }
+
+  @Test(arguments: [
+    ("a --> Kafka[(Kafka)] --> b", ["Kafka: topic  # guessed", "trigger: Kafka"]),
+    ("a --> SNS --> SQS --> b --> DLQ", ["SQS: {kind: queue, from: SNS, dlq: DLQ}"]),
+    ("a --> JobQueue\nQueueWorker -->|polls| JobQueue", ["QueueWorker:\n    trigger: JobQueue"]),
+    ("a(a) -.->|reads| db[(db)]", ["a:  # guessed from its shape", "- read: db"]),
+    ("a --> b\nb -.->|200 OK| a", ["- call: b  # guessed: the arrow back"]),
+    ("a --> p{p?} -->|x| q{q?} -->|y| b\np -->|z| c", ["x:\n            - choose:", "otherwise: []\n          z:"]),
+  ])
+  func conventionsAreUnderstood(_ lines: String, _ passages: [String]) throws {
+    let result = try mermaid(lines)
+    #expect(result.lacking(passages).isEmpty && result.remarks.isEmpty, "\(result.text)")
+  }
+
+  @Test func listsAndDefaultsGiveEachBoxItsShape() throws {
+    let result = try dot("digraph { a; b, c [shape=cylinder]; node [shape=cylinder]; a -> b, c, d }")
+    #expect(result.lacking(["write: b", "write: c", "write: d"]).isEmpty)
+  }
+
+  @Test func aPageKeepsItsLineNumbers() throws {
+    let result = try Imported([
+      "# Shop\n```mermaid\npie\n```\n- a list\n  ~~~mermaid\r\n  graph LR\r\n  a --> a\n  ~~~\nend"
+    ])
+    #expect(
+      result.remarks == [
+        "2: this diagram is left out: only the one at line 6 is read",
+        "8: `a` calls itself, which would never end; it is left out",
+      ])
+  }
+
   // MARK: Groups
 
   @Test func aLineToAGroupLeadsToItsOnlyBox() throws {
@@ -89,8 +130,7 @@ import Testing
     #expect(both.drawn == ["a -rpc-> b", "c -rpc-> d"])
     #expect(
       both.remarks == [
-        "2: `b` leads back to itself through `call: a`, which is left out",
-        "3: a line without a direction is read as if it led from `c` to `d`",
+        "3: a line without a direction is read as if it led from `c` to `d`"
       ])
     let undirected = try dot("graph { a -- b }")
     #expect(undirected.remarks == ["1: a line without a direction is read as if it led from `a` to `b`"])

@@ -168,7 +168,8 @@ import Testing
     #expect(result.graph.nodes.first { $0.name == "mailer" }?.kind == .function)
     #expect(
       result.remarks == [
-        "6: `broker` passes messages, and this file does not say which; add `publish`, `send` and `trigger`",
+        "6: `broker` holds a queue or topic of `api`, and this file does not say which; "
+          + "add `publish`, `send` and `trigger`",
         "8: there is no service `gone`",
         "12: `broker` is left out, for its image is that of a message broker; `x-lab: {kind: service}` keeps it",
       ])
@@ -204,7 +205,7 @@ import Testing
     (.mermaid, "flowchart LR\n", "1:1: there is no box in this drawing"),
     (.dot, "digraph {\n a -> \n}", "3:1: the name of a box was expected"),
     (.dot, "digraph {", "1:1: `}` is missing at the end"),
-    (.asyncapi, "asyncapi: 2.6.0\ninfo: {title: x}", "1:11: this is AsyncAPI 2.6.0"),
+    (.asyncapi, "asyncapi: 1.2.0\ninfo: {title: x}", "1:11: this is AsyncAPI 1.2.0"),
     (.asyncapi, "a: [", "1:5: a value was expected here"),
     (.compose, "version: '3'", "1:1: a Compose file has `services:`"),
     (.otlp, "{\"resourceSpans\": [}", "1:20: expected a value"),

@@ -13,9 +13,11 @@ struct Imported {
   /// What goes wrong although nothing fails.
   let calm: [AnomalyCode]
 
-  init(_ texts: [String], from source: DesignImport.Source, name: String = "design") throws {
+  init(
+    _ texts: [String], from source: DesignImport.Source? = nil, name: String = "design", beside: [String: String] = [:]
+  ) throws {
     let files = texts.map { DesignImport.File(name: "\(name).in", bytes: Array($0.utf8)) }
-    let result = DesignImport(files, from: source)
+    let result = DesignImport(files, from: source) { beside[$0].map { Array($0.utf8) } }
     remarks = result.remarks.map { "\($0.note.line): \($0.note.message)" }
     text = try #require(result.text, "\(remarks)")
     let loaded = Lab.load(Array(text.utf8), file: "\(name).yaml")
@@ -24,6 +26,9 @@ struct Imported {
     #expect(report.scenarios.first?.isEndless == false, "it never rests:\n\(text)")
     calm = report.scenarios.first?.outcome ?? []
   }
+
+  /// Those of these passages that the graph file does not have.
+  func lacking(_ passages: [String]) -> [String] { passages.filter { !text.contains($0) } }
 
   /// All links but those of the client that only the import knows.
   var drawn: [String] { links(graph).filter { !$0.hasPrefix("outside ") } }

@@ -73,7 +73,60 @@ import Testing
       ])
   }
 
+  @Test(arguments: ["result", "trace", "batches"])
+  func wrappedTracesAreRead(_ key: String) throws {
+    let lines = [line("a", span("AOGbfsPBsXQ=", 3)), line("b", span("2", 2, below: "E19B7EC3C1B174"))].map {
+      key == "batches" ? $0.replacing("resourceSpans", with: key) : "{\"\(key)\":\($0)}"
+    }
+    #expect(try Imported(lines).drawn == ["a -rpc-> b"])
+  }
+
+  @Test func bothEndsOfACallMayShareAnIdInZipkin() throws {
+    let result = try Imported([
+      """
+      [[{"traceId": "1", "id": "A", "kind": "SERVER", "shared": true, "duration": 7000, "localEndpoint": {"serviceName": "b"}},
+        {"traceId": "1", "id": "a", "kind": "CLIENT", "localEndpoint": {"serviceName": "a"}},
+        {"traceId": "1", "id": "b", "parentId": "a", "kind": "CLIENT", "localEndpoint": {"serviceName": "b"},
+         "remoteEndpoint": {"serviceName": "bank"}}]]
+      """
+    ])
+    #expect(result.drawn == ["a -rpc-> b", "b -rpc-> bank"])
+    #expect(result.text.contains("latency: 7ms") && result.remarks.isEmpty)
+  }
+
+  @Test(arguments: [
+    ("select * from t", "read: db\n"), ("HGETALL k", "read: db\n"), ("BatchGetItem", "read: db\n"),
+    ("findAndModify", "write: db\n"), ("INSERT INTO t SELECT 1", "write: db\n"), ("CALL p()", "write: db  # guessed"),
+  ])
+  func aStatementTellsReadingFromWriting(_ statement: String, _ step: String) throws {
+    #expect(try trace(line("a", span("1", 3, ["db.system": "db", "db.statement": statement]))).text.contains(step))
+  }
+
   // MARK: Descriptions
+
+  @Test(arguments: [
+    ("amqp: {is: queue}", "c: queue\n", 0), ("$ref: '#/components/shared'", "c: {kind: queue, fifo: true}", 0),
+    (
+      "kafka: {topic: t, partitions: 6, topicConfiguration: {retention.ms: -1}}",
+      "t: {kind: topic, partitions: 6, retention: forever}", 0
+    ),
+    ("googlepubsub: {messageRetentionDuration: 600s}", "c: {kind: topic, retention: 600s}", 0),
+    ("sns: {ordering: {type: FIFO}}", "c: {kind: topic, fifo: key}", 0),
+    ("sqs: {queue: {redrivePolicy: {deadLetterQueue: {arn: 'arn:aws:sqs:r:1:d'}}}}", "max_deliveries: 10, dlq: d}", 0),
+    ("sqs: {queue: {visibilityTimeout: soon, deliveryDelay: 5}}", "c: queue\n", 2),
+  ])
+  func bindingsBecomeSettingsOrNotes(_ binding: String, _ channel: String, _ notes: Int) throws {
+    let result = try Imported([
+      """
+      asyncapi: 2.6.0
+      info: {title: App}
+      channels: {c: {bindings: {\(binding)}, publish: {}}, out: {subscribe: {}}}
+      components: {shared: {jms: {destinationType: fifo-queue}}}
+      """
+    ])
+    #expect(result.lacking([channel, "- publish: out  # guessed: what leads to it"]).isEmpty, "\(result.text)")
+    #expect(result.remarks.count == notes)
+  }
 
   private static let shop = """
     asyncapi: 3.0.0

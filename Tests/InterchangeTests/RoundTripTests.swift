@@ -7,12 +7,13 @@ import Testing
 @Suite struct RoundTripTests {
   private static let languages = [(ExportFormat.mermaid, DesignImport.Source.mermaid), (.dot, .dot), (.svg, .svg)]
   private static let queued = Designs.naive.replacing("publish:", with: "send:")
+  private static let misleading = Designs.naive.replacing("mailer", with: "queue")
 
   private func imported(_ bytes: [UInt8]?, from source: DesignImport.Source) throws -> Imported {
     try Imported([String(decoding: try #require(bytes), as: UTF8.self)], from: source)
   }
 
-  @Test(arguments: languages, [Designs.naive, queued, Designs.hostile])
+  @Test(arguments: languages, [Designs.naive, queued, misleading, Designs.hostile])
   func `a design and its run are read back`(language: (ExportFormat, DesignImport.Source), design: String) throws {
     let graph = try Designs.graph(design)
     let run = RunRecord(LabSession(graph, .calm(of: graph), RunOptions(seed: 1, logs: .ideal)), seed: 1)

@@ -8,6 +8,8 @@ import Reporting
 /// channel between nodes is a line with its name, as in the lab.
 public enum MermaidFlowchart {
   static let tableClass = "headwayTable"
+  /// For a box whose name would make an import take it for something else, as a service called `queue`.
+  static let asDrawnClass = "headwayAsDrawn"
 
   public static func bytes(of graph: Graph) -> [UInt8] {
     let diagram = Diagram(graph)
@@ -30,9 +32,18 @@ public enum MermaidFlowchart {
 
   private static func text(of box: Diagram.Box, _ id: String) -> String {
     let (open, close) = brackets(of: box.kind)
-    // Lines tell a queue from a topic, but not a topic from a table.
-    let mark = box.kind == .channel(.table) ? ":::\(tableClass)" : ""
+    let mark = styleClass(of: box).map { ":::\($0)" } ?? ""
     return "\(id)\(open)\"\(escaped(box.title))\"\(close)\(mark)"
+  }
+
+  private static func styleClass(of box: Diagram.Box) -> String? {
+    let name = NameWords(box.title)
+    switch box.kind {
+    // Lines tell a queue from a topic, but not a topic from a table.
+    case .channel(.table): return tableClass
+    case .channel(let kind): return name.isDatabase || name.channel ?? kind != kind ? asDrawnClass : nil
+    case .node, .group: return name.channel == nil ? nil : asDrawnClass
+    }
   }
 
   static func brackets(of kind: Diagram.Box.Kind) -> (String, String) {

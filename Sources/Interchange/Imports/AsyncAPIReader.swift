@@ -1,11 +1,13 @@
 import GraphFile
 import ProgressGraph
 
-/// Reads AsyncAPI 3 documents: each is one application, and applications meet at the addresses of their channels.
+/// Reads AsyncAPI 2 and 3: a document is one application, and applications meet at the addresses of channels.
 struct AsyncAPIReader {
   private var sketch: Sketch
   private(set) var notes: [ImportNote] = []
   private var root: ForeignDocument
+  /// True once an operation has received something, which may lead to what later ones send.
+  private var hasReceived = false
 
   /// Adds one application to the sketch.
   static func read(_ document: ForeignDocument, into sketch: inout Sketch) throws(ImportRefusal) -> [ImportNote] {
@@ -24,33 +26,63 @@ struct AsyncAPIReader {
     guard let version = root["asyncapi"], let number = version.text else {
       throw ImportRefusal(line: root.line, column: root.column, "an AsyncAPI document says its version in `asyncapi:`")
     }
-    guard number.hasPrefix("3.") else {
+    guard number.hasPrefix("2.") || number.hasPrefix("3.") else {
       throw ImportRefusal(
         line: version.line, column: version.column,
-        "this is AsyncAPI \(number.prefix(20)), and only 3 is read; the AsyncAPI tools convert older documents")
+        "this is AsyncAPI \(number.prefix(20)), and only 2 and 3 are read; the AsyncAPI tools convert older documents")
     }
     guard let title = root["info"]?["title"]?.text, !title.isEmpty else {
       throw ImportRefusal(
         line: root["info"]?.line ?? root.line, column: 1, "`info.title` is missing: it names the application")
     }
     let node = sketch.node(title, line: root["info"]?.line ?? root.line)
-    let operations = root["operations"]?.entries ?? []
-    if operations.isEmpty { note(root, "`\(title)` has no operations: it neither sends nor receives") }
-    for operation in operations {
-      guard !sketch.isFull else { throw ImportRefusal(line: operation.key.line, "more operations than anybody draws") }
-      read(resolved(operation.value, "the operation `\(operation.name)`") ?? operation.value, operation.key, of: node)
+    let isVersion2 = number.hasPrefix("2.")
+    let entries = root[isVersion2 ? "channels" : "operations"]?.entries ?? []
+    if entries.isEmpty { note(root, "`\(title)` has no operations: it neither sends nor receives") }
+    for entry in entries {
+      guard !sketch.isFull else { throw ImportRefusal(line: entry.key.line, "more operations than anybody draws") }
+      guard let value = resolved(entry.value, "the \(isVersion2 ? "channel" : "operation") `\(entry.name)`") else {
+        continue
+      }
+      if isVersion2 { read(channel: value, entry.key, of: node) } else { read(value, entry.key, of: node) }
     }
+  }
+
+  // MARK: Operations
+
+  /// Version 2 says what others may do: the application takes what they `publish`, and sends what they `subscribe` to.
+  private mutating func read(channel: ForeignDocument, _ key: ForeignDocument, of node: Int) {
+    let name = key.text ?? ""
+    let (taken, sent) = (channel["publish"], channel["subscribe"])
+    guard taken != nil || sent != nil else {
+      return note(key, "the channel `\(name)` has no operation, and is left out")
+    }
+    let position = add(channel, at: name, operations: [taken, sent].compactMap(\.self), line: key.line)
+    if let sent { send(sent, to: position, by: node, line: key.line) }
+    if taken != nil { receive(from: position, by: node) }
+  }
+
+  /// No document says what leads to a message. Most list causes first, so a request leads to what precedes them all.
+  private mutating func send(_ operation: ForeignDocument, to channel: Int, by node: Int, line: Int) {
+    sketch.add(
+      Sketch.Action(
+        node: node, deed: .put(channel), triggers: hasReceived ? nil : [.request], isCauseGuessed: true,
+        remark: operation["summary"]?.text, line: line))
+  }
+
+  private mutating func receive(from channel: Int, by node: Int) {
+    hasReceived = true
+    sketch.take(from: channel, by: node)
   }
 
   private mutating func read(_ operation: ForeignDocument, _ key: ForeignDocument, of node: Int) {
     let name = key.text ?? ""
     guard let reference = operation["channel"] else { return note(key, "the operation `\(name)` has no channel") }
-    guard let channel = channel(reference, of: name) else { return }
+    guard let channel = channel(reference, of: name, operations: [operation]) else { return }
     checkMessages(of: operation, in: reference)
     switch operation["action"]?.text {
-    case "send":
-      sketch.add(Sketch.Action(node: node, deed: .put(channel), remark: operation["summary"]?.text, line: key.line))
-    case "receive": sketch.take(from: channel, by: node)
+    case "send": send(operation, to: channel, by: node, line: key.line)
+    case "receive": receive(from: channel, by: node)
     default: return note(operation["action"] ?? key, "the action of `\(name)` is neither `send` nor `receive`")
     }
     guard let reply = operation["reply"].flatMap({ resolved($0, "the reply of `\(name)`") }) else { return }
@@ -66,29 +98,74 @@ struct AsyncAPIReader {
     }
   }
 
+  // MARK: Channels
+
   /// The channel that a reference leads to, under its address: that is what applications have in common.
-  private mutating func channel(_ reference: ForeignDocument, of operation: String) -> Int? {
+  private mutating func channel(_ reference: ForeignDocument, of operation: String, operations: [ForeignDocument] = [])
+    -> Int?
+  {
     guard let channel = resolved(reference, "the channel of `\(operation)`") else { return nil }
     let key = reference["$ref"]?.text?.split(separator: "/").last.map { Self.unescaped(String($0)) }
     let address = channel["address"]?.text
     if address == nil {
       note(reference, "the address of `\(key ?? operation)` is decided while it runs; its name stands")
     }
-    let position = sketch.channel(address ?? key ?? operation, kind(of: channel), line: reference.line)
-    sketch.changeChannel(position) { $0.remark = $0.remark ?? channel["title"]?.text ?? channel["summary"]?.text }
+    return add(channel, at: address ?? key ?? operation, operations: operations, line: reference.line)
+  }
+
+  private mutating func add(_ channel: ForeignDocument, at address: String, operations: [ForeignDocument], line: Int)
+    -> Int
+  {
+    var binding = AsyncAPIBinding(address: address)
+    for (name, value) in bindings(of: channel) { binding.read(ofChannel: value, protocol: name) }
+    for operation in operations {
+      for (name, value) in bindings(of: operation) { binding.read(ofOperation: value, protocol: name) }
+    }
+    let server = serverProtocol(of: channel)
+    let count = sketch.channels.count
+    let position = sketch.channel(binding.address, server.map(AsyncAPIBinding.usualKind) ?? .topic, line: line)
+    sketch.changeChannel(position) { known in
+      known.remark = known.remark ?? channel["title"]?.text ?? channel["summary"]?.text
+      if position == count {
+        known.evidence = server == nil ? "the lack of a binding or server" : "its server's protocol"
+      }
+      // What one application states counts for those that leave it open.
+      if let kind = binding.kind, known.evidence != nil { (known.kind, known.evidence) = (kind, nil) }
+    }
+    apply(binding, to: position, at: channel)
     return position
   }
 
-  /// By the binding that the channel has, else by the protocol of the servers.
-  private func kind(of channel: ForeignDocument) -> ChannelKind {
-    if let amqp = channel["bindings"]?["amqp"] { return amqp["is"]?.text == "routingKey" ? .topic : .queue }
-    let protocols =
-      (channel["bindings"]?.entries.map(\.name) ?? [])
-      + (root["servers"]?.entries ?? []).compactMap {
-        $0.value["protocol"]?.text
+  private mutating func apply(_ binding: AsyncAPIBinding, to channel: Int, at place: ForeignDocument) {
+    for (place, message) in binding.leftOut { note(place, message) }
+    let differs = { "the \($0 as String) of `\(binding.address)` contradicts what was said before, and is left out" }
+    guard binding.kind ?? sketch.channels[channel].kind == sketch.channels[channel].kind else {
+      return note(place, differs("binding"))
+    }
+    for setting in binding.settings {
+      if let known = sketch.channels[channel].settings.first(where: { $0.key == setting.key }) {
+        if known.value != setting.value { note(place, differs("`\(setting.key)`")) }
+      } else {
+        sketch.changeChannel(channel) { $0.settings.append(setting) }
       }
-    let queues = ["sqs", "amqp", "amqps", "amqp1", "jms", "ibmmq", "stomp"]
-    return protocols.first.map { queues.contains($0) } ?? false ? .queue : .topic
+    }
+    guard let name = binding.deadLetters else { return }
+    let parked = sketch.channel(name, .queue, line: place.line)
+    sketch.changeChannel(parked) { if $0.evidence != nil { ($0.kind, $0.evidence) = (.queue, nil) } }
+    if !sketch.park(channel, in: parked) { note(place, differs("dead-letter queue")) }
+  }
+
+  /// By protocol.
+  private mutating func bindings(of owner: ForeignDocument) -> [(String, ForeignDocument)] {
+    let entries = owner["bindings"].flatMap { resolved($0, "a binding") }?.entries ?? []
+    return entries.compactMap { entry in resolved(entry.value, "a binding").map { (entry.name, $0) } }
+  }
+
+  /// Of the first server that the channel is on: version 2 names it, and version 3 refers to it.
+  private mutating func serverProtocol(of channel: ForeignDocument) -> String? {
+    let own = channel["servers"]?.elements.first
+    let server = own?.text.flatMap { root["servers"]?[$0] } ?? own ?? root["servers"]?.entries.first?.value
+    return server.flatMap { resolved($0, "a server") }?["protocol"]?.text
   }
 
   /// Messages of an operation are a part of those of its channel.

@@ -7,6 +7,10 @@ struct BoxesAndLines {
     var label: String
     /// What `kind` or the shape says; nil for a plain box.
     var kind: Kind?
+    /// What `kind` is guessed from; nil where the drawing states it.
+    var evidence: String? = "its shape"
+    /// False where the drawing says that the label is a name and nothing more.
+    var isNameTelling = true
     /// Positions of the groups that name it, the innermost of each place, in their order.
     var groups: [Int] = []
     /// Where it is first named.
@@ -17,6 +21,8 @@ struct BoxesAndLines {
     case channel(ChannelKind)
     /// The shape that everybody draws for databases, and we for channels.
     case drum
+    /// A diamond.
+    case decision
   }
   /// A frame round boxes.
   struct Group {
@@ -35,6 +41,10 @@ struct BoxesAndLines {
     var label: String
     var isOneWay = false
     var way = Way.there
+    /// Those of the decisions that it has come through, the outermost first.
+    var branches: [Sketch.Branch] = []
+    /// True where an arrow back was taken for its answer.
+    var isAnswered = false
     var line: Int
   }
   /// Which way a line leads.
@@ -50,7 +60,7 @@ struct BoxesAndLines {
   }
 
   private(set) var boxes: [Box] = []
-  private(set) var lines: [Line] = []
+  var lines: [Line] = []
   private(set) var groups: [Group] = []
   private(set) var notes: [ImportNote] = []
   private var positions: [String: Int] = [:]
@@ -143,7 +153,8 @@ struct BoxesAndLines {
     remove(groupOfBox.map { $0 != nil })
   }
 
-  private mutating func remove(_ isGone: [Bool]) {
+  /// - Parameter isGone: by box; no line touches those that go.
+  mutating func remove(_ isGone: [Bool]) {
     var places: [Int] = []
     var count = 0
     for gone in isGone {

@@ -8,27 +8,42 @@ import ProgressGraph
 /// `x-lab: {kind: function, to: {mailer: topic, pay: rpc}}`.
 struct ComposeReader {
   private typealias Entry = ComposeService.Entry
+  /// A service that another one knows.
+  private struct Contact {
+    /// Both by position.
+    var from: Int
+    var to: Int
+    var place: Entry
+    var remark: String
+    /// True where a variable calls it a broker or a queue.
+    var isForMessages = false
+  }
 
   private var sketch: Sketch
   private(set) var notes: [ImportNote] = []
+  private var serviceNotes = ServiceNotes()
   /// In the order in which the files name them.
   private var services: [ComposeService] = []
   private var positions: [String: Int] = [:]
   /// Services by the other names that the network knows them under.
   private var hosts: [String: String] = [:]
-  /// Databases that some service writes to.
+  /// Databases that some service writes to, and brokers whose channels are in the design.
   private var used: Set<String> = []
   /// The names of all files of the import, without their folders.
   private let given: Set<String>
 
   static func read(
-    _ documents: [ForeignDocument], files: [String], name: String
+    _ documents: [ForeignDocument], files: [String], name: String, beside: (String) -> [UInt8]?
   ) throws(ImportRefusal) -> (Sketch, [ImportNote]) {
-    let name = documents.compactMap { $0["name"]?.text }.last ?? name
+    let project = ComposeVariables(beside(".env") ?? [])
+    let name = documents.compactMap { $0["name"]?.text }.last.map(project.filled) ?? name
     var reader = ComposeReader(sketch: Sketch(name: name), given: Set(files.map(fileName)))
-    try reader.collect(documents)
+    try reader.collect(documents, project)
+    for position in reader.services.indices {
+      reader.services[position].readVariableFiles { beside($0).map { ComposeVariables($0, within: project) } }
+    }
     try reader.draw()
-    return (reader.sketch, reader.notes)
+    return (reader.sketch, reader.notes + reader.serviceNotes.notes)
   }
 
   private init(sketch: Sketch, given: Set<String>) {
@@ -40,7 +55,7 @@ struct ComposeReader {
 
   // MARK: Services
 
-  private mutating func collect(_ documents: [ForeignDocument]) throws(ImportRefusal) {
+  private mutating func collect(_ documents: [ForeignDocument], _ project: ComposeVariables) throws(ImportRefusal) {
     for (file, document) in documents.enumerated() {
       let list = document["services"]
       guard list?.isMap ?? (document["include"] != nil) else {
@@ -54,7 +69,7 @@ struct ComposeReader {
           services.append(ComposeService(service.name, at: service.key, in: file))
           positions[service.name] = position
         }
-        services[position].add(service.value, from: file)
+        services[position].add(service.value, from: file, project: project)
       }
       noteIncluded(document["include"], in: file)
     }
@@ -68,6 +83,9 @@ struct ComposeReader {
     for position in services.indices { extend(position, bases) }
     for service in services {
       for host in service.hostNames where positions[host] == nil { hosts[host] = service.head.name }
+      for entry in service.dependencies where entry.text == "service_completed_successfully" {
+        if let position = positions[entry.name] { services[position].isAwaited = true }
+      }
     }
   }
 
@@ -117,42 +135,75 @@ struct ComposeReader {
       throw ImportRefusal(
         line: first.line, column: first.column, file: first.file, "there are only databases and brokers here")
     }
-    for service in services where service.role == .service { addWays(of: service) }
+    let running = services.indices.filter { services[$0].role == .service }
+    let uses = services.map { $0.role == .service ? $0.channelUses : [] }
+    let contacts = services.indices.map { services[$0].role == .service ? self.contacts(of: $0) : [] }
+    let queues = jobQueues(among: running.filter { uses[$0].isEmpty }.flatMap { contacts[$0] })
+    for position in running {
+      let node = sketch.node(services[position].head.name)
+      for way in services[position].ways { add(way, from: node) }
+      for contact in contacts[position] {
+        add(contact, from: node, queue: queues[[contact.from, contact.to]], namesChannels: !uses[position].isEmpty)
+      }
+      add(uses[position], of: node)
+      guard sketch.channels.count < Sketch.mostNodes else {
+        let head = services[position].head
+        throw ImportRefusal(line: head.line, file: head.file, "more than \(Sketch.mostNodes) queues and topics")
+      }
+    }
+    noteUnread(uses)
     for service in services { noteLeftOut(service) }
   }
 
-  private mutating func addWays(of service: ComposeService) {
-    let node = sketch.node(service.head.name)
-    var told: Set<String> = [service.head.name]
-    for way in service.ways {
-      told.insert(way.name)
-      add(way, from: node)
-    }
-    for entry in service.dependencies where told.insert(entry.name).inserted {
-      guess(entry, from: node, "guessed from depends_on, which is start order and not traffic")
-    }
-    for entry in service.links where told.insert(entry.name).inserted { guess(entry, from: node, "guessed from links") }
-    for variable in service.variables {
-      for host in ComposeAddress.hosts(in: variable.text, of: variable.name) where !ComposeAddress.isUnsaid(host) {
-        let alias = service.links.first { $0.text == host }?.name
-        guard let target = positions[host] == nil ? alias ?? hosts[host] : host else {
-          if !ComposeAddress.isElsewhere(variable.text, of: variable.name) {
-            note(variable, "`\(host)` in `\(variable.name)` is no service of this file, and left out")
-          }
+  /// Whom a service knows besides those that `x-lab` names, each once.
+  private mutating func contacts(of position: Int) -> [Contact] {
+    let service = services[position]
+    let addresses = addresses(of: service)
+    let brokers = Set(
+      addresses.filter { NameWords($0.text).has(["broker", "queue", "sidekiq", "bull", "rq"]) }.map(\.name))
+    let evidence = [
+      (service.dependencies, "guessed from depends_on, which is start order and not traffic"),
+      (service.links, "guessed from links"), (addresses, "guessed from an address in its environment"),
+    ]
+    var told = Set([service.head.name] + service.ways.map(\.name))
+    var contacts: [Contact] = []
+    for (entries, remark) in evidence {
+      for entry in entries where told.insert(entry.name).inserted {
+        guard let target = positions[entry.name] else {
+          note(entry, about: service) { "there is no service `\(entry.name)`, named by \($0)" }
           continue
         }
-        guard told.insert(target).inserted else { continue }
-        var entry = variable
-        entry.name = target
-        guess(entry, from: node, "guessed from an address in its environment")
+        contacts.append(
+          Contact(from: position, to: target, place: entry, remark: remark, isForMessages: brokers.contains(entry.name))
+        )
       }
-      if ComposeAddress.isElsewhere(variable.text, of: variable.name) {
-        note(variable, "the address in `\(variable.name)` of `\(service.head.name)` is set elsewhere and not seen")
+    }
+    return contacts
+  }
+
+  /// The services that its environment names, each with the variable that does.
+  private mutating func addresses(of service: ComposeService) -> [Entry] {
+    var addresses: [Entry] = []
+    for variable in service.variables {
+      let named = ComposeAddress.hosts(in: variable.text, of: variable.name).filter { !ComposeAddress.isUnsaid($0) }
+      for host in named {
+        let alias = service.links.first { $0.text == host }?.name
+        if let target = positions[host] == nil ? alias ?? hosts[host] : host {
+          addresses.append(variable.saying(target, variable.name))
+        } else {
+          note(variable, about: service) {
+            "`\(host)` in `\(variable.name)` of \($0) is no service of this file, and left out"
+          }
+        }
+      }
+      if named.isEmpty, ComposeAddress.isElsewhere(variable.text, of: variable.name) {
+        note(variable, about: service) { "the address in `\(variable.name)` of \($0) is set elsewhere and not seen" }
       }
     }
     for file in service.variableFiles {
-      note(file, "`\(file.name)` is not read: what addresses it gives `\(service.head.name)` is not seen")
+      note(file, about: service) { "`\(file.name)` is not read: what addresses it gives \($0) is not seen" }
     }
+    return addresses
   }
 
   private mutating func add(_ way: Entry, from node: Int) {
@@ -169,20 +220,96 @@ struct ComposeReader {
     }
   }
 
-  private mutating func guess(_ entry: Entry, from node: Int, _ remark: String) {
-    guard let position = positions[entry.name] else { return note(entry, "there is no service `\(entry.name)`") }
+  /// - Parameter queue: the job queue that the service uses there.
+  /// - Parameter namesChannels: its environment says what it sends and takes.
+  private mutating func add(_ contact: Contact, from node: Int, queue: Int?, namesChannels: Bool) {
+    let (entry, target) = (contact.place, services[contact.to])
     sketch.file = entry.file
-    switch services[position].role {
-    case .service:
-      let target = sketch.node(entry.name)
-      sketch.add(Sketch.Action(node: node, deed: .call(target), remark: remark, line: entry.line))
-    case .database:
+    // What has ended answers no call, even where `x-lab` keeps it.
+    if target.isAwaited { return }
+    if let queue {
       used.insert(entry.name)
-      sketch.add(Sketch.Action(node: node, deed: .write(entry.name), remark: remark, line: entry.line))
-    case .broker:
-      note(
-        entry,
-        "`\(entry.name)` passes messages, and this file does not say which; add `publish`, `send` and `trigger`")
+      use(queue, by: node, isTaking: services[contact.from].isWorker, at: entry)
+    } else if target.role == .broker || target.carries != nil && contact.isForMessages {
+      if namesChannels || target.role == .database { used.insert(entry.name) }
+      guard !namesChannels else { return }
+      note(entry, about: services[contact.from]) {
+        "`\(entry.name)` holds a queue or topic of \($0), and this file does not say which; "
+          + "add `publish`, `send` and `trigger`"
+      }
+    } else {
+      used.insert(entry.name)
+      let deed: Sketch.Deed = target.role == .database ? .write(entry.name) : .call(sketch.node(entry.name))
+      sketch.add(Sketch.Action(node: node, deed: deed, remark: contact.remark, line: entry.line))
+    }
+  }
+
+  // MARK: Messages
+
+  /// Where workers share a broker or a Redis with other services, those give them jobs.
+  ///
+  /// - Returns: the channel, by the positions of a service and of its broker.
+  private mutating func jobQueues(among contacts: [Contact]) -> [[Int]: Int] {
+    var queues: [[Int]: Int] = [:]
+    let byTarget = Dictionary(grouping: contacts, by: \.to)
+    let havingBroker = Set(contacts.filter { $0.isForMessages || services[$0.to].role == .broker }.map(\.from))
+    for (position, broker) in services.enumerated() {
+      guard let kind = broker.carries, let all = byTarget[position] else { continue }
+      let isNamed = all.contains { $0.isForMessages && !services[$0.from].isWorker }
+      let users = all.filter { contact in
+        // Some only watch the queues, as Flower does for Celery.
+        if NameWords(services[contact.from].head.name).has(["flower", "ui", "exporter"]) { return false }
+        if broker.role == .broker || contact.isForMessages { return true }
+        // To the others, a Redis may be a cache.
+        return !havingBroker.contains(contact.from) && (!isNamed || services[contact.from].isWorker)
+      }
+      let workers = users.count { services[$0.from].isWorker }
+      guard workers > 0, workers < users.count else { continue }
+      sketch.file = broker.head.file
+      let queue = sketch.channel("\(broker.head.name)-jobs", kind, line: broker.head.line)
+      sketch.changeChannel(queue) { $0.evidence = "a worker that shares `\(broker.head.name)` with others" }
+      for user in users { queues[[user.from, position]] = queue }
+    }
+    return queues
+  }
+
+  private mutating func add(_ uses: [ComposeService.ChannelUse], of node: Int) {
+    let inputs = uses.filter { $0.isTaking && !$0.isDeadLetters }.map { channel($0) }
+    for named in uses {
+      let channel = channel(named)
+      if named.isDeadLetters, !inputs.isEmpty {
+        for input in inputs where !sketch.park(input, in: channel) {
+          note(named.variable, "`\(sketch.channels[input].name)` cannot park its records in `\(named.name)` too")
+        }
+      } else {
+        use(channel, by: node, isTaking: named.isTaking, at: named.variable)
+      }
+    }
+  }
+
+  private mutating func channel(_ use: ComposeService.ChannelUse) -> Int {
+    sketch.file = use.variable.file
+    let channel = sketch.channel(use.name, use.kind, line: use.variable.line)
+    sketch.changeChannel(channel) { $0.evidence = $0.evidence ?? "`\(use.variable.name)`, and so is who takes from it" }
+    return channel
+  }
+
+  private mutating func use(_ channel: Int, by node: Int, isTaking: Bool, at place: Entry) {
+    if isTaking { return sketch.take(from: channel, by: node) }
+    sketch.add(Sketch.Action(node: node, deed: .put(channel), remark: "guessed: that it sends", line: place.line))
+  }
+
+  // MARK: Notes
+
+  /// - Parameter uses: by service.
+  private mutating func noteUnread(_ uses: [[ComposeService.ChannelUse]]) {
+    let taken = Set(uses.joined().filter { $0.isTaking || $0.isDeadLetters }.map(\.name))
+    for (service, own) in zip(services, uses) {
+      for use in own where !taken.contains(use.name) {
+        note(use.variable, about: service) {
+          "nothing says who takes from `\(use.name)`, named by \($0); add `trigger`"
+        }
+      }
     }
   }
 
@@ -191,13 +318,24 @@ struct ComposeReader {
     let name = service.head.name
     let cure = "`x-lab: {kind: service}` keeps it"
     switch service.role {
-    case .service: break
+    case .service:
+      guard !service.isBuilt, service.kind == nil, service.image?.hasPrefix("${") ?? false,
+        service.image?.contains("/") == false
+      else { break }
+      note(service.head, about: service) { "the image of \($0) is set elsewhere and not seen; a service is assumed" }
+    case .finished: note(service.head, "`\(name)` is left out, for it has ended before the others start; \(cure)")
     case .database:
       if !used.contains(name) {
         note(service.head, "`\(name)` is left out, a database that nobody here names; \(cure)")
       }
-    case .broker: note(service.head, "`\(name)` is left out, for its image is that of a message broker; \(cure)")
+    case .broker:
+      guard !used.contains(name) else { break }
+      note(service.head, "`\(name)` is left out, for its image is that of a message broker; \(cure)")
     }
+  }
+
+  private mutating func note(_ entry: Entry, about service: ComposeService, _ wording: @escaping (String) -> String) {
+    serviceNotes.add(about: service.head.name, line: entry.line, column: entry.column, file: entry.file, wording)
   }
 
   private mutating func note(_ entry: Entry, _ message: String) {

@@ -14,34 +14,48 @@ struct ComposeService {
       (self.name, self.text) = (name, text)
       (line, column, self.file) = (place.line, place.column, file)
     }
+
+    /// Something else at the same place.
+    func saying(_ name: String, _ text: String) -> Entry {
+      var entry = self
+      (entry.name, entry.text) = (name, text)
+      return entry
+    }
   }
 
   /// Its name, where it is first named.
   let head: Entry
   private(set) var image: String?
   private(set) var isBuilt = false
+  private(set) var command: String?
   /// What `x-lab` says it is.
   private(set) var kind: Entry?
   /// Whom `x-lab` says it talks to, and in which way.
   private(set) var ways: [Entry] = []
+  /// A service, and the condition that this one waits for.
   private(set) var dependencies: [Entry] = []
   /// A service, and the name under which this one knows it.
   private(set) var links: [Entry] = []
   private(set) var variables: [Entry] = []
-  /// Files with more variables.
+  /// Files with more variables, which have not been read.
   private(set) var variableFiles: [Entry] = []
   /// Under which names others may know it, besides its own.
   private(set) var hostNames: [String] = []
   /// The service that it extends, and the file of that one.
   private(set) var base: Entry?
+  /// True where another service waits for its end.
+  var isAwaited = false
 
   init(_ name: String, at place: ForeignDocument, in file: Int) { head = Entry(name, at: place, in: file) }
 
   // MARK: Merging
 
   /// Takes over what another file says of it: lists grow, and of what has a name the later one counts.
-  mutating func add(_ document: ForeignDocument, from file: Int) {
-    image = document["image"]?.text.map(Self.withDefaults) ?? image
+  mutating func add(_ document: ForeignDocument, from file: Int, project: ComposeVariables) {
+    image = document["image"]?.text.map(project.filled) ?? image
+    if let own = document["command"] ?? document["entrypoint"] {
+      command = project.filled(own.text ?? own.elements.compactMap(\.text).joined(separator: " "))
+    }
     isBuilt = isBuilt || document["build"] != nil
     if let own = document["x-lab"]?["kind"] { kind = Entry(own.text ?? "", at: own, in: file) }
     Self.merge(
@@ -55,13 +69,14 @@ struct ComposeService {
       return link
     }
     Self.merge(links, into: &self.links)
-    Self.merge(Self.variables(document["environment"], in: file), into: &variables)
+    Self.merge(Self.variables(document["environment"], in: file, project), into: &variables)
     let files = document["env_file"].map { $0.text == nil ? $0.elements : [$0] } ?? []
     variableFiles += files.compactMap { entry in
-      (entry.text ?? entry["path"]?.text).map { Entry($0, at: entry, in: file) }
+      (entry.text ?? entry["path"]?.text).map { Entry(project.filled($0), at: entry, in: file) }
     }
     let aliases = (document["networks"]?.entries ?? []).flatMap { $0.value["aliases"]?.elements ?? [] }
     hostNames += ([document["container_name"], document["hostname"]].compactMap(\.self) + aliases).compactMap(\.text)
+      .map(project.filled)
     if let own = document["extends"], let name = own.text ?? own["service"]?.text {
       base = Entry(name, own["file"]?.text ?? "", at: own, in: file)
     }
@@ -70,6 +85,7 @@ struct ComposeService {
   /// Takes over what it does not say itself.
   mutating func extend(_ other: ComposeService) {
     image = image ?? other.image
+    command = command ?? other.command
     isBuilt = isBuilt || other.isBuilt
     kind = kind ?? other.kind
     ways = Self.merged(other.ways, ways)
@@ -77,6 +93,17 @@ struct ComposeService {
     links = Self.merged(other.links, links)
     variables = Self.merged(other.variables, variables)
     variableFiles += other.variableFiles
+  }
+
+  /// Takes over the variables of each `env_file` that can be had, at the place that names it. `environment` wins.
+  mutating func readVariableFiles(_ read: (String) -> ComposeVariables?) {
+    var found: [Entry] = []
+    variableFiles = variableFiles.filter { file in
+      guard let content = read(file.name) else { return true }
+      Self.merge(content.names.map { file.saying($0, content[$0] ?? "") }, into: &found)
+      return false
+    }
+    variables = Self.merged(found, variables)
   }
 
   private static func merge(_ later: [Entry], into entries: inout [Entry]) { entries = merged(entries, later) }
@@ -92,25 +119,24 @@ struct ComposeService {
   private static func names(_ document: ForeignDocument?, in file: Int) -> [Entry] {
     guard let document else { return [] }
     return document.elements.compactMap { element in element.text.map { Entry($0, at: element, in: file) } }
-      + document.entries.map { Entry($0.name, at: $0.key, in: file) }
+      + document.entries.map { Entry($0.name, $0.value["condition"]?.text ?? "", at: $0.key, in: file) }
   }
 
-  /// `NAME=value` in a list, or a map.
-  private static func variables(_ document: ForeignDocument?, in file: Int) -> [Entry] {
+  /// `NAME=value` in a list, or a map. A name alone has the value that the project gives it.
+  private static func variables(_ document: ForeignDocument?, in file: Int, _ project: ComposeVariables) -> [Entry] {
     guard let document else { return [] }
     let listed = document.elements.compactMap { element -> Entry? in
       guard let parts = element.text?.split(separator: "=", maxSplits: 1).map(String.init), let name = parts.first
       else {
         return nil
       }
-      return Entry(name, parts.count > 1 ? withDefaults(parts[1]) : "", at: element, in: file)
+      return Entry(
+        name, parts.count > 1 ? project.filled(parts[1]) : project[element.text ?? ""] ?? "", at: element, in: file)
     }
-    return listed + document.entries.map { Entry($0.name, withDefaults($0.value.text ?? ""), at: $0.value, in: file) }
-  }
-
-  /// `${HOST:-pay}` is `pay` where nobody sets it.
-  private static func withDefaults(_ text: String) -> String {
-    text.replacing(/\$\{[A-Za-z0-9_]+:?-([^{}]*)\}/) { $0.1 }
+    let mapped = document.entries.map { name, _, value in
+      Entry(name, value.text.map(project.filled) ?? project[name] ?? "", at: value, in: file)
+    }
+    return listed + mapped
   }
 }
 
@@ -119,11 +145,14 @@ struct ComposeService {
 extension ComposeService {
   enum Role {
     case service, database, broker
+    /// It has run to its end before the others start, as a migration does.
+    case finished
   }
 
   /// By the image's own name: what keeps data and what passes messages is no service of its own in a graph. Whatever is
   /// built here is one, and so is what only has to do with them, as `redis_exporter`.
   var role: Role {
+    if isAwaited, kind == nil, ways.isEmpty { return .finished }
     guard kind == nil, !isBuilt, let image else { return .service }
     let path = image.lowercased().prefix { $0 != "@" }.split(separator: "/")
     let name = String((path.last ?? "").prefix { $0 != ":" })

@@ -1,6 +1,5 @@
 import GraphFile
 import LabEngine
-import Reporting
 
 /// A graph file made of what another program knows about a system.
 public struct DesignImport: Sendable {
@@ -19,7 +18,7 @@ public struct DesignImport: Sendable {
     var title: String {
       switch self {
       case .asyncapi: "AsyncAPI"
-      case .otlp: "OpenTelemetry traces"
+      case .otlp: "traces"
       case .compose: "Docker Compose"
       case .dot: "Graphviz"
       case .mermaid: "Mermaid"
@@ -35,6 +34,9 @@ public struct DesignImport: Sendable {
       self.name = name
       self.bytes = bytes
     }
+
+    /// Without the byte order mark that some editors put first.
+    var unmarked: [UInt8] { bytes.starts(with: [0xEF, 0xBB, 0xBF]) ? Array(bytes.dropFirst(3)) : bytes }
   }
   /// What could not be mapped, or why nothing was: of each file in the order of its lines.
   public struct Remark: Equatable, Sendable {
@@ -51,8 +53,17 @@ public struct DesignImport: Sendable {
 
   /// - Parameter files: at least one. Several are one system: applications that share channels, parts of a trace, or
   ///   Compose files of which each changes what those before it say.
-  public init(_ files: [File], from source: Source) {
+  /// - Parameter source: nil to tell it by the content of the first file.
+  /// - Parameter beside: the content of a file such as `.env`, by its path from the folder of the first; nil where it
+  ///   cannot be had.
+  public init(_ files: [File], from source: Source?, beside: (String) -> [UInt8]? = { _ in nil }) {
     precondition(!files.isEmpty, "an import has a source")
+    guard let source = source ?? Source(recognising: files[0]) else {
+      let known = Source.allCases.map(\.rawValue).joined(separator: ", ")
+      let refusal = ImportRefusal(line: 1, "the format of this file is not recognised; name it with `--from`: \(known)")
+      remarks = [Remark(file: files[0].name, note: refusal.note)]
+      return
+    }
     var reading = Reading(source: source, name: Self.stem(of: files[0].name))
     var notes: [ImportNote] = []
     for (position, file) in files.enumerated() {
@@ -66,7 +77,7 @@ public struct DesignImport: Sendable {
     }
     if !notes.contains(where: \.isError) {
       do {
-        let (sketch, more) = try reading.finish(files.map(\.name))
+        let (sketch, more) = try reading.finish(files.map(\.name), beside: beside)
         let written = SketchText(sketch, origin: files.map(\.name).joined(separator: ", ") + " (\(source.title))")
         notes += more + written.notes
         text = written.text
@@ -74,7 +85,8 @@ public struct DesignImport: Sendable {
         notes.append(error.note)
       }
     }
-    remarks = notes.sorted { ($0.file, $0.line) < ($1.file, $1.line) }
+    var told: Set<ImportNote> = []
+    remarks = notes.filter { told.insert($0).inserted }.sorted { ($0.file, $0.line) < ($1.file, $1.line) }
       .map { Remark(file: files[$0.file].name, note: $0) }
   }
 
@@ -89,7 +101,7 @@ private struct Reading {
   let source: DesignImport.Source
   let name: String
   private var sketch: Sketch
-  private var traces: [TelemetryReader.Document] = []
+  private var traces: [TraceDocument] = []
   private var compositions: [ForeignDocument] = []
 
   init(source: DesignImport.Source, name: String) {
@@ -117,16 +129,17 @@ private struct Reading {
     case .dot: (sketch, notes) = try DotReader.read(text(file), name: name)
     case .mermaid: (sketch, notes) = try MermaidReader.read(text(file), name: name)
     case .svg: (sketch, notes) = try DotReader.read(EmbeddedDesign.source(inSVG: text(file)), name: name)
-    case .otlp: traces += try Self.documents(file, at: position)
+    case .otlp: traces += try TraceDocument.all(in: file, at: position)
     }
     return notes
   }
 
   /// - Parameter files: their names.
-  mutating func finish(_ files: [String]) throws(ImportRefusal) -> (Sketch, [ImportNote]) {
+  mutating func finish(_ files: [String], beside: (String) -> [UInt8]?) throws(ImportRefusal) -> (Sketch, [ImportNote])
+  {
     switch source {
     case .asyncapi, .dot, .mermaid, .svg: (sketch, [])
-    case .compose: try ComposeReader.read(compositions, files: files, name: name)
+    case .compose: try ComposeReader.read(compositions, files: files, name: name, beside: beside)
     case .otlp: try TelemetryReader.read(traces, name: name)
     }
   }
@@ -159,42 +172,9 @@ private struct Reading {
   }
 
   private func text(_ file: DesignImport.File) throws(ImportRefusal) -> String {
-    guard let text = String(validating: Self.unmarked(file.bytes), as: Unicode.UTF8.self) else {
+    guard let text = String(validating: file.unmarked, as: Unicode.UTF8.self) else {
       throw ImportRefusal(line: 1, "the file is not valid UTF-8")
     }
     return text
-  }
-
-  /// Without the byte order mark that some editors put first.
-  private static func unmarked(_ bytes: [UInt8]) -> [UInt8] {
-    bytes.starts(with: [0xEF, 0xBB, 0xBF]) ? Array(bytes.dropFirst(3)) : bytes
-  }
-
-  /// One document, or one on each line.
-  private static func documents(
-    _ file: DesignImport.File, at position: Int
-  ) throws(ImportRefusal) -> [TelemetryReader.Document] {
-    let bytes = unmarked(file.bytes)
-    do {
-      return [TelemetryReader.Document(value: try JSONReader.read(bytes), file: position)]
-    } catch {
-      let lines = bytes.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
-      let blank = { (line: ArraySlice<UInt8>) in line.allSatisfy { $0 == 32 || $0 == 13 || $0 == 9 } }
-      // The first line of several is a document; that of one document that is broken further down is not.
-      let first = lines.first { !blank($0) }.map { Array($0) } ?? []
-      guard lines.count(where: { !blank($0) }) > 1, (try? JSONReader.read(first)) != nil else {
-        throw ImportRefusal(line: error.place.line, column: error.place.column, error.message)
-      }
-      var documents: [TelemetryReader.Document] = []
-      for (number, line) in lines.enumerated() where !blank(line) {
-        do {
-          documents.append(
-            TelemetryReader.Document(value: try JSONReader.read(Array(line)), offset: number, file: position))
-        } catch let inner {
-          throw ImportRefusal(line: number + 1, column: inner.place.column, inner.message)
-        }
-      }
-      return documents
-    }
   }
 }

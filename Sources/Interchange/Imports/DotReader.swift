@@ -32,7 +32,18 @@ struct DotReader {
     var reader = DotReader(name: name)
     try reader.scan(EmbeddedDesign.source(inDot: text) ?? text)
     try reader.readGraph()
+    try reader.refuseTerraform()
     return try DrawnDesign.sketch(reader.drawing, name: reader.name)
+  }
+
+  /// True where the text begins as a graph does, whatever is wrong further down.
+  static func isDrawing(_ text: String) -> Bool {
+    var reader = DotReader(name: "")
+    try? reader.scan(text)
+    _ = reader.take(keyword: "strict")
+    guard reader.take(keyword: "digraph") || reader.take(keyword: "graph") else { return false }
+    _ = reader.word()
+    return reader.take("{")
   }
 
   private init(name: String) { self.name = name }
@@ -194,6 +205,7 @@ struct DotReader {
   /// `a -> b -> {c d} [style=dashed]`.
   private mutating func chain(_ scope: Scope, _ depth: Int) throws(ImportRefusal) -> [Int] {
     let line = line
+    let isBlock = next == .sign("{") || next == .keyword("subgraph")
     var ends = [try end(scope, depth)]
     var isDirected = true
     while next == .sign("->") || next == .sign("--") {
@@ -202,7 +214,7 @@ struct DotReader {
       ends.append(try end(scope, depth))
     }
     let own = try attributes()
-    if ends.count == 1, let box = ends[0].first, ends[0].count == 1 { describe(box, scope.box.merging(own) { $1 }) }
+    for box in ends[0] where ends.count == 1 && !isBlock { describe(box, own) }
     let values = scope.line.merging(own) { $1 }
     guard !Self.styles(of: values).contains("invis") else { return ends.flatMap { $0 } }
     let heads = Self.heads(of: values, isDirected: isDirected)
@@ -229,11 +241,22 @@ struct DotReader {
       return boxes
     }
     if let title, let known = blocks[title] { return known }
+    guard !isBlock else { throw ImportRefusal(line: line, "the name of a box was expected") }
+    var boxes = [try box(scope)]
+    while take(","), case .word = next { boxes.append(try box(scope)) }
+    return boxes
+  }
+
+  private mutating func box(_ scope: Scope) throws(ImportRefusal) -> Int {
     let line = line
-    guard !isBlock, let id = word() else { throw ImportRefusal(line: line, "the name of a box was expected") }
+    guard let id = word() else { throw ImportRefusal(line: line, "the name of a box was expected") }
     // A port says where on the box a line ends.
     while take(":") { _ = word() }
-    return [drawing.box(id, group: scope.group, line: line)]
+    let count = drawing.boxes.count
+    let box = drawing.box(id, group: scope.group, line: line)
+    // Defaults count where a box is first named, in a line too.
+    if box == count { describe(box, scope.box) }
+    return box
   }
 
   private mutating func attributes() throws(ImportRefusal) -> [String: String] {
@@ -252,11 +275,21 @@ struct DotReader {
 
   // MARK: Meaning
 
+  /// The arrows of `terraform graph` say what is created first. Read as calls, most would point the wrong way.
+  private func refuseTerraform() throws(ImportRefusal) {
+    let resource = /\[root\] |(module\.[^.]+\.)*(data\.)?(aws|awscc|azurerm|google|kubernetes|docker)_[a-z0-9_]+\./
+    guard let box = drawing.boxes.first(where: { $0.evidence != nil && $0.id.starts(with: resource) }) else { return }
+    throw ImportRefusal(
+      line: box.line,
+      "`terraform graph` tells what is created first, and not who talks to whom; use `terraform show -json` of a plan")
+  }
+
   private mutating func describe(_ box: Int, _ values: [String: String]) {
-    let kind = self.kind(ofBox: values)
+    let stated = values["kind"].flatMap(Self.kind(named:))
     drawing.change(box) {
       if let label = values["label"], !label.isEmpty, label != "\\N" { $0.label = Self.decoded(label) }
-      $0.kind = kind ?? $0.kind
+      if let stated { ($0.kind, $0.evidence) = (stated, nil) }
+      if $0.evidence != nil, let shape = values["shape"] { $0.kind = Self.kind(ofShape: shape) }
     }
   }
 
@@ -267,12 +300,13 @@ struct DotReader {
       .replacing("&amp;", with: "&")
   }
 
-  private func kind(ofBox values: [String: String]) -> BoxesAndLines.Kind? {
-    if let word = values["kind"] {
-      if let node = NodeKind(rawValue: word) { return .node(node) }
-      if let channel = ChannelKind(rawValue: word) { return .channel(channel) }
-    }
-    switch values["shape"] {
+  private static func kind(named word: String) -> BoxesAndLines.Kind? {
+    NodeKind(rawValue: word).map { .node($0) } ?? ChannelKind(rawValue: word).map { .channel($0) }
+  }
+
+  private static func kind(ofShape shape: String) -> BoxesAndLines.Kind? {
+    switch shape {
+    case "diamond": return .decision
     case "cylinder": return .drum
     case "hexagon": return .node(.agent)
     case "cds": return .node(.stream)

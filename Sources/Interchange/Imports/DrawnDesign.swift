@@ -14,6 +14,7 @@ struct DrawnDesign {
   static func sketch(_ drawing: BoxesAndLines, name: String) throws(ImportRefusal) -> (Sketch, [ImportNote]) {
     var drawing = drawing
     drawing.resolveGroups()
+    drawing.resolveConventions()
     var design = DrawnDesign(drawing, name: name)
     try design.read()
     return (design.sketch, design.notes)
@@ -27,17 +28,27 @@ struct DrawnDesign {
 
   private mutating func read() throws(ImportRefusal) {
     guard !drawing.boxes.isEmpty else { throw ImportRefusal(line: 1, "there is no box in this drawing") }
-    channels = drawing.boxes.indices.map { channelKind(of: $0) }
+    channels = drawing.boxes.map { if case .channel(let kind) = $0.kind { kind } else { nil } }
     for (position, box) in drawing.boxes.enumerated() where channels[position] == nil && !isStore(position) {
       let node = node(position)
       sketch.changeNode(node) {
-        if case .node(let kind) = box.kind { $0.kind = kind }
+        if case .node(let kind) = box.kind {
+          $0.kind = kind
+          $0.remark = box.evidence.map { "guessed from \($0)" }
+        }
         $0.team = drawing.team(of: position)
       }
     }
     guard !sketch.nodes.isEmpty else { throw ImportRefusal(line: 1, "there are only channels in this drawing") }
     nameChannels()
-    for (position, line) in drawing.lines.enumerated() { add(line, position) }
+    for (position, line) in drawing.lines.enumerated() where !isParking(line) { add(line, position) }
+    // Last, for by now it is known what each node takes from.
+    for line in drawing.lines where isParking(line) { park(line) }
+    let touched = Set(drawing.lines.flatMap { [$0.from, $0.to] })
+    for (position, box) in drawing.boxes.enumerated() where !touched.contains(position) {
+      guard isStore(position) || channels[position] != nil else { continue }
+      notes.append(ImportNote(line: box.line, "`\(box.label)` is left out, for no line touches it"))
+    }
   }
 
   // MARK: Boxes
@@ -49,23 +60,12 @@ struct DrawnDesign {
 
   private mutating func channel(_ box: Int, _ kind: ChannelKind) -> Int {
     let facts = drawing.boxes[box]
-    return sketch.channel("box \(facts.id)", kind, named: facts.label, line: facts.line)
+    let channel = sketch.channel("box \(facts.id)", kind, named: facts.label, line: facts.line)
+    sketch.changeChannel(channel) { $0.evidence = facts.evidence }
+    return channel
   }
 
-  /// A drum that a message line touches, or that a line leaves, passes records on; any other keeps them.
-  private func channelKind(of box: Int) -> ChannelKind? {
-    switch drawing.boxes[box].kind {
-    case .channel(let kind): return kind
-    case .node, nil: return nil
-    case .drum:
-      let messages = drawing.lines.first {
-        ($0.from == box || $0.to == box) && ($0.kind == .queue || $0.kind == .topic)
-      }
-      return messages.map { $0.kind == .queue ? .queue : .topic }
-    }
-  }
-
-  private func isStore(_ box: Int) -> Bool { drawing.boxes[box].kind == .drum && channels[box] == nil }
+  private func isStore(_ box: Int) -> Bool { drawing.boxes[box].kind == .drum }
 
   // MARK: Lines
 
@@ -76,6 +76,10 @@ struct DrawnDesign {
       let (from, to) = (drawing.boxes[line.from].label, drawing.boxes[line.to].label)
       note(line, "a line without a direction is read as if it led from `\(from)` to `\(to)`")
     }
+    // Some draw who asks, and not where the records go.
+    if channels[line.from] == nil, [.queue, .topic].contains(channels[line.to]), isReading(line) {
+      swap(&line.from, &line.to)
+    }
     let (from, to) = (drawing.boxes[line.from], drawing.boxes[line.to])
     // What a database answers is no line of its own.
     if isStore(line.from), line.way == .return { return }
@@ -84,9 +88,8 @@ struct DrawnDesign {
       return note(line, "`\(from.label)` keeps data and starts nothing; the line is left out")
     }
     switch (channels[line.from], channels[line.to]) {
-    case (let outOf?, let into?):
-      note(line, "nothing moves records from `\(from.label)` to `\(to.label)`; add a node between")
-      _ = (channel(line.from, outOf), channel(line.to, into))
+    case (let outOf?, let into?): copy(from: channel(line.from, outOf), to: channel(line.to, into), line)
+    case (_?, nil) where isStore(line.to): noteGap(line)
     case (.table?, nil):
       let table = channel(line.from, .table)
       sketch.add(Sketch.Action(node: node(line.to), deed: .look(table), line: line.line))
@@ -95,7 +98,7 @@ struct DrawnDesign {
     case (nil, let kind?): put(line, channel(line.to, kind))
     case (nil, nil):
       if isStore(line.to) {
-        sketch.add(Sketch.Action(node: node(line.from), deed: .write(to.label), line: line.line))
+        add(isReading(line) ? .read(to.label) : .write(to.label), along: line, "guessed from its shape")
       } else if isTimer(line) {
         sketch.timers.append(Sketch.Timer(node: node(line.from), text: line.label, line: line.line))
       } else if line.from == line.to, line.kind == .rpc || line.kind == .schedule {
@@ -106,8 +109,57 @@ struct DrawnDesign {
     }
   }
 
-  private mutating func put(_ line: BoxesAndLines.Line, _ channel: Int) {
-    sketch.add(Sketch.Action(node: node(line.from), deed: .put(channel), line: line.line))
+  private mutating func add(_ deed: Sketch.Deed, along line: BoxesAndLines.Line, _ remark: String? = nil) {
+    sketch.add(
+      Sketch.Action(
+        node: node(line.from), deed: deed, isOneWay: line.isOneWay, branches: line.branches, remark: remark,
+        line: line.line))
+  }
+
+  private mutating func put(_ line: BoxesAndLines.Line, _ channel: Int) { add(.put(channel), along: line) }
+
+  /// True where the label begins with a verb for reading, and has none for writing.
+  private func isReading(_ line: BoxesAndLines.Line) -> Bool {
+    guard !line.isExplicit, line.label != drawing.boxes[line.to].label else { return false }
+    let label = NameWords(line.label)
+    let verbs = ["read", "select", "query", "querie", "get", "fetch", "poll", "pull", "consume", "subscribe", "listen"]
+    return verbs.contains { [$0, $0 + "s"].contains(label.words.first) }
+      && !label.has(["write", "writes", "insert", "update", "updates", "set", "put", "publish", "produce"])
+  }
+
+  /// Only a queue that subscribes to a topic gets records without a node between.
+  private mutating func copy(from source: Int, to target: Int, _ line: BoxesAndLines.Line) {
+    let queue = sketch.channels[target]
+    guard sketch.channels[source].kind == .topic, queue.kind == .queue, queue.source ?? source == source else {
+      return noteGap(line)
+    }
+    sketch.changeChannel(target) { $0.source = source }
+  }
+
+  private mutating func noteGap(_ line: BoxesAndLines.Line) {
+    let (from, to) = (drawing.boxes[line.from].label, drawing.boxes[line.to].label)
+    note(line, "nothing moves records from `\(from)` to `\(to)`; add a node between")
+  }
+
+  private func isParking(_ line: BoxesAndLines.Line) -> Bool {
+    let target = drawing.boxes[line.to]
+    return [.queue, .topic].contains(channels[line.to]) && target.isNameTelling && !line.isExplicit
+      && NameWords(target.label).isDeadLetters && line.branches.isEmpty && !isReading(line)
+      && !isStore(line.from) && channels[line.from] != .table
+  }
+
+  /// A line to a dead-letter queue starts at the channel whose records fail, or at the node that they fail in.
+  private mutating func park(_ line: BoxesAndLines.Line) {
+    let sources: [Int]
+    if let kind = channels[line.from] {
+      sources = [channel(line.from, kind)]
+    } else {
+      let reader = node(line.from)
+      sources = sketch.takers.filter { $0.node == reader }.map(\.channel)
+    }
+    let target = channel(line.to, channels[line.to] ?? .queue)
+    if sources.isEmpty { put(line, target) }
+    for source in sources where !sketch.park(source, in: target) { noteGap(line) }
   }
 
   /// A table is made from a topic, whose name stands at the line.
@@ -126,10 +178,9 @@ struct DrawnDesign {
   private mutating func addBetweenNodes(_ line: BoxesAndLines.Line, _ position: Int) {
     switch line.kind {
     case .rpc, .schedule:
-      let remark = line.label.isEmpty || line.isOneWay ? nil : line.label
-      sketch.add(
-        Sketch.Action(
-          node: node(line.from), deed: .call(node(line.to)), isOneWay: line.isOneWay, remark: remark, line: line.line))
+      var remarks = line.label.isEmpty || line.isOneWay ? [] : [line.label]
+      if line.isAnswered { remarks.append("guessed: the arrow back is its answer") }
+      add(.call(node(line.to)), along: line, remarks.isEmpty ? nil : remarks.joined(separator: "; "))
     case .queue, .topic:
       let kind = line.kind == .queue ? ChannelKind.queue : .topic
       let own = "\(drawing.boxes[line.from].label)-\(drawing.boxes[line.to].label)"

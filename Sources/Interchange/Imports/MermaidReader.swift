@@ -12,7 +12,25 @@ struct MermaidReader {
   private var name: String
 
   static func read(_ text: String, name: String) throws(ImportRefusal) -> (Sketch, [ImportNote]) {
-    var reader = MermaidReader(scanner: TextScanner(text), name: name)
+    let blocks = MarkdownBlock.mermaid(in: text)
+    guard let first = blocks.first else { return try read(TextScanner(text), name: name) }
+    let chosen = blocks.first { isDrawing($0.text) } ?? first
+    let (sketch, notes) = try read(TextScanner(chosen.text, line: chosen.line + 1), name: name)
+    let others = blocks.filter { $0.line != chosen.line }.map {
+      ImportNote(line: $0.line, "this diagram is left out: only the one at line \(chosen.line) is read")
+    }
+    return (sketch, notes + others)
+  }
+
+  /// True where the text begins as a flowchart or a sequence diagram does.
+  static func isDrawing(_ text: String) -> Bool {
+    var reader = MermaidReader(scanner: TextScanner(text), name: "")
+    reader.readFrontMatter()
+    return reader.scanner.take("sequenceDiagram") || (try? reader.readHead()) != nil && reader.scanner.peek != ":"
+  }
+
+  private static func read(_ scanner: TextScanner, name: String) throws(ImportRefusal) -> (Sketch, [ImportNote]) {
+    var reader = MermaidReader(scanner: scanner, name: name)
     reader.readFrontMatter()
     if reader.scanner.take("sequenceDiagram") {
       return try DrawnDesign.sketch(SequenceReader.read(&reader.scanner), name: reader.name)
@@ -188,7 +206,10 @@ struct MermaidReader {
     }
     if scanner.take(":::") {
       let style = scanner.word { $0.properties.isAlphabetic || $0.isDigit || $0 == "_" || $0 == "-" }
-      if style == MermaidFlowchart.tableClass { drawing.change(box) { $0.kind = .channel(.table) } }
+      if style == MermaidFlowchart.tableClass {
+        drawing.change(box) { ($0.kind, $0.evidence) = (.channel(.table), nil) }
+      }
+      if style == MermaidFlowchart.asDrawnClass { drawing.change(box) { $0.isNameTelling = false } }
     }
     return box
   }
@@ -201,7 +222,7 @@ struct MermaidReader {
   private static let shapes: [(open: String, closes: [String], kind: BoxesAndLines.Kind?)] = [
     ("(((", [")))"], nil), ("([", ["])"], .node(.client)), ("((", ["))"], nil), ("[[", ["]]"], .node(.external)),
     ("[(", [")]"], .drum), ("[/", ["/]", "\\]"], .node(.stream)), ("[\\", ["\\]", "/]"], nil),
-    ("{{", ["}}"], .node(.agent)), ("(", [")"], .node(.function)), ("[", ["]"], nil), ("{", ["}"], nil),
+    ("{{", ["}}"], .node(.agent)), ("(", [")"], .node(.function)), ("[", ["]"], nil), ("{", ["}"], .decision),
     (">", ["]"], nil),
   ]
 
@@ -211,6 +232,7 @@ struct MermaidReader {
     case "cyl", "cylinder", "db", "database", "h-cyl", "das", "horizontal-cylinder", "lin-cyl", "disk",
       "lined-cylinder":
       .drum
+    case "diam", "diamond", "decision", "question": .decision
     case "stadium", "pill", "terminal": .node(.client)
     case "rounded", "event": .node(.function)
     case "subproc", "subprocess", "subroutine", "fr-rect", "framed-rectangle": .node(.external)

@@ -85,11 +85,17 @@ struct SequenceReader {
 
   private mutating func connect() throws(ImportRefusal) {
     let isOfRun = messages.allSatisfy { $0.content != nil }
-    let requests = messages.filter { !$0.isAnswer }
+    // A dotted arrow is no answer where nobody has asked: it is how deliveries and events are often drawn.
+    let asked = Set(messages.filter { !$0.isAnswer }.map { [$0.from, $0.to] })
+    let isChannel = drawing.boxes.map { !isOfRun && NameWords($0.label).channel != nil }
+    let requests = messages.filter {
+      !$0.isAnswer || (isChannel[$0.from] || isChannel[$0.to]) && !asked.contains([$0.to, $0.from])
+    }
     let receivers = Set(requests.map(\.to))
     for message in requests where !receivers.contains(message.from) {
-      drawing.change(message.from) { $0.kind = .node(.client) }
+      drawing.change(message.from) { ($0.kind, $0.evidence) = (.node(.client), "the arrows: none leads to it") }
     }
+    for box in drawing.boxes.indices where isOfRun { drawing.change(box) { $0.isNameTelling = false } }
     for message in requests {
       switch isOfRun ? message.content : nil {
       case .record: markChannel(message.to)
@@ -101,7 +107,7 @@ struct SequenceReader {
       }
       try drawing.connect(
         BoxesAndLines.Line(
-          from: message.from, to: message.to, kind: .rpc, label: isOfRun ? "" : message.text,
+          from: message.from, to: message.to, kind: .rpc, isExplicit: isOfRun, label: isOfRun ? "" : message.text,
           isOneWay: message.isOneWay, line: message.line))
     }
   }
@@ -111,6 +117,6 @@ struct SequenceReader {
     if case .channel = drawing.boxes[box].kind { return }
     let isPublished = notes.contains { $0.contains("published \(drawing.boxes[box].label) ") }
     let readers = Set(messages.filter { $0.from == box && !$0.isAnswer }.map(\.to))
-    drawing.change(box) { $0.kind = .channel(isPublished || readers.count > 1 ? .topic : .queue) }
+    drawing.change(box) { ($0.kind, $0.evidence) = (.channel(isPublished || readers.count > 1 ? .topic : .queue), nil) }
   }
 }

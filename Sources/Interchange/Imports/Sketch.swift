@@ -19,8 +19,14 @@ struct Sketch {
   struct Channel {
     var name: String
     var kind = ChannelKind.topic
-    /// Of a table: the topic that it is made from.
+    /// The topic that a table is made from, or whose records a queue copies.
     var source: Int?
+    /// The channel in which it parks records.
+    fileprivate(set) var deadLetters: Int?
+    /// As a graph file writes them; no key twice.
+    var settings: [(key: String, value: String)] = []
+    /// What its kind is guessed from, where the source does not state it.
+    var evidence: String?
     var remark: String?
     var line = 1
     var file = 0
@@ -42,6 +48,19 @@ struct Sketch {
     case look(Int)
     /// Into a database or another system that only keeps what it is given.
     case write(String)
+    /// Out of a database.
+    case read(String)
+  }
+  /// One way out of a decision.
+  struct Branch: Hashable {
+    var decision: Decision
+    var position: Int
+  }
+  struct Decision: Hashable {
+    /// Tells apart two that ask the same.
+    var number: Int
+    var question: String
+    var answers: [String]
   }
   struct Action {
     var node: Int
@@ -49,6 +68,10 @@ struct Sketch {
     var isOneWay = false
     /// What was seen to lead to it; nil where the source does not say.
     var triggers: [Trigger]?
+    /// True where the source lists what a node takes and sends, without even an arrow from one to the other.
+    var isCauseGuessed = false
+    /// Those that it stands in, the outermost first.
+    var branches: [Branch] = []
     var remark: String?
     var line: Int
     /// The position of its file among those of the import.
@@ -81,6 +104,7 @@ struct Sketch {
   private struct Doing: Hashable {
     var node: Int
     var deed: Deed
+    var branches: [Branch]
   }
 
   /// More of either than anybody draws; what lies beyond is refused by the readers.
@@ -109,9 +133,19 @@ struct Sketch {
   mutating func changeNode(_ position: Int, _ change: (inout Node) -> Void) { change(&nodes[position]) }
   mutating func changeChannel(_ position: Int, _ change: (inout Channel) -> Void) { change(&channels[position]) }
 
+  /// Gives a channel its dead-letter queue.
+  ///
+  /// - Returns: false where it has another, or where parked records would come back to it.
+  mutating func park(_ channel: Int, in other: Int) -> Bool {
+    let onward = sequence(first: other) { [channels] in channels[$0].deadLetters }
+    guard channels[channel].deadLetters ?? other == other, !onward.contains(channel) else { return false }
+    channels[channel].deadLetters = other
+    return true
+  }
+
   /// Adds an action; one that is there already learns of further triggers.
   mutating func add(_ action: Action) {
-    let doing = Doing(node: action.node, deed: action.deed)
+    let doing = Doing(node: action.node, deed: action.deed, branches: action.branches)
     guard let known = actionPositions[doing] else {
       actionPositions[doing] = actions.count
       actions.append(action)
@@ -138,6 +172,27 @@ struct Sketch {
     }
   }
 
+  /// Makes a service of each node whose kind cannot be started in the way that the source shows.
+  mutating func settleKinds() {
+    let isCalled = called()
+    let taken = Dictionary(grouping: takers, by: \.node)
+    for node in nodes.indices {
+      let inputs = (taken[node] ?? []).map { channels[$0.channel].kind }
+      let reason: String
+      switch nodes[node].kind {
+      case .stream:
+        guard isCalled[node] || inputs.isEmpty || inputs.contains(.queue) else { continue }
+        reason = "only topics start a stream job"
+      case .client:
+        guard actions.contains(where: { $0.deed == .call(node) }) || !inputs.isEmpty else { continue }
+        reason = "no other node starts a client"
+      case .service, .function, .agent, .external: continue
+      }
+      nodes[node].kind = .service
+      nodes[node].remark = "guessed: a service, for \(reason)"
+    }
+  }
+
   // MARK: Beginnings
 
   /// By node: true where somebody calls it, itself not counted, or its own clock starts it.
@@ -158,7 +213,7 @@ struct Sketch {
 }
 
 /// What an importer has to say about a place of its source.
-public struct ImportNote: Equatable, Sendable {
+public struct ImportNote: Hashable, Sendable {
   /// Both from 1.
   public var line: Int
   public var column: Int

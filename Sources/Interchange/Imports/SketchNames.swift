@@ -33,12 +33,17 @@ struct SketchNames {
 
   func channel(_ position: Int) -> String { Self.scalar(channels[position]) }
 
+  static func branches(of decision: Sketch.Decision) -> [String] {
+    unique(decision.answers, forbidden: "/", fallback: "branch").map(scalar)
+  }
+
   /// What a node keeps where the source says nothing.
   func state(of node: Int) -> String { Self.scalar(joined(nodes[node], "state")) }
 
   /// What a node keeps in a database. One name is one effect: two nodes that write to one database do two things.
   func kept(_ name: String, by node: Int) -> String {
-    let own = Self.name(name, forbidden: "/")
+    let plain = Self.name(name, forbidden: "/")
+    let own = plain.isEmpty ? "database" : plain
     return Self.scalar(shared.contains(name) ? joined(nodes[node], own) : own)
   }
 

@@ -73,7 +73,7 @@ struct SketchPlan {
     // Requests come first among a node's handlers.
     case .call(let node): firstVertex[node]
     case .put(let channel): firstChannel + channel
-    case .look, .write: nil
+    case .look, .write, .read: nil
     }
   }
 

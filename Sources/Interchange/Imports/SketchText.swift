@@ -11,7 +11,10 @@ struct SketchText {
   /// - Parameter origin: what it was made from, for the head of the file.
   init(_ source: Sketch, origin: String) {
     sketch = source
+    sketch.settleKinds()
     Self.addOutside(to: &sketch)
+    // Once more, for the outside may have called a stream job.
+    sketch.settleKinds()
     plan = SketchPlan(sketch)
     names = SketchNames(sketch)
     notes = names.notes
@@ -35,6 +38,7 @@ struct SketchText {
     let (isCalled, isOpen) = (sketch.called(), sketch.openToRequests())
     var isFilled = sketch.channels.map { $0.source != nil }
     for action in sketch.actions { if case .put(let channel) = action.deed { isFilled[channel] = true } }
+    for parked in sketch.channels.compactMap(\.deadLetters) { isFilled[parked] = true }
     var entries = sketch.nodes.indices.filter { !isCalled[$0] && isOpen[$0] && sketch.nodes[$0].kind != .external }
     let sources = sketch.channels.indices.filter { !isFilled[$0] }
     if entries.isEmpty, sources.isEmpty, let first = sketch.nodes.indices.first { entries = [first] }
@@ -55,8 +59,13 @@ struct SketchText {
     guard !sketch.channels.isEmpty else { return }
     lines.append("channels:")
     for (position, channel) in sketch.channels.enumerated() {
-      let kind = channel.source.map { "{kind: \(channel.kind.rawValue), from: \(names.channel($0))}" }
-      lines.append("  \(names.channel(position)): \(kind ?? channel.kind.rawValue)" + comment(channel.remark))
+      var settings = channel.settings.map { "\($0.key): \($0.value)" }
+      if let source = channel.source { settings.append("from: \(names.channel(source))") }
+      if let parked = channel.deadLetters { settings.append("dlq: \(names.channel(parked))") }
+      let kind = channel.kind.rawValue
+      let value = settings.isEmpty ? kind : "{kind: \(kind), \(settings.joined(separator: ", "))}"
+      let remarks = [channel.remark, channel.evidence.map { "guessed from \($0)" }].compactMap(\.self)
+      lines.append("  \(names.channel(position)): \(value)" + comment(all: remarks))
     }
   }
 
@@ -71,7 +80,7 @@ struct SketchText {
     if isWhole(node) {
       let isPlain = handlers.count == 1 && handlers[0].trigger == .request && timers.isEmpty
       if !isPlain { lines.append("    trigger: " + triggers(of: node, timers.map(\.text))) }
-      if facts.kind == .external, handlers[0].actions.isEmpty { return }
+      if facts.kind == .external, isPlain, handlers[0].actions.isEmpty { return }
       lines.append("    do:")
       writeSteps(of: handlers[0], node, indent: "      ")
     } else {
@@ -116,21 +125,48 @@ struct SketchText {
   }
 
   private mutating func writeSteps(of handler: SketchPlan.Handler, _ node: Int, indent: String) {
-    let isDealtOut = !isWhole(node) && plan.handlers[node].count(where: { !$0.isReply }) > 1
-    for position in handler.actions {
-      let action = sketch.actions[position]
-      var remarks = [action.remark].compactMap(\.self)
-      if isDealtOut, action.triggers == nil { remarks.append("guessed: what leads to it") }
-      var text = step(action)
-      if case .write(let name) = action.deed {
-        text = keep(names.kept(name, by: node), .action(position), &remarks)
-      }
-      lines.append("\(indent)- \(text)" + comment(remarks.isEmpty ? nil : remarks.joined(separator: "; ")))
-    }
+    writeActions(handler.actions, of: node, depth: 0, indent: indent)
     if handler.actions.isEmpty {
       var remarks = ["guessed: what it does, so that it can be lost"]
       let text = keep(names.state(of: node), .state(node: node), &remarks)
       lines.append("\(indent)- \(text)" + comment(remarks.last))
+    }
+  }
+
+  /// - Parameter depth: in how many branches these actions stand already.
+  private mutating func writeActions(_ positions: [Int], of node: Int, depth: Int, indent: String) {
+    let causes = plan.handlers[node].filter { !$0.isReply }
+    let isDealtOut = !isWhole(node) && causes.count > 1
+    let isTaker = causes.contains { $0.trigger != .request }
+    var decided: Set<Int> = []
+    for position in positions {
+      let action = sketch.actions[position]
+      if let decision = action.branches.dropFirst(depth).first?.decision {
+        guard decided.insert(decision.number).inserted else { continue }
+        write(decision, among: positions, of: node, depth: depth, indent: indent)
+        continue
+      }
+      var remarks = [action.remark].compactMap(\.self)
+      if isDealtOut && action.triggers == nil || isTaker && action.isCauseGuessed {
+        remarks.append("guessed: what leads to it")
+      }
+      var text = step(action)
+      if case .write(let name) = action.deed {
+        text = keep(names.kept(name, by: node), .action(position), &remarks)
+      }
+      lines.append("\(indent)- \(text)" + comment(all: remarks))
+    }
+  }
+
+  private mutating func write(
+    _ decision: Sketch.Decision, among positions: [Int], of node: Int, depth: Int, indent: String
+  ) {
+    lines.append("\(indent)- choose:" + comment(all: [decision.question, "guessed from its shape"]))
+    let byBranch = Dictionary(grouping: positions) { sketch.actions[$0].branches.dropFirst(depth).first }
+    for (position, name) in SketchNames.branches(of: decision).enumerated() {
+      let own = byBranch[Sketch.Branch(decision: decision, position: position)] ?? []
+      lines.append("\(indent)    \(name):" + (own.isEmpty ? " []" : ""))
+      writeActions(own, of: node, depth: depth + 1, indent: indent + "      ")
     }
   }
 
@@ -145,6 +181,7 @@ struct SketchText {
   private func step(_ action: Sketch.Action) -> String {
     switch action.deed {
     case .write(let name): return "write: \(names.kept(name, by: action.node))"
+    case .read(let name): return "read: \(names.kept(name, by: action.node))"
     case .look(let table): return "read: \(names.channel(table))"
     case .put(let channel):
       let verb = sketch.channels[channel].kind == .queue ? "send" : "publish"
@@ -166,5 +203,10 @@ struct SketchText {
     }
   }
 
-  private func comment(_ text: String?) -> String { text.map { "  # \(SketchNames.oneLine($0))" } ?? "" }
+  private func comment(_ text: String?) -> String { comment(all: text.map { [$0] } ?? []) }
+
+  /// Each is shortened by itself, so that a long text of the source does not push a `guessed` off the line.
+  private func comment(all texts: [String]) -> String {
+    texts.isEmpty ? "" : "  # " + texts.map(SketchNames.oneLine).joined(separator: "; ")
+  }
 }

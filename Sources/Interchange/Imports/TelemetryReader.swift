@@ -1,60 +1,12 @@
 import ProgressGraph
-import Reporting
 
-/// Makes a design of what was really seen: spans of OpenTelemetry in the JSON of its protocol, as one document or as
-/// one a line, which is how collectors write files.
+/// Makes a design of what was really seen: the spans of recorded traces.
 ///
 /// A call is a client's span with a server's span below it. A message is a span that sends and one that takes, joined
 /// by a link or by standing below it; where neither is recorded, by the name of the queue or topic. What led to a call
 /// is known too: the server's or consumer's span above it.
 struct TelemetryReader {
-  private struct Span {
-    var service: String
-    var kind: Kind
-    var id: String
-    var parent: String
-    var trace: String
-    var attributes: [(key: String, value: String)]
-    /// By trace and span.
-    var links: [String]
-    var start: UInt64
-    var end: UInt64
-    var line: Int
-    var file: Int
-
-    func attribute(_ names: String...) -> String? {
-      names.lazy.compactMap { name in attributes.first { $0.key == name }?.value }.first { !$0.isEmpty }
-    }
-
-    /// What it does with a message; the second name is that of older versions.
-    private var operation: String { attribute("messaging.operation.type", "messaging.operation") ?? "" }
-
-    var isSending: Bool { kind == .producer || kind == .client && ["send", "publish", "create"].contains(operation) }
-    var isTaking: Bool {
-      kind == .consumer || kind != .producer && ["receive", "process", "deliver", "consume"].contains(operation)
-    }
-  }
-  /// A document with its place: of several on the lines of one file, each counts its own from 1.
-  struct Document {
-    var value: JSONValue
-    /// How many lines stand before it.
-    var offset = 0
-    var file = 0
-  }
-  private enum Kind: Int {
-    case unspecified, within, server, client, producer, consumer
-
-    /// A number or a name: exporters write either.
-    init(_ value: JSONValue?) {
-      let names = ["UNSPECIFIED", "INTERNAL", "SERVER", "CLIENT", "PRODUCER", "CONSUMER"]
-      switch value?.content {
-      case .number(let digits): self = Int(digits).flatMap(Kind.init(rawValue:)) ?? .unspecified
-      case .string(let name):
-        self = names.firstIndex { "SPAN_KIND_" + $0 == name }.flatMap(Kind.init(rawValue:)) ?? .unspecified
-      case .null, .bool, .list, .object, nil: self = .unspecified
-      }
-    }
-  }
+  private typealias Span = TraceSpan
 
   private var sketch: Sketch
   private var spans: [Span] = []
@@ -66,72 +18,45 @@ struct TelemetryReader {
   private var senders: [Int: [Int]] = [:]
   /// What a message that names no destination goes through, by the span that sends it.
   private var borrowedNames: [Int: String] = [:]
-  private(set) var notes: [ImportNote] = []
+  private var notes = ServiceNotes()
 
-  static func read(_ documents: [Document], name: String) throws(ImportRefusal) -> (Sketch, [ImportNote]) {
+  static func read(_ documents: [TraceDocument], name: String) throws(ImportRefusal) -> (Sketch, [ImportNote]) {
     var reader = TelemetryReader(sketch: Sketch(name: name))
-    for document in documents { try reader.collect(document) }
+    for document in documents { reader.spans += try document.spans() }
     guard !reader.spans.isEmpty else {
-      throw ImportRefusal(line: 1, "there is no span here: `resourceSpans[].scopeSpans[].spans[]` is empty")
+      throw ImportRefusal(line: 1, "there is no span in this trace")
     }
+    reader.nameUnknown()
+    reader.splitShared()
     reader.link()
     reader.findSenders()
     try reader.draw()
-    return (reader.sketch, reader.notes)
+    return (reader.sketch, reader.notes.notes)
   }
 
   private init(sketch: Sketch) { self.sketch = sketch }
 
   // MARK: Spans
 
-  private mutating func collect(_ document: Document) throws(ImportRefusal) {
-    let value = document.value
-    guard let resources = value["resourceSpans"]?.elements else {
-      // Collectors write metrics and logs into the same file.
-      if value["resourceMetrics"] != nil || value["resourceLogs"] != nil { return }
-      throw ImportRefusal(
-        line: document.offset + value.place.line, column: value.place.column, file: document.file,
-        "this is no trace in the JSON of OpenTelemetry's protocol: `resourceSpans` is missing")
-    }
-    for resource in resources {
-      let attributes = Self.attributes(of: resource["resource"])
-      let service = attributes.first { $0.key == "service.name" }?.value ?? ""
-      if service.isEmpty || service.hasPrefix("unknown_service") {
-        notes.append(
-          ImportNote(
-            line: document.offset + resource.place.line, file: document.file,
-            "spans without a `service.name` belong to `unknown`"))
-      }
-      for scope in resource["scopeSpans"]?.elements ?? [] {
-        for span in scope["spans"]?.elements ?? [] {
-          spans.append(Self.span(span, of: service.isEmpty ? "unknown" : service, in: document))
-        }
-      }
+  private mutating func nameUnknown() {
+    for (position, span) in spans.enumerated() where span.service.isEmpty || span.service.hasPrefix("unknown_service") {
+      if span.service.isEmpty { spans[position].service = "unknown" }
+      note(spans[position]) { "spans without a `service.name` belong to \($0)" }
     }
   }
 
-  private static func span(_ span: JSONValue, of service: String, in document: Document) -> Span {
-    Span(
-      service: service, kind: Kind(span["kind"]), id: span["spanId"]?.text ?? "",
-      parent: span["parentSpanId"]?.text ?? "", trace: span["traceId"]?.text ?? "", attributes: attributes(of: span),
-      links: (span["links"]?.elements ?? []).map { "\($0["traceId"]?.text ?? "") \($0["spanId"]?.text ?? "")" },
-      start: instant(span["startTimeUnixNano"]), end: instant(span["endTimeUnixNano"]),
-      line: document.offset + span.place.line, file: document.file)
-  }
-
-  /// Whole numbers of 64 bits are texts in this JSON, though some exporters write them as numbers.
-  private static func instant(_ value: JSONValue?) -> UInt64 { value?.text.flatMap { UInt64($0) } ?? 0 }
-
-  private static func attributes(of value: JSONValue?) -> [(key: String, value: String)] {
-    (value?["attributes"]?.elements ?? []).compactMap { attribute in
-      guard let key = attribute["key"]?.text else { return nil }
-      let value = attribute["value"]
-      return (key, value?["stringValue"]?.text ?? value?["intValue"]?.text ?? "")
+  /// With Zipkin's headers both ends of a call have one id. The server keeps it, for what stands below it is its work.
+  private mutating func splitShared() {
+    let ends = { [spans] (kind: Span.Kind) in Set(spans.filter { $0.kind == kind && !$0.id.isEmpty }.map(\.key)) }
+    let shared = ends(.client).intersection(ends(.server))
+    for (position, span) in spans.enumerated() where shared.contains(span.key) {
+      if span.kind == .client { spans[position].id += " client" }
+      if span.kind == .server { spans[position].parent = span.id + " client" }
     }
   }
 
   private mutating func link() {
-    for (position, span) in spans.enumerated() { positions["\(span.trace) \(span.id)"] = position }
+    for (position, span) in spans.enumerated() { positions[span.key] = position }
     children = Array(repeating: [], count: spans.count)
     for (position, span) in spans.enumerated() {
       if let parent = parent(of: span), parent != position { children[parent].append(position) }
@@ -203,18 +128,18 @@ struct TelemetryReader {
       guard span.isTaking else { continue }
       let channels = channels(takenFromBy: position)
       for channel in channels { sketch.take(from: channel, by: sketch.node(span.service)) }
-      if channels.isEmpty { note(span, "a message that `\(span.service)` takes comes from no named destination") }
+      if channels.isEmpty { note(span) { "a message for \($0) comes from no named destination" } }
     }
-    for (position, span) in spans.enumerated() where !span.isTaking {
+    for (position, span) in spans.enumerated() {
       try begin(span)
       if span.isSending {
         if let channel = channel(sentToBy: position) {
-          add(.put(channel), span)
+          add(.put(channel), position)
         } else {
-          note(span, "a message of `\(span.service)` goes to no named destination")
+          note(span) { "a message of \($0) goes to no named destination" }
         }
-      } else if span.kind == .client {
-        addCall(position, span)
+      } else {
+        addCalls(position, span)
       }
     }
     widen()
@@ -228,56 +153,69 @@ struct TelemetryReader {
     sketch.file = span.file
   }
 
-  private mutating func note(_ span: Span, _ message: String) {
-    notes.append(ImportNote(line: span.line, file: span.file, message))
+  private mutating func note(_ span: Span, _ wording: @escaping (String) -> String) {
+    notes.add(about: span.service, line: span.line, file: span.file, wording)
   }
 
-  private mutating func addCall(_ position: Int, _ span: Span) {
-    let servers = children[position].filter { spans[$0].kind == .server && spans[$0].service != span.service }
-    if let server = servers.first { return add(.call(sketch.node(spans[server].service)), span) }
-    if let database = span.attribute("db.system.name", "db.system") {
-      let name = span.attribute("db.namespace", "db.name").map { "\(database) \($0)" } ?? database
-      return add(.write(name), span)
+  private mutating func addCalls(_ position: Int, _ span: Span) {
+    // Not every library records both ends of a call, or their kinds.
+    let servers = children[position].map { spans[$0] }.filter { $0.service != span.service && !$0.isTaking }
+    for server in servers {
+      let isSeen = span.kind == .client || server.kind == .server
+      add(.call(sketch.node(server.service)), position, isSeen ? nil : "guessed: a call, for its span stands below")
     }
+    guard servers.isEmpty, !span.isTaking else { return }
+    if span.kind != .server, let database = span.database {
+      switch span.access {
+      case .read: add(.read(database), position)
+      case .write: add(.write(database), position)
+      case .unknown: add(.write(database), position, "guessed: that it writes")
+      case .housekeeping: break
+      }
+      return
+    }
+    guard span.kind == .client else { return }
     // A client of a broker that neither sends nor takes: it settles, or asks for the state of a topic.
     if span.attribute("messaging.system") != nil { return }
-    guard let name = span.attribute("peer.service", "server.address", "net.peer.name", "http.host", "rpc.service")
-    else {
-      return note(span, "nobody answers a call of `\(span.service)`, and it does not say whom")
+    guard let name = span.peer else {
+      return note(span) { "nobody answers a call of \($0), and it does not say whom" }
     }
     let target = sketch.node(name, line: span.line)
     if !services.contains(name) { sketch.changeNode(target) { $0.kind = .external } }
-    add(.call(target), span)
+    add(.call(target), position)
   }
 
-  private mutating func add(_ deed: Sketch.Deed, _ span: Span) {
-    sketch.add(
-      Sketch.Action(node: sketch.node(span.service), deed: deed, triggers: triggers(of: span), line: span.line))
+  private mutating func add(_ deed: Sketch.Deed, _ position: Int, _ remark: String? = nil) {
+    let (node, line) = (sketch.node(spans[position].service), spans[position].line)
+    sketch.add(Sketch.Action(node: node, deed: deed, triggers: triggers(of: position), remark: remark, line: line))
   }
 
-  /// The nearest span above, of the same service, that came from outside.
-  private mutating func triggers(of span: Span) -> [Sketch.Trigger] {
-    var current = span
+  /// The nearest span of the same service, from this one upwards, that came from outside.
+  private mutating func triggers(of position: Int) -> [Sketch.Trigger] {
+    var current = position
     for _ in 0..<100 {
-      guard let above = parent(of: current), spans[above].service == span.service else { break }
-      current = spans[above]
-      if current.isTaking {
-        let channels = channels(takenFromBy: above)
+      let span = spans[current]
+      if span.isTaking {
+        let channels = channels(takenFromBy: current)
         if !channels.isEmpty { return channels.map { .channel($0) } }
       }
-      if current.kind == .server { break }
+      guard span.kind != .server, let above = parent(of: span), spans[above].service == span.service else { break }
+      current = above
     }
     return [.request]
   }
 
   private func destination(of span: Span) -> String? {
-    span.attribute("messaging.destination.name", "messaging.destination", "messaging.kafka.topic")
+    span.attribute(
+      "messaging.destination.name", "messaging.destination", "messaging.kafka.topic", "message_bus.destination",
+      "kafka.topic", "jms.queue", "jms.topic", "rabbit.routing_key")
   }
 
   private mutating func channel(_ name: String, _ span: Span) -> Int {
     let system = span.attribute("messaging.system") ?? ""
     let isQueue = ["rabbitmq", "aws_sqs", "AmazonSQS", "activemq", "jms", "servicebus", "aws.sqs"].contains(system)
-    return sketch.channel(name, isQueue ? .queue : .topic, line: span.line)
+    return sketch.channel(
+      name, isQueue || span.attribute("jms.queue", "rabbit.routing_key") != nil ? .queue : .topic, line: span.line)
   }
 
   /// The median time that a server or consumer spent itself, what it waited for not counted.

@@ -9,10 +9,13 @@ struct ImportCommand: ParsableCommand {
     abstract: "Make a graph file of a trace, a diagram or a description of another tool.",
     discussion: """
       EXAMPLES:
-        headway import traces.json --from otlp --output shop.yaml
-        headway import orders.yaml payments.yaml --from asyncapi
-        headway import compose.yaml compose.override.yaml --from compose
-        terraform graph | headway import - --from dot
+        headway import traces.json --output shop.yaml
+        headway import orders.yaml payments.yaml
+        headway import compose.yaml compose.override.yaml
+        headway import README.md --from mermaid
+
+      The format is recognised by the content. `otlp` also reads the traces of Jaeger, Zipkin and Tempo, `mermaid` \
+      a diagram within Markdown, and `compose` the `.env` beside the first file.
 
       Several files are one system: applications of AsyncAPI that share channels, parts of a trace, or Compose files \
       of which each changes what those before it say. A drawing is a system by itself: DOT, a \
@@ -25,8 +28,10 @@ struct ImportCommand: ParsableCommand {
   @Argument(help: ArgumentHelp("What to read; - is the standard input.", valueName: "file"), completion: .file())
   var paths: [String]
 
-  @Option(help: ArgumentHelp("The language that it is in.", valueName: "asyncapi|otlp|compose|dot|mermaid|svg"))
-  var from: DesignImport.Source
+  @Option(
+    help: ArgumentHelp(
+      "The language that it is in, if that is not recognised.", valueName: "asyncapi|otlp|compose|dot|mermaid|svg"))
+  var from: DesignImport.Source?
 
   @Option(
     help: ArgumentHelp("Write the graph to this file, whole or not at all.", valueName: "file"), completion: .file())
@@ -52,7 +57,15 @@ struct ImportCommand: ParsableCommand {
         throw CommandFailure.cannot("cannot read '\(path)': \(error.message)\(nearest ?? "")")
       }
     }
-    let result = DesignImport(files, from: from)
+    var companions: [String] = []
+    let result = DesignImport(files, from: from) { name in
+      guard let path = companion(name), let bytes = try? InputFile.read(path, limit: DesignImport.sizeLimit) else {
+        return nil
+      }
+      companions.append(path)
+      return bytes.count <= DesignImport.sizeLimit ? bytes : nil
+    }
+    for path in companions { try taken.spare(path) }
     for remark in result.remarks {
       let word = remark.note.isError ? "error" : "warning"
       let place = "\(remark.file):\(remark.note.line):\(remark.note.column)"
@@ -61,6 +74,15 @@ struct ImportCommand: ParsableCommand {
     guard let text = result.text else { throw CommandFailure.verdict(2) }
     try delivery.deliver(Array(text.utf8))
     if strict, !result.remarks.isEmpty { throw CommandFailure.verdict(1) }
+  }
+
+  /// The path of a file that the first one names. Nil unless it is below the folder of that one, links followed.
+  private func companion(_ name: String) -> String? {
+    guard paths[0] != "-", !name.hasPrefix("/") else { return nil }
+    let given = GraphPaths.folder(of: paths[0])
+    guard let folder = GraphPaths.real(given.isEmpty ? "." : given), let path = GraphPaths.real("\(folder)/\(name)")
+    else { return nil }
+    return path.split(separator: "/").starts(with: folder.split(separator: "/")) ? path : nil
   }
 }
 

@@ -1,0 +1,104 @@
+import GraphFile
+import ProgressGraph
+
+/// What the bindings of an AsyncAPI channel and of its operations say about it, in the words of a graph file.
+struct AsyncAPIBinding {
+  private(set) var address: String
+  /// Nil where there is no binding.
+  private(set) var kind: ChannelKind?
+  private(set) var settings: [(key: String, value: String)] = []
+  /// The address of its dead-letter queue.
+  private(set) var deadLetters: String?
+  private(set) var leftOut: [(place: ForeignDocument, message: String)] = []
+
+  /// The longest duration of a graph file.
+  private static let mostSeconds = 36_500 * 86_400
+
+  init(address: String) { self.address = address }
+
+  static func usualKind(_ name: String) -> ChannelKind {
+    ["sqs", "amqp", "amqps", "amqp1", "jms", "ibmmq", "stomp", "anypointmq"].contains(name.lowercased())
+      ? .queue : .topic
+  }
+
+  mutating func read(ofChannel binding: ForeignDocument, protocol name: String) {
+    guard !name.hasPrefix("x-") else { return }
+    guard kind == nil else {
+      return leftOut.append((binding, "`\(address)` has a binding already; `\(name)` is left out"))
+    }
+    kind = Self.usualKind(name)
+    switch name {
+    // Without `is`, it describes a routing key.
+    case "amqp": kind = binding["is"]?.text == "queue" ? .queue : .topic
+    case "ibmmq": kind = binding["destinationType"]?.text == "queue" ? .queue : .topic
+    case "jms", "anypointmq":
+      let type = binding["destinationType"]?.text
+      if type == "exchange" || type == "topic" { kind = .topic }
+      if type == "fifo-queue" { settings.append(("fifo", "true")) }
+    case "sqs": read(queue: binding["queue"] ?? binding, parkedIn: binding["deadLetterQueue"])
+    case "sns": settings.append(("fifo", binding["ordering"]?["type"]?.text == "FIFO" ? "key" : "false"))
+    case "kafka": read(kafka: binding)
+    case "googlepubsub": set("retention", binding["messageRetentionDuration"], unit: "s", upTo: Self.mostSeconds)
+    case "pulsar": leaveOut(["retention", "ttl", "deduplication", "compaction"], of: binding)
+    default: break
+    }
+  }
+
+  mutating func read(ofOperation binding: ForeignDocument, protocol name: String) {
+    switch name {
+    case "sqs":
+      let queues = binding["queues"]?.elements ?? []
+      guard kind != .topic else { return leaveOut(["queues"], of: binding) }
+      kind = .queue
+      if let queue = queues.first(where: { $0["name"]?.text == address }) ?? queues.first { read(queue: queue) }
+    case "sns": leaveOut(["consumers", "deliveryPolicy"], of: binding)
+    case "amqp": leaveOut(["expiration", "ack", "cc", "bcc"], of: binding)
+    case "mqtt": leaveOut(["qos", "messageExpiryInterval"], of: binding)
+    case "nats": leaveOut(["queue"], of: binding)
+    case "solace": leaveOut(["destinations"], of: binding)
+    default: break
+    }
+  }
+
+  private mutating func read(queue: ForeignDocument, parkedIn parked: ForeignDocument? = nil) {
+    if queue["fifoQueue"]?.text == "true" { settings.append(("fifo", "true")) }
+    set("lease", queue["visibilityTimeout"], unit: "s", upTo: Self.mostSeconds)
+    set("retention", queue["messageRetentionPeriod"], unit: "s", upTo: Self.mostSeconds)
+    if queue["deliveryDelay"]?.text != "0" { leaveOut(["deliveryDelay"], of: queue) }
+    leaveOut(["$ref"], of: queue)
+    let policy = queue["redrivePolicy"]
+    guard policy != nil || parked != nil else { return }
+    let target = policy?["deadLetterQueue"]
+    let name = target?["name"]?.text ?? target?["arn"]?.text?.split(separator: ":").last.map(String.init)
+    deadLetters = name ?? parked?["name"]?.text ?? "\(address)-dlq"
+    // The binding's default is not that of a graph file.
+    guard let count = policy?["maxReceiveCount"] else { return settings.append(("max_deliveries", "10")) }
+    set("max_deliveries", count, upTo: 10_000)
+  }
+
+  private mutating func read(kafka binding: ForeignDocument) {
+    address = binding["topic"]?.text ?? address
+    set("partitions", binding["partitions"], upTo: 1_000)
+    leaveOut(["replicas"], of: binding)
+    guard let topic = binding["topicConfiguration"] else { return }
+    leaveOut(["cleanup.policy", "retention.bytes"], of: topic)
+    guard topic["retention.ms"]?.text != "-1" else { return settings.append(("retention", "forever")) }
+    set("retention", topic["retention.ms"], unit: "ms", upTo: Self.mostSeconds * 1_000)
+  }
+
+  private mutating func set(_ key: String, _ value: ForeignDocument?, unit: String = "", upTo most: Int) {
+    guard let value else { return }
+    let text = value.text ?? ""
+    guard let number = Int(text.dropLast(text.hasSuffix(unit) ? unit.count : 0)), (1...most).contains(number) else {
+      return leftOut.append((value, "the `\(key)` of `\(address)` is left out: it is no number from 1 to \(most)"))
+    }
+    settings.append((key, "\(number)\(unit)"))
+  }
+
+  /// For what changes how messages are delivered and has no counterpart here.
+  private mutating func leaveOut(_ names: [String], of binding: ForeignDocument) {
+    for entry in binding.entries where names.contains(entry.name) {
+      leftOut.append((entry.key, "`\(entry.name)` in the binding of `\(address)` is not taken over"))
+    }
+  }
+}

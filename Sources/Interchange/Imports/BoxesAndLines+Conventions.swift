@@ -1,0 +1,123 @@
+import ProgressGraph
+
+/// What people mean by the way they draw: names that tell a kind, diamonds that decide, arrows that answer.
+extension BoxesAndLines {
+  /// A decision below more than these is a node of its own, which keeps the graph file shallow.
+  private static let deepestDecision = 4
+
+  /// Afterwards a drum is a database, no box is a decision, and no line is an answer.
+  mutating func resolveConventions() {
+    resolveChannels()
+    resolveDecisions()
+    resolveAnswers()
+  }
+
+  private func isNode(_ box: Int) -> Bool {
+    switch boxes[box].kind {
+    case .node, .decision, nil: true
+    case .channel, .drum: false
+    }
+  }
+
+  // MARK: Channels
+
+  private mutating func resolveChannels() {
+    for (position, box) in boxes.enumerated() where box.evidence != nil {
+      let name = NameWords(box.isNameTelling && !box.label.hasSuffix("?") ? box.label : "")
+      if box.kind == .drum, name.isDatabase, name.channel == nil { continue }
+      if let kind = name.channel {
+        change(position) { ($0.kind, $0.evidence) = (.channel(kind), "its name") }
+      } else if box.kind == .drum, let kind = channelKind(ofDrum: position) {
+        change(position) { $0.kind = .channel(kind) }
+      }
+    }
+  }
+
+  /// A drum passes records on where a message leaves it, or where nothing but messages reach it.
+  private func channelKind(ofDrum box: Int) -> ChannelKind? {
+    let own = lines.filter { ($0.from == box || $0.to == box) && $0.way != .return }
+    let callers = Set(own.filter { $0.to == box && $0.kind == .rpc }.map(\.from))
+    let message = own.first {
+      ($0.kind == .queue || $0.kind == .topic) && (callers.isEmpty || $0.from == box && !callers.contains($0.to))
+    }
+    return message.map { $0.kind == .queue ? .queue : .topic }
+  }
+
+  // MARK: Decisions
+
+  /// The lines that leave a diamond are its branches. Where one node alone leads to it, that node decides.
+  private mutating func resolveDecisions() {
+    let diamonds = boxes.indices.filter { boxes[$0].kind == .decision }
+    let deciding = diamonds.filter { branch(at: $0) }
+    var isGone = boxes.map { _ in false }
+    for box in deciding {
+      let entries = lines.indices.filter { lines[$0].to == box }
+      guard entries.count == 1, case let entry = lines[entries[0]] else { continue }
+      let exits = lines.indices.filter { lines[$0].from == box }
+      let depth = entry.branches.count + (exits.map { lines[$0].branches.count }.max() ?? 0)
+      guard entry.kind == .rpc, entry.from != box, isNode(entry.from), depth <= Self.deepestDecision else { continue }
+      for exit in exits {
+        lines[exit].from = entry.from
+        lines[exit].branches = entry.branches + lines[exit].branches
+      }
+      lines.remove(at: entries[0])
+      isGone[box] = true
+    }
+    for box in diamonds { change(box) { $0.kind = nil } }
+    remove(isGone)
+  }
+
+  /// - Returns: false where the diamond has nothing to decide.
+  private mutating func branch(at box: Int) -> Bool {
+    let exits = lines.indices.filter { lines[$0].from == box && lines[$0].way != .return }
+    let labels = exits.map { lines[$0].label.isEmpty ? boxes[lines[$0].to].label : lines[$0].label }
+    var seen: Set<String> = []
+    var answers = labels.filter { seen.insert($0).inserted }
+    // A question of which only one answer is drawn has another, at which nothing happens.
+    if answers.count == 1, boxes[box].label.hasSuffix("?") { answers.append("otherwise") }
+    guard answers.count > 1 else { return false }
+    let decision = Sketch.Decision(number: box, question: boxes[box].label, answers: answers)
+    for (exit, label) in zip(exits, labels) {
+      lines[exit].branches = [Sketch.Branch(decision: decision, position: answers.firstIndex(of: label) ?? 0)]
+      lines[exit].label = ""
+    }
+    return true
+  }
+
+  // MARK: Answers
+
+  /// Of two arrows between the same boxes, the first is the call and the one back its answer.
+  private mutating func resolveAnswers() {
+    var calls: [[Int]: Int] = [:]
+    var kept: [Line] = []
+    for line in lines {
+      let isBetweenNodes = isNode(line.from) && isNode(line.to)
+      if isBetweenNodes, line.way == .return {
+        if kept.last?.to == line.from { kept[kept.count - 1].kind = .rpc }
+      } else if let call = calls[[line.to, line.from]], mayAnswer(line) {
+        kept[call].isAnswered = true
+      } else {
+        let isAsked = isNode(line.to) || boxes[line.to].kind == .drum
+        if isNode(line.from), isAsked, line.from != line.to, line.kind == .rpc, !line.isOneWay {
+          calls[[line.from, line.to]] = kept.count
+        }
+        kept.append(line)
+      }
+    }
+    lines = kept
+  }
+
+  /// A dashed line is also how an event is drawn, and an event has a name.
+  private func mayAnswer(_ line: Line) -> Bool {
+    guard !line.isExplicit, !line.isOneWay, line.branches.isEmpty else { return false }
+    switch line.kind {
+    case .rpc, .schedule: return true
+    case .queue: return false
+    case .topic: return NameWords(line.label).words.allSatisfy(Self.answerWords.contains)
+    }
+  }
+
+  private static let answerWords: Set<String> = [
+    "response", "answer", "reply", "return", "result", "ok", "ack", "http",
+  ]
+}

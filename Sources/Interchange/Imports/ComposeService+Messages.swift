@@ -1,0 +1,78 @@
+import ProgressGraph
+
+/// What the name, command and environment of a service suggest about the messages that it sends and takes.
+extension ComposeService {
+  struct ChannelUse {
+    var name: String
+    var kind: ChannelKind
+    var isTaking: Bool
+    var isDeadLetters: Bool
+    var variable: Entry
+  }
+
+  /// True for what works off a queue, as `celery worker` does.
+  var isWorker: Bool {
+    let programs: Set<String> = [
+      "worker", "consumer", "sidekiq", "rqworker", "resque", "dramatiq", "queuework", "horizon",
+    ]
+    // Web servers have options such as `--worker-class uvicorn.workers.UvicornWorker`.
+    let words = (command ?? "").split(separator: " ").filter { !$0.hasPrefix("-") }.joined(separator: " ")
+    let called = NameWords(words)
+    return NameWords(head.name).has(programs.union(["workers", "celeryworker", "subscriber"]))
+      || called.has(programs) && !called.has(["gunicorn", "uvicorn"])
+  }
+
+  /// The kind of channel that it can hold; nil where it passes no messages.
+  var carries: ChannelKind? {
+    let product = NameWords(image ?? "")
+    switch role {
+    case .broker: return product.has(["zookeeper"]) ? nil : product.channel ?? .topic
+    case .database: return product.has(["redis", "valkey", "keydb", "dragonfly"]) ? .queue : nil
+    case .service, .finished: return nil
+    }
+  }
+
+  /// From variables such as `KAFKA_TOPIC`, `OUTPUT_TOPICS` and `ORDERS_QUEUE_URL`.
+  ///
+  /// Where a variable does not say which way records go, a worker or a member of a consumer group takes them, unless
+  /// another variable names its input.
+  var channelUses: [ChannelUse] {
+    let all = variables.map { (variable: $0, name: NameWords($0.name)) }
+    let naming = all.filter { $0.name.has(["topic", "topics", "queue", "queues"]) && !$0.name.has(Self.settingWords) }
+    let isInGroup = all.contains { $0.name.has(["groupid", "consumergroup", "kafkagroup", "subscription"]) }
+    let takesByDefault = (isWorker || isInGroup) && !naming.contains { $0.name.has(Self.inputWords) }
+    return naming.flatMap { variable, name in
+      let isTaking = name.has(Self.inputWords) || takesByDefault && !name.has(Self.outputWords)
+      return Self.channelNames(in: variable.text).map {
+        ChannelUse(
+          name: $0, kind: name.has(["topic", "topics"]) ? .topic : .queue, isTaking: isTaking,
+          isDeadLetters: name.isDeadLetters && !name.has(Self.inputWords), variable: variable)
+      }
+    }
+  }
+
+  /// Names, or the ends of ARNs and of the URLs that SQS has.
+  private static func channelNames(in text: String) -> [String] {
+    text.split { $0 == "," || $0.isWhitespace }.compactMap { piece in
+      let isPath = piece.hasPrefix("arn:") || piece.hasPrefix("http") && piece.split(separator: "/").count > 3
+      let name = isPath ? piece.split { $0 == "/" || $0 == ":" }.last ?? "" : piece
+      let isName =
+        name.first?.isLetter ?? false && name.allSatisfy { $0.isLetter || $0.isNumber || "._-/".contains($0) }
+      return isName && !["true", "false", "yes", "no", "on", "off"].contains(name.lowercased()) ? String(name) : nil
+    }
+  }
+
+  private static let inputWords: Set<String> = [
+    "in", "input", "inbound", "incoming", "source", "from", "consume", "consumer", "subscribe", "sub", "read", "listen",
+  ]
+  private static let outputWords: Set<String> = [
+    "out", "output", "outbound", "outgoing", "sink", "to", "target", "destination", "produce", "producer", "publish",
+    "pub", "write", "send",
+  ]
+  /// With one of these, a variable is about a channel and does not name it.
+  private static let settingWords: Set<String> = [
+    "host", "hostname", "server", "broker", "connection", "driver", "adapter", "backend", "provider", "type", "mode",
+    "prefix", "suffix", "pattern", "policy", "strategy", "format", "region", "group", "storage", "queueuser",
+    "username", "password", "pass", "secret", "token", "key",
+  ]
+}

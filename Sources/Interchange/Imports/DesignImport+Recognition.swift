@@ -1,0 +1,34 @@
+import GraphFile
+
+/// Tells the format of a file by what it holds, for piped input has no name.
+extension DesignImport.Source {
+  /// A broken file is recognised where possible, so that its reader can say what is wrong with it.
+  public init?(recognising file: DesignImport.File) {
+    let text = String(decoding: file.unmarked, as: UTF8.self)
+    guard let source = Self.drawing(text) ?? Self.description(file, text) else { return nil }
+    self = source
+  }
+
+  private static func drawing(_ text: String) -> Self? {
+    let head = String(text.prefix(1 << 16))
+    // Both languages have `graph`; only in DOT does a brace follow it.
+    if DotReader.isDrawing(head) { return .dot }
+    return MermaidReader.isDrawing(head) ? .mermaid : nil
+  }
+
+  private static func description(_ file: DesignImport.File, _ text: String) -> Self? {
+    let first = text.first { !$0.isWhitespace }
+    // Before Markdown: the descriptions within a document may hold diagrams.
+    if let document = ForeignDocument.read(file.bytes, file: file.name).document {
+      if document["asyncapi"] != nil { return .asyncapi }
+      if document["services"]?.isMap ?? (document["include"] != nil) { return .compose }
+    }
+    let traceKeys = ["traceId", "traceID", "resourceSpans", "batches"]
+    if first == "{" || first == "[", traceKeys.contains(where: { text.contains("\"\($0)\"") }) { return .otlp }
+    if !MarkdownBlock.mermaid(in: text).isEmpty { return .mermaid }
+    if first == "<", text.contains("<svg") { return .svg }
+    let lines = text.split(whereSeparator: \.isNewline)
+    if lines.contains(where: { $0.hasPrefix("asyncapi:") }) { return .asyncapi }
+    return lines.contains { $0.hasPrefix("services:") } ? .compose : nil
+  }
+}

@@ -1,0 +1,35 @@
+/// Notes that may be about many services: each stands once, at its first place, and names them all.
+struct ServiceNotes {
+  private struct Group {
+    var note: ImportNote
+    var services: [String] = []
+    var wording: (String) -> String
+  }
+
+  private var groups: [Group] = []
+  /// By the message without its services.
+  private var positions: [String: Int] = [:]
+
+  /// - Parameter wording: makes the message of a list such as "`a`, `b` and `c`".
+  mutating func add(
+    about service: String, line: Int, column: Int = 1, file: Int, _ wording: @escaping (String) -> String
+  ) {
+    let key = wording("")
+    let position = positions[key] ?? groups.count
+    if position == groups.count {
+      positions[key] = position
+      groups.append(Group(note: ImportNote(line: line, column: column, file: file, key), wording: wording))
+    }
+    if !groups[position].services.contains(service) { groups[position].services.append(service) }
+  }
+
+  var notes: [ImportNote] {
+    groups.map { group in
+      var names = group.services.map { "`\($0)`" }
+      let last = names.removeLast()
+      var note = group.note
+      note.message = group.wording(names.isEmpty ? last : "\(names.joined(separator: ", ")) and \(last)")
+      return note
+    }
+  }
+}

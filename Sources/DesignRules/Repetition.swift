@@ -21,6 +21,7 @@ extension Design {
     while next < waiting.count {
       for step in index.steps(of: waiting[next]) {
         guard case .call(let call) = graph[step].verb, repetitions[call.handler.index] == nil else { continue }
+        if isOnPlatform, node(of: step).isManaged, node(of: step).work == .durable { continue }
         repetitions[call.handler.index] = .rerun(step)
         waiting.append(call.handler)
       }
@@ -37,7 +38,11 @@ extension Design {
   }
 
   /// True for a call that is made again although it may have done something. One that was refused has not.
-  func isRetried(_ step: StepID) -> Bool { isRetried(step, after: .timeout) || isRetried(step, after: .failed) }
+  func isRetried(_ step: StepID) -> Bool {
+    // A platform reports a lost answer as an error of its own, just as a refusal.
+    isRetried(step, after: .timeout) || isRetried(step, after: .failed)
+      || isOnPlatform && isRetried(step, after: .refused)
+  }
 
   func isRetried(_ step: StepID, after kind: ErrorKind) -> Bool {
     guard case .call(let call) = graph[step].verb, kind != .timeout || call.timeout != .forever else { return false }

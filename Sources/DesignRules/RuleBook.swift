@@ -43,7 +43,15 @@ public enum RuleBook {
   ///
   /// - Parameter options: which rules count, how much, and on which day.
   public static func judge(_ graph: Graph, _ options: RuleOptions = RuleOptions()) -> [Ruling] {
-    let design = Design(graph)
+    decide(rulings(of: rules, on: Design(graph), options), about: graph, options)
+  }
+
+  /// What some rules say about a design on a managed platform, before any waiver.
+  public static func rulings(onPlatform graph: Graph, _ options: RuleOptions, isAsked: (String) -> Bool) -> [Ruling] {
+    rulings(of: rules.filter { isAsked($0.guide.code) }, on: Design(graph, isOnPlatform: true), options)
+  }
+
+  private static func rulings(of rules: [any Rule.Type], on design: Design, _ options: RuleOptions) -> [Ruling] {
     var rulings: [Ruling] = []
     for rule in rules {
       let guide = rule.guide
@@ -53,8 +61,13 @@ public enum RuleBook {
         rulings.append(Ruling(code: guide.code, grade: grade, finding: finding, fix: finding.fix ?? guide.fix))
       }
     }
+    return rulings
+  }
+
+  /// The rulings with the waivers of the graph applied, then what is wrong with those.
+  public static func decide(_ rulings: [Ruling], about graph: Graph, _ options: RuleOptions) -> [Ruling] {
     // A rule that is off finds nothing, and nobody knows what its waivers are good for.
-    return WaiverDesk(graph, options).decide(rulings) { guide(to: $0) != nil && !options.isOff($0) }
+    WaiverDesk(graph, options).decide(rulings) { guide(to: $0) != nil && !options.isOff($0) }
   }
 }
 
@@ -84,11 +97,13 @@ public struct RuleOptions: Equatable, Sendable {
   func isRegraded(_ code: String) -> Bool { regradings[code] != nil }
 
   /// Nil for a rule that is switched off.
-  func grade(of guide: RuleGuide) -> Grade? {
-    switch regradings[guide.code] {
+  func grade(of guide: RuleGuide) -> Grade? { grade(of: guide.code, usually: guide.grade) }
+
+  public func grade(of code: String, usually usual: Grade) -> Grade? {
+    switch regradings[code] {
     case .off: nil
     case .grade(let grade): grade
-    case nil: guide.grade
+    case nil: usual
     }
   }
 }

@@ -6,6 +6,7 @@ public enum GraphReader {
   ///
   /// - Parameter file: how messages name the file; nothing is opened.
   public static func decode(_ bytes: [UInt8], file: String) -> Decoded {
+    if let bundle = FileBundle(bytes) { return Infrastructure.decode(bundle, file: file) }
     var decoded = read(bytes, file: file)
     guard decoded.graph == nil else { return decoded }
     decoded.diagnostics = PastedText.explain(decoded.diagnostics, of: decoded.source) {
@@ -21,6 +22,17 @@ public enum GraphReader {
     guard !findings.hasError, let root = YamlDocument.read(&findings) else {
       return Decoded(graph: nil, diagnostics: findings.sorted(), sources: SourceMap(source: source), source: source)
     }
+    if let key = (root.pair("from") ?? root.pair("parameters"))?.key {
+      findings.error(
+        .misplacedKey, at: key, "\(key.kindText) belongs to an overlay, and there is no infrastructure file here",
+        hint: "name one that lies beside this file: `from: template.yaml`")
+      return Decoded(graph: nil, diagnostics: findings.sorted(), sources: SourceMap(source: source), source: source)
+    }
+    return assemble(root, findings)
+  }
+
+  static func assemble(_ root: Item, _ findings: Findings) -> Decoded {
+    let source = findings.source
     var assembly = GraphAssembly(findings: findings, root: Respelling.canonical(root, as: .table(Tables.graph)))
     assembly.readGraph()
     let hasError = assembly.findings.hasError
@@ -53,6 +65,8 @@ public struct Decoded: Sendable {
   public var diagnostics: [Diagnostic]
   public var sources: SourceMap
   public var source: SourceText
+  /// Nil for a design that was not read out of infrastructure files.
+  public var platform: PlatformReading?
 }
 
 extension GraphReader {

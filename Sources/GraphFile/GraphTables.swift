@@ -5,12 +5,14 @@ enum Tables {
   static let many = 1...1_000_000
   static let small = 1...9
 
-  private static let reserved = ["from": "infrastructure files", "parameters": "the values of infrastructure files"]
-
-  static let graph = Table("a graph", reserved: reserved, [
+  static let graph = Table("a graph", [
     .init("headway", .count(1...Int.max), "Format version; 1 where absent."),
     .init("name", .text, "The name of the system."),
     .init("summary", .text, "One line for the gallery."),
+    .init(
+      "from", .mixed(scalar: [.text], list: .list(.text, minimum: 1, maximum: 200), map: nil),
+      "The infrastructure files that this design adds to."),
+    .init("parameters", .names(.path, .text, minimum: 0), "Values for the parameters and the stage of those files."),
     .init("channels", .names(.other, channel, minimum: 0), "Queues, topics and tables between the nodes."),
     .init("logs", .names(.other, log, minimum: 0), "Replicated logs by name."),
     .init("nodes", .names(.node, .table(node), minimum: 1), required: true, "What does the work."),

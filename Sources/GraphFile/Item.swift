@@ -14,6 +14,7 @@ struct Item: Sendable {
   var place: Place
   /// The text of a scalar as the file has it, where `content` has its canonical spelling.
   var typed: String?
+  var origin = Origin.fact
 }
 
 /// A key with its value.

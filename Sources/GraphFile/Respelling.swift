@@ -46,12 +46,14 @@ struct Respelling {
 
   private func list(_ list: Item, of element: Shape) -> Item {
     guard let elements = list.elements else { return list }
-    return Item(content: .list(elements.map { item($0, element) }), place: list.place)
+    return Item(content: .list(elements.map { item($0, element) }), place: list.place, origin: list.origin)
   }
 
   private func map(_ map: Item, shape: (String) -> Shape?) -> Item {
     guard let pairs = map.pairs else { return map }
-    return Item(content: .map(pairs.map { Pair(key: $0.key, value: item($0.value, shape($0.name))) }), place: map.place)
+    return Item(
+      content: .map(pairs.map { Pair(key: $0.key, value: item($0.value, shape($0.name))) }), place: map.place,
+      origin: map.origin)
   }
 
   private func table(of item: Item, among variants: Variants) -> Table? {
@@ -75,11 +77,11 @@ struct Respelling {
   private func scalar(_ item: Item, _ forms: [Shape.Scalar]) -> Item {
     guard let text = item.text else { return item }
     if case .name = forms.last, names.contains(text) {
-      return Item(content: item.content, place: item.place, typed: text)
+      return Item(content: item.content, place: item.place, typed: text, origin: item.origin)
     }
     for form in forms {
       guard let canonical = try? form.canonical(text) else { continue }
-      return Item(content: .scalar(canonical, isPlain: true), place: item.place, typed: text)
+      return Item(content: .scalar(canonical, isPlain: true), place: item.place, typed: text, origin: item.origin)
     }
     return item
   }

@@ -70,12 +70,9 @@ struct Table: Sendable {
   /// What the table describes, with its article: "a node".
   let noun: String
   let keys: [Key]
-  /// Keys that the format keeps for later, each with what it is for.
-  let reserved: [String: String]
   private let positions: [String: Int]
 
-  init(_ noun: String, reserved: [String: String] = [:], _ keys: [Key]) {
-    self.reserved = reserved
+  init(_ noun: String, _ keys: [Key]) {
     self.noun = noun
     self.keys = keys
     positions = Dictionary(uniqueKeysWithValues: keys.enumerated().map { ($0.element.name, $0.offset) })

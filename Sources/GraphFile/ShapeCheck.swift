@@ -83,11 +83,6 @@ extension Findings {
 
   private mutating func unknownKey(_ pair: Pair, in table: Table, elsewhere: Variants?) {
     let word = shortened(pair.name)
-    if let purpose = table.reserved[pair.name] {
-      return error(
-        .unknownKey, at: pair.key, "`\(word)` is reserved for \(purpose), which this version does not read",
-        hint: "leave it out, and declare the nodes and channels in this file")
-    }
     if let hint = hint(forText: pair.key) {
       return error(.unknownKey, at: pair.key, "\(table.noun) has no key `\(word)`", hint: hint)
     }

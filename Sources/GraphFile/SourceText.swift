@@ -53,6 +53,8 @@ public struct SourceText: Sendable {
 
   public let file: String
   let bytes: [UInt8]
+  /// The files that the text consists of, where it is a `FileBundle`, by their first line.
+  var parts: [(name: String, firstLine: Int)] = []
   /// Byte offset of each line's first byte. Never empty.
   private let lineStarts: [Int]
   private let isAscii: Bool

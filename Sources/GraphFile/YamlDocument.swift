@@ -21,11 +21,14 @@ struct YamlDocument {
   private var expanded = 0
   /// Of another tool, which knows merge keys and has tags of its own.
   private let isForeign: Bool
+  /// Of an infrastructure file, where `!Ref X` is short for `{Ref: X}`.
+  private var hasShortForms = false
   private var usesAnchors = false
 
   /// The document of a text, or nil with the findings that explain why not.
-  static func read(_ findings: inout Findings, isForeign: Bool = false) -> Item? {
+  static func read(_ findings: inout Findings, isForeign: Bool = false, hasShortForms: Bool = false) -> Item? {
     var document = YamlDocument(findings: findings, isForeign: isForeign)
+    document.hasShortForms = hasShortForms
     let item = document.read()
     findings = document.findings
     return findings.hasError && item == nil ? nil : item
@@ -85,15 +88,25 @@ struct YamlDocument {
       return refused(
         .tooDeep, at: Item(content: .faulty, place: place), "nested deeper than \(Self.maximumDepth) levels")
     }
-    let result: Measured
+    var result: Measured
     switch node {
     case .scalar(let scalar): result = self.scalar(scalar, place: place, depth: depth)
     case .sequence(let sequence): result = list(sequence, place: place, depth: depth)
     case .mapping(let mapping): result = map(mapping, place: place, depth: depth)
     case .alias: result = (Item(content: .faulty, place: place), 1, 0)
     }
+    if hasShortForms { result.item = longForm(of: result.item, node) }
     if usesAnchors, let anchor = node.anchor { anchors[anchor.rawValue] = result }
     return result
+  }
+
+  private mutating func longForm(of item: Item, _ node: Node) -> Item {
+    let tag = (node.scalar?.tag ?? node.sequence?.tag ?? node.mapping?.tag)?.description ?? ""
+    guard tag.count > 1, !tag.hasPrefix("tag:yaml.org,2002:") else { return item }
+    guard let name = Intrinsics.function(tagged: tag) else {
+      return refused(.foreignTag, at: item, "the tag `\(shortened(tag))` is no function of CloudFormation").item
+    }
+    return item.map([name: item])
   }
 
   private mutating func refused(_ code: DiagnosticCode, at item: Item, _ message: String) -> Measured {

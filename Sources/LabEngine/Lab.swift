@@ -68,8 +68,11 @@ struct QuotedLines {
   mutating func span(_ span: GraphFile.SourceSpan) -> SourceSpan {
     let text = texts[span.line] ?? source.line(span.line)
     texts[span.line] = text
-    return SourceSpan(
-      line: span.line, column: span.column, endLine: span.endLine, endColumn: span.endColumn, text: text)
+    let (file, line) = source.origin(ofLine: span.line)
+    var quoted = SourceSpan(
+      line: line, column: span.column, endLine: line + span.endLine - span.line, endColumn: span.endColumn, text: text)
+    quoted.file = file == source.file ? nil : file
+    return quoted
   }
 }
 

@@ -11,6 +11,7 @@ struct Headway: ParsableCommand {
       EXAMPLES:
         headway                                  a gallery of designs to open, on a terminal
         headway check Graphs                     every design below a folder, every single fault
+        headway check template.yaml              CloudFormation, SAM, Terraform, serverless.yml
         headway run checkout.yaml                one calm run, told as a trace
         headway run checkout.yaml --fault '{crash: pay, after: work}'
         headway check checkout.yaml --save runs  keeps each shortest failure as a file

@@ -138,8 +138,8 @@ import Testing
   }
 
   @Test(arguments: ["from", "parameters"])
-  func `a reserved key says so`(key: String) {
+  func `a key of an overlay needs its files`(key: String) {
     let decoded = GraphReader.decode("\(key): template.yaml", file: "reserved.yaml")
-    #expect(decoded.diagnostics.map { $0.message.hasPrefix("`\(key)` is reserved") } == [true])
+    #expect(decoded.diagnostics.map { $0.message.hasPrefix("`\(key)` belongs to an overlay") } == [true])
   }
 }

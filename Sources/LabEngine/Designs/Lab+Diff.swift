@@ -28,7 +28,8 @@ extension Lab {
       let file = change.isInOld ? old : new
       let span = file.decoded.sources.span(of: change.place)
       return DiffReport.Change(
-        change: change, file: file.file, span: SourceSpan(span, in: file.decoded.source))
+        change: change, file: file.decoded.source.origin(ofLine: span.line).file,
+        span: SourceSpan(span, in: file.decoded.source))
     }
     return DiffReport(old: old.file, new: new.file, changes: changes)
   }

@@ -17,6 +17,7 @@ extension Lab {
   static func applyRules(to loaded: LoadedGraph, _ options: RuleOptions, _ report: inout GraphReport) {
     guard let graph = loaded.graph else { return }
     report.checks.append(.rules)
+    if let review = PlatformReview(loaded) { return review.applyRules(options, to: &report) }
     var lines = QuotedLines(source: loaded.decoded.source)
     let findings = RuleBook.judge(graph, options).map { FindingReport($0, loaded.decoded.sources, quoting: &lines) }
     report.findings += findings.sorted(by: { $0.stands(before: $1) })
@@ -26,10 +27,11 @@ extension Lab {
   static func attachEvidence(to report: inout GraphReport) {
     guard let violations = report.search?.violations, !violations.isEmpty else { return }
     for index in report.findings.indices {
-      guard let guide = RuleBook.guide(to: report.findings[index].rule) else { continue }
+      let rule = report.findings[index].rule
+      let anomalies = RuleBook.guide(to: rule)?.anomalies ?? [AnomalyCode(rawValue: rule)].compactMap { $0 }
       let names = [report.findings[index].subject] + report.findings[index].names
       let shown = violations.indices.filter { position in
-        guide.anomalies.contains(violations[position].code) && names.contains(violations[position].subject)
+        anomalies.contains(violations[position].code) && names.contains(violations[position].subject)
       }
       // The first of equally short ones, so that two reports are the same.
       report.findings[index].shownBy = shown.min { violations[$0].steps < violations[$1].steps }
@@ -50,7 +52,7 @@ extension FindingReport {
   }
 
   /// By place, then by rule.
-  fileprivate func stands(before other: FindingReport) -> Bool {
+  func stands(before other: FindingReport) -> Bool {
     (span.line, span.column, rule, message) < (other.span.line, other.span.column, other.rule, other.message)
   }
 }

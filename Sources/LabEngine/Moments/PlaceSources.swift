@@ -4,13 +4,11 @@ import ProgressGraph
 
 /// Where the parts of a design stand in its file: `checkout.yaml:41`.
 public struct PlaceSources: Sendable {
-  private let file: String
   private let sources: SourceMap
 
   /// Nil for a graph that could not be read.
   public init?(_ loaded: LoadedGraph) {
     guard loaded.graph != nil else { return nil }
-    file = loaded.file.split(separator: "/").last.map(String.init) ?? loaded.file
     sources = loaded.decoded.sources
   }
 
@@ -26,5 +24,8 @@ public struct PlaceSources: Sendable {
   /// Where a node says what starts it.
   func trigger(of node: NodeID) -> String { words(for: sources.span(of: node, key: "trigger")) }
 
-  private func words(for span: GraphFile.SourceSpan) -> String { "\(file):\(span.line)" }
+  private func words(for span: GraphFile.SourceSpan) -> String {
+    let (file, line) = sources.source.origin(ofLine: span.line)
+    return "\(file.split(separator: "/").last ?? ""):\(line)"
+  }
 }

@@ -67,6 +67,14 @@ extension Lab {
         "headway explain HW202 --example try.yaml", "headway lint try.yaml --write-baseline known.json",
         "headway explain HW402 --example try.yaml", "headway lint try.yaml --baseline known.json",
       ])),
+    CodeGuide(
+      code: platformNoteCode, kind: .check, title: "what an infrastructure file does not tell",
+      what: """
+        A type of resource is not read, only the deployment knows a value, or what a function does is a guess. A note \
+        never changes the exit code.
+        """,
+      fix: "say it in an overlay; `headway init` with the name of the file writes one",
+      example: .design("Resources:\n  Jobs: {Type: AWS::Batch::JobQueue}", then: ["check"])),
   ]
 
   /// A design without a mistake, and one more line.

@@ -65,9 +65,12 @@ public enum Verdict: String, Comparable, Sendable, CaseIterable {
 }
 
 public enum Severity: String, Comparable, Codable, Sendable, CaseIterable {
-  case warning, error
+  case note, warning, error
 
-  public static func < (left: Severity, right: Severity) -> Bool { left == .warning && right == .error }
+  /// Those that can fail a command; a note never does.
+  public static let allCases: [Severity] = [.warning, .error]
+
+  public static func < (left: Severity, right: Severity) -> Bool { left != right && (left == .note || right == .error) }
 }
 
 /// What the logs of a graph run on.
@@ -138,7 +141,7 @@ public struct GraphReport: Equatable, Codable, Sendable {
   public func verdict(failOn: Severity) -> Verdict {
     if diagnostics.contains(where: { $0.severity == .error }) { return .error }
     let hasFailed =
-      diagnostics.contains { !$0.isKnown && $0.severity >= failOn }
+      diagnostics.contains { !$0.isKnown && $0.severity >= max(failOn, .warning) }
       || findings.contains { !$0.isSuppressed && !$0.isKnown && $0.severity >= failOn }
       || scenarios.contains { !$0.passed && !$0.isKnown }
       || search?.violations.contains { !$0.isDeclared && !$0.isKnown } ?? false

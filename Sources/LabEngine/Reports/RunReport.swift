@@ -154,6 +154,8 @@ public struct ViolationReport: Equatable, Codable, Sendable {
   public var advice: Advice?
   /// True when the file declares the code (an `outcome` or a `tolerate`): shown, but no failure.
   public var isDeclared: Bool
+  /// True where it only shows a finding, whose grade counts in its place.
+  public var isEvidence: Bool?
   /// True when the baseline lists it.
   public var isKnown = false
   /// The seed of a random schedule; nil for the seed of the report.

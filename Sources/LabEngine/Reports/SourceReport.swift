@@ -7,6 +7,8 @@ public struct SourceSpan: Equatable, Codable, Sendable {
   public var endColumn: Int
   /// The whole line `line`, without its line break.
   public var text: String
+  /// Where that is not the graph's own: a template under an overlay, the `main.tf` of a plan.
+  public var file: String?
 
   public init(line: Int, column: Int, endLine: Int, endColumn: Int, text: String) {
     self.line = line
@@ -31,6 +33,8 @@ public struct DiagnosticReport: Equatable, Codable, Sendable {
   public var related: [Related]
   /// True for a warning that the baseline lists. Errors are never known: their file cannot be judged.
   public var isKnown = false
+  /// As that of a finding.
+  public var isGuess: Bool?
 
   public struct Related: Equatable, Codable, Sendable {
     public var span: SourceSpan
@@ -50,7 +54,7 @@ public struct DiagnosticReport: Equatable, Codable, Sendable {
     self.severity = severity
     self.message = message
     self.hint = hint
-    file = nil
+    file = span.file
     self.span = span
     self.related = related
   }
@@ -79,6 +83,8 @@ public struct FindingReport: Equatable, Codable, Sendable {
   public var isKnown = false
   /// The position of the search's shortest violation that shows it; nil where no run did.
   public var shownBy: Int?
+  /// True where it rests on a guess. Optional, because stored parts of a check need not have it.
+  public var isGuess: Bool?
 
   public init(
     rule: String, severity: Severity, subject: String, message: String, hint: String? = nil, span: SourceSpan,
@@ -91,6 +97,7 @@ public struct FindingReport: Equatable, Codable, Sendable {
     self.message = message
     self.hint = hint
     self.span = span
+    file = span.file
     related = []
     self.isSuppressed = isSuppressed
     because = nil

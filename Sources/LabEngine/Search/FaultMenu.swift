@@ -33,6 +33,7 @@ struct FaultMenu: Sendable {
   let outages: [SimDuration]
   /// Indexed by node: whose own faults are tried. Clients are outside, and a managed node is its provider's affair.
   let isWorker: [Bool]
+  private let hasManagedNode: Bool
   /// Indexed by step: how many points of its node stand before its own.
   private let pointsBefore: [Int]
   /// Indexed by machine; nil for what is no replica of a protocol, and for the engine's.
@@ -41,6 +42,7 @@ struct FaultMenu: Sendable {
   init(_ deployment: Deployment) {
     self.deployment = deployment
     let graph = deployment.graph
+    hasManagedNode = graph.nodes.contains(where: \.isManaged)
     texts = FaultText(graph: graph)
     let budgets = RetryBudgets(graph: graph)
     pause = sayable(SimDuration(microseconds: budgets.longestWait.microseconds / 2 * 3))
@@ -104,11 +106,20 @@ struct FaultMenu: Sendable {
     let crash = FaultKind.crash(.node(node), restart: restart, disk: .keep)
     var offers = [offer(crash, point, nth, .init(.crash, node.index, rank, nth: order), instance: instance)]
     if hasPause {
+      let pause = withinRuntime(pause, of: node)
       offers.append(
         offer(
           .pause(.node(node), for: pause), point, nth, .init(.pause, node.index, rank, nth: order), instance: instance))
     }
     return offers
+  }
+
+  /// A platform ends a function at its `max_runtime`, which a crash shows: it never wakes up days later.
+  private func withinRuntime(_ duration: SimDuration, of node: NodeID) -> SimDuration {
+    guard hasManagedNode, graph[node].kind == .function, let limit = graph[node].maxRuntime, duration >= limit else {
+      return duration
+    }
+    return sayable(SimDuration(microseconds: limit.microseconds / 2))
   }
 
   private func isWait(_ site: FaultPoint.Site) -> Bool {
@@ -182,7 +193,14 @@ struct FaultMenu: Sendable {
 
   func faults(onMessage nth: Int, of link: FaultWalk.Link, number: Int, hasSuccessor: Bool) -> [FaultSite.Offer] {
     let place = FaultLink.link(from: end(link.from), to: end(link.to))
-    var kinds: [MessageFault] = [.drop, .duplicate, .delay(by: delay)]
+    let ends = hasManagedNode ? graph.nodeIDs.filter { [link.from, link.to].contains(deployment.machine(of: $0)) } : []
+    var kinds: [MessageFault] = [.drop, .duplicate, .delay(by: ends.reduce(delay, withinRuntime))]
+    // A managed workflow invokes a function once for each attempt.
+    if ends.contains(where: { graph[$0].isManaged && graph[$0].work == .durable }),
+      ends.contains(where: { graph[$0].kind == .function })
+    {
+      kinds.remove(at: 1)
+    }
     if hasSuccessor { kinds.append(.reorder) }
     return kinds.enumerated().map { position, kind in
       offer(.message(kind, place), .at(.start), nth, .init(.message, number, 4 * nth + position))

@@ -75,7 +75,9 @@ extension Lab {
         && runScenarios(of: loaded, deployment, options, into: &report, &reached, progress)
       part.rest = report
     }
-    if part.isWhole, options.isSearch {
+    if options.isSearch, let note = PlatformReview(loaded)?.reasonNotToSearch(options) {
+      part.rest?.diagnostics.append(note)
+    } else if part.isWhole, options.isSearch {
       let search = WholeSearch(deployment: deployment, options: options, crew: crew, share: share)
       let result = search.run(progress)
       part.search = SearchSummary(deployment: deployment, loaded: loaded, options: options).slice(of: result)
@@ -111,6 +113,7 @@ extension Lab {
       let reached = Set(parts.flatMap(\.reached).filter(all.indices.contains).map { all[$0] })
       judgeSometimes(reached, deployment, of: loaded, into: &report)
     }
+    PlatformReview(loaded)?.weighRuns(of: &report)
     return report
   }
 

@@ -33,6 +33,8 @@ struct Problem {
   var excuse: Excuse?
   /// The run that shows it; empty where the graph alone does.
   var trace: [TraceEvent] = []
+  /// The file of those events of the trace that name none.
+  var traceFile = ""
 
   var isKnown: Bool {
     if case .baseline = excuse { true } else { false }
@@ -66,7 +68,7 @@ extension GraphReport {
   var problems: [Problem] {
     var problems = diagnostics.map(problem) + findings.map(problem)
     problems += scenarios.filter { !$0.passed }.map(problem)
-    problems += (search?.violations ?? []).enumerated().map(problem)
+    problems += (search?.violations ?? []).enumerated().filter { $1.isEvidence != true }.map(problem)
     // A budget has its finding, which knows the place; this is for one without.
     problems += budgets.filter { budget in !findings.contains { $0.budget == budget.name } }.compactMap(problem)
     problems += regressions.compactMap(problem)
@@ -81,7 +83,7 @@ extension GraphReport {
     for index in scenarios.indices where !scenarios[index].passed {
       scenarios[index].isKnown = isKnown(problem(scenarios[index]))
     }
-    let violations = (search?.violations ?? []).enumerated().map { isKnown(problem($0, $1)) }
+    let violations = (search?.violations ?? []).enumerated().map { $1.isEvidence != true && isKnown(problem($0, $1)) }
     for (index, isKnown) in violations.enumerated() { search?.violations[index].isKnown = isKnown }
     for index in regressions.indices {
       if let problem = problem(regressions[index]) { regressions[index].isKnown = isKnown(problem) }
@@ -107,18 +109,18 @@ extension GraphReport {
   private func problem(_ scenario: ScenarioReport) -> Problem {
     Problem(
       origin: .scenario(scenario.name), code: scenario.complaintCode, severity: .error, message: scenario.complaint,
-      file: file, span: scenario.span, subject: "scenario \(scenario.name)",
+      file: scenario.span?.file ?? file, span: scenario.span, subject: "scenario \(scenario.name)",
       marks: scenario.outcome.map(\.rawValue) + scenario.violated, help: scenario.advice?.help,
-      excuse: Problem.Excuse(false, "", isKnown: scenario.isKnown), trace: scenario.trace)
+      excuse: Problem.Excuse(false, "", isKnown: scenario.isKnown), trace: scenario.trace, traceFile: file)
   }
 
   private func problem(_ position: Int, _ violation: ViolationReport) -> Problem {
     Problem(
       origin: .violation(position), code: violation.code.rawValue, severity: .error, message: violation.complaint,
-      file: file, span: violation.span, subject: violation.subject,
+      file: violation.span?.file ?? file, span: violation.span, subject: violation.subject,
       marks: violation.isCleanFailure ? ["told"] : [], alike: violation.alike, help: violation.advice?.help,
       excuse: Problem.Excuse(violation.isDeclared, "declared by the file", isKnown: violation.isKnown),
-      trace: violation.trace)
+      trace: violation.trace, traceFile: file)
   }
 
   private func problem(_ budget: BudgetReport) -> Problem? {

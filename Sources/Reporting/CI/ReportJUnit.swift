@@ -61,6 +61,10 @@ public enum ReportJUnit {
     cases += bands(of: graph).map { band in
       Case("rules \(band)xx", result { $0.origin == .rule && $0.code.hasPrefix(band) })
     }
+    // What an infrastructure file shows by itself can have the code of an anomaly.
+    cases += Set(graph.findings.map(\.rule)).sorted().filter { !$0.hasPrefix("HW") }.map { code in
+      Case("rule \(code)", result { $0.origin == .rule && $0.code == code })
+    }
     cases += graph.scenarios.map { scenario in
       let isCut = scenario.passed && !scenario.isComplete
       return Case(

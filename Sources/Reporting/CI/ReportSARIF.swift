@@ -117,7 +117,7 @@ public enum ReportSARIF {
           writer.field("justification", excuse.justification)
         }
       }
-      if !result.flow.isEmpty { write(result.flow, of: problem.trace, in: problem.file, to: &writer) }
+      if !result.flow.isEmpty { write(result.flow, of: problem.trace, in: problem.traceFile, to: &writer) }
     }
   }
 
@@ -155,7 +155,7 @@ public enum ReportSARIF {
 
   private static func write(place span: SourceSpan?, in file: String, to writer: inout JSONWriter) {
     writer.object("physicalLocation") { writer in
-      writer.object("artifactLocation") { $0.field("uri", uri(of: file)) }
+      writer.object("artifactLocation") { $0.field("uri", uri(of: span?.file ?? file)) }
       // Code scanning wants a region even for what is about the whole file.
       let span = span ?? SourceSpan(line: 1, column: 1, endLine: 1, endColumn: 1, text: "")
       writer.object("region") { writer in

@@ -79,6 +79,7 @@ public enum ReportJSON {
     writer.field("severity", diagnostic.severity.rawValue)
     writer.field("message", diagnostic.message)
     if let file = diagnostic.file { writer.field("file", file) }
+    if diagnostic.isGuess == true { writer.field("guess", true) }
     if diagnostic.isKnown { writer.field("known", true) }
     write(diagnostic.span, to: &writer)
   }
@@ -100,6 +101,7 @@ public enum ReportJSON {
     writer.field("suppressed", finding.isSuppressed)
     writer.field("endLine", finding.span.endLine)
     writer.field("endColumn", finding.span.endColumn)
+    if finding.isGuess == true { writer.field("guess", true) }
     if finding.isKnown { writer.field("known", true) }
     if let file = finding.file { writer.field("file", file) }
     if let because = finding.because { writer.field("because", because) }
@@ -107,6 +109,7 @@ public enum ReportJSON {
     if finding.related.isEmpty { return }
     writer.list("related", finding.related) { writer, related in
       writer.field("message", related.message)
+      if let file = related.span.file { writer.field("file", file) }
       write(related.span, to: &writer)
     }
   }

@@ -132,7 +132,7 @@ struct CheckText {
     if search.seeds > 0 { row("random", "\(counted(search.seeds, "schedule")) of random faults among them", to: &text) }
     if let interleavings = search.interleavings { write(interleavings, to: &text) }
     if let coverage = graph.coverage { write(coverage, to: &text) }
-    for violation in search.violations where violation.isDeclared {
+    for violation in search.violations where violation.isDeclared && violation.isEvidence != true {
       row(
         "declared",
         "\(violation.code.rawValue) of \(clipped(violation.subject)) in \(counted(violation.steps, "step")): "

@@ -14,6 +14,7 @@ struct Excerpt {
       switch severity {
       case .error: error
       case .warning: warning
+      case .note: Headline(word: "note", ink: .muted)
       }
     }
   }
@@ -47,7 +48,7 @@ struct Excerpt {
     let gutter = String(lines.max() ?? 1).utf8.count
     text.blanks(gutter + 1)
     text.add("--> ", .accent)
-    text.line(span.map { "\(file):\($0.line):\($0.column)" } ?? file)
+    text.line(span.map { "\($0.file ?? file):\($0.line):\($0.column)" } ?? file)
     // A file that cannot be read has no line to show.
     if let span, !span.text.isEmpty { writeMarks(at: span, gutter: gutter, to: &text) }
     write(notes, gutter: gutter, to: &text)

@@ -67,13 +67,20 @@ public enum ReportText {
 
   /// Diagnostics and unwaived findings, each as an excerpt.
   static func write(problemsOf graph: GraphReport, to text: inout StyledText) {
-    let located = graph.diagnostics.filter { $0.code != furtherMistakes && !$0.isKnown }
+    let located = graph.diagnostics.filter { $0.code != furtherMistakes && !$0.isKnown && $0.severity != .note }
     for diagnostic in chosen(from: located) { write(diagnostic, of: graph, to: &text) }
     let left = located.count - diagnosticLimit
     if left > 0 { text.line("and \(left) more; `--format json` lists them", .muted) }
     for count in graph.diagnostics where count.code == furtherMistakes { text.line(count.message, .muted) }
     if left > 0 { text.line() }
     write(findingsOf: graph, to: &text)
+    let notes = graph.diagnostics.filter { $0.severity == .note }
+    for var note in notes.prefix(diagnosticLimit) {
+      // Without its source line, so that the findings stand out.
+      note.span.text = ""
+      write(note, of: graph, to: &text)
+    }
+    if notes.count > diagnosticLimit { text.line("and more notes; `--format json` lists them", .muted) }
   }
 
   /// Where there are too many for a person, errors come first: one among thousands of warnings is what matters.
@@ -97,7 +104,9 @@ public enum ReportText {
 
   private static func write(findingsOf graph: GraphReport, to text: inout StyledText) {
     for finding in graph.findings where !finding.isSuppressed && !finding.isKnown {
-      var notes: [Excerpt.Note] = []
+      var notes = finding.related.filter { $0.span.file != finding.span.file }.map {
+        Excerpt.Note(label: "see", text: "\($0.span.file ?? graph.file):\($0.span.line): \($0.message)")
+      }
       if let violation = finding.shownBy.flatMap({ graph.search?.violations[$0] }) {
         notes += evidence(violation, of: graph)
       }
@@ -107,7 +116,7 @@ public enum ReportText {
       Excerpt(
         headline: .of(finding.severity), code: finding.rule, message: finding.message,
         file: finding.file ?? graph.file,
-        span: finding.span, related: finding.related, notes: notes
+        span: finding.span, related: finding.related.filter { $0.span.file == finding.span.file }, notes: notes
       ).write(to: &text)
     }
   }

@@ -43,6 +43,9 @@ struct ImportCommand: ParsableCommand {
   func run() throws {
     var taken = TakenFiles(reading: paths)
     let delivery = try Delivery(to: output, sparing: &taken)
+    if from == nil, paths.count == 1, let text = try TemplateFolder(of: paths[0]).load()?.graphFileText {
+      return try delivery.deliver(Array(text.utf8))
+    }
     var files: [DesignImport.File] = []
     for path in paths {
       do {

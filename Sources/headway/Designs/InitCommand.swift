@@ -11,6 +11,9 @@ struct InitCommand: ParsableCommand {
       EXAMPLES:
         headway init
         headway init designs
+        headway init template.yaml
+
+      With an infrastructure file, it writes headway.yaml beside it: the questions that the file cannot answer.
       """)
 
   @Argument(
@@ -19,6 +22,8 @@ struct InitCommand: ParsableCommand {
   var folder = "."
 
   func run() throws {
+    let isFile = [".yaml", ".yml", ".json", ".template", ".tf"].contains(where: folder.hasSuffix)
+    if isFile, !GraphPaths.isFolder(folder) { return try writeOverlay(for: folder) }
     let files = [
       ("first.yaml", Self.design), ("headway.schema.json", Lab.jsonSchema()), (ConfigFiles.projectName, Self.settings),
     ]
@@ -38,6 +43,17 @@ struct InitCommand: ParsableCommand {
     }
     let design = folder == "." ? "first.yaml" : "\(folder)/first.yaml"
     Console.message("next     headway lab \(design)\n         headway check \(design)")
+  }
+
+  private func writeOverlay(for template: String) throws {
+    let path = GraphPaths.folder(of: template) + Lab.overlayName
+    guard let text = try TemplateFolder(of: template).load()?.firstOverlay else {
+      let cause = GraphPaths.exists(template) ? "is no template, state machine, plan or serverless.yml" : "is not there"
+      throw CommandFailure.cannot("'\(template)' \(cause)")
+    }
+    guard !GraphPaths.exists(path) else { return Console.message("kept     \(path): it was there already") }
+    do { try OutputFile(path).write(Array(text.utf8)) } catch { throw CommandFailure.cannot(error.message) }
+    Console.message("written  \(path)\nnext     answer its questions, then: headway check \(template)")
   }
 
   private static let design = """

@@ -16,7 +16,8 @@ enum GraphInput {
       return .unreadable(report(file, "cannot read this folder: \(message)", hint: nil))
     case .file(let path):
       do {
-        return .text(bytes: try InputFile.read(path, limit: sizeLimit), file: file)
+        let bytes = try InputFile.read(path, limit: sizeLimit)
+        return .text(bytes: TemplateFolder(of: path).bundle(bytes) ?? bytes, file: file)
       } catch {
         let nearest = GraphPaths.meant(by: path)
         return .unreadable(

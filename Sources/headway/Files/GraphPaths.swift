@@ -39,7 +39,7 @@ enum GraphPaths {
         add(.file(path: argument))
         continue
       }
-      let found = below(argument, listing, leftOut)
+      let found = TemplateFolder.withoutParts(below(argument, listing, leftOut))
       if found.isEmpty {
         result.append(.failure(path: argument, message: "there is no *.yaml file below this folder"))
       }
@@ -157,6 +157,7 @@ enum GraphPaths {
           case .folder: if entry != Regressions.folder { folders.append(path) }
           case .linkToFolder: leftOut(path)
           case .file where entry.hasSuffix(".yaml"): found.append(.file(path: path))
+          case .file where TemplateFolder.isTemplate(inFolder: path): found.append(.file(path: path))
           case .file: if [".yaml", ".yml"].contains(where: entry.lowercased().hasSuffix) { leftOut(path) }
           }
         }

@@ -11,7 +11,8 @@ struct SourceEditor {
 
   func edit(_ place: Edge.End, on terminal: Terminal) -> DesignFile.Finding {
     let editor = Self.name
-    guard let status = terminal.lend(to: Self.command(editor, file.path, line: file.loaded.line(of: place))) else {
+    let path = file.loaded.part(with: place).map { GraphPaths.folder(of: file.path) + $0 } ?? file.path
+    guard let status = terminal.lend(to: Self.command(editor, path, line: file.loaded.line(of: place))) else {
       return .stay("cannot start '\(editor)'")
     }
     // The shell's own way to say that there is no such program.

@@ -1,0 +1,47 @@
+public import Primitives
+
+/// What reading infrastructure files tells beside the graph.
+public struct PlatformReading: Sendable {
+  /// An overlay says what must hold.
+  public var hasGoals: Bool
+  /// Sorted by place.
+  public var remarks: [PlatformRemark]
+}
+
+/// A note, or a finding about something that the graph has no word for, such as a filter.
+public struct PlatformRemark: Sendable {
+  /// A rule or an anomaly; nil for a note.
+  public var code: String?
+  public var isError = false
+  public var isGuess = false
+  /// The node or channel that it is about.
+  public var subject = ""
+  public var names: [String] = []
+  public var message: String
+  public var hint: String?
+  public var span = SourceSpan.fileStart
+}
+
+/// Where a value of a design comes from.
+public enum Origin: Sendable {
+  case fact, providerDefault, guess
+}
+
+extension SourceMap {
+  public func origin(of step: StepID) -> Origin { steps[step.index].origin }
+
+  /// Nil where the design has no value at this path.
+  public func origin(at path: [String]) -> Origin? {
+    path.reduce(Optional(root)) { $1 == "0" ? $0?.elements?.first : $0?[$1] }?.origin
+  }
+
+  /// Whether `expect` spells out this name.
+  public func expects(_ name: String) -> Bool { root["expect"]?.texts.contains(name) ?? false }
+
+  /// Why `tolerate` accepts an anomaly of one of these names; nil where it does not.
+  public func reason(toTolerate code: String, of names: [String]) -> String? {
+    root.all("expect", "tolerate").first {
+      $0["anomaly"]?.text == code && $0["of"]?.text.map(names.contains) ?? true
+    }?["because"]?.text
+  }
+}

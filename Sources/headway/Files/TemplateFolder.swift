@@ -1,0 +1,61 @@
+import LabEngine
+
+/// The folder of an infrastructure file or an overlay: all of the disk that reading it may touch.
+struct TemplateFolder {
+  private let path: String
+  private let folder: String
+
+  init(of path: String) {
+    self.path = path
+    folder = GraphPaths.folder(of: path)
+  }
+
+  /// The file and all that it names as one text for `Lab.load`; nil for a graph file that stands alone.
+  func bundle(_ bytes: [UInt8], withOverlay: Bool = true) -> [UInt8]? {
+    Lab.bundle(bytes, named: GraphPaths.name(of: path), withOverlay: withOverlay) { name in
+      inside(name).flatMap { try? InputFile.read($0, limit: GraphInput.sizeLimit) }
+    } list: { name in
+      inside(name).flatMap { try? GraphPaths.entries(of: $0) } ?? []
+    }
+  }
+
+  /// The design that the file itself describes; nil for a file of another kind. Its mistakes end the command.
+  func load() throws(CommandFailure) -> LoadedGraph? {
+    guard let bytes = bundle(withOverlay: false) else { return nil }
+    let loaded = Lab.load(bytes, file: GraphPaths.shown(path))
+    guard let mistake = loaded.diagnostics.first(where: { $0.severity == .error }) else { return loaded }
+    let place = "\(mistake.file ?? loaded.file):\(mistake.span.line):\(mistake.span.column)"
+    throw .cannot("\(place): \(mistake.message)" + (mistake.hint.map { "; \($0)" } ?? ""))
+  }
+
+  /// The other files that the design consists of.
+  func parts(withOverlay: Bool) -> [String] {
+    bundle(withOverlay: withOverlay).map(Lab.files(inBundle:))?.dropFirst().map { folder + $0 } ?? []
+  }
+
+  /// Whether a walk through a folder takes a file that is not called `*.yaml`.
+  static func isTemplate(inFolder path: String) -> Bool {
+    if path.hasSuffix(".yml") { return Self(of: path).bundle(withOverlay: false) != nil }
+    return path.hasSuffix(".template.json") && GraphPaths.absolute(path).contains("/cdk.out/")
+  }
+
+  /// Without the files that are read through another one: an overlay, or the stack around them.
+  static func withoutParts(_ found: [GraphPaths.Resolved]) -> [GraphPaths.Resolved] {
+    var parts: Set<String> = []
+    // Of files that name each other the first stays, and reports the circle.
+    for file in found where !parts.contains(file.path) {
+      parts.formUnion(Self(of: file.path).parts(withOverlay: false))
+    }
+    return found.filter { !parts.contains($0.path) }
+  }
+
+  private func bundle(withOverlay: Bool) -> [UInt8]? {
+    (try? InputFile.read(path, limit: GraphInput.sizeLimit)).flatMap { bundle($0, withOverlay: withOverlay) }
+  }
+
+  /// Nil for a name that leads out of the folder, be it through a link.
+  private func inside(_ name: String) -> String? {
+    guard let base = GraphPaths.real(folder + "."), let real = GraphPaths.real("\(base)/\(name)") else { return nil }
+    return base == "/" || (real + "/").hasPrefix(base + "/") ? real : nil
+  }
+}

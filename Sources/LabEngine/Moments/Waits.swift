@@ -14,7 +14,7 @@ struct Waits {
 
   init(_ workflows: [WorkflowProgress], in graph: Graph) {
     self.graph = graph
-    for workflow in workflows { workflow.works.forEach { add($0) } }
+    for work in workflows.flatMap(\.works) { add(work) }
   }
 
   private mutating func add(_ work: WorkProgress) {
@@ -25,7 +25,7 @@ struct Waits {
       {
         waits.append(Wait(waiter: node, target: target))
       }
-      step.below.forEach { add($0) }
+      for below in step.below { add(below) }
     }
   }
 

@@ -31,15 +31,6 @@ public struct CodeGuide: Sendable {
   public var fix: String
   public var example: Example
 
-  init(code: String, kind: Kind, title: String, what: String, fix: String, example: Example) {
-    self.code = code
-    self.kind = kind
-    self.title = title
-    self.what = what
-    self.fix = fix
-    self.example = example
-  }
-
   /// In the order of their codes.
   public static let all: [CodeGuide] =
     DiagnosticCode.allCases.map(CodeGuide.init) + CouplingBudget.allCases.map(\.guide) + Lab.ownCodes

@@ -17,6 +17,31 @@ struct TemplateCommandTests {
     #expect(run.status == 1 && run.output.ranges(of: "<failure type=\"LOST\"").count == 1)
   }
 
+  @Test(arguments: ["import", "lint"])
+  func `no result replaces a file that an overlay names`(command: String) throws {
+    let folder = try Folder()
+    _ = try folder.write("t.yaml", Self.template)
+    _ = try folder.write("headway.yaml", "from: t.yaml")
+    let before = try folder.text("t.yaml")
+    #expect(try Program.run([command, "headway.yaml", "--output", "t.yaml"], in: folder.url).status == 64)
+    #expect(try folder.text("t.yaml") == before)
+  }
+
+  @Test(arguments: ["mail.yml", "cdk.out/asset.1/lock.yaml"])
+  func `a walk leaves out the files of other tools`(path: String) throws {
+    let folder = try Folder()
+    _ = try folder.write("t.yaml", Self.template)
+    let alone = try Program.run(["lint", "."], in: folder.url).status
+    _ = try folder.write(path, "from: shop@example.com")
+    #expect(try Program.run(["lint", "."], in: folder.url).status == alone)
+  }
+
+  @Test func `a drawing that quotes a template is a drawing`() throws {
+    let folder = try Folder()
+    _ = try folder.write("d.mmd", "flowchart LR\n a[\"AWS::Lambda: x\"] -->|from api| b[\"c: d\"]\n")
+    #expect(try Program.run(["import", "d.mmd"], in: folder.url).status == 0)
+  }
+
   @Test func `a link does not lead out of the folder`() throws {
     let folder = try Folder()
     _ = try folder.write("t.yaml", Self.template)

@@ -7,8 +7,12 @@ struct Overlay {
 
   /// The one in the folder of a file, if it names that file. One that cannot be parsed might, so it is reported.
   init(beside name: String, _ files: TemplateFiles) {
+    // Any Terraform source file stands for its whole folder.
+    func isSame(_ path: String) -> Bool {
+      path == name || name.hasSuffix(".tf") && path.hasSuffix(".tf") && !path.contains("/")
+    }
     let counts = files.read(Infrastructure.overlayName).map { bytes in
-      TemplateFiles.parse(bytes)?.all("from").contains { $0.text.flatMap { FileBundle.path($0) } == name }
+      TemplateFiles.parse(bytes)?.all("from").contains { $0.text.flatMap { FileBundle.path($0) }.map(isSame) == true }
         ?? String(decoding: bytes, as: UTF8.self).contains(name)
     }
     root = (counts == true ? files.document(Infrastructure.overlayName, isOverlay: true) : nil) ?? .nothing

@@ -43,9 +43,6 @@ struct ImportCommand: ParsableCommand {
   func run() throws {
     var taken = TakenFiles(reading: paths)
     let delivery = try Delivery(to: output, sparing: &taken)
-    if from == nil, paths.count == 1, let text = try TemplateFolder(of: paths[0]).load()?.graphFileText {
-      return try delivery.deliver(Array(text.utf8))
-    }
     var files: [DesignImport.File] = []
     for path in paths {
       do {
@@ -59,6 +56,12 @@ struct ImportCommand: ParsableCommand {
         let nearest = GraphPaths.meant(by: path).map { "; did you mean `\($0)`?" }
         throw CommandFailure.cannot("cannot read '\(path)': \(error.message)\(nearest ?? "")")
       }
+    }
+    // Second to the other formats: a drawing or a README may well quote a template.
+    if from == nil, files.count == 1, DesignImport.Source(recognising: files[0]) == nil,
+      let text = try TemplateFolder(of: paths[0]).load()?.graphFileText
+    {
+      return try delivery.deliver(Array(text.utf8))
     }
     var companions: [String] = []
     let result = DesignImport(files, from: from) { name in

@@ -154,7 +154,7 @@ enum GraphPaths {
         for entry in try listing(folder.isEmpty ? "/" : folder) where !entry.hasPrefix(".") {
           let path = "\(folder)/\(entry)"
           switch try kind(of: path) {
-          case .folder: if entry != Regressions.folder { folders.append(path) }
+          case .folder: if entry != Regressions.folder, !TemplateFolder.isAsset(path) { folders.append(path) }
           case .linkToFolder: leftOut(path)
           case .file where entry.hasSuffix(".yaml"): found.append(.file(path: path))
           case .file where TemplateFolder.isTemplate(inFolder: path): found.append(.file(path: path))

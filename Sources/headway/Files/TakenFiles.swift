@@ -15,18 +15,23 @@ struct TakenFiles {
   private var inputs: [Identity: String] = [:]
   /// By all that each is known as, the option that named them.
   private var outputs: [Identity: String] = [:]
+  /// The inputs that may name further files. Finding those means parsing, so it waits until a file is at stake.
+  private var unexpanded: [String]
 
   /// - Parameter inputs: the paths of all that the command reads. The project's settings are always among them.
   init(reading inputs: [String] = []) {
-    for path in inputs + [ConfigFiles.current.project].compactMap(\.self) {
-      for identity in Self.identities(of: path) { self.inputs[identity] = GraphPaths.shown(path) }
-    }
+    unexpanded = inputs
+    protect(inputs + [ConfigFiles.current.project].compactMap(\.self))
   }
 
   /// Takes the place of a result, before any work is done.
   ///
   /// - Parameter option: what named it, such as `--output`.
   mutating func take(_ path: String, for option: String) throws(CommandFailure) {
+    if access(path, F_OK) == 0 {
+      protect(unexpanded.flatMap { TemplateFolder(of: $0).parts(withOverlay: true) })
+      unexpanded = []
+    }
     let identities = Self.identities(of: path)
     if let input = identities.compactMap({ inputs[$0] }).first { throw Self.refusal(option, input) }
     if let other = identities.compactMap({ outputs[$0] }).first {
@@ -53,6 +58,12 @@ struct TakenFiles {
   }
 
   // MARK: Private
+
+  private mutating func protect(_ paths: [String]) {
+    for path in paths {
+      for identity in Self.identities(of: path) { inputs[identity] = GraphPaths.shown(path) }
+    }
+  }
 
   /// Nothing for what no file can be lost of, such as `/dev/null`, and for a path that leads nowhere.
   private static func identities(of path: String) -> [Identity] {

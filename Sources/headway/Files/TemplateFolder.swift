@@ -1,3 +1,4 @@
+import Glibc
 import LabEngine
 
 /// The folder of an infrastructure file or an overlay: all of the disk that reading it may touch.
@@ -35,8 +36,12 @@ struct TemplateFolder {
 
   /// Whether a walk through a folder takes a file that is not called `*.yaml`.
   static func isTemplate(inFolder path: String) -> Bool {
-    if path.hasSuffix(".yml") { return Self(of: path).bundle(withOverlay: false) != nil }
-    return path.hasSuffix(".template.json") && GraphPaths.absolute(path).contains("/cdk.out/")
+    path.hasSuffix(".template.json") && GraphPaths.absolute(path).contains("/cdk.out/")
+  }
+
+  /// Whether a folder holds the code of a function, which the CDK puts beside its templates.
+  static func isAsset(_ path: String) -> Bool {
+    GraphPaths.name(of: path).hasPrefix("asset.") && GraphPaths.absolute(path).contains("/cdk.out/")
   }
 
   /// Without the files that are read through another one: an overlay, or the stack around them.
@@ -50,7 +55,10 @@ struct TemplateFolder {
   }
 
   private func bundle(withOverlay: Bool) -> [UInt8]? {
-    (try? InputFile.read(path, limit: GraphInput.sizeLimit)).flatMap { bundle($0, withOverlay: withOverlay) }
+    // A pipe can be read only once, and that is left to the command.
+    var status = stat()
+    guard stat(path, &status) == 0, status.st_mode & S_IFMT == S_IFREG else { return nil }
+    return (try? InputFile.read(path, limit: GraphInput.sizeLimit)).flatMap { bundle($0, withOverlay: withOverlay) }
   }
 
   /// Nil for a name that leads out of the folder, be it through a link.

@@ -200,7 +200,8 @@ extension ChannelMessage: Fingerprintable {
     fingerprinter.feed(effect)
     fingerprinter.feed(invocation)
     fingerprinter.feed(isCompensation)
-    if session != 0 { fingerprinter.feed(session) }
+    // Inverted, so that a session is never taken for a branch, which is also fed only where there is one.
+    if session != 0 { fingerprinter.feed(~session) }
     if strand != .none { fingerprinter.feed(strand) }
     fingerprinter.feed(replyTo)
   }

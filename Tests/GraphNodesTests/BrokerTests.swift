@@ -395,7 +395,12 @@ final class BrokerBench {
     let bench = try BrokerBench(text, channel: "facts")
     bench.put(7)
     bench.answerLog()
-    for delivery in bench.deliveries() { bench.step(.timer(.lease(delivery.lease))) }
+    for delivery in bench.deliveries() {
+      // Enough missed heartbeats to fill a lease.
+      for _ in 0..<10 {
+        bench.step(.message(.instant(.liveness(.gone, lease: delivery.lease, isDue: true)), from: MachineID(0)))
+      }
+    }
     let puts = bench.outputs.compactMap { if case .send(.put(let put), _) = $0 { put.id } else { nil } }
     #expect(Set(puts).count == 2)
     for id in puts { bench.step(.message(.stored(message: id), from: MachineID(0))) }

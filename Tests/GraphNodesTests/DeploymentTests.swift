@@ -18,24 +18,24 @@ import Testing
       reader: {trigger: facts, do: [{call: bank}]}
     """
 
-  @Test func `machines are numbered nodes, brokers, engine, replicas, and named`() throws {
+  @Test func `machines are numbered nodes, brokers, engine, further instances, replicas, and named`() throws {
     let graph = try graph(Self.text)
     let deployment = Deployment(graph, logs: .replicated)
     for node in graph.nodeIDs {
       #expect(deployment.machine(of: node).raw == node.raw)
-      #expect(deployment.name(of: MachineID(raw: node.raw)) == graph[node].name)
     }
     let names = (0..<deployment.machineCount).map { deployment.name(of: MachineID($0)) }
     #expect(Set(names).count == names.count, "no two machines of one name: \(names)")
-    #expect(names.prefix(5) == ["web", "worker", "plan", "bank", "reader"])
+    #expect(names.prefix(5) == ["web", "worker/1", "plan", "bank", "reader"])
     #expect(names.dropFirst(5).prefix(4) == ["jobs/broker", "facts/broker", "jobs.dlq/broker", "engine/broker"])
-    #expect(deployment.firstReplica == 9)
+    #expect(names[9] == "worker/2")
+    #expect(deployment.firstReplica == 10)
     let engine = try #require(deployment.engine)
     #expect(deployment.broker(of: engine) == MachineID(8))
     for placement in deployment.placements {
       #expect(placement.replicas.allSatisfy { $0.index >= deployment.firstReplica })
     }
-    #expect(deployment.placements.flatMap(\.replicas).map(\.index) == Array(9..<deployment.machineCount))
+    #expect(deployment.placements.flatMap(\.replicas).map(\.index) == Array(10..<deployment.machineCount))
   }
 
   @Test func `ideal logs have one machine each, replicated ones what the file asks for`() throws {
@@ -61,7 +61,7 @@ import Testing
     let jobs = try #require(graph.channel(named: "jobs"))
     func node(_ name: String) throws -> NodeID { try #require(graph.node(named: name)) }
     #expect(deployment.consumers[jobs.index] == [try node("worker")])
-    #expect(deployment.capacity(of: try node("worker")) == 8)
+    #expect(deployment.capacity(of: try node("worker")) == 4, "of each instance")
     #expect(deployment.capacity(of: try node("plan")) == .max)
     #expect(deployment.capacity(of: try node("web")) == .max)
     let bank = try #require(graph[try node("bank")].handlers.first)

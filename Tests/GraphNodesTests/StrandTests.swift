@@ -81,7 +81,9 @@ import Testing
   }
 
   @Test func `what a strand sends has the same id in every attempt, and another in every strand`() throws {
-    let text = Self.fan("{each: 3, do: [{send: jobs}]}, {publish: facts}", work: "idempotent")
+    let text = Self.fan(
+      "{each: 3, do: [{send: jobs}]}, {publish: facts}", work: "idempotent",
+      more: "channels: {jobs: {kind: queue, dedup: forever}, facts: {kind: topic}}")
     let graph = try graph(text)
     for label in ["jobs", "facts", "end"] {
       let bench = try Bench.seen(text, crashes: [("a", .after(.step(try step(label, in: graph))))])

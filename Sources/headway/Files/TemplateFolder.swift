@@ -1,4 +1,3 @@
-import Glibc
 import LabEngine
 
 /// The folder of an infrastructure file or an overlay: all of the disk that reading it may touch.
@@ -55,10 +54,7 @@ struct TemplateFolder {
   }
 
   private func bundle(withOverlay: Bool) -> [UInt8]? {
-    // A pipe can be read only once, and that is left to the command.
-    var status = stat()
-    guard stat(path, &status) == 0, status.st_mode & S_IFMT == S_IFREG else { return nil }
-    return (try? InputFile.read(path, limit: GraphInput.sizeLimit)).flatMap { bundle($0, withOverlay: withOverlay) }
+    (try? InputFile.read(path, limit: GraphInput.sizeLimit)).flatMap { bundle($0, withOverlay: withOverlay) }
   }
 
   /// Nil for a name that leads out of the folder, be it through a link.

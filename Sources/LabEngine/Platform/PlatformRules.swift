@@ -137,15 +137,13 @@ struct PlatformRules {
       }
       return call.handler
     }
-    var reported: Set<HandlerID> = []
+    let waits = Arcs(graph.handlerIDs.map { index.steps(of: $0).compactMap(awaited).map(\.index) })
+    var reported: Set<Int> = []
     return graph.stepIDs.compactMap { step in
       let caller = graph[step].handler
-      guard let callee = awaited(step), !reported.contains(caller) else { return nil }
-      var (open, seen) = ([callee], Set<HandlerID>())
-      while let next = open.popLast() {
-        if seen.insert(next).inserted { open += index.steps(of: next).compactMap(awaited) }
-      }
-      guard seen.contains(caller) else { return nil }
+      guard let callee = awaited(step), !reported.contains(caller.index) else { return nil }
+      let seen = waits.reached(from: [callee.index])
+      guard seen.contains(caller.index) else { return nil }
       reported.formUnion(seen)
       let name = graph[graph[caller].node].name
       let finding = Finding(

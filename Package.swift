@@ -203,7 +203,7 @@ let package = Package(
       "ExplorationTests",
       [
         "Exploration", "LabEngine", "LabWorld", "GraphNodes", "Simulation", "Properties", "ProgressGraph",
-        "ClusterModel", "MachineContract", "Primitives",
+        "LogBench", "LabTesting", "ClusterModel", "MachineContract", "Primitives",
       ]),
     tests("PropertiesTests", ["Properties", "MachineContract", "ProgressGraph", "GraphFile", "Primitives"]),
     tests(

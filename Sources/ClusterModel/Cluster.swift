@@ -12,7 +12,8 @@ public struct Cluster<M: Machine>: Equatable, Sendable {
   private var envelopes: [Envelope<M>?] = []
   /// By position, what `mark` worked out: the envelope's fingerprints under the first eight renamings; 0 for none.
   private var marks: [SIMD8<UInt64>] = []
-  private var freePositions: [UInt32] = []
+  /// The last one is used first.
+  public private(set) var freePositions: [UInt32] = []
   private var nextSerial: UInt32 = 0
   /// Directed links that lose everything, sorted.
   public private(set) var severedLinks: [Link] = []
@@ -29,6 +30,8 @@ public struct Cluster<M: Machine>: Equatable, Sendable {
   public struct Scratch: Sendable {
     /// What the last `apply` did, in order.
     public internal(set) var events: [Event<M>] = []
+    /// True once an instant message was sent: that leaves no event.
+    var hasSentInstant = false
     var outbox = Outbox<M>()
     /// Instant messages of the step under way.
     var instant: [(message: M.Message, to: MachineID)] = []
@@ -59,6 +62,15 @@ public struct Cluster<M: Machine>: Equatable, Sendable {
   }
 
   init(slots: [Slot<M>]) { self.slots = SlotTable(slots) }
+
+  /// The same system in another state. The messages get new ids, in order.
+  public func replacing(_ slots: SlotTable<M>, severedLinks: [Link], inFlight: [Envelope<M>]) -> Cluster {
+    var cluster = Cluster(slots: [])
+    (cluster.slots, cluster.severedLinks, cluster.services) = (slots, severedLinks, services)
+    cluster.envelopes = inFlight.enumerated().map { $1.numbered(UInt32($0)) }
+    cluster.nextSerial = UInt32(inFlight.count)
+    return cluster
+  }
 
   /// Lent, not copied: a slot is large, and the simulator looks at one before every action.
   public subscript(_ machine: MachineID) -> Slot<M> { _read { yield slots[machine.index] } }
@@ -157,6 +169,7 @@ extension Cluster {
 
   /// A connection needs both ways.
   private mutating func deliverInstant(from sender: MachineID, _ scratch: inout Scratch) {
+    scratch.hasSentInstant = true
     let messages = scratch.instant
     scratch.instant.removeAll()
     for (message, addressee) in messages {

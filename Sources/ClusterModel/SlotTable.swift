@@ -5,7 +5,7 @@ import Primitives
 /// snapshot costs a reference for each machine, and a step copies the slot of the one machine that takes it.
 public struct SlotTable<M: Machine>: Sendable {
   /// One slot where copies share it. Written to by its only holder alone, which is what makes it safe to send.
-  private final class Place: @unchecked Sendable {
+  fileprivate final class Place: @unchecked Sendable {
     /// Memory of its own: read from a property of a class, a slot is copied whole.
     let slot: UnsafeMutablePointer<Slot<M>>
     /// The slot's fingerprints under the first eight renamings, by ordinal; 0 where nobody has worked it out.
@@ -29,7 +29,18 @@ public struct SlotTable<M: Machine>: Sendable {
     }
   }
 
+  /// A slot on its own, to be put into other clusters without a copy.
+  public struct Shared: Sendable {
+    fileprivate let place: Place
+    public var slot: Slot<M> { _read { yield place.slot.pointee } }
+    public func isIdentical(to other: Shared) -> Bool { place === other.place }
+  }
+
   private var places: [Place]
+
+  public init(count: Int, sharing slot: (Int) -> Shared) { places = (0..<count).map { slot($0).place } }
+
+  public func shared(at position: Int) -> Shared { Shared(place: places[position]) }
 
   init(_ slots: [Slot<M>]) { places = slots.map { Place($0) } }
 

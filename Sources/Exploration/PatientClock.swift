@@ -8,7 +8,30 @@ public import Primitives
 /// What every interleaving of messages and writes can lead to is explored, and timers fire in the order of their
 /// lengths. That a timer fires while a message is under way, or before a shorter one, is a fault of its own, with a
 /// budget. An under-approximation: a report names it. Timers of background activity never fire.
-public struct PatientClock<M: Machine>: Sendable {
+public struct PatientClock<M: Machine>: Equatable, Sendable {
+  /// What it does to the clock that something is due.
+  public struct Turn: Fingerprintable, Equatable, Sendable {
+    /// Microseconds. None for a timer that overtakes another: it is taken to have been short.
+    fileprivate let elapsed: Int64
+    /// The position of an arrival, which no event takes off the clock.
+    fileprivate let arrival: Int?
+
+    public func feed(into fingerprinter: inout Fingerprinter) {
+      fingerprinter.feed(Int(elapsed))
+      fingerprinter.feed(arrival ?? -1)
+    }
+  }
+
+  /// What may happen beside deliveries.
+  public struct Agenda {
+    /// Without haste; a turn where the action is the clock's.
+    public var patient: [(action: Action<M>, turn: Turn?)] = []
+    /// Timers that would have to wait, were nothing in a hurry.
+    public var hasty: [(action: Action<M>, turn: Turn)] = []
+    /// Nothing may happen without haste, not even a delivery.
+    public var isAtRest = false
+  }
+
   fileprivate enum Kind: Equatable, Sendable {
     case timer(M.Timer)
     /// A timer that nobody waits for. It goes off in its turn, never before, and only while something else is to come.
@@ -36,50 +59,59 @@ public struct PatientClock<M: Machine>: Sendable {
     entries = arrivals.map { Entry(machine: $1, kind: .arrival($2), remaining: $0.microseconds) }
   }
 
-  /// What may happen next without haste.
-  public func choices(_ cluster: Cluster<M>) -> [Action<M>] {
-    var actions: [Action<M>] = cluster.inFlight.filter { !cluster[$0.to].isPaused }.map { .deliver($0.id) }
-    for machine in cluster.machineIDs where cluster[machine].isRunning && !cluster[machine].pendingWrites.isEmpty {
-      actions.append(.completeWrite(machine))
+  public func agenda(_ cluster: Cluster<M>) -> Agenda {
+    var agenda = Agenda()
+    let running = cluster.machineIDs.filter { cluster[$0].isRunning }
+    for machine in running where cluster[machine].hasPendingWrites {
+      agenda.patient.append((.completeWrite(machine), nil))
     }
-    actions += cluster.machineIDs.filter { cluster[$0].isRunning }.flatMap { machine in
-      cluster[machine].choices.flatMap { choice in
-        choice.options.map { .choose(machine, choice.token, option: $0) }
+    for machine in running {
+      for choice in cluster[machine].choices {
+        agenda.patient += choice.options.map { (.choose(machine, choice.token, option: $0), nil) }
       }
     }
-    let able = entries.filter { $0.canHappen(in: cluster) }
-    actions += able.filter { $0.remaining == 0 }.map(\.action)
-    if actions.isEmpty, !able.allSatisfy(\.isExpiry), let next = able.map(\.remaining).min() {
-      actions = able.filter { $0.remaining == next }.map(\.action)
+    let isBusy = !agenda.patient.isEmpty || cluster.inFlight.contains { !cluster[$0.to].isPaused }
+    let able = entries.enumerated().filter { $0.element.canHappen(in: cluster) }
+    let next = able.map { $0.element.remaining }.min()
+    let now = isBusy || able.allSatisfy { $0.element.isExpiry } ? 0 : next
+    for (position, entry) in able {
+      let turn = Turn(elapsed: entry.remaining == next ? entry.remaining : 0, arrival: entry.isArrival ? position : nil)
+      if entry.remaining == now {
+        agenda.patient.append((entry.action, turn))
+      } else if entry.isTimer {
+        agenda.hasty.append((entry.action, turn))
+      }
     }
-    return actions
+    agenda.isAtRest = !isBusy && agenda.patient.isEmpty
+    return agenda
   }
 
-  /// Timers that would have to wait, were nothing in a hurry.
-  public func hasty(_ cluster: Cluster<M>) -> [Action<M>] {
-    let patient = choices(cluster)
-    return entries.filter { $0.isTimer && $0.canHappen(in: cluster) }.map(\.action).filter { !patient.contains($0) }
-  }
-
-  /// True for a timer before its turn, judged before it fires.
-  public func isHasty(_ action: Action<M>, _ cluster: Cluster<M>) -> Bool {
-    entries.contains { $0.action == action } && !choices(cluster).contains(action)
-  }
-
-  /// Takes in what an action did. Time has passed where it was a timer's turn; one that fires before its turn is taken
-  /// to have been short.
-  ///
-  /// - Parameter before: the cluster as it was when the action was chosen.
-  public mutating func follow(_ action: Action<M>, _ events: [Event<M>], before: Cluster<M>) {
-    let next = entries.filter { $0.canHappen(in: before) }.map(\.remaining).min()
-    if let entry = entries.first(where: { $0.action == action }), entry.remaining == next {
-      for position in entries.indices { entries[position].pass(entry.remaining) }
+  /// Feeds all that `agenda` reads of a slot.
+  public static func feedRead(of slot: Slot<M>, into view: inout Fingerprinter) {
+    for flag in [slot.status == .up, slot.isPaused, slot.hasPendingWrites] { view.feed(flag) }
+    for choice in slot.choices {
+      view.feed(choice.token)
+      view.feed(choice.options.map(UInt64.init))
     }
-    if case .invoke(let machine, let operation) = action { remove(.arrival(operation), of: machine) }
-    note(events)
   }
 
-  /// The same for what happened before the first action.
+  public mutating func take(_ turn: Turn) {
+    for position in entries.indices { entries[position].pass(turn.elapsed) }
+    if let arrival = turn.arrival { entries.remove(at: arrival) }
+  }
+
+  /// Whether `note` makes anything of an event.
+  public static func reads(_ event: Event<M>) -> Bool {
+    switch event {
+    case .armed(_, let armed), .disarmed(_, let armed), .fired(_, let armed): armed.purpose != .background
+    case .crashed, .restarted: true
+    case .sent, .delivered, .lost, .refused, .choiceOpened, .chosen, .choiceAbandoned, .writeStarted, .writeCompleted,
+      .writeAbandoned, .paused, .resumed, .refusing, .accepting, .severed, .healed, .observed:
+      false
+    }
+  }
+
+  /// Takes in what an action did.
   public mutating func note(_ events: [Event<M>]) {
     for event in events {
       switch event {
@@ -134,6 +166,10 @@ extension PatientClock.Entry {
 
   fileprivate var isTimer: Bool {
     if case .timer = kind { true } else { false }
+  }
+
+  fileprivate var isArrival: Bool {
+    if case .arrival = kind { true } else { false }
   }
 
   fileprivate var isExpiry: Bool {

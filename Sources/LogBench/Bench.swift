@@ -8,7 +8,7 @@ public struct Bench<Log: BenchedLog>: Sendable {
   public let order: BenchOrder
   public let log: Log
   /// What the script of the order comes to.
-  private let prologue: BenchPrologue<Log>?
+  private let prologue: BenchTeller<Log>
 
   /// - Throws: the first thing that is wrong with the order.
   public init(_ order: BenchOrder) throws(BenchRefusal) {
@@ -19,13 +19,9 @@ public struct Bench<Log: BenchedLog>: Sendable {
     self.order = order
     let spares = min(order.limits[.reconfigurations], BenchOrder.mostSpares)
     log = Log(configuration, clients: order.clients, spares: spares)
-    guard let script = order.script else {
-      prologue = nil
-      return
-    }
-    var teller = BenchTeller(BenchRules(log, limits: order.limits, reductions: .none))
-    try teller.play(script)
-    prologue = teller.asPrologue
+    var teller = BenchTeller(log, limits: order.limits)
+    if let script = order.script { try teller.play(script) }
+    prologue = teller
   }
 
   private static func set(
@@ -51,40 +47,30 @@ public struct Bench<Log: BenchedLog>: Sendable {
     from checkpoint: [UInt8]? = nil, crew: any Crew, goesOn: (BenchProgress) -> Bool
   ) throws(BenchRefusal) -> BenchReport {
     // A path ends where a law is broken: behind a script that breaks one there is nothing to search.
-    if let prologue, !prologue.memory.broken.isEmpty { return run(rules(.none)) }
-    let rules = self.rules(order.mode == .exhaustive ? order.reductions : .none)
+    if order.script != nil, !prologue.path.history.broken.isEmpty { return run() }
     switch order.mode {
     case .exhaustive:
-      let search = BenchSearch(
-        rules: rules, stateBound: order.stateBound, seesEverything: order.seesEverything,
-        trustsCheckpoint: order.trustsCheckpoint)
+      var search = BenchSearch(order, after: prologue)
       guard let finding = search.run(from: checkpoint, crew: crew, goesOn: goesOn) else {
         throw BenchRefusal(complaint: .foreignCheckpoint)
       }
       return report(finding)
     case .seeds(let count):
-      let walks = BenchWalks(rules: rules, firstSeed: order.seed, count: count)
+      let walks = BenchWalks(prologue: prologue, firstSeed: order.seed, count: count)
       return report(walks.run(crew: crew, goesOn: goesOn))
     case .run:
-      return run(rules)
+      return run()
     }
   }
 
-  /// Schedules are taken as they come: what a search may leave out can be seen in one of them.
-  private func rules(_ reductions: Reductions) -> BenchRules<Log> {
-    var rules = BenchRules(log, limits: order.limits, reductions: reductions)
-    rules.prologue = prologue
-    return rules
-  }
-
-  private func run(_ rules: BenchRules<Log>) -> BenchReport {
+  private func run() -> BenchReport {
     guard order.script == nil else {
-      var report = report(of: BenchTeller(rules))
+      var report = report(of: prologue)
       report.order.mode = .run
       return report
     }
-    let outcome = BenchWalk(rules: rules, seed: order.seed).run()
-    let teller = BenchWalk.tell(outcome.choices, rules)
+    let outcome = BenchWalk(from: prologue.start(with: .none), seed: order.seed)
+    let teller = prologue.followed(by: outcome.choices)
     var finding = BenchFinding(
       verdict: outcome.broken.isEmpty ? .pass : outcome.isWithinTolerance ? .fail : .beyond,
       transitions: outcome.choices.count, distinctStates: 0, depth: outcome.choices.count, isComplete: true,
@@ -98,7 +84,7 @@ public struct Bench<Log: BenchedLog>: Sendable {
   }
 
   private func report(_ finding: BenchFinding, steps: [BenchStep] = []) -> BenchReport {
-    let teller = BenchTeller(BenchRules(log, limits: order.limits, reductions: .none))
+    let teller = BenchTeller(log, limits: order.limits)
     return BenchReport(
       order: order, configuration: Self.values(of: log.configuration),
       warnings: log.configuration.warnings.map { "C9 QuorumSanity: \($0)" },
@@ -109,7 +95,7 @@ public struct Bench<Log: BenchedLog>: Sendable {
   ///
   /// - Parameter words: what each step was called. Where a number means something else by now, its words decide.
   public func replay(_ choices: [Int], words: [String]) -> BenchReplay {
-    var teller = BenchTeller(rules(.none))
+    var teller = prologue
     let isWhole = zip(choices, words).allSatisfy { saved, words in
       let meant = ([saved] + teller.choices.indices).first { choice in
         var trial = teller
@@ -123,14 +109,14 @@ public struct Bench<Log: BenchedLog>: Sendable {
   /// Of one schedule that somebody chose.
   private func report(of teller: BenchTeller<Log>, isWhole: Bool = true) -> BenchReport {
     let steps = teller.steps
-    let isWithin = teller.rules.isWithinTolerance(teller.memory)
+    let isWithin = teller.rules.tolerates(teller.path)
     let law = steps.last?.broken.first
     let finding = BenchFinding(
       verdict: law == nil ? .pass : isWithin ? .fail : .beyond, transitions: steps.count, distinctStates: 0,
       depth: steps.count, isComplete: isWhole,
       violation: law.map { BenchViolation(law: $0, isWithinTolerance: isWithin, seed: nil, steps: steps) },
       brokenLaws: steps.last?.broken.identifiers ?? [],
-      acknowledging: teller.memory.common.hasAcknowledged ? 1 : 0)
+      acknowledging: teller.path.history.common.hasAcknowledged ? 1 : 0)
     return report(finding, steps: steps)
   }
 

@@ -101,8 +101,8 @@ public struct Reductions: Equatable, Sendable {
   public var idleDeliveries = true
   /// Writes complete at once where no crash that is left could lose them.
   public var promptWrites = true
-  /// Of two deliveries at different machines that follow each other, one order is explored.
-  public var commutingDeliveries = true
+  /// Has no effect: a step is cheaper to look up than to skip. Commands and saved runs may still name it.
+  private var commutingDeliveries = true
 
   public init() {}
 
@@ -112,8 +112,11 @@ public struct Reductions: Equatable, Sendable {
     return reductions
   }
 
+  /// Those that make a difference, for the help.
+  public static let effective = ["symmetry", "payloads", "idle-deliveries", "prompt-writes"]
+
   /// As the command line names them.
-  public static let names = ["symmetry", "payloads", "idle-deliveries", "prompt-writes", "commuting-deliveries"]
+  public static let names = effective + ["commuting-deliveries"]
 
   /// The names of those that are turned off.
   public var turnedOff: [String] {

@@ -45,32 +45,16 @@ public struct BenchHistory: Equatable, Sendable {
 extension Bench {
   /// The history of the schedule of the order's seed. It ends where a law is broken.
   public func history() -> BenchHistory {
-    let rules = BenchRules(log, limits: order.limits, reductions: .none)
-    var (cluster, memory) = rules.start()
-    var scratch = Cluster<Log.M>.Scratch()
+    var path = BenchRules(log, limits: order.limits, reductions: .none).origin()
     var history = BenchHistory()
-    for choice in BenchWalk(rules: rules, seed: order.seed).run().choices {
-      let action = rules.choices(cluster, memory)[choice]
-      let (before, asked) = (cluster, memory)
-      cluster.apply(action, into: &scratch)
-      rules.follow(action, scratch.events, before: before, after: cluster, depth: 0, memory: &memory)
-      noteRequest(asked, memory, &history)
-      for event in scratch.events {
-        if case .observed(_, .log(let observation)) = event { history.note(observation) }
+    path.replay(BenchWalk(from: path, seed: order.seed).choices) { choice, _, after in
+      if case .append(let payload) = choice.cost {
+        history.events.append(.appendAsked(request: UInt64(payload.number), entry: payload.fingerprint))
       }
+      if case .read(let request) = choice.cost { history.events.append(.readAsked(request: request)) }
+      for case .observed(_, .log(let observation)) in after.events { history.note(observation) }
     }
     return history
-  }
-
-  private func noteRequest(_ before: BenchMemory<Log>, _ after: BenchMemory<Log>, _ history: inout BenchHistory) {
-    let added = after.appended & ~before.appended
-    if added != 0 {
-      let payload = BenchPayload(UInt8(added.trailingZeroBitCount + 1))
-      history.events.append(.appendAsked(request: UInt64(payload.number), entry: payload.fingerprint))
-    }
-    if after.left[.reads] < before.left[.reads] {
-      history.events.append(.readAsked(request: BenchRules<Log>.read(limits: order.limits, left: before.left)))
-    }
   }
 }
 

@@ -42,6 +42,8 @@ public struct BenchOrder: Equatable, Sendable {
   public var seesEverything = false
   /// True where this very program made the checkpoint for this very search. Any other is checked state by state.
   public var trustsCheckpoint = false
+  /// Whether a search that is not complete returns a checkpoint, which takes 14 bytes a state.
+  public var wantsCheckpoint = false
 
   /// Spare machines of one group, whatever the reconfigurations: more could not all have had a turn in any search.
   static let mostSpares = 7

@@ -1,4 +1,5 @@
 import ClusterModel
+import Exploration
 import MachineContract
 import Primitives
 
@@ -71,7 +72,7 @@ extension BenchTeller {
   /// - Throws: the first line that asks for what cannot happen.
   mutating func play(_ script: BenchScript) throws(BenchRefusal) {
     for line in script.lines {
-      guard memory.broken.isEmpty else { return }
+      guard path.history.broken.isEmpty else { return }
       do throws(Obstacle) {
         switch line.wish {
         case .action(let words): try take(words)
@@ -114,7 +115,7 @@ extension BenchTeller {
 
   private mutating func settle(_ machines: [MachineID], withWrites: Bool) throws(Obstacle) {
     for _ in 0..<Self.longestSettling {
-      guard memory.broken.isEmpty, let choice = next(among: machines, withWrites) else { return }
+      guard path.history.broken.isEmpty, let choice = next(among: machines, withWrites) else { return }
       take(choice)
     }
     throw Obstacle(message: "nothing settles here after \(Self.longestSettling) steps")

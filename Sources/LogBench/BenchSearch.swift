@@ -3,151 +3,125 @@ import Exploration
 import MachineContract
 import Primitives
 
-/// How far a search on the bench has come.
-public struct BenchProgress: Equatable, Sendable {
-  /// Distinct states, or schedules.
-  public var done: Int
-  /// Schedules to do; nil where nobody knows.
-  public var total: Int?
-  /// Steps from one state to another, seen or not; steps of all schedules.
-  public var transitions: Int
-  public var depth: Int
-  /// States that wait to be gone on from.
-  public var queued: Int
-  /// True while a checkpoint is checked, before the search goes on from it.
-  public var isAuditing = false
-}
-
-/// What a search, or a run, on the bench found.
-public struct BenchFinding: Equatable, Sendable {
-  public enum Verdict: String, Equatable, Sendable {
-    case pass, fail, beyond, inconclusive
-  }
-
-  public var verdict: Verdict
-  /// Steps taken, by all searches and schedules together.
-  public var transitions: Int
-  /// 0 where nobody counted.
-  public var distinctStates: Int
-  /// The longest shortest path, or the longest schedule.
-  public var depth: Int
-  /// Whether everything asked for was looked at.
-  public var isComplete: Bool
-  public var violation: BenchViolation?
-  /// The identifiers of all laws that were seen broken, sorted: more than one only where a search was told to go on.
-  public var brokenLaws: [String]
-  /// Schedules in which an append was acknowledged: none at all is a search that shows nothing.
-  public var acknowledging: Int
-  /// Schedules that were gone through to their end.
-  public var schedules = 0
-  /// What an exhaustive search that is not complete can be gone on from.
-  public var checkpoint: [UInt8]?
-}
-
-/// A law broken on a path.
-public struct BenchViolation: Equatable, Sendable {
-  public var law: LawViolation
-  public var isWithinTolerance: Bool
-  /// Of the schedule that broke it; nil for a path of an exhaustive search.
-  public var seed: UInt64?
-  public var steps: [BenchStep]
-}
-
 /// Goes through everything that can happen to a log within its budgets, breadth first.
-struct BenchSearch<Log: BenchedLog> {
-  let rules: BenchRules<Log>
-  /// Distinct states at which it gives up.
-  let stateBound: Int
-  /// True: it goes on after a violation, to see every law that can be broken. A path ends where one was.
-  var seesEverything = false
-  var trustsCheckpoint = false
+struct BenchSearch<Log: BenchedLog>: ~Copyable {
+  private let order: BenchOrder
+  private let prologue: BenchTeller<Log>
+  private let start: BenchPath<Log>
+  private let parts: ModelParts<BenchRules<Log>>
+  private var explorer: Explorer<LookUpSpace>
+  private var violations = Violations()
 
-  private static var statesPerQuestion: Int { 1 << 10 }
+  init(_ order: BenchOrder, after prologue: BenchTeller<Log>) {
+    self.order = order
+    self.prologue = prologue
+    start = prologue.start(with: order.reductions)
+    parts = ModelParts(from: start)
+    explorer = Explorer(parts.space, bounds: ExplorationBounds(states: order.stateBound))
+  }
 
   /// - Parameters:
   ///   - checkpoint: of a search of the same log within the same budgets.
-  ///   - goesOn: asked every thousand states; false ends the search without a verdict.
+  ///   - goesOn: asked now and then; false ends the search without a verdict.
   /// - Returns: nil where the checkpoint is none of such a search.
-  func run(from checkpoint: [UInt8]?, crew: any Crew, goesOn: (BenchProgress) -> Bool) -> BenchFinding? {
-    let (cluster, memory) = rules.start()
-    var explorer = Explorer(rules, from: cluster, memory, bounds: ExplorationBounds(states: stateBound))
-    var within: Int?
-    var beyond: Int?
-    var laws: [String] = []
-    var acknowledging = 0
+  mutating func run(from checkpoint: [UInt8]?, crew: any Crew, goesOn: (BenchProgress) -> Bool) -> BenchFinding? {
     if let checkpoint {
-      // The explorer's comes first; then these two, as its words.
-      guard checkpoint.count > 16, explorer.resume(from: Array(checkpoint.dropLast(16))) else { return nil }
-      let words = Self.words(checkpoint.suffix(16))
-      acknowledging = Int(truncatingIfNeeded: words[0])
-      beyond = words[1] == 0 ? nil : Int(truncatingIfNeeded: words[1] - 1)
-      guard words[0] <= explorer.stateCount, trustsCheckpoint || audit(explorer, beyond: beyond, goesOn: goesOn)
-      else { return nil }
-    }
-    let end = explorer.run(crew: crew) { visit in
-      // A state is judged even where the search stops at it: whoever goes on does not visit it again.
-      let wantsMore =
-        visit.number % Self.statesPerQuestion != 0 || visit.number == 0
-        || goesOn(
-          BenchProgress(
-            done: visit.number, total: nil, transitions: visit.transitions, depth: visit.depth, queued: visit.queued))
-      if visit.memory.common.hasAcknowledged { acknowledging += 1 }
-      guard !visit.memory.broken.isEmpty else { return wantsMore }
-      for violation in visit.memory.broken where !laws.contains(violation.id) { laws.append(violation.id) }
-      guard rules.isWithinTolerance(visit.memory) else {
-        if beyond == nil { beyond = visit.number }
-        return wantsMore
+      let isResumed = resume(from: checkpoint, crew: crew) {
+        goesOn(BenchProgress(done: $0, total: nil, transitions: 0, depth: 0, queued: 0, isResuming: true))
       }
-      if within == nil { within = visit.number }
-      return seesEverything && wantsMore
+      guard isResumed else { return nil }
     }
-    let isDone = end == .exhausted
-    let state = within ?? beyond
-    let violation = state.map { self.violation(explorer.path(to: $0), isWithinTolerance: within != nil) }
+    let end = explore(upTo: order.stateBound, crew: crew) {
+      goesOn(
+        BenchProgress(done: $0.states, total: nil, transitions: $0.transitions, depth: $0.depth, queued: $0.queued))
+    }
+    let (within, beyond, broken) = (violations.within, violations.beyond, violations.broken)
     let verdict: BenchFinding.Verdict =
-      within != nil ? .fail : !isDone ? .inconclusive : beyond != nil ? .beyond : .pass
+      within != nil ? .fail : end != .exhausted ? .inconclusive : beyond != nil ? .beyond : .pass
+    let progress = explorer.progress
     return BenchFinding(
-      verdict: verdict, transitions: explorer.transitions, distinctStates: explorer.stateCount,
-      depth: explorer.depth, isComplete: isDone, violation: violation, brokenLaws: laws.sorted(),
-      acknowledging: acknowledging,
-      checkpoint: verdict == .inconclusive
-        ? explorer.checkpoint() + Self.bytes([UInt64(acknowledging), beyond.map { UInt64($0) + 1 } ?? 0]) : nil)
+      verdict: verdict, transitions: progress.transitions, distinctStates: progress.states, depth: progress.depth,
+      isComplete: end == .exhausted, violation: violation(), brokenLaws: broken.map { $0.id }.sorted(),
+      acknowledging: progress.counted,
+      checkpoint: verdict == .inconclusive && order.wantsCheckpoint
+        ? explorer.checkpoint(noting: broken.map { $0.state }) : nil)
   }
 
-  /// Whether the present rules reach the states of a checkpoint, and judge them as it says: no law is broken within
-  /// the tolerance, and `beyond` is the first state that breaks one beyond it.
-  private func audit(_ explorer: Explorer<BenchRules<Log>>, beyond: Int?, goesOn: (BenchProgress) -> Bool) -> Bool {
-    var progress = BenchProgress(done: 0, total: nil, transitions: 0, depth: 0, queued: 0, isAuditing: true)
-    var firstBroken: Int?
-    let isSound = explorer.audit { number, memory in
-      if progress.done % Self.statesPerQuestion == 0, !goesOn(progress) { return false }
-      progress.done += 1
-      if memory.broken.isEmpty { return true }
-      firstBroken = min(number, firstBroken ?? number)
-      return !rules.isWithinTolerance(memory)
-    }
-    return isSound && firstBroken == beyond
-  }
-
-  private static func bytes(_ words: [UInt64]) -> [UInt8] {
-    words.flatMap { word in withUnsafeBytes(of: word.littleEndian) { Array($0) } }
-  }
-
-  private static func words(_ bytes: ArraySlice<UInt8>) -> [UInt64] {
-    let bytes = Array(bytes)
-    return stride(from: 0, to: bytes.count, by: 8).map { first in
-      bytes[first..<first + 8].reversed().reduce(0) { $0 << 8 | UInt64($1) }
+  private mutating func explore(upTo states: Int, crew: any Crew, goesOn: (ExplorationProgress) -> Bool)
+    -> ExplorationEnd
+  {
+    let (seesEverything, parts) = (order.seesEverything, parts)
+    var violations = violations
+    explorer.bounds = ExplorationBounds(states: states)
+    defer { self.violations = violations }
+    return explorer.run(crew: crew, goesOn: goesOn) { visit in
+      violations.note(parts.path(at: visit), visit.number)
+      return violations.within == nil || seesEverything
     }
   }
 
-  private func violation(_ path: [Action<Log.M>], isWithinTolerance: Bool) -> BenchViolation {
-    var teller = BenchTeller(rules)
-    for action in path {
-      guard let choice = teller.choices.firstIndex(of: action), teller.take(choice) else {
+  /// A checkpoint that this program has not written may be of other rules. Nothing of it is believed: its states are
+  /// explored again, and have to be the same.
+  private mutating func resume(from bytes: [UInt8], crew: any Crew, goesOn: (Int) -> Bool) -> Bool {
+    guard let checkpoint = Checkpoint(bytes) else { return false }
+    if checkpoint.isOfFirstVersion {
+      guard checkpoint.matches(start, fingerprint: Self.fingerprintOfFirstVersion) else { return false }
+    } else {
+      guard explorer.startsLike(checkpoint) else { return false }
+    }
+    guard order.trustsCheckpoint else {
+      guard goesOn(0), explore(upTo: checkpoint.stateCount, crew: crew, goesOn: { goesOn($0.states) }) != .stopped
+      else { return false }
+      if checkpoint.isOfFirstVersion { return true }
+      return explorer.hasReached(checkpoint)
+    }
+    guard explorer.resume(from: checkpoint, goesOn: goesOn) else { return false }
+    for state in checkpoint.noted {
+      var path = start
+      path.replay(explorer.choices(to: state))
+      violations.note(path, state)
+    }
+    return true
+  }
+
+  private static func fingerprintOfFirstVersion(_ path: BenchPath<Log>) -> UInt64 {
+    path.model.reductions.renamings.reduce(.max) { least, renaming in
+      var fingerprinter = Fingerprinter(renaming: renaming)
+      fingerprinter.feed(path.cluster)
+      fingerprinter.feed(path.environment.left)
+      fingerprinter.feed(path.history.laws)
+      fingerprinter.feed(path.history.common)
+      fingerprinter.feed(path.environment.appended)
+      for law in path.history.broken { fingerprinter.feed(name: law.id) }
+      return min(least, fingerprinter.value)
+    }
+  }
+
+  private func violation() -> BenchViolation? {
+    let (within, beyond) = (violations.within, violations.beyond)
+    guard let state = within ?? beyond else { return nil }
+    var (path, teller) = (start, prologue)
+    // The teller knows no reductions, so it numbers the choices in its own way.
+    path.replay(explorer.choices(to: state)) { choice, _, _ in
+      guard let number = teller.choices.firstIndex(of: choice.action), teller.take(number) else {
         preconditionFailure("a path leads over states that it was found in")
       }
     }
-    guard let law = teller.memory.broken.first else { preconditionFailure("the path ends where a law is broken") }
-    return BenchViolation(law: law, isWithinTolerance: isWithinTolerance, seed: nil, steps: teller.steps)
+    guard let law = teller.path.history.broken.first else { preconditionFailure("the path ends where a law is broken") }
+    return BenchViolation(law: law, isWithinTolerance: within != nil, seed: nil, steps: teller.steps)
+  }
+}
+
+/// Where a search found invariants broken, by the numbers of states.
+private struct Violations {
+  /// The first state that breaks an invariant within the tolerance, and the first beyond it.
+  var within: Int?
+  var beyond: Int?
+  /// Each broken invariant, with the first state that breaks it.
+  var broken: [(id: String, state: Int)] = []
+
+  mutating func note(_ path: BenchPath<some BenchedLog>, _ state: Int) {
+    for law in path.history.broken where !broken.contains(where: { $0.id == law.id }) { broken.append((law.id, state)) }
+    if path.model.tolerates(path) { within = within ?? state } else { beyond = beyond ?? state }
   }
 }

@@ -31,42 +31,39 @@ public struct BenchStep: Equatable, Sendable {
 struct BenchTeller<Log: BenchedLog> {
   typealias M = Log.M
 
-  let rules: BenchRules<Log>
-  private(set) var cluster: Cluster<M>
-  private(set) var memory: BenchMemory<Log>
+  /// Without reductions, so that every action can be taken.
+  private(set) var path: BenchPath<Log>
   private(set) var steps: [BenchStep] = []
-  private var scratch = Cluster<M>.Scratch()
 
-  /// Begins with what the rules have happen before anything else, and tells it.
-  init(_ rules: BenchRules<Log>) {
-    self.rules = rules.unreduced
-    (cluster, memory) = rules.origin()
-    for choice in rules.prologue?.choices ?? [] { take(choice) }
+  init(_ log: Log, limits: Budgets) { path = BenchRules(log, limits: limits, reductions: .none).origin() }
+
+  var rules: BenchRules<Log> { path.model }
+  var cluster: Cluster<M> { path.cluster }
+  var choices: [Action<M>] { path.choices.map { $0.action } }
+  var picture: LogPicture { rules.log.picture(of: cluster, path.history.laws) }
+
+  /// A path that begins behind what was told so far.
+  func start(with reductions: Reductions) -> BenchPath<Log> {
+    Path(
+      BenchRules(rules.log, limits: rules.limits, reductions: reductions), from: cluster, path.environment, path.history
+    )
   }
 
-  /// What was told so far, for something else to begin behind it.
-  var asPrologue: BenchPrologue<Log> {
-    BenchPrologue(choices: steps.map(\.choice), cluster: cluster, memory: memory)
+  func followed(by choices: [Int]) -> BenchTeller {
+    var teller = self
+    for choice in choices { teller.take(choice) }
+    return teller
   }
-
-  var choices: [Action<M>] { rules.choices(cluster, memory) }
-
-  var picture: LogPicture { rules.log.picture(of: cluster, memory.laws) }
 
   /// - Returns: false, with nothing done, where the choice does not exist or is not enabled.
   @discardableResult
   mutating func take(_ choice: Int) -> Bool {
-    let choices = choices
-    guard choices.indices.contains(choice) else { return false }
-    let action = choices[choice]
-    let before = cluster
-    guard cluster.apply(action, into: &scratch) else { return false }
-    rules.follow(
-      action, scratch.events, before: before, after: cluster, depth: steps.count + 1, memory: &memory)
+    let (before, offered) = (cluster, path.choices)
+    guard path.take(choice) else { return false }
     steps.append(
       BenchStep(
-        choice: choice, shape: shape(of: action, before, isLost: wasLost),
-        observations: observations(scratch.events), picture: picture, broken: memory.broken))
+        choice: choice, shape: shape(of: offered[choice].action, before, isLost: wasLost),
+        observations: observations(path.events), picture: picture, broken: path.history.broken))
     return true
   }
 
@@ -96,7 +93,7 @@ struct BenchTeller<Log: BenchedLog> {
   }
 
   private var wasLost: Bool {
-    scratch.events.contains { if case .lost = $0 { true } else { false } }
+    path.events.contains { if case .lost = $0 { true } else { false } }
   }
 
   private func note(_ machine: MachineID?, _ label: String) -> BenchStep.Shape {

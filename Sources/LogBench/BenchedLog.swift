@@ -54,6 +54,12 @@ public protocol BenchedLog: Sendable {
   /// When a timer that is armed may fire in a search.
   func allowance(for timer: M.Timer, of machine: MachineID, in cluster: Cluster<M>) -> TimerAllowance
 
+  /// Feeds all that targets, requests and allowances read of a slot, beside whether it runs. By default, everything.
+  func feedRead(of slot: Slot<M>, into view: inout Fingerprinter)
+
+  /// What they read of the messages in flight, as in `Model.classes`. By default, nothing.
+  func classes(of envelope: Envelope<M>) -> UInt64
+
   /// Who puts appends in their order now; nil where nobody does.
   func orderer(in cluster: Cluster<M>) -> MachineID?
 
@@ -79,6 +85,8 @@ extension BenchedLog {
   public static func inTime(_ configuration: Configuration, clients: Int) -> Self {
     Self(configuration, clients: clients, spares: 0)
   }
+  public func feedRead(of slot: Slot<M>, into view: inout Fingerprinter) { view.feed(slot) }
+  public func classes(of envelope: Envelope<M>) -> UInt64 { 0 }
   public func orderer(in cluster: Cluster<M>) -> MachineID? { appendTargets(in: cluster).first }
   public func isPeer(_ machine: MachineID) -> Bool { true }
 }

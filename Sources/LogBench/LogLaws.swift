@@ -31,10 +31,19 @@ public protocol LogLaws: Fingerprintable, Equatable, Sendable {
 
   /// Whether the protocol took a last resort, after which it no longer claims to survive the loss of unsynced writes.
   var hasGivenUpUnsyncedWrites: Bool { get }
+
+  /// Whether `judge` looks at an event. A search shows it only these and the observations. By default, all.
+  func reads(_ event: Event<M>) -> Bool
+
+  /// Feeds all that the invariants read of a slot: a search checks them once for slots that agree in it. By default,
+  /// everything. They read neither links nor messages in flight.
+  func feedRead(of slot: Slot<M>, into view: inout Fingerprinter)
 }
 
 extension LogLaws {
   public var hasGivenUpUnsyncedWrites: Bool { false }
+  public func reads(_ event: Event<M>) -> Bool { true }
+  public func feedRead(of slot: Slot<M>, into view: inout Fingerprinter) { view.feed(slot) }
 }
 
 /// A law that an execution broke.

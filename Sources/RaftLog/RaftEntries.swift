@@ -8,7 +8,8 @@ import Quorums
 /// however long they are; the number of values up to it, because clients count values while Raft counts every entry;
 /// and where the membership then in force stands.
 public struct RaftEntries<Payload: LogPayload>: Equatable, Sendable {
-  private struct Slot: Equatable, Sendable {
+  /// Not private, or other modules could not specialize its comparison.
+  struct Slot: Equatable, Sendable {
     var entry: RaftEntry<Payload>
     /// Of this entry and all before it. Of memberships it tells only where they are.
     var prefix: UInt64

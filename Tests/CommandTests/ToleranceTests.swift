@@ -77,6 +77,12 @@ import Testing
     #expect(same.status == 3 && same.messages.contains("written by headway 7.0.0"), "\(same.messages)")
   }
 
+  @Test func `a search that runs short of memory is inconclusive, and keeps its checkpoint`() throws {
+    let search = "log raft --exhaustive --elections 2 --budget 20000 --checkpoint kept"
+    #expect(try Self.shell(#"ulimit -m 4096; exec "$0" \#(search) >report 2>said"#, in: folder) == 3)
+    #expect(try folder.names().contains("kept") && folder.text("said").contains("half of the memory (4 MiB in all)"))
+  }
+
   @Test func `a limit on the size of files is named, and leaves no draft`() throws {
     #expect(try Self.shell(#"ulimit -f 1; exec "$0" schema --output s.json 2>said"#, in: folder) == 2)
     #expect(try folder.names() == ["said"] && folder.text("said").contains("`ulimit -f`"))

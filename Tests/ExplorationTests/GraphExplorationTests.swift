@@ -37,19 +37,18 @@ import Testing
     expect: {once: [a, b]}
     """
 
-  private static func deployment(_ text: String) throws -> Deployment {
+  static func deployment(_ text: String) throws -> Deployment {
     let loaded = Lab.load(Array(text.utf8), file: "small.yaml")
     return Deployment(try #require(loaded.graph, "\(loaded.diagnostics.map(\.message))"), logs: .ideal)
   }
 
-  private static func explored(
-    _ deployment: Deployment, crashes: Int = 0, early: Int? = 0, states: Int = 200_000
-  ) -> (explorer: Explorer<GraphRules>, end: Explorer<GraphRules>.End) {
-    let rules = GraphRules(deployment)
-    let (cluster, memory) = rules.start(GraphRules.Budgets(crashes: crashes, early: early))
-    var explorer = Explorer(rules, from: cluster, memory, bounds: ExplorationBounds(states: states))
+  /// The fingerprints of all states.
+  private static func explored(_ deployment: Deployment, crashes: Int = 0) -> [UInt64] {
+    let parts = ModelParts(from: GraphRules(deployment).start(GraphRules.Budgets(crashes: crashes)))
+    var explorer = Explorer(parts.space, bounds: ExplorationBounds(states: 200_000))
     let end = explorer.run { _ in true }
-    return (explorer, end)
+    #expect(end == .exhausted)
+    return explorer.visited.places.joined().filter { $0 != 0 }
   }
 
   /// A change of these numbers means that something else is explored; that needs a reason.
@@ -58,9 +57,8 @@ import Testing
     ("topic", topic, 0, 532),
   ])
   func knownNumbersOfStates(_ name: String, _ text: String, _ crashes: Int, _ states: Int) throws {
-    let (explorer, end) = Self.explored(try Self.deployment(text), crashes: crashes)
-    #expect(end == .exhausted)
-    #expect(explorer.stateCount == states, "\(name) with \(crashes) crashes")
+    #expect(
+      Self.explored(try Self.deployment(text), crashes: crashes).count == states, "\(name) with \(crashes) crashes")
   }
 
   /// Every step of the simulator is a choice of the rules, and leads to a state that was explored.
@@ -72,22 +70,16 @@ import Testing
     let (text, early) = design
     let jittered = text + "\nnetwork: {latency: 1ms..9ms}\n"
     let deployment = try Self.deployment(jittered)
-    let rules = GraphRules(deployment)
-    var (cluster, memory) = rules.start(GraphRules.Budgets(early: early))
-    var scratch = Cluster<LabMachine>.Scratch()
-    let (explorer, end) = Self.explored(deployment)
-    #expect(end == .exhausted)
+    var path = GraphRules(deployment).start(GraphRules.Budgets(early: early))
+    let (explored, parts) = (Self.explored(deployment), ModelParts(from: path))
     let isCompared = early == 0
     var run = Execution(deployment, load: deployment.graph.usualLoad, faults: [], seed: seed)
     while let action = run.advance() {
-      #expect(rules.choices(cluster, memory).contains(action), "step \(run.simulator.steps): \(action)")
-      let before = cluster
-      #expect(cluster.apply(action, into: &scratch))
-      rules.follow(
-        action, scratch.events, before: before, after: cluster, depth: run.simulator.steps, memory: &memory)
-      #expect(!isCompared || explorer.hasVisited(cluster, memory), "step \(run.simulator.steps): \(action)")
+      #expect(path.take(action) == true, "step \(run.simulator.steps): \(action)")
+      #expect(
+        !isCompared || explored.contains(parts.state(of: path).fingerprint), "step \(run.simulator.steps): \(action)")
     }
-    #expect(!isCompared || rules.choices(cluster, memory).isEmpty, "both have come to rest")
+    #expect(!isCompared || path.choices.isEmpty, "both have come to rest")
   }
 
   // MARK: What is found

@@ -1,3 +1,5 @@
+import ClusterModel
+import Exploration
 import MachineContract
 import Primitives
 
@@ -43,4 +45,30 @@ struct Ladder: Machine {
     fingerprinter.feed(step)
     fingerprinter.feed(heard)
   }
+}
+
+/// Ladders of which everything that is enabled may come next. Every state is notable.
+struct FreeClimbing: Model {
+  var declaresReads = true
+  let reductions = SearchReductions()
+
+  func start(_ ladders: [Ladder]) -> Path<Self> {
+    var cluster = Cluster(ladders.map { (machine: $0, store: 0) })
+    var scratch = Cluster<Ladder>.Scratch()
+    cluster.start(into: &scratch)
+    return Path(self, from: cluster, 0, 0)
+  }
+
+  func enabled(in cluster: Cluster<Ladder>, _ environment: UInt64) -> [Enabled<Ladder, UInt64>] {
+    [.deliveries] + cluster.machineIDs.flatMap { id in cluster[id].timers.map { .action(.fire(id, $0.timer)) } }
+  }
+
+  func advance(_ environment: inout UInt64, paying cost: UInt64?, _ events: [Event<Ladder>]) {}
+  func record(_ events: [Event<Ladder>], paying cost: UInt64?, _ cluster: Cluster<Ladder>, in history: inout UInt64) {}
+  func marks(of history: UInt64) -> StateMarks { [.notable, .notableAtRest, .counted] }
+  func feedEnabling(_ slot: Slot<Ladder>, into view: inout Fingerprinter) { if declaresReads { view.feed(slot) } }
+  func classes(of envelope: Envelope<Ladder>) -> UInt64 { 0 }
+  func environmentReads(_ event: Event<Ladder>) -> Bool { false }
+  func historyReads(_ event: Event<Ladder>) -> Bool { false }
+  func feedRecorded(_ slot: Slot<Ladder>, into view: inout Fingerprinter) {}
 }

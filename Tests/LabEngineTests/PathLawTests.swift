@@ -1,4 +1,5 @@
 import ClusterModel
+import Exploration
 import GraphNodes
 import LabTesting
 import LabWorld
@@ -18,17 +19,10 @@ import Testing
   private func follow(_ text: String, seed: UInt64) throws -> Int {
     let jittered = text.contains("\nnetwork:") ? text : text + "\nnetwork: {latency: 1ms..9ms}\n"
     let deployment = Deployment(try graph(jittered).graph, logs: .ideal)
-    let rules = GraphRules(deployment)
-    var (cluster, memory) = rules.start(GraphRules.Budgets(early: nil))
-    var scratch = Cluster<LabMachine>.Scratch()
+    var path = GraphRules(deployment).start(GraphRules.Budgets(early: nil))
     var run = Execution(deployment, load: deployment.graph.usualLoad, faults: [], seed: seed)
     while run.simulator.steps < 400, let action = run.advance() {
-      let choices = rules.choices(cluster, memory)
-      try #require(choices.contains(action), "seed \(seed), step \(run.simulator.steps): \(action)")
-      let before = cluster
-      #expect(cluster.apply(action, into: &scratch))
-      rules.follow(
-        action, scratch.events, before: before, after: cluster, depth: run.simulator.steps, memory: &memory)
+      try #require(path.take(action) == true, "seed \(seed), step \(run.simulator.steps): \(action)")
     }
     return run.simulator.steps
   }

@@ -100,10 +100,10 @@ import Testing
       shrunk += 1
       let shrinker = RunShrinker(
         deployment, load: graph.usualLoad, faults: violation.faults, code: violation.code, subject: violation.subject)
-      let deeds = try #require(shrinker.deeds(of: file.actions))
-      #expect(shrinker.isShown(by: deeds))
-      for position in deeds.indices {
-        var fewer = deeds
+      let actions = try #require(shrinker.actions(of: file.actions))
+      #expect(shrinker.isShown(by: actions))
+      for position in actions.indices {
+        var fewer = actions
         fewer.remove(at: position)
         #expect(!shrinker.isShown(by: fewer), "\(violation.code) without \(file.actions[position])")
       }

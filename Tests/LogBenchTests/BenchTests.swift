@@ -67,18 +67,17 @@ import Testing
     #expect(stopped.verdict == .inconclusive && !stopped.isComplete)
   }
 
-  @Test func `a search that was stopped goes on from its checkpoint to the same end`() throws {
+  @Test(arguments: [true, false])
+  func `a search that was stopped goes on from its checkpoint to the same end`(isTrusted: Bool) throws {
     var order = Self.order(.exhaustive, weakened: false)
-    // A search that goes on forgets which steps slept, and so sees some states in between that the whole one does not.
-    order.reductions.turnOff("commuting-deliveries")
+    (order.wantsCheckpoint, order.trustsCheckpoint) = (true, isTrusted)
     let whole = try Self.report(order).finding
     order.stateBound = 300
     let checkpoint = try #require(try Self.report(order).finding.checkpoint)
     order.stateBound = 1 << 20
     let bench = try Bench<PrimaryBackupBench>(order)
     let rest = try bench.carryOut(from: checkpoint, crew: OneByOne()) { _ in true }.finding
-    #expect(rest.verdict == .pass && rest.distinctStates == whole.distinctStates && rest.checkpoint == nil)
-    #expect(rest.acknowledging == whole.acknowledging && rest.depth == whole.depth)
+    #expect(rest.verdict == .pass && rest == whole)
     for position in [0, 40, checkpoint.count / 2, checkpoint.count - 20] {
       var damaged = checkpoint
       damaged[position] ^= 0x10
@@ -98,7 +97,7 @@ import Testing
     var checkpoint: [UInt8]?
     func resume(upTo states: Int, weakened: Bool) throws -> [UInt8]? {
       var order = Self.order(.exhaustive, weakened: weakened)
-      order.stateBound = states
+      (order.stateBound, order.wantsCheckpoint) = (states, true)
       let bench = try Bench<PrimaryBackupBench>(order)
       return try bench.carryOut(from: checkpoint, crew: OneByOne()) { _ in true }.finding.checkpoint
     }
@@ -106,7 +105,7 @@ import Testing
     #expect(throws: BenchRefusal(complaint: .foreignCheckpoint)) { try resume(upTo: 400, weakened: true) }
   }
 
-  @Test(arguments: Reductions.names) func `each reduction keeps the laws that are broken`(_ name: String) throws {
+  @Test(arguments: Reductions.effective) func `each reduction keeps the laws that are broken`(_ name: String) throws {
     for weakened in [true, false] {
       var order = Self.order(.exhaustive, weakened: weakened, [.appends: name == "payloads" ? 2 : 1, .crashes: 0])
       order.seesEverything = true

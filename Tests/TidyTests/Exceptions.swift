@@ -11,6 +11,18 @@ struct TidyException: Sendable {
       rule: "no-default-over-cases", path: "Sources/Reporting/Markup/TextMetrics.swift", count: 1,
       because: "the general categories are the standard library's: thirty cases, of which three matter"),
     TidyException(
+      rule: "no-unsafe-sharing", path: "Sources/Exploration/Search/Lanes.swift", count: 1,
+      because: "each thread writes its own lane"),
+    TidyException(
+      rule: "no-unsafe-sharing", path: "Sources/Exploration/Tables/Arena.swift", count: 2,
+      because: "what threads read without a lock never moves or changes"),
+    TidyException(
+      rule: "no-unsafe-sharing", path: "Sources/Exploration/Tables/Memo.swift", count: 1,
+      because: "its entries are atomic"),
+    TidyException(
+      rule: "no-unsafe-sharing", path: "Sources/Exploration/Tables/PartTables.swift", count: 1,
+      because: "its memos grow only while no other thread is at work"),
+    TidyException(
       rule: "no-unsafe-sharing", path: "Sources/ClusterModel/SlotTable.swift", count: 1,
       because: "copies of a cluster share slots; only a sole owner writes to one (docs/decisions/kernel.md)"),
   ]

@@ -1,4 +1,3 @@
-import ClusterModel
 import Dispatch
 import Exploration
 import Foundation
@@ -20,16 +19,12 @@ enum Exhaustion {
   private static let large = LeasedQueue.Bounds(messages: 3, redeliveries: 3, crashes: 3)
 
   private static func explore(_ bounds: LeasedQueue.Bounds, crew: any Crew = OneByOne()) throws -> Outcome {
-    var cluster = Cluster([(machine: LeasedQueue(bounds), store: 0 as UInt64)])
-    var scratch = Cluster<LeasedQueue>.Scratch()
-    cluster.start(into: &scratch)
-    var explorer = Explorer(
-      EveryMove(), from: cluster, EveryMove.Nothing(), bounds: ExplorationBounds(states: 100_000_000))
+    var explorer = Explorer(LeasedQueueSpace(bounds: bounds), bounds: ExplorationBounds(states: 100_000_000))
     guard explorer.run(crew: crew, visit: { _ in true }) == .exhausted else {
       throw Program.Failure(description: "the queue has more states than were thought")
     }
-    return Outcome(
-      states: explorer.stateCount, transitions: explorer.transitions, depth: explorer.depth, bytes: explorer.bytes)
+    let done = explorer.progress
+    return Outcome(states: done.states, transitions: done.transitions, depth: done.depth, bytes: explorer.bytes)
   }
 
   static func run(rounds: Int) throws -> Bool {
@@ -39,7 +34,7 @@ enum Exhaustion {
     let spin = PeerProgram(
       ".build/peers/pan", ["-E", "-m100000", "-w24"], missing: "SPIN or a C compiler cannot be had here")
     let comparison = Comparison(
-      "distinct states", against: "SPIN", goal: .atLeast(0.25),
+      "distinct states", against: "SPIN", goal: .atLeast(1),
       ours: { .perSecond(Double(ours.states) / (try processorSeconds { _ = try explore(small) })) },
       peer: spin.measured { .perSecond(try rate(of: $0, states: ours.states)) })
     return try comparison.run(rounds: rounds)
@@ -99,7 +94,7 @@ enum Exhaustion {
     let alone = try explore(large)
     print("  \(grouped(Double(alone.states))) distinct states, \(grouped(Double(alone.transitions))) transitions")
     let comparison = Comparison(
-      "distinct states", against: "one thread", goal: .atLeast(1.6),
+      "distinct states", against: "one thread", goal: .atLeast(1.8),
       ours: { .perSecond(Double(alone.states) / (try seconds { try check(explore(large, crew: Threads()), alone) })) },
       peer: .found { .perSecond(Double(alone.states) / (try seconds { try check(explore(large), alone) })) })
     return try comparison.run(rounds: min(rounds, 3))

@@ -1,6 +1,4 @@
-import ClusterModel
 import Exploration
-import MachineContract
 import Primitives
 
 /// The model of `peers/queue.pml`, statement by statement: a producer, two workers that may crash, a broker that
@@ -9,20 +7,11 @@ import Primitives
 /// A step and a state are what the peer's compiler makes of them. It merges a statement with the local ones that
 /// follow, so that `i++` belongs to the guard before it at the broker, and `m = 0` to the acknowledgement at a worker;
 /// it keeps no state within an atomic step; and it leaves out `eff`, which is only ever written.
-struct LeasedQueue: Machine {
-  typealias Message = UInt64
-  typealias Timer = UInt64
-  typealias Write = UInt64
-  typealias Store = UInt64
-  typealias Operation = Move
-
-  enum Move: UInt8, Fingerprintable {
+struct LeasedQueue: Fingerprintable {
+  enum Move: UInt8 {
     case producerGoesOn, producerEnds, producerPuts, producerCounts
-    case firstTakes, firstMarks, firstActs, firstCrashes, firstAcknowledges, firstForgets
-    case secondTakes, secondMarks, secondActs, secondCrashes, secondAcknowledges, secondForgets
+    case firstGoesOn, firstCrashes, secondGoesOn, secondCrashes
     case brokerUp, brokerDown, brokerRedelivers
-
-    func feed(into fingerprinter: inout Fingerprinter) { fingerprinter.feed(UInt64(rawValue)) }
   }
 
   /// As the peer's macros of the same names: messages, deliveries again of each, crashes.
@@ -76,44 +65,35 @@ struct LeasedQueue: Machine {
   // MARK: What can happen
 
   /// In the order of the peer's processes.
-  func moves() -> [Move] {
-    var moves: [Move] = []
+  func forEachMove(_ take: (Move) -> Void) {
     let isFull = length == bounds.messages
     switch production {
-    case .looping: moves.append(produced < bounds.messages ? .producerGoesOn : .producerEnds)
-    case .putting: if !isFull { moves.append(.producerPuts) }
-    case .counting: moves.append(.producerCounts)
+    case .looping: take(produced < bounds.messages ? .producerGoesOn : .producerEnds)
+    case .putting: if !isFull { take(.producerPuts) }
+    case .counting: take(.producerCounts)
     case .ended: break
     }
-    append(first, [.firstTakes, .firstMarks, .firstActs, .firstCrashes, .firstAcknowledges, .firstForgets], &moves)
-    append(
-      second, [.secondTakes, .secondMarks, .secondActs, .secondCrashes, .secondAcknowledges, .secondForgets], &moves)
-    if looksAt + 1 < bounds.messages { moves.append(.brokerUp) }
-    if looksAt > 0 { moves.append(.brokerDown) }
+    forEachMove(of: first, (.firstGoesOn, .firstCrashes), take)
+    forEachMove(of: second, (.secondGoesOn, .secondCrashes), take)
+    if looksAt + 1 < bounds.messages { take(.brokerUp) }
+    if looksAt > 0 { take(.brokerDown) }
     let isLost = holder[looksAt] != 0 && isAcknowledged[looksAt] == 0
-    if isLost, tries[looksAt] < bounds.redeliveries, !isFull { moves.append(.brokerRedelivers) }
-    return moves
+    if isLost, tries[looksAt] < bounds.redeliveries, !isFull { take(.brokerRedelivers) }
   }
 
-  private func append(_ worker: Worker, _ names: [Move], _ moves: inout [Move]) {
+  private func forEachMove(of worker: Worker, _ moves: (goesOn: Move, crashes: Move), _ take: (Move) -> Void) {
     switch worker.place {
-    case .idle: if length > 0 { moves.append(names[0]) }
-    case .hasTaken: moves.append(names[1])
-    case .marked:
-      moves.append(names[2])
-      if crashes < bounds.crashes { moves.append(names[3]) }
-    case .hasActed:
-      moves.append(names[4])
-      if crashes < bounds.crashes { moves.append(names[3]) }
-    case .crashesLate, .crashesEarly: moves.append(names[3])
-    case .forgets: moves.append(names[5])
+    case .idle: if length > 0 { take(moves.goesOn) }
+    case .hasTaken, .crashesLate, .crashesEarly, .forgets: take(moves.goesOn)
+    case .marked, .hasActed:
+      take(moves.goesOn)
+      if crashes < bounds.crashes { take(moves.crashes) }
     }
   }
 
   // MARK: What it does
 
-  mutating func step(_ input: Input<LeasedQueue>, into out: inout Outbox<LeasedQueue>) {
-    guard case .invoke(let move) = input else { return }
+  mutating func make(_ move: Move) {
     switch move {
     case .producerGoesOn: production = .putting
     case .producerEnds: production = .ended
@@ -123,10 +103,8 @@ struct LeasedQueue: Machine {
     case .producerCounts:
       produced += 1
       production = .looping
-    case .firstTakes, .firstMarks, .firstActs, .firstCrashes, .firstAcknowledges, .firstForgets:
-      first = work(first, as: 1, acknowledges: move == .firstAcknowledges, crashing: move == .firstCrashes)
-    case .secondTakes, .secondMarks, .secondActs, .secondCrashes, .secondAcknowledges, .secondForgets:
-      second = work(second, as: 2, acknowledges: move == .secondAcknowledges, crashing: move == .secondCrashes)
+    case .firstGoesOn, .firstCrashes: first = work(first, as: 1, crashing: move == .firstCrashes)
+    case .secondGoesOn, .secondCrashes: second = work(second, as: 2, crashing: move == .secondCrashes)
     case .brokerUp: looksAt += 1
     case .brokerDown: looksAt -= 1
     case .brokerRedelivers:
@@ -141,7 +119,7 @@ struct LeasedQueue: Machine {
     length += 1
   }
 
-  private mutating func work(_ worker: Worker, as holderID: UInt8, acknowledges: Bool, crashing: Bool) -> Worker {
+  private mutating func work(_ worker: Worker, as holderID: UInt8, crashing: Bool) -> Worker {
     var worker = worker
     switch worker.place {
     case .idle:
@@ -155,7 +133,7 @@ struct LeasedQueue: Machine {
     case .marked:
       worker.place = crashing ? .crashesEarly : .hasActed
     case .hasActed:
-      guard acknowledges else {
+      guard !crashing else {
         worker.place = .crashesLate
         break
       }
@@ -171,12 +149,6 @@ struct LeasedQueue: Machine {
     return worker
   }
 
-  // MARK: The rest of a machine
-
-  static func absorb(_ write: UInt64, into store: inout UInt64) {}
-  static func restart(from store: UInt64, previous: LeasedQueue) -> LeasedQueue { previous }
-  static func wiped(_ store: UInt64) -> UInt64 { store }
-
   func feed(into fingerprinter: inout Fingerprinter) {
     fingerprinter.feed(queue.word | UInt64(length) << 56)
     fingerprinter.feed(holder.word | isAcknowledged.word << 8 * 4)
@@ -188,18 +160,40 @@ struct LeasedQueue: Machine {
   }
 }
 
-/// Every move of the model may come next; nothing beside its state has to be remembered.
-struct EveryMove: ExplorationRules {
-  struct Nothing: Fingerprintable, Sendable {
-    func feed(into fingerprinter: inout Fingerprinter) {}
+/// The queue for the explorer. It is one value that no two states share, so nothing can be looked up: its row is its
+/// bytes, and each move is computed, as in the peer.
+struct LeasedQueueSpace: StateSpace {
+  let bounds: LeasedQueue.Bounds
+
+  var start: (row: [UInt32], fingerprint: UInt64) {
+    var row: [UInt32] = []
+    append(LeasedQueue(bounds), to: &row)
+    return (row, LeasedQueue(bounds).fingerprint)
   }
 
-  func choices(_ cluster: Cluster<LeasedQueue>, _ memory: Nothing) -> [Action<LeasedQueue>] {
-    cluster[MachineID(0)].machine.moves().map { .invoke(MachineID(0), $0) }
+  func transitions(from row: Row, only choice: Int?, into transitions: inout [Transition<LeasedQueue.Move>]) {
+    let queue = queue(in: row)
+    queue.forEachMove { move in
+      var next = queue
+      next.make(move)
+      transitions.append(Transition(move, choice: Int(move.rawValue), to: next.fingerprint))
+    }
   }
 
-  func follow(
-    _ action: Action<LeasedQueue>, _ events: [Event<LeasedQueue>], before: Cluster<LeasedQueue>,
-    after: Cluster<LeasedQueue>, depth: Int, memory: inout Nothing
-  ) -> Bool { true }
+  func apply(_ move: LeasedQueue.Move, to row: Row, into words: inout [UInt32]) {
+    var next = queue(in: row)
+    next.make(move)
+    append(next, to: &words)
+  }
+
+  func marks(of row: Row) -> StateMarks { [] }
+  func prepare() {}
+
+  private func queue(in row: Row) -> LeasedQueue { UnsafeRawBufferPointer(row).loadUnaligned(as: LeasedQueue.self) }
+
+  private func append(_ queue: LeasedQueue, to words: inout [UInt32]) {
+    let start = words.count
+    words += repeatElement(0, count: MemoryLayout<LeasedQueue>.stride / 4)
+    words.withUnsafeMutableBytes { $0.storeBytes(of: queue, toByteOffset: start * 4, as: LeasedQueue.self) }
+  }
 }

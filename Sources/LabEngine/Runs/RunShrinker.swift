@@ -1,4 +1,5 @@
 import ClusterModel
+import Exploration
 import GraphFile
 import GraphNodes
 import LabWorld
@@ -32,15 +33,9 @@ struct RunShrinker {
     self.faults = faults.compactMap { try? GraphReader.decodeFault($0, in: deployment.graph).get() }
   }
 
-  /// An action by what it is about: ids of messages change with everything that was sent before.
-  enum Deed {
-    case deliver(MachineID, MachineID, LabMessage)
-    case drop(MachineID, MachineID, LabMessage)
-    case duplicate(MachineID, MachineID, LabMessage)
-    case other(Action<LabMachine>)
-  }
+  typealias Actions = [PortableAction<LabMachine>]
 
-  /// What a list of deeds comes to.
+  /// What a list of actions comes to.
   struct Performance {
     var actions: [String] = []
     var hashes: [UInt64] = []
@@ -61,26 +56,23 @@ struct RunShrinker {
 
   /// The same failure in fewer actions; the run itself where it is refused, or cannot be done here.
   func shrink(_ file: RunFile, pace: () -> Pace = { .goOn }) -> RunFile {
-    guard Self.refusal(of: file) == nil, let all = deeds(of: file.actions),
+    guard Self.refusal(of: file) == nil, let all = actions(of: file.actions),
       isShown(by: all)
     else { return file }
-    var deeds = all
-    var size = max(1, deeds.count / 2)
-    while size >= 1 {
-      let hasChanged = leaveOut(size, &deeds, pace)
-      if pace() == .stop { return file }
-      // Leaving out the last of a chain makes the one before it free to go.
-      if size == 1, !hasChanged { break }
-      if size > 1 { size /= 2 }
-    }
-    return self.file(file, doing: deeds) ?? file
+    var actions = all
+    func trial(_ fewer: Actions) -> Actions? { pace() == .goOn && isShown(by: fewer) ? fewer : nil }
+    let shrinker = Shrinker(.latestFirst)
+    shrinker.bisect(&actions, trying: trial)
+    shrinker.minimize(&actions, trying: trial)
+    guard pace() == .goOn else { return file }
+    return self.file(file, doing: actions) ?? file
   }
 
   /// A run of these actions with the hashes and the outcome that they lead to; nil where they cannot all be done.
-  func file(_ file: RunFile) -> RunFile? { deeds(of: file.actions).flatMap { self.file(file, doing: $0) } }
+  func file(_ file: RunFile) -> RunFile? { actions(of: file.actions).flatMap { self.file(file, doing: $0) } }
 
-  private func file(_ file: RunFile, doing deeds: [Deed]) -> RunFile? {
-    guard let performance = perform(deeds, hashEvery: file.hashes.every) else { return nil }
+  private func file(_ file: RunFile, doing actions: Actions) -> RunFile? {
+    guard let performance = perform(actions, hashEvery: file.hashes.every) else { return nil }
     var shrunk = file
     shrunk.actions = performance.actions
     shrunk.hashes = RunFile.Hashes(every: file.hashes.every, values: performance.hashes, final: performance.final)
@@ -90,73 +82,33 @@ struct RunShrinker {
     return shrunk
   }
 
-  /// Tries to do without each stretch of this many, the last one first.
-  private func leaveOut(_ size: Int, _ deeds: inout [Deed], _ pace: () -> Pace) -> Bool {
-    var hasChanged = false
-    var end = deeds.count
-    while end > 0, pace() == .goOn {
-      let start = max(0, end - size)
-      var fewer = deeds
-      fewer.removeSubrange(start..<end)
-      if isShown(by: fewer) {
-        deeds = fewer
-        hasChanged = true
-      }
-      end = start
-    }
-    return hasChanged
-  }
-
-  func isShown(by deeds: [Deed]) -> Bool {
-    guard let performance = perform(deeds, hashEvery: .max) else { return false }
+  func isShown(by actions: Actions) -> Bool {
+    guard let performance = perform(actions, hashEvery: .max) else { return false }
     return SeenFailure(code: code, subject: subject).isShown(by: performance.judgement, in: deployment.graph)
   }
 
   /// What a run comes to; nil where it cannot be done here.
   func judgement(of file: RunFile) -> Judgement? {
-    deeds(of: file.actions).flatMap { perform($0, hashEvery: .max)?.judgement }
+    actions(of: file.actions).flatMap { perform($0, hashEvery: .max)?.judgement }
   }
 
   // MARK: Doing
 
-  func deeds(of texts: [String]) -> [Deed]? {
+  func actions(of texts: [String]) -> Actions? {
     var cluster = Cluster<LabMachine>(deployment)
     var scratch = Cluster<LabMachine>.Scratch()
     cluster.start(into: &scratch)
-    var deeds: [Deed] = []
+    var actions: Actions = []
     for text in texts {
-      guard let action = ActionCode.action(text, in: cluster), let deed = deed(of: action, in: cluster),
-        cluster.apply(action, into: &scratch)
-      else { return nil }
-      deeds.append(deed)
+      guard let action = ActionCode.action(text, in: cluster) else { return nil }
+      actions.append(PortableAction(action, in: cluster))
+      guard cluster.apply(action, into: &scratch) else { return nil }
     }
-    return deeds
-  }
-
-  private func deed(of action: Action<LabMachine>, in cluster: Cluster<LabMachine>) -> Deed? {
-    switch action {
-    case .deliver(let id): cluster[id].map { .deliver($0.from, $0.to, $0.message) }
-    case .drop(let id): cluster[id].map { .drop($0.from, $0.to, $0.message) }
-    case .duplicate(let id): cluster[id].map { .duplicate($0.from, $0.to, $0.message) }
-    case .fire, .choose, .completeWrite, .crash, .restart, .pause, .resume, .refuse, .accept, .sever, .heal, .invoke:
-      .other(action)
-    }
-  }
-
-  private func action(for deed: Deed, in cluster: Cluster<LabMachine>) -> Action<LabMachine>? {
-    func find(_ from: MachineID, _ to: MachineID, _ message: LabMessage) -> EnvelopeID? {
-      cluster.inFlight.first { $0.from == from && $0.to == to && $0.message == message }?.id
-    }
-    switch deed {
-    case .deliver(let from, let to, let message): return find(from, to, message).map { .deliver($0) }
-    case .drop(let from, let to, let message): return find(from, to, message).map { .drop($0) }
-    case .duplicate(let from, let to, let message): return find(from, to, message).map { .duplicate($0) }
-    case .other(let action): return action
-    }
+    return actions
   }
 
   /// Nil where one of them cannot be done.
-  private func perform(_ deeds: [Deed], hashEvery: Int) -> Performance? {
+  private func perform(_ actions: Actions, hashEvery: Int) -> Performance? {
     var cluster = Cluster<LabMachine>(deployment)
     var scratch = Cluster<LabMachine>.Scratch()
     var judge = WorkJudge(graph: deployment.graph, same: load.same)
@@ -164,8 +116,8 @@ struct RunShrinker {
     var texts: [String] = []
     var hashes: [UInt64] = []
     cluster.start(into: &scratch)
-    for deed in deeds {
-      guard let action = action(for: deed, in: cluster) else { return nil }
+    for portable in actions {
+      guard let action = portable.resolved(in: cluster) else { return nil }
       texts.append(ActionCode.text(of: action, in: cluster))
       guard cluster.apply(action, into: &scratch) else { return nil }
       for event in scratch.events {

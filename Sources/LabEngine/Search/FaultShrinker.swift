@@ -1,3 +1,4 @@
+import Exploration
 import GraphNodes
 import Primitives
 import ProgressGraph
@@ -23,12 +24,13 @@ struct FaultShrinker {
   func shrink(_ faults: [Fault]) -> Shrunk? {
     guard let steps = steps(under: faults) else { return nil }
     var shrunk = Shrunk(faults: faults, steps: steps)
-    var hasChanged = true
-    while hasChanged {
-      let removed = leaveOut(&shrunk)
-      let simplified = simplify(&shrunk)
-      hasChanged = removed || simplified
-    }
+    repeat {
+      Shrinker(.earliestFirst).minimize(&shrunk.faults) { fewer in
+        guard let steps = self.steps(under: fewer) else { return nil }
+        shrunk.steps = steps
+        return fewer
+      }
+    } while simplify(&shrunk)
     return shrunk
   }
 
@@ -39,24 +41,6 @@ struct FaultShrinker {
     let found = SearchTally.findings(
       in: SearchTally.Run(judgement: run.judgement, steps: run.simulator.steps, seed: seed))
     return found.contains { $0.thing == thing } ? run.simulator.steps : nil
-  }
-
-  /// Starts over after each success: what was needed before may not be any more.
-  private func leaveOut(_ shrunk: inout Shrunk) -> Bool {
-    var hasChanged = false
-    var position = 0
-    while position < shrunk.faults.count {
-      var fewer = shrunk.faults
-      fewer.remove(at: position)
-      if let steps = steps(under: fewer) {
-        shrunk = Shrunk(faults: fewer, steps: steps)
-        hasChanged = true
-        position = 0
-      } else {
-        position += 1
-      }
-    }
-    return hasChanged
   }
 
   private func simplify(_ shrunk: inout Shrunk) -> Bool {

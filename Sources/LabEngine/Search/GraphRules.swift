@@ -9,7 +9,7 @@ import Properties
 
 /// What may come next in a graph, when every interleaving is explored: deliveries, writes and boundaries between steps
 /// in any order, time only when none of these is left, and what the budgets of faults allow.
-struct GraphRules: ExplorationRules {
+struct GraphRules: Model {
   typealias M = LabMachine
 
   /// How many faults a path may have.
@@ -20,21 +20,29 @@ struct GraphRules: ExplorationRules {
     var early: Int? = 0
   }
 
-  struct Memory: Fingerprintable, Sendable {
-    var judge: WorkJudge
-    var promises = LogPromises()
+  struct Environment: Fingerprintable, Equatable, Sendable {
     var clock: PatientClock<LabMachine>
     var budgets: Budgets
 
     func feed(into fingerprinter: inout Fingerprinter) {
-      fingerprinter.feed(judge)
-      fingerprinter.feed(promises)
       fingerprinter.feed(clock)
       fingerprinter.feed(budgets.crashes)
       fingerprinter.feed(budgets.early ?? -1)
     }
   }
 
+  enum Cost: Fingerprintable, Equatable, Sendable {
+    case crash
+    case time(PatientClock<LabMachine>.Turn, isEarly: Bool)
+
+    func feed(into fingerprinter: inout Fingerprinter) {
+      guard case .time(let turn, let isEarly) = self else { return }
+      fingerprinter.feed(turn)
+      fingerprinter.feed(isEarly)
+    }
+  }
+
+  let reductions = SearchReductions()
   let deployment: Deployment
   private let menu: FaultMenu
 
@@ -43,17 +51,16 @@ struct GraphRules: ExplorationRules {
     menu = FaultMenu(self.deployment)
   }
 
-  /// The cluster and the memory before anything has come from outside.
-  func start(_ budgets: Budgets) -> (cluster: Cluster<LabMachine>, memory: Memory) {
+  /// The design before anything has come from outside.
+  func start(_ budgets: Budgets) -> Path<GraphRules> {
     var cluster = Cluster<LabMachine>(deployment)
-    let load = deployment.graph.usualLoad
-    var memory = Memory(
-      judge: WorkJudge(graph: deployment.graph, same: load.same), clock: PatientClock(arrivals: arrivals(load)),
-      budgets: budgets)
     var scratch = Cluster<LabMachine>.Scratch()
     cluster.start(into: &scratch)
-    memory.clock.note(scratch.events)
-    return (cluster, memory)
+    let load = deployment.graph.usualLoad
+    var clock = PatientClock<LabMachine>(arrivals: arrivals(load))
+    clock.note(scratch.events)
+    let history = WorkHistory(WorkJudge(graph: deployment.graph, same: load.same))
+    return Path(self, from: cluster, Environment(clock: clock, budgets: budgets), history)
   }
 
   /// The load, and the firings of timers.
@@ -64,35 +71,46 @@ struct GraphRules: ExplorationRules {
     }
   }
 
-  func choices(_ cluster: Cluster<LabMachine>, _ memory: Memory) -> [Action<LabMachine>] {
-    var choices = memory.clock.choices(cluster)
+  func enabled(in cluster: Cluster<M>, _ environment: Environment) -> [Enabled<M, Cost>] {
+    let agenda = environment.clock.agenda(cluster)
     // Nothing is left to be broken once the system is at rest.
-    guard !choices.isEmpty else { return [] }
-    if memory.budgets.crashes > 0 {
+    guard !agenda.isAtRest else { return [] }
+    var enabled: [Enabled<M, Cost>] = [.deliveries]
+    for (action, turn) in agenda.patient { enabled.append(.action(action, turn.map { .time($0, isEarly: false) })) }
+    if environment.budgets.crashes > 0 {
       for node in deployment.graph.nodeIDs where menu.isWorker[node.index] {
         for machine in deployment.machines(of: node) where cluster[machine].status == .up {
-          choices.append(.crash(machine, .keepPending))
+          enabled.append(.action(.crash(machine, .keepPending), .crash))
         }
       }
     }
-    if memory.budgets.early != 0 { choices += memory.clock.hasty(cluster) }
-    return choices
+    if environment.budgets.early != 0 { enabled += agenda.hasty.map { .action($0, .time($1, isEarly: true)) } }
+    return enabled
   }
 
-  @discardableResult
-  func follow(
-    _ action: Action<LabMachine>, _ events: [Event<LabMachine>], before: Cluster<LabMachine>,
-    after: Cluster<LabMachine>, depth: Int, memory: inout Memory
-  ) -> Bool {
-    if case .crash = action { memory.budgets.crashes -= 1 }
-    if let early = memory.budgets.early, early > 0, memory.clock.isHasty(action, before) {
-      memory.budgets.early = early - 1
+  func advance(_ environment: inout Environment, paying cost: Cost?, _ events: [Event<M>]) {
+    if cost == .crash { environment.budgets.crashes -= 1 }
+    if case .time(let turn, let isEarly) = cost {
+      environment.clock.take(turn)
+      if isEarly { environment.budgets.early? -= 1 }
     }
-    memory.clock.follow(action, events, before: before)
-    for event in events {
-      guard let observation = memory.judge.take(event, in: deployment, step: depth, at: .start) else { continue }
-      memory.promises.observe(observation)
-    }
-    return true
+    environment.clock.note(events)
   }
+
+  func record(_ events: [Event<M>], paying cost: Cost?, _ cluster: Cluster<M>, in history: inout WorkHistory) {
+    history.record(events, in: deployment)
+  }
+
+  func marks(of history: WorkHistory) -> StateMarks { history.hasNews ? [.notable, .notableAtRest] : .notableAtRest }
+
+  // MARK: What is read
+
+  func feedEnabling(_ slot: Slot<M>, into view: inout Fingerprinter) { PatientClock.feedRead(of: slot, into: &view) }
+
+  /// No machine is ever paused, so the clock asks only whether any message is in flight.
+  func classes(of envelope: Envelope<M>) -> UInt64 { 1 }
+
+  func environmentReads(_ event: Event<M>) -> Bool { PatientClock.reads(event) }
+  func historyReads(_ event: Event<M>) -> Bool { WorkHistory.reads(event) }
+  func feedRecorded(_ slot: Slot<M>, into view: inout Fingerprinter) {}
 }

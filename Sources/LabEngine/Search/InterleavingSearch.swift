@@ -17,90 +17,64 @@ struct InterleavingSearch {
   /// States that a search without a bound of its own stops at: with what goes with each, some hundred megabytes.
   static let defaultBound = 100_000
 
-  private static let statesPerQuestion = 256
-
   /// - Returns: what was explored; what was found is added to the tally.
   func run(into tally: inout SearchTally, progress: FaultSearch.Telling) -> InterleavingReport {
-    let rules = GraphRules(deployment)
-    let (cluster, memory) = rules.start(budgets)
-    var explorer = Explorer(rules, from: cluster, memory, bounds: bounds)
-    var shown: [(thing: SearchTally.Thing, state: Int)] = []
+    let start = GraphRules(deployment).start(budgets)
+    let parts = ModelParts(from: start)
+    var explorer = Explorer(parts.space, bounds: bounds)
+    var shown: [(things: [SearchTally.Thing], state: Int)] = []
+    var judged: Set<UInt64> = []
     var ends = 0
-    var isStopped = false
-    let end = explorer.run(crew: crew) { visit in
-      if visit.number % Self.statesPerQuestion == 0 {
-        let status = Progress(
-          part: .interleavings, runs: visit.depth, total: 0, states: visit.number, tried: tally.runs)
-        if progress(status) == .stop {
-          isStopped = true
-          return false
-        }
+    let tried = tally.runs
+    func goesOn(_ done: ExplorationProgress) -> Bool {
+      progress(Progress(part: .interleavings, runs: done.depth, total: 0, states: done.states, tried: tried)) != .stop
+    }
+    func judge(_ visit: Visit) -> Bool {
+      let history = parts.history(of: visit)
+      guard visit.isFinal || judged.insert(history.fingerprint).inserted else { return true }
+      let judgement = history.verdict(atRest: visit.isFinal ? parts.path(at: visit).cluster : nil)
+      if visit.isFinal {
+        ends += 1
+        tally.count(judgement)
       }
-      guard visit.isAtRest || visit.events.contains(where: Self.tells) else { return true }
-      if visit.isAtRest { ends += 1 }
-      let judgement = verdict(visit.cluster, visit.memory, isAtRest: visit.isAtRest)
-      if visit.isAtRest { tally.count(judgement) }
-      let run = SearchTally.Run(judgement: judgement, steps: visit.depth, seed: 0)
-      let news = SearchTally.findings(in: run).filter { finding in !shown.contains { $0.thing == finding.thing } }
-      guard !news.isEmpty else { return true }
-      for finding in news { shown.append((finding.thing, visit.number)) }
+      let findings = SearchTally.findings(in: SearchTally.Run(judgement: judgement, steps: visit.depth, seed: 0))
+      let news = findings.map(\.thing).filter { thing in !shown.contains { $0.things.contains(thing) } }
+      if !news.isEmpty { shown.append((news, visit.number)) }
       return true
     }
-    for (number, (thing, state)) in shown.enumerated() {
-      keep(thing, explorer.path(to: state), number, rules, in: &tally)
+    let end = goesOn(explorer.progress) ? explorer.run(crew: crew, goesOn: goesOn, visit: judge) : .stopped
+    for (number, (things, state)) in shown.enumerated() {
+      keep(things, explorer.choices(to: state), from: start, number, in: &tally)
     }
+    let done = explorer.progress
     return InterleavingReport(
-      states: explorer.transitions, distinctStates: explorer.stateCount, depth: explorer.depth, ends: ends,
-      crashes: budgets.crashes, bound: isStopped ? .stopped : Self.bound(end, bounds),
-      heldBack: Self.heldBack(in: deployment))
-  }
-
-  private func verdict(
-    _ cluster: Cluster<LabMachine>, _ memory: GraphRules.Memory, isAtRest: Bool
-  ) -> Judgement {
-    let missing = isAtRest ? memory.promises.missing(in: cluster) : []
-    return memory.judge.verdict(settled: isAtRest, facts: RunFacts(missing: missing))
-  }
-
-  /// Only what shows before the end: everything else may yet come right.
-  private static func tells(_ event: Event<LabMachine>) -> Bool {
-    switch event {
-    case .observed(_, .work(.effect)), .observed(_, .work(.parked)): true
-    case .observed, .sent, .delivered, .lost, .refused, .armed, .disarmed, .fired, .choiceOpened, .chosen,
-      .choiceAbandoned, .writeStarted, .writeCompleted, .writeAbandoned, .crashed, .restarted, .paused, .resumed,
-      .refusing, .accepting, .severed, .healed:
-      false
-    }
+      states: done.transitions, distinctStates: done.states, depth: done.depth, ends: ends,
+      crashes: budgets.crashes, bound: Self.bound(end, bounds), heldBack: Self.heldBack(in: deployment))
   }
 
   /// The path in the words of a run file, and what it shows.
   ///
   /// It needs no shrinking: every path within the rules that is shorter was explored before it.
   private func keep(
-    _ thing: SearchTally.Thing, _ path: [Action<LabMachine>], _ number: Int, _ rules: GraphRules,
+    _ things: [SearchTally.Thing], _ choices: [Int], from start: Path<GraphRules>, _ number: Int,
     in tally: inout SearchTally
   ) {
-    var (cluster, memory) = rules.start(budgets)
-    var scratch = Cluster<LabMachine>.Scratch()
+    var path = start
     var words: [String] = []
-    var crashes = PathCrashes(deployment: rules.deployment)
-    for action in path {
-      let before = cluster
-      crashes.note(action)
-      words.append(ActionCode.text(of: action, in: before))
-      cluster.apply(action, into: &scratch)
-      rules.follow(
-        action, scratch.events, before: before, after: cluster, depth: words.count, memory: &memory)
-      crashes.read(scratch.events)
+    var crashes = PathCrashes(deployment: start.model.deployment)
+    path.replay(choices) { choice, before, after in
+      crashes.note(choice.action)
+      words.append(ActionCode.text(of: choice.action, in: before))
+      crashes.read(after.events)
     }
-    let judgement = verdict(cluster, memory, isAtRest: rules.choices(cluster, memory).isEmpty)
+    let judgement = path.history.verdict(atRest: path.choices.isEmpty ? path.cluster : nil)
     let run = SearchTally.Run(
       judgement: judgement, faults: crashes.faults,
       ranks: [FaultMenu.Rank(.poison, Int(UInt16.max), nth: number + 1)], steps: words.count, seed: 0, path: words)
-    for finding in SearchTally.findings(in: run) where finding.thing == thing { tally.keep(finding) }
+    for finding in SearchTally.findings(in: run) where things.contains(finding.thing) { tally.keep(finding) }
   }
 
-  private static func bound(_ end: Explorer<GraphRules>.End, _ bounds: ExplorationBounds) -> InterleavingReport.Bound? {
+  private static func bound(_ end: ExplorationEnd, _ bounds: ExplorationBounds) -> InterleavingReport.Bound? {
     switch end {
     case .exhausted: nil
     case .stateBound: .states(bounds.states)

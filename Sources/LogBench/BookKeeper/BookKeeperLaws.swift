@@ -30,7 +30,7 @@ public struct BookKeeperLaws: LogLaws {
 
   public mutating func judge(_ events: [Event<M>], _ cluster: Cluster<M>) -> [LawViolation] {
     let metadata = contents(of: cluster)
-    guard events.contains(where: matters) else {
+    guard events.contains(where: reads) else {
       // Its writer may have given up.
       if !steady.isEmpty { lookAtLedgers(metadata, cluster) }
       return []
@@ -59,18 +59,6 @@ public struct BookKeeperLaws: LogLaws {
     known = metadata
     lookAtLedgers(metadata, cluster)
     return found
-  }
-
-  /// Most actions move messages, and no law speaks of messages.
-  private func matters(_ event: Event<M>) -> Bool {
-    switch event {
-    case .observed, .writeCompleted, .crashed, .restarted: true
-    case .delivered(let envelope):
-      envelope.to == group.metadataStore || group.position(ofBookie: envelope.to) != nil
-    case .sent, .lost, .refused, .armed, .disarmed, .fired, .choiceOpened, .chosen, .choiceAbandoned, .writeStarted,
-      .writeAbandoned, .paused, .resumed, .refusing, .accepting, .severed, .healed:
-      false
-    }
   }
 
   private mutating func makeRoom(for ledgers: Int) {

@@ -90,8 +90,8 @@ public struct RaftLaws<M: RaftReplica>: LogLaws {
 
   /// What a server has: in memory while it is up, else on its disk.
   func log(of position: Int, _ cluster: Cluster<M>) -> RaftEntries<M.Payload> {
-    let slot = cluster[configuration.servers[position]]
-    return slot.status == .up ? slot.machine.server.log : slot.store.log
+    let machine = configuration.servers[position]
+    return cluster[machine].status == .up ? cluster[machine].machine.server.log : cluster[machine].store.log
   }
 
   /// The leader of the newest term that ever had one, where it is still in office.
@@ -193,8 +193,7 @@ extension RaftLaws {
   }
 
   private func holds(_ entries: RaftEntries<M.Payload>, _ position: Int, _ cluster: Cluster<M>) -> Bool {
-    let slot = cluster[configuration.servers[position]]
-    if slot.store.isReplaced { return true }
+    if cluster[configuration.servers[position]].store.isReplaced { return true }
     let log = log(of: position, cluster)
     return log.lastIndex >= entries.lastIndex && log.agrees(with: entries, through: entries.lastIndex)
   }
@@ -257,7 +256,9 @@ extension RaftLaws {
   public func committedTail(of cluster: Cluster<M>) -> UInt64 {
     if let leader = newestLeader(cluster) { return committed.agreement(with: log(of: leader, cluster)) }
     let members = (committed.membership ?? configuration.initialMembership).all
-    return members.map { committed.agreement(with: log(of: $0, cluster)) }.max() ?? 0
+    return members.reduce(0) { most, member in
+      most == committed.lastIndex ? most : max(most, committed.agreement(with: log(of: member, cluster)))
+    }
   }
 
   public func feed(into fingerprinter: inout Fingerprinter) {

@@ -89,23 +89,12 @@ public struct VirtualLogLaws: LogLaws {
       broken += take(observation, at: machine, view)
     }
     noteReads(view)
-    guard events.contains(where: Self.changesDisksOrMachines) else { return broken }
+    guard events.contains(where: reads) else { return broken }
     broken += judgeChain(view) + judgeSegments(view)
     noteSealedTails(view)
     noteCommittedTail(view)
     steady.look(at: segments(view))
     return broken
-  }
-
-  /// What is only sent, delivered to no effect, or timed changes nothing that the laws of the state look at; what a
-  /// delivery changes starts a write or is announced.
-  private static func changesDisksOrMachines(_ event: Event<M>) -> Bool {
-    switch event {
-    case .writeStarted, .writeCompleted, .writeAbandoned, .crashed, .restarted, .observed, .delivered: true
-    case .sent, .lost, .refused, .armed, .disarmed, .fired, .choiceOpened, .chosen, .choiceAbandoned, .paused, .resumed,
-      .refusing, .accepting, .severed, .healed:
-      false
-    }
   }
 
   // MARK: What is told

@@ -17,7 +17,10 @@ final class WorkLimit: Sendable {
 
   init(_ budget: SearchBudget?) { self.budget = budget }
 
-  func pace(at progress: Progress) -> Pace { allowsMore(with: progress.states) ? .goOn : .stop }
+  func pace(at progress: Progress) -> Pace {
+    if progress.part == .interleavings, !MemoryLimit.leavesRoom() { return .stop }
+    return allowsMore(with: progress.states) ? .goOn : .stop
+  }
 
   /// False where not even the next part may begin.
   func allowsMore() -> Bool { allowsMore(with: 0) }

@@ -78,8 +78,8 @@ struct LogCommand: ParsableCommand {
   @Option(
     help: ArgumentHelp(
       "Search without this reduction, to see that it changes no verdict. Repeatable. For --exhaustive.",
-      valueName: Reductions.names.joined(separator: "|")),
-    completion: .list(Reductions.names))
+      valueName: Reductions.effective.joined(separator: "|")),
+    completion: .list(Reductions.effective))
   var without: [String] = []
 
   @Option(
@@ -137,6 +137,7 @@ struct LogCommand: ParsableCommand {
       try SearchCheckpoint(path, of: order, sparing: &files)
     }
     order.trustsCheckpoint = kept?.isOwn ?? false
+    order.wantsCheckpoint = kept != nil
     var saving = try SavedRuns(folder: save, sparing: files)
     var outcome = try carryOut(order, &saving, from: kept)
     do { try kept?.keep(outcome.outcome.report.finding.checkpoint) } catch { outcome.trouble = error }
@@ -207,16 +208,19 @@ struct LogCommand: ParsableCommand {
     let report: BenchReport
     do {
       report = try order.carryOut(from: checkpoint?.bytes, crew: crew) { progress in
-        if progress.isAuditing {
-          if progress.done == 0, !place.quiet, let checkpoint { Console.message(checkpoint.auditNote) }
-          line.update("\(progress.done) states of the checkpoint checked")
-          // An audit that the budget ends would begin anew with every call, and the search would never go on.
+        if progress.isResuming {
+          if progress.done == 0, !place.quiet, let checkpoint, !checkpoint.isOwn {
+            Console.message(checkpoint.auditNote)
+          }
+          line.update("\(progress.done) states of the checkpoint restored")
+          // A restoration that the budget ends would begin anew with every call, and the search would never go on.
           limit = WorkLimit(budget)
           return Interruption.signal == nil
         }
         line.update(progress.words(after: ProgressLine.milliseconds() - started))
         // An exhaustive search itself counts its states, to the last one.
-        return limit.allowsMore(with: order.mode == .exhaustive ? 0 : progress.transitions)
+        if order.mode == .exhaustive { return limit.allowsMore() && MemoryLimit.leavesRoom() }
+        return limit.allowsMore(with: progress.transitions)
       }
     } catch {
       guard error.complaint == .foreignCheckpoint, let checkpoint else {

@@ -26,7 +26,7 @@ enum LogRequest {
   static func reductions(without names: [String]) throws(CommandFailure) -> Reductions {
     var reductions = Reductions()
     for name in names where !reductions.turnOff(name.lowercased()) {
-      throw wrong("`--without \(name)`: there is no such reduction\(instead(of: name, among: Reductions.names))")
+      throw wrong("`--without \(name)`: there is no such reduction\(instead(of: name, among: Reductions.effective))")
     }
     return reductions
   }

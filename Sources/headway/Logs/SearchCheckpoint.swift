@@ -20,8 +20,8 @@ struct SearchCheckpoint {
   private var identity: Fingerprinter?
 
   private static let schema = "headway.search/1"
-  /// Larger ones are refused unread: a search of some hundred million states.
-  private static let sizeLimit = 4 << 30
+  /// Larger ones are refused unread: a search of more states than can be numbered.
+  private static let sizeLimit = 64 << 30
 
   /// Looks at the place before any work is done.
   init(_ path: String, of order: BenchOrder, sparing files: inout TakenFiles) throws(CommandFailure) {

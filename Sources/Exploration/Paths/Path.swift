@@ -1,0 +1,93 @@
+public import ClusterModel
+import MachineContract
+import Primitives
+
+/// An execution of a model: the state that it has come to, and how. A value, so a copy is a branch.
+public struct Path<Rules: Model>: Sendable {
+  public typealias M = Rules.M
+
+  public struct Choice: Sendable {
+    public let action: Action<M>
+    public let cost: Rules.Cost?
+  }
+
+  public let model: Rules
+  public private(set) var cluster: Cluster<M>
+  public private(set) var environment: Rules.Environment
+  public private(set) var history: Rules.History
+  /// Everything that may come next, in the model's order.
+  public private(set) var choices: [Choice] = []
+  /// For each action so far, its number among the choices of its state.
+  public private(set) var taken: [Int] = []
+  private var scratch = Cluster<M>.Scratch()
+
+  /// - Parameter cluster: started.
+  public init(_ model: Rules, from cluster: Cluster<M>, _ environment: Rules.Environment, _ history: Rules.History) {
+    (self.model, self.cluster, self.environment, self.history) = (model, cluster, environment, history)
+    choices = listChoices()
+  }
+
+  /// What the last action did.
+  public var events: [Event<M>] { scratch.events }
+
+  /// - Returns: false, with nothing done, where there is no such choice.
+  @discardableResult
+  public mutating func take(_ number: Int) -> Bool {
+    guard choices.indices.contains(number), cluster.apply(choices[number].action, into: &scratch) else { return false }
+    model.advance(&environment, paying: choices[number].cost, scratch.events)
+    model.record(scratch.events, paying: choices[number].cost, cluster, in: &history)
+    taken.append(number)
+    choices = listChoices()
+    return true
+  }
+
+  /// - Returns: false, with nothing done, where the action is not among the choices.
+  @discardableResult
+  public mutating func take(_ action: Action<M>) -> Bool {
+    choices.firstIndex { $0.action == action }.map { take($0) } ?? false
+  }
+
+  /// Takes choices that were recorded on a path from this state.
+  ///
+  /// - Parameter step: told of each choice, with the cluster before it and the path behind it.
+  /// - Returns: false where one of them does not exist.
+  @discardableResult
+  public mutating func replay(_ numbers: [Int], step: (Choice, Cluster<M>, Path) -> Void = { _, _, _ in }) -> Bool {
+    for number in numbers {
+      let (before, offered) = (cluster, choices)
+      guard take(number) else { return false }
+      step(offered[number], before, self)
+    }
+    return true
+  }
+
+  private func listChoices() -> [Choice] {
+    guard !model.marks(of: history).contains(.final) else { return [] }
+    var choices: [Choice] = []
+    var isQuiet: Bool?
+    for enabled in model.enabled(in: cluster, environment) {
+      switch enabled {
+      case .deliveries: for envelope in deliverable { choices.append(Choice(action: .deliver(envelope.id), cost: nil)) }
+      case .action(let action, let cost): choices.append(Choice(action: action, cost: cost))
+      case .whenQuiet(let action):
+        if isQuiet == nil { isQuiet = deliverable.allSatisfy(changesNothing) }
+        if isQuiet == true { choices.append(Choice(action: action, cost: nil)) }
+      case .messageFaults(let drop, let duplicate):
+        for envelope in cluster.inFlight {
+          if drop != nil { choices.append(Choice(action: .drop(envelope.id), cost: drop)) }
+          if duplicate != nil { choices.append(Choice(action: .duplicate(envelope.id), cost: duplicate)) }
+        }
+      }
+    }
+    return choices
+  }
+
+  private var deliverable: [Envelope<M>] { cluster.inFlight.filter { !cluster[$0.to].isPaused } }
+
+  private func changesNothing(_ envelope: Envelope<M>) -> Bool {
+    var (after, scratch) = (cluster, Cluster<M>.Scratch())
+    after.apply(.deliver(envelope.id), into: &scratch)
+    return scratch.events.allSatisfy { $0.fitsIdleDelivery }
+      && after.fingerprint(of: envelope.to) == cluster.fingerprint(of: envelope.to)
+  }
+}

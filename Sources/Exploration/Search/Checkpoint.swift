@@ -1,0 +1,159 @@
+import Primitives
+
+/// A stopped exploration, read from bytes. Rows are not in it: their numbers mean nothing to another process, so they
+/// are made again from their paths.
+///
+/// Layout, little-endian words of eight bytes where nothing else is said: `HWEXPL02`, the fingerprint of the start, the
+/// six numbers of the position, the counts of states and of noted states; then for all states the parents (4 bytes
+/// each), the choices (2 bytes each) and, in no order, the fingerprints; the noted states; and a fingerprint of
+/// everything before.
+///
+/// `HWEXPL01`, of version 0.1.0, has eight numbers behind the start, of which the last four count paths, two lists of
+/// waiting states and the places of a table; then parents, choices, those states (4 bytes each) and the table. Two more
+/// words follow its checksum.
+public struct Checkpoint {
+  /// Nil for one of 0.1.0, whose search skipped some transitions and made other fingerprints.
+  let position: ExplorerPosition?
+  let start: UInt64
+  let parents: [UInt32]
+  let choices: [UInt16]
+  let fingerprints: [UInt64]
+  /// The states that its writer wants to look at again.
+  public let noted: [Int]
+
+  public var stateCount: Int { fingerprints.count }
+  public var isOfFirstVersion: Bool { position == nil }
+
+  /// Nil for bytes that are damaged.
+  public init?(_ file: [UInt8]) {
+    let isFirst = file.starts(with: "HWEXPL01".utf8)
+    let bytes = file.dropLast(isFirst ? 16 : 0)
+    var (reader, end) = (WordReader(bytes.dropFirst(8).dropLast(8)), WordReader(bytes.suffix(8)))
+    guard isFirst || bytes.starts(with: Self.magic), end.take(1) as [UInt64]? == [Self.checksum(bytes.dropLast(8))],
+      let start: [UInt64] = reader.take(1), let head: [Int] = reader.take(8),
+      head.allSatisfy((0..<1 << 48).contains),
+      let parents: [UInt32] = reader.take(head[isFirst ? 4 : 6]), let choices: [UInt16] = reader.take(parents.count),
+      reader.take(isFirst ? head[5] + head[6] : 0) as [UInt32]? != nil,
+      let places: [UInt64] = reader.take(isFirst ? head[7] : parents.count),
+      let noted: [Int] = reader.take(isFirst ? 0 : head[7]), noted.allSatisfy(parents.indices.contains),
+      !parents.isEmpty, parents.indices.dropFirst().allSatisfy({ parents[$0] < $0 })
+    else { return nil }
+    (self.start, self.parents, self.choices, self.noted) = (start[0], parents, choices, noted)
+    fingerprints = isFirst ? places.filter { $0 != 0 } : places
+    position =
+      isFirst
+      ? nil
+      : ExplorerPosition(
+        expanded: head[0], layerEnd: head[1], depth: head[2], transitions: head[3], unfinished: head[4],
+        counted: head[5])
+  }
+
+  /// Whether one of 0.1.0 is of this search, as far as a sample of its paths tells. No verdict rests on that, since its
+  /// states are explored again.
+  ///
+  /// - Parameter fingerprint: of the end of a path, as that version made it.
+  public func matches<Rules>(_ origin: Path<Rules>, fingerprint: (Path<Rules>) -> UInt64) -> Bool {
+    guard start == fingerprint(origin) else { return false }
+    var tree = StateTree()
+    tree.append(StateTree.Block(parents: parents, choices: choices))
+    // The lowest bit was a mark.
+    var missing: Set<UInt64> = []
+    for number in stride(from: 0, to: parents.count, by: parents.count / 512 + 1) {
+      var path = origin
+      guard path.replay(tree.choices(to: number)) else { return false }
+      missing.insert(fingerprint(path) | 1)
+    }
+    for known in fingerprints { missing.remove(known | 1) }
+    return missing.isEmpty
+  }
+
+  static var magic: [UInt8] { Array("HWEXPL02".utf8) }
+
+  static func checksum(_ bytes: ArraySlice<UInt8>) -> UInt64 {
+    var fingerprinter = Fingerprinter()
+    for byte in bytes { fingerprinter.feed(UInt64(byte)) }
+    return fingerprinter.value
+  }
+}
+
+extension Explorer {
+  /// What an exploration that `run` left unfinished can go on from.
+  public func checkpoint(noting noted: [Int] = []) -> [UInt8] {
+    var bytes = Checkpoint.magic
+    bytes.reserveCapacity(1_024 + tree.count * 14)
+    bytes.append(words: [space.start.fingerprint])
+    bytes.append(words: [position.expanded, position.layerEnd, position.depth, position.transitions])
+    bytes.append(words: [position.unfinished, position.counted, tree.count, noted.count])
+    for block in tree.blocks { bytes.append(words: block.parents) }
+    for block in tree.blocks { bytes.append(words: block.choices) }
+    for places in visited.places { bytes.append(words: places.filter { $0 != 0 }) }
+    bytes.append(words: noted)
+    bytes.append(words: [Checkpoint.checksum(bytes[...])])
+    return bytes
+  }
+
+  /// Whether the checkpoint is of an exploration from the same state.
+  public func startsLike(_ checkpoint: Checkpoint) -> Bool { checkpoint.start == space.start.fingerprint }
+
+  /// Whether it has reached the very states of the checkpoint, and no others.
+  public func hasReached(_ checkpoint: Checkpoint) -> Bool {
+    tree.count == checkpoint.stateCount && checkpoint.fingerprints.allSatisfy { visited[for: $0].contains($0) }
+  }
+
+  /// Takes over where an exploration of the same space stopped. Precondition: it has not run.
+  ///
+  /// - Parameter goesOn: told now and then how many waiting states have their rows again; false gives up.
+  /// - Returns: false where it gave up, or a path leads nowhere. The explorer is then of no use.
+  public mutating func resume(from checkpoint: Checkpoint, goesOn: (Int) -> Bool = { _ in true }) -> Bool {
+    let count = checkpoint.stateCount
+    guard let saved = checkpoint.position, saved.expanded <= saved.layerEnd, saved.layerEnd <= count else {
+      return false
+    }
+    position = saved
+    let done = ..<saved.expanded
+    tree.append(StateTree.Block(parents: Array(checkpoint.parents[done]), choices: Array(checkpoint.choices[done])))
+    var ancestors = [(number: 0, row: space.start.row)]
+    while tree.count < count {
+      guard goesOn(tree.count - saved.expanded) else { return false }
+      space.prepare()
+      var block = StateTree.Block()
+      for number in tree.count..<min(count, tree.count + 4_096) {
+        guard let row = row(of: number, in: checkpoint, &ancestors) else { return false }
+        block.words += row
+        let isFinal = row.withUnsafeBufferPointer(space.marks).contains(.final)
+        block.close(parent: Int(checkpoint.parents[number]), choice: checkpoint.choices[number], isFinal: isFinal)
+      }
+      tree.append(block)
+    }
+    // They come in the order of their places, and would crowd the front of a table that has yet to grow.
+    for shard in 0..<VisitedSet.shardCount { visited.shards[shard].reserve(count / VisitedSet.shardCount) }
+    for fingerprint in checkpoint.fingerprints { visited[for: fingerprint].insert(fingerprint) }
+    return true
+  }
+
+  /// - Parameter ancestors: the path to the state that was asked for last, most of which its neighbour shares.
+  private func row(
+    of number: Int, in checkpoint: Checkpoint, _ ancestors: inout [(number: Int, row: [UInt32])]
+  ) -> [UInt32]? {
+    var (missing, shared) = ([Int](), number)
+    while let known = ancestors.last?.number, known != shared {
+      if known > shared {
+        ancestors.removeLast()
+      } else {
+        missing.append(shared)
+        shared = Int(checkpoint.parents[shared])
+      }
+    }
+    for number in missing.reversed() {
+      let choice = checkpoint.choices[number]
+      var (transitions, successor) = ([Transition<Space.Move>](), [UInt32]())
+      ancestors.last?.row.withUnsafeBufferPointer { row in
+        space.transitions(from: row, only: Int(choice), into: &transitions)
+        for taken in transitions where taken.choice == choice { space.apply(taken.move, to: row, into: &successor) }
+      }
+      guard !successor.isEmpty else { return nil }
+      ancestors.append((number, successor))
+    }
+    return ancestors.last?.row
+  }
+}

@@ -1,0 +1,81 @@
+/// All states that were reached, numbered in that order, each with the way to it. Those that still wait to be expanded
+/// also have their rows.
+struct StateTree: Sendable {
+  /// Consecutive states. Each block is filled by one thread and never copied.
+  struct Block: Sendable {
+    /// The number of the first.
+    var first = 0
+    var parents: [UInt32] = []
+    var choices: [UInt16] = []
+    /// The rows, one behind the other. That of a final state is empty.
+    var words: [UInt32] = []
+    /// Where each row begins, and where the last one ends.
+    var offsets: [UInt32] = [0]
+
+    var numbers: Range<Int> { first..<first + parents.count }
+
+    /// Adds the state whose row was just appended to `words`.
+    mutating func close(parent: Int, choice: UInt16, isFinal: Bool) {
+      if isFinal { words.removeLast(words.count - Int(offsets[parents.count])) }
+      parents.append(UInt32(parent))
+      choices.append(choice)
+      offsets.append(UInt32(words.count))
+    }
+
+    mutating func keepFirst(_ count: Int) {
+      parents.removeSubrange(count...)
+      choices.removeSubrange(count...)
+    }
+  }
+
+  private(set) var blocks: [Block] = []
+  private(set) var count = 0
+  /// The blocks before this one have given up their rows.
+  private var firstWaiting = 0
+
+  mutating func append(_ block: Block) {
+    guard !block.parents.isEmpty else { return }
+    blocks.append(block)
+    blocks[blocks.count - 1].first = count
+    count += block.parents.count
+  }
+
+  mutating func dropRows(before number: Int) {
+    while firstWaiting < blocks.count, blocks[firstWaiting].numbers.upperBound <= number {
+      (blocks[firstWaiting].words, blocks[firstWaiting].offsets) = ([], [])
+      firstWaiting += 1
+    }
+  }
+
+  /// Precondition: there is at least one number, and no row of them was dropped.
+  func forEachRow(in numbers: Range<Int>, _ body: (Int, Row) -> Void) {
+    for block in blocks[position(of: numbers.lowerBound)...position(of: numbers.upperBound - 1)] {
+      block.words.withUnsafeBufferPointer { words in
+        for number in numbers.clamped(to: block.numbers) {
+          let offset = number - block.first
+          body(number, Row(rebasing: words[Int(block.offsets[offset])..<Int(block.offsets[offset + 1])]))
+        }
+      }
+    }
+  }
+
+  /// For each action on the way to a state, its number among the choices.
+  func choices(to number: Int) -> [Int] {
+    var (choices, number) = ([Int](), number)
+    while number != 0 {
+      let block = blocks[position(of: number)]
+      choices.append(Int(block.choices[number - block.first]))
+      number = Int(block.parents[number - block.first])
+    }
+    return choices.reversed()
+  }
+
+  private func position(of number: Int) -> Int {
+    var (low, high) = (0, blocks.count)
+    while high - low > 1 {
+      let middle = (low + high) / 2
+      if blocks[middle].first <= number { low = middle } else { high = middle }
+    }
+    return low
+  }
+}

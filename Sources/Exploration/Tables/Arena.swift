@@ -1,0 +1,55 @@
+import Synchronization
+
+/// An array that threads append to, and read without a lock: an element never moves and never changes.
+///
+/// A reader learns a position from a `Memo`, an `Interner` or a finished batch, each of which publishes the element.
+struct Arena<Element>: ~Copyable, @unchecked Sendable {
+  /// Segment n has 2^n elements, the first of which is at position 2^n. Position 0 is nobody's, and can mean "none".
+  private let segments = UnsafeMutablePointer<UnsafeMutablePointer<Element>>.allocate(capacity: 32)
+  private let end = Mutex<UInt32>(1)
+
+  deinit {
+    let end = end.withLock { Int($0) }
+    for segment in 0..<32 where 1 << segment < end {
+      segments[segment].deinitialize(count: min(1 << segment, end - 1 << segment))
+      segments[segment].deallocate()
+    }
+    segments.deallocate()
+  }
+
+  subscript(position: UInt32) -> Element { unsafeAddress { UnsafePointer(address(of: position)) } }
+
+  /// - Returns: its position.
+  func append(_ element: consuming Element) -> UInt32 {
+    let position = end.withLock { end in
+      if end.nonzeroBitCount == 1 { segments[end.trailingZeroBitCount] = .allocate(capacity: Int(end)) }
+      end += 1
+      return end - 1
+    }
+    address(of: position).initialize(to: element)
+    return position
+  }
+
+  private func address(of position: UInt32) -> UnsafeMutablePointer<Element> {
+    let segment = 31 &- position.leadingZeroBitCount
+    return segments[segment] + (Int(position) &- 1 &<< segment)
+  }
+}
+
+/// Lists that live as long as their pool. Unlike arrays they have no reference count for threads to fight over.
+struct ListPool: ~Copyable, Sendable {
+  private struct Allocation: @unchecked Sendable { let memory: UnsafeRawPointer? }
+
+  private let allocations = Mutex<[Allocation]>([])
+
+  deinit { allocations.withLock { for allocation in $0 { allocation.memory?.deallocate() } } }
+
+  func list<Element: BitwiseCopyable>(_ elements: [Element]) -> UnsafeBufferPointer<Element> {
+    guard !elements.isEmpty else { return UnsafeBufferPointer(start: nil, count: 0) }
+    let list = UnsafeMutableBufferPointer<Element>.allocate(capacity: elements.count)
+    _ = list.initialize(from: elements)
+    let allocation = Allocation(memory: list.baseAddress)
+    allocations.withLock { $0.append(allocation) }
+    return UnsafeBufferPointer(list)
+  }
+}

@@ -1,0 +1,150 @@
+import ClusterModel
+import MachineContract
+import Primitives
+
+/// The values behind the numbers of a `LookUpSpace`: each distinct part of a model's states, once.
+public final class ModelParts<Rules: Model>: Sendable {
+  typealias M = Rules.M
+
+  /// Keeps the fingerprints of equal words in different parts apart.
+  private enum Kind: UInt64 { case slot, message, links, environment, history, view }
+
+  let origin: Path<Rules>
+  let renamings: [Renaming]
+  let tables = PartTables()
+
+  let slots = Interner<SlotTable<M>.Shared>()
+  let messages = Interner<Envelope<M>>()
+  let links = Interner<[Cluster<M>.Link]>()
+  let environments = Interner<Rules.Environment>()
+  let histories = Interner<Rules.History>()
+  let actions = Interner<Action<M>>()
+  let costs = Interner<Rules.Cost>()
+  let events = Interner<[Event<M>]>()
+  let menus = Interner<[Enabled<M, Rules.Cost>]>()
+
+  /// - Parameter origin: ends in the state from which the search starts.
+  public init(from origin: Path<Rules>) {
+    self.origin = origin
+    renamings = origin.model.reductions.renamings
+  }
+
+  public var space: LookUpSpace {
+    LookUpSpace(
+      tables, source, origin.model.reductions, machineCount: origin.cluster.slots.count,
+      start: state(of: origin))
+  }
+
+  /// A visited state, but for the ids of its messages.
+  public func path(at visit: Visit) -> Path<Rules> {
+    visit.row.withUnsafeBufferPointer { words in
+      let row = PartRow(words: words, machineCount: origin.cluster.slots.count)
+      return Path(
+        origin.model, from: cluster(links: row.links, inFlight: row.cells.filter(PartRow.isMessage)) { row.slots[$0] },
+        environments.values[tables.parts[row.environment].value], history(of: visit))
+    }
+  }
+
+  public func history(of visit: Visit) -> Rules.History {
+    let history = visit.row.withUnsafeBufferPointer { PartRow(words: $0, machineCount: 0).history }
+    return histories.values[tables.parts[history].value]
+  }
+
+  // MARK: From values to numbers
+
+  /// The state at the end of a path.
+  func state(of path: Path<Rules>) -> (row: [UInt32], fingerprint: UInt64) {
+    let cluster = path.cluster
+    var cells = [UInt32](repeating: 0, count: cluster.inFlight.count + cluster.freePositions.count)
+    var free = PartRow.noCell
+    for envelope in cluster.inFlight { cells[Int(envelope.id.slot)] = number(of: envelope) }
+    for cell in cluster.freePositions { (cells[Int(cell)], free) = (free, PartRow.link(to: Int(cell))) }
+    let header = [
+      number(of: cluster.severedLinks), number(ofEnvironment: path.environment), number(ofHistory: path.history), free,
+    ]
+    let row = header + cluster.slots.indices.map { number(of: cluster.slots.shared(at: $0), at: $0) } + cells
+    return (row, sums(of: row.filter(PartRow.isMessage)).min() ?? 0)
+  }
+
+  /// By renaming.
+  func sums(of parts: [UInt32]) -> [UInt64] {
+    renamings.indices.map { renaming in parts.reduce(0) { $0 &+ tables.parts[$1].fingerprints[renaming] } }
+  }
+
+  func number(of shared: SlotTable<M>.Shared, at machine: Int) -> UInt32 {
+    // A fingerprint leaves out what a crashed machine was, and there are many of those.
+    let former = shared.slot.status == .up ? 0 : shared.slot.machine.fingerprint
+    let hash = shared.slot.fingerprint &+ former &+ UInt64(machine)
+    return slots.number(
+      of: shared, hash: hash, isSame: { $0.slot.behaves(like: $1.slot) },
+      make: { value in
+        var part = part(.slot, value) {
+          $0.feed(MachineID(machine))
+          $0.feed(shared.slot)
+        }
+        var enabling = Self.fingerprinter(.view, .identity)
+        enabling.feed(machine)
+        var recorded = enabling
+        origin.model.feedEnabling(shared.slot, into: &enabling)
+        origin.model.feedRecorded(shared.slot, into: &recorded)
+        (part.enabling, part.recorded, part.isPaused) = (enabling.value, recorded.value, shared.slot.isPaused)
+        return tables.parts.append(part)
+      })
+  }
+
+  func number(of envelope: Envelope<M>) -> UInt32 {
+    messages.number(of: envelope.numbered(0), hash: envelope.fingerprint) { value in
+      var part = part(.message, value) { $0.feed(envelope) }
+      (part.enabling, part.receiver) = (origin.model.classes(of: envelope), envelope.to.raw)
+      return tables.parts.append(part)
+    }
+  }
+
+  func number(of severed: [Cluster<M>.Link]) -> UInt32 {
+    func sum(_ renaming: Renaming) -> UInt64 {
+      severed.reduce(0) {
+        $0 &+ UInt64(renaming.name(of: $1.from.index) << 16 | renaming.name(of: $1.to.index)).fingerprint
+      }
+    }
+    return links.number(of: severed, hash: sum(.identity)) { value in
+      tables.parts.append(part(.links, value) { $0.feed(sum($0.renaming)) })
+    }
+  }
+
+  func number(ofEnvironment environment: Rules.Environment) -> UInt32 {
+    environments.number(of: environment, hash: environment.fingerprint) { value in
+      tables.parts.append(part(.environment, value) { $0.feed(environment) })
+    }
+  }
+
+  func number(ofHistory history: Rules.History) -> UInt32 {
+    histories.number(of: history, hash: history.fingerprint) { value in
+      var part = part(.history, value) { $0.feed(history) }
+      part.marks = origin.model.marks(of: history)
+      return tables.parts.append(part)
+    }
+  }
+
+  private func part(_ kind: Kind, _ value: UInt32, feed: (inout Fingerprinter) -> Void) -> Part {
+    let fingerprints = renamings.map { renaming in
+      var fingerprinter = Self.fingerprinter(kind, renaming)
+      feed(&fingerprinter)
+      return fingerprinter.value
+    }
+    return Part(fingerprints: tables.pool.list(fingerprints), value: value)
+  }
+
+  private static func fingerprinter(_ kind: Kind, _ renaming: Renaming) -> Fingerprinter {
+    Fingerprinter(seed: kind.rawValue.fingerprint, renaming: renaming)
+  }
+
+  // MARK: From numbers to values
+
+  /// - Parameter slot: the number of each machine's slot.
+  func cluster(links severed: UInt32, inFlight: [UInt32], slot: (Int) -> UInt32) -> Cluster<M> {
+    origin.cluster.replacing(
+      SlotTable(count: origin.cluster.slots.count) { slots.values[tables.parts[slot($0)].value] },
+      severedLinks: links.values[tables.parts[severed].value],
+      inFlight: inFlight.map { messages.values[tables.parts[$0].value] })
+  }
+}

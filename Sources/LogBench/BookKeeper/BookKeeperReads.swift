@@ -1,0 +1,36 @@
+public import BookKeeperLog
+public import ClusterModel
+import MachineContract
+public import Primitives
+
+// What the bench reads of bookies and brokers. `DeclaredReadsTests` fails where it reads more.
+
+extension BookKeeperLaws {
+  /// Most actions move messages, and no law speaks of messages.
+  public func reads(_ event: Event<M>) -> Bool {
+    switch event {
+    case .observed, .writeCompleted, .crashed, .restarted: true
+    case .delivered(let envelope):
+      envelope.to == group.metadataStore || group.position(ofBookie: envelope.to) != nil
+    case .sent, .lost, .refused, .armed, .disarmed, .fired, .choiceOpened, .chosen, .choiceAbandoned, .writeStarted,
+      .writeAbandoned, .paused, .resumed, .refusing, .accepting, .severed, .healed:
+      false
+    }
+  }
+
+  public func feedRead(of slot: Slot<M>, into view: inout Fingerprinter) {
+    view.feed(slot.store)
+    guard slot.status == .up else { return }
+    if case .bookie = slot.machine { view.feed(slot.machine) }
+    guard case .broker(let broker) = slot.machine, let writer = broker.writer else { return }
+    view.feed(UInt64(writer.ledger))
+    view.feed(writer.isChanging)
+  }
+}
+
+extension BookKeeperBench {
+  public func feedRead(of slot: Slot<M>, into view: inout Fingerprinter) {
+    if case .bookie = slot.machine { return }
+    view.feed(slot)
+  }
+}

@@ -1,0 +1,27 @@
+public import ClusterModel
+import MachineContract
+public import MultiPaxosLog
+public import Primitives
+import Quorums
+
+// What the bench reads of the machines of a timeline. `DeclaredReadsTests` fails where it reads more.
+
+extension MultiPaxosLaws {
+  public func reads(_ event: Event<M>) -> Bool {
+    if case .restarted = event { true } else { false }
+  }
+
+  public func feedRead(of slot: Slot<M>, into view: inout Fingerprinter) {
+    view.feed(slot.store)
+    guard slot.status == .up else { return }
+    if case .safekeeper = slot.machine { view.feed(slot.machine) }
+    guard case .compute(let compute) = slot.machine else { return }
+    view.feed(compute.phase == .elected)
+    view.feed(compute.isServing)
+    view.feed(compute.term)
+    view.feed(compute.membership)
+    view.feed(compute.termStartLsn)
+    view.feed(compute.image?.lsn)
+    view.feed(compute.image?.payloads ?? [])
+  }
+}

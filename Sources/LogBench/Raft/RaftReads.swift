@@ -1,0 +1,43 @@
+public import ClusterModel
+import MachineContract
+public import Primitives
+import Quorums
+public import RaftLog
+
+// What the bench reads of a Raft server. `DeclaredReadsTests` fails where it reads more.
+
+extension RaftLaws {
+  public func reads(_ event: Event<M>) -> Bool {
+    if case .restarted = event { true } else { false }
+  }
+
+  public func feedRead(of slot: Slot<M>, into view: inout Fingerprinter) {
+    view.feed(slot.store.currentTerm)
+    view.feed(slot.store.isReplaced)
+    guard slot.status == .up else { return view.feed(slot.store.log) }
+    slot.machine.server.feedStanding(into: &view)
+  }
+}
+
+extension RaftBench {
+  public func feedRead(of slot: Slot<M>, into view: inout Fingerprinter) {
+    guard slot.isRunning else { return }
+    let server = slot.machine
+    server.feedStanding(into: &view)
+    view.feed(server.leader)
+    view.feed(server.mayStand)
+    for match in server.matchIndex { view.feed(match < server.log.lastIndex) }
+    view.feed(server.leaseRound)
+    view.feed(server.heardRound)
+    view.feed(server.isFresh)
+  }
+}
+
+extension RaftMachine {
+  fileprivate func feedStanding(into view: inout Fingerprinter) {
+    view.feed(role == .leader)
+    view.feed(currentTerm)
+    view.feed(commitIndex)
+    view.feed(log)
+  }
+}

@@ -1,0 +1,47 @@
+import ClusterModel
+import Primitives
+import Testing
+
+@testable import Exploration
+@testable import LogBench
+
+/// Method: long random walks share one set of tables. In every state the successors that are looked up have to be
+/// those that are computed, which fails once a function reads something that its key leaves out.
+@Suite struct DeclaredReadsTests {
+  private static func wrongLookUps(from start: Path<some Model>, walks: UInt64) -> Int {
+    let parts = ModelParts(from: start)
+    let space = parts.space
+    var wrong = 0
+    for seed in 0..<walks {
+      var path = start
+      path.replay(start.walked(50, seed: seed).taken) { _, _, state in
+        guard !state.choices.isEmpty else { return }
+        space.prepare()
+        var found: [Transition<LookUpSpace.Move>] = []
+        parts.state(of: state).row.withUnsafeBufferPointer { space.transitions(from: $0, only: nil, into: &found) }
+        let computed = ReferenceExplorer.successors(of: state).map { parts.state(of: $0).fingerprint }
+        if found.map(\.fingerprint) != computed { wrong += 1 }
+      }
+    }
+    return wrong
+  }
+
+  private struct Walking: BenchTask {
+    let order: BenchOrder
+
+    func perform<Log: BenchedLog>(_ log: Log.Type) throws(BenchRefusal) -> Int {
+      wrongLookUps(from: try Bench<Log>(order).origin, walks: 4)
+    }
+  }
+
+  @Test(arguments: BenchKind.allCases, 10..<13 as Range<UInt64>)
+  func `a log reads no more than it declares`(kind: BenchKind, seed: UInt64) throws {
+    #expect(try kind.perform(Walking(order: randomOrder(kind, seed: seed))) == 0)
+  }
+
+  @Test func `a model that reads more is caught`() {
+    let ladders = [Ladder(height: 3), Ladder(height: 3)]
+    #expect(Self.wrongLookUps(from: FreeClimbing().start(ladders), walks: 1) == 0)
+    #expect(Self.wrongLookUps(from: FreeClimbing(declaresReads: false).start(ladders), walks: 1) > 0)
+  }
+}

@@ -64,6 +64,7 @@ let package = Package(
     house("MultiPaxosLog", ["MachineContract", "LogContract", "Quorums", "Primitives"]),
     house("KafkaLog", ["MachineContract", "LogContract", "Quorums", "Primitives"]),
     house("BookKeeperLog", ["MachineContract", "LogContract", "Quorums", "Primitives"]),
+    house("VirtualLog", ["MachineContract", "LogContract", "Quorums", "Primitives"]),
     house("IdealLog", ["MachineContract", "LogContract", "Primitives"]),
     house("GraphNodes", ["MachineContract", "LogContract", "ProgressGraph", "Primitives"]),
     house("ClusterModel", ["MachineContract", "Primitives"]),
@@ -74,31 +75,31 @@ let package = Package(
     house("GraphDrawing", ["ProgressGraph", "Screen", "Primitives"]),
     house("CouplingAnalysis", ["ProgressGraph", "Primitives"]),
     house(
-      "VirtualLog",
-      [
-        "RaftLog", "MultiPaxosLog", "KafkaLog", "BookKeeperLog", "MachineContract", "LogContract", "Quorums",
-        "Primitives",
-      ]),
-    // Layer 5
-    house("DesignRules", ["CouplingAnalysis", "ProgressGraph", "Primitives"]),
-    house(
       "LogPictures",
       [
         "RaftLog", "MultiPaxosLog", "KafkaLog", "BookKeeperLog", "VirtualLog", "IdealLog", "ClusterModel",
         "MachineContract", "LogContract", "Quorums", "Primitives",
+      ]),
+    // Layer 5
+    house("DesignRules", ["CouplingAnalysis", "ProgressGraph", "Primitives"]),
+    house(
+      "LogDescriptors",
+      [
+        "LogPictures", "RaftLog", "MultiPaxosLog", "KafkaLog", "BookKeeperLog", "VirtualLog", "ProgressGraph",
+        "ClusterModel", "MachineContract", "LogContract", "Quorums", "Primitives",
       ]),
     // Layer 6
     house(
       "LogBench",
       [
         "LogPictures", "RaftLog", "MultiPaxosLog", "KafkaLog", "BookKeeperLog", "VirtualLog", "Exploration",
-        "Simulation", "ClusterModel", "MachineContract", "LogContract", "Quorums", "Primitives",
+        "LogDescriptors", "Simulation", "ClusterModel", "MachineContract", "LogContract", "Quorums", "Primitives",
       ]),
     house(
       "LabWorld",
       [
-        "ProgressGraph", "GraphNodes", "LogPictures", "RaftLog", "MultiPaxosLog", "KafkaLog", "BookKeeperLog",
-        "VirtualLog", "IdealLog", "ClusterModel", "MachineContract", "LogContract", "Quorums", "Primitives",
+        "ProgressGraph", "GraphNodes", "LogDescriptors", "LogPictures", "IdealLog", "ClusterModel", "MachineContract",
+        "LogContract", "Primitives",
       ]),
     house("DesignDiff", ["DesignRules", "CouplingAnalysis", "ProgressGraph", "Primitives"]),
     // Layer 7
@@ -189,12 +190,18 @@ let package = Package(
         "Exploration", "Simulation", "ClusterModel", "MachineContract", "LogContract", "Quorums", "LabTesting",
         "Primitives",
       ]),
+    tests(
+      "LogDescriptorsTests",
+      [
+        "LogDescriptors", "LogBench", "VirtualLog", "ProgressGraph", "ClusterModel", "LogContract", "MachineContract",
+        "Primitives",
+      ]),
     tests("ClusterModelTests", ["ClusterModel", "MachineContract", "LabTesting", "Primitives"]),
     tests(
       "GraphNodesTests",
       [
-        "GraphNodes", "LabWorld", "RaftLog", "MultiPaxosLog", "KafkaLog", "BookKeeperLog", "VirtualLog", "Simulation",
-        "ClusterModel", "ProgressGraph", "GraphFile", "LogContract", "MachineContract", "Primitives",
+        "GraphNodes", "LabWorld", "Simulation", "ClusterModel", "ProgressGraph", "GraphFile", "LogContract",
+        "MachineContract", "Primitives",
       ]),
     tests(
       "SimulationTests",

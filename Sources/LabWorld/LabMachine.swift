@@ -1,12 +1,8 @@
-public import BookKeeperLog
 public import GraphNodes
 public import IdealLog
-public import KafkaLog
+public import LogContract
 public import MachineContract
-public import MultiPaxosLog
 public import Primitives
-public import RaftLog
-public import VirtualLog
 
 /// Any machine of a graph's cluster: the one closed enum over all of them.
 ///
@@ -15,24 +11,16 @@ public import VirtualLog
 public enum LabMachine: Equatable, Sendable {
   case node(NodeMachine)
   case broker(BrokerMachine)
-  case raft(RaftMachine<Record>)
-  case kafka(KafkaMachine<Record>)
-  case bookkeeper(BookKeeperMachine<Record>)
-  case multipaxos(MultiPaxosMachine<Record>)
-  case virtualLog(VirtualLogMachine<Record>)
+  case replica(Replica)
   case ideal(IdealMachine<Record>)
 }
 
-/// Messages among replicas are large and rare; indirect, they leave those of the nodes small enough to move quickly.
+/// What travels between any two machines.
 public enum LabMessage: Equatable, Sendable {
   /// Among nodes and brokers, and between them and any log.
   case node(NodeMessage)
   /// Among the machines of one log.
-  indirect case raft(RaftMessage<Record>)
-  indirect case kafka(KafkaMessage<Record>)
-  indirect case bookkeeper(BookKeeperMessage<Record>)
-  indirect case multipaxos(MultiPaxosMessage<Record>)
-  indirect case virtualLog(VirtualLogMessage<Record>)
+  case replica(Erased)
 
   public var kind: MessageKind { if case .node(let message) = self { message.kind } else { .log } }
 }
@@ -40,32 +28,20 @@ public enum LabMessage: Equatable, Sendable {
 public enum LabTimer: Equatable, Sendable {
   case node(NodeTimer)
   case broker(BrokerTimer)
-  case raft(RaftTimer)
-  case kafka(KafkaTimer)
-  case bookkeeper(BookKeeperTimer)
-  case multipaxos(MultiPaxosTimer)
-  case virtualLog(VirtualLogTimer)
+  case replica(Replica.Timer)
   case ideal(IdealMachine<Record>.Timer)
 }
 
 public enum LabWrite: Equatable, Sendable {
   case node(NodeWrite)
-  indirect case raft(RaftWrite<Record>)
-  indirect case kafka(KafkaWrite<Record>)
-  indirect case bookkeeper(BookKeeperWrite<Record>)
-  indirect case multipaxos(MultiPaxosWrite<Record>)
-  indirect case virtualLog(VirtualLogWrite<Record>)
+  case replica(Replica.Write)
   indirect case ideal(IdealWrite<Record>)
 }
 
 public enum LabStore: Equatable, Sendable {
   case node(NodeStore)
   case broker
-  case raft(RaftStore<Record>)
-  case kafka(KafkaStore<Record>)
-  case bookkeeper(BookKeeperStore<Record>)
-  case multipaxos(MultiPaxosStore<Record>)
-  case virtualLog(VirtualLogStore<Record>)
+  case replica(Replica.Store)
   case ideal(IdealStore<Record>)
 }
 
@@ -73,11 +49,7 @@ public enum LabStore: Equatable, Sendable {
 public struct LabWorkspace: Sendable {
   var node = Outbox<NodeMachine>()
   var broker = Outbox<BrokerMachine>()
-  var raft = Outbox<RaftMachine<Record>>()
-  var kafka = Outbox<KafkaMachine<Record>>()
-  var bookkeeper = Outbox<BookKeeperMachine<Record>>()
-  var multipaxos = Outbox<MultiPaxosMachine<Record>>()
-  var virtualLog = Outbox<VirtualLogMachine<Record>>()
+  var replica = Outbox<Replica>()
   var ideal = Outbox<IdealMachine<Record>>()
 }
 
@@ -100,21 +72,9 @@ extension LabMachine: Machine {
     case .broker(var machine):
       machine.step(input, into: &out)
       self = .broker(machine)
-    case .raft(var machine):
+    case .replica(var machine):
       machine.step(input, into: &out)
-      self = .raft(machine)
-    case .kafka(var machine):
-      machine.step(input, into: &out)
-      self = .kafka(machine)
-    case .bookkeeper(var machine):
-      machine.step(input, into: &out)
-      self = .bookkeeper(machine)
-    case .multipaxos(var machine):
-      machine.step(input, into: &out)
-      self = .multipaxos(machine)
-    case .virtualLog(var machine):
-      machine.step(input, into: &out)
-      self = .virtualLog(machine)
+      self = .replica(machine)
     case .ideal(var machine):
       machine.step(input, into: &out)
       self = .ideal(machine)
@@ -124,11 +84,7 @@ extension LabMachine: Machine {
   public static func absorb(_ write: LabWrite, into store: inout LabStore) {
     switch write {
     case .node(let write): store.withNode { NodeMachine.absorb(write, into: &$0) }
-    case .raft(let write): store.withRaft { RaftMachine.absorb(write, into: &$0) }
-    case .kafka(let write): store.withKafka { KafkaMachine.absorb(write, into: &$0) }
-    case .bookkeeper(let write): store.withBookKeeper { BookKeeperMachine.absorb(write, into: &$0) }
-    case .multipaxos(let write): store.withMultiPaxos { MultiPaxosMachine.absorb(write, into: &$0) }
-    case .virtualLog(let write): store.withVirtualLog { VirtualLogMachine.absorb(write, into: &$0) }
+    case .replica(let write): store.withReplica { Replica.absorb(write, into: &$0) }
     case .ideal(let write): store.withIdeal { IdealMachine.absorb(write, into: &$0) }
     }
   }
@@ -137,14 +93,9 @@ extension LabMachine: Machine {
     switch (previous, store) {
     case (.node(let old), .node(let store)): .node(NodeMachine.restart(from: store, previous: old))
     case (.broker(let old), .broker): .broker(BrokerMachine.restart(from: NoStore(), previous: old))
-    case (.raft(let old), .raft(let store)): .raft(.restart(from: store, previous: old))
-    case (.kafka(let old), .kafka(let store)): .kafka(.restart(from: store, previous: old))
-    case (.bookkeeper(let old), .bookkeeper(let store)): .bookkeeper(.restart(from: store, previous: old))
-    case (.multipaxos(let old), .multipaxos(let store)): .multipaxos(.restart(from: store, previous: old))
-    case (.virtualLog(let old), .virtualLog(let store)): .virtualLog(.restart(from: store, previous: old))
+    case (.replica(let old), .replica(let store)): .replica(.restart(from: store, previous: old))
     case (.ideal(let old), .ideal(let store)): .ideal(.restart(from: store, previous: old))
-    case (.node, _), (.broker, _), (.raft, _), (.kafka, _), (.bookkeeper, _), (.multipaxos, _), (.virtualLog, _),
-      (.ideal, _):
+    case (.node, _), (.broker, _), (.replica, _), (.ideal, _):
       preconditionFailure("a machine and its store are of one kind")
     }
   }
@@ -153,11 +104,7 @@ extension LabMachine: Machine {
     switch store {
     case .node(let store): .node(NodeMachine.wiped(store))
     case .broker: .broker
-    case .raft(let store): .raft(RaftMachine<Record>.wiped(store))
-    case .kafka(let store): .kafka(KafkaMachine<Record>.wiped(store))
-    case .bookkeeper(let store): .bookkeeper(BookKeeperMachine<Record>.wiped(store))
-    case .multipaxos(let store): .multipaxos(MultiPaxosMachine<Record>.wiped(store))
-    case .virtualLog(let store): .virtualLog(VirtualLogMachine<Record>.wiped(store))
+    case .replica(let store): .replica(Replica.wiped(store))
     case .ideal(let store): .ideal(IdealMachine<Record>.wiped(store))
     }
   }
@@ -165,7 +112,7 @@ extension LabMachine: Machine {
   public static func refusal(of message: LabMessage) -> LabMessage? {
     switch message {
     case .node(let message): NodeMachine.refusal(of: message).map { .node($0) }
-    case .raft, .kafka, .bookkeeper, .multipaxos, .virtualLog: nil
+    case .replica: nil
     }
   }
 
@@ -220,11 +167,7 @@ extension LabMachine: Machine {
     switch self {
     case .node(let machine): machine.feed(into: &fingerprinter)
     case .broker(let machine): machine.feed(into: &fingerprinter)
-    case .raft(let machine): machine.feed(into: &fingerprinter)
-    case .kafka(let machine): machine.feed(into: &fingerprinter)
-    case .bookkeeper(let machine): machine.feed(into: &fingerprinter)
-    case .multipaxos(let machine): machine.feed(into: &fingerprinter)
-    case .virtualLog(let machine): machine.feed(into: &fingerprinter)
+    case .replica(let machine): machine.feed(into: &fingerprinter)
     case .ideal(let machine): machine.feed(into: &fingerprinter)
     }
   }
@@ -236,11 +179,7 @@ extension LabMessage: Fingerprintable {
   public func feed(into fingerprinter: inout Fingerprinter) {
     switch self {
     case .node(let message): message.feed(into: &fingerprinter)
-    case .raft(let message): message.feed(into: &fingerprinter)
-    case .kafka(let message): message.feed(into: &fingerprinter)
-    case .bookkeeper(let message): message.feed(into: &fingerprinter)
-    case .multipaxos(let message): message.feed(into: &fingerprinter)
-    case .virtualLog(let message): message.feed(into: &fingerprinter)
+    case .replica(let message): message.feed(into: &fingerprinter)
     }
   }
 }
@@ -250,11 +189,7 @@ extension LabTimer: Fingerprintable {
     switch self {
     case .node(let timer): timer.feed(into: &fingerprinter)
     case .broker(let timer): timer.feed(into: &fingerprinter)
-    case .raft(let timer): timer.feed(into: &fingerprinter)
-    case .kafka(let timer): timer.feed(into: &fingerprinter)
-    case .bookkeeper(let timer): timer.feed(into: &fingerprinter)
-    case .multipaxos(let timer): timer.feed(into: &fingerprinter)
-    case .virtualLog(let timer): timer.feed(into: &fingerprinter)
+    case .replica(let timer): timer.feed(into: &fingerprinter)
     case .ideal(let timer): timer.feed(into: &fingerprinter)
     }
   }
@@ -264,11 +199,7 @@ extension LabWrite: Fingerprintable {
   public func feed(into fingerprinter: inout Fingerprinter) {
     switch self {
     case .node(let write): write.feed(into: &fingerprinter)
-    case .raft(let write): write.feed(into: &fingerprinter)
-    case .kafka(let write): write.feed(into: &fingerprinter)
-    case .bookkeeper(let write): write.feed(into: &fingerprinter)
-    case .multipaxos(let write): write.feed(into: &fingerprinter)
-    case .virtualLog(let write): write.feed(into: &fingerprinter)
+    case .replica(let write): write.feed(into: &fingerprinter)
     case .ideal(let write): write.feed(into: &fingerprinter)
     }
   }
@@ -279,11 +210,7 @@ extension LabStore: Fingerprintable {
     switch self {
     case .node(let store): store.feed(into: &fingerprinter)
     case .broker: break
-    case .raft(let store): store.feed(into: &fingerprinter)
-    case .kafka(let store): store.feed(into: &fingerprinter)
-    case .bookkeeper(let store): store.feed(into: &fingerprinter)
-    case .multipaxos(let store): store.feed(into: &fingerprinter)
-    case .virtualLog(let store): store.feed(into: &fingerprinter)
+    case .replica(let store): store.feed(into: &fingerprinter)
     case .ideal(let store): store.feed(into: &fingerprinter)
     }
   }

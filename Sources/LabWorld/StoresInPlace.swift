@@ -1,10 +1,6 @@
-import BookKeeperLog
 import GraphNodes
 import IdealLog
-import KafkaLog
-import MultiPaxosLog
-import RaftLog
-import VirtualLog
+import LogContract
 
 /// Changes of a store where it lies, by the kind of its machine.
 extension LabStore {
@@ -17,39 +13,11 @@ extension LabStore {
     self = .node(store)
   }
 
-  mutating func withRaft(_ body: (inout RaftStore<Record>) -> Void) {
-    guard case .raft(var store) = self else { preconditionFailure("a write to another log's disk") }
+  mutating func withReplica(_ body: (inout Replica.Store) -> Void) {
+    guard case .replica(var store) = self else { preconditionFailure("a write to another log's disk") }
     self = .broker
     body(&store)
-    self = .raft(store)
-  }
-
-  mutating func withKafka(_ body: (inout KafkaStore<Record>) -> Void) {
-    guard case .kafka(var store) = self else { preconditionFailure("a write to another log's disk") }
-    self = .broker
-    body(&store)
-    self = .kafka(store)
-  }
-
-  mutating func withBookKeeper(_ body: (inout BookKeeperStore<Record>) -> Void) {
-    guard case .bookkeeper(var store) = self else { preconditionFailure("a write to another log's disk") }
-    self = .broker
-    body(&store)
-    self = .bookkeeper(store)
-  }
-
-  mutating func withMultiPaxos(_ body: (inout MultiPaxosStore<Record>) -> Void) {
-    guard case .multipaxos(var store) = self else { preconditionFailure("a write to another log's disk") }
-    self = .broker
-    body(&store)
-    self = .multipaxos(store)
-  }
-
-  mutating func withVirtualLog(_ body: (inout VirtualLogStore<Record>) -> Void) {
-    guard case .virtualLog(var store) = self else { preconditionFailure("a write to another log's disk") }
-    self = .broker
-    body(&store)
-    self = .virtualLog(store)
+    self = .replica(store)
   }
 
   mutating func withIdeal(_ body: (inout IdealStore<Record>) -> Void) {

@@ -22,45 +22,13 @@ extension Embedded {
   ///
   /// Inlined where the kind is known: called through its protocol it copies every message by look-ups of its type.
   @inline(__always)
-  mutating func step(_ input: consuming Input<LabMachine>, into out: inout Outbox<LabMachine>) {
+  mutating func step(_ input: Input<LabMachine>, into out: inout Outbox<LabMachine>) {
     // Taken out of the workspace meanwhile, because `out` is written to.
     var own = Outbox<Self>()
     Self.exchange(&own, with: &out.workspace)
-    step(Self.translate(consume input), into: &own)
-    for position in 0..<own.count {
-      guard let output = own.take(at: position) else { continue }
-      out.append(Self.embed(consume output))
-    }
-    own.clear()
+    step(input.map(message: Self.message, timer: Self.timer, write: Self.write, operation: Self.operation), into: &own)
+    own.drain { out.append($0.map(message: Self.embed, timer: Self.embed, write: Self.embed)) }
     Self.exchange(&own, with: &out.workspace)
-  }
-
-  @inline(__always)
-  private static func translate(_ input: consuming Input<LabMachine>) -> Input<Self> {
-    switch consume input {
-    case .start(let incarnation): .start(incarnation: incarnation)
-    case .message(let message, let sender): .message(Self.message(message), from: sender)
-    case .timer(let timer): .timer(Self.timer(timer))
-    case .persisted(let write): .persisted(Self.write(write))
-    case .chosen(let token, let option): .chosen(Self.timer(token), option: option)
-    case .invoke(let operation): .invoke(Self.operation(operation))
-    }
-  }
-
-  @inline(__always)
-  private static func embed(_ output: consuming Output<Self>) -> Output<LabMachine> {
-    switch consume output {
-    case .send(let message, let receiver): .send(embed(message), to: receiver)
-    case .sendAhead(let message, let receiver): .sendAhead(embed(message), to: receiver)
-    case .arm(let timer, let range, let purpose): .arm(embed(timer), after: range, purpose: purpose)
-    case .armDurably(let timer, let range, let purpose):
-      .armDurably(embed(timer), after: range, purpose: purpose)
-    case .disarm(let timer): .disarm(embed(timer))
-    case .choose(let token, let weights): .choose(embed(token), weights: weights)
-    case .persist(let write): .persist(embed(write))
-    case .commit(let write): .commit(embed(write))
-    case .observe(let observation): .observe(observation)
-    }
   }
 }
 
@@ -124,4 +92,36 @@ extension IdealMachine: Embedded where Payload == Record {
   static func embed(_ message: LogMessage<Record>) -> LabMessage { .node(.log(message)) }
   static func embed(_ timer: Timer) -> LabTimer { .ideal(timer) }
   static func embed(_ write: IdealWrite<Record>) -> LabWrite { .ideal(write) }
+}
+
+extension Replica: Embedded {
+  static func exchange(_ outbox: inout Outbox<Self>, with workspace: inout LabWorkspace) {
+    swap(&outbox, &workspace.replica)
+  }
+  static func message(_ message: LabMessage) -> Message {
+    switch message {
+    case .replica(let message): .peer(message)
+    case .node(.log(let message)): .client(message.map { Erased($0) })
+    case .node: preconditionFailure("another machine's message at a replica")
+    }
+  }
+  static func timer(_ timer: LabTimer) -> Timer {
+    guard case .replica(let timer) = timer else { preconditionFailure("another machine's timer at a replica") }
+    return timer
+  }
+  static func write(_ write: LabWrite) -> Write {
+    guard case .replica(let write) = write else { preconditionFailure("another machine's write at a replica") }
+    return write
+  }
+  static func operation(_ operation: NodeOperation) -> Operation {
+    preconditionFailure("a replica under a graph is spoken to by its clients alone")
+  }
+  static func embed(_ message: Message) -> LabMessage {
+    switch message {
+    case .client(let message): .node(.log(message.map { $0[as: Record.self] }))
+    case .peer(let message): .replica(message)
+    }
+  }
+  static func embed(_ timer: Timer) -> LabTimer { .replica(timer) }
+  static func embed(_ write: Write) -> LabWrite { .replica(write) }
 }

@@ -21,6 +21,17 @@ public enum LogMessage<Payload: LogPayload>: Equatable, Sendable {
   case entries(request: UInt64, from: UInt64, [Payload])
   /// Not here. `hint` is who leads, where known. Nothing was appended by this request at this replica.
   case redirected(request: UInt64, hint: MachineID?)
+
+  /// The same message with other payloads.
+  public func map<Other: LogPayload>(_ transform: (Payload) -> Other) -> LogMessage<Other> {
+    switch self {
+    case .append(let request, let payload): .append(request: request, transform(payload))
+    case .read(let request, let from): .read(request: request, from: from)
+    case .appended(let request, let index): .appended(request: request, index: index)
+    case .entries(let request, let from, let payloads): .entries(request: request, from: from, payloads.map(transform))
+    case .redirected(let request, let hint): .redirected(request: request, hint: hint)
+    }
+  }
 }
 
 extension LogMessage: Fingerprintable {

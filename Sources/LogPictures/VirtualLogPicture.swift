@@ -87,7 +87,7 @@ public struct VirtualLogPicture<Payload: LogPayload> {
   }
 
   private func replicaRow(_ machine: MachineID) -> LogPicture.Row {
-    guard case .replica(let replica) = view.cluster[machine].machine else {
+    guard case .replica(let replica) = view.cluster[machine].machine, let host = group.host else {
       preconditionFailure("the log below has machines of its own")
     }
     let facts = view.chain.segments.filter { $0.loglet.home == .sharedLog }.compactMap { segment -> String? in
@@ -95,7 +95,7 @@ public struct VirtualLogPicture<Payload: LogPayload> {
       let entries = held.entries.map { word($0.entry.payload) }.joined(separator: " ")
       return "\(group.name(of: segment.loglet.id)) [\(entries)]" + (held.isSealed ? " sealed" : "")
     }
-    let role = view.cluster[machine].status == .up ? VirtualLogView.role(of: replica) : "down"
+    let role = view.cluster[machine].status == .up ? host.role(of: replica) : "down"
     return row(group.name(of: machine), machine, role: role, facts: facts)
   }
 

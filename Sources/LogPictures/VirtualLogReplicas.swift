@@ -1,11 +1,7 @@
-import BookKeeperLog
 import ClusterModel
-import KafkaLog
 import LogContract
 import MachineContract
-import MultiPaxosLog
 public import Primitives
-import RaftLog
 public import VirtualLog
 
 // The log of another protocol under loglets, as somebody sees it who sees every machine.
@@ -58,60 +54,19 @@ extension VirtualLogView {
     return contents
   }
 
-  // MARK: By protocol
-
   /// In the order of the log: from memory while the machine is up, else from its disk. Nil for who stores nothing.
   private func held(by replica: MachineID) -> [Held]? {
     let slot = cluster[replica]
     guard case .replica(let machine) = slot.machine, case .replica(let disk) = slot.store else { return nil }
-    guard slot.status == .up else { return Self.held(on: disk) }
-    switch machine {
-    case .raft(let server): return Self.number(server.log.values)
-    case .multipaxos(.safekeeper(let safekeeper)): return Self.held(in: safekeeper.wal)
-    case .kafka(.broker(let broker)): return Self.number(broker.log.payloads(from: 0, to: broker.log.endOffset))
-    case .bookkeeper(.bookie(let bookie)): return Self.held(in: bookie.journal)
-    case .multipaxos, .kafka, .bookkeeper: return nil
-    }
-  }
-
-  private static func held(on disk: Replica<Record>.Store) -> [Held]? {
-    switch disk {
-    case .raft(let store): number(store.log.values)
-    case .multipaxos(let store): held(in: store.wal)
-    case .kafka(.broker(let store)): number(store.log.payloads(from: 0, to: store.log.endOffset))
-    case .bookkeeper(.bookie(let store)): held(in: store)
-    case .kafka, .bookkeeper: nil
-    }
-  }
-
-  private static func number(_ records: [Record]) -> [Held] {
-    records.enumerated().map { Held(place: UInt64($0), record: $1) }
-  }
-
-  private static func held(in wal: MultiPaxosWal<Record>) -> [Held] {
-    wal.records(from: wal.start, to: wal.end).enumerated().map {
-      Held(place: wal.start + UInt64($0), record: $1.payload)
-    }
-  }
-
-  private static func held(in journal: BookieStore<Record>) -> [Held] {
-    journal.ledgers.flatMap { held in
-      held.entries.map { Held(place: observedIndex(held.ledger, $0.id), record: $0.payload) }
-    }
+    let copies = slot.status == .up ? group.host?.copies(in: machine) : group.host?.copies(on: disk)
+    return copies?.map { Held(place: $0.position, record: $0.payload[as: Record.self]) }
   }
 }
 
-extension VirtualLogView {
-  /// What a machine of that log is: `Raft leader t2`, `Kafka controller`.
-  static func role(of replica: Replica<Record>) -> String {
-    switch replica {
-    case .raft(let server): "Raft \(server.role) t\(server.currentTerm)"
-    case .multipaxos(let machine): "MultiPaxos \(caseName(of: machine))"
-    case .kafka(.broker(let broker)): "Kafka \(broker.leadership == nil ? "broker" : "leader")"
-    case .kafka: "Kafka controller"
-    case .bookkeeper(let machine): "BookKeeper \(caseName(of: machine))"
-    }
-  }
+extension LogletHost {
+  fileprivate func copies(in replica: Replica) -> [StoredCopy]? { Self.copies(in: replica.state[as: M.self]) }
+  fileprivate func copies(on store: Replica.Store) -> [StoredCopy]? { Self.copies(on: store.disk[as: M.Store.self]) }
+  func role(of replica: Replica) -> String { Self.role(of: replica.state[as: M.self]) }
 }
 
 /// The name of an enum's case with values, such as `safekeeper`.

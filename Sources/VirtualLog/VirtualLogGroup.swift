@@ -19,7 +19,7 @@ public final class VirtualLogGroup: Equatable, Sendable {
   /// Only there where the configuration moves closed segments; else nobody asks it.
   public let backupStore: MachineID
   /// The log of another protocol, where the configuration asks for one.
-  public let replicaGroup: ReplicaGroup?
+  public let host: (any LogletHost)?
   /// Its machines; they come last.
   public let replicas: [MachineID]
   /// Those of them that take appends and reads.
@@ -28,10 +28,13 @@ public final class VirtualLogGroup: Equatable, Sendable {
   /// - Parameters:
   ///   - clients: app servers that take requests.
   ///   - spares: LogServers that the first loglet is not placed on.
+  ///   - host: the protocol that the configuration names for its loglets, if it names one.
   public init(
-    _ configuration: VirtualLogConfiguration, clients: Int, spares: Int = 0, first: MachineID = MachineID(0)
+    _ configuration: VirtualLogConfiguration, clients: Int, spares: Int = 0, first: MachineID = MachineID(0),
+    host: (any LogletHost.Type)? = nil
   ) {
     precondition(clients > 0, "a virtual log has a client")
+    precondition((host != nil) == (configuration.loglet.home == .sharedLog), "loglets in a shared log have a host")
     self.configuration = configuration
     let servers = configuration.logServers + spares
     logServers = (0..<servers).map { MachineID(first.index + $0) }
@@ -45,9 +48,10 @@ public final class VirtualLogGroup: Equatable, Sendable {
     appServers = logServers[..<configuration.logServers].suffix(shared) + own
     metaStore = MachineID(next + clients - shared)
     backupStore = MachineID(metaStore.index + 1)
-    replicaGroup = ReplicaGroup(under: configuration, first: MachineID(metaStore.index + 1))
-    replicas = replicaGroup?.machines ?? []
-    replicaFronts = replicaGroup?.fronts ?? []
+    let firstReplica = metaStore.index + 1
+    self.host = host?.init(hosting: configuration, first: MachineID(firstReplica))
+    replicas = (0..<(self.host?.machineCount ?? 0)).map { MachineID(firstReplica + $0) }
+    replicaFronts = self.host?.endpoints ?? []
   }
 
   public static func == (left: VirtualLogGroup, right: VirtualLogGroup) -> Bool {
@@ -88,7 +92,7 @@ public final class VirtualLogGroup: Equatable, Sendable {
     of payload: Payload.Type = Payload.self
   ) -> [(machine: VirtualLogMachine<Payload>, store: VirtualLogStore<Payload>)] {
     let ids = (0..<machineCount - replicas.count).map { MachineID(logServers[0].index + $0) }
-    let below = replicaGroup?.settled(of: LogletRecord<Payload>.self) ?? []
+    let below = host?.replicas() ?? []
     return ids.map { machine($0) } + below.map { (.replica($0.machine), .replica($0.store)) }
   }
 

@@ -14,13 +14,15 @@ public enum VirtualLogMachine<Payload: LogPayload>: Machine {
   /// Where the configuration has one.
   case backupStore(BackupStore<Payload>)
   /// Of the log of another protocol under loglets.
-  case replica(Replica<LogletRecord<Payload>>)
+  case replica(Replica)
 
   public typealias Message = VirtualLogMessage<Payload>
   public typealias Timer = VirtualLogTimer
   public typealias Write = VirtualLogWrite<Payload>
   public typealias Store = VirtualLogStore<Payload>
   public typealias Operation = VirtualLogOperation<Payload>
+
+  public static func makeWorkspace() -> Outbox<Replica> { Outbox() }
 
   public mutating func step(_ input: Input<Self>, into out: inout Outbox<Self>) {
     // Consumed, so that the machine is moved out and back: a copy of it would make each change copy an array.
@@ -93,7 +95,7 @@ public enum VirtualLogMachine<Payload: LogPayload>: Machine {
   public static func wiped(_ store: Store) -> Store {
     switch store {
     case .logServer: .logServer(LogServerStore(disk: nil))
-    case .replica(let disk): .replica(Replica<LogletRecord<Payload>>.wiped(disk))
+    case .replica(let disk): .replica(Replica.wiped(disk))
     case .none, .metaStore, .backupStore: store
     }
   }

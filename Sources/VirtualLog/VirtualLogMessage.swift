@@ -8,7 +8,7 @@ public enum VirtualLogMessage<Payload: LogPayload>: Equatable, Sendable {
   // MARK: App server and the log under a loglet
   indirect case shared(LogMessage<LogletRecord<Payload>>)
   /// Among the machines of that log.
-  indirect case replica(Replica<LogletRecord<Payload>>.Message)
+  case replica(Erased)
 
   // MARK: App server and sequencer
   /// With the whole loglet: a sequencer holds soft state only, and may hear of its loglet for the first time.

@@ -51,7 +51,8 @@ public enum VirtualLogTimer: Equatable, Sendable, Fingerprintable {
   /// A sequencer sends again what is not committed.
   case resend(LogletID)
   /// Of a machine of the log under loglets.
-  case replica(ReplicaTimer)
+  /// In four bytes, so that the whole fits into a `Replica.Timer` again.
+  case replica(ErasedTimer<UInt32>)
 
   public func feed(into fingerprinter: inout Fingerprinter) {
     switch self {

@@ -8,7 +8,7 @@ public enum VirtualLogStore<Payload: LogPayload>: Equatable, Sendable {
   case logServer(LogServerStore<Payload>)
   case metaStore(VirtualLogChain)
   case backupStore(LogServerStore<Payload>)
-  case replica(Replica<LogletRecord<Payload>>.Store)
+  case replica(Replica.Store)
 }
 
 /// One write to such a disk.
@@ -19,7 +19,7 @@ public enum VirtualLogWrite<Payload: LogPayload>: Equatable, Sendable {
   case seal(LogletAddress)
   case trim(LogletAddress, before: UInt64)
   case chain(VirtualLogChain)
-  indirect case replica(Replica<LogletRecord<Payload>>.Write)
+  case replica(Replica.Write)
 }
 
 /// A LogServer's disk.

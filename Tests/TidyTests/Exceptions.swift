@@ -25,5 +25,8 @@ struct TidyException: Sendable {
     TidyException(
       rule: "no-unsafe-sharing", path: "Sources/ClusterModel/SlotTable.swift", count: 1,
       because: "copies of a cluster share slots; only a sole owner writes to one (docs/decisions/kernel.md)"),
+    TidyException(
+      rule: "no-unsafe-sharing", path: "Sources/LogContract/Erased.swift", count: 2,
+      because: "copies of a value share a box; only a sole owner writes to one (docs/decisions/logs.md)"),
   ]
 }

@@ -26,6 +26,7 @@ enum ImportTable {
       layer: 3, target: "KafkaLog", imports: ["MachineContract", "LogContract", "Quorums", "Primitives"]),
     ImportRow(
       layer: 3, target: "BookKeeperLog", imports: ["MachineContract", "LogContract", "Quorums", "Primitives"]),
+    ImportRow(layer: 3, target: "VirtualLog", imports: ["MachineContract", "LogContract", "Quorums", "Primitives"]),
     ImportRow(layer: 3, target: "IdealLog", imports: ["MachineContract", "LogContract", "Primitives"]),
     ImportRow(
       layer: 3, target: "GraphNodes", imports: ["MachineContract", "LogContract", "ProgressGraph", "Primitives"]),
@@ -38,29 +39,29 @@ enum ImportTable {
     ImportRow(layer: 4, target: "GraphDrawing", imports: ["ProgressGraph", "Screen", "Primitives"]),
     ImportRow(layer: 4, target: "CouplingAnalysis", imports: ["ProgressGraph", "Primitives"]),
     ImportRow(
-      layer: 4, target: "VirtualLog",
-      imports: [
-        "RaftLog", "MultiPaxosLog", "KafkaLog", "BookKeeperLog", "MachineContract", "LogContract", "Quorums",
-        "Primitives",
-      ]),
-    ImportRow(layer: 5, target: "DesignRules", imports: ["CouplingAnalysis", "ProgressGraph", "Primitives"]),
-    ImportRow(
-      layer: 5, target: "LogPictures",
+      layer: 4, target: "LogPictures",
       imports: [
         "RaftLog", "MultiPaxosLog", "KafkaLog", "BookKeeperLog", "VirtualLog", "IdealLog", "ClusterModel",
         "MachineContract", "LogContract", "Quorums", "Primitives",
+      ]),
+    ImportRow(layer: 5, target: "DesignRules", imports: ["CouplingAnalysis", "ProgressGraph", "Primitives"]),
+    ImportRow(
+      layer: 5, target: "LogDescriptors",
+      imports: [
+        "LogPictures", "RaftLog", "MultiPaxosLog", "KafkaLog", "BookKeeperLog", "VirtualLog", "ProgressGraph",
+        "ClusterModel", "MachineContract", "LogContract", "Quorums", "Primitives",
       ]),
     ImportRow(
       layer: 6, target: "LogBench",
       imports: [
         "LogPictures", "RaftLog", "MultiPaxosLog", "KafkaLog", "BookKeeperLog", "VirtualLog", "Exploration",
-        "Simulation", "ClusterModel", "MachineContract", "LogContract", "Quorums", "Primitives",
+        "LogDescriptors", "Simulation", "ClusterModel", "MachineContract", "LogContract", "Quorums", "Primitives",
       ]),
     ImportRow(
       layer: 6, target: "LabWorld",
       imports: [
-        "ProgressGraph", "GraphNodes", "LogPictures", "RaftLog", "MultiPaxosLog", "KafkaLog", "BookKeeperLog",
-        "VirtualLog", "IdealLog", "ClusterModel", "MachineContract", "LogContract", "Quorums", "Primitives",
+        "ProgressGraph", "GraphNodes", "LogDescriptors", "LogPictures", "IdealLog", "ClusterModel", "MachineContract",
+        "LogContract", "Primitives",
       ]),
     ImportRow(
       layer: 6, target: "DesignDiff", imports: ["DesignRules", "CouplingAnalysis", "ProgressGraph", "Primitives"]),

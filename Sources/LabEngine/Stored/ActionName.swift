@@ -77,7 +77,7 @@ struct ActionName {
     case .broker(.lease): "lease"
     case .broker(.visible): "delay"
     case .broker(.retention), .broker(.age): "retention"
-    case .node(.log), .broker(.log), .raft, .kafka, .bookkeeper, .multipaxos, .virtualLog, .ideal: "log"
+    case .node(.log), .broker(.log), .replica, .ideal: "log"
     }
   }
 }

@@ -164,8 +164,7 @@ extension LabTimer {
     case .node(.unit), .node(.tick), .node(.checkpoint), .node(.restartJob), .node(.memory), .broker(.visible),
       .node(.commit), .node(.commitOutput), .node(.outputCommitted), .node(.transactionTimeout), .node(.catchUp),
       .broker(.age),
-      .broker(.window), .broker(.dedup), .broker(.firstStart), .broker(.retention), .raft, .kafka, .bookkeeper,
-      .multipaxos, .virtualLog, .ideal:
+      .broker(.window), .broker(.dedup), .broker(.firstStart), .broker(.retention), .replica, .ideal:
       false
     }
   }

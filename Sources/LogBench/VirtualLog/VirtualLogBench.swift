@@ -1,4 +1,5 @@
 public import ClusterModel
+import LogDescriptors
 public import LogPictures
 import MachineContract
 public import Primitives
@@ -23,7 +24,7 @@ public struct VirtualLogBench: BenchedLog {
   /// - Parameter spares: not used: the next loglet is placed on the same LogServers, as any loglet may be.
   public init(_ configuration: VirtualLogConfiguration, clients: Int, spares: Int) {
     self.configuration = configuration
-    group = VirtualLogGroup(configuration, clients: clients)
+    group = VirtualLogGroup(configuration, clients: clients, host: configuration.loglet.host)
   }
 
   public func machines() -> [(machine: M, store: M.Store)] { group.machines() }

@@ -1,12 +1,8 @@
-import BookKeeperLog
 import ClusterModel
-import KafkaLog
 import LogContract
 import LogPictures
 import MachineContract
-import MultiPaxosLog
 import Primitives
-import RaftLog
 import VirtualLog
 
 // What people read of the log of another protocol under loglets. What its machines tell each other is told in full on
@@ -26,13 +22,23 @@ extension VirtualLogBench {
     "\(word(record.loglet)):\(record.entry?.payload.description ?? "seal")"
   }
 
-  func word<Raft, MultiPaxos, Kafka, BookKeeper>(_ thing: ByProtocol<Raft, MultiPaxos, Kafka, BookKeeper>) -> String {
-    switch thing {
-    case .raft(let its): "raft \(caseName(of: its))"
-    case .multipaxos(let its): "multipaxos \(caseName(of: its))"
-    case .kafka(let its): "kafka \(caseName(of: its))"
-    case .bookkeeper(let its): "bookkeeper \(caseName(of: its))"
-    }
+  func hostWord(_ name: (any LogletHost) -> String) -> String {
+    "\(configuration.loglet.rawValue) \(name(host))"
+  }
+
+  private var host: any LogletHost {
+    guard let host = group.host else { preconditionFailure("only the host of loglets has replicas") }
+    return host
+  }
+}
+
+extension LogletHost {
+  func name(ofMessage message: Erased) -> String { caseName(of: message[as: M.Message.self]) }
+  func name(ofTimer timer: ErasedTimer<UInt32>) -> String { caseName(of: timer[as: M.Timer.self]) }
+  func name(ofWrite write: Erased) -> String { caseName(of: write[as: M.Write.self]) }
+
+  fileprivate func kind(ofErased timer: ErasedTimer<UInt32>, running: (MachineID) -> Replica?) -> HostTimerKind {
+    kind(of: timer[as: M.Timer.self]) { running($0)?.state[as: M.self] }
   }
 }
 
@@ -40,26 +46,20 @@ extension VirtualLogBench {
 
 extension VirtualLogBench {
   /// What keeps that log alive matters while somebody waits for it. Whoever is down is rightly suspected.
-  func allowance(for timer: ReplicaTimer, in cluster: Cluster<M>) -> TimerAllowance {
+  func allowance(for timer: ErasedTimer<UInt32>, in cluster: Cluster<M>) -> TimerAllowance {
     let isAwaited = group.appServers.contains { server in
       cluster[server].isRunning && cluster[server].machine.appServer?.awaitsSharedLog == true
     }
     guard isAwaited else { return .never }
-    switch timer {
-    case .raft(.election), .multipaxos(.boot): return .anyTime(costs: .elections)
-    case .raft(.lease): return .anyTime(costs: nil)
-    case .kafka(.session(let machine)), .bookkeeper(.session(let machine)):
-      return cluster[machine].status == .up ? .anyTime(costs: .elections) : .whenQuiet
-    // Sessions matter to who owns the topic, and somebody does.
-    case .bookkeeper(.heartbeat) where group.replicaFronts.contains { writes($0, cluster) }: return .never
-    case .raft, .multipaxos, .kafka, .bookkeeper: return .whenQuiet
+    let kind = host.kind(ofErased: timer) { machine in
+      if cluster[machine].isRunning, case .replica(let replica) = cluster[machine].machine { replica } else { nil }
     }
-  }
-
-  private func writes(_ broker: MachineID, _ cluster: Cluster<M>) -> Bool {
-    guard cluster[broker].isRunning, case .replica(.bookkeeper(.broker(let broker))) = cluster[broker].machine else {
-      return false
+    switch kind {
+    case .election: return .anyTime(costs: .elections)
+    case .lease: return .anyTime(costs: nil)
+    case .session(let machine): return cluster[machine].status == .up ? .anyTime(costs: .elections) : .whenQuiet
+    case .routine: return .whenQuiet
+    case .idle: return .never
     }
-    return broker.writer != nil
   }
 }

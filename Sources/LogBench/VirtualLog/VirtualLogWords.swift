@@ -24,7 +24,7 @@ extension VirtualLogBench {
     switch message {
     case .client(let message): "\(message)"
     case .shared(let message): word(message)
-    case .replica(let message): word(message)
+    case .replica(let message): hostWord { $0.name(ofMessage: message) }
     case .append(let loglet, let entry): "Append \(word(loglet.id)) \(entry.payload)"
     case .appended(let loglet, let request, let position): "Appended \(word(loglet)) #\(request.number) at \(position)"
     case .refused(let loglet, let request): "Sealed \(word(loglet)) #\(request.number)"
@@ -67,7 +67,7 @@ extension VirtualLogBench {
     case .retry: "retry"
     case .reconfigure: "reconfigure"
     case .resend(let loglet): "resend \(word(loglet))"
-    case .replica(let timer): word(timer)
+    case .replica(let timer): hostWord { $0.name(ofTimer: timer) }
     }
   }
 
@@ -78,7 +78,7 @@ extension VirtualLogBench {
     case .seal(let address): "seal \(word(address.id))"
     case .trim(let address, let before): "trim \(word(address.id)) ..\(before)"
     case .chain(let chain): "chain \(word(chain))"
-    case .replica(let write): word(write)
+    case .replica(let write): hostWord { $0.name(ofWrite: write) }
     }
   }
 

@@ -1,0 +1,61 @@
+public import Primitives
+
+/// A value of any type behind one reference, copied on write. It compares and fingerprints as the value does.
+///
+/// An existential would do the same through unspecialised code, and need a dynamic cast to give the value back.
+public struct Erased: LogPayload {
+  /// Written to by its only holder alone, which is what makes it safe to send.
+  @usableFromInline class AnyBox: @unchecked Sendable {
+    // Closures, because they are specialised where a value is erased. The methods of a generic class never are.
+    final let feed: (Erased, inout Fingerprinter) -> Void
+    final let isEqual: (Erased, Erased) -> Bool
+
+    init(feed: @escaping (Erased, inout Fingerprinter) -> Void, isEqual: @escaping (Erased, Erased) -> Bool) {
+      self.feed = feed
+      self.isEqual = isEqual
+    }
+  }
+
+  /// `Value` is unconstrained: for each constraint, the first use of a type would search all conformances.
+  @usableFromInline final class Box<Value>: AnyBox, @unchecked Sendable {
+    var value: Value
+
+    init(_ value: Value) where Value: Erasable {
+      self.value = value
+      super.init(
+        feed: { $0[as: Value.self].feed(into: &$1) },
+        isEqual: { $1.holds(Value.self) && $0[as: Value.self] == $1[as: Value.self] })
+    }
+  }
+
+  @usableFromInline var box: AnyBox
+
+  public init(_ value: some Erasable) { box = Box(value) }
+
+  @inlinable
+  public func holds<Value: Erasable>(_: Value.Type) -> Bool {
+    ObjectIdentifier(type(of: box)) == ObjectIdentifier(Box<Value>.self)
+  }
+
+  /// The value where it lies. Precondition: it has this type.
+  public subscript<Value: Erasable>(as type: Value.Type) -> Value {
+    _read { yield box(of: type).value }
+    _modify {
+      if !isKnownUniquelyReferenced(&box) { box = Box(box(of: type).value) }
+      yield &box(of: type).value
+    }
+  }
+
+  public func feed(into fingerprinter: inout Fingerprinter) { box.feed(self, &fingerprinter) }
+
+  public static func == (left: Erased, right: Erased) -> Bool {
+    left.box === right.box || left.box.isEqual(left, right)
+  }
+
+  private func box<Value: Erasable>(of type: Value.Type) -> Box<Value> {
+    precondition(holds(type), "a value is read as the type that was erased")
+    return unsafeDowncast(box, to: Box<Value>.self)
+  }
+}
+
+public typealias Erasable = Equatable & Fingerprintable & Sendable

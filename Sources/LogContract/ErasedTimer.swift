@@ -1,0 +1,75 @@
+public import Primitives
+
+/// A timer of any protocol in the bytes of `Storage`. It compares and fingerprints as the timer does.
+///
+/// Not an `Erased`: one reference among the timers of a cluster would make all of them expensive to copy.
+public struct ErasedTimer<Storage: TimerStorage>: Erasable {
+  private let type: AnyTimerType.Type
+  private var storage = Storage()
+
+  /// Precondition: the timer holds no reference, and fits.
+  public init<Timer: Erasable>(_ timer: Timer) {
+    precondition(_isPOD(Timer.self), "the timer of a replica is plain data")
+    self = withUnsafePointer(to: timer) { Self(TimerType<Timer>.self, at: $0) }
+  }
+
+  /// The same timer in larger or smaller storage. Precondition: it fits.
+  public init(resizing other: ErasedTimer<some TimerStorage>) {
+    self = withUnsafePointer(to: other.storage) { Self(other.type, at: $0) }
+  }
+
+  @inline(__always)
+  private init(_ type: AnyTimerType.Type, at timer: UnsafeRawPointer) {
+    let (size, alignment) = type.layout
+    precondition(
+      size <= MemoryLayout<Storage>.size && alignment <= MemoryLayout<Storage>.alignment, "a timer fits its storage")
+    self.type = type
+    withUnsafeMutablePointer(to: &storage) { UnsafeMutableRawPointer($0).copyMemory(from: timer, byteCount: size) }
+  }
+
+  /// Precondition: the timer has this type.
+  public subscript<Timer: Erasable>(as _: Timer.Type) -> Timer {
+    precondition(type == TimerType<Timer>.self, "a timer is read as the type that was erased")
+    return withUnsafeBytes(of: storage) { $0.load(as: Timer.self) }
+  }
+
+  public func feed(into fingerprinter: inout Fingerprinter) {
+    withUnsafePointer(to: storage) { type.feed($0, into: &fingerprinter) }
+  }
+
+  /// Not by bytes: those of padding can differ.
+  public static func == (left: Self, right: Self) -> Bool {
+    guard left.type == right.type else { return false }
+    return withUnsafePointer(to: left.storage) { first in
+      withUnsafePointer(to: right.storage) { left.type.isEqual(first, $0) }
+    }
+  }
+}
+
+public protocol TimerStorage: BitwiseCopyable, Sendable { init() }
+
+extension UInt32: TimerStorage {}
+
+public struct SixteenBytes: TimerStorage {
+  private var words: (UInt64, UInt64) = (0, 0)
+  public init() {}
+}
+
+/// A class, because its metatype is one word and needs no reference counting.
+private class AnyTimerType {
+  class var layout: (size: Int, alignment: Int) { preconditionFailure("overridden") }
+  class func feed(_ timer: UnsafeRawPointer, into fingerprinter: inout Fingerprinter) {
+    preconditionFailure("overridden")
+  }
+  class func isEqual(_ left: UnsafeRawPointer, _ right: UnsafeRawPointer) -> Bool { preconditionFailure("overridden") }
+}
+
+private final class TimerType<Timer: Erasable>: AnyTimerType {
+  override class var layout: (size: Int, alignment: Int) { (MemoryLayout<Timer>.size, MemoryLayout<Timer>.alignment) }
+  override class func feed(_ timer: UnsafeRawPointer, into fingerprinter: inout Fingerprinter) {
+    timer.load(as: Timer.self).feed(into: &fingerprinter)
+  }
+  override class func isEqual(_ left: UnsafeRawPointer, _ right: UnsafeRawPointer) -> Bool {
+    left.load(as: Timer.self) == right.load(as: Timer.self)
+  }
+}

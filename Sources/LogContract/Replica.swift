@@ -1,0 +1,68 @@
+public import MachineContract
+public import Primitives
+
+/// A machine of any replicated log, with entries of any type: what a graph runs on, and what holds the loglets of a
+/// virtual log.
+///
+/// Neither is compiled against a protocol, and a protocol is compiled once for both. Which protocol it is stays the
+/// same over a run and is left out of fingerprints.
+public struct Replica: Machine {
+  public enum Message: Erasable {
+    case client(LogMessage<Erased>)
+    /// Among the machines of one log.
+    case peer(Erased)
+
+    public func feed(into fingerprinter: inout Fingerprinter) {
+      switch self {
+      case .client(let message): fingerprinter.feed(message)
+      case .peer(let message): fingerprinter.feed(message)
+      }
+    }
+  }
+
+  public struct Store: Erasable {
+    let group: any AnyReplicaGroup.Type
+    public internal(set) var disk: Erased
+
+    public func feed(into fingerprinter: inout Fingerprinter) { disk.feed(into: &fingerprinter) }
+    public static func == (left: Self, right: Self) -> Bool { left.disk == right.disk }
+  }
+
+  /// A replica is asked by messages alone: no value of this type exists.
+  public enum Operation: Erasable {
+    public func feed(into fingerprinter: inout Fingerprinter) {}
+  }
+
+  public typealias Timer = ErasedTimer<SixteenBytes>
+  public typealias Write = Erased
+
+  let group: any AnyReplicaGroup.Type
+  public internal(set) var state: Erased
+
+  /// An outbox for each protocol that has taken a step.
+  public static func makeWorkspace() -> [Erased] { [] }
+
+  public mutating func step(_ input: Input<Self>, into out: inout Outbox<Self>) {
+    group.step(&state, input, into: &out)
+  }
+
+  public static func absorb(_ write: Write, into store: inout Store) { store.group.absorb(write, into: &store.disk) }
+
+  public static func restart(from store: Store, previous: Self) -> Self {
+    Self(group: store.group, state: store.group.restart(from: store.disk, previous: previous.state))
+  }
+
+  public static func wiped(_ store: Store) -> Store { Store(group: store.group, disk: store.group.wiped(store.disk)) }
+
+  public func feed(into fingerprinter: inout Fingerprinter) { state.feed(into: &fingerprinter) }
+  public static func == (left: Self, right: Self) -> Bool { left.state == right.state }
+}
+
+extension Replica {
+  public var payloads: [Erased] { group.payloads(inErased: state) }
+  public func status(on store: Store) -> String? { group.status(ofErased: state, on: store.disk) }
+}
+
+extension Replica.Store {
+  public var payloads: [Erased] { group.payloads(onErased: disk) }
+}

@@ -1,0 +1,91 @@
+public import MachineContract
+import Primitives
+
+/// The machines of one log, placed and configured, and what a `Replica` has to know of their protocol.
+public protocol ReplicaGroup: AnyReplicaGroup {
+  /// The protocol's machine, with `Erased` as its payload.
+  associatedtype M: Machine
+
+  /// Every machine with its disk, by number: somebody orders, and the log is empty.
+  func machines() -> [(machine: M, store: M.Store)]
+
+  static func wrap(_ message: LogMessage<Erased>) -> M.Message
+  /// Nil for a message among the machines of the log.
+  static func unwrap(_ message: M.Message) -> LogMessage<Erased>?
+
+  /// What a machine has of the log in memory, committed or not. An entry can come twice.
+  static func payloads(in machine: M) -> [Erased]
+  static func payloads(on disk: M.Store) -> [Erased]
+
+  /// What a machine does, in which epoch, and how far its log is stored, durable and committed.
+  static func status(of machine: M, on disk: M.Store) -> String?
+}
+
+/// A `ReplicaGroup` without its types. The extension below implements all of it; as requirements, these functions are
+/// specialised for each protocol in the target that declares the conformance, and nowhere else.
+public protocol AnyReplicaGroup: Sendable {
+  func replicas() -> [(machine: Replica, store: Replica.Store)]
+  static func step(_ state: inout Erased, _ input: Input<Replica>, into out: inout Outbox<Replica>)
+  static func absorb(_ write: Erased, into disk: inout Erased)
+  static func restart(from disk: Erased, previous: Erased) -> Erased
+  static func wiped(_ disk: Erased) -> Erased
+  static func payloads(inErased state: Erased) -> [Erased]
+  static func payloads(onErased disk: Erased) -> [Erased]
+  static func status(ofErased state: Erased, on disk: Erased) -> String?
+}
+
+extension ReplicaGroup {
+  public func replicas() -> [(machine: Replica, store: Replica.Store)] {
+    machines().map { (Replica(group: Self.self, state: Erased($0)), Replica.Store(group: Self.self, disk: Erased($1))) }
+  }
+
+  public static func step(_ state: inout Erased, _ input: Input<Replica>, into out: inout Outbox<Replica>) {
+    let input: Input<M> = input.map(
+      message: { message in
+        switch message {
+        case .client(let message): wrap(message)
+        case .peer(let message): message[as: M.Message.self]
+        }
+      }, timer: { $0[as: M.Timer.self] }, write: { $0[as: M.Write.self] }, operation: absurd)
+    let spare = out.workspace.firstIndex { $0.holds(Spare<M>.self) } ?? out.workspace.count
+    if spare == out.workspace.count { out.workspace.append(Erased(Spare<M>())) }
+    // Taken out of the workspace meanwhile, because `out` is written to.
+    var own = Outbox<M>()
+    swap(&own, &out.workspace[spare][as: Spare<M>.self].outbox)
+    state[as: M.self].step(input, into: &own)
+    own.drain { output in
+      out.append(output.map(message: erase, timer: { Replica.Timer($0) }, write: { Erased($0) }))
+    }
+    swap(&own, &out.workspace[spare][as: Spare<M>.self].outbox)
+  }
+
+  public static func absorb(_ write: Erased, into disk: inout Erased) {
+    M.absorb(write[as: M.Write.self], into: &disk[as: M.Store.self])
+  }
+
+  public static func restart(from disk: Erased, previous: Erased) -> Erased {
+    Erased(M.restart(from: disk[as: M.Store.self], previous: previous[as: M.self]))
+  }
+
+  public static func wiped(_ disk: Erased) -> Erased { Erased(M.wiped(disk[as: M.Store.self])) }
+  public static func payloads(inErased state: Erased) -> [Erased] { payloads(in: state[as: M.self]) }
+  public static func payloads(onErased disk: Erased) -> [Erased] { payloads(on: disk[as: M.Store.self]) }
+
+  public static func status(ofErased state: Erased, on disk: Erased) -> String? {
+    status(of: state[as: M.self], on: disk[as: M.Store.self])
+  }
+
+  private static func erase(_ message: M.Message) -> Replica.Message {
+    if let answer = unwrap(message) { .client(answer) } else { .peer(Erased(message)) }
+  }
+
+  private static func absurd(_ operation: Replica.Operation) -> M.Operation {}
+}
+
+/// An outbox between steps. It is empty then, so all are alike.
+private struct Spare<M: Machine>: Erasable {
+  var outbox = Outbox<M>()
+
+  func feed(into fingerprinter: inout Fingerprinter) {}
+  static func == (left: Self, right: Self) -> Bool { true }
+}

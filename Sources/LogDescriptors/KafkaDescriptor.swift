@@ -1,0 +1,104 @@
+import ClusterModel
+import KafkaLog
+import LogContract
+import LogPictures
+import MachineContract
+import Primitives
+import Quorums
+import VirtualLog
+
+/// The brokers of one partition and their controller.
+struct KafkaDescriptor: LogDescriptor {
+  typealias M = KafkaMachine<Erased>
+
+  /// A broker's session, 9 s, and the heartbeat with which it is noticed.
+  static let settlingTime = SimDuration.seconds(15)
+
+  private let configuration: KafkaConfiguration
+  private let group: KafkaGroup
+
+  init(_ configuration: KafkaConfiguration, first: MachineID) {
+    self.configuration = configuration
+    group = KafkaGroup(first: first, brokerCount: configuration.replicas)
+  }
+
+  func machines() -> [(machine: M, store: M.Store)] { M.group(startingAt: group.first, configuration) }
+
+  static func wrap(_ message: LogMessage<Erased>) -> M.Message { .client(message) }
+  static func unwrap(_ message: M.Message) -> LogMessage<Erased>? {
+    if case .client(let message) = message { message } else { nil }
+  }
+
+  func snapshot(of cluster: Cluster<M>, committed: CommittedHistory, word: @escaping (Erased) -> String) -> LogPicture {
+    KafkaPicture(group, of: cluster, word: word).picture(committed: committed.last)
+  }
+
+  static func status(of machine: M, on disk: M.Store) -> String? {
+    switch (machine, disk) {
+    case (.broker(let broker), .broker(let disk)): broker.words(disk)
+    case (.controller(let controller), _): controller.image.partition.words(controller.group)
+    case (.broker, _), (.stepping, _): nil
+    }
+  }
+}
+
+extension KafkaDescriptor: LogletHost {
+  init(hosting loglets: VirtualLogConfiguration, first: MachineID) {
+    var rules = KafkaConfiguration()
+    (rules.replicas, rules.minISR, rules.fsync) = (loglets.logServers, loglets.majority, loglets.fsync)
+    self.init(rules, first: first)
+  }
+
+  var machineCount: Int { group.brokerCount + 1 }
+  var endpoints: [MachineID] { group.positions.map(group.broker(at:)) }
+
+  static func copies(in machine: M) -> [StoredCopy]? {
+    guard case .broker(let broker) = machine else { return nil }
+    return numbered(broker.log.payloads(from: 0, to: broker.log.endOffset))
+  }
+
+  static func copies(on disk: M.Store) -> [StoredCopy]? {
+    guard case .broker(let disk) = disk else { return nil }
+    return numbered(disk.log.payloads(from: 0, to: disk.log.endOffset))
+  }
+
+  static func role(of machine: M) -> String {
+    guard case .broker(let broker) = machine else { return "Kafka controller" }
+    return broker.leadership == nil ? "Kafka broker" : "Kafka leader"
+  }
+
+  func kind(of timer: M.Timer, running: (MachineID) -> M?) -> HostTimerKind {
+    switch timer {
+    case .session(let broker): .session(broker)
+    case .heartbeat, .fetch, .fetchWait, .lag, .alterPartition, .checkpoint, .recovery: .routine
+    }
+  }
+}
+
+// MARK: - Status
+
+extension KafkaBroker {
+  fileprivate func words(_ disk: KafkaBrokerStore<Payload>) -> String {
+    "\(role) high watermark \(highWatermark) end \(log.endOffset)" + durable(disk.log.endOffset, of: log.endOffset)
+  }
+
+  private var role: String {
+    switch status {
+    case .starting: return "registers"
+    case .stopping: return "shuts down"
+    case .stopped: return "shut down"
+    case .running: break
+    }
+    let epoch = "epoch \(image.partition.leaderEpoch)"
+    if leadership != nil { return "leader \(epoch)" }
+    return image.partition.leader == nil ? "waits for a leader \(epoch)" : "follower \(epoch)"
+  }
+}
+
+extension KafkaPartition {
+  fileprivate func words(_ group: KafkaGroup) -> String {
+    let leader = leader.flatMap { group.position(of: $0) }.map { "broker \($0 + 1)" } ?? "nobody"
+    return "\(leader) leads epoch \(leaderEpoch), in sync \(numbers(isr))"
+      + (elr.isEmpty ? "" : ", eligible \(numbers(elr))")
+  }
+}

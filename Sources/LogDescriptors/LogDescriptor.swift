@@ -1,0 +1,56 @@
+public import ClusterModel
+public import LogContract
+public import LogPictures
+public import Primitives
+public import ProgressGraph
+import Quorums
+public import VirtualLog
+
+/// A replicated log under a graph: all that the rest of the program knows of its protocol.
+public protocol LogDescriptor: ReplicaGroup {
+  associatedtype Configuration: LogConfiguration
+
+  init(_ configuration: Configuration, first: MachineID)
+
+  /// How long its machines may take to get the log going again after a crash, when everybody is back or, where that is
+  /// enough, without whoever is not.
+  static var settlingTime: SimDuration { get }
+
+  /// - Parameters:
+  ///   - committed: what its machines have called committed so far.
+  ///   - word: what a cell says of a payload.
+  func snapshot(of cluster: Cluster<M>, committed: CommittedHistory, word: @escaping (Erased) -> String) -> LogPicture
+}
+
+extension LogProtocol {
+  /// Nil for the ideal log, which is the contract without a protocol.
+  public var descriptor: (any LogDescriptor.Type)? {
+    switch self {
+    case .ideal: nil
+    case .raft: RaftDescriptor.self
+    case .multipaxos: MultiPaxosDescriptor.self
+    case .kafka: KafkaDescriptor.self
+    case .bookkeeper: BookKeeperDescriptor.self
+    case .virtualLog: VirtualLogDescriptor.self
+    }
+  }
+}
+
+extension VirtualLogConfiguration.LogletKind {
+  /// The protocol of the same name; nil where loglets are on LogServers.
+  public var host: (any LogletHost.Type)? { LogProtocol(rawValue: rawValue)?.descriptor as? any LogletHost.Type }
+}
+
+// MARK: - Shared by descriptors
+
+func numbered(_ payloads: [Erased], from first: UInt64 = 0) -> [StoredCopy] {
+  payloads.enumerated().map { (first + UInt64($0), $1) }
+}
+
+/// Positions of servers as people count them.
+func numbers(_ servers: ServerSet) -> String {
+  servers.isEmpty ? "-" : servers.map { String($0 + 1) }.joined(separator: " ")
+}
+
+/// Said only where the disk is behind.
+func durable(_ end: UInt64, of whole: UInt64) -> String { end < whole ? ", durable \(end)" : "" }

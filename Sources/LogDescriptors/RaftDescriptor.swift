@@ -1,0 +1,84 @@
+import ClusterModel
+import LogContract
+import LogPictures
+import MachineContract
+import Primitives
+import RaftLog
+import VirtualLog
+
+/// Servers, the first of them their leader.
+struct RaftDescriptor: LogDescriptor {
+  typealias M = RaftMachine<Erased>
+
+  /// An election time-out, at most 300 ms.
+  static let settlingTime = SimDuration.milliseconds(500)
+
+  private let configuration: RaftConfiguration
+  /// Whether the leader's first entry is committed from the start. Under a graph that is part of the run.
+  private var startsCommitted = false
+
+  init(_ configuration: RaftConfiguration, first: MachineID) {
+    self.configuration = configuration.placed(at: first, spares: 0)
+  }
+
+  func machines() -> [(machine: M, store: M.Store)] {
+    if startsCommitted { return M.settledGroup(configuration) }
+    return configuration.servers.map { server in
+      let machine = M(id: server, configuration: configuration, electedLeader: configuration.servers[0])
+      return (machine, machine.settledStore)
+    }
+  }
+
+  static func wrap(_ message: LogMessage<Erased>) -> M.Message { .client(message) }
+  static func unwrap(_ message: M.Message) -> LogMessage<Erased>? {
+    if case .client(let message) = message { message } else { nil }
+  }
+
+  func snapshot(of cluster: Cluster<M>, committed: CommittedHistory, word: @escaping (Erased) -> String) -> LogPicture {
+    RaftPicture(configuration, of: cluster, word: word)
+      .picture(committed: committed.last, membership: nil, agreement: committed.agreement(with:))
+  }
+
+  static func status(of machine: M, on disk: M.Store) -> String? { machine.words(disk) }
+}
+
+extension RaftDescriptor: LogletHost {
+  init(hosting loglets: VirtualLogConfiguration, first: MachineID) {
+    var rules = RaftConfiguration()
+    (rules.replicas, rules.fsync) = (loglets.logServers, loglets.fsync)
+    self.init(rules, first: first)
+    startsCommitted = true
+  }
+
+  var machineCount: Int { configuration.servers.count }
+  var endpoints: [MachineID] { configuration.servers }
+
+  static func copies(in machine: M) -> [StoredCopy]? { numbered(machine.log.values) }
+  static func copies(on disk: M.Store) -> [StoredCopy]? { numbered(disk.log.values) }
+  static func role(of machine: M) -> String { "Raft \(machine.role) t\(machine.currentTerm)" }
+
+  func kind(of timer: M.Timer, running: (MachineID) -> M?) -> HostTimerKind {
+    switch timer {
+    case .election: .election
+    case .lease: .lease
+    case .heartbeat: .routine
+    }
+  }
+}
+
+// MARK: - Status
+
+extension RaftMachine {
+  fileprivate func words(_ disk: RaftStore<Payload>) -> String {
+    let role =
+      switch role {
+      case .follower: "follower"
+      case .preCandidate: "asks for pre-votes"
+      case .candidate: "candidate"
+      case .leader: "leader"
+      }
+    let snapshot = log.snapshot.lastIndex
+    return "\(role) term \(currentTerm) commit \(commitIndex) last \(log.lastIndex)"
+      + durable(disk.log.lastIndex, of: log.lastIndex) + (snapshot > 0 ? ", snapshot to \(snapshot)" : "")
+  }
+}

@@ -1,0 +1,78 @@
+public import LogContract
+public import MachineContract
+public import Primitives
+
+/// A group of another protocol whose log holds loglets. Its payloads are `LogletRecord`s.
+public protocol LogletHost: ReplicaGroup {
+  /// Stores on as many machines as a native loglet, and confirms what a majority of them has.
+  init(hosting loglets: VirtualLogConfiguration, first: MachineID)
+
+  var machineCount: Int { get }
+  /// Those that take appends and reads.
+  var endpoints: [MachineID] { get }
+
+  /// The copies that count towards that majority, in the order of the log; nil for a machine that keeps none.
+  static func copies(in machine: M) -> [StoredCopy]?
+  static func copies(on disk: M.Store) -> [StoredCopy]?
+
+  /// `Raft leader t2`, `Kafka controller`.
+  static func role(of machine: M) -> String
+
+  /// - Parameter running: a machine of the group; nil while it is down or paused.
+  func kind(of timer: M.Timer, running: (MachineID) -> M?) -> HostTimerKind
+}
+
+extension LogletHost {
+  public static func payloads(in machine: M) -> [Erased] { copies(in: machine)?.map(\.payload) ?? [] }
+  public static func payloads(on disk: M.Store) -> [Erased] { copies(on: disk)?.map(\.payload) ?? [] }
+}
+
+/// A payload that a machine stores, and where in the log.
+public typealias StoredCopy = (position: UInt64, payload: Erased)
+
+/// What a search, which knows no time, has to know of a timer.
+public enum HostTimerKind: Sendable {
+  case election, lease
+  /// Declares this machine dead.
+  case session(MachineID)
+  /// Heartbeats and retries.
+  case routine
+  /// Changes nothing that matters now.
+  case idle
+}
+
+// What app servers say to the host is a message of the virtual log; what its machines say to each other passes through.
+extension VirtualLogMachine {
+  static func step(_ replica: inout Replica, _ input: Input<Self>, into out: inout Outbox<Self>) {
+    guard let input = hostInput(input) else { return }
+    // Taken out of the workspace meanwhile, because `out` is written to.
+    var own = Outbox<Replica>()
+    swap(&own, &out.workspace)
+    replica.step(input, into: &own)
+    own.drain { output in
+      // What the host announces is about another log than the one that is observed.
+      if case .observe = output { return }
+      out.append(output.map(message: embed, timer: { .replica(.init(resizing: $0)) }, write: { .replica($0) }))
+    }
+    swap(&own, &out.workspace)
+  }
+
+  private static func hostInput(_ input: Input<Self>) -> Input<Replica>? {
+    switch input {
+    case .start(let incarnation): .start(incarnation: incarnation)
+    case .message(.shared(let message), let sender): .message(.client(message.map { Erased($0) }), from: sender)
+    case .message(.replica(let message), let sender): .message(.peer(message), from: sender)
+    case .timer(.replica(let timer)): .timer(.init(resizing: timer))
+    case .persisted(.replica(let write)): .persisted(write)
+    case .chosen(.replica(let token), let option): .chosen(.init(resizing: token), option: option)
+    case .message, .timer, .persisted, .chosen, .invoke: nil
+    }
+  }
+
+  private static func embed(_ message: Replica.Message) -> Message {
+    switch message {
+    case .client(let message): .shared(message.map { $0[as: LogletRecord<Payload>.self] })
+    case .peer(let message): .replica(message)
+    }
+  }
+}

@@ -1,21 +1,33 @@
 // swift-tools-version: 6.2
 import PackageDescription
 
-/// What every target of ours is compiled with. Cross-module optimization is what lets the generic kernel be
-/// specialised for the closed machine enum: without it the kernel is tens of times slower in release builds. Without
-/// lowering by type layout, copies of its enums are compiled for their type instead of asking a description of it.
+/// What every target of ours is compiled with.
 let house: [SwiftSetting] = [
   .treatAllWarnings(as: .error),
   .enableUpcomingFeature("InternalImportsByDefault"),
   .enableUpcomingFeature("MemberImportVisibility"),
   .enableUpcomingFeature("ExistentialAny"),
-  .unsafeFlags(["-cross-module-optimization"], .when(configuration: .release)),
-  .unsafeFlags(["-Xfrontend", "-disable-type-layout"], .when(configuration: .release)),
   .unsafeFlags(["-enforce-exclusivity=unchecked"], .when(configuration: .release)),
 ]
 
+/// For what runs and searches spend their time in. Cross-module optimization specializes the generic kernel for its
+/// machines, which makes it tens of times faster. Without lowering by type layout, copies of its enums are compiled for
+/// their type instead of asking a description of it.
+let forSpeed: [SwiftSetting] = [
+  .unsafeFlags(["-cross-module-optimization"], .when(configuration: .release)),
+  .unsafeFlags(["-Xfrontend", "-disable-type-layout"], .when(configuration: .release)),
+]
+
+/// For the targets that read, analyse and print, where the flags above only make the build longer.
+let forSize: [SwiftSetting] = [.unsafeFlags(["-Osize"], .when(configuration: .release))]
+let outsideTheKernel = [
+  "GraphFile", "CouplingAnalysis", "DesignRules", "DesignDiff", "Reporting", "Interchange", "Lessons", "LabUI",
+  "Curses",
+]
+
 func house(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
-  .target(name: name, dependencies: dependencies, exclude: readme(name), swiftSettings: house)
+  let optimization = outsideTheKernel.contains(name) ? forSize : forSpeed
+  return .target(name: name, dependencies: dependencies, exclude: readme(name), swiftSettings: house + optimization)
 }
 
 /// - Parameter exclude: folders that tests read by their path in the source tree, as goldens that can be rewritten.
@@ -31,7 +43,6 @@ func readme(_ name: String) -> [String] {
   name.hasSuffix("Log") && name != "IdealLog" ? ["README.md"] : []
 }
 
-let yams = Target.Dependency.product(name: "Yams", package: "Yams")
 let arguments = Target.Dependency.product(name: "ArgumentParser", package: "swift-argument-parser")
 
 let package = Package(
@@ -40,13 +51,13 @@ let package = Package(
     .executable(name: "headway", targets: ["headway"]),
     // For `Benchmarks`, a package of its own, so that nobody builds it who does not run it.
     .library(
-      name: "HeadwayKernel", targets: [
+      name: "HeadwayKernel",
+      targets: [
         "LabEngine", "GraphFile", "GraphDrawing", "Simulation", "Exploration", "LabWorld",
       ]),
   ],
   dependencies: [
-    .package(url: "https://github.com/jpsim/Yams", exact: "6.2.2"),
-    .package(url: "https://github.com/apple/swift-argument-parser", exact: "1.8.2"),
+    .package(url: "https://github.com/apple/swift-argument-parser", exact: "1.8.2")
   ],
   targets: [
     // Layer 0
@@ -56,9 +67,10 @@ let package = Package(
     house("MachineContract", ["Primitives"]),
     house("Quorums", ["Primitives"]),
     house("Screen"),
+    .systemLibrary(name: "CLibYAML"),
     // Layer 2
     house("LogContract", ["MachineContract", "Primitives"]),
-    house("GraphFile", ["ProgressGraph", "Primitives", yams]),
+    house("GraphFile", ["ProgressGraph", "Primitives", "CLibYAML"]),
     // Layer 3
     house("RaftLog", ["MachineContract", "LogContract", "Quorums", "Primitives"]),
     house("MultiPaxosLog", ["MachineContract", "LogContract", "Quorums", "Primitives"]),
@@ -141,7 +153,7 @@ let package = Package(
       dependencies: [
         "LabEngine", "LogBench", "Lessons", "Reporting", "Interchange", "LabUI", "Curses", "DesignRules", "DesignDiff",
         "ProgressGraph", "Screen", "Primitives", arguments,
-      ], swiftSettings: house),
+      ], swiftSettings: house + forSize),
 
     // Tests
     .target(

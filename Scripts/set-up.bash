@@ -1,4 +1,5 @@
-# What has to be there before anything is built: Swift, git, and the headers of ncurses. Sourced by the other scripts.
+# What has to be there before anything is built: Swift, git, and the headers of ncurses and libyaml.
+# Sourced by the other scripts.
 # Says everything on stderr, reads nothing from stdin, and ends with exit code 2 where something is missing.
 
 readonly oldest_swift=6.2
@@ -42,30 +43,31 @@ at_least() {
 require_git() {
   command -v git >/dev/null 2>&1 && return
   install_package git && command -v git >/dev/null 2>&1 && return
-  fail "git is missing; the build fetches its two dependencies with it. Type:
+  fail "git is missing; the build fetches its dependency with it. Type:
   $(install_line git)"
 }
 
-require_ncurses() {
-  has_ncurses && return
-  say "the headers of ncurses are missing; installing libncurses-dev"
-  install_package libncurses-dev && has_ncurses && return
-  fail "the headers of wide-character ncurses are missing. Type:
-  $(install_line libncurses-dev)"
+# require_library NAME HEADER LIBRARY PACKAGE
+require_library() {
+  has_library "$2" "$3" && return
+  say "the headers of $1 are missing; installing $4"
+  install_package "$4" && has_library "$2" "$3" && return
+  fail "the headers of $1 are missing. Type:
+  $(install_line "$4")"
 }
 
 # Asks the compiler's preprocessor for the header and its linker for the library; compiles nothing.
-has_ncurses() {
+has_library() {
   local compiler
   for compiler in clang cc gcc; do
     command -v "$compiler" >/dev/null 2>&1 || continue
-    "$compiler" -E -x c - <<<$'#define NCURSES_WIDECHAR 1\n#include <ncurses.h>' >/dev/null 2>&1 || return 1
-    case $("$compiler" -print-file-name=libncursesw.so 2>/dev/null) in
+    "$compiler" -E -x c - <<<"#include <$1>" >/dev/null 2>&1 || return 1
+    case $("$compiler" -print-file-name="$2" 2>/dev/null) in
       /*) return 0 ;;
       *) return 1 ;;
     esac
   done
-  [ -e /usr/include/ncurses.h ]
+  [ -e "/usr/include/$1" ]
 }
 
 install_line() {
@@ -95,6 +97,8 @@ install_package() {
 build_package() {
   local build=(swift build --package-path "$root" "$@" --explicit-target-dependency-import-check error)
   local log=$root/.build/build.log
+  # The optimizer spends a sixth of its time in malloc, less with larger caches and huge pages.
+  local -x GLIBC_TUNABLES=${GLIBC_TUNABLES-glibc.malloc.hugetlb=1:glibc.malloc.tcache_count=4096}
   mkdir -p "$root/.build"
   "${build[@]}" </dev/null 2>&1 | tee "$log" && return
   # Precompiled modules hold the path at which they were made.
@@ -112,5 +116,6 @@ build_package() {
 require_everything() {
   require_swift
   require_git
-  require_ncurses
+  require_library 'wide-character ncurses' ncurses.h libncursesw.so libncurses-dev
+  require_library libyaml yaml.h libyaml.so libyaml-dev
 }

@@ -1,9 +1,8 @@
 /// The checks of a text before the YAML parser sees it, and the substitutions that keep the parser's work linear.
 ///
 /// Aliases (`*`) and explicit keys (`?`) are replaced by private-use characters of the same width, so that the parser
-/// neither follows an alias nor accepts a collection as a key: shared nodes nested through aliases overflow the stack
-/// when they are released, and hashing a collection as a key is exponential in the depth of its aliases. The reader
-/// puts the characters back, and expands aliases itself, counted (`YamlDocument`).
+/// neither follows an alias nor accepts a collection as a key. The reader puts the characters back, and expands
+/// aliases itself, counted (`YamlDocument`).
 enum TextGuard {
   static let maximumBytes = 4 * 1024 * 1024
   static let maximumBrackets = 200
@@ -12,9 +11,6 @@ enum TextGuard {
   static let questionMark: Unicode.Scalar = "\u{E001}"
   /// Stands for a comma within a number (`DecimalCommas`).
   static let commaMark: Unicode.Scalar = "\u{E002}"
-  /// The first of the private-use characters by which a doubled key is renamed; see `YamlDocument`.
-  static let renamedFirst: UInt32 = 0xE100
-  static let renamedCount: UInt32 = 0x1000
 
   /// The bytes without a byte order mark and as valid UTF-8, with what is wrong with them.
   static func clean(_ input: [UInt8], file: String) -> (source: SourceText, findings: [Diagnostic]) {

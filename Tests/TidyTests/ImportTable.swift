@@ -16,8 +16,9 @@ enum ImportTable {
     ImportRow(layer: 1, target: "MachineContract", imports: ["Primitives"]),
     ImportRow(layer: 1, target: "Quorums", imports: ["Primitives"]),
     ImportRow(layer: 1, target: "Screen", imports: []),
+    ImportRow(layer: 1, target: "CLibYAML", imports: []),
     ImportRow(layer: 2, target: "LogContract", imports: ["MachineContract", "Primitives"]),
-    ImportRow(layer: 2, target: "GraphFile", imports: ["ProgressGraph", "Primitives"], outside: ["Yams"]),
+    ImportRow(layer: 2, target: "GraphFile", imports: ["ProgressGraph", "Primitives", "CLibYAML"]),
     ImportRow(
       layer: 3, target: "RaftLog", imports: ["MachineContract", "LogContract", "Quorums", "Primitives"]),
     ImportRow(

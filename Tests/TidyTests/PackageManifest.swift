@@ -11,14 +11,16 @@ struct PackageManifest {
 
   /// In the order of the manifest.
   let targets: [Target]
-  /// The text of `let house: [SwiftSetting] = […]`.
+  /// The text of the settings of the kernel: the lists `house` and `forSpeed`.
   let settings: String
 
   init(_ text: String) throws {
     let comment = try Regex(#"^\s*//"#)
     let withoutComments = text.split(separator: "\n").filter { $0.firstMatch(of: comment) == nil }
       .joined(separator: "\n")
-    settings = Self.balanced(in: withoutComments, after: "let house: [SwiftSetting] = ") ?? ""
+    settings = ["house", "forSpeed"].compactMap {
+      Self.balanced(in: withoutComments, after: "let \($0): [SwiftSetting] = ")
+    }.joined()
     let list = Self.balanced(in: withoutComments, after: "  targets: ") ?? ""
     let names = Self.products(in: withoutComments)
     let maker = try Regex<(Substring, Substring)>(

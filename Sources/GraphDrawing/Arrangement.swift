@@ -23,7 +23,7 @@ public struct Arrangement: Sendable {
     for index in 0..<layering.partCount {
       var part = Part(
         boxes: boxesOfPart[index], nets: netsOfPart[index], of: nets, layer: layering.layer, rows: rows)
-      part.reduceCrossings()
+      if part.items.count > part.columns.count { part.columns = CrossingReduction(part).columns }
       parts.append(part)
     }
     self.parts = parts
@@ -73,10 +73,16 @@ struct Part: Sendable {
   var columns: [[Int]]
   /// By gap; gap `k` is right of column `k`, as many as columns.
   var gaps: [[Wire]]
+  let isLarge: Bool
+
+  /// A small part keeps near the order of the file and saves rows, to fit a screen. A large one fits none, and gives up
+  /// both for fewer crossings.
+  static func isLarge(boxes: Int) -> Bool { boxes > 64 }
 
   /// - Parameter layer: the column of each box of the diagram.
   /// - Parameter rows: of each box of the diagram in an older arrangement.
   init(boxes: [Int], nets: [Int], of all: [Net], layer: [Int], rows: [Int?]) {
+    isLarge = Self.isLarge(boxes: boxes.count)
     let count = (boxes.map { layer[$0] }.max() ?? 0) + 1
     columns = Array(repeating: [], count: count)
     gaps = Array(repeating: [], count: count)

@@ -16,6 +16,9 @@ struct Coordinates: Sendable {
     var weight: Int
   }
 
+  /// In rows. A box with many lines may find no place at which all of them are clear.
+  private static let longestStagger = 40
+
   init(_ part: Part, bands: Bands, sockets: Sockets, detail: Detail) {
     top = Array(repeating: 0, count: part.items.count)
     let (leftwards, rightwards) = Self.pulls(of: part, bands: bands, sockets: sockets)
@@ -29,6 +32,11 @@ struct Coordinates: Sendable {
         let isBalanced = sweep >= 6 && sweep < 9
         let pulls = isBalanced ? [leftwards, rightwards] : [isRightwards ? leftwards : rightwards]
         align(part.columns[column], pulls: pulls, part: part, sockets: sockets, detail: detail)
+      }
+    }
+    if part.isLarge {
+      for column in part.columns.indices.dropFirst() where !bands.isCut(column - 1) {
+        stagger(column, part: part, sockets: sockets, detail: detail)
       }
     }
     for columns in bands.ranges {
@@ -93,13 +101,16 @@ struct Coordinates: Sendable {
     // Distances are taken out first; what is left must only not decrease.
     var offset = 0
     var offsets: [Int] = []
+    var rows: [(row: Int, weight: Int)] = []
+    blocks.reserveCapacity(column.count)
+    offsets.reserveCapacity(column.count)
     for (place, item) in column.enumerated() {
       if place > 0 {
         let upper = column[place - 1]
         offset += sockets.frames[upper].rows + space(between: upper, and: item, part: part, detail: detail)
       }
       offsets.append(offset)
-      let (wish, weight) = wish(of: item, pulls: pulls)
+      let (wish, weight) = wish(of: item, pulls: pulls, rows: &rows)
       var block = Block(sum: (wish - offset) * weight, weight: weight, count: 1)
       while let last = blocks.last, last.value >= block.value {
         block = Block(sum: last.sum + block.sum, weight: last.weight + block.weight, count: last.count + block.count)
@@ -116,9 +127,41 @@ struct Coordinates: Sendable {
     }
   }
 
+  /// Moves items down a little where a falling line would end on the row on which a rising one begins.
+  ///
+  /// `GapRouting` puts falling lines left of rising ones, and then no two cross without need. Only such a shared row
+  /// forces it to another order or to a detour, which cross their neighbours twice.
+  private mutating func stagger(_ column: Int, part: Part, sockets: Sockets, detail: Detail) {
+    // By item: the row on which each of its lines begins, and where it ends, counted from the item's top.
+    var arrivals: [Int: [(start: Int, end: Int)]] = [:]
+    for (index, wire) in part.gaps[column - 1].enumerated() {
+      let start = top[wire.left] + sockets.left[column - 1][index].row
+      for (item, socket) in zip(wire.right, sockets.right[column - 1][index]) {
+        arrivals[item, default: []].append((start, socket.row))
+      }
+    }
+    var rising: Set<Int> = []
+    var upper: Int?
+    for item in part.columns[column] {
+      if let upper {
+        let space = space(between: upper, and: item, part: part, detail: detail)
+        top[item] = max(top[item], top[upper] + sockets.frames[upper].rows + space)
+      }
+      let lines = arrivals[item] ?? []
+      let clear = (top[item]...top[item] + Self.longestStagger).first { row in
+        !lines.contains { $0.start < row + $0.end && rising.contains(row + $0.end) }
+      }
+      top[item] = clear ?? top[item]
+      for line in lines where line.start > top[item] + line.end { rising.insert(line.start) }
+      upper = item
+    }
+  }
+
   /// The weighted median of what pulls, the mean of the two middle ones in a tie; its own row for a free item.
-  private func wish(of item: Int, pulls: [[[Pull]]]) -> (row: Int, weight: Int) {
-    var rows: [(row: Int, weight: Int)] = []
+  ///
+  /// - Parameter rows: room to work in.
+  private func wish(of item: Int, pulls: [[[Pull]]], rows: inout [(row: Int, weight: Int)]) -> (row: Int, weight: Int) {
+    rows.removeAll(keepingCapacity: true)
     for side in pulls {
       for pull in side[item] { rows.append((top[pull.other] + pull.offset, pull.weight)) }
     }

@@ -67,12 +67,10 @@ public struct Diagram: Hashable, Sendable {
   public func adjacencyList() -> [String] {
     var isLinked = Array(repeating: false, count: boxes.count)
     var lines: [String] = []
-    for (index, box) in boxes.enumerated() {
-      for link in links where link.from == index {
-        isLinked[link.from] = true
-        isLinked[link.to] = true
-        lines.append("\(box.title) \(way(of: link)) \(boxes[link.to].title)")
-      }
+    for link in links.sorted(by: { $0.from < $1.from }) {
+      isLinked[link.from] = true
+      isLinked[link.to] = true
+      lines.append("\(boxes[link.from].title) \(way(of: link)) \(boxes[link.to].title)")
     }
     for (index, box) in boxes.enumerated() where !isLinked[index] { lines.append(box.title) }
     return lines

@@ -20,6 +20,7 @@ struct Layering {
     let order = assignLongestPaths(arcs: arcs, after: after)
     pullRight(order: order, arcs: arcs, after: after)
     findParts(arcs: arcs)
+    shortenLinksOfLargeParts(arcs: arcs)
     closeEmptyColumns()
   }
 
@@ -65,6 +66,13 @@ struct Layering {
       }
       partCount += 1
     }
+  }
+
+  private mutating func shortenLinksOfLargeParts(arcs: [(tail: Int, head: Int)]) {
+    var sizes = Array(repeating: 0, count: partCount)
+    for index in part { sizes[index] += 1 }
+    let arcs = arcs.filter { Part.isLarge(boxes: sizes[part[$0.tail]]) }
+    if !arcs.isEmpty { layer = LinkShortening(layer, arcs: arcs).layer }
   }
 
   private mutating func closeEmptyColumns() {

@@ -1,43 +1,25 @@
 import ProgressGraph
 
-extension Part {
-  /// Orders each column so that few lines cross: barycentre sweeps to and fro, each followed by swaps of neighbours,
-  /// a fixed number of times. The best order seen is kept, the first one in a tie.
-  mutating func reduceCrossings() {
-    guard columns.contains(where: { $0.count > 1 }) else { return }
-    var ordering = Ordering(self)
-    // Large parts get fewer sweeps: by size, never by a clock, because the result must not depend on the machine.
-    let sweeps = items.count > 20_000 ? 6 : items.count > 4_000 ? 10 : 24
-    var best = columns
-    var fewest = ordering.crossings()
-    for sweep in 0..<sweeps where fewest > 0 {
-      ordering.sweep(rightwards: sweep % 2 == 0, preferringLater: sweep % 4 >= 2)
-      let count = ordering.crossings()
-      if count < fewest {
-        fewest = count
-        best = ordering.columns
-      }
-    }
-    columns = best
+/// The order of the items in each column of a part, and the moves that make fewer lines cross.
+struct Ordering {
+  /// What no order changes; all by item.
+  struct Wiring {
+    let left: Arcs
+    let right: Arcs
+    let column: [Int]
+    /// The row in an older arrangement; those that have one keep their order.
+    let formerRow: [Int?]
+    let hasFormerRows: Bool
   }
 
-  /// Pairs of lines that cross between columns, ports and lanes aside.
-  func crossings() -> Int { Ordering(self).crossings() }
-}
-
-/// The state of the crossing reduction of one part.
-private struct Ordering {
-  var columns: [[Int]]
+  private(set) var columns: [[Int]]
   /// By item: its row in its column.
-  var row: [Int]
-  /// By item: its row in an older arrangement; those that have one keep their order.
-  let formerRow: [Int?]
-  let left: Arcs
-  let right: Arcs
+  private var row: [Int]
+  private let wiring: Wiring
+  private var sifter = ColumnSifter()
 
   init(_ part: Part) {
     columns = part.columns
-    formerRow = part.items.map(\.formerRow)
     row = Array(repeating: 0, count: part.items.count)
     var pairs: [(Int, Int)] = []
     for gap in part.gaps {
@@ -45,28 +27,112 @@ private struct Ordering {
         for item in wire.right { pairs.append((wire.left, item)) }
       }
     }
-    right = Arcs(vertices: row.count, pairs)
-    left = Arcs(vertices: row.count, pairs.map { ($0.1, $0.0) })
-    for column in columns { number(column) }
+    let right = Arcs(vertices: row.count, pairs)
+    wiring = Wiring(
+      left: right.reversed, right: right, column: part.items.map(\.column), formerRow: part.items.map(\.formerRow),
+      hasFormerRows: part.items.contains { $0.formerRow != nil })
+    for index in columns.indices { number(index) }
   }
 
-  mutating func sweep(rightwards: Bool, preferringLater: Bool) {
-    let order = rightwards ? Array(columns.indices.dropFirst()) : columns.indices.dropLast().reversed()
-    for column in order {
-      sortByBarycentre(column, neighbours: rightwards ? left : right, preferringLater: preferringLater)
-      swapNeighbours(column)
+  /// Begins anew, with the items in the order in which a walk along the lines meets them. What belongs together then
+  /// lies together, and a tree has no crossing.
+  mutating func walk(from root: Int, depthFirst: Bool) {
+    for index in columns.indices { columns[index].removeAll(keepingCapacity: true) }
+    var isMet = Array(repeating: false, count: row.count)
+    var waiting: ArraySlice = [root]
+    while let item = depthFirst ? waiting.popLast() : waiting.popFirst() {
+      guard !isMet[item] else { continue }
+      isMet[item] = true
+      columns[wiring.column[item]].append(item)
+      for other in wiring.left[item].reversed() where !isMet[other] { waiting.append(other) }
+      for other in wiring.right[item].reversed() where !isMet[other] { waiting.append(other) }
+    }
+    for index in columns.indices {
+      keepFormerOrder(index)
+      number(index)
     }
   }
 
+  /// Lets every item drift to the mean height of all its neighbours, and sorts by where they come to lie.
+  ///
+  /// This is a power iteration towards the spectral order. Unlike rows, heights can pass through each other, which
+  /// undoes folds and twists that no move of one item does.
+  mutating func relax(rounds: Int) {
+    var height = row.indices.map { Double(2 * row[$0] + 1 - columns[wiring.column[$0]].count) }
+    for round in 0..<rounds {
+      for index in sweep(rightwards: round % 2 == 0) {
+        var total = 0.0
+        for item in columns[index] {
+          var (sum, count) = (0.0, 0.0)
+          for other in wiring.left[item] { (sum, count) = (sum + height[other], count + 1) }
+          for other in wiring.right[item] { (sum, count) = (sum + height[other], count + 1) }
+          // Overshooting by half converges sooner.
+          height[item] += 1.5 * (sum / count - height[item])
+          total += height[item]
+        }
+        let centre = total / Double(columns[index].count)
+        for item in columns[index] { height[item] -= centre }
+      }
+    }
+    for index in columns.indices {
+      columns[index].sort { height[$0] < height[$1] }
+      keepFormerOrder(index)
+      number(index)
+    }
+  }
+
+  /// Sorts each column by the one before it, and then swaps neighbours.
+  mutating func sort(rightwards: Bool, preferringLater: Bool) {
+    for index in sweep(rightwards: rightwards).dropFirst() where columns[index].count > 1 {
+      sortByBarycentre(index, neighbours: rightwards ? wiring.left : wiring.right, preferringLater: preferringLater)
+      reorder(index) { $0.swapNeighbours() }
+    }
+  }
+
+  /// Sifts each column. Crossings behind the sweep count `bias` sixteenths more than those ahead, so that it drives
+  /// them along the lines, to where two cancel or a line ends.
+  mutating func sift(rightwards: Bool, bias: Int) {
+    let weights = ColumnSifter.Weights(left: rightwards ? 16 + bias : 16, right: rightwards ? 16 : 16 + bias)
+    for index in sweep(rightwards: rightwards) where columns[index].count > 1 {
+      reorder(index) { $0.sift(weights) }
+    }
+  }
+
+  /// Pairs of lines that cross between columns, ports and lanes aside. Cost: n log n, by a Fenwick tree over rows.
   func crossings() -> Int {
     var total = 0
-    var rows: [Int] = []
-    for (index, column) in columns.enumerated().dropLast() {
-      rows.removeAll(keepingCapacity: true)
-      for item in column { rows += sortedRows(of: right[item]) }
-      total += inversions(rows, below: columns[index + 1].count)
+    var tree: [Int] = []
+    for (column, next) in zip(columns, columns.dropFirst()) {
+      tree.removeAll(keepingCapacity: true)
+      tree += repeatElement(0, count: next.count + 1)
+      for item in column {
+        // Rows count from the bottom: a prefix is the earlier lines that end further down.
+        for other in wiring.right[item] {
+          var index = next.count - row[other] - 1
+          while index > 0 {
+            total += tree[index]
+            index &= index - 1
+          }
+        }
+        for other in wiring.right[item] {
+          var index = next.count - row[other]
+          while index < tree.count {
+            tree[index] += 1
+            index += index & -index
+          }
+        }
+      }
     }
     return total
+  }
+
+  private func sweep(rightwards: Bool) -> [Int] { rightwards ? Array(columns.indices) : columns.indices.reversed() }
+
+  private mutating func reorder(_ index: Int, _ move: (inout ColumnSifter) -> Void) {
+    sifter.load(columns[index], of: wiring, row: row)
+    move(&sifter)
+    sifter.store(into: &columns[index])
+    number(index)
   }
 
   /// Items without a neighbour on that side keep their row; the others are sorted among the remaining rows.
@@ -88,83 +154,18 @@ private struct Ordering {
       return keyed[next - 1].item
     }
     keepFormerOrder(index)
-    number(columns[index])
   }
 
   /// Gives the places that known boxes have in a column to the same boxes in their older order.
   private mutating func keepFormerOrder(_ index: Int) {
+    guard wiring.hasFormerRows else { return }
+    let formerRow = wiring.formerRow
     let places = columns[index].indices.filter { formerRow[columns[index][$0]] != nil }
     let known = places.map { columns[index][$0] }.sorted { (formerRow[$0] ?? 0, $0) < (formerRow[$1] ?? 0, $1) }
     for (place, item) in zip(places, known) { columns[index][place] = item }
   }
 
-  /// Swaps adjacent items while that saves crossings, in at most four passes.
-  private mutating func swapNeighbours(_ index: Int) {
-    var column = columns[index]
-    guard column.count > 1 else { return }
-    let leftRows = column.map { sortedRows(of: left[$0]) }
-    let rightRows = column.map { sortedRows(of: right[$0]) }
-    // Positions in the two arrays above, in the present order.
-    var order = Array(column.indices)
-    for _ in 0..<4 {
-      var isImproved = false
-      for place in 0..<(order.count - 1) {
-        let (upper, lower) = (order[place], order[place + 1])
-        if formerRow[column[upper]] != nil, formerRow[column[lower]] != nil { continue }
-        let now = crossings(leftRows[upper], leftRows[lower]) + crossings(rightRows[upper], rightRows[lower])
-        if now == 0 { continue }
-        let swapped = crossings(leftRows[lower], leftRows[upper]) + crossings(rightRows[lower], rightRows[upper])
-        if swapped < now {
-          order.swapAt(place, place + 1)
-          isImproved = true
-        }
-      }
-      if !isImproved { break }
-    }
-    column = order.map { column[$0] }
-    columns[index] = column
-    number(column)
-  }
-
-  private mutating func number(_ column: [Int]) {
-    for (place, item) in column.enumerated() { row[item] = place }
-  }
-
-  private func sortedRows(of items: ArraySlice<Int>) -> [Int] {
-    var rows = items.map { row[$0] }
-    if rows.count > 1 { rows.sort() }
-    return rows
-  }
-
-  /// Pairs of an upper and a lower line that end in the wrong order. Both lists are sorted.
-  private func crossings(_ upper: [Int], _ lower: [Int]) -> Int {
-    var count = 0
-    var passed = 0
-    for row in upper {
-      while passed < lower.count, lower[passed] < row { passed += 1 }
-      count += passed
-    }
-    return count
-  }
-
-  /// Pairs in the wrong order, by a Fenwick tree over `0..<bound`: n log n.
-  private func inversions(_ values: [Int], below bound: Int) -> Int {
-    var tree = Array(repeating: 0, count: bound + 1)
-    var count = 0
-    for (seen, value) in values.enumerated() {
-      var index = value + 1
-      var notGreater = 0
-      while index > 0 {
-        notGreater += tree[index]
-        index &= index - 1
-      }
-      count += seen - notGreater
-      index = value + 1
-      while index <= bound {
-        tree[index] += 1
-        index += index & -index
-      }
-    }
-    return count
+  private mutating func number(_ index: Int) {
+    for (place, item) in columns[index].enumerated() { row[item] = place }
   }
 }

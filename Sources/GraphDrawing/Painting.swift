@@ -31,9 +31,17 @@ extension Drawing {
     into grid: inout Grid, viewport: Rect, scroll: Point = Point(x: 0, y: 0), faces: [Face] = [],
     linkStyles: [Style] = []
   ) {
-    // A page of the viewport's size clips all that is painted on it.
-    var page = Grid(width: viewport.width, height: viewport.height)
     let shown = Rect(x: scroll.x, y: scroll.y, width: viewport.width, height: viewport.height)
+    let page = page(showing: shown, faces: faces, linkStyles: linkStyles)
+    for y in 0..<viewport.height {
+      for x in 0..<viewport.width { grid[viewport.x + x, viewport.y + y] = page[x, y] }
+    }
+  }
+
+  /// A part of the drawing on a grid of its size, which clips all that is painted.
+  public func page(showing shown: Rect, faces: [Face] = [], linkStyles: [Style] = []) -> Grid {
+    var page = Grid(width: shown.width, height: shown.height)
+    let scroll = Point(x: shown.x, y: shown.y)
     paintLines(on: &page, shown: shown, styles: linkStyles)
     for label in labels where shown.contains(row: label.position.y) {
       let style = Style(Self.role(of: diagram.links[label.links[0]].kind))
@@ -47,17 +55,18 @@ extension Drawing {
     for (row, line) in legend.enumerated() {
       page.write(line, at: Point(x: 0, y: legendRow + row) - scroll, style: Style(.muted), glyphs: glyphs)
     }
-    for y in 0..<viewport.height {
-      for x in 0..<viewport.width { grid[viewport.x + x, viewport.y + y] = page[x, y] }
-    }
+    return page
+  }
+
+  /// The whole drawing from top to bottom, in pieces that are painted one at a time: thousands of boxes take a hundred
+  /// million cells.
+  public var strips: [Rect] {
+    let rows = max(16, 500_000 / max(1, width))
+    return stride(from: 0, to: height, by: rows).map { Rect(x: 0, y: $0, width: width, height: min(rows, height - $0)) }
   }
 
   /// The whole drawing as lines of text.
-  public func text() -> [String] {
-    var grid = Grid(width: width, height: height)
-    paint(into: &grid, viewport: grid.bounds)
-    return grid.lines()
-  }
+  public func text(faces: [Face] = []) -> [String] { strips.flatMap { page(showing: $0, faces: faces).lines() } }
 
   private func paintLines(on page: inout Grid, shown: Rect, styles: [Style]) {
     var canvas = LineCanvas(area: shown)

@@ -1,0 +1,77 @@
+/// Searches for an order of a part's columns in which few lines cross. The best order seen is kept, the first in a tie.
+///
+/// The effort goes by size, never by a clock, because the result must not depend on the machine.
+struct CrossingReduction {
+  /// A way to a first order. Sifting only mends locally, and each kind of graph needs another start: walks suit trees
+  /// and long, narrow graphs, relaxation suits meshes and hubs.
+  private struct Start {
+    var isFromLeft: Bool
+    var isDepthFirst: Bool
+    var relaxations: Int
+    var sorts: Int
+  }
+
+  private static let starts = [
+    Start(isFromLeft: true, isDepthFirst: true, relaxations: 30, sorts: 0),
+    Start(isFromLeft: true, isDepthFirst: false, relaxations: 0, sorts: 4),
+    Start(isFromLeft: false, isDepthFirst: false, relaxations: 20, sorts: 0),
+    Start(isFromLeft: false, isDepthFirst: true, relaxations: 6, sorts: 2),
+    Start(isFromLeft: false, isDepthFirst: false, relaxations: 2, sorts: 4),
+    Start(isFromLeft: true, isDepthFirst: false, relaxations: 6, sorts: 2),
+  ]
+  /// The bias of the first sifting sweeps; the last one has next to none.
+  private static let bias = 20
+
+  private var best: Ordering
+  private var fewest: Int
+
+  var columns: [[Int]] { best.columns }
+
+  init(_ part: Part) {
+    best = Ordering(part)
+    fewest = best.crossings()
+    let size = part.items.count
+    if part.isLarge {
+      for start in Self.starts.prefix(size > 50_000 ? 1 : size > 2_000 ? 3 : 6) where fewest > 0 { attempt(start) }
+      polish(sweeps: size > 50_000 ? 4 : 10)
+    } else {
+      sortDeclaredOrder(sweeps: size > 20_000 ? 6 : size > 4_000 ? 10 : 24)
+    }
+  }
+
+  /// Stays near the order of the file, which the author of a small design looks for in its drawing.
+  private mutating func sortDeclaredOrder(sweeps: Int) {
+    var ordering = best
+    for sweep in 0..<sweeps where fewest > 0 {
+      ordering.sort(rightwards: sweep % 2 == 0, preferringLater: sweep % 4 >= 2)
+      keepIfBetter(ordering)
+    }
+  }
+
+  private mutating func attempt(_ start: Start) {
+    var ordering = best
+    ordering.walk(from: columns[start.isFromLeft ? 0 : columns.count - 1][0], depthFirst: start.isDepthFirst)
+    keepIfBetter(ordering)
+    guard fewest > 0 else { return }
+    if start.relaxations > 0 { ordering.relax(rounds: start.relaxations) }
+    for sweep in 0..<start.sorts {
+      ordering.sort(rightwards: (sweep % 2 == 0) == start.isFromLeft, preferringLater: sweep >= 2)
+    }
+    ordering.sift(rightwards: start.isFromLeft, bias: Self.bias)
+    ordering.sift(rightwards: !start.isFromLeft, bias: Self.bias)
+    keepIfBetter(ordering)
+  }
+
+  private mutating func polish(sweeps: Int) {
+    var ordering = best
+    for sweep in 1...sweeps where fewest > 0 {
+      ordering.sift(rightwards: sweep % 2 == 1, bias: 1 + Self.bias * (sweeps - sweep) / sweeps)
+      if sweep % 2 == 0 { keepIfBetter(ordering) }
+    }
+  }
+
+  private mutating func keepIfBetter(_ ordering: Ordering) {
+    let count = ordering.crossings()
+    if count < fewest { (best, fewest) = (ordering, count) }
+  }
+}

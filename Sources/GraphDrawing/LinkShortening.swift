@@ -1,0 +1,97 @@
+import ProgressGraph
+
+/// Moves boxes between columns until the sum of the lengths of all links is the least possible. A short link has
+/// little to cross.
+///
+/// This is the dual of a minimum-cost flow, solved by successive shortest paths. A box with more links out than in
+/// pushes to the right, one with more in than out to the left, and a link of length 1 passes the force on. Boxes whose
+/// push meets no resistance move. Most forces cancel nearby, so a search rarely sees more than a few boxes.
+struct LinkShortening {
+  /// By box.
+  private(set) var layer: [Int]
+
+  private let arcs: [(tail: Int, head: Int)]
+  /// From each box to the positions of the arcs at it.
+  private let incident: Arcs
+  /// By box: the push to the right that nothing resists yet.
+  private var excess: [Int]
+  /// By arc: the force that it passes on; 0 unless its length is 1.
+  private var flow: [Int]
+  /// By box: the search that last reached it, and along which arc.
+  private var visits: [(search: Int, arc: Int)]
+  private var search = 0
+  private var reached: [Int] = []
+
+  /// - Parameter layer: by box, with the head of every arc right of its tail.
+  init(_ layer: [Int], arcs: [(tail: Int, head: Int)]) {
+    (self.layer, self.arcs) = (layer, arcs)
+    incident = Arcs(
+      vertices: layer.count, arcs.indices.map { (arcs[$0].tail, $0) } + arcs.indices.map { (arcs[$0].head, $0) })
+    excess = Array(repeating: 0, count: layer.count)
+    flow = Array(repeating: 0, count: arcs.count)
+    visits = Array(repeating: (0, 0), count: layer.count)
+    for arc in arcs {
+      excess[arc.tail] += 1
+      excess[arc.head] -= 1
+    }
+    // From the right, so that what a box pushes against has come to rest.
+    for box in layer.indices.sorted(by: { (layer[$0], $0) > (layer[$1], $1) }) {
+      while excess[box] > 0 { push(from: box) }
+    }
+  }
+
+  /// Looks, breadth first, for boxes that push back, and moves all that it reached if that is not enough.
+  private mutating func push(from source: Int) {
+    search += 1
+    visits[source].search = search
+    reached.removeAll(keepingCapacity: true)
+    reached.append(source)
+    var next = 0
+    while next < reached.count {
+      let box = reached[next]
+      next += 1
+      for arc in incident[box] {
+        let other = end(of: arc, opposite: box)
+        guard visits[other].search != search, arcs[arc].tail == box ? slack(of: arc) == 0 : flow[arc] > 0
+        else { continue }
+        visits[other] = (search, arc)
+        reached.append(other)
+        if excess[other] < 0 { cancel(source, against: other) }
+        if excess[source] == 0 || excess[other] < 0 { return }
+      }
+    }
+    moveReached()
+  }
+
+  /// Passes on as much force as the path of the search allows.
+  private mutating func cancel(_ source: Int, against sink: Int) {
+    var force = min(excess[source], -excess[sink])
+    var box = sink
+    while box != source {
+      let arc = visits[box].arc
+      if arcs[arc].tail == box { force = min(force, flow[arc]) }
+      box = end(of: arc, opposite: box)
+    }
+    box = sink
+    while box != source {
+      let arc = visits[box].arc
+      flow[arc] += arcs[arc].head == box ? force : -force
+      box = end(of: arc, opposite: box)
+    }
+    excess[source] -= force
+    excess[sink] += force
+  }
+
+  /// More links leave the reached boxes than enter them, so there is one that stops the move.
+  private mutating func moveReached() {
+    var room = Int.max
+    for box in reached {
+      for arc in incident[box] where visits[arcs[arc].head].search != search { room = min(room, slack(of: arc)) }
+    }
+    for box in reached { layer[box] += room }
+  }
+
+  private func slack(of arc: Int) -> Int { layer[arcs[arc].head] - layer[arcs[arc].tail] - 1 }
+
+  private func end(of arc: Int, opposite box: Int) -> Int { arcs[arc].tail == box ? arcs[arc].head : arcs[arc].tail }
+}

@@ -8,80 +8,89 @@ public struct GridSVG {
   static let cellWidth = 9
   static let cellHeight = 18
 
-  private let grid: Grid
-  private let title: String
+  private let page: SVGPage
   private let description: String
+  private var strokes: GridStrokes
+  private var runs: [Run] = []
 
   /// - Parameters:
   ///   - title: what a screen reader says of the picture.
   ///   - description: what the picture shows, in words.
   public init(_ grid: Grid, title: String, description: String) {
-    self.grid = grid
-    self.title = title
+    self.init(width: grid.width, height: grid.height, title: title, description: description)
+    add(rows: 0..<grid.height, of: grid, top: 0)
+  }
+
+  /// An empty picture of so many cells.
+  init(width: Int, height: Int, title: String, description: String) {
+    page = SVGPage(width: width * Self.cellWidth, height: height * Self.cellHeight, title: title)
     self.description = description
+    strokes = GridStrokes(width: width)
+  }
+
+  /// Adds the next rows of the picture.
+  ///
+  /// - Parameters:
+  ///   - rows: counted in the picture.
+  ///   - grid: holds them, and the row above and the row below where there are such.
+  ///   - top: the row of the picture at which the grid begins.
+  mutating func add(rows: Range<Int>, of grid: Grid, top: Int) {
+    let cells = grid.cells
+    for y in rows {
+      let first = (y - top) * grid.width
+      var isRunOpen = false
+      for x in 0..<grid.width where cells[first + x].glyph != " " {
+        let (cell, place) = (cells[first + x], Point(x: x, y: y))
+        if strokes.draw(cell, at: place, neighbour: { grid[x, y - top + $0] }) {
+          isRunOpen = false
+        } else if cell != .continuation {
+          write(cell, at: place, mayJoin: isRunOpen)
+          isRunOpen = true
+        } else if isRunOpen {
+          runs[runs.count - 1].end = x + 1
+        }
+      }
+    }
   }
 
   public var bytes: [UInt8] { bytes(adding: []) }
 
   func bytes(adding elements: [String]) -> [UInt8] {
-    SVGPage(width: grid.width * Self.cellWidth, height: grid.height * Self.cellHeight, title: title)
-      .bytes(describedAs: description, grounds() + GridStrokes(grid).elements() + texts() + elements)
+    let grounds = runs.filter(\.style.isReversed).map(ground)
+    return page.bytes(describedAs: description, grounds + strokes.elements() + runs.map(text) + elements)
   }
 
   // MARK: Text
 
   /// Cells of one row that are one text: same style, no line among them, blanks only singly.
   private struct Run {
-    var x: Int
+    var start: Point
     var end: Int
-    var text: String.UnicodeScalarView
+    var text = "".unicodeScalars
     var style: Style
+    var width: Int { (end - start.x) * GridSVG.cellWidth }
   }
 
-  private func runs(inRow y: Int) -> [Run] {
-    var runs: [Run] = []
-    var open: Run?
-    for x in 0..<grid.width {
-      let cell = grid[x, y]
-      if cell == .continuation {
-        open?.end = x + 1
-        continue
-      }
-      let isBlank = cell.glyph == " "
-      if !isBlank, GridStrokes.isDrawn(cell.glyph) || open.map({ $0.style != cell.style || $0.end < x - 1 }) ?? false {
-        if let run = open { runs.append(run) }
-        open = nil
-      }
-      guard !isBlank, !GridStrokes.isDrawn(cell.glyph) else { continue }
-      if open == nil { open = Run(x: x, end: x, text: "".unicodeScalars, style: cell.style) }
-      if let end = open?.end, end < x { open?.text.append(" ") }
-      open?.text.append(cell.glyph)
-      open?.end = x + 1
-    }
-    return runs + [open].compactMap(\.self)
+  private mutating func write(_ cell: Cell, at place: Point, mayJoin: Bool) {
+    let joins = mayJoin && runs.last.map { $0.style == cell.style && $0.end >= place.x - 1 } ?? false
+    if !joins { runs.append(Run(start: place, end: place.x, style: cell.style)) }
+    let last = runs.count - 1
+    if runs[last].end < place.x { runs[last].text.append(" ") }
+    runs[last].text.append(cell.glyph)
+    runs[last].end = place.x + 1
   }
 
-  private func texts() -> [String] {
-    (0..<grid.height).flatMap { y in
-      runs(inRow: y).map { run in
-        let width = (run.end - run.x) * Self.cellWidth
-        let (x, base) = (run.x * Self.cellWidth, y * Self.cellHeight + 13)
-        return "<text class=\"\(SVGColours.classes(of: run.style))\" x=\"\(x)\" y=\"\(base)\" textLength=\"\(width)\" "
-          + "lengthAdjust=\"spacingAndGlyphs\">\(XML.escaped(String(run.text)))</text>"
-      }
-    }
+  private func text(of run: Run) -> String {
+    let (x, base, width) = (run.start.x * Self.cellWidth, run.start.y * Self.cellHeight + 13, run.width)
+    return "<text class=\"\(SVGColours.classes(of: run.style))\" x=\"\(x)\" y=\"\(base)\" textLength=\"\(width)\" "
+      + "lengthAdjust=\"spacingAndGlyphs\">\(XML.escaped(String(run.text)))</text>"
   }
 
   /// Behind what is reversed.
-  private func grounds() -> [String] {
-    (0..<grid.height).flatMap { y in
-      runs(inRow: y).filter(\.style.isReversed).map { run in
-        let (x, top) = (run.x * Self.cellWidth, y * Self.cellHeight)
-        let width = (run.end - run.x) * Self.cellWidth
-        return "<rect class=\"\(SVGColours.name(of: run.style.role))\" x=\"\(x)\" y=\"\(top)\" width=\"\(width)\" "
-          + "height=\"\(Self.cellHeight)\"/>"
-      }
-    }
+  private func ground(of run: Run) -> String {
+    let (x, top) = (run.start.x * Self.cellWidth, run.start.y * Self.cellHeight)
+    return "<rect class=\"\(SVGColours.name(of: run.style.role))\" x=\"\(x)\" y=\"\(top)\" width=\"\(run.width)\" "
+      + "height=\"\(Self.cellHeight)\"/>"
   }
 }
 
@@ -113,16 +122,18 @@ struct SVGPage {
 enum XML {
   /// What XML cannot hold at all becomes the replacement character.
   static func escaped(_ text: String) -> String {
-    text.unicodeScalars.map { scalar -> String in
+    var escaped = ""
+    for scalar in text.unicodeScalars {
       switch scalar {
-      case "&": "&amp;"
-      case "<": "&lt;"
-      case ">": "&gt;"
-      case "\"": "&quot;"
-      case "\n", "\t": String(Character(scalar))
-      default: isForbidden(scalar) ? "\u{FFFD}" : String(Character(scalar))
+      case "&": escaped += "&amp;"
+      case "<": escaped += "&lt;"
+      case ">": escaped += "&gt;"
+      case "\"": escaped += "&quot;"
+      case "\n", "\t": escaped.unicodeScalars.append(scalar)
+      default: escaped.unicodeScalars.append(isForbidden(scalar) ? "\u{FFFD}" : scalar)
       }
-    }.joined()
+    }
+    return escaped
   }
 
   private static func isForbidden(_ scalar: Unicode.Scalar) -> Bool {

@@ -21,67 +21,76 @@ struct GridStrokes {
     var ink: Ink
     var path: String
   }
+  /// The arms of a character, and the pens of its line across and of its line down.
+  private typealias Shape = (arms: Arms, across: Pen, down: Pen)
+  /// A straight piece in one row or column, its `track`. Its ends count half cells.
+  private struct Line {
+    var ink: Ink
+    var track: Int
+    var start: Int
+    var end: Int
+  }
 
-  private let grid: Grid
+  private var across: [Line] = []
+  private var down: [Line] = []
+  /// By column: the position in `down` of its lowest line.
+  private var lowest: [Int?]
+  private var heads: [String] = []
+  /// By character of `boxDrawing`.
+  private let shapes = boxDrawing.map { Unicode.Scalar($0).flatMap(Self.describe) }
 
-  init(_ grid: Grid) { self.grid = grid }
+  init(width: Int) { lowest = Array(repeating: nil, count: width) }
 
-  static func isDrawn(_ glyph: Unicode.Scalar) -> Bool { shape(of: glyph) != nil || isHead(glyph) }
+  /// Takes the next cell in the order of reading; false for one that is neither line nor head.
+  ///
+  /// - Parameter neighbour: the cell that is so many rows further down.
+  mutating func draw(_ cell: Cell, at place: Point, neighbour: (Int) -> Cell) -> Bool {
+    guard let shape = shape(of: cell.glyph) else { return drawHead(cell, at: place, neighbour: neighbour) }
+    drawAcross(shape.arms, Ink(pen: shape.across, role: cell.style.role), at: place)
+    drawDown(shape.arms, Ink(pen: shape.down, role: cell.style.role), at: place)
+    return true
+  }
 
   /// Double lines last: they pass over what they cross, as a bridge does.
   func elements() -> [String] {
     var strokes: [Stroke] = []
-    for y in 0..<grid.height { collect(count: grid.width, into: &strokes, along: { Point(x: $0, y: y) }, .row) }
-    for x in 0..<grid.width { collect(count: grid.height, into: &strokes, along: { Point(x: x, y: $0) }, .column) }
-    let lines = Pen.allCases.flatMap { pen in strokes.filter { $0.ink.pen == pen }.flatMap(elements) }
-    return lines + heads()
+    func add(_ path: String, _ ink: Ink) {
+      if let known = strokes.firstIndex(where: { $0.ink == ink }) {
+        strokes[known].path += path
+      } else {
+        strokes.append(Stroke(ink: ink, path: path))
+      }
+    }
+    let (width, height) = (GridSVG.cellWidth, GridSVG.cellHeight)
+    for line in across {
+      add("M\(half(line.start * width)) \(line.track * height + height / 2)H\(half(line.end * width))", line.ink)
+    }
+    for line in down.sorted(by: { $0.track < $1.track }) {
+      add("M\(half((2 * line.track + 1) * width)) \(line.start * height / 2)V\(line.end * height / 2)", line.ink)
+    }
+    return Pen.allCases.flatMap { pen in strokes.filter { $0.ink.pen == pen }.flatMap(elements) } + heads
   }
 
   // MARK: Lines
 
-  private enum Way {
-    case row, column
+  private mutating func drawAcross(_ arms: Arms, _ ink: Ink, at place: Point) {
+    guard arms.left || arms.right else { return }
+    let (start, end) = (2 * place.x + (arms.left ? 0 : 1), 2 * place.x + (arms.right ? 2 : 1))
+    if let last = across.last, last.track == place.y, last.end == start, last.ink == ink {
+      across[across.count - 1].end = end
+    } else {
+      across.append(Line(ink: ink, track: place.y, start: start, end: end))
+    }
   }
 
-  /// Joins the halves of cells along one row or column into strokes. Positions count half cells.
-  private func collect(
-    count: Int, into strokes: inout [Stroke], along place: (Int) -> Point, _ way: Way
-  ) {
-    var open: (ink: Ink, start: Int, end: Int)?
-    func close() {
-      guard let line = open else { return }
-      let path = text(from: line.start, to: line.end, in: place(0), way)
-      if let known = strokes.firstIndex(where: { $0.ink == line.ink }) {
-        strokes[known].path += path
-      } else {
-        strokes.append(Stroke(ink: line.ink, path: path))
-      }
-      open = nil
-    }
-    for position in 0..<count {
-      let cell = grid[place(position).x, place(position).y]
-      let shape = Self.shape(of: cell.glyph, way) ?? (way == .column ? stem(at: place(position)) : nil)
-      for (half, isThere) in [(0, shape?.before ?? false), (1, shape?.after ?? false)] {
-        let start = 2 * position + half
-        guard isThere, let pen = shape?.pen else {
-          close()
-          continue
-        }
-        let ink = Ink(pen: pen, role: cell.style.role)
-        if open?.ink != ink || open?.end != start { close() }
-        open = (ink, open?.start ?? start, start + 1)
-      }
-    }
-    close()
-  }
-
-  private func text(from start: Int, to end: Int, in origin: Point, _ way: Way) -> String {
-    let (width, height) = (GridSVG.cellWidth, GridSVG.cellHeight)
-    switch way {
-    case .row:
-      return "M\(half(start * width)) \(origin.y * height + height / 2)H\(half(end * width))"
-    case .column:
-      return "M\(half((2 * origin.x + 1) * width)) \(start * height / 2)V\(end * height / 2)"
+  private mutating func drawDown(_ arms: Arms, _ ink: Ink, at place: Point) {
+    guard arms.up || arms.down else { return }
+    let (start, end) = (2 * place.y + (arms.up ? 0 : 1), 2 * place.y + (arms.down ? 2 : 1))
+    if let last = lowest[place.x], down[last].end == start, down[last].ink == ink {
+      down[last].end = end
+    } else {
+      lowest[place.x] = down.count
+      down.append(Line(ink: ink, track: place.x, start: start, end: end))
     }
   }
 
@@ -105,40 +114,23 @@ struct GridStrokes {
 
   // MARK: Arrow heads
 
-  private func heads() -> [String] {
-    var elements: [String] = []
-    for y in 0..<grid.height {
-      for x in 0..<grid.width {
-        let cell = grid[x, y]
-        guard let corners = Self.corners(of: cell.glyph) else { continue }
-        let (left, top) = (x * GridSVG.cellWidth, y * GridSVG.cellHeight)
-        let (base, tip) = reach(of: cell.glyph, at: Point(x: x, y: y))
-        let path = zip(corners, [base, tip, base]).map { "\(left + $0.x) \(top + $0.y + $1)" }.joined(separator: "L")
-        let hollow = Self.hollowHeads.contains(cell.glyph) ? " hollow" : ""
-        elements.append("<path class=\"\(SVGColours.name(of: cell.style.role)) head\(hollow)\" d=\"M\(path)Z\"/>")
+  private mutating func drawHead(_ cell: Cell, at place: Point, neighbour: (Int) -> Cell) -> Bool {
+    guard let corners = Self.corners(of: cell.glyph) else { return false }
+    var (base, tip) = (0, 0)
+    if let step = Self.step(of: cell.glyph) {
+      // The line that ends at a head goes on to the middle of its cell.
+      if let line = shape(of: neighbour(-step).glyph), step > 0 ? line.arms.down : line.arms.up {
+        drawDown(Arms(up: step > 0, down: step < 0), Ink(pen: line.down, role: cell.style.role), at: place)
       }
+      // The border that it enters runs through the middle of the next row, farther away than that of the next column.
+      if shape(of: neighbour(step).glyph) != nil { (base, tip) = (5 * step, 8 * step) }
     }
-    return elements
+    let (left, top) = (place.x * GridSVG.cellWidth, place.y * GridSVG.cellHeight)
+    let path = zip(corners, [base, tip, base]).map { "\(left + $0.x) \(top + $0.y + $1)" }.joined(separator: "L")
+    let hollow = Self.hollowHeads.contains(cell.glyph) ? " hollow" : ""
+    heads.append("<path class=\"\(SVGColours.name(of: cell.style.role)) head\(hollow)\" d=\"M\(path)Z\"/>")
+    return true
   }
-
-  /// How far the base and the tip of a head that leads up or down are moved towards the box it enters: the border runs
-  /// through the middle of the next row, which is farther away than that of the next column.
-  private func reach(of glyph: Unicode.Scalar, at place: Point) -> (base: Int, tip: Int) {
-    guard let step = Self.step(of: glyph), let next = cell(x: place.x, y: place.y + step),
-      Self.shape(of: next.glyph, .row) != nil
-    else { return (0, 0) }
-    return (5 * step, 8 * step)
-  }
-
-  /// The line that ends at a head goes on to the middle of its cell.
-  private func stem(at place: Point) -> (before: Bool, after: Bool, pen: Pen)? {
-    guard let step = Self.step(of: grid[place.x, place.y].glyph), let last = cell(x: place.x, y: place.y - step),
-      let line = Self.shape(of: last.glyph, .column), step > 0 ? line.after : line.before
-    else { return nil }
-    return (step > 0, step < 0, line.pen)
-  }
-
-  private func cell(x: Int, y: Int) -> Cell? { (0..<grid.height).contains(y) ? grid[x, y] : nil }
 
   /// By how many rows a head leads on; nil for what leads to the side.
   private static func step(of glyph: Unicode.Scalar) -> Int? {
@@ -150,8 +142,6 @@ struct GridStrokes {
   }
 
   private static let hollowHeads: [Unicode.Scalar] = ["△", "▷", "▽", "◁"]
-
-  private static func isHead(_ glyph: Unicode.Scalar) -> Bool { corners(of: glyph) != nil }
 
   /// Within a cell of 9 by 18, the tip in the middle.
   private static func corners(of glyph: Unicode.Scalar) -> [Point]? {
@@ -166,17 +156,14 @@ struct GridStrokes {
 
   // MARK: Characters
 
-  private static func shape(of glyph: Unicode.Scalar, _ way: Way) -> (before: Bool, after: Bool, pen: Pen)? {
-    guard let (arms, across, down) = shape(of: glyph) else { return nil }
-    switch way {
-    case .row: return (arms.left, arms.right, across)
-    case .column: return (arms.up, arms.down, down)
-    }
+  private static let boxDrawing: Range<UInt32> = 0x2500..<0x2580
+
+  private func shape(of glyph: Unicode.Scalar) -> Shape? {
+    Self.boxDrawing.contains(glyph.value) ? shapes[Int(glyph.value - Self.boxDrawing.lowerBound)] : nil
   }
 
-  /// The arms, and the pens of the line across and of the line down.
-  private static func shape(of glyph: Unicode.Scalar) -> (Arms, Pen, Pen)? {
-    func all(_ arms: Arms, _ pen: Pen) -> (Arms, Pen, Pen) { (arms, pen, pen) }
+  private static func describe(_ glyph: Unicode.Scalar) -> Shape? {
+    func all(_ arms: Arms, _ pen: Pen) -> Shape { (arms, pen, pen) }
     if let position = singles.firstIndex(of: glyph) { return all(arms[position], .single) }
     if let position = doubles.firstIndex(of: glyph) { return all(arms[position], .double) }
     switch glyph {

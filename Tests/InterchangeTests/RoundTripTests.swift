@@ -29,6 +29,21 @@ import Testing
     #expect(try imported(format.bytes(of: graph), from: source).drawn == links(graph))
   }
 
+  @Test(arguments: languages)
+  func `products are shown, and are no part of a name`(format: ExportFormat, source: DesignImport.Source) throws {
+    let graph = try Designs.graph(
+      """
+      channels: {jobs: {product: sqs}, news: {product: kafka}}
+      nodes:
+        web: {kind: client, do: [{send: jobs}]}
+        worker: {trigger: jobs, do: [{publish: news}]}
+      """)
+    let bytes = try #require(format.bytes(of: graph))
+    let text = String(decoding: bytes, as: UTF8.self)
+    #expect(text.contains("sqs") && text.contains("kafka"))
+    #expect(try imported(bytes, from: source).drawn == links(graph))
+  }
+
   @Test func `an event bus has a line from every publisher to every reader`() throws {
     let nodes = (1...142).map { "  p\($0): {do: [{publish: bus}]}\n  r\($0): {trigger: bus, do: []}\n" }
     let drawing = try #require(ExportFormat.mermaid.bytes(of: Designs.graph("nodes:\n" + nodes.joined())))

@@ -15,25 +15,28 @@ public enum DotGraph {
     for (number, team) in teams.list.enumerated() {
       lines.append("  subgraph cluster_\(number + 1) {")
       lines.append("    label=\(quoted(team.name))")
-      for box in team.boxes { lines.append("    " + text(of: diagram.boxes[box], names.ids[box])) }
+      for box in team.boxes { lines.append("    " + text(of: diagram.boxes[box], names.ids[box], in: graph)) }
       lines.append("  }")
     }
-    for box in teams.free { lines.append("  " + text(of: diagram.boxes[box], names.ids[box])) }
-    for link in diagram.links { lines.append("  " + text(of: link, names)) }
+    for box in teams.free { lines.append("  " + text(of: diagram.boxes[box], names.ids[box], in: graph)) }
+    for link in diagram.links { lines.append("  " + text(of: link, names, in: graph)) }
     return Array((lines.joined(separator: "\n") + "\n}\n").utf8)
   }
 
-  private static func text(of box: Diagram.Box, _ id: String) -> String {
+  private static func text(of box: Diagram.Box, _ id: String, in graph: Graph) -> String {
     let (kind, look) = words(for: box.kind)
-    return "\(id) [label=\(quoted(box.title)) kind=\(kind)\(look)]"
+    return "\(id) [label=\(quoted(box.title)) kind=\(kind)\(look)\(caption(graph.product(of: box)))]"
   }
 
-  private static func text(of link: Diagram.Link, _ names: PlainNames) -> String {
+  private static func text(of link: Diagram.Link, _ names: PlainNames, in graph: Graph) -> String {
     let label = link.label.isEmpty ? "" : "label=\(quoted(link.label)) "
     let head = link.isOneWay ? " arrowhead=empty" : ""
     return "\(names.ids[link.from]) -> \(names.ids[link.to]) "
-      + "[\(label)kind=\(link.kind.rawValue) style=\(style(of: link.kind))\(head)]"
+      + "[\(label)kind=\(link.kind.rawValue) style=\(style(of: link.kind))\(head)\(caption(graph.product(of: link)))]"
   }
+
+  /// Beside the label, which an import takes for the name.
+  private static func caption(_ product: String?) -> String { product.map { " xlabel=\(quoted($0))" } ?? "" }
 
   private static func words(for kind: Diagram.Box.Kind) -> (String, String) {
     switch kind {

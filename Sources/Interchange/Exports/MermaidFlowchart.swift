@@ -18,22 +18,31 @@ public enum MermaidFlowchart {
     var lines = ["flowchart LR"]
     for (number, team) in teams.list.enumerated() {
       lines.append("  subgraph _team\(number + 1) [\"\(escaped(team.name))\"]")
-      for box in team.boxes { lines.append("    " + text(of: diagram.boxes[box], names.ids[box])) }
+      for box in team.boxes { lines.append("    " + text(of: diagram.boxes[box], names.ids[box], in: graph)) }
       lines.append("  end")
     }
-    for box in teams.free { lines.append("  " + text(of: diagram.boxes[box], names.ids[box])) }
+    for box in teams.free { lines.append("  " + text(of: diagram.boxes[box], names.ids[box], in: graph)) }
     for link in diagram.links {
       let label = MermaidFlowchart.label(of: link)
-      let words = label.isEmpty ? "" : "|\"\(escaped(label))\"|"
+      let words = label.isEmpty ? "" : "|\"\(escaped(label))\(caption(graph.product(of: link)))\"|"
       lines.append("  \(names.ids[link.from]) \(arrow(of: link.kind))\(words) \(names.ids[link.to])")
     }
     return Array((lines.joined(separator: "\n") + "\n").utf8)
   }
 
-  private static func text(of box: Diagram.Box, _ id: String) -> String {
+  private static func text(of box: Diagram.Box, _ id: String, in graph: Graph) -> String {
     let (open, close) = brackets(of: box.kind)
     let mark = styleClass(of: box).map { ":::\($0)" } ?? ""
-    return "\(id)\(open)\"\(escaped(box.title))\"\(close)\(mark)"
+    return "\(id)\(open)\"\(escaped(box.title))\(caption(graph.product(of: box)))\"\(close)\(mark)"
+  }
+
+  private static func caption(_ product: String?) -> String {
+    product.map { "<br><small class=product>\(escaped($0))</small>" } ?? ""
+  }
+
+  /// A label as it was before a product was put below it: the name alone.
+  static func withoutCaption(_ label: String) -> String {
+    label.hasSuffix("</small>") ? label.replacing(/<br><small class=product>[^<]*<\/small>/, with: "") : label
   }
 
   private static func styleClass(of box: Diagram.Box) -> String? {

@@ -371,7 +371,7 @@ struct MermaidReader {
       return decoded(String(text.dropFirst().dropLast()).replacing("**", with: ""))
     }
     guard text.contains("#") || text.contains("<") else { return text }
-    let plain = text.replacing(/<br ?\/?>/, with: " ")
+    let plain = MermaidFlowchart.withoutCaption(text).replacing(/<br ?\/?>/, with: " ")
     return plain.replacing(/#([0-9]{1,7}|[a-z]{2,6});/) { match in
       if let number = UInt32(match.1), let scalar = Unicode.Scalar(number) { return String(Character(scalar)) }
       let names = ["quot": "\"", "amp": "&", "lt": "<", "gt": ">", "nbsp": " ", "apos": "'"]

@@ -1,0 +1,11 @@
+import GraphDrawing
+import ProgressGraph
+
+/// The real system behind a channel, whether that is drawn as a box or as a line.
+extension Graph {
+  func product(of box: Diagram.Box) -> String? {
+    if case .channel(let channel) = box.id { self[channel].product } else { nil }
+  }
+
+  func product(of link: Diagram.Link) -> String? { link.channel.flatMap { self[$0].product } }
+}

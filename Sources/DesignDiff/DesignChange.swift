@@ -1,7 +1,7 @@
 public import DesignRules
 
 /// One thing that differs between two versions of a design, and what it does to those who rely on it.
-public struct DesignChange: Equatable, Sendable {
+public struct DesignChange: Hashable, Sendable {
   /// From bad to good.
   public enum Weight: String, CaseIterable, Comparable, Sendable {
     /// Something stops working, or work that is under way is lost, when the new version is rolled out.

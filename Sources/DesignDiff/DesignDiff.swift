@@ -25,11 +25,8 @@ public struct DesignDiff: Sendable {
     var found = nodeChanges() + eventChanges() + channelChanges() + effectChanges() + couplingChanges()
     found += expectationChanges() + gateChanges() + ruleChanges()
     // A change that two look-ups find is told once.
-    var seen: [DesignChange] = []
-    found = found.filter { change in
-      defer { seen.append(change) }
-      return !seen.contains(change)
-    }
+    var told: Set<DesignChange> = []
+    found = found.filter { told.insert($0).inserted }
     changes = found.enumerated().sorted { left, right in
       (left.element.weight, left.offset) < (right.element.weight, right.offset)
     }.map(\.element)
@@ -63,23 +60,25 @@ public struct DesignDiff: Sendable {
   // MARK: What metrics say
 
   private func couplingChanges() -> [DesignChange] {
-    let (before, after) = (CouplingReport(old), CouplingReport(new))
+    let (before, after) = (TemporalCoupling(Wiring(old)), TemporalCoupling(Wiring(new)))
+    let more = after.needs(
+      beyond: before, counterparts: new.nodes.map { oldIndex.node(named: $0.name) }, naming: Self.mostListed)
+    let fewer = before.needs(
+      beyond: after, counterparts: old.nodes.map { newIndex.node(named: $0.name) }, naming: Self.mostListed)
     var changes: [DesignChange] = []
     for (name, one, other) in sharedNodes {
-      let needed = Set(before.coupling.needed(by: one).map { old[$0].name })
-      let needs = after.coupling.needed(by: other).map { new[$0].name }
-      let added = needs.filter { !needed.contains($0) }
+      let added = listed(more[other.index].first.map { new[$0].name }, of: more[other.index].count)
       if !added.isEmpty {
         changes.append(
           DesignChange(
-            .risky, name, "waits for \(listed(added)) now", because: "it fails whenever one of those does", by: "M1",
+            .risky, name, "waits for \(added) now", because: "it fails whenever one of those does", by: "M1",
             at: .node(other)))
       }
-      let gone = before.coupling.needed(by: one).map { old[$0].name }.filter { !needs.contains($0) }
+      let gone = listed(fewer[one.index].first.map { old[$0].name }, of: fewer[one.index].count)
       if !gone.isEmpty {
         changes.append(
           DesignChange(
-            .safe, name, "does not wait for \(listed(gone)) any more", because: "it answers while those are down",
+            .safe, name, "does not wait for \(gone) any more", because: "it answers while those are down",
             by: "M1", at: .node(other)))
       }
     }
@@ -93,8 +92,14 @@ public struct DesignDiff: Sendable {
     new.nodeIDs.compactMap { id in oldIndex.node(named: new[id].name).map { (new[id].name, $0, id) } }
   }
 
-  func listed(_ names: [String]) -> String {
-    names.count > 4
-      ? names.prefix(3).joined(separator: ", ") + " and \(names.count - 3) more" : names.joined(separator: ", ")
+  func listed(_ names: [String]) -> String { listed(names, of: names.count) }
+
+  private static let mostListed = 4
+
+  /// The first names of so many.
+  private func listed(_ names: [String], of count: Int) -> String {
+    guard count > Self.mostListed else { return names.joined(separator: ", ") }
+    let named = names.prefix(Self.mostListed - 1)
+    return named.joined(separator: ", ") + " and \(count - named.count) more"
   }
 }

@@ -9,7 +9,8 @@ import ProgressGraph
 extension DesignDiff {
   func ruleChanges() -> [DesignChange] {
     let (before, after) = (Self.findings(in: old), Self.findings(in: new))
-    let fair = Self.findings(in: newIndex.demanding(whatIsDemandedOf: oldIndex))
+    let demanded = newIndex.demanding(whatIsDemandedOf: oldIndex)
+    let fair = demanded == new ? after : Self.findings(in: demanded)
     let pairing = Self.pairing(before, fair)
     let unseen = Self.pairing(fair, after)
     let added = pairing.added.map { ruling in

@@ -17,7 +17,7 @@ public struct TemporalCoupling: CouplingMetric {
   public let sizes: [Int]
   private let waits: Arcs
 
-  init(_ wiring: Wiring) {
+  public init(_ wiring: Wiring) {
     waits = wiring.waits
     sizes = Reach(waits).sizes()
   }
@@ -25,6 +25,40 @@ public struct TemporalCoupling: CouplingMetric {
   /// In the order of the file. Found by a search from the node: cheap for one, and no square is kept for all.
   public func needed(by node: NodeID) -> [NodeID] {
     waits.reached(from: [node.index]).map { NodeID($0) }.filter { $0 != node }
+  }
+
+  /// For each node, what it needs here and not in another version: how many, and the first ones of the file. All sets
+  /// are compared at once, as bits: in a long chain they hold millions of nodes together.
+  ///
+  /// - Parameters:
+  ///   - other: the other version.
+  ///   - counterparts: indexed by node: the same node there. A node without one gets nothing.
+  ///   - limit: the most that are named for one node.
+  public func needs(
+    beyond other: TemporalCoupling, counterparts: [NodeID?], naming limit: Int
+  ) -> [(count: Int, first: [NodeID])] {
+    let (here, there) = (Reach(waits), Reach(other.waits))
+    var needs = Array(repeating: (count: 0, first: [NodeID]()), count: waits.count)
+    let shared = counterparts.enumerated().compactMap { node, counterpart in
+      counterpart.map { (node: node, row: there.components.number[$0.index]) }
+    }
+    for first in Reach.bands(over: waits.count) {
+      let ours = here.closed(from: first, columns: waits.count)
+      var theirs = Reach.Band(first: first, rows: there.components.count)
+      for (node, row) in shared { theirs.insert(node, row: row) }
+      there.close(&theirs)
+      for (node, row) in shared {
+        for (word, (our, their)) in zip(ours[here.components.number[node]], theirs[row]).enumerated() {
+          var bits = our & ~their
+          needs[node].count += bits.nonzeroBitCount
+          while bits != 0, needs[node].first.count < limit {
+            needs[node].first.append(NodeID(first + 64 * word + bits.trailingZeroBitCount))
+            bits &= bits - 1
+          }
+        }
+      }
+    }
+    return needs
   }
 
   /// The node that needs most, the first in the file of several.

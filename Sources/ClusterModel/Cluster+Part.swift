@@ -22,6 +22,8 @@ extension Cluster {
       return slot
     }
     precondition(machines.last?.index == machines[0].index + machines.count - 1, "a part has no gap")
-    return Cluster<Part>(slots: Array(repeating: slots[0], count: machines[0].index) + slots)
+    var part = Cluster<Part>(slots: slots)
+    part.slots.repeatFirst(times: machines[0].index)
+    return part
   }
 }

@@ -7,7 +7,7 @@ public import Primitives
 /// cluster knows no time and draws nothing: drivers decide which enabled action comes next.
 public struct Cluster<M: Machine>: Equatable, Sendable {
   /// Indexed by `MachineID`.
-  public private(set) var slots: SlotTable<M>
+  public internal(set) var slots: SlotTable<M>
   /// A slab: an envelope keeps its position while in flight, and the position is then used again.
   private var envelopes: [Envelope<M>?] = []
   /// By position, what `mark` worked out: the envelope's fingerprints under the first eight renamings; 0 for none.

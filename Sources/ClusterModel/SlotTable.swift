@@ -55,6 +55,11 @@ public struct SlotTable<M: Machine>: Sendable {
     }
   }
 
+  /// Puts the first slot in front so many more times. They share it: thousands cost a reference each.
+  mutating func repeatFirst(times count: Int) {
+    places.insert(contentsOf: repeatElement(places[0], count: count), at: 0)
+  }
+
   func fingerprint(at position: Int, _ renaming: Renaming) -> UInt64 {
     let known = renaming.ordinal < 8 ? places[position].marks[renaming.ordinal] : 0
     return known != 0 ? known : places[position].fingerprint(renaming)

@@ -159,8 +159,27 @@ public final class Deployment: Sendable {
   /// The node that runs on a machine; nil for brokers and replicas.
   public func node(at machine: MachineID) -> NodeID? {
     if machine.index < instances.count { return NodeID(raw: machine.raw) }
-    guard machine.index < firstReplica, !brokers.contains(machine) else { return nil }
+    guard machine.index < firstReplica, channel(at: machine) == nil else { return nil }
     return instances.firstIndex { $0.contains(machine) }.map { NodeID($0) }
+  }
+
+  /// The channel whose broker runs on a machine, or the table whose job does.
+  public func channel(at machine: MachineID) -> ChannelID? {
+    let rank = machine.index - graph.nodes.count
+    guard rank >= 0 || graph.nodes[machine.index].kind == .stream else { return nil }
+    // Brokers stand in the order of their channels, so only tables have to be passed.
+    return brokers.dropFirst(max(0, rank)).firstIndex(of: machine).map { ChannelID($0) }
+  }
+
+  /// The log that a machine belongs to, by binary search; nil for nodes and brokers.
+  public func placement(at machine: MachineID) -> LogPlacement? {
+    guard (firstReplica..<machineCount).contains(machine.index) else { return nil }
+    var (low, high) = (0, placements.count)
+    while high - low > 1 {
+      let middle = (low + high) / 2
+      if placements[middle].replicas[0].index <= machine.index { low = middle } else { high = middle }
+    }
+    return placements[low]
   }
 
   /// Which instance of its node the machine is, from 1; nil where the node has one machine.
@@ -213,9 +232,8 @@ public final class Deployment: Sendable {
   /// How people call a machine: `shop`, `mailer/2`, `orders/broker`, `orders/log/2`, `order/journal/1`.
   public func name(of machine: MachineID) -> String {
     if let node = node(at: machine) { return graph[node].name + (instance(at: machine).map { "/\($0)" } ?? "") }
-    if let channel = brokers.firstIndex(of: machine) { return "\(graph.channels[channel].name)/broker" }
-    for placement in placements {
-      guard let position = placement.replicas.firstIndex(of: machine) else { continue }
+    if let channel = channel(at: machine) { return "\(graph[channel].name)/broker" }
+    if let placement = placement(at: machine), let position = placement.replicas.firstIndex(of: machine) {
       switch placement.owner {
       case .channel(let channel): return "\(graph[channel].name)/log/\(position + 1)"
       case .journal: return "\(name(of: placement.owner))/\(position + 1)"

@@ -40,8 +40,9 @@ public func update(_ state: inout AppState, _ event: AppEvent) -> [Command] {
     state.history = history
     state.moment = moment
     if moment.step >= history.tip { state.playback.isPlaying = false }
-    state.moveCursor(in: .properties, by: 0)
-    state.moveCursor(in: .progress, by: 0)
+    // Counting the lines of a pane takes making them, and a cursor at the top cannot be beyond their end.
+    if state.propertyCursor != 0 { state.moveCursor(in: .properties, by: 0) }
+    if state.progressCursor != 0 { state.moveCursor(in: .progress, by: 0) }
     return []
   case .offers(let subject, let offers):
     state.open(.menu(state.menu(subject, offers)))

@@ -16,6 +16,8 @@ public struct Fact: Equatable, Sendable {
   public let label: String
   /// What the line shows, unless it shows an event.
   public let reading: String
+  /// The reading in the words of 0.1.0, where those were others: lessons compare with them.
+  public internal(set) var formerReading: String?
   public internal(set) var event: TraceEvent?
   /// What it counts as in a sum or a comparison.
   public private(set) var count: Int?

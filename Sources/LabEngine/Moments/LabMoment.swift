@@ -27,7 +27,8 @@ public struct LabMoment: Equatable, Sendable {
   /// How far each trigger has come.
   public var progress: [WorkflowReport]
   /// Equal exactly if the states of the run are.
-  public var stateHash: UInt64
+  public var stateHash: UInt64 { fingerprint.value }
+  var fingerprint: OnDemand<UInt64>
 
   public init(
     step: Int, time: SimInstant, nodes: [PlaceStatus], channels: [PlaceStatus], logs: [LogStatus] = [],
@@ -44,7 +45,7 @@ public struct LabMoment: Equatable, Sendable {
     self.cuts = cuts
     self.properties = properties
     self.progress = progress
-    self.stateHash = stateHash
+    fingerprint = OnDemand(known: stateHash)
   }
 
   public subscript(_ place: Edge.End) -> PlaceStatus {
@@ -64,12 +65,27 @@ public struct PlaceStatus: Equatable, Sendable {
   /// A few words for the box in the drawing: `2 running`, `q:3`.
   public var note: String
   /// What the inspector lists, in order.
-  public var facts: [Fact]
+  public var facts: [Fact] {
+    get { lines.value }
+    set { (lines.value, mayHaveChanged) = (newValue, true) }
+  }
+  private var lines: OnDemand<[Fact]>
+  /// False where the last step is known to have left the place alone.
+  private var mayHaveChanged: Bool
 
   public init(health: Health = .up, note: String = "", facts: [Fact] = []) {
-    self.health = health
-    self.note = note
-    self.facts = facts
+    self.init(health: health, note: note, lines: OnDemand(known: facts), mayHaveChanged: true)
+  }
+
+  init(health: Health, note: String, lines: OnDemand<[Fact]>, mayHaveChanged: Bool) {
+    (self.health, self.note, self.lines, self.mayHaveChanged) = (health, note, lines, mayHaveChanged)
+  }
+
+  /// Whether the last step changed one of its facts.
+  public var hasChanged: Bool { mayHaveChanged && facts.contains { $0.before != nil } }
+
+  public static func == (left: PlaceStatus, right: PlaceStatus) -> Bool {
+    left.health == right.health && left.note == right.note && left.lines == right.lines
   }
 
   public subscript(key: Fact.Key) -> Fact? { facts.first { $0.key == key } }
@@ -83,24 +99,34 @@ public struct LogStatus: Equatable, Sendable {
   public var name: String
   /// The protocol that runs, as files name it.
   public var runs: String
-  public var picture: LogPicture
+  public var picture: LogPicture { details.picture.value }
   /// One step earlier; nil at the first step.
-  public var before: LogPicture?
+  public var before: LogPicture? { details.before.value }
   /// How a fault names the machine of each row of the picture; nil for what never fails.
-  public var targets: [FaultTarget?]
+  public var targets: [FaultTarget?] { details.targets.value }
   /// How far each consumer of a topic has come.
-  public var consumers: [String] = []
+  public var consumers: [String] { details.consumers.value }
+  private let details: Details
+
+  struct Details: Equatable, Sendable {
+    var picture: OnDemand<LogPicture>
+    var before: OnDemand<LogPicture?>
+    var targets: OnDemand<[FaultTarget?]>
+    var consumers: OnDemand<[String]>
+  }
 
   public init(
     of place: Edge.End?, name: String, runs: String, picture: LogPicture, before: LogPicture? = nil,
     targets: [FaultTarget?] = []
   ) {
-    self.targets = targets
-    self.place = place
-    self.name = name
-    self.runs = runs
-    self.picture = picture
-    self.before = before
+    let details = Details(
+      picture: OnDemand(known: picture), before: OnDemand(known: before), targets: OnDemand(known: targets),
+      consumers: OnDemand(known: []))
+    self.init(of: place, name: name, runs: runs, details)
+  }
+
+  init(of place: Edge.End?, name: String, runs: String, _ details: Details) {
+    (self.place, self.name, self.runs, self.details) = (place, name, runs, details)
   }
 }
 

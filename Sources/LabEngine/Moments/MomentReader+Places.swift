@@ -26,10 +26,10 @@ extension MomentReader {
     }
     let waiters = waits.waiters(for: place)
     if !waiters.isEmpty { facts.append(Fact(.blocks, waiters.joined(separator: ", "))) }
-    return facts + track.troubles.facts(of: place, in: track.trace.events)
+    return facts + track.troubles.facts(of: place, in: branch.trace)
   }
 
-  private func source(of place: Edge.End) -> [Fact] { sources.map { [Fact(.source, $0[place])] } ?? [] }
+  private func source(of place: Edge.End) -> [Fact] { directory.sources.map { [Fact(.source, $0[place])] } ?? [] }
 
   /// A node is as well as its best instance.
   func representative(of node: NodeID, in track: LabTrack) -> MachineID {
@@ -44,15 +44,16 @@ extension MomentReader {
     }
   }
 
-  func facts(of node: NodeID, in track: LabTrack, _ waits: Waits) -> [Fact] {
+  func facts(of node: NodeID, in survey: TrackSurvey) -> [Fact] {
+    let track = survey.track
     let machine = representative(of: node, in: track)
     let slot = track.execution.simulator.cluster[machine]
     let count = track.tally.nodes[node.index]
     var facts =
       [Fact(.state, state(of: machine, in: track))] + instances(of: node, in: track)
-      + trouble(at: .node(node), in: track, waits)
+      + trouble(at: .node(node), in: track, survey.waits)
     facts += [
-      Fact(.running, count.running, strands(slot)),
+      running(count.running, in: slot),
       Fact(.attempts, count.attempts),
       Fact(.finished, count.finished, count.failed > 0 ? ", failed \(count.failed)" : ""),
     ]
@@ -65,17 +66,21 @@ extension MomentReader {
       facts.append(Fact(.waits, state.waitingUnits, ", unread signals \(state.unreadSignals)"))
     }
     facts += streamFacts(of: slot)
-    facts.append(Fact(.inbox, inbox(of: machine, in: track)))
+    facts.append(Fact(.inbox, survey.inboxes[machine] ?? 0))
     facts.append(Fact(.disk, slot.pendingWrites.count, " unsynced"))
     facts.append(Fact(.timers, slot.timers.filter { $0.purpose == .work }.count))
-    facts += logFacts(of: .journal(node), in: track) + links.facts(of: .node(node))
+    facts += logFacts(of: .journal(node), in: track) + directory.links.facts(of: .node(node))
     if let engine = graph[node].engine { facts.append(Fact(.engine, engine)) }
     return facts + [Fact(.work, graph[node].work.rawValue)] + source(of: .node(node))
   }
 
-  private func strands(_ slot: Slot<LabMachine>) -> String {
-    guard slot.status == .up, case .node(let machine) = slot.machine, machine.strandCount > 0 else { return "" }
-    return ", \(machine.strandCount) branch\(machine.strandCount == 1 ? "" : "es")"
+  private func running(_ count: Int, in slot: Slot<LabMachine>) -> Fact {
+    guard slot.status == .up, case .node(let machine) = slot.machine, case let branches = machine.strandCount,
+      branches > 0
+    else { return Fact(.running, count) }
+    var fact = Fact(.running, count, ", \(branches) branch\(branches == 1 ? "" : "es")")
+    fact.formerReading = "\(count), \(branches) strand\(branches == 1 ? "" : "s")"
+    return fact
   }
 
   /// What a stream job, or a table's, has made last and what a crash would take back.
@@ -122,7 +127,7 @@ extension MomentReader {
     facts += trouble(at: .channel(channel), in: track, waits)
     if let job = deployment.tableJobs[channel.index] {
       facts += streamFacts(of: track.execution.simulator.cluster[deployment.machine(of: job)])
-      return facts + links.facts(of: .channel(channel)) + source(of: .channel(channel))
+      return facts + directory.links.facts(of: .channel(channel)) + source(of: .channel(channel))
     }
     facts.append(waiting(in: channel, track).map { Fact(.waiting, $0) } ?? Fact(.waiting, "-"))
     let consumers = consumers(of: channel, in: track)
@@ -134,7 +139,7 @@ extension MomentReader {
     if count.parked + count.dropped > 0 {
       facts.append(Fact(.givenUp, count.parked, " parked, \(count.dropped) dropped"))
     }
-    facts += logFacts(of: .channel(channel), in: track) + links.facts(of: .channel(channel))
+    facts += logFacts(of: .channel(channel), in: track) + directory.links.facts(of: .channel(channel))
     if let product = graph[channel].product { facts.append(Fact(.product, product)) }
     return facts + source(of: .channel(channel))
   }
@@ -142,7 +147,7 @@ extension MomentReader {
   // MARK: Logs
 
   private func logFacts(of owner: Deployment.LogOwner, in track: LabTrack) -> [Fact] {
-    guard let placement = deployment.placements.first(where: { $0.owner == owner }) else { return [] }
+    guard let placement = directory.logOfOwner[owner].map({ deployment.placements[$0] }) else { return [] }
     var facts = [Fact(.log, placement.runs.rawValue)]
     let weakened = placement.specification.weakenedKnobs
     if !weakened.isEmpty { facts.append(Fact(.weakened, weakened.joined(separator: " "))) }
@@ -155,18 +160,28 @@ extension MomentReader {
     return facts
   }
 
-  func logs(_ track: LabTrack, _ pictures: [LogPicture], before: [LogPicture]?) -> [LogStatus] {
-    deployment.placements.indices.map { position in
-      let log = deployment.placements[position]
-      var status = LogStatus(
-        of: deployment.place(of: log.owner), name: deployment.name(of: log.owner), runs: log.runs.rawValue,
-        picture: pictures[position], before: before?[position],
-        targets: pictures[position].rows.map { row in row.machine.flatMap { target($0, of: log) } })
-      if case .channel(let channel) = log.owner, channel.index < graph.channels.count {
-        status.consumers = consumers(of: channel, in: track)
-      }
-      return status
+  func logs(_ now: TrackSurvey, before: TrackSurvey?) -> [LogStatus] {
+    deployment.placements.enumerated().map { position, log in
+      let details = LogStatus.Details(
+        picture: OnDemand { [self] in picture(of: position, in: now.track) },
+        before: OnDemand { [self] in before.map { picture(of: position, in: $0.track) } },
+        targets: OnDemand { [self] in
+          picture(of: position, in: now.track).rows.map { row in
+            row.machine.flatMap { target($0, of: deployment.placements[position]) }
+          }
+        },
+        consumers: OnDemand { [self, owner = log.owner] in
+          guard case .channel(let channel) = owner, channel.index < graph.channels.count else { return [] }
+          return consumers(of: channel, in: now.track)
+        })
+      return LogStatus(
+        of: deployment.place(of: log.owner), name: deployment.name(of: log.owner), runs: log.runs.rawValue, details)
     }
+  }
+
+  private func picture(of log: Int, in track: LabTrack) -> LogPicture {
+    track.execution.simulator.cluster.picture(
+      of: deployment.placements[log], committed: track.commits.histories[log], word: deployment.graph.word)
   }
 
   private func target(_ machine: MachineID, of log: Deployment.LogPlacement) -> FaultTarget? {
@@ -199,9 +214,5 @@ extension MomentReader {
       case .slow: "slow"
       }
     return lives > 0 ? "\(state), restarted \(lives) time\(lives == 1 ? "" : "s")" : state
-  }
-
-  private func inbox(of machine: MachineID, in track: LabTrack) -> Int {
-    track.execution.simulator.cluster.inFlight.filter { $0.to == machine && $0.purpose == .work }.count
   }
 }

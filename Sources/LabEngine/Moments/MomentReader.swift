@@ -10,26 +10,17 @@ import Properties
 import Simulation
 
 /// Reads what there is to see from a state of a branch.
-struct MomentReader {
-  /// What changes are told by: the facts of every place, and every log.
-  struct Facts {
-    var nodes: [[Fact]]
-    var channels: [[Fact]]
-    /// In the order of the deployment's placements.
-    var logs: [LogPicture]
-  }
-
+///
+/// Facts and logs are read when somebody looks at them. A class, because each place of a moment refers to it.
+final class MomentReader: Sendable {
   /// As the file has it: without what the deployment adds.
   let graph: Graph
   let deployment: Deployment
   let branch: LabBranch
-  /// Nil where nobody knows the file.
-  let sources: PlaceSources?
-  let links: PlaceLinks
+  let directory: PlaceDirectory
 
-  init(graph: Graph, deployment: Deployment, branch: LabBranch, sources: PlaceSources?) {
-    (self.graph, self.deployment, self.branch, self.sources) = (graph, deployment, branch, sources)
-    links = PlaceLinks(of: graph)
+  init(graph: Graph, deployment: Deployment, branch: LabBranch, directory: PlaceDirectory) {
+    (self.graph, self.deployment, self.branch, self.directory) = (graph, deployment, branch, directory)
   }
 
   /// A step of the branch, beyond its ends the nearest one, and what there is to see.
@@ -43,46 +34,46 @@ struct MomentReader {
     }
     // One step earlier first: what changed is told relative to it, whichever way the step was reached.
     var track = branch.track(at: step - 1, from: nearby)
-    let before = facts(track)
+    let before = TrackSurvey(track)
     track = branch.track(at: step, from: track)
     return (track, moment(track, before: before))
   }
 
-  /// - Parameter before: the facts one step earlier; nil at the first step.
-  func moment(_ track: LabTrack, before: Facts?) -> LabMoment {
-    let facts = facts(track)
+  /// - Parameter before: one step earlier; nil at the first step.
+  private func moment(_ track: LabTrack, before: TrackSurvey?) -> LabMoment {
+    let now = TrackSurvey(track)
     let cluster = track.execution.simulator.cluster
-    let nodes = graph.nodeIDs.map { node in
+    let touched = before.map(now.placesTouched) ?? []
+    // What was done by hand is no action, and has no events to go by.
+    let isFork = before != nil && branch.hasFork(at: track.step)
+    func status(_ place: Edge.End, _ machine: MachineID?, _ note: String) -> PlaceStatus {
       PlaceStatus(
-        health: health(of: representative(of: node, in: track), in: track), note: note(track.tally.nodes[node.index]),
-        facts: marked(facts.nodes[node.index], before: before?.nodes[node.index]))
-    }
-    let channels = graph.channelIDs.map { channel in
-      PlaceStatus(
-        health: deployment.brokers[channel.index].map { health(of: $0, in: track) } ?? .up,
-        note: note(of: channel, in: track),
-        facts: marked(facts.channels[channel.index], before: before?.channels[channel.index]))
+        health: machine.map { health(of: $0, in: track) } ?? .up, note: note,
+        lines: OnDemand { [self] in marked(facts(of: place, in: now), before: before.map { facts(of: place, in: $0) })
+        },
+        mayHaveChanged: isFork || touched.contains(place))
     }
     var moment = LabMoment(
-      step: track.step, time: track.execution.simulator.now, nodes: nodes, channels: channels,
-      logs: logs(track, facts.logs, before: before?.logs), inFlight: flights(cluster),
+      step: track.step, time: track.execution.simulator.now,
+      nodes: graph.nodeIDs.map {
+        status(.node($0), representative(of: $0, in: track), note(track.tally.nodes[$0.index]))
+      },
+      channels: graph.channelIDs.map { status(.channel($0), deployment.brokers[$0.index], note(of: $0, in: track)) },
+      logs: logs(now, before: before), inFlight: flights(cluster),
       activeFaults: track.execution.activeFaults, cuts: cuts(cluster), properties: properties(at: track.step),
-      progress: track.execution.judge.workflows(in: deployment.graph), stateHash: track.execution.stateHash)
+      progress: track.execution.judge.workflows(in: deployment.graph))
+    moment.fingerprint = OnDemand { now.track.execution.stateHash }
     moment.lost = track.execution.simulator.events.compactMap { event in
       if case .lost(let envelope, _) = event { flight(envelope) } else { nil }
     }
     return moment
   }
 
-  func facts(_ track: LabTrack) -> Facts {
-    let waits = Waits(track.execution.judge.progress(), in: deployment.graph)
-    let cluster = track.execution.simulator.cluster
-    return Facts(
-      nodes: graph.nodeIDs.map { facts(of: $0, in: track, waits) },
-      channels: graph.channelIDs.map { facts(of: $0, in: track, waits) },
-      logs: zip(deployment.placements, track.commits.histories).map { log, committed in
-        cluster.picture(of: log, committed: committed, word: deployment.graph.word)
-      })
+  private func facts(of place: Edge.End, in survey: TrackSurvey) -> [Fact] {
+    switch place {
+    case .node(let node): facts(of: node, in: survey)
+    case .channel(let channel): facts(of: channel, in: survey.track, survey.waits)
+    }
   }
 
   /// A watched value at every step of the branch at which it changes.
@@ -91,13 +82,8 @@ struct MomentReader {
     // The work in hand is looked through only where somebody asks who waits.
     let asksWhoWaits = expression.terms.contains { $0.fact.key == .waitsOn || $0.fact.key == .blocks }
     branch.walk { track in
-      let waits = Waits(asksWhoWaits ? track.execution.judge.progress() : [], in: deployment.graph)
-      let value = expression.value(in: graph) { place in
-        switch place {
-        case .node(let node): facts(of: node, in: track, waits)
-        case .channel(let channel): facts(of: channel, in: track, waits)
-        }
-      }
+      let survey = TrackSurvey(track, findsWaits: asksWhoWaits)
+      let value = expression.value(in: graph) { facts(of: $0, in: survey) }
       if watch.changes.last?.value != value { watch.changes.append(Watch.Change(step: track.step, value: value)) }
       guard track.step >= Self.longestWatch, branch.tip > track.step else { return .goOn }
       watch.end = track.step
@@ -123,12 +109,16 @@ struct MomentReader {
 
   /// Messages among places. Those of replicas stay inside their log.
   private func flights(_ cluster: Cluster<LabMachine>) -> [Flight] {
-    let sent = cluster.inFlight.sorted { $0.id.serial < $1.id.serial }
-    var seen: [LabMessage] = []
-    return sent.compactMap { envelope in
-      guard var flight = flight(envelope) else { return nil }
-      flight.isDuplicate = seen.contains(envelope.message)
-      seen.append(envelope.message)
+    let envelopes = cluster.inFlight
+    let serials = envelopes.map(\.id.serial)
+    // By fingerprint: comparing thousands of messages each with each would take seconds.
+    var seen: [UInt64: [LabMessage]] = [:]
+    return envelopes.indices.sorted { serials[$0] < serials[$1] }.compactMap { position in
+      guard var flight = flight(envelopes[position]) else { return nil }
+      let message = envelopes[position].message
+      let fingerprint = message.fingerprint
+      flight.isDuplicate = seen[fingerprint]?.contains(message) ?? false
+      if !flight.isDuplicate { seen[fingerprint, default: []].append(message) }
       return flight
     }
   }
@@ -161,21 +151,16 @@ struct MomentReader {
   private func properties(at step: Int) -> [PropertyStatus] {
     let isOver = step == branch.tip
     var properties = branch.judgement.expectations.map { result in
-      let steps = result.violatedBy.map { cause in
-        switch cause {
-        case .anomaly(let anomaly): anomaly.step
-        case .failure(let failure): failure.step
-        }
-      }
+      let steps = result.violatedBy.map(Self.step)
       let name = result.expectation.name(in: deployment.graph)
       guard let first = steps.min(), first <= step || isOver else {
         return PropertyStatus(name, isOver ? .holds : .open)
       }
       return PropertyStatus(name, .violated, detail: detail(of: result), step: min(first, branch.tip))
     }
-    let violating = branch.judgement.violations.map(\.cause)
+    let violating = Dictionary(grouping: branch.judgement.violations.map(\.cause), by: Self.step)
     for anomaly in branch.judgement.anomalies where anomaly.step <= step || isOver {
-      guard !violating.contains(.anomaly(anomaly)) else { continue }
+      guard !violating[anomaly.step, default: []].contains(.anomaly(anomaly)) else { continue }
       let report = anomaly.report(in: deployment.graph)
       properties.append(
         PropertyStatus(
@@ -183,6 +168,13 @@ struct MomentReader {
           step: min(anomaly.step, branch.tip)))
     }
     return properties
+  }
+
+  private static func step(of cause: ViolationCause) -> Int {
+    switch cause {
+    case .anomaly(let anomaly): anomaly.step
+    case .failure(let failure): failure.step
+    }
   }
 
   private func detail(of result: ExpectationResult) -> String {
@@ -193,6 +185,7 @@ struct MomentReader {
   private func causes(of result: ExpectationResult) -> String {
     // By what went wrong: the first trigger that it happened to, and how many others.
     var causes: [(text: String, first: String, others: Int)] = []
+    var positions: [String: Int] = [:]
     for cause in result.violatedBy {
       let (text, key): (String, String) =
         switch cause {
@@ -203,9 +196,10 @@ struct MomentReader {
           )
         case .failure: ("FAIL", "")
         }
-      if let known = causes.firstIndex(where: { $0.text == text }) {
+      if let known = positions[text] {
         causes[known].others += 1
       } else {
+        positions[text] = causes.count
         causes.append((text, key, 0))
       }
     }

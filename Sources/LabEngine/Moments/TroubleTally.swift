@@ -11,15 +11,15 @@ struct TroubleTally: Sendable {
   /// More would push everything else out of sight.
   private static let most = 3
 
-  mutating func record(_ trace: [TraceEvent]) {
-    for position in seen..<trace.count where trace[position].kind.isTrouble {
-      guard let owner = trace[position].place else { continue }
-      var known = positions[owner, default: []]
-      if let last = known.last, trace[last].step == trace[position].step { continue }
-      known.append(position)
-      positions[owner] = known.suffix(Self.most)
+  /// - Parameter events: those of one step. Of several at one place the first counts.
+  mutating func record(_ events: [TraceEvent]) {
+    for offset in events.indices where events[offset].kind.isTrouble {
+      guard let owner = events[offset].place else { continue }
+      let known = positions[owner, default: []]
+      if let last = known.last, last >= seen { continue }
+      positions[owner] = known.suffix(Self.most - 1) + [seen + offset]
     }
-    seen = trace.count
+    seen += events.count
   }
 
   /// The latest first.

@@ -4,7 +4,7 @@ import Properties
 
 /// Who waits for whom at a moment, by the work in hand.
 struct Waits {
-  private struct Wait {
+  private struct Wait: Equatable {
     var waiter: NodeID
     var target: StepProgress.Wait
   }
@@ -27,6 +27,12 @@ struct Waits {
       }
       for below in step.below { add(below) }
     }
+  }
+
+  /// The places that may wait for others, or block others, than at another moment.
+  func places(differingFrom other: Waits) -> [Edge.End] {
+    waits == other.waits
+      ? [] : (waits + other.waits).flatMap { [.node($0.waiter), $0.target.place].compactMap(\.self) }
   }
 
   /// What a node cannot go on without, by name.

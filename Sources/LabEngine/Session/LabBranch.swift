@@ -10,6 +10,8 @@ import Simulation
 struct LabTrack: Sendable {
   private(set) var execution: Execution
   private(set) var trace: TraceRecorder
+  /// Those of the last action; the branch has the earlier ones.
+  private(set) var latestEvents: [TraceEvent] = []
   private(set) var tally: WorkTally
   private(set) var commits: CommitTally
   private(set) var traffic: TrafficWriter
@@ -31,7 +33,8 @@ struct LabTrack: Sendable {
     guard let action = execution.advance() else { return false }
     let simulator = execution.simulator
     trace.record(action, simulator.events, simulator.interferences, step: simulator.steps, at: simulator.now)
-    troubles.record(trace.events)
+    latestEvents = trace.takeEvents()
+    troubles.record(latestEvents)
     tally.record(simulator.events)
     commits.record(simulator.events)
     traffic.record(action, simulator.events, in: simulator.cluster, RunStep(simulator.steps, at: simulator.now))
@@ -103,8 +106,10 @@ struct LabBranch: Sendable {
     interventions = inherited + (saved.map { [(start.step, $0)] } ?? [])
     var chronology = parent?.chronology.prefix(through: start.step) ?? Chronology(start.execution.deployment)
     var track = start
-    var interval = 32
+    var trace = Array(parent?.trace.prefix(start.trace.taken) ?? [])
+    var interval = Self.firstInterval(machines: start.execution.deployment.machineCount)
     while track.step < LabSession.stepLimit, track.advance() {
+      trace += track.latestEvents
       chronology.record(track.execution)
       commits += track.commits.advanced.map { LogCommit(step: track.step, log: $0) }
       guard track.step % interval == 0 else { continue }
@@ -122,7 +127,7 @@ struct LabBranch: Sendable {
     self.chronology = chronology
     tip = track.step
     stateHash = track.execution.stateHash
-    trace = track.trace.events
+    self.trace = trace
     marks = trace.filter(\.kind.isMark).map { BranchSummary.Mark(step: $0.step, kind: $0.kind) }
     traffic = track.traffic.traffic
     let end = Self.end(of: track.execution)
@@ -132,6 +137,13 @@ struct LabBranch: Sendable {
     isCut = track.execution.rest == nil
     codes = judgement.outcome.map(\.rawValue)
     outcome = judgement.words(in: start.execution.deployment.graph)
+  }
+
+  /// Steps between snapshots, a power of two. A snapshot costs by the size of the design, and a step does not.
+  private static func firstInterval(machines: Int) -> Int {
+    var interval = 32
+    while interval < min(machines / 2, 2_048) { interval *= 2 }
+    return interval
   }
 
   /// A run that was cut may be one that is busy for ever. Whether it is shows behind the steps that are kept, and then
@@ -176,6 +188,8 @@ struct LabBranch: Sendable {
     guard case .fork(point, let own) = beginning else { return false }
     return own == intervention
   }
+
+  func hasFork(at step: Int) -> Bool { forks.contains(step) }
 
   var origin: LabPoint? {
     switch beginning {

@@ -23,7 +23,7 @@ public struct LabSession: Sendable {
   public let graph: Graph
   let deployment: Deployment
   let options: RunOptions
-  private let sources: PlaceSources?
+  private let directory: PlaceDirectory
   private(set) var branches: [LabBranch]
   /// The position in `branches` of the one looked at.
   private var current: Int
@@ -59,13 +59,14 @@ public struct LabSession: Sendable {
     _ graph: Graph, _ deployment: Deployment, _ options: RunOptions, branches: [LabBranch], at point: LabPoint,
     bookmarks: [LabPoint] = [], done: [LabDeed] = [], undone: [LabDeed] = [], sources: PlaceSources? = nil
   ) {
-    (self.graph, self.deployment, self.options, self.sources) = (graph, deployment, options, sources)
+    (self.graph, self.deployment, self.options) = (graph, deployment, options)
+    directory = PlaceDirectory(of: graph, deployment, sources: sources)
     (self.branches, self.bookmarks, self.done, self.undone) = (branches, bookmarks, done, undone)
     current = point.branch
     edges = EdgeReader(graph: graph, sources: sources).edges()
     coverage = LabCoverage(of: point.branch, among: branches, in: graph)
     let reader = MomentReader(
-      graph: graph, deployment: deployment, branch: branches[point.branch], sources: sources)
+      graph: graph, deployment: deployment, branch: branches[point.branch], directory: directory)
     (present, moment) = reader.look(at: point.step, from: nil)
   }
 
@@ -76,6 +77,7 @@ public struct LabSession: Sendable {
 
   /// Shows a step of the present branch; beyond its ends the nearest one.
   public mutating func go(to step: Int) {
+    guard step != moment.step else { return }
     (present, moment) = reader(of: current).look(at: step, from: present)
   }
 
@@ -99,7 +101,7 @@ public struct LabSession: Sendable {
   public func moment(at point: LabPoint) -> LabMoment { reader(of: point.branch).look(at: point.step, from: nil).1 }
 
   private func reader(of position: Int) -> MomentReader {
-    MomentReader(graph: graph, deployment: deployment, branch: branches[position], sources: sources)
+    MomentReader(graph: graph, deployment: deployment, branch: branches[position], directory: directory)
   }
 
   private mutating func stand(at point: LabPoint) {
@@ -235,7 +237,7 @@ public struct LabSession: Sendable {
     return LabHistory(
       tip: branch.tip, events: branch.trace, commits: branch.commits, traffic: branch.traffic,
       branches: branches.map(\.listed), current: current, bookmarks: bookmarks, canUndo: !done.isEmpty,
-      canRedo: !undone.isEmpty, weakened: deployment.weakenedLogs, isCut: branch.isCut, coverage: coverage,
+      canRedo: !undone.isEmpty, weakened: directory.weakenedLogs, isCut: branch.isCut, coverage: coverage,
       watches: watches, edges: edges)
   }
 

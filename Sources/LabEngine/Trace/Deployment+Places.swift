@@ -8,7 +8,7 @@ extension Deployment {
 
   /// The place that a machine stands for; nil for replicas.
   func place(of machine: MachineID) -> Edge.End? {
-    if let channel = brokers.firstIndex(of: machine) { return place(of: .channel(ChannelID(channel))) }
+    if let channel = channel(at: machine) { return place(of: .channel(channel)) }
     return node(at: machine).map { .node($0) }
   }
 
@@ -21,7 +21,7 @@ extension Deployment {
 
   /// How a fault names the machine. The job of a table has the table's name, and counts as its broker.
   func address(of machine: MachineID) -> String {
-    brokers.firstIndex(of: machine).map { "\(graph.channels[$0].name)/broker" } ?? name(of: machine)
+    channel(at: machine).map { "\(graph[$0].name)/broker" } ?? name(of: machine)
   }
 
   func lane(of machine: MachineID) -> TraceEvent.Lane {
@@ -31,6 +31,6 @@ extension Deployment {
   /// The place that a machine stands for, or whose log it holds.
   func owner(of machine: MachineID) -> Edge.End? {
     guard machine.index >= firstReplica else { return place(of: machine) }
-    return placements.first { $0.replicas.contains(machine) }.flatMap { place(of: $0.owner) }
+    return placement(at: machine).flatMap { place(of: $0.owner) }
   }
 }

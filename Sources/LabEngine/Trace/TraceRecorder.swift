@@ -12,6 +12,8 @@ import Simulation
 /// arrives or that timer fires, the events it leads to point back there.
 struct TraceRecorder: Sendable {
   private(set) var events: [TraceEvent] = []
+  /// How many events came before `events`, and were taken.
+  private(set) var taken = 0
   private(set) var translator: EventTranslator
   private var originOfEnvelope: [EnvelopeID: Int] = [:]
   /// Of timers and open choices: a machine numbers both in one sequence.
@@ -47,12 +49,19 @@ struct TraceRecorder: Sendable {
     if case .duplicate = action, cause != nil { append(TraceEvent(.network, .duplicated), at: time, cause: cause) }
     for event in happened {
       append(translator.event(for: event), at: time, cause: cause)
-      remember(event, events.count > first ? events.count - 1 : cause)
+      remember(event, events.count > first ? taken + events.count - 1 : cause)
     }
     for interference in interferences {
       guard let envelope = interference.envelope else { continue }
       append(translator.event(for: interference), at: interference.instant, cause: originOfEnvelope[envelope.id])
     }
+  }
+
+  /// Hands over what was recorded, so that copies of the recorder do not each carry the whole trace.
+  mutating func takeEvents() -> [TraceEvent] {
+    defer { events = [] }
+    taken += events.count
+    return events
   }
 
   private mutating func cause(of action: Action<LabMachine>, _ events: [Event<LabMachine>]) -> Int? {

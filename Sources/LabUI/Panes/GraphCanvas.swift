@@ -26,6 +26,12 @@ struct GraphCanvas {
     Point(x: cell.x - viewport.x + scroll.x, y: cell.y - viewport.y + scroll.y)
   }
 
+  /// Whether some of a box of the drawing is visible.
+  func shows(_ box: Rect) -> Bool {
+    box.maxX > scroll.x && box.x < scroll.x + viewport.width && box.maxY > scroll.y
+      && box.y < scroll.y + viewport.height
+  }
+
   /// The least scrolling after which a box is wholly visible.
   func scroll(showing box: Rect) -> Point {
     var scroll = scroll

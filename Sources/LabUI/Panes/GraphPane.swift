@@ -26,7 +26,7 @@ struct GraphPane {
     let (below, space) = area.cut(bottom: hasLegend ? 1 : 0)
     let canvas = GraphCanvas(drawing: drawing, area: space, pan: state.look.pan)
     drawing.paint(
-      into: &grid, viewport: canvas.viewport, scroll: canvas.scroll, faces: faces, linkStyles: linkStyles)
+      into: &grid, viewport: canvas.viewport, scroll: canvas.scroll, faces: faces(on: canvas), linkStyles: linkStyles)
     markFailures(into: &grid, on: canvas)
     markChanges(into: &grid, on: canvas)
     let tokens = GraphTokens(state, drawing: drawing)
@@ -42,8 +42,9 @@ struct GraphPane {
 
   // MARK: Boxes and links
 
-  private var faces: [Face] {
+  private func faces(on canvas: GraphCanvas) -> [Face] {
     drawing.diagram.boxes.indices.map { box in
+      guard canvas.shows(drawing.boxes[box]) else { return Face() }
       if let overlay { return overlay.face(of: drawing.diagram.boxes[box].id) }
       let status = status(of: box)
       let isDimmed = !isNear(box)
@@ -70,6 +71,7 @@ struct GraphPane {
     guard !state.scene.folding.isGroup(box) else {
       return [mark + word, status.health == .up ? "folded group" : status.note]
     }
+    guard drawing.zoom >= 2 else { return [] }
     let id = drawing.diagram.boxes[box].id
     // A channel's note says already what waits in it.
     let depth = status[.inbox].flatMap { $0.count == 0 ? nil : "inbox \($0.value)" }
@@ -92,7 +94,7 @@ struct GraphPane {
   private func kind(of place: Edge.End) -> String {
     switch place {
     case .node(let node): state.graph[node].kind.rawValue
-    case .channel(let channel): state.graph[channel].kind.rawValue
+    case .channel(let channel): state.graph[channel].product ?? state.graph[channel].kind.rawValue
     }
   }
 
@@ -121,7 +123,7 @@ struct GraphPane {
   /// At the right end of a box that the last step changed; a box of one cell has no room for it.
   private func markChanges(into grid: inout Grid, on canvas: GraphCanvas) {
     guard let mark = LogTable.changeMark.unicodeScalars.first else { return }
-    for (box, area) in drawing.boxes.enumerated() where area.width > 2 {
+    for (box, area) in drawing.boxes.enumerated() where area.width > 2 && canvas.shows(area) {
       guard state.scene.places(in: box).contains(where: { state.moment[$0].hasChanged }) else { continue }
       let corner = Point(x: area.maxX - 1, y: drawing.titlePlace(in: area).y)
       canvas.put(mark, at: corner, Style(.accent, bold: true), into: &grid)

@@ -172,7 +172,7 @@ package struct JSONWriter {
         if scalar.mustBeEscaped {
           raw("\\u" + hexadecimal(UInt64(scalar.value), digits: 4))
         } else {
-          bytes.append(contentsOf: Unicode.UTF8.encode(scalar).map { Array($0) } ?? [])
+          UTF8.encode(scalar) { bytes.append($0) }
         }
       }
     }

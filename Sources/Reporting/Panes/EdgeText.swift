@@ -6,11 +6,15 @@ import ProgressGraph
 /// `orders -topic:paid-> payments (2 in flight)`.
 struct EdgeText {
   private let diagram: Diagram
+  /// Positions of links, by the place that they leave.
+  private let leaving: [Edge.End: [Int]]
   /// By link: messages that are on their way, that come back, and that this step lost.
   private var traffic: [(there: Int, back: Int, lost: Int)]
 
   init(_ graph: Graph, _ moment: LabMoment) {
-    diagram = Diagram(graph)
+    let diagram = Diagram(graph)
+    self.diagram = diagram
+    leaving = Dictionary(grouping: diagram.links.indices) { diagram.boxes[diagram.links[$0].from].id }
     traffic = Array(repeating: (0, 0, 0), count: diagram.links.count)
     let index = LinkIndex(diagram)
     func link(of flight: Flight) -> Int? {
@@ -27,7 +31,8 @@ struct EdgeText {
 
   /// The edges that leave a place; none for a channel that is only a name on edges.
   func write(from place: Edge.End, to text: inout StyledText) {
-    for (position, link) in diagram.links.enumerated() where diagram.boxes[link.from].id == place {
+    for position in leaving[place] ?? [] {
+      let link = diagram.links[position]
       text.blanks(4)
       text.add(diagram.boxes[link.from].title)
       text.add(" \(diagram.way(of: link)) ", .muted)

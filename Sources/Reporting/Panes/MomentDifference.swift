@@ -107,8 +107,3 @@ extension String {
     return String(text)
   }
 }
-
-extension PlaceStatus {
-  /// True if the last step changed something here.
-  public var hasChanged: Bool { facts.contains { $0.before != nil } }
-}

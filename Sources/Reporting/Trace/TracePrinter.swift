@@ -200,6 +200,8 @@ extension Explanation {
 
 extension Fact {
   public var value: String { event?.text ?? reading }
+  /// In the words of 0.1.0, with machines called as they are today.
+  public var formerValue: String { event.map(TracePrinter.former.text) ?? formerReading ?? reading }
 }
 
 extension Passage {

@@ -1,0 +1,56 @@
+import ClusterModel
+import GraphNodes
+import LabWorld
+import MachineContract
+import Primitives
+import ProgressGraph
+import Properties
+import Simulation
+
+/// A state of a run, with what every place would otherwise search all of it for. A class, because each place of a
+/// moment refers to it.
+final class TrackSurvey: Sendable {
+  let track: LabTrack
+  let waits: Waits
+  /// By machine: the messages of work that are on their way to it.
+  let inboxes: [MachineID: Int]
+
+  /// - Parameter findsWaits: false where nobody will ask who waits.
+  init(_ track: LabTrack, findsWaits: Bool = true) {
+    self.track = track
+    waits = Waits(findsWaits ? track.execution.judge.progress() : [], in: track.execution.deployment.graph)
+    var inboxes: [MachineID: Int] = [:]
+    for envelope in track.execution.simulator.cluster.inFlight where envelope.purpose == .work {
+      inboxes[envelope.to, default: 0] += 1
+    }
+    self.inboxes = inboxes
+  }
+
+  /// Every place whose facts may differ from those one action earlier, and few others.
+  func placesTouched(since before: TrackSurvey) -> Set<Edge.End> {
+    let (now, then) = (track.execution.simulator, before.track.execution.simulator)
+    let deployment = track.execution.deployment
+    let machines =
+      now.events.compactMap(machine) + now.cluster.machineIDs.filter { now.slowness(of: $0) != then.slowness(of: $0) }
+    var places = Set(machines).sorted().compactMap(deployment.owner)
+    places += track.tally.places(differingFrom: before.track.tally)
+    places += track.latestEvents.compactMap(\.place)
+    places += waits.places(differingFrom: before.waits)
+    return Set(places)
+  }
+
+  /// Whose state or inbox an event changes.
+  private func machine(of event: Event<LabMachine>) -> MachineID? {
+    switch event {
+    case .sent(let id): track.execution.simulator.cluster[id]?.to
+    case .delivered(let envelope), .lost(let envelope, _), .refused(let envelope): envelope.to
+    case .armed(let machine, _), .disarmed(let machine, _), .fired(let machine, _), .choiceOpened(let machine, _),
+      .chosen(let machine, _, _), .choiceAbandoned(let machine, _), .writeStarted(let machine, _),
+      .writeCompleted(let machine, _), .writeAbandoned(let machine, _), .crashed(let machine, _, _),
+      .restarted(let machine), .paused(let machine), .resumed(let machine), .refusing(let machine),
+      .accepting(let machine), .observed(let machine, _):
+      machine
+    case .severed, .healed: nil
+    }
+  }
+}

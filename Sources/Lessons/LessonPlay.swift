@@ -181,10 +181,7 @@ extension LessonStep.Question {
       // `1,250` has two readings, and the learner meant the right one.
       let readings = [typed.replacing(",", with: "."), typed.replacing(/,(?=[0-9]{3})/, with: "")]
         .filter { !$0.contains(",") }.compactMap { Value.text($0).number }
-      guard let wanted = value.number, !readings.isEmpty else {
-        if let wanted = value.text { return Self.plain(wanted) == Self.plain(text) }
-        return false
-      }
+      guard let wanted = value.number, !readings.isEmpty else { return value.reads(text, by: Self.plain) }
       // A hair wider: neither side is written with all of its digits.
       return readings.contains { abs(wanted - $0) <= tolerance + 1e-9 }
     }

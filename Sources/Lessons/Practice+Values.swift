@@ -45,6 +45,15 @@ enum Value: Equatable, Sendable {
     case .number, .nothing: nil
     }
   }
+
+  /// Whether a text says this. A lesson that was written against 0.1.0 quotes the inspector in its words.
+  ///
+  /// - Parameter form: what is compared of both texts.
+  func reads(_ written: String, by form: (String) -> some Equatable) -> Bool {
+    if text.map(form) == form(written) { return true }
+    guard case .fact(let fact) = self else { return false }
+    return form(fact.formerValue) == form(withCurrentNames(written))
+  }
 }
 
 extension Practice {
@@ -71,9 +80,10 @@ extension Practice {
 
   /// Two texts are compared as they stand; where one is a number, the other is read as one.
   private static func holds(_ left: Value, _ relation: Expression.Relation, _ right: Value) -> Bool {
-    if let left = left.text, let right = right.text {
-      if relation == .equal { return left == right }
-      if relation == .different { return left != right }
+    if let one = left.text, let other = right.text {
+      let isSame = left.reads(other, by: \.self) || right.reads(one, by: \.self)
+      if relation == .equal { return isSame }
+      if relation == .different { return !isSame }
     }
     guard let left = left.number, let right = right.number else { return relation == .different }
     return switch relation {

@@ -40,12 +40,24 @@ final class LabOnTerminal {
     return Self.seconds(last - started)
   }
 
+  /// The same for a program that may be too slow: nil once it has been silent for so many seconds.
+  func seconds(until text: String, within limit: Int) -> Double? {
+    read(until: text, within: Int32(limit * 1_000)).map { Self.seconds($0 - started) }
+  }
+
   /// Seconds from a key to the last byte of the frame that it brings.
-  func frame(after key: [UInt8]) throws -> Double {
+  func frame(after key: [UInt8], within milliseconds: Int32 = 5_000) throws -> Double {
     let start = ContinuousClock.now
     write(master, key, key.count)
-    guard let last = read(until: nil, within: 5_000) else { throw Program.Failure(description: "no frame came") }
+    guard let last = read(until: nil, within: milliseconds) else { throw Program.Failure(description: "no frame came") }
     return Self.seconds(last - start)
+  }
+
+  /// Ends it without waiting for what it is busy with.
+  func kill() {
+    if process.isRunning { Glibc.kill(process.processIdentifier, SIGKILL) }
+    process.waitUntilExit()
+    close(master)
   }
 
   func end() {

@@ -37,7 +37,7 @@ struct Program {
   ///
   /// Spawned and awaited without Foundation, whose `Process` adds some fifty milliseconds to either side and so hides
   /// the difference.
-  func start() throws -> Usage {
+  func start(accepting accepted: Set<Int32> = [0]) throws -> Usage {
     var actions = posix_spawn_file_actions_t()
     posix_spawn_file_actions_init(&actions)
     defer { posix_spawn_file_actions_destroy(&actions) }
@@ -53,7 +53,9 @@ struct Program {
       throw Failure(description: "\(path) cannot be started")
     }
     wait4(child, &status, 0, &usage)
-    guard status == 0 else { throw Failure(description: "\(path) ended with wait status \(status)") }
+    guard status & 0xFF == 0, accepted.contains(status >> 8) else {
+      throw Failure(description: "\(path) ended with wait status \(status)")
+    }
     // Linux counts the peak in kibibytes.
     return Usage(
       seconds: Self.seconds(usage.ru_utime) + Self.seconds(usage.ru_stime),

@@ -3,7 +3,7 @@ import Foundation
 /// The goals that are measured so far, by their number. Memory first: the system counts what this process has held at
 /// its peak against every process that it starts later.
 let goals: [(name: String, run: (Int) throws -> Bool)] = [
-  ("P11", Memory.run), ("P1", ChainOfFive.run), ("P2", Exhaustion.run), ("P3", Protocols.run),
+  ("P11", Memory.run), ("P13", Growth.run), ("P1", ChainOfFive.run), ("P2", Exhaustion.run), ("P3", Protocols.run),
   ("P4", Exhaustion.runForSize), ("P5", Exhaustion.runOnTwo),
   ("P6", Loading.run), ("P7", Judging.run), ("P8", Drawings.run), ("P9", Stepping.run), ("P10", Starting.run),
   ("P12", SingleFaults.run), ("R16", Answering.runStart), ("R17", Answering.runEscape),

@@ -4,6 +4,11 @@ import Testing
 
 /// Method: Compose files as people have them, each for one way in which a connection could get lost without a word.
 @Suite struct ComposeImportTests {
+  @Test func aSwitchIsNoHost() throws {
+    let text = "services: {web: {build: ., environment: {USE_SERVER: 'on'}}, 'on': {build: .}}"
+    #expect(try Imported([text], from: .compose).drawn == [])
+  }
+
   /// An image that has to do with a broker or a database is none; what is built here is a service whatever its name.
   @Test func onlyBrokersAndDatabasesAreLeftOut() throws {
     let result = try Imported(

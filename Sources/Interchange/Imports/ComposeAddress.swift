@@ -44,6 +44,7 @@ enum ComposeAddress {
 
   /// False for what stands before the colon of `03:00`, `:8080` and `2030-01-01T03:00`.
   private static func isName(_ host: Substring) -> Bool {
+    if ["true", "false", "yes", "no", "on", "off"].contains(host.lowercased()) { return false }
     if host.split(separator: ".").count == 4 { return true }
     return host.first?.isLetter ?? false || host.count(where: \.isLetter) > 1
   }

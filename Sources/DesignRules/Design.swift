@@ -5,15 +5,12 @@ import ProgressGraph
 /// What a rule looks at: a graph, its index and metrics, and the questions that several rules ask.
 struct Design: Sendable {
   let graph: Graph
-  /// Read out of infrastructure files, so that the promises of a managed platform hold.
-  let isOnPlatform: Bool
   let index: GraphIndex
   let coupling: CouplingReport
   /// By handler: why one trigger can start it twice; nil where nothing does.
   private(set) var repetitions: [Repetition?] = []
 
-  init(_ graph: Graph, isOnPlatform: Bool = false) {
-    self.isOnPlatform = isOnPlatform
+  init(_ graph: Graph) {
     self.graph = graph
     coupling = CouplingReport(graph)
     index = coupling.wiring.index

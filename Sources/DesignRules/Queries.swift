@@ -30,3 +30,8 @@ func listed(_ names: [String]) -> String {
   guard let last = quoted.last, quoted.count > 1 else { return quoted.first ?? "" }
   return quoted.dropLast().joined(separator: ", ") + " and " + last
 }
+
+extension Node {
+  /// The slowest run of a function, where its file sets a limit. No limit ends a durable run.
+  var statedRuntime: SimDuration? { kind == .function && work != .durable && statesRuntime ? maxRuntime : nil }
+}

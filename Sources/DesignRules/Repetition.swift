@@ -21,7 +21,7 @@ extension Design {
     while next < waiting.count {
       for step in index.steps(of: waiting[next]) {
         guard case .call(let call) = graph[step].verb, repetitions[call.handler.index] == nil else { continue }
-        if isOnPlatform, node(of: step).isManaged, node(of: step).work == .durable { continue }
+        if graph.isOnPlatform, node(of: step).isManaged, node(of: step).work == .durable { continue }
         repetitions[call.handler.index] = .rerun(step)
         waiting.append(call.handler)
       }
@@ -41,7 +41,7 @@ extension Design {
   func isRetried(_ step: StepID) -> Bool {
     // A platform reports a lost answer as an error of its own, just as a refusal.
     isRetried(step, after: .timeout) || isRetried(step, after: .failed)
-      || isOnPlatform && isRetried(step, after: .refused)
+      || graph.isOnPlatform && isRetried(step, after: .refused)
   }
 
   func isRetried(_ step: StepID, after kind: ErrorKind) -> Bool {
@@ -72,6 +72,12 @@ extension Design {
   func isRecognised(_ step: StepID) -> Bool {
     let node = node(of: step)
     if isInInbox(step) { return true }
+    // Behind a mapping each delivery starts a new execution of a durable function, with an empty journal.
+    if graph.isOnPlatform, node.kind == .function, node.work == .durable, node.startMemory == .none,
+      case .effect(_, nil) = graph[step].verb
+    {
+      return false
+    }
     switch graph[step].verb {
     // A stream job's state is rewound together with the offset of what it has read.
     case .write(_, let key, let version):

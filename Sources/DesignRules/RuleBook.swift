@@ -48,7 +48,7 @@ public enum RuleBook {
 
   /// What some rules say about a design on a managed platform, before any waiver.
   public static func rulings(onPlatform graph: Graph, _ options: RuleOptions, isAsked: (String) -> Bool) -> [Ruling] {
-    rulings(of: rules.filter { isAsked($0.guide.code) }, on: Design(graph, isOnPlatform: true), options)
+    rulings(of: rules.filter { isAsked($0.guide.code) }, on: Design(graph), options)
   }
 
   private static func rulings(of rules: [any Rule.Type], on design: Design, _ options: RuleOptions) -> [Ruling] {

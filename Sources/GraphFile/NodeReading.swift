@@ -114,6 +114,7 @@ extension GraphAssembly {
     if let count = item["concurrency"]?.count { node.concurrency = count }
     if let count = item["instances"]?.count { node.instances = count }
     if let limit = item["max_runtime"] { node.maxRuntime = limit.text == "none" ? nil : limit.duration }
+    node.statesRuntime = item.written["max_runtime"] != nil
     if let interval = item["checkpoint"]?.duration { node.checkpointInterval = interval }
     if let flag = item["idempotency"]?.flag { node.acceptsKeys = flag }
     // How long an engine remembers a start says nothing about the receivers of its effects.

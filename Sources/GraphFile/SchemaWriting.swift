@@ -9,7 +9,9 @@ extension GraphReader {
       ("$schema", .text("http://json-schema.org/draft-07/schema#")),
       ("title", .text("Headway graph file")),
     ]
-    if case .object(let table) = writer.schema(of: Tables.graph) { fields += table }
+    if case .object(let table) = writer.schema(of: Tables.graph) { fields += table.filter { $0.0 != "required" } }
+    // An overlay has its nodes from the files that it names.
+    fields.append(("anyOf", .list(["nodes", "from"].map { .object([("required", .list([.text($0)]))]) })))
     let definitions: [(String, Json)] = [
       ("step", writer.schema(of: StepTables.steps)),
       ("steps", .object([("type", .text("array")), ("items", .object([("$ref", .text("#/definitions/step"))]))])),

@@ -7,6 +7,9 @@ public import Primitives
 public struct SourceMap: Sendable {
   public let source: SourceText
   var root = Item(content: .empty, place: .start)
+  /// Of a design out of infrastructure files: as it is written, and the parameters that it could settle.
+  var overlay = Item.nothing
+  var openParameters: [String] = []
   var nodes: [Pair] = []
   var channels: [Pair] = []
   var handlers: [Pair] = []

@@ -162,14 +162,13 @@ struct YamlDocument {
       below = max(below, child.depth + 1)
       pairs.append(Pair(key: key, value: child.item))
     }
-    pairs = withoutDoubledKeys(pairs)
+    if pairs.count > 1 { pairs = hasShortForms ? keepingLast(of: pairs) : withoutDoubledKeys(pairs) }
     // What the map says itself counts, then what was merged first.
     for pair in merged where !pairs.contains(where: { $0.name == pair.name }) { pairs.append(pair) }
     return (Item(content: .map(pairs), place: place), size, below)
   }
 
   private mutating func withoutDoubledKeys(_ pairs: [Pair]) -> [Pair] {
-    guard pairs.count > 1 else { return pairs }
     var firstKeys = [String: Item](minimumCapacity: pairs.count)
     return pairs.filter { pair in
       guard let first = firstKeys[pair.name] else {
@@ -182,6 +181,17 @@ struct YamlDocument {
           span: source.span(of: pair.key), related: [.init(span: source.span(of: first), message: "the first one")]))
       return false
     }
+  }
+
+  /// Published templates do repeat keys, and the usual YAML readers take the last.
+  private mutating func keepingLast(of pairs: [Pair]) -> [Pair] {
+    var seen: Set<String> = []
+    return pairs.reversed().filter { pair in
+      if seen.insert(pair.name).inserted { return true }
+      let message = "\(pair.key.kindText) in line \(pair.key.place.line) is not read: the same key follows"
+      findings.warning(.duplicateName, at: pair.key, message)
+      return false
+    }.reversed()
   }
 
   private mutating func key(_ node: YamlNode, depth: Int) -> Item? {

@@ -281,7 +281,7 @@ extension Deployment {
     }
     var engine = Channel(name: name, kind: .queue)
     engine.isDeclared = false
-    engine.log = LogSpecification(protocol: .virtualLog)
+    engine.log = LogSpecification(protocol: graph.isOnPlatform ? .ideal : .virtualLog)
     graph.channels.append(engine)
     return ChannelID(graph.channels.count - 1)
   }

@@ -28,6 +28,8 @@ public struct Graph: Equatable, Sendable {
   public var horizon: SimDuration
   public var budgets: [Budget]
   public var waivers: [Waiver]
+  /// Read out of infrastructure files, so that the promises of a managed platform hold.
+  public var isOnPlatform = false
 
   public init(name: String) {
     self.name = name

@@ -60,6 +60,8 @@ public struct Node: Hashable, Sendable {
   public var concurrency: Int
   public var instances: Int
   public var maxRuntime: SimDuration?
+  /// False where `maxRuntime` is a default, which says nothing about how long the work takes.
+  public var statesRuntime = false
   public var checkpointInterval: SimDuration
   /// Externals only: the receiver deduplicates by key.
   public var acceptsKeys: Bool

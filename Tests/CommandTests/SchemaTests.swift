@@ -11,6 +11,8 @@ import Testing
     let schema = try JSONReport(run.output).root
     #expect(schema["$schema"] as? String == "http://json-schema.org/draft-07/schema#")
     #expect((schema["properties"] as? [String: Any])?["nodes"] != nil)
+    #expect(schema["anyOf"] as? [[String: [String]]] == [["required": ["nodes"]], ["required": ["from"]]])
+    #expect(schema["required"] == nil)
     #expect(try Program.run(["schema"]).output == run.output)
   }
 

@@ -67,7 +67,7 @@ enum DualWrite: Rule {
     let looseMessages = messages.filter { design.index[$0].transaction.map { !tiedWrites.contains($0) } ?? true }
     let looseWrites = writes.filter { design.index[$0].transaction.map { !tiedMessages.contains($0) } ?? true }
     // The event that a platform makes of a write does nothing for a message that the function sends itself.
-    for write in (design.isOnPlatform ? writes : looseWrites).prefix(most) {
+    for write in (design.graph.isOnPlatform ? writes : looseWrites).prefix(most) {
       guard let message = looseMessages.prefix(most).first(where: { design.canBothRun(write, $0) }),
         let row = design.effectName(of: write), let channel = design.effectName(of: message)
       else { continue }

@@ -8,7 +8,8 @@ enum ImpatientCaller: Rule {
     code: "HW303", title: "time-outs that are not nested", grade: .error,
     what: """
       An awaited call's `timeout` is shorter than the handler's worst-case time, including all downstream attempts and \
-      backoffs (M8). A retried call to a durable node joins the run that it started.
+      backoffs (M8). A retried call to a durable node joins the run that it started. \
+      A `timeout` below a function's written `max_runtime` is a warning: it need not take that long.
       """,
     why: """
       The caller reports an error, the work succeeds all the same. The customer tries again, so the slow service has \
@@ -50,14 +51,22 @@ enum ImpatientCaller: Rule {
 
   static func findings(in design: Design) -> [Finding] {
     let graph = design.graph
-    return design.coupling.slowest.impatient.compactMap { impatience in
-      if joinsItsRun(impatience.call, design) { return nil }
-      let caller = graph[impatience.call.from].name
-      let target = graph[impatience.call.to].name
+    let certain = design.coupling.slowest.impatient.map(\.call)
+    let possible = design.coupling.wiring.calls.filter { wired in
+      guard let runtime = graph[wired.to].statedRuntime, case .call(let call) = graph[wired.step].verb else {
+        return false
+      }
+      return call.isAwaited && call.timeout < runtime && !certain.contains(wired)
+    }
+    return (certain + possible).enumerated().compactMap { position, call in
+      if joinsItsRun(call, design) { return nil }
+      let caller = graph[call.from].name
+      let target = graph[call.to].name
       return Finding(
         caller, "`\(caller)` gives up on `\(target)`, whose answer can take longer",
-        at: .step(impatience.call.step, key: "timeout"),
-        names: [target], related: [.init(.node(impatience.call.to), "goes on, and succeeds for nobody")])
+        at: .step(call.step, key: "timeout"),
+        names: [target], related: [.init(.node(call.to), "goes on, and succeeds for nobody")],
+        grade: position < certain.count ? nil : .warning)
     }
   }
 }

@@ -9,7 +9,8 @@ enum LeaseTooShort: Rule {
     what: """
       A consumer's worst-case time (M8), for a whole `batch` and its `window`, is longer than it may hold a delivery: \
       `max_hold`, or else a queue's `lease`. Topics are checked if they have a `product`, `max_hold` or batches. \
-      Durable nodes are exempt unless they have `ack: end`, because they accept a record at once.
+      Durable nodes are exempt unless they have `ack: end`, because they accept a record at once. \
+      A function's `max_runtime`, where it is written, counts as its worst case.
       """,
     why: """
       The queue cannot tell a slow worker from a dead one. When the lease ends it gives the message to the next worker, \
@@ -62,7 +63,7 @@ enum LeaseTooShort: Rule {
   /// From a delivery to its acknowledgement at the slowest; zero where the work does not hold the record.
   private static func timeHeld(by consumption: Consumption, _ design: Design) -> SimDuration {
     let (node, reader) = (consumption.node, consumption.reader)
-    let work = design.coupling.slowest.work[consumption.handler.index] ?? .forever
+    let work = node.statedRuntime ?? design.coupling.slowest.work[consumption.handler.index] ?? .forever
     if isPlain(consumption) { return consumption.channel.kind == .queue && node.work != .durable ? work : .zero }
     guard consumption.returnsAfterFailure, !node.acknowledgement.isEarly, node.kind != .stream else { return .zero }
     // A durable node starts a run for each record.

@@ -41,6 +41,8 @@ enum UnprotectedWork: Rule {
       guard let repetition = design.repetitions[handler.index] else { return nil }
       let node = design.node(of: handler)
       switch node.kind {
+      // An overlay says what they do, and HW204 waits for its `expect`.
+      case .external where design.graph.isOnPlatform && !node.acceptsKeys: break
       // What others do with a second request is theirs: HW204 asks whether to send one. What leaves a stream job is the
       // subject of HW503.
       case .external, .client, .stream: return nil

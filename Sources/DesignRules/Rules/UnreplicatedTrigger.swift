@@ -44,7 +44,7 @@ enum UnreplicatedTrigger: Rule {
     let triggers = graph.channelIDs.flatMap { id -> [Finding] in
       let channel = graph[id]
       guard channel.parksFor == nil, let log = channel.log,
-        design.index.recipients(of: id).contains(where: { design.isOnPlatform || design.index.isCore(graph[$0].node) })
+        design.index.recipients(of: id).contains(where: { graph.isOnPlatform || design.index.isCore(graph[$0].node) })
       else { return [] }
       return weaknesses(of: log, under: channel.name, in: ["channels", channel.name, "log"]).map { finding in
         guard let product = channel.product else { return finding }

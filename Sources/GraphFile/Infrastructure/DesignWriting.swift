@@ -28,8 +28,11 @@ extension SourceMap {
     var lines = [
       "# What only your team knows. To answer a question, correct the line below it and remove its `# `.",
       "from: \(flow(root.word(source.parts.first?.name ?? "")))",
-      "# Which values does the deployment pass in?", "# parameters: {Stage: prod}",
     ]
+    if !openParameters.isEmpty {
+      let values = openParameters.map { "\(flow(root.word($0))): VALUE" }.joined(separator: ", ")
+      lines += ["", "# Which values does the deployment pass in?", "# parameters: {\(values)}"]
+    }
     let guessed = root.entries("nodes").filter { $0.value["do"].flatMap(guess(in:)) != nil }
       .filter { $0.value["engine"]?.text?.hasPrefix("step_functions") != true && $0.value["kind"]?.text != "client" }
     if !guessed.isEmpty { lines += ["", "nodes:"] }
@@ -44,10 +47,13 @@ extension SourceMap {
     if !unowned.isEmpty { lines += ["", "channels:", "  # Who looks after the dead letters?"] }
     lines += unowned.map { "  # \(flow($0.key)): {redrive: the team on call}" }
     let effects = Set((root.everything(named: "effect") + root.everything(named: "write")).compactMap(\.text))
-    lines += [
-      "", "# Which effects must happen exactly once? With an answer, every run that breaks it is reported.",
-      "# expect: {once: \(flow(root.list(effects.sorted().map(root.word))))}",
-    ]
+    let names = flow(root.list(effects.sorted().map(root.word)))
+    lines += ["", "# With an answer here, every run that breaks it is reported.", "expect:"]
+    lines += ["  # Which effects must happen exactly once?", "  # once: \(names)"]
+    if effects.count > 1, root.everything(named: "engine").contains(where: { $0.text == "step_functions" }) {
+      lines += ["  # Which must all happen, or none of them?", "  # all_or_none: [\(names)]"]
+      lines += ["  # Which takes back which?", "  # compensated_by: {EFFECT: ITS_OPPOSITE}"]
+    }
     return lines.joined(separator: "\n") + "\n"
   }
 

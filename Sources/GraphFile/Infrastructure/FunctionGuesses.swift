@@ -1,7 +1,7 @@
 /// Guesses what functions do from what they may do (docs/infrastructure.md#guesses).
 struct FunctionGuesses {
   private static let vendors = "stripe adyen paypal klarna mollie twilio sendgrid mailgun postmark".pieces(" ")
-  private static let verbs = "charge pay payment payout refund invoice mail email sms ship book reserve".pieces(" ")
+  static let verbs = "charge pay payment payout refund invoice mail email sms ship book reserve".pieces(" ")
 
   private let design: PlatformDesign
   private let permissions: Permissions
@@ -98,7 +98,7 @@ struct FunctionGuesses {
     }
     steps += vendorEffects(of: worker)
     if worker.kind == .function, !steps.contains(where: { $0["effect"] != nil }),
-      words(of: worker.name).contains(where: Self.verbs.contains)
+      worker.name.nameWords.contains(where: Self.verbs.contains)
     {
       steps.append(worker.key.guessed.words(["effect": worker.name]))
     }
@@ -118,14 +118,16 @@ struct FunctionGuesses {
       Self.vendors.filter { name.text?.lowercased().contains($0) == true }.map { name.guessed.words(["effect": $0]) }
     }
   }
+}
 
+extension String {
   /// `SendSMSNow` is `send`, `sms`, `now`.
-  private func words(of name: String) -> [String] {
-    let letters = Array(" \(name) ")
-    let spaced = (1..<letters.count - 1).map { index in
+  var nameWords: [String] {
+    let letters = Array(" \(self) ")
+    let spaced = (1..<Swift.max(1, letters.count - 1)).map { index in
       let begins = letters[index].isUppercase && (!letters[index - 1].isUppercase || letters[index + 1].isLowercase)
       return (begins ? " " : "") + letters[index].lowercased()
     }
-    return spaced.joined().pieces(" -_0123456789")
+    return spaced.joined().pieces(" ()-_0123456789")
   }
 }

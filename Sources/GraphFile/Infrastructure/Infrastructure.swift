@@ -1,3 +1,5 @@
+import ProgressGraph
+
 /// Reads a design out of the files that a team deploys from (docs/infrastructure.md).
 ///
 /// Every format becomes a `Catalog` of resources in the words of CloudFormation. `PlatformDesign` makes the items of a
@@ -15,6 +17,11 @@ public enum Infrastructure {
       read: { $0 == name ? bytes : $0 == overlayName && !withOverlay ? nil : read($0) }, list: list)
     _ = catalog(of: name, isOverlay: format == .overlay, files)
     return files.bundle.bytes
+  }
+
+  /// Whether a file describes infrastructure by itself, which an overlay does not.
+  public static func isTemplate(_ bytes: [UInt8]) -> Bool {
+    ![nil, .overlay].contains(TemplateFiles.parse(bytes).flatMap(InfrastructureFormat.init))
   }
 
   public static func files(inBundle bytes: [UInt8]) -> [String] { FileBundle(bytes)?.files.map(\.name) ?? [] }
@@ -37,11 +44,13 @@ public enum Infrastructure {
       return Decoded(graph: nil, diagnostics: findings.sorted(), sources: SourceMap(source: source), source: source)
     }
     var decoded = GraphReader.assemble(root, findings)
+    decoded.graph?.isOnPlatform = true
     // A template may well have a function that only other stacks call, and it never expects anything.
     decoded.diagnostics.removeAll {
       $0.code == DiagnosticCode.nothingExpected.rawValue
         || $0.severity == .warning && source.part(withLine: $0.span.line)?.name != files.name(of: overlay.root)
     }
+    (decoded.sources.overlay, decoded.sources.openParameters) = (overlay.root, files.openParameters.sorted())
     decoded.platform = PlatformReading(hasGoals: overlay.hasGoals, remarks: remarks)
     return decoded
   }
@@ -89,6 +98,8 @@ public enum Infrastructure {
     let stack = StackReading(files: files, scope: "\(catalog.resources.count)/", parameters: parameters)
     catalog.file = name
     switch InfrastructureFormat(root) {
+    case .cloudFormation where root.entries("Resources").isEmpty:
+      files.error(.emptyFile, at: root.pair("Resources")?.key ?? root, "this template has no `Resources`")
     case .cloudFormation: stack.read(root, into: &catalog)
     case .serverless: stack.read(ServerlessFile(root, parameters, files).template, into: &catalog)
     case .terraform: TerraformPlan(root, scope: stack.scope, files).read(into: &catalog)

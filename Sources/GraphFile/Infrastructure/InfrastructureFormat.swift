@@ -2,11 +2,15 @@
 enum InfrastructureFormat {
   case cloudFormation, statesLanguage, terraform, terraformSource, serverless, overlay
 
+  /// How the blocks of Terraform source begin.
+  private static let blocks =
+    ["resource", "module", "provider", "variable", "output", "data"].map { $0 + " \"" } + ["terraform {", "locals {"]
+
   /// Nil for a graph file that stands alone.
   init?(_ bytes: [UInt8]) {
     // Most graph files are spared a second parse.
-    let signs = ["Resources", "StartAt", "format_version", "provider", "from", "resource \"", "module \""]
-    guard signs.contains(where: { Self.has($0, bytes) }) else { return nil }
+    let keys = ["Resources", "AWSTemplateFormatVersion", "StartAt", "format_version", "provider", "from"]
+    guard Self.mayBegin(withOneOf: keys + Self.blocks, bytes) else { return nil }
     let root = TemplateFiles.parse(bytes)
     if let format = root.flatMap(Self.init) {
       self = format
@@ -22,7 +26,8 @@ enum InfrastructureFormat {
 
   init?(_ root: Item) {
     let provider = root.at("provider", "name") ?? root["provider"]
-    if root["Resources"]?.everything(named: "Type").contains(where: { $0.text?.contains("::") == true }) == true {
+    let types = root["Resources"]?.everything(named: "Type") ?? []
+    if root["AWSTemplateFormatVersion"] != nil || types.contains(where: { $0.text?.contains("::") == true }) {
       self = .cloudFormation
     } else if root["StartAt"] != nil, root["States"] != nil {
       self = .statesLanguage
@@ -38,7 +43,23 @@ enum InfrastructureFormat {
   }
 
   static func isTerraformSource(_ bytes: [UInt8]) -> Bool {
-    ["resource \"", "module \""].contains { bytes.starts(with: $0.utf8) || has("\n" + $0, bytes) }
+    bytes.split(separator: 0x0A).contains { line in blocks.contains { line.starts(with: $0.utf8) } }
+  }
+
+  /// False where no entry at the top of the file begins so. In plain block style these stand at the start of a line.
+  private static func mayBegin(withOneOf words: [String], _ bytes: [UInt8]) -> Bool {
+    var isPlain = false
+    for line in bytes.split(whereSeparator: { $0 == 0x0A || $0 == 0x0D }) {
+      switch Unicode.Scalar(line[line.startIndex]) {
+      case "#": continue
+      case " " where isPlain: continue
+      case "a"..."z", "A"..."Z":
+        if words.contains(where: { line.starts(with: $0.utf8) }) { return true }
+        isPlain = true
+      default: return words.contains { has($0, bytes) }
+      }
+    }
+    return false
   }
 
   private static func has(_ word: String, _ bytes: [UInt8]) -> Bool {

@@ -10,7 +10,8 @@ extension PlatformDesign {
     Custom:: Serverless::LayerVersion Serverless::Connector _iam_ resource_group _project _namespace network subnet \
     _vpc security_group random_ null_resource terraform_data local_file time_sleep service_account authorization_rule \
     aws_cloudwatch_ aws_kms_ aws_ssm_ aws_secretsmanager_ aws_route aws_acm_ aws_cloudfront_ aws_wafv2_ aws_ecr_ \
-    aws_appautoscaling_ aws_lambda_ aws_sqs_ aws_sns_ aws_s3_ aws_api_gateway_ aws_apigatewayv2_ aws_ecs_
+    aws_appautoscaling_ aws_lambda_ aws_sqs_ aws_sns_ aws_s3_ aws_api_gateway_ aws_apigatewayv2_ aws_ecs_ \
+    aws_internet_gateway aws_nat_gateway aws_eip aws_instance aws_xray_ aws_budgets_ aws_codedeploy_
     """.pieces(" ")
 
   func connectAll() {

@@ -132,6 +132,18 @@ extension PlatformDesign {
     return Resource(id: stem + noun, name: stem + noun, type: type, key: destination, values: .nothing)
   }
 
+  /// A function's own dead-letter queue is easily taken for that of what it reads.
+  func noteIdleDestinations() {
+    for function in workers where nodes[function.name]?["trigger"] != nil && channels[function.name + ".async"] == nil {
+      guard let own = function.values.pair("DeadLetterQueue") ?? function.values.pair("DeadLetterConfig") else {
+        continue
+      }
+      files.caution(
+        "the dead-letter queue of `\(function.name)` gets nothing from the queue or stream that it reads: it is for "
+          + "asynchronous calls", at: own.key)
+    }
+  }
+
   /// An alarm on the number of messages sent never goes off for dead letters, and one without actions tells nobody.
   func readAlarms() {
     let metrics = ["ApproximateNumberOfMessagesVisible", "ApproximateAgeOfOldestMessage"]

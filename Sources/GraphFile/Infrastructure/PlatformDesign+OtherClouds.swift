@@ -54,7 +54,7 @@ extension PlatformDesign {
       name,
       [
         "product": key.word(values["RequiresSession"]?.isOn == true ? "servicebus_sessions" : "servicebus"),
-        "lease": values["LockDuration"]?.text?.after("T").map { key.word($0.lowercased()) },
+        "lease": values["LockDuration"].flatMap { $0.text?.lowercased().after("t").map($0.word) },
         "max_deliveries": number("MaxDeliveryCount", of: values, usually: 10, within: 1...10_000),
         "dlq": parked ?? key.word("true"), "redrive": parked == nil ? key.word("its reader").guessed : nil,
       ])

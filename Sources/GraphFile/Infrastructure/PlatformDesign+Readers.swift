@@ -43,6 +43,9 @@ extension PlatformDesign {
       let destination =
         values.at("DestinationConfig", "OnFailure", "Destination") ?? values.at("DeadLetterConfig", "Arn")
       settings.set("max_deliveries", limit)
+      if let limit, limit.origin == .guess {
+        files.note("guess: `\(reader.name)` tries a record 10 times before it is too old", at: limit)
+      }
       // Without a limit, the destination hears of a record only when it has expired.
       if limit != nil { settings.set("dlq", parking(destination)) }
     }
@@ -104,7 +107,12 @@ extension PlatformDesign {
     if enrichment == nil, target.kind.isNode, waits || target.kind == .machine && !target.isExpress {
       return map(settings, to: target, at: key)
     }
-    // Only a node can take a record from one channel to another.
+    if enrichment == nil, let stream = catalog.resolve(values["Source"], .queue),
+      [.stream, .table].contains(stream.kind), target.kind == .queue || target.kind.isNode
+    {
+      return subscribe(target, to: channel(stream), at: key)
+    }
+    // Only a node can take a record out of a queue, or put one into a topic.
     var relay = pipe
     if nodes[relay.name] != nil { relay.name += "-pipe" }
     let steps = [enrichment.flatMap { step(to: $0, at: key, waits: true) }, step(to: target, at: key, waits: waits)]

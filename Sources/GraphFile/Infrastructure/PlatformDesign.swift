@@ -55,6 +55,7 @@ final class PlatformDesign {
     }
     FunctionGuesses(self).write()
     readAlarms()
+    noteIdleDestinations()
     addWaysIn()
     let top = catalog.resources.first?.key ?? .nothing
     let steps = waysIn.count > 1 ? [top.map(["parallel": top.list(waysIn.map { $0.list([$0]) })])] : waysIn
@@ -80,6 +81,7 @@ final class PlatformDesign {
     if let number = item.wholeNumber {
       return number + extra < range.lowerBound ? nil : item.word("\(min(number + extra, range.upperBound))\(unit)")
     }
+    if let name = item.typed, name == Resource.validName(name) { files.openParameters.insert(name) }
     let source = item.typed.map { " (`\(shortened($0))`)" } ?? ""
     files.note(
       "only the deployment knows `\(property)`\(source) in line \(files.line(of: item)): "

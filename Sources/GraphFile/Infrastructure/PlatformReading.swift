@@ -14,6 +14,8 @@ public struct PlatformRemark: Sendable {
   public var code: String?
   public var isError = false
   public var isGuess = false
+  /// Something of the files is missing in the design.
+  public var isOmission = false
   /// The node or channel that it is about.
   public var subject = ""
   public var names: [String] = []
@@ -33,6 +35,11 @@ extension SourceMap {
   /// Nil where the design has no value at this path.
   public func origin(at path: [String]) -> Origin? {
     path.reduce(Optional(root)) { $1 == "0" ? $0?.elements?.first : $0?[$1] }?.origin
+  }
+
+  /// The name under which the overlay speaks of a node or channel; nil where it does not.
+  public func span(inOverlay section: String, _ name: String) -> SourceSpan? {
+    overlay[section]?.pair(name).map { source.span(of: $0.key) }
   }
 
   /// Whether `expect` spells out this name.

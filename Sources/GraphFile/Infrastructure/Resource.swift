@@ -39,6 +39,8 @@ struct Resource {
   }
 
   var isMentioned: Bool { type.isEmpty }
+  /// A state machine in a file of its own, without the template that deploys it.
+  var isAlone: Bool { id == file }
   var address: String { id.after("/") ?? id }
   var isExpress: Bool { (values["StateMachineType"] ?? values["Type"])?.text == "EXPRESS" }
   var neverRuns: Bool { values["ReservedConcurrentExecutions"]?.wholeNumber == 0 }

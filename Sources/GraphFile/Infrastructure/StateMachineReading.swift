@@ -31,6 +31,7 @@ final class StateMachineReading {
           + "knows it", at: machine.key)
       return nil
     }
+    if !design.overlay.hasGoals { StateCautions(definition, of: machine.name, design.files).write() }
     let limit = design.number("TimeoutSeconds", of: definition, "s", usually: 3600)
     design.nodes[machine.name]?.set("max_runtime", limit)
     return machine.key.steps(steps(of: definition, TaskErrors(), depth: 0))

@@ -1,5 +1,7 @@
 /// The steps of one `Task` state.
 struct TaskReading {
+  static let lookups = ["get", "list", "describe", "head", "query", "scan"]
+
   let state: Pair
   let machine: Resource
   let errors: TaskErrors
@@ -75,10 +77,7 @@ struct TaskReading {
       return step(
         to: arguments["StateMachineArn"], .machine, waits: integration.contains("sync") || verb.contains("Sync"))
     case "http:invoke", "apigateway:invoke": return request
-    case _ where ["get", "list", "describe", "head", "query", "scan"].contains(where: verb.hasPrefix):
-      let table = target(arguments["TableName"], .table).name
-      // The channel of that name is the table's stream, which cannot be read so.
-      return key.words(["read": design.channels[table] == nil ? table : table + "-items"])
+    case _ where Self.lookups.contains(where: verb.hasPrefix): return read
     default:
       return step(to: arguments["TaskDefinition"] ?? arguments["JobName"] ?? key.word(service), .other, waits: true)
     }
@@ -87,9 +86,17 @@ struct TaskReading {
   /// A function or an activity by its ARN, or a placeholder for an integration that only the arguments give away.
   private var direct: Item? {
     let callee = target(state.value["Resource"], .function)
-    if callee.isMentioned, resource.hasPrefix("${"), arguments["TableName"] != nil { return write }
+    if callee.isMentioned, resource.hasPrefix("${"), arguments["TableName"] != nil {
+      return resource.nameWords.contains(where: Self.lookups.contains) ? read : write
+    }
     if callee.type == "AWS::StepFunctions::Activity" || resource.contains(":activity:") { demandTimeout() }
     return design.step(to: callee, at: key, waits: true)
+  }
+
+  private var read: Item {
+    let table = target(arguments["TableName"], .table).name
+    // The channel of that name is the table's stream, which cannot be read so.
+    return key.words(["read": design.channels[table] == nil ? table : table + "-items"])
   }
 
   private var write: Item {
@@ -104,6 +111,10 @@ struct TaskReading {
         "HW202",
         "\(key.kindText) of `\(machine.name)` is retried, and adds to `\(table.name)` again after a lost answer",
         hint: "add a `ConditionExpression` that recognises the request", isError: true, at: errors.retryKey)
+    } else if addsUp, machine.isAlone, !design.overlay.hasGoals {
+      design.files.caution(
+        "\(key.kindText) adds up without a condition: an Express machine can run twice, and then it does so twice",
+        at: key, hint: "check the template, which says of which type the machine is and what starts it")
     }
     return design.write(to: table, key: addsUp ? nil : table.hashKey, at: key)
   }

@@ -16,6 +16,8 @@ final class TemplateFiles {
   private var byteCount = 0
   private var mistakes: [(diagnostic: Diagnostic, item: Item?)] = []
   private var remarks: [(remark: PlatformRemark, item: Item)] = []
+  /// Those without a value on which a number of the design depends.
+  var openParameters: Set<String> = []
   private var said: Set<String> = []
   /// Grows with the text, so that only what multiplies it runs out.
   private var work = 100_000
@@ -52,7 +54,11 @@ final class TemplateFiles {
     guard let (source, offset) = text(name), !hasError else { return nil }
     var findings = Findings(source: source)
     let root = YamlDocument.read(&findings, isForeign: !isOverlay, hasShortForms: !isOverlay)
-    add(findings.list, below: offset)
+    add(findings.list.filter { $0.severity == .error }, below: offset)
+    for doubled in findings.list where doubled.severity == .warning {
+      let place = Place(line: UInt32(doubled.span.line + offset), column: UInt32(doubled.span.column))
+      note(doubled.message, at: Item(content: .faulty, place: place))
+    }
     guard !hasError else { return nil }
     documents[name] = root?.moved { Place(line: $0.line + UInt32(offset), column: $0.column) }
     return documents[name]
@@ -103,8 +109,15 @@ final class TemplateFiles {
     mistakes.append((Diagnostic(code: code, message: message, hint: hint), item))
   }
 
+  /// Tells of a guess if the item is one, else of something that is left out.
   func note(_ message: String, at item: Item, hint: String? = nil) {
-    remark(PlatformRemark(isGuess: item.origin == .guess, message: message, hint: hint), at: item)
+    let isGuess = item.origin == .guess
+    remark(PlatformRemark(isGuess: isGuess, isOmission: !isGuess, message: message, hint: hint), at: item)
+  }
+
+  /// Tells of what is a mistake only if the team needs something that the files do not say.
+  func caution(_ message: String, at item: Item, hint: String? = nil) {
+    remark(PlatformRemark(message: message, hint: hint), at: item)
   }
 
   func remark(_ remark: PlatformRemark, at item: Item) {

@@ -35,6 +35,13 @@ struct TerraformSource {
         if source.hasPrefix("."), let path = FileBundle.path(source, from: folder + "/."), !files.list(path).isEmpty {
           TerraformSource(folder: path, scope: "\(scope)module.\(name).", variables: values, files)
             .read(into: &catalog, module: module + [name])
+        } else if let known = TerraformModule(
+          id: scope + block.name, name: (module + [name]).joined(separator: "-"), key: block.key, inputs: values)
+        {
+          for resource in known.resources { catalog.add(resource) }
+          files.note(
+            "guess: the module `\(name)` makes what its inputs say, and no more", at: block.key.guessed,
+            hint: Self.advice)
         } else {
           files.note("the module `\(name)` is not read: it is not below this folder", at: block.key, hint: Self.advice)
         }
@@ -97,9 +104,19 @@ struct TerraformSource {
       return found.text == nil ? found : found.placed(at: item)
     case "path": return item.word(".")
     case "each", "count", "terraform": return unknown
+    case "data" where path[1] == "template_file":
+      guard let block = blocks[path.prefix(3).joined(separator: ".")].map({ value($0, depth) }),
+        let text = block.at("template")?.text?.substituting({ block.at("vars", $0)?.text }),
+        files.spend(text.utf8.count / 32, at: item)
+      else { return unknown }
+      return item.word(text)
     case "data" where path[1] != "aws_iam_policy_document": return unknown
+    case "module":
+      let (call, output) = ("module." + path[1], path.dropFirst(2).first ?? "")
+      let part = blocks.all(call).first.flatMap { TerraformModule.part(behind: output, of: $0) }
+      return item.word(Resource.reference(to: scope + call + (part ?? "." + output)))
     default:
-      let length = ["data", "module"].contains(path[0]) ? 3 : 2
+      let length = path[0] == "data" ? 3 : 2
       return item.word(Resource.reference(to: scope + path.prefix(length).joined(separator: ".")))
     }
   }

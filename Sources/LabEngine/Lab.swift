@@ -66,7 +66,9 @@ struct QuotedLines {
   init(source: SourceText) { self.source = source }
 
   mutating func span(_ span: GraphFile.SourceSpan) -> SourceSpan {
-    let text = texts[span.line] ?? source.line(span.line)
+    var text = texts[span.line] ?? source.line(span.line)
+    // A plan is one line of megabytes, which tells nobody anything and would be copied with each finding.
+    if text.utf8.count > 10_000, source.part(withLine: span.line) != nil { text = "" }
     texts[span.line] = text
     let (file, line) = source.origin(ofLine: span.line)
     var quoted = SourceSpan(

@@ -144,7 +144,7 @@ struct TemplateTests {
   }
 
   @Test(arguments: [
-    ("Resources: \(loops)", "HW036"),
+    ("Resources: \(loops)", "HW036"), ("AWSTemplateFormatVersion: 2010-09-09", "HW006"),
     ("{Conditions: {A: !Not [!Condition A]}, Resources: {Q: {Type: 'AWS::SQS::Queue', Condition: A}}}", "HW008"),
     ("Resources: {S: {Type: 'AWS::CloudFormation::Stack', Properties: {TemplateURL: t.yaml}}}", "HW008"),
     ("Resources: {Q: {Type: 'AWS::SQS::Queue', Properties: !Run x}}", "HW013"),

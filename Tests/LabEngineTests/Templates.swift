@@ -22,6 +22,12 @@ struct Templates {
   var design: String { loaded.graphFileText ?? "" }
   var report: GraphReport { Lab.check(loaded, CheckOptions(rules: RuleOptions())) }
 
+  /// The lines of the notes that have these words.
+  func notes(_ words: String) -> [Int] {
+    Lab.lint(loaded, RuleOptions()).diagnostics.filter { $0.severity == .note && $0.message.contains(words) }.map(
+      \.span.line)
+  }
+
   /// All but notes, as `HW103 warning t.yaml:2`.
   var told: [String] {
     let report = Lab.lint(loaded, RuleOptions())

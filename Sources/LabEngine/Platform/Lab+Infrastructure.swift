@@ -19,6 +19,8 @@ extension Lab {
     Infrastructure.bundle(bytes, named: name, withOverlay: withOverlay, read: read, list: list)
   }
 
+  public static func isTemplate(_ bytes: [UInt8]) -> Bool { Infrastructure.isTemplate(bytes) }
+
   /// The paths in a bundle, the named file first.
   public static func files(inBundle bytes: [UInt8]) -> [String] { Infrastructure.files(inBundle: bytes) }
 }
@@ -26,6 +28,22 @@ extension Lab {
 extension LoadedGraph {
   /// What was read out of infrastructure files, as a graph file.
   public var graphFileText: String? { decoded.platform.map { _ in decoded.sources.graphFileText } }
+  /// The notes on what of these files is missing in the design.
+  public var omissions: [DiagnosticReport] {
+    var lines = QuotedLines(source: decoded.source)
+    return (decoded.platform?.remarks ?? []).filter(\.isOmission).map { DiagnosticReport(note: $0, quoting: &lines) }
+  }
   /// An overlay that changes nothing yet, and asks what the files do not tell.
   public var firstOverlay: String? { decoded.platform.map { _ in decoded.sources.firstOverlay } }
+}
+
+extension DiagnosticReport {
+  init(note message: String, hint: String?, at span: SourceSpan) {
+    self.init(code: Lab.platformNoteCode, severity: .note, message: message, hint: hint, span: span)
+  }
+
+  init(note remark: PlatformRemark, quoting lines: inout QuotedLines) {
+    self.init(note: remark.message, hint: remark.hint, at: lines.span(remark.span))
+    isGuess = remark.isGuess ? true : nil
+  }
 }

@@ -11,8 +11,6 @@ import ProgressGraph
 struct PlatformReview {
   /// The rules of the book that need no expectations.
   private static let unconditional = ["HW105", "HW201", "HW202", "HW302"]
-  /// Nodes and channels up to which evidence is worth a search, whose cost grows with their square.
-  private static let mostSearched = 80
 
   private let graph: Graph
   private let sources: SourceMap
@@ -47,13 +45,32 @@ struct PlatformReview {
       return finding
     }
     report.findings += findings.sorted { $0.stands(before: $1) }
-    for remark in reading.remarks where remark.code == nil {
-      var note = DiagnosticReport(
-        code: Lab.platformNoteCode, severity: .note, message: remark.message, hint: remark.hint,
-        span: lines.span(remark.span))
-      note.isGuess = remark.isGuess ? true : nil
-      report.diagnostics.append(note)
+    let cautions = PlatformCautions(rules: rules, hasGoals: reading.hasGoals).all.map {
+      DiagnosticReport(note: $0.message, hint: $0.fix, at: lines.span(sources.span(of: $0.place)))
     }
+    report.diagnostics += cautions
+    report.diagnostics += reading.remarks.filter { $0.code == nil }.map { DiagnosticReport(note: $0, quoting: &lines) }
+    report.isOnPlatform = true
+  }
+
+  /// Where somebody would change a node or channel: what the overlay says of it, else the evidence for a guess, else
+  /// the cause of its gravest finding.
+  func spanToEdit(_ place: Edge.End) -> GraphFile.SourceSpan? {
+    let rules = PlatformRules(graph: graph, index: GraphIndex(graph), sources: sources)
+    switch place {
+    case .channel(let channel):
+      return sources.span(inOverlay: "channels", graph[channel].name) ?? cause(at: graph[channel].name, rules)
+    case .node(let node):
+      let guesses = graph[node].handlers.flatMap(rules.index.steps).filter { sources.origin(of: $0) == .guess }
+      let evidence = guesses.map { sources.span(of: $0) }.first { $0.line != sources.span(of: node).line }
+      return sources.span(inOverlay: "nodes", graph[node].name) ?? evidence ?? cause(at: graph[node].name, rules)
+    }
+  }
+
+  private func cause(at subject: String, _ rules: PlatformRules) -> GraphFile.SourceSpan? {
+    let own = rules.rulings.filter { $0.finding.subject == subject }
+    return (own.first { $0.grade == .error } ?? own.last).map { sources.span(of: $0.finding.place) }
+      ?? reading.remarks.first { $0.subject == subject }?.span
   }
 
   private func regraded(_ ruling: Ruling, _ options: RuleOptions) -> Ruling? {
@@ -96,7 +113,9 @@ struct PlatformReview {
     } else {
       return ruling
     }
-    moved.finding.related.insert(.init(ruling.finding.place, "the step `\(graph[step].label)`"), at: 0)
+    let label =
+      sources.origin(of: step) == .guess ? "what it does is guessed from this" : "the step `\(graph[step].label)`"
+    moved.finding.related.insert(.init(ruling.finding.place, label), at: 0)
     return moved
   }
 
@@ -135,16 +154,6 @@ struct PlatformReview {
 
   // MARK: Runs
 
-  /// Nil where the search is made.
-  func reasonNotToSearch(_ options: CheckOptions) -> DiagnosticReport? {
-    let size = graph.nodes.count + graph.channels.count
-    guard !reading.hasGoals, size > Self.mostSearched, options.mostActions != .max else { return nil }
-    return DiagnosticReport(
-      code: Lab.platformNoteCode, severity: .note,
-      message: "no faults were tried on these \(size) nodes and channels: without `expect`, runs add no finding",
-      hint: "`--every-fault` looks for a run that shows each finding", span: SourceSpan(.fileStart, in: sources.source))
-  }
-
   /// True where nobody wrote the expectation down: it is implied, and about a guessed step.
   private func restsOnGuess(_ violation: ViolationReport) -> Bool {
     guard !sources.expects(violation.subject) else { return false }
@@ -158,18 +167,33 @@ struct PlatformReview {
     return guessed.contains { handlers.contains($0.handler) }
   }
 
+  private func note(onGuessed violation: ViolationReport) -> DiagnosticReport {
+    let node = graph.nodeIDs.first { graph[$0].name == violation.subject }
+    let faults = violation.faults.isEmpty ? "no fault" : violation.faults.joined(separator: ", ")
+    var note = DiagnosticReport(
+      note: "guess: a run with \(faults) shows \(violation.code.rawValue) of `\(violation.subject)`",
+      hint: "it counts once headway.yaml says under `do` what these functions do",
+      at: violation.span ?? SourceSpan(node.map { sources.span(of: $0) } ?? .fileStart, in: sources.source))
+    note.isGuess = true
+    return note
+  }
+
   /// Keeps the violations of what somebody expects, and of the others those that show a finding.
-  func weighRuns(of report: inout GraphReport) {
+  func weighRuns(of report: inout GraphReport, from sections: SectionSearch?) {
     // No run lets a function work up to its time-out, so none shows what these two are about.
     for index in report.findings.indices where ["HW106", "HW303"].contains(report.findings[index].rule) {
       report.findings[index].shownBy = nil
     }
+    sections?.confirmEvidence(in: &report)
     let shown = Set(report.findings.compactMap(\.shownBy))
     var kept: [ViolationReport] = []
     var positions: [Int: Int] = [:]
     for (position, var violation) in (report.search?.violations ?? []).enumerated() {
       if !reading.hasGoals || restsOnGuess(violation) {
-        guard shown.contains(position) else { continue }
+        guard shown.contains(position) else {
+          if reading.hasGoals, !violation.isDeclared { report.diagnostics.append(note(onGuessed: violation)) }
+          continue
+        }
         (violation.isDeclared, violation.isEvidence) = (true, true)
       }
       positions[position] = kept.count

@@ -52,7 +52,9 @@ struct PlatformRules {
       let message = "an event on which `\(node.name)` fails \(times) is discarded: by default nothing takes what fails"
       return Ruling(
         code: "LOST", grade: .warning, finding: Finding(channel.name, message, at: place, names: names),
-        fix: "give the \(isQueue ? "function" : "mapping") a destination for failures (`OnFailure`)")
+        fix: isQueue || channel.deliversInTurn || channel.product != nil
+          ? "give the \(isQueue ? "function" : "mapping") a destination for failures (`OnFailure`)"
+          : "let it retry, from a subscription with a dead-letter topic")
     }
     let message =
       isQueue
@@ -155,12 +157,12 @@ struct PlatformRules {
   func isFromOutside(_ step: StepID) -> Bool { graph[graph[graph[step].handler].node].kind == .client }
 
   /// Nil for a function that the files only mention.
-  private func runtime(of node: Node) -> (length: SimDuration, words: String)? {
+  func runtime(of node: Node) -> (length: SimDuration, words: String)? {
     guard let origin = sources.origin(at: ["nodes", node.name, "max_runtime"]) else { return nil }
     return node.maxRuntime.map { ($0, words($0, origin)) }
   }
 
-  private func words(_ duration: SimDuration, _ origin: Origin? = .fact) -> String {
+  func words(_ duration: SimDuration, _ origin: Origin? = .fact) -> String {
     let milliseconds = duration.microseconds / 1000
     let length = milliseconds % 1000 == 0 ? "\(milliseconds / 1000) s" : "\(milliseconds) ms"
     return origin == .fact ? length : "\(length) (the default)"

@@ -70,8 +70,8 @@ extension Lab {
     CodeGuide(
       code: platformNoteCode, kind: .check, title: "what an infrastructure file does not tell",
       what: """
-        A type of resource is not read, only the deployment knows a value, or what a function does is a guess. A note \
-        never changes the exit code.
+        A type of resource is not read, only the deployment knows a value, what a function does is a guess, or a \
+        setting is a mistake only if you need something that the file does not say. A note never changes the exit code.
         """,
       fix: "say it in an overlay; `headway init` with the name of the file writes one",
       example: .design("Resources:\n  Jobs: {Type: AWS::Batch::JobQueue}", then: ["check"])),

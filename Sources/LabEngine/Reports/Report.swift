@@ -115,6 +115,8 @@ public struct GraphReport: Equatable, Codable, Sendable {
   public var regressions: [RegressionReport]
   /// How much of the graph the search has been through; nil where no search was made.
   public var coverage: CoverageReport?
+  /// True for a design out of infrastructure files. Optional, because stored parts of a check need not have it.
+  public var isOnPlatform: Bool?
 
   public init(file: String, name: String) {
     self.file = file

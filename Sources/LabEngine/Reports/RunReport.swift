@@ -97,6 +97,8 @@ public struct SearchReport: Equatable, Codable, Sendable {
   public var leavesOutRounds = false
   /// How many faults were not run because the same fault was, at three points that are alike.
   public var represented = 0
+  /// Into how many sections the design was cut; nil where it was searched as a whole.
+  public var sections: Int?
   /// The shortest run per violated expectation, code and subject; in the order of the expectations.
   public var violations: [ViolationReport]
   /// Anomalies that violate nothing, sorted by code.

@@ -33,7 +33,7 @@ struct FaultMenu: Sendable {
   let outages: [SimDuration]
   /// Indexed by node: whose own faults are tried. Clients are outside, and a managed node is its provider's affair.
   let isWorker: [Bool]
-  private let hasManagedNode: Bool
+  private let hasPlatform: Bool
   /// Indexed by step: how many points of its node stand before its own.
   private let pointsBefore: [Int]
   /// Indexed by machine; nil for what is no replica of a protocol, and for the engine's.
@@ -42,7 +42,7 @@ struct FaultMenu: Sendable {
   init(_ deployment: Deployment) {
     self.deployment = deployment
     let graph = deployment.graph
-    hasManagedNode = graph.nodes.contains(where: \.isManaged)
+    hasPlatform = graph.isOnPlatform || graph.nodes.contains(where: \.isManaged)
     texts = FaultText(graph: graph)
     let budgets = RetryBudgets(graph: graph)
     pause = sayable(SimDuration(microseconds: budgets.longestWait.microseconds / 2 * 3))
@@ -116,10 +116,11 @@ struct FaultMenu: Sendable {
 
   /// A platform ends a function at its `max_runtime`, which a crash shows: it never wakes up days later.
   private func withinRuntime(_ duration: SimDuration, of node: NodeID) -> SimDuration {
-    guard hasManagedNode, graph[node].kind == .function, let limit = graph[node].maxRuntime, duration >= limit else {
+    guard hasPlatform, graph[node].kind == .function, let limit = graph[node].maxRuntime, duration >= limit else {
       return duration
     }
-    return sayable(SimDuration(microseconds: limit.microseconds / 2))
+    // The rest is for its work.
+    return sayable(SimDuration(microseconds: limit.microseconds / 10 * 9))
   }
 
   private func isWait(_ site: FaultPoint.Site) -> Bool {
@@ -193,18 +194,26 @@ struct FaultMenu: Sendable {
 
   func faults(onMessage nth: Int, of link: FaultWalk.Link, number: Int, hasSuccessor: Bool) -> [FaultSite.Offer] {
     let place = FaultLink.link(from: end(link.from), to: end(link.to))
-    let ends = hasManagedNode ? graph.nodeIDs.filter { [link.from, link.to].contains(deployment.machine(of: $0)) } : []
+    let ends = hasPlatform ? graph.nodeIDs.filter { [link.from, link.to].contains(deployment.machine(of: $0)) } : []
     var kinds: [MessageFault] = [.drop, .duplicate, .delay(by: ends.reduce(delay, withinRuntime))]
     // A managed workflow invokes a function once for each attempt.
     if ends.contains(where: { graph[$0].isManaged && graph[$0].work == .durable }),
       ends.contains(where: { graph[$0].kind == .function })
     {
       kinds.remove(at: 1)
+    } else if [link.from, link.to].contains(where: { deduplicates(end($0)) }) {
+      kinds.remove(at: 1)
     }
     if hasSuccessor { kinds.append(.reorder) }
     return kinds.enumerated().map { position, kind in
       offer(.message(kind, place), .at(.start), nth, .init(.message, number, 4 * nth + position))
     }
+  }
+
+  /// The FIFO queues of a platform store and hand out a message once. A lease that ends still delivers it again.
+  private func deduplicates(_ target: FaultTarget) -> Bool {
+    guard graph.isOnPlatform, case .channel(let channel) = target else { return false }
+    return graph[channel].kind == .queue && graph[channel].isFifo
   }
 
   /// Where the engine makes a request on a node's behalf: to a file that is a message from that node
@@ -232,7 +241,9 @@ struct FaultMenu: Sendable {
   }
 
   func partitions(of link: FaultWalk.Link, number: Int) -> [FaultSite.Offer] {
-    outages.enumerated().map { position, length in
+    // The store of a platform's starts is part of the state machine, and never cut off.
+    if graph.isOnPlatform, [link.from, link.to].contains(deployment.engine.map(deployment.broker)) { return [] }
+    return outages.enumerated().map { position, length in
       offer(
         .partition(end(link.from), end(link.to), oneWay: false, for: length), .at(.start), 1,
         .init(.partition, number, position))
@@ -242,6 +253,10 @@ struct FaultMenu: Sendable {
   func poisons(of step: StepID) -> [FaultSite.Offer] {
     let node = graph[graph[step].handler].node
     guard isWorker[node.index] || graph[node].isManaged else { return [] }
+    // Of a state machine only what it calls can fail: a `Catch` on another task is a branch of the design.
+    if graph.isOnPlatform, graph[node].isManaged {
+      guard case .call = graph[step].verb else { return [] }
+    }
     switch graph[step].verb {
     case .transaction, .fail: return []
     case .compute, .call, .send, .publish, .write, .read, .effect, .checkpoint, .wait, .choose, .parallel, .each,
@@ -256,7 +271,9 @@ struct FaultMenu: Sendable {
 
   /// A producer that stores its message twice.
   func doubledRecord(in channel: ChannelID) -> FaultSite.Offer? {
-    guard channel != deployment.engine, graph[channel].kind != .table else { return nil }
+    guard channel != deployment.engine, graph[channel].kind != .table, !deduplicates(.channel(channel)) else {
+      return nil
+    }
     return offer(
       .message(.duplicate, .channel(channel)), .at(.start), 1, .init(.message, 1 << 15 + channel.index))
   }

@@ -75,8 +75,9 @@ extension Lab {
         && runScenarios(of: loaded, deployment, options, into: &report, &reached, progress)
       part.rest = report
     }
-    if options.isSearch, let note = PlatformReview(loaded)?.reasonNotToSearch(options) {
-      part.rest?.diagnostics.append(note)
+    if part.isWhole, let search = SectionSearch(loaded, deployment, options) {
+      part.search = search.run(share, crew: crew, progress)
+      part.rest?.diagnostics += search.notes
     } else if part.isWhole, options.isSearch {
       let search = WholeSearch(deployment: deployment, options: options, crew: crew, share: share)
       let result = search.run(progress)
@@ -113,7 +114,7 @@ extension Lab {
       let reached = Set(parts.flatMap(\.reached).filter(all.indices.contains).map { all[$0] })
       judgeSometimes(reached, deployment, of: loaded, into: &report)
     }
-    PlatformReview(loaded)?.weighRuns(of: &report)
+    PlatformReview(loaded)?.weighRuns(of: &report, from: SectionSearch(loaded, deployment, options))
     return report
   }
 

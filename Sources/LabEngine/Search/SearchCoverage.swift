@@ -53,6 +53,30 @@ struct SearchCoverage: Equatable, Codable, Sendable {
     Self.merge(&kinds, other.kinds)
   }
 
+  /// Takes in the search of a section, whose nodes and channels have the names that they have in the whole.
+  mutating func merge(_ other: SearchCoverage, of section: Graph, into whole: Graph) {
+    func steps(of node: NodeID, in graph: Graph) -> [Int] {
+      let handlers = graph[node].handlers
+      return graph.steps.indices.filter { handlers.contains(graph.steps[$0].handler) }
+    }
+    for own in section.nodeIDs where other.nodes[own.index] {
+      guard let node = whole.nodeIDs.first(where: { whole[$0].name == section[own].name }) else { continue }
+      nodes[node.index] = true
+      guard whole[node].kind != .client else {
+        // The sections have the ways in between them.
+        for step in steps(of: node, in: whole) { self.steps[step] = true }
+        continue
+      }
+      for (from, to) in zip(steps(of: own, in: section), steps(of: node, in: whole)) {
+        if other.steps[from] { self.steps[to] = true }
+        if other.halfPoints[from] { halfPoints[to] = true }
+      }
+    }
+    let reached = Set(section.channelIDs.filter { other.channels[$0.index] }.map { section[$0].name })
+    Self.merge(&channels, whole.channels.map { reached.contains($0.name) })
+    Self.merge(&kinds, other.kinds)
+  }
+
   private static func merge(_ mine: inout [Bool], _ others: [Bool]) {
     for position in mine.indices where others[position] { mine[position] = true }
   }

@@ -9,6 +9,8 @@ struct SearchSummary {
   let deployment: Deployment
   let loaded: LoadedGraph
   let options: CheckOptions
+  /// False where the runs are repeated before anybody reads them.
+  var isTraced = true
 
   private var graph: Graph { deployment.graph }
 
@@ -75,7 +77,7 @@ struct SearchSummary {
     }
     summary.observed = AnomalyCode.allCases.sorted().compactMap { code in
       guard !summary.violations.contains(where: { $0.code == code && !$0.isCleanFailure }) else { return nil }
-      let count = slices.reduce(0) { $0 + ($1.observed.first { $0.code == code }?.count ?? 0) }
+      let count = slices.flatMap(\.observed).filter { $0.code == code }.reduce(0) { $0 + $1.count }
       return count == 0 ? nil : ObservedAnomaly(code: code, count: count)
     }
     report.search = summary
@@ -120,6 +122,7 @@ struct SearchSummary {
     }
     if finding.seed != options.run.seed { report.seed = finding.seed }
     report.choices = finding.choices
+    guard isTraced else { return report }
     let plan = RunPlan(
       name: "search", load: graph.usualLoad, faults: finding.faults, choices: finding.choices, outcome: nil)
     let run = RunOptions(seed: finding.seed, logs: options.run.logs)

@@ -36,6 +36,46 @@ struct TemplateCommandTests {
     #expect(try Program.run(["lint", "."], in: folder.url).status == alone)
   }
 
+  @Test(arguments: [
+    ("github", "::notice file=t.yml,line=2"), ("junit", "<system-out>note HW907"), ("text", "2 warnings; only errors"),
+  ])
+  func `a walk takes a template called yml, and tells what does not fail`(_ format: String, _ words: String) throws {
+    let folder = try Folder()
+    _ = try folder.write("t.yml", Self.template)
+    let run = try Program.run(["lint", ".", "--format", format], in: folder.url)
+    #expect(run.status == 0 && run.output.contains(words))
+  }
+
+  @Test func `a nested stack of the CDK is read once`() throws {
+    let folder = try Folder()
+    let outer = """
+      {"Resources": {"ShopNestedStackShopNestedStackResource0A1B2C3D": {"Type": "AWS::CloudFormation::Stack",
+        "Metadata": {"aws:cdk:path": "App/Shop", "aws:asset:path": "A.nested.template.json"}}}}
+      """
+    _ = try folder.write("cdk.out/App.template.json", outer)
+    _ = try folder.write("cdk.out/A.nested.template.json", Self.template)
+    let output = try Program.run(["lint", "cdk.out"], in: folder.url).output
+    #expect(output.contains("1 graph") && output.contains("`Shop-SendMail`"))
+  }
+
+  @Test func `a strict import fails for what is left out, not for a guess`() throws {
+    let folder = try Folder()
+    _ = try folder.write("t.yaml", Self.template)
+    #expect(try Program.run(["import", "t.yaml", "--strict"], in: folder.url).status == 0)
+    _ = try folder.write("t.yaml", Self.template + "\n  Jobs: {Type: AWS::Batch::JobQueue}")
+    let run = try Program.run(["import", "t.yaml", "--strict"], in: folder.url)
+    #expect(run.status == 1 && run.messages.hasPrefix("t.yaml:3:3: warning: the type"))
+  }
+
+  @Test(arguments: ["t.yaml", "other.yaml"])
+  func `init says when the overlay is that of another file`(named: String) throws {
+    let folder = try Folder()
+    _ = try folder.write("t.yaml", Self.template)
+    _ = try folder.write("headway.yaml", "from: \(named)")
+    let messages = try Program.run(["init", "t.yaml"], in: folder.url).messages
+    #expect(messages.contains("does not name t.yaml") == (named != "t.yaml"))
+  }
+
   @Test func `a drawing that quotes a template is a drawing`() throws {
     let folder = try Folder()
     _ = try folder.write("d.mmd", "flowchart LR\n a[\"AWS::Lambda: x\"] -->|from api| b[\"c: d\"]\n")

@@ -49,6 +49,18 @@ import Testing
     #expect(messages.contains("changed: designs/a.yaml") && !messages.contains("error:"), "\(messages)")
   }
 
+  @Test func aFileThatAnOverlayNamesIsWatched() throws {
+    let folder = try Folder()
+    try folder.write("headway.yaml", "from: t.yaml")
+    try folder.write("t.yaml", "Resources: {Q: {Type: 'AWS::SQS::Queue'}}")
+    let watched = try Watched(["lint", "headway.yaml", "--watch"], in: folder)
+    _ = watched.output(until: "  1 graph")
+    try folder.write("t.yaml", "Resources: {Q: {Type: 'AWS::Batch::JobQueue'}}")
+    #expect(watched.output(until: "  1 graph").contains("AWS::Batch::JobQueue"))
+    kill(watched.process.processIdentifier, SIGINT)
+    watched.process.waitUntilExit()
+  }
+
   /// A run that is saved beside a design fails its check from then on.
   @Test func aSavedRunIsAChangeOfItsDesign() throws {
     let folder = try Folder()

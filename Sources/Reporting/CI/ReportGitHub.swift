@@ -11,7 +11,9 @@ public enum ReportGitHub {
   public static func bytes(of report: Report) -> [UInt8] {
     var lines: [String] = []
     var counts: [String] = []
-    for severity in Severity.allCases.sorted().reversed() {
+    for severity in [Severity.error, .warning, .note] {
+      // The last two lines are notices as well.
+      let limit = severity == .note ? limit - 2 : limit
       let problems = report.graphs.flatMap(\.problems).filter { $0.excuse == nil && $0.severity == severity }
       lines += problems.prefix(limit).map(annotation)
       guard !problems.isEmpty else { continue }
@@ -40,7 +42,8 @@ public enum ReportGitHub {
     }
     properties.append("title=\(property(problem.code))")
     let help = problem.help.map { "\nhelp: \($0)" } ?? ""
-    return "::\(problem.severity.rawValue) \(properties.joined(separator: ","))::\(escaped(problem.message + help))"
+    let command = problem.severity == .note ? "notice" : problem.severity.rawValue
+    return "::\(command) \(properties.joined(separator: ","))::\(escaped(problem.message + help))"
   }
 
   /// A line break would end the command, and begin another one of whoever wrote the file.

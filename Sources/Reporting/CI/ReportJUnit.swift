@@ -4,7 +4,9 @@ public import LabEngine
 /// checked. What remains open is an error there, for a case that passed or was skipped looks green.
 public enum ReportJUnit {
   public static func bytes(of report: Report) -> [UInt8] {
-    var suites = report.graphs.map { Suite(name: $0.file, cases: cases(of: $0, report)) }
+    var suites = report.graphs.map {
+      Suite(name: $0.file, cases: cases(of: $0, report), remarks: remarks(on: $0, report))
+    }
     if !report.isComplete {
       let message = "stopped before the end: this is a part of the result"
       suites.append(Suite(name: "headway", cases: [Case("all that was asked for", .open(message))]))
@@ -16,6 +18,10 @@ public enum ReportJUnit {
       lines.append("  <testsuite name=\"\(xml(suite.name))\"\(counts(suite.cases))\(skipped(suite.cases))>")
       lines.append("    <properties><property name=\"headway.version\" value=\"\(version)\"/></properties>")
       for item in suite.cases { lines += self.lines(of: item, in: suite.name) }
+      if !suite.remarks.isEmpty {
+        let text = suite.remarks.map { xml(printable($0, .unicode)) }.joined(separator: "\n")
+        lines.append("    <system-out>\(text)</system-out>")
+      }
       lines.append("  </testsuite>")
     }
     lines.append("</testsuites>")
@@ -25,6 +31,7 @@ public enum ReportJUnit {
   private struct Suite {
     var name: String
     var cases: [Case]
+    var remarks: [String] = []
   }
 
   private struct Case {
@@ -42,6 +49,13 @@ public enum ReportJUnit {
     init(_ name: String, _ result: Result) {
       self.name = name
       self.result = result
+    }
+  }
+
+  /// What fails no case, which in infrastructure files is most of what is found.
+  private static func remarks(on graph: GraphReport, _ report: Report) -> [String] {
+    graph.problems.filter { graph.isOnPlatform == true && $0.excuse == nil && $0.severity < report.failOn }.flatMap {
+      ["\($0.severity.rawValue) \($0.code): \($0.message)"] + details(of: $0)
     }
   }
 

@@ -12,7 +12,9 @@ public enum ReportMarkdown {
     lines += ["| design | verdict | scenarios | runs of the search | problems |", "|---|---|---|---|---|"]
     lines += report.graphs.map { row(of: $0, report) }
     for (graph, label) in zip(report.graphs, report.graphs.labels()) {
-      let problems = graph.problems.filter { $0.excuse == nil }
+      let open = graph.problems.filter { $0.excuse == nil }
+      // Notes must not use up the room of findings.
+      let problems = open.filter { $0.severity != .note } + open.filter { $0.severity == .note }
       guard !problems.isEmpty else { continue }
       lines += ["", "## \(markdown(label))"]
       for problem in problems.prefix(limit) { lines += section(on: problem) }
@@ -33,7 +35,8 @@ public enum ReportMarkdown {
     let runs = graph.search.map { "\($0.runs)\($0.isComplete ? "" : ", not complete")" } ?? "–"
     let cells = [
       markdownCode(graph.file), verdict == .pass ? "pass" : "**\(verdict.rawValue)**",
-      "\(passed) of \(graph.scenarios.count)", runs, "\(graph.problems.count { $0.excuse == nil })",
+      "\(passed) of \(graph.scenarios.count)", runs,
+      "\(graph.problems.count { $0.excuse == nil && $0.severity != .note })",
     ]
     return "| \(cells.joined(separator: " | ")) |"
   }

@@ -148,6 +148,7 @@ public enum ReportJSON {
     writer.field("states", search.states)
     writer.field("complete", search.isComplete)
     if let gap = search.gap { writer.field("gap", gap) }
+    if let sections = search.sections { writer.field("sections", sections) }
     if search.represented > 0 { writer.field("represented", search.represented) }
     writer.list("violations", search.violations) { writer, violation in
       writer.field("code", violation.code.rawValue)

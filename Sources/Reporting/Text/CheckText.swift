@@ -26,6 +26,7 @@ struct CheckText {
       row("WEAKENED", graph.weakened.map(\.clippedWords).joined(separator: ", "), .bad, to: &text)
     }
     row("checked", ReportText.parts(of: graph, command: report.command), to: &text)
+    if verdict == .pass, graph.isOnPlatform == true { writeWarnings(to: &text) }
     writeExcused(to: &text)
     writeRegressions(to: &text)
     writeScenarios(to: &text)
@@ -52,6 +53,13 @@ struct CheckText {
       if number > 0 { text.blanks(13) }
       text.line(row, ink)
     }
+  }
+
+  /// Most findings in a template are warnings, and PASS above them needs a word.
+  private func writeWarnings(to text: inout StyledText) {
+    let count = graph.problems.count { $0.severity == .warning && $0.excuse == nil }
+    guard count > 0 else { return }
+    row("but", "\(counted(count, "warning")); only errors fail, unless you pass --fail-on warning", .warning, to: &text)
   }
 
   /// What is accepted is counted in every report, so that nobody forgets it.
@@ -125,6 +133,9 @@ struct CheckText {
     row(
       "search", "\(counted(search.runs, "run")) \(faults), \(counted(search.states, "state")), \(end)",
       search.isComplete ? .plain : .warning, to: &text)
+    if let sections = search.sections {
+      row("sections", "\(sections), cut at the channels and run apart; --every-fault runs the whole", to: &text)
+    }
     if search.represented > 0 {
       let others = "\(counted(search.represented, "more fault")) at points that are alike"
       row("alike", "these stand for \(others); --every-fault runs all", to: &text)
@@ -157,6 +168,9 @@ struct CheckText {
 
   /// Counts, and names where they are few.
   private func write(_ coverage: CoverageReport, to text: inout StyledText) {
+    var coverage = coverage
+    // On a platform, journals and replicas are not the team's to test.
+    if graph.isOnPlatform == true { coverage.parts.removeAll { ["halfPoints", "faultKinds"].contains($0.name) } }
     row("reached", coverage.words, to: &text)
     for part in coverage.parts where !part.missing.isEmpty {
       row("not", "\(part.noun): \(few(of: part.missing))", .muted, to: &text)

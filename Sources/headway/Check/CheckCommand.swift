@@ -12,6 +12,7 @@ struct CheckCommand: ParsableCommand {
       EXAMPLES:
         headway check Graphs
         headway check checkout.yaml --format json --output report.json
+        headway check template.yaml                         CloudFormation, SAM, Terraform, serverless.yml
         headway check checkout.yaml --faults 0              only the scenarios
         headway check checkout.yaml --faults 2              also every pair of faults
         headway check checkout.yaml --seeds 500             also random schedules of faults

@@ -59,9 +59,15 @@ struct ImportCommand: ParsableCommand {
     }
     // Second to the other formats: a drawing or a README may well quote a template.
     if from == nil, files.count == 1, DesignImport.Source(recognising: files[0]) == nil,
-      let text = try TemplateFolder(of: paths[0]).load()?.graphFileText
+      let loaded = try TemplateFolder(of: paths[0]).load(), let text = loaded.graphFileText
     {
-      return try delivery.deliver(Array(text.utf8))
+      for note in loaded.omissions {
+        let place = "\(note.file ?? loaded.file):\(note.span.line):\(note.span.column)"
+        Console.message(Notes.oneLine("\(place): warning: \(note.message)"))
+      }
+      try delivery.deliver(Array(text.utf8))
+      if strict, !loaded.omissions.isEmpty { throw CommandFailure.verdict(1) }
+      return
     }
     var companions: [String] = []
     let result = DesignImport(files, from: from) { name in

@@ -51,7 +51,12 @@ struct InitCommand: ParsableCommand {
       let cause = GraphPaths.exists(template) ? "is no template, state machine, plan or serverless.yml" : "is not there"
       throw CommandFailure.cannot("'\(template)' \(cause)")
     }
-    guard !GraphPaths.exists(path) else { return Console.message("kept     \(path): it was there already") }
+    guard !GraphPaths.exists(path) else {
+      Console.message("kept     \(path): it was there already")
+      if template == path || TemplateFolder(of: template).parts(withOverlay: true).contains(path) { return }
+      return Console.message(
+        "next     it does not name \(GraphPaths.name(of: template)): add that to its `from`, which takes a list")
+    }
     do { try OutputFile(path).write(Array(text.utf8)) } catch { throw CommandFailure.cannot(error.message) }
     Console.message("written  \(path)\nnext     answer its questions, then: headway check \(template)")
   }

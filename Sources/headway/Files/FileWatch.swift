@@ -42,7 +42,9 @@ struct FileWatch {
   }
 
   private mutating func changes() -> [String] {
-    let paths = GraphPaths.resolve(arguments).map(\.path) + others
+    let designs = GraphPaths.resolve(arguments).map(\.path)
+    let parts = Set(designs.flatMap { TemplateFolder(of: $0).parts(withOverlay: true) }).subtracting(designs)
+    let paths = designs + parts.sorted() + others
     var found: [String: Stamp] = [:]
     for path in paths { found[path] = Self.stamp(of: path) }
     let gone = stamps.keys.filter { found[$0] == nil }.sorted()

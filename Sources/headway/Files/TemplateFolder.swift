@@ -35,7 +35,10 @@ struct TemplateFolder {
 
   /// Whether a walk through a folder takes a file that is not called `*.yaml`.
   static func isTemplate(inFolder path: String) -> Bool {
-    path.hasSuffix(".template.json") && GraphPaths.absolute(path).contains("/cdk.out/")
+    if path.hasSuffix(".yml") {
+      return (try? InputFile.read(path, limit: GraphInput.sizeLimit)).map(Lab.isTemplate) ?? false
+    }
+    return path.hasSuffix(".template.json") && GraphPaths.absolute(path).contains("/cdk.out/")
   }
 
   /// Whether a folder holds the code of a function, which the CDK puts beside its templates.

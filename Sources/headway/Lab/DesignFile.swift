@@ -18,24 +18,32 @@ struct DesignFile {
 
   let path: String
   let loaded: LoadedGraph
-  private var stamp: Stamp?
+  /// The file itself, and of infrastructure files all that were read with it or would be.
+  private let paths: [String]
+  private var stamps: [Stamp?] = []
 
   init(path: String, loaded: LoadedGraph) {
     (self.path, self.loaded) = (path, loaded)
-    // None at first: it may have been written since it was read.
+    let parts = Lab.files(inBundle: Array(loaded.text.utf8))
+    paths = [path] + (parts + [Lab.overlayName]).dropFirst().map { GraphPaths.folder(of: path) + $0 }
+    // No stamps at first: it may have been written since it was read.
   }
 
   /// Whether it says something else than the lab has; nil where nobody has written it since the last look.
   mutating func news() -> Bool? {
-    var status = stat()
-    guard stat(path, &status) == 0 else { return nil }
-    let now = Stamp(
-      file: status.st_ino, size: Int(status.st_size), seconds: status.st_mtim.tv_sec,
-      nanoseconds: status.st_mtim.tv_nsec)
-    guard now != stamp else { return nil }
-    stamp = now
+    let now = paths.map(Self.stamp)
+    guard now[0] != nil, now != stamps else { return nil }
+    stamps = now
     guard case .text(let bytes, let file) = GraphInput.read(.file(path: path)) else { return nil }
     return bytes != Array(loaded.text.utf8) && Lab.load(bytes, file: file).text != loaded.text
+  }
+
+  private static func stamp(of path: String) -> Stamp? {
+    var status = stat()
+    guard stat(path, &status) == 0 else { return nil }
+    return Stamp(
+      file: status.st_ino, size: Int(status.st_size), seconds: status.st_mtim.tv_sec,
+      nanoseconds: status.st_mtim.tv_nsec)
   }
 
   /// Whether the lab can be opened on it anew.

@@ -8,6 +8,9 @@ struct TidyException: Sendable {
 
   static let all: [TidyException] = [
     TidyException(
+      rule: "no-unsafe-sharing", path: "Sources/Primitives/Collections/Deque.swift", count: 1,
+      because: "copies of a deque share their memory; only a sole owner writes to it"),
+    TidyException(
       rule: "no-default-over-cases", path: "Sources/Reporting/Markup/TextMetrics.swift", count: 1,
       because: "the general categories are the standard library's: thirty cases, of which three matter"),
     TidyException(

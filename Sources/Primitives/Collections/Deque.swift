@@ -1,0 +1,140 @@
+/// An array that is as cheap to change at its front as at its back, and whose elements are read where they lie.
+///
+/// A value: copies share their memory until one of them changes. Inserting or removing moves the shorter side.
+public struct Deque<Element> {
+  struct Header {
+    var first: UnsafeMutablePointer<Element>
+    var count: Int
+    let room: Range<UnsafeMutablePointer<Element>>
+  }
+
+  final class Storage: ManagedBuffer<Header, Element> {
+    deinit { header.first.deinitialize(count: header.count) }
+  }
+
+  private var storage: ManagedBuffer<Header, Element>?
+
+  public init() {}
+
+  /// Precondition: there is storage.
+  private var header: UnsafeMutablePointer<Header> {
+    storage.unsafelyUnwrapped.withUnsafeMutablePointerToHeader { $0 }
+  }
+
+  public mutating func append(_ element: consuming Element) {
+    if !isKnownUniquelyReferenced(&storage) || header.pointee.first + count == header.pointee.room.upperBound {
+      relocate(before: 0, behind: count + 1)
+    }
+    (header.pointee.first + count).initialize(to: element)
+    header.pointee.count += 1
+  }
+
+  public mutating func insert(_ element: Element, at position: Int) {
+    precondition(position >= 0 && position <= count, "no such position")
+    if position == count { return append(element) }
+    if !isKnownUniquelyReferenced(&storage) || header.pointee.first == header.pointee.room.lowerBound
+      || header.pointee.first + count == header.pointee.room.upperBound
+    {
+      relocate(before: count / 2 + 1, behind: count / 2 + 1)
+    }
+    let first = header.pointee.first
+    if position < count / 2 {
+      (first - 1).moveInitialize(from: first, count: position)
+      header.pointee.first -= 1
+    } else {
+      (first + position + 1).moveInitialize(from: first + position, count: count - position)
+    }
+    (header.pointee.first + position).initialize(to: element)
+    header.pointee.count += 1
+  }
+
+  @discardableResult
+  public mutating func remove(at position: Int) -> Element {
+    precondition(position >= 0 && position < count, "no such position")
+    // The memory of a backlog goes back as it is worked off.
+    if !isKnownUniquelyReferenced(&storage) || header.pointee.room.count > 8 * count + 64 {
+      relocate(before: 0, behind: count)
+    }
+    let first = header.pointee.first
+    let element = (first + position).move()
+    header.pointee.count -= 1
+    if count == 0 {
+      header.pointee.first = header.pointee.room.lowerBound
+    } else if position <= count / 2 {
+      if position > 0 { (first + 1).moveInitialize(from: first, count: position) }
+      header.pointee.first += 1
+    } else if position < count {
+      (first + position).moveInitialize(from: first + position + 1, count: count - position)
+    }
+    return element
+  }
+
+  /// Takes memory of its own, with room for so many more elements on either side.
+  @inline(never)
+  private mutating func relocate(before: Int, behind: Int) {
+    let (count, capacity) = (count, before + count + behind)
+    let fresh = Storage.create(minimumCapacity: capacity) { buffer in
+      buffer.withUnsafeMutablePointerToElements { Header(first: $0 + before, count: count, room: $0..<$0 + capacity) }
+    }
+    if isKnownUniquelyReferenced(&storage) {
+      fresh.header.first.moveInitialize(from: header.pointee.first, count: count)
+      header.pointee.count = 0
+    } else if let storage {
+      withExtendedLifetime(storage) { fresh.header.first.initialize(from: storage.header.first, count: count) }
+    }
+    storage = fresh
+  }
+
+  private func address(at position: Int) -> UnsafePointer<Element> {
+    guard let header = storage?.header, position >= 0, position < header.count else {
+      preconditionFailure("no such position")
+    }
+    return UnsafePointer(header.first + position)
+  }
+
+  private mutating func mutableAddress(at position: Int) -> UnsafeMutablePointer<Element> {
+    if !isKnownUniquelyReferenced(&storage) { relocate(before: 0, behind: 0) }
+    return UnsafeMutablePointer(mutating: address(at: position))
+  }
+}
+
+extension Deque: RandomAccessCollection {
+  public var startIndex: Int { 0 }
+  public var endIndex: Int { count }
+  public var count: Int { storage?.header.count ?? 0 }
+
+  /// Lent, not copied.
+  public subscript(position: Int) -> Element {
+    @inline(__always) _read {
+      defer { extendLifetime(storage) }
+      yield address(at: position).pointee
+    }
+    @inline(__always) _modify { yield &mutableAddress(at: position).pointee }
+  }
+}
+
+extension Deque where Element: Comparable {
+  /// Precondition: the elements are sorted.
+  public mutating func insertInOrder(_ element: Element) { insert(element, at: rank(of: element)) }
+
+  /// How many elements are less than this one. Precondition: they are sorted.
+  public func rank(of element: Element) -> Int {
+    var (low, high) = (0, count)
+    if high == 0 || element <= self[0] { return 0 }
+    if self[high - 1] < element { return high }
+    while low < high {
+      let middle = (low + high) / 2
+      if self[middle] < element { low = middle + 1 } else { high = middle }
+    }
+    return low
+  }
+}
+
+/// Only the sole holder of the storage writes to it.
+extension Deque: @unchecked Sendable where Element: Sendable {}
+
+extension Deque: Equatable where Element: Equatable {
+  public static func == (left: Deque, right: Deque) -> Bool {
+    left.storage === right.storage || left.elementsEqual(right)
+  }
+}

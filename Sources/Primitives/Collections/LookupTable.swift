@@ -1,0 +1,110 @@
+/// A dictionary that hashes by fingerprint, which costs a fraction of the standard library's SipHash. Look-up only.
+///
+/// Open addressing with linear probing, at most half full. The buckets are small and name the entries, which lie
+/// without gaps: a miss seldom reads an entry, and growing reads none.
+public struct LookupTable<Key: Fingerprintable & Equatable, Value> {
+  private struct Bucket {
+    var hash: UInt32 = 0
+    /// Negative in an empty bucket.
+    var entry: Int32 = -1
+  }
+
+  /// None, or a power of two.
+  private var buckets: [Bucket] = []
+  private var entries: [(key: Key, value: Value)] = []
+
+  public init() {}
+
+  public var count: Int { entries.count }
+  public var isEmpty: Bool { entries.isEmpty }
+
+  public subscript(key: Key) -> Value? {
+    get {
+      guard !isEmpty else { return nil }
+      let entry = Int(buckets[bucket(of: key, hash(key))].entry)
+      return entry < 0 ? nil : entries[entry].value
+    }
+    set {
+      if let newValue { updateValue(newValue, forKey: key) } else { removeValue(forKey: key) }
+    }
+  }
+
+  /// - Returns: the value that the key had.
+  @discardableResult
+  public mutating func updateValue(_ value: Value, forKey key: Key) -> Value? {
+    let count = entries.count
+    let entry = entry(of: key, default: value)
+    guard entry < count else { return nil }
+    defer { entries[entry].value = value }
+    return entries[entry].value
+  }
+
+  /// Changes a value where it lies.
+  public mutating func update<Result>(_ key: Key, default value: Value, _ change: (inout Value) -> Result) -> Result {
+    change(&entries[entry(of: key, default: value)].value)
+  }
+
+  @discardableResult
+  public mutating func removeValue(forKey key: Key) -> Value? {
+    guard !isEmpty else { return nil }
+    let found = bucket(of: key, hash(key))
+    let (entry, last) = (Int(buckets[found].entry), entries.count - 1)
+    guard entry >= 0 else { return nil }
+    vacate(found)
+    if entry != last {
+      buckets[bucket(of: entries[last].key, hash(entries[last].key))].entry = Int32(entry)
+      entries.swapAt(entry, last)
+    }
+    return entries.removeLast().value
+  }
+
+  private func hash(_ key: Key) -> UInt32 { UInt32(truncatingIfNeeded: key.fingerprint) }
+
+  /// The one that has the key, or else the one where it belongs.
+  private func bucket(of key: Key, _ hash: UInt32) -> Int {
+    let mask = buckets.count - 1
+    var bucket = Int(hash) & mask
+    while buckets[bucket].entry >= 0, buckets[bucket].hash != hash || entries[Int(buckets[bucket].entry)].key != key {
+      bucket = (bucket + 1) & mask
+    }
+    return bucket
+  }
+
+  private mutating func entry(of key: Key, default value: Value) -> Int {
+    if 2 * entries.count >= buckets.count { grow() }
+    let hash = hash(key)
+    let bucket = bucket(of: key, hash)
+    if buckets[bucket].entry < 0 {
+      buckets[bucket] = Bucket(hash: hash, entry: Int32(entries.count))
+      entries.append((key, value))
+    }
+    return Int(buckets[bucket].entry)
+  }
+
+  private mutating func grow() {
+    var larger = Array(repeating: Bucket(), count: max(8, 2 * buckets.count))
+    let mask = larger.count - 1
+    for bucket in buckets where bucket.entry >= 0 {
+      var place = Int(bucket.hash) & mask
+      while larger[place].entry >= 0 { place = (place + 1) & mask }
+      larger[place] = bucket
+    }
+    buckets = larger
+  }
+
+  /// Moves up whatever had to step over this bucket, so that no probe ends early.
+  private mutating func vacate(_ bucket: Int) {
+    let mask = buckets.count - 1
+    var (hole, next) = (bucket, (bucket + 1) & mask)
+    while buckets[next].entry >= 0 {
+      if (next - Int(buckets[next].hash)) & mask >= (next - hole) & mask {
+        buckets[hole] = buckets[next]
+        hole = next
+      }
+      next = (next + 1) & mask
+    }
+    buckets[hole] = Bucket()
+  }
+}
+
+extension LookupTable: Sendable where Key: Sendable, Value: Sendable {}

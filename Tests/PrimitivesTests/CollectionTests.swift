@@ -1,0 +1,80 @@
+import Primitives
+import Testing
+
+/// Changes each collection at random beside the standard library's, long enough to grow and to shrink again. A copy
+/// that is taken on the way has to stay as it was.
+@Suite struct CollectionTests {
+  private struct Dice {
+    var generator = SeededGenerator(seed: 1)
+    mutating func roll(_ sides: Int) -> Int { Int(generator.next(below: UInt64(sides))) }
+    mutating func grows(in round: Int) -> Bool { roll(10) < (round / 250 % 2 == 0 ? 8 : 1) }
+  }
+
+  @Test func `a deque is an array`() {
+    var dice = Dice()
+    var (deque, array) = (Deque<[Int]>(), [[Int]]())
+    for round in 0..<1_500 {
+      let copy = dice.roll(20) == 0 ? (deque, array) : nil
+      let position = [0, array.count, dice.roll(array.count + 1)][dice.roll(3)]
+      if dice.grows(in: round) || array.isEmpty {
+        deque.insert([round], at: position)
+        array.insert([round], at: position)
+      } else if dice.roll(8) == 0 {
+        deque[position / 2].append(round)
+        array[position / 2].append(round)
+      } else {
+        let position = min(position, array.count - 1)
+        #expect(deque.remove(at: position) == array.remove(at: position))
+      }
+      #expect(Array(deque) == array)
+      if let copy { #expect(Array(copy.0) == copy.1 && copy.0 != deque) }
+    }
+  }
+
+  @Test func `a look-up table is a dictionary`() {
+    var dice = Dice()
+    var (table, dictionary) = (LookupTable<UInt64, Int>(), [UInt64: Int]())
+    for round in 0..<5_000 {
+      let (key, other) = (UInt64(dice.roll(160)), UInt64(dice.roll(160)))
+      if dice.grows(in: round) {
+        #expect(table.updateValue(round, forKey: key) == dictionary.updateValue(round, forKey: key))
+      } else {
+        #expect(table.removeValue(forKey: key) == dictionary.removeValue(forKey: key))
+      }
+      #expect(table[other] == dictionary[other] && table.count == dictionary.count)
+    }
+  }
+
+  private struct Item: Indexed, Fingerprintable {
+    enum Column: Int, CaseIterable { case number, kind }
+
+    let number: UInt64
+    func key(_ column: Column) -> UInt64? { column == .number ? number : number < 10 ? nil : number % 3 }
+    func feed(into fingerprinter: inout Fingerprinter) { fingerprinter.feed(number) }
+  }
+
+  @Test func `an indexed list finds what a scan finds, and has the fingerprint of an array`() {
+    var dice = Dice()
+    var (list, array): (IndexedList, _) = ([Item(number: 0)], [Item(number: 0)])
+    for round in 0..<1_500 {
+      let (item, position) = (Item(number: UInt64(dice.roll(60))), dice.roll(array.count))
+      if round % 4 == 0 {
+        list.update(at: position) { $0 = item }
+        array[position] = item
+      } else if dice.grows(in: round) || array.count == 1 {
+        if round % 4 == 1 { list.prepend(item) } else { list.append(item) }
+        array.insert(item, at: round % 4 == 1 ? 0 : array.count)
+      } else {
+        #expect(list.remove(at: position).number == array.remove(at: position).number)
+      }
+      let (column, pivot) = (Item.Column.allCases[dice.roll(2)], dice.roll(array.count))
+      let key = item.key(column) ?? 0
+      let found = array.indices.filter { array[$0].key(column) == key }
+      #expect(list.positions(column, key) == found && list.count(column, key) == found.count)
+      #expect(list.lastIndex(column, key, before: pivot) == found.last { $0 < pivot })
+      var fingerprinter = Fingerprinter()
+      fingerprinter.feed(array)
+      #expect(list.fingerprint == fingerprinter.value)
+    }
+  }
+}

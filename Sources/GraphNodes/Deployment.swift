@@ -38,10 +38,11 @@ public final class Deployment: Sendable {
   /// Indexed by `NodeID`: the most units that one instance works on at once.
   private let concurrency: [Int]
   let waits: WaitIndex
+  private let fronts: [LogOwner: [MachineID]]
   /// Effects of externals without steps, by handler.
   private let impliedEffects: [HandlerID: NameID]
   /// Indexed by `NameID`: true for a field with one value for all triggers of the load.
-  private let isShared: [Bool]
+  let isShared: [Bool]
 
   /// Which log stands under channels and journals.
   public enum LogChoice: String, Sendable, CaseIterable {
@@ -85,7 +86,7 @@ public final class Deployment: Sendable {
     let implied = Self.nameImpliedEffects(in: &graph)
     let engine = Self.addEngine(to: &graph)
     let tableJobs = Self.addTableJobs(to: &graph)
-    channelNames = graph.channels.map(\.name).map { graph.intern($0) }
+    channelNames = graph.intern(graph.channels.map(\.name))
     self.logs = logs
     self.engine = engine
     self.tableJobs = tableJobs
@@ -106,6 +107,7 @@ public final class Deployment: Sendable {
     }
     firstReplica = next
     placements = Self.place(graph, logs: logs, from: next)
+    fronts = Dictionary(uniqueKeysWithValues: placements.map { ($0.owner, $0.fronts) })
     consumers = graph.channelIDs.map(index.consumingNodes)
     readers = zip(graph.channelIDs, consumers).map { channel, nodes in nodes.map { graph.reader($0, of: channel) } }
     concurrency = graph.nodes.map { node in
@@ -133,6 +135,7 @@ public final class Deployment: Sendable {
     channelNames = other.channelNames
     impliedEffects = other.impliedEffects
     waits = other.waits
+    fronts = other.fronts
     (readers, subscribers, catchesByName) = (other.readers, other.subscribers, other.catchesByName)
     (instances, concurrency) = (other.instances, other.concurrency)
     var isShared = other.isShared
@@ -195,14 +198,14 @@ public final class Deployment: Sendable {
 
   /// The machines of a log that clients speak to; the first of them orders at the start.
   public func logFronts(of owner: LogOwner) -> [MachineID] {
-    placements.first { $0.owner == owner }?.fronts ?? []
+    fronts[owner] ?? []
   }
 
   public func isTableJob(_ node: NodeID) -> Bool { tableJobs.contains(node) }
 
   /// The log that a node goes by when it comes up again; nil for a node that has none.
   func journalOwner(of node: NodeID) -> LogOwner? {
-    if let table = tableJobs.firstIndex(of: node) { return .table(ChannelID(table)) }
+    if graph[node].kind == .stream, let table = tableJobs.firstIndex(of: node) { return .table(ChannelID(table)) }
     return graph[node].work == .durable ? .journal(node) : nil
   }
 
@@ -329,6 +332,17 @@ extension Deployment {
 }
 
 extension Graph {
+  /// Many at once, in linear time.
+  fileprivate mutating func intern(_ wanted: [String]) -> [NameID] {
+    var known = Dictionary(zip(names, names.indices)) { first, _ in first }
+    return wanted.map { name in
+      if let position = known[name] { return NameID(position) }
+      known[name] = names.count
+      names.append(name)
+      return NameID(names.count - 1)
+    }
+  }
+
   /// The name's identifier, added where it is new.
   mutating func intern(_ name: String) -> NameID {
     if let position = names.firstIndex(of: name) { return NameID(position) }

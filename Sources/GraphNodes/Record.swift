@@ -206,3 +206,9 @@ extension ChannelMessage: Fingerprintable {
     fingerprinter.feed(replyTo)
   }
 }
+
+extension ChannelMessage: Indexed {
+  public enum Column: Int, CaseIterable { case id, channel }
+
+  public func key(_ column: Column) -> UInt64? { column == .id ? id : UInt64(channel.raw) }
+}

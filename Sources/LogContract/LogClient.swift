@@ -32,7 +32,7 @@ public struct LogClient<Payload: LogPayload>: Equatable, Fingerprintable, Sendab
   /// The replica asked last, as a position in `replicas`.
   private var target: Int
   /// Head first; only the head is in flight.
-  private var waiting: [Request] = []
+  private var waiting = Deque<Request>()
   private var nextRequest: UInt64
   /// Attempts at the head since it became the head: sets the wait before the next.
   private var attempts = 0
@@ -93,7 +93,7 @@ public struct LogClient<Payload: LogPayload>: Equatable, Fingerprintable, Sendab
   }
 
   private mutating func advance<User: LogUser>(into out: inout Outbox<User>) where User.Payload == Payload {
-    waiting.removeFirst()
+    waiting.remove(at: 0)
     nextRequest += 1
     attempts = 0
     if waiting.isEmpty {

@@ -22,7 +22,8 @@ import Testing
   /// The stored properties, with those of its parts in place of the parts.
   private static func fields(of value: Any, parts: [String] = []) -> [String] {
     Mirror(reflecting: value).children.flatMap { label, child in
-      label.map { parts.contains($0) ? fields(of: child) : [$0] } ?? []
+      let name = String((label ?? "").trimmingPrefix("_"))
+      return parts.contains(name) ? fields(of: (child as? Boxed<StreamJob>)?.wrappedValue ?? child) : [name]
     }
   }
 
@@ -168,7 +169,7 @@ import Testing
       ("database, a version", changed { $0.database.versions.set(RowVersion(row: 1, version: 2)) }),
       ("database, another version", changed { $0.database.versions.set(RowVersion(row: 1, version: 3)) }),
       ("database, another row", changed { $0.database.versions.set(RowVersion(row: 2, version: 2)) }),
-      ("units", changed { $0.units = [Self.unit()] }), ("inbox", changed { $0.inbox = [arrival] }),
+      ("units", changed { $0.units.append(Self.unit()) }), ("inbox", changed { $0.inbox = [arrival] }),
       ("journal", changed { $0.journal = LogClient(replicas: [MachineID(1)], incarnation: 0) }),
       ("phase", changed { $0.phase = .recovering }), ("endedRuns", changed { $0.endedRuns.insert(1, nil) }),
       ("endedRuns, failed", changed { $0.endedRuns.insert(1, .terminal) }),

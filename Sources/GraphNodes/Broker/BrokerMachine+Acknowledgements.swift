@@ -58,7 +58,7 @@ extension BrokerMachine {
   private mutating func offerUntaken(to consumer: NodeID, into out: inout Outbox<BrokerMachine>) {
     guard deployment.machines(of: consumer).count > 1 else { return }
     for lane in lanes(of: consumer) {
-      for entry in lanes[lane].entries.indices where lanes[lane].entries[entry].lease.end == .untaken {
+      for entry in lanes[lane].out where lanes[lane].entries[entry].lease.end == .untaken {
         revoke(lane, entry, into: &out)
       }
     }
@@ -74,15 +74,12 @@ extension BrokerMachine {
   }
 
   private func isAcknowledging(_ lease: UInt64) -> Bool {
-    entry { entry in
-      if case .acknowledging(lease, _) = entry.state { true } else { false }
-    } != nil
+    entry(.lease, lease) { $0.stage == .acknowledging } != nil
   }
 
   mutating func acknowledged(_ message: UInt64, by consumer: NodeID, into out: inout Outbox<BrokerMachine>) {
-    let found = entry(of: consumer) { entry in
-      guard case .acknowledging(_, consumer) = entry.state else { return false }
-      return entry.message.id == message
+    let found = entry(.message, message, of: consumer) { entry in
+      if case .acknowledging(_, consumer) = entry.state { true } else { false }
     }
     guard let found, case .acknowledging(let lease, _) = lanes[found.lane].entries[found.entry].state else { return }
     let entry = remove(found.lane, found.entry, into: &out)

@@ -14,7 +14,7 @@ extension BrokerMachine {
     case .park: park(lane, entry, by: consumer, repeats: 0, into: &out)
     case .drop: retire(lane, entry, by: consumer, as: .dropped, into: &out)
     case .block where lanes[lane].entries[entry].isOverdue: delete(lane, entry, for: consumer, into: &out)
-    case .block: lanes[lane].entries[entry].state = .ready
+    case .block: lanes[lane].set(entry, to: .ready)
     }
   }
 
@@ -42,7 +42,7 @@ extension BrokerMachine {
     if lanes[lane].entries[entry].hasAgedOut, repeats == 0 {
       return retire(lane, entry, by: consumer, as: .expired, into: &out)
     }
-    lanes[lane].entries[entry].state = .parking(consumer: consumer, repeats: repeats)
+    lanes[lane].set(entry, to: .parking(consumer: consumer, repeats: repeats))
     guard let dead = reader(of: consumer).deadLetters else { return }
     var parked = lanes[lane].entries[entry].message
     parked.id = parkedID(of: parked.id, by: consumer)
@@ -64,7 +64,7 @@ extension BrokerMachine {
   }
 
   private func parking(_ id: UInt64) -> (lane: Int, entry: Int, consumer: NodeID, repeats: Int)? {
-    let found = entry { entry in
+    let found = entry(.stage, LaneEntry.Stage.parking.rawValue) { entry in
       if case .parking(let consumer, _) = entry.state {
         parkedID(of: entry.message.id, by: consumer) == id
       } else {
@@ -88,15 +88,14 @@ extension BrokerMachine {
   mutating func retire(
     _ lane: Int, _ entry: Int, by consumer: NodeID, as retirement: Retirement, into out: inout Outbox<BrokerMachine>
   ) {
-    lanes[lane].entries[entry].state = .retiring(consumer: consumer, as: retirement)
+    lanes[lane].set(entry, to: .retiring(consumer: consumer, as: retirement))
     log.append(
       .retired(message: lanes[lane].entries[entry].message.id, consumer: consumer, as: retirement), into: &out)
   }
 
   mutating func retired(_ message: UInt64, by consumer: NodeID, into out: inout Outbox<BrokerMachine>) {
-    let found = entry(of: consumer) { entry in
-      guard case .retiring(consumer, _) = entry.state else { return false }
-      return entry.message.id == message
+    let found = entry(.message, message, of: consumer) { entry in
+      if case .retiring(consumer, _) = entry.state { true } else { false }
     }
     guard let found, case .retiring(_, let retirement) = lanes[found.lane].entries[found.entry].state else { return }
     let trigger = trigger(remove(found.lane, found.entry, into: &out).message, consumer: consumer)

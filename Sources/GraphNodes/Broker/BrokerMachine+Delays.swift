@@ -10,15 +10,15 @@ extension BrokerMachine {
     let message = lanes[lane].entries[entry].message
     guard let step = message.effect?.step, case .send(let send) = deployment.graph[step].verb, send.delay > .zero
     else { return }
-    lanes[lane].entries[entry].state = .delayed
+    lanes[lane].set(entry, to: .delayed)
     out.arm(.visible(message.id), after: .exactly(send.delay))
   }
 
   mutating func delayEnded(_ message: UInt64, into out: inout Outbox<BrokerMachine>) {
     for lane in lanes.indices {
-      for entry in lanes[lane].entries.indices
-      where lanes[lane].entries[entry].message.id == message && lanes[lane].entries[entry].state == .delayed {
-        lanes[lane].entries[entry].state = .ready
+      for entry in lanes[lane].entries.positions(.message, message)
+      where lanes[lane].entries[entry].state == .delayed {
+        lanes[lane].set(entry, to: .ready)
       }
     }
     serve(into: &out)

@@ -38,39 +38,70 @@ extension BrokerMachine {
   ///
   /// - Returns: true if it stopped at a batch that was full.
   private mutating func serve(lane: Int, into out: inout Outbox<BrokerMachine>) -> Bool {
-    guard lanes[lane].filling != nil || consumerWithRoom(for: lane) != nil else { return false }
+    var next = lanes[lane].first(.ready)
+    guard next != nil, lanes[lane].filling != nil || consumerWithRoom(for: lane) != nil else { return false }
     let order = order(of: lane)
-    var blocked = order == .none ? [] : groupsWithBatchOut(lane, order)
-    var uncommitted: [UInt64: UInt64] = [:]
-    for entry in lanes[lane].entries.indices {
-      let group = group(of: lanes[lane].entries[entry], in: order)
-      if let group, blocked.contains(group) { continue }
-      switch lanes[lane].entries[entry].state {
-      case .ready:
-        guard let consumer = lanes[lane].filling?.consumer ?? consumerWithRoom(for: lane) else { return false }
-        deliver(lane, entry, to: consumer, following: group.flatMap { uncommitted[$0] }, into: &out)
-        if readers[consumer].batch > 1, lanes[lane].filling == nil { return true }
-      case .processed(let lease, _):
-        if let group { uncommitted[group] = lease }
-        continue
-      case .acknowledging(_, let consumer): if isStream(consumer) { continue }
-      case .delayed, .leased, .parking, .retiring, .exhausted: break
+    let withBatchOut = order == .none ? [] : groupsWithBatchOut(lane, order)
+    while let entry = next {
+      guard let consumer = lanes[lane].filling?.consumer ?? consumerWithRoom(for: lane) else { return false }
+      next = lanes[lane].first(.ready, from: entry + 1)
+      var uncommitted: UInt64?
+      if let group = group(of: lanes[lane].entries[entry], in: order) {
+        let isOnlyGroup = order == .partition || lanes[lane].entries.count(.key, group) == lanes[lane].entries.count
+        let key = isOnlyGroup ? nil : group
+        if withBatchOut.contains(group) || isHeldUp(lane, entry, key: key) {
+          if isOnlyGroup { return false }
+          continue
+        }
+        uncommitted = lastProcessed(lane, before: entry, key: key)
       }
-      guard let group, !isFilling(lane, entry) else { continue }
-      if order == .partition { return false }
-      blocked.insert(group)
+      deliver(lane, entry, to: consumer, following: uncommitted, into: &out)
+      if readers[consumer].batch > 1, lanes[lane].filling == nil { return true }
     }
     return false
+  }
+
+  /// Whether a record has to wait for an older one of its group.
+  ///
+  /// - Parameter key: nil where the whole lane is one group, and then the record is the first that is ready.
+  private func isHeldUp(_ lane: Int, _ entry: Int, key: UInt64?) -> Bool {
+    if let key {
+      var older = entry
+      while let next = lanes[lane].entries.lastIndex(.key, key, before: older) {
+        if holdsUp(lane, next) { return true }
+        older = next
+      }
+      return false
+    }
+    // The first of a stage speaks for all. Were others out beside an open batch, the group would have a batch out.
+    let stages: [LaneEntry.Stage] = [.held, .acknowledging, .returned, .delayed, .parking, .leaving]
+    return entry > 0 && stages.contains { lanes[lane].first($0).map { $0 < entry && holdsUp(lane, $0) } ?? false }
+  }
+
+  private func holdsUp(_ lane: Int, _ entry: Int) -> Bool {
+    switch lanes[lane].entries[entry].state {
+    case .processed: false
+    case .acknowledging(_, let consumer): !isStream(consumer)
+    case .ready, .delayed, .leased, .parking, .retiring, .exhausted: !isFilling(lane, entry)
+    }
+  }
+
+  /// The lease of the youngest record of the group that is older than this one, and processed but not committed.
+  private func lastProcessed(_ lane: Int, before entry: Int, key: UInt64?) -> UInt64? {
+    let (column, value): (LaneEntry.Column, _) = key.map { (.key, $0) } ?? (.stage, LaneEntry.Stage.processed.rawValue)
+    var older = entry
+    while let next = lanes[lane].entries.lastIndex(column, value, before: older) {
+      if case .processed(let lease, _) = lanes[lane].entries[next].state { return lease }
+      older = next
+    }
+    return nil
   }
 
   /// The records of a batch come back one by one, and go out again together.
   private func groupsWithBatchOut(_ lane: Int, _ order: TopicOrder) -> Set<UInt64> {
     guard candidates(for: lane).contains(where: { readers[$0].batch > 1 }) else { return [] }
-    return Set(
-      lanes[lane].entries.indices.compactMap { entry in
-        guard case .leased = lanes[lane].entries[entry].state, !isFilling(lane, entry) else { return nil }
-        return group(of: lanes[lane].entries[entry], in: order)
-      })
+    let leased = (lanes[lane].all(.held) + lanes[lane].all(.returned)).filter { !isFilling(lane, $0) }
+    return Set(leased.compactMap { group(of: lanes[lane].entries[$0], in: order) })
   }
 
   private mutating func deliver(
@@ -78,7 +109,7 @@ extension BrokerMachine {
   ) {
     let number = newLease()
     lanes[lane].entries[entry].deliveries += 1
-    lanes[lane].entries[entry].state = .leased(number: number, consumer: consumers[consumer], isHeld: true)
+    lanes[lane].set(entry, to: .leased(number: number, consumer: consumers[consumer], isHeld: true))
     lanes[lane].entries[entry].lease = LeaseState()
     let record = lanes[lane].entries[entry]
     out.observe(.delivered(trigger(record.message, consumer: consumers[consumer]), attempt: record.deliveries))
@@ -142,11 +173,17 @@ extension BrokerMachine {
 
   /// The entries that are out under this lease, or in the batch that it began.
   func batch(_ lease: UInt64) -> [(lane: Int, entry: Int)] {
-    guard let (lane, first) = entry(where: { $0.holder != nil && ($0.lease.batch ?? $0.holder?.lease) == lease }) else {
-      return []
+    let first = leased(lease)
+    if let first, candidates(for: first.lane).allSatisfy({ readers[$0].batch == 1 }) { return [first] }
+    guard readers.contains(where: { $0.batch > 1 }) else { return [] }
+    for lane in first.map({ $0.lane..<$0.lane + 1 }) ?? lanes.indices {
+      let entries = lanes[lane].entries
+      let members = lanes[lane].out.filter { (entries[$0].lease.batch ?? entries[$0].holder?.lease) == lease }
+      guard let oldest = members.first else { continue }
+      guard entries[oldest].lease.batch != nil else { return [(lane, oldest)] }
+      return members.filter { entries[$0].lease.batch != nil }.map { (lane, $0) }
     }
-    guard lanes[lane].entries[first].lease.batch != nil else { return [(lane, first)] }
-    return lanes[lane].entries.indices.filter { lanes[lane].entries[$0].lease.batch == lease }.map { (lane, $0) }
+    return []
   }
 
   // MARK: Room
@@ -159,9 +196,13 @@ extension BrokerMachine {
   }
 
   private func consumerWithRoom(for lane: Int) -> Int? {
-    candidates(for: lane).lazy
-      .filter { busy[$0] < deployment.capacity(of: consumers[$0], reading: readers[$0].concurrency) }
-      .min { busy[$0] < busy[$1] }
+    var idlest: Int?
+    for consumer in candidates(for: lane)
+    where busy[consumer] < deployment.capacity(of: consumers[consumer], reading: readers[consumer].concurrency) {
+      if let idlest, busy[idlest] <= busy[consumer] { continue }
+      idlest = consumer
+    }
+    return idlest
   }
 
   /// A record no longer takes room at the consumer. A batch takes that of one until its last record is back.

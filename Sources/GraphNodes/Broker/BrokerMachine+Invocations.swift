@@ -16,9 +16,7 @@ extension BrokerMachine {
   }
 
   mutating func invokeReady(_ lane: Int, into out: inout Outbox<BrokerMachine>) {
-    for entry in lanes[lane].entries.indices where lanes[lane].entries[entry].state == .ready {
-      invoke(lane, entry, into: &out)
-    }
+    for entry in lanes[lane].all(.ready) { invoke(lane, entry, into: &out) }
   }
 
   private mutating func invoke(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
@@ -28,7 +26,7 @@ extension BrokerMachine {
     lanes[lane].entries[entry].deliveries += 1
     let attempt = lanes[lane].entries[entry].deliveries
     let number = newLease()
-    lanes[lane].entries[entry].state = .leased(number: number, consumer: call.target, isHeld: true)
+    lanes[lane].set(entry, to: .leased(number: number, consumer: call.target, isHeld: true))
     out.observe(.delivered(trigger(message, consumer: call.target), attempt: attempt))
     out.send(
       .request(
@@ -42,14 +40,12 @@ extension BrokerMachine {
 
   /// The target answered.
   mutating func complete(_ reply: Reply, into out: inout Outbox<BrokerMachine>) {
-    let found = entry { entry in
-      if case .leased(_, _, true) = entry.state { entry.message.id == reply.request } else { false }
-    }
+    let found = entry(.message, reply.request) { $0.isHeld }
     guard let (lane, entry) = found, case .leased(let number, let target, _) = lanes[lane].entries[entry].state
     else { return }
     out.disarm(.lease(number))
     if reply.failure == nil || reply.failure == .terminal {
-      lanes[lane].entries[entry].state = .acknowledging(number: number, consumer: target)
+      lanes[lane].set(entry, to: .acknowledging(number: number, consumer: target))
       if let error = reply.error { errors.set(RowVersion(row: reply.request, version: UInt64(error.index))) }
       results.insert(reply.request, reply.failure)
       log.append(.acknowledged(message: reply.request, consumer: target, failure: reply.failure), into: &out)
@@ -65,7 +61,7 @@ extension BrokerMachine {
       out.observe(.leaseExpired(trigger(lanes[lane].entries[entry].message, consumer: target)))
       waitBeforeNextAttempt(lane, entry, after: .timeout, into: &out)
     } else {
-      lanes[lane].entries[entry].state = .ready
+      lanes[lane].set(entry, to: .ready)
       serve(into: &out)
     }
   }
@@ -89,11 +85,11 @@ extension BrokerMachine {
     let call = call(of: invocation)
     let attempts = lanes[lane].entries[entry].deliveries
     if !deployment.graph.retry(of: invocation.step, after: kind).allowsAnother(after: attempts - 1) {
-      lanes[lane].entries[entry].state = .exhausted
+      lanes[lane].set(entry, to: .exhausted)
       return answerCaller(of: message, .failed, into: &out)
     }
     let number = newLease()
-    lanes[lane].entries[entry].state = .leased(number: number, consumer: call.target, isHeld: false)
+    lanes[lane].set(entry, to: .leased(number: number, consumer: call.target, isHeld: false))
     out.arm(
       .lease(number), after: .exactly(deployment.graph.backoff(of: invocation.step).wait(afterRetries: attempts - 1)))
   }

@@ -149,7 +149,7 @@ extension BrokerMachine {
   private mutating func rewindGroup(_ lane: Int, _ first: Int, into out: inout Outbox<BrokerMachine>) {
     let order = order(of: lane)
     let lost = group(of: lanes[lane].entries[first], in: order)
-    for entry in lost == nil ? first..<first + 1 : lanes[lane].entries.indices
+    for entry in lost == nil ? [first] : lanes[lane].out
     where lanes[lane].entries[entry].holder != nil && group(of: lanes[lane].entries[entry], in: order) == lost {
       lanes[lane].entries[entry].lease.end = lanes[lane].entries[entry].lease.end ?? .lapsed
       revoke(lane, entry, into: &out)
@@ -166,13 +166,13 @@ extension BrokerMachine {
   /// Changes the state of a record that is out, and gives its consumer the room back.
   mutating func move(_ lane: Int, _ entry: Int, to state: LaneEntry.State) {
     let former = lanes[lane].entries[entry].state
-    lanes[lane].entries[entry].state = state
+    lanes[lane].set(entry, to: state)
     if case .leased(_, let consumer, true) = former {
       finished(by: consumer, batch: lanes[lane].entries[entry].lease.batch)
     }
   }
 
   func leased(_ lease: UInt64, by consumer: NodeID? = nil) -> (lane: Int, entry: Int)? {
-    entry(of: consumer) { $0.holder?.lease == lease }
+    entry(.lease, lease, of: consumer) { $0.holder != nil }
   }
 }

@@ -37,7 +37,7 @@ extension BrokerMachine {
 
   /// Deletes a record whose time is over; one that a consumer has in hand only when that comes to nothing.
   mutating func expire(_ lane: Int, _ offset: UInt64, into out: inout Outbox<BrokerMachine>) {
-    guard let entry = lanes[lane].entries.firstIndex(where: { $0.offset == offset }) else { return }
+    guard let entry = lanes[lane].entry(at: offset) else { return }
     switch lanes[lane].entries[entry].state {
     case .ready, .delayed:
       guard let loser = lanes[lane].group ?? consumers.first else {
@@ -72,7 +72,7 @@ extension BrokerMachine {
 
   mutating func ageOut(_ message: UInt64, of lane: Int, into out: inout Outbox<BrokerMachine>) {
     guard let (queue, consumer, _) = deadLetters(of: lane) else { return }
-    if let entry = lanes[lane].entries.firstIndex(where: { $0.message.id == message }) {
+    if let entry = lanes[lane].entries.firstIndex(.message, message) {
       lanes[lane].entries[entry].hasAgedOut = true
     }
     out.send(.instant(.agedOut(message: parkedID(of: message, by: consumer))), to: deployment.broker(of: queue))
@@ -80,7 +80,7 @@ extension BrokerMachine {
 
   mutating func expire(parked message: UInt64, into out: inout Outbox<BrokerMachine>) {
     for lane in lanes.indices {
-      guard let entry = lanes[lane].entries.firstIndex(where: { $0.message.id == message }) else { continue }
+      guard let entry = lanes[lane].entries.firstIndex(.message, message) else { continue }
       expire(lane, lanes[lane].entries[entry].offset, into: &out)
     }
   }

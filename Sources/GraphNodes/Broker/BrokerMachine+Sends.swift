@@ -7,7 +7,7 @@ import ProgressGraph
 extension BrokerMachine {
   /// A send that is repeated before its first confirmation has left is always one record: its sender is still waiting.
   mutating func store(_ message: ChannelMessage, for sender: MachineID, into out: inout Outbox<BrokerMachine>) {
-    if let position = storing.firstIndex(where: { $0.message.sentID == message.id }) {
+    if let position = storing.firstIndex(.sentID, message.id) {
       if !storing[position].senders.contains(sender) { storing[position].senders.append(sender) }
     } else if recognises(message) {
       out.send(.stored(message: message.id), to: sender)
@@ -52,14 +52,14 @@ extension BrokerMachine {
       var copy = message
       (copy.id, copy.channel, copy.effect) = ((message.id ^ queue.fingerprint).fingerprint, queue, nil)
       copy.key = deployment.graph[queue].key.map { deployment.value(of: $0, root: message.root).packed } ?? message.key
-      let isNext = !forwarding.contains { $0.channel == queue }
+      let isNext = forwarding.firstIndex(.channel, UInt64(queue.raw)) == nil
       forwarding.append(copy)
       if isNext { forwardNext(to: queue, into: &out) }
     }
   }
 
   mutating func forwarded(_ id: UInt64, into out: inout Outbox<BrokerMachine>) {
-    guard let position = forwarding.firstIndex(where: { $0.id == id }) else { return }
+    guard let position = forwarding.firstIndex(.id, id) else { return }
     forwardingRepeats = 0
     forwardNext(to: forwarding.remove(at: position).channel, into: &out)
     if forwarding.isEmpty { out.disarm(.forwarding) }
@@ -71,8 +71,8 @@ extension BrokerMachine {
   }
 
   private mutating func forwardNext(to queue: ChannelID, into out: inout Outbox<BrokerMachine>) {
-    guard let copy = forwarding.first(where: { $0.channel == queue }) else { return }
-    out.send(.put(copy), to: deployment.broker(of: queue))
+    guard let next = forwarding.firstIndex(.channel, UInt64(queue.raw)) else { return }
+    out.send(.put(forwarding[next]), to: deployment.broker(of: queue))
     out.arm(.forwarding, after: .exactly(NodeMachine.pause(after: forwardingRepeats)))
   }
 }

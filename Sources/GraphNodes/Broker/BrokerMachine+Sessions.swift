@@ -14,13 +14,11 @@ extension BrokerMachine {
   /// false where no job has processed it under this lease.
   mutating func commitProcessed(_ lease: UInt64, of holder: NodeID, into out: inout Outbox<BrokerMachine>) -> Bool {
     guard isStream(holder) else { return false }
-    let found = entry(of: holder) { entry in
-      if case .processed(lease, _) = entry.state { true } else { false }
-    }
+    let found = entry(.lease, lease, of: holder) { $0.isProcessed }
     guard let (lane, last) = found else { return false }
-    for entry in 0...last {
-      guard case .processed(let number, let consumer) = lanes[lane].entries[entry].state else { continue }
-      lanes[lane].entries[entry].state = .acknowledging(number: number, consumer: consumer)
+    while let entry = lanes[lane].first(.processed), entry <= last {
+      guard case .processed(let number, let consumer) = lanes[lane].entries[entry].state else { break }
+      lanes[lane].set(entry, to: .acknowledging(number: number, consumer: consumer))
       log.append(.acknowledged(message: lanes[lane].entries[entry].message.id, consumer: consumer), into: &out)
     }
     return true
@@ -46,7 +44,7 @@ extension BrokerMachine {
     hasLapsed[position] = false
     rewind(consumer)
     for lane in lanes.indices where lanes[lane].group == consumer {
-      for entry in lanes[lane].entries.indices {
+      for entry in lanes[lane].all(.held) {
         guard case .leased(let number, _, true) = lanes[lane].entries[entry].state else { continue }
         out.disarm(.lease(number))
         takeBack(lane, entry, from: consumer, into: &out)
@@ -58,9 +56,8 @@ extension BrokerMachine {
   /// What was processed without being committed comes again; that was no failed attempt.
   private mutating func rewind(_ consumer: NodeID) {
     for lane in lanes.indices where lanes[lane].group == consumer {
-      for entry in lanes[lane].entries.indices {
-        guard case .processed = lanes[lane].entries[entry].state else { continue }
-        lanes[lane].entries[entry].state = .ready
+      for entry in lanes[lane].all(.processed) {
+        lanes[lane].set(entry, to: .ready)
         lanes[lane].entries[entry].deliveries -= 1
       }
     }

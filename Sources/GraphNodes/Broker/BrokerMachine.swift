@@ -19,7 +19,7 @@ public struct BrokerMachine: Equatable, Sendable {
   /// Ids of all messages in the log.
   var known = KeySet()
   /// Messages on their way into the log, with who wants to know.
-  var storing: [PendingPut] = []
+  var storing = IndexedList<PendingPut>()
   /// Indexed like `deployment.consumers[channel]`: deliveries that the consumer has not finished.
   var busy: [Int]
   /// By batch: its records that take room, and one more while it is filled. Follows from the lanes; look-up only.
@@ -42,7 +42,7 @@ public struct BrokerMachine: Equatable, Sendable {
   /// Sends that it still recognises, where that is not all or none of `known`.
   var recent = KeySet()
   /// Copies that the queues with `from` have not confirmed, oldest first, and how often they were sent again.
-  var forwarding: [ChannelMessage] = []
+  var forwarding = IndexedList<ChannelMessage>()
   var forwardingRepeats = 0
   /// Subscribers that start at the latest record and have never been up.
   var absent: [NodeID] = []
@@ -53,9 +53,13 @@ public struct BrokerMachine: Equatable, Sendable {
 
   func reader(of consumer: NodeID) -> Reader { readers[consumers.firstIndex(of: consumer) ?? 0] }
 
-  struct PendingPut: Equatable, Sendable {
+  struct PendingPut: Equatable, Sendable, Indexed {
+    enum Column: Int, CaseIterable { case sentID }
+
     let message: ChannelMessage
     var senders: [MachineID]
+
+    func key(_ column: Column) -> UInt64? { message.sentID }
   }
 
   public init(_ channel: ChannelID, in deployment: Deployment) {
@@ -257,7 +261,7 @@ extension BrokerMachine {
   private mutating func removeEntry(_ message: UInt64, of consumer: NodeID, into out: inout Outbox<BrokerMachine>)
     -> LaneEntry?
   {
-    guard let found = entry(of: consumer, where: { $0.message.id == message }) else { return nil }
+    guard let found = entry(.message, message, of: consumer) else { return nil }
     out.disarm(.retention(lane: found.lane, offset: lanes[found.lane].entries[found.entry].offset))
     return lanes[found.lane].entries.remove(at: found.entry)
   }
@@ -304,12 +308,15 @@ extension BrokerMachine {
       channel: channel, message: message.id, root: message.root, path: message.path, consumer: consumer)
   }
 
-  /// The position of the first entry that fits.
+  /// The position of the first entry that has this key and fits.
   ///
   /// - Parameter consumer: whose entry it can only be, where that is known: a topic has lanes for each of hundreds.
-  func entry(of consumer: NodeID? = nil, where fits: (LaneEntry) -> Bool) -> (lane: Int, entry: Int)? {
+  func entry(
+    _ column: LaneEntry.Column, _ key: UInt64, of consumer: NodeID? = nil,
+    where fits: (LaneEntry) -> Bool = { _ in true }
+  ) -> (lane: Int, entry: Int)? {
     for lane in lanes(of: consumer) {
-      if let entry = lanes[lane].entries.firstIndex(where: fits) { return (lane, entry) }
+      if let entry = lanes[lane].entries.firstIndex(column, key, where: fits) { return (lane, entry) }
     }
     return nil
   }

@@ -5,7 +5,7 @@ public struct Lane: Equatable, Sendable {
   /// A topic's consumer group. Nil: anybody takes anything.
   public let group: NodeID?
   public let partition: Int
-  public internal(set) var entries: [LaneEntry] = []
+  public internal(set) var entries = IndexedList<LaneEntry>()
   /// The offset of the record to come.
   var nextOffset: UInt64 = 0
   var filling: OpenBatch?
@@ -14,6 +14,29 @@ public struct Lane: Equatable, Sendable {
     entries.append(LaneEntry(message: message, offset: nextOffset))
     nextOffset += 1
   }
+
+  /// The only way to change the state of an entry, which it is found by.
+  mutating func set(_ entry: Int, to state: LaneEntry.State) { entries.update(at: entry) { $0.state = state } }
+
+  func first(_ stage: LaneEntry.Stage, from start: Int = 0) -> Int? {
+    entries.firstIndex(.stage, stage.rawValue, from: start)
+  }
+
+  func all(_ stage: LaneEntry.Stage) -> [Int] { entries.positions(.stage, stage.rawValue) }
+
+  /// Cost: a search by halves.
+  func entry(at offset: UInt64) -> Int? {
+    var (low, high) = (0, entries.count)
+    while low < high {
+      let middle = (low + high) / 2
+      if entries[middle].offset == offset { return middle }
+      if entries[middle].offset < offset { low = middle + 1 } else { high = middle }
+    }
+    return nil
+  }
+
+  /// The entries that are with a consumer, processed or not, in order.
+  var out: [Int] { (all(.held) + all(.returned) + all(.processed)).sorted() }
 }
 
 public struct LaneEntry: Equatable, Sendable {
@@ -62,6 +85,34 @@ public struct LaneEntry: Equatable, Sendable {
   var isProcessed: Bool { if case .processed = state { true } else { false } }
 }
 
+extension LaneEntry: Indexed {
+  public enum Column: Int, CaseIterable { case stage, lease, message, key }
+
+  /// A state without its details.
+  enum Stage: UInt64 { case ready, delayed, held, returned, processed, acknowledging, parking, leaving }
+
+  var stage: Stage {
+    switch state {
+    case .ready: .ready
+    case .delayed: .delayed
+    case .leased(_, _, let isHeld): isHeld ? .held : .returned
+    case .processed: .processed
+    case .acknowledging: .acknowledging
+    case .parking: .parking
+    case .retiring, .exhausted: .leaving
+    }
+  }
+
+  public func key(_ column: Column) -> UInt64? {
+    switch column {
+    case .stage: stage.rawValue
+    case .lease: if case .acknowledging(let number, _) = state { number } else { holder?.lease }
+    case .message: message.id
+    case .key: message.key ?? 0
+    }
+  }
+}
+
 /// What a broker knows of the delivery that is out.
 struct LeaseState: Equatable, Sendable {
   /// How a delivery came to nothing.
@@ -93,6 +144,9 @@ struct OpenBatch: Equatable, Sendable {
   var delivery: Delivery
 }
 
+/// An open batch and the times of a lease are fed without a tag, which would change the hashes of saved runs. Read as
+/// what else could follow, they would have to match a message id or a sum of fingerprints, or a lane's length would
+/// have to match a silence in microseconds.
 extension Lane: Fingerprintable {
   public func feed(into fingerprinter: inout Fingerprinter) {
     fingerprinter.feed(group)

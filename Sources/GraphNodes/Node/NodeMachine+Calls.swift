@@ -8,7 +8,7 @@ extension NodeMachine {
 
   mutating func performCall(_ call: Call, _ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
     let isRepeat = units[unit].attempts.awaited != 0
-    if !isRepeat { units[unit].attempts.awaited = derivedID(step, unit) }
+    if !isRepeat { units.setAwaited(derivedID(step, unit), at: unit) }
     if call.isReliable, node.work != .durable {
       return invokeReliably(call, step, unit, isRepeat: isRepeat, into: &out)
     }
@@ -35,7 +35,7 @@ extension NodeMachine {
       var fingerprinter = Fingerprinter()
       fingerprinter.feed(call.handler)
       fingerprinter.feed(key)
-      units[unit].attempts.awaited = fingerprinter.value
+      units.setAwaited(fingerprinter.value, at: unit)
     }
     out.observe(.called(units[unit].work, step, request: units[unit].attempts.awaited, attempt: 1))
     out.send(
@@ -108,7 +108,7 @@ extension NodeMachine {
     on channel: ChannelID, name: NameID, key: NameID?, event: NameID?, replyTo: NameID? = nil, _ step: StepID,
     _ unit: Int, into out: inout Outbox<NodeMachine>
   ) {
-    if units[unit].attempts.awaited == 0 { units[unit].attempts.awaited = derivedID(step, unit) }
+    if units[unit].attempts.awaited == 0 { units.setAwaited(derivedID(step, unit), at: unit) }
     let isCompensation = units[unit].isUndoing
     let message = ChannelMessage(
       id: units[unit].attempts.awaited, channel: channel, root: units[unit].work.root, path: pathBelow(step, unit),
@@ -120,7 +120,7 @@ extension NodeMachine {
       replyTo: replyTo.map { ReplyAddress(node: id, name: $0) })
     if let transaction = transaction(of: unit), !isStream || node.guarantee == .exactlyOnce {
       units[transaction].buffer?.messages.append(message)
-      units[unit].attempts.awaited = 0
+      units.setAwaited(0, at: unit)
       return completeStep(unit, into: &out)
     }
     send(message, into: &out)

@@ -25,14 +25,16 @@ extension NodeMachine {
 
   public func claim(on message: NodeMessage?) -> Claim {
     let load = Claim.load(
-      units.count { $0.strand == nil } + inbox.count, capacity: deployment.capacity(of: id, instance: instance))
+      units.count - strandCount + inbox.count, capacity: deployment.capacity(of: id, instance: instance))
     switch message {
     case .deliver(let delivery):
       let isOwner = delivery.follows.map { holds(Unit.Lease(channel: delivery.message.channel, number: $0)) } ?? false
       return isOwner ? .owner : affinity(to: delivery.message.root) ?? load
     case .request(let request):
       let isKnown =
-        request.isReliable && isPartOfEngine && (servedInvocations[request.id] != nil || has(trigger: request.id))
+        request.isReliable && isPartOfEngine
+        && (servedInvocations[request.id] != nil || inbox.firstIndex(.invocation, request.id) != nil
+          || units.contains { $0.work.trigger == request.id })
       return isKnown ? .preferred(rank: -1) : affinity(to: request.root) ?? load
     case .signal(let signal):
       return units.contains { $0.work.root == signal.root || isWaiting($0, for: signal) }

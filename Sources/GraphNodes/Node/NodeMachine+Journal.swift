@@ -110,7 +110,7 @@ extension NodeMachine {
   }
 
   private func position(run: UInt64, strand: [UInt64] = [], _ phase: Unit.Phase) -> Int? {
-    units.firstIndex { $0.identity == run && $0.phase == phase && $0.path == strand }
+    units.firstIndex(ofRun: run) { $0.phase == phase && $0.path == strand }
   }
 
   /// From here on the journal, not the channel, is the trigger.
@@ -134,7 +134,7 @@ extension NodeMachine {
     }
     if case .wait = graph[step].verb { units[top].replay.isDue = true }
     guard units[unit].replay.isDue, !units[unit].compensation.isRunning,
-      !units.contains(where: { $0.strand?.top == units[unit].serial })
+      units.firstIndex(ofRun: units[unit].identity, where: { $0.strand?.top == units[unit].serial }) == nil
     else { return }
     units[unit].replay.isDue = false
     units[unit].replay.history = units[unit].replay.journal
@@ -157,21 +157,21 @@ extension NodeMachine {
     case .stepDone(let run, let strand, let step, let next, let number):
       replay(Unit.Recorded(strand: strand, step: step, next: next, number: number), of: run, into: &out)
     case .waiting(let run, let strand, _):
-      guard let unit = units.firstIndex(where: { $0.identity == run }) else { return }
+      guard let unit = units.firstIndex(ofRun: run) else { return }
       if !units[unit].replay.openWaits.contains(strand) { units[unit].replay.openWaits.append(strand) }
     case .signalled(let signal):
       if signals.insert(signal) { announce(signal, into: &out) }
     case .compensating(let run, let undos, let reason):
       // Its second copy would bring back undos that are done.
-      guard let unit = units.firstIndex(where: { $0.identity == run }), !units[unit].compensation.isRunning else {
+      guard let unit = units.firstIndex(ofRun: run), !units[unit].compensation.isRunning else {
         return
       }
       units[unit].replay.openWaits = []
       units[unit].replay.history = []
       units[unit].compensation = Unit.Compensation(undos: undos, isRunning: true, cause: reason)
     case .runEnded(let run, let failure):
-      if failure != nil, let ended = units.first(where: { $0.identity == run }) { out.observe(.aborted(ended.work)) }
-      units.removeAll { $0.identity == run }
+      if failure != nil, let ended = units.firstIndex(ofRun: run) { out.observe(.aborted(units[ended].work)) }
+      units.remove(at: units.positions(ofRun: run))
       noteEnd(of: run, failure, into: &out)
     case .message, .repeated, .acknowledged, .retired, .snapshot:
       preconditionFailure("another log's record in a journal")
@@ -180,7 +180,7 @@ extension NodeMachine {
 
   /// A repeated append can leave the start in the journal twice; the second is the same run.
   private mutating func replayStart(_ start: RunStart) {
-    guard endedRuns[start.run] == nil, !units.contains(where: { $0.identity == start.run }) else { return }
+    guard endedRuns[start.run] == nil, units.firstIndex(ofRun: start.run) == nil else { return }
     let trigger = Arrival(
       work: start.unit, identity: start.run, event: start.event, isCompensation: start.isCompensation,
       replyTo: start.replyTo)
@@ -191,7 +191,7 @@ extension NodeMachine {
   /// A repeated append can leave a step in the journal twice; two turns of a loop can do one step twice. The number
   /// tells them apart.
   private mutating func replay(_ recorded: Unit.Recorded, of run: UInt64, into out: inout Outbox<NodeMachine>) {
-    guard let unit = units.firstIndex(where: { $0.identity == run }), units[unit].lacks(recorded) else { return }
+    guard let unit = units.firstIndex(ofRun: run), units[unit].lacks(recorded) else { return }
     if recorded.strand.isEmpty { units[unit].replay.recordedSteps = recorded.number }
     units[unit].replay.history.append(recorded)
     keepForReplay(recorded, unit)
@@ -233,7 +233,7 @@ extension NodeMachine {
     var forked: [UInt64]?
     for recorded in history where recorded.strand.count > path.count && recorded.strand.starts(with: path) {
       let strand = recorded.strand.prefix(path.count + 1)
-      if units.contains(where: { $0.identity == units[unit].identity && $0.path.elementsEqual(strand) }) { continue }
+      if units.firstIndex(ofRun: units[unit].identity, where: { $0.path.elementsEqual(strand) }) != nil { continue }
       let keys = forked ?? (graph[step].verb.forks ? strandKeys(of: step, unit) : [])
       forked = keys
       if !keys.contains(strand[path.count]) { return true }

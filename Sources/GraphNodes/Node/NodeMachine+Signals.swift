@@ -12,7 +12,7 @@ extension NodeMachine {
   mutating func performSignal(
     _ name: NameID, key: NameID?, _ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>
   ) {
-    if units[unit].attempts.awaited == 0 { units[unit].attempts.awaited = derivedID(step, unit) }
+    if units[unit].attempts.awaited == 0 { units.setAwaited(derivedID(step, unit), at: unit) }
     guard let target = deployment.waits.routes.target(of: name, from: id) else {
       return completeStep(unit, into: &out)
     }
@@ -36,7 +36,7 @@ extension NodeMachine {
     fingerprinter.feed(units[unit].work.trigger)
     fingerprinter.feed(address)
     let root = units[unit].work.root
-    units[unit].attempts.awaited = fingerprinter.value
+    units.setAwaited(fingerprinter.value, at: unit)
     if units[unit].phase != .replying { units[unit].attempts.repeats = 0 }
     units[unit].phase = .replying
     send(
@@ -81,7 +81,7 @@ extension NodeMachine {
     fingerprinter.feed(node.work == .none ? freshID() : units[unit].identity)
     let root = units[unit].work.root
     units[unit].phase = .storing
-    units[unit].attempts.awaited = fingerprinter.value
+    units.setAwaited(fingerprinter.value, at: unit)
     send(
       Signal(id: fingerprinter.value, name: name, key: KeyValue(field: nil, root: root).packed, root: root),
       to: id, unit, into: &out)

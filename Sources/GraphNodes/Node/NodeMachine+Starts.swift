@@ -21,7 +21,7 @@ extension NodeMachine {
     if node.acknowledgement == .end, arrival.lease != nil, case .some(.some) = endedRuns[run] { return true }
     return switch arrival.memory {
     case .forever: false
-    case .none: endedRuns[run] != nil || units.contains { $0.identity == run }
+    case .none: endedRuns[run] != nil || units.firstIndex(ofRun: run) != nil
     case .running: endedRuns[run] != nil
     case .window, .keyed: database.hasForgotten(DedupKey(run))
     }
@@ -42,7 +42,7 @@ extension NodeMachine {
   /// A trigger for a run that exists starts nothing: it is acknowledged, or gets the result when there is one.
   mutating func attach(_ arrival: Arrival, into out: inout Outbox<NodeMachine>) -> Bool {
     let ended = endedRuns[arrival.identity]
-    let running = units.firstIndex { $0.identity == arrival.identity && $0.strand == nil }
+    let running = units.firstIndex(ofRun: arrival.identity) { $0.strand == nil }
     guard ended != nil || running != nil else { return false }
     out.observe(.attached(arrival.work))
     let isRecorded =

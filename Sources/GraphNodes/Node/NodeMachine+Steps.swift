@@ -48,10 +48,10 @@ extension NodeMachine {
     }
   }
 
-  func program(of unit: Int) -> Program { deployment.programs[units[unit].work.handler.index] }
+  func program(of unit: Int) -> Program { deployment.programs[units[unit].trigger.work.handler.index] }
 
   mutating func beginStep(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
-    units[unit].attempts = Unit.Attempts(isOutcomeUnknown: units[unit].replay.isResumed)
+    units.update(at: unit) { $0.attempts = Unit.Attempts(isOutcomeUnknown: $0.replay.isResumed) }
     out.observe(.began(units[unit].work, step))
     getReady(unit, into: &out)
   }
@@ -205,9 +205,8 @@ extension NodeMachine {
       unit: units[unit].work, step: step, name: effect, key: countedKey(key, unit),
       isCompensation: units[unit].isUndoing)
     let row = row(of: step, root: units[unit].work.root)
-    let dedupKey =
-      row == nil
-      ? self.dedupKey(of: effect, key: key, step, unit).map { DedupKey($0, isOutside: outside) } : nil
+    let seen = row == nil ? dedupKey(of: effect, key: key, step, unit) : nil
+    let dedupKey = seen.map { DedupKey($0, isOutside: outside) }
     if !outside, isStream {
       applyToState(applied, row, unit, into: &out)
     } else if !outside, let transaction = transaction(of: unit) {

@@ -56,7 +56,8 @@ extension NodeMachine {
   /// The strand has come to its end, or failed for good.
   mutating func endStrand(_ unit: Int, _ failure: FailureReason?, into out: inout Outbox<NodeMachine>) {
     forgetHistory(below: units[unit].path, of: unit)
-    guard let strand = units.remove(at: unit).strand else { preconditionFailure("only a strand ends by itself") }
+    guard let strand = units[unit].strand else { preconditionFailure("only a strand ends by itself") }
+    units.remove(at: unit)
     guard !strand.isDetached, let parent = position(of: strand.parent) else { return }
     guard var fork = units[parent].phase.fork, let step = currentStep(of: parent) else {
       preconditionFailure("a strand that is not detached has somebody waiting for it")
@@ -64,7 +65,8 @@ extension NodeMachine {
     fork.end(failure)
     units[parent].phase = .joining(fork)
     if fork.succeeded >= fork.needed {
-      for unit in units.indices where units[unit].strand?.parent == units[parent].serial {
+      for unit in units.positions(ofRun: units[parent].identity)
+      where units[unit].strand?.parent == units[parent].serial {
         units[unit].strand?.isDetached = true
       }
       completeStep(parent, into: &out)
@@ -98,7 +100,7 @@ extension NodeMachine {
       out.disarm(.timeout(strand.serial))
       out.disarm(.resend(strand.serial))
     }
-    units.removeAll { $0.strand?.top == top }
+    units.remove(at: units.indices.filter { units[$0].strand?.top == top })
   }
 
   // MARK: Whose

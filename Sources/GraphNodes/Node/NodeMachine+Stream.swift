@@ -76,11 +76,9 @@ extension NodeMachine {
       job.committing = done
       var offsets = database.offsets
       offsets.formUnion(done.offsets)
-      journal?.append(
-        .snapshot(
-          Snapshot(
-            number: database.checkpoints + 1, offsets: offsets, rows: done.effects, works: done.records.map(\.work))),
-        into: &out)
+      let snapshot = Snapshot(
+        number: database.checkpoints + 1, offsets: offsets, rows: done.effects, works: done.records.map(\.work))
+      journal?.append(.snapshot(snapshot), into: &out)
       return
     }
     commit(
@@ -137,7 +135,7 @@ extension NodeMachine {
         out.disarm(timer)
       }
     }
-    units = []
+    units = UnitTable()
     inbox = []
     job.epoch = Epoch()
     out.disarm(.checkpoint)
@@ -184,7 +182,7 @@ extension NodeMachine {
       out.observe(.read(units[unit].work, step, table: table, snapshot: 0))
       return completeStep(unit, into: &out)
     }
-    if units[unit].attempts.awaited == 0 { units[unit].attempts.awaited = derivedID(step, unit) }
+    if units[unit].attempts.awaited == 0 { units.setAwaited(derivedID(step, unit), at: unit) }
     units[unit].phase = .reading
     out.send(.log(.read(request: units[unit].attempts.awaited, from: 1)), to: log)
     repeatLater(unit, into: &out)

@@ -62,7 +62,7 @@ extension NodeMachine {
       if !units[running].trigger.waiters.contains(waiter) { units[running].trigger.waiters.append(waiter) }
       return true
     }
-    return inbox.contains { $0.work.trigger == request.id }
+    return inbox.firstIndex(.invocation, request.id) != nil
   }
 
   /// A request is known by its business key where it has one, else by its id.
@@ -81,7 +81,7 @@ extension NodeMachine {
   /// Strands take no room of their own.
   var hasRoom: Bool {
     let capacity = deployment.capacity(of: id, instance: instance)
-    return units.count < capacity || units.count(where: { $0.strand == nil }) < capacity
+    return units.count < capacity || units.count - strandCount < capacity
   }
 
   mutating func admit(_ arrival: Arrival, into out: inout Outbox<NodeMachine>) {
@@ -193,10 +193,10 @@ extension NodeMachine {
     guard node.work != .durable, !isBlocked(next, besides: units[unit].serial) else {
       // It has to wait for its turn, or may join a run.
       next.batch?.isTimed = false
-      inbox.insert(next, at: 0)
+      inbox.prepend(next)
       return remove(unit, into: &out)
     }
-    units[unit] = Unit(serial: units[unit].serial, trigger: next)
+    units.update(at: unit) { $0 = Unit(serial: $0.serial, trigger: next) }
     arrive(unit, into: &out)
   }
 
@@ -213,7 +213,8 @@ extension NodeMachine {
   }
 
   private mutating func remove(_ unit: Int, into out: inout Outbox<NodeMachine>) {
-    let serial = units.remove(at: unit).serial
+    let serial = units[unit].serial
+    units.remove(at: unit)
     // What a join left behind goes on, under the limit of the unit that began it.
     if node.maxRuntime != nil, !units.contains(where: { $0.strand?.top == serial }) { out.disarm(.runtime(serial)) }
     admitWaiting(into: &out)
@@ -223,11 +224,18 @@ extension NodeMachine {
     var position = 0
     while position < inbox.count, phase != .recovering, hasRoom {
       if isBlocked(inbox[position]) {
+        // Where all triggers have one value, the others are blocked as well.
+        if isOneAtATime { return }
         position += 1
       } else {
         admit(inbox.remove(at: position), into: &out)
       }
     }
+  }
+
+  private var isOneAtATime: Bool {
+    guard let field = node.serial, node.work != .durable else { return false }
+    return deployment.isShared[field.index] && !node.handlers.contains(where: deployment.waits.completesOwnWait)
   }
 
   /// The platform stops a unit that has run too long: a crash of this unit alone.

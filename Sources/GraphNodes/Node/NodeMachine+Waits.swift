@@ -70,7 +70,7 @@ extension NodeMachine {
   mutating func soundAlarm(
     run: UInt64, strand: UInt64, _ step: StepID, into out: inout Outbox<NodeMachine>
   ) {
-    let waiting = units.firstIndex { $0.identity == run && $0.phase == .waiting && ($0.path.last ?? 0) == strand }
+    let waiting = units.firstIndex(ofRun: run) { $0.phase == .waiting && ($0.path.last ?? 0) == strand }
     guard let unit = waiting, currentStep(of: unit) == step else { return }
     wake(unit, into: &out)
   }

@@ -23,26 +23,25 @@ public struct NodeMachine: Equatable, Sendable {
   /// Which of the node's machines it is, from 0.
   let instance: Int
   /// The machine's copy of its durable store, changed together with it.
-  var database: NodeStore
+  @Boxed var database: NodeStore
   var incarnation: UInt32 = 0
-  /// In the order in which they were admitted or forked, which is that of their serials.
-  var units: [Unit] = []
+  var units = UnitTable()
   /// Triggers that wait for a unit to end, oldest first.
-  var inbox: [Arrival] = []
+  var inbox = IndexedList<Arrival>()
   var nextSerial: UInt32 = 0
   /// Counts ids that must differ from every other: message ids of work without controls.
   var freshIDs: UInt64 = 0
   /// Of a durable node, and of a table's job: the log of its snapshots.
   var journal: LogClient<Record>?
   var phase = Phase.serving
-  var job = StreamJob()
+  @Boxed var job = StreamJob()
   /// How often the outbox's head was sent in vain.
   var relayRepeats = 0
   /// Runs that ended, with their result, by identity. Look-up only.
-  var endedRuns = EndedRuns()
+  @Boxed var endedRuns = EndedRuns()
   /// Invocations of the engine that this node completed since it came up, with their result. Look-up only.
-  var servedInvocations = EndedRuns()
-  var signals = SignalBox()
+  @Boxed var servedInvocations = EndedRuns()
+  @Boxed var signals = SignalBox()
   /// Processed, and acknowledged with the next `commit` of their reader.
   var uncommitted: [Unit.Lease] = []
 
@@ -266,24 +265,17 @@ extension NodeMachine {
   }
 
   /// Units that are part of another one.
-  public var strandCount: Int { units.count { $0.strand != nil } }
+  public var strandCount: Int { units.strandCount }
 
-  /// Cost: a search by halves.
-  func position(of serial: UInt32) -> Int? {
-    var low = 0
-    var high = units.count
-    while low < high {
-      let middle = (low + high) / 2
-      if units[middle].serial < serial { low = middle + 1 } else { high = middle }
-    }
-    return low < units.count && units[low].serial == serial ? low : nil
-  }
+  func position(of serial: UInt32) -> Int? { units.position(of: serial) }
 
   /// Of the units that wait for a request or message: what it leads to for one of them may move or end the others.
   func serials(awaiting id: UInt64, in isFitting: (Unit.Phase) -> Bool) -> [UInt32] {
     var serials: [UInt32] = []
-    for position in units.indices where units[position].attempts.awaited == id && isFitting(units[position].phase) {
-      serials.append(units[position].serial)
+    var start = 0
+    while let position = units.firstIndex(awaiting: id, from: start) {
+      if isFitting(units[position].phase) { serials.append(units[position].serial) }
+      start = position + 1
     }
     return serials
   }

@@ -11,7 +11,7 @@ public struct NodeStore: Equatable, Sendable {
   /// Of work that is not done yet.
   public var progress = Progress()
   /// Committed and not yet relayed, oldest first.
-  public var outbox: [ChannelMessage] = []
+  public var outbox = IndexedList<ChannelMessage>()
   /// How many messages at the end of the outbox wait for a stream job to commit their transaction.
   public var uncommittedOutput = 0
   public var poisons: [Poison] = []
@@ -73,11 +73,11 @@ extension NodeStore {
     case .transaction(let keys, let rows, let messages):
       for key in keys { applied.insert(key) }
       for row in rows { versions.set(row) }
-      outbox.append(contentsOf: messages)
+      for message in messages { outbox.append(message) }
     case .checkpoint(let keys, let rows, let messages, let offsets):
       for key in keys { applied.insert(key) }
       for row in rows { versions.set(row) }
-      outbox.append(contentsOf: messages)
+      for message in messages { outbox.append(message) }
       self.offsets.formUnion(offsets)
       checkpoints += 1
     case .versioned(let row):
@@ -85,10 +85,10 @@ extension NodeStore {
     case .prepared(let messages):
       uncommittedOutput += messages
     case .resolved(let isCommitted):
-      if !isCommitted { outbox.removeLast(uncommittedOutput) }
+      for _ in 0..<uncommittedOutput where !isCommitted { outbox.remove(at: outbox.count - 1) }
       uncommittedOutput = 0
     case .relayed(let message):
-      outbox.removeAll { $0.id == message }
+      while let position = outbox.firstIndex(.id, message) { outbox.remove(at: position) }
     case .poisons(let poisons):
       self.poisons = poisons
     case .reached(let work, let checkpoint):

@@ -298,6 +298,12 @@ struct Arrival: Equatable, Sendable {
   var batch: Batch?
 }
 
+extension Arrival: Indexed {
+  enum Column: Int, CaseIterable { case invocation }
+
+  func key(_ column: Column) -> UInt64? { isInvocation ? work.trigger : nil }
+}
+
 extension Unit.BlackBox: Fingerprintable {
   func feed(into fingerprinter: inout Fingerprinter) {
     fingerprinter.feed(effect)

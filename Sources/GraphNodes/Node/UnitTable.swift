@@ -1,0 +1,85 @@
+import Primitives
+
+/// The units of a node, in the order in which they were admitted or forked, which is that of their serials.
+///
+/// A client or a durable node may have its whole load in hand. So units are found through an index, and each lies in a
+/// box: when one in the middle ends, only references move.
+struct UnitTable: Equatable, Sendable {
+  struct Row: Equatable, Sendable, Indexed {
+    enum Column: Int, CaseIterable { case identity, awaited }
+
+    let serial: UInt32
+    var unit: Boxed<Unit>
+
+    func key(_ column: Column) -> UInt64? {
+      switch column {
+      case .identity: unit.wrappedValue.trigger.identity
+      case .awaited: unit.wrappedValue.attempts.awaited == 0 ? nil : unit.wrappedValue.attempts.awaited
+      }
+    }
+  }
+
+  private var rows = IndexedList<Row>()
+  private(set) var strandCount = 0
+
+  mutating func append(_ unit: consuming Unit) {
+    if unit.strand != nil { strandCount += 1 }
+    rows.append(Row(serial: unit.serial, unit: Boxed(wrappedValue: unit)))
+  }
+
+  mutating func remove(at position: Int) {
+    if self[position].strand != nil { strandCount -= 1 }
+    rows.remove(at: position)
+  }
+
+  /// - Parameter positions: ascending.
+  mutating func remove(at positions: [Int]) {
+    for position in positions.reversed() { remove(at: position) }
+  }
+
+  /// The only way to change the identity of a unit, or what it awaits.
+  mutating func update(at position: Int, _ change: (inout Unit) -> Void) {
+    rows.update(at: position) { change(&$0.unit.wrappedValue) }
+  }
+
+  mutating func setAwaited(_ id: UInt64, at position: Int) { update(at: position) { $0.attempts.awaited = id } }
+
+  /// Cost: a search by halves among as many units as have ended out of turn.
+  func position(of serial: UInt32) -> Int? {
+    guard count > 0 else { return nil }
+    var low = Swift.max(0, count - 1 - (Int(rows[count - 1].serial) - Int(serial)))
+    var high = Swift.min(count, Int(serial) - Int(rows[0].serial))
+    while low < high {
+      let middle = (low + high) / 2
+      if rows[middle].serial < serial { low = middle + 1 } else { high = middle }
+    }
+    return low < count && rows[low].serial == serial ? low : nil
+  }
+
+  /// The first that fits among the units of one identity and their strands.
+  func firstIndex(ofRun identity: UInt64, where fits: (Unit) -> Bool = { _ in true }) -> Int? {
+    rows.firstIndex(.identity, identity) { fits($0.unit.wrappedValue) }
+  }
+
+  func positions(ofRun identity: UInt64) -> [Int] { rows.positions(.identity, identity) }
+
+  func firstIndex(awaiting id: UInt64, from start: Int) -> Int? { rows.firstIndex(.awaited, id, from: start) }
+}
+
+extension UnitTable: RandomAccessCollection {
+  var startIndex: Int { 0 }
+  var endIndex: Int { rows.count }
+  var count: Int { rows.count }
+
+  subscript(position: Int) -> Unit {
+    @inline(__always) _read { yield rows[position].unit.wrappedValue }
+    @inline(__always) _modify { yield &rows[position].unit.wrappedValue }
+  }
+}
+
+extension UnitTable: Fingerprintable {
+  func feed(into fingerprinter: inout Fingerprinter) {
+    fingerprinter.feed(count)
+    for position in indices { self[position].feed(into: &fingerprinter) }
+  }
+}

@@ -128,3 +128,9 @@ public struct OpenChoice<M: Machine>: Equatable, Sendable {
   /// Those that can be chosen, in order.
   public var options: [Int] { weights.indices.filter { weights[$0] > 0 } }
 }
+
+extension OpenChoice: Indexed {
+  public enum Column: Int, CaseIterable { case token, generation }
+
+  public func key(_ column: Column) -> UInt64? { column == .token ? token.fingerprint : UInt64(generation) }
+}

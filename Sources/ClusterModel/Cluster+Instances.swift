@@ -8,6 +8,7 @@ extension Cluster {
 
   /// The instance that takes work from outside which is meant for this machine.
   public func instanceForWork(at machine: MachineID) -> MachineID {
+    guard !services.isEmpty else { return machine }
     let available = instances(of: machine).filter { isAvailable($0, to: machine) }
     return balance(nil, among: available) ?? machine
   }
@@ -30,12 +31,11 @@ extension Cluster {
   /// The preferred one, or the first that has room, or the one with the shortest backlog. Work on its way counts.
   private func balance(_ message: M.Message?, among available: [MachineID]) -> MachineID? {
     guard available.count > 1 else { return available.first }
-    let coming = inFlight.filter { [.balanced, .pinned].contains(M.routing(of: $0.message)) }
     let ranks = available.map { machine -> (Int, Int) in
       switch self[machine].machine.claim(on: message) {
       case .owner: (0, 0)
       case .preferred(let rank): (1, rank)
-      case .load(let load, let capacity): (2, max(-1, load + coming.count { $0.to == machine } - capacity))
+      case .load(let load, let capacity): (2, max(-1, load + coming[machine.index] - capacity))
       }
     }
     return zip(available, ranks).min { $0.1 < $1.1 }?.0

@@ -19,35 +19,13 @@ public struct Cluster<M: Machine>: Equatable, Sendable {
   public private(set) var severedLinks: [Link] = []
   /// By machine: the instances of its service, which share one store. Empty where no service has several.
   private(set) var services: [[MachineID]] = []
+  /// Indexed like `services`: the work that is on its way to an instance. Follows from the envelopes.
+  private(set) var coming: [Int] = []
 
   public struct Link: Hashable, Comparable, Sendable {
     public let from: MachineID
     public let to: MachineID
     public static func < (left: Link, right: Link) -> Bool { (left.from, left.to) < (right.from, right.to) }
-  }
-
-  /// What a driver keeps between calls of `apply`, so that a step allocates nothing.
-  public struct Scratch: Sendable {
-    /// What the last `apply` did, in order.
-    public internal(set) var events: [Event<M>] = []
-    /// True once an instant message was sent: that leaves no event.
-    var hasSentInstant = false
-    var outbox = Outbox<M>()
-    /// Instant messages of the step under way.
-    var instant: [(message: M.Message, to: MachineID)] = []
-    public init() {}
-
-    /// What the last `apply` did, for whoever keeps it.
-    public mutating func takeEvents() -> [Event<M>] {
-      let taken = events
-      events = []
-      return taken
-    }
-
-    /// One by one, because the compiler then knows what it destroys; for many at once it asks their type.
-    mutating func forgetEvents() {
-      while events.popLast() != nil {}
-    }
   }
 
   /// - Parameters:
@@ -59,6 +37,7 @@ public struct Cluster<M: Machine>: Equatable, Sendable {
       if self.services.isEmpty { self.services = Array(repeating: [], count: machines.count) }
       for machine in instances { self.services[machine.index] = instances }
     }
+    coming = Array(repeating: 0, count: self.services.count)
   }
 
   init(slots: [Slot<M>]) { self.slots = SlotTable(slots) }
@@ -69,6 +48,8 @@ public struct Cluster<M: Machine>: Equatable, Sendable {
     (cluster.slots, cluster.severedLinks, cluster.services) = (slots, severedLinks, services)
     cluster.envelopes = inFlight.enumerated().map { $1.numbered(UInt32($0)) }
     cluster.nextSerial = UInt32(inFlight.count)
+    cluster.coming = Array(repeating: 0, count: services.count)
+    for envelope in inFlight where !services.isEmpty { cluster.countComing(envelope.message, to: envelope.to, 1) }
     return cluster
   }
 
@@ -80,12 +61,23 @@ public struct Cluster<M: Machine>: Equatable, Sendable {
   /// Nil once it was delivered, dropped or lost.
   public subscript(_ id: EnvelopeID) -> Envelope<M>? {
     let position = Int(id.slot)
+    return receiver(of: id) == nil ? nil : envelopes[position]
+  }
+
+  /// Nil once it was delivered, dropped or lost.
+  public func receiver(of id: EnvelopeID) -> MachineID? {
+    let position = Int(id.slot)
     guard position < envelopes.count, let envelope = envelopes[position], envelope.id == id else { return nil }
-    return envelope
+    return envelope.to
   }
 
   /// Everything in flight, by position in the slab.
   public var inFlight: [Envelope<M>] { envelopes.compactMap { $0 } }
+
+  /// Changes nothing. Asked from outside, the machine would be copied for the question.
+  public mutating func pacing(of timer: M.Timer, at machine: MachineID) -> Pacing {
+    slots[machine.index].pacing(of: timer)
+  }
 
   /// Gives every machine its first input, in order.
   public mutating func start(into scratch: inout Scratch) {
@@ -144,20 +136,19 @@ public struct Cluster<M: Machine>: Equatable, Sendable {
 
 extension Cluster {
   private mutating func deliver(_ id: EnvelopeID, _ scratch: inout Scratch) -> Bool {
-    guard let envelope = self[id], !self[envelope.to].isPaused else { return false }
-    take(id)
+    guard let receiver = receiver(of: id), !self[receiver].isPaused, let envelope = take(id) else { return false }
     if isSevered(from: envelope.from, to: envelope.to) {
-      scratch.events.append(.lost(envelope, .linkSevered))
+      scratch.tell(.lost(envelope, .linkSevered))
       bounce(envelope.message, from: envelope.from, to: envelope.to, &scratch)
     } else if self[envelope.to].status == .crashed {
-      scratch.events.append(.lost(envelope, .receiverCrashed))
+      scratch.tell(.lost(envelope, .receiverCrashed))
       bounce(envelope.message, from: envelope.from, to: envelope.to, &scratch)
     } else if self[envelope.to].isRefusing, let refusal = M.refusal(of: envelope.message) {
-      scratch.events.append(.refused(envelope))
+      scratch.tell(.refused(envelope))
       post(refusal, from: envelope.to, to: envelope.from, envelope.purpose, &scratch)
     } else {
-      scratch.events.append(.delivered(envelope))
-      step(envelope.to, .message(envelope.message, from: envelope.from), envelope.purpose, &scratch)
+      scratch.tell(.delivered(envelope), or: .delivered(envelope.purpose))
+      step(envelope.to, .message(envelope.message, from: envelope.from), envelope.purpose, endsAction: true, &scratch)
     }
     return true
   }
@@ -183,9 +174,8 @@ extension Cluster {
   }
 
   private mutating func drop(_ id: EnvelopeID, _ scratch: inout Scratch) -> Bool {
-    guard let envelope = self[id] else { return false }
-    take(id)
-    scratch.events.append(.lost(envelope, .dropped))
+    guard receiver(of: id) != nil, let envelope = take(id) else { return false }
+    scratch.tell(.lost(envelope, .dropped))
     return true
   }
 
@@ -195,23 +185,30 @@ extension Cluster {
     return true
   }
 
-  private mutating func take(_ id: EnvelopeID) {
-    envelopes[Int(id.slot)] = nil
+  private mutating func take(_ id: EnvelopeID) -> Envelope<M>? {
+    if !services.isEmpty, let envelope = self[id] { countComing(envelope.message, to: envelope.to, -1) }
     if Int(id.slot) < marks.count { marks[Int(id.slot)] = SIMD8() }
     freePositions.append(id.slot)
+    return envelopes[Int(id.slot)].take()
+  }
+
+  private mutating func countComing(_ message: M.Message, to machine: MachineID, _ change: Int) {
+    guard !services[machine.index].isEmpty, [.balanced, .pinned].contains(M.routing(of: message)) else { return }
+    coming[machine.index] += change
   }
 
   private mutating func post(
     _ message: M.Message, from: MachineID, to: MachineID, _ purpose: TimerPurpose, _ scratch: inout Scratch
   ) {
     let to = services.isEmpty ? to : route(message, from: from, to: to)
+    if !services.isEmpty { countComing(message, to: to, 1) }
     let position = freePositions.popLast() ?? UInt32(envelopes.count)
     let id = EnvelopeID(slot: position, serial: nextSerial)
     nextSerial &+= 1
     let purpose = purpose == .background && M.isWork(message) ? .work : purpose
     let envelope = Envelope<M>(id: id, from: from, to: to, message: message, purpose: purpose)
     if Int(position) == envelopes.count { envelopes.append(envelope) } else { envelopes[Int(position)] = envelope }
-    scratch.events.append(.sent(id))
+    scratch.tell(.sent(id), or: .sent(id, purpose))
   }
 
   public func isSevered(from: MachineID, to: MachineID) -> Bool {
@@ -221,14 +218,14 @@ extension Cluster {
   private mutating func sever(_ link: Link, _ scratch: inout Scratch) -> Bool {
     guard !severedLinks.contains(link) else { return false }
     severedLinks.insert(link, at: severedLinks.firstIndex { link < $0 } ?? severedLinks.count)
-    scratch.events.append(.severed(from: link.from, to: link.to))
+    scratch.tell(.severed(from: link.from, to: link.to))
     return true
   }
 
   private mutating func heal(_ link: Link, _ scratch: inout Scratch) -> Bool {
     guard let position = severedLinks.firstIndex(of: link) else { return false }
     severedLinks.remove(at: position)
-    scratch.events.append(.healed(from: link.from, to: link.to))
+    scratch.tell(.healed(from: link.from, to: link.to))
     return true
   }
 }
@@ -238,20 +235,18 @@ extension Cluster {
 extension Cluster {
   private mutating func fire(_ timer: M.Timer, of machine: MachineID, _ scratch: inout Scratch) -> Bool {
     guard let armed = slots[machine.index].takeDue(timer) else { return false }
-    if armed.isDurable { slots[machine.index].ripe.append(timer) }
-    scratch.events.append(.fired(machine, armed))
-    step(machine, .timer(timer), armed.purpose, &scratch)
+    if armed.isDurable { slots[machine.index].ripe.append(Slot.RipeTimer(timer: timer)) }
+    scratch.tell(.fired(machine, armed), or: .timerEnded(armed.purpose))
+    step(machine, .timer(timer), armed.purpose, endsAction: true, &scratch)
     return true
   }
 
   private mutating func choose(
     _ option: Int, _ token: M.Timer, of machine: MachineID, _ scratch: inout Scratch
   ) -> Bool {
-    guard slots[machine.index].isRunning,
-      let open = slots[machine.index].choices.first(where: { $0.token == token }), open.options.contains(option),
-      let choice = slots[machine.index].takeChoice(token)
+    guard slots[machine.index].isRunning, let choice = slots[machine.index].takeChoice(token, offering: option)
     else { return false }
-    scratch.events.append(.chosen(machine, choice, option: option))
+    scratch.tell(.chosen(machine, choice, option: option))
     step(machine, .chosen(token, option: option), choice.purpose, &scratch)
     return true
   }
@@ -260,7 +255,7 @@ extension Cluster {
     if self[machine].status == .crashed { return miss(operation, at: machine, &scratch) }
     guard self[machine].isRunning else { return false }
     if self[machine].isRefusing, miss(operation, at: machine, &scratch) { return true }
-    step(machine, .invoke(operation), .work, &scratch)
+    step(machine, .invoke(operation), .work, endsAction: true, &scratch)
     return true
   }
 
@@ -270,7 +265,7 @@ extension Cluster {
       commit(write, at: machine)
       slots[machine.index].machine.learn(write)
     }
-    scratch.events.append(.observed(machine, .work(missed.observation)))
+    scratch.tell(.observed(machine, .work(missed.observation)))
     return true
   }
 
@@ -288,25 +283,28 @@ extension Cluster {
   ) -> Bool {
     guard slots[machine.index][keyPath: flag] != value else { return false }
     slots[machine.index][keyPath: flag] = value
-    scratch.events.append(event)
+    scratch.tell(event)
     return true
   }
 
   /// Lets a machine take one input and interprets what it asks for.
   private mutating func step(
-    _ machine: MachineID, _ input: Input<M>, _ purpose: TimerPurpose, _ scratch: inout Scratch
+    _ machine: MachineID, _ input: Input<M>, _ purpose: TimerPurpose, endsAction: Bool = false,
+    _ scratch: inout Scratch
   ) {
     slots[machine.index].machine.step(input, into: &scratch.outbox)
     for position in 0..<scratch.outbox.count {
       guard let output = scratch.outbox.take(at: position) else { continue }
-      interpret(consume output, of: machine, purpose, &scratch)
+      let isLast = endsAction && position == scratch.outbox.count - 1
+      interpret(consume output, of: machine, purpose, endsAction: isLast, &scratch)
     }
     scratch.outbox.clear()
     if !scratch.instant.isEmpty { deliverInstant(from: machine, &scratch) }
   }
 
   private mutating func interpret(
-    _ output: consuming Output<M>, of machine: MachineID, _ purpose: TimerPurpose, _ scratch: inout Scratch
+    _ output: consuming Output<M>, of machine: MachineID, _ purpose: TimerPurpose, endsAction: Bool = false,
+    _ scratch: inout Scratch
   ) {
     switch output {
     case .send(let message, let receiver):
@@ -316,21 +314,25 @@ extension Cluster {
       post(message, from: machine, to: receiver, purpose, &scratch)
     case .arm(let timer, let range, let timerPurpose):
       disarm(timer, of: machine, &scratch)
-      arm(timer, range, timerPurpose, isDurable: false, of: machine, &scratch)
+      if endsAction, scratch.isHurried, scratch.instant.isEmpty, timerPurpose == .work, case .exactly(.zero) = range {
+        scratch.boundary = (machine, timer)
+      } else {
+        arm(timer, range, timerPurpose, isDurable: false, of: machine, &scratch)
+      }
     case .armDurably(let timer, let range, let timerPurpose):
       armDurably(timer, range, timerPurpose, of: machine, &scratch)
     case .disarm(let timer):
       disarm(timer, of: machine, &scratch)
-      if !slots[machine.index].choices.isEmpty { abandonChoice(timer, of: machine, &scratch) }
+      if !slots[machine.index].openChoices.isEmpty { abandonChoice(timer, of: machine, &scratch) }
     case .choose(let token, let weights):
       open(token, weights, purpose, of: machine, &scratch)
     case .persist(let write):
       slots[machine.index].pending.append(Slot.PendingWrite(write: write, purpose: purpose))
-      scratch.events.append(.writeStarted(machine, purpose))
+      scratch.tell(.writeStarted(machine, purpose))
     case .commit(let write):
       commit(write, at: machine)
     case .observe(let observation):
-      scratch.events.append(.observed(machine, observation))
+      scratch.tell(.observed(machine, observation), or: .observed(machine, observation))
     }
   }
 
@@ -338,12 +340,8 @@ extension Cluster {
     _ timer: M.Timer, _ range: DurationRange, _ purpose: TimerPurpose, isDurable: Bool, of machine: MachineID,
     _ scratch: inout Scratch
   ) {
-    let armed = ArmedTimer<M>(
-      timer: timer, range: range, purpose: purpose, isDurable: isDurable,
-      generation: slots[machine.index].nextGeneration)
-    slots[machine.index].nextGeneration &+= 1
-    slots[machine.index].timerTable.insert(armed)
-    scratch.events.append(.armed(machine, armed))
+    let armed = slots[machine.index].arm(timer, range, purpose, isDurable: isDurable)
+    scratch.tell(.armed(machine, armed), or: .armed(machine, armed))
   }
 
   private mutating func armDurably(
@@ -355,9 +353,27 @@ extension Cluster {
   }
 
   private mutating func disarm(_ timer: M.Timer, of machine: MachineID, _ scratch: inout Scratch) {
-    slots[machine.index].removeRipe(timer)
-    guard let armed = slots[machine.index].take(timer) else { return }
-    scratch.events.append(.disarmed(machine, armed))
+    guard let armed = slots[machine.index].disarm(timer) else { return }
+    scratch.tell(.disarmed(machine, armed), or: .timerEnded(armed.purpose))
+  }
+}
+
+// MARK: - Step boundaries
+
+extension Cluster {
+  /// Does the action that fires `scratch.boundary`, and leaves the cluster as if that timer had been armed.
+  public mutating func crossBoundary(into scratch: inout Scratch) {
+    scratch.forgetEvents()
+    guard let (machine, timer) = scratch.boundary.take() else { return }
+    slots[machine.index].nextGeneration &+= 1
+    step(machine, .timer(timer), .work, endsAction: true, &scratch)
+  }
+
+  /// Arms `scratch.boundary` after all, because something else comes first. That is no action.
+  public mutating func armBoundary(into scratch: inout Scratch) {
+    scratch.forgetEvents()
+    guard let (machine, timer) = scratch.boundary.take() else { return }
+    arm(timer, .immediately, .work, isDurable: false, of: machine, &scratch)
   }
 }
 
@@ -372,13 +388,13 @@ extension Cluster {
     let choice = OpenChoice<M>(
       token: token, weights: weights, purpose: purpose, generation: slots[machine.index].nextGeneration)
     slots[machine.index].nextGeneration &+= 1
-    slots[machine.index].choices.append(choice)
-    scratch.events.append(.choiceOpened(machine, choice))
+    slots[machine.index].openChoices.append(choice)
+    scratch.tell(.choiceOpened(machine, choice))
   }
 
   private mutating func abandonChoice(_ token: M.Timer, of machine: MachineID, _ scratch: inout Scratch) {
     guard let choice = slots[machine.index].takeChoice(token) else { return }
-    scratch.events.append(.choiceAbandoned(machine, choice))
+    scratch.tell(.choiceAbandoned(machine, choice))
   }
 }
 
@@ -413,7 +429,7 @@ extension Cluster {
     let done = slots[machine.index].pending.removeFirst()
     M.absorb(done.write, into: &slots[machine.index].store)
     slots[machine.index].writesCompleted &+= 1
-    scratch.events.append(.writeCompleted(machine, done.purpose))
+    scratch.tell(.writeCompleted(machine, done.purpose))
     releaseHeld(by: machine, &scratch)
     step(machine, .persisted(done.write), done.purpose, &scratch)
     return true
@@ -431,10 +447,10 @@ extension Cluster {
     guard slots[machine.index].status == .up else { return false }
     let pending = slots[machine.index].pending
     for timer in slots[machine.index].timers where !timer.isDurable {
-      scratch.events.append(.disarmed(machine, timer))
+      scratch.tell(.disarmed(machine, timer))
     }
-    for choice in slots[machine.index].choices { scratch.events.append(.choiceAbandoned(machine, choice)) }
-    for write in pending { scratch.events.append(.writeAbandoned(machine, write.purpose)) }
+    for choice in slots[machine.index].openChoices { scratch.tell(.choiceAbandoned(machine, choice)) }
+    for write in pending { scratch.tell(.writeAbandoned(machine, write.purpose)) }
     switch fate {
     case .keepPending:
       for write in pending { M.absorb(write.write, into: &slots[machine.index].store) }
@@ -444,13 +460,13 @@ extension Cluster {
       slots[machine.index].store = M.wiped(slots[machine.index].store)
     }
     slots[machine.index].timerTable.keepDurable()
-    slots[machine.index].choices.removeAll()
+    slots[machine.index].openChoices = []
     slots[machine.index].pending.removeAll()
     slots[machine.index].held.removeAll()
     slots[machine.index].writesCompleted = 0
     slots[machine.index].isPaused = false
     slots[machine.index].status = .crashed
-    scratch.events.append(.crashed(machine, fate, lostWrites: fate == .keepPending ? 0 : pending.count))
+    scratch.tell(.crashed(machine, fate, lostWrites: fate == .keepPending ? 0 : pending.count))
     if let successor = instances(of: machine).first(where: { isAvailable($0, to: machine) }),
       let timer = self[successor].machine.catchUp(afterCrash: true)
     {
@@ -465,7 +481,7 @@ extension Cluster {
       from: slots[machine.index].store, previous: slots[machine.index].machine)
     slots[machine.index].status = .up
     slots[machine.index].incarnation &+= 1
-    scratch.events.append(.restarted(machine))
+    scratch.tell(.restarted(machine))
     step(machine, .start(incarnation: slots[machine.index].incarnation), .work, &scratch)
     return true
   }

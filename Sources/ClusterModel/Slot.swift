@@ -21,6 +21,14 @@ public struct Slot<M: Machine>: Equatable, Sendable {
     let purpose: TimerPurpose
   }
 
+  struct RipeTimer: Equatable, Sendable, Indexed {
+    enum Column: Int, CaseIterable { case timer }
+
+    let timer: M.Timer
+
+    func key(_ column: Column) -> UInt64? { timer.fingerprint }
+  }
+
   public internal(set) var machine: M
   /// What is durable.
   public internal(set) var store: M.Store
@@ -30,9 +38,9 @@ public struct Slot<M: Machine>: Equatable, Sendable {
   public internal(set) var incarnation: UInt32 = 0
   var timerTable = TimerTable<M>()
   /// Durable timers that fired and were not disarmed: armed again they fire at once.
-  var ripe: [M.Timer] = []
+  var ripe = IndexedList<RipeTimer>()
   /// In the order in which they were opened.
-  public internal(set) var choices: [OpenChoice<M>] = []
+  var openChoices = IndexedList<OpenChoice<M>>()
   /// Oldest first; they become durable in this order.
   var pending: [PendingWrite] = []
   /// In the order in which they were sent.
@@ -50,6 +58,13 @@ public struct Slot<M: Machine>: Equatable, Sendable {
   /// Nil once it has fired or was disarmed.
   public func timer(generation: UInt32) -> ArmedTimer<M>? { timerTable[generation: generation] }
 
+  /// In the order in which they were opened.
+  public var choices: [OpenChoice<M>] { Array(openChoices) }
+  /// Nil once it was made or taken back.
+  public func choice(generation: UInt32) -> OpenChoice<M>? {
+    openChoices.firstIndex(.generation, UInt64(generation)).map { openChoices[$0] }
+  }
+
   public var pendingWrites: [M.Write] { pending.map(\.write) }
   public var hasPendingWrites: Bool { !pending.isEmpty }
   /// Whether something like this was sent to a machine and waits for a write made before it.
@@ -62,22 +77,40 @@ public struct Slot<M: Machine>: Equatable, Sendable {
 
   // Mutating, because the cluster then works on the slot where it lies: read from outside, it would be copied whole.
 
-  /// Removes the timer; nil where it is not armed.
-  mutating func take(_ timer: M.Timer) -> ArmedTimer<M>? { timerTable.remove(timer) }
-
-  /// Removes the open choice; nil where there is none under this token.
-  mutating func takeChoice(_ token: M.Timer) -> OpenChoice<M>? {
-    guard let position = choices.firstIndex(where: { $0.token == token }) else { return nil }
-    return choices.remove(at: position)
+  /// Forgets the timer, also one that has fired; nil where it is not armed.
+  mutating func disarm(_ timer: M.Timer) -> ArmedTimer<M>? {
+    if !ripe.isEmpty { removeRipe(timer) }
+    return timerTable.remove(timer)
   }
 
-  /// The same for a timer that fires: nil also where the machine takes no input.
-  mutating func takeDue(_ timer: M.Timer) -> ArmedTimer<M>? { isRunning ? take(timer) : nil }
+  /// Removes the open choice; nil where there is none under this token, or none with this option.
+  mutating func takeChoice(_ token: M.Timer, offering option: Int? = nil) -> OpenChoice<M>? {
+    guard let position = openChoices.firstIndex(.token, token.fingerprint, where: { $0.token == token }),
+      option.map(openChoices[position].options.contains) ?? true
+    else { return nil }
+    return openChoices.remove(at: position)
+  }
+
+  @inline(never)
+  mutating func pacing(of timer: M.Timer) -> Pacing { machine.pacing(of: timer) }
+
+  /// Precondition: the timer is not armed.
+  mutating func arm(_ timer: M.Timer, _ range: DurationRange, _ purpose: TimerPurpose, isDurable: Bool) -> ArmedTimer<M>
+  {
+    let armed = ArmedTimer<M>(
+      timer: timer, range: range, purpose: purpose, isDurable: isDurable, generation: nextGeneration)
+    nextGeneration &+= 1
+    timerTable.insert(armed)
+    return armed
+  }
+
+  /// Removes a timer that fires; nil where it is not armed, or the machine takes no input.
+  mutating func takeDue(_ timer: M.Timer) -> ArmedTimer<M>? { isRunning ? timerTable.remove(timer) : nil }
 
   /// Forgets that a durable timer has fired; false where it had not.
   @discardableResult
   mutating func removeRipe(_ timer: M.Timer) -> Bool {
-    guard let position = ripe.firstIndex(of: timer) else { return false }
+    guard let position = ripe.firstIndex(.timer, timer.fingerprint, where: { $0.timer == timer }) else { return false }
     ripe.remove(at: position)
     return true
   }
@@ -102,7 +135,7 @@ extension Slot: Fingerprintable {
     // A sum, because the order in which timers were armed and choices opened decides nothing.
     var armed: UInt64 = 0
     for timer in timers { armed &+= fingerprinter.fingerprint(ofPart: timer.timer) }
-    for choice in choices {
+    for choice in openChoices {
       var one = Fingerprinter(seed: 1, renaming: fingerprinter.renaming)
       one.feed(choice.token)
       for weight in choice.weights { one.feed(UInt64(weight)) }
@@ -110,7 +143,7 @@ extension Slot: Fingerprintable {
     }
     fingerprinter.feed(armed)
     var fired: UInt64 = 0
-    for timer in ripe { fired &+= fingerprinter.fingerprint(ofPart: timer) }
+    for ripe in ripe { fired &+= fingerprinter.fingerprint(ofPart: ripe.timer) }
     fingerprinter.feed(fired)
   }
 }

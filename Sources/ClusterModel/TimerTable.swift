@@ -7,33 +7,61 @@ import Primitives
 /// group, tens of thousands on an event bus: all but the latest of those lie in an index.
 struct TimerTable<M: Machine>: Equatable, Sendable {
   /// In the order in which they were armed, and all later than those of `older`.
-  private var recent: [ArmedTimer<M>] = []
+  private var recent = Deque<ArmedTimer<M>>()
   private var older: Index?
 
   private struct Index: Sendable {
-    var byGeneration: [UInt32: ArmedTimer<M>] = [:]
-    var generations: [Key: UInt32] = [:]
+    var generationOf = LookupTable<M.Timer, UInt32>()
+    /// Ascending, and beside each its timer. One that is over leaves a gap.
+    var generations = Deque<UInt32>()
+    var timers = Deque<ArmedTimer<M>?>()
+
+    subscript(generation: UInt32) -> ArmedTimer<M>? {
+      let position = generations.rank(of: generation)
+      return position < generations.count && generations[position] == generation ? timers[position] : nil
+    }
+
+    mutating func append(_ armed: ArmedTimer<M>) {
+      generationOf[armed.timer] = armed.generation
+      generations.append(armed.generation)
+      timers.append(armed)
+    }
+
+    mutating func remove(_ timer: M.Timer) -> ArmedTimer<M>? {
+      guard let generation = generationOf.removeValue(forKey: timer) else { return nil }
+      let armed = timers[generations.rank(of: generation)].take()
+      while case .some(.none) = timers.first {
+        generations.remove(at: 0)
+        timers.remove(at: 0)
+      }
+      if timers.count > 2 * generationOf.count { closeGaps() }
+      return armed
+    }
+
+    private mutating func closeGaps() {
+      let former = timers
+      (generations, timers) = (Deque(), Deque())
+      for case let armed? in former {
+        generations.append(armed.generation)
+        timers.append(armed)
+      }
+    }
   }
 
-  private struct Key: Hashable, Sendable {
-    let timer: M.Timer
-    func hash(into hasher: inout Hasher) { hasher.combine(timer.fingerprint) }
-  }
-
-  private static var longestScan: Int { 24 }
+  private static var longestScan: Int { 12 }
 
   /// In the order in which they were armed.
   var all: [ArmedTimer<M>] {
-    guard let older else { return recent }
-    return older.byGeneration.values.sorted { $0.generation < $1.generation } + recent
+    guard let older else { return Array(recent) }
+    return older.timers.compactMap { $0 } + recent
   }
 
   subscript(generation generation: UInt32) -> ArmedTimer<M>? {
-    recent.first { $0.generation == generation } ?? older?.byGeneration[generation]
+    recent.last { $0.generation == generation } ?? older?[generation]
   }
 
   func contains(_ timer: M.Timer) -> Bool {
-    recent.contains { $0.timer == timer } || older?.generations[Key(timer: timer)] != nil
+    recent.contains { $0.timer == timer } || older?.generationOf[timer] != nil
   }
 
   /// Precondition: the timer is not armed.
@@ -44,10 +72,9 @@ struct TimerTable<M: Machine>: Equatable, Sendable {
 
   /// - Returns: nil where the timer is not armed.
   mutating func remove(_ timer: M.Timer) -> ArmedTimer<M>? {
-    if let position = recent.firstIndex(where: { $0.timer == timer }) { return recent.remove(at: position) }
-    guard let generation = older?.generations.removeValue(forKey: Key(timer: timer)) else { return nil }
-    defer { if older?.generations.isEmpty == true { older = nil } }
-    return older?.byGeneration.removeValue(forKey: generation)
+    if let position = recent.lastIndex(where: { $0.timer == timer }) { return recent.remove(at: position) }
+    defer { if older?.timers.isEmpty == true { older = nil } }
+    return older?.remove(timer)
   }
 
   /// Leaves what outlasts a crash.
@@ -59,12 +86,8 @@ struct TimerTable<M: Machine>: Equatable, Sendable {
 
   private mutating func indexRecent() {
     var index = older.take() ?? Index()
-    for armed in recent {
-      index.byGeneration[armed.generation] = armed
-      index.generations[Key(timer: armed.timer)] = armed.generation
-    }
+    while !recent.isEmpty { index.append(recent.remove(at: 0)) }
     older = index
-    recent.removeAll(keepingCapacity: true)
   }
 
   static func == (left: TimerTable, right: TimerTable) -> Bool { left.all == right.all }

@@ -155,6 +155,8 @@ extension LabMachine: Machine {
     if case .node(let node) = self { node.catchUp(afterCrash: afterCrash).map { .node($0) } } else { nil }
   }
 
+  /// Not inlined, for the caller would copy the machine.
+  @inline(never)
   public func pacing(of timer: LabTimer) -> Pacing {
     if case .node(let timer) = timer, case .node(let node) = self { return node.pacing(of: timer) }
     if case .broker(.lease(let lease)) = timer, case .broker(let broker) = self {

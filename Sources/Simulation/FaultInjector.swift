@@ -21,6 +21,12 @@ public struct FaultInjector<M: Machine>: Sendable {
   /// Operations of faults that have just become due: they come before anything scheduled.
   private(set) var immediate: [(fault: Int, operation: PlannedFault<M>.Operation)] = []
 
+  /// False once no fault can be set off by an observation, or concern a message.
+  private(set) var watchesWork = false
+  private(set) var watchesMessages = false
+  /// When each fault that has begun did so, and when it ends.
+  private var spans: [(begun: SimInstant, end: SimInstant)] = []
+
   public var count: Int { entries.count }
   /// True while a fault that has just become due is being carried out.
   public var isInjecting: Bool { !immediate.isEmpty }
@@ -33,9 +39,7 @@ public struct FaultInjector<M: Machine>: Sendable {
   /// come must not count: a run is the same up to a fault whether or not that was planned from the start.
   func calm(around now: SimInstant) -> SimDuration {
     var distance = now - .start
-    for entry in entries {
-      guard let begun = entry.injectedAt else { continue }
-      let end = begun + (entry.fault.injections.last?.delay ?? .zero)
+    for (begun, end) in spans {
       distance = min(distance, now - begun, max(now - end, end - now))
     }
     return distance
@@ -48,6 +52,7 @@ public struct FaultInjector<M: Machine>: Sendable {
   /// - Returns: the fault's number.
   mutating func add(_ fault: PlannedFault<M>, matches: Int) -> Int {
     entries.append(Entry(fault: fault, matches: matches))
+    reviewWatches()
     return entries.count - 1
   }
 
@@ -57,7 +62,21 @@ public struct FaultInjector<M: Machine>: Sendable {
   }
 
   mutating func noteInjection(of fault: Int, at now: SimInstant) {
-    entries[fault].injectedAt = entries[fault].injectedAt ?? now
+    guard entries[fault].injectedAt == nil else { return }
+    entries[fault].injectedAt = now
+    spans.append((now, now + (entries[fault].fault.injections.last?.delay ?? .zero)))
+    reviewWatches()
+  }
+
+  private mutating func reviewWatches() {
+    (watchesWork, watchesMessages) = (false, false)
+    for entry in entries {
+      switch entry.fault.trigger {
+      case .at: break
+      case .observed(_, let nth): if entry.matches < nth { watchesWork = true }
+      case .message(_, let nth, let kind): if entry.matches < nth || kind == .reorder { watchesMessages = true }
+      }
+    }
   }
 
   mutating func enqueue(_ operation: PlannedFault<M>.Operation, of fault: Int) { immediate.append((fault, operation)) }

@@ -34,21 +34,24 @@ struct Due<Content: Sendable>: Sendable {
 /// the heap deep.
 struct Schedule<Content: Sendable>: Sendable {
   private var heap: [Due<Content>] = []
+  /// Earlier than all of the heap. Most of what is scheduled comes next, and would pass through every level twice.
+  private var front: Due<Content>?
   /// Latest first.
   private var foreseen: [Due<Content>] = []
 
   /// Nil where nothing is due. The turn alone: what is due is large, and this is asked several times an action.
-  var first: Turn? { isForeseenFirst ? foreseen.last?.turn : heap.first?.turn }
+  var first: Turn? { isForeseenFirst ? foreseen.last?.turn : firstInserted }
+  private var firstInserted: Turn? { front?.turn ?? heap.first?.turn }
 
-  var isEmpty: Bool { heap.isEmpty && foreseen.isEmpty }
-  var count: Int { heap.count + foreseen.count }
+  var isEmpty: Bool { count == 0 }
+  var count: Int { heap.count + foreseen.count + (front == nil ? 0 : 1) }
 
   /// Everything in the order in which it is due. O(n log n).
-  var inOrder: [Due<Content>] { (heap + foreseen).sorted { $0.precedes($1) } }
+  var inOrder: [Due<Content>] { (heap + foreseen + (front.map { [$0] } ?? [])).sorted { $0.precedes($1) } }
 
   private var isForeseenFirst: Bool {
     guard let next = foreseen.last else { return false }
-    return heap.first.map { next.precedes($0) } ?? true
+    return firstInserted.map { next.turn < $0 } ?? true
   }
 
   /// Adds many at once: costs a sort, and nothing when others come and go.
@@ -57,6 +60,16 @@ struct Schedule<Content: Sendable>: Sendable {
   }
 
   mutating func insert(_ due: Due<Content>) {
+    if let first = firstInserted, first < due.turn { return push(due) }
+    clearFront()
+    front = due
+  }
+
+  private mutating func clearFront() {
+    if let due = front.take() { push(due) }
+  }
+
+  private mutating func push(_ due: Due<Content>) {
     heap.append(due)
     var hole = heap.count - 1
     while hole > 0 {
@@ -70,6 +83,7 @@ struct Schedule<Content: Sendable>: Sendable {
 
   mutating func popFirst() -> Due<Content>? {
     if isForeseenFirst { return foreseen.popLast() }
+    if front != nil { return front.take() }
     guard let first = heap.first, let last = heap.popLast() else { return nil }
     if !heap.isEmpty { settle(last, at: 0) }
     return first
@@ -79,6 +93,7 @@ struct Schedule<Content: Sendable>: Sendable {
   mutating func remove(where isMeant: (Due<Content>) -> Bool) -> [Due<Content>] {
     let taken = inOrder.filter(isMeant)
     guard !taken.isEmpty else { return [] }
+    clearFront()
     // What is sorted is a heap.
     heap = heap.filter { !isMeant($0) }.sorted { $0.precedes($1) }
     foreseen.removeAll(where: isMeant)
@@ -87,6 +102,7 @@ struct Schedule<Content: Sendable>: Sendable {
 
   /// Moves everything to another instant, to which the order is kept. O(n).
   mutating func move(_ instant: (Due<Content>) -> SimInstant) {
+    clearFront()
     for position in heap.indices { heap[position].turn.instant = instant(heap[position]) }
     for position in stride(from: heap.count / 2 - 1, through: 0, by: -1) { settle(heap[position], at: position) }
     for position in foreseen.indices { foreseen[position].turn.instant = instant(foreseen[position]) }
@@ -94,15 +110,17 @@ struct Schedule<Content: Sendable>: Sendable {
   }
 
   private mutating func settle(_ due: Due<Content>, at position: Int) {
-    var hole = position
-    while true {
-      var child = 2 * hole + 1
-      guard child < heap.count else { break }
-      if child + 1 < heap.count, heap[child + 1].precedes(heap[child]) { child += 1 }
-      guard heap[child].precedes(due) else { break }
-      heap[hole] = heap[child]
-      hole = child
+    heap.withUnsafeMutableBufferPointer { heap in
+      var hole = position
+      while true {
+        var child = 2 * hole + 1
+        guard child < heap.count else { break }
+        if child + 1 < heap.count, heap[child + 1].turn < heap[child].turn { child += 1 }
+        guard heap[child].turn < due.turn else { break }
+        heap[hole] = heap[child]
+        hole = child
+      }
+      heap[hole] = due
     }
-    heap[hole] = due
   }
 }

@@ -73,7 +73,7 @@ extension Simulator: Fingerprintable {
     case .choose(let machine, let generation, let option):
       fingerprinter.feed(7 as UInt64)
       fingerprinter.feed(machine)
-      fingerprinter.feed(cluster[machine].choices.first { $0.generation == generation }.map(\.token))
+      fingerprinter.feed(cluster[machine].choice(generation: generation).map(\.token))
       fingerprinter.feed(option)
     case .act(let position):
       fingerprinter.feed(4 as UInt64)

@@ -59,7 +59,7 @@ extension Simulator {
       guard cluster[machine].incarnation == incarnation, cluster[machine].isRunning else { return [] }
       return [(content, .completeWrite(machine))]
     case .choose(let machine, let generation, _):
-      let choice = cluster[machine].choices.first { $0.generation == generation }
+      let choice = cluster[machine].choice(generation: generation)
       guard let choice, cluster[machine].isRunning else { return [] }
       return choice.options.map { option in
         let content = Content.choose(machine, generation: generation, option: option)
@@ -86,7 +86,7 @@ extension Simulator {
     case .next(let upcoming):
       take(upcoming)
       let instant = max(now, upcoming.instant)
-      for clock in background.indices { background[clock].stop(from: now, until: instant) }
+      for clock in background.indices { background[clock].stop(for: instant - now) }
       now = instant
       return action(for: upcoming.content)
     }

@@ -190,6 +190,46 @@ public struct Simulator<M: Machine>: Sendable {
   }
 }
 
+// MARK: - Runs that nobody looks into
+
+extension Simulator {
+  /// Does the action that `advance` would do, and tells of it by `cues`. Where nothing else is due between two steps of
+  /// a handler, their boundary is neither armed nor scheduled.
+  ///
+  /// The cluster may lack that timer afterwards: call `slowDown` before looking at it, or going on in any other way.
+  /// - Returns: nil where there was an action to do.
+  public mutating func hurry(until limit: SimInstant) -> Rest? {
+    scratch.isHurried = true
+    guard let machine = scratch.boundary?.machine, now <= limit, slowness[machine.index] == .zero,
+      !injector.isInjecting, decisions.isEmpty, work.first?.instant ?? .distantFuture > now,
+      !background.mayBeDue(by: now)
+    else {
+      armBoundary()
+      return if case .rested(let rest) = advance(until: limit) { rest } else { nil }
+    }
+    sequence += 1
+    steps += 1
+    cluster.crossBoundary(into: &scratch)
+    takeInEvents()
+    return nil
+  }
+
+  /// What the last action of `hurry` did, in order.
+  public var cues: [Cue<M>] { scratch.cues }
+
+  /// Leaves the run as `advance` would have left it, but for the events of its last action.
+  public mutating func slowDown() {
+    armBoundary()
+    scratch.isHurried = false
+  }
+
+  private mutating func armBoundary() {
+    guard scratch.boundary != nil else { return }
+    cluster.armBoundary(into: &scratch)
+    takeInEvents()
+  }
+}
+
 // MARK: - What comes next
 
 extension Simulator {
@@ -211,31 +251,15 @@ extension Simulator {
   private mutating func nextBackground() -> (clock: Int, turn: Turn)? {
     // What is still scheduled then are timers that were disarmed.
     if workInFlight == 0, outstanding == 0 { return nil }
-    let next = work.first
-    var earliest: (clock: Int, turn: Turn)?
-    for clock in background.indices where next.map({ background.mayBeDue(clock, by: $0.instant) }) ?? true {
-      while let first = background[clock].first, next.map({ first < $0 }) ?? true {
-        if background[clock].isQuiet {
-          guard let next else { break }
-          // Work at the end of time would be waited for without end: nothing moves there any more.
-          if next.instant > now, next.instant < .distantFuture {
-            background[clock].stop(from: now, until: next.instant)
-            continue
-          }
-        }
-        if earliest.map({ first < $0.turn }) ?? true { earliest = (clock, first) }
-        break
-      }
-    }
-    return earliest
+    return background.first(before: work.first, now: now)
   }
 
   /// The action that is now due; nil where it became void in the meantime, or waits for a paused machine.
   mutating func action(for content: Content) -> Action<M>? {
     switch content {
     case .deliver(let id):
-      guard let envelope = cluster[id] else { return nil }
-      return unlessPaused(envelope.to, content, .deliver(id))
+      guard let receiver = cluster.receiver(of: id) else { return nil }
+      return unlessPaused(receiver, content, .deliver(id))
     case .fire(let machine, let generation):
       guard let armed = cluster[machine].timer(generation: generation) else { return nil }
       // Only a durable timer is still armed where its machine is down.
@@ -245,7 +269,7 @@ extension Simulator {
       guard cluster[machine].incarnation == incarnation, cluster[machine].status == .up else { return nil }
       return unlessPaused(machine, content, .completeWrite(machine))
     case .choose(let machine, let generation, let option):
-      guard let choice = cluster[machine].choices.first(where: { $0.generation == generation }) else { return nil }
+      guard let choice = cluster[machine].choice(generation: generation) else { return nil }
       return unlessPaused(machine, content, .choose(machine, choice.token, option: option))
     case .act(let position):
       guard case .invoke(let first, let operation) = planned[position] else { return planned[position] }
@@ -260,6 +284,7 @@ extension Simulator {
     }
   }
 
+  @inline(__always)
   private mutating func unlessPaused(
     _ machine: MachineID, _ content: Content, _ action: Action<M>
   ) -> Action<M>? {
@@ -277,58 +302,76 @@ extension Simulator {
 
 extension Simulator {
   private mutating func takeInEvents() {
-    for event in scratch.events {
-      switch event {
-      case .sent(let id): sent(id)
-      case .armed(let machine, let timer):
-        count(timer.purpose, 1)
-        let wait = paced(timers.draw(timer.range), timer, of: machine)
-        schedule(.fire(machine, generation: timer.generation), at: now + wait, timer.purpose)
-      case .disarmed(_, let timer), .fired(_, let timer):
-        count(timer.purpose, -1)
-      case .choiceOpened(let machine, let choice):
-        if choice.purpose == .work { workInFlight += 1 }
-        let option = decide(choice)
-        schedule(.choose(machine, generation: choice.generation, option: option), at: now, choice.purpose)
-      case .chosen(_, let choice, _), .choiceAbandoned(_, let choice):
-        if choice.purpose == .work { workInFlight -= 1 }
-      case .delivered(let envelope), .lost(let envelope, _), .refused(let envelope):
-        if envelope.purpose == .work { workInFlight -= 1 }
-      case .writeStarted(let machine, let purpose):
-        if purpose == .work { workInFlight += 1 }
-        let content = Content.completeWrite(machine, incarnation: cluster[machine].incarnation)
-        schedule(content, at: now + disks.draw(timing.disk), purpose)
-      case .writeCompleted(_, let purpose), .writeAbandoned(_, let purpose):
-        if purpose == .work { workInFlight -= 1 }
-      case .resumed(let machine):
-        background.disturb(machine, at: now)
-        resume(machine)
+    guard scratch.isHurried else {
+      for event in scratch.events { takeIn(event) }
+      return
+    }
+    for position in scratch.cues.indices {
+      switch scratch.cues[position] {
+      case .sent(let id, let purpose): sent(id, purpose)
+      case .delivered(let purpose): if purpose == .work { workInFlight -= 1 }
+      case .armed(let machine, let timer): armed(timer, of: machine)
+      case .timerEnded(let purpose): count(purpose, -1)
       case .observed(let machine, let observation): observed(observation, of: machine)
-      case .crashed(let machine, _, _):
-        background.disturb(machine, at: now)
-        deferred[machine.index] = deferred[machine.index].filter { !diesWithMachine($0) }
-        // A crash ends a pause: what waited for its end arrives at a machine that is down.
-        resume(machine)
-      case .restarted(let machine):
-        background.disturb(machine, at: now)
-        resume(machine)
-      case .paused(let machine): background.disturb(machine, at: now)
-      case .severed(let from, let to), .healed(let from, let to):
-        background.disturb(from, at: now)
-        background.disturb(to, at: now)
-      case .refusing, .accepting: break
+      case .event(let position): takeIn(scratch.events[position])
       }
     }
   }
 
+  private mutating func takeIn(_ event: Event<M>) {
+    switch event {
+    case .sent(let id): if let purpose = cluster[id]?.purpose { sent(id, purpose) }
+    case .armed(let machine, let timer): armed(timer, of: machine)
+    case .disarmed(_, let timer), .fired(_, let timer):
+      count(timer.purpose, -1)
+    case .choiceOpened(let machine, let choice):
+      if choice.purpose == .work { workInFlight += 1 }
+      let option = decide(choice)
+      schedule(.choose(machine, generation: choice.generation, option: option), at: now, choice.purpose)
+    case .chosen(_, let choice, _), .choiceAbandoned(_, let choice):
+      if choice.purpose == .work { workInFlight -= 1 }
+    case .delivered(let envelope), .lost(let envelope, _), .refused(let envelope):
+      if envelope.purpose == .work { workInFlight -= 1 }
+    case .writeStarted(let machine, let purpose):
+      if purpose == .work { workInFlight += 1 }
+      let content = Content.completeWrite(machine, incarnation: cluster[machine].incarnation)
+      schedule(content, at: now + disks.draw(timing.disk), purpose)
+    case .writeCompleted(_, let purpose), .writeAbandoned(_, let purpose):
+      if purpose == .work { workInFlight -= 1 }
+    case .resumed(let machine):
+      background.disturb(machine, at: now)
+      resume(machine)
+    case .observed(let machine, let observation): observed(observation, of: machine)
+    case .crashed(let machine, _, _):
+      background.disturb(machine, at: now)
+      deferred[machine.index] = deferred[machine.index].filter { !diesWithMachine($0) }
+      // A crash ends a pause: what waited for its end arrives at a machine that is down.
+      resume(machine)
+    case .restarted(let machine):
+      background.disturb(machine, at: now)
+      resume(machine)
+    case .paused(let machine): background.disturb(machine, at: now)
+    case .severed(let from, let to), .healed(let from, let to):
+      background.disturb(from, at: now)
+      background.disturb(to, at: now)
+    case .refusing, .accepting: break
+    }
+  }
+
+  private mutating func armed(_ timer: ArmedTimer<M>, of machine: MachineID) {
+    count(timer.purpose, 1)
+    let wait = paced(timers.draw(timer.range), timer, of: machine)
+    schedule(.fire(machine, generation: timer.generation), at: now + wait, timer.purpose)
+  }
+
   /// A day of attempts every few milliseconds shows no more than its first and its last ones. So polling thins out away
   /// from the beginning and the end of faults, and has its true rhythm around them.
-  private func paced(_ wait: SimDuration, _ timer: ArmedTimer<M>, of machine: MachineID) -> SimDuration {
+  private mutating func paced(_ wait: SimDuration, _ timer: ArmedTimer<M>, of machine: MachineID) -> SimDuration {
     guard timer.purpose == .work else { return wait }
     let thinned =
       wait == .zero ? wait : min(.hours(1), SimDuration(microseconds: injector.calm(around: now).microseconds / 4))
     guard thinned > wait || slowness[machine.index] > .zero else { return wait }
-    return switch cluster[machine].machine.pacing(of: timer.timer) {
+    return switch cluster.pacing(of: timer.timer, at: machine) {
     case .fixed: wait
     case .processing: wait + slowness[machine.index]
     case .polling: max(wait, thinned)
@@ -367,10 +410,12 @@ extension Simulator {
     for content in waiting { schedule(content, at: now) }
   }
 
-  private mutating func sent(_ id: EnvelopeID) {
-    guard let envelope = cluster[id] else { return }
-    if envelope.purpose == .work { workInFlight += 1 }
-    guard let extra = intercept(envelope) else { return }
+  private mutating func sent(_ id: EnvelopeID, _ purpose: TimerPurpose) {
+    if purpose == .work { workInFlight += 1 }
+    guard injector.watchesMessages else {
+      return schedule(.deliver(id), at: now + network.draw(timing.network), purpose)
+    }
+    guard let envelope = cluster[id], let extra = intercept(envelope) else { return }
     schedule(.deliver(id), at: now + network.draw(timing.network) + extra, envelope.purpose)
     releaseOvertaken(by: envelope, after: extra)
   }
@@ -397,7 +442,7 @@ extension Simulator {
 
   private mutating func observed(_ observation: Observation, of machine: MachineID) {
     switch observation {
-    case .work(let observation): planFaults(triggeredBy: observation, at: machine)
+    case .work(let observation): if injector.watchesWork { planFaults(triggeredBy: observation, at: machine) }
     case .log(.becameLeader), .log(.adoptedEpoch): background.disturb(machine, at: now)
     case .log: break
     }

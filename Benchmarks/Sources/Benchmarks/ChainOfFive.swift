@@ -79,8 +79,8 @@ struct ChainOfFive {
     var visits = 0
     let duration = processorSeconds {
       var simulator = Simulator(Cluster(deployment), timing: timing, seed: 1, actions: actions, faults: [])
-      while case .acted = simulator.advance(until: .distantFuture) {
-        if isCounting { visits += simulator.events.count(where: isEndOfVisit) }
+      while simulator.hurry(until: .distantFuture) == nil {
+        if isCounting { visits += simulator.cues.count(where: isEndOfVisit) }
       }
       steps = simulator.steps
     }
@@ -90,8 +90,8 @@ struct ChainOfFive {
     return Outcome(modelEvents: 6 * requests, kernelEvents: steps, seconds: duration)
   }
 
-  private static func isEndOfVisit(_ event: Event<LabMachine>) -> Bool {
-    if case .observed(_, .work(.replied(_, nil))) = event { true } else { false }
+  private static func isEndOfVisit(_ cue: Cue<LabMachine>) -> Bool {
+    if case .observed(_, .work(.replied(_, nil))) = cue { true } else { false }
   }
 
   /// Reads a peer's line of `name=number` words.

@@ -60,8 +60,12 @@ public struct StepReport: Equatable, Codable, Sendable {
 }
 
 extension WorkJudge {
-  func workflows(in graph: Graph) -> [WorkflowReport] {
-    progress().map { workflow in
+  func workflows(in graph: Graph) -> [WorkflowReport] { progress().reports(in: graph) }
+}
+
+extension [WorkflowProgress] {
+  func reports(in graph: Graph) -> [WorkflowReport] {
+    map { workflow in
       WorkflowReport(
         trigger: graph.label(ofRoot: workflow.root), isComplete: workflow.isComplete,
         isCut: workflow.isCut, works: workflow.works.map { $0.report(in: graph) })

@@ -15,6 +15,8 @@ struct Execution: Sendable {
   private(set) var faults: [Fault]
   private(set) var simulator: Simulator<LabMachine>
   private(set) var judge: WorkJudge
+  /// Where there is one, it sees the run and `judge` does not.
+  private(set) var cohorts: CohortJudge?
   private var promises = LogPromises()
   private(set) var witness: FaultWitness
   private var horizon: Horizon
@@ -24,7 +26,10 @@ struct Execution: Sendable {
   private(set) var isStopped = false
 
   /// Where a run ends whatever it does. One that was disturbed shortly before is cut: nothing is known of its end.
-  static let stepLimit = 4_000_000
+  static func stepLimit(with load: Load) -> Int { max(leastStepLimit, stepLimit / 100_000 * load.count) }
+  private static let leastStepLimit = 4_000_000
+  /// That of the largest load.
+  static let stepLimit = 40_000_000
   /// For how many actions a run may go on without new work once every trigger has started and every fault is over. A
   /// run that does so for longer will for ever, a loop of events that feeds itself or work that is tried again though
   /// nothing is broken, and is judged as at its horizon, which may be years away. Nil where the load is so large that
@@ -46,7 +51,7 @@ struct Execution: Sendable {
     self.load = load
     patience = Self.patience(with: load, in: deployment.graph)
     judge = WorkJudge(graph: deployment.graph, same: load.same)
-    horizon = Horizon(deployment.graph, load: load)
+    horizon = Horizon(deployment, load: load)
     lastTrigger = horizon.start
     let planner = FaultPlanner(deployment: deployment)
     let planned = faults.map { planner.plan($0) }
@@ -69,9 +74,10 @@ struct Execution: Sendable {
 
   /// Every trigger may cost its share, and every execution of a step that loops and fan-outs can make of it.
   static func patience(with load: Load, in graph: Graph) -> Int? {
-    let executions = min(stepLimit, graph.stepIDs.reduce(0) { min(stepLimit, $0 + graph.mostExecutions(of: $1)) })
+    let limit = leastStepLimit
+    let executions = graph.stepIDs.reduce(0) { min(limit, $0 + graph.mostExecutions(of: $1)) }
     let patience = 250_000 + (2_000 + 50 * executions) * load.count
-    return load.count <= 1_000 && patience < stepLimit ? patience : nil
+    return load.count <= 1_000 && patience < limit ? patience : nil
   }
 
   /// How many actions are done before somebody is asked whether to go on: well under a tenth of a second's worth, also
@@ -100,19 +106,35 @@ struct Execution: Sendable {
       self.rest = rest
       return nil
     case .acted(let action):
-      if simulator.now <= max(lastTrigger, simulator.lastFault) { disturbedAt = simulator.steps }
-      for event in simulator.events {
-        guard let observation = judge.take(event, in: deployment, step: simulator.steps, at: simulator.now)
-        else { continue }
-        promises.observe(observation)
-        witness.observe(observation)
-        horizon.observe(
-          observation, at: simulator.now, isDisturbed: simulator.now < simulator.lastFault, judge: judge)
-      }
-      if let patience, simulator.steps - disturbedAt == patience, judge.hasNewWork(since: disturbedAt + patience / 2) {
-        disturbedAt = simulator.steps
-      }
+      for event in simulator.events { take(event) }
+      noteDisturbance()
       return action
+    }
+  }
+
+  private mutating func take(_ event: Event<LabMachine>) {
+    if case .observed(_, .work(let observation)) = event { return take(observation) }
+    guard case .crashed(let machine, _, _) = event, let node = deployment.node(at: machine) else { return }
+    judge.noteLostMemory(of: node, step: simulator.steps)
+    cohorts?.noteLostMemory(of: node, step: simulator.steps)
+  }
+
+  private mutating func take(_ observation: WorkObservation) {
+    let (step, now) = (simulator.steps, simulator.now)
+    if cohorts?.observe(observation, step: step, at: now) == nil { judge.observe(observation, step: step, at: now) }
+    promises.observe(observation)
+    witness.observe(observation)
+    horizon.observe(observation, at: now, isDisturbed: now < simulator.lastFault) {
+      cohorts?.hasComeRound($0) ?? judge.hasComeRound($0)
+    }
+    guard case .arrived = observation else { return }
+    isBottomless = cohorts?.deepestCalls ?? judge.deepestCalls > deployment.graph.handlers.count + 100
+  }
+
+  private mutating func noteDisturbance() {
+    if simulator.now <= max(lastTrigger, simulator.lastFault) { disturbedAt = simulator.steps }
+    if let patience, simulator.steps - disturbedAt == patience, judge.hasNewWork(since: disturbedAt + patience / 2) {
+      disturbedAt = simulator.steps
     }
   }
 
@@ -187,17 +209,49 @@ struct Execution: Sendable {
   ///
   /// - Returns: the action; nil once the run rests or is cut.
   mutating func advance(pace: () -> Pace) -> Action<LabMachine>? {
-    guard simulator.steps < Self.stepLimit, !isEndless, !isStopped else { return nil }
-    if simulator.steps % Self.stepsPerQuestion == 0, pace() == .stop {
-      isStopped = true
-      return nil
-    }
-    return advance()
+    mayGoOn(pace: pace) ? advance() : nil
   }
 
-  /// Runs to the end, to the step limit, or until somebody stops it.
-  mutating func finish(pace: () -> Pace = { .goOn }) {
-    while advance(pace: pace) != nil {}
+  private mutating func mayGoOn(pace: () -> Pace) -> Bool {
+    guard simulator.steps < Self.stepLimit(with: load), !isEndless, !isStopped else { return false }
+    isStopped = simulator.steps % Self.stepsPerQuestion == 0 && pace() == .stop
+    return !isStopped
+  }
+
+  /// Runs to the end, to the step limit, or until somebody stops it: as `advance` would, without making events.
+  ///
+  /// - Parameter last: the step after which it stops at the latest.
+  mutating func finish(atStep last: Int = .max, pace: () -> Pace = { .goOn }) {
+    while simulator.steps < last, mayGoOn(pace: pace), rest == nil {
+      rest = simulator.hurry(until: max(simulator.lastFault, horizon.start) + deployment.graph.horizon)
+      guard rest == nil else { break }
+      for cue in simulator.cues {
+        if case .observed(_, .work(let observation)) = cue { take(observation) }
+        if case .event(let position) = cue { take(simulator.events[position]) }
+      }
+      noteDisturbance()
+    }
+    simulator.slowDown()
+  }
+
+  /// Does a whole run of which only `judgement`, `stateHash` and `progress` are wanted, so that the finished work of a
+  /// large load need not be remembered.
+  mutating func finishForgetting(pace: () -> Pace = { .goOn }) {
+    precondition(simulator.steps == 0, "the cohorts have to see the whole run")
+    // Patience goes by all work so far.
+    guard patience == nil, let fresh = CohortJudge(graph: deployment.graph, same: load.same) else {
+      return finish(pace: pace)
+    }
+    let start = self
+    cohorts = fresh
+    var last = 0
+    while simulator.steps == last, cohorts?.isMistaken == false {
+      last += 16 * Self.stepsPerQuestion
+      finish(atStep: last, pace: pace)
+    }
+    guard cohorts?.isMistaken == true || isEndless else { return }
+    self = start
+    finish(pace: pace)
   }
 
   /// True for a run that would be busy for ever.
@@ -208,7 +262,7 @@ struct Execution: Sendable {
   /// True once a chain of calls is a hundred longer than the graph has handlers: somebody calls itself, whatever else
   /// is still to come, and no fault makes a chain longer. Without this bound a load that goes on for long would grow
   /// chains until the step limit, and to judge a run each is followed from every call in it.
-  var isBottomless: Bool { judge.deepestCalls > deployment.graph.handlers.count + 100 }
+  private(set) var isBottomless = false
 
   /// False when the step limit or somebody outside cut the run.
   var isComplete: Bool { rest != nil || isEndless }
@@ -217,11 +271,15 @@ struct Execution: Sendable {
   var unstruck: [Fault] { witness.unstruck(in: simulator) }
 
   var facts: RunFacts {
-    var facts = RetryBudgets(graph: deployment.graph)
-      .facts(of: judgedFaults, missing: promises.missing(in: simulator.cluster))
+    let missing = cohorts?.dependsOnLogs ?? judge.dependsOnLogs ? promises.missing(in: simulator.cluster) : []
+    var facts = RetryBudgets(graph: deployment.graph).facts(of: judgedFaults, missing: missing)
     facts.isEndless = isEndless
     return facts
   }
 
-  var judgement: Judgement { judge.verdict(settled: isComplete, facts: facts) }
+  var judgement: Judgement {
+    cohorts?.verdict(settled: isComplete, facts: facts) ?? judge.verdict(settled: isComplete, facts: facts)
+  }
+
+  var progress: [WorkflowProgress] { cohorts?.progress() ?? judge.progress() }
 }

@@ -1,7 +1,7 @@
+import GraphNodes
 import MachineContract
 import Primitives
 import ProgressGraph
-import Properties
 
 /// From when a run's horizon counts, beside its faults: from the end of the last thing that the file itself puts off.
 ///
@@ -11,7 +11,7 @@ import Properties
 /// stuck at the horizon like any other. So is a circle of events or calls, which counts for its first time round.
 /// Long work counts once for each trigger, and so does each of a limited number of attempts or deliveries.
 struct Horizon: Sendable {
-  private let graph: Graph
+  private let deployment: Deployment
   private(set) var start: SimInstant
   private var begun: [Place: Int] = [:]
   private var delays: Set<UInt64> = []
@@ -31,17 +31,21 @@ struct Horizon: Sendable {
     }
   }
 
-  init(_ graph: Graph, load: Load) {
-    self.graph = graph
+  private var graph: Graph { _read { yield deployment.graph } }
+
+  init(_ deployment: Deployment, load: Load) {
+    self.deployment = deployment
     let lastTrigger = SimInstant.start + load.every * Int64(load.count - 1)
-    let lastFiring = TimerSchedule(graph, load: load).firings.last?.instant ?? .start
+    let lastFiring = TimerSchedule(deployment.graph, load: load).firings.last?.instant ?? .start
     start = max(lastTrigger, lastFiring)
   }
 
   /// - Parameters:
   ///   - isDisturbed: a fault is not over yet.
-  ///   - judge: it has seen the observation already, and knows what led to the work.
-  mutating func observe(_ observation: WorkObservation, at now: SimInstant, isDisturbed: Bool, judge: WorkJudge) {
+  ///   - hasComeRound: asks a judge that has seen the observation already.
+  mutating func observe(
+    _ observation: WorkObservation, at now: SimInstant, isDisturbed: Bool, hasComeRound: (WorkUnit) -> Bool
+  ) {
     if isDisturbed, case .retrying(_, let step, let attempt) = observation {
       let pause = graph.backoff(of: step).wait(afterRetries: attempt - 2)
       start = max(start, now + pause + SimDuration(microseconds: pause.microseconds / 10))
@@ -53,7 +57,7 @@ struct Horizon: Sendable {
       turns &+= id
       start = now + length
     }
-    guard let (unit, step, length) = putOff(observation), !judge.hasComeRound(unit) else { return }
+    guard let (unit, step, length) = putOff(observation), !hasComeRound(unit) else { return }
     let place = Place(unit, step)
     let count = begun[place, default: 0]
     guard count < mostTurns(of: step) else { return }

@@ -72,7 +72,7 @@ extension Lab {
     }
     report.checks.append(.scenarios)
     report.scenarios = [run.report(in: loaded)]
-    report.scenarios[0].progress = run.execution.judge.workflows(in: deployment.graph)
+    report.scenarios[0].progress = run.execution.progress.reports(in: deployment.graph)
     guard let judgement = run.judgement else { return report }
     report.expectations = judgement.expectations.map {
       ExpectationReport(
@@ -89,8 +89,8 @@ extension Lab {
     var execution = Execution(
       deployment, load: plan.load, faults: plan.faults, choices: plan.choices, seed: options.seed)
     var trace = TraceRecorder(deployment)
-    while let action = execution.advance(pace: pace) {
-      guard recording else { continue }
+    if !recording { execution.finishForgetting(pace: pace) }
+    while recording, let action = execution.advance(pace: pace) {
       let simulator = execution.simulator
       trace.record(action, simulator.events, simulator.interferences, step: simulator.steps, at: simulator.now)
     }

@@ -9,12 +9,18 @@ import Simulation
 ///
 /// Every hash of a run is this one: of reports and of saved runs, of the search, of the lab.
 func stateHash(of cluster: Cluster<LabMachine>, _ judge: WorkJudge) -> UInt64 {
+  hash(of: cluster, effects: judge.appliedEffects)
+}
+
+private func hash(of cluster: Cluster<LabMachine>, effects: UInt64) -> UInt64 {
   var fingerprinter = Fingerprinter()
   fingerprinter.feed(cluster.fingerprint)
-  fingerprinter.feed(judge.appliedEffects)
+  fingerprinter.feed(effects)
   return fingerprinter.value
 }
 
 extension Execution {
-  var stateHash: UInt64 { LabEngine.stateHash(of: simulator.cluster, judge) }
+  var stateHash: UInt64 {
+    hash(of: simulator.cluster, effects: cohorts?.appliedEffects ?? judge.appliedEffects)
+  }
 }

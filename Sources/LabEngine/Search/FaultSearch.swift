@@ -121,6 +121,8 @@ struct FaultSearch {
 
   private mutating func tryFaults(on way: Way, _ limit: Int?, _ progress: @escaping Telling) {
     var trail = Trail(execution(way.choices), menu)
+    var start = trail
+    _ = start.begin()
     trail.expect(way.messages)
     var batch: [Piece] = []
     var done = 0
@@ -128,7 +130,7 @@ struct FaultSearch {
     func add(_ sites: [FaultSite], _ snapshot: Trail?) {
       for site in worthTrying(sites) where way.tries(site) {
         number += 1
-        if share.takes(number) { batch.append(Piece(site: site, snapshot: snapshot)) }
+        if share.takes(number) { batch.append(Piece(site: site, snapshot: site.isFromStart ? start : snapshot)) }
       }
     }
     add(trail.begin(), trail)
@@ -226,7 +228,7 @@ struct FaultSearch {
   /// One first fault and, where pairs are tried, all second ones.
   private struct Piece: Sendable {
     let site: FaultSite
-    /// Nil only for a fault from the start.
+    /// The run just before it, or at its start.
     let snapshot: Trail?
   }
 
@@ -288,10 +290,9 @@ struct FaultSearch {
 
     func result(of site: FaultSite, from snapshot: Trail?) -> Result {
       var result = Result(tally: SearchTally(deployment.graph))
-      guard var trail = site.isFromStart ? Trail(execution([]), menu) : snapshot else {
+      guard var trail = snapshot else {
         preconditionFailure("the calm run is the same each time")
       }
-      if site.isFromStart { _ = trail.begin() }
       guard trail.include(site, planner) else { return result }
       let start = trail
       guard trail.strike(pace: pace) else {

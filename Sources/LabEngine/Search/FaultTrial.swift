@@ -54,8 +54,7 @@ struct Trail: Sendable {
 
   /// Goes on for so many actions at most.
   mutating func finish(within actions: Int, pace: () -> Pace) {
-    let last = run.simulator.steps + actions
-    while run.simulator.steps < last, run.advance(pace: pace) != nil {}
+    run.finish(atStep: run.simulator.steps + actions, pace: pace)
   }
 }
 

@@ -10,6 +10,7 @@ struct ExpectationJudge {
   private let evidence: Evidence
   private let anomalies: [Anomaly]
   private let failures: [CleanFailure]
+  private let failedRoots: Set<UInt64>
   /// Indexed like `anomalies`.
   private let isCounted: [Bool]
   /// An expectation may name the channel where the effect is counted by the event, or the reverse.
@@ -26,7 +27,8 @@ struct ExpectationJudge {
     self.evidence = evidence
     self.anomalies = anomalies
     self.failures = failures
-    let owned = anomalies.filter { evidence.isRightAnswer($0) }.map(\.root)
+    failedRoots = Set(failures.map(\.root))
+    let owned = Set(anomalies.filter { evidence.isRightAnswer($0) }.map(\.root))
     isCounted = anomalies.map { anomaly in
       if evidence.isTolerated(anomaly) || evidence.isRightAnswer(anomaly) { return false }
       // The rest of a work whose trigger lies in plain sight is neither silent nor forgotten.
@@ -93,7 +95,7 @@ struct ExpectationJudge {
     switch anomaly.code {
     case .lost, .stuck, .partial:
       guard leads(anomaly, to: name), isOwed(name, under: anomaly.root) else { return false }
-      return !failures.contains { $0.root == anomaly.root }
+      return !failedRoots.contains(anomaly.root)
     case .dup, .parked, .saga, .ooo, .orphan, .diverge, .stale: return false
     }
   }

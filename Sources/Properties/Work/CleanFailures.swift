@@ -4,18 +4,19 @@ import ProgressGraph
 
 /// FAIL: the outside was told "failed", and no effect of its trigger stands. A timer's work has nobody to tell.
 func cleanFailures(_ evidence: Evidence) -> [CleanFailure] {
-  evidence.ledger.roots.compactMap { root in
+  lazy var held = evidence.heldRoots
+  return evidence.ledger.roots.compactMap { root in
     guard root.timer == nil, let step = evidence.toldFailed(root), !root.effects.contains(where: evidence.stands)
     else { return nil }
-    return evidence.isHeld(root) ? nil : CleanFailure(root: root.root, step: step)
+    return held.contains(root.root) ? nil : CleanFailure(root: root.root, step: step)
   }
 }
 
 extension Evidence {
   /// What a log still holds may yet happen: whatever its caller was told, that is stuck work and no clean failure.
-  func isHeld(_ root: RootRecord) -> Bool {
-    ledger.works.contains { $0.unit.root == root.root && isUnfinishedRun($0) }
-      || ledger.calls.contains { ledger.works[$0.work].unit.root == root.root && isHeldByEngine($0) }
+  fileprivate var heldRoots: Set<UInt64> {
+    Set(unfinished.filter(isUnfinishedRun).map(\.unit.root))
+      .union(ledger.calls.filter(isHeldByEngine).map { ledger.works[$0.work].unit.root })
   }
 
   /// The event by which the outside knew that its trigger failed; nil where it knows nothing, or was answered.

@@ -22,7 +22,7 @@ struct Divergence {
 
 extension Evidence {
   func divergences() -> [Divergence] {
-    ledger.works.flatMap { work in
+    ledger.works { !$0.branchEffects.isEmpty }.flatMap { work in
       var found: [Divergence] = []
       for first in work.branchEffects.indices {
         let turn = work.branchEffects[first].decision

@@ -14,6 +14,8 @@ struct EffectCatalogue: Sendable {
   private(set) var undos: [StepID?] = []
   /// Indexed by step: the branches around it, innermost first.
   private(set) var decisions: [[BranchPlace]] = []
+  /// False in a graph without `undo` and `compensated_by`.
+  private(set) var canUndo = false
   /// False in a graph without a `choose`.
   private(set) var hasDecisions = false
   /// Indexed by handler: the forward steps with an effect of their own.
@@ -45,6 +47,7 @@ struct EffectCatalogue: Sendable {
     isStream = graph.nodes.map { $0.kind == .stream }
     indexSteps()
     indexHandlers()
+    canUndo = undos.contains { $0 != nil } || !graph.expectations.compensatedBy.isEmpty
     hasDecisions = decisions.contains { !$0.isEmpty }
     indexTables()
     orderFields = graph.handlerIDs.map { orderFields(of: $0) }

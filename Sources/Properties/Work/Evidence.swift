@@ -17,6 +17,8 @@ struct Evidence {
   private let reachesEffect: [Bool]
   /// Indexed by effect: true when a later compensation took it back.
   private(set) var isUndone: [Bool]
+  /// The works that no attempt has finished: nearly all that can go wrong is among these few.
+  let unfinished: [WorkRecord]
   /// The works of which a write was turned away: few, and asked for with every expectation.
   private let outdatedWorks: [Int]
   /// By root and name, for roots with too many effects to look through them with every question.
@@ -29,12 +31,13 @@ struct Evidence {
     isCompensatingWork = []
     isCompensation = []
     isUndone = []
+    unfinished = ledger.works { !$0.isFinished }
     outdatedWorks = ledger.works.indices.filter { !ledger.works[$0].outdated.isEmpty }
     reachesEffect = Self.worksAboveEffects(ledger)
     for root in ledger.roots where root.effects.count > 32 { namedEffects[root.root] = byName(root.effects) }
     isCompensatingWork = worksStartedByUndo()
     isCompensation = ledger.effects.map { isCompensating($0) }
-    isUndone = ledger.effects.map { isTakenBack($0) }
+    isUndone = ledger.effects.map { catalogue.canUndo && isTakenBack($0) }
   }
 
   var graph: Graph { catalogue.graph }
@@ -93,29 +96,32 @@ struct Evidence {
 
   private func effects(ofTree starts: [Int]) -> [Int] {
     var pending = starts
-    var visited: Set<Int> = []
-    var seen: Set<Int> = []
+    var visited = LookupTable<UInt64, Bool>()
     var found: [Int] = []
     while let work = pending.popLast() {
-      guard reachesEffect[work], visited.insert(work).inserted else { continue }
-      for effect in ledger.works[work].effects where seen.insert(effect).inserted { found.append(effect) }
-      for call in ledger.works[work].calls { pending += ledger.calls[call].callees }
+      // Only work that was called more than once can be come to twice.
+      guard reachesEffect[work],
+        ledger.works[work].arrivals == 1 || visited.updateValue(true, forKey: UInt64(work)) == nil
+      else { continue }
+      for effect in ledger.works[work].effects { found.append(effect) }
+      for call in ledger.works[work].calls {
+        for callee in ledger.calls[call].callees { pending.append(callee) }
+      }
     }
-    return found.sorted()
+    found.sort()
+    return found.indices.compactMap { $0 > 0 && found[$0 - 1] == found[$0] ? nil : found[$0] }
   }
 
   /// From every work with an effect up through all calls that started it.
   private static func worksAboveEffects(_ ledger: WorkLedger) -> [Bool] {
-    var callers: [[Int]] = Array(repeating: [], count: ledger.works.count)
-    for call in ledger.calls {
-      for callee in call.callees { callers[callee].append(call.work) }
-    }
-    var isAbove = Array(repeating: false, count: ledger.works.count)
-    var pending = ledger.works.indices.filter { !ledger.works[$0].effects.isEmpty }
-    while let work = pending.popLast() {
-      if isAbove[work] { continue }
-      isAbove[work] = true
-      pending += callers[work]
+    var isAbove = ledger.works.indices.map { !ledger.works[$0].effects.isEmpty }
+    // Calls are nearly always recorded after those above them, so that the second pass finds nothing new.
+    var hasGrown = !ledger.effects.isEmpty
+    while hasGrown {
+      hasGrown = false
+      for call in ledger.calls.reversed() where !isAbove[call.work] && call.callees.contains(where: { isAbove[$0] }) {
+        (isAbove[call.work], hasGrown) = (true, true)
+      }
     }
     return isAbove
   }
@@ -124,8 +130,8 @@ struct Evidence {
   /// first, so that one pass knows the caller's answer nearly always.
   private func worksStartedByUndo() -> [Bool] {
     var isStarted = Array(repeating: false, count: ledger.works.count)
-    for (index, work) in ledger.works.enumerated() {
-      var call = work.parentCall
+    for index in ledger.works.indices {
+      var call = ledger.works[index].parentCall
       for _ in ledger.works.indices {
         guard let current = call else { break }
         let caller = ledger.calls[current].work

@@ -1,40 +1,47 @@
 import Primitives
 
-/// A set of identifiers as a bit mask: the first 64 without an allocation, later ones in further words.
+/// A set of identifiers as a bit mask: those of one word without an allocation.
 ///
-/// Sets of steps are kept for every unit of every run of a search, and most graphs have fewer than 64 steps.
+/// Sets of steps are kept for every unit of every run of a search, and the steps of a handler lie side by side.
 struct IdentifierSet<Element: Identifier>: Equatable, Sendable {
+  /// The lowest word that holds any, and its number.
   private var first: UInt64 = 0
-  /// Word `i` holds the identifiers from `64 * (i + 1)` on.
+  private var base = 0
+  /// The words behind it, up to the last that holds any.
   private var rest: [UInt64] = []
 
   init() {}
 
-  mutating func insert(_ element: Element) {
-    let (word, bit) = element.index.quotientAndRemainder(dividingBy: 64)
-    if word == 0 {
-      first |= 1 << UInt64(bit)
-      return
-    }
-    while rest.count < word { rest.append(0) }
-    rest[word - 1] |= 1 << UInt64(bit)
-  }
+  mutating func insert(_ element: Element) { insert(1 << UInt64(element.index % 64), in: element.index / 64) }
 
   mutating func formUnion(_ other: IdentifierSet) {
-    first |= other.first
-    while rest.count < other.rest.count { rest.append(0) }
-    for (word, bits) in other.rest.enumerated() { rest[word] |= bits }
+    insert(other.first, in: other.base)
+    for (offset, bits) in other.rest.enumerated() { insert(bits, in: other.base + 1 + offset) }
+  }
+
+  private mutating func insert(_ bits: UInt64, in word: Int) {
+    guard bits != 0 else { return }
+    if first == 0 || word == base {
+      (first, base) = (first | bits, word)
+    } else if word < base {
+      rest = Array(repeating: 0, count: base - word - 1) + [first] + rest
+      (first, base) = (bits, word)
+    } else {
+      while rest.count < word - base { rest.append(0) }
+      rest[word - base - 1] |= bits
+    }
   }
 
   func feed(into fingerprinter: inout Fingerprinter) {
     fingerprinter.feed(first)
-    fingerprinter.feed(rest)
+    fingerprinter.feed(base << 32 | rest.count)
+    for bits in rest { fingerprinter.feed(bits) }
   }
 
   func contains(_ element: Element) -> Bool {
-    let (word, bit) = element.index.quotientAndRemainder(dividingBy: 64)
-    if word == 0 { return first >> UInt64(bit) & 1 == 1 }
-    return word <= rest.count && rest[word - 1] >> UInt64(bit) & 1 == 1
+    let (word, bit) = (element.index / 64 - base, UInt64(element.index % 64))
+    if word == 0 { return first >> bit & 1 == 1 }
+    return word > 0 && word <= rest.count && rest[word - 1] >> bit & 1 == 1
   }
 
   var count: Int { rest.reduce(first.nonzeroBitCount) { $0 + $1.nonzeroBitCount } }

@@ -37,7 +37,9 @@ private func splitGroups(_ evidence: Evidence) -> [Anomaly] {
 private func abandonedRuns(_ evidence: Evidence) -> [Anomaly] {
   var anomalies: [Anomaly] = []
   let groups = evidence.graph.expectations.allOrNone
-  for (index, work) in evidence.ledger.works.enumerated() where work.isAborted && work.acceptedAt >= 0 {
+  for index in evidence.ledger.works.indices where evidence.ledger.works[index].isAborted {
+    let work = evidence.ledger.works[index]
+    guard work.acceptedAt >= 0 else { continue }
     let reach = evidence.catalogue.reach[work.unit.handler.index]
     let covering = groups.filter { $0.contains(where: reach.contains) }
     // A group across nodes is judged above; here only groups inside one node are left to judge.

@@ -64,7 +64,7 @@ struct WorkRecord: Sendable {
   mutating func noteArrival() {
     arrivals += 1
     ended = IdentifierSet()
-    current = []
+    while !current.isEmpty { current.removeLast() }
     retries = []
   }
 
@@ -75,10 +75,12 @@ struct WorkRecord: Sendable {
 
   mutating func noteEnd(of step: StepID, in strand: StrandPath) {
     ended.insert(step)
-    current.removeAll { $0.strand == strand && $0.step == step }
+    if let position = current.firstIndex(where: { $0 == (strand, step) }) { current.remove(at: position) }
   }
 
-  mutating func noteStrandEnd(_ strand: StrandPath) { current.removeAll { $0.strand == strand } }
+  mutating func noteStrandEnd(_ strand: StrandPath) {
+    if let position = current.firstIndex(where: { $0.strand == strand }) { current.remove(at: position) }
+  }
 
   mutating func noteRetry(of step: StepID, count: Int) {
     retries.removeAll { $0.step == step }
@@ -117,19 +119,13 @@ struct StaleDecision: Sendable {
 
 /// What the checkers count by: the effect's identity, for each root trigger apart. Two triggers that share a value of
 /// the key and apply the effect once each have doubled nothing.
-struct EffectKey: Hashable, Sendable {
+struct EffectKey: Equatable, Sendable {
   var name: NameID
   var key: UInt64
   var root: UInt64
   /// Only of an effect without a key.
   var strand = StrandPath.none
   var ordinal: Int
-
-  func hash(into hasher: inout Hasher) {
-    let strand = strand.raw &* 0x9E37_79B9_7F4A_7C15
-    hasher.combine(
-      key ^ root << 24 ^ strand ^ UInt64(name.raw) << 48 ^ UInt64(truncatingIfNeeded: ordinal) << 32)
-  }
 }
 
 extension EffectKey: Fingerprintable {

@@ -38,7 +38,8 @@ private func lostRecords(_ evidence: Evidence) -> [Anomaly] {
 }
 
 private func lostInChannels(_ evidence: Evidence) -> [Anomaly] {
-  deadLetters(evidence).filter { $0.code == .lost } + evidence.ledger.works.flatMap { lostOutput(of: $0, evidence) }
+  let jobs = evidence.ledger.works { evidence.catalogue.isStream[$0.unit.node.index] }
+  return deadLetters(evidence).filter { $0.code == .lost } + jobs.flatMap { lostOutput(of: $0, evidence) }
 }
 
 /// What a stream job has published and checkpointed, and no channel has: nobody waited for the confirmation, or the
@@ -60,7 +61,7 @@ private func lostOutput(of work: WorkRecord, _ evidence: Evidence) -> [Anomaly] 
 
 /// Durable runs whose journal forgot them before they did anything.
 private func lostRuns(_ evidence: Evidence) -> [Anomaly] {
-  evidence.ledger.works.compactMap { work in
+  evidence.unfinished.compactMap { work in
     guard evidence.isUnfinishedRun(work), evidence.facts.missing.contains(work.unit.trigger),
       evidence.catalogue.bearsWork[work.unit.handler.index], !evidence.hasStandingEffect(work)
     else { return nil }
@@ -87,7 +88,8 @@ private func lostTimers(_ evidence: Evidence) -> [Anomaly] {
 /// Requests that were answered before their work was done, and whose work then ended too early: the caller has its
 /// answer and will not ask again.
 private func lostAfterAnswer(_ evidence: Evidence) -> [Anomaly] {
-  evidence.ledger.calls.compactMap { record in
+  guard !evidence.unfinished.isEmpty else { return [] }
+  return evidence.ledger.calls.compactMap { record in
     guard record.outcome == .answered, !evidence.isHeldByEngine(record) else { return nil }
     let callees = record.callees.map { evidence.ledger.works[$0] }
     if callees.contains(where: { $0.isFinished || $0.acceptedAt >= 0 || evidence.hasStandingEffect($0) }) { return nil }

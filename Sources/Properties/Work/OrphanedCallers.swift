@@ -10,7 +10,7 @@ import ProgressGraph
 /// reliable trigger is one unit: while that trigger is kept, parked included, nobody in the tree is left behind.
 func orphanedCallers(_ evidence: Evidence) -> [Anomaly] {
   var anomalies: [Anomaly] = []
-  for index in evidence.ledger.calls.indices {
+  for index in evidence.ledger.calls.indices where evidence.ledger.calls[index].outcome != .answered {
     let record = evidence.ledger.calls[index]
     guard let seenAt = evidence.uncertainty(of: record), !evidence.isCleared(record, since: seenAt) else { continue }
     let below = evidence.effects(belowCall: index).filter(evidence.stands)
@@ -70,30 +70,32 @@ extension Evidence {
   /// True when something at this level or above was tried again after this event and got its answer, or is still kept
   /// by a reliable trigger.
   func isCleared(_ record: CallRecord, since event: EventStep) -> Bool {
-    var call = record
+    var caller = record.work
     for _ in ledger.calls.indices {
-      let caller = ledger.works[call.work]
-      if caller.isFinished && caller.arrivedAt > event && caller.finishedAt > caller.arrivedAt { return true }
-      if isKept(caller) { return true }
-      guard let parent = caller.parentCall else { return false }
-      call = ledger.calls[parent]
-      if call.outcome == .answered && call.answeredAttemptAt > event { return true }
-      if isHeldByEngine(call) { return true }
+      let (arrivedAt, finishedAt) = (ledger.works[caller].arrivedAt, ledger.works[caller].finishedAt)
+      if arrivedAt > event && finishedAt > arrivedAt || isKept(caller) { return true }
+      guard let parent = ledger.works[caller].parentCall else { return false }
+      if ledger.calls[parent].outcome == .answered && ledger.calls[parent].answeredAttemptAt > event { return true }
+      if !ledger.stored.isEmpty, isHeldByEngine(ledger.calls[parent]) { return true }
+      caller = ledger.calls[parent].work
     }
     return false
   }
 
   /// True while unfinished work that a log keeps has a wait of this name before it.
   fileprivate func isExpected(_ signal: ReceivedSignal) -> Bool {
-    ledger.works.contains { work in
-      work.unit.node == signal.node && work.unit.root == signal.root && isKept(work)
-        && catalogue.waits(work.unit.handler, for: signal.name)
+    ledger.works.indices.contains { work in
+      let unit = ledger.works[work].unit
+      return unit.node == signal.node && unit.root == signal.root && isKept(work)
+        && catalogue.waits(unit.handler, for: signal.name)
     }
   }
 
   /// True for unfinished work whose trigger a log keeps: a record that was not acknowledged, or a durable run's start.
-  private func isKept(_ work: WorkRecord) -> Bool {
-    guard !work.isFinished else { return false }
-    return isUnfinishedRun(work) || ledger.isKept(message: work.unit.trigger, for: work.unit.node)
+  private func isKept(_ work: Int) -> Bool {
+    guard !ledger.works[work].isFinished else { return false }
+    let unit = ledger.works[work].unit
+    return ledger.works[work].acceptedAt >= 0 && isUnfinishedRun(ledger.works[work])
+      || ledger.isKept(message: unit.trigger, for: unit.node)
   }
 }

@@ -10,6 +10,10 @@ import ProgressGraph
 /// elsewhere that in which their roots started. Work below a handler's calls is done for the handler's trigger. A
 /// compensation has no order: it comes when a failure is known.
 func outOfOrderEffects(_ evidence: Evidence) -> [Anomaly] {
+  // One root has an order only among its records.
+  guard evidence.ledger.roots.count > 1 || evidence.catalogue.orderFields.contains(where: { !$0.isEmpty }) else {
+    return []
+  }
   var order = EffectOrder(evidence: evidence)
   for application in evidence.ledger.applications { order.take(application) }
   order.takeParkedWork()
@@ -48,6 +52,8 @@ private struct EffectOrder {
   private let hasOrders: Bool
   private(set) var anomalies: [Anomaly] = []
   private var latest: [Row: Latest] = [:]
+  /// Positions in `anomalies`, by effect, key and root.
+  private var reported: [[UInt64]: Int] = [:]
 
   init(evidence: Evidence) {
     self.evidence = evidence
@@ -177,11 +183,12 @@ private struct EffectOrder {
   /// One anomaly for each effect, key and trigger, however often the trigger's effect came over a later one.
   private mutating func report(_ turn: Turn, by unit: WorkUnit?, root: UInt64, at step: EventStep) {
     let subject = AnomalySubject.effect(turn.row.name)
-    let known = anomalies.firstIndex { $0.subject == subject && $0.key == turn.row.key && $0.root == root }
-    if let known {
+    let identity = [UInt64(turn.row.name.raw), turn.row.key, root]
+    if let known = reported[identity] {
       anomalies[known].count += 1
       return
     }
+    reported[identity] = anomalies.count
     anomalies.append(
       Anomaly(
         code: .ooo, subject: subject, key: turn.row.key, count: 1, step: step, unit: unit, handler: turn.handler,

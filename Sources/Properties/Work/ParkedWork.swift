@@ -5,7 +5,7 @@ import ProgressGraph
 /// PARKED: a trigger lies in a dead-letter queue and its work was not finished later, by a redrive; or a durable run
 /// has used up its attempts and waits for a person.
 func parkedWork(_ evidence: Evidence) -> [Anomaly] {
-  let runs = evidence.ledger.works.filter { $0.suspendedAt >= 0 && evidence.isUnfinishedRun($0) }
+  let runs = evidence.unfinished.filter { $0.suspendedAt >= 0 && evidence.isUnfinishedRun($0) }
   return deadLetters(evidence).filter { $0.code == .parked }
     + runs.map { Anomaly(.parked, in: $0.unit, step: $0.suspendedAt) }
 }

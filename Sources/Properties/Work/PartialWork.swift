@@ -13,8 +13,9 @@ import ProgressGraph
 /// What an external has half done is its own affair: outside of it there is a reply or none.
 func partialWork(_ evidence: Evidence) -> [Anomaly] {
   var anomalies: [Anomaly] = []
-  for (index, work) in evidence.ledger.works.enumerated() {
-    guard !work.isFinished, !work.isAborted, !evidence.catalogue.isSingleEffect(work.unit.handler),
+  for index in evidence.ledger.works.indices where !evidence.ledger.works[index].isFinished {
+    let work = evidence.ledger.works[index]
+    guard !work.isAborted, !evidence.catalogue.isSingleEffect(work.unit.handler),
       evidence.graph[work.unit.node].kind != .external
     else { continue }
     let standing = evidence.standingEffects(ofWork: index)

@@ -37,7 +37,7 @@ private func stuckRecords(_ evidence: Evidence) -> [Anomaly] {
 }
 
 private func stuckRuns(_ evidence: Evidence) -> [Anomaly] {
-  evidence.ledger.works.compactMap { work in
+  evidence.unfinished.compactMap { work in
     guard evidence.isUnfinishedRun(work), work.suspendedAt < 0, !evidence.facts.missing.contains(work.unit.trigger)
     else { return nil }
     return Anomaly(.stuck, in: work.unit, step: work.lastSeenAt)

@@ -5,7 +5,7 @@ import ProgressGraph
 /// Work that finished because its receiver took its key for another trigger's: the key is too coarse.
 func swallowedTriggers(_ evidence: Evidence) -> [Anomaly] {
   var anomalies: [Anomaly] = []
-  for work in evidence.ledger.works where work.isFinished {
+  for work in evidence.ledger.works(where: { $0.isFinished && !$0.recognised.isEmpty }) {
     for step in work.recognised where evidence.bearsEffect(step, in: work) && !evidence.isKnown(step, in: work) {
       let name = evidence.catalogue.names[step.index].first
       anomalies.append(Anomaly(.lost, about: name.map { .effect($0) }, in: work.unit, step: work.finishedAt))
@@ -16,15 +16,13 @@ func swallowedTriggers(_ evidence: Evidence) -> [Anomaly] {
 
 /// Calls that another trigger's run or invocation was taken for: under their own root the target did no work.
 func swallowedCalls(_ evidence: Evidence) -> [Anomaly] {
-  evidence.ledger.calls.compactMap { record in
+  lazy var worked = Set(evidence.ledger.works.map { [$0.unit.root, UInt64($0.unit.handler.raw)] })
+  return evidence.ledger.calls.compactMap { record in
     guard record.sharesRun, case .call(let call) = evidence.graph[record.step].verb,
       evidence.catalogue.bearsWork[call.handler.index]
     else { return nil }
     let caller = evidence.ledger.works[record.work]
-    let isDone = evidence.ledger.works.contains {
-      $0.unit.root == caller.unit.root && $0.unit.handler == call.handler
-    }
-    if isDone { return nil }
+    if worked.contains([caller.unit.root, UInt64(call.handler.raw)]) { return nil }
     return Anomaly(
       code: .lost, subject: .node(call.target), key: caller.unit.root, count: 1,
       step: max(record.calledAt, record.answeredAt), unit: nil, handler: call.handler, root: caller.unit.root)

@@ -26,6 +26,7 @@ public struct WorkJudge: Sendable {
   /// - Parameters:
   ///   - step: the event it came with, not below the one before.
   ///   - instant: when that was, in virtual time; only the age of data is judged by it.
+  @inline(never)
   public mutating func observe(_ observation: WorkObservation, step: Int, at instant: SimInstant) {
     ledger.observe(observation, step: step, at: instant, catalogue: catalogue)
   }
@@ -39,6 +40,13 @@ public struct WorkJudge: Sendable {
 
   /// The most calls within calls so far: how deep the deepest chain of callers was.
   public var deepestCalls: Int { ledger.deepest }
+
+  /// False where no record or durable run is unfinished, so that `RunFacts.missing` decides nothing.
+  public var dependsOnLogs: Bool {
+    ledger.stored.contains { record in
+      record.consumers.count(where: \.isDone) < max(catalogue.takers(of: record).count, min(1, record.consumers.count))
+    } || ledger.works.indices.contains { ledger.works[$0].acceptedAt >= 0 && !ledger.works[$0].isFinished }
+  }
 
   /// What the run shows. Pure; cost: proportional to the work and effects seen so far.
   ///
@@ -75,9 +83,9 @@ extension WorkJudge {
   /// to what is there.
   public func markReached(nodes: inout [Bool], steps: inout [Bool], channels: inout [Bool]) {
     var begun = IdentifierSet<StepID>()
-    for work in ledger.works {
-      nodes[work.unit.node.index] = true
-      begun.formUnion(work.begun)
+    for index in ledger.works.indices {
+      nodes[ledger.works[index].unit.node.index] = true
+      begun.formUnion(ledger.works[index].begun)
     }
     for step in steps.indices where begun.contains(StepID(step)) { steps[step] = true }
     for record in ledger.stored { channels[record.channel.index] = true }

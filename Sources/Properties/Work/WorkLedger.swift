@@ -5,9 +5,9 @@ import ProgressGraph
 /// The one fold over the stream of observations that every predicate of work reads.
 ///
 /// Owner: the judge. A value: copying it costs nothing until the copy goes on. Records lie in the order in which they
-/// were first seen, and only those arrays are iterated; dictionaries are for look-up.
+/// were first seen, and only those arrays are iterated; tables are for look-up.
 struct WorkLedger: Sendable {
-  private(set) var works: [WorkRecord] = []
+  private(set) var works = Deque<WorkRecord>()
   private(set) var effects: [EffectRecord] = []
   /// Every application of every effect, in the order in which they took place.
   private(set) var applications: [Application] = []
@@ -22,23 +22,23 @@ struct WorkLedger: Sendable {
   /// The most calls within calls that any work arrived by.
   private(set) var deepest = 0
 
-  private var workIndex: [WorkKey: Int] = [:]
-  private var effectIndex: [EffectKey: Int] = [:]
-  private var requests: [UInt64: RequestRecord] = [:]
-  private var storedIndex: [MessageKey: Int] = [:]
-  private var messageIndex: [UInt64: Int] = [:]
-  private var rootIndex: [UInt64: Int] = [:]
-  private var signalIndex: [SignalKey: Int] = [:]
+  private var workIndex = LookupTable<WorkKey, Int>()
+  private var effectIndex = LookupTable<EffectKey, Int>()
+  private var requests = LookupTable<UInt64, RequestRecord>()
+  private var storedIndex = LookupTable<MessageKey, Int>()
+  private var messageIndex = LookupTable<UInt64, Int>()
+  private var rootIndex = LookupTable<UInt64, Int>()
+  private var signalIndex = LookupTable<SignalKey, Int>()
   /// Records in channels that were counted as effects: a broker that comes up again announces them once more.
   private var announced: Set<UInt64> = []
   /// Who put a record into its channel, by the record.
-  private var origins: [UInt64: StoredRecord.Origin] = [:]
+  private var origins = LookupTable<UInt64, StoredRecord.Origin>()
   /// The keys of `requests`, in the order in which they were first seen.
   private(set) var requested: [UInt64] = []
   /// What `announced` and `triggered` hold, as a sum of fingerprints: their order decides nothing.
   private(set) var lookUps: UInt64 = 0
   /// Work by the trigger that started it.
-  private var triggered: [TriggerKey: Int] = [:]
+  private var triggered = LookupTable<TriggerKey, Int>()
   /// The work of the last observation: most observations come in runs of one unit.
   private var freshness: TableFreshness
   private var latest: (unit: WorkUnit, work: Int)?
@@ -123,6 +123,14 @@ struct WorkLedger: Sendable {
 
   // MARK: Queries
 
+  /// Only those that fit are copied: a record is large.
+  @inline(__always)
+  func works(where fits: (WorkRecord) -> Bool) -> [WorkRecord] {
+    var found: [WorkRecord] = []
+    for index in works.indices where fits(works[index]) { found.append(works[index]) }
+    return found
+  }
+
   /// The work that a stored record started at a consumer, if it ever arrived there.
   func work(of record: StoredRecord, at node: NodeID, handler: HandlerID) -> WorkRecord? {
     workPosition(of: record, at: node, handler: handler).map { works[$0] }
@@ -159,6 +167,8 @@ struct WorkLedger: Sendable {
   func position(ofRoot id: UInt64) -> Int? { rootIndex[id] }
 
   func root(_ id: UInt64) -> RootRecord? { rootIndex[id].map { roots[$0] } }
+
+  func knows(signal: UInt64, at node: NodeID) -> Bool { signalIndex[SignalKey(node: node, signal: signal)] != nil }
 
   func request(_ id: UInt64) -> RequestRecord? { requests[id] }
 
@@ -338,12 +348,13 @@ struct WorkLedger: Sendable {
     calls[index].request = request
     calls[index].calledAt = step
     calls[index].attempts += 1
-    if let first = requests[request]?.call, works[calls[first].work].unit.root != unit.root {
+    let known = requests[request]
+    if let first = known?.call, works[calls[first].work].unit.root != unit.root {
       calls[index].sharesRun = true
     }
     // Attempts may share one id; what was answered to an earlier one stays known.
-    if requests[request] == nil { requested.append(request) }
-    let hasSucceeded = requests[request]?.hasSucceeded ?? false
+    if known == nil { requested.append(request) }
+    let hasSucceeded = known?.hasSucceeded ?? false
     requests[request] = RequestRecord(call: index, calledAt: step, hasSucceeded: hasSucceeded)
   }
 
@@ -447,37 +458,52 @@ extension WorkRecord {
 }
 
 /// One piece of work, whatever its attempts' triggers are.
-private struct WorkKey: Hashable, Sendable {
+private struct WorkKey: Equatable, Fingerprintable, Sendable {
   var node: NodeID
   var handler: HandlerID
   var root: UInt64
   var path: UInt64
 
-  func hash(into hasher: inout Hasher) {
-    // One word is enough to spread: paths are fingerprints already.
-    hasher.combine(root &* 0x9E37_79B9_7F4A_7C15 ^ path ^ UInt64(node.raw) << 16 ^ UInt64(handler.raw))
+  func feed(into fingerprinter: inout Fingerprinter) {
+    fingerprinter.feed(root)
+    fingerprinter.feed(path)
+    fingerprinter.feed(handler)
   }
 }
 
-private struct TriggerKey: Hashable, Sendable {
+private struct TriggerKey: Equatable, Fingerprintable, Sendable {
   var node: NodeID
   var trigger: UInt64
 
-  func fingerprint(with work: Int) -> UInt64 {
-    var fingerprinter = Fingerprinter()
+  func feed(into fingerprinter: inout Fingerprinter) {
     fingerprinter.feed(node)
     fingerprinter.feed(trigger)
+  }
+
+  func fingerprint(with work: Int) -> UInt64 {
+    var fingerprinter = Fingerprinter()
+    fingerprinter.feed(self)
     fingerprinter.feed(work)
     return fingerprinter.value
   }
 }
 
-private struct SignalKey: Hashable, Sendable {
+private struct SignalKey: Equatable, Fingerprintable, Sendable {
   var node: NodeID
   var signal: UInt64
+
+  func feed(into fingerprinter: inout Fingerprinter) {
+    fingerprinter.feed(node)
+    fingerprinter.feed(signal)
+  }
 }
 
-private struct MessageKey: Hashable, Sendable {
+private struct MessageKey: Equatable, Fingerprintable, Sendable {
   var channel: ChannelID
   var message: UInt64
+
+  func feed(into fingerprinter: inout Fingerprinter) {
+    fingerprinter.feed(channel)
+    fingerprinter.feed(message)
+  }
 }

@@ -14,6 +14,9 @@ public struct WorkflowProgress: Equatable, Sendable {
   public var isComplete: Bool
   /// True where the tree was too large to be told whole.
   public var isCut: Bool
+
+  /// How many works a report tells of.
+  public static let usualLimit = 500
 }
 
 /// One piece of work within a workflow.
@@ -69,8 +72,14 @@ extension WorkJudge {
   /// Every root in the order in which they started, as far as the bound on works allows.
   ///
   /// - Parameter limit: works told in all; a loop of events that feeds itself has a tree of any size.
-  public func progress(limit: Int = 500) -> [WorkflowProgress] {
-    var reader = ProgressReader(ledger: ledger, catalogue: catalogue, left: limit)
+  public func progress(limit: Int = WorkflowProgress.usualLimit) -> [WorkflowProgress] {
+    var left = limit
+    return progress(within: &left)
+  }
+
+  func progress(within left: inout Int) -> [WorkflowProgress] {
+    var reader = ProgressReader(ledger: ledger, catalogue: catalogue, left: left)
+    defer { left = reader.left }
     return reader.workflows()
   }
 }

@@ -1,0 +1,212 @@
+public import MachineContract
+public import Primitives
+public import ProgressGraph
+
+/// Judges a large load in cohorts of root triggers, and forgets each cohort that is over with nothing to report.
+///
+/// Roots that share no key and no table have nothing to do with each other's verdict. That a cohort is over is a guess,
+/// for a copy of a message may still be under way. When a guess turns out wrong the judge says so (`isMistaken`), and
+/// the run has to be shown to a `WorkJudge`. Otherwise the verdict is the one that a `WorkJudge` gives.
+public struct CohortJudge: Sendable {
+  private struct Cohort {
+    /// Nil once it is forgotten.
+    var judge: Boxed<WorkJudge>?
+    var lastSeenAt = never
+  }
+
+  private let blank: Boxed<WorkJudge>
+  private let size: Int
+  private let progressLimit: Int
+  private var cohorts: [Cohort] = []
+  /// The cohorts that are not forgotten, ascending.
+  private var kept: [Int] = []
+  private var cohortOfRoot = LookupTable<UInt64, Int>()
+  private var rootCount = 0
+  private var latest: (root: UInt64, cohort: Int)?
+  /// Where in `kept` was the last reply that nobody waited for: they come in the order of their requests.
+  private var lastIgnored = 0
+  /// The steps of the last look for cohorts to forget, and of the one before.
+  private var sweeps = (last: 0, before: 0)
+  /// What remains of forgotten cohorts.
+  private var applied: UInt64 = 0
+  private var reached: Set<Sometimes> = []
+
+  public private(set) var isMistaken = false
+  /// As `WorkJudge.deepestCalls`.
+  public private(set) var deepestCalls = 0
+
+  /// Nil where the roots depend on each other.
+  ///
+  /// A cohort has `size` roots, and `progress` tells of `progressLimit` works.
+  public init?(graph: Graph, same: [NameID], size: Int = 128, progressLimit: Int = WorkflowProgress.usualLimit) {
+    guard same.isEmpty, !graph.channels.contains(where: { $0.kind == .table }) else { return nil }
+    blank = Boxed(wrappedValue: WorkJudge(graph: graph))
+    self.size = size
+    self.progressLimit = progressLimit
+  }
+
+  // MARK: Observing
+
+  public mutating func observe(_ observation: WorkObservation, step: Int, at instant: SimInstant) {
+    if step - sweeps.last > 64 * size { sweep(at: step) }
+    guard let cohort = cohort(of: observation) else { return }
+    cohorts[cohort].lastSeenAt = step
+    if cohorts[cohort].judge?.wrappedValue.observe(observation, step: step, at: instant) == nil { isMistaken = true }
+    if case .arrived = observation {
+      deepestCalls = max(deepestCalls, cohorts[cohort].judge?.wrappedValue.ledger.deepest ?? 0)
+    } else if case .signalTaken(let unit, _, let signal) = observation,
+      cohorts[cohort].judge?.wrappedValue.ledger.knows(signal: signal, at: unit.node) != true
+    {
+      isMistaken = true
+    }
+  }
+
+  public mutating func noteLostMemory(of node: NodeID, step: Int) {
+    for cohort in kept { cohorts[cohort].judge?.wrappedValue.noteLostMemory(of: node, step: step) }
+  }
+
+  private mutating func cohort(of observation: WorkObservation) -> Int? {
+    if case .replyIgnored(_, let request) = observation { return cohort(ofRequest: request) }
+    guard let root = observation.root else { return nil }
+    if let latest, latest.root == root { return latest.cohort }
+    let cohort = cohortOfRoot[root] ?? admit(root)
+    latest = (root, cohort)
+    return cohort
+  }
+
+  /// Nil for a forgotten request. That was answered, and one more reply changes nothing.
+  private mutating func cohort(ofRequest request: UInt64) -> Int? {
+    for offset in kept.indices {
+      let position = (max(0, lastIgnored - 1) + offset) % kept.count
+      guard cohorts[kept[position]].judge?.wrappedValue.ledger.request(request) != nil else { continue }
+      lastIgnored = position
+      return kept[position]
+    }
+    return nil
+  }
+
+  private mutating func admit(_ root: UInt64) -> Int {
+    if rootCount % size == 0 {
+      kept.append(cohorts.count)
+      cohorts.append(Cohort(judge: blank))
+    }
+    rootCount += 1
+    cohortOfRoot[root] = cohorts.count - 1
+    return cohorts.count - 1
+  }
+
+  // MARK: Forgetting
+
+  /// Looks at the cohorts that have just fallen silent. The first ones stay, for `progress` tells of them.
+  private mutating func sweep(at step: Int) {
+    var told = 0
+    for cohort in kept where cohort < cohorts.count - 1 {
+      guard let judge = cohorts[cohort].judge else { continue }
+      if told < progressLimit {
+        told += judge.wrappedValue.ledger.roots.count { $0.work != nil }
+      } else if (sweeps.before..<sweeps.last).contains(cohorts[cohort].lastSeenAt), judge.wrappedValue.seemsOver {
+        let verdict = judge.wrappedValue.verdict(settled: true)
+        guard verdict.anomalies.isEmpty, verdict.failures.isEmpty else { continue }
+        applied &+= judge.wrappedValue.appliedEffects
+        reached.formUnion(verdict.reached)
+        cohorts[cohort].judge = nil
+      }
+    }
+    kept = kept.filter { cohorts[$0].judge != nil }
+    sweeps = (step, sweeps.last)
+  }
+
+  // MARK: What a `WorkJudge` would say
+
+  private var judges: [WorkJudge] { kept.compactMap { cohorts[$0].judge?.wrappedValue } }
+
+  /// How many roots it has the records of.
+  public var rememberedRoots: Int { judges.reduce(0) { $0 + $1.ledger.roots.count } }
+
+  public var dependsOnLogs: Bool { judges.contains(where: \.dependsOnLogs) }
+  public var appliedEffects: UInt64 { judges.reduce(applied) { $0 &+ $1.appliedEffects } }
+
+  public func hasComeRound(_ unit: WorkUnit) -> Bool {
+    cohortOfRoot[unit.root].flatMap { cohorts[$0].judge?.wrappedValue.hasComeRound(unit) } ?? false
+  }
+
+  public func progress() -> [WorkflowProgress] {
+    var left = progressLimit
+    return judges.flatMap { left > 0 ? $0.progress(within: &left) : [] }
+  }
+
+  /// Precondition: the run is not endless. What is stuck then depends on all roots.
+  public func verdict(settled: Bool, facts: RunFacts) -> Judgement {
+    precondition(!facts.isEndless, "an endless run is judged as a whole")
+    let parts = judges.map { $0.verdict(settled: settled, facts: facts) }
+    var whole = blank.wrappedValue.verdict(settled: settled, facts: facts)
+    whole.anomalies = parts.flatMap(\.anomalies).sorted(by: Anomaly.precedes)
+    whole.failures = parts.flatMap(\.failures)
+    for position in whole.expectations.indices {
+      whole.expectations[position].violatedBy = parts.flatMap { $0.expectations[position].violatedBy }.sorted {
+        guard case .anomaly(let left) = $0 else { return false }
+        guard case .anomaly(let right) = $1 else { return true }
+        return Anomaly.precedes(left, right)
+      }
+    }
+    whole.reached = Sometimes.all(in: blank.wrappedValue.catalogue.graph)
+      .filter(reached.union(parts.flatMap(\.reached)).contains)
+    return whole
+  }
+}
+
+extension WorkJudge {
+  /// True where all work is finished with all its effects, every call has its result, and every record was taken.
+  fileprivate var seemsOver: Bool {
+    ledger.roots.allSatisfy { $0.work != nil }
+      && ledger.works.indices.allSatisfy { ledger.works[$0].isFinished && ledger.works[$0].current.isEmpty }
+      && ledger.calls.allSatisfy(hasResult) && !dependsOnLogs && hasSentAll
+  }
+
+  private func hasResult(_ record: CallRecord) -> Bool {
+    if record.outcome == .answered { return true }
+    guard case .call(let call) = catalogue.graph[record.step].verb else { return false }
+    return !call.isAwaited && !record.callees.isEmpty
+  }
+
+  /// False while an outbox or a topic has yet to pass something on.
+  private var hasSentAll: Bool {
+    var counts = Array(repeating: 0, count: catalogue.graph.channels.count)
+    guard !counts.isEmpty else { return true }
+    for record in ledger.stored { counts[record.channel.index] += 1 }
+    return catalogue.graph.channelIDs.allSatisfy { topic in
+      catalogue.index.subscribers(of: topic).allSatisfy { counts[$0.index] >= counts[topic.index] }
+    }
+      && ledger.works.allSatisfy { work in
+        catalogue.effectSteps[work.unit.handler.index].allSatisfy { step in
+          catalogue.graph[step].verb.output == nil || !work.begun.contains(step)
+            || work.effects.contains { ledger.effects[$0].step == step }
+        }
+      }
+  }
+}
+
+extension WorkObservation {
+  /// The root trigger that it is about.
+  fileprivate var root: UInt64? {
+    switch self {
+    case .arrived(let unit, _), .accepted(let unit), .attached(let unit), .finished(let unit), .aborted(let unit),
+      .began(let unit, _), .performed(let unit, _), .ended(let unit, _), .replayed(let unit, _),
+      .suspended(let unit, _),
+      .chose(let unit, _, _, _), .checkpointed(let unit, _), .compensating(let unit), .retrying(let unit, _, _),
+      .failed(let unit, _, _), .strandFailed(let unit, _, _), .waiting(let unit, _), .timedOut(let unit, _),
+      .signalTaken(let unit, _, _), .read(let unit, _, _, _), .deduplicated(let unit, _), .outdated(let unit, _),
+      .replied(let unit, _), .called(let unit, _, _, _), .answered(let unit, _, _), .callFailed(let unit, _, _, _):
+      unit.root
+    case .effect(let effect): effect.unit.root
+    case .stored(let record), .storedAgain(let record), .delivered(let record, _), .leaseExpired(let record),
+      .acknowledged(let record), .parked(let record), .passedOver(let record), .dropped(let record),
+      .expired(let record):
+      record.root
+    case .signalled(let signal): signal.root
+    case .started(_, let root): root
+    case .due(let timer), .missed(let timer): timer.root
+    case .replyIgnored, .rewound, .checkpointStored, .outputAborted: nil
+    }
+  }
+}

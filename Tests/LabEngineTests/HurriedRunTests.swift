@@ -1,0 +1,98 @@
+import ClusterModel
+import GraphNodes
+import LabTesting
+import LabWorld
+import MachineContract
+import Primitives
+import ProgressGraph
+import Properties
+import Simulation
+import Testing
+
+@testable import LabEngine
+
+/// A run that nobody looks into is the run that somebody steps through: random designs, loads and faults, both ways.
+@Suite struct HurriedRunTests {
+  private func deployment(_ text: String, logs: Deployment.LogChoice = .ideal) throws -> Deployment {
+    Deployment(try #require(Lab.load(Array(text.utf8), file: "a.yaml").graph), logs: logs)
+  }
+
+  private func randomRun(_ seed: UInt64, load: Load, logs: Deployment.LogChoice) throws -> Execution {
+    var design = RandomGraph(seed: seed)
+    let text = seed % 2 == 0 ? RandomSystem.text(seed: seed) : design.text()
+    let deployment = try deployment(text, logs: logs)
+    var calm = Trail(Execution(deployment, load: load, faults: [], seed: seed), FaultMenu(deployment))
+    var sites = calm.begin()
+    while calm.run.simulator.steps < 100, let found = calm.advance(pace: { .goOn }) { sites += found }
+    var faults = RandomFaults(deployment: deployment, offers: sites.map(\.offer), length: .seconds(1)).faults(seed)
+    if seed % 5 == 0 {
+      faults.append(
+        Fault(kind: .slow(NodeID(0), by: .seconds(1), for: .seconds(9)), point: .at(.start), nth: 1, text: ""))
+    }
+    return Execution(deployment, load: load, faults: faults, seed: seed)
+  }
+
+  @Test(arguments: 1...40 as ClosedRange<UInt64>) func `it is in the same state wherever it is cut`(seed: UInt64) throws
+  {
+    let load = Load(count: 3, every: .milliseconds(Int64(seed % 3) * 5))
+    var stepped = try randomRun(seed, load: load, logs: seed % 4 < 2 ? .replicated : .ideal)
+    var hurried = stepped
+    for last in [3, 7, 20, 50, 150, 600] {
+      while stepped.simulator.steps < last, stepped.advance() != nil {}
+      hurried.finish(atStep: last)
+      #expect(hurried.simulator.steps == stepped.simulator.steps && hurried.simulator.now == stepped.simulator.now)
+      #expect(hurried.simulator.cluster == stepped.simulator.cluster && hurried.fingerprint == stepped.fingerprint)
+    }
+    #expect(hurried.stateHash == stepped.stateHash && hurried.judgement == stepped.judgement)
+  }
+
+  /// Shows the run to cohorts of one root beside its own judge.
+  private func cohorts(watching run: inout Execution) -> CohortJudge? {
+    guard var cohorts = CohortJudge(graph: run.deployment.graph, same: [], size: 1, progressLimit: 1) else {
+      return nil
+    }
+    while run.simulator.steps < 1_000, run.advance() != nil {
+      for event in run.simulator.events {
+        if case .observed(_, .work(let observation)) = event {
+          cohorts.observe(observation, step: run.simulator.steps, at: run.simulator.now)
+        } else if case .crashed(let machine, _, _) = event, let node = run.deployment.node(at: machine) {
+          cohorts.noteLostMemory(of: node, step: run.simulator.steps)
+        }
+      }
+    }
+    return cohorts
+  }
+
+  @Test func `cohorts come to the verdict of one judge, and forget what is over`() throws {
+    var forgetful = 0
+    for seed in 1...30 as ClosedRange<UInt64> {
+      var run = try randomRun(seed, load: Load(count: 16, every: .seconds(20)), logs: .ideal)
+      guard let cohorts = cohorts(watching: &run), !cohorts.isMistaken, !run.isEndless else { continue }
+      #expect(cohorts.verdict(settled: true, facts: run.facts) == run.judge.verdict(settled: true, facts: run.facts))
+      #expect(cohorts.appliedEffects == run.judge.appliedEffects && cohorts.progress() == run.judge.progress(limit: 1))
+      if cohorts.rememberedRoots < run.judge.rootOutcomes().count { forgetful += 1 }
+    }
+    #expect(forgetful >= 10)
+  }
+
+  @Test func `a request that comes after its root was forgotten is still a duplicate`() throws {
+    let deployment = try deployment(
+      """
+      name: late
+      nodes:
+        web: {kind: client, do: [{call: shop, timeout: 1s, retry: 1}]}
+        shop: {do: [{effect: mail}]}
+      """)
+    let delay = FaultKind.message(.delay(by: .hours(1)), .link(from: .node(NodeID(0)), to: .node(NodeID(1))))
+    var run = Execution(
+      deployment, load: Load(count: 2_000, every: .seconds(1)),
+      faults: [Fault(kind: delay, point: .at(.start), nth: 600, text: "")], seed: 1)
+    run.finishForgetting()
+    #expect(run.cohorts == nil && run.judgement.outcome == [.dup])
+  }
+
+  @Test func `the step limit grows with the load`() {
+    #expect(Execution.stepLimit(with: .single) == 4_000_000)
+    #expect(Execution.stepLimit(with: Load(count: 100_000, every: .zero)) == 40_000_000)
+  }
+}

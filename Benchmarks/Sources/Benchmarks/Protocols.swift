@@ -15,7 +15,9 @@ enum Protocols {
   }
 
   private static let oneElection = ["raft", "--appends", "1", "--reads", "0", "--elections", "1"]
-  private static let oneEntry = ["bookkeeper", "--set", "bookies=3", "--clients", "2", "--appends", "1", "--reads", "0"]
+  private static let oneEntry = [
+    "bookkeeper", "--set", "bookies=3", "--clients", "2", "--appends", "1", "--reads", "0",
+  ]
 
   private static let searches = [
     Search(name: "Raft, 1 election", arguments: oneElection, verdict: "pass", seconds: 6.8, states: 37_345),
@@ -35,39 +37,60 @@ enum Protocols {
     Search(name: "BookKeeper, sound", arguments: oneEntry, verdict: "pass", seconds: 416, states: 3_505_063),
   ]
 
-  private static let goal = 10.0
+  /// Seconds.
+  private static let goal = 1.0
 
   static func run(rounds: Int) throws -> Bool {
     print("P3  protocols searched through, against recorded times of TLC")
     var isMissed = false
     for search in searches {
-      var (seconds, states): ([Double], Int) = ([], 0)
-      for _ in 0..<min(rounds, 3) {
-        let outcome = try outcome(of: search)
-        seconds.append(outcome.seconds)
-        states = outcome.states
-      }
-      let time = seconds.sorted()[seconds.count / 2]
+      let (time, states) = try measure(search.arguments, verdict: search.verdict, rounds: rounds)
       let ratio = search.seconds / max(time, 0.001)
       let peer = search.states.map { "\(grouped(Double($0))) states in " } ?? ""
       print(
         "  \(search.name): \(grouped(Double(states))) states in \(shortened(time)) s; TLC \(peer)"
-          + "\(shortened(search.seconds)) s; \(shortened(ratio))x, goal >= \(shortened(goal))x"
-          + (ratio >= goal ? " met" : " MISSED"))
-      isMissed = isMissed || ratio < goal
+          + "\(shortened(search.seconds)) s; \(shortened(ratio))x, goal ≤ \(shortened(goal)) s"
+          + (time <= goal ? " met" : " MISSED"))
+      isMissed = isMissed || time > goal
+    }
+    return try runOnOneThread(rounds: rounds) || isMissed
+  }
+
+  /// The rate of a short search, in which most look-ups are the first of their kind, and of a long one.
+  private static func runOnOneThread(rounds: Int) throws -> Bool {
+    let rates = [
+      ("Raft, 1 election, 1 restart", oneElection + ["--crashes", "1"]),
+      ("Raft, 1 election, 1 restart, 1 read", ["raft", "--elections", "1", "--crashes", "1"]),
+    ]
+    var isMissed = false
+    for (name, arguments) in rates {
+      let (seconds, states) = try measure(arguments + ["--jobs", "1"], verdict: "pass", rounds: rounds)
+      let rate = Double(states) / seconds
+      print(
+        "  \(name), one thread: \(grouped(Double(states))) states, \(grouped(rate))/s; goal ≥ 1 000 000/s "
+          + (rate >= 1e6 ? "met" : "MISSED"))
+      isMissed = isMissed || rate < 1e6
     }
     return isMissed
   }
 
-  private static func outcome(of search: Search) throws -> (seconds: Double, states: Int) {
+  /// The median of some rounds.
+  private static func measure(_ arguments: [String], verdict: String, rounds: Int) throws -> (
+    seconds: Double, states: Int
+  ) {
+    let outcomes = try (0..<min(rounds, 3)).map { _ in try outcome(of: arguments, verdict: verdict) }
+    return outcomes.sorted { $0.seconds < $1.seconds }[outcomes.count / 2]
+  }
+
+  private static func outcome(of arguments: [String], verdict: String) throws -> (seconds: Double, states: Int) {
     let program = Program(
       path: Folders.headway,
-      arguments: ["log"] + search.arguments + ["--exhaustive", "--format", "json", "--timing", "--quiet"])
+      arguments: ["log"] + arguments + ["--exhaustive", "--format", "json", "--timing", "--quiet"])
     let text = try program.output(accepting: [0, 1])
     let report = try JSONSerialization.jsonObject(with: Data(text.utf8)) as? [String: Any]
-    guard let report, report["verdict"] as? String == search.verdict, let states = report["distinctStates"] as? Int,
+    guard let report, report["verdict"] as? String == verdict, let states = report["distinctStates"] as? Int,
       let seconds = report["seconds"] as? Double
-    else { throw Program.Failure(description: "\(search.name): not the verdict that is compared") }
+    else { throw Program.Failure(description: "\(arguments.joined(separator: " ")): not the verdict that is compared") }
     return (seconds, states)
   }
 }

@@ -6,7 +6,7 @@ enum Starting {
     // A start takes milliseconds: one measurement is the median of many.
     let bare = PeerProgram(".build/release/Bare", missing: "it was not built")
     return try Comparison(
-      "headway --help", against: "a bare print", goal: .atMost(2), ours: { try start(program) },
+      "headway --help", against: "a bare print", goal: .atMost(1.5), ours: { try start(program) },
       peer: bare.measured(start)
     ).run(rounds: rounds)
   }

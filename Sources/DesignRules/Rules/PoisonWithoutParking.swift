@@ -43,13 +43,14 @@ enum PoisonWithoutParking: Rule {
 
   static func findings(in design: Design) -> [Finding] {
     let graph = design.graph
+    let tables = graph.channelIDs.filter { graph[$0].source != nil }
     return graph.channelIDs.compactMap { id in
       let channel = graph[id]
       guard channel.kind != .table, channel.parksFor == nil else { return nil }
       // Dead letters need no dead letters of their own.
       guard design.index.channels(parkingIn: id).isEmpty || !design.index.publishers(to: id).isEmpty else { return nil }
       let readers = design.index.consumptions(of: id).filter(hasNoWayOut)
-      let table = channel.deadLetters == nil ? graph.channelIDs.first { graph[$0].source == id } : nil
+      let table = channel.deadLetters == nil ? tables.first { graph[$0].source == id } : nil
       guard let place = readers.first.map({ Place.node(graph[$0.handler].node) }) ?? table.map({ .channel($0) })
       else { return nil }
       let isOnCore = readers.contains { design.index.isCore(graph[$0.handler].node) }

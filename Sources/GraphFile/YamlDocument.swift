@@ -164,7 +164,10 @@ struct YamlDocument {
     }
     if pairs.count > 1 { pairs = hasShortForms ? keepingLast(of: pairs) : withoutDoubledKeys(pairs) }
     // What the map says itself counts, then what was merged first.
-    for pair in merged where !pairs.contains(where: { $0.name == pair.name }) { pairs.append(pair) }
+    if !merged.isEmpty {
+      var names = Set(pairs.map(\.name))
+      pairs += merged.filter { names.insert($0.name).inserted }
+    }
     return (Item(content: .map(pairs), place: place), size, below)
   }
 

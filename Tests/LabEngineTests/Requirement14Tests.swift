@@ -92,10 +92,10 @@ import Testing
     let violated = try #require(scenario.anomalies.first { "once \($0.subject)" == scenario.violated.first })
     let shrinker = RunShrinker(
       deployment, load: plan.load, faults: shrinking.run.faults, code: violated.code, subject: violated.subject)
-    let deeds = try #require(shrinker.deeds(of: shrinking.run.actions))
-    #expect(shrinker.isShown(by: deeds))
-    for position in deeds.indices {
-      var fewer = deeds
+    let actions = try #require(shrinker.actions(of: shrinking.run.actions))
+    #expect(shrinker.isShown(by: actions))
+    for position in actions.indices {
+      var fewer = actions
       fewer.remove(at: position)
       #expect(!shrinker.isShown(by: fewer), "without \(shrinking.run.actions[position])")
     }

@@ -69,6 +69,7 @@ struct SectionSearch: Sendable {
   /// Repeats the runs that show findings on the whole design, so that `--fault` takes them as they are printed.
   func confirmEvidence(in report: inout GraphReport) {
     report.search?.sections = sections.count
+    report.search?.skippedSections = sections.members.count(where: Self.isTooLarge)
     var budget = Self.mostRepeated
     var confirmed: [Int: Bool] = [:]
     for (number, finding) in report.findings.enumerated() {

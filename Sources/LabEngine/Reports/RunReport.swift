@@ -99,6 +99,8 @@ public struct SearchReport: Equatable, Codable, Sendable {
   public var represented = 0
   /// Into how many sections the design was cut; nil where it was searched as a whole.
   public var sections: Int?
+  /// Those of them that were too large to be searched.
+  public var skippedSections = 0
   /// The shortest run per violated expectation, code and subject; in the order of the expectations.
   public var violations: [ViolationReport]
   /// Anomalies that violate nothing, sorted by code.

@@ -197,12 +197,11 @@ struct FaultMenu: Sendable {
     let ends = hasPlatform ? graph.nodeIDs.filter { [link.from, link.to].contains(deployment.machine(of: $0)) } : []
     var kinds: [MessageFault] = [.drop, .duplicate, .delay(by: ends.reduce(delay, withinRuntime))]
     // A managed workflow invokes a function once for each attempt.
-    if ends.contains(where: { graph[$0].isManaged && graph[$0].work == .durable }),
-      ends.contains(where: { graph[$0].kind == .function })
-    {
-      kinds.remove(at: 1)
-    } else if [link.from, link.to].contains(where: { deduplicates(end($0)) }) {
-      kinds.remove(at: 1)
+    let isInvocation =
+      ends.contains { graph[$0].isManaged && graph[$0].work == .durable }
+      && ends.contains { graph[$0].kind == .function }
+    if isInvocation || [link.from, link.to].contains(where: { deduplicates(end($0)) }) {
+      kinds.removeAll { $0 == .duplicate }
     }
     if hasSuccessor { kinds.append(.reorder) }
     return kinds.enumerated().map { position, kind in
@@ -210,10 +209,11 @@ struct FaultMenu: Sendable {
     }
   }
 
-  /// The FIFO queues of a platform store and hand out a message once. A lease that ends still delivers it again.
+  /// A platform's deduplicating FIFO queues store and hand out a message once. A lease that ends still delivers it
+  /// again.
   private func deduplicates(_ target: FaultTarget) -> Bool {
     guard graph.isOnPlatform, case .channel(let channel) = target else { return false }
-    return graph[channel].kind == .queue && graph[channel].isFifo
+    return graph[channel].kind == .queue && graph[channel].isFifo && graph[channel].sendMemory != .none
   }
 
   /// Where the engine makes a request on a node's behalf: to a file that is a message from that node

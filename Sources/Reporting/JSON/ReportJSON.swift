@@ -148,7 +148,10 @@ public enum ReportJSON {
     writer.field("states", search.states)
     writer.field("complete", search.isComplete)
     if let gap = search.gap { writer.field("gap", gap) }
-    if let sections = search.sections { writer.field("sections", sections) }
+    if let sections = search.sections {
+      writer.field("sections", sections)
+      writer.field("skippedSections", search.skippedSections)
+    }
     if search.represented > 0 { writer.field("represented", search.represented) }
     writer.list("violations", search.violations) { writer, violation in
       writer.field("code", violation.code.rawValue)

@@ -134,7 +134,9 @@ struct CheckText {
       "search", "\(counted(search.runs, "run")) \(faults), \(counted(search.states, "state")), \(end)",
       search.isComplete ? .plain : .warning, to: &text)
     if let sections = search.sections {
-      row("sections", "\(sections), cut at the channels and run apart; --every-fault runs the whole", to: &text)
+      let skipped = search.skippedSections > 0 ? ", but \(search.skippedSections) too large to run" : ""
+      row(
+        "sections", "\(sections), cut at the channels and run apart\(skipped); --every-fault runs the whole", to: &text)
     }
     if search.represented > 0 {
       let others = "\(counted(search.represented, "more fault")) at points that are alike"

@@ -17,6 +17,9 @@ struct FileWatch {
   /// What else decides the result: a baseline.
   private let others: [String]
   private var stamps: [String: Stamp] = [:]
+  /// The other files that the designs are made of, and the stamps of files and folders when they were looked for.
+  private var parts: [String] = []
+  private var surroundings: [Stamp?] = []
 
   private static let pause: Int32 = 500
 
@@ -43,8 +46,15 @@ struct FileWatch {
 
   private mutating func changes() -> [String] {
     let designs = GraphPaths.resolve(arguments).map(\.path)
-    let parts = Set(designs.flatMap { TemplateFolder(of: $0).parts(withOverlay: true) }).subtracting(designs)
-    let paths = designs + parts.sorted() + others
+    // Finding the parts takes reading the designs, which is too much for every look.
+    let folders = Set((designs + parts).map { String($0[..<($0.lastIndex(of: "/") ?? $0.startIndex)]) })
+    let surroundings = (designs + parts + folders.sorted()).map { Self.stamp(of: $0.isEmpty ? "." : $0) }
+    if surroundings != self.surroundings {
+      self.parts = Set(designs.flatMap { TemplateFolder(of: $0).parts(withOverlay: true) }).subtracting(designs)
+        .sorted()
+      self.surroundings = surroundings
+    }
+    let paths = designs + parts + others
     var found: [String: Stamp] = [:]
     for path in paths { found[path] = Self.stamp(of: path) }
     let gone = stamps.keys.filter { found[$0] == nil }.sorted()

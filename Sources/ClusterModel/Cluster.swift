@@ -10,8 +10,6 @@ public struct Cluster<M: Machine>: Equatable, Sendable {
   public internal(set) var slots: SlotTable<M>
   /// A slab: an envelope keeps its position while in flight, and the position is then used again.
   private var envelopes: [Envelope<M>?] = []
-  /// By position, what `mark` worked out: the envelope's fingerprints under the first eight renamings; 0 for none.
-  private var marks: [SIMD8<UInt64>] = []
   /// The last one is used first.
   public private(set) var freePositions: [UInt32] = []
   private var nextSerial: UInt32 = 0
@@ -187,7 +185,6 @@ extension Cluster {
 
   private mutating func take(_ id: EnvelopeID) -> Envelope<M>? {
     if !services.isEmpty, let envelope = self[id] { countComing(envelope.message, to: envelope.to, -1) }
-    if Int(id.slot) < marks.count { marks[Int(id.slot)] = SIMD8() }
     freePositions.append(id.slot)
     return envelopes[Int(id.slot)].take()
   }
@@ -502,43 +499,10 @@ extension Cluster: Fingerprintable {
     }
     fingerprinter.feed(severed)
     var flying: UInt64 = 0
-    for (position, envelope) in envelopes.enumerated() {
-      guard let envelope else { continue }
-      let known = renaming.ordinal < 8 && position < marks.count ? marks[position][renaming.ordinal] : 0
-      flying &+= known != 0 ? known : Self.fingerprint(of: envelope, renaming)
-    }
+    for case let envelope? in envelopes { flying &+= fingerprinter.fingerprint(ofPart: envelope) }
     fingerprinter.feed(flying)
-  }
-
-  private static func fingerprint(of envelope: Envelope<M>, _ renaming: Renaming) -> UInt64 {
-    var fingerprinter = Fingerprinter(renaming: renaming)
-    fingerprinter.feed(envelope.from)
-    fingerprinter.feed(envelope.to)
-    fingerprinter.feed(envelope.message)
-    return fingerprinter.value
   }
 
   /// Of a machine with its disk, its timers and what it has not sent.
   public func fingerprint(of machine: MachineID) -> UInt64 { slots.fingerprint(at: machine.index, .identity) }
-
-  /// Works out the fingerprints of what has changed since the copy was taken, so that copies of this copy need not: for
-  /// searches, which ask for the fingerprint of every copy under several renamings.
-  public mutating func mark(_ renamings: [Renaming]) {
-    slots.mark(renamings)
-    while marks.count < envelopes.count { marks.append(SIMD8()) }
-    for (position, envelope) in envelopes.enumerated() where marks[position][0] == 0 {
-      guard let envelope else { continue }
-      for renaming in renamings where renaming.ordinal < 8 {
-        marks[position][renaming.ordinal] = Self.fingerprint(of: envelope, renaming)
-      }
-    }
-  }
-}
-
-extension Cluster {
-  /// Equal slots, links and messages; what was worked out of them does not count.
-  public static func == (left: Cluster, right: Cluster) -> Bool {
-    left.slots == right.slots && left.severedLinks == right.severedLinks && left.envelopes == right.envelopes
-      && left.freePositions == right.freePositions && left.nextSerial == right.nextSerial
-  }
 }

@@ -8,8 +8,6 @@ public struct SlotTable<M: Machine>: Sendable {
   fileprivate final class Place: @unchecked Sendable {
     /// Memory of its own: read from a property of a class, a slot is copied whole.
     let slot: UnsafeMutablePointer<Slot<M>>
-    /// The slot's fingerprints under the first eight renamings, by ordinal; 0 where nobody has worked it out.
-    var marks = SIMD8<UInt64>()
 
     init(_ slot: Slot<M>) {
       self.slot = .allocate(capacity: 1)
@@ -44,25 +42,13 @@ public struct SlotTable<M: Machine>: Sendable {
 
   init(_ slots: [Slot<M>]) { places = slots.map { Place($0) } }
 
-  /// Works out the fingerprints of what has changed, so that copies need not. Cost: that of feeding those slots.
-  mutating func mark(_ renamings: [Renaming]) {
-    for position in places.indices where places[position].marks[0] == 0 {
-      // Somebody else may be reading it.
-      guard isKnownUniquelyReferenced(&places[position]) else { continue }
-      for renaming in renamings where renaming.ordinal < 8 {
-        places[position].marks[renaming.ordinal] = places[position].fingerprint(renaming)
-      }
-    }
-  }
-
   /// Puts the first slot in front so many more times. They share it: thousands cost a reference each.
   mutating func repeatFirst(times count: Int) {
     places.insert(contentsOf: repeatElement(places[0], count: count), at: 0)
   }
 
   func fingerprint(at position: Int, _ renaming: Renaming) -> UInt64 {
-    let known = renaming.ordinal < 8 ? places[position].marks[renaming.ordinal] : 0
-    return known != 0 ? known : places[position].fingerprint(renaming)
+    places[position].fingerprint(renaming)
   }
 }
 
@@ -75,7 +61,6 @@ extension SlotTable: RandomAccessCollection {
     _read { yield places[position].slot.pointee }
     _modify {
       if !isKnownUniquelyReferenced(&places[position]) { places[position] = Place(places[position].slot.pointee) }
-      places[position].marks = SIMD8()
       yield &places[position].slot.pointee
     }
   }

@@ -4,6 +4,7 @@ import LogContract
 import MachineContract
 import Primitives
 
+/// An execution of one log on the bench.
 typealias BenchPath<Log: BenchedLog> = Path<BenchRules<Log>>
 
 /// What may come next on the bench: everything that the protocol and the network can do at any time, and within their
@@ -25,7 +26,8 @@ struct BenchRules<Log: BenchedLog>: Model {
 
   var reductions: SearchReductions {
     var reductions = SearchReductions()
-    if chosen.symmetry { reductions.renamings = Renaming.all(ofFirst: log.interchangeable) }
+    // Every part keeps a fingerprint for each renaming, and eight machines have 40,320. Fewer are as sound.
+    if chosen.symmetry { reductions.renamings = Renaming.all(ofFirst: min(7, log.interchangeable)) }
     reductions.skipsIdleDeliveries = chosen.idleDeliveries
     // One more copy of a message is what `--duplicates` pays for.
     reductions.skipsRepetitions = true

@@ -65,7 +65,10 @@ struct BenchSearch<Log: BenchedLog>: ~Copyable {
   private mutating func resume(from bytes: [UInt8], crew: any Crew, goesOn: (Int) -> Bool) -> Bool {
     guard let checkpoint = Checkpoint(bytes) else { return false }
     if checkpoint.isOfFirstVersion {
-      guard checkpoint.matches(start, fingerprint: Self.fingerprintOfFirstVersion) else { return false }
+      let renamings = Renaming.all(ofFirst: order.reductions.symmetry ? start.model.log.interchangeable : 1)
+      guard checkpoint.matches(start, fingerprint: { Self.fingerprintOfFirstVersion($0, renamings) }) else {
+        return false
+      }
     } else {
       guard explorer.startsLike(checkpoint) else { return false }
     }
@@ -84,8 +87,8 @@ struct BenchSearch<Log: BenchedLog>: ~Copyable {
     return true
   }
 
-  private static func fingerprintOfFirstVersion(_ path: BenchPath<Log>) -> UInt64 {
-    path.model.reductions.renamings.reduce(.max) { least, renaming in
+  private static func fingerprintOfFirstVersion(_ path: BenchPath<Log>, _ renamings: [Renaming]) -> UInt64 {
+    renamings.reduce(.max) { least, renaming in
       var fingerprinter = Fingerprinter(renaming: renaming)
       fingerprinter.feed(path.cluster)
       fingerprinter.feed(path.environment.left)

@@ -6,19 +6,16 @@ public struct Renaming: Equatable, Sendable {
   @usableFromInline let forward: UInt64
   /// Four bits a name: who is called so.
   @usableFromInline let backward: UInt64
-  /// Its place among those that are used together, the identity's being 0: where results are kept by renaming.
-  public let ordinal: Int
 
-  public static let identity = Renaming(forward: 0, backward: 0, ordinal: 0)
+  public static let identity = Renaming(forward: 0, backward: 0)
 
-  private init(forward: UInt64, backward: UInt64, ordinal: Int) {
+  private init(forward: UInt64, backward: UInt64) {
     self.forward = forward
     self.backward = backward
-    self.ordinal = ordinal
   }
 
   /// - Parameter names: by machine, what it is called: each of the first `names.count` numbers once.
-  public init(_ names: [Int], ordinal: Int) {
+  public init(_ names: [Int]) {
     precondition(names.count <= 16 && names.sorted() == Array(names.indices), "an exchange of the first machines")
     guard names != Array(names.indices) else {
       self = .identity
@@ -30,7 +27,7 @@ public struct Renaming: Equatable, Sendable {
       forward |= UInt64(name) << UInt64(machine * 4)
       backward |= UInt64(machine) << UInt64(name * 4)
     }
-    self.init(forward: forward, backward: backward, ordinal: ordinal)
+    self.init(forward: forward, backward: backward)
   }
 
   /// Every way in which the first `count` machines can be exchanged, the identity first.
@@ -43,7 +40,7 @@ public struct Renaming: Equatable, Sendable {
         }
       }
     }
-    return orders.enumerated().map { Renaming($1, ordinal: $0) }
+    return orders.map(Renaming.init)
   }
 
   @inlinable public var isIdentity: Bool { forward == 0 }

@@ -39,6 +39,22 @@ import Testing
     #expect(try kind.perform(Walking(order: randomOrder(kind, seed: seed))) == 0)
   }
 
+  @Test(arguments: ["raft", "kafka", "striped"])
+  func `nor does a virtual log of other loglets`(loglet: String) throws {
+    var order = BenchOrder(.virtualLog)
+    (order.settings, order.limits[.reconfigurations]) = ([BenchOrder.Choice("loglet", loglet)], 2)
+    #expect(try order.kind.perform(Walking(order: order)) == 0)
+  }
+
+  /// Ensembles of the same bookies in another order have one fingerprint, and offer their replacements in another
+  /// order.
+  @Test func `nor does a ledger whose ensemble changes again and again`() throws {
+    var order = BenchOrder(.bookkeeper)
+    (order.limits[.reconfigurations], order.limits[.appends], order.limits[.reads]) = (4, 0, 0)
+    order.reductions.turnOff("symmetry")
+    #expect(Self.wrongLookUps(from: try Bench<BookKeeperBench>(order).origin, walks: 60) == 0)
+  }
+
   @Test func `a model that reads more is caught`() {
     let ladders = [Ladder(height: 3), Ladder(height: 3)]
     #expect(Self.wrongLookUps(from: FreeClimbing().start(ladders), walks: 1) == 0)

@@ -75,7 +75,7 @@ import Testing
       group.settle()
       return group.judge.laws
     }
-    var renamed = Fingerprinter(renaming: Renaming([1, 0, 2], ordinal: 1))
+    var renamed = Fingerprinter(renaming: Renaming([1, 0, 2]))
     renamed.feed(laws(leader: 0))
     var plain = Fingerprinter()
     plain.feed(laws(leader: 1))

@@ -50,15 +50,12 @@ public struct Path<Rules: Model>: Sendable {
   /// Takes choices that were recorded on a path from this state.
   ///
   /// - Parameter step: told of each choice, with the cluster before it and the path behind it.
-  /// - Returns: false where one of them does not exist.
-  @discardableResult
-  public mutating func replay(_ numbers: [Int], step: (Choice, Cluster<M>, Path) -> Void = { _, _, _ in }) -> Bool {
+  public mutating func replay(_ numbers: [Int], step: (Choice, Cluster<M>, Path) -> Void = { _, _, _ in }) {
     for number in numbers {
       let (before, offered) = (cluster, choices)
-      guard take(number) else { return false }
+      guard take(number) else { preconditionFailure("a path is replayed over the states that it was found in") }
       step(offered[number], before, self)
     }
-    return true
   }
 
   private func listChoices() -> [Choice] {

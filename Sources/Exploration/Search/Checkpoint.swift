@@ -57,14 +57,14 @@ public struct Checkpoint {
     var tree = StateTree()
     tree.append(StateTree.Block(parents: parents, choices: choices))
     // The lowest bit was a mark.
-    var missing: Set<UInt64> = []
+    var unseen: Set<UInt64> = []
     for number in stride(from: 0, to: parents.count, by: parents.count / 512 + 1) {
       var path = origin
-      guard path.replay(tree.choices(to: number)) else { return false }
-      missing.insert(fingerprint(path) | 1)
+      guard tree.choices(to: number).allSatisfy({ path.take($0) }) else { return false }
+      unseen.insert(fingerprint(path) | 1)
     }
-    for known in fingerprints { missing.remove(known | 1) }
-    return missing.isEmpty
+    for known in fingerprints { unseen.remove(known | 1) }
+    return unseen.isEmpty
   }
 
   static var magic: [UInt8] { Array("HWEXPL02".utf8) }
@@ -110,6 +110,9 @@ extension Explorer {
       return false
     }
     position = saved
+    // They come in the order of their places, and would crowd the front of a table that has yet to grow.
+    for shard in 0..<VisitedSet.shardCount { visited.shards[shard].reserve(count / VisitedSet.shardCount) }
+    for fingerprint in checkpoint.fingerprints { visited[for: fingerprint].insert(fingerprint) }
     let done = ..<saved.expanded
     tree.append(StateTree.Block(parents: Array(checkpoint.parents[done]), choices: Array(checkpoint.choices[done])))
     var ancestors = [(number: 0, row: space.start.row)]
@@ -125,9 +128,6 @@ extension Explorer {
       }
       tree.append(block)
     }
-    // They come in the order of their places, and would crowd the front of a table that has yet to grow.
-    for shard in 0..<VisitedSet.shardCount { visited.shards[shard].reserve(count / VisitedSet.shardCount) }
-    for fingerprint in checkpoint.fingerprints { visited[for: fingerprint].insert(fingerprint) }
     return true
   }
 
@@ -149,7 +149,10 @@ extension Explorer {
       var (transitions, successor) = ([Transition<Space.Move>](), [UInt32]())
       ancestors.last?.row.withUnsafeBufferPointer { row in
         space.transitions(from: row, only: Int(choice), into: &transitions)
-        for taken in transitions where taken.choice == choice { space.apply(taken.move, to: row, into: &successor) }
+        for taken in transitions
+        where taken.choice == choice && visited[for: taken.fingerprint].contains(taken.fingerprint) {
+          space.apply(taken.move, to: row, into: &successor)
+        }
       }
       guard !successor.isEmpty else { return nil }
       ancestors.append((number, successor))

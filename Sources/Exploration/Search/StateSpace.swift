@@ -30,6 +30,7 @@ public struct Transition<Move: Sendable>: Sendable {
   let choice: UInt16
 
   public init(_ move: Move, choice: Int, to fingerprint: UInt64) {
+    precondition(choice <= UInt16.max, "no state has that many choices")
     (self.fingerprint, self.move, self.choice) = (fingerprint, move, UInt16(choice))
   }
 }

@@ -46,7 +46,7 @@ public final class LookUpSpace: StateSpace {
       var origin = Origin(row: row, sums: sums, wanted: choice)
       for slot in row.slots { origin.recorded &+= tables.parts[slot].recorded }
       for renaming in links.indices { sums[renaming] = links[renaming] }
-      for number in words[PartRow.headerSize...] where PartRow.isMessage(number) {
+      for number in words[PartRow.headerSize...] where PartRow.isPart(number) {
         let fingerprints = tables.parts[number].fingerprints
         for renaming in links.indices { sums[renaming] &+= fingerprints[renaming] }
       }
@@ -90,7 +90,7 @@ public final class LookUpSpace: StateSpace {
       case .action(let input, let cost): take(step(input, from: row), paying: cost, from: &origin, into: &transitions)
       case .whenQuiet(let input): if isQuiet { take(step(input, from: row), from: &origin, into: &transitions) }
       case .messageFaults(let drop, let duplicate):
-        for cell in cells.indices where PartRow.isMessage(cells[cell]) {
+        for cell in cells.indices where PartRow.isPart(cells[cell]) {
           func inject(_ verb: StepInput.Verb, _ cost: UInt32) {
             take(step(input(verb, cells[cell]), from: row), cell: cell, paying: cost, from: &origin, into: &transitions)
           }
@@ -128,7 +128,7 @@ public final class LookUpSpace: StateSpace {
   private func menu(of row: PartRow) -> UnsafeBufferPointer<MenuItem> {
     var (slots, classes): (UInt64, UInt64) = (0, 0)
     for slot in row.slots { slots &+= tables.parts[slot].enabling }
-    for cell in row.cells where PartRow.isMessage(cell) { classes |= tables.parts[cell].enabling }
+    for cell in row.cells where PartRow.isPart(cell) { classes |= tables.parts[cell].enabling }
     let key = Self.key(row.environment, row.links, 0, view: slots &+ classes.fingerprint)
     return tables.menus[tables.menuMemo.result(for: key) { source.menu(row) }]
   }
@@ -138,7 +138,7 @@ public final class LookUpSpace: StateSpace {
     let key = Self.key(row.slots[input.machine], input.number, row.links << 2 | UInt32(input.verb.rawValue))
     let step = tables.stepMemo.result(for: key) { source.step(input, row, true) }
     guard step == Step.notLocal else { return step }
-    let whole = row.words[PartRow.headerSize...].reduce(key) { PartRow.isMessage($1) ? $0 &+ Self.key($1, 0, 0) : $0 }
+    let whole = row.words[PartRow.headerSize...].reduce(key) { PartRow.isPart($1) ? $0 &+ Self.key($1, 0, 0) : $0 }
     return tables.stepMemo.result(for: whole) { source.step(input, row, false) }
   }
 
@@ -147,19 +147,19 @@ public final class LookUpSpace: StateSpace {
   }
 
   private func isDeliverable(_ cell: UInt32, in row: PartRow) -> Bool {
-    PartRow.isMessage(cell) && !tables.parts[row.slots[Int(tables.parts[cell].receiver)]].isPaused
+    PartRow.isPart(cell) && !tables.parts[row.slots[Int(tables.parts[cell].receiver)]].isPaused
   }
 
   private func isInFlight(_ message: UInt32, in row: PartRow) -> Bool {
     let fingerprint = tables.parts[message].fingerprints[0]
-    return row.cells.contains { PartRow.isMessage($0) && tables.parts[$0].fingerprints[0] == fingerprint }
+    return row.cells.contains { PartRow.isPart($0) && tables.parts[$0].fingerprints[0] == fingerprint }
   }
 
   private func isAtRest(_ row: PartRow) -> Bool {
     menu(of: row).allSatisfy { item in
       switch item {
       case .deliveries: !row.cells.contains { isDeliverable($0, in: row) }
-      case .messageFaults: !row.cells.contains(where: PartRow.isMessage)
+      case .messageFaults: !row.cells.contains(where: PartRow.isPart)
       case .action, .whenQuiet: false
       }
     }

@@ -12,7 +12,7 @@ extension ModelParts {
   }
 
   private func menu(of row: PartRow) -> UInt32 {
-    let read = row.cells.filter { PartRow.isMessage($0) && tables.parts[$0].enabling != 0 }
+    let read = row.cells.filter { PartRow.isPart($0) && tables.parts[$0].enabling != 0 }
     let cluster = cluster(links: row.links, inFlight: read) { row.slots[$0] }
     let menu = origin.model.enabled(in: cluster, environments.values[tables.parts[row.environment].value])
     var hash = Fingerprinter()
@@ -29,7 +29,7 @@ extension ModelParts {
 
   private func step(_ input: StepInput, from row: PartRow, mustBeLocal: Bool) -> UInt32 {
     let own = input.verb == .other ? [] : [input.number]
-    var others = mustBeLocal ? [] : row.cells.filter(PartRow.isMessage)
+    var others = mustBeLocal ? [] : row.cells.filter(PartRow.isPart)
     if let position = others.firstIndex(where: own.contains) { others.remove(at: position) }
     let before = cluster(links: row.links, inFlight: own + others) { row.slots[$0] }
     var after = before

@@ -40,7 +40,7 @@ public final class ModelParts<Rules: Model>: Sendable {
     visit.row.withUnsafeBufferPointer { words in
       let row = PartRow(words: words, machineCount: origin.cluster.slots.count)
       return Path(
-        origin.model, from: cluster(links: row.links, inFlight: row.cells.filter(PartRow.isMessage)) { row.slots[$0] },
+        origin.model, from: cluster(links: row.links, inFlight: row.cells.filter(PartRow.isPart)) { row.slots[$0] },
         environments.values[tables.parts[row.environment].value], history(of: visit))
     }
   }
@@ -63,7 +63,7 @@ public final class ModelParts<Rules: Model>: Sendable {
       number(of: cluster.severedLinks), number(ofEnvironment: path.environment), number(ofHistory: path.history), free,
     ]
     let row = header + cluster.slots.indices.map { number(of: cluster.slots.shared(at: $0), at: $0) } + cells
-    return (row, sums(of: row.filter(PartRow.isMessage)).min() ?? 0)
+    return (row, sums(of: row.filter(PartRow.isPart)).min() ?? 0)
   }
 
   /// By renaming.

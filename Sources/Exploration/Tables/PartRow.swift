@@ -17,7 +17,7 @@ struct PartRow {
   var slots: Row { Row(rebasing: words[Self.headerSize..<Self.headerSize &+ machineCount]) }
   var cells: Row { Row(rebasing: words[(Self.headerSize &+ machineCount)...]) }
 
-  static func isMessage(_ cell: UInt32) -> Bool { cell < freeBit }
+  static func isPart(_ cell: UInt32) -> Bool { cell < freeBit }
 
   /// What points to a free cell.
   static func link(to cell: Int) -> UInt32 { UInt32(cell) | freeBit }

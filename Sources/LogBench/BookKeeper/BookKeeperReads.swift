@@ -3,7 +3,7 @@ public import ClusterModel
 import MachineContract
 public import Primitives
 
-// What the bench reads of bookies and brokers. `DeclaredReadsTests` fails where it reads more.
+// What the bench reads of bookies and brokers. Whoever reads another field has to add it here.
 
 extension BookKeeperLaws {
   /// Most actions move messages, and no law speaks of messages.
@@ -32,5 +32,14 @@ extension BookKeeperBench {
   public func feedRead(of slot: Slot<M>, into view: inout Fingerprinter) {
     if case .bookie = slot.machine { return }
     view.feed(slot)
+    // Replacements are offered in the order of an ensemble, which its fingerprint leaves out.
+    for ensemble in ensembles(in: slot) { for bookie in ensemble.bookies { view.feed(bookie) } }
+  }
+
+  private func ensembles(in slot: Slot<M>) -> [Ensemble] {
+    if case .metadata(let contents) = slot.store { return contents.ledgers.flatMap(\.fragments).map(\.ensemble) }
+    guard case .broker(let broker) = slot.machine else { return [] }
+    if case .recovering(let recovery) = broker.role { return [recovery.ensemble] }
+    return broker.writer.map { [$0.ensemble] } ?? []
   }
 }

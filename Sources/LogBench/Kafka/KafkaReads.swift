@@ -4,7 +4,7 @@ import MachineContract
 public import Primitives
 import Quorums
 
-// What the bench reads of a broker or controller. `DeclaredReadsTests` fails where it reads more.
+// What the bench reads of a broker or controller. Whoever reads another field has to add it here.
 
 extension KafkaLaws {
   public func reads(_ event: Event<M>) -> Bool {

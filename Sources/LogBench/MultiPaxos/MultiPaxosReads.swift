@@ -4,7 +4,7 @@ public import MultiPaxosLog
 public import Primitives
 import Quorums
 
-// What the bench reads of the machines of a timeline. `DeclaredReadsTests` fails where it reads more.
+// What the bench reads of the machines of a timeline. Whoever reads another field has to add it here.
 
 extension MultiPaxosLaws {
   public func reads(_ event: Event<M>) -> Bool {

@@ -4,7 +4,7 @@ public import Primitives
 import Quorums
 public import RaftLog
 
-// What the bench reads of a Raft server. `DeclaredReadsTests` fails where it reads more.
+// What the bench reads of a Raft server. Whoever reads another field has to add it here.
 
 extension RaftLaws {
   public func reads(_ event: Event<M>) -> Bool {

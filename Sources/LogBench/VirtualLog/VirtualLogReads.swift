@@ -3,7 +3,7 @@ import MachineContract
 public import Primitives
 public import VirtualLog
 
-// What the bench reads of the machines of a virtual log. `DeclaredReadsTests` fails where it reads more.
+// What the bench reads of the machines of a virtual log. Whoever reads another field has to add it here.
 
 extension VirtualLogLaws {
   /// What is only sent, delivered to no effect, or timed changes nothing that the laws of the state look at; what a

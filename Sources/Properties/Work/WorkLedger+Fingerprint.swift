@@ -158,7 +158,8 @@ extension StoredRecord {
     for consumer in consumers {
       fingerprinter.feed(consumer.node)
       fingerprinter.feed(consumer.acknowledgedAt >= 0)
-      fingerprinter.feed((consumer.droppedAt >= 0 ? 1 : 0) | (consumer.hasLapsed && !consumer.isDone ? 2 : 0))
+      let lapseCounts = consumer.hasLapsed && (!consumer.isDone || consumer.parkedAt >= 0)
+      fingerprinter.feed((consumer.droppedAt >= 0 ? 1 : 0) | (lapseCounts ? 2 : 0))
       fingerprinter.feed(ranks[consumer.parkedAt])
     }
   }

@@ -2,13 +2,9 @@ import Glibc
 
 /// Ends an exhaustive search before the system would kill it, so that there is a report and a checkpoint.
 enum MemoryLimit {
-  /// In bytes: the least of what the machine, the container, `ulimit -m` and `ulimit -v` allow.
-  private static let allowed: Int = {
-    var limits = [sysconf(Int32(_SC_PHYS_PAGES)) * pageSize]
-    for resource in [__RLIMIT_RSS, RLIMIT_AS] {
-      var limit = rlimit()
-      if getrlimit(__rlimit_resource_t(resource.rawValue), &limit) == 0 { limits.append(Int(clamping: limit.rlim_cur)) }
-    }
+  /// In bytes: the least of what the machine, the container and `ulimit -m` allow.
+  static let allowed: Int = {
+    var limits = [sysconf(Int32(_SC_PHYS_PAGES)) * pageSize, limit(of: __RLIMIT_RSS)]
     // A job scheduler limits one of the groups above the process.
     let own = words(in: "/proc/self/cgroup").first { $0.hasPrefix("0::") }?.dropFirst(3).split(separator: "/") ?? []
     let files = (0...own.count).map { own.prefix($0).joined(separator: "/") + "/memory.max" }
@@ -22,10 +18,18 @@ enum MemoryLimit {
 
   /// False, with a note, once half is used: the visited set grows by leaps, and a checkpoint needs room as well.
   static func leavesRoom() -> Bool {
-    let resident = (words(in: "/proc/self/statm").dropFirst().first.flatMap { Int($0) } ?? 0) * pageSize
-    guard resident > allowed / 2 else { return true }
+    let used = words(in: "/proc/self/statm").map { (Int($0) ?? 0) * pageSize }
+    // Address space comes first there, then what is resident.
+    guard let (_, allowed) = zip(used, [limit(of: RLIMIT_AS), allowed]).first(where: { $0 > $1 / 2 }) else {
+      return true
+    }
     Console.message("note: the search stops, because it has used half of the memory (\(allowed >> 20) MiB in all)")
     return false
+  }
+
+  private static func limit(of resource: __rlimit_resource) -> Int {
+    var limit = rlimit()
+    return getrlimit(__rlimit_resource_t(resource.rawValue), &limit) == 0 ? Int(clamping: limit.rlim_cur) : .max
   }
 
   private static func words(in path: String) -> [Substring] {

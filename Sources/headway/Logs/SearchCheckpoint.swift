@@ -20,8 +20,8 @@ struct SearchCheckpoint {
   private var identity: Fingerprinter?
 
   private static let schema = "headway.search/1"
-  /// Larger ones are refused unread: a search of more states than can be numbered.
-  private static let sizeLimit = 64 << 30
+  /// Larger ones are refused: their search would stop for want of memory as soon as it was restored.
+  private static let sizeLimit = MemoryLimit.allowed / 4
 
   /// Looks at the place before any work is done.
   init(_ path: String, of order: BenchOrder, sparing files: inout TakenFiles) throws(CommandFailure) {
@@ -38,8 +38,12 @@ struct SearchCheckpoint {
     // A description may differ between two builds, which have different seals anyway.
     identity?.feed(name: String(describing: search))
     guard access(path, F_OK) == 0 else { return }
-    do {
-      take(try InputFile.read(path, limit: Self.sizeLimit))
+    do throws(InputFile.Failure) {
+      let contents = try InputFile.read(path, limit: Self.sizeLimit)
+      guard contents.count <= Self.sizeLimit else {
+        throw InputFile.Failure(message: "it is larger than a quarter of the memory; go on where there is more")
+      }
+      take(contents)
     } catch {
       throw CommandFailure.cannot("cannot read the checkpoint '\(path)': \(error.message)")
     }

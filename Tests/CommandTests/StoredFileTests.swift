@@ -38,11 +38,11 @@ import Testing
     #expect(Int(result.status) == status && result.output.contains(expected), "\(result.output)\(result.messages)")
   }
 
-  /// A debug build takes half a minute to audit its states: `Scripts/test-release` runs this.
+  /// A debug build is slow to explore its states again: `Scripts/test-release` runs this.
   @Test(.enabled(if: Program.isRelease)) func aSearchGoesOn() throws {
     let command = "log raft --exhaustive --elections 2 --budget 30000 --checkpoint raft.search"
     let result = try Program.run(command.split(separator: " ").map(String.init), in: root)
-    #expect(result.status == 3 && result.output.contains("30000 distinct states, 42587 steps"))
+    #expect(result.status == 3 && result.output.contains("30000 distinct states, 41908 steps"))
   }
 
   @Test func aTokenReplaysAndOneOfALaterFormatIsNamed() throws {

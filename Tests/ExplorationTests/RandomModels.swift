@@ -13,8 +13,10 @@ func randomOrder(_ kind: BenchKind, seed: UInt64) -> BenchOrder {
   order.clients = 1 + draw(2)
   for budget in Budget.allCases where draw(3) == 0 { order.limits[budget] += 1 }
   for name in Reductions.effective where draw(4) == 0 { order.reductions.turnOff(name) }
-  let switches = kind.knobs.filter { $0.values == ["on", "off"] }
-  if draw(2) == 0 { order.weakened = [BenchOrder.Choice(switches[draw(switches.count)].name, "off")] }
+  let weakenings = kind.knobs.flatMap { knob in
+    knob.values.dropFirst().filter { !$0.contains("...") }.map { BenchOrder.Choice(knob.name, $0) }
+  }
+  if draw(2) == 0 { order.weakened = [weakenings[draw(weakenings.count)]] }
   return order
 }
 

@@ -21,7 +21,7 @@ struct PackageManifest {
     settings = ["house", "forSpeed"].compactMap {
       Self.balanced(in: withoutComments, after: "let \($0): [SwiftSetting] = ")
     }.joined()
-    let list = Self.balanced(in: withoutComments, after: "  targets: ") ?? ""
+    let list = Self.balanced(in: withoutComments, after: "\n  targets: ") ?? ""
     let names = Self.products(in: withoutComments)
     let maker = try Regex<(Substring, Substring)>(
       #"(house|tests|\.target|\.executableTarget|\.testTarget|\.systemLibrary)\("#)

@@ -10,13 +10,14 @@ import ProgressGraph
 /// reliable trigger is one unit: while that trigger is kept, parked included, nobody in the tree is left behind.
 func orphanedCallers(_ evidence: Evidence) -> [Anomaly] {
   var anomalies: [Anomaly] = []
+  lazy var standing = evidence.standingBelowCalls()
   for index in evidence.ledger.calls.indices where evidence.ledger.calls[index].outcome != .answered {
     let record = evidence.ledger.calls[index]
     guard let seenAt = evidence.uncertainty(of: record), !evidence.isCleared(record, since: seenAt) else { continue }
-    let below = evidence.effects(belowCall: index).filter(evidence.stands)
-    guard !below.isEmpty else { continue }
+    let below = standing[index] ?? evidence.effects(belowCall: index).count(where: evidence.stands)
+    guard below > 0 else { continue }
     let caller = evidence.ledger.works[record.work]
-    anomalies.append(Anomaly(.orphan, in: caller.unit, count: below.count, step: seenAt))
+    anomalies.append(Anomaly(.orphan, in: caller.unit, count: below, step: seenAt))
   }
   return anomalies + orphanedReplies(evidence)
 }
@@ -35,6 +36,24 @@ private func orphanedReplies(_ evidence: Evidence) -> [Anomaly] {
 }
 
 extension Evidence {
+  /// By call, how many effects stand below it, in one pass: to walk down from each call of a chain takes its square.
+  /// Nil where work or an effect below is shared or repeated, so that a sum might count it twice.
+  fileprivate func standingBelowCalls() -> [Int?] {
+    var counts = [Int?](repeating: nil, count: ledger.calls.count)
+    for call in ledger.calls.indices.reversed() where ledger.calls[call].callees.count <= 1 {
+      guard let callee = ledger.calls[call].callees.first else {
+        counts[call] = 0
+        continue
+      }
+      let work = ledger.works[callee]
+      guard work.arrivals == 1, work.parentCall == call, work.calls.allSatisfy({ counts[$0] != nil }),
+        work.effects.allSatisfy({ ledger.effects[$0].works.count == 1 && ledger.effects[$0].count == 1 })
+      else { continue }
+      counts[call] = work.calls.reduce(work.effects.count(where: stands)) { $0 + (counts[$1] ?? 0) }
+    }
+    return counts
+  }
+
   /// When the caller last learnt nothing good of this call; nil where it has nothing to wonder about.
   func uncertainty(of record: CallRecord) -> EventStep? {
     guard case .call(let call) = graph[record.step].verb, call.isAwaited,

@@ -2,6 +2,8 @@
 struct YamlDocument {
   static let maximumDepth = 100
   static let maximumExpandedAliases = 10_000
+  /// Further ones are not located: nobody would read that far.
+  private static let mostDoubledKeys = 1_000
 
   /// An item with the number of its values and the levels below it.
   private typealias Measured = (item: Item, size: Int, depth: Int)
@@ -11,6 +13,7 @@ struct YamlDocument {
   /// Finished anchors by name; the latest definition counts.
   private var anchors: [String: Measured] = [:]
   private var expanded = 0
+  private var doubledKeys = 0
   /// Of another tool, which knows merge keys and has tags of its own.
   private let isForeign: Bool
   /// Of an infrastructure file, where `!Ref X` is short for `{Ref: X}`.
@@ -178,6 +181,7 @@ struct YamlDocument {
         firstKeys[pair.name] = pair.key
         return true
       }
+      guard countDoubledKey() else { return false }
       findings.add(
         Diagnostic(
           code: .duplicateName, message: "`\(shortened(pair.name))` stands twice in this map",
@@ -191,10 +195,17 @@ struct YamlDocument {
     var seen: Set<String> = []
     return pairs.reversed().filter { pair in
       if seen.insert(pair.name).inserted { return true }
+      guard countDoubledKey() else { return false }
       let message = "\(pair.key.kindText) in line \(pair.key.place.line) is not read: the same key follows"
       findings.warning(.duplicateName, at: pair.key, message)
       return false
     }.reversed()
+  }
+
+  /// - Returns: whether it is worth a message.
+  private mutating func countDoubledKey() -> Bool {
+    doubledKeys += 1
+    return doubledKeys <= Self.mostDoubledKeys
   }
 
   private mutating func key(_ node: YamlNode, depth: Int) -> Item? {

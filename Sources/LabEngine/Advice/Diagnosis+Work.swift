@@ -58,7 +58,7 @@ extension Diagnosis {
   var calls: [Candidate] {
     let (late, crashed) = (steps(failing: .timedOut), nodes(.crashed))
     // A candidate names all callers above, so those of a long chain would grow with its square. No budget tries more.
-    let failed = steps(.gaveUp).prefix(64).flatMap { id -> [Candidate] in
+    let failed = steps(.gaveUp).prefix(256).flatMap { id -> [Candidate] in
       guard case .call(let call) = graph[id].verb else { return [] }
       // A callee that crashed will not answer, however long its caller waits.
       let isSlow = late.contains(id) && !crashed.contains(call.target)

@@ -19,22 +19,22 @@ struct RemedySearch {
   var budget: Int
 
   private static let mostDiagnoses = 6
-  /// What a machine or a step costs to set up: for a large design, that is more than a short run on it.
-  private static let actionsPerPart = 20
+  /// Symptoms are compared pairwise, and a few remedies are no answer to more.
+  private static let mostSymptoms = 1_000
 
   /// - Parameter steps: about how many actions the run takes on the design as it is.
   mutating func advice(against wanted: [Advice.Symptom], steps: Int, pace: () -> Pace) -> Advice {
-    let setUp = Self.actionsPerPart * (graph.nodes.count + graph.steps.count)
-    guard steps * 2 + setUp * 4 <= budget, let original = trial([], limit: budget, pace: pace) else {
+    guard steps * 2 <= budget, wanted.count <= Self.mostSymptoms, let original = trial([], limit: budget, pace: pace)
+    else {
       return Advice(remaining: wanted, obstacle: .budget)
     }
-    guard Set(wanted).isSubset(of: original.symptoms) else {
+    guard wanted.allSatisfy(original.symptoms.contains) else {
       return Advice(remaining: wanted, obstacle: .unrepeatable)
     }
     // A design that is still stuck retries until its horizon; one such trial must not use up the budget.
     let goal = Goal(original: original, wanted: wanted, limit: 40_000 + min(2 * steps, 2_000 * load.count))
     let best = pruned(search(goal, pace: pace), goal, pace: pace)
-    let remaining = wanted.filter(Set(best.symptoms).contains)
+    let remaining = wanted.filter(best.symptoms.contains)
     let obstacle = Diagnosis(best, of: remaining).obstacle ?? (budget <= 0 && !remaining.isEmpty ? .budget : nil)
     return Advice(best.remedies, remaining: remaining, obstacle: obstacle)
   }
@@ -45,7 +45,7 @@ struct RemedySearch {
     /// Actions of one trial.
     let limit: Int
 
-    func remaining(in trial: RemedyTrial) -> [Advice.Symptom] { wanted.filter(Set(trial.avoidable).contains) }
+    func remaining(in trial: RemedyTrial) -> [Advice.Symptom] { wanted.filter(trial.avoidable.contains) }
     func open(in trial: RemedyTrial) -> [Advice.Symptom] { remaining(in: trial) + trial.sideEffects(since: original) }
     func distance(of trial: RemedyTrial) -> (Int, Int) { (remaining(in: trial).count, open(in: trial).count) }
   }
@@ -84,7 +84,8 @@ struct RemedySearch {
     guard budget > 0, pace() == .goOn else { return nil }
     let changed = remedies.reduce(into: graph) { $0.apply($1) }
     let deployment = Deployment(changed, logs: options.logs.deployed)
-    budget -= Self.actionsPerPart * (deployment.machineCount + changed.steps.count)
+    // To set up a large design costs more than a short run on it.
+    budget -= 20 * (deployment.machineCount + changed.steps.count)
     let read = faults.compactMap { try? GraphReader.decodeFault($0, in: deployment.graph).get() }
     guard read.count == faults.count else { return nil }
     let plan = RunPlan(name: "advice", load: load, faults: read, choices: choices, outcome: nil)

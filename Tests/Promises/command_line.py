@@ -38,6 +38,9 @@ ENDINGS = [
     "config show", "completions bash", "completions nonsense", "help check",
 ]
 
+# Words that have left the help, and that the program still has to take.
+UNLISTED = {"log --without": ["commuting-deliveries"]}
+
 
 def commands(program):
     def walk(command, path):
@@ -72,6 +75,7 @@ def accepted(program, path, argument, name):
     values = argument.get("allValues") or SAMPLES.get(shape) or (shape.split("|") if is_option and "|" in shape else [])
     command = path.removeprefix("headway ")
     line = f"{command} {OPERANDS.get(command, 'absent')} {name if is_option else ''}"
+    values = values + UNLISTED.get(f"{command} {name}", [])
     return [value for value in values if program.status(f"{line} {value}") in range(WRONG_USAGE)]
 
 

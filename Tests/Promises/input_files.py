@@ -78,7 +78,7 @@ def shapes(schema, path):
         if schema.get(keyword):
             yield from shapes(schema[keyword], path + suffix)
     # The variants of a definition have keys of their own: `retry` of a `call` is not that of a `send`.
-    is_definition = "." not in path
+    is_definition = "." not in path and not path.endswith("$")
     for variant in schema.get("anyOf", []) + schema.get("allOf", []):
         yield from shapes(variant, f"{path}({variant_name(variant)})" if is_definition else path)
 

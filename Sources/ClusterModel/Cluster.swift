@@ -163,6 +163,7 @@ extension Cluster {
     scratch.instant.removeAll()
     for (message, addressee) in messages {
       let receiver = route(message, from: sender, to: addressee)
+      if self[receiver].isRefusing, M.refusal(of: message) != nil { continue }
       if self[receiver].isRunning, !isSevered(from: sender, to: receiver), !isSevered(from: receiver, to: sender) {
         step(receiver, .message(message, from: sender), .work, &scratch)
       } else {

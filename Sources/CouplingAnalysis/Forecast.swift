@@ -43,6 +43,8 @@ struct Forecast {
       case .lost: canLose
       case .ooo: graph.usualLoad != .single || hasEventLoop || isStartedTwice
       case .orphan: canOrphan
+      // It takes a load, and the forecast is about single faults.
+      case .overload: false
       case .parked: canPark
       case .partial: graph.handlerIDs.contains { canStopHalfWay($0) }
       case .saga:

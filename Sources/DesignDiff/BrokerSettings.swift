@@ -14,7 +14,7 @@ extension DesignDiff {
     let counts = Remark.risky(
       "counts `\(after.counts.rawValue)` instead of `\(before.counts.rawValue)` as deliveries",
       because: "a record is given up sooner, or never")
-    return [
+    return limits(before, after) + [
       Setting("product", .system(from: before.product, to: after.product, moving: "its records")),
       Setting("max_hold", before.maxHold == after.maxHold ? nil : hold),
       Setting("dedup", before.dedup == after.dedup ? nil : dedupRemark(before.sendMemory, after.sendMemory)),
@@ -166,12 +166,17 @@ extension DesignDiff {
         ? .risky(more, because: "records can overtake each other", by: "HW501")
         : .safe(more, because: "less has to wait"),
       down: .risky("works on less of `\(channel.name)` at a time", because: "more has to wait"))
+    let prefetch = Remark.shift(
+      from: was.prefetch, to: now.prefetch,
+      up: .risky("fetches more of `\(channel.name)` ahead", because: "their leases run while they wait"),
+      down: .risky("fetches less of `\(channel.name)` ahead", because: "it may have to wait for the next record"))
     return [
       own(\.deadLetters, parkingRemark(was.deadLetters, now.deadLetters, of: channel)),
       // A dead-letter queue brings a limit with it.
       own(\.maxDeliveries, (was.deadLetters == nil) == (now.deadLetters == nil) ? limit : nil),
       own(\.backoff, backoffRemark(was.backoff, now.backoff, of: channel)),
       own(\.start, startRemark(was.start, now.start, of: channel)), own(\.concurrency, concurrency),
+      own(\.prefetch, prefetch),
     ]
   }
 }

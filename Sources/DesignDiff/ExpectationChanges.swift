@@ -28,7 +28,7 @@ extension DesignDiff {
         listed(demand.subjects), .safe(demand.kind.order, because: "the gate lets less through", by: demand.kind.rule),
         at: demand.place)
     }
-    return dropped + raised + toleranceChanges() + compensationChanges(known, unknown)
+    return dropped + raised + toleranceChanges() + compensationChanges(known, unknown) + loadExpectationChanges()
   }
 
   private func toleranceChanges() -> [DesignChange] {

@@ -162,6 +162,7 @@ extension DesignDiff {
   private func isSameTrial(_ before: Scenario, _ after: Scenario) -> Bool {
     let faults = [before, after].map { Dictionary(grouping: $0.faults, by: \.entries).mapValues(\.count) }
     return faults[0] == faults[1] && (before.load.count, before.load.every) == (after.load.count, after.load.every)
+      && before.load.shape == after.load.shape
       && Set(before.load.same.map { old[$0] }) == Set(after.load.same.map { new[$0] })
   }
 

@@ -112,7 +112,7 @@ extension DesignDiff {
         "works on several things at a time", because: "two changes of one customer can overtake each other", by: "HW501"
       ) : .safe("works on more at a time", because: "less has to wait")
     let less = Remark.risky("works on less at a time", because: "what comes while it is busy has to wait")
-    return [
+    return limits(before.admission, after.admission) + [
       Setting("concurrency", .shift(from: before.concurrency, to: after.concurrency, up: more, down: less)),
       Setting(
         "instances",

@@ -108,7 +108,7 @@ extension DesignDiff {
   }
 
   private func patience(_ before: Call, _ after: Call, _ label: String) -> [Setting] {
-    [
+    limits(before, after) + [
       Setting(
         "timeout",
         .shift(

@@ -145,6 +145,8 @@ extension GraphAssembly {
     if let counts = keys["counts"]?.word(DeliveryCount.self) { channel.counts = counts }
     channel.dedup = keys["dedup"]?.sendMemory
     channel.parksExpired = keys["dlq_expired"]?.flag ?? false
+    channel.maxWaiting = keys["max_waiting"]?.count
+    channel.overflow = keys["overflow"]?.word(Overflow.self) ?? .refuse
     channel.keepsAge = keys["keeps_age"]?.flag ?? false
     if channel.kind == .topic {
       if let fifo = keys["fifo"] { channel.order = fifo.flag.map { $0 ? .partition : TopicOrder.none } ?? .key }

@@ -58,6 +58,7 @@ extension GraphAssembly {
     if let interval = keys["commit"]?.duration, interval > .zero { reader.commit = .every(interval) }
     if graph[channel].kind == .topic, let start = keys["start"]?.word(StartPosition.self) { reader.start = start }
     reader.concurrency = keys["concurrency"]?.count
+    reader.prefetch = keys["prefetch"]?.count ?? 0
     reader.backoff = keys.redeliveryBackoff
     reader.deadLetters = deadLetters(of: channel, readWith: own, by: graph[node])
     reader.maxDeliveries = keys.maxDeliveries(isParking: reader.deadLetters != nil)

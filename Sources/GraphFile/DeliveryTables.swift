@@ -30,16 +30,17 @@ enum DeliveryTables {
       .init("partial", .word(of: Reader.Partial.self), "What comes again if one record of a batch fails."),
       .init("commit", .scalar([.word(["record", "batch"]), .duration]), "When acknowledgements become final."),
       .init("concurrency", .count(Tables.many), "Parallel attempts per instance."),
-      maxDeliveries, deadLetters, backoff, start,
+      maxDeliveries, deadLetters, backoff, LoadTables.jitter, LoadTables.prefetch, start,
     ])
 
   /// Of a call, and of a node for all its calls.
-  static let retries: [Table.Key] = [
-    .init("timeout", limit, "How long an attempt of a call is waited for."),
-    .init("retry", .mixed(scalar: attempts, list: nil, map: .table(retryByKind)), "Extra attempts."),
-    .init("backoff", .duration, "The wait before the first extra attempt."), factor, maxBackoff,
-    .init("exhausted", .word(of: Exhaustion.self), "What a durable run does after the last attempt."),
-  ]
+  static let retries: [Table.Key] =
+    [
+      .init("timeout", limit, "How long an attempt of a call is waited for."),
+      .init("retry", .mixed(scalar: attempts, list: nil, map: .table(retryByKind)), "Extra attempts."),
+      .init("backoff", .duration, "The wait before the first extra attempt."), factor, maxBackoff,
+      .init("exhausted", .word(of: Exhaustion.self), "What a durable run does after the last attempt."),
+    ] + LoadTables.calls
 
   private static let hold = Shape.scalar([.word(["forever"]), .duration])
   private static let deadLetters = Table.Key(

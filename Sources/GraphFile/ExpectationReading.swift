@@ -47,6 +47,7 @@ extension GraphAssembly {
     for group in item["exclusive"]?.elements ?? [] {
       graph.expectations.exclusive.append(names(group, known, also: branches))
     }
+    readLoadExpectations(item)
     graph.expectations.never = (item["never"]?.elements ?? []).compactMap { $0.word(AnomalyCode.self) }
     for element in item["tolerate"]?.elements ?? [] { readTolerance(element, known) }
   }

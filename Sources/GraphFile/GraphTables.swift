@@ -25,7 +25,7 @@ enum Tables {
     .init("allow", .list(.table(waiver)), "Findings that the owners accept, with the reason."),
   ])
 
-  static let node = Table("a node", nodeKeys + DeliveryTables.retries)
+  static let node = Table("a node", nodeKeys + DeliveryTables.retries + LoadTables.node)
 
   private static let nodeKeys: [Table.Key] = [
     .init("kind", .scalar([.word(NodeKind.allCases.map(\.rawValue))]), "What the node is."),
@@ -73,6 +73,7 @@ enum Tables {
     .init("eventually", .list(.anyName), "Effects that must happen."),
     .init("ordered", .list(.names(.other, .anyName, minimum: 1)), "Channels and nodes whose order per field matters."),
     .init("exclusive", .list(.list(.anyName, minimum: 2, maximum: .max)), "Names that never both happen."),
+    LoadTables.answers, LoadTables.drains,
     .init("never", .list(.scalar([.anomaly])), "Further anomaly codes that must not occur."),
     .init("tolerate", .list(.table(tolerance)), "Anomalies that are accepted, with the reason."),
   ])
@@ -100,17 +101,9 @@ enum Tables {
 
   static let scenario = Table("a scenario", [
     .init("summary", .text, "What the run shows."),
-    .init(
-      "load", .mixed(scalar: [.count(1...100_000), .rate], list: nil, map: .table(load)),
-      "Root triggers: a number, `{count, every, same}`, or `50/s for 10s`."),
+    .init("load", LoadTables.load, "Root triggers: a number, `50/s for 10s` or a list of such, or a map."),
     .init("faults", .list(.variants(StepTables.faults)), "What goes wrong."),
     .init("outcome", .list(.scalar([.anomaly])), "Exactly these anomaly codes."),
-  ])
-
-  static let load = Table("a load", [
-    .init("count", .count(1...100_000), required: true, "How many root triggers."),
-    .init("every", .duration, "How far apart."),
-    .init("same", .list(.anyName), "Fields that have one value for all triggers."),
   ])
 
   // MARK: Channels and logs
@@ -142,8 +135,8 @@ enum Tables {
     .init("partitions", .count(1...1_000), "How many partitions."), DeliveryTables.start,
   ]
 
-  static let queue = Table("a queue", queueKeys + DeliveryTables.channel + contract)
-  static let topic = Table("a topic", topicKeys + DeliveryTables.channel + contract)
+  static let queue = Table("a queue", queueKeys + DeliveryTables.channel + LoadTables.channel + contract)
+  static let topic = Table("a topic", topicKeys + DeliveryTables.channel + LoadTables.channel + contract)
   static let materialised = Table(
     "a table",
     [kind("table"), .init("from", .anyName, "The topic it is made from.")]

@@ -123,6 +123,7 @@ extension GraphAssembly {
     node.isManaged = item["managed"]?.flag ?? false
     node.policy = item.retryPolicy(in: node)
     node.readIntake(item)
+    readAdmission(item, into: &node)
     if node.kind == .stream {
       if let guarantee = item["guarantee"]?.word(Guarantee.self) { node.guarantee = guarantee }
       node.transactionTimeout = item["transaction_timeout"]?.duration

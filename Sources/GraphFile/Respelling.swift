@@ -102,7 +102,8 @@ extension Shape.Scalar {
     case .latency: try Self.latency(Spelling.trimmed(text))
     case .percentage: try Self.percentage(Spelling.trimmed(text))
     case .word(let words): Spelling.word(text, among: words)
-    case .rate: try Self.rate(text)
+    case .rate: try Self.rate(text[...])
+    case .load: try Self.load(text)
     case .anomaly: Spelling.word(text, among: AnomalyCode.allCases.map(\.rawValue))
     case .rule: RuleCodes.isKnown(text.uppercased()) ? text.uppercased() : nil
     case .timer: try Self.trigger(text)
@@ -111,8 +112,7 @@ extension Shape.Scalar {
 
   private static func latency(_ text: String) throws(ScalarProblem) -> String {
     if text.first == "~" { return try "~" + TypedDuration(text.dropFirst()).canonical }
-    // In `1...5s` the third dot is no decimal point.
-    guard let dots = ["...", "..", "-", "–"].lazy.compactMap({ text.dropFirst().firstRange(of: $0) }).first else {
+    guard let dots = dots(in: text) else {
       return try TypedDuration(text).canonical
     }
     let (low, high) = (text[..<dots.lowerBound], text[dots.upperBound...])
@@ -127,14 +127,36 @@ extension Shape.Scalar {
     return try Spelling.decimal(String(text.dropLast().map { $0 == "," ? "." : $0 })) + "%"
   }
 
-  /// `50/s for 10s`, `50 per second for 1 minute`.
-  private static func rate(_ text: String) throws(ScalarProblem) -> String? {
+  /// What stands between the ends of a range. In `1...5s` the third dot is no decimal point.
+  private static func dots(in text: String) -> Range<String.Index>? {
+    ["...", "..", "-", "–"].lazy.compactMap { text.dropFirst().firstRange(of: $0) }.first
+  }
+
+  /// `50/s`, `50 per second`.
+  private static func rate(_ text: Substring) throws(ScalarProblem) -> String? {
     let words = text.split(whereSeparator: \.isWhitespace).map { $0.lowercased() == "per" ? "/" : String($0) }
-    let halves = words.split { $0.lowercased() == "for" }.map { $0.joined(separator: " ") }
-    guard halves.count == 2, case let rate = halves[0].split(separator: "/"), rate.count == 2,
-      let unit = try TypedDuration.unit(named: Spelling.trimmed(rate[1]))
-    else { return nil }
-    return "\(try Spelling.wholeNumber(rate[0]))/\(unit.symbol) for \(try TypedDuration(halves[1]).canonical)"
+    let rate = words.joined(separator: " ").split(separator: "/")
+    guard rate.count == 2, let unit = try TypedDuration.unit(named: Spelling.trimmed(rate[1])) else { return nil }
+    return "\(try Spelling.wholeNumber(rate[0]))/\(unit.symbol)"
+  }
+
+  /// `50 per second for 1 minute`, `~10..200/s for 5m`.
+  private static func load(_ text: String) throws(ScalarProblem) -> String? {
+    let halves = text.split(whereSeparator: \.isWhitespace).split { $0.lowercased() == "for" }.map {
+      $0.joined(separator: " ")
+    }
+    guard halves.count == 2 else { return nil }
+    let rates = halves[0].filter { $0 != "~" }
+    let dots = dots(in: rates)
+    guard var spelled = try rate(rates[(dots?.upperBound ?? rates.startIndex)...]) else { return nil }
+    if let dots {
+      let low = rates[..<dots.lowerBound]
+      guard let from = try rate(low.contains(where: \.isLetter) ? low : low + spelled.drop { $0 != "/" }) else {
+        return nil
+      }
+      spelled = "\(from)..\(spelled)"
+    }
+    return "\(halves[0].first == "~" ? "~" : "")\(spelled) for \(try TypedDuration(halves[1]).canonical)"
   }
 
   /// A trigger that is no channel.

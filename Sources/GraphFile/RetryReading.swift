@@ -15,6 +15,9 @@ extension Settings {
     if let factor = self["factor"]?.number { policy.factor = factor }
     policy.maxBackoff = maxBackoff(allowing: policy.backoff)
     if node.work == .durable, let ending = self["exhausted"]?.word(Exhaustion.self) { policy.exhausted = ending }
+    if let jitter = self["jitter"]?.jitter { policy.jitter = jitter }
+    policy.budget = self["retry_budget"]?.percentage
+    policy.breaker = self["breaker"]?.breaker
     return policy
   }
 
@@ -25,7 +28,9 @@ extension Settings {
     // The last wait of a list repeats, unless the list is a product's and the file asks for growth.
     let usual: Double = self["backoff"]?.elements == nil ? 2 : 1
     let asked = written["backoff"]?.elements == nil ? self["factor"]?.number : nil
-    return Backoff(waits, factor: asked ?? usual, limit: maxBackoff(allowing: longest) ?? .forever)
+    var backoff = Backoff(waits, factor: asked ?? usual, limit: maxBackoff(allowing: longest) ?? .forever)
+    if let jitter = self["jitter"]?.jitter { backoff.jitter = jitter }
+    return backoff
   }
 }
 

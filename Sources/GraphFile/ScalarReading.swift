@@ -1,4 +1,5 @@
 import Primitives
+import ProgressGraph
 
 /// Why a scalar is not what its place asks for.
 typealias ScalarProblem = Spelling.Problem
@@ -70,23 +71,26 @@ enum ScalarReading {
     return .success(text)
   }
 
-  /// `50/s for 10s`: how many, and how far apart.
-  static func rate(_ text: String) -> Result<(count: Int, every: SimDuration), ScalarProblem> {
-    let words = text.split(separator: " ")
-    guard words.count == 3, words[1] == "for", let slash = words[0].firstIndex(of: "/") else {
-      return .failure(.otherType)
+  /// `50/s`.
+  static func rate(_ text: String, from least: Int) -> Result<Rate, ScalarProblem> {
+    let halves = text.split(separator: "/")
+    guard halves.count == 2 else { return .failure(.otherType) }
+    guard let periods = ["s": 3_600, "m": 60, "h": 1][halves[1]] else {
+      return .failure(.malformed("a rate is per `s`, `m` or `h`"))
     }
-    let unit = words[0][words[0].index(after: slash)...]
-    let scales: [Substring: Int64] = ["s": 1_000_000, "m": 60_000_000, "h": 3_600_000_000]
-    guard let period = scales[unit] else { return .failure(.malformed("a rate is per `s`, `m` or `h`")) }
-    switch (count(String(words[0][..<slash]), in: 1...1_000_000), duration(String(words[2]))) {
-    case (.success(let number), .success(let length)):
-      let total = Double(number) * Double(length.microseconds) / Double(period)
-      guard total >= 1, total <= 100_000 else {
-        return .failure(.outOfRange("a load has between 1 and 100000 triggers"))
-      }
-      return .success((Int(total.rounded(.down)), SimDuration(microseconds: period / Int64(number))))
-    case (.failure(let problem), _), (_, .failure(let problem)): return .failure(problem)
+    return count(String(halves[0]), in: least...1_000_000).map { Rate(perHour: $0 * periods) }
+  }
+
+  /// `50/s for 10s`, `~10/s..200/s for 5m`.
+  static func load(_ text: String) -> Result<Load.Part, ScalarProblem> {
+    let words = text.trimmingPrefix("~").split(separator: " ")
+    guard words.count == 3, words[1] == "for", case let ends = words[0].split(separator: ".."),
+      (1...2).contains(ends.count)
+    else { return .failure(.otherType) }
+    return Result { () throws(ScalarProblem) in
+      try Load.Part(
+        rate(String(ends[0]), from: 0).get(), to: rate(String(ends[ends.count - 1]), from: 0).get(),
+        for: duration(String(words[2])).get(), isPoisson: text.first == "~")
     }
   }
 

@@ -21,13 +21,10 @@ extension GraphAssembly {
   }
 
   private mutating func load(_ item: Item) -> Load? {
-    if item.pairs != nil {
-      let same = sharedFields(item["same"])
-      return item["count"]?.count.map { Load(count: $0, every: item["every"]?.duration ?? .zero, same: same) }
-    }
-    if let count = item.count { return Load(count: count, every: .zero) }
-    guard let text = item.text, case .success(let rate) = ScalarReading.rate(text) else { return nil }
-    return Load(count: rate.count, every: rate.every)
+    let same = sharedFields(item["same"])
+    var load = findings.load(item)
+    load?.same = same
+    return load
   }
 
   /// Fields are never declared, so that one which nothing in the file uses can only be a slip of the pen.

@@ -157,6 +157,7 @@ private struct SchemaWriter {
     // YAML 1.1 libraries make a date of it, which is no JSON type.
     case .date: return []
     case .rate: return spelled(SpellingPatterns.rate)
+    case .load: return spelled(SpellingPatterns.load)
     case .anomaly: return fields(of: .word(AnomalyCode.allCases.map(\.rawValue)))
     case .rule: return pattern("^[hH][wW][1-7][0-9][0-9]$")
     case .timer: return spelled(SpellingPatterns.timer)

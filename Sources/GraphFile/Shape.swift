@@ -38,8 +38,10 @@ indirect enum Shape: Sendable {
     case percentage
     case word([String])
     case date
-    /// `50/s for 10s`
+    /// `50/s`
     case rate
+    /// `50/s for 10s`, `~10/s..200/s for 5m`
+    case load
     /// An anomaly code.
     case anomaly
     /// The code of a rule.

@@ -262,7 +262,8 @@ extension Findings {
         unknown(
           .unknownCode, at: item, "`\(shortened(text))` is not \(expectation([form]))", word: text, candidates: codes)
         return
-      case .name, .text, .reason, .count, .number, .duration, .latency, .percentage, .date, .rate, .timer, .link: break
+      case .name, .text, .reason, .count, .number, .duration, .latency, .percentage, .date, .rate, .load, .timer, .link:
+        break
       }
     }
     let isWord = text.utf8.first.map { !(0x30...0x39).contains($0) } ?? false
@@ -290,7 +291,8 @@ extension Findings {
     case .percentage: failure(ScalarReading.percentage(text))
     case .word(let words): words.contains(text) ? nil : .otherType
     case .date: failure(ScalarReading.date(text))
-    case .rate: failure(ScalarReading.rate(text))
+    case .rate: failure(ScalarReading.rate(text, from: 1))
+    case .load: failure(ScalarReading.load(text))
     case .anomaly: AnomalyCode(rawValue: text) == nil ? .otherType : nil
     case .rule: RuleCodes.isKnown(text) ? nil : .otherType
     case .timer: ScalarReading.timer(text).map { failure($0) } ?? .otherType
@@ -319,7 +321,8 @@ func expectation(_ forms: [Shape.Scalar]) -> String {
     case .percentage: parts.append("a percentage such as `99.9%`")
     case .word(let words): parts.append(words.map { "`\($0)`" }.joined(separator: ", "))
     case .date: parts.append("a date such as `2027-01-31`")
-    case .rate: parts.append("a rate such as `50/s for 10s`")
+    case .rate: parts.append("a rate such as `100/s`")
+    case .load: parts.append("a rate such as `50/s for 10s`")
     case .anomaly: parts.append("an anomaly code")
     case .rule: parts.append("the code of a rule")
     case .timer: parts.append("a timer such as `every 1h`")

@@ -9,7 +9,8 @@ enum SpellingPatterns {
   static let percentage = #"\#(number)\s*%"#
   static let duration = #"(\#(number)\s*\#(unit)\s*)+"#
   static let latency = #"(~|(\#(duration)|\#(number)\s*)(\.\.\.?|-|–))?\s*\#(duration)"#
-  static let rate = #"\#(number)\s*(/|\#(anyCase(["per"])))\s*\#(unit)\s+\#(anyCase(["for"]))\s+\#(duration)"#
+  static let rate = #"\#(number)\s*(/|\#(anyCase(["per"])))\s*\#(unit)"#
+  static let load = #"~?\s*((\#(rate)|\#(number))\s*(\.\.\.?|-|–)\s*~?)?\#(rate)\s+\#(anyCase(["for"]))\s+\#(duration)"#
   static let timer = #"\#(anyCase(["every", "cron"]))\s+\#(duration)"#
 
   private static let unit = anyCase(TypedDuration.units.flatMap(\.names))

@@ -139,6 +139,7 @@ extension GraphAssembly {
     call.policy = keys.retryPolicy(in: graph[caller])
     checkRetries(in: item, of: caller)
     call.key = intern(item["key"])
+    call.cache = item["cache"]?.cache
     if let flag = item["await"]?.flag { call.isAwaited = flag }
     if let flag = item["reliable"]?.flag { call.isReliable = flag }
     if let policy = item["on_error"] { readErrorPolicy(policy, into: &call, at: id) }

@@ -80,6 +80,7 @@ enum StepTables {
 
   private static let call: [Table.Key] = [
     key,
+    LoadTables.cache,
     .init("await", .flag, "False: one-way."),
     .init("reliable", .flag, "Through the durable-execution engine."),
     undo,

@@ -1,3 +1,4 @@
+import LogContract
 public import Primitives
 public import ProgressGraph
 
@@ -43,6 +44,11 @@ public final class Deployment: Sendable {
   private let impliedEffects: [HandlerID: NameID]
   /// Indexed by `NameID`: true for a field with one value for all triggers of the load.
   let isShared: [Bool]
+  /// True where machines tell of their lines.
+  let isMeasured: Bool
+  /// True for the replay of a run that was saved with the rules of 0.1.0: one record in each append, a reply that
+  /// counts for any attempt, and no limit on the `concurrency` of durable nodes.
+  public let hasFormerRules: Bool
 
   /// Which log stands under channels and journals.
   public enum LogChoice: String, Sendable, CaseIterable {
@@ -81,7 +87,8 @@ public final class Deployment: Sendable {
     }
   }
 
-  public init(_ source: Graph, logs: LogChoice) {
+  public init(_ source: Graph, logs: LogChoice, hasFormerRules: Bool = false) {
+    (self.hasFormerRules, isMeasured) = (hasFormerRules, false)
     var graph = source
     let implied = Self.nameImpliedEffects(in: &graph)
     let engine = Self.addEngine(to: &graph)
@@ -122,7 +129,8 @@ public final class Deployment: Sendable {
     self.graph = graph
   }
 
-  private init(_ other: Deployment, sharing fields: [NameID]) {
+  private init(_ other: Deployment, sharing fields: [NameID], isMeasured: Bool) {
+    (hasFormerRules, self.isMeasured) = (other.hasFormerRules, isMeasured)
     graph = other.graph
     logs = other.logs
     programs = other.programs
@@ -144,8 +152,8 @@ public final class Deployment: Sendable {
   }
 
   /// The same machines for a load whose triggers have one value of these fields. Cheap: everything else is shared.
-  public func sharing(_ fields: [NameID]) -> Deployment {
-    fields.isEmpty ? self : Deployment(self, sharing: fields)
+  public func sharing(_ fields: [NameID], isMeasured: Bool = false) -> Deployment {
+    fields.isEmpty && isMeasured == self.isMeasured ? self : Deployment(self, sharing: fields, isMeasured: isMeasured)
   }
 
   /// The value that a trigger has of a field; without a field, the trigger itself.
@@ -221,9 +229,21 @@ public final class Deployment: Sendable {
     return holdsNoThread(node) ? .max : concurrency[node.index] * (isLast ? graph[node].instances - instance : 1)
   }
 
-  /// How many attempts a node makes at once for one of its readers.
-  func capacity(of node: NodeID, reading concurrency: Int?) -> Int {
-    holdsNoThread(node) && concurrency == nil ? .max : (concurrency ?? graph[node].concurrency) * graph[node].instances
+  /// How many deliveries a node holds at once for one of its readers.
+  func capacity(of node: NodeID, reading concurrency: Int?, prefetch: Int) -> Int {
+    if holdsNoThread(node), concurrency == nil { return .max }
+    return ((concurrency ?? graph[node].concurrency) + prefetch) * graph[node].instances
+  }
+
+  /// How much work all instances of a node do at once; nil for no limit.
+  public func places(of node: NodeID) -> Int? {
+    let isLimited =
+      graph[node].work == .durable ? graph[node].statesConcurrency && !hasFormerRules : !holdsNoThread(node)
+    return isLimited ? concurrency[node.index] * graph[node].instances : nil
+  }
+
+  func client(of log: LogOwner, incarnation: UInt32) -> LogClient<Record> {
+    LogClient(replicas: logFronts(of: log), incarnation: incarnation, groupsAppends: !hasFormerRules)
   }
 
   /// A person does not queue behind another, and a suspended durable run holds no thread.

@@ -58,6 +58,11 @@ public enum Notice: Equatable, Sendable {
   case overdue(root: UInt64)
   /// To the sender's other instances: the engine's reply to an invocation that they may have asked for, too.
   case result(Reply)
+  /// Among the instances of a node, about what they have in common.
+  indirect case peer(PeerNotice)
+  /// A reader with `prefetch` is done with a record of an ordered lane, and takes the next one from its buffer.
+  case done(lease: UInt64)
+  indirect case prefetched(Delivery)
 }
 
 /// An RPC on the wire.
@@ -80,6 +85,8 @@ public struct Request: Equatable, Sendable {
   public var countedKey: UInt64
   /// Which strand it came from.
   public var strand: StrandPath
+  /// Which retry it is, where only the reply to this one counts; else 0.
+  var retry: UInt32 = 0
 
   public init(
     id: UInt64, attempt: Int, handler: HandlerID, root: UInt64, path: UInt64, key: UInt64?, step: StepID,
@@ -106,11 +113,21 @@ public struct Reply: Equatable, Sendable {
   public var failure: FailureReason?
   /// The text of the `fail` that led to a terminal error, where a caller may go by it.
   public var error: NameID?
+  /// That of its request.
+  var retry: UInt32 = 0
 
   public init(request: UInt64, failure: FailureReason?, error: NameID? = nil) {
     self.error = error
     self.request = request
     self.failure = failure
+  }
+}
+
+extension Request {
+  var refusal: NodeMessage {
+    var reply = Reply(request: id, failure: .refused)
+    reply.retry = retry
+    return .reply(reply)
   }
 }
 
@@ -152,9 +169,10 @@ extension NodeMessage: Fingerprintable {
       fingerprinter.feed(request.countedKey)
       if request.strand != .none { fingerprinter.feed(request.strand) }
       fingerprinter.feed(
-        UInt64(request.isAwaited ? 1 : 0) | (request.isCompensation ? 2 : 0) | (request.isReliable ? 4 : 0))
+        UInt64(request.isAwaited ? 1 : 0) | (request.isCompensation ? 2 : 0) | (request.isReliable ? 4 : 0)
+          | UInt64(request.retry) << 8)
     case .reply(let reply):
-      fingerprinter.feed(2 as UInt64)
+      fingerprinter.feed(2 | UInt64(reply.retry) << 8)
       fingerprinter.feed(reply.request)
       fingerprinter.feed(reply.failure.map { UInt64($0.rawValue) })
       if let error = reply.error { fingerprinter.feed(error) }

@@ -28,11 +28,16 @@ public enum Record: LogPayload {
   case compensating(run: UInt64, undos: [Undo], reason: FailureReason)
   /// Nil is success.
   case runEnded(run: UInt64, failure: FailureReason?)
+
+  /// Records that waited for the same append, in order; none of them is a group.
+  case group([Record])
+
+  public var members: [Record] { if case .group(let records) = self { records } else { [self] } }
 }
 
 /// How a channel gives a record up.
 public enum Retirement: UInt8, Equatable, Sendable {
-  /// Dropped after its last delivery.
+  /// Dropped after its last delivery, or to make room.
   case dropped
   /// In the dead-letter queue.
   case parked
@@ -129,6 +134,9 @@ extension Record: Fingerprintable {
     case .message(let message):
       fingerprinter.feed(1 as UInt64)
       fingerprinter.feed(message)
+    case .group(let records):
+      fingerprinter.feed(12 as UInt64)
+      fingerprinter.feed(records)
     case .repeated(let message):
       fingerprinter.feed(8 as UInt64)
       fingerprinter.feed(message)

@@ -19,6 +19,7 @@ public enum AppEvent: Sendable {
   case busy(String)
   case explained(Explanation)
   case checked(GraphReport)
+  case studied(LoadStudy)
   /// A finding of the check is on the screen; it is about this.
   case found(String)
   case shrunk(LabSession.Shrinking)
@@ -52,6 +53,9 @@ public enum Command: Equatable, Sendable {
   case check(faults: Int)
   /// Shows the run of a violation that the last check found.
   case showFinding(Int)
+  /// Searches as `headway load` does.
+  case study
+  case start(RunPlan)
   case shrink
   case saveRegression
   /// Lets go of what goes on beside the screen.

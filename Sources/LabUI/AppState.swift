@@ -41,7 +41,7 @@ public enum Pane: Int, CaseIterable, Sendable {
 /// Whether time passes, and how fast.
 public struct Playback: Equatable, Sendable {
   /// Steps a second, slow to fast.
-  static let speeds = [1, 2, 5, 10, 20, 50, 100, 500]
+  static let speeds = [1, 2, 5, 10, 20, 50, 100, 500, 2_000, 10_000]
   public var isPlaying = false
   /// A position in `speeds`.
   public var speed = 2

@@ -51,7 +51,7 @@ extension AppState {
     case .nextMessage: return messages.isEmpty ? "no message is on its way here" : nil
     case .faultMenu, .faultList, .inputMenu, .chooseNext:
       return isAtBound ? "the run was cut here, and no branch goes further: go back a step or more" : nil
-    case .overlay, .goToStep, .watch, .bookmark, .check, .scenarioMenu, .branchMenu, .up,
+    case .overlay, .goToStep, .watch, .bookmark, .check, .load, .scenarioMenu, .branchMenu, .up,
       .down, .left, .right, .pageUp, .pageDown, .nextPlace, .nextEdge, .find, .nextPane, .previousPane, .focusGraph,
       .focusInspector, .focusTime, .focusLog,
       .focusEvents, .focusLanes, .focusProperties, .focusProgress, .palette, .help, .settings, .copy, .export, .mouse,
@@ -77,6 +77,7 @@ extension AppState {
 
   /// The nearest step after, or before, this one at which the selection did something or its log committed something.
   func changeStep(after: Bool) -> Int? {
+    if history.load?.triggers ?? 0 >= 1_000 { return nearestStep(after: after) { $0.verb == .started } }
     let event = nearestStep(after: after) { $0.place == selection }
     return nearest([event].compactMap { $0 } + commits, after: after)
   }

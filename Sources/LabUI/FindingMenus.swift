@@ -1,4 +1,5 @@
 import LabEngine
+import Lessons
 import ProgressGraph
 import Reporting
 import Screen
@@ -44,6 +45,16 @@ extension AppState {
     // The answer first: on a low screen a long chain shows no more than a part.
     let answer = explanation.lines.firstIndex(where: \.isDecisive) ?? explanation.lines.count - 1
     return Menu(title: explanation.title, items: items, cursor: max(0, answer))
+  }
+
+  mutating func show(_ report: GraphReport) {
+    lesson?.open(.check)
+    // Whoever is in the middle of something else is not interrupted.
+    guard layers.isEmpty else {
+      notice = "the check is done; \(keys.keyName(of: .check)) lists what it found"
+      return
+    }
+    open(.menu(menu(report)))
   }
 
   /// What a check found: each violation opens as a branch, at its step.

@@ -88,6 +88,7 @@ public struct KeyMap: Sendable {
     Binding(.redo, [.control("r")], "redo", "Do again what undo took back"),
     Binding(.explain, [.character("e")], "explain", "Show the steps that led to what is wrong, or why it waits"),
     Binding(.check, [.character("v")], "check", "Check the design with every fault; open what is found"),
+    Binding(.load, [], "load", "Find the load that it bears, and what keeps it down"),
     Binding(.shrink, [.character("R")], "shrink", "Reduce this run to the fewest faults that break it"),
   ]
 

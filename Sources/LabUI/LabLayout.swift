@@ -56,7 +56,7 @@ struct LabLayout {
   private mutating func placeAll(in rest: Rect, _ state: AppState) {
     tabs = [.events, .lanes, .progress]
     let (strip, upper) = rest.cut(bottom: max(12, rest.height / 4))
-    let (time, above) = upper.cut(bottom: 2 + min(6, state.history.listed.count))
+    let (time, above) = upper.cut(bottom: 2 + min(6, state.history.listed.count) + (state.history.load == nil ? 0 : 3))
     let (side, graph) = above.cut(right: max(56, above.width / 3))
     let (inspector, properties) = side.cut(top: (side.height * 3) / 5)
     let (log, trace) = strip.cut(left: strip.width / 2)
@@ -68,8 +68,9 @@ struct LabLayout {
 
   private mutating func placeTabbed(in rest: Rect, _ state: AppState) {
     tabs = [.log, .events, .lanes, .properties, .progress]
-    let (strip, upper) = rest.cut(bottom: max(8, rest.height / 3))
-    let (time, above) = upper.cut(bottom: 1)
+    let hasCharts = state.history.load != nil
+    let (strip, upper) = rest.cut(bottom: hasCharts ? max(6, rest.height / 4) : max(8, rest.height / 3))
+    let (time, above) = upper.cut(bottom: hasCharts ? 6 : 1)
     let (inspector, graph) = above.cut(right: max(27, above.width / 3))
     panes = [(.graph, graph), (.inspector, inspector), (.time, time), (state.bottom, strip)]
   }

@@ -10,6 +10,7 @@ public struct Menu: Sendable {
     case intervene(Intervention)
     /// A position in the graph's scenarios; nil is the calm run.
     case scenario(Int?)
+    case run(RunPlan)
     case branch(Int)
     case step(Int)
     case prompt(Prompt)

@@ -54,14 +54,8 @@ public func update(_ state: inout AppState, _ event: AppEvent) -> [Command] {
   case .explained(let explanation):
     state.lesson?.open(.why)
     state.openBelow(.menu(state.menu(explanation)))
-  case .checked(let report):
-    state.lesson?.open(.check)
-    // Whoever is in the middle of something else is not interrupted.
-    guard state.layers.isEmpty else {
-      state.notice = "the check is done; \(state.keys.keyName(of: .check)) lists what it found"
-      return []
-    }
-    state.open(.menu(state.menu(report)))
+  case .checked(let report): state.show(report)
+  case .studied(let study): state.openBelow(.menu(state.menu(study)))
   case .lesson(let play, let turn): state.turn(to: play, turn)
   case .searched(let lines): state.openBelow(.menu(AppState.searchPage(lines)))
   case .found(let subject): state.selectCulprit(of: subject)
@@ -102,7 +96,7 @@ extension AppState {
   /// What keys ask of the engine.
   private static let requests: [Action: Command] = [
     .faultList: .listOffers(.faults), .inputMenu: .listOffers(.inputs), .chooseNext: .listOffers(.next),
-    .check: .check(faults: 1), .shrink: .shrink,
+    .check: .check(faults: 1), .shrink: .shrink, .load: .study,
   ]
 
   mutating func perform(_ action: Action) -> [Command] {
@@ -129,7 +123,7 @@ extension AppState {
     case .viewForward: return show(views.forward(from: currentView))
     case .lastBranch: return views.lastBranch.map { [.switchBranch($0)] } ?? []
     case .nextMessage: selectNextMessage()
-    case .faultList, .inputMenu, .chooseNext, .check, .shrink: return Self.requests[action].map { [$0] } ?? []
+    case .faultList, .inputMenu, .chooseNext, .check, .load, .shrink: return Self.requests[action].map { [$0] } ?? []
     case .bookmarks, .compare, .faultMenu, .scenarioMenu, .branchMenu, .palette, .help, .settings, .copy,
       .export:
       if let menu = Self.menus[action] { open(.menu(menu(self))) }

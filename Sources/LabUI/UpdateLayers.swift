@@ -72,6 +72,7 @@ extension AppState {
       if prompt.purpose == .answer { openLesson() } else { open(.prompt(prompt)) }
       return []
     case .explain(let riddle): return [.explain(riddle)]
+    case .run(let plan): return [.start(plan)]
     case .finding(let position): return [.showFinding(position)]
     case .check(let faults): return [.check(faults: faults)]
     case .saveRegression: return [.saveRegression]

@@ -8,9 +8,9 @@ extension Slot where M == LabMachine {
   ///
   /// An entry can come twice, and one that is not committed yet is among them. Cost: proportional to the log.
   public var heldRecords: [Record] {
-    if case .ideal(let store) = store { return store.payloads }
+    if case .ideal(let store) = store { return store.payloads.flatMap(\.members) }
     guard case .replica(let store) = store, case .replica(let replica) = machine else { return [] }
-    return (store.payloads + (status == .up ? replica.payloads : [])).map { $0[as: Record.self] }
+    return (store.payloads + (status == .up ? replica.payloads : [])).flatMap { $0[as: Record.self].members }
   }
 
   /// What a machine of a log does, in which epoch, and how far what it holds is stored, durable and committed. Nil for

@@ -8,6 +8,9 @@ public protocol LogUser: Machine {
   static func wrap(_ message: LogMessage<Payload>) -> Message
   /// The timer after which the client asks again.
   static var logRetryTimer: Timer { get }
+
+  /// Several payloads as one entry of the log.
+  static func group(_ payloads: [Payload]) -> Payload
 }
 
 /// A log as its user holds it: what was asked and not yet answered, and whom to ask.
@@ -15,7 +18,7 @@ public protocol LogUser: Machine {
 /// Owner: the machine it is a field of, which passes on the log's messages and the retry timer. Appends are sent one
 /// at a time, in order, and repeated with the same request id until a replica confirms them, so that the log holds them
 /// in the order in which they were asked for; a repeat can leave a second copy behind the first, which the reader drops
-/// by `request`-independent identity of the payload.
+/// by `request`-independent identity of the payload. What has waited meanwhile goes in one append (group commit).
 public struct LogClient<Payload: LogPayload>: Equatable, Fingerprintable, Sendable {
   /// What became of a request.
   public enum Outcome: Equatable, Sendable {
@@ -29,6 +32,7 @@ public struct LogClient<Payload: LogPayload>: Equatable, Fingerprintable, Sendab
   }
 
   private let replicas: [MachineID]
+  private let groupsAppends: Bool
   /// The replica asked last, as a position in `replicas`.
   private var target: Int
   /// Head first; only the head is in flight.
@@ -41,9 +45,10 @@ public struct LogClient<Payload: LogPayload>: Equatable, Fingerprintable, Sendab
   private static var longestWait: Int { 8 }
 
   /// - Parameter incarnation: the owner's; requests of an earlier life are told apart by it.
-  public init(replicas: [MachineID], incarnation: UInt32) {
+  public init(replicas: [MachineID], incarnation: UInt32, groupsAppends: Bool = true) {
     precondition(!replicas.isEmpty, "a log has at least one replica")
     self.replicas = replicas
+    self.groupsAppends = groupsAppends
     target = 0
     nextRequest = UInt64(incarnation) << 32
   }
@@ -96,11 +101,22 @@ public struct LogClient<Payload: LogPayload>: Equatable, Fingerprintable, Sendab
     waiting.remove(at: 0)
     nextRequest += 1
     attempts = 0
+    if groupsAppends, waiting.count > 1 { groupWaiting(by: User.group) }
     if waiting.isEmpty {
       out.disarm(User.logRetryTimer)
     } else {
       ask(into: &out)
     }
+  }
+
+  private mutating func groupWaiting(by group: ([Payload]) -> Payload) {
+    var payloads: [Payload] = []
+    while case .append(let payload)? = waiting.first {
+      payloads.append(payload)
+      waiting.remove(at: 0)
+    }
+    guard let first = payloads.first else { return }
+    waiting.insert(.append(payloads.count == 1 ? first : group(payloads)), at: 0)
   }
 
   /// Follows a hint at once; without one, waits for the timer, because an election is probably going on.

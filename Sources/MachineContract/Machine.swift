@@ -209,6 +209,15 @@ public struct Outbox<M: Machine>: Sendable {
   @inlinable
   public mutating func observe(_ observation: LogObservation) { append(.observe(.log(observation))) }
 
+  public mutating func observe(_ observation: LoadObservation) { append(.observe(.load(observation))) }
+
+  /// Tells of the state that a step leaves. It goes before the last output, which a driver may take as the step
+  /// boundary.
+  public mutating func report(_ observation: LoadObservation) {
+    observe(observation)
+    if count > 1 { places.swapAt(count - 2, count - 1) }
+  }
+
   public mutating func append(_ output: consuming Output<M>) {
     if count < places.count { places[count] = output } else { places.append(output) }
     count += 1

@@ -4,6 +4,7 @@ public import Primitives
 public enum Observation: Equatable, Sendable {
   case log(LogObservation)
   case work(WorkObservation)
+  case load(LoadObservation)
 }
 
 /// What the replicas of a log announce: one vocabulary for all protocols, so that safety is written once.

@@ -84,9 +84,15 @@ public struct Channel: Hashable, Sendable {
   public var keepsUnread = true
   /// Of a queue: the topics from which it takes a copy of each record.
   public var subscriptions: [ChannelID] = []
+  /// Records that may wait to be handed out, for each consumer group.
+  public var maxWaiting: Int?
+  public var overflow = Overflow.refuse
 
   /// How long a living consumer may work on a delivery; until then its lease is renewed. May be `forever`.
   public var hold: SimDuration { maxHold ?? (kind == .topic ? max(lease, .seconds(5 * 60)) : lease) }
+
+  /// True where a record may have to wait until an older one is finished.
+  public var isOrdered: Bool { kind == .topic ? order != .none : isFifo }
 
   public var sendMemory: SendMemory {
     dedup ?? (kind == .topic ? .session : isFifo ? .window(.seconds(5 * 60)) : .none)

@@ -7,6 +7,7 @@ public enum AnomalyCode: String, CaseIterable, Comparable, Sendable {
   case lost = "LOST"
   case ooo = "OOO"
   case orphan = "ORPHAN"
+  case overload = "OVERLOAD"
   case parked = "PARKED"
   case partial = "PARTIAL"
   case saga = "SAGA"
@@ -31,10 +32,37 @@ public struct Expectations: Equatable, Sendable {
   public var ordered: [Ordering]
   /// Pairs of names, or of branches, that never both happen.
   public var exclusive: [[NameID]]
+  public var answers: [Answers] = []
+  public var drains: [Drains] = []
   public var never: [AnomalyCode]
   public var tolerate: [Tolerance]
   /// True when the file has an `expect` key.
   public var isDeclared: Bool
+
+  /// True where something is expected that only a run under load can break.
+  public var concernsLoad: Bool { !answers.isEmpty || !drains.isEmpty }
+
+  /// How callers are to be served: the triggers of a client, or each attempt to call another node.
+  public struct Answers: Hashable, Sendable {
+    public var node: NodeID
+    /// A share of one.
+    public var share = 0.99
+    public var within = SimDuration.forever
+    /// How long the system may take to recover, after the last fault and the last change of the load.
+    public var recovers = SimDuration.seconds(30)
+
+    public init(of node: NodeID) { self.node = node }
+
+    public func isMet(by inTime: Int, of all: Int) -> Bool { Double(inTime) + 1e-6 >= share * Double(all) }
+  }
+
+  /// How long a channel may go without a moment at which nothing waits.
+  public struct Drains: Hashable, Sendable {
+    public var channel: ChannelID
+    public var within: SimDuration
+
+    public init(_ channel: ChannelID, within: SimDuration) { (self.channel, self.within) = (channel, within) }
+  }
 
   public struct Compensation: Equatable, Sendable {
     public var effect: NameID

@@ -58,6 +58,9 @@ public struct Node: Hashable, Sendable {
   public var failureShare: Double
   /// Work units in parallel per instance, at least 1.
   public var concurrency: Int
+  /// A durable node keeps to its `concurrency` only where the file states it.
+  public var statesConcurrency = false
+  public var admission = Admission()
   public var instances: Int
   public var maxRuntime: SimDuration?
   /// False where `maxRuntime` is a default, which says nothing about how long the work takes.

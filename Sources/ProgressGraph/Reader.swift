@@ -24,6 +24,8 @@ public struct Reader: Hashable, Sendable {
   public var commit = Commit.record
   /// Attempts at once in each instance; nil for the node's own.
   public var concurrency: Int?
+  /// Records that each instance holds beside those that it works on.
+  public var prefetch = 0
   public var maxDeliveries: Int?
   public var deadLetters: ChannelID?
   public var backoff: Backoff?

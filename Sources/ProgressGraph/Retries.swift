@@ -65,6 +65,7 @@ public struct Backoff: Hashable, Sendable {
   public var factor: Double
   /// No wait is longer.
   public var limit: SimDuration
+  public var jitter = Jitter.share(0)
 
   public init(_ waits: [SimDuration], factor: Double = 2, limit: SimDuration = .forever) {
     (self.waits, self.factor, self.limit) = (waits, factor, limit)
@@ -99,6 +100,10 @@ public struct RetryPolicy: Hashable, Sendable {
   /// Nil where the file is silent: 100 times the first wait in a durable node, else `forever`.
   public var maxBackoff: SimDuration?
   public var exhausted = Exhaustion.fail
+  public var jitter = Jitter.share(0.1)
+  /// The share of a retry that each call which succeeds earns.
+  public var budget: Double?
+  public var breaker: Breaker?
 
   public init() {}
 }
@@ -125,11 +130,13 @@ extension Graph {
     }.max()
   }
 
-  /// The waits between the attempts at a step. In a run each differs from that by up to a tenth.
+  /// The waits between the attempts at a step. In a run each differs from that by its jitter.
   public func backoff(of step: StepID) -> Backoff {
     let policy = policy(of: step)
     let limit = policy.maxBackoff ?? (isInDurableNode(step) ? policy.backoff * 100 : .forever)
-    return Backoff([policy.backoff], factor: policy.factor, limit: limit)
+    var backoff = Backoff([policy.backoff], factor: policy.factor, limit: limit)
+    backoff.jitter = policy.jitter
+    return backoff
   }
 
   private func isInDurableNode(_ step: StepID) -> Bool { self[self[self[step].handler].node].work == .durable }

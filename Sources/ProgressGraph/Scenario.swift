@@ -21,22 +21,6 @@ public struct Scenario: Equatable, Sendable {
   }
 }
 
-/// Root triggers: how many, how far apart. The first one starts at time zero.
-public struct Load: Hashable, Sendable {
-  public var count: Int
-  public var every: SimDuration
-  /// Fields that have one value for all triggers, such as the customer of many orders; of every other field each
-  /// trigger has a value of its own. In the order of the file.
-  public var same: [NameID]
-
-  public init(count: Int, every: SimDuration, same: [NameID] = []) {
-    self.count = count
-    self.every = every
-    self.same = same
-  }
-  public static let single = Load(count: 1, every: .zero)
-}
-
 /// Something that goes wrong once, at a point.
 public struct Fault: Equatable, Sendable {
   public var kind: FaultKind

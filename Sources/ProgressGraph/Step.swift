@@ -78,6 +78,7 @@ public struct Call: Hashable, Sendable {
   public var onError: ErrorPolicy
   /// Which of the steps of `onError` are for which error; empty where all of them are for any.
   public var catches: [Catch] = []
+  public var cache: Cache?
 
   public var retry: Retry? { policy.retry }
   public var backoff: SimDuration { policy.backoff }

@@ -75,6 +75,9 @@ extension Simulator: Fingerprintable {
       fingerprinter.feed(machine)
       fingerprinter.feed(cluster[machine].choice(generation: generation).map(\.token))
       fingerprinter.feed(option)
+    case .arrival(let number):
+      fingerprinter.feed(9 as UInt64)
+      fingerprinter.feed(number == 0 ? arrivals?.count ?? 0 : -number)
     case .act(let position):
       fingerprinter.feed(4 as UInt64)
       feed(planned[position], into: &fingerprinter)

@@ -45,6 +45,8 @@ public struct Simulator<M: Machine>: Sendable {
     case choose(MachineID, generation: UInt32, option: Int)
     /// A planned action.
     case act(Int)
+    /// A trigger of `arrivals`.
+    case arrival(number: Int)
     /// An injection of a fault, by its position in the plan of the fault.
     case inject(fault: Int, position: Int)
     /// A message held back to be overtaken, which nothing overtook.
@@ -52,7 +54,7 @@ public struct Simulator<M: Machine>: Sendable {
 
     var comesFromOutside: Bool {
       switch self {
-      case .act, .inject: true
+      case .act, .arrival, .inject: true
       case .deliver, .fire, .completeWrite, .choose, .release: false
       }
     }
@@ -61,6 +63,9 @@ public struct Simulator<M: Machine>: Sendable {
   let timing: TimingProfile
   /// What comes from outside.
   let planned: [Action<M>]
+  public internal(set) var arrivals: ArrivalProcess<M>?
+  /// Until then no attempt is left out: under load, each one takes a place from somebody.
+  public var pollsFullyUntil = SimInstant.start
   var work = Schedule<Content>()
   var background: BackgroundClocks<Content>
   private var sequence: UInt64 = 0
@@ -223,7 +228,7 @@ extension Simulator {
     scratch.isHurried = false
   }
 
-  private mutating func armBoundary() {
+  mutating func armBoundary() {
     guard scratch.boundary != nil else { return }
     cluster.armBoundary(into: &scratch)
     takeInEvents()
@@ -275,6 +280,8 @@ extension Simulator {
       guard case .invoke(let first, let operation) = planned[position] else { return planned[position] }
       let machine = cluster.instanceForWork(at: first)
       return unlessPaused(machine, content, .invoke(machine, operation))
+    case .arrival(let number):
+      return arrive(number)
     case .inject(let fault, let position):
       noteInjection(of: fault)
       return carryOut(injector.operation(of: fault, at: position))
@@ -292,7 +299,7 @@ extension Simulator {
   }
 
   /// Keeps for later what its machine cannot take now. Never an action.
-  private mutating func putOff(_ content: Content, until machine: MachineID) -> Action<M>? {
+  mutating func putOff(_ content: Content, until machine: MachineID) -> Action<M>? {
     deferred[machine.index].append(content)
     return nil
   }
@@ -369,7 +376,8 @@ extension Simulator {
   private mutating func paced(_ wait: SimDuration, _ timer: ArmedTimer<M>, of machine: MachineID) -> SimDuration {
     guard timer.purpose == .work else { return wait }
     let thinned =
-      wait == .zero ? wait : min(.hours(1), SimDuration(microseconds: injector.calm(around: now).microseconds / 4))
+      wait == .zero || now < pollsFullyUntil
+      ? wait : min(.hours(1), SimDuration(microseconds: injector.calm(around: now).microseconds / 4))
     guard thinned > wait || slowness[machine.index] > .zero else { return wait }
     return switch cluster.pacing(of: timer.timer, at: machine) {
     case .fixed: wait
@@ -391,7 +399,7 @@ extension Simulator {
     switch content {
     case .fire(let machine, let generation): cluster[machine].timer(generation: generation) == nil
     case .completeWrite, .choose: true
-    case .deliver, .act, .inject, .release: false
+    case .deliver, .act, .arrival, .inject, .release: false
     }
   }
 
@@ -436,7 +444,7 @@ extension Simulator {
     case .deliver(let id): cluster[id].map { background.clock(from: $0.from, to: $0.to) } ?? 0
     case .fire(let machine, _), .completeWrite(let machine, _), .choose(let machine, _, _):
       background.clock(of: machine)
-    case .act, .inject, .release: 0
+    case .act, .arrival, .inject, .release: 0
     }
   }
 
@@ -444,7 +452,7 @@ extension Simulator {
     switch observation {
     case .work(let observation): if injector.watchesWork { planFaults(triggeredBy: observation, at: machine) }
     case .log(.becameLeader), .log(.adoptedEpoch): background.disturb(machine, at: now)
-    case .log: break
+    case .log, .load: break
     }
   }
 }

@@ -27,7 +27,8 @@ struct Headway: ParsableCommand {
 
   /// In the order of the help. A command that is not here does not exist yet and is not mentioned there.
   static let commands: [any ParsableCommand.Type] = [
-    LabCommand.self, CheckCommand.self, MergeCommand.self, LintCommand.self, RunCommand.self, ReplayCommand.self,
+    LabCommand.self, CheckCommand.self, MergeCommand.self, LintCommand.self, RunCommand.self, LoadCommand.self,
+    ReplayCommand.self,
     ShowCommand.self, CouplingCommand.self, CompareCommand.self, DiffCommand.self, LogCommand.self, LearnCommand.self,
     ExplainCommand.self, ExportCommand.self, ImportCommand.self, InitCommand.self, SchemaCommand.self, KeysCommand.self,
     ConfigCommand.self, CompletionsCommand.self,

@@ -34,7 +34,7 @@ struct TopicClock {
 
   init(_ knobs: [(String, String)] = [], brokers: Int = 2) {
     group = BookKeeperGroup(BookKeeperStage.configuration(knobs), brokers: brokers, runsItself: true)
-    let client = TopicClient(log: LogClient(replicas: group.fronts, incarnation: 0))
+    let client = TopicClient(log: LogClient(replicas: group.fronts, incarnation: 0, groupsAppends: false))
     let log = BookKeeper.settled(group).map { (machine: TopicMachine.log($0.machine), store: $0.store) }
     cluster = Cluster(log + [(machine: .client(client), store: .nothing)])
     cluster.start(into: &scratch)

@@ -38,6 +38,8 @@ enum TopicMachine: Machine, LogUser {
     }
   }
 
+  static func group(_: [BenchPayload]) -> BenchPayload { preconditionFailure("its client appends one by one") }
+
   static func wrap(_ message: LogMessage<BenchPayload>) -> Message { .client(message) }
   static var logRetryTimer: Timer { .retry }
 

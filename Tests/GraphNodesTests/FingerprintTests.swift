@@ -110,7 +110,7 @@ import Testing
     let fed = changes.map(\.0).filter { !$0.contains(",") }
     #expect(
       Set(Self.fields(of: Self.unit(), parts: ["trigger", "attempts", "replay", "compensation"]))
-        == Set(fed + ["attempt", "memory", "journal"]), "these decide nothing more")
+        == Set(fed + ["attempt", "memory", "journal", "ticket"]), "these decide nothing more")
   }
 
   @Test func `what a buffer and a call from outside hold is fed`() {
@@ -196,6 +196,10 @@ import Testing
       ("epoch", changed { $0.job.epoch.records = [Self.processed(lease: nil)] }),
       ("epoch, leased", changed { $0.job.epoch.records = [Self.processed(lease: 1)] }),
       ("epoch, effects", changed { $0.job.epoch.effects = [Self.effect] }),
+      ("intake", changed { $0.intake.peersWithLine = 2 }),
+      ("guards", changed { $0[guardOf: StepID(0)].saved = 0 }),
+      ("guards, breaker", changed { $0[guardOf: StepID(0)].circuit = .open }),
+      ("guards, cache", changed { $0[guardOf: StepID(0)].cached = KeySet() }),
       ("epoch, keys", changed { $0.job.epoch.keys = [1] }),
       ("epoch, rows", changed { $0.job.epoch.rows = [RowVersion(row: 1, version: 1)] }),
       ("epoch, messages", changed { $0.job.epoch.messages = [Self.message()] }),
@@ -249,12 +253,15 @@ import Testing
       ),
       ("acknowledgedLeases", changed { $0.acknowledgedLeases.insert(1) }),
       ("nextPartition", changed { $0.nextPartition = 1 }), ("untilRepeat", changed { $0.untilRepeat = 2 }),
+      ("buckets", changed { _ = $0.buckets[0].take(at: Rate(perHour: 1)) }),
       ("results", changed { $0.results.insert(1, nil) }),
       ("results, failed", changed { $0.results.insert(1, .failed) }),
     ]
     Self.expectAllDiffer(changes, plain)
     let fed = changes.map(\.0).filter { !$0.contains(",") }
-    #expect(Set(Self.fields(of: plain)) == Set(fed + ["deployment", "channel", "nextLease", "heldInBatch"]))
+    #expect(
+      Set(Self.fields(of: plain))
+        == Set(fed + ["deployment", "channel", "nextLease", "heldInBatch", "storedCount", "prefetching"]))
   }
 
   private static let parking = LaneEntry.State.parking(consumer: NodeID(2), repeats: 0)

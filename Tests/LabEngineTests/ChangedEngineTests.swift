@@ -59,7 +59,7 @@ import Testing
     let old = try practised()
     let saved = savedEarlier(old)
     let new = try LabSession(resuming: saved, of: design)
-    #expect(old.history.branches.map(\.codes.isEmpty) == [true, false, false, true, false, true, true])
+    #expect(old.history.branches.map(\.codes.isEmpty) == [true, false, false, false, false, true, true])
     #expect(new.branches.map { $0.marks.map(\.kind) } == old.branches.map { $0.marks.map(\.kind) })
     #expect(new.history.branches.map(\.codes) == old.history.branches.map(\.codes))
     #expect(new.history.branches.map(\.name) == old.history.branches.map(\.name))

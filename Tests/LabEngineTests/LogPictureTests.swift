@@ -29,7 +29,9 @@ import Testing
         for (offset, cell) in row.cells.enumerated() where cell.state != .hole && cell.state != .garbage {
           let (position, content) = (row.firstPosition + UInt64(offset), "\(cell.text)/\(cell.epoch)")
           shown[position, default: []].insert(content)
-          if cell.text != "·", !held.contains(cell.text) { mistakes.append("s\(step): nobody holds \(content)") }
+          if cell.text != "·", !held.isSuperset(of: cell.text.split(separator: ",").map(String.init)) {
+            mistakes.append("s\(step): nobody holds \(content)")
+          }
           guard cell.state == .committed else { continue }
           let first = committed[position] ?? content
           if first != content { mistakes.append("s\(step): \(content) is committed where \(first) was") }
@@ -62,7 +64,9 @@ import Testing
     var gallery = Gallery()
     repeat {
       let cluster = track.execution.simulator.cluster
-      let picture = cluster.picture(of: placement, committed: track.commits.histories[0], word: deployment.graph.word)
+      let picture = cluster.picture(of: placement, committed: track.commits.histories[0]) {
+        $0.members.map(deployment.graph.word).joined(separator: ",")
+      }
       let held = placement.replicas.flatMap { cluster[$0].heldRecords.map(deployment.graph.word) }
       gallery.hang(picture, held: Set(held), step: track.step)
     } while track.advance()
@@ -79,7 +83,7 @@ import Testing
     let gallery = try gallery(log: log, faults: faults)
     #expect(gallery.mistakes.prefix(3) == [])
     // Four orders, and as many acknowledgements.
-    let words = gallery.committed.values.map { $0.prefix { $0 != "/" } }
+    let words = gallery.committed.values.flatMap { $0.prefix { $0 != "/" }.split(separator: ",") }
     #expect((1...4).allSatisfy { number in words.contains { $0 == "order-\(number)" } }, "\(words)")
     #expect(words.count { $0 == "ack" } >= 4)
   }

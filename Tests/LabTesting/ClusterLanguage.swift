@@ -197,6 +197,8 @@ public struct ClusterLanguage<M: Machine> {
     switch event {
     case .observed(let machine, .log(let observation)):
       "\(name(machine)) \(describe(observation))"
+    case .observed(let machine, .load(let observation)):
+      "\(name(machine)) \(observation)"
     case .observed(let machine, .work(let observation)):
       "\(name(machine)) \(observation)"
     case .sent(let id):

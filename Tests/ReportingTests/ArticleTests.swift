@@ -92,12 +92,15 @@ import Testing
       throw Unrunnable(why: "\(article.code) has no run")
     }
     let loaded = Lab.load(Array(text.utf8), file: "try.yaml")
-    let run = Array(then.dropFirst())
+    let run = then.dropFirst().filter { $0 != "--summary" }
     let pairs = stride(from: 0, to: run.count, by: 2).map { (option: run[$0], value: run[$0 + 1]) }
     let faults = pairs.filter { $0.option == "--fault" }.map(\.value)
     let choices = pairs.first { $0.option == "--choose" }.flatMap { ForcedChoices($0.value) } ?? .none
     let name = pairs.first { $0.option == "--scenario" }?.value
-    guard case .plan(let plan) = Lab.plan(loaded, scenario: name, faults: faults, choices: choices, as: "--fault")
+    let load = pairs.first { $0.option == "--load" }?.value
+    guard
+      case .plan(let plan) = Lab.plan(
+        loaded, scenario: name, load: load, faults: faults, choices: choices, as: "--fault")
     else {
       throw Unrunnable(why: "\(article.code): \(faults) is no run of its example")
     }

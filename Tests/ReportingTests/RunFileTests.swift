@@ -48,7 +48,7 @@ import Testing
       #expect(throws: RunFileJSON.Malformed.self, "\(line)") { try read(without.joined(separator: "\n")) }
       refused += 1
     }
-    #expect(refused == 24)
+    #expect(refused == 25)
   }
 
   @Test(arguments: [

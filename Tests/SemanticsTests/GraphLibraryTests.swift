@@ -26,10 +26,10 @@ import Testing
     for name in wanted { #expect(names.contains("\(name).yaml")) }
   }
 
-  /// Twenty-five systems, each in two designs or more, for there is nothing to learn from one alone.
+  /// Twenty-eight systems, each in two designs or more, for there is nothing to learn from one alone.
   @Test func everySystemHasDesignsToCompare() {
     let systems = Self.folders.dropFirst()
-    #expect(systems.count == 25)
+    #expect(systems.count == 28)
     for system in systems { #expect(TextFile.names(in: system, ending: ".yaml").count >= 2, "\(system)") }
   }
 

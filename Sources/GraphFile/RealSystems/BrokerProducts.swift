@@ -9,6 +9,7 @@ extension RealSystem {
         kind: queue, log: {protocol: raft, replicas: 3}, lease: 60s, max_hold: 30m, max_deliveries: 21, backoff: 0s, \
         counts: crashes, fifo: false, dedup: none, retention: forever
         """,
+      reader: "prefetch: 1000",
       behaviour: """
         The broker pushes messages to connected consumers. It requeues a message when the connection dies, or after \
         30 minutes without an acknowledgement.
@@ -30,6 +31,7 @@ extension RealSystem {
         kind: queue, log: {protocol: raft, replicas: 1}, lease: 60s, max_hold: forever, backoff: 0s, fifo: false, \
         dedup: none, retention: forever
         """,
+      reader: "prefetch: 1000",
       behaviour: "The queue lives on one machine. It counts no deliveries, and requeues a failed message at once.",
       surprises: [
         "Classic queues have had no replicas since 4.0: losing the disk loses the queue.",
@@ -56,7 +58,7 @@ extension RealSystem {
         kind: topic, log: {protocol: kafka}, lease: 45s, max_hold: 5m, fifo: true, dedup: session, retention: 7d, \
         start: latest
         """,
-      reader: "commit: 5s", functionReader: "batch: 100, partial: all, commit: batch",
+      reader: "commit: 5s, prefetch: 500", functionReader: "batch: 100, partial: all, commit: batch",
       behaviour: """
         Each partition is read in order by one member of the group. It moves to another after 45 seconds without a \
         heartbeat, or five minutes without a poll.

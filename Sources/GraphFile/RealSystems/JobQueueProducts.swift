@@ -9,6 +9,7 @@ extension RealSystem {
         kind: queue, log: {protocol: raft, replicas: 1, fsync: false}, lease: 1h, max_deliveries: 1, counts: \
         failures, fifo: false, dedup: none, retention: forever
         """,
+      reader: "prefetch: 3",
       consumer: "ack: before", traits: Traits(renewsLease: false),
       behaviour: "A worker acknowledges a task before it runs it, and does not retry one that raises an error.",
       surprises: [
@@ -26,6 +27,7 @@ extension RealSystem {
         kind: queue, log: {protocol: ideal}, lease: 30m, max_deliveries: 1, counts: failures, fifo: false, dedup: \
         none, retention: 4d
         """,
+      reader: "prefetch: 3",
       consumer: "ack: before", traits: Traits(renewsLease: false),
       behaviour: "A worker deletes the message before it runs the task. The visibility timeout is 30 minutes.",
       surprises: ["SQS does not bring back a task that crashed or failed, because its message is already gone."],

@@ -44,13 +44,14 @@ extension BrokerMachine {
       guard case .leased(let number, let consumer, _) = lanes[lane].entries[entry].state else { continue }
       move(lane, entry, to: .leased(number: number, consumer: consumer, isHeld: false))
       let isUntaken = wasRefused && settings.counts != .calls
-      lanes[lane].entries[entry].lease = LeaseState(end: isUntaken ? .untaken : .failed)
+      lanes[lane].entries.update(at: entry) { $0.lease = LeaseState(end: isUntaken ? .untaken : .failed) }
       if isUntaken {
         lanes[lane].entries[entry].deliveries -= 1
         lanes[lane].entries[entry].refusals += 1
       }
       awaitRedelivery(lane, entry, into: &out)
     }
+    if wasRefused { dropOverflow(into: &out) }
     if !entries.isEmpty { serve(into: &out) }
   }
 
@@ -58,7 +59,7 @@ extension BrokerMachine {
   private mutating func offerUntaken(to consumer: NodeID, into out: inout Outbox<BrokerMachine>) {
     guard deployment.machines(of: consumer).count > 1 else { return }
     for lane in lanes(of: consumer) {
-      for entry in lanes[lane].out where lanes[lane].entries[entry].lease.end == .untaken {
+      for entry in lanes[lane].entries.positions(.untaken, 0) {
         revoke(lane, entry, into: &out)
       }
     }

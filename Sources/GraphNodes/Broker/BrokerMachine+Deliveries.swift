@@ -81,7 +81,7 @@ extension BrokerMachine {
   private func holdsUp(_ lane: Int, _ entry: Int) -> Bool {
     switch lanes[lane].entries[entry].state {
     case .processed: false
-    case .acknowledging(_, let consumer): !isStream(consumer)
+    case .acknowledging(_, let consumer): !isStream(consumer) && reader(of: consumer).prefetch == 0
     case .ready, .delayed, .leased, .parking, .retiring, .exhausted: !isFilling(lane, entry)
     }
   }
@@ -118,7 +118,10 @@ extension BrokerMachine {
       position: RecordPosition(channel: channel, partition: lanes[lane].partition, offset: record.offset),
       endsSession: hasLapsed[consumer])
     delivery.follows = following
-    if lanes[lane].filling == nil { busy[consumer] += 1 }
+    if lanes[lane].filling == nil {
+      busy[consumer] += 1
+      takeToken(for: consumer, into: &out)
+    }
     if readers[consumer].batch > 1 {
       let batch = lanes[lane].filling?.delivery.lease ?? number
       lanes[lane].entries[entry].lease.batch = batch
@@ -130,7 +133,11 @@ extension BrokerMachine {
     armLease(lane, entry, into: &out)
   }
 
-  private func send(_ delivery: Delivery, to consumer: Int, into out: inout Outbox<BrokerMachine>) {
+  private mutating func send(_ delivery: Delivery, to consumer: Int, into out: inout Outbox<BrokerMachine>) {
+    // Records that are sent ahead could overtake each other, so the buffer of an ordered lane stays here.
+    if let instance = prefetching.take(), node(at: instance) == consumers[consumer] {
+      return out.send(.instant(.prefetched(delivery)), to: instance)
+    }
     let machine = deployment.machine(of: consumers[consumer])
     out.send(.deliver(delivery), to: machine)
     // Whether it is received matters only where deliveries can be used up.
@@ -195,10 +202,15 @@ extension BrokerMachine {
     return consumer..<consumer + 1
   }
 
+  private func capacity(of consumer: Int) -> Int {
+    deployment.capacity(
+      of: consumers[consumer], reading: readers[consumer].concurrency, prefetch: readers[consumer].prefetch)
+  }
+
   private func consumerWithRoom(for lane: Int) -> Int? {
     var idlest: Int?
     for consumer in candidates(for: lane)
-    where busy[consumer] < deployment.capacity(of: consumers[consumer], reading: readers[consumer].concurrency) {
+    where busy[consumer] < capacity(of: consumer) && hasToken(for: consumer) {
       if let idlest, busy[idlest] <= busy[consumer] { continue }
       idlest = consumer
     }

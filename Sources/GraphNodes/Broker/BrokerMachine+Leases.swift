@@ -38,7 +38,8 @@ extension BrokerMachine {
     if record.lease.end == .failed, let backoff = reader(of: consumer).backoff {
       guard fate(of: record, at: consumer) == .block else { return revoke(lane, entry, into: &out) }
       // Never no time at all, or a record that always fails would stop the clock.
-      out.arm(.lease(lease), after: .exactly(max(.milliseconds(1), backoff.wait(afterRetries: record.deliveries - 1))))
+      let wait = max(.milliseconds(1), backoff.wait(afterRetries: record.deliveries - 1))
+      out.arm(.lease(lease), after: backoff.jitter.range(around: wait))
     } else if record.lease.end == .untaken, settings.lease > Self.pollInterval {
       out.arm(.lease(lease), after: .exactly(Self.pollInterval))
     } else if isRenewed(by: consumer) {

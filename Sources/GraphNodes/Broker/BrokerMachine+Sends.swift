@@ -12,6 +12,9 @@ extension BrokerMachine {
     } else if recognises(message) {
       out.send(.stored(message: message.id), to: sender)
       if let failure = results[message.id] { answerCaller(of: message, failure, into: &out) }
+    } else if refusesRecords {
+      // Without a confirmation its sender tries again.
+      out.observe(.overflowed(channel, root: message.root))
     } else {
       var record = message
       while known.contains(record.id) { record.id = record.id.fingerprint }
@@ -46,7 +49,7 @@ extension BrokerMachine {
 
   // MARK: Copies
 
-  /// One at a time to each queue, which keeps their order. After a restart all are sent again, and recognised.
+  /// One at a time to a FIFO queue, which keeps their order. After a restart all are sent again, and recognised.
   mutating func forward(_ message: ChannelMessage, into out: inout Outbox<BrokerMachine>) {
     for queue in deployment.subscribers[channel.index] {
       var copy = message
@@ -54,14 +57,19 @@ extension BrokerMachine {
       copy.key = deployment.graph[queue].key.map { deployment.value(of: $0, root: message.root).packed } ?? message.key
       let isNext = forwarding.firstIndex(.channel, UInt64(queue.raw)) == nil
       forwarding.append(copy)
-      if isNext { forwardNext(to: queue, into: &out) }
+      if isNext {
+        forwardNext(to: queue, into: &out)
+      } else if !deployment.graph[queue].isFifo {
+        out.send(.put(copy), to: deployment.broker(of: queue))
+      }
     }
   }
 
   mutating func forwarded(_ id: UInt64, into out: inout Outbox<BrokerMachine>) {
     guard let position = forwarding.firstIndex(.id, id) else { return }
     forwardingRepeats = 0
-    forwardNext(to: forwarding.remove(at: position).channel, into: &out)
+    let queue = forwarding.remove(at: position).channel
+    if deployment.graph[queue].isFifo { forwardNext(to: queue, into: &out) }
     if forwarding.isEmpty { out.disarm(.forwarding) }
   }
 
@@ -72,7 +80,9 @@ extension BrokerMachine {
 
   private mutating func forwardNext(to queue: ChannelID, into out: inout Outbox<BrokerMachine>) {
     guard let next = forwarding.firstIndex(.channel, UInt64(queue.raw)) else { return }
-    out.send(.put(forwarding[next]), to: deployment.broker(of: queue))
+    for copy in deployment.graph[queue].isFifo ? [next] : forwarding.positions(.channel, UInt64(queue.raw)) {
+      out.send(.put(forwarding[copy]), to: deployment.broker(of: queue))
+    }
     out.arm(.forwarding, after: .exactly(NodeMachine.pause(after: forwardingRepeats)))
   }
 }

@@ -28,6 +28,12 @@ public struct BrokerMachine: Equatable, Sendable {
   var hasLapsed: [Bool]
   /// Indexed likewise: the session of a stream job that began last.
   var sessions: [UInt64]
+  /// Indexed likewise: for those with a `rate`.
+  var buckets: [TokenBucket]
+  /// Records that have entered the lanes.
+  var storedCount = 0
+  /// Within one step only: the instance that takes the next delivery from its buffer.
+  var prefetching: MachineID?
   var nextLease: UInt64 = 0
   /// Leases whose acknowledgement is in the log: confirmed again when asked again.
   var acknowledgedLeases = KeySet()
@@ -65,8 +71,9 @@ public struct BrokerMachine: Equatable, Sendable {
   public init(_ channel: ChannelID, in deployment: Deployment) {
     self.channel = channel
     self.deployment = deployment
-    log = LogClient(replicas: deployment.logFronts(of: .channel(channel)), incarnation: 0)
+    log = deployment.client(of: .channel(channel), incarnation: 0)
     lanes = Self.lanes(of: channel, in: deployment)
+    buckets = Array(repeating: TokenBucket(), count: deployment.consumers[channel.index].count)
     busy = Array(repeating: 0, count: deployment.consumers[channel.index].count)
     hasLapsed = Array(repeating: false, count: deployment.consumers[channel.index].count)
     sessions = Array(repeating: 0, count: deployment.consumers[channel.index].count)
@@ -96,6 +103,8 @@ public enum NoWrite: Equatable, Sendable, Fingerprintable {
 extension BrokerMachine: LogUser {
   public typealias Payload = Record
   public static func wrap(_ message: LogMessage<Record>) -> NodeMessage { .log(message) }
+  public static func group(_ records: [Record]) -> Record { .group(records) }
+
   public static var logRetryTimer: BrokerTimer { .log }
 }
 
@@ -110,7 +119,7 @@ extension BrokerMachine: Machine {
     switch input {
     case .start(let incarnation):
       guard incarnation > 0 else { return }
-      log = LogClient(replicas: deployment.logFronts(of: .channel(channel)), incarnation: incarnation)
+      log = deployment.client(of: .channel(channel), incarnation: incarnation)
       nextLease = UInt64(incarnation) << 32
       isReading = true
       log.readAll(into: &out)
@@ -124,6 +133,7 @@ extension BrokerMachine: Machine {
       out.armDurably(.firstStart(subscriber), after: .exactly(delay))
     case .invoke: preconditionFailure("a broker starts no work")
     }
+    if deployment.isMeasured, !isReading { out.report(.backlog(channel, backlog)) }
   }
 
   public static func absorb(_ write: NoWrite, into store: inout NoStore) {}
@@ -151,6 +161,10 @@ extension BrokerMachine: Machine {
     case .subscribe(_, let session): consumerRestarted(node(at: sender), session, into: &out)
     case .acknowledge(_, let lease): acknowledge(lease, for: sender, into: &out)
     case .processed(_, let lease): processed(lease, into: &out)
+    case .instant(.done(let lease)):
+      prefetching = sender
+      processed(lease, into: &out)
+      prefetching = nil
     case .gaveUp(_, let lease, let wasRefused): release(lease, wasRefused: wasRefused, into: &out)
     case .stored(let message):
       parked(message, into: &out)
@@ -161,7 +175,7 @@ extension BrokerMachine: Machine {
     case .instant(.agedOut(let message)): expire(parked: message, into: &out)
     case .reply(let reply): complete(reply, into: &out)
     case .request, .deliver, .acknowledged, .leaseOver, .signal, .subscribed, .instant(.probe), .instant(.overdue),
-      .instant(.offer), .instant(.result):
+      .instant(.offer), .instant(.result), .instant(.peer), .instant(.prefetched):
       preconditionFailure("a broker is no consumer")
     case .log:
       break
@@ -179,6 +193,7 @@ extension BrokerMachine: Machine {
       closeBatch(lane, into: &out)
       serve(into: &out)
     case .dedup(let message): recent.expire(message)
+    case .refill(let consumer): refill(consumer, into: &out)
     case .forwarding: forwardAgain(into: &out)
     case .firstStart(let subscriber): absent.removeAll { $0 == subscriber }
     case .log: log.retry(into: &out)
@@ -208,6 +223,7 @@ extension BrokerMachine {
       serve(into: &out)
     case .appended(let record, _):
       appended(record, into: &out)
+      dropOverflow(into: &out)
     }
   }
 
@@ -226,6 +242,7 @@ extension BrokerMachine {
         if untilRepeat == 0 { log.append(.repeated(message), into: &out) }
       }
     case .repeated(let message): enqueue(message, into: &out)
+    case .group(let records): for record in records { appended(record, into: &out) }
     case .acknowledged(let message, let consumer, _):
       acknowledged(message, by: consumer, into: &out)
       return serve(consumer, into: &out)
@@ -244,6 +261,7 @@ extension BrokerMachine {
       guard !known.contains(message.id) else { return }
       announce(message, into: &out)
       enqueue(message)
+    case .group(let records): for record in records { replay(record, into: &out) }
     case .repeated(let message):
       enqueue(message)
     case .acknowledged(let message, let consumer, let failure):
@@ -290,7 +308,8 @@ extension BrokerMachine {
   private mutating func enqueue(_ message: ChannelMessage) -> [Int] {
     let partition = partition(of: message)
     let receiving = lanes.indices.filter { lanes[$0].partition == (order(of: $0) == .partition ? partition : 0) }
-    for lane in receiving { lanes[lane].append(message) }
+    for lane in receiving { lanes[lane].append(message, number: storedCount) }
+    storedCount += 1
     return receiving
   }
 
@@ -342,7 +361,7 @@ extension BrokerMachine {
       fingerprinter.feed(put.message)
       fingerprinter.feed(put.senders)
     }
-    for count in busy { fingerprinter.feed(count) }
+    for (count, bucket) in zip(busy, buckets) { fingerprinter.feed(count | bucket.spent << 32) }
     for flag in hasLapsed { fingerprinter.feed(flag) }
     for session in sessions { fingerprinter.feed(session) }
     fingerprinter.feed(acknowledgedLeases)

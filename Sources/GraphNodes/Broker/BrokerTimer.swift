@@ -19,6 +19,8 @@ public enum BrokerTimer: Hashable, Sendable {
   case forwarding
   /// A subscriber without a position comes up for the first time.
   case firstStart(NodeID)
+  /// The bucket of a consumer with a `rate` gets tokens back.
+  case refill(consumer: Int)
   case log
 }
 
@@ -41,6 +43,7 @@ extension BrokerTimer: Fingerprintable {
     case .dedup(let message):
       fingerprinter.feed(8 as UInt64)
       fingerprinter.feed(message)
+    case .refill(let consumer): fingerprinter.feed(11 | UInt64(consumer) << 8)
     case .forwarding: fingerprinter.feed(9 as UInt64)
     case .firstStart(let node): fingerprinter.feed(10 | UInt64(node.raw) << 8)
     case .log: fingerprinter.feed(3 as UInt64)

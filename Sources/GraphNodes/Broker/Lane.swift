@@ -10,8 +10,8 @@ public struct Lane: Equatable, Sendable {
   var nextOffset: UInt64 = 0
   var filling: OpenBatch?
 
-  mutating func append(_ message: ChannelMessage) {
-    entries.append(LaneEntry(message: message, offset: nextOffset))
+  mutating func append(_ message: ChannelMessage, number: Int) {
+    entries.append(LaneEntry(message: message, offset: nextOffset, number: number))
     nextOffset += 1
   }
 
@@ -20,6 +20,14 @@ public struct Lane: Equatable, Sendable {
 
   func first(_ stage: LaneEntry.Stage, from start: Int = 0) -> Int? {
     entries.firstIndex(.stage, stage.rawValue, from: start)
+  }
+
+  /// What is ready waits, and so does what was offered to a consumer that is away.
+  var waitingCount: Int { entries.count(.stage, LaneEntry.Stage.ready.rawValue) + entries.count(.untaken, 0) }
+
+  var firstWaiting: Int? {
+    let (ready, untaken) = (first(.ready), entries.firstIndex(.untaken, 0))
+    return ready.map { min($0, untaken ?? $0) } ?? untaken
   }
 
   func all(_ stage: LaneEntry.Stage) -> [Int] { entries.positions(.stage, stage.rawValue) }
@@ -60,6 +68,8 @@ public struct LaneEntry: Equatable, Sendable {
   public let message: ChannelMessage
   /// Its place in the lane since the log began, counted from 0.
   public let offset: UInt64
+  /// Its place among the records of all lanes.
+  var number = 0
   public internal(set) var deliveries = 0
   public internal(set) var state = State.ready
   /// It has outlived the channel's retention while somebody was at work on it: deleted once that comes to nothing.
@@ -86,7 +96,7 @@ public struct LaneEntry: Equatable, Sendable {
 }
 
 extension LaneEntry: Indexed {
-  public enum Column: Int, CaseIterable { case stage, lease, message, key }
+  public enum Column: Int, CaseIterable { case stage, lease, message, key, untaken }
 
   /// A state without its details.
   enum Stage: UInt64 { case ready, delayed, held, returned, processed, acknowledging, parking, leaving }
@@ -108,6 +118,7 @@ extension LaneEntry: Indexed {
     case .stage: stage.rawValue
     case .lease: if case .acknowledging(let number, _) = state { number } else { holder?.lease }
     case .message: message.id
+    case .untaken: lease.end == .untaken && stage == .returned ? 0 : nil
     case .key: message.key ?? 0
     }
   }
@@ -161,7 +172,8 @@ extension Lane: Fingerprintable {
 }
 
 extension LaneEntry: Fingerprintable {
-  /// Left out: `refusals`, which only paces; `lease.end`, which the broker feeds where it decides something.
+  /// Left out: `number`, which the log has; `refusals`, which only paces; `lease.end`, which the broker feeds where
+  /// it decides something.
   public func feed(into fingerprinter: inout Fingerprinter) {
     fingerprinter.feed(message)
     fingerprinter.feed(offset)

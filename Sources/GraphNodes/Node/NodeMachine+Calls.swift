@@ -8,17 +8,27 @@ extension NodeMachine {
 
   mutating func performCall(_ call: Call, _ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
     let isRepeat = units[unit].attempts.awaited != 0
+    if let cache = call.cache, !isRepeat, lookUp(in: cache, of: step, unit).isHit {
+      out.observe(.cacheHit(step, root: units[unit].work.root))
+      return completeStep(unit, into: &out)
+    }
     if !isRepeat { units.setAwaited(derivedID(step, unit), at: unit) }
     if call.isReliable, node.work != .durable {
       return invokeReliably(call, step, unit, isRepeat: isRepeat, into: &out)
     }
-    let request = Request(
+    var request = Request(
       id: units[unit].attempts.awaited, attempt: units[unit].attempts.retries + 1, handler: call.handler,
       root: units[unit].work.root,
       path: pathBelow(step, unit), key: sentKey(call.key, unit), step: step, isAwaited: call.isAwaited,
       isReliable: node.work == .durable && graph[step].isRecorded, isCompensation: units[unit].isUndoing,
       countedKey: countedKey(call.key, unit), strand: units[unit].work.strand)
     out.observe(.called(units[unit].work, step, request: request.id, attempt: request.attempt))
+    if call.policy.breaker != nil, !passesBreaker(of: step, unit) {
+      out.observe(.shortCircuited(step))
+      out.observe(.callFailed(units[unit].work, step, request: request.id, .refused))
+      return failStep(step, unit, .refused, into: &out)
+    }
+    if !knowsRequestsByID { request.retry = UInt32(truncatingIfNeeded: units[unit].attempts.retries) }
     out.send(.request(request), to: deployment.machine(of: call.target))
     guard call.isAwaited else { return completeStep(unit, into: &out) }
     units[unit].phase = .calling
@@ -62,15 +72,27 @@ extension NodeMachine {
     return isFresh(key) ? freshID() : deployment.value(of: key, root: units[unit].work.root).packed
   }
 
+  /// True where a reply to any attempt at a call counts. Every other caller has closed that connection.
+  private var knowsRequestsByID: Bool { node.work == .durable || deployment.hasFormerRules }
+
   func callers(awaiting reply: Reply) -> [UInt32] {
-    serials(awaiting: reply.request) { $0 == .calling || $0 == .backingOff || $0 == .storing }
+    let callers = serials(awaiting: reply.request) { $0 == .calling || $0 == .backingOff || $0 == .storing }
+    return knowsRequestsByID ? callers : callers.filter { position(of: $0).map { isAttempt(of: reply, $0) } ?? false }
   }
 
-  mutating func take(_ reply: Reply, into out: inout Outbox<NodeMachine>) {
+  /// The retries of a reliable call are the engine's, so that it stays at its first.
+  private func isAttempt(of reply: Reply, _ unit: Int) -> Bool {
+    UInt32(truncatingIfNeeded: units[unit].attempts.retries) == reply.retry
+  }
+
+  mutating func take(_ reply: Reply, from sender: MachineID, into out: inout Outbox<NodeMachine>) {
     let waiting = callers(awaiting: reply)
     // A node that refuses a signal is asked again when it is time to.
     if !serials(awaiting: reply.request, in: { $0 == .replying }).isEmpty { return }
     if waiting.isEmpty { out.observe(.replyIgnored(id, request: reply.request)) }
+    if waiting.isEmpty, deployment.isMeasured, reply.failure != .refused, let server = deployment.node(at: sender) {
+      out.observe(.servedInVain(server))
+    }
     // Invocations with one key are one invocation, and its result is the answer to every unit that asked for it.
     for waiting in waiting {
       if let unit = position(of: waiting) { take(reply, for: unit, into: &out) }
@@ -89,6 +111,7 @@ extension NodeMachine {
     out.disarm(.resend(units[unit].serial))
     out.disarm(.unit(units[unit].serial))
     out.observe(.answered(units[unit].work, step, request: reply.request))
+    noteResult(nil, of: step, unit, into: &out)
     completeStep(unit, into: &out)
   }
 
@@ -99,6 +122,7 @@ extension NodeMachine {
     out.disarm(.resend(units[unit].serial))
     if reason == .timedOut || reason == .failed { units[unit].attempts.isOutcomeUnknown = true }
     out.observe(.callFailed(units[unit].work, step, request: units[unit].attempts.awaited, reason))
+    noteResult(reason, of: step, unit, into: &out)
     failStep(step, unit, reason, into: &out)
   }
 

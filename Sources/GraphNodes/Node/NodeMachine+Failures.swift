@@ -10,7 +10,7 @@ extension NodeMachine {
   /// An attempt at a step failed: try again, recover as the step says, or fail the unit.
   mutating func failStep(_ step: StepID, _ unit: Int, _ reason: FailureReason, into out: inout Outbox<NodeMachine>) {
     if reason != .terminal {
-      if triesAgain(step, unit, after: reason.kind) { return backOff(step, unit, into: &out) }
+      if triesAgain(step, unit, after: reason.kind), spendRetry(of: step) { return backOff(step, unit, into: &out) }
       if pauses(at: step, unit) { return recordSuspension(at: step, unit, into: &out) }
       note(error: nil, of: units[unit].work, into: &out)
     }
@@ -45,8 +45,7 @@ extension NodeMachine {
     units[unit].attempts.retries += 1
     units[unit].phase = .backingOff
     out.observe(.retrying(units[unit].work, step, attempt: units[unit].attempts.retries + 1))
-    let tenth = SimDuration(microseconds: wait.microseconds / 10)
-    out.arm(.unit(units[unit].serial), after: .uniform(low: wait - tenth, high: wait + tenth))
+    out.arm(.unit(units[unit].serial), after: graph.policy(of: step).jitter.range(around: wait))
   }
 
   mutating func performAgain(_ unit: Int, into out: inout Outbox<NodeMachine>) {
@@ -98,7 +97,9 @@ extension NodeMachine {
   func reply(to waiter: Unit.Waiter, _ failure: FailureReason?, of work: WorkUnit, into out: inout Outbox<NodeMachine>)
   {
     let error = failure == .terminal ? error(of: work) : nil
-    out.send(.reply(Reply(request: waiter.request, failure: failure, error: error)), to: waiter.machine)
+    var reply = Reply(request: waiter.request, failure: failure, error: error)
+    reply.retry = waiter.retry
+    out.send(.reply(reply), to: waiter.machine)
   }
 
   // MARK: Compensating

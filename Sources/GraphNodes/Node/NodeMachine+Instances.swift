@@ -9,6 +9,9 @@ extension NodeMachine {
   /// A consumer that is away fetches nothing, so its broker has not handed the record out.
   public static func bounce(_ message: NodeMessage, hasCrashed: Bool) -> NodeMessage? {
     if case .deliver = message { return refusal(of: message) }
+    if case .instant(.peer(let notice)) = message, case .joins(let arrival, let peer) = notice.content {
+      return PeerNotice.Content.cannotJoin(arrival, lineAt: peer).message
+    }
     if case .instant(.offer(let lease)) = message, !hasCrashed { return .instant(.unreceived(lease: lease)) }
     guard case .instant(.probe(_, let lease, let isDue)) = message else { return nil }
     return .instant(.liveness(hasCrashed ? .gone : .silent, lease: lease, isDue: isDue))
@@ -35,7 +38,8 @@ extension NodeMachine {
         request.isReliable && isPartOfEngine
         && (servedInvocations[request.id] != nil || inbox.firstIndex(.invocation, request.id) != nil
           || units.contains { $0.work.trigger == request.id })
-      return isKnown ? .preferred(rank: -1) : affinity(to: request.root) ?? load
+      return isKnown
+        ? .preferred(rank: -1) : affinity(to: request.root) ?? (hasLine ? .preferred(rank: instance) : load)
     case .signal(let signal):
       return units.contains { $0.work.root == signal.root || isWaiting($0, for: signal) }
         ? .owner : affinity(to: signal.root) ?? load
@@ -43,7 +47,7 @@ extension NodeMachine {
     case .acknowledged(let channel, let lease), .instant(.probe(let channel, let lease, _)):
       return holds(Unit.Lease(channel: channel, number: lease)) ? .owner : load
     case .instant(.overdue(let root)): return has(trigger: root) ? .owner : load
-    case nil: return node.serial == nil ? load : .preferred(rank: instance)
+    case nil: return node.serial == nil && !hasLine ? load : .preferred(rank: instance)
     case .put, .stored, .subscribe, .subscribed, .acknowledge, .processed, .leaseOver, .gaveUp, .log, .instant:
       return load
     }

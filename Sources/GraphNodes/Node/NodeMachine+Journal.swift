@@ -73,7 +73,7 @@ extension NodeMachine {
 
   mutating func take(_ outcome: LogClient<Record>.Outcome, into out: inout Outbox<NodeMachine>) {
     switch outcome {
-    case .entries(let records) where isStream: recoverTable(from: records, into: &out)
+    case .entries(let records) where isStream: recoverTable(from: records.flatMap(\.members), into: &out)
     case .entries(let records): recover(from: records, into: &out)
     case .appended(let record, _): recorded(record, into: &out)
     }
@@ -103,6 +103,7 @@ extension NodeMachine {
       noteEnd(of: run, failure, into: &out)
       if failure != nil { out.observe(.aborted(units[unit].work)) }
       settle(unit, failure, into: &out)
+    case .group(let records): for record in records { recorded(record, into: &out) }
     case .snapshot: committed(into: &out)
     case .message, .repeated, .acknowledged, .retired:
       preconditionFailure("a channel's record in a journal")
@@ -153,6 +154,7 @@ extension NodeMachine {
 
   private mutating func replay(_ record: Record, into out: inout Outbox<NodeMachine>) {
     switch record {
+    case .group(let records): for record in records { replay(record, into: &out) }
     case .runStarted(let start): replayStart(start)
     case .stepDone(let run, let strand, let step, let next, let number):
       replay(Unit.Recorded(strand: strand, step: step, next: next, number: number), of: run, into: &out)

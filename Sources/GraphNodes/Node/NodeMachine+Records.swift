@@ -36,7 +36,9 @@ extension NodeMachine {
     else { preconditionFailure("\(node.name) does not consume this channel") }
     if isStream, recognises(delivery.position, delivery, into: &out) { return }
     // The broker counts on the room of all instances, also of those that are away. One that has none does not fetch.
-    if node.machineCount > 1, !hasRoom, graph[channel].counts != .calls, delivery.follows == nil {
+    if node.machineCount > 1, !hasRoom, graph[channel].counts != .calls, delivery.follows == nil,
+      inbox.count >= graph.reader(handler, of: channel).prefetch
+    {
       return out.send(
         .gaveUp(channel: channel, lease: delivery.lease, wasRefused: true), to: deployment.broker(of: channel))
     }
@@ -65,6 +67,15 @@ extension NodeMachine {
       work: work, identity: identity, event: message.event, isCompensation: message.isCompensation,
       attempt: delivery.attempt, lease: Unit.Lease(channel: message.channel, number: delivery.lease),
       origin: isStream ? delivery.position : nil, replyTo: message.replyTo, memory: startMemory(hasKey: false))
+  }
+
+  /// True for a record beyond the `concurrency` of its reader, which may be lower than that of the node.
+  func isPrefetched(_ arrival: Arrival) -> Bool {
+    guard let channel = arrival.lease?.channel,
+      let limit = graph[arrival.work.handler].readers.first(where: { $0.channel == channel && $0.prefetch > 0 })?
+        .concurrency
+    else { return false }
+    return units.count { $0.strand == nil && $0.trigger.lease?.channel == channel } >= limit
   }
 
   func holds(_ lease: Unit.Lease) -> Bool {
@@ -124,7 +135,11 @@ extension NodeMachine {
 
   mutating func acknowledge(_ lease: Unit.Lease, for handler: HandlerID, into out: inout Outbox<NodeMachine>) {
     let broker = deployment.broker(of: lease.channel)
-    guard case .every(let interval) = graph.reader(handler, of: lease.channel).commit else {
+    let reader = graph.reader(handler, of: lease.channel)
+    if reader.prefetch > 0, graph[lease.channel].isOrdered {
+      out.send(.instant(.done(lease: lease.number)), to: broker)
+    }
+    guard case .every(let interval) = reader.commit else {
       return out.send(.acknowledge(channel: lease.channel, lease: lease.number), to: broker)
     }
     if !uncommitted.contains(where: { $0.channel == lease.channel }) {

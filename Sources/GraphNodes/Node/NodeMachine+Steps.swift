@@ -119,7 +119,7 @@ extension NodeMachine {
       completeStep(unit, into: &out)
     case .compute(let takes):
       units[unit].phase = .computing
-      out.arm(.unit(units[unit].serial), after: takes)
+      spend(takes, unit, into: &out)
     case .call(let call):
       performCall(call, step, unit, into: &out)
     case .send(let send):

@@ -136,7 +136,7 @@ extension NodeMachine {
       }
     }
     units = UnitTable()
-    inbox = []
+    while !inbox.isEmpty { _ = leaveLine(at: 0, into: &out) }
     job.epoch = Epoch()
     out.disarm(.checkpoint)
     out.observe(.rewound(id))
@@ -195,7 +195,7 @@ extension NodeMachine {
     else { return }
     out.disarm(.resend(units[unit].serial))
     var snapshot: UInt64 = 0
-    if case .snapshot(let latest)? = records.last { snapshot = latest.number }
+    if case .snapshot(let latest)? = records.last?.members.last { snapshot = latest.number }
     out.observe(.read(units[unit].work, step, table: table, snapshot: snapshot))
     completeStep(unit, into: &out)
   }

@@ -9,7 +9,7 @@ extension NodeMachine {
   mutating func begin(root: UInt64, into out: inout Outbox<NodeMachine>) {
     out.observe(.started(id, root: root))
     guard let handler = startHandler else { return }
-    admit(arrival(root: root, handler: handler, attempt: 1), into: &out)
+    offer(arrival(root: root, handler: handler, attempt: 1), into: &out)
   }
 
   /// A root trigger as work.
@@ -29,14 +29,14 @@ extension NodeMachine {
     let work = WorkUnit(
       node: id, handler: request.handler, root: request.root, path: request.path, trigger: request.id,
       strand: request.strand)
-    let waiter = request.isAwaited ? Unit.Waiter(machine: sender, request: request.id) : nil
+    let waiter = request.isAwaited ? Unit.Waiter(machine: sender, request: request.id, retry: request.retry) : nil
     let blackBox = deployment.impliedEffect(of: request.handler).map {
       Unit.BlackBox(effect: $0, step: request.step, key: request.key, countedKey: request.countedKey)
     }
     if request.isReliable, isPartOfEngine, let waiter, rejoin(request, work, waiter, into: &out) { return }
     // The engine repeats its own start until it has the result; that is no second start.
     let isEngine = deployment.engine.map(deployment.broker) == sender
-    admit(
+    offer(
       Arrival(
         work: work, identity: identity(of: request), isCompensation: request.isCompensation,
         attempt: request.attempt, waiters: waiter.map { [$0] } ?? [], blackBox: blackBox,
@@ -85,13 +85,13 @@ extension NodeMachine {
   }
 
   mutating func admit(_ arrival: Arrival, into out: inout Outbox<NodeMachine>) {
-    guard phase != .recovering, hasRoom else { return inbox.append(arrival) }
+    guard phase != .recovering, hasRoom else { return joinLine(arrival, into: &out) }
     var arrival = arrival
     if node.work == .durable { arrival.identity = run(for: arrival) }
     if node.work == .durable, attach(arrival, into: &out) {
       return dissolve(arrival.batch, of: arrival.work.handler, into: &out)
     }
-    guard !isBlocked(arrival) else { return inbox.append(arrival) }
+    guard !isBlocked(arrival) else { return joinLine(arrival, into: &out) }
     units.append(Unit(serial: nextSerial, trigger: arrival))
     nextSerial &+= 1
     if let lease = arrival.lease, node.acknowledgement == .before {
@@ -105,7 +105,8 @@ extension NodeMachine {
 
   /// True while work with the same value of the node's `serial` field is in hand. What completes a wait of the node is
   /// no such work, or a run could wait for what it keeps out itself.
-  private func isBlocked(_ arrival: Arrival, besides ending: UInt32? = nil) -> Bool {
+  func isBlocked(_ arrival: Arrival, besides ending: UInt32? = nil) -> Bool {
+    if ending == nil, isPrefetched(arrival) { return true }
     guard let field = node.serial, !deployment.waits.completesOwnWait(arrival.work.handler) else { return false }
     let value = deployment.value(of: field, root: arrival.work.root)
     return units.contains { unit in
@@ -155,7 +156,7 @@ extension NodeMachine {
   /// Spends the handler's latency, then comes its first step.
   mutating func beginWork(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     units[unit].phase = .latency
-    out.arm(.unit(units[unit].serial), after: node.latency)
+    spend(node.latency, unit, into: &out)
     // A durable run is suspended between its steps; no limit on running time applies to it.
     if let limit = node.maxRuntime, node.work != .durable, units[unit].trigger.batch?.isTimed != true {
       units[unit].trigger.batch?.isTimed = true
@@ -193,7 +194,7 @@ extension NodeMachine {
     guard node.work != .durable, !isBlocked(next, besides: units[unit].serial) else {
       // It has to wait for its turn, or may join a run.
       next.batch?.isTimed = false
-      inbox.prepend(next)
+      joinLine(next, atFront: true, into: &out)
       return remove(unit, into: &out)
     }
     units.update(at: unit) { $0 = Unit(serial: $0.serial, trigger: next) }
@@ -218,6 +219,7 @@ extension NodeMachine {
     // What a join left behind goes on, under the limit of the unit that began it.
     if node.maxRuntime != nil, !units.contains(where: { $0.strand?.top == serial }) { out.disarm(.runtime(serial)) }
     admitWaiting(into: &out)
+    lookForWork(into: &out)
   }
 
   mutating func admitWaiting(into out: inout Outbox<NodeMachine>) {
@@ -228,7 +230,7 @@ extension NodeMachine {
         if isOneAtATime { return }
         position += 1
       } else {
-        admit(inbox.remove(at: position), into: &out)
+        admit(leaveLine(at: position, into: &out), into: &out)
       }
     }
   }

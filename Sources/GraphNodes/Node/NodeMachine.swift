@@ -44,6 +44,9 @@ public struct NodeMachine: Equatable, Sendable {
   @Boxed var signals = SignalBox()
   /// Processed, and acknowledged with the next `commit` of their reader.
   var uncommitted: [Unit.Lease] = []
+  var intake = Intake()
+  /// Of the calls that have needed one, by step.
+  var guards: [CallGuard] = []
 
   public init(_ id: NodeID, instance: Int = 0, in deployment: Deployment, store: NodeStore = NodeStore()) {
     self.id = id
@@ -60,6 +63,8 @@ public struct NodeMachine: Equatable, Sendable {
 extension NodeMachine: LogUser {
   public typealias Payload = Record
   public static func wrap(_ message: LogMessage<Record>) -> NodeMessage { .log(message) }
+  public static func group(_ records: [Record]) -> Record { .group(records) }
+
   public static var logRetryTimer: NodeTimer { .log }
 }
 
@@ -71,6 +76,7 @@ extension NodeMachine: Machine {
   public typealias Operation = NodeOperation
 
   public mutating func step(_ input: Input<NodeMachine>, into out: inout Outbox<NodeMachine>) {
+    let before = deployment.isMeasured ? occupancy : nil
     switch input {
     case .start(let incarnation): start(incarnation, into: &out)
     case .message(let message, let sender): receive(message, from: sender, into: &out)
@@ -78,6 +84,9 @@ extension NodeMachine: Machine {
     case .persisted: preconditionFailure("a node's database commits; nothing is left pending")
     case .chosen(let token, let option): take(option, of: token, into: &out)
     case .invoke(let operation): invoke(operation, into: &out)
+    }
+    if let before, case let now = occupancy, now != before {
+      out.report(.occupancy(id, busy: now.busy, waiting: now.waiting))
     }
   }
 
@@ -98,7 +107,8 @@ extension NodeMachine: Machine {
 
   public static func refusal(of message: NodeMessage) -> NodeMessage? {
     switch message {
-    case .request(let request): .reply(Reply(request: request.id, failure: .refused))
+    case .request(let request): request.refusal
+    case .instant(.peer(let notice)): if case .lineWaits = notice.content { message } else { nil }
     case .signal(let signal): .reply(Reply(request: signal.id, failure: .refused))
     case .deliver(let delivery):
       .gaveUp(channel: delivery.message.channel, lease: delivery.lease, wasRefused: true)
@@ -136,6 +146,8 @@ extension NodeMachine: Machine {
     fingerprinter.feed(relayRepeats)
     fingerprinter.feed(job.session)
     if !uncommitted.isEmpty { fingerprinter.feed(uncommitted) }
+    fingerprinter.feed(intake)
+    if !guards.isEmpty { fingerprinter.feed(guards) }
   }
 }
 
@@ -145,13 +157,14 @@ extension NodeMachine {
   private mutating func start(_ incarnation: UInt32, into out: inout Outbox<NodeMachine>) {
     self.incarnation = incarnation
     if let owner = deployment.journalOwner(of: id) {
-      journal = LogClient(replicas: deployment.logFronts(of: owner), incarnation: incarnation)
+      journal = deployment.client(of: owner, incarnation: incarnation)
       if incarnation > 0 {
         phase = .recovering
         journal?.readAll(into: &out)
       }
     }
     guard incarnation > 0 else { return }
+    emptyCaches(into: &out)
     // A table's job has to know first how far its snapshots go.
     if !(isStream && phase == .recovering) { subscribe(into: &out) }
     if database.uncommittedOutput > 0 { out.arm(.commitOutput, after: .immediately) }
@@ -175,11 +188,12 @@ extension NodeMachine {
   ) {
     switch message {
     case .request(let request): take(request, from: sender, into: &out)
-    case .deliver(let delivery): take(delivery, into: &out)
+    case .deliver(let delivery), .instant(.prefetched(let delivery)): take(delivery, into: &out)
+    case .instant(.peer(let notice)): take(notice, from: sender, into: &out)
     case .reply(let reply):
-      take(reply, into: &out)
+      take(reply, from: sender, into: &out)
       if node.machineCount > 1, sender == deployment.engine.map(deployment.broker) { share(reply, into: &out) }
-    case .instant(.result(let reply)): if !callers(awaiting: reply).isEmpty { take(reply, into: &out) }
+    case .instant(.result(let reply)): if !callers(awaiting: reply).isEmpty { take(reply, from: sender, into: &out) }
     case .stored(let message): takeConfirmation(of: message, into: &out)
     case .subscribed(let channel, let session): takeSession(session, at: channel, into: &out)
     case .acknowledged(let channel, let lease): takeAcknowledged(channel, lease, into: &out)
@@ -197,7 +211,7 @@ extension NodeMachine {
     case .instant(.offer): break
     case .instant(.overdue(let root)): refireTick(root: root, into: &out)
     case .put, .subscribe, .acknowledge, .processed, .gaveUp, .instant(.liveness), .instant(.agedOut),
-      .instant(.unreceived):
+      .instant(.unreceived), .instant(.done):
       preconditionFailure("\(node.name) is no broker")
     }
   }
@@ -213,6 +227,9 @@ extension NodeMachine {
     case .runtime(let serial):
       if let unit = position(of: serial) { kill(unit, into: &out) } else { killStrands(below: serial, into: &out) }
     case .alarm(let run, let strand, let step): soundAlarm(run: run, strand: strand, step, into: &out)
+    case .maxWait(let ticket): endWait(of: ticket, into: &out)
+    case .refill: refill(into: &out)
+    case .breaker(let step): self[guardOf: step].circuit = .halfOpen(probe: nil)
     case .tick(let root): refireTick(root: root, into: &out)
     case .memory(let key): forget(key, into: &out)
     case .commit(let channel): commitPositions(in: channel, into: &out)
@@ -251,9 +268,13 @@ extension NodeMachine {
   private mutating func endPhase(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     switch units[unit].phase {
     case .arrived: recordStart(unit, into: &out)
-    case .latency: advance(unit, into: &out)
+    case .latency:
+      releaseWorker(into: &out)
+      advance(unit, into: &out)
     case .ready: performInstruction(unit, into: &out)
-    case .computing: completeStep(unit, into: &out)
+    case .computing:
+      releaseWorker(into: &out)
+      completeStep(unit, into: &out)
     case .backingOff: performAgain(unit, into: &out)
     case .performed: recordStep(unit, into: &out)
     case .finished: conclude(unit, into: &out)

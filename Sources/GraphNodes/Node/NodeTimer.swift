@@ -34,6 +34,12 @@ public enum NodeTimer: Hashable, Sendable {
   case transactionTimeout
   /// It picks up what is left undone after its own outage, or after the crash of another instance.
   case catchUp(afterCrash: Bool)
+  /// The request with this ticket has waited for as long as the `max_wait`.
+  case maxWait(ticket: UInt32)
+  /// The bucket of its `rate` gets tokens back.
+  case refill
+  /// The breaker of a call has been open for long enough.
+  case breaker(StepID)
   case log
 }
 
@@ -54,6 +60,9 @@ extension NodeTimer: Fingerprintable {
     case .memory(let key):
       fingerprinter.feed(12 << 32 as UInt64)
       fingerprinter.feed(key)
+    case .maxWait(let ticket): fingerprinter.feed(19 << 32 | UInt64(ticket))
+    case .refill: fingerprinter.feed(20 << 32 as UInt64)
+    case .breaker(let step): fingerprinter.feed(21 << 32 | UInt64(step.raw))
     case .relay: fingerprinter.feed(5 << 32 as UInt64)
     case .log: fingerprinter.feed(6 << 32 as UInt64)
     case .checkpoint: fingerprinter.feed(7 << 32 as UInt64)

@@ -93,6 +93,8 @@ struct Unit: Equatable, Sendable {
   struct Waiter: Equatable, Sendable {
     let machine: MachineID
     let request: UInt64
+    /// That of the request.
+    var retry: UInt32 = 0
   }
 
   /// A step that the journal has as done, and where the run went on.
@@ -207,7 +209,7 @@ extension Unit: Fingerprintable {
     fingerprinter.feed(trigger.waiters.count)
     for waiter in trigger.waiters {
       fingerprinter.feed(waiter.machine)
-      fingerprinter.feed(waiter.request)
+      fingerprinter.feed(waiter.request &+ UInt64(waiter.retry))
     }
     fingerprinter.feed(trigger.lease?.channel)
     fingerprinter.feed(trigger.lease?.number)
@@ -296,6 +298,15 @@ struct Arrival: Equatable, Sendable {
   /// How long an earlier run of this identity keeps it from starting one.
   var memory = StartMemory.forever
   var batch: Batch?
+  /// Names it while it waits in a line that is measured or has a `max_wait`; else 0.
+  var ticket: UInt32 = 0
+
+  /// True for what can be refused: a request, or a trigger of the load. Records and timers have to wait.
+  var isRequest: Bool {
+    guard lease == nil, batch == nil else { return false }
+    if case .tick = RootNumber(work.root), work.trigger == work.root { return false }
+    return true
+  }
 }
 
 extension Arrival: Indexed {
@@ -323,7 +334,7 @@ extension Arrival: Fingerprintable {
     if let batch { fingerprinter.feed(batch) }
     fingerprinter.feed(blackBox)
     fingerprinter.feed(waiters.first?.machine)
-    fingerprinter.feed(waiters.first?.request)
+    fingerprinter.feed(waiters.first.map { $0.request &+ UInt64($0.retry) })
     fingerprinter.feed(lease?.channel)
     fingerprinter.feed(lease?.number)
     fingerprinter.feed(replyTo)

@@ -28,6 +28,16 @@ extension Graph {
     case .serial(let field): node.serial = self.field(field)
     case .transactionTimeout(let length): node.transactionTimeout = length
     case .maxRuntime(let length): node.maxRuntime = length
+    case .maxWaiting(let count): node.admission.maxWaiting = count
+    case .maxWait(let length): node.admission.maxWait = length
+    case .concurrency(let count): (node.concurrency, node.statesConcurrency) = (count, true)
+    case .retryBudget(let percent): changePolicies(of: id) { $0.budget = Double(percent) / 100 }
+    case .noRetry: changePolicies(of: id) { ($0.retry, $0.byKind) = (.times(0), nil) }
+    case .fullJitter: changePolicies(of: id) { $0.jitter = .full }
+    case .breaker(let length):
+      var breaker = Breaker()
+      breaker.length = length
+      changePolicies(of: id) { $0.breaker = breaker }
     case .dedupWindow(let length):
       node.dedupWindow = length
       if node.work == .durable || node.engine != nil { node.startMemory = .window(length) }
@@ -43,6 +53,10 @@ extension Graph {
     }
     handDown(node.policy, in: id)
     nodes[id.index] = node
+  }
+
+  private mutating func changePolicies(of node: NodeID, _ change: (inout RetryPolicy) -> Void) {
+    for id in stepIDs where self[self[id].handler].node == node { changeCall(id) { change(&$0.policy) } }
   }
 
   /// Calls that say nothing else take the new policy of their node.

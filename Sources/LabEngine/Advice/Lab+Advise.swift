@@ -1,5 +1,7 @@
+import GraphNodes
 import Primitives
 import ProgressGraph
+import Simulation
 
 /// Advice costs further runs, so it is added to a finished report by whoever will print it. Where `pace` stops it, the
 /// report stays without.
@@ -13,6 +15,10 @@ extension Lab {
     pace: () -> Pace = { .goOn }
   ) {
     guard let graph = loaded.graph, let run = report.scenarios.first, !run.anomalies.isEmpty else { return }
+    if run.isOverloaded {
+      report.scenarios[0].advice = advice(onOverloadOf: run, graph, plan, options, pace: pace)
+      return
+    }
     var search = RemedySearch(
       graph: graph, load: plan.load, faults: run.faults, choices: plan.choices, options: options,
       budget: adviceBudget.finding)
@@ -48,6 +54,10 @@ extension Lab {
     for (position, run) in report.scenarios.enumerated() where !run.passed {
       let undeclared = run.symptoms.filter { run.expected?.contains($0.code) != true }
       guard !undeclared.isEmpty, let scenario = graph.scenarios.first(where: { $0.name == run.name }) else { continue }
+      if run.isOverloaded, let plan = plan(graph, scenario: run.name, faults: []) {
+        report.scenarios[position].advice = Self.advice(onOverloadOf: run, graph, plan, options, pace: pace)
+        continue
+      }
       report.scenarios[position].advice = advice(
         against: undeclared, load: scenario.load, faults: run.faults, steps: run.steps)
     }
@@ -60,7 +70,35 @@ extension Lab {
   }
 }
 
+extension Lab {
+  /// What else goes wrong in an overload mostly follows from it, and the usual remedies, such as a retry, feed it.
+  private static func advice(
+    onOverloadOf run: ScenarioReport, _ graph: Graph, _ plan: RunPlan, _ options: RunOptions, pace: () -> Pace
+  ) -> Advice? {
+    guard let measured = run.load else { return nil }
+    let remaining = [Advice.Symptom(.overload, run.name)]
+    var left = 2 * adviceBudget.design
+    for candidate in LoadRemedy.candidates(in: graph, after: measured) {
+      guard left > run.steps else { return Advice(remaining: remaining, obstacle: .budget) }
+      let deployment = Deployment(graph.with([candidate]), logs: options.logs.deployed)
+      var trial = Execution(deployment, load: plan.load, faults: plan.faults, choices: plan.choices, seed: options.seed)
+      trial.judgesWork = false
+      trial.finish(atStep: left, pace: pace)
+      if trial.isStopped { return nil }
+      if trial.isComplete, trial.loadReport?.isOverloaded == false { return Advice([candidate.remedy]) }
+      left -= trial.simulator.steps
+    }
+    return Advice(remaining: remaining)
+  }
+}
+
 extension ScenarioReport {
+  /// Also without an expectation, where callers give up because their receivers are behind.
+  fileprivate var isOverloaded: Bool {
+    guard let load, load.isOverloaded else { return false }
+    return outcome.contains(.overload) || load.nodes.contains { $0.inVain > 0 && $0.lineTime > load.length }
+  }
+
   fileprivate var symptoms: [Advice.Symptom] {
     var seen: Set<Advice.Symptom> = []
     return anomalies.map { Advice.Symptom($0.code, $0.subject) }.filter { seen.insert($0).inserted }

@@ -16,6 +16,13 @@ public enum Remedy: Hashable, Codable, Sendable {
     case dedupWindow(SimDuration)
     case transactionTimeout(SimDuration)
     case maxRuntime(SimDuration)
+    case maxWaiting(Int)
+    case maxWait(SimDuration)
+    case concurrency(Int)
+    /// For all of its calls.
+    case retryBudget(percent: Int)
+    case breaker(SimDuration)
+    case noRetry, fullJitter
   }
 
   public enum ChannelSetting: Hashable, Codable, Sendable {

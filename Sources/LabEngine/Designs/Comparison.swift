@@ -80,6 +80,8 @@ public struct ComparedRun: Equatable, Sendable {
   public var steps: Int
   public var stateHash: UInt64
   public var isComplete: Bool
+  /// Nil for a load that is not measured.
+  public var load: LoadReport?
 }
 
 public struct AnswerCount: Equatable, Sendable {

@@ -1,5 +1,7 @@
+import ClusterModel
 import GraphFile
 import GraphNodes
+import LabWorld
 import Primitives
 import ProgressGraph
 import Properties
@@ -155,11 +157,16 @@ private struct TimedRun {
   private(set) var execution: Execution
   /// Indexed by step; the start of the run first.
   private var instants = [SimInstant.start]
+  /// Of the triggers of a load with a shape.
+  private var starts: [SimInstant] = []
 
   init(_ execution: Execution) { self.execution = execution }
 
   mutating func finish(pace: () -> Pace) {
-    while execution.advance(pace: pace) != nil { instants.append(execution.simulator.now) }
+    while let action = execution.advance(pace: pace) {
+      instants.append(execution.simulator.now)
+      if case .invoke(_, .trigger) = action, execution.load.shape != nil { starts.append(execution.simulator.now) }
+    }
   }
 
   func result(under load: Load) -> ComparedRun {
@@ -174,12 +181,13 @@ private struct TimedRun {
       acceptance: longest(roots, load) { $0.answer == .accepted ? $0.answeredAt : nil },
       completion: longest(roots, load, \.completedAt),
       steps: execution.simulator.steps, stateHash: execution.stateHash,
-      isComplete: execution.isComplete)
+      isComplete: execution.isComplete, load: execution.loadReport)
   }
 
   private func longest(_ roots: [RootOutcome], _ load: Load, _ event: (RootOutcome) -> Int?) -> SimDuration? {
     roots.enumerated().compactMap { position, root in
-      event(root).map { instants[min($0, instants.count - 1)] - (SimInstant.start + load.every * Int64(position)) }
+      let start = position < starts.count ? starts[position] : .start + load.every * Int64(position)
+      return event(root).map { instants[min($0, instants.count - 1)] - start }
     }.max()
   }
 }

@@ -64,6 +64,8 @@ public struct PlaceStatus: Equatable, Sendable {
   public var health: Health
   /// A few words for the box in the drawing: `2 running`, `q:3`.
   public var note: String
+  /// Nil where the load is not charted.
+  public var pressure: Pressure?
   /// What the inspector lists, in order.
   public var facts: [Fact] {
     get { lines.value }
@@ -85,10 +87,25 @@ public struct PlaceStatus: Equatable, Sendable {
   public var hasChanged: Bool { mayHaveChanged && facts.contains { $0.before != nil } }
 
   public static func == (left: PlaceStatus, right: PlaceStatus) -> Bool {
-    left.health == right.health && left.note == right.note && left.lines == right.lines
+    left.health == right.health && left.note == right.note && left.pressure == right.pressure
+      && left.lines == right.lines
   }
 
   public subscript(key: Fact.Key) -> Fact? { facts.first { $0.key == key } }
+}
+
+/// How full a node or a channel is at a moment.
+public struct Pressure: Equatable, Sendable {
+  /// Nil for a channel, and for a node without a limit.
+  public var places: Int?
+  public var busy = 0
+  public var waiting: Int
+  /// So far.
+  public var refused: Int
+  /// True within a second of a refusal.
+  public var isRefusing: Bool
+
+  public var isCrowded: Bool { waiting > max(10, places ?? 0) }
 }
 
 /// A replicated log at a moment.

@@ -52,6 +52,13 @@ extension MomentReader {
     var facts =
       [Fact(.state, state(of: machine, in: track))] + instances(of: node, in: track)
       + trouble(at: .node(node), in: track, survey.waits)
+    if branch.load != nil, let pressure = track.execution.meter?.pressure(on: .node(node)), let places = pressure.places
+    {
+      facts += [
+        Fact(.places, pressure.busy, " of \(places) held"), Fact(.waiting, pressure.waiting),
+        Fact(.refused, pressure.refused),
+      ]
+    }
     facts += [
       running(count.running, in: slot),
       Fact(.attempts, count.attempts),

@@ -47,11 +47,14 @@ final class MomentReader: Sendable {
     // What was done by hand is no action, and has no events to go by.
     let isFork = before != nil && branch.hasFork(at: track.step)
     func status(_ place: Edge.End, _ machine: MachineID?, _ note: String) -> PlaceStatus {
-      PlaceStatus(
+      var status = PlaceStatus(
         health: machine.map { health(of: $0, in: track) } ?? .up, note: note,
         lines: OnDemand { [self] in marked(facts(of: place, in: now), before: before.map { facts(of: place, in: $0) })
         },
         mayHaveChanged: isFork || touched.contains(place))
+      if branch.load != nil { status.pressure = track.execution.meter?.pressure(on: place) }
+      if case .node = place, let waiting = status.pressure?.waiting, waiting > 0 { status.note += ", \(waiting) wait" }
+      return status
     }
     var moment = LabMoment(
       step: track.step, time: track.execution.simulator.now,
@@ -94,6 +97,7 @@ final class MomentReader: Sendable {
 
   /// About a second's worth of steps.
   private static let longestWatch = 10_000
+  private static let mostOfOneCode = 100
 
   private func marked(_ facts: [Fact], before: [Fact]?) -> [Fact] {
     guard let before else { return facts }
@@ -159,7 +163,10 @@ final class MomentReader: Sendable {
       return PropertyStatus(name, .violated, detail: detail(of: result), step: min(first, branch.tip))
     }
     let violating = Dictionary(grouping: branch.judgement.violations.map(\.cause), by: Self.step)
+    var listed: [AnomalyCode: Int] = [:]
     for anomaly in branch.judgement.anomalies where anomaly.step <= step || isOver {
+      listed[anomaly.code, default: 0] += 1
+      if listed[anomaly.code, default: 0] > Self.mostOfOneCode { continue }
       guard !violating[anomaly.step, default: []].contains(.anomaly(anomaly)) else { continue }
       let report = anomaly.report(in: deployment.graph)
       properties.append(
@@ -192,7 +199,7 @@ final class MomentReader: Sendable {
         case .anomaly(let anomaly):
           (
             "\(anomaly.code.rawValue) \(anomaly.subject.name(in: deployment.graph))",
-            deployment.graph.label(ofKey: anomaly.key)
+            anomaly.report(in: deployment.graph).key
           )
         case .failure: ("FAIL", "")
         }

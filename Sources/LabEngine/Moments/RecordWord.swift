@@ -18,6 +18,7 @@ extension Graph {
     case .acknowledged(_, _, let failure): failure == nil ? "ack" : "failed"
     case .runEnded(_, let failure): failure == nil ? "end" : "failed"
     case .retired(_, _, let retirement): "\(retirement)"
+    case .group(let records): "\(records.first.map(whole) ?? "")+\(records.count - 1)"
     case .snapshot: "snapshot"
     case .runStarted(let start): label(ofRoot: start.unit.root)
     case .stepDone(_, _, let step, _, _): self[step].label

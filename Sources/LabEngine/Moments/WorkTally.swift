@@ -65,7 +65,8 @@ struct WorkTally: Sendable {
         nodes[node.index].running -= inHand[machine.index].running
         nodes[node.index].openCalls -= inHand[machine.index].openCalls
         inHand[machine.index] = (0, 0)
-      case .observed(_, .log), .sent, .delivered, .lost, .refused, .armed, .disarmed, .fired, .choiceOpened,
+      case .observed(_, .log), .observed(_, .load), .sent, .delivered, .lost, .refused, .armed, .disarmed, .fired,
+        .choiceOpened,
         .chosen, .choiceAbandoned, .writeStarted, .writeCompleted, .writeAbandoned, .restarted, .paused, .resumed,
         .refusing, .accepting, .severed, .healed:
         break

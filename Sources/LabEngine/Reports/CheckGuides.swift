@@ -19,7 +19,8 @@ extension Lab {
       code: neverReachedCode, kind: .check, title: "an expectation that no run put to the test",
       what: """
         No run reached an effect that is expected to happen once, or the end of the workflow. The expectation holds \
-        only because nothing happened.
+        only because nothing happened. Or `answers` and `drains` had nothing to judge: there is no load, it ends \
+        too early, or a fault never ends.
         """,
       fix: "add a scenario that reaches it, or remove it from `expect`",
       example: .design(

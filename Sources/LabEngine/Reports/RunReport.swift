@@ -59,6 +59,10 @@ public struct ScenarioReport: Equatable, Codable, Sendable {
   public var progress: [WorkflowReport]
   /// In the order in which things happened; empty where nobody asked for it.
   public var trace: [TraceEvent]
+  /// Nil for a load that is not measured.
+  public var load: LoadReport?
+  /// The expectation in its file that an OVERLOAD breaks.
+  public var overloadSpan: SourceSpan?
   /// The scenario in its file; nil for a run that the command line made up.
   public var span: SourceSpan?
 

@@ -17,6 +17,10 @@ struct Execution: Sendable {
   private(set) var judge: WorkJudge
   /// Where there is one, it sees the run and `judge` does not.
   private(set) var cohorts: CohortJudge?
+  /// Nil for a load that is not measured.
+  private(set) var meter: LoadMeter?
+  /// False where only the measures are wanted.
+  var judgesWork = true
   private var promises = LogPromises()
   private(set) var witness: FaultWitness
   private var horizon: Horizon
@@ -26,10 +30,10 @@ struct Execution: Sendable {
   private(set) var isStopped = false
 
   /// Where a run ends whatever it does. One that was disturbed shortly before is cut: nothing is known of its end.
-  static func stepLimit(with load: Load) -> Int { max(leastStepLimit, stepLimit / 100_000 * load.count) }
+  static func stepLimit(with load: Load) -> Int { max(leastStepLimit, stepLimit / Load.mostTriggers * load.count) }
   private static let leastStepLimit = 4_000_000
   /// That of the largest load.
-  static let stepLimit = 40_000_000
+  static let stepLimit = 400_000_000
   /// For how many actions a run may go on without new work once every trigger has started and every fault is over. A
   /// run that does so for longer will for ever, a loop of events that feeds itself or work that is tried again though
   /// nothing is broken, and is judged as at its horizon, which may be years away. Nil where the load is so large that
@@ -43,9 +47,11 @@ struct Execution: Sendable {
   let load: Load
   /// The last step at which a trigger was yet to come, a fault not over, or new work found.
   private var disturbedAt = 0
+  /// True once the users of a closed load have started more triggers than any load may have: the run is cut.
+  private var isExhausted = false
 
   init(_ deployment: Deployment, load: Load, faults: [Fault], choices: ForcedChoices = .none, seed: UInt64) {
-    let deployment = deployment.sharing(load.same)
+    let deployment = deployment.sharing(load.same, isMeasured: load.isMeasured)
     self.deployment = deployment
     self.faults = faults
     self.load = load
@@ -60,6 +66,12 @@ struct Execution: Sendable {
       Cluster(deployment), timing: TimingProfile(network: deployment.graph.networkLatency), seed: seed,
       actions: Self.actions(of: load, in: deployment), faults: planned.compactMap { $0 },
       groups: Self.groups(of: deployment), choices: choices)
+    if !load.isEven, let trigger = Self.trigger(in: deployment) {
+      simulator.start(ArrivalProcess(load, seed: seed, trigger: trigger))
+    }
+    guard load.isMeasured else { return }
+    meter = LoadMeter(deployment, load: load, faults: faults, lastFault: simulator.lastFault, seed: seed)
+    if !load.isEven || deployment.graph.expectations.concernsLoad { simulator.pollsFullyUntil = load.end }
   }
 
   /// Every log keeps itself up.
@@ -84,16 +96,18 @@ struct Execution: Sendable {
   /// where a single action has become slow.
   static let stepsPerQuestion = 256
 
-  /// The load, and as many firings of every timer.
+  /// The firings of every timer, and a load that is even.
   static func actions(of load: Load, in deployment: Deployment) -> [(SimInstant, Action<LabMachine>)] {
-    let graph = deployment.graph
-    let timers = TimerSchedule(graph, load: load).actions(in: deployment)
-    guard let start = graph.workflow.start, graph.isStartedByLoad(start) else { return timers }
-    return (0..<load.count).map { position in
-      let instant = SimInstant.start + load.every * Int64(position)
-      let root = RootNumber.load(position + 1).root
-      return (instant, .invoke(deployment.machine(of: start), .trigger(root: root)))
-    } + timers
+    let timers = TimerSchedule(deployment.graph, load: load).actions(in: deployment)
+    guard load.isEven, let trigger = trigger(in: deployment) else { return timers }
+    return zip(Arrivals(of: load, seed: 0), 1...).map { ($0, trigger($1)) } + timers
+  }
+
+  /// Makes the triggers of the load, from 1; nil where the load starts nothing.
+  private static func trigger(in deployment: Deployment) -> (@Sendable (Int) -> Action<LabMachine>)? {
+    guard let start = deployment.graph.workflow.start, deployment.graph.isStartedByLoad(start) else { return nil }
+    let machine = deployment.machine(of: start)
+    return { .invoke(machine, .trigger(root: RootNumber.load($0).root)) }
   }
 
   /// Does the next action and shows it to the judge.
@@ -107,16 +121,35 @@ struct Execution: Sendable {
       return nil
     case .acted(let action):
       for event in simulator.events { take(event) }
-      noteDisturbance()
+      endStep()
       return action
     }
   }
 
   private mutating func take(_ event: Event<LabMachine>) {
-    if case .observed(_, .work(let observation)) = event { return take(observation) }
+    if case .observed(let machine, let observation) = event { return take(observation, of: machine) }
     guard case .crashed(let machine, _, _) = event, let node = deployment.node(at: machine) else { return }
+    advanceMeter()
+    meter?.noteCrash(of: machine, node)
     judge.noteLostMemory(of: node, step: simulator.steps)
     cohorts?.noteLostMemory(of: node, step: simulator.steps)
+  }
+
+  private mutating func take(_ observation: Observation, of machine: MachineID) {
+    switch observation {
+    case .log: break
+    case .load(let observation):
+      advanceMeter()
+      meter?.observe(observation, at: machine)
+    case .work(let observation):
+      advanceMeter()
+      meter?.observe(observation, at: machine)
+      if judgesWork { take(observation) }
+    }
+  }
+
+  private mutating func advanceMeter() {
+    meter?.advance(to: RunStep(simulator.steps, at: simulator.now), lastFault: simulator.lastFault)
   }
 
   private mutating func take(_ observation: WorkObservation) {
@@ -131,7 +164,11 @@ struct Execution: Sendable {
     isBottomless = cohorts?.deepestCalls ?? judge.deepestCalls > deployment.graph.handlers.count + 100
   }
 
-  private mutating func noteDisturbance() {
+  private mutating func endStep() {
+    while let pause = meter?.idleUsers.popLast() {
+      simulator.releaseUser(afterAtLeast: pause)
+      isExhausted = simulator.arrivals?.count ?? 0 > Load.mostTriggers
+    }
     if simulator.now <= max(lastTrigger, simulator.lastFault) { disturbedAt = simulator.steps }
     if let patience, simulator.steps - disturbedAt == patience, judge.hasNewWork(since: disturbedAt + patience / 2) {
       disturbedAt = simulator.steps
@@ -213,23 +250,23 @@ struct Execution: Sendable {
   }
 
   private mutating func mayGoOn(pace: () -> Pace) -> Bool {
-    guard simulator.steps < Self.stepLimit(with: load), !isEndless, !isStopped else { return false }
+    guard simulator.steps < Self.stepLimit(with: load), !isEndless, !isStopped, !isExhausted else { return false }
     isStopped = simulator.steps % Self.stepsPerQuestion == 0 && pace() == .stop
     return !isStopped
   }
 
   /// Runs to the end, to the step limit, or until somebody stops it: as `advance` would, without making events.
   ///
-  /// - Parameter last: the step after which it stops at the latest.
-  mutating func finish(atStep last: Int = .max, pace: () -> Pace = { .goOn }) {
-    while simulator.steps < last, mayGoOn(pace: pace), rest == nil {
+  /// It stops after step `last` at the latest, and after the first one that is later than `end`.
+  mutating func finish(atStep last: Int = .max, after end: SimInstant = .distantFuture, pace: () -> Pace = { .goOn }) {
+    while simulator.steps < last, simulator.now <= end, mayGoOn(pace: pace), rest == nil {
       rest = simulator.hurry(until: max(simulator.lastFault, horizon.start) + deployment.graph.horizon)
       guard rest == nil else { break }
       for cue in simulator.cues {
-        if case .observed(_, .work(let observation)) = cue { take(observation) }
+        if case .observed(let machine, let observation) = cue { take(observation, of: machine) }
         if case .event(let position) = cue { take(simulator.events[position]) }
       }
-      noteDisturbance()
+      endStep()
     }
     simulator.slowDown()
   }
@@ -239,7 +276,7 @@ struct Execution: Sendable {
   mutating func finishForgetting(pace: () -> Pace = { .goOn }) {
     precondition(simulator.steps == 0, "the cohorts have to see the whole run")
     // Patience goes by all work so far.
-    guard patience == nil, let fresh = CohortJudge(graph: deployment.graph, same: load.same) else {
+    guard patience == nil, let fresh = CohortJudge(graph: deployment.graph, same: load.same, facts: facts) else {
       return finish(pace: pace)
     }
     let start = self
@@ -274,6 +311,7 @@ struct Execution: Sendable {
     let missing = cohorts?.dependsOnLogs ?? judge.dependsOnLogs ? promises.missing(in: simulator.cluster) : []
     var facts = RetryBudgets(graph: deployment.graph).facts(of: judgedFaults, missing: missing)
     facts.isEndless = isEndless
+    facts.overloads = overloads
     return facts
   }
 

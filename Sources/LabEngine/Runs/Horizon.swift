@@ -35,7 +35,7 @@ struct Horizon: Sendable {
 
   init(_ deployment: Deployment, load: Load) {
     self.deployment = deployment
-    let lastTrigger = SimInstant.start + load.every * Int64(load.count - 1)
+    let lastTrigger = load.end + (.zero - load.every)
     let lastFiring = TimerSchedule(deployment.graph, load: load).firings.last?.instant ?? .start
     start = max(lastTrigger, lastFiring)
   }
@@ -48,7 +48,7 @@ struct Horizon: Sendable {
   ) {
     if isDisturbed, case .retrying(_, let step, let attempt) = observation {
       let pause = graph.backoff(of: step).wait(afterRetries: attempt - 2)
-      start = max(start, now + pause + SimDuration(microseconds: pause.microseconds / 10))
+      start = max(start, now + graph.policy(of: step).jitter.range(around: pause).typical)
     }
     // Most delays end well before the horizon, and need no memory.
     if let (length, id) = delay(observation, isDisturbed), (now + length - start) * 2 > graph.horizon,
@@ -86,7 +86,7 @@ struct Horizon: Sendable {
     if case .retrying(let unit, let step, let attempt) = observation, attempt - 1 <= graph.limitedRetries(of: step) ?? 1
     {
       let wait = graph.backoff(of: step).wait(afterRetries: attempt - 2)
-      return (wait + SimDuration(microseconds: wait.microseconds / 10), id(2, unit.root, step.index, attempt))
+      return (graph.policy(of: step).jitter.range(around: wait).typical, id(2, unit.root, step.index, attempt))
     }
     guard case .delivered(let record, let attempt) = observation, let consumer = record.consumer else { return nil }
     let reader = graph.reader(consumer, of: record.channel)

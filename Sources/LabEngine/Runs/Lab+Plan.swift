@@ -20,7 +20,8 @@ extension Lab {
   ///   - loaded: a graph that could be read.
   ///   - argument: what the faults were given as, for messages: `--fault`.
   public static func plan(
-    _ loaded: LoadedGraph, scenario: String?, faults: [String], choices: ForcedChoices = .none, as argument: String
+    _ loaded: LoadedGraph, scenario: String?, load: String? = nil, faults: [String], choices: ForcedChoices = .none,
+    as argument: String
   ) -> PlanRequest {
     guard let graph = loaded.graph else { return .mistakes(loaded.diagnostics) }
     var read: [Fault] = []
@@ -33,9 +34,17 @@ extension Lab {
       case .failure(let found): mistakes += found.diagnostics.map { report(on: $0, in: found.source, as: argument) }
       }
     }
+    let load = load.map(GraphReader.decodeLoad)
+    if case .failure(let found) = load {
+      mistakes += found.diagnostics.map { report(on: $0, in: found.source, as: "--load") }
+    }
     if !mistakes.isEmpty { return .mistakes(mistakes) }
     guard var plan = plan(graph, scenario: scenario, faults: read) else {
       return .unknownScenario(known: graph.scenarios.map(\.name))
+    }
+    if case .success(var load) = load {
+      if scenario == nil { plan.name = "load" } else { load.same = plan.load.same }
+      (plan.load, plan.outcome) = (load, nil)
     }
     if !choices.isEmpty {
       // Another run than the one whose outcome the file declares.

@@ -89,6 +89,9 @@ extension Lab {
     _ file: RunFile, path: String, on loaded: LoadedGraph, pace: () -> Pace
   ) -> (report: RegressionReport, finding: FindingReport?) {
     guard let graph = loaded.graph else { return (RegressionReport(run: path, state: .open), nil) }
+    // The question is what the design does today.
+    var file = file
+    file.hasFormerRules = false
     let replayed = replayActions(of: file, on: loaded, pace: pace)
     guard let replay = replayed.replay, let scenario = replayed.scenarios.first else {
       // Its faults name something that the graph no longer has.
@@ -108,7 +111,8 @@ extension Lab {
     var report = RegressionReport(run: path, state: .stale)
     let isUpgrade = replay.engine != nil && loaded.runsLike(load(Array(file.graphText.utf8), file: file.file))
     if isUpgrade { words = "was \(file.outcome.words), and takes another course in this version" }
-    if isUpgrade || !file.faults.isEmpty || file.byHand != nil, let again = rerun(file, on: loaded, pace: pace) {
+    let hasCause = !file.faults.isEmpty || file.byHand != nil || file.expected.outcome.contains(.overload)
+    if isUpgrade || hasCause, let again = rerun(file, on: loaded, pace: pace) {
       let codes = again.violatingCodes
       // The run is another one, and the failure that it was kept for is there all the same.
       if !codes.isEmpty { report.state = .failing }

@@ -76,10 +76,12 @@ extension Lab {
     return report
   }
 
-  /// Makes a saved run anew from what led to it, without its actions. It has passed if it comes to the saved outcome.
+  /// Makes a saved run anew from what led to it, without its actions.
   ///
   /// - Returns: nil where its faults do not fit the graph, or `pace` stopped it.
-  static func rerun(_ file: RunFile, on loaded: LoadedGraph, pace: () -> Pace) -> ScenarioReport? {
+  private static func remake(_ file: RunFile, on loaded: LoadedGraph, pace: () -> Pace) -> (
+    run: Execution, recipe: RunRecipe
+  )? {
     guard let graph = loaded.graph, case .plan(let plan) = plan(of: file, in: loaded) else { return nil }
     let deployment = Deployment(graph, logs: file.logs.deployed)
     var recipe = RunRecipe(plan: plan)
@@ -89,10 +91,17 @@ extension Lab {
       recipe = session.recipe(of: session.point.branch)
     }
     let run = recipe.perform(in: deployment, seed: file.seed, limit: Execution.stepLimit, pace: pace).run
-    guard !run.isStopped else { return nil }
+    return run.isStopped ? nil : (run, recipe)
+  }
+
+  /// The report of a saved run that is made anew. It has passed if it comes to the saved outcome.
+  static func rerun(_ file: RunFile, on loaded: LoadedGraph, pace: () -> Pace) -> ScenarioReport? {
+    guard let (run, recipe) = remake(file, on: loaded, pace: pace) else { return nil }
     let judgement = run.judgement
-    var report = FinishedRun(plan: plan, deployment: deployment, execution: run, judgement: judgement, trace: [])
-      .report(in: loaded)
+    var report = FinishedRun(
+      plan: recipe.plan, deployment: run.deployment, execution: run, judgement: judgement, trace: []
+    )
+    .report(in: loaded)
     (report.faults, report.violatingCodes) = (file.faults, judgement.violatingCodes)
     let isAllDone = !recipe.deeds.contains { if case .skipped = $0.intervention { true } else { false } }
     report.passed = isAllDone && (report.unstruck.isEmpty || file.byHand != nil) && file.expected.isMet(by: judgement)
@@ -114,7 +123,8 @@ extension Lab {
     var report = report(on: loaded)
     report.checks = [.load, .replay]
     guard let graph = loaded.graph else { return report }
-    let deployment = Deployment(graph, logs: file.logs.deployed).sharing(file.load.load(in: graph).same)
+    let deployment = Deployment(graph, logs: file.logs.deployed, hasFormerRules: file.hasFormerRules).sharing(
+      file.load.load(in: graph).same)
     report.weakened = deployment.weakenedLogs
     var faults: [Fault] = []
     for text in file.faults {
@@ -127,10 +137,14 @@ extension Lab {
     guard faults.count == file.faults.count else { return report }
     var replay = Replay(file: file, deployment: deployment)
     replay.run(pace: pace)
-    let facts = RetryBudgets(graph: deployment.graph).facts(of: faults, missing: replay.missing)
+    var facts = RetryBudgets(graph: deployment.graph).facts(of: faults, missing: replay.missing)
+    // Actions tell no time, so the measures come from the same run made anew.
+    let timed = file.expected.outcome.contains(.overload) ? remake(file, on: loaded, pace: pace)?.run : nil
+    facts.overloads = timed?.overloads ?? []
     let judgement = replay.judge.verdict(settled: replay.isWhole, facts: facts)
     report.replay = replay.report(judgement, faults)
     report.scenarios = [replay.scenario(judgement)]
+    report.scenarios[0].load = timed?.loadReport
     return report
   }
 }

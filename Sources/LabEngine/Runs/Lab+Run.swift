@@ -31,6 +31,9 @@ public struct RunPlan: Equatable, Sendable {
     self.position = position
   }
 
+  /// False for more triggers than anybody would read the trace of.
+  public var isReadable: Bool { load.count <= 1_000 }
+
   /// The usual load and no fault.
   public static func calm(of graph: Graph) -> RunPlan {
     RunPlan(name: "calm", load: graph.usualLoad, faults: [], outcome: nil)
@@ -67,13 +70,16 @@ extension Lab {
     guard let graph = loaded.graph else { return report }
     let deployment = Deployment(graph, logs: options.logs.deployed)
     report.weakened = deployment.weakenedLogs
+    var steps = 0
     let run = execute(deployment, plan, options, recording: isTold) {
-      progress(Progress(part: .scenarios, runs: 0, total: 1, states: 0))
+      defer { steps += Execution.stepsPerQuestion }
+      return progress(Progress(part: .scenarios, runs: 0, total: 1, states: steps))
     }
     report.checks.append(.scenarios)
     report.scenarios = [run.report(in: loaded)]
     report.scenarios[0].progress = run.execution.progress.reports(in: deployment.graph)
     guard let judgement = run.judgement else { return report }
+    report.diagnostics += warnings(onUnjudged: report.scenarios[0], in: loaded)
     report.expectations = judgement.expectations.map {
       ExpectationReport(
         name: $0.expectation.name(in: deployment.graph), holds: $0.holds, violatedBy: nil,
@@ -125,7 +131,9 @@ struct FinishedRun {
     report.unstruck = isStopped ? [] : execution.unstruck.map(\.text)
     report.isEndless = execution.isEndless && !execution.facts.neverHeals
     report.isBottomless = report.isEndless && execution.isBottomless
+    report.load = execution.loadReport
     guard let judgement else { return report }
+    report.overloadSpan = judgement.anomalies.lazy.compactMap(\.expectation).first.flatMap(loaded.span)
     report.outcome = judgement.outcome
     report.violated = judgement.expectations.filter { !$0.holds }.map { $0.expectation.name(in: deployment.graph) }
     let isAsWanted = plan.outcome.map { $0.sorted() == judgement.outcome } ?? report.violated.isEmpty
@@ -138,7 +146,9 @@ struct FinishedRun {
 
 extension Anomaly {
   func report(in graph: Graph) -> AnomalyReport {
-    AnomalyReport(code: code, subject: subject.name(in: graph), key: graph.label(ofKey: key), count: count, step: step)
+    AnomalyReport(
+      code: code, subject: subject.name(in: graph), key: code == .overload ? "" : graph.label(ofKey: key), count: count,
+      step: step)
   }
 }
 

@@ -69,7 +69,7 @@ extension Record {
     switch self {
     case .message(let message), .repeated(let message): message.id
     case .runStarted(let start): start.unit.trigger
-    case .acknowledged, .retired, .snapshot, .stepDone, .waiting, .signalled, .compensating, .runEnded: nil
+    case .acknowledged, .retired, .snapshot, .stepDone, .waiting, .signalled, .compensating, .runEnded, .group: nil
     }
   }
 }

@@ -1,3 +1,4 @@
+import GraphFile
 public import Primitives
 public import ProgressGraph
 
@@ -6,6 +7,7 @@ public struct NamedLoad: Equatable, Sendable {
   public var count: Int
   public var every: SimDuration
   public var same: [String]
+  public private(set) var shape: Load.Shape?
 
   public init(count: Int, every: SimDuration, same: [String] = []) {
     self.count = count
@@ -15,13 +17,56 @@ public struct NamedLoad: Equatable, Sendable {
 
   public init(_ load: Load, in graph: Graph) {
     self.init(count: load.count, every: load.every, same: load.same.map { graph[$0] })
+    shape = load.shape
   }
+
+  /// Nil for a text that is no load.
+  public init?(written text: String, same: [String]) {
+    guard let load = try? GraphReader.decodeLoad(text).get() else { return nil }
+    self.init(count: load.count, every: load.every, same: same)
+    shape = load.shape
+  }
+
+  /// As a file says it; nil where `count` and `every` say all.
+  public var writtenShape: String? { shape.map { Load($0).written } }
 
   public static let single = NamedLoad(count: 1, every: .zero)
 
   /// The load for this graph. A field that it does not have decides nothing in it.
   public func load(in graph: Graph) -> Load {
     let fields = same.compactMap { name in graph.names.firstIndex(of: name).map { NameID($0) } }
-    return Load(count: count, every: every, same: fields)
+    return shape.map { Load($0, same: fields) } ?? Load(count: count, every: every, same: fields)
   }
+}
+
+extension Load {
+  /// As a file says it, without `same`. It reads back as the same load.
+  public var written: String {
+    switch shape {
+    case nil:
+      guard every > .zero else { return "\(count)" }
+      guard count > 2, 1_000_000 % every.microseconds == 0 || count > 100_000 else {
+        return "{count: \(count), every: \(every.exact)}"
+      }
+      return "\(Rate(perHour: Int(3_600_000_000 / every.microseconds)).written) for \((end - .start).exact)"
+    case .open(let parts):
+      let words = parts.map { part in
+        let ramp = part.to == part.from ? "" : "..\(part.to.written)"
+        return "\(part.isPoisson ? "~" : "")\(part.from.written)\(ramp) for \(part.length.exact)"
+      }
+      return words.count == 1 ? words[0] : "[\(words.joined(separator: ", "))]"
+    case .closed(let users, let think, let length):
+      let pause =
+        switch think {
+        case .exactly(let time): time.exact
+        case .uniform(let low, let high): "\(low.exact)..\(high.exact)"
+        case .exponential(let mean): "~\(mean.exact)"
+        }
+      return "{users: \(users), think: \(pause), for: \(length.exact)}"
+    }
+  }
+}
+
+extension SimDuration {
+  fileprivate var exact: String { microseconds % 1_000 == 0 ? written : "\(microseconds)us" }
 }

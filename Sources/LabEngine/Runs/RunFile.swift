@@ -33,6 +33,8 @@ public struct RunFile: Equatable, Sendable {
   public var hashes: Hashes
   /// Nil for a run that its faults alone lead to.
   public var byHand: ByHand?
+  /// True for a run that was saved before appends were grouped: it is replayed by the rules of its time.
+  public var hasFormerRules = false
 
   /// How a person came to a run: `faults` tells only roughly, and `actions` only to the engine that saved it.
   public struct ByHand: Equatable, Sendable {

@@ -44,7 +44,7 @@ struct RunRecipe: Sendable {
   ///   - observe: told of every action, with the cluster before it and the run behind it.
   /// - Returns: the run, and the recipe as it was carried out: without what had no meaning any more.
   func perform(
-    in deployment: Deployment, seed: UInt64, limit: Int = LabSession.stepLimit, pace: () -> Pace = { .goOn },
+    in deployment: Deployment, seed: UInt64, limit: Int? = nil, pace: () -> Pace = { .goOn },
     observe: ((Action<LabMachine>, Cluster<LabMachine>, Execution) -> Void)? = nil
   ) -> (run: Execution, recipe: RunRecipe) {
     let planned = plan.faults.indices.filter { $0 != omitted }
@@ -54,7 +54,7 @@ struct RunRecipe: Sendable {
     var places = plan.faults.indices.map { planned.firstIndex(of: $0) }
     var run = Execution(deployment, load: plan.load, faults: done.plan.faults, choices: plan.choices, seed: seed)
     func advance() -> Bool {
-      guard run.simulator.steps < limit else { return false }
+      guard run.simulator.steps < limit ?? LabSession.stepLimit(with: plan.load) else { return false }
       guard let observe else { return run.advance(pace: pace) != nil }
       let before = run.simulator.cluster
       guard let action = run.advance(pace: pace) else { return false }
@@ -133,7 +133,7 @@ extension RunRecipe {
   /// Starts over after each success: what was needed before may not be any more.
   /// - Returns: nil where the run does not show the failure, or somebody stopped it.
   func shrunk(
-    to failure: SeenFailure, in deployment: Deployment, seed: UInt64, limit: Int = LabSession.stepLimit,
+    to failure: SeenFailure, in deployment: Deployment, seed: UInt64, limit: Int? = nil,
     pace: () -> Pace
   ) -> RunRecipe? {
     func shown(by recipe: RunRecipe) -> RunRecipe? {

@@ -51,7 +51,8 @@ struct RunShrinker {
     if file.actions.count > lengthLimit {
       return "it has \(file.actions.count) actions, and at most \(lengthLimit) are tried one by one"
     }
-    return file.instants.isEmpty ? nil : "it is judged by its times, which fewer actions would not have"
+    return file.instants.isEmpty && !file.expected.outcome.contains(.overload)
+      ? nil : "it is judged by its times, which fewer actions would not have"
   }
 
   /// The same failure in fewer actions; the run itself where it is refused, or cannot be done here.

@@ -9,7 +9,7 @@ import ProgressGraph
 /// its interval.
 ///
 /// A timer has no end of its own. Tied to the load, a run stays finite, a calm run shows each timer once, and whoever
-/// wants to see more firings raises the load.
+/// wants to see more firings raises the load. Under a load that is not even, timers fire for as long as it lasts.
 struct TimerSchedule: Sendable {
   /// By instant; at one instant in the order of the file.
   private(set) var firings: [(instant: SimInstant, firing: TimerFiring)] = []
@@ -30,7 +30,8 @@ struct TimerSchedule: Sendable {
       }
     }
     for (position, timer) in timers.enumerated() {
-      for round in 0..<load.count {
+      let within = max(1, Int(load.end.microseconds / timer.interval.microseconds))
+      for round in 0..<(load.isEven ? load.count : min(within, Load.mostTriggers)) {
         let number = round * timers.count + position + 1
         guard number <= RootNumber.mostTicks else { break }
         let firing = TimerFiring(

@@ -135,7 +135,8 @@ extension Lab {
       var scenarioReport = run.report(in: loaded)
       reached.formUnion(run.judgement?.reached ?? [])
       report.diagnostics += warnings(onUnstruckFaultsOf: scenarioReport)
-      if !scenarioReport.passed {
+      report.diagnostics += warnings(onUnjudged: scenarioReport, in: loaded)
+      if !scenarioReport.passed, plan.isReadable, scenarioReport.overloadSpan == nil {
         // The trace is only worth its memory where there is something to explain.
         run = execute(deployment, plan, options.run, recording: true)
         var places = TracePlaces(loaded)
@@ -151,6 +152,7 @@ extension Lab {
         report.expectations[index].scenario = scenario.name
       }
     }
+    if !graph.scenarios.contains(where: \.load.isMeasured) { report.diagnostics += warnings(onMissingLoadIn: loaded) }
     return true
   }
 }

@@ -145,7 +145,9 @@ extension LabTrack {
   }
 
   /// Behind every number that the load has used, and every input before this one.
-  private var number: Int { execution.load.count * max(1, mostTimers) + execution.inputs + 1 }
+  private var number: Int {
+    (execution.load.isEven ? execution.load.count : 2 * Load.mostTriggers) * max(1, mostTimers) + execution.inputs + 1
+  }
   private var mostTimers: Int {
     graph.handlers.map { handler in handler.triggers.count { $0.isTimer } }.max() ?? 1
   }

@@ -71,6 +71,8 @@ struct LabBranch: Sendable {
   let traffic: Traffic
   let judgement: Judgement
   let coverage: SearchCoverage
+  /// Nil for a load that is not charted.
+  let load: LoadReport?
   let tip: Int
   /// At the tip.
   let stateHash: UInt64
@@ -107,8 +109,10 @@ struct LabBranch: Sendable {
     var chronology = parent?.chronology.prefix(through: start.step) ?? Chronology(start.execution.deployment)
     var track = start
     var trace = Array(parent?.trace.prefix(start.trace.taken) ?? [])
-    var interval = Self.firstInterval(machines: start.execution.deployment.machineCount)
-    while track.step < LabSession.stepLimit, track.advance() {
+    var interval = Self.firstInterval(
+      machines: start.execution.deployment.machineCount
+        + (start.execution.load.isCharted ? start.execution.load.count : 0))
+    while track.step < LabSession.stepLimit(with: start.execution.load), track.advance() {
       trace += track.latestEvents
       chronology.record(track.execution)
       commits += track.commits.advanced.map { LogCommit(step: track.step, log: $0) }
@@ -126,9 +130,14 @@ struct LabBranch: Sendable {
     self.commits = commits
     self.chronology = chronology
     tip = track.step
+    load = track.execution.load.isCharted ? track.execution.loadReport : nil
     stateHash = track.execution.stateHash
     self.trace = trace
-    marks = trace.filter(\.kind.isMark).map { BranchSummary.Mark(step: $0.step, kind: $0.kind) }
+    // Under load, failures would cover the whole timeline; the charts show them.
+    let marksFailures = load == nil
+    marks = trace.filter { $0.kind.isMark && (marksFailures || $0.kind != .failure) }.map {
+      BranchSummary.Mark(step: $0.step, kind: $0.kind)
+    }
     traffic = track.traffic.traffic
     let end = Self.end(of: track.execution)
     judgement = end.judgement
@@ -139,7 +148,7 @@ struct LabBranch: Sendable {
     outcome = judgement.words(in: start.execution.deployment.graph)
   }
 
-  /// Steps between snapshots, a power of two. A snapshot costs by the size of the design, and a step does not.
+  /// Steps between snapshots, a power of two. A snapshot costs by the size of design and load, a step does not.
   private static func firstInterval(machines: Int) -> Int {
     var interval = 32
     while interval < min(machines / 2, 2_048) { interval *= 2 }
@@ -207,6 +216,7 @@ struct LabBranch: Sendable {
     var listed = BranchSummary(
       name: name, origin: origin, tip: tip, summary: summary, codes: codes, marks: marks, isDeleted: isDeleted)
     listed.earlier = earlier
+    listed.instants = chronology.instants
     return listed
   }
 

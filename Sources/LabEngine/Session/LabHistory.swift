@@ -1,3 +1,5 @@
+public import Primitives
+
 /// One branch of a session, from the first step to its tip, and the list of all branches.
 public struct LabHistory: Equatable, Sendable {
   /// The last step of the branch shown.
@@ -24,6 +26,8 @@ public struct LabHistory: Equatable, Sendable {
   public var watches: [Watch]
   /// Every edge of the graph, in the order of `Graph.edges()`.
   public var edges: [EdgeFacts]
+  /// The measures of the whole branch; nil for fewer than a hundred triggers.
+  public var load: LoadReport?
 
   public init(
     tip: Int, events: [TraceEvent], commits: [LogCommit] = [], traffic: Traffic = Traffic(),
@@ -120,6 +124,8 @@ public struct BranchSummary: Equatable, Sendable {
   public var isDeleted: Bool
   /// What other versions made of it, where that was something else; the oldest first.
   public var earlier: [RunOutcome] = []
+  /// When each step was, from step 0.
+  public var instants: [SimInstant] = []
 
   public init(
     name: String, origin: LabPoint? = nil, tip: Int, summary: String = "", codes: [String] = [], marks: [Mark] = [],

@@ -97,7 +97,7 @@ extension LabSession {
   /// The run of the present branch, to be saved; nil where this version would not come to it again.
   public func recorded(of loaded: LoadedGraph, pace: () -> Pace = { .goOn }) -> RunFile? {
     let recipe = recipe(of: point.branch)
-    var file = Lab.record(loaded, recipe, options, limit: Self.stepLimit, pace: pace)
+    var file = Lab.record(loaded, recipe, options, limit: Self.stepLimit(with: recipe.plan.load), pace: pace)
     guard !recipe.deeds.isEmpty else { return file }
     file?.byHand = RunFile.ByHand(
       faults: recipe.plan.faults.map(\.text), interventions: branches[point.branch].interventions.map(\.saved))

@@ -19,6 +19,8 @@ public struct FaultMistake: Error {
 public struct LabSession: Sendable {
   /// Runs are cut here: about what a person can look through.
   public static let stepLimit = 100_000
+  /// The same for a run that is looked at through its charts.
+  static func stepLimit(with load: Load) -> Int { load.isCharted ? 600_000 : stepLimit }
 
   public let graph: Graph
   let deployment: Deployment
@@ -234,11 +236,13 @@ public struct LabSession: Sendable {
 
   public var history: LabHistory {
     let branch = branches[current]
-    return LabHistory(
+    var history = LabHistory(
       tip: branch.tip, events: branch.trace, commits: branch.commits, traffic: branch.traffic,
       branches: branches.map(\.listed), current: current, bookmarks: bookmarks, canUndo: !done.isEmpty,
       canRedo: !undone.isEmpty, weakened: directory.weakenedLogs, isCut: branch.isCut, coverage: coverage,
       watches: watches, edges: edges)
+    history.load = branch.load
+    return history
   }
 
   // MARK: Branches

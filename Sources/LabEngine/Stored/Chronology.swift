@@ -14,7 +14,7 @@ struct Chronology: Sendable {
 
   private let deployment: Deployment
   /// Indexed by step, from step 0.
-  private var instants: [SimInstant] = [.start]
+  private(set) var instants: [SimInstant] = [.start]
   /// In the order of their steps.
   private var entries: [Entry] = []
   /// Indexed by step: the first entry of the last step that has any; nil before the first.

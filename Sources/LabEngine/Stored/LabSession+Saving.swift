@@ -105,7 +105,7 @@ private struct SessionRerun {
       return LabPoint(branch: old.branch, step: branch.chronology.step(of: moment.anchor))
     }
     guard old.step < before.tip else { return LabPoint(branch: old.branch, step: branch.tip) }
-    var step = min(old.step, LabSession.stepLimit)
+    var step = min(old.step, max(branch.tip, LabSession.stepLimit))
     if case .fork(let origin, _) = before.beginning, origin.step <= step, let now = branch.origin {
       step += now.step - origin.step
     }

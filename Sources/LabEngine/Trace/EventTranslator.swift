@@ -4,6 +4,7 @@ import LabWorld
 import MachineContract
 import Primitives
 import ProgressGraph
+import Properties
 import Simulation
 
 /// Turns what happens to machines into trace events, in the names of the design. Nil means: not worth an event.
@@ -26,6 +27,23 @@ struct EventTranslator: Sendable {
   init(_ deployment: Deployment) { self.deployment = deployment }
 
   // MARK: Machines and the network
+
+  private func event(for observation: LoadObservation, at lane: TraceEvent.Lane) -> TraceEvent? {
+    func event(_ verb: TraceEvent.Verb, _ step: StepID? = nil, root: UInt64? = nil) -> TraceEvent {
+      var event = TraceEvent(lane, verb, step.map { name($0) }, for: root.map(graph.label(ofRoot:)))
+      (event.site, event.root) = (step, root)
+      return event
+    }
+    return switch observation {
+    case .shed(let unit): event(.shed, root: unit.root)
+    case .overflowed(_, let root): event(.shed, root: root)
+    case .breakerOpened(let step): event(.breakerOpened, step)
+    case .breakerClosed(let step): event(.breakerClosed, step)
+    case .shortCircuited(let step): event(.shortCircuited, step)
+    case .cacheHit(let step, let root): event(.cacheHit, step, root: root)
+    case .occupancy, .joinedLine, .leftLine, .servedInVain, .backlog: nil
+    }
+  }
 
   /// Of a fault that is arranged at the very start.
   func event(for action: Action<LabMachine>) -> TraceEvent? {
@@ -55,7 +73,9 @@ struct EventTranslator: Sendable {
       if case .delivered(let record, _) = observation { acknowledged.remove(record) }
       var event = self.event(for: observation, at: lane(machine))
       event?.site = observation.step
+      event?.root = observation.root
       return event
+    case .observed(let machine, .load(let observation)): return self.event(for: observation, at: lane(machine))
     case .observed(let machine, .log(.becameLeader(let epoch))):
       return TraceEvent(lane(machine), .becameLeader, detail: .number(epoch))
     case .observed(let machine, .log(.truncated(let index))):
@@ -155,7 +175,7 @@ struct EventTranslator: Sendable {
     case .storedAgain(let record): event(.storedAgain, record)
     case .passedOver(let record): event(.passedOver, record)
     case .parked(let record): event(.parked, record)
-    case .dropped(let record): event(.discarded, record)
+    case .dropped(let record): event(.discarded, record, detail: overflowLimit(of: record.channel))
     case .expired(let record): event(.expired, record)
     }
   }
@@ -164,6 +184,10 @@ struct EventTranslator: Sendable {
     let lane = TraceEvent.Lane(actor: graph[record.channel].name, place: deployment.place(of: .channel(record.channel)))
     return TraceEvent(
       lane, verb, record.consumer.map { .name(graph[$0].name) }, for: label(record.root), detail: detail)
+  }
+
+  private func overflowLimit(of channel: ChannelID) -> TraceEvent.Detail? {
+    graph[channel].overflow == .dropOldest ? graph[channel].maxWaiting.map { .number(UInt64($0)) } : nil
   }
 
   private func choice(_ option: Int, of step: StepID, at lane: TraceEvent.Lane) -> TraceEvent {

@@ -60,7 +60,12 @@ struct Explainer {
 
   func explain(_ failure: SeenFailure, at step: Int, called name: String, pace: () -> Pace) -> Explanation {
     guard let end = lastSign(at: step) else { return Explanation(.violation(name), lines: []) }
-    let past = past(upTo: LabSession.stepLimit, pace)
+    // No one chain of events leads to an overload: it is what stays when the faults are over.
+    guard failure.code != .overload else {
+      let faults = trace.filter { $0.kind == .fault || $0.kind == .recovery }
+      return Explanation(.violation(name), lines: (faults + [trace[end]]).map { .init(event: $0, isDecisive: false) })
+    }
+    let past = past(upTo: LabSession.stepLimit(with: recipe.plan.load), pace)
     let decisive = (0..<recipe.parts).filter { part in
       past.strikes[part] != nil && !isShown(failure, by: recipe.without(part), pace)
     }

@@ -163,7 +163,7 @@ extension LabTimer {
       true
     case .node(.unit), .node(.tick), .node(.checkpoint), .node(.restartJob), .node(.memory), .broker(.visible),
       .node(.commit), .node(.commitOutput), .node(.outputCommitted), .node(.transactionTimeout), .node(.catchUp),
-      .broker(.age),
+      .node(.maxWait), .node(.refill), .node(.breaker), .broker(.refill), .broker(.age),
       .broker(.window), .broker(.dedup), .broker(.firstStart), .broker(.retention), .replica, .ideal:
       false
     }

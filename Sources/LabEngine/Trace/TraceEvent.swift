@@ -38,6 +38,8 @@ public struct TraceEvent: Equatable, Codable, Sendable {
     // Channels
     case storedInvocation, delivered, leaseExpired, acknowledged, parked, discarded, expired, storedAgain, passedOver,
       declined
+    // Limits
+    case shed, breakerOpened, breakerClosed, shortCircuited, cacheHit
     // Logs
     case becameLeader, truncated
     // Faults of machines
@@ -85,6 +87,8 @@ public struct TraceEvent: Equatable, Codable, Sendable {
   public var cause: Int?
   /// The step of the graph that it is about; nil where it is about none.
   public var site: StepID?
+  /// The root trigger that it descends from, where it is about work.
+  public var root: UInt64?
   /// The place in the file of that step, or else of who acted. The traces of failures have it, for formats that point
   /// there.
   public var span: SourceSpan?
@@ -105,7 +109,7 @@ public struct TraceEvent: Equatable, Codable, Sendable {
       .fault
     case .restarted, .resumed, .accepting, .spedUp, .clockBack, .healed: .recovery
     case .failed, .branchFailed, .aborted, .rewound, .gaveUp, .repliedError, .timedOut, .timerMissed, .lost,
-      .undeliverable, .storedAgain:
+      .undeliverable, .storedAgain, .shed, .breakerOpened:
       .failure
     case .began, .journaled, .checkpointed, .readTable, .called, .receivedReply, .replied, .receivedSignal,
       .storedInvocation, .delivered, .acknowledged:
@@ -113,7 +117,7 @@ public struct TraceEvent: Equatable, Codable, Sendable {
     case .retrying, .sleeping, .waiting, .timerFired, .durableTimerFired, .leaseExpired: .timer
     case .becameLeader, .truncated: .log
     case .started, .attached, .replayed, .skipped, .chose, .leftLoop, .compensating, .deduplicated, .outdated,
-      .ignoredReply, .declined, .tookSignal:
+      .ignoredReply, .declined, .tookSignal, .breakerClosed, .shortCircuited, .cacheHit:
       .note
     }
   }

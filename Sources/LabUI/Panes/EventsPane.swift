@@ -19,7 +19,10 @@ struct EventsPane {
     query = state.query
     glyphs = state.glyphs
     let (events, query) = (events, query)
-    listed = state.showsMatchesOnly ? events.indices.filter { query.matches(events[$0]) } : nil
+    listed =
+      state.showsMatchesOnly
+      ? events.indices.filter { query.matches(events[$0]) }
+      : state.followedRoot.map { root in events.indices.filter { events[$0].root == root } }
   }
 
   private var count: Int { listed?.count ?? events.count }

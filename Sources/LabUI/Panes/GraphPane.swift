@@ -48,8 +48,8 @@ struct GraphPane {
       if let overlay { return overlay.face(of: drawing.diagram.boxes[box].id) }
       let status = status(of: box)
       let isDimmed = !isNear(box)
-      var text = status.health == .up ? Style(.plain) : status.health.style
-      var border = status.health == .up ? Style(.muted) : status.health.style
+      var text = status.health == .up ? status.pressure?.style ?? Style(.plain) : status.health.style
+      var border = status.health == .up ? status.pressure?.style ?? Style(.muted) : status.health.style
       if isDimmed { (text, border) = (Style(.muted, dim: true), Style(.muted, dim: true)) }
       return Face(lines: lines(of: box, status), text: text, border: border, isSelected: box == selectedBox)
     }
@@ -72,6 +72,9 @@ struct GraphPane {
       return [mark + word, status.health == .up ? "folded group" : status.note]
     }
     guard drawing.zoom >= 2 else { return [] }
+    if let lines = status.pressure?.lines, !lines.isEmpty {
+      return Array(((status.health == .up ? [] : [mark + word]) + lines).prefix(3))
+    }
     let id = drawing.diagram.boxes[box].id
     // A channel's note says already what waits in it.
     let depth = status[.inbox].flatMap { $0.count == 0 ? nil : "inbox \($0.value)" }
@@ -114,6 +117,9 @@ struct GraphPane {
         canvas.put(glyph, at: corner, mark.style, into: &grid)
         continue
       }
+      if let pressure = status(of: box).pressure, let mark = pressure.mark(glyphs), let style = pressure.style {
+        canvas.put(mark, at: corner, style, into: &grid)
+      }
       let health = status(of: box).health
       guard health != .up, let glyph = health.glyph(glyphs).unicodeScalars.first else { continue }
       canvas.put(glyph, at: corner, health.style, into: &grid)
@@ -142,7 +148,8 @@ struct GraphPane {
         return isDirect ? Style(Style.Role(link.kind), bold: true) : Style(.muted, dim: true)
       }
       let isDimmed = state.look.dimsOthers && link.from != selectedBox && link.to != selectedBox
-      return isDimmed ? Style(.muted, dim: true) : Style(Style.Role(link.kind))
+      let pressure = state.moment[link.channel.map(Edge.End.channel) ?? ends[1]].pressure
+      return isDimmed ? Style(.muted, dim: true) : pressure?.style ?? Style(Style.Role(link.kind))
     }
   }
 

@@ -1,4 +1,6 @@
 import LabEngine
+import Primitives
+import Reporting
 import Screen
 
 /// Every branch from where it began to its tip, on one scale, with marks for what matters: a tree in which each branch
@@ -7,27 +9,52 @@ struct TimelinePane {
   private let history: LabHistory
   private let step: Int
   private let glyphs: GlyphSet
+  private let charts: LoadCharts
 
   init(_ state: AppState) {
     history = state.history
     step = state.moment.step
     glyphs = state.glyphs
+    charts = LoadCharts(state)
   }
 
-  /// Where steps are on the screen.
+  /// The place of a step on the ruler: its number, or under load its time in milliseconds.
+  private func place(of step: Int, on branch: Int) -> Int {
+    guard history.load != nil else { return step }
+    let instants = history.branches[branch].instants
+    return Int(instants[min(step, instants.count - 1)].microseconds / 1_000)
+  }
+
+  private func step(at place: Int, on branch: Int) -> Int {
+    guard history.load != nil else { return min(place, history.branches[branch].tip) }
+    return history.branches[branch].instants.firstIndex { $0.microseconds / 1_000 >= place }
+      ?? history.branches[branch].tip
+  }
+
+  /// What is left to do long after the load stays in the last column.
+  private func end(of branch: Int) -> Int {
+    min(
+      place(of: history.branches[branch].tip, on: branch), history.load.map { Int($0.span.microseconds / 500) } ?? .max)
+  }
+
+  private func label(ofTip branch: Int) -> String {
+    history.load.flatMap { _ in history.branches[branch].instants.last?.rough } ?? String(history.branches[branch].tip)
+  }
+
+  /// Where places are on the screen.
   private struct Ruler {
     var x: Int
     var width: Int
-    /// The step at its last column, at least 1.
+    /// The place of its last column, at least 1.
     var last: Int
 
-    func column(of step: Int) -> Int { x + min(step, last) * (width - 1) / last }
+    func column(of place: Int) -> Int { x + min(place, last) * (width - 1) / last }
 
-    /// A step that is at this column, so that the cursor comes to where the click was; the one before where none is.
-    func step(at column: Int) -> Int {
+    /// A place that is at this column, so that the cursor comes to where the click was; the one before where none is.
+    func place(at column: Int) -> Int {
       guard width > 1 else { return 0 }
-      let step = min(max(0, column - x), width - 1) * last / (width - 1)
-      return step < last && self.column(of: step + 1) <= column ? step + 1 : step
+      let place = min(max(0, column - x), width - 1) * last / (width - 1)
+      return place < last && self.column(of: place + 1) <= column ? place + 1 : place
     }
   }
 
@@ -35,8 +62,8 @@ struct TimelinePane {
 
   private func lineRuler(in area: Rect) -> Ruler {
     let nameWidth = nameWidth(in: area)
-    let width = area.width - 2 - String(history.tip).count - (nameWidth > 0 ? nameWidth + 3 : 0)
-    return Ruler(x: area.x + 1, width: max(0, width), last: max(1, history.tip))
+    let width = area.width - 2 - label(ofTip: history.current).count - (nameWidth > 0 ? nameWidth + 3 : 0)
+    return Ruler(x: area.x + 1, width: max(0, width), last: max(1, end(of: history.current)))
   }
 
   private func nameWidth(in area: Rect) -> Int {
@@ -51,11 +78,11 @@ struct TimelinePane {
     draw(history.current, on: ruler, from: 0, y: area.y, into: &grid)
     drawCursor(on: ruler, y: area.y, into: &grid)
     let end = ruler.x + ruler.width
-    grid.write(String(history.tip), at: Point(x: end, y: area.y), style: Style(.muted), glyphs: glyphs)
+    grid.write(label(ofTip: history.current), at: Point(x: end, y: area.y), style: Style(.muted), glyphs: glyphs)
     let nameWidth = nameWidth(in: area)
     if nameWidth > 0 {
       grid.write(
-        history.branches[history.current].name, at: Point(x: end + String(history.tip).count + 2, y: area.y),
+        history.branches[history.current].name, at: Point(x: end + label(ofTip: history.current).count + 2, y: area.y),
         style: Style(.title), limit: nameWidth, glyphs: glyphs)
     }
   }
@@ -67,13 +94,19 @@ struct TimelinePane {
   /// The rows that fit, around the present branch, and the ruler that they share.
   private func rows(in area: Rect) -> (rows: ArraySlice<Int>, names: Int, ruler: Ruler) {
     let order = history.tree
-    let cursor = order.firstIndex(of: history.current) ?? 0
-    let first = ScrolledList.offset(count: order.count, cursor: cursor, height: area.height)
-    let names = min(20, order.map { TextWidth.of(history.branches[$0].name, glyphs: glyphs) }.max() ?? 0)
-    let last = max(1, order.map { history.branches[$0].tip }.max() ?? 1)
+    // The charts may leave one row, and that has to have the cursor.
+    let shown =
+      history.load == nil ? history.current : history.owner(of: LabPoint(branch: history.current, step: step)).branch
+    let cursor = order.firstIndex(of: shown) ?? 0
+    let height = max(min(1, area.height), area.height - charts.charts.count)
+    let first = ScrolledList.offset(count: order.count, cursor: cursor, height: height)
+    let longest = order.map { TextWidth.of(history.branches[$0].name, glyphs: glyphs) }.max() ?? 0
+    let names = history.load == nil ? min(20, longest) : min(LoadCharts.labelWidth, area.width / 3)
+    let last = max(1, order.map(end).max() ?? 1)
     let x = area.x + names + 4
-    let ruler = Ruler(x: x, width: max(0, area.maxX - x - String(last).count - 2), last: last)
-    return (order[first..<min(order.count, first + max(0, area.height))], names, ruler)
+    let tail = history.load == nil ? String(last).count + 2 : LoadCharts.valueWidth
+    let ruler = Ruler(x: x, width: max(0, area.maxX - x - tail), last: last)
+    return (order[first..<min(order.count, first + max(0, height))], names, ruler)
   }
 
   func drawRows(into grid: inout Grid, in area: Rect) {
@@ -88,10 +121,13 @@ struct TimelinePane {
         grid.write("0", at: Point(x: ruler.x - 1, y: y), style: Style(.muted), glyphs: glyphs)
       }
       draw(position, on: ruler, from: start, y: y, into: &grid)
-      let end = ruler.column(of: branch.tip) + 1
-      grid.write(String(branch.tip), at: Point(x: end + 1, y: y), style: Style(.muted), glyphs: glyphs)
-      join(position, at: ruler.column(of: start), y: y, rows, area, &grid)
+      let end = ruler.column(of: place(of: branch.tip, on: position)) + 1
+      grid.write(label(ofTip: position), at: Point(x: end + 1, y: y), style: Style(.muted), glyphs: glyphs)
+      join(position, at: ruler.column(of: place(of: start, on: position)), y: y, rows, area, &grid)
     }
+    charts.draw(
+      on: ruler.x..<ruler.x + ruler.width, over: .milliseconds(Int64(ruler.last)),
+      cursor: ruler.column(of: place(of: step, on: history.current)), in: area.cut(top: rows.count).1, into: &grid)
     // A step that a branch only shares is in the row of the branch that came to it first.
     let here = history.owner(of: LabPoint(branch: history.current, step: step)).branch
     if let row = rows.firstIndex(of: here) { drawCursor(on: ruler, y: area.y + row - rows.startIndex, into: &grid) }
@@ -116,37 +152,39 @@ struct TimelinePane {
   private func draw(_ position: Int, on ruler: Ruler, from start: Int, y: Int, into grid: inout Grid) {
     let branch = history.branches[position]
     let isCurrent = position == history.current
-    let present = ruler.column(of: isCurrent ? step : branch.tip)
-    for x in ruler.column(of: start)...ruler.column(of: branch.tip) {
+    let present = ruler.column(of: place(of: isCurrent ? step : branch.tip, on: position))
+    for x in ruler.column(of: place(of: start, on: position))...ruler.column(of: place(of: branch.tip, on: position)) {
       let isPast = x <= present
       let style = isPast ? Style(isCurrent ? .plain : .muted) : Style(.muted, dim: true)
       grid[x, y] = Cell(isPast ? glyph("─", "-") : glyph("┄", "."), style)
     }
     for child in history.listed {
       guard let origin = history.visibleOrigin(of: child), origin.branch == position else { continue }
-      grid[ruler.column(of: origin.step), y] = Cell(glyph("┬", "+"), Style(.muted))
+      grid[ruler.column(of: place(of: origin.step, on: position)), y] = Cell(glyph("┬", "+"), Style(.muted))
     }
     // Weak marks first, so that a strong one on the same cell covers them.
-    for kind in [TraceEvent.Kind.failure, .recovery] { mark(kind, of: branch, on: ruler, from: start, y, &grid) }
+    for kind in [TraceEvent.Kind.failure, .recovery] { mark(kind, of: position, on: ruler, from: start, y, &grid) }
     for bookmark in history.bookmarks.map(history.owner) where bookmark.branch == position {
-      grid[ruler.column(of: bookmark.step), y] = Cell("b", Style(.accent, bold: true))
+      grid[ruler.column(of: place(of: bookmark.step, on: position)), y] = Cell("b", Style(.accent, bold: true))
     }
-    for kind in [TraceEvent.Kind.fault, .anomaly] { mark(kind, of: branch, on: ruler, from: start, y, &grid) }
+    for kind in [TraceEvent.Kind.fault, .anomaly] { mark(kind, of: position, on: ruler, from: start, y, &grid) }
   }
 
   /// The cursor covers a mark and shows it in reverse, so that neither hides the other.
   private func drawCursor(on ruler: Ruler, y: Int, into grid: inout Grid) {
-    let x = ruler.column(of: step)
+    let x = ruler.column(of: place(of: step, on: history.current))
     let under = grid[x, y].glyph
     let isMark = ![glyph("─", "-"), glyph("┄", "."), glyph("┬", "+"), glyph("└", "`")].contains(under)
     grid[x, y] = Cell(isMark ? under : glyph("▲", "^"), Style(.accent, bold: true, reversed: isMark))
   }
 
   private func mark(
-    _ kind: TraceEvent.Kind, of branch: BranchSummary, on ruler: Ruler, from start: Int, _ y: Int, _ grid: inout Grid
+    _ kind: TraceEvent.Kind, of position: Int, on ruler: Ruler, from start: Int, _ y: Int, _ grid: inout Grid
   ) {
-    for mark in branch.marks where mark.kind == kind && mark.step > start {
-      grid.write(kind.glyph(glyphs), at: Point(x: ruler.column(of: mark.step), y: y), style: kind.style, glyphs: glyphs)
+    for mark in history.branches[position].marks where mark.kind == kind && mark.step > start {
+      grid.write(
+        kind.glyph(glyphs), at: Point(x: ruler.column(of: place(of: mark.step, on: position)), y: y), style: kind.style,
+        glyphs: glyphs)
     }
   }
 
@@ -161,13 +199,13 @@ struct TimelinePane {
     guard !isLine else {
       let ruler = lineRuler(in: area)
       guard cell.y == area.y, (ruler.x..<ruler.x + ruler.width).contains(cell.x) else { return nil }
-      return LabPoint(branch: history.current, step: ruler.step(at: cell.x))
+      return LabPoint(branch: history.current, step: step(at: ruler.place(at: cell.x), on: history.current))
     }
     let (rows, _, ruler) = rows(in: area)
     let row = rows.startIndex + cell.y - area.y
     guard rows.indices.contains(row), cell.x < area.maxX else { return nil }
     // On the name: the same step, or the nearest that the branch has.
-    let step = cell.x < ruler.x ? step : ruler.step(at: cell.x)
+    let step = cell.x < ruler.x ? step : step(at: ruler.place(at: cell.x), on: rows[row])
     return LabPoint(branch: rows[row], step: min(step, history.branches[rows[row]].tip))
   }
 }

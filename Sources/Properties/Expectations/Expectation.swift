@@ -18,6 +18,9 @@ public enum Expectation: Hashable, Sendable {
   case mustComplete
   /// Decisions on a table that is read with `max_age`.
   case maxAge(ChannelID)
+  /// By position in `Expectations.answers`.
+  case answers(Int)
+  case drains(ChannelID)
   case never(AnomalyCode)
   /// What no file has to declare: once nothing is broken any more, everything comes to rest. Listed only where a run
   /// does not.
@@ -38,6 +41,11 @@ public enum Expectation: Hashable, Sendable {
     case .mustComplete: return "must_complete"
     case .settles: return "settles"
     case .maxAge(let table): return "max_age \(graph[table].name)"
+    case .answers(let position):
+      let node = graph.expectations.answers[position].node
+      let earlier = graph.expectations.answers[..<position].count { $0.node == node }
+      return "answers \(graph[node].name)" + (earlier > 0 ? " (\(earlier + 1))" : "")
+    case .drains(let channel): return "drains \(graph[channel].name)"
     case .never(let code): return "never \(code.rawValue)"
     }
   }
@@ -60,6 +68,7 @@ public enum Expectation: Hashable, Sendable {
     all += expected.eventually.map { .eventually($0) }
     if graph.workflow.mustComplete { all.append(.mustComplete) }
     all += catalogue.boundedTables.map { .maxAge($0.table) }
+    all += expected.answers.indices.map { .answers($0) } + expected.drains.map { .drains($0.channel) }
     all += expected.never.map { .never($0) }
     return all
   }

@@ -69,6 +69,7 @@ struct ExpectationJudge {
     case .mustComplete:
       (anomaly.code == .lost || anomaly.code == .stuck) && isCore(anomaly)
     case .maxAge(let table): anomaly.code == .stale && anomaly.subject == .channel(table)
+    case .answers, .drains: anomaly.expectation == expectation
     case .never(let code): anomaly.code == code
     case .settles: anomaly.code == .stuck
     }
@@ -96,14 +97,14 @@ struct ExpectationJudge {
     case .lost, .stuck, .partial:
       guard leads(anomaly, to: name), isOwed(name, under: anomaly.root) else { return false }
       return !failedRoots.contains(anomaly.root)
-    case .dup, .parked, .saga, .ooo, .orphan, .diverge, .stale: return false
+    case .dup, .parked, .saga, .ooo, .orphan, .overload, .diverge, .stale: return false
     }
   }
 
   private func isNeverDone(_ anomaly: Anomaly, _ name: NameID) -> Bool {
     switch anomaly.code {
     case .lost, .stuck: leads(anomaly, to: name) && isOwed(name, under: anomaly.root)
-    case .partial, .dup, .parked, .saga, .ooo, .orphan, .diverge, .stale: false
+    case .partial, .dup, .parked, .saga, .ooo, .orphan, .overload, .diverge, .stale: false
     }
   }
 
@@ -118,7 +119,7 @@ struct ExpectationJudge {
       guard let handler = anomaly.handler else { return false }
       let own = evidence.catalogue.effectSteps[handler.index]
       return group.contains { name in own.contains { evidence.catalogue.names[$0.index].contains(name) } }
-    case .lost, .stuck, .dup, .parked, .ooo, .orphan, .diverge, .stale: return false
+    case .lost, .stuck, .dup, .parked, .ooo, .orphan, .overload, .diverge, .stale: return false
     }
   }
 
@@ -185,7 +186,7 @@ extension Evidence {
     switch anomaly.code {
     case .parked: return true
     case .stuck: return anomaly.handler.map { graph[graph[$0].node].work == .durable } ?? false
-    case .lost, .dup, .partial, .saga, .ooo, .orphan, .diverge, .stale: return false
+    case .lost, .dup, .partial, .saga, .ooo, .orphan, .overload, .diverge, .stale: return false
     }
   }
 

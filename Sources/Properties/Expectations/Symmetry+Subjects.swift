@@ -52,7 +52,7 @@ extension Symmetry {
         case .channel(let channel): .channel(first(like: channel))
         }
       return .ordered(Expectations.Ordering(place: place, field: first(like: ordering.field)))
-    case .mustComplete, .never, .settles: return expectation
+    case .mustComplete, .answers, .drains, .never, .settles: return expectation
     }
   }
 }

@@ -58,6 +58,8 @@ public struct Anomaly: Equatable, Sendable {
   public var root: UInt64
   /// DUP: the receiver would have recognised the second application, had it not forgotten the key.
   public var isForgotten = false
+  /// OVERLOAD: the expectation that it breaks.
+  public var expectation: Expectation?
 
   public init(
     code: AnomalyCode, subject: AnomalySubject, key: UInt64, count: Int, step: Int, unit: WorkUnit?,
@@ -71,6 +73,12 @@ public struct Anomaly: Equatable, Sendable {
     self.unit = unit
     self.handler = handler
     self.root = root
+  }
+
+  /// - Parameter count: the callers that were not answered in time, or the most records that waited.
+  public init(overloadOf subject: AnomalySubject, breaking expectation: Expectation, count: Int, step: Int) {
+    self.init(code: .overload, subject: subject, key: 0, count: count, step: step, unit: nil, handler: nil, root: 0)
+    self.expectation = expectation
   }
 
   /// What happened to one piece of work; without a subject it is about the work's node.
@@ -111,6 +119,8 @@ public struct RunFacts: Equatable, Sendable {
   /// Ids of messages and invocations that were stored or accepted and that no log holds any more: what would be STUCK
   /// is LOST. For look-up only.
   public var missing: Set<UInt64>
+  /// What the measures of a run under load show.
+  public var overloads: [Anomaly] = []
 
   public init(
     neverHeals: Bool = false, outlastsCallers: Bool = false, isEndless: Bool = false, missing: Set<UInt64> = []

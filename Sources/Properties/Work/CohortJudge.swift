@@ -2,7 +2,7 @@ public import MachineContract
 public import Primitives
 public import ProgressGraph
 
-/// Judges a large load in cohorts of root triggers, and forgets each cohort that is over with nothing to report.
+/// Judges a large load in cohorts of root triggers, and keeps only the verdict of each cohort that is over.
 ///
 /// Roots that share no key and no table have nothing to do with each other's verdict. That a cohort is over is a guess,
 /// for a copy of a message may still be under way. When a guess turns out wrong the judge says so (`isMistaken`), and
@@ -12,10 +12,15 @@ public struct CohortJudge: Sendable {
     /// Nil once it is forgotten.
     var judge: Boxed<WorkJudge>?
     var lastSeenAt = never
+    /// Attempts at calls whose reply has not come, in time or late.
+    var unreplied = 0
+    /// Of one that is forgotten, where it has something to report.
+    var verdict: Judgement?
   }
 
   private let blank: Boxed<WorkJudge>
   private let size: Int
+  private let facts: RunFacts
   private let progressLimit: Int
   private var cohorts: [Cohort] = []
   /// The cohorts that are not forgotten, ascending.
@@ -38,10 +43,14 @@ public struct CohortJudge: Sendable {
   /// Nil where the roots depend on each other.
   ///
   /// A cohort has `size` roots, and `progress` tells of `progressLimit` works.
-  public init?(graph: Graph, same: [NameID], size: Int = 128, progressLimit: Int = WorkflowProgress.usualLimit) {
+  public init?(
+    graph: Graph, same: [NameID], facts: RunFacts = RunFacts(), size: Int = 128,
+    progressLimit: Int = WorkflowProgress.usualLimit
+  ) {
     guard same.isEmpty, !graph.channels.contains(where: { $0.kind == .table }) else { return nil }
     blank = Boxed(wrappedValue: WorkJudge(graph: graph))
     self.size = size
+    self.facts = facts
     self.progressLimit = progressLimit
   }
 
@@ -51,6 +60,7 @@ public struct CohortJudge: Sendable {
     if step - sweeps.last > 64 * size { sweep(at: step) }
     guard let cohort = cohort(of: observation) else { return }
     cohorts[cohort].lastSeenAt = step
+    cohorts[cohort].unreplied += observation.awaitedReplies
     if cohorts[cohort].judge?.wrappedValue.observe(observation, step: step, at: instant) == nil { isMistaken = true }
     if case .arrived = observation {
       deepestCalls = max(deepestCalls, cohorts[cohort].judge?.wrappedValue.ledger.deepest ?? 0)
@@ -104,9 +114,14 @@ public struct CohortJudge: Sendable {
       guard let judge = cohorts[cohort].judge else { continue }
       if told < progressLimit {
         told += judge.wrappedValue.ledger.roots.count { $0.work != nil }
-      } else if (sweeps.before..<sweeps.last).contains(cohorts[cohort].lastSeenAt), judge.wrappedValue.seemsOver {
-        let verdict = judge.wrappedValue.verdict(settled: true)
-        guard verdict.anomalies.isEmpty, verdict.failures.isEmpty else { continue }
+      } else if (sweeps.before..<sweeps.last).contains(cohorts[cohort].lastSeenAt) {
+        let isQuiet = cohorts[cohort].unreplied == 0 && judge.wrappedValue.hasEndedAll
+        guard isQuiet || judge.wrappedValue.seemsOver else { continue }
+        let verdict = judge.wrappedValue.verdict(settled: true, facts: facts)
+        if !verdict.anomalies.isEmpty || !verdict.failures.isEmpty {
+          guard isQuiet else { continue }
+          cohorts[cohort].verdict = verdict
+        }
         applied &+= judge.wrappedValue.appliedEffects
         reached.formUnion(verdict.reached)
         cohorts[cohort].judge = nil
@@ -138,8 +153,11 @@ public struct CohortJudge: Sendable {
   /// Precondition: the run is not endless. What is stuck then depends on all roots.
   public func verdict(settled: Bool, facts: RunFacts) -> Judgement {
     precondition(!facts.isEndless, "an endless run is judged as a whole")
-    let parts = judges.map { $0.verdict(settled: settled, facts: facts) }
     var whole = blank.wrappedValue.verdict(settled: settled, facts: facts)
+    var facts = facts
+    facts.overloads = []
+    let parts =
+      [whole] + cohorts.compactMap { $0.judge?.wrappedValue.verdict(settled: settled, facts: facts) ?? $0.verdict }
     whole.anomalies = parts.flatMap(\.anomalies).sorted(by: Anomaly.precedes)
     whole.failures = parts.flatMap(\.failures)
     for position in whole.expectations.indices {
@@ -161,6 +179,12 @@ extension WorkJudge {
     ledger.roots.allSatisfy { $0.work != nil }
       && ledger.works.indices.allSatisfy { ledger.works[$0].isFinished && ledger.works[$0].current.isEmpty }
       && ledger.calls.allSatisfy(hasResult) && !dependsOnLogs && hasSentAll
+  }
+
+  /// True where all work has finished or failed, and no log holds any that is left.
+  fileprivate var hasEndedAll: Bool {
+    ledger.works.indices.allSatisfy { ledger.works[$0].isFinished || ledger.works[$0].failedAt >= 0 } && !dependsOnLogs
+      && hasSentAll
   }
 
   private func hasResult(_ record: CallRecord) -> Bool {
@@ -187,8 +211,16 @@ extension WorkJudge {
 }
 
 extension WorkObservation {
+  /// By how much it changes the number of replies that are still to come.
+  fileprivate var awaitedReplies: Int {
+    if case .called = self { return 1 }
+    if case .callFailed(_, _, _, let reason) = self { return reason == .timedOut ? 0 : -1 }
+    if case .answered = self { return -1 }
+    return if case .replyIgnored = self { -1 } else { 0 }
+  }
+
   /// The root trigger that it is about.
-  fileprivate var root: UInt64? {
+  public var root: UInt64? {
     switch self {
     case .arrived(let unit, _), .accepted(let unit), .attached(let unit), .finished(let unit), .aborted(let unit),
       .began(let unit, _), .performed(let unit, _), .ended(let unit, _), .replayed(let unit, _),

@@ -55,7 +55,7 @@ public struct WorkJudge: Sendable {
   public func verdict(settled: Bool, facts: RunFacts = RunFacts()) -> Judgement {
     let evidence = Evidence(ledger: ledger, catalogue: catalogue, facts: facts)
     var anomalies = duplicateEffects(evidence) + outOfOrderEffects(evidence) + parkedWork(evidence)
-    anomalies += staleReads(evidence)
+    anomalies += staleReads(evidence) + facts.overloads
     var failures: [CleanFailure] = []
     if settled {
       failures = cleanFailures(evidence)

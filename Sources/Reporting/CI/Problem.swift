@@ -109,7 +109,7 @@ extension GraphReport {
   private func problem(_ scenario: ScenarioReport) -> Problem {
     Problem(
       origin: .scenario(scenario.name), code: scenario.complaintCode, severity: .error, message: scenario.complaint,
-      file: scenario.span?.file ?? file, span: scenario.span, subject: "scenario \(scenario.name)",
+      file: scenario.complaintSpan?.file ?? file, span: scenario.complaintSpan, subject: "scenario \(scenario.name)",
       marks: scenario.outcome.map(\.rawValue) + scenario.violated, help: scenario.advice?.help,
       excuse: Problem.Excuse(false, "", isKnown: scenario.isKnown), trace: scenario.trace, traceFile: file)
   }
@@ -166,8 +166,13 @@ extension FindingReport {
 extension ScenarioReport {
   /// The code under which `complaint` is listed.
   var complaintCode: String {
-    unstruck.isEmpty ? outcome.first?.rawValue ?? "OUTCOME" : Lab.unstruckFaultCode
+    guard unstruck.isEmpty else { return Lab.unstruckFaultCode }
+    return (isUndeclaredOverload ? .overload : outcome.first)?.rawValue ?? "OUTCOME"
   }
+
+  var complaintSpan: SourceSpan? { isUndeclaredOverload ? overloadSpan : span }
+
+  private var isUndeclaredOverload: Bool { overloadSpan != nil && expected?.contains(.overload) != true }
 
   /// What speaks against it, as a clause. Where a fault never struck, the outcome is that of another scenario, whatever
   /// it is.

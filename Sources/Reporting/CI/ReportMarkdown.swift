@@ -15,9 +15,13 @@ public enum ReportMarkdown {
       let open = graph.problems.filter { $0.excuse == nil }
       // Notes must not use up the room of findings.
       let problems = open.filter { $0.severity != .note } + open.filter { $0.severity == .note }
-      guard !problems.isEmpty else { continue }
+      let measured = graph.scenarios.filter {
+        $0.load != nil && (report.command == .run || !$0.passed && !$0.isKnown && $0.trace.isEmpty)
+      }
+      guard !problems.isEmpty || !measured.isEmpty else { continue }
       lines += ["", "## \(markdown(label))"]
       for problem in problems.prefix(limit) { lines += section(on: problem) }
+      for scenario in measured.prefix(limit) { lines += measures(of: scenario) }
       let left = problems.count - limit
       if left > 0 { lines += ["", "And \(left) more; `--format json` lists them."] }
     }
@@ -39,6 +43,13 @@ public enum ReportMarkdown {
       "\(graph.problems.count { $0.excuse == nil && $0.severity != .note })",
     ]
     return "| \(cells.joined(separator: " | ")) |"
+  }
+
+  private static func measures(of scenario: ScenarioReport) -> [String] {
+    guard let load = scenario.load else { return [] }
+    let summary = LoadSummary(load)
+    let opening = "Scenario \(markdownCode(scenario.name)) under \(markdownCode(load.load))."
+    return ["", ([opening] + summary.sentences.map(markdownSentence)).joined(separator: " ")] + summary.markdownLines
   }
 
   private static func section(on problem: Problem) -> [String] {

@@ -52,6 +52,20 @@ struct AnomalyGuide {
       why: "The caller assumes that nothing happened. The customer orders again and gets two parcels.",
       example: Article.example(of: "HW307", "{drop: shop -> web}")),
     AnomalyGuide(
+      code: "OVERLOAD", title: "overload",
+      what: "Nothing is broken any more, and callers still fail or records still wait for longer than `answers` or "
+        + "`drains` allows. It is metastable if the same load was borne before the fault.",
+      why: "Retries can keep a system down long after their cause is gone. `headway load` finds from which load on.",
+      example: .design(
+        text: """
+          nodes:
+            web: {kind: client, do: [{call: shop, timeout: 1s, retry: 3}]}
+            shop: {latency: 100ms, do: [{read: stock}]}
+          expect:
+            answers: [{of: web, within: 1s}]
+
+          """, then: ["run", "--load", "6/s for 1m", "--fault", "{pause: shop, at: 10s, for: 5s}", "--summary"])),
+    AnomalyGuide(
       code: "PARKED", title: "parked work",
       what: "A message used up its deliveries and was moved to a dead-letter queue.",
       why: "The work is not lost, but it waits until someone fixes the cause and redrives the message.",

@@ -30,6 +30,8 @@ struct AnomalyWording {
       return "\(subject) was overwritten\(about) by the effect of an older trigger"
     case .orphan:
       return "the caller of \(subject) saw an error or no answer\(about), although its effects exist"
+    case .overload:
+      return "\(subject) does not keep up\(about), although nothing is broken any more"
     case .diverge:
       return "\(subject) took two branches that exclude each other\(about)"
     case .stale:
@@ -56,6 +58,8 @@ struct AnomalyWording {
       "order by `key`, serialise with `serial`, or reject older writes with `version`"
     case .orphan:
       "let the caller `retry` with a `key`, or take the request through a queue"
+    case .overload:
+      "refuse what cannot be served in time (`max_waiting`, `max_wait`), or limit retries (`retry_budget`)"
     case .diverge:
       "record the choice: `work: durable`, with the `choose` in a step of its own"
     case .stale:

@@ -33,6 +33,7 @@ public enum ComparisonJSON {
       writer.field("count", row.load.count)
       writer.field("everyMs", milliseconds(row.load.every))
       writer.words("same", row.load.same)
+      if let shape = row.load.writtenShape { writer.field("shape", shape) }
     }
     writer.list("results", Array(zip(designs, row.cells))) { writer, result in
       let (design, cell) = result
@@ -59,6 +60,11 @@ public enum ComparisonJSON {
     writer.field("completed", run.completed)
     writer.field("acceptanceMs", run.acceptance.map(milliseconds))
     writer.field("completionMs", run.completion.map(milliseconds))
+    if let load = run.load, let answers = load.answers.first {
+      writer.field("inTime", answers.whole.outcomes.inTime)
+      writer.field("p99Ms", answers.whole.latency.map { milliseconds($0.p99) })
+      writer.field("recoveryMs", load.recovery.map(milliseconds))
+    }
     writer.field("steps", run.steps)
     writer.field(hash: "stateHash", run.stateHash)
     writer.field("complete", run.isComplete)

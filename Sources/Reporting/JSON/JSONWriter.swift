@@ -40,6 +40,11 @@ package struct JSONWriter {
     }
   }
 
+  mutating func numbers(_ key: String, _ numbers: [Int?]) {
+    self.key(key)
+    row(numbers) { $0.raw($1.map(String.init) ?? "null") }
+  }
+
   /// A list of strings, on one line.
   package mutating func words(_ key: String, _ words: [String]) {
     self.key(key)

@@ -140,6 +140,7 @@ public enum ReportJSON {
     writer.words("unstruck", scenario.unstruck)
     writer.field(hash: "stateHash", scenario.stateHash)
     writer.progress(scenario.progress)
+    if let load = scenario.load { writer.object("load") { $0.fields(of: load) } }
   }
 
   private static func write(_ search: SearchReport, to writer: inout JSONWriter) {

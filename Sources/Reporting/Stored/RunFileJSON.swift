@@ -29,6 +29,7 @@ public enum RunFileJSON {
       }
       writer.field("seed", run.seed)
       writer.field("logs", run.logs.rawValue)
+      if !run.hasFormerRules { writer.field("appends", Appends.grouped.rawValue) }
       writer.field("scenario", run.scenario)
       write(run.load, to: &writer)
       writer.column("faults", run.faults)
@@ -61,6 +62,7 @@ public enum RunFileJSON {
       writer.field("count", load.count)
       writer.field("everyMicroseconds", Int(load.every.microseconds))
       writer.words("same", load.same)
+      if let shape = load.writtenShape { writer.field("shape", shape) }
     }
   }
 
@@ -78,6 +80,8 @@ public enum RunFileJSON {
       throw Malformed(error)
     }
   }
+
+  private enum Appends: String, CaseIterable { case grouped }
 
   private static let schema = "headway.run/\(RunFile.formatVersion)"
 
@@ -103,6 +107,8 @@ public enum RunFileJSON {
       instants: try instants(&fields, count: actions.count),
       expected: try expected(fields.value("expected")),
       hashes: try hashes(fields.value("hashes")))
+    run.hasFormerRules = try fields.optional("appends") == nil
+    if !run.hasFormerRules { _ = try fields.word("appends", of: Appends.self) }
     run.byHand = try fields.optional("byHand").map(byHand)
     try fields.finish()
     guard run.graphDigest == digest else {
@@ -145,8 +151,11 @@ public enum RunFileJSON {
     let count = try fields.integer("count", in: 0...1_000_000)
     let every = try fields.integer("everyMicroseconds", in: 0...Int64.max)
     let same = try fields.strings("same")
+    let shape = try fields.optional("shape")
     try fields.finish()
-    return NamedLoad(count: count, every: SimDuration(microseconds: every), same: same)
+    guard let shape else { return NamedLoad(count: count, every: SimDuration(microseconds: every), same: same) }
+    guard let load = NamedLoad(written: try shape.string(), same: same) else { throw shape.expected("a load") }
+    return load
   }
 
   private static func expected(_ value: JSONValue) throws(JSONError) -> RunFile.Expected {

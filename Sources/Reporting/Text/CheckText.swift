@@ -220,12 +220,16 @@ struct CheckText {
   private func write(failed scenario: ScenarioReport, to text: inout StyledText) {
     Excerpt(
       headline: .error, code: scenario.complaintCode, message: scenario.complaint, file: graph.file,
-      span: scenario.span,
+      span: scenario.complaintSpan,
       notes: [
         Excerpt.Note(label: "again", text: again("--scenario \(quoted(scenario.name))"), isCommand: true)
       ]
     ).write(to: &text)
-    write(scenario.trace, to: &text)
+    if scenario.trace.isEmpty, let load = scenario.load {
+      LoadSummary(load).write(to: &text)
+    } else {
+      write(scenario.trace, to: &text)
+    }
     text.paragraph(Epilogue(scenario).sentences.joined(separator: " "), indent: 2)
     text.line()
   }

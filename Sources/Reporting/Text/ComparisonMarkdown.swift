@@ -31,7 +31,7 @@ public enum ComparisonMarkdown {
       var head = markdown(row.name)
       let faults = row.faults.filter { $0 != row.name }.map(markdownCode)
       if !faults.isEmpty { head += "<br>" + faults.joined(separator: "<br>") }
-      if row.load != .single { head += "<br>\(row.load.words)" }
+      if row.load != .single { head += "<br>\(markdown(row.load.words))" }
       lines.append("| \(head) | \(row.cells.map(cell).joined(separator: " | ")) |")
     }
     let totals = comparison.designs.indices.map { DesignTotal(of: $0, in: comparison) }
@@ -47,7 +47,7 @@ public enum ComparisonMarkdown {
     case .notApplicable(let reason): return "– (\(markdown(reason)))"
     case .run(let run):
       let codes = run.outcome.isEmpty ? "none" : "**\(words(of: run.outcome))**"
-      return "\(codes)<br>\(run.answerWords)<br>\(run.completionWords)"
+      return "\(codes)<br>\(run.answerWords)<br>\(run.completionWords)" + (run.load?.brief.map { "<br>\($0)" } ?? "")
     }
   }
 }

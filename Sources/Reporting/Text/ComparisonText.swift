@@ -48,6 +48,7 @@ public enum ComparisonText {
         text.add(words(of: run.outcome), padded: outcomes + 2, run.outcome.isEmpty ? .good : .bad)
         text.add(run.answerWords, padded: answers + 2)
         text.line(run.completionWords, run.completed == run.triggers ? .plain : .warning)
+        if let brief = run.load?.brief { text.paragraph(brief, indent: width + outcomes + 4) }
       }
     }
   }
@@ -56,18 +57,19 @@ public enum ComparisonText {
   private static func write(totalsOf comparison: Comparison, padded width: Int, to text: inout StyledText) {
     let totals = comparison.designs.indices.map { DesignTotal(of: $0, in: comparison) }
     guard totals.contains(where: { $0.runs > 0 }) else { return }
+    let column = max(10, 2 * String(totals.map(\.triggers).max() ?? 0).count + 6)
     text.blanks(2)
     text.add("", padded: width)
     text.add("clean", padded: 10, .muted)
-    text.add("accepted", padded: 10, .muted)
-    text.add("complete", padded: 10, .muted)
+    text.add("accepted", padded: column, .muted)
+    text.add("complete", padded: column, .muted)
     text.line("anomalies", .muted)
     for (name, total) in zip(comparison.designs.labels(), totals) {
       text.blanks(2)
       text.add(name, padded: width, .strong)
       text.add("\(total.clean) of \(total.runs)", padded: 10)
-      text.add("\(total.accepted) of \(total.triggers)", padded: 10)
-      text.add("\(total.completed) of \(total.triggers)", padded: 10)
+      text.add("\(total.accepted) of \(total.triggers)", padded: column)
+      text.add("\(total.completed) of \(total.triggers)", padded: column)
       text.line(words(of: total.codes), total.codes.isEmpty ? .good : .bad)
     }
     text.line()
@@ -135,6 +137,7 @@ extension ComparedRun {
 
 extension NamedLoad {
   var words: String {
+    if let writtenShape { return writtenShape }
     if count == 1 { return "one trigger" }
     let words = "\(count) triggers, one every \(every.seconds)"
     return same.isEmpty ? words : "\(words), with one \(same.joined(separator: " and one "))"

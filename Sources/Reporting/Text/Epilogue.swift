@@ -19,7 +19,7 @@ struct Epilogue {
 
   /// Whole sentences, to be printed as one paragraph.
   var sentences: [String] {
-    var sentences = opening
+    var sentences = (run.load.map { LoadSummary($0).sentences } ?? []) + opening
     sentences += losses.map(sentence)
     sentences += blame
     sentences += judgement
@@ -40,7 +40,7 @@ struct Epilogue {
 
   private var losses: [Loss] {
     var losses: [Loss] = []
-    for anomaly in run.anomalies {
+    for anomaly in run.anomalies where anomaly.code != .overload || run.load == nil {
       if let position = losses.firstIndex(where: { $0.code == anomaly.code && $0.subject == anomaly.subject }) {
         losses[position].keys.append(anomaly.key)
         losses[position].count = max(losses[position].count, anomaly.count)
@@ -72,7 +72,7 @@ struct Epilogue {
     }
     for fault in run.unstruck { sentences.append("\(fault) was never injected: the run shows nothing about it.") }
     if run.failed > 0 {
-      let caller = run.failed == 1 ? "One caller was" : "\(run.failed) callers were"
+      let caller = run.failed == 1 ? "One caller was" : "\(thousands(run.failed)) callers were"
       sentences.append("\(caller) told that the request failed, and rightly: nothing of it remains (FAIL).")
     }
     return sentences
@@ -81,7 +81,7 @@ struct Epilogue {
   private func sentence(_ loss: Loss) -> String {
     let named = loss.keys.filter { !$0.isEmpty }
     var key = enumerated(Array(named.prefix(2)))
-    if named.count > 2 { key = named.prefix(2).joined(separator: ", ") + " and \(named.count - 2) more" }
+    if named.count > 2 { key = named.prefix(2).joined(separator: ", ") + " and \(thousands(named.count - 2)) more" }
     let subject = "`\(clipped(loss.subject))`"
     let clause = AnomalyWording(code: loss.code).clause(subject: subject, key: key, count: loss.count)
     return clause.prefix(1).uppercased() + clause.dropFirst() + " (\(loss.code.rawValue), step \(loss.firstStep))."

@@ -26,6 +26,11 @@ struct RunText {
     }
     text.line()
     text.warn(ofWeakened: graph.weakened)
+    let load = run.trace.isEmpty ? run.load : nil
+    if let load {
+      text.add("load   ", .muted)
+      text.line("\(load.load): \(thousands(load.triggers)) triggers")
+    }
     for fault in run.faults {
       text.add("fault  ", .muted)
       text.line(fault)
@@ -33,12 +38,13 @@ struct RunText {
     text.line()
     TraceText(run.trace).write(to: &text)
     if !run.trace.isEmpty { text.line() }
+    if let load = run.load, run.trace.isEmpty || run.overloadSpan != nil { LoadSummary(load).write(to: &text) }
     let declarer = report.command == .replay ? "saved run" : "file"
     let epilogue = Epilogue(run, declaredBy: declarer, isTrusted: graph.replay?.holds ?? true)
     text.paragraph(epilogue.sentences.joined(separator: " "))
     text.line()
     let unfinished = run.progress.filter { !$0.isComplete }
-    if !unfinished.isEmpty {
+    if !unfinished.isEmpty, load == nil, run.overloadSpan == nil {
       text.line("Where it stands:", .muted)
       ProgressText(workflows: unfinished).write(to: &text)
       text.line()

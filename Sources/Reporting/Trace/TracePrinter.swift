@@ -104,13 +104,20 @@ extension TracePrinter.Parts {
     case .leaseExpired: "gets no acknowledgement from \(subject): the lease expires"
     case .acknowledged: "acknowledges \(key)"
     case .parked: "parks \(key) in its dead-letter queue"
-    case .discarded: "drops \(key) after its last delivery"
+    case .discarded:
+      number == 0
+        ? "drops \(key) after its last delivery" : "drops \(key): its deliveries are used up, or \(number) others wait"
     case .expired: "deletes \(key), which nobody finished in time"
     case .declined: "cannot take the delivery now, and leaves it in \(subject)"
     case .storedAgain: "does not recognise the repeated send: \(key) is stored again, with a new id"
     case .passedOver: "never delivers \(key): \(subject) has no position yet and will start at the latest record"
     case .suspended: "has no attempt left at \(subject), and waits for a person"
     case .outputAborted: "loses the output of its checkpoint: the transaction has timed out"
+    case .shed: "is at its limit, and refuses \(key)"
+    case .breakerOpened: "opens its breaker for \(subject)"
+    case .breakerClosed: "closes its breaker for \(subject)"
+    case .shortCircuited: "sends nothing to \(subject): the breaker is open"
+    case .cacheHit: "has the answer of \(subject) for \(key) in its cache"
     case .becameLeader: "leads term \(number)"
     case .truncated: "truncates its log from \(number)"
     case .crashed: "crashes" + (number == 0 ? "" : " and loses \(counted(Int(clamping: number), "unsynced write"))")

@@ -45,6 +45,9 @@ struct LabCommand: ParsableCommand {
   @Option(help: ArgumentHelp("Begin with this scenario of the file.", valueName: "name"))
   var scenario: String?
 
+  @Option(help: .load)
+  var load: String?
+
   @Option(help: ArgumentHelp("Add a fault, as it would stand in the file. Repeatable.", valueName: "fault"))
   var fault: [String] = []
 
@@ -130,7 +133,7 @@ struct LabCommand: ParsableCommand {
 
   private func opening(_ path: String, announces: Bool, takesOver: Bool = true) throws(CommandFailure) -> Opening {
     let kept = try SessionFile.recognised(path)
-    if kept != nil, scenario != nil || !fault.isEmpty || !choose.isEmpty || step > 0 {
+    if kept != nil, scenario != nil || load != nil || !fault.isEmpty || !choose.isEmpty || step > 0 {
       throw CommandFailure(message: "a session has runs of its own: name its graph to add one", status: 64)
     }
     let request = if let kept { try RunRequest(session: kept, colour: color) } else { try request(path) }
@@ -159,6 +162,7 @@ struct LabCommand: ParsableCommand {
   private func reopened(_ path: String, after left: LabLoop, _ screen: LabScreen) throws(CommandFailure) -> LabLoop {
     // What the flags asked for is among the branches by now, and may have another name in the new design.
     var again = self
+    again.load = nil
     (again.step, again.focus, again.scenario, again.fault, again.choose) = (0, nil, nil, [], .none)
     var opening = try again.opening(path, announces: false, takesOver: false)
     opening.lab.takeOver(left.session, screen: left.state.memory, keptIn: left.keeper?.path)
@@ -187,7 +191,7 @@ struct LabCommand: ParsableCommand {
       guard let latest = SessionFolder()?.latest else { throw .cannot("there is no session to go on with") }
       return latest
     }
-    guard scenario == nil, fault.isEmpty, choose.isEmpty, step == 0, focus == nil else {
+    guard scenario == nil, load == nil, fault.isEmpty, choose.isEmpty, step == 0, focus == nil else {
       throw CommandFailure(message: "name the graph that these options are about", status: 64)
     }
     return nil
@@ -195,9 +199,10 @@ struct LabCommand: ParsableCommand {
 
   private func request(_ path: String) throws(CommandFailure) -> RunRequest {
     guard savedRun != nil || SavedRuns.isSaved(path) else {
-      return try RunRequest(graph: path, scenario: scenario, faults: fault, choices: choose, engine.run, colour: color)
+      return try RunRequest(
+        graph: path, scenario: scenario, load: load, faults: fault, choices: choose, engine.run, colour: color)
     }
-    guard scenario == nil, fault.isEmpty, choose.isEmpty else {
+    guard scenario == nil, load == nil, fault.isEmpty, choose.isEmpty else {
       throw CommandFailure(message: "a saved run has a scenario, faults and choices of its own", status: 64)
     }
     var request = try RunRequest(saved: path, colour: color)
@@ -219,7 +224,8 @@ struct LabCommand: ParsableCommand {
       }
       return opening
     }
-    let namesRun = scenario != nil || !fault.isEmpty || !choose.isEmpty || step > 0 || SavedRuns.isSaved(path)
+    let namesRun =
+      scenario != nil || load != nil || !fault.isEmpty || !choose.isEmpty || step > 0 || SavedRuns.isSaved(path)
     return try LabOpening.open(
       request, of: path, LabOpening.Wish(isFresh: fresh, takesOver: takesOver, namesRun: namesRun, step: step))
   }

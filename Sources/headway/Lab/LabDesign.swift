@@ -19,6 +19,13 @@ struct LabDesign: Sendable {
     }
   }
 
+  func study(_ graph: Graph, _ work: SideWork) -> SideWork.Result {
+    let question = LoadQuestion(options)
+    if let obstacle = question.obstacle(in: graph) { return .event(.failed(obstacle)) }
+    return .studied(
+      Lab.study(graph, file: loaded.file, question, crew: SideWork.crew) { work.pace($0.words(at: $1, of: $2)) })
+  }
+
   /// Saves the run that a session shows, in the fewest actions, where `headway check` replays it first.
   func saveRegression(_ session: LabSession, _ work: SideWork) -> AppEvent {
     guard let path else { return .failed("this lab was opened without a graph file to save it beside") }

@@ -35,6 +35,7 @@ struct LabLoop {
   private var work: SideWork?
   /// The last check, by how many faults at a time it tried.
   var checked: (faults: Int, report: GraphReport)?
+  private var studied: LoadStudy?
   private let terminal: Terminal
   /// Nil for a lab without one.
   private var file: DesignFile?
@@ -158,13 +159,13 @@ struct LabLoop {
         return handle(.failed(error.message))
       }
     case .listOffers(let subject): return handle(.offers(subject, session.offers(subject)))
-    case .startScenario(let position):
-      let plan = plan(at: position)
+    case .startScenario(let position): return perform(.start(plan(at: position)))
+    case .start(let plan):
       return change("running \(plan.name)") { session in
         session.start(plan)
         return nil
       }
-    case .explain, .check, .showFinding, .shrink, .saveRegression, .letGo: return performBeside(command)
+    case .explain, .check, .study, .showFinding, .shrink, .saveRegression, .letGo: return performBeside(command)
     case .lesson(let wish): return carryOut(wish)
     case .switchBranch(let position): session.switchBranch(to: position)
     case .show(let point): session.show(point)
@@ -245,6 +246,9 @@ struct LabLoop {
     case .check(let faults):
       if let checked, checked.faults >= faults { return handle(.checked(checked.report)) }
       begin("checking") { work in .checked(design.check(faults: faults, work), faults: faults) }
+    case .study:
+      if let studied { return handle(.studied(studied)) }
+      begin("searching under load") { design.study(session.graph, $0) }
     case .showFinding(let position):
       guard let violations = checked?.report.search?.violations, violations.indices.contains(position),
         let plan = Lab.plan(of: violations[position], in: design.loaded)
@@ -271,7 +275,8 @@ struct LabLoop {
       work?.letGo()
       work = nil
       handle(.busy(""))
-    case .go, .intervene, .plan, .listOffers, .startScenario, .switchBranch, .show, .toggleBookmark, .renameBranch,
+    case .go, .intervene, .plan, .listOffers, .startScenario, .start, .switchBranch, .show, .toggleBookmark,
+      .renameBranch,
       .deleteBranch, .compare, .watch, .lesson, .undo, .redo, .setMouse, .use, .copy, .copyRun, .export, .edit,
       .reload, .saveSettings, .redraw, .suspend, .quit, .interrupt:
       preconditionFailure("this is done at once")
@@ -316,6 +321,9 @@ struct LabLoop {
     case .checked(let report, let faults):
       checked = (faults, report)
       handle(.checked(report))
+    case .studied(let study):
+      studied = study
+      handle(.studied(study))
     case .lesson(let copy): adopt(copy)
     }
     lookAfterLesson()

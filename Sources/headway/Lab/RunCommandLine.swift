@@ -17,6 +17,9 @@ enum RunCommandLine {
     let added = Array(faults.dropFirst(named?.faults.count ?? 0))
     let end = finalState(of: session)
     if finalState(of: design, scenario: nil, faults) == end { return command(design, path, scenario: nil, faults) }
+    if let load = history.load?.load, named == nil, finalState(of: design, scenario: nil, load: load, faults) == end {
+      return command(design, path, scenario: nil, faults) + " --load \(quoted(load))"
+    }
     guard let named, finalState(of: design, scenario: named.name, added) == end else { return nil }
     return command(design, path, scenario: named.name, added)
   }
@@ -28,10 +31,12 @@ enum RunCommandLine {
     return (words + faults.flatMap { ["--fault", $0] }).map(quoted).joined(separator: " ")
   }
 
-  private static func finalState(of design: LabDesign, scenario: String?, _ faults: [String]) -> UInt64? {
+  private static func finalState(of design: LabDesign, scenario: String?, load: String? = nil, _ faults: [String])
+    -> UInt64?
+  {
     guard let graph = design.loaded.graph,
       case .plan(let plan) = Lab.plan(
-        design.loaded, scenario: scenario, faults: faults, choices: .none, as: "--fault")
+        design.loaded, scenario: scenario, load: load, faults: faults, choices: .none, as: "--fault")
     else { return nil }
     return finalState(of: LabSession(graph, plan, design.options))
   }

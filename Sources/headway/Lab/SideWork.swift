@@ -13,6 +13,7 @@ final class SideWork: Sendable {
     case session(LabSession, then: AppEvent?)
     case event(AppEvent)
     case checked(GraphReport, faults: Int)
+    case studied(LoadStudy)
     case lesson(LessonCopy)
   }
   private struct Desk {

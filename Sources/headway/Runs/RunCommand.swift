@@ -15,6 +15,7 @@ struct RunCommand: ParsableCommand {
         headway run checkout.yaml --fault '{crash: pay, after: work}'
         headway run checkout.yaml --scenario payment-dies --save payment-dies.json
         headway run checkout.yaml --fault '{crash: pay, after: work}' --shrink --save shortest.json
+        headway run checkout.yaml --load '~50/s for 1m'
         headway run checkout.yaml --seed 7 --logs ideal --format json
 
       Without --scenario and --fault it is the calm run: the default load, no fault.
@@ -28,6 +29,9 @@ struct RunCommand: ParsableCommand {
 
   @Option(help: ArgumentHelp("Run this scenario of the file.", valueName: "name"))
   var scenario: String?
+
+  @Option(help: .load)
+  var load: String?
 
   @Option(help: ArgumentHelp("Add a fault, as it would stand in the file. Repeatable.", valueName: "fault"))
   var fault: [String] = []
@@ -45,9 +49,23 @@ struct RunCommand: ParsableCommand {
   @Flag(help: "Tell, and save, the fewest actions that break what the run breaks.")
   var shrink = false
 
+  @Flag(help: "Print the measures of the load instead of the trace. The default above 1,000 triggers.")
+  var summary = false
+
+  @Flag(help: "Print the trace, however long it is.")
+  var story = false
+
+  @OptionGroup var changes: ChangeOptions
   @OptionGroup var engine: EngineOptions
   @OptionGroup var verdict: VerdictOptions
   @OptionGroup var output: OutputOptions
+
+  func validate() throws {
+    if summary, story { throw ValidationError("`--summary` and `--story` exclude each other.") }
+    if !changes.asked.isEmpty, save != nil || shrink {
+      throw ValidationError("A run is saved or shrunk with the design as its file has it: write `--with` there.")
+    }
+  }
 
   func run() throws {
     var files = TakenFiles(reading: [path])
@@ -67,10 +85,12 @@ struct RunCommand: ParsableCommand {
     case .unreadable(let report):
       return report
     case .text(let bytes, let file):
-      let loaded = Lab.load(bytes, file: file)
-      guard loaded.graph != nil else { return Lab.report(on: loaded) }
-      switch Lab.plan(loaded, scenario: scenario, faults: fault, choices: choose, as: "--fault") {
-      case .plan(let plan):
+      var loaded = Lab.load(bytes, file: file)
+      guard let graph = loaded.graph else { return Lab.report(on: loaded) }
+      loaded = loaded.with(try changes.remedies(for: graph))
+      switch Lab.plan(loaded, scenario: scenario, load: load, faults: fault, choices: choose, as: "--fault") {
+      case .plan(var plan):
+        if !changes.asked.isEmpty { plan.outcome = nil }
         var report = try graphReport(of: plan, on: loaded, saving)
         // The formats of other tools list only what fails.
         if output.format == .text || output.format != .json && report.scenarios.contains(where: { !$0.passed }) {
@@ -90,8 +110,15 @@ struct RunCommand: ParsableCommand {
   private func graphReport(of plan: RunPlan, on loaded: LoadedGraph, _ saving: SavedRuns) throws -> GraphReport {
     if shrink, let report = try shrunk(plan, of: loaded, saving) { return report }
     try saving.save(plan, of: loaded, engine.run)
-    return Lab.run(loaded, plan, engine.run, isTold: output.format == .text) { _ in pace }
+    let line = ProgressLine(isSilent: output.quiet || plan.isReadable)
+    defer { line.erase() }
+    return Lab.run(loaded, plan, engine.run, isTold: isTold(plan)) { status in
+      line.update("running: \(thousands(status.states)) steps")
+      return pace
+    }
   }
+
+  private func isTold(_ plan: RunPlan) -> Bool { output.format == .text && (story || plan.isReadable && !summary) }
 
   private var pace: Pace { Interruption.signal == nil ? .goOn : .stop }
 
@@ -99,7 +126,7 @@ struct RunCommand: ParsableCommand {
   private func shrunk(_ plan: RunPlan, of loaded: LoadedGraph, _ saving: SavedRuns) throws(CommandFailure)
     -> GraphReport?
   {
-    guard let shrinking = Lab.shrink(loaded, plan, engine.run, isTold: output.format == .text, pace: { pace }) else {
+    guard let shrinking = Lab.shrink(loaded, plan, engine.run, isTold: isTold(plan), pace: { pace }) else {
       if Interruption.signal == nil { note("this run breaks no expectation; there is nothing to shrink it to") }
       return nil
     }

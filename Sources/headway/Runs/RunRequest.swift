@@ -18,7 +18,8 @@ struct RunRequest {
 
   /// A graph file with a scenario of its own and faults of the command line.
   init(
-    graph path: String, scenario: String?, faults: [String], choices: ForcedChoices, _ options: RunOptions,
+    graph path: String, scenario: String?, load: String? = nil, faults: [String], choices: ForcedChoices,
+    _ options: RunOptions,
     colour: ColourChoice, among names: FileNames = FileNames()
   ) throws(CommandFailure) {
     switch GraphInput.read(.file(path: path), among: names) {
@@ -26,7 +27,7 @@ struct RunRequest {
       throw Self.refusal(report, colour)
     case .text(let bytes, let file):
       let loaded = Lab.load(bytes, file: file)
-      let request = Lab.plan(loaded, scenario: scenario, faults: faults, choices: choices, as: "--fault")
+      let request = Lab.plan(loaded, scenario: scenario, load: load, faults: faults, choices: choices, as: "--fault")
       try self.init(loaded, request, scenario: scenario, options, colour)
     }
   }
@@ -99,7 +100,12 @@ struct RunRequest {
   }
 
   /// True for a run of another version whose actions do not fit this one.
-  private func isOutdated(_ run: RunFile) -> Bool { Lab.replay(run).replay?.rerun != nil }
+  private func isOutdated(_ run: RunFile) -> Bool {
+    var run = run
+    // A session goes by the rules of today.
+    run.hasFormerRules = false
+    return Lab.replay(run).replay?.rerun != nil
+  }
 
   /// How the run that a session shows differs from the saved one; nil where it does not.
   func difference(in session: LabSession) -> String? {

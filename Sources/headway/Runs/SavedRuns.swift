@@ -57,8 +57,12 @@ struct SavedRuns {
 
   func save(_ run: RunFile) throws(CommandFailure) {
     guard case .file(let file) = place else { return }
+    let bytes = RunFileJSON.bytes(of: run)
+    if bytes.count > RunFileJSON.sizeLimit {
+      Console.message("warning: this run is too long for `headway replay`; the same command and seed make it again")
+    }
     do {
-      try file.write(RunFileJSON.bytes(of: run))
+      try file.write(bytes)
     } catch {
       throw CommandFailure.cannot(error.message)
     }

@@ -103,6 +103,8 @@ import Testing
       let before = terminal.screen.lines[0]
       terminal.type(keys)
       try terminal.wait(until: "shows the new branch") { terminal.screen.lines[0] != before }
+      // On a busy machine the branch is made beside the screen, and would undo the next move.
+      try terminal.settleWholly()
     case .editing:
       terminal.type("E")
       try terminal.wait(for: "this is your design now")

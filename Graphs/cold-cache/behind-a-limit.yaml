@@ -1,0 +1,23 @@
+# The database lets one request wait and refuses the others. All that it does is in time and fills the cache, so that each
+# answer lowers the load.
+name: behind-a-limit
+summary: The database refuses what it cannot do in time, and the cache fills.
+nodes:
+  app: {kind: client, do: [{call: catalog, timeout: 2s}]}
+  catalog:
+    concurrency: 50
+    do: [{call: database, timeout: 1s, cache: {hits: 95%, keys: 20}}]
+  database:
+    latency: 400ms
+    max_waiting: 1
+    do: [{read: product}]
+expect:
+  answers: [{of: app, at_least: 95%, recovers: 20s}]
+
+scenarios:
+  calm: {outcome: []}
+  the-cache-restarts:
+    summary: Fewer and fewer are refused, until the cache is full.
+    load: 6/s for 50s
+    faults: [{crash: catalog, at: 10s, restart: 1s}]
+    outcome: []

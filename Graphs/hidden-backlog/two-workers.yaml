@@ -1,0 +1,23 @@
+# A queue evens out a load and does none of its work. Two workers do 180 exports an hour, so that the queue is empty again
+# and again, which is what `drains` asks for.
+name: two-workers
+summary: With more capacity than load, nothing waits for long.
+channels:
+  exports: {kind: queue, log: {protocol: ideal}, lease: 10m, dlq: true, redrive: team-reports}
+nodes:
+  user: {kind: client, do: [{send: exports}]}
+  exporter:
+    trigger: exports
+    concurrency: 2
+    latency: 40s
+    do: [{write: export, key: export_id}]
+expect:
+  answers: [{of: user, within: 1s}]
+  drains: {exports: 10m}
+
+scenarios:
+  calm: {outcome: []}
+  a-busy-hour:
+    summary: No export waits.
+    load: 2/m for 1h
+    outcome: []

@@ -1,0 +1,21 @@
+# Search can do 10 requests a second, and 6 come. Once its line is longer than the time-out, every request is sent four
+# times: 24 a second, all answered too late. The retries keep the line long, and the line causes the retries.
+name: ask-again
+summary: A stop of five seconds, and nobody is ever answered in time again.
+nodes:
+  app:
+    kind: client
+    do: [{call: search, timeout: 1s, retry: 3}]
+  search:
+    latency: 100ms
+    do: [{read: index}]
+expect:
+  answers: [{of: app, at_least: 99%, within: 500ms, recovers: 20s}]
+
+scenarios:
+  calm: {outcome: []}
+  search-stops:
+    summary: Search works again from 15s on, only for callers who have given up.
+    load: 6/s for 50s
+    faults: [{pause: search, at: 10s, for: 5s}]
+    outcome: [OVERLOAD]

@@ -1,0 +1,21 @@
+# The client stops calling. While its breaker is open every trigger fails at once, and the server has time to empty its
+# line. Then a single call finds out whether it is well.
+name: breaker
+summary: The client stops calling for a while, and the server catches up.
+nodes:
+  app:
+    kind: client
+    do: [{call: search, timeout: 1s, retry: 3, breaker: 5s}]
+  search:
+    latency: 100ms
+    do: [{read: index}]
+expect:
+  answers: [{of: app, at_least: 99%, within: 500ms, recovers: 20s}]
+
+scenarios:
+  calm: {outcome: []}
+  search-stops:
+    summary: The breaker opens during the stop, and closes when its probe is answered.
+    load: 6/s for 50s
+    faults: [{pause: search, at: 10s, for: 5s}]
+    outcome: []

@@ -1,0 +1,21 @@
+# The client holds back. Ten answers earn one retry, so that at most 6.6 requests a second reach a server that can do 10.
+# The line still has to be worked off.
+name: retry-budget
+summary: The client retries only while most calls succeed, and the line drains.
+nodes:
+  app:
+    kind: client
+    do: [{call: search, timeout: 1s, retry: 3, retry_budget: 10%}]
+  search:
+    latency: 100ms
+    do: [{read: index}]
+expect:
+  answers: [{of: app, at_least: 99%, within: 500ms, recovers: 20s}]
+
+scenarios:
+  calm: {outcome: []}
+  search-stops:
+    summary: The budget is spent within the stop, and the line gets shorter by 4 requests a second.
+    load: 6/s for 50s
+    faults: [{pause: search, at: 10s, for: 5s}]
+    outcome: []

@@ -1,0 +1,83 @@
+import DesignRules
+import Primitives
+import ProgressGraph
+
+/// What protects a design under load, and what it demands there.
+extension DesignDiff {
+  func limits(_ before: Admission, _ after: Admission) -> [Setting] {
+    [
+      limit("max_waiting", before.maxWaiting, after.maxWaiting), limit("max_wait", before.maxWait, after.maxWait),
+      limit("rate", before.rate, after.rate),
+    ]
+  }
+
+  func limits(_ before: Channel, _ after: Channel) -> [Setting] {
+    let overflow = Remark.flip(
+      from: before.overflow == .dropOldest, to: after.overflow == .dropOldest,
+      on: .risky("drops its oldest records when it is full", because: "their senders were told that they are stored"),
+      off: .safe("refuses records when it is full", because: "their senders try again"))
+    return [
+      limit("max_waiting", before.maxWaiting, after.maxWaiting), Setting("overflow", overflow),
+      jitter(before.backoff?.jitter, after.backoff?.jitter),
+    ]
+  }
+
+  func limits(_ before: Call, _ after: Call) -> [Setting] {
+    let cache = Remark.risky("has another `cache`", because: "its target has to bear every call after a restart")
+    return [
+      limit("retry_budget", before.policy.budget, after.policy.budget),
+      limit("breaker", before.policy.breaker, after.policy.breaker),
+      jitter(before.policy.jitter, after.policy.jitter), Setting("cache", before.cache == after.cache ? nil : cache),
+    ]
+  }
+
+  /// A limit cuts both ways, so no change of one is safe by itself.
+  private func limit<Value: Equatable>(_ key: String, _ before: Value?, _ after: Value?) -> Setting {
+    guard before != after else { return Setting(key, nil) }
+    guard after != nil else {
+      return Setting(key, .risky("has no `\(key)` any more", because: "an overload may outlast its cause"))
+    }
+    return Setting(
+      key,
+      .risky(
+        "has \(before == nil ? "a" : "another") `\(key)` now",
+        because: "other work is turned away; `headway load` shows it"))
+  }
+
+  private func jitter(_ before: Jitter?, _ after: Jitter?) -> Setting {
+    func width(_ jitter: Jitter) -> Double { if case .share(let share) = jitter { 2 * share } else { 1 } }
+    guard let before, let after else { return Setting("jitter", nil) }
+    return Setting(
+      "jitter",
+      .shift(
+        from: width(before), to: width(after), up: .safe("spreads its retries more", because: "fewer come at once"),
+        down: .risky("spreads its retries less", because: "more come at once")))
+  }
+
+  func loadExpectationChanges() -> [DesignChange] {
+    unmatched(of: old, in: new).map { name, place in
+      DesignChange(
+        name, .risky("is held to less under load", because: "the gate lets more through"), at: .path(place), inOld: true
+      )
+    }
+      + unmatched(of: new, in: old).map { name, place in
+        DesignChange(name, .safe("is held to more under load", because: "the gate lets less through"), at: .path(place))
+      }
+  }
+
+  /// What one version demands of a place that both have, and the other one does not demand as strictly.
+  private func unmatched(of graph: Graph, in other: Graph) -> [(name: String, place: [String])] {
+    let answers = graph.expectations.answers.enumerated().filter { _, demand in
+      guard let node = other.node(named: graph[demand.node].name) else { return false }
+      return !other.expectations.answers.contains {
+        $0.node == node && $0.share >= demand.share && $0.within <= demand.within && $0.recovers <= demand.recovers
+      }
+    }
+    let drains = graph.expectations.drains.filter { demand in
+      guard let channel = other.channel(named: graph[demand.channel].name) else { return false }
+      return !other.expectations.drains.contains { $0.channel == channel && $0.within <= demand.within }
+    }
+    return answers.map { (graph[$1.node].name, ["expect", "answers", "\($0)"]) }
+      + drains.map { (graph[$0.channel].name, ["expect", "drains", graph[$0.channel].name]) }
+  }
+}

@@ -1,0 +1,80 @@
+import MachineContract
+import Primitives
+import ProgressGraph
+
+/// What waits to be handed out: its limit, and the `rate` of those who read it.
+extension BrokerMachine {
+  /// With the records that wait at their consumers: to prefetch them does none of their work.
+  var backlog: Backlog {
+    var backlog = undelivered
+    var prefetched = 0
+    for consumer in readers.indices where readers[consumer].prefetch > 0 {
+      let places = deployment.capacity(of: consumers[consumer], reading: readers[consumer].concurrency, prefetch: 0)
+      let extra = max(0, busy[consumer] - places)
+      prefetched = settings.kind == .topic ? max(prefetched, extra) : prefetched + extra
+    }
+    if prefetched > 0 { (backlog.waiting, backlog.oldest) = (backlog.waiting + prefetched, backlog.unfinished) }
+    return backlog
+  }
+
+  private var undelivered: Backlog {
+    var backlog = Backlog(stored: storedCount)
+    var inGroup = 0
+    for lane in lanes.indices {
+      if lanes[lane].partition == 0 { inGroup = 0 }
+      guard !lanes[lane].entries.isEmpty else { continue }
+      backlog.unfinished = min(backlog.unfinished, lanes[lane].entries[0].number)
+      guard let first = lanes[lane].firstWaiting else { continue }
+      inGroup += lanes[lane].waitingCount
+      backlog.waiting = max(backlog.waiting, inGroup)
+      backlog.oldest = min(backlog.oldest, lanes[lane].entries[first].number)
+    }
+    return backlog
+  }
+
+  /// What is on its way into the log counts, or a burst would pass any limit.
+  var refusesRecords: Bool {
+    guard let limit = settings.maxWaiting, settings.overflow == .refuse else { return false }
+    return undelivered.waiting + storing.count >= limit
+  }
+
+  mutating func dropOverflow(into out: inout Outbox<BrokerMachine>) {
+    guard let limit = settings.maxWaiting, settings.overflow == .dropOldest else { return }
+    for group in settings.kind == .topic ? consumers.map(Optional.some) : [consumers.first] {
+      while lanes(of: group).reduce(0, { $0 + lanes[$1].waitingCount }) > limit, let (lane, entry) = oldest(of: group) {
+        guard let consumer = group else {
+          out.observe(.expired(trigger(remove(lane, entry, into: &out).message, consumer: nil)))
+          continue
+        }
+        if let lease = lanes[lane].entries[entry].holder?.lease { out.disarm(.lease(lease)) }
+        if reader(of: consumer).deadLetters == nil {
+          retire(lane, entry, by: consumer, as: .dropped, into: &out)
+        } else {
+          park(lane, entry, by: consumer, repeats: 0, into: &out)
+        }
+      }
+    }
+  }
+
+  private func oldest(of group: NodeID?) -> (lane: Int, entry: Int)? {
+    lanes(of: group).compactMap { lane in lanes[lane].firstWaiting.map { (lane: lane, entry: $0) } }
+      .min { lanes[$0.lane].entries[$0.entry].number < lanes[$1.lane].entries[$1.entry].number }
+  }
+
+  // MARK: Rate
+
+  private func rate(of consumer: Int) -> Rate? { deployment.graph[consumers[consumer]].admission.rate }
+
+  func hasToken(for consumer: Int) -> Bool { rate(of: consumer).map { buckets[consumer].hasToken(at: $0) } ?? true }
+
+  mutating func takeToken(for consumer: Int, into out: inout Outbox<BrokerMachine>) {
+    guard let rate = rate(of: consumer), let wait = buckets[consumer].take(at: rate) else { return }
+    out.arm(.refill(consumer: consumer), after: wait)
+  }
+
+  mutating func refill(_ consumer: Int, into out: inout Outbox<BrokerMachine>) {
+    guard let rate = rate(of: consumer) else { return }
+    if let wait = buckets[consumer].refill(at: rate) { out.arm(.refill(consumer: consumer), after: wait) }
+    serve(consumers[consumer], into: &out)
+  }
+}

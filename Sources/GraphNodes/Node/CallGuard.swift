@@ -1,0 +1,143 @@
+import MachineContract
+import Primitives
+import ProgressGraph
+
+/// What a caller keeps in memory to spare the target of one call: its retry budget, its breaker and its cache.
+struct CallGuard: Equatable, Sendable {
+  enum Circuit: Equatable {
+    case closed, open
+    /// `probe` is the unit whose attempt decides.
+    case halfOpen(probe: UInt32?)
+  }
+
+  /// In millionths of a retry.
+  static let (retry, mostSaved) = (1_000_000, 10_000_000)
+
+  let step: StepID
+  var saved = mostSaved
+  var circuit = Circuit.closed
+  /// For each of the last attempts whether it failed, from the oldest failure on.
+  var recent = Deque<Bool>()
+  /// Nil while the cache is full.
+  var cached: KeySet?
+}
+
+extension CallGuard: Fingerprintable {
+  func feed(into fingerprinter: inout Fingerprinter) {
+    fingerprinter.feed(step)
+    fingerprinter.feed(saved)
+    switch circuit {
+    case .closed: fingerprinter.feed(0)
+    case .open: fingerprinter.feed(1)
+    case .halfOpen(let probe): fingerprinter.feed(probe.map { Int($0) + 3 } ?? 2)
+    }
+    fingerprinter.feed(recent.count)
+    for hasFailed in recent { fingerprinter.feed(hasFailed) }
+    fingerprinter.feed(cached)
+  }
+}
+
+extension NodeMachine {
+  subscript(guardOf step: StepID) -> CallGuard {
+    get { guards.first { $0.step == step } ?? CallGuard(step: step) }
+    _modify {
+      let position = guards.firstIndex { $0.step.index >= step.index } ?? guards.count
+      if position == guards.count || guards[position].step != step {
+        guards.insert(CallGuard(step: step), at: position)
+      }
+      yield &guards[position]
+    }
+  }
+
+  /// Takes in how an attempt that was sent has ended. A `fail` is an answer like any other.
+  mutating func noteResult(
+    _ failure: FailureReason?, of step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>
+  ) {
+    guard case .call(let call) = graph.steps[step.index].verb else { return }
+    let hasFailed = failure != nil && failure != .terminal
+    if let share = call.policy.budget, !hasFailed {
+      let earned = Int((share * Double(CallGuard.retry)).rounded())
+      self[guardOf: step].saved = min(CallGuard.mostSaved, self[guardOf: step].saved + earned)
+    }
+    if let breaker = call.policy.breaker { update(breaker, of: step, unit, hasFailed: hasFailed, into: &out) }
+    if let cache = call.cache, failure == nil, case let key = lookUp(in: cache, of: step, unit).key,
+      self[guardOf: step].cached?.insert(key) == true
+    {
+      tellPeers(.cached(step, key: key), into: &out)
+    }
+  }
+
+  // MARK: Retry budget
+
+  /// - Returns: false where the budget has no retry left.
+  mutating func spendRetry(of step: StepID) -> Bool {
+    guard case .call(let call) = graph[step].verb, call.policy.budget != nil else { return true }
+    guard self[guardOf: step].saved >= CallGuard.retry else { return false }
+    self[guardOf: step].saved -= CallGuard.retry
+    return true
+  }
+
+  // MARK: Breaker
+
+  mutating func passesBreaker(of step: StepID, _ unit: Int) -> Bool {
+    switch self[guardOf: step].circuit {
+    case .closed: return true
+    case .open: return false
+    case .halfOpen(let probe):
+      // A probe that was killed decides nothing any more.
+      if let probe = probe.flatMap(position), units[probe].phase == .calling { return false }
+      self[guardOf: step].circuit = .halfOpen(probe: units[unit].serial)
+      return true
+    }
+  }
+
+  private mutating func update(
+    _ breaker: Breaker, of step: StepID, _ unit: Int, hasFailed: Bool, into out: inout Outbox<NodeMachine>
+  ) {
+    switch self[guardOf: step].circuit {
+    case .closed:
+      self[guardOf: step].recent.append(hasFailed)
+      while self[guardOf: step].recent.count > breaker.window || self[guardOf: step].recent.first == false {
+        self[guardOf: step].recent.remove(at: 0)
+      }
+      guard hasFailed, Double(self[guardOf: step].recent.count { $0 }) / Double(breaker.window) >= breaker.failures
+      else { return }
+    case .halfOpen(probe: units[unit].serial):
+      guard hasFailed else {
+        self[guardOf: step].circuit = .closed
+        return out.observe(.breakerClosed(step))
+      }
+    case .open, .halfOpen: return
+    }
+    self[guardOf: step].circuit = .open
+    self[guardOf: step].recent = Deque()
+    out.observe(.breakerOpened(step))
+    out.arm(.breaker(step), after: .exactly(breaker.length), purpose: .expiry)
+  }
+
+  // MARK: Cache
+
+  var cachedCalls: [StepID] {
+    graph.stepIDs.filter { step in
+      guard graph[graph[step].handler].node == id, case .call(let call) = graph[step].verb else { return false }
+      return call.cache != nil
+    }
+  }
+
+  /// After a restart its caches are empty, unless another instance still has them.
+  mutating func emptyCaches(into out: inout Outbox<NodeMachine>) {
+    let calls = cachedCalls
+    for step in calls { self[guardOf: step].cached = KeySet() }
+    if !calls.isEmpty { tellPeers(.restarted, into: &out) }
+  }
+
+  /// Chance is a hash of the trigger, so that every attempt for it asks for the same key. The first two triggers always
+  /// miss: `check` has no others, and has to try the call.
+  func lookUp(in cache: Cache, of step: StepID, _ unit: Int) -> (key: UInt64, isHit: Bool) {
+    let root = units[unit].work.root
+    var generator = SeededGenerator(seed: root.fingerprint ^ pathBelow(step, unit))
+    let key = generator.next(below: UInt64(cache.keys))
+    let isFresh = generator.nextUnit() < cache.hits && Int(root) & RootNumber.mostTicks > 2
+    return (key, isFresh && self[guardOf: step].cached?.contains(key) != false)
+  }
+}

@@ -1,0 +1,130 @@
+import MachineContract
+import Primitives
+import ProgressGraph
+
+/// What an instance keeps to share out its places, beside the inbox.
+struct Intake: Equatable, Sendable {
+  var lastTicket: UInt32 = 0
+  var bucket = TokenBucket()
+  /// A bit for each other instance at which requests wait.
+  var peersWithLine: UInt16 = 0
+  /// Of a durable node: how many units spend time now, and those that wait to, oldest first.
+  var working = 0
+  var runnable = Deque<Runnable>()
+
+  struct Runnable: Equatable, Sendable {
+    let serial: UInt32
+    let ticket: UInt32
+    let time: DurationRange
+  }
+}
+
+extension Intake: Fingerprintable {
+  /// Nothing while no limit bites. Left out: tickets, which are names, and `working`, which follows from the units.
+  func feed(into fingerprinter: inout Fingerprinter) {
+    if bucket.spent > 0 || peersWithLine != 0 { fingerprinter.feed(bucket.spent << 16 | Int(peersWithLine)) }
+    for unit in runnable { fingerprinter.feed(~UInt64(unit.serial)) }
+  }
+}
+
+/// The line before a node's places: who joins it, and who is turned away.
+extension NodeMachine {
+  var occupancy: (busy: Int, waiting: Int) {
+    (hasWorkers ? intake.working : units.count - strandCount, inbox.count + intake.runnable.count)
+  }
+
+  /// Admits a request or a trigger, unless a limit refuses it.
+  mutating func offer(_ arrival: Arrival, into out: inout Outbox<NodeMachine>) {
+    if intake.peersWithLine != 0, !hasRoom, !hasLine, isMovable(arrival) {
+      let peer = intake.peersWithLine.trailingZeroBitCount
+      return out.send(PeerNotice.Content.joins(arrival, lineAt: peer).message, to: deployment.machines(of: id)[peer])
+    }
+    if let limit = node.admission.maxWaiting, occupancy.waiting >= limit,
+      hasWorkers ? intake.working == deployment.places(of: id) : !hasRoom || isBlocked(arrival)
+    {
+      return shed(arrival, into: &out)
+    }
+    if let rate = node.admission.rate {
+      guard intake.bucket.hasToken(at: rate) else { return shed(arrival, into: &out) }
+      takeToken(into: &out)
+      tellPeers(.tookToken, into: &out)
+    }
+    admit(arrival, into: &out)
+  }
+
+  private func shed(_ arrival: Arrival, into out: inout Outbox<NodeMachine>) {
+    out.observe(.shed(arrival.work))
+    for waiter in arrival.waiters { reply(to: waiter, .refused, of: arrival.work, into: &out) }
+  }
+
+  // MARK: Waiting
+
+  mutating func joinLine(_ arrival: Arrival, atFront: Bool = false, into out: inout Outbox<NodeMachine>) {
+    var arrival = arrival
+    arrival.ticket = drawTicket(into: &out)
+    if let limit = node.admission.maxWait, arrival.isRequest {
+      out.arm(.maxWait(ticket: arrival.ticket), after: .exactly(limit))
+    }
+    if isMovable(arrival) { tellPeers(.lineWaits(at: instance), into: &out) }
+    if atFront { inbox.prepend(arrival) } else { inbox.append(arrival) }
+  }
+
+  mutating func leaveLine(at position: Int, into out: inout Outbox<NodeMachine>) -> Arrival {
+    let arrival = inbox.remove(at: position)
+    if node.admission.maxWait != nil { out.disarm(.maxWait(ticket: arrival.ticket)) }
+    if deployment.isMeasured { out.observe(.leftLine(id, ticket: arrival.ticket)) }
+    return arrival
+  }
+
+  mutating func endWait(of ticket: UInt32, into out: inout Outbox<NodeMachine>) {
+    guard let position = inbox.firstIndex(where: { $0.ticket == ticket }) else { return }
+    shed(leaveLine(at: position, into: &out), into: &out)
+  }
+
+  private mutating func drawTicket(into out: inout Outbox<NodeMachine>) -> UInt32 {
+    guard deployment.isMeasured || node.admission.maxWait != nil else { return 0 }
+    intake.lastTicket &+= 1
+    if deployment.isMeasured { out.observe(.joinedLine(id, ticket: intake.lastTicket)) }
+    return intake.lastTicket
+  }
+
+  // MARK: Rate
+
+  mutating func takeToken(into out: inout Outbox<NodeMachine>) {
+    guard let rate = node.admission.rate, let wait = intake.bucket.take(at: rate) else { return }
+    out.arm(.refill, after: wait, purpose: .expiry)
+  }
+
+  mutating func refill(into out: inout Outbox<NodeMachine>) {
+    guard let rate = node.admission.rate, let wait = intake.bucket.refill(at: rate) else { return }
+    out.arm(.refill, after: wait, purpose: .expiry)
+  }
+
+  // MARK: The workers of a durable node
+
+  /// A durable run holds a place only while it spends its `latency` or a `takes`.
+  private var hasWorkers: Bool { node.work == .durable && deployment.places(of: id) != nil }
+
+  /// Ends the unit's phase after some time of work.
+  mutating func spend(_ time: DurationRange, _ unit: Int, into out: inout Outbox<NodeMachine>) {
+    if hasWorkers {
+      guard intake.working != deployment.places(of: id) else {
+        let ticket = drawTicket(into: &out)
+        return intake.runnable.append(Intake.Runnable(serial: units[unit].serial, ticket: ticket, time: time))
+      }
+      intake.working += 1
+    }
+    out.arm(.unit(units[unit].serial), after: time)
+  }
+
+  mutating func releaseWorker(into out: inout Outbox<NodeMachine>) {
+    guard hasWorkers else { return }
+    guard !intake.runnable.isEmpty else {
+      intake.working -= 1
+      return
+    }
+    let next = intake.runnable.remove(at: 0)
+    if deployment.isMeasured { out.observe(.leftLine(id, ticket: next.ticket)) }
+    out.arm(.unit(next.serial), after: next.time)
+  }
+}

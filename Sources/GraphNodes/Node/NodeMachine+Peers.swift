@@ -1,0 +1,82 @@
+import MachineContract
+import Primitives
+import ProgressGraph
+
+/// What makes the instances of a node have one line, one `rate` and one cache.
+public struct PeerNotice: Equatable, Sendable {
+  enum Content: Equatable {
+    case lineWaits(at: Int)
+    /// A request that was on its way when the line formed. It comes back if that line is gone, or out of reach.
+    case joins(Arrival, lineAt: Int)
+    case cannotJoin(Arrival, lineAt: Int)
+    case vacancies(Int)
+    case handover([Arrival], from: Int, isLast: Bool)
+    case tookToken
+    case cached(StepID, key: UInt64)
+    case restarted
+    case cache(StepID, KeySet?)
+  }
+
+  let content: Content
+}
+
+/// One instance has the line: the balancer sends it all requests while any wait, and the others take from its head.
+extension NodeMachine {
+  var hasLine: Bool { inbox.last.map(isMovable) ?? false }
+
+  /// True for work that any instance can do.
+  func isMovable(_ arrival: Arrival) -> Bool {
+    node.machineCount > 1 && arrival.isRequest && affinity(to: arrival.work.root) == nil
+  }
+
+  func tellPeers(_ content: PeerNotice.Content, into out: inout Outbox<NodeMachine>) {
+    for (other, machine) in deployment.machines(of: id).enumerated() where other != instance {
+      out.send(content.message, to: machine)
+    }
+  }
+
+  /// It reminds itself, because an instance that refuses all work does not know that, and must not hear of any.
+  func lookForWork(into out: inout Outbox<NodeMachine>) {
+    guard intake.peersWithLine != 0, hasRoom else { return }
+    // New requests go to the first line, so that one which has formed beside it is the older.
+    for peer in (0..<node.machineCount).reversed() where intake.peersWithLine & 1 << peer != 0 {
+      out.send(PeerNotice.Content.lineWaits(at: peer).message, to: deployment.machines(of: id)[instance])
+    }
+  }
+
+  mutating func take(_ notice: PeerNotice, from sender: MachineID, into out: inout Outbox<NodeMachine>) {
+    switch notice.content {
+    case .lineWaits(let peer):
+      intake.peersWithLine |= 1 << peer
+      let vacancies = deployment.capacity(of: id, instance: instance) - occupancy.busy
+      guard vacancies > 0 else { return }
+      out.send(PeerNotice.Content.vacancies(vacancies).message, to: deployment.machines(of: id)[peer])
+    case .joins(let arrival, let peer):
+      guard hasLine else { return out.send(PeerNotice.Content.cannotJoin(arrival, lineAt: peer).message, to: sender) }
+      offer(arrival, into: &out)
+    case .cannotJoin(let arrival, let peer):
+      intake.peersWithLine &= ~(1 << peer)
+      offer(arrival, into: &out)
+    case .vacancies(let count):
+      var work: [Arrival] = []
+      while work.count < count, let next = inbox.firstIndex(where: isMovable) {
+        work.append(leaveLine(at: next, into: &out))
+      }
+      out.send(PeerNotice.Content.handover(work, from: instance, isLast: work.count < count).message, to: sender)
+    case .handover(let work, let peer, let isLast):
+      if isLast { intake.peersWithLine &= ~(1 << peer) }
+      for arrival in work { admit(arrival, into: &out) }
+    case .tookToken: takeToken(into: &out)
+    case .cached(let step, let key): self[guardOf: step].cached?.insert(key)
+    case .restarted:
+      for step in cachedCalls {
+        out.send(PeerNotice.Content.cache(step, self[guardOf: step].cached).message, to: sender)
+      }
+    case .cache(let step, let keys): self[guardOf: step].cached = keys
+    }
+  }
+}
+
+extension PeerNotice.Content {
+  var message: NodeMessage { .instant(.peer(PeerNotice(content: self))) }
+}

@@ -1,0 +1,76 @@
+import MachineContract
+import Primitives
+import ProgressGraph
+
+/// How the triggers of a client, or the calls to a node, are served. Each counts for the instant at which it started.
+struct AnswerMeter: Sendable {
+  struct Tally: Sendable {
+    var outcomes = LoadReport.Outcomes()
+    var latency = Histogram()
+
+    var report: LoadReport.Service { LoadReport.Service(outcomes: outcomes, latency: latency.summary) }
+
+    fileprivate mutating func end(after time: SimDuration, _ failure: FailureReason?, within limit: SimDuration) {
+      outcomes.end(failure, isLate: time > limit)
+      if failure == nil { latency.add(time) }
+    }
+  }
+
+  let target: Expectations.Answers
+  private(set) var whole = Tally()
+  private(set) var periods: [Tally] = []
+  private(set) var judged = LoadReport.Outcomes()
+  /// Those that ended before the first fault and the first change of the load.
+  private(set) var undisturbed = LoadReport.Outcomes()
+  private(set) var started: Series
+  private(set) var inTime: Series
+
+  init(_ target: Expectations.Answers, under load: Load) {
+    self.target = target
+    (started, inTime) = (Series(for: load), Series(for: load))
+  }
+
+  mutating func start(at now: SimInstant, in phases: LoadPhases) {
+    let period = phases.period(of: now)
+    while periods.count <= period { periods.append(Tally()) }
+    whole.outcomes.started += 1
+    periods[period].outcomes.started += 1
+    if phases.judges(now, after: target.recovers) { judged.started += 1 }
+    started.add(at: now)
+  }
+
+  mutating func end(_ failure: FailureReason?, startedAt start: SimInstant, at now: SimInstant, in phases: LoadPhases) {
+    // A `fail` is an answer, too.
+    let (failure, isLate) = (failure == .terminal ? nil : failure, now - start > target.within)
+    whole.end(after: now - start, failure, within: target.within)
+    periods[phases.period(of: start)].end(after: now - start, failure, within: target.within)
+    if phases.judges(start, after: target.recovers) { judged.end(failure, isLate: isLate) }
+    if phases.period(of: now) == 0 { undisturbed.end(failure, isLate: isLate) }
+    if failure == nil, !isLate { inTime.add(at: start) }
+  }
+
+  /// Another fault has come: what was counted lies before it.
+  mutating func judgeAnew() { judged = LoadReport.Outcomes() }
+
+  /// The first slot from which on enough were in time, in itself and in all that follow.
+  func servedFrom(notBefore earliest: SimInstant, until end: SimInstant) -> SimInstant? {
+    func isServed(_ span: Range<SimInstant>) -> Bool {
+      started.sum(in: span) > 0 && inTime.sum(in: span) + 1e-6 >= target.share * started.sum(in: span)
+    }
+    let slot = SimDuration.microseconds(started.slotLength)
+    // A few good slots at the very end are chance.
+    return sequence(first: earliest) { $0 + slot }.prefix { $0 + slot * 5 < end }
+      .first { isServed($0..<$0 + slot) && isServed($0..<end) }
+  }
+}
+
+extension LoadReport.Outcomes {
+  fileprivate mutating func end(_ failure: FailureReason?, isLate: Bool) {
+    switch failure {
+    case nil, .terminal: if isLate { late += 1 } else { inTime += 1 }
+    case .refused: refused += 1
+    case .timedOut: timedOut += 1
+    case .failed, .poisoned, .killed, .mismatched: failed += 1
+    }
+  }
+}

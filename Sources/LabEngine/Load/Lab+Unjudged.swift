@@ -1,0 +1,53 @@
+import GraphFile
+import Primitives
+import ProgressGraph
+import Properties
+
+/// What a check says where `answers` and `drains` were never put to the test.
+extension Lab {
+  static func warnings(onUnjudged scenario: ScenarioReport, in loaded: LoadedGraph) -> [DiagnosticReport] {
+    guard let load = scenario.load, scenario.isComplete, let first = loaded.firstLoadExpectation else { return [] }
+    let place = "in scenario `\(scenario.name)`"
+    guard load.afterwards != nil else {
+      return unjudged(first, "\(place) a fault never ends", hint: "give the fault an end", in: loaded)
+    }
+    return load.answers.enumerated().filter { $1.isExpected && $1.judgedFrom == nil }.flatMap { position, answers in
+      answers.whole.outcomes.started == 0
+        ? unjudged(
+          .answers(position), "\(place) nobody waits for an answer of `\(answers.node)`",
+          hint: "for the reader of a channel, expect that it `drains`", in: loaded)
+        : unjudged(
+          .answers(position), "\(place) the load ends too early",
+          hint: "let it go on for longer than `recovers` after the last fault and its own last change", in: loaded)
+    }
+  }
+
+  static func warnings(onMissingLoadIn loaded: LoadedGraph) -> [DiagnosticReport] {
+    guard let first = loaded.firstLoadExpectation else { return [] }
+    let hint = "add a scenario with a `load` such as `50/s for 1m`, or run `headway load`"
+    return unjudged(first, "no scenario has more than two triggers", hint: hint, in: loaded)
+  }
+
+  private static func unjudged(_ expectation: Expectation, _ cause: String, hint: String, in loaded: LoadedGraph)
+    -> [DiagnosticReport]
+  {
+    guard let graph = loaded.graph, let span = loaded.span(of: expectation) else { return [] }
+    let message = "\(cause): `\(expectation.name(in: graph))` has nothing to judge"
+    return [DiagnosticReport(code: neverReachedCode, severity: .warning, message: message, hint: hint, span: span)]
+  }
+}
+
+extension LoadedGraph {
+  fileprivate var firstLoadExpectation: Expectation? {
+    graph?.expectations.answers.isEmpty == false
+      ? .answers(0) : graph?.expectations.drains.first.map { .drains($0.channel) }
+  }
+
+  /// Of `answers` and `drains`; nil for any other.
+  func span(of expectation: Expectation) -> SourceSpan? {
+    var path: [String]?
+    if case .answers(let position) = expectation { path = ["expect", "answers", "\(position)"] }
+    if case .drains(let channel) = expectation, let graph { path = ["expect", "drains", graph[channel].name] }
+    return path.flatMap(decoded.sources.span).map { SourceSpan($0, in: decoded.source) }
+  }
+}

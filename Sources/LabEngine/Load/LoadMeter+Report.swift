@@ -1,0 +1,149 @@
+import GraphNodes
+import Primitives
+import ProgressGraph
+import Properties
+import Simulation
+
+extension Execution {
+  /// Nil for a run that is not measured.
+  var loadReport: LoadReport? {
+    guard var meter else { return nil }
+    meter.startTriggers(until: simulator.now)
+    let isJudged = !judgedFaults.contains { $0.hasNoEnd(in: deployment.graph) }
+    return meter.report(isJudged: isJudged, isOver: isComplete)
+  }
+
+  /// What breaks `answers` and `drains`.
+  var overloads: [Anomaly] {
+    guard deployment.graph.expectations.concernsLoad, let meter, let report = loadReport else { return [] }
+    let expected = deployment.graph.expectations
+    let unserved = expected.answers.indices.filter { report.answers[$0].overload != nil }.map { position in
+      Anomaly(
+        overloadOf: .node(expected.answers[position].node), breaking: .answers(position),
+        count: report.answers[position].judged.started - report.answers[position].judged.inTime,
+        step: meter.judgedFromSteps[position] ?? simulator.steps)
+    }
+    return unserved
+      + expected.drains.map(\.channel).filter { report.channels[$0.index].overload != nil }.map { channel in
+        Anomaly(
+          overloadOf: .channel(channel), breaking: .drains(channel), count: report.channels[channel.index].mostWaiting,
+          step: meter.channels[channel.index].overdueAt ?? simulator.steps)
+      }
+  }
+}
+
+extension LoadMeter {
+  private var length: SimDuration { max(now.time - .start, .milliseconds(1)) }
+  private var span: SimDuration { load.duration ?? length }
+
+  func pressure(on place: Edge.End) -> Pressure {
+    func pressure(_ line: Gauge, _ refusals: Refusals) -> Pressure {
+      Pressure(waiting: line.level, refused: refusals.count, isRefusing: refusals.isRecent(at: now.time))
+    }
+    switch place {
+    case .channel(let channel): return pressure(channels[channel.index].line, channels[channel.index].refusals)
+    case .node(let node):
+      var pressure = pressure(nodes[node.index].line, nodes[node.index].refusals)
+      (pressure.places, pressure.busy) = (deployment.places(of: node), nodes[node.index].busy.level)
+      return pressure
+    }
+  }
+
+  /// - Parameter isOver: false where what is under way may still be answered.
+  fileprivate func report(isJudged: Bool, isOver: Bool) -> LoadReport {
+    LoadReport(
+      load: load.written, triggers: triggers, span: span, length: length,
+      afterwards: isJudged ? phases.afterwards : nil,
+      periodEnds: phases.cuts + [max(.start + span, phases.cuts.last ?? .start)],
+      answers: answers.indices.map { report(onAnswers: $0, isJudged: isJudged, isOver: isOver) },
+      calls: graph.stepIDs.compactMap(report), nodes: graph.nodeIDs.map(report),
+      channels: graph.channelIDs.map { report(on: $0, isJudged: isJudged) }, charts: charts)
+  }
+
+  private func report(onAnswers position: Int, isJudged: Bool, isOver: Bool) -> LoadReport.Answers {
+    let (meter, target) = (answers[position], answers[position].target)
+    let missing = Array(repeating: AnswerMeter.Tally(), count: phases.cuts.count + 1 - meter.periods.count)
+    var report = LoadReport.Answers(
+      node: graph[target.node].name, countsTriggers: countsTriggers(of: target.node),
+      isExpected: position < graph.expectations.answers.count, share: target.share, within: target.within.finite,
+      whole: meter.whole.report, periods: (meter.periods + missing).map(\.report), judged: meter.judged)
+    guard isJudged else { return report }
+    report.servedFrom = meter.servedFrom(notBefore: phases.afterwards, until: .start + span)
+    guard meter.judged.started > 0 else { return report }
+    report.judgedFrom = phases.judgedFrom(after: target.recovers)
+    if target.isMet(by: meter.judged.inTime, of: isOver ? meter.judged.started : meter.judged.ended) { return report }
+    let before = meter.undisturbed
+    report.overload = overload(
+      wasBorne: before.ended > 0 && target.isMet(by: before.inTime, of: before.ended),
+      recovers: report.servedFrom != nil)
+    return report
+  }
+
+  private func report(on channel: ChannelID, isJudged: Bool) -> LoadReport.Channel {
+    var meter = channels[channel.index]
+    meter.catchUp(to: now, afterwards: phases.afterwards)
+    let line = meter.line.closed(at: now.time)
+    var report = LoadReport.Channel(
+      name: graph[channel].name, stored: meter.stored, ended: meter.ended, refused: meter.refusals.count,
+      mostWaiting: line.most, lineTime: line.integral, oldest: meter.oldest, undrained: meter.undrained,
+      drains: meter.limit)
+    // What waits when all work has ended waits for ever.
+    let staysFull = meter.limit != nil && line.level > 0 && deployment.consumers[channel.index].isEmpty
+    guard isJudged, meter.overdueAt != nil || staysFull else { return report }
+    let slot = SimDuration.microseconds(line.series.slotLength)
+    func level(before end: SimInstant) -> Double {
+      line.series.sum(in: max(.start, end + (.zero - slot))..<end) / Double(slot.microseconds)
+    }
+    let halfway = phases.afterwards + .microseconds((load.end - phases.afterwards).microseconds / 2)
+    let last = level(before: load.end)
+    report.overload = overload(
+      wasBorne: level(before: phases.cuts.first ?? load.end) < Self.shortLine,
+      recovers: last < max(Self.shortLine, level(before: halfway)))
+    return report
+  }
+
+  /// A line of this length forms by chance.
+  static let shortLine = 20.0
+
+  private func overload(wasBorne: Bool, recovers: Bool) -> LoadReport.Overload {
+    guard phases.afterwards > .start else { return .tooMuchLoad }
+    if recovers { return .slowRecovery }
+    guard let first = load.parts.first, let last = load.parts.last else { return wasBorne ? .metastable : .tooMuchLoad }
+    return wasBorne && max(last.from, last.to) <= first.from ? .metastable : .tooMuchLoad
+  }
+
+  private func report(on node: NodeID) -> LoadReport.Node {
+    let meter = nodes[node.index]
+    return LoadReport.Node(
+      name: graph[node].name, places: deployment.places(of: node), ended: meter.ended, refused: meter.refusals.count,
+      inVain: meter.inVain, mostWaiting: meter.line.most, busyTime: meter.busy.closed(at: now.time).integral,
+      lineTime: meter.line.closed(at: now.time).integral, waited: meter.waits.count, waitTime: meter.waits.sum,
+      wait: meter.waits.summary)
+  }
+
+  private func report(on step: StepID) -> LoadReport.Call? {
+    guard case .call(let call) = graph[step].verb else { return nil }
+    var meter = calls[step.index]
+    meter.add(meant: 0, sent: 0, in: phases.cuts.count)
+    return LoadReport.Call(
+      from: graph[graph[graph[step].handler].node].name, to: graph[call.target].name, step: graph[step].label,
+      meant: meter.counts.map(\.meant), sent: meter.counts.map(\.sent), cached: meter.cached,
+      shortCircuited: meter.shortCircuited, waited: meter.waited)
+  }
+
+  private var charts: [LoadChart] {
+    func chart(_ place: Edge.End, _ kind: LoadChart.Kind, _ series: Series, of whole: Series? = nil, places: Int = 1)
+      -> LoadChart
+    {
+      LoadChart(place: place, name: graph.name(of: place), kind: kind, series: series, whole: whole, places: places)
+    }
+    var charts = answers.map { chart(.node($0.target.node), .inTime, $0.inTime, of: $0.started) }
+    for (node, meter) in zip(graph.nodeIDs, nodes) {
+      guard let places = deployment.places(of: node) else { continue }
+      charts.append(chart(.node(node), .waiting, meter.line.closed(at: now.time).series))
+      charts.append(chart(.node(node), .busy, meter.busy.closed(at: now.time).series, places: places))
+    }
+    return charts
+      + zip(graph.channelIDs, channels).map { chart(.channel($0), .waiting, $1.line.closed(at: now.time).series) }
+  }
+}

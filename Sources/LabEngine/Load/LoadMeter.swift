@@ -1,0 +1,205 @@
+import GraphNodes
+import MachineContract
+import Primitives
+import ProgressGraph
+
+/// Measures a run under load. It watches, and is no part of the run's state or hash.
+///
+/// Owner: the `Execution`. It keeps counters for each place, and an instant for each trigger, call and record that is
+/// under way; nothing of one that has ended.
+struct LoadMeter: Sendable {
+  let deployment: Deployment
+  let load: Load
+  private(set) var phases: LoadPhases
+  /// Those of `expect.answers` first, in their order; then the start, the other clients and the nodes that are called.
+  private(set) var answers: [AnswerMeter]
+  /// Indexed by `NodeID`, `ChannelID` and `StepID`.
+  private(set) var nodes: [NodeMeter]
+  private(set) var channels: [ChannelMeter]
+  private(set) var calls: [CallMeter]
+  private(set) var triggers = 0
+  /// The last step that did anything to work, and the first one of each of `expect.answers` that was judged.
+  private(set) var now = RunStep(0, at: .start)
+  private(set) var judgedFromSteps: [Int?]
+  /// Users of a closed load whose trigger has ended, by their least pause; the owner lets them start again.
+  var idleUsers: [SimDuration] = []
+
+  /// Indexed by `NodeID`: positions in `answers`.
+  private let answersOfNode: [[Int]]
+  /// An open load is followed here as well: a trigger that finds its node down or paused has started all the same.
+  private var arrivals: Arrivals
+  private var nextArrival: SimInstant?
+  private var lastFault: SimInstant
+  /// By root.
+  private var openTriggers: [UInt64: (since: SimInstant, machine: MachineID?)] = [:]
+  /// All attempts at a call count for the period of its first.
+  private var openCalls = LookupTable<UInt64, (since: SimInstant, period: Int)>()
+  private var backingOff = LookupTable<UInt64, Int>()
+  /// The attempt that started or ended last: what a breaker or a retry in the same step is about.
+  private var lastCall: (key: UInt64, period: Int) = (0, 0)
+
+  var graph: Graph { _read { yield deployment.graph } }
+
+  init(_ deployment: Deployment, load: Load, faults: [Fault], lastFault: SimInstant, seed: UInt64) {
+    let graph = deployment.graph
+    (self.deployment, self.load, self.lastFault) = (deployment, load, lastFault)
+    phases = LoadPhases(of: load, faults: faults, lastFault: lastFault)
+    let expected = graph.expectations.answers
+    let others =
+      [graph.workflow.start].compactMap(\.self) + graph.nodeIDs.filter { graph[$0].kind == .client }
+      + graph.steps.compactMap { if case .call(let call) = $0.verb, call.isAwaited { call.target } else { nil } }
+    var seen = Set(expected.map(\.node))
+    let targets = expected + others.filter { seen.insert($0).inserted }.map(Expectations.Answers.init)
+    answers = targets.map { AnswerMeter($0, under: load) }
+    answersOfNode = targets.indices.reduce(into: graph.nodes.map { _ in [] }) { $0[targets[$1].node.index].append($1) }
+    judgedFromSteps = expected.map { _ in nil }
+    nodes = graph.nodes.map { NodeMeter(instances: $0.machineCount, under: load) }
+    channels = graph.channelIDs.map { channel in
+      ChannelMeter(drains: graph.expectations.drains.first { $0.channel == channel }?.within, under: load)
+    }
+    calls = Array(repeating: CallMeter(), count: graph.steps.count)
+    arrivals = Arrivals(of: load, seed: seed)
+    if graph.workflow.start.map(graph.isStartedByLoad) == true { nextArrival = arrivals.next() }
+  }
+
+  func countsTriggers(of node: NodeID) -> Bool { node == graph.workflow.start || graph[node].kind == .client }
+
+  // MARK: Time
+
+  /// Comes before what a step has done.
+  mutating func advance(to step: RunStep, lastFault: SimInstant) {
+    now = step
+    startTriggers(until: now.time)
+    guard lastFault > self.lastFault else { return }
+    self.lastFault = lastFault
+    phases.disturb(from: now.time, until: lastFault)
+    for position in answers.indices { answers[position].judgeAnew() }
+    for position in channels.indices { channels[position].judgeAnew() }
+    judgedFromSteps = judgedFromSteps.map { _ in nil }
+  }
+
+  mutating func startTriggers(until end: SimInstant) {
+    while let instant = nextArrival, instant <= end, let start = graph.workflow.start {
+      startTrigger(RootNumber.load(triggers + 1).root, of: start, at: instant)
+      nextArrival = arrivals.next()
+    }
+  }
+
+  // MARK: Work
+
+  mutating func observe(_ observation: WorkObservation, at machine: MachineID) {
+    if case .called(let unit, let step, let request, let attempt) = observation {
+      startCall(step, key: request ^ unit.root, attempt: attempt)
+    } else if case .answered(let unit, let step, let request) = observation {
+      endCall(step, key: request ^ unit.root, nil)
+    } else if case .callFailed(let unit, let step, let request, let failure) = observation {
+      endCall(step, key: request ^ unit.root, failure)
+    } else if case .retrying = observation {
+      backingOff[lastCall.key] = lastCall.period
+    } else if case .finished(let unit) = observation {
+      nodes[unit.node.index].ended += 1
+      endTrigger(of: unit, nil)
+    } else if case .failed(let unit, _, let failure) = observation {
+      nodes[unit.node.index].ended += 1
+      endTrigger(of: unit, failure)
+    } else if case .started(let node, let root) = observation {
+      if load.isClosed { startTrigger(root, of: node, at: now.time) }
+      openTriggers[root]?.machine = machine
+    } else if case .arrived(let unit, _) = observation, unit.trigger == unit.root {
+      openTriggers[unit.root]?.machine = machine
+    } else if case .due(let firing) = observation, countsTriggers(of: firing.node), openTriggers[firing.root] == nil {
+      startTrigger(firing.root, of: firing.node, at: now.time)
+    } else if case .acknowledged(let record) = observation {
+      channels[record.channel.index].ended += 1
+    }
+  }
+
+  private mutating func startTrigger(_ root: UInt64, of node: NodeID, at instant: SimInstant) {
+    if case .load = RootNumber(root) { triggers += 1 }
+    openTriggers[root] = (instant, nil)
+    start(at: node, instant)
+  }
+
+  private mutating func endTrigger(of unit: WorkUnit, _ failure: FailureReason?) {
+    if unit.trigger == unit.root { endTrigger(unit.root, of: unit.node, failure) }
+  }
+
+  private mutating func endTrigger(_ root: UInt64, of node: NodeID, _ failure: FailureReason?) {
+    guard let trigger = openTriggers.removeValue(forKey: root) else { return }
+    end(at: node, failure, since: trigger.since)
+    guard load.isClosed, case .load = RootNumber(root) else { return }
+    // A user who is refused at once must not stop the clock.
+    idleUsers.append(trigger.since == now.time ? .milliseconds(1) : .zero)
+  }
+
+  private mutating func startCall(_ step: StepID, key: UInt64, attempt: Int) {
+    guard case .call(let call) = graph.steps[step.index].verb else { return }
+    // An invocation that is handed to the engine once more is the same attempt.
+    if call.isReliable, openCalls[key] != nil { return }
+    lastCall = (key, (attempt > 1 ? backingOff.removeValue(forKey: key) : nil) ?? phases.period(of: now.time))
+    calls[step.index].add(meant: attempt == 1 ? 1 : 0, sent: 1, in: lastCall.period)
+    guard call.isAwaited else { return }
+    openCalls[key] = (now.time, lastCall.period)
+    start(at: call.target, now.time)
+  }
+
+  private mutating func endCall(_ step: StepID, key: UInt64, _ failure: FailureReason?) {
+    guard case .call(let call) = graph.steps[step.index].verb, let (since, period) = openCalls.removeValue(forKey: key)
+    else {
+      return
+    }
+    lastCall = (key, period)
+    calls[step.index].waited = calls[step.index].waited + (now.time - since)
+    end(at: call.target, failure, since: since)
+  }
+
+  private mutating func start(at node: NodeID, _ instant: SimInstant) {
+    for position in answersOfNode[node.index] {
+      answers[position].start(at: instant, in: phases)
+      guard position < judgedFromSteps.count, answers[position].judged.started > 0 else { continue }
+      judgedFromSteps[position] = judgedFromSteps[position] ?? now.number
+    }
+  }
+
+  private mutating func end(at node: NodeID, _ failure: FailureReason?, since: SimInstant) {
+    for position in answersOfNode[node.index] {
+      answers[position].end(failure, startedAt: since, at: now.time, in: phases)
+    }
+  }
+
+  // MARK: Lines and limits
+
+  mutating func observe(_ observation: LoadObservation, at machine: MachineID) {
+    switch observation {
+    case .occupancy(let node, let busy, let waiting):
+      nodes[node.index].set(instance(machine, of: node), busy: busy, waiting: waiting, at: now.time)
+    case .joinedLine(let node, let ticket):
+      nodes[node.index].join(instance(machine, of: node), ticket: ticket, at: now.time)
+    case .leftLine(let node, let ticket):
+      nodes[node.index].leave(instance(machine, of: node), ticket: ticket, at: now.time)
+    case .servedInVain(let node): nodes[node.index].inVain += 1
+    case .backlog(let channel, let backlog):
+      channels[channel.index].set(backlog, at: now, afterwards: phases.afterwards)
+    case .shed(let unit):
+      nodes[unit.node.index].refusals.add(at: now.time)
+      endTrigger(of: unit, .refused)
+    case .overflowed(let channel, _): channels[channel.index].refusals.add(at: now.time)
+    case .shortCircuited(let step):
+      calls[step.index].shortCircuited += 1
+      calls[step.index].add(meant: 0, sent: -1, in: lastCall.period)
+    case .cacheHit(let step, _): calls[step.index].cached += 1
+    case .breakerOpened, .breakerClosed: break
+    }
+  }
+
+  mutating func noteCrash(of machine: MachineID, _ node: NodeID) {
+    nodes[node.index].crash(instance(machine, of: node), at: now.time)
+    for root in openTriggers.keys.sorted() where openTriggers[root]?.machine == machine {
+      endTrigger(root, of: node, .failed)
+    }
+  }
+
+  private func instance(_ machine: MachineID, of node: NodeID) -> Int {
+    machine.raw == node.raw ? 0 : deployment.machines(of: node).firstIndex(of: machine) ?? 0
+  }
+}

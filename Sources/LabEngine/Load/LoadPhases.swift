@@ -1,0 +1,57 @@
+import Primitives
+import ProgressGraph
+
+/// How faults and the parts of the load divide a run, and which time is judged (docs/load.md#the-judged-time).
+struct LoadPhases: Sendable {
+  private static let mostCuts = 4
+
+  /// Nothing that starts later is judged.
+  private let end: SimInstant
+  /// Where periods begin, ascending, without the first.
+  private(set) var cuts: [SimInstant] = []
+  private(set) var afterwards: SimInstant
+
+  init(of load: Load, faults: [Fault], lastFault: SimInstant) {
+    end = load.duration == nil ? .distantFuture : load.end
+    afterwards = max(load.lastPartStart, lastFault)
+    var changes = faults.compactMap { fault -> SimInstant? in
+      if case .at(let start) = fault.point { start } else { nil }
+    }
+    var partEnd = SimInstant.start
+    for part in load.parts {
+      partEnd = partEnd + part.length
+      changes.append(partEnd)
+    }
+    for instant in [afterwards] + changes.sorted() { cut(at: instant) }
+  }
+
+  /// A fault whose time nobody knew has begun.
+  mutating func disturb(from now: SimInstant, until end: SimInstant) {
+    // What started at this very instant is counted already.
+    let next = now + .microseconds(1)
+    afterwards = max(afterwards, end, next)
+    for instant in [next, afterwards] { cut(at: instant) }
+  }
+
+  func period(of instant: SimInstant) -> Int { cuts.count { $0 <= instant } }
+
+  func judgedFrom(after recovery: SimDuration) -> SimInstant { afterwards == .start ? .start : afterwards + recovery }
+
+  func judges(_ start: SimInstant, after recovery: SimDuration) -> Bool {
+    start >= judgedFrom(after: recovery) && start <= end
+  }
+
+  private mutating func cut(at instant: SimInstant) {
+    guard instant > .start, instant < end, cuts.count < Self.mostCuts, !cuts.contains(instant) else { return }
+    cuts.insert(instant, at: period(of: instant))
+  }
+}
+
+extension Fault {
+  /// True where nothing comes afterwards. One instance that is gone for good is over at once: the others have to do it.
+  func hasNoEnd(in graph: Graph) -> Bool {
+    if case .crash(.node(let node), nil, _) = kind, instance != nil { return graph[node].instances == 1 }
+    if case .crash(_, nil, _) = kind { return true }
+    return if case .poison = kind { true } else { false }
+  }
+}

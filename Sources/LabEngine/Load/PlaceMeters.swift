@@ -1,0 +1,109 @@
+import MachineContract
+import Primitives
+import ProgressGraph
+
+/// The places and the line of one node, over all its instances.
+struct NodeMeter: Sendable {
+  private struct Instance {
+    var busy = 0
+    var waiting = 0
+    /// By ticket.
+    var waitingSince = LookupTable<UInt64, SimInstant>()
+  }
+
+  private var instances: [Instance]
+  private(set) var busy: Gauge
+  private(set) var line: Gauge
+  private(set) var waits = Histogram()
+  var (ended, inVain) = (0, 0)
+  var refusals = Refusals()
+
+  init(instances: Int, under load: Load) {
+    self.instances = Array(repeating: Instance(), count: instances)
+    (busy, line) = (Gauge(for: load), Gauge(for: load))
+  }
+
+  mutating func set(_ instance: Int, busy held: Int, waiting: Int, at now: SimInstant) {
+    busy.set(busy.level + held - instances[instance].busy, at: now)
+    line.set(line.level + waiting - instances[instance].waiting, at: now)
+    (instances[instance].busy, instances[instance].waiting) = (held, waiting)
+  }
+
+  mutating func join(_ instance: Int, ticket: UInt32, at now: SimInstant) {
+    instances[instance].waitingSince[UInt64(ticket)] = now
+  }
+
+  mutating func leave(_ instance: Int, ticket: UInt32, at now: SimInstant) {
+    guard let since = instances[instance].waitingSince.removeValue(forKey: UInt64(ticket)), since < now else { return }
+    waits.add(now - since)
+  }
+
+  mutating func crash(_ instance: Int, at now: SimInstant) {
+    set(instance, busy: 0, waiting: 0, at: now)
+    instances[instance] = Instance()
+  }
+}
+
+/// The backlog of one channel.
+struct ChannelMeter: Sendable {
+  private var backlog = Backlog(stored: 0)
+  /// When each record was stored, from the first unfinished one to the last.
+  private var storedAt = Deque<SimInstant>()
+  private(set) var line: Gauge
+  private(set) var oldest = SimDuration.zero
+  /// The last moment at which nothing waited, as of the last change.
+  private(set) var emptyAt = SimInstant.start
+  /// The longest time since such a moment, afterwards; and the step at which it was first longer than `limit`.
+  private(set) var undrained = SimDuration.zero
+  private(set) var overdueAt: Int?
+  let limit: SimDuration?
+  var ended = 0
+  var refusals = Refusals()
+
+  init(drains limit: SimDuration?, under load: Load) { (self.limit, line) = (limit, Gauge(for: load)) }
+
+  var stored: Int { backlog.stored }
+
+  mutating func set(_ new: Backlog, at now: RunStep, afterwards: SimInstant) {
+    catchUp(to: now, afterwards: afterwards)
+    for _ in 0..<max(0, new.stored - stored) { storedAt.append(now.time) }
+    while storedAt.count > new.stored - new.unfinished { storedAt.remove(at: 0) }
+    line.set(new.waiting, at: now.time)
+    backlog = new
+  }
+
+  mutating func catchUp(to now: RunStep, afterwards: SimInstant) {
+    guard backlog.waiting > 0 else {
+      emptyAt = now.time
+      return
+    }
+    // A log that lost acknowledgements brings back records whose time is forgotten.
+    if let since = storedAt.suffix(stored - backlog.oldest).first { oldest = max(oldest, now.time - since) }
+    undrained = max(undrained, now.time - max(emptyAt, afterwards))
+    if undrained > limit ?? .forever { overdueAt = overdueAt ?? now.number }
+  }
+
+  mutating func judgeAnew() { (undrained, overdueAt) = (.zero, nil) }
+}
+
+struct Refusals: Sendable {
+  private(set) var count = 0
+  private var last = SimInstant.start
+
+  mutating func add(at now: SimInstant) { (count, last) = (count + 1, now) }
+
+  func isRecent(at now: SimInstant) -> Bool { count > 0 && now - last < .seconds(1) }
+}
+
+/// The attempts at one call.
+struct CallMeter: Sendable {
+  /// By period.
+  private(set) var counts: [(meant: Int, sent: Int)] = []
+  var (cached, shortCircuited) = (0, 0)
+  var waited = SimDuration.zero
+
+  mutating func add(meant: Int, sent: Int, in period: Int) {
+    while counts.count <= period { counts.append((0, 0)) }
+    counts[period] = (counts[period].meant + meant, counts[period].sent + sent)
+  }
+}

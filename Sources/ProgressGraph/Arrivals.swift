@@ -1,0 +1,45 @@
+public import Primitives
+
+/// When the triggers of an open load start, in order. A longer last part changes none of the earlier instants.
+public struct Arrivals: IteratorProtocol, Sequence, Sendable {
+  private let load: Load
+  private var generator: SeededGenerator
+  private var part = 0
+  private var partStart = SimInstant.start
+  /// How far the part has come, in triggers: whole ones, or exponential steps of mean one (a time-changed Poisson
+  /// process).
+  private var progress = 0.0
+
+  public init(of load: Load, seed: UInt64) {
+    self.load = load
+    generator = SeededGenerator(seed: seed).fork(label: "arrivals")
+  }
+
+  public mutating func next() -> SimInstant? {
+    guard load.shape != nil else {
+      defer { progress += 1 }
+      return Int(progress) < load.count ? .start + load.every * Int64(progress) : nil
+    }
+    let parts = load.parts
+    while part < parts.count {
+      let current = parts[part]
+      progress += current.isPoisson ? Double(generator.draw(.exponential(mean: .seconds(1))).microseconds) / 1e6 : 1
+      if progress <= current.count, current.count > 0 {
+        return partStart + current.offset(after: current.isPoisson ? progress : progress - 1)
+      }
+      (part, partStart, progress) = (part + 1, partStart + current.length, 0)
+    }
+    return nil
+  }
+}
+
+extension Load.Part {
+  /// When the integral of the rate reaches a number of triggers.
+  fileprivate func offset(after triggers: Double) -> SimDuration {
+    guard triggers > 0 else { return .zero }
+    let (first, area) = (Double(from.perHour), triggers * 3.6e9)
+    let slope = Double(to.perHour - from.perHour) / Double(length.microseconds)
+    let reached = max(0, first * first + 2 * slope * area).squareRoot()
+    return .microseconds(Int64(2 * area / (first + reached)))
+  }
+}

@@ -1,0 +1,195 @@
+public import LabEngine
+import Primitives
+import ProgressGraph
+
+/// What `headway load` found, for people. Below each claim stands the command that shows it.
+public struct LoadStudyText {
+  private let study: LoadStudy
+  private var text: StyledText
+
+  public static func bytes(of study: LoadStudy, style: TextStyle) -> [UInt8] {
+    var page = LoadStudyText(study: study, text: StyledText(style: style))
+    page.writeCapacity()
+    page.writeFaults()
+    page.writeSmallest()
+    page.writeHelp()
+    page.writeEnd()
+    return page.text.bytes
+  }
+
+  private mutating func claim(_ words: String, _ ink: Ink = .plain, shownBy command: String) {
+    text.paragraph(words, indent: 2, ink)
+    text.line("    \(command)", .muted)
+  }
+
+  private mutating func heading(_ words: String) {
+    text.line()
+    text.paragraph(words, .strong)
+  }
+
+  private mutating func writeCapacity() {
+    let promise = enumerated(study.answers.map { "\($0.wanted) of \(clipped($0.node)) are \($0.served)" })
+    if let borne = study.borne {
+      let least = study.at == nil && (study.notBorne == nil || study.unfinished.contains(.capacity)) ? "at least " : ""
+      text.paragraph("\(study.file) bears \(least)\(borne.rate.written): \(promise).", .strong)
+      text.line("    \(study.command(borne))", .muted)
+    } else if let failed = study.notBorne {
+      let even = study.at == nil && study.unfinished.isEmpty ? "even " : ""
+      text.paragraph("\(study.file) does not \(even)bear \(failed.rate.written): \(Self.shortfall(of: failed)).", .bad)
+      text.line("    \(study.command(failed))", .muted)
+    }
+    guard let limit = study.bottleneck else { return }
+    let sum =
+      limit.places.map { "\(counted($0, "place")), held for \(limit.demand.rough) by each trigger, can do" }
+      ?? "its `rate` allows"
+    let isLimit = study.at != nil || study.borne.map { 3 * $0.rate.perHour >= 2 * limit.capacity.perHour } == true
+    text.paragraph(
+      "The \(isLimit ? "limit" : "busiest node") is \(clipped(limit.node)): \(sum) about \(limit.capacity.written).",
+      indent: 2)
+    guard !isLimit, study.borne != nil, let failed = study.notBorne else { return }
+    claim("But already at \(failed.rate.written), \(Self.shortfall(of: failed)).", shownBy: study.command(failed))
+  }
+
+  private static func shortfall(of trial: LoadStudy.Trial) -> String {
+    if let answers = trial.measures?.mainAnswers.first(where: { $0.overload != nil }) {
+      return "fewer than \(answers.wanted) of \(clipped(answers.node)) are \(answers.served)"
+    }
+    let longest = trial.measures?.mainCharts.first { $0.kind == .waiting }
+    return "work piles up" + (longest.map { " at \(clipped($0.name))" } ?? "")
+  }
+
+  private mutating func writeFaults() {
+    let tried = study.findings.compactMap { found in found.trial.map { (shock: found.shock, trial: $0) } }
+    guard !tried.isEmpty else { return }
+    heading("One fault at a time, while the load goes on; callers must be served again within \(study.recovers.rough):")
+    for (shock, trial) in study.staysDown {
+      claim("\(study.words(for: trial)): \(shock.words)", .bad, shownBy: study.command(trial))
+      guard let forGood = study.forGood?.trial, study.forGood?.shock == shock else { continue }
+      claim(
+        "and from \(forGood.rate.written) on it never comes back (metastable)", .bad, shownBy: study.command(forGood))
+    }
+    for (shock, trial) in tried where trial.result == .undecided {
+      claim("\(study.words(for: trial)): \(shock.words)", .warning, shownBy: study.command(trial))
+    }
+    let served = tried.filter(\.trial.isServed)
+    guard let slowest = served.max(by: { $0.trial.recovery ?? .zero < $1.trial.recovery ?? .zero }) else { return }
+    let which =
+      served.count == 1
+      ? ""
+      : served.count == tried.count ? "all \(served.count), the slowest: " : "\(served.count) others, the slowest: "
+    claim(
+      "\(study.words(for: slowest.trial)): \(which)\(slowest.shock.words)", .good, shownBy: study.command(slowest.trial)
+    )
+  }
+
+  private mutating func writeSmallest() {
+    guard let smallest = study.smallest, let trial = smallest.trial else { return }
+    heading("The smallest that tips it over at \(trial.rate.written): \(smallest.shock.words).")
+    let calls = trial.measures?.calls.compactMap { call -> String? in
+      guard let sent = call.sent.last, let meant = call.meant.last, meant > 0, 10 * sent > 11 * meant else {
+        return nil
+      }
+      let attempts = tenths(Double(sent) / Double(meant))
+      return "\(clipped(call.from)) makes \(attempts) attempts for each call to \(clipped(call.to))"
+    }
+    let line = trial.measures?.mainCharts.first { $0.kind == .waiting }.map {
+      "the line of \(clipped($0.name)) does not get shorter"
+    }
+    claim(
+      "Afterwards \(enumerated((calls ?? []).prefix(3) + [line ?? "too few are answered"])).",
+      shownBy: study.command(trial, verb: "lab"))
+  }
+
+  private mutating func writeHelp() {
+    guard let worst = study.staysDown.first, !study.help.isEmpty else { return }
+    heading("What would help when \(worst.shock.words):")
+    for help in study.help.sorted(by: { $0.trial?.rate.perHour ?? 0 > $1.trial?.rate.perHour ?? 0 }) {
+      guard let trial = help.trial else { continue }
+      let all = help.tried == study.staysDown.count ? "every fault" : "the first \(help.tried) faults"
+      let others = help.remaining.map {
+        $0.isEmpty ? ", after \(all) above" : ", but not when \(enumerated($0.map(\.words), "or"))"
+      }
+      claim(
+        "\(help.remedy.words) comes back at \(trial.rate.written)\(others ?? "")",
+        shownBy: study.command(trial, with: help.remedy))
+    }
+    let useless = study.help.filter { $0.trial == nil }.map(\.remedy.words)
+    if !useless.isEmpty { text.paragraph("no help: \(useless.joined(separator: ", "))", indent: 2) }
+  }
+
+  private mutating func writeEnd() {
+    text.line()
+    if !study.unfinished.isEmpty {
+      let left = study.findings.filter { $0.trial == nil }.map(\.shock.words)
+      let faults =
+        left.isEmpty
+        ? ""
+        : " Not tried: \(left.prefix(10).joined(separator: "; "))\(left.count > 10 ? "; \(left.count - 10) more" : "")."
+      text.paragraph(
+        "Stopped before the end; `--budget` gives more time. "
+          + "Not finished: \(enumerated(study.unfinished.map(\.words))).\(faults)",
+        .warning)
+    }
+    if study.at != nil || study.verdict != .pass {
+      text.add(study.verdict.rawValue.uppercased() + "  ", ReportText.ink(of: study.verdict))
+    }
+    text.line("\(counted(study.runs, "run")); seed \(study.options.seed), logs \(study.options.logs.rawValue)", .muted)
+  }
+}
+
+extension LoadStudy {
+  public func words(for trial: Trial) -> String {
+    switch trial.result {
+    case .late, .down:
+      at == nil && !unfinished.contains(.faults)
+        ? "stays down from \(trial.rate.written) on" : "stays down at \(trial.rate.written)"
+    case .served(let time):
+      "comes back at \(trial.rate.written) " + (time < .seconds(1) ? "at once" : "after \(time.rough)")
+    case .undecided: "undecided at \(trial.rate.written)"
+    }
+  }
+
+  /// The command that makes the run again. The lab opens only what a file says.
+  func command(_ trial: Trial, verb: String = "run", with remedy: LoadRemedy? = nil) -> String {
+    let remedies = changes + [remedy].compactMap(\.self)
+    var words = ["headway", remedies.isEmpty ? verb : "run", file, "--load", trial.plan.load.written]
+    words += trial.plan.faults.flatMap { ["--fault", $0.text] } + remedies.flatMap { ["--with", $0.written] }
+    if trial.seed != 1 { words += ["--seed", "\(trial.seed)"] }
+    if options.logs != .replicated { words += ["--logs", options.logs.rawValue] }
+    return words.map(quoted).joined(separator: " ")
+  }
+}
+
+extension LoadStudy.Trial {
+  var recovery: SimDuration? { if case .served(let time) = result { time } else { nil } }
+}
+
+extension LoadStudy.Part {
+  public var words: String {
+    switch self {
+    case .capacity: "the highest load"
+    case .faults: "single faults"
+    case .smallest: "the smallest fault"
+    case .help: "what would help"
+    }
+  }
+}
+
+extension LoadRemedy {
+  public var words: String { "\(clipped(node)) with `\(key): \(value)`" }
+}
+
+extension Shock {
+  public var words: String {
+    let (name, time) = (clipped(place), length.rough)
+    return switch kind {
+    case .pause: "\(name) stops for \(time)"
+    case .slow: "\(name) is slower by 1s for \(time)"
+    case .crash: "\(name) crashes for \(time)"
+    case .down: "\(name) is down for \(time)"
+    case .cut(let other): "\(name) and \(clipped(other)) are cut off from each other for \(time)"
+    case .spike: "twice the load comes for \(time)"
+    case .given(let fault): "\(fault.text) is injected"
+    }
+  }
+}

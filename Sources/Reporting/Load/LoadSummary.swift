@@ -1,0 +1,174 @@
+import LabEngine
+import Primitives
+
+/// A run under load in place of its trace: charts, tables, and what they come to.
+struct LoadSummary {
+  /// Rows of a table; JSON has all.
+  private static let mostRows = 12
+
+  private let load: LoadReport
+
+  init(_ load: LoadReport) { self.load = load }
+
+  func write(to text: inout StyledText) {
+    writeCharts(to: &text)
+    for table in tables {
+      let widths = table[0].indices.map { column in table.map { displayWidth($0[column]) }.max() ?? 0 }
+      for (position, row) in table.enumerated() {
+        let ink: Ink = position == 0 ? .muted : .plain
+        text.add(row[0], padded: widths[0], ink)
+        for (cell, width) in zip(row, widths).dropFirst() { text.add(cell, rightAligned: width + 2, ink) }
+        text.line()
+      }
+      text.line()
+    }
+  }
+
+  var markdownLines: [String] {
+    tables.flatMap { table in
+      let rows = table.map { "| \($0.map(markdown).joined(separator: " | ")) |" }
+      return ["", rows[0], "|---|" + String(repeating: "--:|", count: table[0].count - 1)] + rows.dropFirst()
+    }
+  }
+
+  private func writeCharts(to text: inout StyledText) {
+    let charts = load.mainCharts
+    let names = (charts.map { displayWidth(clipped($0.name, to: 20)) }.max() ?? 0) + 2
+    let (columns, ticks) = text.style.width >= names + 60 ? (40, 4) : (12, 1)
+    text.blanks(names + 9)
+    for tick in 0...ticks {
+      text.add(
+        SimDuration.microseconds(load.span.microseconds / Int64(ticks) * Int64(tick)).rough, padded: columns / ticks,
+        .muted)
+    }
+    text.line()
+    for chart in charts {
+      let values = chart.values(columns, over: load.span)
+      text.add(clipped(chart.name, to: 20), padded: names, .strong)
+      text.add(chart.kind.rawValue, padded: 9)
+      let bars = chart.bars(values, isASCII: text.style.glyphs == .ascii)
+      text.add(
+        String(String.UnicodeScalarView(bars)),
+        chart.kind == .inTime ? .good : chart.kind == .waiting ? .warning : .accent)
+      text.line("  " + chart.words(for: values.compactMap(\.self).last))
+    }
+    text.line()
+  }
+
+  // MARK: Tables
+
+  private var tables: [[[String]]] { [periods, nodes, channels].filter { $0.count > 1 } }
+
+  private var periods: [[String]] {
+    var rows = [[""] + load.periodEnds.map { "until \($0.rough)" }]
+    for answers in load.mainAnswers {
+      func row(_ label: String, _ cell: (LoadReport.Service) -> String) {
+        rows.append([label] + answers.periods.map(cell))
+      }
+      row("\(answers.countsTriggers ? "triggers of" : "calls to") \(clipped(answers.node, to: 30))") {
+        thousands($0.outcomes.started)
+      }
+      row("  \(answers.served)") { percent($0.outcomes.inTime, of: $0.outcomes.started) }
+      let others = [
+        ("late", \LoadReport.Outcomes.late), ("refused", \.refused), ("timed out", \.timedOut), ("failed", \.failed),
+      ]
+      for (label, count) in others where answers.whole.outcomes[keyPath: count] > 0 {
+        row("  \(label)") { thousands($0.outcomes[keyPath: count]) }
+      }
+      row("  p50, p99") { $0.latency.map { "\($0.p50.rough), \($0.p99.rough)" } ?? "-" }
+    }
+    for call in load.calls.filter({ $0.sent != $0.meant }).prefix(Self.mostRows) {
+      let attempts = zip(call.sent, call.meant).map { $1 == 0 ? "-" : tenths(Double($0) / Double($1)) }
+      rows.append(["\(clipped(call.from, to: 20)) -> \(clipped(call.step, to: 20)), attempts"] + attempts)
+    }
+    return rows
+  }
+
+  private var nodes: [[String]] {
+    let busiest = load.nodes.filter { $0.places != nil && $0.busyTime > .zero }.sorted { $0.lineTime > $1.lineTime }
+    return [["", "done", "busy", "held for", "most waiting", "p99 wait", "refused", "in vain"]]
+      + busiest.prefix(Self.mostRows).map { node in
+        [
+          clipped(node.name, to: 30), rate(node.ended, in: load.length), load.utilisation(of: node).map(percent) ?? "-",
+          load.heldFor(node).map { "\(clipped($0.target, to: 20)) \(percent($0.share))" } ?? "-",
+          thousands(node.mostWaiting),
+          node.wait?.p99.rough ?? "-", thousands(node.refused), thousands(node.inVain),
+        ]
+      }
+  }
+
+  private var channels: [[String]] {
+    [["", "stored", "done", "most waiting", "oldest", "not empty for", "refused"]]
+      + load.channels.filter { $0.stored > 0 }.sorted { $0.lineTime > $1.lineTime }.prefix(Self.mostRows).map {
+        channel in
+        [
+          clipped(channel.name, to: 30), thousands(channel.stored), rate(channel.ended, in: load.length),
+          thousands(channel.mostWaiting), channel.oldest.rough, channel.undrained.rough, thousands(channel.refused),
+        ]
+      }
+  }
+
+  // MARK: Sentences
+
+  /// Empty where nothing is expected, and the load is too small to speak of.
+  var sentences: [String] {
+    guard let afterwards = load.afterwards else { return [] }
+    let answers = load.mainAnswers.filter { $0.isExpected || load.triggers >= 100 }
+    return answers.compactMap { sentence(on: $0, afterwards) } + load.channels.compactMap(sentence)
+      + (answers.contains { $0.overload == .metastable || $0.overload == .tooMuchLoad } ? cause : [])
+  }
+
+  private func sentence(on answers: LoadReport.Answers, _ afterwards: SimInstant) -> String? {
+    let who = "\(answers.countsTriggers ? "triggers of" : "calls to") `\(clipped(answers.node))`"
+    guard let overload = answers.overload, let from = answers.judgedFrom else {
+      guard afterwards > .start, let back = answers.servedFrom, back > afterwards else { return nil }
+      return
+        "The \(who) are \(answers.served) again from \(back.rough) on, "
+        + "\((back - afterwards).rough) after the disturbance."
+    }
+    let share = percent(answers.judged.inTime, of: answers.judged.started)
+    let opening =
+      afterwards > .start ? "Nothing is broken after \(afterwards.rough), and from \(from.rough) on \(share)" : share
+    let reason =
+      switch overload {
+      case .metastable: ": the same load was borne before"
+      case .slowRecovery: answers.servedFrom.map { ": it comes back at \($0.rough)" } ?? ""
+      case .tooMuchLoad: ""
+      }
+    let (wanted, code) = answers.isExpected ? (", not \(answers.wanted)", "OVERLOAD, ") : ("", "")
+    return "\(opening) of the \(who) were \(answers.served)\(wanted) (\(code)\(overload.rawValue)\(reason))."
+  }
+
+  private func sentence(on channel: LoadReport.Channel) -> String? {
+    guard let overload = channel.overload, let limit = channel.drains else { return nil }
+    let fault =
+      channel.undrained > limit
+      ? "was not empty for \(channel.undrained.rough), and may take \(limit.rough)" : "is never emptied"
+    return
+      "`\(clipped(channel.name))` \(fault) (OVERLOAD, \(overload.rawValue)): up to \(thousands(channel.mostWaiting)) "
+      + "records waited, the oldest for \(channel.oldest.rough)."
+  }
+
+  /// The node with the longest line.
+  private var cause: [String] {
+    guard let node = load.nodes.max(by: { $0.lineTime < $1.lineTime }), node.lineTime > load.length,
+      let end = load.periodEnds.last, node.refused == 0
+    else { return [] }
+    let sent = load.calls.filter { $0.to == node.name }.reduce(0) { $0 + ($1.sent.last ?? 0) }
+    guard sent > 0, let places = node.places else { return [] }
+    let offered = rate(sent, in: end - (load.periodEnds.dropLast().last ?? .start))
+    let capacity = rate(node.ended * places, in: node.busyTime)
+    let vain = node.inVain > 0 ? ", \(percent(node.inVain, of: node.ended)) of it for callers who have given up" : ""
+    return [
+      "`\(clipped(node.name))` gets \(offered) and does \(capacity)\(vain)."
+    ]
+  }
+}
+
+extension LoadReport {
+  /// The time that its places were held, of the time that there were places.
+  func utilisation(of node: Node) -> Double? { node.places.map { mean(node.busyTime) / Double($0) } }
+
+  /// Of a level that was summed over time.
+  func mean(_ integral: SimDuration) -> Double { Double(integral.microseconds) / Double(length.microseconds) }
+}

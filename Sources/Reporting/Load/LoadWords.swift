@@ -1,0 +1,105 @@
+public import LabEngine
+public import Primitives
+
+/// `4,108`.
+public func thousands(_ number: Int) -> String {
+  number < 1_000 ? "\(number)" : "\(thousands(number / 1_000)),\(String(1_000 + number % 1_000).dropFirst())"
+}
+
+/// Rounded down, so that only all is 100%; with a tenth from 99% on.
+func percent(_ share: Double) -> String {
+  let tenths = Int(share * 1_000 + 1e-6)
+  return (991...999).contains(tenths) ? "99.\(tenths % 10)%" : "\(tenths / 10)%"
+}
+
+func percent(_ part: Int, of whole: Int) -> String { whole == 0 ? "-" : percent(Double(part) / Double(whole)) }
+
+/// `2.4`.
+func tenths(_ value: Double) -> String {
+  let tenths = Int((value * 10).rounded())
+  return "\(thousands(tenths / 10)).\(tenths % 10)"
+}
+
+/// `134/s`, `0.5/s`.
+func rate(_ count: Int, in time: SimDuration) -> String {
+  let rate = Double(count) * 1e6 / Double(max(1, time.microseconds))
+  if rate < 0.1, count > 0 { return "\(tenths(rate * 3_600))/h" }
+  return (rate < 10 && count > 0 ? tenths(rate) : thousands(Int(rate.rounded()))) + "/s"
+}
+
+extension SimDuration {
+  /// With two or three digits: `52ms`, `1.1s`, `1m30s`, `2h5m`.
+  public var rough: String {
+    func rounded(_ unit: Int64) -> Int64 { (self + .microseconds(unit / 2)).microseconds / unit }
+    func pair(_ count: Int64, _ large: String, _ small: String) -> String {
+      "\(count / 60)\(large)" + (count % 60 == 0 ? "" : "\(count % 60)\(small)")
+    }
+    func decimal(_ tenths: Int64) -> String { "\(tenths / 10)" + (tenths % 10 == 0 ? "" : ".\(tenths % 10)") }
+    return switch microseconds {
+    case ...0: "0s"
+    case ..<10_000: decimal(rounded(100)) + "ms"
+    case ..<999_500: "\(rounded(1_000))ms"
+    case ..<10_000_000: decimal(rounded(100_000)) + "s"
+    case ..<59_500_000: "\(rounded(1_000_000))s"
+    case ..<3_599_500_000: pair(rounded(1_000_000), "m", "s")
+    default: pair(rounded(60_000_000), "h", "m")
+    }
+  }
+}
+
+extension SimInstant {
+  public var rough: String { (self - .start).rough }
+}
+
+extension LoadChart {
+  /// One character for each value. A line is scaled to its longest, a share to the whole.
+  public func bars(_ values: [Double?], isASCII: Bool) -> [Unicode.Scalar] {
+    let levels = Array((isASCII ? " ..::==##" : " ▁▂▃▄▅▆▇█").unicodeScalars)
+    let top = kind == .waiting ? max(8, values.compactMap(\.self).max() ?? 0) : 1
+    return values.map { levels[min(8, Int((($0 ?? 0) / top * 8 + 0.8)))] }
+  }
+
+  public func words(for value: Double?) -> String {
+    value.map { kind == .waiting ? thousands(Int($0.rounded())) : percent($0) } ?? "-"
+  }
+}
+
+extension LoadReport {
+  /// Who is served, where most waits, and who is busiest with work of its own.
+  public var mainCharts: [LoadChart] {
+    func mean(_ chart: LoadChart) -> Double { chart.value(in: .start ..< .start + span) ?? 0 }
+    func ownWork(_ chart: LoadChart) -> Double {
+      mean(chart) * (1 - (nodes.first { $0.name == chart.name }.flatMap(heldFor)?.share ?? 0))
+    }
+    func most(_ kind: LoadChart.Kind, by measure: (LoadChart) -> Double) -> LoadChart? {
+      charts.filter { $0.kind == kind }.map { ($0, measure($0)) }.max { $0.1 < $1.1 }?.0
+    }
+    return charts.prefix(mainAnswers.count) + [most(.waiting, by: mean), most(.busy, by: ownWork)].compactMap(\.self)
+  }
+
+  /// The node for whose answers most of a node's places are held.
+  func heldFor(_ node: Node) -> (target: String, share: Double)? {
+    guard node.busyTime > .zero, let call = calls.filter({ $0.from == node.name }).max(by: { $0.waited < $1.waited })
+    else { return nil }
+    return (call.to, min(1, Double(call.waited.microseconds) / Double(node.busyTime.microseconds)))
+  }
+
+  /// For a comparison: `99% in time, p99 196ms, back after 8s`.
+  var brief: String? {
+    guard let answers = answers.first, answers.isExpected || triggers >= 100 else { return nil }
+    var parts = ["\(percent(answers.whole.outcomes.inTime, of: answers.whole.outcomes.started)) in time"]
+    if let latency = answers.whole.latency { parts.append("p99 \(latency.p99.rough)") }
+    if afterwards != .start { parts.append(recovery.map { "back after \($0.rough)" } ?? "never back") }
+    return parts.joined(separator: ", ")
+  }
+
+  /// How long after the last fault the first of its answers were in time again.
+  var recovery: SimDuration? { afterwards.flatMap { start in answers.first?.servedFrom.map { $0 - start } } }
+}
+
+extension LoadReport.Answers {
+  var served: String { "answered" + (within.map { " within \($0.rough)" } ?? "") }
+
+  /// As it was written: `99.99%`.
+  var wanted: String { "\((share * 1e8).rounded() / 1e6)%".replacing(".0%", with: "%") }
+}

@@ -1,0 +1,59 @@
+public import ClusterModel
+public import MachineContract
+public import Primitives
+public import ProgressGraph
+
+/// The triggers of a load that is not even. Each is scheduled when the one before has come, so they take no room.
+public struct ArrivalProcess<M: Machine>: Sendable {
+  let load: Load
+  /// Makes the trigger of a number, from 1.
+  let trigger: @Sendable (Int) -> Action<M>
+  var instants: Arrivals
+  var thinking: SeededGenerator
+  /// How many have come.
+  public internal(set) var count = 0
+
+  public init(_ load: Load, seed: UInt64, trigger: @escaping @Sendable (Int) -> Action<M>) {
+    (self.load, self.trigger) = (load, trigger)
+    instants = Arrivals(of: load, seed: seed)
+    thinking = SeededGenerator(seed: seed).fork(label: "thinking")
+  }
+}
+
+extension Simulator {
+  public mutating func start(_ process: ArrivalProcess<M>) {
+    arrivals = process
+    guard case .closed(let users, _, _) = process.load.shape else { return scheduleArrival() }
+    for _ in 0..<users { schedule(.arrival(number: 0), at: now) }
+  }
+
+  /// The trigger of a user of a closed load has ended: the next one comes when the user has thought.
+  public mutating func releaseUser(afterAtLeast least: SimDuration) {
+    guard case .closed(_, let think, let length) = arrivals?.load.shape, let drawn = arrivals?.thinking.draw(think),
+      case let pause = max(least, drawn),
+      now + pause < .start + length
+    else { return }
+    // A step boundary that is pending came first.
+    armBoundary()
+    schedule(.arrival(number: 0), at: now + pause)
+  }
+
+  /// - Parameter number: 0 for one that is due for the first time; any other was put off.
+  mutating func arrive(_ number: Int) -> Action<M>? {
+    if number == 0 {
+      arrivals?.count += 1
+      scheduleArrival()
+    }
+    guard let number = number == 0 ? arrivals?.count : number,
+      case .invoke(let first, let operation) = arrivals?.trigger(number)
+    else { return nil }
+    let machine = cluster.instanceForWork(at: first)
+    // A user whose trigger vanished would never start again.
+    let waits = cluster[machine].isPaused || cluster[machine].status == .crashed && arrivals?.load.isClosed == true
+    return waits ? putOff(.arrival(number: number), until: machine) : .invoke(machine, operation)
+  }
+
+  private mutating func scheduleArrival() {
+    if let instant = arrivals?.instants.next() { schedule(.arrival(number: 0), at: max(now, instant)) }
+  }
+}

@@ -1,0 +1,122 @@
+import ArgumentParser
+import LabEngine
+import Primitives
+import ProgressGraph
+import Reporting
+
+/// How much a design bears, and what keeps it down.
+struct LoadCommand: ParsableCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "load",
+    abstract: "Find the load that a design bears, and the faults that it never recovers from.",
+    discussion: """
+      EXAMPLES:
+        headway load shop.yaml
+        headway load shop.yaml --at 60/s
+        headway load shop.yaml --fault '{pause: pay, at: 20s, for: 3s}'
+        headway load shop.yaml --with shop.max_waiting=20
+
+      Callers are held to `expect.answers`; without it, 99% of the triggers have to be answered. Each claim comes with \
+      the command that shows it. Exit code 1: the load of --at is not borne, or a fault keeps it down; or no load at \
+      all is borne. 3: the budget ended first.
+      """)
+
+  @Argument(help: ArgumentHelp("The graph file.", valueName: "graph"), completion: .file())
+  var path: String
+
+  @Option(
+    help: ArgumentHelp("Try only this load, and fail if it does not hold.", valueName: "60/s"),
+    transform: Self.parseRate)
+  var at: Rate?
+
+  @Option(help: ArgumentHelp("Try only this fault, as it would stand in the file. Repeatable.", valueName: "fault"))
+  var fault: [String] = []
+
+  @Option(help: ArgumentHelp("Take the shape of the load from this scenario, and scale it.", valueName: "name"))
+  var scenario: String?
+
+  @Option(
+    help: ArgumentHelp("Stop after this time, and say what was not tried. (default: 60s)", valueName: "duration"),
+    transform: Self.parseBudget)
+  var budget = SearchBudget.milliseconds(60_000)
+
+  @Option(
+    help: ArgumentHelp("Do this many runs at the same time. (default: one for each processor)", valueName: "n"),
+    transform: WholeNumber.within(1...256))
+  var jobs: Int?
+
+  @OptionGroup var changes: ChangeOptions
+  @OptionGroup var engine: EngineOptions
+  @OptionGroup var output: DataOptions
+
+  func run() throws {
+    var files = TakenFiles(reading: [path])
+    let delivery = try Delivery(to: output.place, sparing: &files)
+    let request = try RunRequest(
+      graph: path, scenario: scenario, faults: fault, choices: .none, engine.run, colour: output.place.color)
+    guard let graph = request.loaded.graph else { throw CommandFailure.cannot("'\(path)' cannot be executed") }
+    var question = LoadQuestion(engine.run)
+    (question.at, question.faults) = (at, request.plan.faults.suffix(fault.count))
+    question.shape = scenario == nil ? nil : request.plan.load
+    question.changes = try changes.remedies(for: graph)
+    if let obstacle = question.obstacle(in: graph) { throw CommandFailure.cannot(obstacle) }
+
+    let (line, limit) = (ProgressLine(isSilent: output.place.quiet), WorkLimit(budget))
+    let study = Lab.study(graph, file: path, question, crew: Workers(jobs: jobs ?? Workers.processors)) {
+      part, piece, count in
+      line.update(part.words(at: piece, of: count))
+      return limit.allowsMore() ? .goOn : .stop
+    }
+    line.finish("searched \(study.runs) runs")
+    try delivery.deliver(
+      output.format == .json ? LoadStudyJSON.bytes(of: study) : LoadStudyText.bytes(of: study, style: delivery.style))
+    if let signal = Interruption.signal { throw CommandFailure.verdict(128 + signal) }
+    if study.verdict != .pass { throw CommandFailure.verdict(study.verdict.exitCode) }
+  }
+
+  @Sendable private static func parseRate(_ text: String) throws -> Rate {
+    guard let rate = LoadQuestion.rate(String(text.trimmingPrefix("~"))) else {
+      throw ValidationError("A rate such as `60/s` or `30/m`, from 1/h to 10000/s.")
+    }
+    return rate
+  }
+
+  @Sendable private static func parseBudget(_ text: String) throws -> SearchBudget {
+    guard text.contains(where: \.isLetter) else { throw ValidationError("A time such as `30s`.") }
+    return try SearchBudget.argument(text)
+  }
+}
+
+extension LoadStudy.Part {
+  func words(at piece: Int, of count: Int) -> String {
+    "searching \(words)" + (count > 2 ? ": \(piece + 1) of \(count)" : "")
+  }
+}
+
+/// Changes to try out without writing them into the file.
+struct ChangeOptions: ParsableArguments {
+  @Option(
+    name: .customLong("with"),
+    help: ArgumentHelp("Try a remedy for overload without editing the file. Repeatable.", valueName: "node.key=value"),
+    transform: Self.parse)
+  var asked: [LoadRemedy] = []
+
+  func remedies(for graph: Graph) throws(CommandFailure) -> [LoadRemedy] {
+    guard let unknown = asked.first(where: { graph.node(named: $0.node) == nil }) else { return asked }
+    let nearest = Suggestion.nearest(to: unknown.node, among: graph.nodes.map(\.name)).map { "; did you mean `\($0)`?" }
+    throw CommandFailure(message: "`--with`: no node is named `\(unknown.node)`\(nearest ?? "")", status: 64)
+  }
+
+  @Sendable private static func parse(_ text: String) throws -> LoadRemedy {
+    guard let remedy = LoadRemedy(text) else {
+      throw ValidationError(
+        "A node, a dot, and one of `max_waiting=20`, `max_wait=1s`, `concurrency=8`, `retry_budget=10%`, "
+          + "`breaker=5s`, `retry=0` and `jitter=full`.")
+    }
+    return remedy
+  }
+}
+
+extension ArgumentHelp {
+  static var load: ArgumentHelp { ArgumentHelp("Run under this load, such as `~50/s for 1m`.", valueName: "load") }
+}

@@ -1,0 +1,96 @@
+import Foundation
+import Testing
+
+/// Method: the real program on published failures, and on a shop whose figures were computed apart from it.
+/// `Scripts/test-release` runs these.
+@Suite(.serialized, .enabled(if: Program.isRelease))
+struct LoadCommandTests {
+  private static let root = URL(fileURLWithPath: #filePath).appendingPathComponent("../../..").standardized.path
+  private static let storm = root + "/Graphs/retry-storm/ask-again.yaml"
+
+  private let shop = """
+    nodes:
+      web: {kind: client, do: [{call: shop, timeout: 2s, retry: 2}]}
+      shop: {concurrency: 20, latency: 5ms, do: [{call: pay, timeout: 1s, retry: 2}, {write: order, key: order_id}]}
+      pay: {concurrency: 4, latency: ~40ms, do: [{effect: charge, key: order_id}]}
+    expect:
+      answers: [{of: web, at_least: 99%, within: 500ms}]
+    """
+
+  @Test func publishedFailuresComeOutAsReported() throws {
+    let report = try JSONReport(
+      Program.run(["check", Self.root + "/Tests/Fixtures/load", "--faults", "0", "--format", "json"]).output)
+    #expect(report.graphs.count == 10)
+    for (position, file) in report.files.enumerated() {
+      #expect(report.list("scenarios", ofGraph: position).map { $0["passed"] as? Bool } == [true], "\(file)")
+    }
+  }
+
+  @Test func theShopHasItsFiguresAndEachClaimReplays() throws {
+    let folder = try Folder()
+    let study = try JSONReport(
+      Program.run(["load", folder.write("shop.yaml", shop), "--format", "json", "--budget", "1h"]).output
+    ).root
+    let found = ["faults", "forGood", "smallest", "help"].flatMap { study[$0] as? [[String: Any]] ?? [] }
+    let bears = try #require(study["bears"] as? [String: Any])
+    func isNear(_ run: Any?, _ rate: Double) -> Bool {
+      abs(((run as? [String: Any])?["rate"] as? Double ?? 0) - rate) <= max(3, rate / 10)
+    }
+    #expect(isNear(bears, 90))
+    for (fault, rate) in [("pay stops", 25.0), ("shop stops", 27), ("twice the load comes", 60)] {
+      #expect(isNear(found.first { $0["fault"] as? String == "\(fault) for 10s" }?["run"], rate), "\(fault)")
+    }
+    let limits = found.filter { $0["key"] as? String == "max_waiting" }
+    #expect(limits.filter { $0["remaining"] as? [String] == [] }.map { $0["node"] as? String } == ["shop"])
+
+    for run in [bears] + found.compactMap({ $0["run"] as? [String: Any] }) {
+      let command = try #require(run["again"] as? String)
+      let words = command.matches(of: /'([^']*)'|\S+/).map { String($0.output.1 ?? $0.output.0) }
+      let outcome = try JSONReport(Program.run(words.dropFirst() + ["--format", "json"]).output).list("scenarios")
+        .first?["outcome"]
+      #expect((outcome as? [String])?.contains("OVERLOAD") == (run["result"] as? String != "served"), "\(command)")
+    }
+  }
+
+  @Test func aChannelThatWaitsForALeaseIsNotDown() throws {
+    let design = Self.root + "/Graphs/naive-checkout.yaml"
+    #expect(
+      try Program.run(["load", design, "--at", "15/s", "--fault", "{down: mailer, at: 2s, for: 10s}"]).status == 0)
+  }
+
+  @Test func threadsChangeNothing() throws {
+    let (one, two) = try (
+      Program.run(["load", Self.storm, "--jobs", "1"]), Program.run(["load", Self.storm, "--jobs", "2"])
+    )
+    #expect(one.status == 0 && one.output.contains("stays down") && one.output == two.output)
+  }
+
+  @Test(arguments: [
+    ("--at 1/s", 0), ("--at 5/s", 1), ("--at 20/s", 1), ("--at 3/s --with search.max_waiting=3", 0),
+    ("--budget 1ms", 3),
+    ("--at fast", 64), ("--with serch.retry=0", 64), ("--scenario calm", 2),
+  ])
+  func theExitCode(options: String, status: Int) throws {
+    #expect(
+      try Int(Program.run(["load", Self.storm] + options.split(separator: " ").map(String.init)).status) == status)
+  }
+
+  @Test func aSavedRunKeepsTheShapeOfItsLoad() throws {
+    let folder = try Folder()
+    let file = folder.url.path + "/run.json"
+    #expect(try Program.run(["run", Self.storm, "--load", "~15/s for 10s", "--save", file]).status == 1)
+    let replay = try Program.run(["replay", file])
+    #expect(replay.output.contains("The same run") && replay.output.contains("too much load"))
+  }
+
+  @Test(arguments: [(160, 48), (80, 24)]) func theLabChartsWhatItsSearchFinds(columns: Int, rows: Int) throws {
+    let terminal = try PseudoTerminal(["lab", Self.storm, "--fresh"], columns: columns, rows: rows)
+    try terminal.wait(for: "PAUSED")
+    terminal.type(":load\r")
+    try terminal.wait(for: "the smallest at")
+    terminal.type("\r")
+    try terminal.wait(for: "in time")
+    terminal.type("G")
+    try terminal.wait(for: "answers app is broken")
+  }
+}

@@ -1,0 +1,68 @@
+title: Everything works, nobody is served
+summary: A stop of ten seconds that never heals, and the one word that heals it.
+about: [load, overload, retry storm, metastable, load shedding, max_waiting]
+minutes: 10
+needs: [timeouts-and-retries]
+design: busy-shop.yaml
+steps:
+  - say: |
+      Five customers a second come to this shop, and `pay` could serve ten.
+      At 10s `pay` stops, and at 20s it works again. The load lasts a minute.
+
+      Guess first: when will customers be answered in time again? Then look at
+      the charts below the timeline, and at the end of the run.
+    task: Go to the end of the run, and read the chart `in time`.
+    begin: [run pay-stops, go start]
+    goal: seen(OVERLOAD) >= 1
+    ask: After 20s, when are customers answered in time again?
+    answer: [never, not at all, never again, they are not, "no"]
+    hints:
+      - The first chart has the share of triggers that were answered in time.
+      - Its bars end at the fault. Do they come back?
+      - Press <tip>, and look for a bar in the first chart behind the mark `h`.
+    solution: [go end]
+    done: |
+      Every machine is up, and the shop is down. A failure that keeps itself
+      alive after its cause is gone is called metastable.
+  - say: |
+      `web` gives up after 2s and asks twice more. Nobody tells the shop, which
+      works through its line in order. So 15 requests a second come instead of
+      5, and each is answered when its caller has gone.
+
+      The charts follow what you select. Where is the line that keeps growing?
+    task: Select the node at which the requests pile up.
+    begin: [run pay-stops, go end, select web]
+    goal: selected(shop)
+    ask: At most how many requests does `shop` get for one customer?
+    answer: ["3", three]
+    hints:
+      - Compare the chart `waiting` of each node.
+      - It is not `pay`, for `shop` lets only four calls through at a time.
+      - Press <nextPlace> until the inspector says `shop`.
+    solution: [select shop]
+    done: |
+      The fault was at `pay`, and the line is in front of it. A limit at `pay`
+      would change nothing.
+  - say: |
+      Work is wasted because it waits for longer than its caller does. Let the
+      shop refuse what it cannot do soon. Add one line to `shop` (<editSource>):
+
+        max_waiting: 4
+
+      The scenario runs again on the changed design.
+    task: Limit the line of `shop`, and go to the end of the run `pay-stops`.
+    begin: [run pay-stops, go start]
+    goal: ended and struck(pause, pay) and seen(OVERLOAD) = 0
+    hints:
+      - "The line goes below `concurrency: 4`, with the same blanks in front."
+      - Save, and the charts show the new run.
+      - Press <editSource>, add the line and save. Then <tip>.
+    solution: [design short-line.yaml, run pay-stops, go end]
+    done: |
+      During the stop customers are refused at once, and a moment after it all
+      are served. `headway load` finds such faults in your own design, and tries
+      the remedies.
+aha: A line that is longer than its callers' patience turns all work into waste. Refuse early.
+read:
+  - {explain: OVERLOAD}
+  - {explain: ORPHAN}

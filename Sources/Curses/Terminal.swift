@@ -15,12 +15,13 @@ public final class Terminal {
   /// True if the locale's encoding is UTF-8; otherwise only ASCII reaches the terminal.
   public let isUnicode: Bool
   private let usesColour: Bool
+  private var dims = true
   private var shown: Grid?
   /// Nil while nothing is being pasted.
   private var paste: Paste?
 
   /// - Parameter usesColour: false keeps bold, dim and reverse, and emits no colour.
-  public init(palette: Palette, usesColour: Bool) throws(TerminalError) {
+  public init(palette: (_ colours: Int) -> Palette, usesColour: Bool) throws(TerminalError) {
     let name = getenv("TERM").map { String(cString: $0) } ?? ""
     guard isatty(0) == 1, isatty(1) == 1, name != "", name != "dumb" else { throw TerminalError() }
     setlocale(LC_ALL, "")
@@ -49,7 +50,7 @@ public final class Terminal {
   }
 
   /// Draws in other colours from now on.
-  public func use(_ palette: Palette) {
+  public func use(_ palette: (_ colours: Int) -> Palette) {
     if usesColour { define(palette) }
     redraw()
   }
@@ -154,11 +155,12 @@ public final class Terminal {
     return [name] + (isXterm ? ["xterm-256color"] : isScreen ? ["screen-256color"] : []) + ["vt100"]
   }
 
-  private func define(_ palette: Palette) {
+  private func define(_ palette: (_ colours: Int) -> Palette) {
     use_default_colors()
-    // On a terminal of 8 colours a bright colour becomes its plain one.
-    let limit = lab_colour_count() < 16 ? 8 : 16
-    let number = { (colour: Int?) in Int16(colour.map { $0 % limit } ?? -1) }
+    // Terminals with more than 256 take numbers above 7 as red, green and blue.
+    let palette = palette(lab_colour_count() > 256 ? 8 : Int(lab_colour_count()))
+    dims = palette.dims
+    let number = { (colour: Int?) in Int16(colour ?? -1) }
     for (role, ink) in palette.inks.enumerated() {
       init_pair(Int16(role) + 1, number(ink.foreground), number(ink.background))
     }
@@ -168,7 +170,7 @@ public final class Terminal {
     let code = cell.glyph.value
     let isShown = (0x20..<0x7F).contains(code) || (isUnicode && code >= 0xA0)
     let style = cell.style
-    let attributes = lab_attributes(style.isBold, style.isDim, style.isReversed, style.isUnderlined)
+    let attributes = lab_attributes(style.isBold, style.isDim && dims, style.isReversed, style.isUnderlined)
     var character = cchar_t()
     let pair = usesColour ? Int16(style.role.rawValue) + 1 : 0
     setcchar(&character, [isShown ? wchar_t(code) : 0x3F, 0], attributes, pair, nil)

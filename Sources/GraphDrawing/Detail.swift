@@ -11,9 +11,13 @@ struct Detail: Sendable {
   var isNarrow = false
   /// Columns of boxes that would reach beyond this many cells go on below; nil puts them all side by side.
   var widest: Int?
+  var room: BoxRoom
+  /// The least cells for a label between two columns.
+  var leastLabel = 0
 
   /// Levels outside 0...3 count as the nearest one.
-  init(zoom: Int, glyphs: GlyphSet) {
+  init(zoom: Int, glyphs: GlyphSet, room: BoxRoom = BoxRoom()) {
+    self.room = room
     self.zoom = min(3, max(0, zoom))
     self.glyphs = glyphs
   }
@@ -32,7 +36,7 @@ struct Detail: Sendable {
 
   private var titleLimit: Int { zoom == 1 ? 20 : 28 }
   /// Room for a state whatever the name, so that a box does not change size when its state does.
-  private var leastWidth: Int { [1, 3, 13, 18][zoom] }
+  private var leastWidth: Int { [1, 3, max(13, room.line + 4), max(18, room.line + 4)][zoom] }
 
   func title(_ text: String) -> String { TextWidth.cut(text, to: titleLimit, glyphs: glyphs) }
 
@@ -41,10 +45,23 @@ struct Detail: Sendable {
     let text = box.title
     return switch zoom {
     case 0: 1
-    case 1: max(leastWidth, TextWidth.of(title(text), glyphs: glyphs) + 2)
+    case 1: max(leastWidth, TextWidth.of(title(text), glyphs: glyphs) + 2 + room.badge)
     default:
       max(
         leastWidth, TextWidth.of(title(text), glyphs: glyphs) + 4, TextWidth.of(box.caption ?? "", glyphs: glyphs) + 4)
     }
   }
+}
+
+/// Cells that every box keeps free, as far as the drawing still fits.
+public struct BoxRoom: Equatable, Sendable {
+  /// For each line below the name.
+  public var line: Int
+  /// Behind the name of a box of one line.
+  public var badge: Int
+
+  /// Between two columns, for what travels there.
+  public var link: Int
+
+  public init(line: Int = 0, badge: Int = 0, link: Int = 0) { (self.line, self.badge, self.link) = (line, badge, link) }
 }

@@ -6,6 +6,8 @@ public struct Face: Hashable, Sendable {
   /// Below the name, from zoom 2 on; cut to the room there is.
   public var lines: [String]
   public var text: Style
+  /// By line; one without has that of the text.
+  public var lineStyles: [Style] = []
   public var border: Style
   public var isSelected: Bool
 
@@ -109,7 +111,8 @@ extension Drawing {
       page.write(title, at: titlePlace(in: rect) - scroll, style: titleStyle, glyphs: glyphs)
       for (row, line) in face.lines.prefix(rect.height - 3).enumerated() {
         let place = corner + Point(x: 2, y: 2 + row)
-        page.write(line, at: place, style: face.text, limit: rect.width - 4, glyphs: glyphs)
+        let style = row < face.lineStyles.count ? face.lineStyles[row] : face.text
+        page.write(line, at: place, style: style, limit: rect.width - 4, glyphs: glyphs)
       }
     }
   }
@@ -164,7 +167,8 @@ private struct BoxGlyphs {
 
   func paintBorder(_ rect: Rect, _ face: Face, on page: inout Grid) {
     var style = face.border
-    if face.isSelected { style = Style(.selection, bold: true) }
+    // A colour that tells something stays.
+    if face.isSelected { style = Style(style.role == .muted ? .selection : style.role, bold: true) }
     for x in rect.x..<rect.maxX {
       page[x, rect.y] = Cell(horizontal, style)
       page[x, rect.maxY - 1] = Cell(horizontal, style)

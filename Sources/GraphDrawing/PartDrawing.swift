@@ -19,7 +19,8 @@ struct PartDrawing {
     sockets = Sockets(part, nets: nets, diagram: arrangement.diagram, detail: detail)
     let widths = part.gaps.map { wires in
       wires.filter { part.items[$0.left].box != nil }
-        .map { TextWidth.of(texts.shown[$0.net], glyphs: detail.glyphs) }.max() ?? 0
+        .map { TextWidth.of(texts.shown[$0.net], glyphs: detail.glyphs) }.reduce(
+          wires.isEmpty ? 0 : detail.leastLabel, max)
     }
     let wide = Placement(
       part, bands: Bands(columns: part.columns.count), sockets: sockets, labels: widths, detail: detail)

@@ -241,7 +241,7 @@ struct FaultReader {
       guard let id = channel(item, parts[0], &findings) else { return nil }
       return .channel(id)
     }
-    guard parts.count == 3, let number = Int(parts[2]), parts[1] == "log" || parts[1] == "journal" else {
+    guard parts.count == 3, parts[1] == "log" || parts[1] == "journal" else {
       findings.error(
         .malformedValue, at: item,
         "what crashes is `NODE`, `NODE/2`, `CHANNEL/log/2`, `CHANNEL/broker` or `NODE/journal/1`")
@@ -250,7 +250,7 @@ struct FaultReader {
     if parts[1] == "log" {
       guard let id = channel(item, parts[0], &findings) else { return nil }
       guard let log = graph[id].log else { return noLog(item, &findings) }
-      return isReplica(number, of: log, item, &findings) ? .logReplica(id, number) : nil
+      return replica(parts[2], of: log, item, &findings).map { .logReplica(id, $0) }
     }
     guard let id = nodes[parts[0]] else {
       unknownNode(item, parts[0], &findings)
@@ -261,7 +261,7 @@ struct FaultReader {
         .unknownReplica, at: item, "`\(shortened(parts[0]))` has no journal", hint: "only durable nodes have one")
       return nil
     }
-    return isReplica(number, of: journal, item, &findings) ? .journalReplica(id, number) : nil
+    return replica(parts[2], of: journal, item, &findings).map { .journalReplica(id, $0) }
   }
 
   private func noLog(_ item: Item, _ findings: inout Findings) -> FaultTarget? {
@@ -269,12 +269,16 @@ struct FaultReader {
     return nil
   }
 
-  private func isReplica(_ number: Int, of log: LogSpecification, _ item: Item, _ findings: inout Findings) -> Bool {
+  /// The number of a machine that is written as a number or by its name.
+  private func replica(_ word: String, of log: LogSpecification, _ item: Item, _ findings: inout Findings) -> Int? {
     let layout = log.layout
-    if number >= 1, number <= layout.machineCount { return true }
+    let number = Int(word) ?? layout.addresses.firstIndex { $0.lowercased() == word.lowercased() }.map { $0 + 1 }
+    if let number, number >= 1, number <= layout.machineCount { return number }
     let count = layout.machineCount == 1 ? "1 replica" : "\(layout.machineCount) replicas"
-    findings.error(.unknownReplica, at: item, "this log has \(count), counted from 1")
-    return false
+    findings.error(
+      .unknownReplica, at: item, "this log has \(count), counted from 1",
+      hint: number == nil ? "they are called \(layout.addresses.joined(separator: ", "))" : nil)
+    return nil
   }
 
   // MARK: Links

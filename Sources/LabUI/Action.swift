@@ -3,7 +3,7 @@ public enum Action: String, Hashable, CaseIterable, Sendable {
   // Time
   case playPause, stepForward, stepBack, nextNotable, previousNotable, nextChange, previousChange
   case firstStep, tip, goToStep, watch, faster, slower
-  case bookmark, bookmarks, viewBack, viewForward, compare
+  case bookmark, bookmarks, viewBack, viewForward, compare, sideBySide
   // Faults and branches
   case faultMenu, scenarioMenu, branchMenu, lastBranch, undo, redo
   case nextMessage, faultList, inputMenu, chooseNext, check, load, shrink

@@ -15,6 +15,13 @@ public enum AppEvent: Sendable {
   case offers(Offer.Subject, [Offer])
   /// What `compare` asked for.
   case compared(LabPoint, LabPoint, MomentDifference)
+  /// What `compareBranches` asked for.
+  case comparedBranches(Int, Int, TraceDifference)
+  /// Designs to show beside this one, the most alike first.
+  case counterparts([(path: String, summary: String)])
+  case beside(Counterpart)
+  /// What was typed last makes no sense; with the characters that are to blame, where they are known.
+  case rejected(String, place: Range<Int>?)
   /// Something goes on beside the screen; empty once it is over.
   case busy(String)
   case explained(Explanation)
@@ -70,6 +77,10 @@ public enum Command: Equatable, Sendable {
   case deleteBranch(Int)
   /// Tells what differs, old → new.
   case compare(LabPoint, LabPoint)
+  case compareBranches(Int, Int)
+  case listCounterparts
+  /// The design of this file.
+  case openBeside(String)
   /// A value over the whole branch, as `WatchExpression` reads it; a second time ends it.
   case watch(String)
   case lesson(LessonWish)

@@ -38,29 +38,6 @@ public enum Pane: Int, CaseIterable, Sendable {
   }
 }
 
-/// Whether time passes, and how fast.
-public struct Playback: Equatable, Sendable {
-  /// Steps a second, slow to fast.
-  static let speeds = [1, 2, 5, 10, 20, 50, 100, 500, 2_000, 10_000]
-  public var isPlaying = false
-  /// A position in `speeds`.
-  public var speed = 2
-  /// Moves messages between two steps as well.
-  public var isAnimated = true
-  /// Frames since the last step, below `framesPerStep`.
-  public var frame = 0
-  public init() {}
-
-  /// Frames a second where something moves all the time.
-  private static let rate = 20
-  public var stepsPerSecond: Int { Self.speeds[speed] }
-  public var stepsPerFrame: Int { max(1, stepsPerSecond / Self.rate) }
-  public var framesPerStep: Int { isAnimated ? max(1, Self.rate / stepsPerSecond) : 1 }
-  public var frameMilliseconds: Int { 1_000 * stepsPerFrame / (stepsPerSecond * framesPerStep) }
-  /// The share of the way to the next step that is behind, below 1; 0 while time stands.
-  var phase: Double { isPlaying ? Double(frame) / Double(framesPerStep) : 0 }
-}
-
 /// Everything the screen shows, as one value.
 ///
 /// Owner: `update`. The session's part (`history`, `moment`) is replaced as a whole when the session moves.
@@ -135,8 +112,18 @@ public struct AppState: Sendable {
   private(set) var scene: GraphScene
   /// Kept, because making them costs more than painting them.
   var keptLanes: KeptLanes?
-  /// While time runs: by message the cells it has behind it.
-  var movingTokens: [String: Int] = [:]
+  /// The inspector opens once somebody has selected something.
+  public var isInspecting = false
+  /// Nil while one design has the screen.
+  public internal(set) var split: Split?
+  /// Of the design at the right of a split screen: where its graph goes.
+  var sideArea: Rect?
+  /// What was typed and sent, the latest last.
+  var sentPrompts: [Prompt] = []
+  let machineNames: MachineNames
+  let edges: [Edge]
+  /// Of the longest effect that must not be doubled.
+  private let effectWidth: Int
 
   /// - Parameter graph: has at least one node.
   public init(
@@ -154,6 +141,8 @@ public struct AppState: Sendable {
     self.width = width
     self.height = height
     selection = .node(graph.workflow.start ?? NodeID(0))
+    (machineNames, edges) = (MachineNames(graph), graph.edges())
+    effectWidth = (graph.expectations.once + graph.expectations.atMostOnce).map { TextWidth.of(graph[$0]) }.max() ?? 0
     let diagram = Diagram(graph)
     look.extent.groups = Self.initialGroups(of: graph, diagram)
     scene = GraphScene(diagram, look.extent)
@@ -170,7 +159,9 @@ public struct AppState: Sendable {
     if let box = scene.position(of: selection), look.extent.around != nil, scene.folding.boxes[box] == nil {
       look.extent.around?.centre = box
     }
-    scene.refresh(look, in: showsDrawing ? graphSpace : nil, glyphs: glyphs)
+    let line = look.overlay == .state ? min(20, max(11, effectWidth + 3)) : OverlayView.widestLine
+    scene.refresh(
+      look, in: showsDrawing ? graphSpace : nil, room: BoxRoom(line: line, badge: 3, link: 8), glyphs: glyphs)
     if drawing != older { keepSelectionVisible() }
   }
 
@@ -178,7 +169,7 @@ public struct AppState: Sendable {
 
   /// Where the drawing goes; nil while its pane is not visible.
   private var graphSpace: Rect? {
-    LabLayout(self).inside(.graph).map { $0.height >= 10 ? $0.cut(bottom: 1).1 : $0 }
+    (sideArea ?? LabLayout(self).inside(.graph)).map { $0.cut(bottom: 1).1 }
   }
 
   var canvas: GraphCanvas? {

@@ -3,6 +3,7 @@ import LabEngine
 extension AppState {
   /// Why an action does nothing now; nil where it works. Help, palette and key bar show what works.
   func refusal(of action: Action) -> String? {
+    if let split, let target = split.position(after: action) { return split.refusal(toGoTo: target) }
     switch action {
     case .stepForward, .tip, .playPause, .nextNotable, .nextChange:
       if isAtBound { return "the run was cut here; it would go on" }
@@ -51,7 +52,7 @@ extension AppState {
     case .nextMessage: return messages.isEmpty ? "no message is on its way here" : nil
     case .faultMenu, .faultList, .inputMenu, .chooseNext:
       return isAtBound ? "the run was cut here, and no branch goes further: go back a step or more" : nil
-    case .overlay, .goToStep, .watch, .bookmark, .check, .load, .scenarioMenu, .branchMenu, .up,
+    case .sideBySide, .overlay, .goToStep, .watch, .bookmark, .check, .load, .scenarioMenu, .branchMenu, .up,
       .down, .left, .right, .pageUp, .pageDown, .nextPlace, .nextEdge, .find, .nextPane, .previousPane, .focusGraph,
       .focusInspector, .focusTime, .focusLog,
       .focusEvents, .focusLanes, .focusProperties, .focusProgress, .palette, .help, .settings, .copy, .export, .mouse,

@@ -43,9 +43,10 @@ extension AppState {
   func branchMenu() -> Menu {
     let listed = history.listed
     let deleted = history.branches.indices.filter { history.branches[$0].isDeleted }
+    let widest = history.branches.map { TextWidth.of($0.name, glyphs: glyphs) }.max() ?? 0
     let items = (listed + deleted).map { position in
       let branch = history.branches[position]
-      var label = branch.name
+      var label = TextWidth.padded(branch.name, to: min(widest, width / 3), glyphs: glyphs)
       if let origin = branch.origin { label += "  from \(history.branches[origin.branch].name) at step \(origin.step)" }
       label += "  \(branch.tip) steps"
       if !branch.codes.isEmpty { label += "  " + branch.codes.joined(separator: " ") }
@@ -64,8 +65,8 @@ extension AppState {
     var verbs = [Menu.Verb(key: .character("r"), name: "rename", effect: .renameBranch(position))]
     if !isOnly { verbs.append(Menu.Verb(key: .character("d"), name: "delete", effect: .deleteBranch(position))) }
     if position != history.current {
-      let other = LabPoint(branch: position, step: min(moment.step, history.branches[position].tip))
-      verbs.append(Menu.Verb(key: .character("c"), name: "compare", effect: .compare(currentView.point, other)))
+      verbs.append(
+        Menu.Verb(key: .character("c"), name: "compare", effect: .command(.compareBranches(history.current, position))))
     }
     return verbs
   }

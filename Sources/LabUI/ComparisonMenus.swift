@@ -35,7 +35,33 @@ extension AppState {
         key: rank == 0 ? .character("D") : Self.digit(rank - 1), label: other.label,
         effect: isOlder ? .compare(other.point, here) : .compare(here, other.point))
     }
-    return Menu(title: "Compare step \(here.step) with", items: items)
+    let wholes = zip(history.listed.filter { $0 != here.branch }, "abcefghilmnoprstuvwxyz".unicodeScalars).map {
+      branch, key in
+      Menu.Item(
+        key: .character(key), label: "all of \(history.branches[branch].name), by what happened",
+        effect: .command(.compareBranches(here.branch, branch)))
+    }
+    return Menu(title: "Compare step \(here.step) with", items: wholes + items)
+  }
+
+  /// How two branches end, and what only one of them has; Enter goes there.
+  func differenceMenu(ofBranch old: Int, and new: Int, _ difference: TraceDifference) -> Menu {
+    let most = 200
+    func items(_ branch: Int, _ events: [TraceEvent]) -> [Menu.Item] {
+      let summary = history.branches[branch]
+      let lines = events.prefix(most).map { event in
+        var item = Menu.Item(
+          keyName: "s\(event.step)", label: event.sentence, effect: .show(LabPoint(branch: branch, step: event.step)))
+        item.style = event.kind.style
+        return item
+      }
+      let rest = events.isEmpty ? ["nothing"] : events.count > most ? ["\(events.count - most) more"] : []
+      return [.heading("Only in \(summary.name), which ends \(summary.outcome)")] + lines
+        + rest.map { Menu.Item(label: $0, effect: .branch(branch)) }
+    }
+    return Menu(
+      title: "What happened differently",
+      items: items(old, difference.onlyOld) + [.heading("")] + items(new, difference.onlyNew), cursor: 1)
   }
 
   /// One line for each fact that differs; Enter goes to it.

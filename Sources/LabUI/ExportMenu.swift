@@ -5,7 +5,7 @@ public import Screen
 public enum Export: String, CaseIterable, Sendable {
   case designMermaid, designPicture, designDot
   case runMermaid, runPicture, runTrace, runStates
-  case runFile, token
+  case runFile, token, recording
   case paneText, panePicture
 
   var key: Unicode.Scalar {
@@ -19,6 +19,7 @@ public enum Export: String, CaseIterable, Sendable {
     case .runStates: "i"
     case .runFile: "r"
     case .token: "t"
+    case .recording: "a"
     case .paneText: "w"
     case .panePicture: "s"
     }
@@ -33,8 +34,9 @@ public enum Export: String, CaseIterable, Sendable {
     case .runPicture: "this run as a picture with lanes (SVG)"
     case .runTrace: "this run for Perfetto, on a timeline (trace)"
     case .runStates: "the states of this run (ITF)"
-    case .runFile: "this run, for `headway replay` (JSON)"
+    case .runFile: "this run as you see it, for a colleague (JSON)"
     case .token: "this run as one word to share (token)"
+    case .recording: "this run as it plays on this screen (asciicast)"
     case .paneText: "the focused pane as text"
     case .panePicture: "the focused pane as a picture (SVG)"
     }

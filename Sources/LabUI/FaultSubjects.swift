@@ -131,12 +131,13 @@ extension FaultMenuBuilder {
     guard log.targets.indices.contains(row), let target = log.targets[row] else {
       return refuse(FaultWay.everywhere, because: "this log is an ideal one, which never fails")
     }
-    let name = texts.name(target)
+    let address = texts.name(target)
+    let name = state.machineNames(address)
     let gone = picture.isUp ? nil : "\(picture.name) is down already"
     add(
       .crash, "crash, back after 1s", "{crash: \(name), \(at)}", .crash(target, restart: .seconds(1), disk: .keep),
       refusal: gone)
-    addRestart(of: name, isDown: !picture.isUp)
+    addRestart(of: address, isDown: !picture.isUp)
     let others = log.targets.indices.filter { log.targets[$0] != target }
     for other in others {
       guard let there = log.targets[other] else { continue }
@@ -146,7 +147,7 @@ extension FaultMenuBuilder {
         .partition(target, there, oneWay: false, for: .seconds(10)))
     }
     add(
-      .heal, "heal all that is broken here", detail: "heal \(name)", .heal(.machine(name)),
+      .heal, "heal all that is broken here", detail: "heal \(name)", .heal(.machine(address)),
       refusal: picture.isUp && !picture.isPaused ? "it runs" : nil)
     refuse(
       [.drop, .duplicate, .delay, .reorder], because: "the messages of a log are many; a partition loses them all")
@@ -175,7 +176,15 @@ extension FaultMenuBuilder {
   }
 
   private mutating func addMessageFaults(from place: Edge.End) {
-    let targets = unique(graph.edges().filter { $0.from == place }.map(\.to))
+    let callers = state.edges.filter { $0.to == place && $0.isAnswered }.map(\.from)
+    let targets = unique(state.edges.filter { $0.from == place }.map(\.to) + callers)
+    // What is on the wire comes before what will be.
+    if let flight = state.moment.inFlight.last(where: { $0.from == place }) {
+      for (way, word, fault) in Self.messageWays where way != .reorder {
+        let text = "\(word) the \(state.words(for: flight))"
+        add(way, text, detail: "it is on its way now", .message(fault, flight.code, text: text))
+      }
+    }
     guard !targets.isEmpty else {
       return refuse(Self.messageWays.map(\.way), because: "\(state.name(of: place)) sends nothing")
     }
@@ -183,7 +192,8 @@ extension FaultMenuBuilder {
       for target in targets {
         let link = "\(written(place)) -> \(written(target))"
         add(
-          way, "\(word) the next message to \(state.name(of: target))", text(of: word, on: link),
+          way, "\(word) the next \(callers.contains(target) ? "answer" : "message") to \(state.name(of: target))",
+          text(of: word, on: link),
           .message(fault, .link(from: end(place), to: end(target))))
       }
     }
@@ -220,7 +230,8 @@ extension FaultMenuBuilder {
   private mutating func addReplicas(_ layout: LogLayout, called name: String, _ target: (Int) -> FaultTarget) {
     for replica in 1...layout.machineCount {
       add(
-        nil, "crash \(layout.name(at: replica - 1)) of \(name)", "{crash: \(name)/\(replica), \(at)}",
+        nil, "crash \(layout.names[replica - 1]) of \(name)",
+        "{crash: \(name)/\(layout.addresses[replica - 1]), \(at)}",
         .crash(target(replica), restart: .seconds(1), disk: .keep))
     }
   }

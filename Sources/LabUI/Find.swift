@@ -9,7 +9,10 @@ struct EventQuery {
   /// What is looked for as a text; lower case.
   private(set) var text: String
 
-  init(_ typed: String) {
+  private let names: MachineNames
+
+  init(_ typed: String, names: MachineNames) {
+    self.names = names
     var words: [Substring] = []
     for word in typed.lowercased().split(separator: " ", omittingEmptySubsequences: false) {
       if word.hasPrefix("kind:") {
@@ -27,15 +30,15 @@ struct EventQuery {
 
   func matches(_ event: TraceEvent) -> Bool {
     guard !isEmpty, kind.map({ event.kind.rawValue.hasPrefix($0) }) ?? true else { return false }
-    let actor = event.actor.lowercased()
+    let actor = names(event.actor).lowercased()
     guard place.map({ actor.hasPrefix($0) }) ?? true else { return false }
-    return text.isEmpty || actor.contains(text) || event.text.lowercased().contains(text)
+    return text.isEmpty || actor.contains(text) || names(event.text).lowercased().contains(text)
   }
 }
 
 /// Finding in whatever pane has the focus.
 extension AppState {
-  var query: EventQuery { EventQuery(find) }
+  var query: EventQuery { EventQuery(find, names: machineNames) }
 
   /// Positions of what holds the text: events, rows of lanes, or lines of the focused pane.
   var matches: [Int] {

@@ -29,12 +29,19 @@ extension AppState {
 
   /// Each line jumps to its step.
   func menu(_ explanation: Explanation) -> Menu {
-    var items = explanation.lines.map { line in
+    let advice =
+      (explanation.advice?.sentence).map { TextWidth.wrapped($0, to: min(72, width - 12), glyphs: glyphs) } ?? []
+    // Where the whole chain does not fit, the effects, the fault and the remedy must.
+    let isCrowded = explanation.advice != nil && explanation.lines.count + advice.count + 6 > height
+    let lines = explanation.lines.filter { !isCrowded || $0.event.kind.isNotable }
+    var items = lines.map { line in
       let detail = line.isDecisive ? "without this fault it would not have come to that" : clockText(line.event.time)
-      return Menu.Item(
+      var item = Menu.Item(
         keyName: "s\(line.event.step)",
         label: "\(line.event.sentence)\(line.isDecisive ? "  <- decisive" : "")",
         detail: detail, effect: .step(line.event.step))
+      item.style = line.event.kind.style
+      return item
     }
     if items.isEmpty { items = [Menu.Item(label: "nothing", effect: nil, refusal: "no step had a part in it")] }
     if isWaiting, riddle != .place(selection) {
@@ -42,8 +49,15 @@ extension AppState {
         Menu.Item(
           key: .character("w"), label: "why does \(name(of: selection)) wait?", effect: .explain(.place(selection))))
     }
+    if !advice.isEmpty {
+      items += ([""] + advice).map { text in
+        var item = Menu.Item(label: text, effect: nil)
+        item.style = Style(.good)
+        return item
+      }
+    }
     // The answer first: on a low screen a long chain shows no more than a part.
-    let answer = explanation.lines.firstIndex(where: \.isDecisive) ?? explanation.lines.count - 1
+    let answer = lines.firstIndex(where: \.isDecisive) ?? lines.count - 1
     return Menu(title: explanation.title, items: items, cursor: max(0, answer))
   }
 

@@ -22,6 +22,7 @@ struct GraphScene: Sendable {
     var width: Int
     var height: Int
     var zoom: Int?
+    var room: BoxRoom
     var extent: GraphLook.Extent
     var glyphs: GlyphSet
   }
@@ -44,7 +45,7 @@ struct GraphScene: Sendable {
   }
 
   /// - Parameter space: nil while no drawing is visible.
-  mutating func refresh(_ look: GraphLook, in space: Rect?, glyphs: GlyphSet) {
+  mutating func refresh(_ look: GraphLook, in space: Rect?, room: BoxRoom, glyphs: GlyphSet) {
     if look.extent != foldedFor {
       foldedFor = look.extent
       folding = Self.fold(whole, look.extent)
@@ -52,12 +53,13 @@ struct GraphScene: Sendable {
         look.extent == first.extent ? first.arrangement : Arrangement(folding.shown, after: first.arrangement)
     }
     guard let space else { return }
-    let key = DrawingKey(width: space.width, height: space.height, zoom: look.zoom, extent: look.extent, glyphs: glyphs)
+    let key = DrawingKey(
+      width: space.width, height: space.height, zoom: look.zoom, room: room, extent: look.extent, glyphs: glyphs)
     guard key != drawnFor else { return }
     drawnFor = key
     drawing =
-      look.zoom.map { arrangement.drawing(zoom: $0, glyphs: glyphs, within: (space.width, space.height)) }
-      ?? GraphDrawing.fit(arrangement, width: space.width, height: space.height, glyphs: glyphs)
+      look.zoom.map { arrangement.drawing(zoom: $0, glyphs: glyphs, within: (space.width, space.height), room: room) }
+      ?? GraphDrawing.fit(arrangement, width: space.width, height: space.height, glyphs: glyphs, room: room)
   }
 
   // MARK: From the graph to what is shown, and back

@@ -1,13 +1,15 @@
+import LabEngine
 import Screen
 
 extension AppState {
   /// What the key bar shows, the most useful first. Every hint works when it is shown.
   var hints: [(action: Action, hint: KeyBar.Hint)] {
+    let isBroken = moment.properties.contains { $0.verdict == .violated }
     let wanted: [Action] =
       switch focus {
-      case .graph, .inspector: [.faultMenu, .scenarioMenu]
+      case .graph, .inspector: [isBroken ? .explain : .check, .faultMenu]
       case .time: [.firstStep, .tip]
-      case .log: [.nextPlace, .nextChange]
+      case .log: [.faultMenu, .enlargePane]
       case .events: [.find, .findNext, .showMatches]
       case .lanes: [.open, .nextPlace]
       case .properties: [.open, .explain]
@@ -18,8 +20,7 @@ extension AppState {
     let order: [Action] =
       (lesson == nil ? [] : [.lesson])
       + (width < 60 ? [.stepForward] + basics : []) + [.playPause, .stepForward, .stepBack] + wanted + basics + [
-        .undo, .branchMenu, .explain, .nextNotable, .previousNotable, .faultMenu, .scenarioMenu, .find, .palette,
-        .listView, .overlay, .enlargePane,
+        .scenarioMenu, .undo, .explain, .nextNotable, .faultMenu, .sideBySide, .export, .palette,
       ]
     var hints: [(Action, KeyBar.Hint)] = []
     for action in order where !hints.contains(where: { $0.0 == action }) {
@@ -49,7 +50,11 @@ extension AppState {
         + (menu.filter == nil ? [] : [KeyBar.Hint(key: "type", name: "to narrow")])
     case .prompt(let prompt) where prompt.purpose == .answer:
       [KeyBar.Hint(key: "Enter", name: "answer"), KeyBar.Hint(key: "Esc", name: "look first")]
-    case .prompt: [KeyBar.Hint(key: "Enter", name: "go"), KeyBar.Hint(key: "Esc", name: "cancel")]
+    case .prompt:
+      [
+        KeyBar.Hint(key: "Enter", name: "go"), KeyBar.Hint(key: "Up", name: "earlier"),
+        KeyBar.Hint(key: "Esc", name: "cancel"),
+      ]
     }
   }
 

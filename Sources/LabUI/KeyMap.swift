@@ -54,6 +54,9 @@ public struct KeyMap: Sendable {
 
   public static let standard: [Binding] = time + runs + looking + program
 
+  /// Their standard keys are younger than settings files, which may have given them away.
+  static let yielding: [Action] = [.sideBySide]
+
   private static let time: [Binding] = [
     Binding(.playPause, [.character(" ")], "play", "Play or pause the run"),
     Binding(.stepForward, [.character(".")], "step", "One step forward"),
@@ -71,6 +74,7 @@ public struct KeyMap: Sendable {
     Binding(.viewBack, [.control("o")], "view back", "Go back to where I looked before the last jump"),
     Binding(.viewForward, [.control("n")], "view forth", "Go forward again in what I looked at"),
     Binding(.compare, [.character("D")], "diff", "Show what differs from another step or branch"),
+    Binding(.sideBySide, [.character("=")], "side by side", "Run another design beside this one, with the same faults"),
     Binding(.faster, [.character("}")], "faster", "Play faster"),
     Binding(.slower, [.character("{")], "slower", "Play slower"),
   ]
@@ -110,7 +114,7 @@ public struct KeyMap: Sendable {
     Binding(
       .dimOthers, [.character("o"), .function(2)], "dim others", "Dim everything but the selection's neighbours"),
     Binding(.overlay, [.character("O")], "overlay", "On the graph: state, then coupling, then progress"),
-    Binding(.zoomIn, [.character("+"), .character("=")], "zoom in", "Show more about each node"),
+    Binding(.zoomIn, [.character("+")], "zoom in", "Show more about each node"),
     Binding(.zoomOut, [.character("-")], "zoom out", "Show less about each node"),
     Binding(.zoomFit, [.character("0")], "fit", "The highest zoom at which every node is visible"),
     Binding(.panLeft, [.character("H")], "pan left", "Move the view of the graph to the left"),

@@ -7,6 +7,9 @@ public struct Menu: Sendable {
   /// What choosing a line does.
   public enum Effect: Sendable {
     case action(Action)
+    case command(Command)
+    /// Goes on with a fault that is being picked.
+    case pick(FaultDraft)
     case intervene(Intervention)
     /// A position in the graph's scenarios; nil is the calm run.
     case scenario(Int?)
@@ -55,6 +58,15 @@ public struct Menu: Sendable {
     public var verbs: [Verb] = []
     /// One or two words for the key bar; empty for a line that the bar leaves out.
     var hint = ""
+    var style = Style.plain
+    /// The cursor passes over it.
+    private(set) var isHeading = false
+
+    static func heading(_ text: String, _ style: Style = Style(.title, bold: true)) -> Item {
+      var item = Item(label: text, effect: nil)
+      (item.style, item.isHeading) = (style, true)
+      return item
+    }
 
     public init(
       key: Key? = nil, keyName: String? = nil, label: String, detail: String = "", effect: Effect?,
@@ -103,7 +115,9 @@ public struct Menu: Sendable {
   }
 
   mutating func move(by rows: Int) {
-    cursor = min(max(0, cursor + rows), max(0, visible.count - 1))
+    let lines = visible
+    let (open, wanted) = (lines.indices.filter { !lines[$0].isHeading }, cursor + rows)
+    cursor = (rows < 0 ? open.last { $0 <= wanted } ?? open.first : open.first { $0 >= wanted } ?? open.last) ?? 0
   }
 }
 

@@ -73,11 +73,12 @@ extension Menu {
   func popup(glyphs: GlyphSet) -> PopupMenu {
     let widest = visible.map { TextWidth.of($0.keyName, glyphs: glyphs) }.max() ?? 0
     let lines = visible.map { item in
+      if item.isHeading { return StyledLine(item.label, item.style) }
       let isOpen = item.refusal == nil
       let space = widest - TextWidth.of(item.keyName, glyphs: glyphs) + 2
       var line = StyledLine(item.keyName, isOpen ? Style(.accent, bold: true) : Style(.muted, dim: true))
       line.append(String(repeating: " ", count: space))
-      line.append(item.label, isOpen ? Style(.plain) : Style(.muted, dim: true))
+      line.append(item.label, isOpen ? item.style : Style(.muted, dim: true))
       if let refusal = item.refusal { line.append("  (\(refusal))", Style(.muted, dim: true)) }
       return line
     }

@@ -4,11 +4,46 @@ import Screen
 
 /// The menus that are made from the state, all but the one of faults.
 extension AppState {
-  /// What works now, in the order of the key map; Enter or the key itself runs it.
+  /// What people want, and for each the actions in the order of their use. The rest is about the view and the program.
+  private static let purposes: [(title: String, actions: [Action])] = [
+    (
+      "Move",
+      [
+        .playPause, .stepForward, .stepBack, .nextNotable, .tip, .firstStep, .previousNotable, .nextChange,
+        .previousChange,
+        .goToStep, .faster, .slower, .bookmark, .bookmarks, .viewBack, .viewForward,
+      ]
+    ),
+    (
+      "Break",
+      [
+        .faultMenu, .faultList, .scenarioMenu, .undo, .redo, .branchMenu, .lastBranch, .nextMessage, .inputMenu,
+        .chooseNext,
+      ]
+    ),
+    (
+      "Understand",
+      [
+        .lesson, .explain, .check, .sideBySide, .compare, .overlay, .watch, .find, .findNext, .findPrevious,
+        .showMatches, .shrink, .load,
+      ]
+    ),
+    ("Share", [.export, .copy, .quitKeepingScreen]),
+  ]
+
+  /// What works now: first the most used of each purpose, which fit one screen. Enter or the key itself runs it.
   func help() -> Menu {
-    Menu(
-      title: "Keys that work now",
-      items: keys.bindings.filter { refusal(of: $0.action) == nil && $0.action != .help }.map(item))
+    func items(_ actions: [Action]) -> [Menu.Item] {
+      actions.filter { refusal(of: $0) == nil }.compactMap(keys.binding).map(item)
+    }
+    let rest = keys.bindings.map(\.action).filter { action in
+      action != .help && !Self.purposes.contains { $0.actions.contains(action) }
+    }
+    let most = height < 40 ? 4 : 8
+    let first = Self.purposes.map { ($0.title, Array(items($0.actions).prefix(most))) }
+    let more = Self.purposes.map { ("\($0.title): more", Array(items($0.actions).dropFirst(most))) }
+    let groups = (first + more + [("View and program", items(rest))]).filter { !$1.isEmpty }
+    return Menu(title: "Keys that work now", items: groups.flatMap { [.heading($0)] + $1 }, cursor: 1)
   }
 
   /// Every command, the last ones first, those that do not work now with the reason.

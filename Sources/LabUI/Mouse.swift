@@ -46,6 +46,7 @@ extension AppState {
       let popup = menu.popup(glyphs: glyphs)
       guard popup.area(in: screen, glyphs: glyphs).contains(press.point) else { return closeLayer() }
       guard let line = popup.line(at: press.point, in: screen, glyphs: glyphs) else { return [] }
+      guard menu.visible.indices.contains(line), !menu.visible[line].isHeading else { return [] }
       menu.cursor = line
       layers[layers.count - 1] = .menu(menu)
       return choose(menu.selected)

@@ -175,6 +175,13 @@ extension AppState {
 
   private mutating func clickPane(at point: Point, _ layout: LabLayout) -> [Command] {
     guard let pane = layout.pane(at: point) else { return [] }
+    if let area = layout[pane], point.y == area.y, layout.tabs.contains(pane) {
+      let tab = TabStrip(titles: layout.tabs.map(label), current: 0).tab(at: point.x - area.x - 1, glyphs: glyphs)
+      focus(on: tab.map { layout.tabs[$0] } ?? pane)
+      return []
+    }
+    // Before the focus changes, and with it the layout.
+    let (canvas, timeline) = (canvas, TimelinePane(self))
     focus(on: pane)
     switch pane {
     case .graph:
@@ -190,7 +197,7 @@ extension AppState {
     case .time:
       let isLine = layout.isLine(.time)
       guard let area = isLine ? timeLine(in: layout) : layout.inside(.time),
-        let wanted = TimelinePane(self).point(at: point, in: area, isLine: isLine)
+        let wanted = timeline.point(at: point, in: area, isLine: isLine)
       else { return [] }
       return jump(to: wanted)
     case .inspector, .log, .events, .lanes, .properties, .progress: return []

@@ -21,9 +21,13 @@ extension AppState {
       title = "What is broken, and what will be"
       let prompt = Prompt(.planFault, text: faultDraft)
       let item = Menu.Item(
-        key: .character("+"), label: "plan a fault for later ...", detail: "by time or occurrence, as in a graph file",
+        key: .character("+"), label: "type a fault ...", detail: "by time or occurrence, as in a graph file",
         effect: .prompt(prompt))
       items.insert(item, at: min(2, items.count))
+      let picker = Menu.Item(
+        key: .character("F"), label: "plan a fault ...", detail: "pick what, where and when",
+        effect: .pick(FaultDraft()))
+      items.insert(picker, at: 0)
     }
     if items.isEmpty {
       items = [Menu.Item(label: "nothing", effect: nil, refusal: subject == .next ? "the run is over" : "no way in")]

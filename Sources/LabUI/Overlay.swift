@@ -34,10 +34,14 @@ struct OverlayMark: Equatable {
 
 extension AppState {
   /// The coupling is computed when it is first looked at: most sessions never do.
-  mutating func showNextOverlay() {
-    look.overlay = look.overlay.next
+  mutating func show(overlay: Overlay) {
+    look.overlay = overlay
     if coupling == nil { coupling = CouplingReport(graph) }
-    inspectorOffset = 0
+  }
+
+  mutating func showNextOverlay() {
+    show(overlay: look.overlay.next)
+    (inspectorOffset, isInspecting) = (0, true)
     notice =
       switch look.overlay {
       case .state: "the graph shows what happens"
@@ -57,6 +61,9 @@ struct OverlayView {
     case ends(ChannelID)
     case progress
   }
+  /// `≈ lags later`, `not repeatable`, `↻ asks it again`.
+  static let widestLine = 15
+
   private let content: Content
   private let report: CouplingReport
   private let selection: Edge.End

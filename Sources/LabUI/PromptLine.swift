@@ -14,6 +14,7 @@ struct PromptLine {
     case .planFault: "plan "
     case .watch: "watch PLACE.FACT: "
     case .goToStep: "go to step or time: "
+    case .designPath: "file of the other design: "
     case .answer: "your answer: "
     case .branchName: "name of the branch: "
     }
@@ -26,7 +27,9 @@ struct PromptLine {
     let room = max(limit / 2, limit - TextWidth.of(label, glyphs: glyphs)) - (prompt.after.count > 1 ? 2 : 1)
     line.append(end(of: prompt.before, in: room), Style(.plain, bold: true, reversed: prompt.isProposal))
     line.append(prompt.after.isEmpty ? " " : String(prompt.after.prefix(1)), Style(reversed: true))
-    line.append(String(prompt.after.dropFirst()), strong)
+    let marked = max(1, prompt.mistake?.length ?? 0)
+    line.append(String(prompt.after.prefix(marked).dropFirst()), Style(.bad, bold: true, underlined: true))
+    line.append(String(prompt.after.dropFirst(marked)), strong)
     if prompt.purpose == .find, !prompt.text.isEmpty { line.append("  \(matches) match", Style(.muted)) }
     return line
   }

@@ -9,6 +9,10 @@ extension AppState {
     if look.pan.x != 0 || look.pan.y != 0 { words.append("pan=\(look.pan.x),\(look.pan.y)") }
     if look.isList { words.append("list") }
     if look.dimsOthers { words.append("dim") }
+    if isInspecting { words.append("inspecting") }
+    if look.overlay != .state { words.append("overlay=\(look.overlay)") }
+    if logCursor > 0 { words.append("replica=\(logCursor)") }
+    if let selectedEdge, let edge = edges(at: selection).firstIndex(of: selectedEdge) { words.append("edge=\(edge)") }
     if isEnlarged { words.append("enlarged") }
     if !find.isEmpty { words.append("find=\(find)") }
     return words
@@ -28,6 +32,10 @@ extension AppState {
         if numbers.count == 2 { (look.pan.x, look.pan.y) = (numbers[0], numbers[1]) }
       case "list": look.isList = true
       case "dim": look.dimsOthers = true
+      case "inspecting": isInspecting = true
+      case "overlay": if let overlay = Overlay.allCases.first(where: { "\($0)" == value }) { show(overlay: overlay) }
+      case "replica": logCursor = min(max(0, Int(value) ?? 0), 10_000)
+      case "edge": selectedEdge = edges(at: selection).dropFirst(max(0, Int(value) ?? 0)).first
       case "enlarged": isEnlarged = true
       case "find": find = value
       default: break

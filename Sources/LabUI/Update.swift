@@ -6,7 +6,10 @@ import Screen
 
 /// The one place where the state of the lab changes. Effects are returned, never performed.
 public func update(_ state: inout AppState, _ event: AppEvent) -> [Command] {
+  let selected = state.selection
   defer {
+    if case .input = event, state.selection != selected || state.selectedEdge != nil { state.isInspecting = true }
+    state.refreshSplit()
     state.refreshDrawing()
     state.refreshLanes()
   }
@@ -26,31 +29,23 @@ public func update(_ state: inout AppState, _ event: AppEvent) -> [Command] {
     return []
   case .input(.closed):
     return [.quit(keepsScreen: false)]
-  case .tick:
-    guard state.playback.isPlaying else { return [] }
-    state.playback.frame += 1
-    state.moveTokens()
-    guard state.playback.frame >= state.playback.framesPerStep else { return [] }
-    state.playback.frame = 0
-    return [.go(to: min(state.history.tip, state.moment.step + state.playback.stepsPerFrame))]
-  case .session(let history, let moment):
-    state.views.leave(
-      state.currentView, for: LabPoint(branch: history.current, step: moment.step), isPlaying: state.playback.isPlaying)
-    if moment.step != state.moment.step { state.laneCursor = nil }
-    state.history = history
-    state.moment = moment
-    if moment.step >= history.tip { state.playback.isPlaying = false }
-    // Counting the lines of a pane takes making them, and a cursor at the top cannot be beyond their end.
-    if state.propertyCursor != 0 { state.moveCursor(in: .properties, by: 0) }
-    if state.progressCursor != 0 { state.moveCursor(in: .progress, by: 0) }
-    return []
+  case .tick: return state.tick()
+  case .session(let history, let moment): state.move(to: moment, of: history)
   case .offers(let subject, let offers):
     state.open(.menu(state.menu(subject, offers)))
     return []
   case .compared(let old, let new, let difference):
     state.lesson?.open(.compare)
-    state.layers.append(.menu(state.differenceMenu(old, new, difference)))
+    state.open(.menu(state.differenceMenu(old, new, difference)))
     return []
+  case .comparedBranches(let old, let new, let difference):
+    state.lesson?.open(.compare)
+    state.open(.menu(state.differenceMenu(ofBranch: old, and: new, difference)))
+  case .counterparts(let designs): state.openBelow(.menu(state.menu(ofCounterparts: designs)))
+  case .beside(let counterpart):
+    state.show(counterpart)
+    state.followInSplit()
+  case .rejected(let message, let place): state.reject(message, at: place)
   case .explained(let explanation):
     state.lesson?.open(.why)
     state.openBelow(.menu(state.menu(explanation)))
@@ -71,6 +66,17 @@ public func update(_ state: inout AppState, _ event: AppEvent) -> [Command] {
 }
 
 extension AppState {
+  fileprivate mutating func move(to moment: LabMoment, of history: LabHistory) {
+    views.leave(currentView, for: LabPoint(branch: history.current, step: moment.step), isPlaying: playback.isPlaying)
+    if moment.step != self.moment.step { laneCursor = nil }
+    (self.history, self.moment) = (history, moment)
+    followInSplit()
+    if split?.isOver ?? (moment.step >= history.tip) { playback.isPlaying = false }
+    // Counting the lines of a pane takes making them, and a cursor at the top cannot be beyond their end.
+    if propertyCursor != 0 { moveCursor(in: .properties, by: 0) }
+    if progressCursor != 0 { moveCursor(in: .progress, by: 0) }
+  }
+
   mutating func press(_ key: Key) -> [Command] {
     switch layers.last {
     case .menu(let menu): return press(key, in: menu)
@@ -83,7 +89,9 @@ extension AppState {
     }
     // Escape never ends the program: it is also what a cut-off key sequence looks like.
     if key == .escape {
+      if isSplitBehind { split = nil }
       if !busy.isEmpty { return [.letGo] }
+      if !isEnlarged, find.isEmpty, selectedEdge == nil { (isInspecting, focus, bottom) = (false, .graph, .events) }
       isEnlarged = false
       find = ""
       selectedEdge = nil
@@ -104,6 +112,12 @@ extension AppState {
       notice = refusal
       return []
     }
+    guard action != .playPause, let target = split?.position(after: action) else { return carryOut(action) }
+    playback.isPlaying = false
+    return goTogether(to: target)
+  }
+
+  private mutating func carryOut(_ action: Action) -> [Command] {
     switch action {
     case .playPause: playOrPause()
     case .stepForward: return seek(moment.step + 1)
@@ -128,6 +142,7 @@ extension AppState {
       .export:
       if let menu = Self.menus[action] { open(.menu(menu(self))) }
     case .lesson: openLesson()
+    case .sideBySide: return toggleSplit()
     case .explain: return riddle.map { [.explain($0)] } ?? []
     case .editSource: return [.edit(selection)]
     case .reload: return [.reload]
@@ -153,7 +168,7 @@ extension AppState {
     case .listView: look.isList.toggle()
     case .dimOthers: look.dimsOthers.toggle()
     case .overlay: showNextOverlay()
-    case .enlargePane: isEnlarged.toggle()
+    case .enlargePane: enlarge()
     case .nextPane: cycleFocus(by: 1)
     case .previousPane: cycleFocus(by: -1)
     case .focusGraph, .focusInspector, .focusTime, .focusLog, .focusEvents, .focusLanes, .focusProperties,
@@ -180,10 +195,10 @@ extension AppState {
     .panRight: .right,
   ]
 
-  private mutating func playOrPause() {
-    playback.isPlaying.toggle()
-    playback.frame = 0
-    movingTokens = [:]
+  private mutating func enlarge() {
+    isEnlarged.toggle()
+    // Whoever looks this closely at a log wants to break one of its machines.
+    if isEnlarged, focus == .log, logCursor == 0 { logCursor = LogPane(self).firstReplica(width: width - 3) }
   }
 
   /// Goes to a step and stops there.
@@ -195,17 +210,27 @@ extension AppState {
   mutating func focus(on pane: Pane) {
     focus = pane
     if pane.isInStrip { bottom = pane }
+    if pane == .inspector { isInspecting = true }
   }
 
   /// What took its time waits below whatever a person is in the middle of.
   mutating func openBelow(_ layer: Layer) {
     playback.isPlaying = false
-    layers.insert(layer, at: 0)
+    layers.insert(named(layer), at: 0)
   }
 
   mutating func open(_ layer: Layer) {
     playback.isPlaying = false
-    layers.append(layer)
+    layers.append(named(layer))
+  }
+
+  private func named(_ layer: Layer) -> Layer {
+    guard case .menu(var menu) = layer else { return layer }
+    for position in menu.items.indices {
+      menu.items[position].label = machineNames(menu.items[position].label)
+      menu.items[position].detail = machineNames(menu.items[position].detail)
+    }
+    return .menu(menu)
   }
 
   private mutating func changeSpeed(by rungs: Int) {

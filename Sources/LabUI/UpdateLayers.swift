@@ -6,6 +6,11 @@ import Screen
 /// Keys while a menu or a prompt is open.
 extension AppState {
   mutating func press(_ key: Key, in menu: Menu) -> [Command] {
+    // The task line names this key, whatever card is open.
+    if lesson != nil, !menu.isLesson, menu.filter == nil, keys.action(for: key) == .lesson {
+      layers = []
+      return perform(.lesson)
+    }
     var menu = menu
     if menu.scroll(key, extent(of: menu)) {
       layers[layers.count - 1] = .menu(menu)
@@ -28,16 +33,43 @@ extension AppState {
     case .escape: return closeLayer()
     case .enter:
       _ = closeLayer()
+      sentPrompts = sentPrompts.filter { ($0.purpose, $0.text) != (prompt.purpose, prompt.text) }.suffix(99) + [prompt]
       return accept(prompt)
     // Backspace in an empty prompt leaves it, as in other programs with a `/`.
     case .backspace where prompt.text.isEmpty: return closeLayer()
-    case .up, .down, .pageUp, .pageDown: scrollBelow(key)
+    case .character(let letter)
+    where prompt.purpose == .answer && prompt.text.isEmpty && keys.action(for: key) == .lesson:
+      var prompt = prompt
+      prompt.heldBack = String(letter)
+      replace(prompt)
+    case .up, .down, .pageUp, .pageDown:
+      guard prompt.purpose != .answer || !scrollBelow(key), key == .up || key == .down else { break }
+      var prompt = prompt
+      prompt.recall(by: key == .up ? 1 : -1, among: sentPrompts.filter { $0.purpose == prompt.purpose }.map(\.text))
+      replace(prompt)
     case .character, .control, .left, .right, .home, .end, .tab, .backTab, .backspace, .delete, .function:
       var prompt = prompt
       prompt.edit(key)
       replace(prompt)
     }
     return []
+  }
+
+  /// Opens the line again that was sent last: what follows is typed for it, and must not act as commands.
+  mutating func reject(_ message: String, at place: Range<Int>?) {
+    guard var prompt = sentPrompts.last else {
+      notice = message
+      return
+    }
+    prompt.mark(message, at: place)
+    open(.prompt(prompt))
+  }
+
+  /// The one menu that is seen: that which takes the keys, or the question that is being answered. Others wait.
+  var card: Menu? {
+    let isAnswering = if case .prompt(let prompt) = layers.last { prompt.purpose == .answer } else { false }
+    guard case .menu(let menu) = layers.dropLast(isAnswering ? 1 : 0).last else { return nil }
+    return asSeen(menu)
   }
 
   /// The prompt on top, after a change of its text.
@@ -61,9 +93,10 @@ extension AppState {
       recent = [action] + recent.filter { $0 != action }.prefix(4)
       return perform(action)
     case .intervene(let intervention):
-      let (on, back) = (keys.keyName(of: .stepForward), keys.keyName(of: .undo))
-      notice = "on a new branch from step \(moment.step): \(on) steps into it, \(back) goes back"
+      notice = "on a new branch from step \(moment.step); \(keys.keyName(of: .undo)) goes back"
       return [.intervene(intervention)]
+    case .command(let command): return [command]
+    case .pick(let draft): return pick(draft)
     case .scenario(let position): return [.startScenario(position)]
     case .branch(let position): return [.switchBranch(position)]
     case .step(let step): return [.go(to: step)]
@@ -111,11 +144,11 @@ extension AppState {
   }
 
   /// A question may be longer than the screen, and is read while its answer is typed.
-  private mutating func scrollBelow(_ key: Key) {
+  private mutating func scrollBelow(_ key: Key) -> Bool {
     let position = layers.count - 2
-    guard layers.indices.contains(position), case .menu(var menu) = layers[position] else { return }
-    _ = menu.scroll(key, extent(of: menu))
-    layers[position] = .menu(menu)
+    guard layers.indices.contains(position), case .menu(var menu) = layers[position] else { return false }
+    defer { layers[position] = .menu(menu) }
+    return menu.scroll(key, extent(of: menu))
   }
 
   mutating func closeLayer() -> [Command] {
@@ -124,6 +157,7 @@ extension AppState {
   }
 
   private mutating func accept(_ prompt: Prompt) -> [Command] {
+    if prompt.text.isEmpty, prompt.purpose != .find { return [] }
     switch prompt.purpose {
     case .find:
       find = prompt.text
@@ -133,12 +167,13 @@ extension AppState {
       return name.isEmpty || name == history.branches[position].name ? [] : [.renameBranch(position, to: name)]
     case .goToStep:
       guard let step = step(written: prompt.text) else {
-        notice = "\"\(prompt.text)\" is neither a step (118) nor a time (3.4s, 250ms)"
+        reject("\"\(prompt.text)\" is neither a step (118) nor a time (3.4s, 250ms)", at: nil)
         return []
       }
       return [.go(to: step)]
     case .planFault: return [.plan(prompt.text)]
-    case .answer: return prompt.text.isEmpty ? [] : [.lesson(.answer(prompt.text))]
+    case .answer: return [.lesson(.answer(prompt.text, behind: prompt.heldBack))]
+    case .designPath: return [.openBeside(prompt.text)]
     case .watch:
       focus(on: .properties)
       return [.watch(wholeNames(in: prompt.text))]

@@ -15,12 +15,19 @@ public func view(_ state: AppState, into grid: inout Grid) {
   let layout = LabLayout(state)
   TitleLine(state).draw(into: &grid, in: layout.title)
   for (pane, area) in layout.panes { draw(pane, of: state, in: area, layout, into: &grid) }
+  if let split = state.split { SplitView(state: state, split: split, layout: layout).draw(into: &grid) }
   TaskLine(state)?.draw(into: &grid, in: layout.task)
   let hints = state.layerHints ?? state.hints.map(\.hint)
   KeyBar(hints).draw(into: &grid, in: layout.keyBar, glyphs: state.glyphs)
   drawNotice(of: state, in: layout.notice, into: &grid)
-  for layer in state.layers {
-    if case .menu(let menu) = layer { state.asSeen(menu).draw(into: &grid, glyphs: state.glyphs) }
+  state.card?.draw(into: &grid, glyphs: state.glyphs)
+}
+
+func drawGraph(of state: AppState, into grid: inout Grid, in area: Rect) {
+  if state.showsDrawing, let drawing = state.drawing {
+    GraphPane(state, drawing: drawing).draw(into: &grid, in: area)
+  } else {
+    PlaceListPane(state, showsLinks: state.size >= .narrow).draw(into: &grid, in: area)
   }
 }
 
@@ -67,12 +74,7 @@ private func draw(_ pane: Pane, of state: AppState, in area: Rect, _ layout: Lab
     inner = frame.draw(into: &grid, in: area, glyphs: state.glyphs)
   }
   switch pane {
-  case .graph:
-    if state.showsDrawing, let drawing = state.drawing {
-      GraphPane(state, drawing: drawing).draw(into: &grid, in: inner)
-    } else {
-      PlaceListPane(state, showsLinks: state.size >= .narrow).draw(into: &grid, in: inner)
-    }
+  case .graph: drawGraph(of: state, into: &grid, in: inner)
   case .inspector: InspectorPane(state).draw(into: &grid, in: inner)
   case .time: TimelinePane(state).drawRows(into: &grid, in: inner)
   case .log: LogPane(state).draw(into: &grid, in: inner)
@@ -87,12 +89,13 @@ private func draw(_ pane: Pane, of state: AppState, in area: Rect, _ layout: Lab
 private func title(of pane: Pane, _ state: AppState, _ layout: LabLayout) -> StyledLine {
   if let current = layout.tabs.firstIndex(of: pane) {
     let strip = TabStrip(titles: layout.tabs.map(state.label), current: current)
-    return strip.line(glyphs: state.glyphs)
+    return StyledLine(pieces: strip.line(glyphs: state.glyphs).pieces + [.init(" ", .plain)])
   }
   var line = StyledLine(state.label(of: pane), Style(.title, bold: state.focus == pane))
   let dash = " \(state.glyphs.horizontal) "
   switch pane {
   case .graph:
+    if state.split != nil { line.append(dash + state.graph.name, Style(.title, bold: true)) }
     if let overlay = state.overlay { line.append("\(dash)\(overlay.title)", Style(.accent, bold: true)) }
     if state.showsDrawing, let drawing = state.drawing {
       line.append("\(dash)zoom \(drawing.zoom)/3\(dash)\(state.extentWords) ", Style(.muted))
@@ -108,7 +111,7 @@ private func title(of pane: Pane, _ state: AppState, _ layout: LabLayout) -> Sty
     ]
     let marks = kinds.map { "\($0.glyph(state.glyphs)) \($1)" }.joined(separator: "  ")
     line.append("\(dash)b bookmark  \(marks)  \(cursor) here ", Style(.muted))
-  case .events, .lanes, .properties, .progress: break
+  case .events, .lanes, .properties, .progress: line.append(" ")
   }
   return line
 }
@@ -119,6 +122,10 @@ private func drawNotice(of state: AppState, in area: Rect, into grid: inout Grid
   let x = area.width > 20 ? area.x + 1 : area.x
   var line = StyledLine()
   if case .prompt(let prompt) = state.layers.last {
+    if let mistake = prompt.mistake, area.y > 0 {
+      let above = Rect(x: area.x, y: area.y - 1, width: area.width, height: 1)
+      draw(StyledLine(mistake.message, Style(.bad)), upFrom: above, x: x, glyphs: state.glyphs, into: &grid)
+    }
     let matches = prompt.purpose == .find ? state.matches.count : 0
     line = PromptLine(prompt: prompt, matches: matches, glyphs: state.glyphs).line(limit: area.maxX - x)
   } else if !state.notice.isEmpty {
@@ -135,7 +142,7 @@ private func drawNotice(of state: AppState, in area: Rect, into grid: inout Grid
     line.append(
       "\(broken.name) is broken\(place): \(state.keys.keyName(of: .explain)) explains it", Style(.bad, bold: true))
   } else if let fault = state.moment.activeFaults.first {
-    line.append(fault.text, Style(.warning))
+    line.append(state.machineNames(fault.text), Style(.warning))
   } else if !state.history.weakened.isEmpty {
     line.append("WEAKENED: " + state.history.weakened.map(\.words).joined(separator: ", "), Style(.bad, bold: true))
   } else {

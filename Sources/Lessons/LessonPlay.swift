@@ -174,7 +174,12 @@ extension LessonStep.Question {
     switch answer {
     case .words(let right):
       let given = Self.plain(text)
-      return right.contains { Self.plain($0) == given }
+      // People answer in phrases: `it is the dotted one.`
+      let gist = Self.plain(text.replacing(/\.+(\s|$)/, with: " ")).filter { !["it", "is", "s", "that"].contains($0) }
+      let bare = gist.filter { $0 != "one" || gist.contains("no") || gist.contains("not") }
+      // The line of a topic is one or the other, depending on the font.
+      let readings = [given, gist, bare, bare.map { $0 == "dotted" ? "dashed" : $0 }.sorted()]
+      return right.contains { readings.contains(Self.plain($0)) }
     case .value(let expression, let tolerance):
       let value = practice.value(of: expression)
       let typed = text.filter { !$0.isWhitespace }

@@ -114,7 +114,7 @@ extension Broker {
 
 extension MetadataContents {
   fileprivate func words(_ group: BookKeeperGroup) -> String {
-    let owner = owner.map { "broker \($0.index - group.fronts[0].index + 1)" } ?? "nobody"
+    let owner = owner.map(group.name(of:)) ?? "nobody"
     let ledgers = chain.links.map { link in
       let bookies = self[link.ledger].map { numbers($0.lastFragment.ensemble.set) } ?? "-"
       let end =

@@ -20,6 +20,20 @@ public protocol LogDescriptor: ReplicaGroup {
   ///   - committed: what its machines have called committed so far.
   ///   - word: what a cell says of a payload.
   func snapshot(of cluster: Cluster<M>, committed: CommittedHistory, word: @escaping (Erased) -> String) -> LogPicture
+
+  /// What one of its machines says to another, in a few words.
+  func words(for message: M.Message) -> String
+}
+
+extension LogDescriptor {
+  func words(for message: M.Message) -> String { Self.kind(of: message) }
+
+  /// `fetch reply` for `.fetchReply`.
+  static func kind(of message: M.Message) -> String {
+    caseName(of: message).map { $0.isUppercase ? " \($0.lowercased())" : String($0) }.joined()
+  }
+
+  static func kind(ofErased message: Erased) -> String { kind(of: message[as: M.Message.self]) }
 }
 
 extension LogProtocol {

@@ -24,6 +24,8 @@ public struct LogTable {
     public var paused: String
     /// How many of the last positions are out of sight at the right.
     public var passed: Int
+    /// For a screen that plays: the first record and an election move no row and no column.
+    public var isSteady = false
     /// The columns that a text takes.
     public var measure: (String) -> Int
 
@@ -60,7 +62,8 @@ public struct LogTable {
     self.page = page
     let filled = picture.rows.filter { !$0.cells.isEmpty }
     nameWidth = picture.rows.map { page.measure($0.name) }.max() ?? 0
-    roleWidth = filled.map { page.measure($0.role) }.max() ?? 0
+    // Wide enough for `candidate t2` where there is room.
+    roleWidth = max(page.isSteady && page.width >= 60 ? 12 : 0, filled.map { page.measure($0.role) }.max() ?? 0)
     // The first fact of a machine, how far it knows the log to be committed, is worth a column.
     let facts = page.width < 60 ? 0 : filled.map { page.measure($0.facts.first ?? "") + 2 }.max() ?? 0
     let first = filled.map(\.places.lowerBound).min() ?? 1
@@ -103,14 +106,16 @@ public struct LogTable {
   // MARK: Lines
 
   /// How many of `lines` stand above the first machine.
-  public var linesAboveRows: Int { facts.count + (columns.isEmpty ? 0 : 1) }
+  public var linesAboveRows: Int { facts.count + (hasHeader ? 1 : 0) }
 
   /// What is known of the whole log, the positions, and every machine. No line ends in blanks.
   public var lines: [[Piece]] {
-    (facts + (columns.isEmpty ? [] : [header]) + picture.rows.map(line) + changes).map { line in
+    (facts + (hasHeader ? [header] : []) + picture.rows.map(line) + changes).map { line in
       Array(line[...(line.lastIndex { $0.text.contains { $0 != " " } } ?? 0)])
     }
   }
+
+  private var hasHeader: Bool { page.isSteady || !columns.isEmpty }
 
   private var facts: [[Piece]] {
     var lines: [String] = []
@@ -157,7 +162,7 @@ public struct LogTable {
     var line = [Piece(text: mark, tone: .bad), change] + padded(row.name, nameWidth + 2, row.isUp ? .name : .muted)
     guard !row.cells.isEmpty else {
       // Nothing stands in columns behind it.
-      line += [Piece(text: row.role, tone: row.isUp ? .plain : .muted), blanks(2)]
+      line += padded(row.role, page.isSteady ? roleWidth : 0, row.isUp ? .plain : .muted) + [blanks(2)]
       return line + fitting(row.facts, behind: line)
     }
     line += padded(row.role, roleWidth + 1, row.isUp ? .plain : .muted)

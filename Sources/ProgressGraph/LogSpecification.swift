@@ -143,28 +143,35 @@ extension LogSpecification {
     let size = sizes.first?.value ?? 1
     switch `protocol` {
     case .ideal: return LogLayout([.init("log", 1)], fronts: 0..<1)
-    case .raft: return LogLayout([.init("server", size)], fronts: 0..<size)
+    case .raft: return LogLayout([.init("server", size, called: .counted("S"))], fronts: 0..<size)
     case .multipaxos:
       return LogLayout(
         [
-          .init("safekeeper", size), .init("compute", 1), .init("pageserver", count("learners") ?? 1),
-          .init("storage controller", 1),
+          .init("safekeeper", size, called: .lettered), .init("compute", 1, called: .counted("compute ")),
+          .init("pageserver", count("learners") ?? 1),
+          .init("storage controller", 1, called: .word("controller")),
         ], fronts: size..<size + 1)
-    case .kafka: return LogLayout([.init("broker", size), .init("controller", 1)], fronts: 0..<size)
+    case .kafka:
+      return LogLayout([.init("broker", size, called: .counted("broker ")), .init("controller", 1)], fronts: 0..<size)
     case .bookkeeper:
       let replicators = flag("auto_recovery") == true ? [LogLayout.Role("auto-recovery", 1)] : []
       return LogLayout(
-        [.init("bookie", size), .init("broker", 2), .init("metadata store", 1)] + replicators, fronts: size..<size + 2)
+        [
+          .init("bookie", size, called: .counted("b")), .init("broker", 2, called: .counted("w")),
+          .init("metadata store", 1, called: .word("store")),
+        ] + replicators, fronts: size..<size + 2)
     case .virtualLog:
-      var stores = [LogLayout.Role("MetaStore", 1)]
-      if word("loglet") == "backup" { stores.append(.init("backup store", 1)) }
+      var stores = [LogLayout.Role("MetaStore", 1, called: .word("meta"))]
+      if word("loglet") == "backup" { stores.append(.init("backup store", 1, called: .word("backup"))) }
       if let log = underlying {
-        stores += log.layout.roles.map { .init("\(log.protocol.title) \($0.name)", $0.count) }
+        stores += log.layout.roles.map { .init("\(log.protocol.title) \($0.name)", $0.count, called: .counted("R")) }
       }
       if word("placement") == "disaggregated" {
-        return LogLayout([.init("LogServer", size), .init("app server", 2)] + stores, fronts: size..<size + 2)
+        return LogLayout(
+          [.init("LogServer", size, called: .counted("S")), .init("app server", 2, called: .counted("A"))] + stores,
+          fronts: size..<size + 2)
       }
-      return LogLayout([.init("app server", size)] + stores, fronts: 0..<size)
+      return LogLayout([.init("app server", size, called: .counted("S"))] + stores, fronts: 0..<size)
     }
   }
 }
@@ -176,7 +183,19 @@ public struct LogLayout: Equatable, Sendable {
     public var name: String
     public var count: Int
 
-    public init(_ name: String, _ count: Int) { (self.name, self.count) = (name, count) }
+    /// Nil for machines that go by their role.
+    var naming: Naming?
+
+    init(_ name: String, _ count: Int, called naming: Naming? = nil) {
+      (self.name, self.count, self.naming) = (name, count, naming)
+    }
+  }
+
+  enum Naming: Equatable, Sendable {
+    case word(String)
+    /// Numbered through all roles with this prefix.
+    case counted(String)
+    case lettered
   }
 
   public let roles: [Role]
@@ -191,8 +210,25 @@ public struct LogLayout: Equatable, Sendable {
 
   public var machineCount: Int { roles.reduce(0) { $0 + $1.count } }
 
+  /// By position: what the machines are called in the protocol's literature, on the bench and in the lab: `S1`, `b2`.
+  public var names: [String] {
+    let namings = roles.flatMap { Array(repeating: $0.naming, count: $0.count) }
+    return namings.enumerated().map { position, naming in
+      let number = namings[...position].count { $0 == naming }
+      return switch naming {
+      case .word(let word): word
+      case .counted(let prefix): "\(prefix)\(number)"
+      case .lettered: String(UnicodeScalar(UInt8(clamping: 64 + number)))
+      case nil: role(at: position)
+      }
+    }
+  }
+
+  /// The names as the last part of an address: `orders/log/broker-1`.
+  public var addresses: [String] { names.map { $0.replacing(" ", with: "-") } }
+
   /// `bookie 2`, `controller`: what the machine at a position is, counted within its role where there are several.
-  public func name(at position: Int) -> String {
+  public func role(at position: Int) -> String {
     var first = 0
     for role in roles {
       if position < first + role.count {

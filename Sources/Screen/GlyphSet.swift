@@ -2,6 +2,15 @@
 public enum GlyphSet: String, CaseIterable, Sendable {
   case unicode, ascii
 
+  /// Whichever of two forms this set can show.
+  public func pick<Form>(_ unicode: Form, _ ascii: Form) -> Form { self == .unicode ? unicode : ascii }
+
+  /// One column of a small chart; blank only for nothing.
+  public func bar(_ value: Int, of top: Int) -> Unicode.Scalar {
+    let levels: [Unicode.Scalar] = pick(["▁", "▂", "▃", "▄", "▅", "▆", "▇"], [".", ":", "=", "#"])
+    return value <= 0 ? " " : levels[(value * levels.count - 1) / max(value, top)]
+  }
+
   /// Ends a text that was cut.
   public var ellipsis: Unicode.Scalar {
     switch self {

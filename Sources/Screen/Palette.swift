@@ -1,8 +1,8 @@
-/// Which of the terminal's first 16 colours each role of a style has.
+/// Which of the terminal's colours each role of a style has.
 ///
-/// The program never redefines a colour: the person's own terminal theme decides what "red" looks like.
+/// The program never redefines a colour.
 public struct Palette: Hashable, Sendable {
-  /// A colour by its number in the terminal, 0...15; nil is the terminal's default.
+  /// A colour by its number in the terminal, 0...255; nil is the terminal's default.
   public struct Ink: Hashable, Sendable {
     public var foreground: Int?
     public var background: Int?
@@ -13,6 +13,9 @@ public struct Palette: Hashable, Sendable {
   }
   /// Indexed by `Style.Role.rawValue`, one for each role.
   public let inks: [Ink]
+
+  /// False where muted text has a colour of its own, which dimming would make illegible.
+  public var dims: Bool { self[.muted] == self[.plain] }
 
   public init(_ ink: (Style.Role) -> Ink) {
     inks = Style.Role.allCases.map(ink)

@@ -18,15 +18,9 @@ public struct StyledLine: Hashable, Sendable {
 
   public mutating func append(_ text: String, _ style: Style = .plain) { pieces.append(Piece(text, style)) }
 
-  /// The same text in reverse video, for a cursor.
+  /// The same text as one bar, for a cursor.
   public func reversed() -> StyledLine {
-    StyledLine(
-      pieces: pieces.map { piece in
-        var style = piece.style
-        style.isReversed = true
-        style.isDim = false
-        return Piece(piece.text, style)
-      })
+    StyledLine(pieces: pieces.map { Piece($0.text, Style(reversed: true, underlined: $0.style.isUnderlined)) })
   }
 }
 

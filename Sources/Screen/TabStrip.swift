@@ -8,11 +8,20 @@ public struct TabStrip {
     self.current = current
   }
 
+  /// The title in a column, counted from the first.
+  public func tab(at column: Int, glyphs: GlyphSet) -> Int? {
+    var end = -1
+    return titles.firstIndex { title in
+      end += TextWidth.of(title, glyphs: glyphs) + 3
+      return column < end
+    }
+  }
+
   public func line(glyphs: GlyphSet) -> StyledLine {
     var line = StyledLine()
     for (position, title) in titles.enumerated() {
       if position > 0 { line.append(" \(glyphs.vertical) ", Style(.muted)) }
-      line.append(title, position == current ? Style(.title, bold: true) : Style(.muted))
+      line.append(title, position == current ? Style(.title, bold: true, underlined: true) : Style(.muted))
     }
     return line
   }

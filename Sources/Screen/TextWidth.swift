@@ -53,6 +53,11 @@ public enum TextWidth {
     return String(result)
   }
 
+  /// The text with blanks behind it, up to a width.
+  public static func padded(_ text: String, to width: Int, glyphs: GlyphSet) -> String {
+    text + String(repeating: " ", count: max(0, width - of(text, glyphs: glyphs)))
+  }
+
   private static func mustBeReplaced(_ scalar: Unicode.Scalar) -> Bool {
     switch scalar.value {
     case 0..<0x20, 0x7F..<0xA0: true

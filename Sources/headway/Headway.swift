@@ -29,7 +29,8 @@ struct Headway: ParsableCommand {
   static let commands: [any ParsableCommand.Type] = [
     LabCommand.self, CheckCommand.self, MergeCommand.self, LintCommand.self, RunCommand.self, LoadCommand.self,
     ReplayCommand.self,
-    ShowCommand.self, CouplingCommand.self, CompareCommand.self, DiffCommand.self, LogCommand.self, LearnCommand.self,
+    ShowCommand.self, RecordCommand.self, CouplingCommand.self, CompareCommand.self, DiffCommand.self, LogCommand.self,
+    LearnCommand.self,
     ExplainCommand.self, ExportCommand.self, ImportCommand.self, InitCommand.self, SchemaCommand.self, KeysCommand.self,
     ConfigCommand.self, CompletionsCommand.self,
   ]

@@ -3,6 +3,9 @@ import Testing
 
 /// The real program, run as a process of its own: what it wrote and how it ended.
 struct Program {
+  /// Of the repository.
+  static let root = (0..<3).reduce(URL(fileURLWithPath: #filePath)) { url, _ in url.deletingLastPathComponent() }.path
+
   var output: String
   var messages: String
   /// The exit code; 128 + n where signal n ended it.

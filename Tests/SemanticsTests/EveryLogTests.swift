@@ -96,7 +96,7 @@ import Testing
       let run = try run(kind, "protocol: \(log.rawValue)", without: machine)
       #expect(run.outcome == [] && run.isComplete, "\(kind) over \(log.rawValue) without \(machine): \(run.anomalies)")
       let isDone = !run.progress.isEmpty && run.progress.allSatisfy(\.isComplete)
-      #expect(isDone == (layout.name(at: machine - 1) != "compute"), "\(kind) over \(log.rawValue) without \(machine)")
+      #expect(isDone == (layout.role(at: machine - 1) != "compute"), "\(kind) over \(log.rawValue) without \(machine)")
     }
   }
 }

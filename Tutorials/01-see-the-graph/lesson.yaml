@@ -8,7 +8,7 @@ steps:
       This is a shop. Every box is a program. Every line is a way in which one
       program makes another one work, and that push is called a trigger.
 
-      The arrow keys walk from box to box, and the inspector, at the right, tells
+      The arrow keys walk from box to box, and an inspector opens that tells
       about the box you stand on.
 
       Somebody is about to order a teapot, and will want a mail about it. Who

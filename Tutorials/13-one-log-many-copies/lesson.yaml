@@ -54,7 +54,7 @@ steps:
       then to answer `shop`. Let it die there. Whoever leads next has the order
       and keeps it. But nobody tells `shop`, and to somebody who waits, a yes
       that got lost and a no are the same silence.
-    task: Crash server 1 once all three copies are there, and see the end.
+    task: Crash `S1` once all three copies are there, and see the end.
     begin: [run calm, go start, select orders]
     goal: struck(crash, orders/log/1) and ended and committed(orders) >= 3
     dead_end:
@@ -68,7 +68,7 @@ steps:
     hints:
       - Step until `shop-1` stands in all three rows and none is marked with `~`.
       - With `orders` selected, <faultMenu> lists its three servers at the end.
-      - <stepForward> 10 times, <faultMenu>, then 2 for server 1, then <tip>.
+      - <stepForward> 10 times, <faultMenu>, then 2 for `S1`, then <tip>.
     solution: [step 10, "fault {crash: orders/log/1}", go end]
     done: >-
       `shop` asked again, so the order was written again, under the same message id. The queue hands

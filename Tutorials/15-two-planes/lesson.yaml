@@ -39,7 +39,7 @@ steps:
     hints:
       - Two brokers are well and have every record. Look at what they wait for.
       - With `orders` selected, <faultMenu> lists its brokers and the controller. Then <tip>, and <focusEvents>.
-      - <faultMenu>, then 2 for broker 1, then <tip>. `orders/log/2` leads right after `orders/log/4` restarts.
+      - <faultMenu>, then 2 for broker 1, then <tip>. Broker 2 leads right after the controller restarts.
     solution: ["fault {crash: orders/log/1}", go end]
     done: >-
       Broker 1 was away for one second, and for 27 seconds nobody led. The order came through even

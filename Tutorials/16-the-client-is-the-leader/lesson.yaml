@@ -12,7 +12,7 @@ steps:
 
       What does the writer do when a bookie dies? The line `list` above the log
       tells which bookies belong to the ledger `L1`, and from which entry on.
-    task: Crash bookie 1 before the order is written, and go to the end.
+    task: Crash the bookie `b1` before the order is written, and go to the end.
     begin: [run calm, go start, select orders, show log]
     goal: struck(crash, orders/log/1) and log(orders, 'b4 L1') >= 1
     ask: Which bookie takes its place?
@@ -20,7 +20,7 @@ steps:
     hints:
       - Break it at the very start of the run, with `orders` selected.
       - <faultMenu> lists the four bookies of the log at the end. Then <tip>.
-      - <faultMenu>, then 2 for bookie 1, then <tip>. In <focusLog> stands `b4 b2 b3`.
+      - <faultMenu>, then 2 for `b1`, then <tip>. In <focusLog> stands `b4 b2 b3`.
     solution: ["fault {crash: orders/log/1}", go end]
     done: >-
       No vote, no leader among the bookies. The writer noted in the metadata store that b4 belongs
@@ -28,25 +28,25 @@ steps:
       nothing.
   - say: |
       So everything hangs on the writer, and the writer is only a library in a
-      broker. Now that broker dies with the order under way.
+      broker. Now `w1` dies with the order under way.
 
-      A second broker takes over. It shuts ledger `L1` (`fenced`), reads what is
+      Then `w2` takes over. It shuts ledger `L1` (`fenced`), reads what is
       in it, writes down where it ends, and opens a new one.
-    task: Crash broker 1 while the order is on its way, and go to the end.
+    task: Crash `w1` while the order is on its way, and go to the end.
     begin: [run calm, go start, select orders, step 14]
     goal: struck(crash, orders/log/5) and log(orders, 'w2 writer') >= 1
     ask: Which ledger does `w2` write to?
     answer: [L2, ledger 2, ledger L2, "2"]
     hints:
       - The machines of the log are in the same menu as before.
-      - <faultMenu> has broker 1 behind the bookies. Then <tip>, and <focusLog>.
-      - <faultMenu>, then 6 for broker 1, then <tip>. The log lists `L1 L2`.
+      - <faultMenu> has `w1` behind the bookies. Then <tip>, and <focusLog>.
+      - <faultMenu>, then 6 for `w1`, then <tip>. The log lists `L1 L2`.
     solution: ["fault {crash: orders/log/5}", go end]
     done: >-
       Nobody repaired `L1`. It was closed at its last entry and left alone. That is simpler than
       teaching storage nodes to agree on a leader.
   - say: |
-      The dangerous case: broker 1 is not dead. It hangs for three seconds, and
+      The dangerous case: `w1` is not dead. It hangs for three seconds, and
       then resumes. It still believes that it writes
       `L1`, and it has an order in its hands.
 

@@ -19,7 +19,7 @@ steps:
     answer: ["0", none, zero, "no", nothing]
     hints:
       - With `orders` selected, its servers are in the menu of faults.
-      - <faultMenu> calls `S1` app server 1. Then <tip>, and read the line with `chain`.
+      - <faultMenu> lists `S1` at the end. Then <tip>, and read the line with `chain`.
       - <faultMenu>, then 2, then <tip>. `L1 0..2, L2/S1 2..` means that one ends at 2 and the other begins there.
     solution: ["fault {crash: orders/log/1}", go end]
     done: >-

@@ -44,7 +44,7 @@ public struct Lane: Equatable, Sendable {
   }
 
   /// The entries that are with a consumer, processed or not, in order.
-  var out: [Int] { (all(.held) + all(.returned) + all(.processed)).sorted() }
+  public var out: [Int] { (all(.held) + all(.returned) + all(.processed)).sorted() }
 }
 
 public struct LaneEntry: Equatable, Sendable {

@@ -7,7 +7,7 @@ import Simulation
 /// report stays without.
 extension Lab {
   /// Actions for one finding and for all of one design; a million take about a second.
-  private static let adviceBudget = (finding: 600_000, design: 2_000_000)
+  static let adviceBudget = (finding: 600_000, design: 2_000_000)
 
   /// Adds advice to the report of one run.
   public static func advise(

@@ -17,6 +17,8 @@ struct RemedySearch {
   let options: RunOptions
   /// How many actions all further trials may take.
   var budget: Int
+  /// What somebody did to the run by hand.
+  var interventions: [SavedIntervention] = []
 
   private static let mostDiagnoses = 6
   /// Symptoms are compared pairwise, and a few remedies are no answer to more.
@@ -89,12 +91,20 @@ struct RemedySearch {
     let read = faults.compactMap { try? GraphReader.decodeFault($0, in: deployment.graph).get() }
     guard read.count == faults.count else { return nil }
     let plan = RunPlan(name: "advice", load: load, faults: read, choices: choices, outcome: nil)
+    guard interventions.isEmpty else {
+      let first = LabBranch(plan, name: plan.name, options, in: deployment)
+      guard let branch = try? first.redoing(interventions, in: deployment) else { return nil }
+      budget -= first.tip + branch.tip
+      guard !branch.isCut else { return nil }
+      let end = branch.finished
+      return RemedyTrial(end, branch.judgement, trace: branch.trace, of: changed, with: remedies)
+    }
     var left = min(limit, budget)
     let run = Lab.execute(deployment, plan, options, recording: true) {
       defer { left -= Execution.stepsPerQuestion }
       return left > 0 ? pace() : .stop
     }
     budget -= run.execution.simulator.steps
-    return RemedyTrial(run, of: changed, with: remedies)
+    return run.judgement.map { RemedyTrial(run.execution, $0, trace: run.trace, of: changed, with: remedies) }
   }
 }

@@ -18,15 +18,14 @@ struct RemedyTrial {
   private let unstruck: Set<String>
   private let parksOnlyPoison: Bool
 
-  /// Nil for a run that did not come to its end.
-  init?(_ run: FinishedRun, of graph: Graph, with remedies: [Remedy]) {
-    guard let judgement = run.judgement else { return nil }
+  /// - Parameter run: at its end.
+  init(_ run: Execution, _ judgement: Judgement, trace: [TraceEvent], of graph: Graph, with remedies: [Remedy]) {
     let deployed = run.deployment.graph
-    (self.remedies, self.graph, faults, trace) = (remedies, graph, run.plan.faults, run.trace)
+    (self.remedies, self.graph, faults, self.trace) = (remedies, graph, run.faults, trace)
     violated = Set(judgement.expectations.filter { !$0.holds }.map { $0.expectation.name(in: deployed) })
-    unstruck = Set(run.execution.unstruck.map(\.text))
+    unstruck = Set(run.unstruck.map(\.text))
     let parked = Set(judgement.anomalies.filter { $0.code == .parked }.map(\.root))
-    parksOnlyPoison = parked.count <= run.trace.count { $0.verb == .poisoned }
+    parksOnlyPoison = parked.count <= trace.count { $0.verb == .poisoned }
     for anomaly in judgement.anomalies {
       let symptom = Advice.Symptom(anomaly.code, anomaly.subject.name(in: deployed))
       if anomalies[symptom] == nil { symptoms.append(symptom) }

@@ -152,6 +152,14 @@ extension Lab {
 
 // MARK: - One run
 
+extension LabSession {
+  /// The present branch as `compare` tells it.
+  public var comparedRun: ComparedRun {
+    let run = TimedRun(branches[point.branch])
+    return run.result(under: run.execution.load)
+  }
+}
+
 /// A run that remembers when each of its steps was.
 private struct TimedRun {
   private(set) var execution: Execution
@@ -161,6 +169,11 @@ private struct TimedRun {
   private var starts: [SimInstant] = []
 
   init(_ execution: Execution) { self.execution = execution }
+
+  init(_ branch: LabBranch) {
+    (execution, instants) = (branch.finished, branch.chronology.instants)
+    if execution.load.shape != nil { starts = branch.trace.filter { $0.verb == .started }.map(\.time) }
+  }
 
   mutating func finish(pace: () -> Pace) {
     while let action = execution.advance(pace: pace) {

@@ -87,10 +87,10 @@ public struct FaultText: Sendable {
   }
 
   /// `node/step`.
-  func path(of step: StepID) -> String { "\(graph[graph[graph[step].handler].node].name)/\(stepName(step))" }
+  public func path(of step: StepID) -> String { "\(graph[graph[graph[step].handler].node].name)/\(stepName(step))" }
 
   /// `step`, or `handler/step` where another handler of the node has a step of that name.
-  func stepName(_ id: StepID) -> String {
+  public func stepName(_ id: StepID) -> String {
     let step = graph[id]
     let node = graph[graph[step.handler].node]
     // Most nodes have one handler, and a large graph has tens of thousands of steps to ask about.

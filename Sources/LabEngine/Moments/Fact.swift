@@ -6,7 +6,7 @@ public struct Fact: Equatable, Sendable {
   public enum Key: String, Sendable {
     case state, blocks, running, attempts, finished, effects, calls, waits, inbox, disk, timers, work, checkpoint
     case broker, waiting, consumers, stored, delivered, done, deleted, log, weakened, source, to, from, engine, product
-    case places, refused
+    case places, refused, batch, held, guess
     case waitsOn = "waits on"
     case sinceThen = "since then"
     case givenUp = "given up"
@@ -15,6 +15,8 @@ public struct Fact: Equatable, Sendable {
   /// Nil for the line of a replica, an event or an edge.
   public private(set) var key: Key?
   public let label: String
+  /// Of a replica: `server 2`, by which watches and lessons know it as well.
+  var role: String?
   /// What the line shows, unless it shows an event.
   public let reading: String
   /// The reading in the words of 0.1.0, where those were others: lessons compare with them.
@@ -53,7 +55,9 @@ public struct FactName: Equatable, Sendable {
   /// - Parameter facts: of a place. Where a node and a channel have the name, the one that has the fact is meant.
   public func fact(in graph: Graph, _ facts: (Edge.End) -> [Fact]) -> Fact? {
     let key = key
-    return places(in: graph).flatMap(facts).first { $0.key == key && (key != nil || $0.label == name) }
+    return places(in: graph).flatMap(facts).first {
+      $0.key == key && (key != nil || $0.label == name || $0.role == name)
+    }
   }
 
   func places(in graph: Graph) -> [Edge.End] {

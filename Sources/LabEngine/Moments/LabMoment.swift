@@ -19,6 +19,8 @@ public struct LabMoment: Equatable, Sendable {
   public var inFlight: [Flight]
   /// Those that this step lost.
   public var lost: [Flight] = []
+  /// Those that can be seen by now, violations first.
+  public var anomalies: [PlacedAnomaly] = []
   public var activeFaults: [ActiveFault]
   /// Pairs of places of which the first cannot reach the second.
   public var cuts: [Cut]
@@ -66,6 +68,15 @@ public struct PlaceStatus: Equatable, Sendable {
   public var note: String
   /// Nil where the load is not charted.
   public var pressure: Pressure?
+  /// Of a node the attempts that run, of a channel the records that wait.
+  public var inHand = 0
+  /// Attempts of a node that ended well.
+  public var finished = 0
+  public var hasRestarted = false
+  /// Of a node with several.
+  public var instances: [Health] = []
+  /// True where infrastructure files leave something of it to a guess.
+  public var isGuessed = false
   /// What the inspector lists, in order.
   public var facts: [Fact] {
     get { lines.value }
@@ -123,13 +134,26 @@ public struct LogStatus: Equatable, Sendable {
   public var targets: [FaultTarget?] { details.targets.value }
   /// How far each consumer of a topic has come.
   public var consumers: [String] { details.consumers.value }
+  public var machines: [Machine] { details.machines.value }
+  /// The latest ones, the oldest first.
+  public var messages: [ReplicaMessage] { details.messages.value }
+  /// True while its machines talk or write.
+  public var isReplicating = false
   private let details: Details
+
+  public struct Machine: Equatable, Sendable {
+    public let id: MachineID
+    public let name: String
+    public let health: PlaceStatus.Health
+  }
 
   struct Details: Equatable, Sendable {
     var picture: OnDemand<LogPicture>
     var before: OnDemand<LogPicture?>
     var targets: OnDemand<[FaultTarget?]>
     var consumers: OnDemand<[String]>
+    var machines = OnDemand<[Machine]>(known: [])
+    var messages = OnDemand<[ReplicaMessage]>(known: [])
   }
 
   public init(
@@ -167,6 +191,7 @@ public struct Flight: Equatable, Sendable {
   public var isDuplicate: Bool
   /// How interventions name this message: the same as long as it is on its way, and no other message's.
   public var code: String
+  public var journey = Journey(sent: 0)
 
   public init(from: Edge.End, to: Edge.End, isReply: Bool = false, isDuplicate: Bool = false, code: String = "") {
     self.code = code

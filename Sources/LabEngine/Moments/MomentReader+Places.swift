@@ -29,7 +29,11 @@ extension MomentReader {
     return facts + track.troubles.facts(of: place, in: branch.trace)
   }
 
-  private func source(of place: Edge.End) -> [Fact] { directory.sources.map { [Fact(.source, $0[place])] } ?? [] }
+  private func source(of place: Edge.End) -> [Fact] {
+    guard let sources = directory.sources else { return [] }
+    let guesses = sources.guesses[place].map { [Fact(.guess, $0.joined(separator: "; "))] } ?? []
+    return guesses + [Fact(.source, sources[place])]
+  }
 
   /// A node is as well as its best instance.
   func representative(of node: NodeID, in track: LabTrack) -> MachineID {
@@ -72,13 +76,24 @@ extension MomentReader {
     if case .node(let state) = slot.machine, state.waitingUnits + state.unreadSignals > 0 {
       facts.append(Fact(.waits, state.waitingUnits, ", unread signals \(state.unreadSignals)"))
     }
-    facts += streamFacts(of: slot)
+    facts += streamFacts(of: slot) + batches(of: node)
     facts.append(Fact(.inbox, survey.inboxes[machine] ?? 0))
     facts.append(Fact(.disk, slot.pendingWrites.count, " unsynced"))
     facts.append(Fact(.timers, slot.timers.filter { $0.purpose == .work }.count))
     facts += logFacts(of: .journal(node), in: track) + directory.links.facts(of: .node(node))
     if let engine = graph[node].engine { facts.append(Fact(.engine, engine)) }
     return facts + [Fact(.work, graph[node].work.rawValue)] + source(of: .node(node))
+  }
+
+  private func batches(of node: NodeID) -> [Fact] {
+    let readers = graph[node].handlers.flatMap { handler in
+      graph[handler].channels.map { graph.reader(handler, of: $0) }
+    }
+    let words = readers.filter { $0.batch > 1 }.map { reader in
+      "up to \(reader.batch) from \(graph[reader.channel].name)"
+        + (reader.window > .zero ? " within \(reader.window.written)" : "")
+    }
+    return words.isEmpty ? [] : [Fact(.batch, words.joined(separator: "; "))]
   }
 
   private func running(_ count: Int, in slot: Slot<LabMachine>) -> Fact {
@@ -103,10 +118,16 @@ extension MomentReader {
 
   /// Messages that nobody has finished yet.
   private func waiting(in channel: ChannelID, _ track: LabTrack) -> Int? {
+    deployment.brokers[channel.index].flatMap(track.backlog)
+  }
+
+  /// Records that are hidden from other readers, and for how long a reader may keep one.
+  private func holds(of channel: ChannelID, in track: LabTrack) -> [Fact] {
     guard let broker = deployment.brokers[channel.index],
       case .broker(let machine) = track.execution.simulator.cluster[broker].machine
-    else { return nil }
-    return machine.lanes.reduce(0) { $0 + $1.entries.count }
+    else { return [] }
+    let held = machine.lanes.reduce(0) { $0 + $1.out.count }
+    return held == 0 ? [] : [Fact(.held, held, " by readers, each for up to \(graph[channel].hold.written)")]
   }
 
   func note(of channel: ChannelID, in track: LabTrack) -> String {
@@ -137,6 +158,7 @@ extension MomentReader {
       return facts + directory.links.facts(of: .channel(channel)) + source(of: .channel(channel))
     }
     facts.append(waiting(in: channel, track).map { Fact(.waiting, $0) } ?? Fact(.waiting, "-"))
+    facts += holds(of: channel, in: track)
     let consumers = consumers(of: channel, in: track)
     if !consumers.isEmpty { facts.append(Fact(.consumers, consumers.joined(separator: "; "))) }
     facts.append(Fact(.stored, count.stored))
@@ -159,10 +181,13 @@ extension MomentReader {
     let weakened = placement.specification.weakenedKnobs
     if !weakened.isEmpty { facts.append(Fact(.weakened, weakened.joined(separator: " "))) }
     let layout = placement.specification.layout
+    let names = layout.names
     for (position, machine) in placement.replicas.enumerated() {
       let slot = track.execution.simulator.cluster[machine]
       guard let words = slot.replicaWords else { continue }
-      facts.append(Fact(layout.name(at: position), slot.isRunning ? words : state(of: machine, in: track)))
+      var fact = Fact(names[position], slot.isRunning ? words : state(of: machine, in: track))
+      fact.role = layout.role(at: position)
+      facts.append(fact)
     }
     return facts
   }
@@ -180,9 +205,21 @@ extension MomentReader {
         consumers: OnDemand { [self, owner = log.owner] in
           guard case .channel(let channel) = owner, channel.index < graph.channels.count else { return [] }
           return consumers(of: channel, in: now.track)
+        },
+        machines: OnDemand { [self] in machines(of: deployment.placements[position], in: now.track) },
+        messages: OnDemand { [self] in
+          branch.logTraffic.messages(of: position, upTo: now.track.step, in: deployment)
         })
-      return LogStatus(
+      var status = LogStatus(
         of: deployment.place(of: log.owner), name: deployment.name(of: log.owner), runs: log.runs.rawValue, details)
+      status.isReplicating = now.busyLogs.contains(log.owner)
+      return status
+    }
+  }
+
+  private func machines(of log: Deployment.LogPlacement, in track: LabTrack) -> [LogStatus.Machine] {
+    zip(log.replicas, log.isIdeal ? ["log"] : log.specification.layout.names).map {
+      LogStatus.Machine(id: $0, name: $1, health: health(of: $0, in: track))
     }
   }
 

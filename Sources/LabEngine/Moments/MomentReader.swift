@@ -52,6 +52,8 @@ final class MomentReader: Sendable {
         lines: OnDemand { [self] in marked(facts(of: place, in: now), before: before.map { facts(of: place, in: $0) })
         },
         mayHaveChanged: isFork || touched.contains(place))
+      describe(&status, of: place, in: track)
+      status.hasRestarted = machine.map { cluster[$0].incarnation > 0 && cluster[$0].isRunning } ?? false
       if branch.load != nil { status.pressure = track.execution.meter?.pressure(on: place) }
       if case .node = place, let waiting = status.pressure?.waiting, waiting > 0 { status.note += ", \(waiting) wait" }
       return status
@@ -62,14 +64,28 @@ final class MomentReader: Sendable {
         status(.node($0), representative(of: $0, in: track), note(track.tally.nodes[$0.index]))
       },
       channels: graph.channelIDs.map { status(.channel($0), deployment.brokers[$0.index], note(of: $0, in: track)) },
-      logs: logs(now, before: before), inFlight: flights(cluster),
+      logs: logs(now, before: before), inFlight: flights(track),
       activeFaults: track.execution.activeFaults, cuts: cuts(cluster), properties: properties(at: track.step),
       progress: track.execution.judge.workflows(in: deployment.graph))
+    moment.anomalies = branch.anomalyMap.anomalies(at: track.step)
     moment.fingerprint = OnDemand { now.track.execution.stateHash }
     moment.lost = track.execution.simulator.events.compactMap { event in
       if case .lost(let envelope, _) = event { flight(envelope) } else { nil }
     }
     return moment
+  }
+
+  private func describe(_ status: inout PlaceStatus, of place: Edge.End, in track: LabTrack) {
+    status.isGuessed = directory.sources?.guesses[place] != nil
+    switch place {
+    case .node(let node):
+      status.inHand = track.tally.nodes[node.index].running
+      status.finished = track.tally.nodes[node.index].finished
+      if graph[node].machineCount > 1 {
+        status.instances = deployment.machines(of: node).map { health(of: $0, in: track) }
+      }
+    case .channel(let channel): status.inHand = deployment.brokers[channel.index].flatMap(track.backlog) ?? 0
+    }
   }
 
   private func facts(of place: Edge.End, in survey: TrackSurvey) -> [Fact] {
@@ -87,7 +103,9 @@ final class MomentReader: Sendable {
     branch.walk { track in
       let survey = TrackSurvey(track, findsWaits: asksWhoWaits)
       let value = expression.value(in: graph) { facts(of: $0, in: survey) }
-      if watch.changes.last?.value != value { watch.changes.append(Watch.Change(step: track.step, value: value)) }
+      if watch.changes.last?.value != value.words {
+        watch.changes.append(Watch.Change(step: track.step, value: value.words, count: value.count))
+      }
       guard track.step >= Self.longestWatch, branch.tip > track.step else { return .goOn }
       watch.end = track.step
       return .stop
@@ -112,13 +130,16 @@ final class MomentReader: Sendable {
   // MARK: Messages, faults, properties
 
   /// Messages among places. Those of replicas stay inside their log.
-  private func flights(_ cluster: Cluster<LabMachine>) -> [Flight] {
-    let envelopes = cluster.inFlight
+  private func flights(_ track: LabTrack) -> [Flight] {
+    let envelopes = track.execution.simulator.cluster.inFlight
     let serials = envelopes.map(\.id.serial)
     // By fingerprint: comparing thousands of messages each with each would take seconds.
     var seen: [UInt64: [LabMessage]] = [:]
     return envelopes.indices.sorted { serials[$0] < serials[$1] }.compactMap { position in
       guard var flight = flight(envelopes[position]) else { return nil }
+      if let passage = track.traffic.underWay[envelopes[position].id] {
+        flight.journey = Journey(branch.traffic.passages[passage])
+      }
       let message = envelopes[position].message
       let fingerprint = message.fingerprint
       flight.isDuplicate = seen[fingerprint]?.contains(message) ?? false

@@ -14,6 +14,8 @@ final class TrackSurvey: Sendable {
   let waits: Waits
   /// By machine: the messages of work that are on their way to it.
   let inboxes: [MachineID: Int]
+  /// Logs with something on its way among their machines, or to a disk.
+  let busyLogs: Set<Deployment.LogOwner>
 
   /// - Parameter findsWaits: false where nobody will ask who waits.
   init(_ track: LabTrack, findsWaits: Bool = true) {
@@ -24,6 +26,12 @@ final class TrackSurvey: Sendable {
       inboxes[envelope.to, default: 0] += 1
     }
     self.inboxes = inboxes
+    let (cluster, deployment) = (track.execution.simulator.cluster, track.execution.deployment)
+    let busy =
+      cluster.inFlight.flatMap { [$0.from, $0.to] }
+      + cluster.machineIDs.dropFirst(deployment.firstReplica).filter { !cluster[$0].pendingWrites.isEmpty }
+    busyLogs = Set(
+      busy.filter { $0.index >= deployment.firstReplica }.compactMap { deployment.placement(at: $0)?.owner })
   }
 
   /// Every place whose facts may differ from those one action earlier, and few others.
@@ -31,7 +39,8 @@ final class TrackSurvey: Sendable {
     let (now, then) = (track.execution.simulator, before.track.execution.simulator)
     let deployment = track.execution.deployment
     let machines =
-      now.events.compactMap(machine) + now.cluster.machineIDs.filter { now.slowness(of: $0) != then.slowness(of: $0) }
+      now.events.compactMap(track.machine)
+      + now.cluster.machineIDs.filter { now.slowness(of: $0) != then.slowness(of: $0) }
     var places = Set(machines).sorted().compactMap(deployment.owner)
     places += track.tally.places(differingFrom: before.track.tally)
     places += track.latestEvents.compactMap(\.place)
@@ -39,10 +48,13 @@ final class TrackSurvey: Sendable {
     return Set(places)
   }
 
+}
+
+extension LabTrack {
   /// Whose state or inbox an event changes.
-  private func machine(of event: Event<LabMachine>) -> MachineID? {
+  func machine(of event: Event<LabMachine>) -> MachineID? {
     switch event {
-    case .sent(let id): track.execution.simulator.cluster[id]?.to
+    case .sent(let id): execution.simulator.cluster[id]?.to
     case .delivered(let envelope), .lost(let envelope, _), .refused(let envelope): envelope.to
     case .armed(let machine, _), .disarmed(let machine, _), .fired(let machine, _), .choiceOpened(let machine, _),
       .chosen(let machine, _, _), .choiceAbandoned(let machine, _), .writeStarted(let machine, _),

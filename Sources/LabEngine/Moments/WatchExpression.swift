@@ -49,12 +49,15 @@ struct WatchExpression: Equatable, Sendable {
   }
 
   /// Facts that a place has only while there is something to tell.
-  private static let occasional: [Fact.Key?] = [.waitsOn, .blocks, .effects, .calls, .waits, .deleted, .givenUp]
+  private static let occasional: [Fact.Key?] = [.waitsOn, .blocks, .effects, .calls, .waits, .deleted, .givenUp, .held]
 
   /// - Parameter facts: of a place at the same moment.
-  func value(in graph: Graph, _ facts: (Edge.End) -> [Fact]) -> String {
-    guard terms.count > 1 else { return terms[0].fact.fact(in: graph, facts)?.reading ?? "-" }
-    return String(terms.reduce(0) { $0 + ($1.isNegative ? -1 : 1) * ($1.fact.fact(in: graph, facts)?.count ?? 0) })
+  func value(in graph: Graph, _ facts: (Edge.End) -> [Fact]) -> (words: String, count: Int?) {
+    guard terms.count > 1 else {
+      return terms[0].fact.fact(in: graph, facts).map { ($0.reading, $0.count) } ?? ("-", nil)
+    }
+    let sum = terms.reduce(0) { $0 + ($1.isNegative ? -1 : 1) * ($1.fact.fact(in: graph, facts)?.count ?? 0) }
+    return (String(sum), sum)
   }
 }
 
@@ -69,8 +72,12 @@ public struct Watch: Equatable, Sendable {
   public struct Change: Equatable, Sendable {
     public var step: Int
     public var value: String
+    /// Nil for a value that is no number.
+    public var count: Int?
 
-    public init(step: Int, value: String) { (self.step, self.value) = (step, value) }
+    public init(step: Int, value: String, count: Int? = nil) {
+      (self.step, self.value, self.count) = (step, value, count)
+    }
   }
   public var expression: String
   /// In order; the first one is the value at the start.

@@ -33,8 +33,23 @@ public struct RunFile: Equatable, Sendable {
   public var hashes: Hashes
   /// Nil for a run that its faults alone lead to.
   public var byHand: ByHand?
+  /// Nil unless it was saved in the lab.
+  public var view: View?
   /// True for a run that was saved before appends were grouped: it is replayed by the rules of its time.
   public var hasFormerRules = false
+
+  /// What its sender was looking at.
+  public struct View: Equatable, Sendable {
+    public var step: Int
+    /// The names of its branch and of those that it came from.
+    public var branches: [String]
+    /// As `SavedSession.screen`.
+    public var screen: [String]
+
+    public init(step: Int, branches: [String], screen: [String]) {
+      (self.step, self.branches, self.screen) = (step, branches, screen)
+    }
+  }
 
   /// How a person came to a run: `faults` tells only roughly, and `actions` only to the engine that saved it.
   public struct ByHand: Equatable, Sendable {

@@ -69,6 +69,11 @@ struct LabBranch: Sendable {
   let commits: [LogCommit]
   let marks: [BranchSummary.Mark]
   let traffic: Traffic
+  /// The messages that were lost, in the order of their ends.
+  let losses: [Passage]
+  let logTraffic: LogTraffic
+  let activity: Activity
+  let anomalyMap: AnomalyMap
   let judgement: Judgement
   let coverage: SearchCoverage
   /// Nil for a load that is not charted.
@@ -107,6 +112,8 @@ struct LabBranch: Sendable {
     let inherited = parent?.interventions.filter { $0.step <= start.step } ?? []
     interventions = inherited + (saved.map { [(start.step, $0)] } ?? [])
     var chronology = parent?.chronology.prefix(through: start.step) ?? Chronology(start.execution.deployment)
+    var logTraffic = parent?.logTraffic.prefix(through: start.step, in: start.execution.deployment) ?? LogTraffic()
+    var activity = parent?.activity.prefix(through: start) ?? Activity()
     var track = start
     var trace = Array(parent?.trace.prefix(start.trace.taken) ?? [])
     var interval = Self.firstInterval(
@@ -115,6 +122,8 @@ struct LabBranch: Sendable {
     while track.step < LabSession.stepLimit(with: start.execution.load), track.advance() {
       trace += track.latestEvents
       chronology.record(track.execution)
+      logTraffic.record(track.execution)
+      activity.record(track)
       commits += track.commits.advanced.map { LogCommit(step: track.step, log: $0) }
       guard track.step % interval == 0 else { continue }
       snapshots.append(track)
@@ -125,10 +134,8 @@ struct LabBranch: Sendable {
         snapshots = snapshots.filter { $0.step % keptInterval == 0 || forks.contains($0.step) }
       }
     }
-    self.snapshots = snapshots
-    self.forks = forks
-    self.commits = commits
-    self.chronology = chronology
+    (self.snapshots, self.forks, self.commits, self.chronology) = (snapshots, forks, commits, chronology)
+    (self.logTraffic, self.activity) = (logTraffic, activity)
     tip = track.step
     load = track.execution.load.isCharted ? track.execution.loadReport : nil
     stateHash = track.execution.stateHash
@@ -139,8 +146,12 @@ struct LabBranch: Sendable {
       BranchSummary.Mark(step: $0.step, kind: $0.kind)
     }
     traffic = track.traffic.traffic
+    losses = traffic.passages.filter { Journey($0).loss != nil }.sorted {
+      $0.ended?.number ?? 0 < $1.ended?.number ?? 0
+    }
     let end = Self.end(of: track.execution)
     judgement = end.judgement
+    anomalyMap = AnomalyMap(judgement, trace: trace, tip: tip, in: start.execution.deployment)
     endlessAfter = end.isEndless ? end.simulator.steps : nil
     coverage = track.execution.coverage
     isCut = track.execution.rest == nil
@@ -187,6 +198,17 @@ struct LabBranch: Sendable {
     return LabBranch(name: name, .fork(point, intervention), from: start, of: self, by: saved)
   }
 
+  /// This run with what somebody did to another one.
+  func redoing(_ interventions: [SavedIntervention], in deployment: Deployment) throws(Obstacle) -> LabBranch {
+    var branch = self
+    for saved in interventions {
+      let point = LabPoint(branch: 0, step: saved.anchor.map(branch.step) ?? branch.tip)
+      let intervention = try branch.intervention(like: saved, at: point.step)
+      branch = branch.fork(point, intervention, name: name, in: deployment) ?? branch
+    }
+    return branch
+  }
+
   /// The same load, faults and choices are the same run, whatever they are called.
   func isRun(of plan: RunPlan) -> Bool {
     guard case .run(let own) = beginning else { return false }
@@ -216,8 +238,16 @@ struct LabBranch: Sendable {
     var listed = BranchSummary(
       name: name, origin: origin, tip: tip, summary: summary, codes: codes, marks: marks, isDeleted: isDeleted)
     listed.earlier = earlier
+    listed.outcome = outcome
     listed.instants = chronology.instants
     return listed
+  }
+
+  /// The run at its tip, where it knows that nothing is left to do.
+  var finished: Execution {
+    var end = track(at: tip, from: nil)
+    if !isCut { _ = end.advance() }
+    return end.execution
   }
 
   /// Shows every state of this branch, from its first step on, until `visit` has seen enough.

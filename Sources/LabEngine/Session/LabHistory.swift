@@ -28,6 +28,9 @@ public struct LabHistory: Equatable, Sendable {
   public var edges: [EdgeFacts]
   /// The measures of the whole branch; nil for fewer than a hundred triggers.
   public var load: LoadReport?
+  public var activity = Activity()
+  /// The messages that were lost, in the order of their ends.
+  public var losses: [Passage] = []
 
   public init(
     tip: Int, events: [TraceEvent], commits: [LogCommit] = [], traffic: Traffic = Traffic(),
@@ -124,6 +127,8 @@ public struct BranchSummary: Equatable, Sendable {
   public var isDeleted: Bool
   /// What other versions made of it, where that was something else; the oldest first.
   public var earlier: [RunOutcome] = []
+  /// `clean`, or its anomalies, as in `DUP charge`.
+  public var outcome = ""
   /// When each step was, from step 0.
   public var instants: [SimInstant] = []
 

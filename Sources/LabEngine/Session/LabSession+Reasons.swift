@@ -18,7 +18,9 @@ extension LabSession {
         return Explanation(.holds(name), lines: [])
       }
       let failure = SeenFailure(first.cause, in: deployment.graph)
-      return explainer.explain(failure, at: min(first.cause.step, branch.tip), called: name, pace: pace)
+      var explanation = explainer.explain(failure, at: min(first.cause.step, branch.tip), called: name, pace: pace)
+      if failure.code != .overload { explanation.advice = advice(against: failure, pace: pace) }
+      return explanation
     case .place(.node(let node)):
       return explainer.explain(deployment.machine(of: node), at: moment.step, called: graph[node].name)
     case .place(.channel(let channel)):
@@ -27,6 +29,14 @@ extension LabSession {
       }
       return explainer.explain(broker, at: moment.step, called: "\(graph[channel].name)/broker")
     }
+  }
+
+  private func advice(against failure: SeenFailure, pace: () -> Pace) -> Advice {
+    let (branch, plan) = (branches[point.branch], recipe(of: point.branch).plan)
+    var search = RemedySearch(
+      graph: graph, load: plan.load, faults: plan.faults.map(\.text), choices: plan.choices, options: options,
+      budget: Lab.adviceBudget.finding, interventions: branch.interventions.map(\.saved))
+    return search.advice(against: [Advice.Symptom(failure.code, failure.subject)], steps: branch.tip, pace: pace)
   }
 
   /// What makes the run of a branch, from its beginning.

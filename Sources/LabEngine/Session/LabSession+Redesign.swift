@@ -64,6 +64,20 @@ extension LabSession {
     return sequels
   }
 
+  /// Shows what the load and the faults of another session's present branch do to this design.
+  public mutating func mirror(_ other: LabSession) throws(FaultMistake) {
+    let branch = other.branches[other.point.branch]
+    do throws(Obstacle) {
+      let plan = try translated(other.recipe(of: other.point.branch).plan, of: other.graph)
+      let same = try rerun(plan, branch.interventions.map(\.saved), as: nil) { _, obstacle throws(Obstacle) in
+        throw obstacle
+      }
+      show(LabPoint(branch: same, step: 0))
+    } catch {
+      throw FaultMistake(message: error.reason)
+    }
+  }
+
   /// Shows a run that somebody led by hand, at its start. What cannot be done any more is skipped.
   public mutating func start(_ plan: RunPlan, doing interventions: [SavedIntervention]) {
     start(plan)
@@ -114,6 +128,10 @@ extension LabSession {
       }
       if isDeclared, let declared = Lab.plan(graph, scenario: plan.name, faults: []) { return declared }
     }
+    return try translated(plan, of: old)
+  }
+
+  private func translated(_ plan: RunPlan, of old: Graph) throws(Obstacle) -> RunPlan {
     let faults = try [Fault](reading: plan.faults.codes, in: deployment.graph)
     let load = NamedLoad(plan.load, in: old).load(in: graph)
     return RunPlan(name: plan.name, load: load, faults: faults, choices: plan.choices, outcome: nil)

@@ -10,6 +10,8 @@ import Simulation
 /// Why a text is no fault of the graph.
 public struct FaultMistake: Error {
   public let message: String
+  /// The characters of the text that it is about.
+  public var place: Range<Int>?
 }
 
 /// A run that a person steps through and breaks: every branch that was ever made, and the step that is looked at.
@@ -144,6 +146,16 @@ public struct LabSession: Sendable {
     return true
   }
 
+  /// Goes on to where the last intervention shows, if no time passes until then.
+  public mutating func showEffect() {
+    let effects = branches[current].trace.drop { $0.step <= moment.step }
+      .prefix { $0.time == moment.time || $0.step == moment.step + 1 }
+    if let effect = effects.first(where: { $0.kind == .fault || $0.kind == .recovery }) { go(to: effect.step) }
+  }
+
+  /// The trace of any branch.
+  public func events(of branch: Int) -> [TraceEvent] { branches[branch].trace }
+
   /// Runs another plan from the start, on a branch of its own; one that was run before is shown again.
   public mutating func start(_ plan: RunPlan) {
     if let known = branches.firstIndex(where: { $0.isRun(of: plan) }) {
@@ -167,6 +179,16 @@ public struct LabSession: Sendable {
     remember(.name(branches[position].name, branch: position))
     branches[position].name = name
     return true
+  }
+
+  /// The present branch, then those that it came from.
+  public var lineage: [Int] { Array(sequence(first: current) { [branches] in branches[$0].origin?.branch }) }
+
+  /// Calls them as whoever shared the run did, where those names are free.
+  public mutating func name(lineage names: [String]) {
+    for (position, name) in zip(lineage, names) where !name.isEmpty && unused(name) == name {
+      branches[position].name = name
+    }
   }
 
   /// Leaves a branch out of lists until it is shown again; whoever looks at it is led to where it left another.
@@ -241,7 +263,7 @@ public struct LabSession: Sendable {
       branches: branches.map(\.listed), current: current, bookmarks: bookmarks, canUndo: !done.isEmpty,
       canRedo: !undone.isEmpty, weakened: directory.weakenedLogs, isCut: branch.isCut, coverage: coverage,
       watches: watches, edges: edges)
-    history.load = branch.load
+    (history.load, history.activity, history.losses) = (branch.load, branch.activity, branch.losses)
     return history
   }
 
@@ -297,7 +319,7 @@ public struct LabSession: Sendable {
   /// `crash-pay`, and `crash-pay-2` for the second one.
   func name(for intervention: Intervention) -> String {
     let words = intervention.text.split { !$0.isLetter && !$0.isNumber && $0 != "-" && $0 != "_" && $0 != "/" }
-    return unused(words.prefix(2).joined(separator: "-"))
+    return unused(words.filter { $0 != "the" }.prefix(2).joined(separator: "-"))
   }
 
   private func unused(_ base: String) -> String {

@@ -34,6 +34,8 @@ public struct Explanation: Equatable, Sendable {
   public var question: Question
   /// Empty where there is nothing to explain.
   public var lines: [Line]
+  /// Of a violation.
+  public var advice: Advice?
 
   public init(_ question: Question, lines: [Line]) {
     self.question = question
@@ -85,7 +87,7 @@ struct Explainer {
     }
     return Explanation(
       .violation(name),
-      lines: chain.sorted().filter { before[trace[$0].step] }.map { position in
+      lines: chain.filter { before[trace[$0].step] }.union(earlierApplications(of: end)).sorted().map { position in
         Explanation.Line(event: trace[position], isDecisive: isStrike(position, of: faults))
       })
   }
@@ -144,6 +146,15 @@ struct Explainer {
   }
 
   // MARK: The trace
+
+  /// A duplicate is two effects, and the first is no cause of the second.
+  private func earlierApplications(of end: Int) -> [Int] {
+    guard case .repeated = trace[end].detail else { return [] }
+    let last = trace[end]
+    return (0..<end).filter {
+      (trace[$0].verb, trace[$0].subject, trace[$0].key) == (last.verb, last.subject, last.key)
+    }
+  }
 
   private func causes(of end: Int) -> [Int] {
     var chain = [end]

@@ -11,7 +11,7 @@ struct TrafficWriter: Sendable {
 
   let deployment: Deployment
   /// By envelope: the position of its passage, while it is under way.
-  private var underWay: [EnvelopeID: Int] = [:]
+  private(set) var underWay: [EnvelopeID: Int] = [:]
   /// By the call's number: the position of its passage. An answer names its call alone.
   private var calls: [UInt64: Int] = [:]
   /// By lease and channel: the position of the delivery's passage.
@@ -36,7 +36,7 @@ struct TrafficWriter: Sendable {
         if case .duplicate = action { isDuplicate = true }
         if let envelope = cluster[id] { begin(envelope, isDuplicate: isDuplicate, step) }
       case .delivered(let envelope), .refused(let envelope): end(envelope, .arrived(step), step)
-      case .lost(let envelope, let reason): end(envelope, .lost(step, loss(reason)), step)
+      case .lost(let envelope, let reason): end(envelope, .lost(step, Passage.Loss(reason)), step)
       case .crashed(let machine, _, _), .paused(let machine): if isOut(machine, in: cluster) { stop(machine, step) }
       case .restarted(let machine), .resumed(let machine): goOn(machine, step)
       case .armed, .disarmed, .fired, .choiceOpened, .chosen, .choiceAbandoned, .writeStarted, .writeCompleted,
@@ -133,11 +133,15 @@ struct TrafficWriter: Sendable {
     deployment.graph.label(ofRoot: root)
   }
 
-  private func loss(_ reason: LossReason) -> Passage.Loss {
-    switch reason {
-    case .dropped: .dropped
-    case .linkSevered: .partitioned
-    case .receiverCrashed: .receiverDown
-    }
+}
+
+extension Passage.Loss {
+  init(_ reason: LossReason) {
+    self =
+      switch reason {
+      case .dropped: .dropped
+      case .linkSevered: .partitioned
+      case .receiverCrashed: .receiverDown
+      }
   }
 }

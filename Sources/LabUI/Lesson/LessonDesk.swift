@@ -7,7 +7,8 @@ public enum LessonWish: Equatable, Sendable {
   case again
   /// The step's search on the log bench.
   case search
-  case answer(String)
+  /// With the key that was held back in front of it (`Prompt.heldBack`).
+  case answer(String, behind: String = "")
 }
 
 /// What has just become of the lesson.

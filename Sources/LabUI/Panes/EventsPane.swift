@@ -1,4 +1,5 @@
 import LabEngine
+import Primitives
 import ProgressGraph
 import Reporting
 import Screen
@@ -10,12 +11,14 @@ struct EventsPane {
   /// Positions of the events that are listed; nil for all of them.
   private let listed: [Int]?
   private let step: Int
+  private let names: MachineNames
   private let query: EventQuery
   private let glyphs: GlyphSet
 
   init(_ state: AppState) {
     events = state.history.events
     step = state.moment.step
+    names = state.machineNames
     query = state.query
     glyphs = state.glyphs
     let (events, query) = (events, query)
@@ -47,14 +50,18 @@ struct EventsPane {
     let column = String(repeating: " ", count: max(0, stepWidth - number.count)) + number
     var line = StyledLine(query.matches(event) ? "/" : " ", Style(.accent, bold: true))
     line.append(event.kind.glyph(glyphs) + " ", isPast ? event.kind.style : faded)
-    line.append("\(column)  \(clockText(event.time))  ", isPast ? Style(.muted) : faded)
-    line.append(padded(event.actor, to: actorWidth) + "  ", isPast ? Style(.title) : faded)
-    line.append(event.text, isPast ? event.kind.style : faded)
+    // No time of the run is wider than the last one, or than the last before an hour.
+    let (time, end) = (clockText(event.time), events.last?.time ?? .start)
+    let timeWidth = max(clockText(end).count, clockText(min(end, .start + .seconds(3_599))).count)
+    line.append(
+      column + String(repeating: " ", count: 2 + max(0, timeWidth - time.count)) + time + "  ",
+      isPast ? Style(.muted) : faded)
+    line.append(
+      TextWidth.padded(
+        TextWidth.cut(names(event.actor), to: actorWidth, glyphs: glyphs), to: actorWidth, glyphs: glyphs) + "  ",
+      isPast ? Style(.title) : faded)
+    line.append(names(event.text), isPast ? event.kind.style : faded)
     return line
-  }
-
-  private func padded(_ text: String, to width: Int) -> String {
-    text + String(repeating: " ", count: max(0, width - TextWidth.of(text, glyphs: glyphs)))
   }
 
   func draw(into grid: inout Grid, in area: Rect) {
@@ -67,8 +74,8 @@ struct EventsPane {
     // Only the visible lines are composed: a long run has tens of thousands.
     let first = ScrolledList.offset(count: count, cursor: present ?? 0, height: area.height)
     let visible = first..<min(count, first + area.height)
-    let actors = visible.map { TextWidth.of(event($0).actor, glyphs: glyphs) }
-    let actorWidth = min(max(10, actors.max() ?? 0), max(10, area.width / 5))
+    let actors = visible.map { TextWidth.of(names(event($0).actor), glyphs: glyphs) }
+    let actorWidth = min(max(10, actors.max() ?? 0), max(10, area.width / 3))
     let list = ScrolledList(
       visible.map { line($0, actorWidth) }, cursor: present.flatMap { visible.contains($0) ? $0 - first : nil })
     list.draw(into: &grid, in: area, glyphs: glyphs)

@@ -10,8 +10,10 @@ struct GraphCanvas {
   init(drawing: Drawing, area: Rect, pan: Point) {
     let spareX = area.width - drawing.width
     let spareY = area.height - drawing.height
+    // What a compact box has no room for is written at its right.
+    let margin = drawing.zoom < 2 ? 12 : 0
     viewport = Rect(
-      x: area.x + max(0, spareX / 2), y: area.y + max(0, spareY / 2), width: min(area.width, drawing.width),
+      x: area.x + max(0, (spareX - margin) / 2), y: area.y + max(0, spareY / 2), width: min(area.width, drawing.width),
       height: min(area.height, drawing.height))
     scroll = Point(x: min(max(0, pan.x), max(0, -spareX)), y: min(max(0, pan.y), max(0, -spareY)))
   }

@@ -13,90 +13,99 @@ struct GraphPane {
   private let glyphs: GlyphSet
   /// Nil where the boxes tell their state.
   private let overlay: OverlayView?
+  /// Places of which there may be something to say although they are out of sight. For look-up.
+  private let troubled: Set<Edge.End>
 
   init(_ state: AppState, drawing: Drawing) {
     self.state = state
     overlay = state.overlay
     self.drawing = drawing
     glyphs = state.glyphs
+    troubled = state.moment.troubledPlaces
   }
 
   func draw(into grid: inout Grid, in area: Rect) {
-    let hasLegend = area.height >= 10
-    let (below, space) = area.cut(bottom: hasLegend ? 1 : 0)
+    let (below, space) = area.cut(bottom: 1)
     let canvas = GraphCanvas(drawing: drawing, area: space, pan: state.look.pan)
+    let stories = drawing.boxes.indices.map { box in
+      let places = state.scene.places(in: box)
+      let isTold = canvas.shows(drawing.boxes[box]) || places.contains(where: troubled.contains)
+      return isTold ? PlaceStory(of: places, in: state) : nil
+    }
     drawing.paint(
-      into: &grid, viewport: canvas.viewport, scroll: canvas.scroll, faces: faces(on: canvas), linkStyles: linkStyles)
-    markFailures(into: &grid, on: canvas)
+      into: &grid, viewport: canvas.viewport, scroll: canvas.scroll, faces: faces(stories), linkStyles: linkStyles)
+    markCompactBoxes(into: &grid, on: canvas)
     markChanges(into: &grid, on: canvas)
+    var marks = GraphMarks(state, drawing, on: canvas, in: space)
+    if overlay == nil { tell(stories, with: &marks, into: &grid) }
     let tokens = GraphTokens(state, drawing: drawing)
-    tokens.draw(into: &grid, on: canvas, places: state.playback.isPlaying ? state.movingTokens : [:])
+    tokens.draw(into: &grid, on: canvas)
     canvas.markRest(of: drawing, in: space, into: &grid, glyphs: glyphs)
     if state.look.hasMap {
       GraphMap(drawing: drawing, canvas: canvas, selected: selectedBox, glyphs: glyphs).draw(into: &grid)
     }
-    if hasLegend { drawLegend(of: tokens.kinds, into: &grid, in: below) }
+    drawLegend(of: tokens, behind: marks.unplaced, into: &grid, in: below)
+  }
+
+  private func tell(_ stories: [PlaceStory?], with marks: inout GraphMarks, into grid: inout Grid) {
+    for case (let box, let story?) in stories.enumerated() { marks.mark(box: box, story, into: &grid) }
+    var told: Set<ChannelID> = []
+    for (position, link) in drawing.diagram.links.enumerated() {
+      guard let channel = link.channel, told.insert(channel).inserted else { continue }
+      marks.mark(link: position, of: channel, PlaceStory(of: [.channel(channel)], in: state), into: &grid)
+    }
   }
 
   private var selectedBox: Int? { state.scene.box(of: state.selection) }
 
   // MARK: Boxes and links
 
-  private func faces(on canvas: GraphCanvas) -> [Face] {
-    drawing.diagram.boxes.indices.map { box in
-      guard canvas.shows(drawing.boxes[box]) else { return Face() }
-      if let overlay { return overlay.face(of: drawing.diagram.boxes[box].id) }
-      let status = status(of: box)
-      let isDimmed = !isNear(box)
-      var text = status.health == .up ? status.pressure?.style ?? Style(.plain) : status.health.style
-      var border = status.health == .up ? status.pressure?.style ?? Style(.muted) : status.health.style
-      if isDimmed { (text, border) = (Style(.muted, dim: true), Style(.muted, dim: true)) }
-      return Face(lines: lines(of: box, status), text: text, border: border, isSelected: box == selectedBox)
+  private func faces(_ stories: [PlaceStory?]) -> [Face] {
+    stories.enumerated().map { box, story in
+      guard let story else { return Face() }
+      let place = drawing.diagram.boxes[box].id
+      if let overlay { return overlay.face(of: place) }
+      let tone =
+        isNear(box) ? story.alarms.first?.style ?? state.moment[place].pressure?.style : Style(.muted, dim: true)
+      let lines = drawing.zoom < 2 ? [] : story.alarms + lines(of: box, story)
+      var face = Face(
+        lines: lines.map(\.text), text: tone ?? .plain, border: tone ?? Style(story.isWorking ? .accent : .muted),
+        isSelected: box == selectedBox)
+      if isNear(box) { face.lineStyles = lines.map(\.style) }
+      return face
     }
   }
 
-  /// Of a group that of its worst member.
-  private func status(of box: Int) -> PlaceStatus {
-    let places = state.scene.places(in: box)
-    let broken = places.filter { state.moment[$0].health != .up }
-    var status = state.moment[broken.first ?? places[0]]
-    if places.count > 1 { status.note = broken.isEmpty ? "" : "\(broken.count) of \(places.count)" }
-    return status
-  }
-
-  /// The state, what waits, and the log; where there is none, what the place is.
-  private func lines(of box: Int, _ status: PlaceStatus) -> [String] {
-    let mark = status.health == .up ? "" : status.health.glyph(glyphs) + " "
-    let word = status.health == .up && !status.note.isEmpty ? status.note : status.health.word
-    guard !state.scene.folding.isGroup(box) else {
-      return [mark + word, status.health == .up ? "folded group" : status.note]
+  /// Its work, and then what it is.
+  private func lines(of box: Int, _ story: PlaceStory) -> [StyledLine.Piece] {
+    guard !state.scene.folding.isGroup(box) else { return [.init("folded group", Style(.muted))] }
+    let place = drawing.diagram.boxes[box].id
+    let status = state.moment[place]
+    if let pressure = status.pressure, !pressure.lines.isEmpty {
+      return pressure.lines.map { .init($0, pressure.style ?? .plain) }
     }
-    guard drawing.zoom >= 2 else { return [] }
-    if let lines = status.pressure?.lines, !lines.isEmpty {
-      return Array(((status.health == .up ? [] : [mark + word]) + lines).prefix(3))
-    }
-    let id = drawing.diagram.boxes[box].id
-    // A channel's note says already what waits in it.
-    let depth = status[.inbox].flatMap { $0.count == 0 ? nil : "inbox \($0.value)" }
-    let known = [depth, log(of: id), control(of: id), kind(of: id)].compactMap { $0 }
-    return [mark + word] + known.prefix(2)
+    let isIdle = if case .channel = place { status.inHand == 0 } else { status.note.isEmpty }
+    let work = [isIdle ? nil : status.note, status.hasRestarted ? "restarted" : nil, story.replication].compactMap(
+      \.self)
+    let nature = [kind(of: place), status.isGuessed ? "guessed" : nil, control(of: place), log(of: place)]
+    return work.map { .init($0, .plain) } + nature.compactMap(\.self).map { .init($0, Style(.muted)) }
   }
 
   /// The replicas of a place's log, each as high as its log is long: one that lags is lower.
   private func log(of place: Edge.End) -> String? {
-    guard let picture = state.moment.logs.first(where: { $0.place == place })?.picture, !picture.rows.isEmpty
+    guard let picture = state.moment.logs.first(where: { $0.place == place })?.picture,
+      picture.rows.contains(where: { !$0.cells.isEmpty })
     else { return nil }
-    let lengths = picture.rows.map { Int($0.firstPosition) - 1 + $0.cells.count }
+    let lengths = picture.rows.filter { !$0.cells.isEmpty }.map { Int($0.places.upperBound) - 1 }
     let longest = max(1, lengths.max() ?? 1)
     if glyphs == .ascii { return "log " + lengths.map(String.init).joined(separator: " ") }
-    let bars = lengths.map { String(Self.bars[$0 * (Self.bars.count - 1) / longest]) }.joined()
-    return "log \(bars) \(longest)"
+    return "log \(lengths.map { String(glyphs.bar($0, of: longest)) }.joined()) \(longest)"
   }
-  private static let bars: [Unicode.Scalar] = ["▁", "▂", "▃", "▄", "▅", "▆", "▇", "█"]
 
   private func kind(of place: Edge.End) -> String {
     switch place {
-    case .node(let node): state.graph[node].kind.rawValue
+    case .node(let node) where state.graph[node].instances > 1: "\(state.graph[node].instances) instances"
+    case .node(let node): state.graph[node].engine ?? state.graph[node].kind.rawValue
     case .channel(let channel): state.graph[channel].product ?? state.graph[channel].kind.rawValue
     }
   }
@@ -108,7 +117,7 @@ struct GraphPane {
   }
 
   /// Where a box has no room for its state, a glyph at its left end tells it: colour alone must not.
-  private func markFailures(into grid: inout Grid, on canvas: GraphCanvas) {
+  private func markCompactBoxes(into grid: inout Grid, on canvas: GraphCanvas) {
     guard drawing.zoom < 2 else { return }
     for (box, area) in drawing.boxes.enumerated() {
       let corner = Point(x: area.x, y: drawing.titlePlace(in: area).y)
@@ -117,12 +126,12 @@ struct GraphPane {
         canvas.put(glyph, at: corner, mark.style, into: &grid)
         continue
       }
-      if let pressure = status(of: box).pressure, let mark = pressure.mark(glyphs), let style = pressure.style {
+      if let pressure = state.moment[drawing.diagram.boxes[box].id].pressure, let mark = pressure.mark(glyphs),
+        let style = pressure.style
+      {
         canvas.put(mark, at: corner, style, into: &grid)
       }
-      let health = status(of: box).health
-      guard health != .up, let glyph = health.glyph(glyphs).unicodeScalars.first else { continue }
-      canvas.put(glyph, at: corner, health.style, into: &grid)
+
     }
   }
 
@@ -131,7 +140,7 @@ struct GraphPane {
     guard let mark = LogTable.changeMark.unicodeScalars.first else { return }
     for (box, area) in drawing.boxes.enumerated() where area.width > 2 && canvas.shows(area) {
       guard state.scene.places(in: box).contains(where: { state.moment[$0].hasChanged }) else { continue }
-      let corner = Point(x: area.maxX - 1, y: drawing.titlePlace(in: area).y)
+      let corner = Point(x: area.maxX - (drawing.zoom < 2 ? 1 : 2), y: drawing.titlePlace(in: area).y)
       canvas.put(mark, at: corner, Style(.accent, bold: true), into: &grid)
     }
   }
@@ -148,6 +157,11 @@ struct GraphPane {
         return isDirect ? Style(Style.Role(link.kind), bold: true) : Style(.muted, dim: true)
       }
       let isDimmed = state.look.dimsOthers && link.from != selectedBox && link.to != selectedBox
+      if let channel = link.channel, troubled.contains(.channel(channel)),
+        let alarm = PlaceStory(of: [.channel(channel)], in: state).alarms.first
+      {
+        return alarm.style
+      }
       let pressure = state.moment[link.channel.map(Edge.End.channel) ?? ends[1]].pressure
       return isDimmed ? Style(.muted, dim: true) : pressure?.style ?? Style(Style.Role(link.kind))
     }
@@ -164,13 +178,15 @@ struct GraphPane {
   // MARK: The legend
 
   /// Explains what is there, and nothing else.
-  private func drawLegend(of tokens: [GraphTokens.Kind], into grid: inout Grid, in area: Rect) {
+  private func drawLegend(
+    of tokens: GraphTokens, behind alarms: [StyledLine.Piece], into grid: inout Grid, in area: Rect
+  ) {
     if let overlay {
       let place = Point(x: area.x + 1, y: area.y)
       grid.write(overlay.legend, at: place, style: Style(.muted), limit: area.width - 1, glyphs: glyphs)
       return
     }
-    var line = StyledLine()
+    var line = StyledLine(pieces: (alarms + tokens.losses).map { .init($0.text + "   ", $0.style) })
     let kinds: [(Edge.Kind, String)] =
       glyphs == .unicode
       ? [(.rpc, "─"), (.queue, "═"), (.topic, "┄"), (.schedule, "··")]
@@ -182,7 +198,7 @@ struct GraphPane {
     if links.contains(where: \.isOneWay) {
       line.append(glyphs == .unicode ? "▷ one-way  " : ") one-way  ", Style(.muted))
     }
-    for token in tokens {
+    for token in tokens.kinds {
       line.append(String(token.glyph(glyphs)), token.style)
       line.append(" \(token.word)  ", Style(.muted))
     }

@@ -5,8 +5,8 @@ import Screen
 
 /// The messages on their way, drawn on the lines they travel along.
 ///
-/// While time stands each has a place of its own, which depends on the step alone, so that stepping back shows the same
-/// again. While it runs they go on from there, one cell a frame, and queue up before their end.
+/// Where each one is follows from the step and the share of it that has been played, so stepping back shows the same
+/// again.
 struct GraphTokens {
   enum Kind: CaseIterable {
     case request, reply, duplicate, lost
@@ -40,7 +40,11 @@ struct GraphTokens {
 
   private let scene: GraphScene
   private let drawing: Drawing
+  /// Of the last second of playing, or the last few steps.
   private let lost: [Flight]
+  /// The latest of them, in words.
+  let losses: [StyledLine.Piece]
+  private let playhead: Double
   private let selected: Flight?
   /// By link shown, in the order in which they were sent.
   private let crowds: [[Flight]]
@@ -50,7 +54,13 @@ struct GraphTokens {
   init(_ state: AppState, drawing: Drawing) {
     scene = state.scene
     self.drawing = drawing
-    lost = state.moment.lost
+    playhead = state.playhead
+    let since = state.moment.step - max(4, state.playback.isPlaying ? state.playback.stepsPerSecond : 0)
+    let ended = state.history.losses.prefix { $0.ended?.number ?? 0 <= state.moment.step }
+    lost = ended.suffix(100).filter { $0.ended?.number ?? 0 >= since }.map(Flight.init)
+    losses = lost.suffix(1).map {
+      .init("\(Kind.lost.glyph(state.glyphs)) lost: \(state.words(for: $0))", Kind.lost.style)
+    }
     selected = state.selectedFlight
     var crowds = Array(repeating: [Flight](), count: drawing.diagram.links.count)
     for flight in state.moment.inFlight {
@@ -72,23 +82,24 @@ struct GraphTokens {
 
   /// What there is to explain.
   var kinds: [Kind] {
-    let isAnyLost = lost.contains { Self.link(of: $0, in: scene) != nil }
-    let present = crowds.joined().map(Self.kind) + (isAnyLost ? [.lost] : [])
+    let present = crowds.joined().map(Self.kind)
     return Kind.allCases.filter(present.contains)
   }
 
-  /// - Parameter places: by message how many cells it has behind it; the ones of a standing picture without an entry.
-  func draw(into grid: inout Grid, on canvas: GraphCanvas, places: [String: Int]) {
+  func draw(into grid: inout Grid, on canvas: GraphCanvas) {
     for (link, crowd) in crowds.enumerated() where !crowd.isEmpty {
       let cells = lines[link]
       if crowd.count > 9 {
         drawCount(of: crowd, on: cells, into: &grid, canvas)
         continue
       }
-      for (rank, flight) in crowd.enumerated() {
-        let stretch = stretch(of: flight, on: link, cells.count)
-        let behind = places[flight.code] ?? standing(rank, of: crowd.count, stretch.count)
-        let cell = cells[place(after: min(behind, stretch.count - 1), flight, stretch)]
+      var taken: [Int] = []
+      for flight in crowd {
+        // Of two that are level, the later one gives way.
+        let wanted = place(of: flight, on: link)
+        let free = stretch(of: flight, on: link, cells.count).filter { !taken.contains($0) }
+        taken.append(free.min { abs($0 - wanted) < abs($1 - wanted) } ?? wanted)
+        let cell = cells[taken[taken.count - 1]]
         let kind = Self.kind(of: flight)
         var style = kind.style
         style.isReversed = flight == selected
@@ -97,36 +108,9 @@ struct GraphTokens {
     }
     for flight in lost {
       guard let link = Self.link(of: flight, in: scene) else { continue }
-      let cells = lines[link]
-      let stretch = stretch(of: flight, on: link, cells.count)
-      let cell = cells[stretch.lowerBound + stretch.count / 2]
+      let cell = lines[link][place(of: flight, on: link)]
       canvas.put(Kind.lost.glyph(drawing.glyphs), at: cell, Kind.lost.style, into: &grid)
     }
-  }
-
-  /// Where every message is one frame later.
-  func advanced(from places: [String: Int]) -> [String: Int] {
-    var next: [String: Int] = [:]
-    for (link, crowd) in crowds.enumerated() where !crowd.isEmpty {
-      let length = lines[link].count
-      for (rank, flight) in crowd.enumerated() {
-        let stretch = stretch(of: flight, on: link, length)
-        next[flight.code] = min((places[flight.code] ?? -1) + 1, max(0, stretch.count - 1 - rank))
-      }
-    }
-    return next
-  }
-
-  /// Where every message is while time stands.
-  var places: [String: Int] {
-    var places: [String: Int] = [:]
-    for (link, crowd) in crowds.enumerated() where !crowd.isEmpty {
-      let length = lines[link].count
-      for (rank, flight) in crowd.enumerated() {
-        places[flight.code] = standing(rank, of: crowd.count, stretch(of: flight, on: link, length).count)
-      }
-    }
-    return places
   }
 
   // MARK: Parts
@@ -134,9 +118,6 @@ struct GraphTokens {
   private static func kind(of flight: Flight) -> Kind {
     flight.isDuplicate ? .duplicate : flight.isReply ? .reply : .request
   }
-
-  /// Evenly spread, the one sent first the farthest.
-  private func standing(_ rank: Int, of count: Int, _ length: Int) -> Int { length * (count - rank) / (count + 1) }
 
   /// The cells of a link that a message covers. A channel without a box lies in the middle of its links.
   private func stretch(of flight: Flight, on link: Int, _ length: Int) -> Range<Int> {
@@ -148,8 +129,10 @@ struct GraphTokens {
   }
 
   /// An answer goes the other way.
-  private func place(after cells: Int, _ flight: Flight, _ stretch: Range<Int>) -> Int {
-    flight.isReply ? stretch.upperBound - 1 - cells : stretch.lowerBound + cells
+  private func place(of flight: Flight, on link: Int) -> Int {
+    let stretch = stretch(of: flight, on: link, lines[link].count)
+    let cells = Int((flight.journey.progress(at: playhead) * Double(stretch.count - 1)).rounded())
+    return flight.isReply ? stretch.upperBound - 1 - cells : stretch.lowerBound + cells
   }
 
   /// In the middle of the line, or where else it hides nothing; without its figures where it always would.
@@ -172,12 +155,10 @@ struct GraphTokens {
   }
 }
 
-extension AppState {
-  /// One frame of time that runs. Nothing moves on a screen without animation.
-  mutating func moveTokens() {
-    // A drawing that is out of sight is not kept up to date.
-    guard playback.isAnimated, showsDrawing, canvas != nil, let drawing else { return movingTokens.removeAll() }
-    let tokens = GraphTokens(self, drawing: drawing)
-    movingTokens = tokens.advanced(from: movingTokens.isEmpty ? tokens.places : movingTokens)
+extension Flight {
+  fileprivate init(_ passage: Passage) {
+    self.init(
+      from: passage.from, to: passage.to, isReply: ![.call, .record, .delivery, .signal].contains(passage.content))
+    journey = Journey(passage)
   }
 }

@@ -24,10 +24,12 @@ struct InspectorPane {
   let title: String
   private let subjects: [Subject]
   private let offset: Int
+  private let names: MachineNames
   private let glyphs: GlyphSet
 
   init(_ state: AppState) {
     offset = state.inspectorOffset
+    names = state.machineNames
     glyphs = state.glyphs
     if let edge = state.selectedEdge {
       title = state.name(of: edge)
@@ -51,7 +53,7 @@ struct InspectorPane {
     if !status.note.isEmpty { line.append("  " + status.note) }
     subject.state = line
     // What the overlay has to say comes first, because somebody has asked for it.
-    subject.facts = (state.overlay?.remarks ?? []).map { Fact($0.label, $0.text) } + status.facts
+    subject.facts = (state.overlay?.remarks ?? []).map { Fact($0.label, $0.text) } + status.facts.filter(\.isTelling)
     return subject
   }
 
@@ -86,13 +88,13 @@ struct InspectorPane {
     let padding = String(repeating: " ", count: max(1, column - TextWidth.of(fact.label, glyphs: glyphs)))
     guard let before = fact.before else {
       var line = StyledLine(fact.label + padding, Style(.muted))
-      line.append(fact.value)
+      line.append(names(fact.value))
       return line
     }
     let arrow = glyphs == .unicode ? "→" : "->"
     var line = StyledLine(fact.label + padding, Style(.accent, bold: true))
     line.append(before.isEmpty ? "+ " : "\(before) \(arrow) ", Style(.muted))
-    line.append(fact.value, Style(.accent, bold: true))
+    line.append(names(fact.value), Style(.accent, bold: true))
     return line
   }
 
@@ -107,5 +109,14 @@ struct InspectorPane {
     guard area.height > 0 else { return }
     if first > 0 { grid[area.maxX - 1, area.y] = Cell(glyphs.upArrow, Style(.accent, bold: true)) }
     if shown.count > area.height { grid[area.maxX - 1, area.maxY - 1] = Cell(glyphs.downArrow, Style(.accent)) }
+  }
+}
+
+extension Fact {
+  /// False for a count of nothing, and for what the line of the state has said, unless this step has changed it.
+  fileprivate var isTelling: Bool {
+    guard before == nil else { return true }
+    if count == 0 { return reading.contains { $0.isNumber && $0 != "0" } }
+    return (key, reading) != (.state, "up") && (key, reading) != (.work, "none")
   }
 }

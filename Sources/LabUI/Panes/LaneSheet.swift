@@ -22,7 +22,7 @@ struct LaneSheet {
     grid = Grid(width: scale.width, height: rows.count)
   }
 
-  mutating func draw(_ history: LabHistory) {
+  mutating func draw(_ history: LabHistory, names: MachineNames) {
     drawLanes(history.traffic.outages)
     let visible = chart.courses.prefix { $0.start < rows.upperBound }.filter { $0.end ?? .max >= rows.lowerBound }
     for course in visible { drawTrack(of: course, history.traffic.passages[course.passage]) }
@@ -31,7 +31,7 @@ struct LaneSheet {
       if rows.contains(course.start) { drawSending(of: course, passage) }
       if let end = course.end, rows.contains(end) { drawEnd(of: course, passage, in: end) }
     }
-    for mark in chart.marks where rows.contains(mark.row) { draw(mark, history.events[mark.event]) }
+    for mark in chart.marks where rows.contains(mark.row) { draw(mark, history.events[mark.event], names) }
   }
 
   // MARK: Lanes
@@ -132,11 +132,11 @@ struct LaneSheet {
 
   // MARK: Marks
 
-  private mutating func draw(_ mark: LaneChart.Mark, _ event: TraceEvent) {
+  private mutating func draw(_ mark: LaneChart.Mark, _ event: TraceEvent, _ names: MachineNames) {
     if event.kind != .log, let glyph = event.kind.glyph(glyphs).unicodeScalars.first {
       put(glyph, lane: mark.lane, mark.row, event.kind.style)
     }
-    write(event.text, in: scale.words(in: mark.lane), mark.row, event.kind.style)
+    write(names(event.text), in: scale.words(in: mark.lane), mark.row, event.kind.style)
   }
 }
 

@@ -8,6 +8,7 @@ struct LanesPane {
   private let chart: LaneChart
   private let history: LabHistory
   private let names: [String]
+  private let machineNames: MachineNames
   private let selected: Int?
   /// The last row that has happened; nil before the first.
   private let present: Int?
@@ -17,7 +18,7 @@ struct LanesPane {
 
   init(_ state: AppState) {
     chart = state.laneChart
-    history = state.history
+    (history, machineNames) = (state.history, state.machineNames)
     names = chart.lanes.map { state.name(of: $0) }
     selected = chart.lanes.firstIndex(of: state.selection)
     present = chart.row(at: state.moment.step)
@@ -39,7 +40,7 @@ struct LanesPane {
     let first = ScrolledList.offset(count: chart.rows.count, cursor: cursor ?? present ?? 0, height: body.height)
     let rows = first..<min(chart.rows.count, first + body.height)
     var sheet = LaneSheet(chart, scale, rows: rows, present: present ?? -1, glyphs: glyphs)
-    sheet.draw(history)
+    sheet.draw(history, names: machineNames)
     // The sheet is as wide as all lanes; the screen shows a window of it.
     let left = scale.offset(showing: selected ?? 0, width: area.width - stepWidth)
     for (row, position) in rows.enumerated() {

@@ -4,23 +4,19 @@ import ProgressGraph
 import Screen
 
 /// The logs that the selected thing has or uses, replica by replica: its own first, then those of the channels that it
-/// is joined to.
+/// is joined to. Where there are none, the first of the design.
 struct LogPane {
   private let logs: [LogStatus]
-  private let selection: String
+  private let state: AppState
   private let cursor: Int?
   /// Positions out of sight at the right.
   private let passed: Int
   private let glyphs: GlyphSet
 
   init(_ state: AppState) {
-    var places = [state.selection]
-    for edge in state.graph.edges() where edge.from == state.selection || edge.to == state.selection {
-      let other = edge.from == state.selection ? edge.to : edge.from
-      if case .channel = other, !places.contains(other) { places.append(other) }
-    }
-    logs = places.flatMap { place in state.moment.logs.filter { $0.place == place } }
-    selection = state.name(of: state.selection)
+    self.state = state
+    let own = state.logsOfSelection
+    logs = own.isEmpty ? Array(state.moment.logs.prefix(1)) : own
     cursor = state.focus == .log ? state.logCursor : nil
     passed = state.logPassed
     glyphs = state.glyphs
@@ -55,11 +51,18 @@ struct LogPane {
     return nil
   }
 
+  /// The line of the first machine.
+  func firstReplica(width: Int) -> Int {
+    logs.first.map { 1 + LogTable($0.picture, on: page(width: width)).linesAboveRows } ?? 0
+  }
+
   private func page(width: Int) -> LogTable.Page {
     let (down, paused) = (PlaceStatus.Health.crashed.glyph(glyphs), PlaceStatus.Health.paused.glyph(glyphs))
-    return LogTable.Page(width: width, crashed: down, paused: paused, passed: passed) { [glyphs] in
+    var page = LogTable.Page(width: width, crashed: down, paused: paused, passed: passed) { [glyphs] in
       TextWidth.of($0, glyphs: glyphs)
     }
+    page.isSteady = true
+    return page
   }
 
   /// How far the table can be moved: the first position stays in sight.
@@ -99,10 +102,28 @@ struct LogPane {
     let inner = area.cut(left: 1).1
     guard !logs.isEmpty else {
       grid.write(
-        "\(selection) has and uses no log", at: Point(x: inner.x, y: inner.y), style: Style(.muted),
+        "this design has no log", at: Point(x: inner.x, y: inner.y), style: Style(.muted),
         limit: inner.width, glyphs: glyphs)
       return
     }
-    ScrolledList(lines(width: inner.width), cursor: cursor).draw(into: &grid, in: inner, glyphs: glyphs)
+    let lines = lines(width: inner.width)
+    let hasLanes = (state.isEnlarged || state.size < .standard) && inner.height >= 10
+    // By its machines and not by its lines, which come and go.
+    let rows = logs.reduce(0) { $0 + max($1.machines.count, $1.picture.rows.count) + 6 }
+    let (table, below) = inner.cut(top: hasLanes ? min(rows, inner.height / 2) : inner.height)
+    ScrolledList(lines, cursor: cursor).draw(into: &grid, in: table, glyphs: glyphs)
+    guard hasLanes else { return }
+    ReplicaLanes(replica(at: cursor ?? 0, width: inner.width)?.log ?? logs[0], of: state, in: below).draw(into: &grid)
+  }
+}
+
+extension AppState {
+  var logsOfSelection: [LogStatus] {
+    var places = [selection]
+    for edge in edges where edge.from == selection || edge.to == selection {
+      let other = edge.from == selection ? edge.to : edge.from
+      if case .channel = other, !places.contains(other) { places.append(other) }
+    }
+    return places.flatMap { place in moment.logs.filter { $0.place == place } }
   }
 }

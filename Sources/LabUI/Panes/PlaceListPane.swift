@@ -13,12 +13,14 @@ struct PlaceListPane {
   private let showsLinks: Bool
   private let glyphs: GlyphSet
   private let overlay: OverlayView?
+  private let troubled: Set<Edge.End>
 
   init(_ state: AppState, showsLinks: Bool) {
     self.state = state
     self.showsLinks = showsLinks
     glyphs = state.glyphs
     overlay = state.overlay
+    troubled = state.moment.troubledPlaces
   }
 
   /// The lines, and what each of them selects.
@@ -67,7 +69,10 @@ struct PlaceListPane {
     line.append(name, Style(.title, bold: true))
     line.append(status.hasChanged ? LogTable.changeMark : " ", Style(.accent, bold: true))
     line.append(String(repeating: " ", count: column - TextWidth.of(name, glyphs: glyphs) + 1))
-    line.append(status.health.word, status.health.style)
+    let isTroubled = status.health != .up || troubled.contains(place)
+    let alarms = isTroubled ? PlaceStory(of: [place], in: state).alarms : []
+    line.append(
+      alarms.isEmpty ? status.health.word : alarms.map(\.text).joined(separator: ", "), alarms.first?.style ?? .plain)
     if let mark = overlay?.mark(of: place) {
       line.append("  \(mark.glyph) \(mark.words.joined(separator: ", "))", mark.style)
     } else {

@@ -6,7 +6,7 @@ import Screen
 struct PropertiesPane {
   private let properties: [PropertyStatus]
   private let watches: [Watch]
-  private let coverage: LabCoverage
+  private let coverage: LabCoverage?
   private let step: Int
   private let cursor: Int?
   private let glyphs: GlyphSet
@@ -14,7 +14,8 @@ struct PropertiesPane {
   init(_ state: AppState) {
     properties = state.moment.properties
     watches = state.history.watches
-    coverage = state.history.coverage
+    // Of interest to whoever turns to this pane, and noise to everybody else.
+    coverage = state.bottom == .properties ? state.history.coverage : nil
     step = state.moment.step
     cursor = state.focus == .properties ? state.propertyCursor : nil
     glyphs = state.glyphs
@@ -33,7 +34,7 @@ struct PropertiesPane {
       line.append(watch.words(at: step), Style(.accent))
       return line
     }
-    return lines + coverage.sometimes.map(line) + coverageLines
+    return lines + (coverage?.sometimes ?? []).map(line) + coverageLines
   }
 
   private func line(_ property: PropertyStatus, _ column: Int) -> StyledLine {
@@ -41,7 +42,7 @@ struct PropertiesPane {
     let style = property.verdict == .violated ? Style(.bad, bold: true) : Style(.plain)
     line.append(property.name, style)
     line.append(String(repeating: " ", count: max(0, column - TextWidth.of(property.name, glyphs: glyphs)) + 2))
-    line.append(property.standing(at: step), Style(.muted))
+    line.append(property.verdict == .open ? "holds so far" : property.standing(at: step), Style(.muted))
     return line
   }
 
@@ -54,7 +55,7 @@ struct PropertiesPane {
   }
 
   private var coverageLines: [StyledLine] {
-    coverage.lines.map { reached, missing in
+    (coverage?.lines ?? []).map { reached, missing in
       var line = StyledLine("   cover ", Style(.muted))
       line.append(reached)
       line.append(missing, Style(.muted))

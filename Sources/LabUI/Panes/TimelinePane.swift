@@ -10,12 +10,14 @@ struct TimelinePane {
   private let step: Int
   private let glyphs: GlyphSet
   private let charts: LoadCharts
+  private let counts: StepCharts
 
   init(_ state: AppState) {
     history = state.history
     step = state.moment.step
     glyphs = state.glyphs
     charts = LoadCharts(state)
+    counts = StepCharts(state)
   }
 
   /// The place of a step on the ruler: its number, or under load its time in milliseconds.
@@ -67,7 +69,7 @@ struct TimelinePane {
   }
 
   private func nameWidth(in area: Rect) -> Int {
-    area.width >= 60 ? min(17, TextWidth.of(history.branches[history.current].name, glyphs: glyphs)) : 0
+    area.width >= 60 ? min(area.width / 3, TextWidth.of(history.branches[history.current].name, glyphs: glyphs)) : 0
   }
 
   /// Draws one line: ruler, marks and cursor, with the name of the branch at the right.
@@ -95,13 +97,14 @@ struct TimelinePane {
   private func rows(in area: Rect) -> (rows: ArraySlice<Int>, names: Int, ruler: Ruler) {
     let order = history.tree
     // The charts may leave one row, and that has to have the cursor.
-    let shown =
-      history.load == nil ? history.current : history.owner(of: LabPoint(branch: history.current, step: step)).branch
+    let shown = history.owner(of: LabPoint(branch: history.current, step: step)).branch
     let cursor = order.firstIndex(of: shown) ?? 0
-    let height = max(min(1, area.height), area.height - charts.charts.count)
+    let height = max(min(1, area.height), area.height - charts.charts.count - counts.charts.count)
     let first = ScrolledList.offset(count: order.count, cursor: cursor, height: height)
-    let longest = order.map { TextWidth.of(history.branches[$0].name, glyphs: glyphs) }.max() ?? 0
-    let names = history.load == nil ? min(20, longest) : min(LoadCharts.labelWidth, area.width / 3)
+    let longest =
+      (order.map { history.branches[$0].name } + counts.charts.map(\.name)).map { TextWidth.of($0, glyphs: glyphs) }
+      .max() ?? 0
+    let names = min(area.width / 3, history.load == nil ? longest : max(longest, LoadCharts.labelWidth))
     let last = max(1, order.map(end).max() ?? 1)
     let x = area.x + names + 4
     let tail = history.load == nil ? String(last).count + 2 : LoadCharts.valueWidth
@@ -128,6 +131,7 @@ struct TimelinePane {
     charts.draw(
       on: ruler.x..<ruler.x + ruler.width, over: .milliseconds(Int64(ruler.last)),
       cursor: ruler.column(of: place(of: step, on: history.current)), in: area.cut(top: rows.count).1, into: &grid)
+    counts.draw(on: ruler.x..<ruler.x + ruler.width, last: ruler.last, in: area.cut(top: rows.count).1, into: &grid)
     // A step that a branch only shares is in the row of the branch that came to it first.
     let here = history.owner(of: LabPoint(branch: history.current, step: step)).branch
     if let row = rows.firstIndex(of: here) { drawCursor(on: ruler, y: area.y + row - rows.startIndex, into: &grid) }

@@ -1,4 +1,5 @@
 import LabEngine
+import Primitives
 import Screen
 
 /// The first line: what is shown and where in it we are. What does not fit is left out from the right, except that the
@@ -19,7 +20,7 @@ struct TitleLine {
       StyledLine(state.file.split(separator: "/").last.map(String.init) ?? state.file, Style(.title, bold: true)),
       StyledLine("seed \(state.seed)", Style(.muted)),
       StyledLine(listed.count > 1 ? "branch \(branch) \(number)/\(listed.count)" : "branch \(branch)"),
-      StyledLine("t=\(clockText(state.moment.time))", Style(.muted)),
+      StyledLine("t=\(clockText(max(state.moment.time, state.split?.other.moment.time ?? .start)))", Style(.muted)),
       StyledLine("x\(state.playback.stepsPerSecond)", Style(.muted)),
     ]
     if !state.moment.activeFaults.isEmpty {
@@ -33,14 +34,13 @@ struct TitleLine {
     var verdict = StyledLine("props \(held)/\(properties.count)")
     if broken > 0 {
       let glyph = PropertyStatus.Verdict.violated.glyph(glyphs)
-      verdict = StyledLine(verdict.text + " \(glyph)\(broken)", Style(.bad, bold: true))
+      verdict = StyledLine((held > 0 ? verdict.text : "props") + " \(glyph)\(broken)", Style(.bad, bold: true))
     }
-    let isAtTip = state.moment.step == history.tip
+    let isAtTip = state.split?.isOver ?? (state.moment.step == history.tip)
     let bound = StyledLine(state.width < 80 ? "cut" : "cut at a bound", Style(.warning, bold: true))
     lasting = (history.isCut ? [bound] : []) + [
       StyledLine(state.playback.isPlaying ? "PLAYING" : isAtTip ? "AT TIP" : "PAUSED", Style(.accent, bold: true)),
-      verdict,
-    ]
+      ] + (held + broken > 0 ? [verdict] : [])
   }
 
   func draw(into grid: inout Grid, in area: Rect) {

@@ -28,7 +28,7 @@ public enum Setting: String, CaseIterable, Sendable {
   /// At most 60 characters.
   public var help: String {
     switch self {
-    case .theme: "The colours; terminal keeps those of your terminal"
+    case .theme: "The colours; terminal keeps your terminal's background"
     case .glyphs: "The characters to draw with; auto asks the locale"
     case .mouse: "Whether the lab takes the mouse"
     case .animation: "Whether messages move between two steps"
@@ -146,6 +146,11 @@ public struct Settings: Sendable {
   public func keyMap() -> Result<KeyMap, SettingMistake> {
     var bindings = KeyMap.standard
     var faultKeys = FaultWay.standardKeys
+    for position in bindings.indices where KeyMap.yielding.contains(bindings[position].action) {
+      bindings[position].keys.removeAll { key in
+        keyChoices.contains { if case .action = $0.owner { $0.keys.contains(key) } else { false } }
+      }
+    }
     for choice in keyChoices {
       switch choice.owner {
       case .action(let action):

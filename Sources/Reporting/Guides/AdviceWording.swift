@@ -1,4 +1,4 @@
-import LabEngine
+public import LabEngine
 import Primitives
 import ProgressGraph
 
@@ -19,7 +19,7 @@ extension Advice {
     }
   }
 
-  var sentence: String {
+  public var sentence: String {
     remedies.isEmpty ? help.prefix(1).uppercased() + help.dropFirst() + "." : "What would help: \(help)."
   }
 

@@ -51,7 +51,10 @@ public struct MomentDifference: Equatable, Sendable {
 
   private typealias Labelled = (label: String, value: String)
 
-  private static func facts(_ status: PlaceStatus) -> [Labelled] { status.facts.map { ($0.label, $0.value) } }
+  /// An event goes by what happened: in another branch the same one has another step.
+  private static func facts(_ status: PlaceStatus) -> [Labelled] {
+    status.facts.map { $0.event == nil ? ($0.label, $0.value) : ($0.value, "happened") }
+  }
 
   /// Every machine with its role and what it says, and every position that it holds something at.
   private static func facts(_ picture: LogPicture) -> [Labelled] {

@@ -40,6 +40,13 @@ public enum RunFileJSON {
           writer.list("interventions", byHand.interventions) { InterventionJSON.write($1, to: &$0) }
         }
       }
+      if let view = run.view {
+        writer.object("view") { writer in
+          writer.field("step", view.step)
+          writer.words("branches", view.branches)
+          writer.words("screen", view.screen)
+        }
+      }
       writer.object("expected") { writer in
         writer.field("verdict", run.expected.verdict.rawValue)
         writer.words("outcome", run.expected.outcome.map(\.rawValue))
@@ -110,6 +117,7 @@ public enum RunFileJSON {
     run.hasFormerRules = try fields.optional("appends") == nil
     if !run.hasFormerRules { _ = try fields.word("appends", of: Appends.self) }
     run.byHand = try fields.optional("byHand").map(byHand)
+    run.view = try fields.optional("view").map(view)
     try fields.finish()
     guard run.graphDigest == digest else {
       throw JSONError(place: graph.place, message: "the graph's text was changed: it does not fit its digest")
@@ -124,6 +132,15 @@ public enum RunFileJSON {
       interventions: try fields.objects("interventions", InterventionJSON.intervention))
     try fields.finish()
     return byHand
+  }
+
+  private static func view(_ value: JSONValue) throws(JSONError) -> RunFile.View {
+    var fields = try JSONFields(value)
+    let view = RunFile.View(
+      step: try fields.integer("step", in: 0...Int.max), branches: try fields.strings("branches"),
+      screen: try fields.strings("screen"))
+    try fields.finish()
+    return view
   }
 
   private static func instants(_ fields: inout JSONFields, count: Int) throws(JSONError) -> [SimInstant] {

@@ -113,7 +113,7 @@ extension ComparedRun {
   var accepted: Int { answers.first { $0.answer == "accepted" }?.count ?? 0 }
 
   /// `accepted in 0.032s`, `timed out`, `18 accepted, 2 failed`.
-  var answerWords: String {
+  public var answerWords: String {
     let seen = answers.filter { $0.count > 0 }
     let parts = seen.map { answer in
       let word = answer.answer.replacing("_", with: " ")
@@ -123,7 +123,7 @@ extension ComparedRun {
     return acceptance.map { "\(words) in \($0.seconds)" } ?? words
   }
 
-  var completionWords: String {
+  public var completionWords: String {
     let words =
       switch (completed, triggers) {
       case (0, _): "never complete"

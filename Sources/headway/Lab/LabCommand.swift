@@ -61,10 +61,13 @@ struct LabCommand: ParsableCommand {
   @Option(
     parsing: .unconditional, help: ArgumentHelp("Begin at this step. (default: 0)", valueName: "n"),
     transform: ShowCommand.parseStep)
-  var step: Int = 0
+  var step: Int?
 
   @Option(help: ArgumentHelp("Begin with this node or channel selected.", valueName: "name"))
   var focus: String?
+
+  @Option(help: .beside, completion: .file())
+  var beside: String?
 
   @Flag(help: "Leave the mouse to the terminal.")
   var noMouse = false
@@ -94,11 +97,15 @@ struct LabCommand: ParsableCommand {
     let settings = try settings()
     let opening = try opening(path, announces: true)
     opening.lab.notes.forEach(Console.message)
+    let counterpart = try beside.map { [session = opening.lab.session, options = opening.request.options] in
+      try Counterparts.open($0, following: session, options)
+    }
     // The engine is quick, but a person may have lost patience with a large graph.
     if let signal = Interruption.signal { throw CommandFailure.verdict(128 + signal) }
     let screen = try LabScreen(settings, usesColour: usesColour)
     // Its session file has to be free once the design changes: whoever goes back to this one goes on with it.
     var loop = loop(consume opening, path, screen)
+    if let counterpart { loop.handle(.beside(counterpart)) }
     try ending(of: &loop, path, screen).conclude(screen)
   }
 
@@ -133,7 +140,7 @@ struct LabCommand: ParsableCommand {
 
   private func opening(_ path: String, announces: Bool, takesOver: Bool = true) throws(CommandFailure) -> Opening {
     let kept = try SessionFile.recognised(path)
-    if kept != nil, scenario != nil || load != nil || !fault.isEmpty || !choose.isEmpty || step > 0 {
+    if kept != nil, scenario != nil || load != nil || !fault.isEmpty || !choose.isEmpty || step ?? 0 > 0 {
       throw CommandFailure(message: "a session has runs of its own: name its graph to add one", status: 64)
     }
     let request = if let kept { try RunRequest(session: kept, colour: color) } else { try request(path) }
@@ -163,10 +170,14 @@ struct LabCommand: ParsableCommand {
     // What the flags asked for is among the branches by now, and may have another name in the new design.
     var again = self
     again.load = nil
-    (again.step, again.focus, again.scenario, again.fault, again.choose) = (0, nil, nil, [], .none)
+    (again.step, again.focus, again.scenario, again.fault, again.choose) = (nil, nil, nil, [], .none)
     var opening = try again.opening(path, announces: false, takesOver: false)
     opening.lab.takeOver(left.session, screen: left.state.memory, keptIn: left.keeper?.path)
-    return loop(opening, path, screen)
+    var loop = loop(opening, path, screen)
+    if let other = left.state.split?.counterpart {
+      loop.handle(.beside(Counterpart(other.session, file: other.file, following: loop.session)))
+    }
+    return loop
   }
 
   private func loop(_ opening: Opening, _ path: String, _ screen: LabScreen) -> LabLoop {
@@ -177,7 +188,7 @@ struct LabCommand: ParsableCommand {
       session: opening.lab.session, design: design, terminal: screen.terminal, state: state(for: opening, screen),
       keeper: opening.lab.keeper)
     if let news = opening.lab.news { loop.handle(news) }
-    if let selection = opening.selection { loop.select(selection) }
+    if let selection = opening.selection { loop.select(selection, inspects: true) }
     return loop
   }
 
@@ -191,7 +202,8 @@ struct LabCommand: ParsableCommand {
       guard let latest = SessionFolder()?.latest else { throw .cannot("there is no session to go on with") }
       return latest
     }
-    guard scenario == nil, load == nil, fault.isEmpty, choose.isEmpty, step == 0, focus == nil else {
+    guard scenario == nil, load == nil, fault.isEmpty, choose.isEmpty, step ?? 0 == 0, beside == nil, focus == nil
+    else {
       throw CommandFailure(message: "name the graph that these options are about", status: 64)
     }
     return nil
@@ -225,7 +237,7 @@ struct LabCommand: ParsableCommand {
       return opening
     }
     let namesRun =
-      scenario != nil || load != nil || !fault.isEmpty || !choose.isEmpty || step > 0 || SavedRuns.isSaved(path)
+      scenario != nil || load != nil || !fault.isEmpty || !choose.isEmpty || step ?? 0 > 0 || SavedRuns.isSaved(path)
     return try LabOpening.open(
       request, of: path, LabOpening.Wish(isFresh: fresh, takesOver: takesOver, namesRun: namesRun, step: step))
   }

@@ -12,7 +12,7 @@ struct LabExports {
   let seed: UInt64
 
   /// - Returns: what to say about it: the name of the file, or why there is none.
-  func write(_ export: Export, _ session: LabSession, _ state: AppState) -> String {
+  func write(_ export: Export, _ session: LabSession, _ state: AppState, pace: () -> Pace = { .goOn }) -> String {
     let record = RunRecord(session, seed: seed)
     switch export {
     case .designMermaid: return write(ExportFormat.mermaid.bytes(of: session.graph), "", "mmd", session)
@@ -22,8 +22,17 @@ struct LabExports {
     case .runPicture: return write(ExportFormat.svg.bytes(of: record), branch(session), "svg", session)
     case .runTrace: return write(ExportFormat.trace.bytes(of: record), branch(session), "trace.json", session)
     case .runStates: return write(ExportFormat.itf.bytes(of: record), branch(session), "itf.json", session)
-    case .runFile: return write(run(of: session), branch(session), "json", session)
-    case .token: return token(of: session)
+    case .runFile: return write(run(of: session, state), branch(session), "json", session)
+    case .recording:
+      var start = session
+      start.go(to: 0)
+      do {
+        let cast = try Recording(start, on: state).asciicast(of: state, state.settings.theme, pace: pace)
+        return write(pace() == .goOn ? cast : nil, branch(session), "cast", session)
+      } catch {
+        return error.message ?? "this run cannot be recorded"
+      }
+    case .token: return token(of: session, state)
     case .paneText:
       let lines = state.focusedPane().lines().joined(separator: "\n") + "\n"
       return write(Array(lines.utf8), "\(state.focus)", "txt", session)
@@ -35,8 +44,14 @@ struct LabExports {
     }
   }
 
-  private func run(of session: LabSession) -> [UInt8]? {
-    session.recorded(of: loaded).map { RunFileJSON.bytes(of: $0) }
+  private func run(of session: LabSession, _ state: AppState?) -> [UInt8]? {
+    var run = session.recorded(of: loaded)
+    run?.view = state.map { state in
+      RunFile.View(
+        step: session.point.step, branches: session.lineage.map { state.history.branches[$0].name },
+        screen: state.memory)
+    }
+    return run.map { RunFileJSON.bytes(of: $0) }
   }
 
   private func branch(_ session: LabSession) -> String {
@@ -44,8 +59,9 @@ struct LabExports {
     return history.branches[history.current].name
   }
 
-  private func token(of session: LabSession) -> String {
-    guard let token = run(of: session).flatMap({ RunToken.text(of: $0) }) else {
+  private func token(of session: LabSession, _ state: AppState) -> String {
+    // Rather without the view than not at all.
+    guard let token = [state, nil].compactMap({ run(of: session, $0).flatMap { RunToken.text(of: $0) } }).first else {
       return "this run is too long for a token of \(RunToken.limit) characters; r keeps it as a file"
     }
     return write(Array((token + "\n").utf8), branch(session), "token.txt", session)

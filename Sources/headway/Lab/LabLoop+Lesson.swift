@@ -16,6 +16,7 @@ extension LabLoop {
       design: LabDesign(loaded: practice.design, options: practice.options, path: room.designPath),
       terminal: screen.terminal, state: state, keeper: room.keeper)
     self.room = room
+    if room.screen.isEmpty, let view = practice.viewed.last { self.state.show(view) }
     if let place = practice.selection { select(place) }
     handle(room.news)
   }
@@ -49,8 +50,8 @@ extension LabLoop {
     case .hint:
       _ = room.play.hint()
       handle(.lesson(room.play, .hint))
-    case .answer(let text):
-      let isRight = room.play.answer(text, in: room.practice)
+    case .answer(let text, let key):
+      let isRight = room.play.answer(text, in: room.practice) || room.play.answer(key + text, in: room.practice)
       handle(.lesson(room.play, isRight ? .right : .wrong(text)))
     case .goOn, .again, .solution, .search: return carryOutBeside(wish, in: room)
     }

@@ -60,7 +60,10 @@ struct LabLoop {
     self.keeper = keeper
   }
 
-  mutating func select(_ place: Edge.End) { state.selection = place }
+  mutating func select(_ place: Edge.End, inspects: Bool = false) {
+    (state.selection, state.isInspecting) = (place, state.isInspecting || inspects)
+    handle(.session(session.history, session.moment))
+  }
 
   /// Runs until somebody ends it. A frame is drawn after each burst of input, and none while nothing happens.
   mutating func run() -> Ending {
@@ -90,6 +93,7 @@ struct LabLoop {
       }
       if let arrived = input, ending == nil { take(.input(arrived)) }
       lookAfterWork()
+      lookAfterSplit()
       guard let frame = state.frameMilliseconds else {
         lastTick = Self.milliseconds()
         continue
@@ -136,6 +140,7 @@ struct LabLoop {
     if case .input(let input) = event, question.keepsAway(input, at: Self.milliseconds()) { return }
     handle(event)
     lookAfterLesson()
+    lookAfterSplit()
   }
 
   mutating func handle(_ event: AppEvent) {
@@ -150,13 +155,15 @@ struct LabLoop {
     case .go(let step): session.go(to: step)
     case .intervene(let intervention):
       return change("running on with \(intervention.text)") { session in
-        session.intervene(intervention) ? nil : .failed("there is nothing to do: \(intervention.text)")
+        guard session.intervene(intervention) else { return .failed("there is nothing to do: \(intervention.text)") }
+        session.showEffect()
+        return nil
       }
     case .plan(let text):
       do {
         return perform(.intervene(.fault(try session.fault(written: text))))
       } catch {
-        return handle(.failed(error.message))
+        return handle(.rejected(error.message, place: error.place))
       }
     case .listOffers(let subject): return handle(.offers(subject, session.offers(subject)))
     case .startScenario(let position): return perform(.start(plan(at: position)))
@@ -165,19 +172,26 @@ struct LabLoop {
         session.start(plan)
         return nil
       }
-    case .explain, .check, .study, .showFinding, .shrink, .saveRegression, .letGo: return performBeside(command)
+    case .explain, .check, .study, .showFinding, .shrink, .saveRegression, .letGo, .listCounterparts, .openBeside,
+      .export:
+      return performBeside(command)
     case .lesson(let wish): return carryOut(wish)
     case .switchBranch(let position): session.switchBranch(to: position)
     case .show(let point): session.show(point)
     case .toggleBookmark: session.toggleBookmark()
     case .renameBranch(let position, let name):
-      guard session.rename(position, to: name) else { return handle(.failed("another branch is called \(name)")) }
+      guard session.rename(position, to: name) else {
+        return handle(.rejected("another branch is called \(name)", place: nil))
+      }
     case .deleteBranch(let position): _ = session.delete(position)
     case .watch(let text):
-      do throws(WatchMistake) { try session.watch(text) } catch { return handle(.failed(error.message)) }
+      do throws(WatchMistake) { try session.watch(text) } catch { return handle(.rejected(error.message, place: nil)) }
     case .compare(let old, let new):
       let difference = MomentDifference(from: session.moment(at: old), to: session.moment(at: new), in: session.graph)
       return handle(.compared(old, new, difference))
+    case .compareBranches(let old, let new):
+      let difference = TraceDifference(from: session.events(of: old), to: session.events(of: new))
+      return handle(.comparedBranches(old, new, difference))
     case .undo: session.undo()
     case .redo: session.redo()
     case .setMouse(let isOn): return terminal.setMouse(isOn)
@@ -188,9 +202,7 @@ struct LabLoop {
         return handle(.failed("no command line makes this very run"))
       }
       return copy(command)
-    case .export(let export):
-      let exports = LabExports(loaded: design.loaded, seed: design.options.seed)
-      return handle(.told(exports.write(export, session, state)))
+
     case .edit(let place): return edit(place)
     case .reload:
       if let file { goOn(with: file.read()) }
@@ -271,15 +283,45 @@ struct LabLoop {
         return .session(copy, then: .shrunk(shrinking))
       }
     case .saveRegression: begin("saving this run") { work in .event(design.saveRegression(session, work)) }
+    case .listCounterparts:
+      begin("looking for designs") { work in
+        .event(.counterparts(Counterparts.near(design.path, like: session.graph) { work.pace() }))
+      }
+    case .openBeside(let path): openBeside(path)
+    case .export(let export): write(export)
     case .letGo:
       work?.letGo()
       work = nil
       handle(.busy(""))
     case .go, .intervene, .plan, .listOffers, .startScenario, .start, .switchBranch, .show, .toggleBookmark,
       .renameBranch,
-      .deleteBranch, .compare, .watch, .lesson, .undo, .redo, .setMouse, .use, .copy, .copyRun, .export, .edit,
+      .deleteBranch, .compare, .watch, .lesson, .undo, .redo, .setMouse, .use, .copy, .copyRun, .compareBranches, .edit,
       .reload, .saveSettings, .redraw, .suspend, .quit, .interrupt:
       preconditionFailure("this is done at once")
+    }
+  }
+
+  private mutating func write(_ export: Export) {
+    let (exports, session, state) = (LabExports(loaded: design.loaded, seed: design.options.seed), session, state)
+    guard export == .recording else { return handle(.told(exports.write(export, session, state))) }
+    begin("recording") { work in .event(.told(exports.write(export, session, state) { work.pace() })) }
+  }
+
+  private mutating func openBeside(_ path: String) {
+    begin("running \(path)") { [session, design] _ in
+      do throws(CommandFailure) {
+        return .event(.beside(try Counterparts.open(path, following: session, design.options)))
+      } catch {
+        return .event(.rejected(error.message ?? "'\(path)' cannot be executed", place: nil))
+      }
+    }
+  }
+
+  /// Lets the other design of a split screen run the branch that is shown.
+  private mutating func lookAfterSplit() {
+    guard work == nil, state.isSplitBehind, let other = state.split?.counterpart else { return }
+    begin("running \(other.file)") { [session] _ in
+      .event(.beside(Counterpart(other.session, file: other.file, following: session)))
     }
   }
 

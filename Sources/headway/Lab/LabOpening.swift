@@ -26,7 +26,8 @@ struct LabOpening {
     var takesOver = false
     /// A run of its own is named: it is shown, in whichever session.
     var namesRun = false
-    var step = 0
+    /// Nil for the start, or for where the sender of a saved run stood.
+    var step: Int?
   }
 
   /// Opens a graph or a saved run.
@@ -43,7 +44,7 @@ struct LabOpening {
       opening = LabOpening(
         session: try request.session(of: path), keeper: SessionKeeper(request.loaded, at: designPath),
         notice: earlier.notice)
-      opening.session.go(to: wish.step)
+      opening.look(like: request, at: wish.step)
     }
     opening.notes = earlier.notes
     if wish.takesOver, let (file, saved) = earlier.ofOtherText, let graph = saved.design.graph,
@@ -82,11 +83,15 @@ struct LabOpening {
   }
 
   /// Shows the run that the command line names, on a branch of the session that was gone on with.
-  private mutating func show(_ request: RunRequest, of path: String, step: Int) throws(CommandFailure) {
+  private mutating func show(_ request: RunRequest, of path: String, step: Int?) throws(CommandFailure) {
     try request.start(in: &session, of: path)
-    session.go(to: step)
-    screen = []
+    look(like: request, at: step)
     notice = "in your last session of this design; --fresh begins anew"
+  }
+
+  private mutating func look(like request: RunRequest, at step: Int?) {
+    session.go(to: step ?? request.view?.step ?? 0)
+    screen = request.view?.screen ?? []
   }
 
   /// Goes on where a session was left before its design was changed: with its branches, and looking the way it did.

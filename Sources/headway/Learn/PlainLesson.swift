@@ -137,7 +137,14 @@ struct PlainLesson {
 
   // MARK: Telling
 
-  private func say(_ text: String) { Console.write(Array((text + "\n").utf8), to: STDOUT_FILENO) }
+  /// A terminal would break a long line inside of a word. A pipe gets whole lines.
+  private func say(_ text: String) {
+    let width = Console.isTerminal(STDOUT_FILENO) ? style.width : .max
+    let lines = text.split(separator: "\n", omittingEmptySubsequences: false).flatMap { line in
+      StyledLine(String(line)).wrapped(to: width, indent: line.prefix { $0 == " " }.count, glyphs: .unicode)
+    }
+    Console.write(Array(lines.map { $0.text + "\n" }.joined().utf8), to: STDOUT_FILENO)
+  }
 
   /// Keys are told as the words that do the same here.
   private func filled(_ text: String) -> String {

@@ -12,6 +12,7 @@ struct RunRequest {
   let options: RunOptions
   /// Nil for a graph file.
   private var saved: RunFile?
+  var view: RunFile.View? { saved?.view }
   var isSavedRun: Bool { saved != nil }
   /// Whether the whole run will do where a saved one was shortened to what matters of it.
   var acceptsWhole = false
@@ -81,6 +82,7 @@ struct RunRequest {
   func start(in session: inout LabSession, of path: String) throws(CommandFailure) {
     session.start(plan, doing: saved?.byHand?.interventions ?? [])
     guard let saved else { return }
+    session.name(lineage: saved.view?.branches ?? [])
     session.go(to: session.history.tip)
     // A session runs the plan anew; showing another run than the saved one without a word would be a lie.
     let isWhole = acceptsWhole && shows(saved.expected.outcome, session.history)

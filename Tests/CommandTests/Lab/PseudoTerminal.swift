@@ -89,7 +89,7 @@ final class PseudoTerminal {
   func settleWholly() throws {
     try wait(until: "came to rest", looking: 5) {
       let before = wakings
-      drain(for: 30)
+      drain(for: 70)
       return hasEnded || isIdle && wakings == before
     }
   }

@@ -1,0 +1,85 @@
+import ClusterModel
+import GraphNodes
+import LabWorld
+import Primitives
+import Simulation
+
+/// A message to or from a machine of a log.
+public struct ReplicaMessage: Equatable, Sendable {
+  /// Among those of its log, from 1.
+  public let number: Int
+  /// Positions among the machines of the log; nil for its client.
+  public let from: Int?
+  public let to: Int?
+  public let words: String
+  public let journey: Journey
+}
+
+/// What the machines of all logs say on one branch.
+struct LogTraffic: Sendable {
+  private struct Entry: Sendable {
+    let envelope: Envelope<LabMachine>
+    var journey: Journey
+  }
+
+  /// By log, in the order in which they were sent. For look-up.
+  private var entries: [Deployment.LogOwner: [Entry]] = [:]
+  private var underWay: [EnvelopeID: Int] = [:]
+
+  /// More than a screen has rows.
+  private static let mostRead = 100
+
+  /// Takes in the action that the run has just done.
+  mutating func record(_ run: Execution) {
+    for event in run.simulator.events {
+      if case .sent(let id) = event, let envelope = run.simulator.cluster[id] { _ = place(of: envelope, in: run) }
+      if case .delivered(let envelope) = event { end(envelope, nil, in: run) }
+      if case .lost(let envelope, let reason) = event { end(envelope, Passage.Loss(reason), in: run) }
+    }
+  }
+
+  /// What a branch shares that leaves at this step.
+  func prefix(through step: Int, in deployment: Deployment) -> LogTraffic {
+    var shared = LogTraffic()
+    for log in deployment.placements.map(\.owner) {
+      var sent = Array(entries[log, default: []].prefix { $0.journey.sent <= step })
+      for position in sent.indices where sent[position].journey.ended ?? .max > step {
+        sent[position].journey = Journey(sent: sent[position].journey.sent)
+        shared.underWay[sent[position].envelope.id] = position
+      }
+      shared.entries[log] = sent
+    }
+    return shared
+  }
+
+  /// The latest ones that are sent by this step, the oldest first.
+  func messages(of log: Int, upTo step: Int, in deployment: Deployment) -> [ReplicaMessage] {
+    let log = deployment.placements[log]
+    let latest = entries[log.owner, default: []].prefix { $0.journey.sent <= step }.suffix(Self.mostRead)
+    return zip(latest.indices, latest).map { position, entry in
+      ReplicaMessage(
+        number: position + 1, from: log.replicas.firstIndex(of: entry.envelope.from),
+        to: log.replicas.firstIndex(of: entry.envelope.to),
+        words: log.words(for: entry.envelope.message), journey: entry.journey)
+    }
+  }
+
+  private mutating func end(_ envelope: Envelope<LabMachine>, _ loss: Passage.Loss?, in run: Execution) {
+    guard let (log, position) = place(of: envelope, in: run) else { return }
+    underWay[envelope.id] = nil
+    entries[log]?[position].journey.ended = run.simulator.steps
+    entries[log]?[position].journey.loss = loss
+  }
+
+  /// Adds a message that is new; one that is lost as it is sent was never in flight. Nil where no log has part in it.
+  private mutating func place(of envelope: Envelope<LabMachine>, in run: Execution) -> (Deployment.LogOwner, Int)? {
+    let replica = max(envelope.from, envelope.to)
+    guard replica.index >= run.deployment.firstReplica, let log = run.deployment.placement(at: replica)?.owner
+    else { return nil }
+    if let known = underWay[envelope.id] { return (log, known) }
+    let position = entries[log]?.count ?? 0
+    underWay[envelope.id] = position
+    entries[log, default: []].append(Entry(envelope: envelope, journey: Journey(sent: run.simulator.steps)))
+    return (log, position)
+  }
+}

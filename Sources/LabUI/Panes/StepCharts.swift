@@ -1,0 +1,59 @@
+import LabEngine
+import Screen
+
+/// Small charts below the timeline, on its scale: what is watched, then what waits, is retried and is in flight.
+struct StepCharts {
+  struct Chart {
+    let name: String
+    let role: Style.Role
+    /// Indexed by step.
+    let values: [Int]
+  }
+
+  private(set) var charts: [Chart] = []
+  private let step: Int
+  private let glyphs: GlyphSet
+
+  private static let most = 5
+
+  /// A run under load has charts of its own.
+  init(_ state: AppState) {
+    (step, glyphs) = (state.moment.step, state.glyphs)
+    guard state.history.load == nil else { return }
+    let watched = state.history.watches.filter { $0.changes.contains { $0.count != nil } }.map { watch in
+      let ends = watch.changes.dropFirst().map(\.step) + [(watch.end ?? state.history.tip) + 1]
+      let values = zip(watch.changes, ends).flatMap { Array(repeating: $0.count ?? 0, count: max(0, $1 - $0.step)) }
+      return Chart(name: watch.expression, role: .good, values: values)
+    }
+    let activity = state.history.activity
+    let usual = [
+      Chart(name: "in flight", role: .accent, values: activity.inFlight),
+      Chart(name: "waiting", role: .topic, values: activity.waiting),
+      Chart(name: "retries", role: .warning, values: activity.retries),
+    ]
+    let hasRoom = state.size == .full || state.focus == .time
+    charts = Array((watched + usual.filter { hasRoom && $0.values.contains { $0 > 0 } }).prefix(Self.most))
+  }
+
+  /// - Parameters:
+  ///   - columns: those of the ruler, which ends at the step `last`.
+  ///   - area: its first row is that of the first chart.
+  func draw(on columns: Range<Int>, last: Int, in area: Rect, into grid: inout Grid) {
+    for (y, chart) in zip(area.y..<area.maxY, charts) {
+      let room = columns.lowerBound - area.x - 2
+      grid.write(chart.name, at: Point(x: area.x + 1, y: y), style: Style(.muted), limit: room, glyphs: glyphs)
+      // A count of one is no peak.
+      let top = max(4, chart.values.max() ?? 0)
+      for (offset, x) in columns.enumerated() {
+        let end = ((offset + 1) * last - 1) / (columns.count - 1) + 1
+        let first = min(end - 1, (offset * last + columns.count - 2) / (columns.count - 1))
+        guard let peak = chart.values[(first..<end).clamped(to: chart.values.indices)].max(), peak > 0 else { continue }
+        grid[x, y] = Cell(glyphs.bar(peak, of: top), first <= step ? Style(chart.role) : Style(.muted, dim: true))
+      }
+      guard chart.values.indices.contains(step), chart.values[step] != 0 else { continue }
+      grid.write(
+        String(chart.values[step]), at: Point(x: columns.upperBound + 1, y: y), style: Style(chart.role),
+        limit: area.maxX - columns.upperBound - 1, glyphs: glyphs)
+    }
+  }
+}

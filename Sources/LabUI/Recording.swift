@@ -1,0 +1,43 @@
+public import LabEngine
+public import Screen
+
+/// The frames that the lab shows while it plays a branch, without a terminal or a clock.
+public struct Recording: Sequence, IteratorProtocol {
+  private var state: AppState
+  private var session: LabSession
+  private var milliseconds = 0
+  private var isOver = false
+
+  /// Plays from the step at which the session stands.
+  public init(_ session: LabSession, on state: AppState) {
+    (self.session, self.state) = (session, state)
+    (self.state.layers, self.state.notice, self.state.playback.isPlaying) = ([], "", false)
+    _ = update(&self.state, .session(session.history, session.moment))
+    if self.state.refusal(of: .playPause) == nil { self.state.playOrPause() }
+  }
+
+  /// About how long it plays.
+  public var seconds: Int {
+    (state.history.tip - state.moment.step + (state.split?.other.history.tip ?? 0)) / state.playback.stepsPerSecond
+  }
+
+  public mutating func next() -> (milliseconds: Int, frame: Grid)? {
+    guard !isOver else { return nil }
+    var frame = Grid(width: state.width, height: state.height)
+    view(state, into: &frame)
+    defer { advance() }
+    return (milliseconds, frame)
+  }
+
+  private mutating func advance() {
+    guard let length = state.frameMilliseconds else {
+      isOver = true
+      return
+    }
+    milliseconds += length
+    for case .go(let step) in update(&state, .tick) {
+      session.go(to: step)
+      _ = update(&state, .session(session.history, session.moment))
+    }
+  }
+}

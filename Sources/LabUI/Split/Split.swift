@@ -1,0 +1,116 @@
+public import LabEngine
+import Primitives
+import ProgressGraph
+import Screen
+
+/// Another design under the load and the faults of one branch.
+public struct Counterpart: Sendable {
+  public let file: String
+  /// At the start of that run.
+  public var session: LabSession
+  /// The branch of the first design that it follows.
+  let branch: Int
+  /// Why the faults mean nothing in this design; nil where they do.
+  private(set) var obstacle: String?
+  let runs: (own: ComparedRun, other: ComparedRun)
+
+  /// Cost: a run for the branch, and one for each thing that was done to it by hand.
+  public init(_ session: LabSession, file: String, following own: LabSession) {
+    (self.file, self.session, branch) = (file, session, own.point.branch)
+    do { try self.session.mirror(own) } catch { obstacle = error.message }
+    runs = (own.comparedRun, self.session.comparedRun)
+  }
+}
+
+/// Two designs on one screen and one clock. The keys act on the first; the other follows it.
+public struct Split: Sendable {
+  public fileprivate(set) var counterpart: Counterpart
+  fileprivate let clock: SharedClock
+  /// On the clock.
+  fileprivate(set) var position = 0
+  /// Exactly one: a state cannot hold another directly.
+  fileprivate var others: [AppState]
+
+  var other: AppState { others[0] }
+  var isOver: Bool { position == clock.steps.count - 1 }
+
+  /// Nil for an action that does not move the clock.
+  func position(after action: Action) -> Int? {
+    let targets: [Action: Int] = [
+      .stepForward: position + 1, .playPause: position + 1, .stepBack: position - 1, .firstStep: -1,
+      .tip: clock.steps.count,
+    ]
+    return targets[action]
+  }
+
+  func refusal(toGoTo target: Int) -> String? {
+    target < position ? (position == 0 ? "this is the first step" : nil) : isOver ? "both runs end here" : nil
+  }
+}
+
+extension AppState {
+  func menu(ofCounterparts designs: [(path: String, summary: String)]) -> Menu {
+    var items = designs.enumerated().map { rank, design in
+      let label = design.path.split(separator: "/").suffix(2).joined(separator: "/")
+      return Menu.Item(
+        key: Self.digit(rank), label: label, detail: design.summary, effect: .command(.openBeside(design.path)))
+    }
+    items.append(Menu.Item(key: .character("+"), label: "another file ...", effect: .prompt(Prompt(.designPath))))
+    return Menu(title: "Side by side with", items: items)
+  }
+
+  mutating func toggleSplit() -> [Command] {
+    defer { split = nil }
+    return split == nil ? [.listCounterparts] : []
+  }
+
+  mutating func show(_ counterpart: Counterpart) {
+    let session = counterpart.session
+    let other = AppState(
+      graph: session.graph, file: counterpart.file, seed: seed, history: session.history, moment: session.moment,
+      glyphs: glyphs, width: width, height: height)
+    let instants = counterpart.obstacle == nil ? other.history.branches[other.history.current].instants : []
+    if split == nil { (focus, isEnlarged) = (.graph, false) }
+    split = Split(
+      counterpart: counterpart, clock: SharedClock(own: history.branches[counterpart.branch].instants, other: instants),
+      others: [other])
+  }
+
+  /// True until the other design has run the branch that is shown.
+  public var isSplitBehind: Bool { split.map { $0.counterpart.branch != history.current } ?? false }
+
+  mutating func goTogether(to position: Int) -> [Command] {
+    guard let steps = split?.clock.steps else { return [] }
+    let position = min(max(0, position), steps.count - 1)
+    split?.position = position
+    return [.go(to: steps[position].own)]
+  }
+
+  /// Brings the other design to the time of the first.
+  mutating func followInSplit() {
+    guard var split, !isSplitBehind else { return }
+    if split.clock.steps[split.position].own != moment.step {
+      split.position = split.clock.position(ofOwn: moment.step)
+    }
+    split.counterpart.session.go(to: split.clock.steps[split.position].other)
+    split.others[0].moment = split.counterpart.session.moment
+    self.split = split
+  }
+
+  /// Makes the other design look like the first.
+  mutating func refreshSplit() {
+    playback.isHeld = false
+    guard let split else { return }
+    let layout = LabLayout(self)
+    let (now, next) = (split.clock.steps[split.position], split.clock.steps[split.position + (split.isOver ? 0 : 1)])
+    var other = split.other
+    (other.width, other.height, other.glyphs, other.playback) = (width, height, glyphs, playback)
+    (playback.isHeld, other.playback.isHeld) = (now.own == next.own, now.other == next.other)
+    (other.look.zoom, other.look.isList) = (look.zoom, look.isList)
+    other.selection = other.graph.node(named: name(of: selection)).map { .node($0) } ?? other.selection
+    other.sideArea = layout.other?.inset(by: layout.hasBorders ? 1 : 0)
+    other.refreshDrawing()
+    other.keepSelectionVisible()
+    self.split?.others = [other]
+  }
+}

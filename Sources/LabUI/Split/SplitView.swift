@@ -1,0 +1,67 @@
+import LabEngine
+import ProgressGraph
+import Reporting
+import Screen
+
+/// What a split screen adds: the graph of the other design, and below both how their runs differ.
+struct SplitView {
+  let state: AppState
+  let split: Split
+  let layout: LabLayout
+
+  private var obstacle: String? {
+    state.isSplitBehind ? "running ..." : split.counterpart.obstacle.map { "this branch does not apply: \($0)" }
+  }
+
+  func draw(into grid: inout Grid) {
+    if let area = layout.other {
+      let inner = framed(area, split.other.graph.name, into: &grid)
+      if let obstacle {
+        let lines = StyledLine(obstacle, Style(.warning)).wrapped(to: inner.width - 2, indent: 0, glyphs: state.glyphs)
+        ScrolledList(lines).draw(into: &grid, in: inner.cut(left: 1).1, glyphs: state.glyphs)
+      } else {
+        drawGraph(of: split.other, into: &grid, in: inner)
+      }
+    }
+    if let area = layout.outcomes { drawOutcomes(into: &grid, in: framed(area, "Outcomes", into: &grid)) }
+  }
+
+  private func framed(_ area: Rect, _ title: String, into grid: inout Grid) -> Rect {
+    guard layout.hasBorders else { return area }
+    return Frame(title: StyledLine(title + " ", Style(.title, bold: true))).draw(
+      into: &grid, in: area, glyphs: state.glyphs)
+  }
+
+  private func drawOutcomes(into grid: inout Grid, in area: Rect) {
+    guard !state.isSplitBehind else { return }
+    let own = rows(of: state, split.counterpart.runs.own)
+    let other = obstacle == nil ? rows(of: split.other, split.counterpart.runs.other) : []
+    let (left, right) = area.cut(left: area.width / 2)
+    let indent = area.width < 70 ? 0 : 9
+    for (row, y) in zip(own.indices, area.y..<area.maxY) {
+      grid.write(
+        own[row].label, at: Point(x: left.x + 1, y: y), style: Style(.muted), limit: indent, glyphs: state.glyphs)
+      grid.write(
+        own[row].value, at: Point(x: left.x + 1 + indent, y: y), limit: left.width - indent - 2, glyphs: state.glyphs)
+      guard !other.isEmpty else { continue }
+      if own[row].value != other[row].value {
+        grid[right.x, y] = Cell(state.glyphs.pick("≠", "|"), Style(.accent, bold: true))
+      }
+      grid.write(other[row].value, at: Point(x: right.x + 2, y: y), limit: right.width - 2, glyphs: state.glyphs)
+    }
+  }
+
+  private func rows(of side: AppState, _ run: ComparedRun) -> [(label: String, value: StyledLine)] {
+    let branch = side.history.branches[side.history.current]
+    let last = side.history.events.last { $0.step <= side.moment.step }
+    // A clean run says nothing about a fault that never struck.
+    let faults = side.history.events.lazy.filter { $0.kind == .fault }.prefix(3).map { side.machineNames($0.sentence) }
+    let none = branch.summary.isEmpty ? "none; \(state.keys.keyName(of: .faultMenu)) breaks both" : "never strikes"
+    return [
+      ("ends", StyledLine(branch.outcome, Style(branch.codes.isEmpty ? .good : .bad, bold: true))),
+      ("fault", faults.isEmpty ? StyledLine(none, Style(.warning)) : StyledLine(faults.joined(separator: ", "))),
+      ("caller", StyledLine(run.answerWords)), ("work", StyledLine(run.completionWords)),
+      ("now", StyledLine(side.machineNames(last?.sentence ?? ""), last?.kind.style ?? .plain)),
+    ]
+  }
+}

@@ -1,0 +1,57 @@
+import ArgumentParser
+import LabEngine
+import LabUI
+import Primitives
+import ProgressGraph
+
+/// Designs to be shown beside the one that a lab is open on.
+enum Counterparts {
+  /// Those below its folder that share nodes with it, the most alike first: a fault goes by names.
+  static func near(_ path: String?, like graph: Graph, pace: () -> Pace) -> [(path: String, summary: String)] {
+    let folder = GraphPaths.folder(of: path ?? "")
+    let own = path.flatMap(GraphPaths.real)
+    let names = Set(graph.nodes.map(\.name))
+    var listed = 0
+    // The folder may be somebody's home.
+    let files = GraphPaths.designs(below: folder.isEmpty ? "." : folder) { folder throws(InputFile.Failure) in
+      listed += 1
+      return listed > mostRead ? [] : try GraphPaths.entries(of: folder)
+    }
+    let nearest = files.filter { GraphPaths.real($0) != own }.sorted { $0.count { $0 == "/" } < $1.count { $0 == "/" } }
+    let designs = nearest.prefix(mostRead).compactMap { path -> (path: String, graph: Graph, shared: Int)? in
+      guard pace() == .goOn, let other = try? load(path).graph else { return nil }
+      return (path, other, other.nodes.count { names.contains($0.name) })
+    }
+    return designs.filter { $0.shared > 0 }.sorted { $0.shared > $1.shared }.prefix(9).map {
+      ($0.path, $0.graph.summary)
+    }
+  }
+
+  static func open(_ path: String, following session: LabSession, _ options: RunOptions) throws(CommandFailure)
+    -> Counterpart
+  {
+    let loaded = try load(path)
+    guard let graph = loaded.graph else {
+      let mistake = loaded.diagnostics.first { $0.severity == .error }
+      throw .cannot(
+        mistake.map { "\(path):\($0.span.line):\($0.span.column): \($0.message)" } ?? "'\(path)' cannot be executed")
+    }
+    let other = LabSession(graph, .calm(of: graph), options, sources: PlaceSources(loaded))
+    return Counterpart(other, file: loaded.file, following: session)
+  }
+
+  private static let mostRead = 200
+
+  private static func load(_ path: String) throws(CommandFailure) -> LoadedGraph {
+    switch GraphInput.read(.file(path: path)) {
+    case .text(let bytes, let file): return Lab.load(bytes, file: file)
+    case .unreadable(let report): throw .cannot(report.diagnostics.first?.message ?? "cannot read '\(path)'")
+    }
+  }
+}
+
+extension ArgumentHelp {
+  static var beside: ArgumentHelp {
+    ArgumentHelp("Show this design beside it, under the same faults.", valueName: "graph")
+  }
+}

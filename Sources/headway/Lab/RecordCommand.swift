@@ -1,0 +1,142 @@
+import ArgumentParser
+import Interchange
+import LabEngine
+import LabUI
+import Primitives
+import ProgressGraph
+import Screen
+
+/// `headway record`: what the lab shows while a run plays, as a file.
+struct RecordCommand: ParsableCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "record",
+    abstract: "Record a run as the lab plays it, for asciinema and its players.",
+    discussion: """
+      EXAMPLES:
+        headway record checkout.yaml --fault '{crash: pay, after: work}' --output crash.cast
+        headway record checkout-crash-pay.json --output crash.cast      a branch saved in the lab
+        headway record checkout.yaml --beside queued.yaml --scenario payment-dies --output both.cast
+        headway record checkout.yaml --step 37 --still svg --output crash.svg
+      """)
+
+  enum Still: String, CaseIterable, ExpressibleByArgument {
+    case svg, text
+  }
+
+  @Argument(help: ArgumentHelp("A graph file, or a saved run (*.json).", valueName: "run|graph"), completion: .file())
+  var path: String
+
+  @Option(help: ArgumentHelp("Run this scenario of the graph.", valueName: "name"))
+  var scenario: String?
+
+  @Option(help: ArgumentHelp("Add a fault, as it would stand in the file. Repeatable.", valueName: "fault"))
+  var fault: [String] = []
+
+  @Option(help: .beside, completion: .file())
+  var beside: String?
+
+  @Option(help: ArgumentHelp("Show the replicas of this channel or durable node.", valueName: "name"))
+  var replicas: String?
+
+  @Option(
+    parsing: .unconditional, help: ArgumentHelp("Begin at this step.", valueName: "n"), transform: ShowCommand.parseStep
+  )
+  var step: Int = 0
+
+  @Option(help: ArgumentHelp("Write the screen at that step alone.", valueName: "format"))
+  var still: Still?
+
+  @Option(help: ArgumentHelp("Columns and rows, from 40x10 to 400x200.", valueName: "size"))
+  var size = "100x30"
+
+  @Option(help: ArgumentHelp("Steps a second.", valueName: "n"))
+  var speed = Setting.speed.standard
+
+  @Option(help: ArgumentHelp("The colours of a recording.", valueName: "name"))
+  var theme = Theme.dark
+
+  @Option(
+    help: ArgumentHelp("Write the result to this file, whole or not at all.", valueName: "file"), completion: .file())
+  var output: String?
+
+  @OptionGroup var engine: EngineOptions
+
+  func run() throws {
+    var files = TakenFiles(reading: [path] + [beside].compactMap(\.self))
+    let delivery = try Delivery(to: output, colour: .never, sparing: &files)
+    let request = try request()
+    var session = try request.session(of: path)
+    guard step <= session.history.tip else {
+      throw CommandFailure(message: "the run ends at step \(session.history.tip)", status: 64)
+    }
+    session.go(to: step)
+    let state = try state(of: session, request)
+    guard let still else {
+      let cast = try Recording(session, on: state).asciicast(of: state, theme) {
+        Interruption.signal == nil ? .goOn : .stop
+      }
+      if let signal = Interruption.signal { throw CommandFailure.verdict(128 + signal) }
+      return try delivery.deliver(cast)
+    }
+    var frame = Grid(width: state.width, height: state.height)
+    view(state, into: &frame)
+    let text = frame.lines().joined(separator: "\n") + "\n"
+    try delivery.deliver(
+      still == .text ? Array(text.utf8) : GridSVG(frame, title: session.graph.name, description: text).bytes)
+  }
+
+  private func request() throws(CommandFailure) -> RunRequest {
+    guard SavedRuns.isSaved(path) else {
+      return try RunRequest(graph: path, scenario: scenario, faults: fault, choices: .none, engine.run, colour: .auto)
+    }
+    guard scenario == nil, fault.isEmpty else {
+      throw CommandFailure(message: "a saved run has a scenario and faults of its own", status: 64)
+    }
+    return try RunRequest(saved: path, colour: .auto)
+  }
+
+  /// Nobody's settings have a part in it: the same command gives the same bytes.
+  private func state(of session: LabSession, _ request: RunRequest) throws(CommandFailure) -> AppState {
+    let sides = size.lowercased().split(separator: "x").map { Int($0) ?? 0 }
+    guard sides.count == 2, (40...400).contains(sides[0]), (10...200).contains(sides[1]) else {
+      throw CommandFailure(message: "`--size` takes columns and rows, from 40x10 to 400x200", status: 64)
+    }
+    var state = AppState(
+      graph: session.graph, file: request.loaded.file, seed: request.options.seed, history: session.history,
+      moment: session.moment, glyphs: .unicode, width: sides[0], height: sides[1])
+    if let mistake = state.settings.choose(.speed, speed, from: .flag("--speed")) {
+      throw CommandFailure(message: "\(mistake.message); \(mistake.hint)", status: 64)
+    }
+    state.playback.speed = state.settings.speed
+    state.recall(request.view?.screen ?? [])
+    if let beside { _ = update(&state, .beside(try Counterparts.open(beside, following: session, request.options))) }
+    guard let replicas else { return state }
+    let owners = session.moment.logs.compactMap(\.place)
+    guard let owner = owners.first(where: { state.name(of: $0) == replicas }) else {
+      let known =
+        owners.isEmpty
+        ? "nothing here has one" : "these have one: " + owners.prefix(9).map(state.name).joined(separator: ", ")
+      throw CommandFailure(message: "`\(replicas)` has no log; \(known)", status: 64)
+    }
+    (state.selection, state.focus, state.isEnlarged) = (owner, .log, true)
+    return state
+  }
+}
+
+extension Recording {
+  private static let mostSeconds = 600
+
+  /// Incomplete where `pace` stops it.
+  func asciicast(of state: AppState, _ theme: Theme, pace: () -> Pace) throws(CommandFailure) -> [UInt8] {
+    guard seconds <= Self.mostSeconds else {
+      throw .cannot("this run would play for \(seconds) s, and the limit is \(Self.mostSeconds); choose a higher speed")
+    }
+    var cast = Asciicast(
+      width: state.width, height: state.height, title: state.graph.name, palette: theme.palette(colours: 256))
+    for (time, frame) in self {
+      guard pace() == .goOn else { break }
+      cast.add(frame, atMilliseconds: time)
+    }
+    return cast.bytes
+  }
+}

@@ -1,0 +1,203 @@
+import Foundation
+import Testing
+
+/// Method: the real program on a pseudo-terminal, with the keys that a newcomer presses, judged by its screen alone.
+@Suite struct NewcomerTests {
+
+  private static let checkout = Program.root + "/Graphs/naive-checkout.yaml"
+  private static let dies = ["--scenario", "payment-dies-after-charging"]
+  private static let (up, right) = ("\u{1B}OA", "\u{1B}OC")
+
+  private let folder: Folder
+
+  init() throws { folder = try Folder() }
+
+  private func open(_ arguments: [String], _ columns: Int = 160, _ rows: Int = 48) throws -> PseudoTerminal {
+    let terminal = try PseudoTerminal(arguments, in: folder.url, columns: columns, rows: rows)
+    try terminal.wait(for: "step ")
+    try terminal.settleWholly()
+    return terminal
+  }
+
+  private func lab(_ options: [String] = [], _ columns: Int = 160, _ rows: Int = 48) throws -> PseudoTerminal {
+    try open(["lab", Self.checkout, "--fresh"] + options, columns, rows)
+  }
+
+  // MARK: The five jobs
+
+  @Test func threeKeysTellWhyAPaymentIsChargedTwice() throws {
+    let lab = try lab([], 80, 24)
+    try lab.press("v", until: "What the check found")
+    try lab.press("1", until: "charge ×2")
+    try lab.press("e", until: "<- decisive")
+    lab.expect("pay does charge for web-1  ", "pay does charge for web-1: second time", "What would help", "`key`")
+  }
+
+  @Test func fiveKeysCompareTwoDesignsUnderOneFault() throws {
+    let lab = try lab()
+    try lab.press("=", until: "1  checkout/choreographed-outbox.yaml")
+    try lab.press("1", until: "Outcomes")
+    try lab.press("S2", until: "≠ clean")
+    try lab.press("G", until: "AT TIP")
+    lab.expect("DUP charge", "charge ×2", "≠ accepted in 0.022s", not: "a bound was reached")
+    let end = lab.screen.text
+    try lab.press(",,,...", until: "AT TIP")
+    #expect(lab.screen.text == end)
+    try lab.press("S6", until: "this branch does not apply")
+  }
+
+  @Test func twoCrashesArePickedAndComparedByWhatHappened() throws {
+    let lab = try lab()
+    try lab.press("FFc4", until: "When?  {crash: pay, ...}")
+    try lab.press("1", until: "branch crash-pay")
+    try lab.press("uFFc51", until: "branch crash-mailer")
+    try lab.press("Db", until: "What happened differently")
+    lab.expect("Only in crash-mailer, which ends DUP email", "Only in crash-pay")
+    // Both write the order, at different steps.
+    lab.expect("pay does charge for web-1: second time", not: "shop writes order")
+  }
+
+  @Test func aDeadBrokerIsSeenInItsLogAndOnTheGraph() throws {
+    let lab = try lab()
+    try lab.press("4zfc", until: "┌✗ broker 1")
+    try lab.press("1", until: "✗ broker 1 crashed")
+    try lab.press("4G", until: "leader e2")
+    lab.expect("fetch reply")
+  }
+
+  @Test func aColleagueSeesTheSame() throws {
+    let lab = try lab()
+    try lab.press(">>" + Self.right + Self.right + "fc", until: "✗ crashed")
+    try lab.press("Brmine\rG<", until: "charge ×2")
+    let graph = lab.screen.lines.prefix(25)
+    try lab.press("xr", until: "wrote naive-checkout-mine.json")
+    #expect(try open(["lab", "naive-checkout-mine.json"]).screen.lines.prefix(25) == graph)
+    try open(["lab", "naive-checkout-mine.json", "--step", "0"]).expect("step 0/")
+  }
+
+  // MARK: What is seen
+
+  @Test(arguments: [(160, 48), (80, 24), (60, 16), (40, 10)])
+  func theGraphShowsADoubleChargeFromItsStepOn(columns: Int, rows: Int) throws {
+    let lab = try lab(Self.dies + ["--step", "36", "--focus", "pay"], columns, rows)
+    lab.expect(not: "charge ×2")
+    try lab.press(".", until: "charge ×2")
+    try lab.press("G", until: "AT TIP")
+    lab.expect("charge ×2")
+  }
+
+  @Test func panesOpenWhenTheyHaveSomethingToSay() throws {
+    let lab = try lab(Self.dies, 200, 60)
+    lab.expect(
+      "v check", "retries", "│ payment-dies-after-charging  0", not: "Inspector", "┌7 Props", "┌4 Log ─", "props 0")
+    try lab.press(Self.right, until: "2 Inspector")
+    lab.expect(not: "inbox", "┌4 Log ─")
+    try lab.press("G", until: "┌7 Props")
+    lab.expect("┌4 Log ─", "e explain")
+    try lab.press("wpay.attempts\r", until: "│ pay.attempts   ")
+  }
+
+  @Test func anAnswerOnTheWireCanBeDropped() throws {
+    let lab = try lab()
+    try lab.press(">>" + Self.right + Self.right + ".f", until: "d  drop the answer from pay to shop")
+    try lab.press("d", until: "─✗─")
+    try lab.press("Ge", until: "What would help")
+  }
+
+  @Test(arguments: [
+    ("F+", "{crash: pya, after: work}", "did you mean `pay`"), ("t", "soon", "neither"), ("w", "pay.x", "has no"),
+  ])
+  func aMistypedLineStays(keys: String, line: String, message: String) throws {
+    let lab = try lab([], 80, 24)
+    try lab.press(keys + line + "\r", until: message)
+    try lab.press("\u{05}q", until: line + "q")
+    try lab.press("\u{15}", until: message)
+    #expect(lab.screen.lines.last?.contains(line) == false)
+    try lab.press(Self.up, until: line)
+  }
+
+  @Test func aClickOpensATab() throws {
+    let lab = try lab([], 120, 40)
+    let row = try #require(lab.screen.lines.firstIndex { $0.contains("8 Progress") })
+    let place = "\u{1B}[<0;\(lab.screen.lines[row].prefix { $0 != "8" }.count + 3);\(row + 1)"
+    try lab.press(place + "M" + place + "m", until: "nothing has started yet")
+  }
+
+  @Test func columnsAreAlignedAndWordsAreWhole() throws {
+    let lab = try lab(
+      ["--scenario", "mailer-dies-after-sending", "--fault", "{pause: web, at: 15s, for: 1s}"], 120, 36)
+    try lab.press("OO", until: "not repeatable")
+    try lab.press("G5z", until: "15.000s")
+    let columns = lab.screen.lines.dropFirst().compactMap { line in
+      line.firstMatch(of: /\.\d{3}s/).map { line[..<$0.range.upperBound].count }
+    }
+    #expect(columns.count > 10 && Set(columns).count == 1)
+  }
+
+  @Test func instancesBatchesAndGuessesAreShown() throws {
+    let design = """
+      name: batches
+      nodes:
+        web: {kind: client, do: [{send: jobs}]}
+        worker: {instances: 3, trigger: {queue: jobs, batch: 10}, do: [{effect: email}]}
+      """
+    let file = try folder.write("batches.yaml", design)
+    let lab = try open(["lab", file, "--focus", "worker", "--fault", "{crash: worker/3, at: 0s}"])
+    try lab.press("]]", until: "2/3 up")
+    lab.expect("3 instances", "up to 10 from jobs")
+    try lab.press("s", until: "by readers, each for up to 30s")
+    let template = try open(["lab", Program.root + "/Tests/Templates/01-honey-labels/template.yaml"])
+    template.expect("guessed")
+  }
+
+  // MARK: Lessons
+
+  /// Opens a lesson at its fourth step.
+  private func fourthStep(of lesson: String) throws -> PseudoTerminal {
+    let lab = try open(["learn", lesson])
+    lab.expect(not: "Inspector", "┌7 Props")
+    for step in 2...4 {
+      try lab.press("p", until: "go on to the next step")
+      try lab.press("n", until: "step \(step) of")
+    }
+    return lab
+  }
+
+  @Test func oneCardIsSeenAtATimeAndTheNamedKeyWorks() throws {
+    let lab = try fourthStep(of: "16")
+    try lab.press("s", until: "What the search found")
+    lab.expect("T answers", not: "One question")
+    try lab.press("T", until: "your answer")
+    lab.expect(not: "What the search found")
+    try lab.press("Tb3", until: "your answer: b3")
+    try lab.press("\r", until: "Right.")
+  }
+
+  @Test func aMachineHasOneName() throws {
+    let lab = try open(["learn", "16"])
+    try lab.press("\rf", until: "6  crash w1 of orders/log")
+    try lab.press("6", until: "orders/log/w1 is crashed")
+    try lab.press("2", until: "Inspector")
+    lab.expect("orders/log/w1  crashes", not: "broker 1", "orders/log/5")
+  }
+
+  @Test func aPlainLessonWrapsBetweenWordsAndTakesWhatIsSeen() throws {
+    let lesson = try PseudoTerminal(["learn", "1", "--plain"], in: folder.url, columns: 80, rows: 24)
+    lesson.type("select mailer\ranswer the dotted one\r")
+    try lesson.wait(for: "(`on` goes on)")
+    #expect(lesson.text.split(whereSeparator: \.isNewline).allSatisfy { $0.trimmingPrefix("> ").count <= 80 })
+  }
+}
+
+extension PseudoTerminal {
+  fileprivate func press(_ keys: String, until text: String) throws {
+    type(keys)
+    try wait(for: text)
+    try settleWholly()
+  }
+
+  fileprivate func expect(_ seen: String..., not unseen: String..., sourceLocation: SourceLocation = #_sourceLocation) {
+    let wrong = seen.filter { !screen.text.contains($0) } + unseen.filter(screen.text.contains)
+    #expect(wrong.isEmpty, "\(screen.text)", sourceLocation: sourceLocation)
+  }
+}

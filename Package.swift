@@ -77,6 +77,8 @@ let package = Package(
     house("KafkaLog", ["MachineContract", "LogContract", "Quorums", "Primitives"]),
     house("BookKeeperLog", ["MachineContract", "LogContract", "Quorums", "Primitives"]),
     house("VirtualLog", ["MachineContract", "LogContract", "Quorums", "Primitives"]),
+    house("SequencedLog", ["MachineContract", "LogContract", "Quorums", "Primitives"]),
+    house("ObjectLog", ["MachineContract", "LogContract", "Primitives"]),
     house("IdealLog", ["MachineContract", "LogContract", "Primitives"]),
     house("GraphNodes", ["MachineContract", "LogContract", "ProgressGraph", "Primitives"]),
     house("ClusterModel", ["MachineContract", "Primitives"]),
@@ -89,23 +91,24 @@ let package = Package(
     house(
       "LogPictures",
       [
-        "RaftLog", "MultiPaxosLog", "KafkaLog", "BookKeeperLog", "VirtualLog", "IdealLog", "ClusterModel",
-        "MachineContract", "LogContract", "Quorums", "Primitives",
+        "RaftLog", "MultiPaxosLog", "KafkaLog", "BookKeeperLog", "VirtualLog", "SequencedLog", "ObjectLog",
+        "IdealLog", "ClusterModel", "MachineContract", "LogContract", "Quorums", "Primitives",
       ]),
     // Layer 5
     house("DesignRules", ["CouplingAnalysis", "ProgressGraph", "Primitives"]),
     house(
       "LogDescriptors",
       [
-        "LogPictures", "RaftLog", "MultiPaxosLog", "KafkaLog", "BookKeeperLog", "VirtualLog", "ProgressGraph",
-        "ClusterModel", "MachineContract", "LogContract", "Quorums", "Primitives",
+        "LogPictures", "RaftLog", "MultiPaxosLog", "KafkaLog", "BookKeeperLog", "VirtualLog", "SequencedLog",
+        "ObjectLog", "ProgressGraph", "ClusterModel", "MachineContract", "LogContract", "Quorums", "Primitives",
       ]),
     // Layer 6
     house(
       "LogBench",
       [
-        "LogPictures", "RaftLog", "MultiPaxosLog", "KafkaLog", "BookKeeperLog", "VirtualLog", "Exploration",
-        "LogDescriptors", "Simulation", "ClusterModel", "MachineContract", "LogContract", "Quorums", "Primitives",
+        "LogPictures", "RaftLog", "MultiPaxosLog", "KafkaLog", "BookKeeperLog", "VirtualLog", "SequencedLog",
+        "ObjectLog", "Exploration", "LogDescriptors", "Simulation", "ClusterModel", "MachineContract", "LogContract",
+        "Quorums", "Primitives",
       ]),
     house(
       "LabWorld",
@@ -199,8 +202,8 @@ let package = Package(
       "LogBenchTests",
       [
         "LogBench", "LogPictures", "RaftLog", "MultiPaxosLog", "KafkaLog", "BookKeeperLog", "VirtualLog", "IdealLog",
-        "Exploration", "Simulation", "ClusterModel", "MachineContract", "LogContract", "Quorums", "LabTesting",
-        "Primitives",
+        "SequencedLog", "ObjectLog", "Exploration", "Simulation", "ClusterModel", "MachineContract", "LogContract",
+        "Quorums", "LabTesting", "Primitives",
       ]),
     tests(
       "LogDescriptorsTests",
@@ -239,7 +242,7 @@ let package = Package(
         "LabEngine", "LabWorld", "LogPictures", "Simulation", "Exploration", "Properties", "GraphNodes", "GraphFile",
         "CouplingAnalysis", "DesignRules", "LabTesting", "ClusterModel", "LogContract", "IdealLog", "RaftLog",
         "MultiPaxosLog", "KafkaLog", "BookKeeperLog", "VirtualLog", "MachineContract", "ProgressGraph", "Primitives",
-        "Reporting",
+        "Reporting", "SequencedLog", "ObjectLog",
       ]),
     tests(
       "ReportingTests",

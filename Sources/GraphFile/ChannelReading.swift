@@ -80,6 +80,20 @@ extension GraphAssembly {
       limit = (size.key, value)
     }
     if kind == .raft, let replicas = LogSpecification.sizes(of: kind).first { checkQuorums(item, of: replicas) }
+    if kind == .sequencedLog || kind == .objectLog { checkTimes(item) }
+    if item["ack"]?.text == "put", let asked = item["idempotence"], asked.flag == true {
+      findings.error(
+        .outOfRange, at: asked, "`idempotence` needs `ack: commit`",
+        hint: "with `ack: put` an entry is acknowledged before its number is checked, and can no longer be refused")
+    }
+  }
+
+  /// A timer of no length would fire for ever without any time passing.
+  private mutating func checkTimes(_ item: Item) {
+    for pair in item.pairs ?? [] {
+      guard let length = pair.value.duration, length < .milliseconds(1) || length > .hours(24) else { continue }
+      findings.error(.outOfRange, at: pair.value, "`\(pair.name)` is between 1ms and 1d")
+    }
   }
 
   /// A Raft group has nobody else to ask: a larger quorum is never reached.

@@ -53,8 +53,31 @@ enum LogTables {
         .init("placement", .word("converged", "disaggregated"), "Where the log servers run."),
         .init("fsync", .flag, "Sync before answering."),
       ]
+    case .sequencedLog: sequencedLogSettings
+    case .objectLog: objectLogSettings
     }
   }
+
+  private static let sequencedLogSettings: [Table.Key] = [
+    .init("storage_servers", servers, "Storage servers."),
+    .init("replication", .word("chain", "quorum"), "Write to one server after another, or to a majority at once."),
+    .init("min_copies", servers, "Least members of a chain."), .init("fsync", .flag, "Sync before answering."),
+    .init("hole_timeout", .duration, "Until a reader fills an empty position."),
+    .init("suspect_timeout", .duration, "Until a silent machine is replaced."),
+  ]
+
+  private static let objectLogSettings: [Table.Key] = [
+    .init("brokers", servers, "Brokers."),
+    .init("ack", .word("commit", "put"), "Acknowledge once an entry has its position, or once it is stored."),
+    .init("idempotence", .flag, "Producers number their appends."),
+    .init("flush_interval", .duration, "How long a broker gathers entries for an object."),
+    .init("flush_entries", .count(1...1000), "Entries that close an object at once."),
+    .init("dedup_window", .count(1...64), "Sequence numbers remembered for each producer."),
+    .init("delete_delay", .duration, "Until an object that lost its last pointer is deleted."),
+    .init("orphan_age", .duration, "Until an object that nobody committed may be deleted."),
+    .init("collector", .flag, "Delete objects that nobody committed."),
+    .init("compaction", .flag, "Merge small objects."),
+  ]
 
   // MARK: Knobs
 
@@ -77,6 +100,8 @@ enum LogTables {
     case .kafka: keys = kafka
     case .bookkeeper: keys = bookkeeper
     case .virtualLog: keys = virtualLog
+    case .sequencedLog: keys = sequencedLog
+    case .objectLog: keys = objectLog
     }
     return Table("`weaken` of protocol `\(kind.rawValue)`", keys)
   }
@@ -125,4 +150,25 @@ enum LogTables {
     + flags("meta_cas", "seal_persisted", "repair_on_sealed_tail", "in_order_store", "payload_check_on_duplicate")
     + [words("sequencer_reincarnation", "never", "reset"), words("read_bound", "virtual_tail", "local_tail")]
     + flags("trust_loglet_sealed_tail", "copy_before_modify", "request_ids")
+
+  private static let sequencedLog: [Table.Key] =
+    flags(
+      "check_epoch", "write_once", "confirm_tail", "settle_position", "reset_returning", "copy_before_join",
+      "fill_holes", "layout_cas", "trim_mark", "fresh_identity_on_wipe", "fill_adopts", "fill_promises", "void_rule")
+    + [
+      words("next_epoch_start", "sealed_tail", "zero"), words("members", "answered", "old"),
+      words("member_order", "kept", "new_first"), words("write_order", "chain", "any"),
+      words("fill_from", "first", "last"), quorum("ack_copies", "all"), words("read_from", "last", "any"),
+      words("sequencer_restart", "refuses", "resumes"), quorum("store_quorum", "majority"),
+      quorum("seal_quorum", "majority"),
+    ]
+
+  private static let objectLog: [Table.Key] =
+    flags(
+      "condemn_first", "sequence_check", "retry_missing", "swap_before_delete", "swap_check", "unique_keys",
+      "commit_once", "put_before_commit", "commit_in_order", "service_sync")
+    + [
+      words("dedup", "service", "broker", "none"), words("tail_from", "service", "cache"),
+      words("collect_when", "unreferenced", "any_trimmed"),
+    ]
 }

@@ -39,7 +39,7 @@ public final class Deployment: Sendable {
   /// Indexed by `NodeID`: the most units that one instance works on at once.
   private let concurrency: [Int]
   let waits: WaitIndex
-  private let fronts: [LogOwner: [MachineID]]
+  private let placementsByOwner: [LogOwner: LogPlacement]
   /// Effects of externals without steps, by handler.
   private let impliedEffects: [HandlerID: NameID]
   /// Indexed by `NameID`: true for a field with one value for all triggers of the load.
@@ -114,7 +114,7 @@ public final class Deployment: Sendable {
     }
     firstReplica = next
     placements = Self.place(graph, logs: logs, from: next)
-    fronts = Dictionary(uniqueKeysWithValues: placements.map { ($0.owner, $0.fronts) })
+    placementsByOwner = Dictionary(uniqueKeysWithValues: placements.map { ($0.owner, $0) })
     consumers = graph.channelIDs.map(index.consumingNodes)
     readers = zip(graph.channelIDs, consumers).map { channel, nodes in nodes.map { graph.reader($0, of: channel) } }
     concurrency = graph.nodes.map { node in
@@ -143,7 +143,7 @@ public final class Deployment: Sendable {
     channelNames = other.channelNames
     impliedEffects = other.impliedEffects
     waits = other.waits
-    fronts = other.fronts
+    placementsByOwner = other.placementsByOwner
     (readers, subscribers, catchesByName) = (other.readers, other.subscribers, other.catchesByName)
     (instances, concurrency) = (other.instances, other.concurrency)
     var isShared = other.isShared
@@ -206,7 +206,7 @@ public final class Deployment: Sendable {
 
   /// The machines of a log that clients speak to; the first of them orders at the start.
   public func logFronts(of owner: LogOwner) -> [MachineID] {
-    fronts[owner] ?? []
+    placementsByOwner[owner]?.fronts ?? []
   }
 
   public func isTableJob(_ node: NodeID) -> Bool { tableJobs.contains(node) }
@@ -243,7 +243,9 @@ public final class Deployment: Sendable {
   }
 
   func client(of log: LogOwner, incarnation: UInt32) -> LogClient<Record> {
-    LogClient(replicas: logFronts(of: log), incarnation: incarnation, groupsAppends: !hasFormerRules)
+    LogClient(
+      replicas: logFronts(of: log), incarnation: incarnation, groupsAppends: !hasFormerRules,
+      batchingWait: placementsByOwner[log]?.specification.batchingWait)
   }
 
   /// A person does not queue behind another, and a suspended durable run holds no thread.

@@ -69,7 +69,13 @@ extension LogConfiguration {
   public init(_ specification: LogSpecification) {
     self.init()
     for (key, value) in specification.sizes { set(key, to: String(value)) }
-    for entry in specification.settings + specification.weakened { set(entry.key, to: entry.value.text) }
+    for entry in specification.settings + specification.weakened {
+      if case .duration(let length) = entry.value {
+        set(entry.key, to: TypedDuration.spelling(of: length.microseconds))
+      } else {
+        set(entry.key, to: entry.value.text)
+      }
+    }
     precondition(impossibility == nil, "a file was read that asks for a log without \(impossibility ?? "")")
   }
 

@@ -12,16 +12,21 @@ public struct Bench<Log: BenchedLog>: Sendable {
 
   /// - Throws: the first thing that is wrong with the order.
   public init(_ order: BenchOrder) throws(BenchRefusal) {
-    var configuration = Log.Configuration()
-    try Self.set(order.settings, Log.Configuration.settings, in: &configuration) { .unknownSetting($0, known: $1) }
-    try Self.set(order.weakened, Log.Configuration.knobs, in: &configuration) { .unknownKnob($0, known: $1) }
-    if let rule = configuration.impossibility { throw BenchRefusal(complaint: .impossible(rule: rule)) }
+    let configuration = try Self.configuration(of: order)
     self.order = order
     let spares = min(order.limits[.reconfigurations], BenchOrder.mostSpares)
     log = Log(configuration, clients: order.clients, spares: spares)
     var teller = BenchTeller(log, limits: order.limits)
     if let script = order.script { try teller.play(script) }
     prologue = teller
+  }
+
+  static func configuration(of order: BenchOrder) throws(BenchRefusal) -> Log.Configuration {
+    var configuration = Log.Configuration()
+    try set(order.settings, Log.Configuration.settings, in: &configuration) { .unknownSetting($0, known: $1) }
+    try set(order.weakened, Log.Configuration.knobs, in: &configuration) { .unknownKnob($0, known: $1) }
+    if let rule = configuration.impossibility { throw BenchRefusal(complaint: .impossible(rule: rule)) }
+    return configuration
   }
 
   private static func set(

@@ -29,6 +29,8 @@ struct BenchClock<Log: BenchedLog> {
   private(set) var writes = 0
   /// When each append was acknowledged, by request.
   private(set) var acknowledged: [(request: UInt64, instant: SimInstant)] = []
+  /// Every message that has arrived, in order.
+  private(set) var delivered: [Envelope<M>] = []
   private let writeLatency: SimDuration
   /// A machine whose messages take longer, and how long.
   private let slow: (machine: MachineID, delay: SimDuration)?
@@ -87,7 +89,8 @@ struct BenchClock<Log: BenchedLog> {
         writes += 1
         schedule(.completeWrite(machine, incarnation: cluster[machine].incarnation), after: writeLatency)
       case .observed(_, .log(.acknowledged(let request, _, _))): acknowledged.append((request, now))
-      case .observed, .delivered, .lost, .refused, .disarmed, .fired, .choiceOpened, .chosen, .choiceAbandoned,
+      case .delivered(let envelope): delivered.append(envelope)
+      case .observed, .lost, .refused, .disarmed, .fired, .choiceOpened, .chosen, .choiceAbandoned,
         .writeCompleted, .writeAbandoned, .crashed, .restarted, .paused, .resumed, .refusing, .accepting, .severed,
         .healed:
         break

@@ -8,7 +8,9 @@ public struct BenchMeasures: Equatable, Sendable {
   public var kind: BenchKind
   /// Machines of the group, those of its control plane among them.
   public var machines: Int
-  /// From the orderer's taking an append to its being committed there; nil where it never was.
+  /// How long an append waits for others before the first message; not among the delays.
+  public var batchingWait: SimDuration
+  /// From an append's arrival at the log to its being acknowledged there; nil where it never was.
   public var delaysToCommit: Double?
   /// With a client that is one message away.
   public var delaysAtClient: Double?
@@ -29,17 +31,27 @@ public struct BenchMeasures: Equatable, Sendable {
   public var restartOutage: SimDuration?
   /// Disks that may be lost without losing what was acknowledged; nil for any number.
   public var disksTolerated: Int?
+  /// How often the entry itself reaches or leaves the machine that orders, its arrival from the client included.
+  public var copiesThroughOrderer: Int
+  /// Messages that carry the entry from one of three zones to another.
+  public var copiesBetweenZones: Int
 }
 
 extension BenchKind {
   /// Measures the protocol as it is without any setting.
-  public func measure() -> BenchMeasures? { try? perform(Measuring(kind: self)) }
+  public func measure() -> BenchMeasures? { try? BenchOrder(self).measure() }
+}
+
+extension BenchOrder {
+  /// Measures the protocol with the settings of this order.
+  public func measure() throws(BenchRefusal) -> BenchMeasures { try kind.perform(Measuring(order: self)) }
 
   private struct Measuring: BenchTask {
-    let kind: BenchKind
+    let order: BenchOrder
 
-    func perform<Log: BenchedLog>(_ log: Log.Type) -> BenchMeasures {
-      BenchStopwatch(log: Log.inTime(Log.Configuration(), clients: 2), kind: kind).measures()
+    func perform<Log: BenchedLog>(_ log: Log.Type) throws(BenchRefusal) -> BenchMeasures {
+      let configuration = try Bench<Log>.configuration(of: order)
+      return BenchStopwatch(log: Log.inTime(configuration, clients: 2), kind: order.kind).measures()
     }
   }
 }
@@ -51,43 +63,47 @@ private struct BenchStopwatch<Log: BenchedLog> {
 
   /// Until the group has settled.
   private static var start: SimInstant { .start + .seconds(2) }
-  private static var pause: SimDuration { .milliseconds(200) }
+  private var pause: SimDuration { .milliseconds(200) + log.batchingWait }
   private static var appends: Int { 10 }
 
   func measures() -> BenchMeasures {
     let plain = BenchClock(log)
-    let (idle, busy) = (windows(plain, appending: false), windows(plain, appending: true))
     let delay = self.delay(plain)
+    let delays = Int64(delay?.rounded(.up) ?? 2)
+    let (idle, busy) = (windows(plain, delays, appending: false), windows(plain, delays, appending: true))
+    let copies = copies(plain)
     let written = self.delay(BenchClock(log, writeLatency: BenchClock<Log>.delay))
     return BenchMeasures(
-      kind: kind, machines: plain.cluster.slots.count, delaysToCommit: delay, delaysAtClient: delay.map { $0 + 2 },
+      kind: kind, machines: plain.cluster.slots.count, batchingWait: log.batchingWait, delaysToCommit: delay,
+      delaysAtClient: delay.map { $0 + 2 },
       messagesToCommit: Self.median(zip(busy, idle).map { $0.early - $1.early }),
       messages: Self.median(zip(busy, idle).map { $0.messages - $1.messages }),
       writes: Self.median(zip(busy, idle).map { $0.writes - $1.writes }),
       writesOnPath: delay.flatMap { delay in written.map { $0 - delay } }, survivesSlowMachine: survivesSlow(delay),
       outage: outage(restarting: false), restartOutage: outage(restarting: true),
-      disksTolerated: log.tolerance.wipes)
+      disksTolerated: log.tolerance.wipes, copiesThroughOrderer: copies.throughOrderer,
+      copiesBetweenZones: copies.betweenZones)
   }
 
   /// What is sent and written between an append and the next, or when there would be one.
   private struct Window {
-    /// Within the two delays that the append takes.
+    /// Within the delays that the append takes.
     var early = 0
     var messages = 0
     var writes = 0
   }
 
-  private func windows(_ clock: BenchClock<Log>, appending: Bool) -> [Window] {
+  private func windows(_ clock: BenchClock<Log>, _ delays: Int64, appending: Bool) -> [Window] {
     var clock = clock
     clock.run(until: Self.start)
     return (1...Self.appends).map { number in
       let (instant, messages, writes) = (clock.now, clock.messages, clock.writes)
       var window = Window()
       if appending { append(number, &clock) }
-      // What the commit itself sets off comes at the end of the second delay.
-      clock.run(until: instant + (BenchClock<Log>.delay * 2 - .microseconds(1)))
+      // What the commit itself sets off comes at the end of the last delay.
+      clock.run(until: instant + log.batchingWait + (BenchClock<Log>.delay * delays - .microseconds(1)))
       window.early = clock.messages - messages
-      clock.run(until: instant + Self.pause)
+      clock.run(until: instant + pause)
       window.messages = clock.messages - messages
       window.writes = clock.writes - writes
       return window
@@ -108,11 +124,33 @@ private struct BenchStopwatch<Log: BenchedLog> {
     clock.run(until: Self.start)
     for number in 1...Self.appends {
       append(number, &clock)
-      clock.run(until: clock.now + Self.pause)
+      clock.run(until: clock.now + pause)
     }
     guard let last = clock.acknowledged.last, last.request == UInt64(Self.appends) else { return nil }
-    let asked = Self.start + .microseconds(Self.pause.microseconds * Int64(Self.appends - 1))
-    return Double((last.instant - asked).microseconds) / Double(BenchClock<Log>.delay.microseconds)
+    let asked = Self.start + .microseconds(pause.microseconds * Int64(Self.appends - 1))
+    return Double((last.instant - asked - log.batchingWait).microseconds) / Double(BenchClock<Log>.delay.microseconds)
+  }
+
+  /// Follows the last of the appends through the messages that carry its entry.
+  private func copies(_ clock: BenchClock<Log>) -> (throughOrderer: Int, betweenZones: Int) {
+    var clock = clock
+    clock.run(until: Self.start)
+    let (orderer, target) = (log.orderer(in: clock.cluster), log.appendTargets(in: clock.cluster).first)
+    for number in 1...Self.appends {
+      append(number, &clock)
+      clock.run(until: clock.now + pause)
+    }
+    let carrying = clock.delivered.filter { Self.holds(BenchPayload(UInt8(Self.appends)), $0.message) }
+    let crossing = carrying.count { envelope in
+      guard let from = log.zone(of: envelope.from), let to = log.zone(of: envelope.to) else { return false }
+      return from != to
+    }
+    return (carrying.count { $0.from == orderer || $0.to == orderer } + (target == orderer ? 1 : 0), crossing)
+  }
+
+  /// By reflection, so that no protocol has to say which of its messages carry entries, or can say it wrongly.
+  private static func holds(_ payload: BenchPayload, _ value: Any) -> Bool {
+    value as? BenchPayload == payload || Mirror(reflecting: value).children.contains { holds(payload, $0.value) }
   }
 
   private func survivesSlow(_ delay: Double?) -> Bool {

@@ -5,6 +5,8 @@ public import Primitives
 public enum BenchKind: String, CaseIterable, Sendable {
   case raft, multipaxos, kafka, bookkeeper
   case virtualLog = "virtual_log"
+  case sequencedLog = "sequenced_log"
+  case objectLog = "object_log"
 }
 
 /// Something to do with whichever log a kind names.
@@ -22,6 +24,8 @@ extension BenchKind {
     case .kafka: try task.perform(KafkaBench.self)
     case .bookkeeper: try task.perform(BookKeeperBench.self)
     case .virtualLog: try task.perform(VirtualLogBench.self)
+    case .sequencedLog: try task.perform(SequencedBench.self)
+    case .objectLog: try task.perform(ObjectBench.self)
     }
   }
 

@@ -85,6 +85,7 @@ struct BenchRules<Log: BenchedLog>: Model {
         for machine in targets { menu.append(.action(.invoke(machine, operation), .append(payload))) }
       }
     }
+    if log.numbersAppends, environment.left[.duplicates] > 0 { addRepeats(cluster, environment, &menu) }
     if environment.left[.reads] > 0 {
       // The requests of reads count on where those of appends can never be.
       let request = UInt64(256 + limits[.reads] - environment.left[.reads])
@@ -97,10 +98,20 @@ struct BenchRules<Log: BenchedLog>: Model {
     }
   }
 
+  /// A client that has had no answer asks again, wherever it can.
+  private func addRepeats(_ cluster: Cluster<M>, _ environment: BenchEnvironment, _ menu: inout Menu) {
+    for number in 0..<limits[.appends] where environment.appended & 1 << UInt64(number) != 0 {
+      let operation = M.Operation.append(request: UInt64(number + 1), BenchPayload(UInt8(number + 1)))
+      for machine in log.appendTargets(in: cluster) {
+        add(.invoke(machine, operation), .duplicates, environment, &menu)
+      }
+    }
+  }
+
   /// Payloads that may be appended next: the first that was not, or with the reduction off any that was not.
   private func nextPayloads(_ environment: BenchEnvironment) -> [BenchPayload] {
     let free = (1...limits[.appends]).filter { environment.appended & 1 << UInt64($0 - 1) == 0 }
-    return free.prefix(chosen.payloads ? 1 : free.count).map { BenchPayload(UInt8($0)) }
+    return free.prefix(chosen.payloads || log.numbersAppends ? 1 : free.count).map { BenchPayload(UInt8($0)) }
   }
 
   private func addFaults(
@@ -142,7 +153,10 @@ struct BenchRules<Log: BenchedLog>: Model {
 
   func record(_ events: [Event<M>], paying cost: BenchCost?, _ cluster: Cluster<M>, in history: inout History) {
     if case .append(let payload) = cost { history.common.appendAsked(Int(payload.number), entry: payload.fingerprint) }
-    if case .read(let request) = cost { history.common.readAsked(request) }
+    if case .read(let request) = cost {
+      history.common.readAsked(request)
+      history.laws.readAsked(request)
+    }
     var broken: [LawViolation] = []
     for case .observed(let machine, .log(let observation)) in events {
       if let violation = history.common.observe(observation, at: machine) { broken.append(violation) }

@@ -134,6 +134,7 @@ struct BenchTeller<Log: BenchedLog> {
     case .sealed(let epoch): "\(name) seals \(epoch)"
     case .truncated(let index): "\(name) drops \(place(index)) and after"
     case .committed(let index, _, let entry): "\(name) commits \(payload(entry)) at \(place(index))"
+    case .acknowledged(_, 0, let entry): "client: \(payload(entry)) is acknowledged without a position"
     case .acknowledged(_, let index, let entry): "client: \(payload(entry)) is acknowledged at \(place(index))"
     case .rejected(let request): "client: \(payload(request: request)) is turned away"
     case .readAnswered(_, let tail): "client: a read is answered up to \(place(tail))"

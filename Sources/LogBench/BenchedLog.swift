@@ -67,6 +67,17 @@ public protocol BenchedLog: Sendable {
   /// plane, a learner or a client.
   func isPeer(_ machine: MachineID) -> Bool
 
+  /// Of three zones, with the client in zone 0; nil for a service that every zone has. By default the peers take turns,
+  /// and all others are with the client.
+  func zone(of machine: MachineID) -> Int?
+
+  /// How long an append waits for others before anything is sent. By default, not at all.
+  var batchingWait: SimDuration { get }
+
+  /// Whether the request of an append is its producer's sequence number. Appends are then asked for in their order, and
+  /// a client may repeat one at any target, at the cost of a duplicate. By default, not.
+  var numbersAppends: Bool { get }
+
   /// The faults that the configuration claims to survive, as if nothing of it were weakened.
   var tolerance: FaultTolerance { get }
 
@@ -89,6 +100,9 @@ extension BenchedLog {
   public func classes(of envelope: Envelope<M>) -> UInt64 { 0 }
   public func orderer(in cluster: Cluster<M>) -> MachineID? { appendTargets(in: cluster).first }
   public func isPeer(_ machine: MachineID) -> Bool { true }
+  public func zone(of machine: MachineID) -> Int? { isPeer(machine) ? machine.index % 3 : 0 }
+  public var batchingWait: SimDuration { .zero }
+  public var numbersAppends: Bool { false }
 }
 
 /// Something that whoever runs the system may ask of a machine.

@@ -15,6 +15,10 @@ public struct CommonLaws: Equatable, Sendable {
     var isRejected = false
     /// The highest position acknowledged when it was asked for.
     var floor: UInt64
+    /// It was acknowledged without a position.
+    var isUnplaced = false
+    /// The entries that were acknowledged without a position when it was asked for.
+    var follows: [UInt64] = []
   }
 
   private struct Read: Equatable, Sendable {
@@ -51,13 +55,14 @@ public struct CommonLaws: Equatable, Sendable {
   }
 
   /// Whether anything was acknowledged, answered or led: what tests look at to see that something happened at all.
-  public var hasAcknowledged: Bool { highestAcknowledged > 0 }
+  public var hasAcknowledged: Bool { highestAcknowledged > 0 || appends.contains { $0?.isUnplaced == true } }
 
   // MARK: What is asked
 
   public mutating func appendAsked(_ request: Int, entry: UInt64) {
     while appends.count < request { appends.append(nil) }
-    appends[request - 1] = Append(entry: entry, floor: highestAcknowledged)
+    let unplaced = appends.compactMap { $0?.isUnplaced == true ? $0?.entry : nil }
+    appends[request - 1] = Append(entry: entry, floor: highestAcknowledged, follows: unplaced)
   }
 
   public mutating func readAsked(_ request: UInt64) {
@@ -103,6 +108,9 @@ public struct CommonLaws: Equatable, Sendable {
       if agreed.contains(where: { $0.entry == entry && $0.index != index }) {
         return LawViolation("C7", "Validity", "one append stands at two positions of the log")
       }
+      if !append.follows.allSatisfy({ earlier in agreed[..<place].contains { $0.entry == earlier } }) {
+        return Self.overtaken
+      }
     }
     return nil
   }
@@ -112,14 +120,17 @@ public struct CommonLaws: Equatable, Sendable {
     guard appends.indices.contains(number), let append = appends[number], append.entry == entry else {
       return LawViolation("C7", "Validity", "what was acknowledged was never asked for")
     }
+    guard index > 0 else {
+      appends[number]?.isUnplaced = true
+      return nil
+    }
     appends[number]?.index = index
     highestAcknowledged = max(highestAcknowledged, index)
-    if index <= append.floor {
-      return LawViolation(
-        "C5", "RealTimeOrder", "an append stands before one that was acknowledged before it was asked for")
-    }
-    return nil
+    return index <= append.floor ? Self.overtaken : nil
   }
+
+  private static let overtaken = LawViolation(
+    "C5", "RealTimeOrder", "an append stands before one that was acknowledged before it was asked for")
 
   private mutating func reject(_ request: UInt64) -> LawViolation? {
     let number = Int(request) - 1
@@ -143,7 +154,8 @@ public struct CommonLaws: Equatable, Sendable {
   public mutating func judge<Laws: LogLaws>(_ laws: Laws, _ cluster: Cluster<Laws.M>) -> [LawViolation] {
     var broken: [LawViolation] = []
     for append in appends {
-      guard let append, append.index > 0, !laws.stands(append.entry, at: append.index, in: cluster) else { continue }
+      guard let append, append.index > 0 || append.isUnplaced, !laws.stands(append.entry, at: append.index, in: cluster)
+      else { continue }
       broken.append(LawViolation("C1", "AckDurable", "an acknowledged entry is not where its client was told"))
       break
     }
@@ -168,6 +180,9 @@ extension CommonLaws: Fingerprintable {
       // Once it is acknowledged, what it had to follow is judged.
       fingerprinter.feed(append.map { $0.index > 0 ? 0 : $0.floor } ?? 0)
       fingerprinter.feed(append?.isRejected ?? false)
+      guard let append, append.isUnplaced || !append.follows.isEmpty else { continue }
+      fingerprinter.feed(append.isUnplaced)
+      fingerprinter.feed(append.follows)
     }
     fingerprinter.feed(reads.count)
     for read in reads {

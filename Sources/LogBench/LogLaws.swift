@@ -17,8 +17,12 @@ public protocol LogLaws: Fingerprintable, Equatable, Sendable {
   /// - Returns: what is broken now. A law of the state may be told again after every action.
   mutating func judge(_ events: [Event<M>], _ cluster: Cluster<M>) -> [LawViolation]
 
+  /// Told before the action in which a client asks for a linearizable read is judged. By default, nothing is done.
+  mutating func readAsked(_ request: UInt64)
+
   /// C1: whether an acknowledged entry stands at its position in the log that the newest configuration defines, and can
-  /// be read from machines that are up or can come up again.
+  /// be read from machines that are up or can come up again. The position is 0 for an entry that was acknowledged
+  /// without one.
   func stands(_ entry: UInt64, at index: UInt64, in cluster: Cluster<M>) -> Bool
 
   /// C4: the committed tail as somebody who sees every machine tells it: the last committed position, 0 for none.
@@ -41,6 +45,7 @@ public protocol LogLaws: Fingerprintable, Equatable, Sendable {
 }
 
 extension LogLaws {
+  public mutating func readAsked(_ request: UInt64) {}
   public var hasGivenUpUnsyncedWrites: Bool { false }
   public func reads(_ event: Event<M>) -> Bool { true }
   public func feedRead(of slot: Slot<M>, into view: inout Fingerprinter) { view.feed(slot) }

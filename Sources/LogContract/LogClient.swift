@@ -33,27 +33,44 @@ public struct LogClient<Payload: LogPayload>: Equatable, Fingerprintable, Sendab
 
   private let replicas: [MachineID]
   private let groupsAppends: Bool
+  /// How long a replica holds an append back before it does anything: silence for so long means nothing.
+  private let batchingWait: SimDuration
   /// The replica asked last, as a position in `replicas`.
   private var target: Int
   /// Head first; only the head is in flight.
   private var waiting = Deque<Request>()
   private var nextRequest: UInt64
+  /// Reads so far, where they are counted apart so that appends have consecutive ids; nil where they are not.
+  private var reads: UInt64?
   /// Attempts at the head since it became the head: sets the wait before the next.
   private var attempts = 0
 
   /// Attempts after which the wait grows no more.
   private static var longestWait: Int { 8 }
 
-  /// - Parameter incarnation: the owner's; requests of an earlier life are told apart by it.
-  public init(replicas: [MachineID], incarnation: UInt32, groupsAppends: Bool = true) {
+  /// - Parameters:
+  ///   - incarnation: the owner's; requests of an earlier life are told apart by it.
+  ///   - batchingWait: for a log that batches the appends of numbered producers. The lower half of an append's id is
+  ///     then its sequence number, from 0 in each life.
+  public init(
+    replicas: [MachineID], incarnation: UInt32, groupsAppends: Bool = true, batchingWait: SimDuration? = nil
+  ) {
     precondition(!replicas.isEmpty, "a log has at least one replica")
     self.replicas = replicas
     self.groupsAppends = groupsAppends
+    self.batchingWait = batchingWait ?? .zero
+    reads = batchingWait.map { _ in 0 }
     target = 0
     nextRequest = UInt64(incarnation) << 32
   }
 
   public var isIdle: Bool { waiting.isEmpty }
+
+  /// The id of the request at the head.
+  private var headRequest: UInt64 {
+    guard let reads, case .read? = waiting.first else { return nextRequest }
+    return (nextRequest >> 32) << 32 | 1 << 31 | reads
+  }
 
   public mutating func append<User: LogUser>(_ payload: Payload, into out: inout Outbox<User>)
   where User.Payload == Payload {
@@ -78,11 +95,11 @@ public struct LogClient<Payload: LogPayload>: Equatable, Fingerprintable, Sendab
       advance(into: &out)
       return .appended(payload, index: index)
     case .entries(let request, _, let payloads):
-      guard request == nextRequest, case .read = head else { return nil }
+      guard request == headRequest, case .read = head else { return nil }
       advance(into: &out)
       return .entries(payloads)
     case .redirected(let request, let hint):
-      guard request == nextRequest else { return nil }
+      guard request == headRequest else { return nil }
       redirect(to: hint, awayFrom: replica, into: &out)
       return nil
     case .append, .read:
@@ -98,8 +115,8 @@ public struct LogClient<Payload: LogPayload>: Equatable, Fingerprintable, Sendab
   }
 
   private mutating func advance<User: LogUser>(into out: inout Outbox<User>) where User.Payload == Payload {
+    if let count = reads, case .read? = waiting.first { reads = count + 1 } else { nextRequest += 1 }
     waiting.remove(at: 0)
-    nextRequest += 1
     attempts = 0
     if groupsAppends, waiting.count > 1 { groupWaiting(by: User.group) }
     if waiting.isEmpty {
@@ -134,18 +151,19 @@ public struct LogClient<Payload: LogPayload>: Equatable, Fingerprintable, Sendab
     let message: LogMessage<Payload> =
       switch head {
       case .append(let payload): .append(request: nextRequest, payload)
-      case .read: .read(request: nextRequest, from: 1)
+      case .read: .read(request: headRequest, from: 1)
       }
     out.send(User.wrap(message), to: replicas[target])
     // 200 ms at first, because an election takes about as long; doubled up to a minute while nobody answers.
     let wait = SimDuration.milliseconds(200 << Int64(min(attempts, Self.longestWait)))
     attempts += 1
-    out.arm(User.logRetryTimer, after: .exactly(wait))
+    out.arm(User.logRetryTimer, after: .exactly(batchingWait + wait))
   }
 
   public func feed(into fingerprinter: inout Fingerprinter) {
     fingerprinter.feed(target)
     fingerprinter.feed(nextRequest)
+    if let reads { fingerprinter.feed(reads) }
     // What waits no longer for being asked once more is the same.
     fingerprinter.feed(min(attempts, Self.longestWait))
     fingerprinter.feed(waiting.count)

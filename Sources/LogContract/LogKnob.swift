@@ -1,4 +1,4 @@
-import Primitives
+public import Primitives
 
 /// One rule of a protocol, or one number of its configuration, that can be set by name.
 ///
@@ -71,6 +71,22 @@ extension LogKnob {
       write: { configuration, text in
         guard let number = Int(text), range.contains(number) else { return false }
         configuration[keyPath: field] = number
+        return true
+      })
+  }
+
+  /// A length of time, from a millisecond to a day.
+  public static func duration(
+    _ name: String, _ field: any WritableKeyPath<Configuration, SimDuration> & Sendable, _ meaning: String
+  ) -> Self {
+    let read: @Sendable (Configuration) -> String = { TypedDuration.spelling(of: $0[keyPath: field].microseconds) }
+    return Self(
+      name, [read(Configuration()), "1ms...1d"], meaning, read: read,
+      write: { configuration, text in
+        guard let length = try? TypedDuration(text).length, length >= .milliseconds(1), length <= .hours(24) else {
+          return false
+        }
+        configuration[keyPath: field] = length
         return true
       })
   }

@@ -5,9 +5,9 @@ public protocol LogPayload: Fingerprintable, Equatable, Sendable {}
 
 /// The client side of every replicated log, whatever protocol stands behind it.
 ///
-/// Positions count from 1 and have no gaps as seen by a client; `index` of a protocol that numbers differently is
-/// mapped by its replicas. A request id is chosen by the client; a repeated append with the same id may be stored twice
-/// (at least once), and brokers drop the second.
+/// Positions count from 1; `index` of a protocol that numbers differently is mapped by its replicas. They have gaps
+/// only where positions are handed out before anything is stored, and one can stay unused. A request id is chosen by
+/// the client; a repeated append with the same id may be stored twice (at least once), and brokers drop the second.
 public enum LogMessage<Payload: LogPayload>: Equatable, Sendable {
   // To a replica.
   case append(request: UInt64, Payload)
@@ -15,7 +15,7 @@ public enum LogMessage<Payload: LogPayload>: Equatable, Sendable {
   case read(request: UInt64, from: UInt64)
 
   // To the client.
-  /// Committed: durable in the sense of the protocol.
+  /// Committed: durable in the sense of the protocol. `index` is 0 where the entry gets its position later.
   case appended(request: UInt64, index: UInt64)
   /// Everything committed from `from` on, in order, up to the tail at the time of the read.
   case entries(request: UInt64, from: UInt64, [Payload])

@@ -29,9 +29,7 @@ extension LogDescriptor {
   func words(for message: M.Message) -> String { Self.kind(of: message) }
 
   /// `fetch reply` for `.fetchReply`.
-  static func kind(of message: M.Message) -> String {
-    caseName(of: message).map { $0.isUppercase ? " \($0.lowercased())" : String($0) }.joined()
-  }
+  static func kind(of message: M.Message) -> String { spaced(caseName(of: message)) }
 
   static func kind(ofErased message: Erased) -> String { kind(of: message[as: M.Message.self]) }
 }
@@ -46,6 +44,8 @@ extension LogProtocol {
     case .kafka: KafkaDescriptor.self
     case .bookkeeper: BookKeeperDescriptor.self
     case .virtualLog: VirtualLogDescriptor.self
+    case .sequencedLog: SequencedLogDescriptor.self
+    case .objectLog: ObjectLogDescriptor.self
     }
   }
 }
@@ -56,6 +56,8 @@ extension VirtualLogConfiguration.LogletKind {
 }
 
 // MARK: - Shared by descriptors
+
+func spaced(_ name: String) -> String { name.map { $0.isUppercase ? " \($0.lowercased())" : String($0) }.joined() }
 
 func numbered(_ payloads: [Erased], from first: UInt64 = 0) -> [StoredCopy] {
   payloads.enumerated().map { (first + UInt64($0), $1) }

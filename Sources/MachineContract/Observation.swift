@@ -21,7 +21,7 @@ public enum LogObservation: Equatable, Sendable {
   /// Everything from this position on was deleted.
   case truncated(from: UInt64)
   case sealed(epoch: UInt64)
-  /// A client was told that its append succeeded at this position.
+  /// A client was told that its append succeeded at this position; 0 where the entry has no position yet.
   case acknowledged(request: UInt64, index: UInt64, entry: UInt64)
   /// A linearizable read was answered with this tail: the last position readable.
   case readAnswered(request: UInt64, tail: UInt64)

@@ -41,6 +41,9 @@ public struct Fingerprinter: Sendable {
   public mutating func feed(_ number: Int) { feed(UInt64(bitPattern: Int64(number))) }
 
   @inlinable
+  public mutating func feed(numbers: Int...) { for number in numbers { feed(number) } }
+
+  @inlinable
   public mutating func feed(_ value: some Fingerprintable) { value.feed(into: &self) }
 
   /// Feeds the count first, so that `[[a], [b]]` and `[[a, b], []]` differ.

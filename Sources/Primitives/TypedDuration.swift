@@ -73,7 +73,8 @@ public struct TypedDuration: Equatable, Sendable {
     return terms
   }
 
-  private static func spelling(of microseconds: Int64) -> String {
+  /// A length as one number and the largest unit that it is a multiple of.
+  public static func spelling(of microseconds: Int64) -> String {
     guard let unit = canonicalUnits.first(where: { microseconds.isMultiple(of: $0.microseconds) }) else {
       return "\(microseconds / 1_000).\(String(1_000 + microseconds % 1_000).dropFirst())ms"
     }

@@ -4,6 +4,8 @@ public import Primitives
 public enum LogProtocol: String, CaseIterable, Sendable {
   case ideal, raft, multipaxos, kafka, bookkeeper
   case virtualLog = "virtual_log"
+  case sequencedLog = "sequenced_log"
+  case objectLog = "object_log"
 
   /// As people write it.
   var title: String {
@@ -14,6 +16,8 @@ public enum LogProtocol: String, CaseIterable, Sendable {
     case .kafka: "Kafka"
     case .bookkeeper: "BookKeeper"
     case .virtualLog: "Virtual Consensus"
+    case .sequencedLog: "sequenced log"
+    case .objectLog: "object log"
     }
   }
 }
@@ -112,6 +116,8 @@ extension LogSpecification {
         Size(key: "ack_quorum", fallback: 2),
       ]
     case .virtualLog: [Size(key: "log_servers", fallback: 3)]
+    case .sequencedLog: [Size(key: "storage_servers", fallback: 3), Size(key: "min_copies", fallback: 2)]
+    case .objectLog: [Size(key: "brokers", fallback: 3)]
     }
   }
 
@@ -129,13 +135,18 @@ extension LogSpecification {
     guard `protocol` == .virtualLog, let kind = word("loglet").flatMap(LogProtocol.init(rawValue:)) else { return nil }
     let size = sizes.first?.value ?? 1
     switch kind {
-    case .ideal, .virtualLog: return nil
+    case .ideal, .virtualLog, .sequencedLog, .objectLog: return nil
     case .raft, .kafka: return LogSpecification(protocol: kind, settings: [.init(key: "replicas", value: .count(size))])
     case .multipaxos: return LogSpecification(protocol: kind, settings: [.init(key: "acceptors", value: .count(size))])
     // One more than an ensemble, so that one can be down.
     case .bookkeeper:
       return LogSpecification(protocol: kind, settings: [.init(key: "bookies", value: .count(min(size + 1, 9)))])
     }
+  }
+
+  /// How long an append may wait for others before anything is sent; nil for a protocol that does not wait.
+  public var batchingWait: SimDuration? {
+    `protocol` == .objectLog ? duration("flush_interval") ?? .milliseconds(250) : nil
   }
 
   /// The machines that run it.
@@ -172,6 +183,18 @@ extension LogSpecification {
           fronts: size..<size + 2)
       }
       return LogLayout([.init("app server", size, called: .counted("S"))] + stores, fronts: 0..<size)
+    case .sequencedLog:
+      return LogLayout(
+        [
+          .init("storage server", size, called: .counted("S")), .init("sequencer", 2, called: .counted("Q")),
+          .init("app server", 2, called: .counted("A")), .init("layout store", 1, called: .word("L")),
+        ], fronts: size + 2..<size + 4)
+    case .objectLog:
+      return LogLayout(
+        [
+          .init("broker", size, called: .counted("B")), .init("object store", 1, called: .word("O")),
+          .init("metadata service", 1, called: .word("M")),
+        ], fronts: 0..<size)
     }
   }
 }

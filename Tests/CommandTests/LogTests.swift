@@ -93,6 +93,9 @@ import Testing
     #expect(try log(["--compare", "--format", "json", "--jobs", "1"]).output == json.output)
     let one = try JSON(log(["raft", "--compare", "--format", "json"]).output)["protocols"] as? [[String: Any]]
     #expect(one?.count == 1)
+    let quorum = try log(["sequenced_log", "--compare", "--set", "replication=quorum", "--format", "json"])
+    #expect((try JSON(quorum.output)["protocols"] as? [[String: Any]])?.first?["delaysToCommit"] as? Int == 4)
+    #expect(try log(["object_log", "--compare", "--set", "flush_interval=250"]).status == 64)
     #expect(try log(["--compare", "--format", "mermaid"]).status == 64)
   }
 

@@ -5,8 +5,10 @@ import LabEngine
 import LabWorld
 import LogContract
 import MultiPaxosLog
+import ObjectLog
 import ProgressGraph
 import RaftLog
+import SequencedLog
 import Testing
 import VirtualLog
 
@@ -25,18 +27,21 @@ import VirtualLog
     try check(.kafka, KafkaConfiguration.self)
     try check(.bookkeeper, BookKeeperConfiguration.self)
     try check(.virtualLog, VirtualLogConfiguration.self)
+    try check(.sequencedLog, SequencedConfiguration.self, benchOnly: ["trim"])
+    try check(.objectLog, ObjectConfiguration.self, benchOnly: ["trim"])
   }
 
-  private func check<C: LogConfiguration>(_ kind: LogProtocol, _ type: C.Type) throws {
+  private func check<C: LogConfiguration>(_ kind: LogProtocol, _ type: C.Type, benchOnly: [String] = []) throws {
+    let benchSettings = Self.benchSettings + benchOnly
     let table = LogTables.table(kind)
     let weaken = try #require(table.keys.first { $0.name == "weaken" })
     guard case .table(let knobs) = weaken.shape else { throw Unreadable() }
     #expect(knobs.keys.map(\.name).sorted() == C.knobs.map(\.name).sorted(), "\(kind)")
-    let settings = C.settings.map(\.name).filter { !Self.benchSettings.contains($0) }
+    let settings = C.settings.map(\.name).filter { !benchSettings.contains($0) }
     #expect(
       table.keys.map(\.name).filter { $0 != "protocol" && $0 != "weaken" }.sorted() == settings.sorted(), "\(kind)")
     for knob in C.knobs { try checkValues(of: knob, kind) { "weaken: {\(knob.name): \($0)}" } }
-    for knob in C.settings where !Self.benchSettings.contains(knob.name) {
+    for knob in C.settings where !benchSettings.contains(knob.name) {
       try checkValues(of: knob, kind) { "\(knob.name): \($0)" }
     }
   }
@@ -71,7 +76,9 @@ import VirtualLog
     "protocol: virtual_log, loglet: bookkeeper, log_servers: 1", "protocol: virtual_log, loglet: bookkeeper",
     "protocol: virtual_log, loglet: bookkeeper, log_servers: 9", "protocol: virtual_log, loglet: striped",
     "protocol: virtual_log, loglet: striped, log_servers: 1",
-    "protocol: virtual_log, loglet: striped, placement: disaggregated",
+    "protocol: virtual_log, loglet: striped, placement: disaggregated", "protocol: sequenced_log, storage_servers: 1",
+    "protocol: sequenced_log, storage_servers: 9, replication: quorum", "protocol: object_log, brokers: 1, ack: put",
+    "protocol: object_log, brokers: 9, flush_interval: 1.5s",
   ])
   func `every size of a group works`(_ log: String) throws {
     let (loaded, _) = try graph(
@@ -87,6 +94,19 @@ import VirtualLog
     }
     let run = try #require(Lab.run(loaded, plan, RunOptions(seed: 1, logs: .replicated)).scenarios.first)
     #expect(run.outcome == [] && run.isComplete)
+  }
+
+  @Test(arguments: [
+    "sequenced_log, storage_servers: 2, min_copies: 3", "sequenced_log, suspect_timeout: 0s",
+    "object_log, ack: put, idempotence: true", "object_log, orphan_age: 2d",
+  ])
+  func `settings that cannot work are mistakes in the file`(_ log: String) {
+    let loaded = Lab.load(Array(Self.text(log: "protocol: \(log)").utf8), file: "g.yaml")
+    #expect(loaded.diagnostics.map(\.code) == ["HW020"])
+  }
+
+  @Test func `clients know how long brokers gather by default`() {
+    #expect(LogSpecification(protocol: .objectLog).batchingWait == ObjectConfiguration().flushInterval)
   }
 
   @Test func `a quorum that nobody can reach is a mistake in the file`() {

@@ -76,7 +76,8 @@ import Testing
   @Test(arguments: [
     ("protocol: ideal", nil), ("protocol: raft", 1), ("protocol: kafka", 1), ("protocol: bookkeeper", 5),
     ("protocol: multipaxos", 4), ("protocol: virtual_log", 1),
-    ("protocol: virtual_log, placement: disaggregated", 1),
+    ("protocol: virtual_log, placement: disaggregated", 1), ("protocol: sequenced_log", 4),
+    ("protocol: object_log, flush_interval: 5ms", 5),
   ])
   func `what is drawn as committed is held, and never taken back`(_ log: String, _ orderer: Int?) throws {
     let faults = orderer.map { ["{crash: orders/log/\($0), at: 45ms, restart: 3s}"] } ?? []

@@ -9,6 +9,7 @@ import Testing
   @Test(arguments: [
     "raft", "multipaxos", "multipaxos, learners: 2", "kafka", "bookkeeper, auto_recovery: true", "virtual_log",
     "virtual_log, placement: disaggregated", "virtual_log, loglet: backup", "virtual_log, loglet: kafka",
+    "sequenced_log", "object_log",
   ])
   func aFaultNamesAMachineAsItsLogDoes(log: String) throws {
     let text = """

@@ -56,6 +56,8 @@ struct HistoryChecker {
         for (answered, event) in history.events.enumerated() {
           if case .acknowledged(request, let index) = event {
             operations.append(Operation(deed: .append(index: index), asked: asked, answered: answered))
+            // A client that repeats an append may be answered twice. It took effect before the first answer.
+            break
           }
         }
       case .readAsked(let request):

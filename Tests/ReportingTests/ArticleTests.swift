@@ -57,7 +57,7 @@ import Testing
   /// The laws are found where they are judged, so that a new one cannot be forgotten here.
   @Test func everyLawHasAnArticle() {
     var count = 0
-    for part in ["", "/Raft", "/MultiPaxos", "/Kafka", "/BookKeeper", "/VirtualLog"] {
+    for part in ["", "/Raft", "/MultiPaxos", "/Kafka", "/BookKeeper", "/VirtualLog", "/SequencedLog", "/ObjectLog"] {
       let folder = "\(Self.root)/Sources/LogBench\(part)"
       for name in TextFile.names(in: folder, ending: ".swift") {
         let text = TextFile.read("\(folder)/\(name)") ?? ""

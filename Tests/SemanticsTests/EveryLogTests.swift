@@ -88,7 +88,8 @@ import Testing
   }
 
   /// A timeline has one place for its compute, in which the control plane starts it again; where that never happens,
-  /// nobody writes. Every other machine is one of several, or is not needed while nothing changes.
+  /// nobody writes. An object store and its metadata service each stand for a replicated service. Every other machine
+  /// is one of several, or is not needed while nothing changes.
   @Test(arguments: Kind.allCases, protocols)
   func `work goes on without one machine of the log`(_ kind: Kind, _ log: LogProtocol) throws {
     let layout = LogSpecification(protocol: log).layout
@@ -96,7 +97,8 @@ import Testing
       let run = try run(kind, "protocol: \(log.rawValue)", without: machine)
       #expect(run.outcome == [] && run.isComplete, "\(kind) over \(log.rawValue) without \(machine): \(run.anomalies)")
       let isDone = !run.progress.isEmpty && run.progress.allSatisfy(\.isComplete)
-      #expect(isDone == (layout.role(at: machine - 1) != "compute"), "\(kind) over \(log.rawValue) without \(machine)")
+      let isNeeded = ["compute", "object store", "metadata service"].contains(layout.role(at: machine - 1))
+      #expect(isDone != isNeeded, "\(kind) over \(log.rawValue) without \(machine)")
     }
   }
 }

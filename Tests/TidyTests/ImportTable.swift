@@ -28,6 +28,8 @@ enum ImportTable {
     ImportRow(
       layer: 3, target: "BookKeeperLog", imports: ["MachineContract", "LogContract", "Quorums", "Primitives"]),
     ImportRow(layer: 3, target: "VirtualLog", imports: ["MachineContract", "LogContract", "Quorums", "Primitives"]),
+    ImportRow(layer: 3, target: "SequencedLog", imports: ["MachineContract", "LogContract", "Quorums", "Primitives"]),
+    ImportRow(layer: 3, target: "ObjectLog", imports: ["MachineContract", "LogContract", "Primitives"]),
     ImportRow(layer: 3, target: "IdealLog", imports: ["MachineContract", "LogContract", "Primitives"]),
     ImportRow(
       layer: 3, target: "GraphNodes", imports: ["MachineContract", "LogContract", "ProgressGraph", "Primitives"]),
@@ -42,21 +44,22 @@ enum ImportTable {
     ImportRow(
       layer: 4, target: "LogPictures",
       imports: [
-        "RaftLog", "MultiPaxosLog", "KafkaLog", "BookKeeperLog", "VirtualLog", "IdealLog", "ClusterModel",
-        "MachineContract", "LogContract", "Quorums", "Primitives",
+        "RaftLog", "MultiPaxosLog", "KafkaLog", "BookKeeperLog", "VirtualLog", "SequencedLog", "ObjectLog",
+        "IdealLog", "ClusterModel", "MachineContract", "LogContract", "Quorums", "Primitives",
       ]),
     ImportRow(layer: 5, target: "DesignRules", imports: ["CouplingAnalysis", "ProgressGraph", "Primitives"]),
     ImportRow(
       layer: 5, target: "LogDescriptors",
       imports: [
-        "LogPictures", "RaftLog", "MultiPaxosLog", "KafkaLog", "BookKeeperLog", "VirtualLog", "ProgressGraph",
-        "ClusterModel", "MachineContract", "LogContract", "Quorums", "Primitives",
+        "LogPictures", "RaftLog", "MultiPaxosLog", "KafkaLog", "BookKeeperLog", "VirtualLog", "SequencedLog",
+        "ObjectLog", "ProgressGraph", "ClusterModel", "MachineContract", "LogContract", "Quorums", "Primitives",
       ]),
     ImportRow(
       layer: 6, target: "LogBench",
       imports: [
-        "LogPictures", "RaftLog", "MultiPaxosLog", "KafkaLog", "BookKeeperLog", "VirtualLog", "Exploration",
-        "LogDescriptors", "Simulation", "ClusterModel", "MachineContract", "LogContract", "Quorums", "Primitives",
+        "LogPictures", "RaftLog", "MultiPaxosLog", "KafkaLog", "BookKeeperLog", "VirtualLog", "SequencedLog",
+        "ObjectLog", "Exploration", "LogDescriptors", "Simulation", "ClusterModel", "MachineContract", "LogContract",
+        "Quorums", "Primitives",
       ]),
     ImportRow(
       layer: 6, target: "LabWorld",

@@ -7,8 +7,8 @@ enum UnreplicatedTrigger: Rule {
     code: "HW105", title: "replication can lose what it confirmed", grade: .error,
     what: """
       A core node's input channel or journal uses a log that can lose acknowledged records: `acks` other than `all`, \
-      fewer than 2 replicas, `min_isr` or `ack_quorum` below 2, `unclean_election: true`, `elr: false`, or anything \
-      under `weaken`.
+      fewer than 2 replicas, `min_isr`, `ack_quorum` or `min_copies` below 2, `unclean_election: true`, `elr: false`, \
+      or anything under `weaken`.
       """,
     why: """
       A reliable trigger is a promise: whoever was told "stored" stops remembering. If the one broker that has the \
@@ -82,10 +82,10 @@ enum UnreplicatedTrigger: Rule {
       return "a record is confirmed that only the leader has, and the leader can die"
     case ("unclean_election", .flag(true)): return "a replica that lacks confirmed records may lead"
     case ("elr", .flag(false)): return "the last replica in sync leads again, even if it has lost unsynced records"
-    case ("min_isr", .count(0...1)), ("ack_quorum", .count(0...1)):
+    case ("min_isr", .count(0...1)), ("ack_quorum", .count(0...1)), ("min_copies", .count(0...1)):
       return "one replica is enough to confirm a record, and one can be lost"
     case ("replicas", .count(0...1)), ("acceptors", .count(0...1)), ("bookies", .count(0...1)),
-      ("log_servers", .count(0...1)):
+      ("log_servers", .count(0...1)), ("storage_servers", .count(0...1)):
       return "there is one copy, and one disk can be lost"
     case _: return nil
     }

@@ -53,7 +53,7 @@ struct Concept: Sendable {
     },
     Concept("fencing", "version, fencing token, epoch, stale writer, zombie") { graph in
       graph.steps.contains { if case .write(_, _, version: .some) = $0.verb { true } else { false } }
-        || graph.channels.contains { [.bookkeeper, .virtualLog].contains($0.log?.protocol) }
+        || graph.channels.contains { [.bookkeeper, .virtualLog, .sequencedLog].contains($0.log?.protocol) }
     },
     Concept("dead-letter queue", "dlq, parked, poison message") { $0.channels.contains { $0.parksFor != nil } },
     Concept("batch", "partial failure") { $0.handlers.flatMap(\.readers).contains { $0.batch > 1 } },

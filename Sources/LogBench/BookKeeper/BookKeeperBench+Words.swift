@@ -28,11 +28,7 @@ extension BookKeeperBench {
     case .entryRead(let read, .unknown): "Unknown L\(read.ledger) e\(read.entry)"
     case .ask(let request): words(for: request)
     case .answer(let answer): words(for: answer)
-    case .client(.append(let request, let payload)): "Append #\(request) [\(payload)]"
-    case .client(.read(let request, let position)): "Read #\(request) from \(position)"
-    case .client(.appended(let request, let index)): "Appended #\(request) at \(index)"
-    case .client(.entries(let request, _, let payloads)): "Entries #\(request) (\(payloads.count))"
-    case .client(.redirected(let request, _)): "Redirected #\(request)"
+    case .client(let message): message.words
     }
   }
 

@@ -1,7 +1,7 @@
 public import LogBench
 import Primitives
 
-/// What the protocols cost, side by side: measured, each as it is without any setting.
+/// What the protocols cost, side by side: measured in uniform time.
 public enum BenchMeasuresText {
   private struct Column: Sendable {
     var title: String
@@ -10,7 +10,9 @@ public enum BenchMeasuresText {
 
   private static let columns = [
     Column(title: "machines") { "\($0.machines)" },
-    Column(title: "delays") { delays($0.delaysToCommit) },
+    Column(title: "delays") {
+      delays($0.delaysToCommit) + ($0.batchingWait == .zero ? "" : " + \(outage($0.batchingWait))")
+    },
     Column(title: "at client") { delays($0.delaysAtClient) },
     Column(title: "messages") { "\($0.messagesToCommit) of \($0.messages)" },
     Column(title: "writes") { "\($0.writes)" },
@@ -19,6 +21,8 @@ public enum BenchMeasuresText {
     Column(title: "orderer lost") { outage($0.outage) },
     Column(title: "restarted") { outage($0.restartOutage) },
     Column(title: "disks") { $0.disksTolerated.map { "\($0)" } ?? "any" },
+    Column(title: "via orderer") { "\($0.copiesThroughOrderer)" },
+    Column(title: "zones") { "\($0.copiesBetweenZones)" },
   ]
 
   public static func bytes(of measures: [BenchMeasures], style: TextStyle) -> [UInt8] {
@@ -39,12 +43,14 @@ public enum BenchMeasuresText {
     }
     text.line()
     text.paragraph(
-      "Delays: one-way messages from the append's arrival at the orderer until it is acknowledged; at the client "
-        + "two more. Messages: sent until then, of all that an append causes. Writes: that become durable for one "
+      "Delays: one-way messages from the append's arrival at the log until it is acknowledged, plus its wait for a "
+        + "batch; at the client two more. Messages: sent until then, of all that an append causes. Writes: that "
+        + "become durable for one "
         + "append; on path: those that its acknowledgement waits for, one after another. One slow: whether a slow "
         + "machine other than the orderer slows appends down. Orderer lost: until a later append is acknowledged, "
         + "where the orderer never comes back; restarted: where it does at once. Disks: that may be lost without "
-        + "losing what was acknowledged.",
+        + "losing what was acknowledged. Via orderer: how often the entry reaches or leaves the orderer. Zones: "
+        + "copies sent between three zones, each with one replica.",
       .muted)
     return text.bytes
   }
@@ -78,6 +84,9 @@ public enum BenchMeasuresJSON {
         writer.field("outageMs", measure.outage.map { Double($0.microseconds) / 1_000 })
         writer.field("restartOutageMs", measure.restartOutage.map { Double($0.microseconds) / 1_000 })
         writer.field("disksTolerated", measure.disksTolerated)
+        writer.field("batchingWaitMs", Double(measure.batchingWait.microseconds) / 1_000)
+        writer.field("copiesThroughOrderer", measure.copiesThroughOrderer)
+        writer.field("copiesBetweenZones", measure.copiesBetweenZones)
       }
     }
     return writer.finish()

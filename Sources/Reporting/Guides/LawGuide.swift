@@ -31,11 +31,13 @@ struct LawGuide {
     case "K-": "Kafka's replication of a partition."
     case "B-": "BookKeeper's ledgers under Pulsar."
     case "D-": "Virtual Consensus, as in Delos."
+    case "Q-": "A log with a sequencer, as in Corfu."
+    case "O-": "A log on object storage, as in WarpStream."
     case _: "Every log."
     }
   }
 
-  static let all = common + raft + multiPaxos + kafka + bookKeeper + virtualLog
+  static let all = common + raft + multiPaxos + kafka + bookKeeper + virtualLog + sequencedLog + objectLog
 
   private static let common = [
     LawGuide(
@@ -211,5 +213,60 @@ struct LawGuide {
       "D-I11", "ReadableAfterLosses", "Every entry stays readable after a tolerated number of servers is lost.",
       "virtual_log --exhaustive --set placement=disaggregated --reconfigurations 1 --reads 0 --budget 40000 "
         + "--weaken repair_on_sealed_tail=off"),
+  ]
+
+  private static let sequencedLog = [
+    LawGuide(
+      "Q-I1", "Final", "What one reader was told of a position, an entry or junk, every reader is told.",
+      "sequenced_log --exhaustive --set storage_servers=1 --clients 2 --weaken write_once=off"),
+    LawGuide(
+      "Q-I2", "AcknowledgedOnAll",
+      "An acknowledged entry is on every member of the chain, or is found by every majority.",
+      "sequenced_log --exhaustive --set storage_servers=2 --set min_copies=1 --reconfigurations 2 --reads 0 "
+        + "--weaken copy_before_join=off"),
+    LawGuide(
+      "Q-I3", "ChainPrefix", "What a member of the chain holds, each member before it holds too.",
+      "sequenced_log --exhaustive --set storage_servers=2 --set min_copies=1 --reads 0 --weaken write_order=any"),
+    LawGuide(
+      "Q-I4", "NoAckBeyondEnd", "No epoch decides a position that a later epoch hands out.",
+      "sequenced_log --exhaustive --set storage_servers=1 --clients 2 --reconfigurations 1 --reads 0 --go-on "
+        + "--weaken check_epoch=off"),
+    LawGuide(
+      "Q-I5", "StartCoversAcknowledged", "A new layout starts beyond everything that was acknowledged.",
+      "sequenced_log --exhaustive --set storage_servers=1 --reconfigurations 1 --reads 0 "
+        + "--weaken next_epoch_start=zero"),
+    LawGuide(
+      "Q-I6", "OneLayoutAnEpoch", "Each layout follows from the last, and its members refuse the epoch before.",
+      "sequenced_log --exhaustive --set storage_servers=2 --set min_copies=1 --clients 2 --reconfigurations 2 "
+        + "--appends 0 --reads 0 --weaken layout_cas=off"),
+    LawGuide(
+      "Q-I7", "PositionOnce", "No position of an epoch is handed out twice.",
+      "sequenced_log --exhaustive --set storage_servers=1 --appends 2 --reads 0 --crashes 1 "
+        + "--weaken sequencer_restart=resumes"),
+    LawGuide(
+      "Q-I8", "EpochMonotone", "The epoch of a disk never goes back, not even across a restart.",
+      "sequenced_log --exhaustive --wipes 1 --reads 0 --weaken fresh_identity_on_wipe=off"),
+  ]
+
+  private static let objectLog = [
+    LawGuide(
+      "O-I1", "PointersLead", "Every pointer names a stored object that holds its entry.",
+      "object_log --exhaustive --set brokers=2 --reconfigurations 1 --reads 0 --weaken condemn_first=off"),
+    LawGuide(
+      "O-I2", "ObjectsStay", "What is stored under a key never changes.",
+      "object_log --exhaustive --set brokers=2 --appends 2 --reads 0 --crashes 1 --weaken unique_keys=off"),
+    LawGuide(
+      "O-I3", "ProducerOrder", "The entries of one producer stand in the order of their sequence numbers.",
+      "object_log --exhaustive --set brokers=2 --appends 2 --reads 0 --weaken sequence_check=off"),
+    LawGuide(
+      "O-I4", "WholeReads", "A read returns every position from its start, or the trim point, to its tail.",
+      "object_log --exhaustive --set brokers=2 --set compaction=on --reconfigurations 1 --weaken retry_missing=off"),
+    LawGuide(
+      "O-I5", "AcknowledgedIsRead", "A read returns every entry that was acknowledged before the read started.",
+      "object_log --exhaustive --set brokers=2 --reads 2 --weaken tail_from=cache"),
+    LawGuide(
+      "O-I6", "CondemnedStaysOut", "An object that the collector was allowed to delete never gets a pointer.",
+      "object_log --exhaustive --set brokers=2 --unsynced-crashes 1 --reconfigurations 1 --reads 0 --go-on "
+        + "--weaken service_sync=off"),
   ]
 }

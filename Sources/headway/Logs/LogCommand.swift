@@ -149,13 +149,17 @@ struct LogCommand: ParsableCommand {
     if status != 0 { throw CommandFailure.verdict(status) }
   }
 
-  /// Of all protocols, or of the one that is named.
+  /// Of all protocols, or of the one that is named, with what is set of it.
   private func deliverComparison(_ delivery: Delivery) throws(CommandFailure) {
-    var kinds = BenchKind.allCases
-    if let name = kind { kinds = [try LogRequest.kind(named: name)] }
-    let crew = Workers(jobs: jobs ?? Workers.processors)
-    let measured = kinds
-    let measures = crew.map(kinds.count) { measured[$0].measure() }.compactMap(\.self)
+    let measures: [BenchMeasures]
+    if let name = kind {
+      var order = BenchOrder(try LogRequest.kind(named: name))
+      order.settings = try LogRequest.choices(log.set, of: "--set")
+      do { measures = [try order.measure()] } catch { throw LogRequest.failure(error.complaint, order) }
+    } else {
+      let kinds = BenchKind.allCases
+      measures = Workers(jobs: jobs ?? Workers.processors).map(kinds.count) { kinds[$0].measure() }.compactMap(\.self)
+    }
     switch format {
     case .text: try delivery.deliver(BenchMeasuresText.bytes(of: measures, style: delivery.style))
     case .json: try delivery.deliver(BenchMeasuresJSON.bytes(of: measures))

@@ -43,7 +43,7 @@ enum LogRequest {
       let hint = isSetting ? "; `--set` chooses settings" : instead(of: name, among: known)
       return wrong("`\(option(name, order))`: \(order.kind.rawValue) has no knob `\(name)`\(hint)")
     case .badValue(let name, let value, let takes):
-      let words = takes.filter { Int($0) == nil }
+      let words = takes.filter { $0.first?.isNumber != true }
       let nearest = Suggestion.nearest(to: value, among: words).map { "; did you mean `\($0)`?" } ?? ""
       return wrong("`\(option(name, order))`: `\(name)` takes \(self.words(for: takes))\(nearest)")
     case .script(let name, let line, let message): return .cannot("\(name):\(line): \(message)")
@@ -101,11 +101,12 @@ enum LogRequest {
   /// `1...9` is a range; a number beside it is only the default.
   private static func words(for values: [String]) -> String {
     let ranges = values.filter { $0.contains("...") }
-    let kept = values.filter { ranges.isEmpty || Int($0) == nil }
+    let kept = values.filter { ranges.isEmpty || $0.first?.isNumber != true || ranges.contains($0) }
     return listed(
       kept.map { value in
         let ends = value.split(separator: ".")
-        return value.contains("...") && ends.count == 2 ? "a number from \(ends[0]) to \(ends[1])" : "`\(value)`"
+        guard value.contains("..."), ends.count == 2 else { return "`\(value)`" }
+        return "a \(Int(ends[0]) == nil ? "duration" : "number") from \(ends[0]) to \(ends[1])"
       }, "or")
   }
 

@@ -1,0 +1,84 @@
+public import ClusterModel
+import LogContract
+public import LogPictures
+public import ObjectLog
+public import Primitives
+
+/// The log on object storage on the bench: every client is a producer, and they take turns with the appends.
+///
+/// No time passes: an object may be closed or deleted at any moment, and an operator asks for each compaction, trim and
+/// pass of the collector.
+public struct ObjectBench: BenchedLog {
+  public typealias M = ObjectMachine<BenchPayload>
+  public typealias Laws = ObjectLaws
+
+  public static let name = "object_log"
+  public static let title = "After WarpStream: any broker writes objects, a metadata service orders pointers"
+
+  public let group: ObjectGroup
+  public var configuration: ObjectConfiguration { group.rules }
+
+  /// - Parameter spares: passed over: brokers come and go without any step.
+  public init(_ configuration: ObjectConfiguration, clients: Int, spares: Int = 0) {
+    group = ObjectGroup(configuration, producers: max(1, clients), runsItself: false)
+  }
+
+  private init(_ group: ObjectGroup) { self.group = group }
+
+  public static func inTime(_ configuration: ObjectConfiguration, clients: Int) -> Self {
+    Self(ObjectGroup(configuration, producers: max(1, clients), runsItself: true))
+  }
+
+  public func machines() -> [(machine: M, store: M.Store)] { M.settled(group) }
+
+  public func laws() -> Laws { ObjectLaws(group) }
+
+  /// Keys name their broker.
+  public var interchangeable: Int { 1 }
+
+  /// Brokers are not: each takes part only in the appends that come to it.
+  public func isPeer(_ machine: MachineID) -> Bool { machine == group.objectStore }
+
+  /// The store is a service of the region, which every zone reaches within itself.
+  public func zone(of machine: MachineID) -> Int? { machine == group.objectStore ? nil : 0 }
+
+  public func orderer(in cluster: Cluster<M>) -> MachineID? { group.service }
+
+  public var batchingWait: SimDuration { configuration.flushEntries == 1 ? .zero : configuration.flushInterval }
+
+  public var numbersAppends: Bool { configuration.idempotence }
+
+  public func appendTargets(in cluster: Cluster<M>) -> [MachineID] { group.brokers.filter { cluster[$0].isRunning } }
+
+  public func readTargets(in cluster: Cluster<M>) -> [MachineID] { appendTargets(in: cluster) }
+
+  public func requests(in cluster: Cluster<M>) -> [BenchRequest<M>] {
+    let view = ObjectView(group, cluster)
+    let log = view.catalog.log
+    var operations: [M.Operation] = []
+    if configuration.collector, !view.objects.keys.isEmpty { operations.append(.collect) }
+    if configuration.compaction, !log.pointers.isEmpty { operations.append(.compact) }
+    if configuration.trim, !log.pointers.isEmpty { operations.append(.trim(below: log.first + 1)) }
+    return appendTargets(in: cluster).flatMap { broker in
+      operations.map { BenchRequest($0, at: broker, costs: .reconfigurations) }
+    }
+  }
+
+  /// The others are armed only in a group that runs itself.
+  public func allowance(for timer: M.Timer, of machine: MachineID, in cluster: Cluster<M>) -> TimerAllowance {
+    switch timer {
+    case .flush, .delete: .anyTime(costs: nil)
+    case .retry, .collect: .never
+    }
+  }
+
+  public func feedRead(of slot: Slot<M>, into view: inout Fingerprinter) { laws().feedRead(of: slot, into: &view) }
+
+  public var tolerance: FaultTolerance { FaultTolerance(unsyncedCrashes: nil, wipes: nil) }
+
+  public func name(of machine: MachineID) -> String { group.name(of: machine) }
+
+  public func picture(of cluster: Cluster<M>, _ laws: Laws) -> LogPicture {
+    ObjectPicture(group, of: cluster) { "\($0)" }.picture()
+  }
+}

@@ -1,0 +1,99 @@
+public import ClusterModel
+import LogContract
+public import LogPictures
+public import Primitives
+public import SequencedLog
+
+/// The sequenced log on the bench: every client is an app server.
+///
+/// No time passes: an operator asks for each new layout, and says whom not to wait for and who joins.
+public struct SequencedBench: BenchedLog {
+  public typealias M = SequencedMachine<BenchPayload>
+  public typealias Laws = SequencedLaws
+
+  public static let name = "sequenced_log"
+  public static let title = "After Corfu: a sequencer hands out positions, clients write to the storage servers"
+
+  public let group: SequencedGroup
+  public var configuration: SequencedConfiguration { group.rules }
+
+  /// - Parameter spares: passed over: who joins is a server that an earlier layout left out.
+  public init(_ configuration: SequencedConfiguration, clients: Int, spares: Int = 0) {
+    group = SequencedGroup(configuration, appServers: max(1, clients), runsItself: false)
+  }
+
+  private init(_ group: SequencedGroup) { self.group = group }
+
+  public static func inTime(_ configuration: SequencedConfiguration, clients: Int) -> Self {
+    Self(SequencedGroup(configuration, appServers: max(1, clients), runsItself: true))
+  }
+
+  public func machines() -> [(machine: M, store: M.Store)] { M.settled(group) }
+
+  public func laws() -> Laws { SequencedLaws(group) }
+
+  /// A chain has an order. With quorum writes every layout has all servers, and their order decides nothing.
+  public var interchangeable: Int { configuration.isChain ? 1 : configuration.storageServers }
+
+  public func isPeer(_ machine: MachineID) -> Bool { group.servers.contains(machine.index) }
+
+  public func orderer(in cluster: Cluster<M>) -> MachineID? {
+    group.sequencer(of: SequencedView(group, cluster).layout.epoch)
+  }
+
+  public func appendTargets(in cluster: Cluster<M>) -> [MachineID] { group.appServers.filter { cluster[$0].isRunning } }
+
+  public func readTargets(in cluster: Cluster<M>) -> [MachineID] { appendTargets(in: cluster) }
+
+  public func requests(in cluster: Cluster<M>) -> [BenchRequest<M>] {
+    let trims = trims(in: cluster)
+    return appendTargets(in: cluster).flatMap { machine -> [BenchRequest<M>] in
+      guard case .appServer(let server) = cluster[machine].machine, !server.isReconfiguring else { return [] }
+      return (changes(of: server.layout) + trims).map { BenchRequest($0, at: machine, costs: .reconfigurations) }
+    }
+  }
+
+  /// In a chain any one member may be suspected where enough would be left, and any other server may join.
+  private func changes(of layout: Layout) -> [M.Operation] {
+    let plain = M.Operation.reconfigure(suspecting: nil, adding: nil)
+    guard configuration.isChain else { return [plain] }
+    let outside = group.servers.filter { layout.member($0) == nil }
+    let canShrink = layout.members.count > 1 && configuration.storageServers > configuration.minCopies
+    return [plain] + (canShrink ? layout.members.map { .reconfigure(suspecting: $0.server, adding: nil) } : [])
+      + outside.map { .reconfigure(suspecting: nil, adding: $0) }
+  }
+
+  /// Only what is decided may be dropped. A lost disk may have held less than the others, and have been copied.
+  private func trims(in cluster: Cluster<M>) -> [M.Operation] {
+    guard configuration.trim else { return [] }
+    let view = SequencedView(group, cluster)
+    guard !view.layout.members.contains(where: view.isLost), view.decidedEnd > view.trimmed else { return [] }
+    return [.trim(below: view.trimmed + 1)]
+  }
+
+  /// A hole may be filled at any moment. Two fills with quorum writes could outbid each other for ever, so an app
+  /// server that has seen a round pays for the next like a candidate.
+  public func allowance(for timer: M.Timer, of machine: MachineID, in cluster: Cluster<M>) -> TimerAllowance {
+    guard timer == .hole, case .appServer(let server) = cluster[machine].machine else { return .never }
+    return .anyTime(costs: server.round == 0 ? nil : .elections)
+  }
+
+  public func feedRead(of slot: Slot<M>, into view: inout Fingerprinter) {
+    if configuration.trim { laws().feedRead(of: slot, into: &view) }
+    guard slot.status == .up, case .appServer(let server) = slot.machine else { return }
+    view.feed(numbers: server.isReconfiguring ? 1 : 0, min(server.round, 1), then: server.layout)
+  }
+
+  public var tolerance: FaultTolerance {
+    FaultTolerance(
+      unsyncedCrashes: configuration.fsync ? nil : 0,
+      wipes: configuration.isChain ? configuration.minCopies - 1 : configuration.storageServers - configuration.majority
+    )
+  }
+
+  public func name(of machine: MachineID) -> String { group.name(of: machine) }
+
+  public func picture(of cluster: Cluster<M>, _ laws: Laws) -> LogPicture {
+    SequencedPicture(group, of: cluster) { "\($0)" }.picture()
+  }
+}

@@ -1,0 +1,54 @@
+import ClusterModel
+import LogContract
+import LogPictures
+import MachineContract
+import Primitives
+import SequencedLog
+
+/// Storage servers, two sequencers, the layout store, and two app servers that clients speak to.
+struct SequencedLogDescriptor: LogDescriptor {
+  typealias M = SequencedMachine<Erased>
+
+  /// It has no background activity: every timer belongs to a request that somebody waits for.
+  static let settlingTime = SimDuration.zero
+
+  private let group: SequencedGroup
+
+  init(_ configuration: SequencedConfiguration, first: MachineID) {
+    group = SequencedGroup(configuration, first: first, appServers: 2, runsItself: true)
+  }
+
+  func machines() -> [(machine: M, store: M.Store)] { M.settled(group) }
+
+  static func wrap(_ message: LogMessage<Erased>) -> M.Message { .client(message) }
+  static func unwrap(_ message: M.Message) -> LogMessage<Erased>? {
+    if case .client(let message) = message { message } else { nil }
+  }
+
+  static func payloads(in machine: M) -> [Erased] {
+    if case .storage(let server) = machine { payloads(on: .storage(server.disk)) } else { [] }
+  }
+
+  static func payloads(on disk: M.Store) -> [Erased] {
+    if case .storage(let disk) = disk { disk.log.cells.compactMap { $0.content?.payload } } else { [] }
+  }
+
+  func snapshot(of cluster: Cluster<M>, committed: CommittedHistory, word: @escaping (Erased) -> String) -> LogPicture {
+    SequencedPicture(group, of: cluster, word: word).picture()
+  }
+
+  func words(for message: M.Message) -> String {
+    if case .request(_, _, let request) = message { return caseName(of: request) }
+    if case .answer(_, let answer) = message { return spaced(caseName(of: answer)) }
+    return Self.kind(of: message)
+  }
+
+  static func status(of machine: M, on disk: M.Store) -> String? {
+    switch machine {
+    case .storage(let server): server.disk.words
+    case .sequencer(let sequencer): sequencer.words
+    case .appServer(let server): server.facts { _ in "an entry" }.joined(separator: ", ")
+    case .layoutStore(let store): store.group.words(for: store.layout)
+    }
+  }
+}

@@ -1,0 +1,101 @@
+public import ClusterModel
+public import LogContract
+public import ObjectLog
+import Primitives
+
+/// A log on object storage to be drawn: the pointers, the newest objects, the brokers. Where other logs have the epoch
+/// of a cell, this one has the number of its object.
+public struct ObjectPicture<Payload: LogPayload> {
+  private let group: ObjectGroup
+  private let cluster: Cluster<ObjectMachine<Payload>>
+  private let view: ObjectView<Payload>
+  private let word: (Payload) -> String
+
+  /// Of objects with pointers, and of those without: a long log has one for every few entries.
+  private static var mostRows: Int { 4 }
+
+  /// - Parameter word: what a cell says of a payload.
+  public init(_ group: ObjectGroup, of cluster: Cluster<ObjectMachine<Payload>>, word: @escaping (Payload) -> String) {
+    (self.group, self.cluster, view, self.word) = (group, cluster, ObjectView(group, cluster), word)
+  }
+
+  public func picture() -> LogPicture {
+    let log = view.catalog.log
+    var newest: [ObjectKey] = []
+    for pointer in log.pointers.reversed() where newest.count < Self.mostRows && !newest.contains(pointer.key) {
+      newest.insert(pointer.key, at: 0)
+    }
+    let unused = view.objects.keys.filter { view.catalog.fates[$0]?.pointerCount ?? 0 == 0 }
+    var service = row(group.service, role: "service", facts: ["next \(log.end + 1)"])
+    (service.firstPosition, service.cells) = (UInt64(log.first + 1), (log.first..<log.end).map { cell(at: $0) })
+    let store = row(group.objectStore, role: "store", facts: [counted(view.objects.keys.count, "object")])
+    let rows = newest.map(row(ofUsed:)) + unused.suffix(Self.mostRows).map(row(ofUnused:))
+    let orphans = unused.count { view.catalog.fates[$0] == nil && owner(of: $0) == nil }
+    return LogPicture(
+      rows: [service, store] + rows + group.brokers.map(row(ofBroker:)),
+      facts: ["committed \(log.end)", "orphans \(orphans)"] + (log.first > 0 ? ["trimmed \(log.first)"] : []))
+  }
+
+  private func cell(at position: Int) -> LogPicture.Cell {
+    let number = view.catalog.log[position].map { group.number(of: $0.key) } ?? 0
+    return LogPicture.Cell(
+      view.payload(at: position).map(word) ?? "?", epoch: UInt64(number), isDurable: true, state: .committed)
+  }
+
+  private func row(ofUsed key: ObjectKey) -> LogPicture.Row {
+    let log = view.catalog.log
+    let positions = (log.first..<log.end).filter { log[$0]?.key == key }
+    var row = row(of: key, facts: [view.objects[key] == nil ? "gone" : counted(positions.count, "pointer")])
+    guard view.objects[key] != nil, let first = positions.first, let last = positions.last else { return row }
+    row.firstPosition = UInt64(first + 1)
+    row.cells = (first...last).map { position in
+      log[position]?.key == key ? cell(at: position) : LogPicture.Cell("", epoch: 0, isDurable: false, state: .hole)
+    }
+    return row
+  }
+
+  /// It has no column, so it tells what it holds.
+  private func row(ofUnused key: ObjectKey) -> LogPicture.Row {
+    let held = view.objects[key]?.entries.map { word($0.payload) }.joined(separator: " ") ?? ""
+    let fate = view.catalog.fates[key].map { $0.isCondemned ? "condemned" : "to be deleted" }
+    let waiting = owner(of: key).map { "commit of \(group.name(of: $0)) on its way" }
+    return row(of: key, facts: ["\(held): no pointer", fate ?? waiting ?? "orphan"])
+  }
+
+  /// The broker that is still bringing it into the log.
+  private func owner(of key: ObjectKey) -> MachineID? {
+    group.brokers.first { broker(at: $0)?.isUploading(key) == true }
+  }
+
+  private func broker(at machine: MachineID) -> Broker<Payload>? {
+    if cluster[machine].status == .up, case .broker(let broker) = cluster[machine].machine { broker } else { nil }
+  }
+
+  private func row(ofBroker machine: MachineID) -> LogPicture.Row {
+    row(machine, role: "broker", facts: broker(at: machine)?.facts(word: word) ?? [])
+  }
+
+  private func row(of key: ObjectKey, facts: [String]) -> LogPicture.Row {
+    var row = row(group.objectStore, role: "object", facts: facts)
+    row.name += " " + group.words(for: [key])
+    return row
+  }
+
+  private func row(_ machine: MachineID, role: String, facts: [String]) -> LogPicture.Row {
+    let slot = cluster[machine]
+    return LogPicture.Row(
+      group.name(of: machine), role: role, isUp: slot.status == .up, isPaused: slot.isPaused, facts: facts,
+      machine: machine)
+  }
+
+  private func counted(_ count: Int, _ noun: String) -> String { "\(count) \(noun)\(count == 1 ? "" : "s")" }
+}
+
+extension Broker {
+  public func facts(word: (Payload) -> String) -> [String] {
+    let gathering = gathered.entries.map { word($0.payload) }.joined(separator: " ")
+    return (gathering.isEmpty ? [] : ["gathers \(gathering)"])
+      + uploads.map { "\($0.isStored ? "commits" : "puts") \(group.words(for: [$0.key]))" }
+      + (isCompacting ? ["compacts"] : reads.map { "reads from \($0.from + 1)" })
+  }
+}

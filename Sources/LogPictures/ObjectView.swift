@@ -1,0 +1,36 @@
+public import ClusterModel
+public import LogContract
+import MachineContract
+public import ObjectLog
+import Primitives
+
+/// A log on object storage as somebody sees it who sees every machine.
+public struct ObjectView<Payload: LogPayload> {
+  /// What the service has vouched for: what is durable or, without `service_sync`, what is in its memory.
+  public let catalog: Catalog
+  /// What is durable in the store.
+  public let objects: KeyMap<Batch<Payload>>
+
+  public init(_ group: ObjectGroup, _ cluster: Cluster<ObjectMachine<Payload>>) {
+    let service = cluster[group.service]
+    guard case .objects(let objects) = cluster[group.objectStore].store, case .catalog(var catalog) = service.store
+    else {
+      preconditionFailure("behind the brokers stand the store and the service")
+    }
+    if !group.rules.serviceSync, service.status == .up, case .service(let running) = service.machine {
+      catalog = running.catalog
+    }
+    (self.catalog, self.objects) = (catalog, objects)
+  }
+
+  /// Nil where the position has no pointer, or the pointer does not lead to its entry.
+  public func payload(at position: Int) -> Payload? {
+    guard let pointer = catalog.log[position], let payload = objects[pointer.key]?.entry(at: pointer)?.payload else {
+      return nil
+    }
+    return payload.fingerprint == pointer.checksum ? payload : nil
+  }
+
+  /// The first position whose pointer does not lead to its entry.
+  public var firstUnreadable: Int? { (catalog.log.first..<catalog.log.end).first { payload(at: $0) == nil } }
+}

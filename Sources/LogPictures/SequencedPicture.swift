@@ -1,0 +1,109 @@
+public import ClusterModel
+public import LogContract
+import Primitives
+public import SequencedLog
+
+/// A sequenced log to be drawn: storage servers in the order of the layout, those outside of it, then who holds no
+/// entries.
+public struct SequencedPicture<Payload: LogPayload> {
+  private let group: SequencedGroup
+  private let cluster: Cluster<SequencedMachine<Payload>>
+  private let view: SequencedView<Payload>
+  private let word: (Payload) -> String
+
+  /// - Parameter word: what a cell says of a payload.
+  public init(
+    _ group: SequencedGroup, of cluster: Cluster<SequencedMachine<Payload>>, word: @escaping (Payload) -> String
+  ) {
+    (self.group, self.cluster, view, self.word) = (group, cluster, SequencedView(group, cluster), word)
+  }
+
+  public func picture() -> LogPicture {
+    let end = max(handedOut, view.members.map(\.log.tail).max() ?? 0)
+    let decided = (0..<end).map(view.decided(at:))
+    let members = view.layout.members.map(\.server)
+    let rows =
+      (members + group.servers.filter { !members.contains($0) }).map { storageRow($0, decided) }
+      + (group.sequencers + group.appServers + [group.layoutStore]).map(row(of:))
+    let open = (min(view.trimmed, end)..<end).filter { decided[$0] == nil }.map { String($0 + 1) }
+    var facts = ["committed \(view.decidedEnd)", "handed out \(handedOut)"]
+    if !open.isEmpty { facts.append("open \(open.prefix(6).joined(separator: " "))") }
+    if view.trimmed > 0 { facts.append("trimmed \(view.trimmed)") }
+    return LogPicture(rows: rows, facts: facts)
+  }
+
+  /// As far as anybody still knows: a sequencer that crashes forgets it.
+  private var handedOut: Int {
+    let slot = cluster[group.sequencer(of: view.layout.epoch)]
+    guard slot.status == .up, case .sequencer(let sequencer) = slot.machine, sequencer.epoch == view.layout.epoch,
+      let next = sequencer.next
+    else { return max(view.layout.start, view.members.map(\.log.tail).max() ?? 0) }
+    return next
+  }
+
+  /// - Parameter decided: by position, up to the last one that is in use.
+  private func storageRow(_ server: Int, _ decided: [Content<Payload>?]) -> LogPicture.Row {
+    let slot = cluster[group.machine(server)]
+    let (disk, durable) = (slot.disk(withUnsynced: true), slot.disk(withUnsynced: false))
+    let isMember = view.layout.member(server).map { !view.isLost($0) } ?? false
+    let end = max(disk.log.tail, isMember ? decided.count : 0)
+    let cells = (disk.log.first..<end).map { position in
+      let cell = disk.log[position]
+      guard let content = cell.content else { return LogPicture.Cell("", epoch: 0, isDurable: false, state: .hole) }
+      let isDecided = isMember && position < decided.count && decided[position] == content
+      let isVoid = view.layout.voids(position, of: cell.rank.epoch)
+      return LogPicture.Cell(
+        content.payload.map(word) ?? LogPicture.Cell.noOp, epoch: UInt64(cell.rank.epoch),
+        isDurable: durable.log[position].content == content, state: isDecided ? .committed : isVoid ? .garbage : .stored
+      )
+    }
+    return LogPicture.Row(
+      group.name(of: group.machine(server)), role: isMember ? role(ofMember: server) : "outside",
+      isUp: slot.status == .up, isPaused: slot.isPaused, firstPosition: UInt64(disk.log.first + 1), cells: cells,
+      facts: [disk.words], machine: group.machine(server))
+  }
+
+  private func role(ofMember server: Int) -> String {
+    let members = view.layout.members
+    guard group.rules.isChain, members.count > 1 else { return "member" }
+    return server == members.first?.server ? "first" : server == members.last?.server ? "last" : "middle"
+  }
+
+  private func row(of machine: MachineID) -> LogPicture.Row {
+    let slot = cluster[machine]
+    var (role, facts) = ("layout", [group.words(for: view.layout)])
+    if case .sequencer(let sequencer) = slot.machine {
+      let isOver = sequencer.next != nil && sequencer.epoch != view.layout.epoch
+      (role, facts) = ("sequencer", slot.status == .up ? [sequencer.words] + (isOver ? ["over"] : []) : [])
+    } else if case .appServer(let server) = slot.machine {
+      (role, facts) = ("client", slot.status == .up ? server.facts(word: word) : [])
+    }
+    return LogPicture.Row(
+      group.name(of: machine), role: role, isUp: slot.status == .up, isPaused: slot.isPaused, facts: facts,
+      machine: machine)
+  }
+}
+
+// MARK: - Words, with positions as clients count them
+
+extension StorageDisk {
+  public var words: String { epoch == 0 ? "a new disk" : "e\(epoch), tail \(log.tail)" }
+}
+
+extension Sequencer {
+  public var words: String {
+    guard let epoch else { return "a new disk" }
+    return epoch == 0 ? "standby" : "e\(epoch), " + (next.map { "next \($0 + 1)" } ?? "idle")
+  }
+}
+
+extension AppServer {
+  public func facts(word: (Payload) -> String) -> [String] {
+    let writing = appends.map { append in
+      append.position.map { "writes \(word(append.payload)) at \($0 + 1)" }
+        ?? "needs a position for \(word(append.payload))"
+    }
+    let reading = reads.map { $0.tail == nil ? "asks for the tail" : "reads at \($0.next + 1)" }
+    return ["e\(layout.epoch)"] + (isReconfiguring ? ["seals"] : []) + writing + reading
+  }
+}

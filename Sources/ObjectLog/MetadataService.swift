@@ -1,0 +1,120 @@
+public import LogContract
+import MachineContract
+import Primitives
+
+/// Gives entries their positions, in the order in which commits arrive, and never sees an entry. It stands for a
+/// replicated service.
+public struct MetadataService<Payload: LogPayload>: Equatable, Sendable {
+  typealias Out = Outbox<ObjectMachine<Payload>>
+
+  let group: ObjectGroup
+  /// With what is not yet durable.
+  public internal(set) var catalog: Catalog
+
+  private var rules: ObjectConfiguration { group.rules }
+
+  mutating func step(_ input: Input<ObjectMachine<Payload>>, into out: inout Out) {
+    switch input {
+    case .start:
+      // A write may have survived the crash without having been announced.
+      for (offset, pointer) in catalog.log.pointers.enumerated() {
+        announce(pointer.checksum, at: catalog.log.first + offset, into: &out)
+      }
+    case .persisted(.catalog(let change)): if rules.serviceSync { announce(change, into: &out) }
+    case .message(let message, let sender):
+      guard let answer = answer(to: message, into: &out) else { return }
+      // An answer that overtakes the disk is what `service_sync` forbids.
+      if rules.serviceSync { out.send(answer, to: sender) } else { out.sendAhead(answer, to: sender) }
+    case .timer, .persisted, .chosen, .invoke: break
+    }
+  }
+
+  private mutating func answer(to message: ObjectMessage<Payload>, into out: inout Out) -> ObjectMessage<Payload>? {
+    switch message {
+    case .commit(let key, let headers): commit(key, headers, into: &out)
+    case .find(let request, let position): .found(request, catalog.log.from(position))
+    case .condemn(let keys): condemn(keys, into: &out)
+    case .swap(let old, let key): swap(old, for: key, into: &out)
+    case .trim(let end): trim(below: end, into: &out)
+    case .client, .put, .stored, .get, .object, .delete, .list, .listed, .committed, .condemned, .found, .verdict,
+      .released:
+      nil
+    }
+  }
+
+  private mutating func commit(_ key: ObjectKey, _ headers: [EntryHeader], into out: inout Out)
+    -> ObjectMessage<Payload>
+  {
+    if catalog.fates[key]?.isCondemned == true { return .condemned(key) }
+    if catalog.fates[key] == nil || !rules.commitOnce {
+      change(.commit(key, headers, positions: positions(for: headers)), into: &out)
+    }
+    return .committed(key, positions: catalog.fates[key]?.positions ?? [], isUnused: isUnused(key))
+  }
+
+  private func positions(for headers: [EntryHeader]) -> [Int?] {
+    var (window, end) = (catalog.window, catalog.log.end)
+    return headers.map { header -> Int? in
+      if let stamp = header.stamp {
+        if rules.dedup == .service, let known = window.position(of: stamp) { return known }
+        let next = window.nextNumber(of: stamp.producer)
+        // A number that has left the window is refused too: it is in the log, and nobody knows where.
+        let follows = rules.dedup == .service ? stamp.number == next : stamp.number <= next
+        guard follows || !rules.sequenceCheck else { return nil }
+        window.remember(stamp, at: end)
+      }
+      end += 1
+      return end - 1
+    }
+  }
+
+  /// Between "no pointer names it" and its deletion lies a message, in which time the commit could arrive. So the
+  /// answer is also a promise to refuse that commit.
+  private mutating func condemn(_ keys: [ObjectKey], into out: inout Out) -> ObjectMessage<Payload> {
+    let unknown = keys.filter { catalog.fates[$0] == nil }
+    // What was acknowledged when it was stored has to get its position.
+    let isOwed = { [ack = rules.ack] (key: ObjectKey) in ack == .put && !key.isCompacted }
+    let orphans = unknown.filter { !isOwed($0) }
+    let garbage = keys.filter { catalog.fates[$0]?.pointerCount == 0 } + orphans
+    if rules.condemnFirst, !orphans.isEmpty { change(.condemn(orphans), into: &out) }
+    return .verdict(garbage: garbage.distinct, uncommitted: unknown.filter(isOwed))
+  }
+
+  private mutating func swap(_ old: PointerRange, for key: ObjectKey, into out: inout Out) -> ObjectMessage<Payload> {
+    if catalog.fates[key] == nil {
+      let isCurrent = old.pointers.indices.allSatisfy { catalog.log[old.first + $0] == old.pointers[$0] }
+      let pointers = old.pointers.enumerated().map { Pointer(key: key, place: $0, checksum: $1.checksum) }
+      let isTaken = isCurrent || !rules.swapCheck && old.end <= catalog.log.end
+      let range = PointerRange(first: old.first, pointers: isTaken ? pointers : []).from(catalog.log.first)
+      change(.swap(key, range), into: &out)
+    }
+    return .released((old.pointers.map(\.key) + [key]).distinct.filter(isUnused), by: key)
+  }
+
+  private mutating func trim(below position: Int, into out: inout Out) -> ObjectMessage<Payload>? {
+    let end = min(position, catalog.log.end)
+    guard end > catalog.log.first else { return nil }
+    let touched = catalog.log.pointers.prefix(end - catalog.log.first).map(\.key).distinct
+    change(.trim(below: end), into: &out)
+    return .released(rules.collectWhen == .anyTrimmed ? touched : touched.filter(isUnused), by: nil)
+  }
+
+  private func isUnused(_ key: ObjectKey) -> Bool { catalog.fates[key]?.pointerCount == 0 }
+
+  private mutating func change(_ change: Catalog.Change, into out: inout Out) {
+    catalog.absorb(change)
+    out.persist(.catalog(change))
+    if !rules.serviceSync { announce(change, into: &out) }
+  }
+
+  private func announce(_ change: Catalog.Change, into out: inout Out) {
+    guard case .commit(_, let headers, let positions) = change else { return }
+    for case (let header, let position?) in zip(headers, positions) {
+      announce(header.checksum, at: position, into: &out)
+    }
+  }
+
+  private func announce(_ checksum: UInt64, at position: Int, into out: inout Out) {
+    out.observe(.committed(index: UInt64(position + 1), epoch: 1, entry: checksum))
+  }
+}

@@ -1,0 +1,65 @@
+public import Primitives
+
+/// The name of an object. It is never used again, so a cached object is never out of date.
+public struct ObjectKey: Hashable, Comparable, Sendable, Fingerprintable {
+  let count: UInt32
+  let life: UInt32
+  let broker: UInt8
+  /// Its entries have their positions already: it is swapped in, never committed.
+  let isCompacted: Bool
+
+  /// By age first, so that new keys go to the end of a `KeyMap`.
+  public static func < (left: Self, right: Self) -> Bool {
+    (left.life, left.count, left.broker, left.isCompacted ? 1 : 0)
+      < (right.life, right.count, right.broker, right.isCompacted ? 1 : 0)
+  }
+
+  public func feed(into fingerprinter: inout Fingerprinter) {
+    fingerprinter.feed(numbers: Int(count), Int(life), Int(broker), isCompacted ? 1 : 0)
+  }
+}
+
+/// A value for each of some objects, sorted by key: unlike a dictionary it has an order, and so a fingerprint.
+public struct KeyMap<Value: Equatable & Sendable & Fingerprintable>: Equatable, Sendable, Fingerprintable {
+  public private(set) var keys: [ObjectKey] = []
+  /// Indexed like `keys`.
+  public private(set) var values: [Value] = []
+
+  public init() {}
+
+  public subscript(key: ObjectKey) -> Value? {
+    get {
+      let place = place(of: key)
+      return place < keys.count && keys[place] == key ? values[place] : nil
+    }
+    set {
+      let place = place(of: key)
+      if place < keys.count, keys[place] == key {
+        keys.remove(at: place)
+        values.remove(at: place)
+      }
+      guard let newValue else { return }
+      keys.insert(key, at: place)
+      values.insert(newValue, at: place)
+    }
+  }
+
+  private func place(of key: ObjectKey) -> Int {
+    var (low, high) = (0, keys.count)
+    while low < high {
+      let middle = (low + high) / 2
+      if keys[middle] < key { low = middle + 1 } else { high = middle }
+    }
+    return low
+  }
+
+  public func feed(into fingerprinter: inout Fingerprinter) {
+    fingerprinter.feed(keys)
+    fingerprinter.feed(values)
+  }
+}
+
+extension [ObjectKey] {
+  /// Sorted, each once.
+  var distinct: [ObjectKey] { sorted().reduce(into: []) { known, key in if known.last != key { known.append(key) } } }
+}

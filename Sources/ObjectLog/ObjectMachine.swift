@@ -1,0 +1,151 @@
+public import LogContract
+public import MachineContract
+public import Primitives
+
+/// One machine of a log on object storage, in any of its roles. README.md tells sources and differences.
+public enum ObjectMachine<Payload: LogPayload>: Machine {
+  case broker(Broker<Payload>)
+  case objectStore(ObjectStore<Payload>)
+  case service(MetadataService<Payload>)
+
+  public typealias Message = ObjectMessage<Payload>
+  public typealias Timer = ObjectTimer
+  public typealias Write = ObjectWrite<Payload>
+  public typealias Store = ObjectDisk<Payload>
+  public typealias Operation = ObjectOperation<Payload>
+
+  public mutating func step(_ input: Input<Self>, into out: inout Outbox<Self>) {
+    // Consumed, so that the role is moved out and back: a copy of it would make each write copy the log.
+    switch consume self {
+    case .broker(var broker):
+      broker.step(input, into: &out)
+      self = .broker(broker)
+    case .objectStore(var store):
+      if case .message(let message, let sender) = input { store.onMessage(message, from: sender, into: &out) }
+      self = .objectStore(store)
+    case .service(var service):
+      service.step(input, into: &out)
+      self = .service(service)
+    }
+  }
+
+  public static func absorb(_ write: Write, into store: inout Store) {
+    switch write {
+    case .object(let key, let batch):
+      guard case .objects(var objects) = store else { preconditionFailure("a write of another role") }
+      store = .nothing
+      objects[key] = batch
+      store = .objects(objects)
+    case .catalog(let change):
+      guard case .catalog(var catalog) = store else { preconditionFailure("a write of another role") }
+      store = .nothing
+      catalog.absorb(change)
+      store = .catalog(catalog)
+    }
+  }
+
+  public static func restart(from store: Store, previous: Self) -> Self {
+    switch (store, previous) {
+    case (.nothing, .broker(let old)): .broker(Broker(group: old.group, number: old.number))
+    case (.objects(let objects), .objectStore): .objectStore(ObjectStore(objects: objects))
+    case (.catalog(let catalog), .service(let old)): .service(MetadataService(group: old.group, catalog: catalog))
+    case (.nothing, _), (.objects, _), (.catalog, _): preconditionFailure("a disk of another role")
+    }
+  }
+
+  /// Brokers have no disk. The store and the service stand for replicated ones, which survive the loss of a disk.
+  public static func wiped(_ store: Store) -> Store { store }
+
+  /// An empty log, in the order of `ObjectGroup`.
+  public static func settled(_ group: ObjectGroup) -> [(machine: Self, store: Store)] {
+    var machines: [(machine: Self, store: Store)] = []
+    for number in 0..<group.rules.brokers { machines.append((.broker(Broker(group: group, number: number)), .nothing)) }
+    machines.append((.objectStore(ObjectStore(objects: KeyMap())), .objects(KeyMap())))
+    let catalog = Catalog(window: group.rules.dedupWindow)
+    machines.append((.service(MetadataService(group: group, catalog: catalog)), .catalog(catalog)))
+    return machines
+  }
+
+  public func feed(into fingerprinter: inout Fingerprinter) {
+    switch self {
+    case .broker(let broker): fingerprinter.feed(numbers: 1, then: broker)
+    case .objectStore(let store): fingerprinter.feed(numbers: 2, then: store.objects)
+    case .service(let service): fingerprinter.feed(numbers: 3, then: service.catalog)
+    }
+  }
+}
+
+/// What a machine's disk holds.
+public enum ObjectDisk<Payload: LogPayload>: Equatable, Sendable, Fingerprintable {
+  case nothing
+  case objects(KeyMap<Batch<Payload>>)
+  case catalog(Catalog)
+
+  public func feed(into fingerprinter: inout Fingerprinter) {
+    switch self {
+    case .nothing: fingerprinter.feed(numbers: 1)
+    case .objects(let objects): fingerprinter.feed(numbers: 2, then: objects)
+    case .catalog(let catalog): fingerprinter.feed(numbers: 3, then: catalog)
+    }
+  }
+}
+
+public enum ObjectWrite<Payload: LogPayload>: Equatable, Sendable, Fingerprintable {
+  /// Nil deletes it.
+  case object(ObjectKey, Batch<Payload>?)
+  case catalog(Catalog.Change)
+
+  public func feed(into fingerprinter: inout Fingerprinter) {
+    switch self {
+    case .object(let key, let batch):
+      fingerprinter.feed(numbers: 1, then: key)
+      fingerprinter.feed(batch)
+    case .catalog(let change): fingerprinter.feed(numbers: 2, then: change)
+    }
+  }
+}
+
+/// Only brokers have timers.
+public enum ObjectTimer: Equatable, Sendable, Fingerprintable {
+  /// Close the object that is being gathered.
+  case flush
+  /// Ask again what nobody has answered.
+  case retry
+  /// This object has been without a pointer for `delete_delay`.
+  case delete(ObjectKey)
+  /// Look for orphans.
+  case collect
+
+  public func feed(into fingerprinter: inout Fingerprinter) {
+    switch self {
+    case .flush: fingerprinter.feed(numbers: 1)
+    case .retry: fingerprinter.feed(numbers: 2)
+    case .delete(let key): fingerprinter.feed(numbers: 3, then: key)
+    case .collect: fingerprinter.feed(numbers: 4)
+    }
+  }
+}
+
+/// What the outside may ask of a broker.
+public enum ObjectOperation<Payload: LogPayload>: LogOperation {
+  case append(request: UInt64, Payload)
+  case read(request: UInt64, from: UInt64)
+  /// One pass of the collector.
+  case collect
+  /// Merge what this broker has not merged yet into one object.
+  case compact
+  /// Drop the pointers below this position.
+  case trim(below: Int)
+
+  public func feed(into fingerprinter: inout Fingerprinter) {
+    switch self {
+    case .append(let request, let payload):
+      fingerprinter.feed(numbers: 1, then: request)
+      fingerprinter.feed(payload)
+    case .read(let request, let position): fingerprinter.feed(numbers: 2, Int(position), then: request)
+    case .collect: fingerprinter.feed(numbers: 3)
+    case .compact: fingerprinter.feed(numbers: 4)
+    case .trim(let position): fingerprinter.feed(numbers: 5, position)
+    }
+  }
+}

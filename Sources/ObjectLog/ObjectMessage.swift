@@ -1,0 +1,82 @@
+public import LogContract
+public import Primitives
+
+/// What brokers say to the object store and the metadata service, and hear back. Positions count from 0, but for those
+/// of `client`.
+public enum ObjectMessage<Payload: LogPayload>: Equatable, Sendable {
+  case client(LogMessage<Payload>)
+
+  // With the object store.
+  case put(ObjectKey, Batch<Payload>)
+  case stored(ObjectKey)
+  case get(ObjectKey)
+  /// Nil for an object that is gone.
+  case object(ObjectKey, Batch<Payload>?)
+  case delete([ObjectKey])
+  case list
+  case listed([ObjectKey])
+
+  // With the metadata service.
+  case commit(ObjectKey, [EntryHeader])
+  /// For each entry its position, or nil where it is out of order. `isUnused` where none of them is new.
+  case committed(ObjectKey, positions: [Int?], isUnused: Bool)
+  /// The answer to the commit of an object that may be deleted already.
+  case condemned(ObjectKey)
+  /// Names the read, for which an earlier answer would be too old; nil for a compaction.
+  case find(ClientRequest?, from: Int)
+  case found(ClientRequest?, PointerRange)
+  case condemn([ObjectKey])
+  /// Of the objects asked about: those that no pointer will ever name, and with `ack: put` those to be committed.
+  case verdict(garbage: [ObjectKey], uncommitted: [ObjectKey])
+  case swap(old: PointerRange, new: ObjectKey)
+  case trim(below: Int)
+  /// The answer to the swap of this object, or to a trim: what has lost its last pointer.
+  case released([ObjectKey], by: ObjectKey?)
+}
+
+extension ObjectMessage: Fingerprintable {
+  public func feed(into fingerprinter: inout Fingerprinter) {
+    switch self {
+    case .client(let message): fingerprinter.feed(numbers: 1, then: message)
+    case .put(let key, let batch):
+      fingerprinter.feed(numbers: 2, then: key)
+      fingerprinter.feed(batch)
+    case .stored(let key): fingerprinter.feed(numbers: 3, then: key)
+    case .get(let key): fingerprinter.feed(numbers: 4, then: key)
+    case .object(let key, let batch):
+      fingerprinter.feed(numbers: 5, then: key)
+      fingerprinter.feed(batch)
+    case .delete(let keys):
+      fingerprinter.feed(numbers: 6)
+      fingerprinter.feed(keys)
+    case .list: fingerprinter.feed(numbers: 7)
+    case .listed(let keys):
+      fingerprinter.feed(numbers: 8)
+      fingerprinter.feed(keys)
+    case .commit(let key, let headers):
+      fingerprinter.feed(numbers: 9, then: key)
+      fingerprinter.feed(headers)
+    case .committed(let key, let positions, let isUnused):
+      fingerprinter.feed(numbers: 10, isUnused ? 1 : 0, positions.count, then: key)
+      for position in positions { fingerprinter.feed(position ?? -1) }
+    case .condemned(let key): fingerprinter.feed(numbers: 11, then: key)
+    case .find(let request, let position): fingerprinter.feed(numbers: 12, position, then: request)
+    case .found(let request, let pointers):
+      fingerprinter.feed(numbers: 13, then: request)
+      fingerprinter.feed(pointers)
+    case .condemn(let keys):
+      fingerprinter.feed(numbers: 14)
+      fingerprinter.feed(keys)
+    case .verdict(let garbage, let uncommitted):
+      fingerprinter.feed(numbers: 15, garbage.count)
+      fingerprinter.feed(garbage + uncommitted)
+    case .swap(let old, let key):
+      fingerprinter.feed(numbers: 16, then: key)
+      fingerprinter.feed(old)
+    case .trim(let position): fingerprinter.feed(numbers: 17, position)
+    case .released(let keys, let key):
+      fingerprinter.feed(numbers: 18, then: key)
+      fingerprinter.feed(keys)
+    }
+  }
+}

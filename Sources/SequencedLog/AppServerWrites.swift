@@ -1,0 +1,135 @@
+import LogContract
+import MachineContract
+import Primitives
+import Quorums
+
+// How a position is decided: by writing down the chain, or by one instance of Paxos whose first round belongs to
+// whoever got the position from the sequencer.
+extension AppServer {
+  /// The attempt to have one content stand at one position.
+  struct Proposal: Equatable, Sendable, Fingerprintable {
+    let position: Int
+    var content: Content<Payload>
+    var rank: Rank
+    /// False for the first write of an append, which gives way; true where anything may come to stand there.
+    var isFill: Bool
+    /// While promises are gathered: the highest rank of a content that one has told, or the lowest rank.
+    var adopted: Rank?
+    /// Who has promised or, after that, who has the content.
+    var agreed = ServerSet()
+    /// A server has promised a higher rank.
+    var isOutbid = false
+
+    func feed(into fingerprinter: inout Fingerprinter) {
+      fingerprinter.feed(numbers: position, isFill ? 1 : 0, isOutbid ? 1 : 0, then: content)
+      fingerprinter.feed(rank)
+      fingerprinter.feed(adopted)
+      fingerprinter.feed(agreed)
+    }
+  }
+
+  func isDeciding(_ position: Int) -> Bool { proposals.contains { $0.position == position } }
+
+  mutating func propose(_ content: Content<Payload>, at position: Int, into out: inout Out) {
+    begin(Proposal(position: position, content: content, rank: Rank(epoch: layout.epoch), isFill: false), into: &out)
+  }
+
+  /// Decides a position for what somebody has begun to write there, or else for junk.
+  mutating func complete(_ position: Int, into out: inout Out) {
+    var proposal = Proposal(position: position, content: .junk, rank: Rank(epoch: layout.epoch), isFill: true)
+    if !rules.isChain {
+      round += 1
+      proposal.rank = Rank(epoch: layout.epoch, round: round, proposer: number, life: life)
+      if rules.fillPromises { proposal.adopted = Rank() }
+    }
+    begin(proposal, into: &out)
+  }
+
+  private mutating func begin(_ proposal: Proposal, into out: inout Out) {
+    proposals.removeAll { $0.position == proposal.position }
+    proposals.insert(proposal, at: proposals.firstIndex { $0.position > proposal.position } ?? proposals.count)
+    send(proposal, into: &out)
+  }
+
+  func send(_ proposal: Proposal, into out: inout Out) {
+    let request: StorageRequest<Payload> =
+      proposal.adopted == nil
+      ? .write(position: proposal.position, proposal.rank, proposal.content)
+      : .promise(position: proposal.position, proposal.rank)
+    ask(awaited(by: proposal), request, into: &out)
+  }
+
+  /// The members whose turn it is.
+  func awaited(by proposal: Proposal) -> [Layout.Member] {
+    let rest = layout.members.filter { !proposal.agreed.contains($0.server) }
+    guard rules.isChain, rules.writeOrder == .chain else { return rest }
+    return Array(proposal.isFill && rules.fillFrom == .last ? rest.suffix(1) : rest.prefix(1))
+  }
+
+  mutating func onCell(_ cell: Cell<Payload>, at position: Int, of server: Int, into out: inout Out) {
+    guard let index = proposals.firstIndex(where: { $0.position == position }),
+      awaited(by: proposals[index]).contains(where: { $0.server == server })
+    else { return }
+    if rules.isChain {
+      if let content = cell.content { onChainWrite(index, holding: content, of: server, into: &out) }
+    } else {
+      onVote(index, cell, of: server, into: &out)
+    }
+  }
+
+  // MARK: Chain
+
+  private mutating func onChainWrite(
+    _ index: Int, holding content: Content<Payload>, of server: Int, into out: inout Out
+  ) {
+    let position = proposals[index].position
+    guard content == proposals[index].content || proposals[index].isFill else {
+      // Whoever reads there finishes what the other has begun.
+      proposals.remove(at: index)
+      return giveUp(position, into: &out)
+    }
+    proposals[index].content = content
+    proposals[index].agreed.insert(server)
+    let proposal = proposals[index]
+    let needed = proposal.isFill ? nil : rules.ackCopies.map { max(1, $0) }
+    if proposal.agreed.count == layout.members.count {
+      proposals.remove(at: index)
+    } else if rules.writeOrder == .chain {
+      send(proposal, into: &out)
+    }
+    if proposal.agreed.count == min(needed ?? .max, layout.members.count) { decide(content, at: position, into: &out) }
+  }
+
+  // MARK: Quorum
+
+  private mutating func onVote(_ index: Int, _ cell: Cell<Payload>, of server: Int, into out: inout Out) {
+    var proposal = proposals[index]
+    if let adopted = proposal.adopted, cell.promised == proposal.rank {
+      proposal.agreed.insert(server)
+      if rules.fillAdopts, cell.rank > adopted, let content = content(of: cell, at: proposal.position) {
+        (proposal.content, proposal.adopted) = (content, cell.rank)
+      }
+      if proposal.agreed.count >= rules.majority {
+        (proposal.adopted, proposal.agreed) = (nil, ServerSet())
+        send(proposal, into: &out)
+      }
+    } else if proposal.adopted == nil, cell.rank == proposal.rank {
+      proposal.agreed.insert(server)
+      if proposal.agreed.count >= rules.storeNeeded {
+        proposals.remove(at: index)
+        return decide(proposal.content, at: proposal.position, into: &out)
+      }
+    } else if cell.promised > proposal.rank {
+      round = max(round, cell.promised.round)
+      // A fill tries again only after the hole time-out: two that outbid each other at once would never end.
+      guard proposal.isFill else { return complete(proposal.position, into: &out) }
+      proposal.isOutbid = true
+    }
+    proposals[index] = proposal
+  }
+
+  /// What a cell counts as. A slow minority may hold an entry that its writer has appended again in a later epoch.
+  func content(of cell: Cell<Payload>, at position: Int) -> Content<Payload>? {
+    !rules.isChain && rules.voidRule && layout.voids(position, of: cell.rank.epoch) ? nil : cell.content
+  }
+}

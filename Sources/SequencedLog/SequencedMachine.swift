@@ -1,0 +1,170 @@
+public import LogContract
+public import MachineContract
+public import Primitives
+
+/// One machine of a sequenced log, in any of its roles. README.md tells sources and differences.
+public enum SequencedMachine<Payload: LogPayload>: Machine {
+  case storage(StorageServer<Payload>)
+  case sequencer(Sequencer<Payload>)
+  case appServer(AppServer<Payload>)
+  case layoutStore(LayoutStore<Payload>)
+
+  public typealias Message = SequencedMessage<Payload>
+  public typealias Timer = SequencedTimer
+  public typealias Write = SequencedWrite<Payload>
+  public typealias Store = SequencedStore<Payload>
+  public typealias Operation = SequencedOperation<Payload>
+
+  public mutating func step(_ input: Input<Self>, into out: inout Outbox<Self>) {
+    // Consumed, so that the role is moved out and back: a copy of it would make each write copy the log.
+    switch consume self {
+    case .storage(var server):
+      server.step(input, into: &out)
+      self = .storage(server)
+    case .sequencer(var sequencer):
+      sequencer.step(input, into: &out)
+      self = .sequencer(sequencer)
+    case .appServer(var server):
+      server.step(input, into: &out)
+      self = .appServer(server)
+    case .layoutStore(var store):
+      if case .message(let message, let sender) = input { store.onMessage(message, from: sender, into: &out) }
+      self = .layoutStore(store)
+    }
+  }
+
+  public static func absorb(_ write: Write, into store: inout Store) {
+    switch write {
+    case .storage(let change):
+      guard case .storage(var disk) = store else { preconditionFailure("a write of another role") }
+      store = .nothing
+      disk.absorb(change)
+      store = .storage(disk)
+    case .epoch(let epoch): store = .sequencer(epoch: epoch)
+    case .layout(let layout): store = .layout(layout)
+    }
+  }
+
+  public static func restart(from store: Store, previous: Self) -> Self {
+    switch (store, previous) {
+    case (.storage(let disk), .storage(let old)):
+      .storage(StorageServer(group: old.group, place: old.place, disk: disk))
+    case (.sequencer(let epoch), .sequencer(let old)): .sequencer(Sequencer(group: old.group, epoch: epoch))
+    case (.nothing, .appServer(let old)): .appServer(AppServer(group: old.group, number: old.number))
+    case (.layout(let layout), .layoutStore(let old)): .layoutStore(LayoutStore(group: old.group, layout: layout))
+    case (.storage, _), (.sequencer, _), (.nothing, _), (.layout, _): preconditionFailure("a disk of another role")
+    }
+  }
+
+  /// The layout store stands for a replicated service, which keeps what it has when one of its disks is replaced.
+  public static func wiped(_ store: Store) -> Store {
+    switch store {
+    case .storage(let disk): .storage(StorageDisk(number: disk.number + 1, epoch: 0))
+    case .sequencer: .sequencer(epoch: nil)
+    case .nothing, .layout: store
+    }
+  }
+
+  /// An empty log in epoch 1, on all storage servers. In the order of `SequencedGroup`.
+  public static func settled(_ group: SequencedGroup) -> [(machine: Self, store: Store)] {
+    var machines: [(machine: Self, store: Store)] = []
+    let disk = StorageDisk<Payload>(number: 0, epoch: 1)
+    for place in group.servers {
+      machines.append((.storage(StorageServer(group: group, place: place, disk: disk)), .storage(disk)))
+    }
+    machines.append((.sequencer(Sequencer(group: group, epoch: 1, next: 0)), .sequencer(epoch: 1)))
+    machines.append((.sequencer(Sequencer(group: group, epoch: 0)), .sequencer(epoch: 0)))
+    for number in 0..<group.appServerCount {
+      machines.append((.appServer(AppServer(group: group, number: number)), .nothing))
+    }
+    machines.append((.layoutStore(LayoutStore(group: group, layout: group.firstLayout)), .layout(group.firstLayout)))
+    return machines
+  }
+
+  public func feed(into fingerprinter: inout Fingerprinter) {
+    switch self {
+    case .storage(let server): fingerprinter.feed(numbers: 1, then: server.disk)
+    case .sequencer(let sequencer): fingerprinter.feed(numbers: 2, then: sequencer)
+    case .appServer(let server): fingerprinter.feed(numbers: 3, then: server)
+    case .layoutStore(let store): fingerprinter.feed(numbers: 4, then: store.layout)
+    }
+  }
+}
+
+extension SequencedGroup {
+  /// Every machine is configured with it, so one that starts has somewhere to begin.
+  public var firstLayout: Layout { Layout(starts: [0], members: servers.map { Layout.Member(server: $0, disk: 0) }) }
+}
+
+/// What a machine's disk holds.
+public enum SequencedStore<Payload: LogPayload>: Equatable, Sendable, Fingerprintable {
+  case storage(StorageDisk<Payload>)
+  /// The last epoch that it began; nil on a new disk.
+  case sequencer(epoch: Int?)
+  /// App servers remember nothing.
+  case nothing
+  case layout(Layout)
+
+  public func feed(into fingerprinter: inout Fingerprinter) {
+    switch self {
+    case .storage(let disk): fingerprinter.feed(numbers: 1, then: disk)
+    case .sequencer(let epoch): fingerprinter.feed(numbers: 2, epoch ?? -1)
+    case .nothing: fingerprinter.feed(numbers: 3)
+    case .layout(let layout): fingerprinter.feed(numbers: 4, then: layout)
+    }
+  }
+}
+
+public enum SequencedWrite<Payload: LogPayload>: Equatable, Sendable, Fingerprintable {
+  case storage(StorageDisk<Payload>.Change)
+  /// Of a sequencer.
+  case epoch(Int)
+  case layout(Layout)
+
+  public func feed(into fingerprinter: inout Fingerprinter) {
+    switch self {
+    case .storage(let change): fingerprinter.feed(numbers: 1, then: change)
+    case .epoch(let epoch): fingerprinter.feed(numbers: 2, epoch)
+    case .layout(let layout): fingerprinter.feed(numbers: 3, then: layout)
+    }
+  }
+}
+
+/// Only app servers have timers, and only while somebody waits.
+public enum SequencedTimer: Equatable, Sendable, Fingerprintable {
+  /// Complete the positions that are still open.
+  case hole
+  /// Ask again what nobody has answered.
+  case retry
+  /// This machine has owed an answer for `suspect_timeout`. The layout store owes the layout that follows a seal.
+  case silence(MachineID)
+
+  public func feed(into fingerprinter: inout Fingerprinter) {
+    switch self {
+    case .hole: fingerprinter.feed(numbers: 1)
+    case .retry: fingerprinter.feed(numbers: 2)
+    case .silence(let machine): fingerprinter.feed(numbers: 3, then: machine)
+    }
+  }
+}
+
+/// What the outside may ask of an app server.
+public enum SequencedOperation<Payload: LogPayload>: LogOperation {
+  case append(request: UInt64, Payload)
+  case read(request: UInt64, from: UInt64)
+  /// Replace the layout: without waiting for one storage server, and with one more. Both are named by their place.
+  case reconfigure(suspecting: Int?, adding: Int?)
+  /// Drop what lies below this position.
+  case trim(below: Int)
+
+  public func feed(into fingerprinter: inout Fingerprinter) {
+    switch self {
+    case .append(let request, let payload):
+      fingerprinter.feed(numbers: 1, then: request)
+      fingerprinter.feed(payload)
+    case .read(let request, let position): fingerprinter.feed(numbers: 2, Int(position), then: request)
+    case .reconfigure(let suspect, let joiner): fingerprinter.feed(numbers: 3, suspect ?? -1, joiner ?? -1)
+    case .trim(let position): fingerprinter.feed(numbers: 4, position)
+    }
+  }
+}

@@ -1,0 +1,58 @@
+public import LogContract
+public import Primitives
+
+/// What a storage server keeps.
+public struct StorageDisk<Payload: LogPayload>: Equatable, Sendable, Fingerprintable {
+  public enum Change: Equatable, Sendable {
+    case epoch(Int)
+    case cell(position: Int, Cell<Payload>)
+    /// Without a mark the cells are only emptied.
+    case trim(below: Int, leavesMark: Bool)
+    /// Takes the place of all cells, together with the epoch.
+    case copy(epoch: Int, source: Int, CellRange<Payload>)
+  }
+
+  /// Counts the disks that this machine has lost.
+  public let number: Int
+  /// Requests of earlier epochs are refused.
+  public internal(set) var epoch: Int
+  /// `log.first` is the trim mark.
+  public internal(set) var log = CellRange<Payload>()
+  /// What lies below was dropped on purpose, with a mark or without.
+  public internal(set) var trimmed = 0
+  /// The member whose copy began this epoch here; nil where none did.
+  var source: Int?
+
+  init(number: Int, epoch: Int) { (self.number, self.epoch) = (number, epoch) }
+
+  mutating func absorb(_ change: Change) {
+    switch change {
+    case .epoch(let later): (epoch, source) = (later, nil)
+    case .cell(let position, let cell): log[position] = cell
+    case .trim(let end, let leavesMark):
+      trimmed = end
+      if leavesMark { log = log.from(end) } else { for position in log.first..<end { log[position] = Cell() } }
+    case .copy(let later, let member, let cells): (epoch, source, log, trimmed) = (later, member, cells, cells.first)
+    }
+  }
+
+  public func feed(into fingerprinter: inout Fingerprinter) {
+    fingerprinter.feed(numbers: number, epoch, trimmed, source ?? -1, then: log)
+  }
+}
+
+extension StorageDisk.Change: Fingerprintable {
+  public func feed(into fingerprinter: inout Fingerprinter) {
+    switch self {
+    case .epoch(let epoch): fingerprinter.feed(numbers: 1, epoch)
+    case .cell(let position, let cell): fingerprinter.feed(numbers: 2, position, then: cell)
+    case .trim(let end, _): fingerprinter.feed(numbers: 3, end)
+    case .copy(let epoch, let source, let cells): fingerprinter.feed(numbers: 4, epoch, source, then: cells)
+    }
+  }
+}
+
+extension SequencedConfiguration {
+  /// The number under which a disk is known to the others.
+  public func identity(of disk: StorageDisk<some LogPayload>) -> Int { freshIdentityOnWipe ? disk.number : 0 }
+}

@@ -1,7 +1,9 @@
-import LabEngine
 import LabTesting
+import Primitives
 import ProgressGraph
 import Testing
+
+@testable import LabEngine
 
 /// The graph library: every scenario shows the outcome that its file declares, over both kinds of log, and every file
 /// stays short enough to be read in one go.
@@ -26,10 +28,10 @@ import Testing
     for name in wanted { #expect(names.contains("\(name).yaml")) }
   }
 
-  /// Twenty-eight systems, each in two designs or more, for there is nothing to learn from one alone.
+  /// Twenty-nine systems, each in two designs or more, for there is nothing to learn from one alone.
   @Test func everySystemHasDesignsToCompare() {
     let systems = Self.folders.dropFirst()
-    #expect(systems.count == 28)
+    #expect(systems.count == 29)
     for system in systems { #expect(TextFile.names(in: system, ending: ".yaml").count >= 2, "\(system)") }
   }
 
@@ -47,6 +49,30 @@ import Testing
       if logs == .ideal, scenario.faults.contains(where: \.breaksReplica) { outcome = [] }
       let run = try LabRun(text, scenario: scenario.name, logs: logs)
       #expect(run.codes == Set(outcome), "\(file) \(scenario.name): \(run.outcome) | \(run.details)")
+    }
+  }
+
+  /// Every queue, topic and journal is moved to another protocol. A scenario that breaks a machine of a log is about
+  /// the protocol that the file names.
+  @Test(arguments: files, [LogSpecification(protocol: .sequencedLog), LogSpecification(protocol: .objectLog)])
+  func scenariosShowTheSameWithOrderAndDataApart(_ file: String, _ log: LogSpecification) throws {
+    var log = log
+    // A device sends a reading once the last is stored. At 250 ms each, there is no burst in which two could race.
+    if log.protocol == .objectLog, file.hasSuffix("/round-robin.yaml") {
+      log.settings = [.init(key: "flush_interval", value: .duration(.milliseconds(1)))]
+    }
+    let written = Lab.load(Array(try #require(TextFile.read(file)).utf8), file: file)
+    var graph = try #require(written.graph)
+    for channel in graph.channels.indices where graph.channels[channel].log != nil { graph.channels[channel].log = log }
+    for node in graph.nodes.indices where graph.nodes[node].work == .durable { graph.nodes[node].journal = log }
+    guard graph.channels.contains(where: { $0.log == log }) || graph.nodes.contains(where: { $0.journal == log }) else {
+      return
+    }
+    let moved = LoadedGraph(file: file, graph: graph, diagnostics: [], decoded: written.decoded)
+    for scenario in graph.scenarios where !scenario.faults.contains(where: \.breaksReplica) {
+      let plan = try #require(Lab.plan(graph, scenario: scenario.name, faults: []))
+      let run = try #require(Lab.run(moved, plan, RunOptions(seed: 1, logs: .replicated)).scenarios.first)
+      #expect(run.isComplete && run.outcome == scenario.outcome, "\(file) \(scenario.name): \(run.outcome)")
     }
   }
 }

@@ -49,7 +49,7 @@ public struct ObjectConfiguration: LogConfiguration {
 
   public var impossibility: String? {
     ack == .put && idempotence
-      ? "the rule that idempotence needs ack=commit (what is acknowledged cannot be refused)" : nil
+      ? "ack=commit, which idempotence needs," : nil
   }
 
   /// There are no quorums.

@@ -10,7 +10,7 @@ steps:
       the sequencer `Q1` only counts. The client `A1` asks it for a position,
       and then writes the record to the storage servers itself.
 
-      This log has eight machines. <enlargePane> makes room for all of them.
+      This log has eight machines. <focusLog> and <enlargePane> make room.
     task: Step until the order is committed, and watch where the record goes.
     begin: [run calm, go start, select orders, show log, step 4]
     goal: committed(orders) >= 1
@@ -18,7 +18,7 @@ steps:
     answer: [S3, "3", last, orders/log/3]
     hints:
       - A position is handed out first. Then a record appears in one row after another.
-      - <focusLog> and <enlargePane> show every row. Then go on step by step.
+      - <focusLog> and <enlargePane> show the rows. Then go on step by step.
       - The record reaches `S1`, then `S2`, then `S3`. Only then is it in brackets.
     solution: ["until committed(orders) >= 1"]
     done: >-
@@ -73,7 +73,7 @@ steps:
     ask: Which object does the pointer at position 1 name?
     answer: [o2, "2", object 2]
     hints:
-      - The brokers are in the menu of faults. <enlargePane> shows a row for each object.
+      - The brokers are in the menu of faults. <focusLog> shows a row for each object.
       - <faultMenu> lists `B1` first among the machines of the log. Then go on step by step.
       - The queue asks `B2`, which stores the order again. The row of `o1` says `orphan`.
     solution: ["fault {crash: orders/log/1}", "until committed(orders) >= 1"]

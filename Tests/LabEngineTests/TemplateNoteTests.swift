@@ -45,6 +45,28 @@ struct TemplateNoteTests {
     #expect(try Templates(Self.queue.replacing(old, with: new)).notes(words) == [])
   }
 
+  @Test func `a misspelt reference is named, and one that a transform makes is not`() throws {
+    #expect(try Templates(Self.queue.replacing("!Ref Q}", with: "!Ref FRole}")).notes("no resource") == [])
+    let misspelt = Self.queue.replacing("  Q:", with: "  Orders:").replacing("!Ref Q}", with: "!Ref Ordres}")
+    #expect(try Templates(misspelt).notes("`Ordres` is no resource") == [16])
+  }
+
+  @Test(arguments: [("AWS::SQS::Queue", [9]), ("AWS::S3::Bucket", [])])
+  func `on the failure destination of a stream`(_ type: String, _ lines: [Int]) throws {
+    let template = """
+      Resources:
+        S: {Type: AWS::Kinesis::Stream}
+        D: {Type: \(type)}
+        F: {Type: AWS::Lambda::Function}
+        M:
+          Type: AWS::Lambda::EventSourceMapping
+          Properties:
+            {EventSourceArn: !Ref S, FunctionName: !Ref F, StartingPosition: LATEST, MaximumRetryAttempts: 2,
+            DestinationConfig: {OnFailure: {Destination: !GetAtt D.Arn}}}
+      """
+    #expect(try Templates(template).notes("only the position") == lines)
+  }
+
   @Test(arguments: [
     ("`Print` times out", 4, "TaskFailed", "ALL"), ("moves money", 3, "Buy seats", "Draft buy advice"),
     ("too late", 7, "Seconds: 5", "Seconds: 50"), ("adds up", 9, "ADD n", "SET n"),

@@ -46,15 +46,34 @@ extension SourceMap {
     let unowned = root.entries("channels").filter { parked.contains($0.name) && $0.value["redrive"] == nil }
     if !unowned.isEmpty { lines += ["", "channels:", "  # Who looks after the dead letters?"] }
     lines += unowned.map { "  # \(flow($0.key)): {redrive: the team on call}" }
-    let effects = Set((root.everything(named: "effect") + root.everything(named: "write")).compactMap(\.text))
-    let names = flow(root.list(effects.sorted().map(root.word)))
+    let effects = (root.everything(named: "effect") + root.everything(named: "write")).compactMap(\.text)
+    // What two steps do happens twice without any fault.
+    let uses = Dictionary(grouping: effects) { $0 }
+    let names = flow(root.list(effects.filter { uses[$0]?.count == 1 }.sorted().map(root.word)))
     lines += ["", "# With an answer here, every run that breaks it is reported.", "expect:"]
     lines += ["  # Which effects must happen exactly once?", "  # once: \(names)"]
-    if effects.count > 1, root.everything(named: "engine").contains(where: { $0.text == "step_functions" }) {
-      lines += ["  # Which must all happen, or none of them?", "  # all_or_none: [\(names)]"]
+    let groups: [Item] = mainPaths.map { root.list($0.map(root.word)) }
+    if !groups.isEmpty {
+      lines += ["  # Which must all happen, or none of them?", "  # all_or_none: \(flow(root.list(groups)))"]
       lines += ["  # Which takes back which?", "  # compensated_by: {EFFECT: ITS_OPPOSITE}"]
     }
     return lines.joined(separator: "\n") + "\n"
+  }
+
+  /// For each state machine, what every run without an error changes: no branch, no compensation, no look-up.
+  private var mainPaths: [[String]] {
+    let lookups = TaskReading.lookups + ["check", "validate"]
+    let machines = root.entries("nodes").filter { $0.value["engine"]?.text == "step_functions" }
+    let paths = machines.map { machine -> [String] in
+      let steps = machine.value.all("do").flatMap { step -> [Item] in
+        guard let callee = step["call"]?.text else { return [step] }
+        return root.all("nodes", callee, "do")
+      }
+      let names: [String] = steps.compactMap { ($0["effect"] ?? $0["write"])?.text }
+      var seen: Set<String> = []
+      return names.filter { !$0.nameWords.contains(where: lookups.contains) && seen.insert($0).inserted }
+    }
+    return paths.filter { $0.count > 1 }
   }
 
   /// The steps of a node in flow style, with a key at each effect.

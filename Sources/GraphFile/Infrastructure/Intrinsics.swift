@@ -121,6 +121,7 @@ struct Intrinsics {
     guard let parameter = template["Parameters"]?[name] else {
       let path = name.pieces(".")
       let id = path.count == 3 && path[1] == "Outputs" ? path.joined(separator: "/") : path.first ?? name
+      if let resource = path.first { noteMisspelt(resource, at: item) }
       return item.word(Resource.reference(to: stack.scope + id))
     }
     let type = parameter["Type"]?.text ?? ""
@@ -128,6 +129,19 @@ struct Intrinsics {
     guard let given = stack.parameters?.at(name) ?? usual else { return unknown(name, at: item) }
     guard type.contains("List"), let text = given.text else { return given.placed(at: item) }
     return item.list(text.pieces(", ").map(item.word))
+  }
+
+  /// What a typing mistake refers to would pass for a resource of another stack, of which nothing is reported.
+  /// Transforms and loops make resources too, called after those that are written.
+  private func noteMisspelt(_ id: String, at item: Item) {
+    guard template["Resources"]?[id] == nil else { return }
+    let written = template.entries("Resources").map(\.name)
+    guard !written.contains(where: { id.hasPrefix($0) || $0.hasPrefix("Fn::") }),
+      stack.files.spend(written.count / 16, at: item)
+    else { return }
+    var names = NearestName()
+    guard let meant = names.nearest(to: id, among: written) else { return }
+    stack.files.note("`\(shortened(id))` is no resource of this template", at: item, hint: "did you mean `\(meant)`?")
   }
 
   /// Where it stands for a resource, that one is called after it.

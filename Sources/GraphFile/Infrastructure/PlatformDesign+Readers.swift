@@ -48,6 +48,13 @@ extension PlatformDesign {
       }
       // Without a limit, the destination hears of a record only when it has expired.
       if limit != nil { settings.set("dlq", parking(destination)) }
+      if let destination, !overlay.hasGoals, catalog.declared(destination).contains(where: { $0.kind != .bucket }),
+        product == "kinesis" || product == "dynamodb_streams"
+      {
+        files.caution(
+          "the failure destination of `\(reader.name)` gets only the position of a batch, not its records",
+          at: destination, hint: "read them from `\(channel)` before they expire, or make the destination a bucket")
+      }
     }
     read(channel, by: node(reader), settings: settings)
     if enveloped.contains(channel) { judge(values["FilterCriteria"], on: channel, of: reader) }

@@ -155,7 +155,12 @@ final class PlatformDesign {
     let (called, signalled) = (named(by: "call"), named(by: "signal"))
     // A function that nothing here starts never runs, so `outside` has to send in its place.
     let running = nodes.pairs.filter { $0.value["engine"] ?? $0.value["trigger"] != nil || called.contains($0.name) }
-    let steps = all.list(running.map(\.value) + waysIn + overlay.root.all("nodes"))
+    let idle = Set(nodes.pairs.map(\.name)).subtracting(running.map(\.name))
+    let told = overlay.root.entries("nodes").filter { node in
+      !idle.contains(node.name) || node.value["trigger"] != nil || node.value["handlers"] != nil
+    }
+    let steps = all.list((running + told).map(\.value) + waysIn)
+    let started = Set(steps.everything(named: "call").flatMap(\.texts))
     var written = named(by: "dlq").union(["send", "publish"].flatMap(steps.everything).flatMap(\.texts))
     // A topic cannot take the records of another one, so its subscribers do.
     for (from, to) in forwards where written.contains(from) {
@@ -173,7 +178,7 @@ final class PlatformDesign {
         if called.contains(worker.name) {
           nodes[worker.name]?.set("trigger", trigger.list([trigger, trigger.word("rpc")]))
         }
-      } else if worker.kind == .machine, !called.contains(worker.name) {
+      } else if worker.kind == .machine, !started.contains(worker.name) {
         enter(worker, at: worker.key, waits: worker.isExpress)
       }
     }

@@ -28,7 +28,11 @@ struct PlatformReview {
     let fromBook = RuleBook.rulings(onPlatform: graph, options) { code in
       reading.hasGoals ? !(PlatformRules.replaced + ["HW407"]).contains(code) : Self.unconditional.contains(code)
     }
-    let judged = fromBook.filter { applies($0, rules) } + rules.rulings.compactMap { regraded($0, options) }
+    let own = rules.rulings
+    // The book tells the same loss, with a remedy that no template has.
+    let lost = Set(own.filter { $0.code == "LOST" }.map(\.finding.subject))
+    let fresh = fromBook.filter { $0.code != "HW110" || !lost.contains($0.finding.subject) }
+    let judged = fresh.filter { applies($0, rules) } + own.compactMap { regraded($0, options) }
     let read = reading.remarks.compactMap { remark in ruling(of: remark, options).map { (remark, $0) } }
     var lines = QuotedLines(source: sources.source)
     let decided = RuleBook.decide(read.map(\.1) + judged, about: graph, options)

@@ -6,7 +6,7 @@ import LabUI
 struct InitCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "init",
-    abstract: "Write a first design, its schema for editors, and a settings file. Replaces nothing.",
+    abstract: "Write a first design with its schema and settings, or the overlay of a template. Replaces nothing.",
     discussion: """
       EXAMPLES:
         headway init
@@ -43,6 +43,10 @@ struct InitCommand: ParsableCommand {
     }
     let design = folder == "." ? "first.yaml" : "\(folder)/first.yaml"
     Console.message("next     headway lab \(design)\n         headway check \(design)")
+    let usual = ["template.yaml", "template.yml", "template.json", "serverless.yml", "main.tf"]
+    if let template = usual.map({ folder == "." ? $0 : "\(folder)/\($0)" }).first(where: GraphPaths.exists) {
+      Console.message("or       headway check \(template), and headway init \(template) for its open questions")
+    }
   }
 
   private func writeOverlay(for template: String) throws {

@@ -41,7 +41,8 @@ enum GraphPaths {
       }
       let found = TemplateFolder.withoutParts(below(argument, listing, leftOut))
       if found.isEmpty {
-        result.append(.failure(path: argument, message: "there is no *.yaml file below this folder"))
+        let message = "there is no *.yaml file below this folder; name a *.tf or *.json file itself"
+        result.append(.failure(path: argument, message: message))
       }
       found.forEach(add)
     }

@@ -19,6 +19,8 @@ public final class Terminal {
   private var shown: Grid?
   /// Nil while nothing is being pasted.
   private var paste: Paste?
+  /// Those that curses has reported and nobody has taken, the latest first.
+  private var presses: [MousePress] = []
 
   /// - Parameter usesColour: false keeps bold, dim and reverse, and emits no colour.
   public init(palette: (_ colours: Int) -> Palette, usesColour: Bool) throws(TerminalError) {
@@ -178,6 +180,7 @@ public final class Terminal {
   }
 
   private func decode() -> TerminalInput? {
+    if let press = presses.popLast() { return .mouse(press) }
     var code: wint_t = 0
     // Now and then there must be time for a frame, however much is pasted.
     for _ in 0..<4_096 {
@@ -215,10 +218,14 @@ public final class Terminal {
       return .resized(width: width, height: height)
     }
     guard code == KEY_MOUSE else { return paste == nil ? KeyDecoder.key(special: code).map { .key($0) } : nil }
+    // Reports that arrive together, as press and release of a tap do, are one key, and come out backwards.
     var event = MEVENT()
-    guard getmouse(&event) == OK, paste == nil, let button = KeyDecoder.button(event.bstate) else { return nil }
-    var press = MousePress(button, at: Point(x: Int(event.x), y: Int(event.y)))
-    press.isControlHeld = event.bstate & lab_control() != 0
-    return .mouse(press)
+    while getmouse(&event) == OK {
+      guard paste == nil, let button = KeyDecoder.button(event.bstate) else { continue }
+      var press = MousePress(button, at: Point(x: Int(event.x), y: Int(event.y)))
+      press.isControlHeld = event.bstate & lab_control() != 0
+      presses.append(press)
+    }
+    return presses.popLast().map { .mouse($0) }
   }
 }

@@ -169,16 +169,21 @@ import Testing
     state.moment.inFlight = [Flight(from: state.places[1], to: state.places[0], isReply: true)]
     #expect(state.text.contains("○ reply") && !state.text.contains("● request"))
     state.moment.lost = [Flight(from: state.places[1], to: state.places[2])]
-    #expect(state.text.contains("✗ lost"))
+    let start = RunStep(0, at: .start)
+    state.history.losses = [
+      Passage(from: state.places[1], to: state.places[2], .call, sent: start, fate: .lost(start, .dropped))
+    ]
+    #expect(state.text.contains("✗ lost: message from shop to stock"))
     _ = Checkout.press("a", on: &state)
     #expect(state.text.contains("shop -rpc-> stock (1 lost)") && state.text.contains("(1 coming back)"))
   }
 
-  /// Method: time runs for a whole step of twenty frames; the one message moves at most one cell a frame, and at least
+  /// Method: time runs for most of the second half of a step; the one message moves at most one cell a frame, and at least
   /// once. Without animation, and while time stands, nothing moves.
   @Test func messagesMoveOneCellAFrame() throws {
     var state = try Checkout.state(step: 0, width: 160, height: 48)
     state.moment.inFlight = [Flight(from: state.places[0], to: state.places[1], code: "7 1")]
+    state.moment.inFlight[0].journey = Journey(sent: 0, ended: 1)
     state.playback.speed = 0
     func column(_ state: AppState) -> Int? {
       let grid = state.drawn()
@@ -188,7 +193,7 @@ import Testing
     still.playback.isAnimated = false
     _ = Checkout.press(" ", on: &state)
     var columns = [column(state)]
-    for _ in 0..<15 {
+    for _ in 0..<9 {
       _ = update(&state, .tick)
       columns.append(column(state))
     }

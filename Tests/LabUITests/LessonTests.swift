@@ -113,7 +113,7 @@ enum Teaching {
     #expect(state.text.contains("T answers"))
     _ = Checkout.press("w", on: &state)
     #expect(state.text.contains("That is it. One question:") && state.text.contains("your answer:"))
-    #expect(Checkout.press("T", on: &state).isEmpty && state.text.contains("your answer: T"))
+    #expect(Checkout.press("T", on: &state).isEmpty && !state.text.contains("your answer: T"))
   }
 
   /// Method: somebody who is in a menu when the goal is reached finds the card below it, and one card at most.

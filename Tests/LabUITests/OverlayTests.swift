@@ -8,6 +8,8 @@ import Testing
   private func overlaid(_ keys: String, on name: String) throws -> AppState {
     var state = try Checkout.state(width: 160, height: 48)
     state.selection = .node(try #require(state.graph.node(named: name)))
+    state.isInspecting = true
+    _ = update(&state, .input(.resized(width: 160, height: 48)))
     _ = Checkout.press(keys, on: &state)
     return state
   }

@@ -21,11 +21,13 @@ import Testing
   /// Everything that is known at a moment, by where it stands.
   private func known(_ moment: LabMoment, in graph: Graph) -> [String: String] {
     var known: [String: String] = [:]
-    for node in graph.nodeIDs {
-      for fact in moment.nodes[node.index].facts { known["\(graph[node].name)|\(fact.label)"] = fact.value }
-    }
-    for channel in graph.channelIDs {
-      for fact in moment.channels[channel.index].facts { known["\(graph[channel].name)|\(fact.label)"] = fact.value }
+    for place in graph.nodeIDs.map(Edge.End.node) + graph.channelIDs.map(Edge.End.channel) {
+      for fact in moment[place].facts {
+        // An event goes by what happened and how often, and not by its step.
+        var key = "\(graph.name(of: place))|\(fact.event == nil ? fact.label : fact.value)"
+        while fact.event != nil, known[key] != nil { key += "+" }
+        known[key] = fact.event == nil ? fact.value : "happened"
+      }
     }
     for log in moment.logs {
       for row in log.picture.rows {
@@ -61,7 +63,7 @@ import Testing
       let changes = MomentDifference(from: old, to: new, in: graph).changes
       #expect(changes.count == differing.count, "seed \(seed), steps \(steps)")
       for change in changes {
-        guard case .place = change.subject else { continue }
+        guard case .place = change.subject, ![change.before, change.after].contains("happened") else { continue }
         let key = "\(change.name)|\(change.label)"
         #expect(change.before == before[key] ?? "" && change.after == after[key] ?? "", "seed \(seed), \(key)")
       }

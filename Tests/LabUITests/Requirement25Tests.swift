@@ -28,6 +28,7 @@ import Testing
   /// What the screen says in its own way: its legend, its marks, and what stands there where there is nothing to show.
   private static let ownWords: Set<String> = [
     "request", "reply", "duplicate", "ok", "f", "h", "1x", "has", "and", "uses", "no", "log", "nothing", "for",
+    "holds", "so", "far", "client",
   ]
 
   @Test(arguments: Pane.allCases.filter { $0 != .time })

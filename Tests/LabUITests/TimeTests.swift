@@ -77,9 +77,7 @@ import Testing
     #expect(Checkout.press([.up, .character("d")], on: &state) == [.deleteBranch(0)])
     #expect(state.notice.contains("u brings it back"))
     _ = Checkout.press("B", on: &state)
-    let here = LabPoint(branch: 1, step: 14)
-    #expect(
-      Checkout.press([.up, .character("c")], on: &state) == [.compare(here, LabPoint(branch: 0, step: 14))])
+    #expect(Checkout.press([.up, .character("c")], on: &state) == [.compareBranches(1, 0)])
     _ = Checkout.press("Br", on: &state)
     for _ in 0..<5 { _ = Checkout.press([.backspace], on: &state) }
     #expect(Checkout.press("two words \r".unicodeScalars.map { $0 == "\r" ? .enter : .character($0) }, on: &state)

@@ -57,14 +57,14 @@ import Testing
   @Test func theVerdictStays() throws {
     for width in [60, 70, 80, 100, 160] {
       let title = try Checkout.state(step: 31, width: width).drawn().lines()[0]
-      #expect(title.contains("PAUSED") && title.contains("props 0/2") && title.contains("✗1"), "\(title)")
+      #expect(title.contains("PAUSED") && title.contains("props ✗1"), "\(title)")
       #expect(title.contains("step 31/40"))
     }
   }
 
   /// Method: what only the end decides is not counted as held before the end.
   @Test func whatIsUndecidedDoesNotHold() throws {
-    #expect(try Checkout.state(step: 2).drawn().lines()[0].contains("props 0/2"))
+    #expect(try !Checkout.state(step: 2).drawn().lines()[0].contains("props"))
     #expect(try Checkout.state(step: Checkout.tip).drawn().lines()[0].contains("props 1/2"))
   }
 
@@ -72,6 +72,7 @@ import Testing
   @Test func changesShowTheOldValue() throws {
     var state = try Checkout.state(step: 13)
     state.selection = .node(try #require(state.graph.node(named: "pay")))
+    state.isInspecting = true
     #expect(state.text.contains("up → CRASHED"))
     Checkout.show(14, in: &state)
     #expect(!state.text.contains("→ CRASHED"))
@@ -83,6 +84,6 @@ import Testing
     _ = Checkout.press("?", on: &state)
     #expect(state.text.contains("Play or pause"))
     _ = Checkout.press([.end], on: &state)
-    #expect(state.text.contains("Quit and leave the last screen"))
+    #expect(state.text.contains("Quit at once"))
   }
 }

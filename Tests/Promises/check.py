@@ -14,6 +14,8 @@ from program import Program
 
 HERE = pathlib.Path(__file__).parent
 PROBES = command_line.PROBES + json_fields.PROBES + input_files.PROBES + environment.PROBES
+# Standard keys of the lab that do something else now. No file is written against one, and a setting gives it back.
+MOVED_KEYS = {"key zoom_in =": "key side_by_side ="}
 
 
 def take_inventory(executable):
@@ -41,10 +43,13 @@ def main():
         return is_whole
     releases = sorted(HERE.glob("*.txt"), reverse=True)
     promised = {entry: path.stem for path in releases for entry in path.read_text(encoding="utf-8").splitlines()}
-    gone = sorted(promised.keys() - entries)
+    moved = [old for old, new in MOVED_KEYS.items() if new in entries]
+    gone = sorted(promised.keys() - entries - set(moved))
+    for entry in moved:
+        print(f"moved {entry}: now {MOVED_KEYS[entry]}")
     for entry in gone:
         print(f"FAIL  promised by {promised[entry]}, and gone: {entry}")
-    print(f"promises: {len(promised) - len(gone)} kept, {len(gone)} broken")
+    print(f"promises: {len(promised) - len(gone) - len(moved)} kept, {len(moved)} moved, {len(gone)} broken")
     return is_whole and promised and not gone
 
 

@@ -68,7 +68,7 @@ steps:
     hints:
       - The word stands three lines above the charge.
       - "After <editSource> the line is `ack: before`. Then it is the same crash in the same moment."
-      - "Change the word and save. Then <nextNotable> twice, <nextPlace> until the inspector says `billing`, <faultMenu>, <crash>, <tip>. Count the parcels."
+      - "Change the word and save. Then <nextNotable> twice, <nextPlace> until the inspector says `billing`, <faultMenu>, <crash>. Count the parcels."
     solution:
       - design never-asked-again.yaml
       - select billing

@@ -12,6 +12,8 @@ public struct GridSVG {
   private let description: String
   private var strokes: GridStrokes
   private var runs: [Run] = []
+  /// Reversed blanks, without which the bar of a cursor would have holes.
+  private var gaps: [Run] = []
 
   /// - Parameters:
   ///   - title: what a screen reader says of the picture.
@@ -38,6 +40,13 @@ public struct GridSVG {
     let cells = grid.cells
     for y in rows {
       let first = (y - top) * grid.width
+      for x in 0..<grid.width where cells[first + x].style.isReversed && cells[first + x].glyph == " " {
+        if let last = gaps.last, last.start.y == y, last.end == x {
+          gaps[gaps.count - 1].end = x + 1
+        } else {
+          gaps.append(Run(start: Point(x: x, y: y), end: x + 1, style: cells[first + x].style))
+        }
+      }
       var isRunOpen = false
       for x in 0..<grid.width where cells[first + x].glyph != " " {
         let (cell, place) = (cells[first + x], Point(x: x, y: y))
@@ -56,7 +65,7 @@ public struct GridSVG {
   public var bytes: [UInt8] { bytes(adding: []) }
 
   func bytes(adding elements: [String]) -> [UInt8] {
-    let grounds = runs.filter(\.style.isReversed).map(ground)
+    let grounds = (runs.filter(\.style.isReversed) + gaps).map(ground)
     return page.bytes(describedAs: description, grounds + strokes.elements() + runs.map(text) + elements)
   }
 

@@ -29,6 +29,14 @@ public struct FaultText: Sendable {
     return "{\(fault.kind.keyword): \(parts.joined(separator: ", "))}"
   }
 
+  /// Such a text up to its first duration. The search takes durations from the design, so they change with it.
+  static func shape(of text: String) -> Substring {
+    let durations = text.utf8.indices.lazy.filter { text.utf8[$0] == UInt8(ascii: ",") }.filter { comma in
+      [", restart: ", ", for: ", ", by: "].contains { text.utf8[comma...].starts(with: $0.utf8) }
+    }
+    return text[..<(durations.first ?? text.endIndex)]
+  }
+
   func names(in fault: Fault) -> [String] {
     var places: [String] =
       switch fault.kind {

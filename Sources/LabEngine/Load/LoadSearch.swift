@@ -196,7 +196,8 @@ private struct LoadSearch {
   private mutating func tryRemedies(upTo top: Rate) throws {
     guard let (worst, down) = study.staysDown.first, let measures = down.measures else { return }
     let (remedies, precision) = (LoadRemedy.candidates(in: graph, after: measures), precision)
-    let helps = each(remedies, changedBy: { [$0] }) { rig, remedy -> LoadStudy.Help in
+    let alone: @Sendable (LoadRemedy) -> [LoadRemedy] = { [$0] }
+    let helps = each(remedies, changedBy: alone) { rig, remedy -> LoadStudy.Help in
       let low = try rig.shake(min(top, down.rate * 1.35), by: worst, seed: down.seed)
       guard low.isServed else { return LoadStudy.Help(remedy: remedy) }
       let high = try low.rate == top ? low : rig.shake(top, by: worst, seed: down.seed)

@@ -212,7 +212,9 @@ extension MomentReader {
         })
       var status = LogStatus(
         of: deployment.place(of: log.owner), name: deployment.name(of: log.owner), runs: log.runs.rawValue, details)
-      status.isReplicating = now.busyLogs.contains(log.owner)
+      // A run that has come to rest may leave messages of its logs on the wire.
+      let isOver = now.track.step == branch.tip && !branch.isCut
+      status.isReplicating = !isOver && now.busyLogs.contains(log.owner)
       return status
     }
   }

@@ -1,7 +1,7 @@
 import LabEngine
-import LogPictures
 import Primitives
 import ProgressGraph
+import Reporting
 import Screen
 
 /// What the graph says of a place, or of the places that are folded into one box.
@@ -29,7 +29,7 @@ struct PlaceStory {
       }
     }
     for anomaly in anomalies where !anomaly.isViolation { add(anomaly, glyphs) }
-    replication = logs.first(where: \.isReplicating).map { Self.copies(in: $0.picture) }
+    replication = logs.lazy.compactMap(\.replication).first
     if badge == nil { badge = Self.count(of: places, inHand: inHand, in: state) }
   }
 
@@ -39,9 +39,9 @@ struct PlaceStory {
   }
 
   private mutating func add(_ anomaly: PlacedAnomaly, _ glyphs: GlyphSet) {
-    let what = anomaly.words(glyphs)
-    let short = anomaly.code == .dup && anomaly.applications < 10 ? what : "!"
-    add(anomaly.effect.map { "\($0) \(what)" } ?? what, short, Style(anomaly.isViolation ? .bad : .warning, bold: true))
+    let times = glyphs.pick("×", "x") as String
+    let short = anomaly.code == .dup && anomaly.applications < 10 ? anomaly.words(times: times) : "!"
+    add(anomaly.sentence(times: times), short, Style(anomaly.isViolation ? .bad : .warning, bold: true))
   }
 
   private mutating func addOutages(of place: Edge.End, isAlone: Bool, in state: AppState) {
@@ -63,33 +63,9 @@ struct PlaceStory {
     let done = places.reduce(0) { $0 + state.moment[$1].finished }
     return done == 0 ? nil : StyledLine.Piece(state.glyphs.pick("✓", "=") + number(done), Style(.good))
   }
-
-  private static func copies(in picture: LogPicture) -> String {
-    let ends = picture.rows.filter { !$0.cells.isEmpty }.map { $0.firstPosition + UInt64($0.cells.count) }
-    let copies = ends.count { $0 == ends.max() }
-    return copies == 0 ? "appends" : copies == 1 ? "1 copy" : "\(copies) copies"
-  }
 }
 
 extension LabMoment {
   /// Those whose story may have an alarm. For look-up.
   var troubledPlaces: Set<Edge.End> { Set(anomalies.map(\.place) + activeFaults.compactMap(\.machine.place)) }
-}
-
-extension PlacedAnomaly {
-  fileprivate func words(_ glyphs: GlyphSet) -> String {
-    switch code {
-    case .dup: glyphs.pick("×", "x") + String(applications)
-    case .lost: effect == nil ? "work lost" : "lost"
-    case .stuck: "stuck"
-    case .partial: "half done"
-    case .saga: "not undone"
-    case .orphan: "orphaned"
-    case .parked: "parked"
-    case .ooo: "reordered"
-    case .stale: "stale"
-    case .diverge: "diverged"
-    case .overload: "overload"
-    }
-  }
 }

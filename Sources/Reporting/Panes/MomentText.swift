@@ -88,13 +88,18 @@ public struct MomentText {
   private func writeGraph(to text: inout StyledText) {
     let column = places.map { displayWidth(graph.name(of: $0)) }.max() ?? 0
     let edges = EdgeText(graph, moment)
+    let logs = Dictionary(grouping: moment.logs, by: \.place)
+    let anomalies = Dictionary(grouping: moment.anomalies, by: \.place)
     for place in places {
       let status = moment[place]
       text.add(graph.name(of: place), padded: column + 2, .strong)
       text.add(kind(of: place), padded: 10, .muted)
       text.add(status.health.rawValue, padded: 9, ink(of: status.health))
       let depth = status[.inbox].flatMap { $0.count == 0 ? nil : "inbox \($0.value)" }
-      text.line([status.note, depth ?? ""].filter { !$0.isEmpty }.joined(separator: ", "))
+      let notes = [status.note, depth ?? "", status.hasRestarted ? "restarted" : ""]
+      let copies = logs[place]?.compactMap(\.replication) ?? []
+      let troubles = anomalies[place]?.map { $0.sentence(times: text.style.glyphs == .ascii ? "x" : "×") } ?? []
+      text.line((notes + copies + troubles).filter { !$0.isEmpty }.joined(separator: ", "))
       edges.write(from: place, to: &text)
     }
   }
@@ -128,10 +133,21 @@ public struct MomentText {
         text.line()
       }
       if !log.consumers.isEmpty { text.line("  consumers: \(log.consumers.joined(separator: "; "))", .accent) }
+      writeMessages(of: log, to: &text)
       text.line()
     }
     let legend = "a/1 a record and its epoch, \(LogTable.legend)"
     text.paragraph(moment.logs.isEmpty ? "This graph has no log: no channel, and no durable node." : legend, .muted)
+  }
+
+  /// What its machines have said last, the oldest first.
+  private func writeMessages(of log: LogStatus, to text: inout StyledText) {
+    for message in log.messages {
+      let ends = [message.from, message.to].map { $0.map { log.machines[$0].name } ?? "client" }
+      let isOver = message.journey.ended.map { $0 <= moment.step } ?? false
+      let fate = isOver ? (message.journey.loss == nil ? "" : " (lost)") : " (on its way)"
+      text.line("  s\(message.journey.sent)  \(ends[0]) -> \(ends[1]): \(message.words)\(fate)", .muted)
+    }
   }
 
   private func writeDifference(to text: inout StyledText) {

@@ -39,6 +39,12 @@ struct TimelineText {
         text.line(mark.text)
       }
     }
+    let (activity, step) = (history.activity, moment.step)
+    guard history.load == nil, activity.waiting.indices.contains(step) else { return }
+    text.line()
+    text.line(
+      "at this step: \(activity.inFlight[step]) in flight, \(activity.waiting[step]) waiting, "
+        + "retries so far: \(activity.retries[step])", .muted)
   }
 
   /// In the order of steps. What a branch only shares stands with the branch that came to it first.

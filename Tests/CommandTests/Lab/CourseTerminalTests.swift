@@ -35,7 +35,7 @@ import Testing
       edits: ["s/none/idempotent/", "s/after/before/", "s/before/after/; s/effect: .*/{&, key: order_id}/"],
       [
         [.keys("T>>s"), Self.crash, .keys("G")], [.keys("T"), .editing, .keys(">>"), Self.crash, .keys("G")],
-        [.keys("T"), .editing, .keys(">>"), Self.crash, .keys("G"), .answer("0")], [.keys("T"), .editing, .check],
+        [.keys("T"), .editing, .keys(">>"), Self.crash, .answer("0")], [.keys("T"), .editing, .check],
       ])
   }
 

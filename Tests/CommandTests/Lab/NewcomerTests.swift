@@ -29,7 +29,7 @@ import Testing
     let lab = try lab([], 80, 24)
     try lab.press("v", until: "What the check found")
     try lab.press("1", until: "charge ×2")
-    try lab.press("e", until: "<- decisive")
+    try lab.explain(after: "", until: "<- decisive")
     lab.expect("pay does charge for web-1  ", "pay does charge for web-1: second time", "What would help", "`key`")
   }
 
@@ -63,6 +63,13 @@ import Testing
     try lab.press("1", until: "✗ broker 1 crashed")
     try lab.press("4G", until: "leader e2")
     lab.expect("fetch reply")
+  }
+
+  @Test(arguments: [(60, 16), (40, 10)])
+  func theSameKeysBreakABrokerOnASmallScreen(columns: Int, rows: Int) throws {
+    let lab = try lab([], columns, rows)
+    try lab.press("4zf", until: "Break ")
+    lab.expect("Break broker 1")
   }
 
   @Test func aColleagueSeesTheSame() throws {
@@ -101,7 +108,7 @@ import Testing
     let lab = try lab()
     try lab.press(">>" + Self.right + Self.right + ".f", until: "d  drop the answer from pay to shop")
     try lab.press("d", until: "─✗─")
-    try lab.press("Ge", until: "What would help")
+    try lab.explain(after: "G", until: "What would help")
   }
 
   @Test(arguments: [
@@ -134,12 +141,46 @@ import Testing
     #expect(columns.count > 10 && Set(columns).count == 1)
   }
 
+  @Test func theLogKeepsItsColumnsWhenItsLeaderDies() throws {
+    let lab = try lab()
+    for (keys, text) in [("G4zfc", "┌✗ broker 1"), ("G", "leader e2")] {
+      try lab.press(keys, until: text)
+      let columns = lab.screen.lines.compactMap { line in
+        line.firstMatch(of: /LEO/).map { line[..<$0.range.lowerBound].count }
+      }
+      #expect(columns.count == 3 && Set(columns).count == 1, "\(lab.screen.text)")
+    }
+  }
+
+  @Test func aScenarioIsExplainedWithBothChargesTheFaultAndTheRemedy() throws {
+    let lab = try lab(Self.dies)
+    try lab.explain(after: "G", until: "What would help")
+    lab.expect("s15  pay does charge for web-1", "pay crashes  <- decisive", "s37  pay does charge for web-1: second")
+  }
+
+  @Test func aWarningIsBrownOnALightGround() throws {
+    let lab = try lab(Self.dies + ["--step", "37", "--theme", "light"])
+    lab.expect("reserved ×2")
+    #expect(lab.text.contains("38;5;130m") && !lab.text.contains("\u{1B}[33m"))
+  }
+
+  @Test func aFaultThatComesTooLateSaysSo() throws {
+    try lab(["--step", "30"]).press("FFc41", until: "never strikes from here")
+  }
+
+  @Test func nothingReplicatesOnceARunIsOver() throws {
+    let design = Program.root + "/Graphs/checkout/queue-entry.yaml"
+    let lab = try open(["lab", design, "--fresh", "--fault", "{crash: pay, after: work}"])
+    try lab.press("G", until: "AT TIP")
+    lab.expect(not: "3 copies")
+  }
+
   @Test func instancesBatchesAndGuessesAreShown() throws {
     let design = """
       name: batches
       nodes:
         web: {kind: client, do: [{send: jobs}]}
-        worker: {instances: 3, trigger: {queue: jobs, batch: 10}, do: [{effect: email}]}
+        worker: {instances: 3, trigger: {jobs: {batch: 10}}, do: [{effect: email}]}
       """
     let file = try folder.write("batches.yaml", design)
     let lab = try open(["lab", file, "--focus", "worker", "--fault", "{crash: worker/3, at: 0s}"])
@@ -173,10 +214,18 @@ import Testing
     try lab.press("\r", until: "Right.")
   }
 
+  @Test func aCheckAndItsLessonTakeTurns() throws {
+    let lab = try fourthStep(of: "4")
+    try lab.press("\rv", until: "What the check found")
+    lab.expect(not: "step 4 of 4")
+    try lab.press("T", until: "step 4 of 4")
+    lab.expect(not: "What the check found")
+  }
+
   @Test func aMachineHasOneName() throws {
     let lab = try open(["learn", "16"])
     try lab.press("\rf", until: "6  crash w1 of orders/log")
-    try lab.press("6", until: "orders/log/w1 is crashed")
+    try lab.press("6", until: "✗ w1 crashed")
     try lab.press("2", until: "Inspector")
     lab.expect("orders/log/w1  crashes", not: "broker 1", "orders/log/5")
   }
@@ -194,6 +243,12 @@ extension PseudoTerminal {
     type(keys)
     try wait(for: text)
     try settleWholly()
+  }
+
+  /// Does not wait for the remedies, which a debug build takes long for.
+  fileprivate func explain(after keys: String, until text: String) throws {
+    type(keys + "e")
+    try wait(for: text)
   }
 
   fileprivate func expect(_ seen: String..., not unseen: String..., sourceLocation: SourceLocation = #_sourceLocation) {

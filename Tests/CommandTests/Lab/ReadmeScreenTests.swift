@@ -11,7 +11,9 @@ import Testing
     try terminal.wait(for: "e explains it")
     #expect(try Program.run(["record"] + run + ["--still", "text"]).output == terminal.screen.text + "\n")
 
-    let (picture, path) = (try Program.run(["record"] + run + ["--still", "svg"]).output, Program.root + "/docs/lab.svg")
+    let (picture, path) = (
+      try Program.run(["record"] + run + ["--still", "svg"]).output, Program.root + "/docs/lab.svg"
+    )
     if ProcessInfo.processInfo.environment["HEADWAY_ACCEPT"] == "1" {
       try picture.write(toFile: path, atomically: true, encoding: .utf8)
     }

@@ -67,7 +67,7 @@ import Testing
     let design = """
       name: one
       nodes: {web: {kind: client, do: [{send: jobs}]}, worker: {trigger: jobs, do: [{effect: email}]}}
-      channels: {jobs: {kind: queue, log: \(log)}}
+      channels: {jobs: {kind: queue, log: {protocol: \(log)}}}
       """
     let crash = ["--fault", "{crash: jobs/log/\(leader), at: 0s}", "--speed", "100", "--size", "140x40"]
     let lines = try frames([try folder.write("one.yaml", design), "--replicas", "jobs"] + crash).flatMap(\.lines)

@@ -47,9 +47,9 @@ import Testing
     first.type("fc")
     try first.wait(for: "crash-pay")
     first.type("..b.5")
-    try first.wait(for: "step 15/")
+    try first.wait(for: "step 16/")
     first.type("j")
-    try first.wait(until: "moved on") { !first.screen.text.contains("step 15/") }
+    try first.wait(until: "moved on") { !first.screen.text.contains("step 16/") }
     first.type("z")
     try first.wait(for: "crash-pay")
     first.type("z")
@@ -62,7 +62,7 @@ import Testing
     try second.wait(for: "as you left it")
     #expect(body(second) == left)
     second.type("'")
-    try second.wait(for: "step 14 of crash-pay")
+    try second.wait(for: "step 15 of crash-pay")
     second.type("\u{1B}")
     try second.wait(for: "Inspector")
     second.type("uu")
@@ -98,7 +98,7 @@ import Testing
 
     try bench.folder.write("naive.yaml", "# A comment.\n" + Designs.naive)
     let commented = try bench.open([bench.graph])
-    try commented.wait(for: "back at step 12 of crash-pay, as you left it")
+    try commented.wait(for: "back at step 13 of crash-pay, as you left it")
     try quit(commented)
 
     let grown = Designs.naive.replacing("nodes:\n", with: "nodes:\n  audit: {do: [{write: entry}]}\n")
@@ -110,9 +110,9 @@ import Testing
     let changed = try bench.open([bench.graph])
     try changed.wait(for: "Your branches on the changed design")
     changed.type("2'")
-    try changed.wait(for: "step 12 of crash-pay")
+    try changed.wait(for: "step 13 of crash-pay")
     #expect(try bench.folder.text("state/headway/sessions/" + name) == kept)
-    try bench.open([bench.sessions + "/" + name]).wait(for: "step 12/")
+    try bench.open([bench.sessions + "/" + name]).wait(for: "step 13/")
   }
 
   /// Method: the file is cut off, and then made one of a version in which its run ended otherwise.

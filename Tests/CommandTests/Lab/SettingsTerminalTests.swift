@@ -62,7 +62,7 @@ import Testing
     terminal.type("fc")
     try terminal.wait(for: "branch crash")
     let title = try #require(terminal.screen.lines.first)
-    let steps = try #require(title.firstMatch(of: /step 3\/(\d+)/)?.1)
+    let steps = try #require(title.firstMatch(of: /step \d+\/(\d+)/)?.1)
     terminal.type("yc")
     try terminal.wait(for: "clipboard")
     let encoded = try #require(terminal.text.firstMatch(of: /\e\]52;c;([^\x07]+)\x07/)?.1)

@@ -22,7 +22,7 @@ let forSpeed: [SwiftSetting] = [
 let forSize: [SwiftSetting] = [.unsafeFlags(["-Osize"], .when(configuration: .release))]
 let outsideTheKernel = [
   "GraphFile", "CouplingAnalysis", "DesignRules", "DesignDiff", "Reporting", "Interchange", "Lessons", "LabUI",
-  "Curses",
+  "Curses", "Remedies",
 ]
 
 func house(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
@@ -126,18 +126,20 @@ let package = Package(
         "Primitives",
       ]),
     // Layer 8
+    house("Remedies", ["LabEngine", "CouplingAnalysis", "DesignRules", "GraphFile", "ProgressGraph", "Primitives"]),
+    // Layer 9
     house(
       "Reporting",
       [
         "CouplingAnalysis", "DesignRules", "LabEngine", "LogBench", "LogPictures", "DesignDiff", "GraphDrawing",
-        "GraphNodes", "MachineContract", "ProgressGraph", "Primitives",
+        "GraphNodes", "MachineContract", "ProgressGraph", "Primitives", "Remedies",
       ]),
-    // Layers 9 and 10
+    // Layers 10 and 11
     house(
       "LabUI",
       [
         "CouplingAnalysis", "LabEngine", "Lessons", "LogPictures", "GraphDrawing", "Screen", "ProgressGraph",
-        "Reporting", "Primitives",
+        "Reporting", "Primitives", "Remedies",
       ]),
     house(
       "Interchange",
@@ -150,12 +152,12 @@ let package = Package(
       ]),
     .target(name: "CNcurses", swiftSettings: house),
     house("Curses", ["Screen", "CNcurses"]),
-    // Layer 11
+    // Layer 12
     .executableTarget(
       name: "headway",
       dependencies: [
         "LabEngine", "LogBench", "Lessons", "Reporting", "Interchange", "LabUI", "Curses", "DesignRules", "DesignDiff",
-        "ProgressGraph", "Screen", "Primitives", arguments,
+        "ProgressGraph", "Screen", "Primitives", "Remedies", arguments,
       ], swiftSettings: house + forSize),
 
     // Tests
@@ -255,6 +257,7 @@ let package = Package(
       [
         "Interchange", "LabEngine", "Reporting", "GraphDrawing", "LabTesting", "Screen", "ProgressGraph", "Primitives",
       ], exclude: ["Fixtures"]),
+    tests("RemediesTests", ["Remedies", "LabEngine", "DesignRules", "LabTesting", "ProgressGraph", "Primitives"]),
     tests("LessonsTests", ["Lessons", "LabEngine", "LabTesting", "ProgressGraph", "Primitives"]),
     tests(
       "LabUITests",

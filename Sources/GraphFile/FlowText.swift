@@ -10,7 +10,7 @@ enum FlowText {
     }
   }
 
-  private static func scalar(_ text: String) -> String {
+  static func scalar(_ text: String) -> String {
     let isPlain =
       !text.isEmpty && text != "~" && text != "null"
       && text.utf8.allSatisfy { byte in

@@ -11,6 +11,9 @@ struct YamlNode {
 
   var content: Content
   let place: Place
+  /// Behind its last character; of a collection without brackets, where the next thing begins.
+  var end: Place
+  var isFlow = false
   /// Empty where there is none.
   var tag = ""
   var anchor: String?
@@ -53,15 +56,23 @@ struct YamlParser {
 
   /// Nil at the end of a collection.
   private func node(depth: Int) throws(Failure) -> YamlNode? {
-    guard var node = try next().node else { return nil }
+    var end = Place.start
+    return try node(depth: depth, end: &end)
+  }
+
+  /// - Parameter end: that of the collection, once this returns nil.
+  private func node(depth: Int, end: inout Place) throws(Failure) -> YamlNode? {
+    let event = try next()
+    end = event.end
+    guard var node = event.node else { return nil }
     guard depth <= YamlDocument.maximumDepth else { throw .tooDeep(node.place) }
     switch node.content {
     case .scalar: break
     case .sequence(var elements):
-      while let element = try self.node(depth: depth + 1) { elements.append(element) }
+      while let element = try self.node(depth: depth + 1, end: &node.end) { elements.append(element) }
       node.content = .sequence(elements)
     case .mapping(var pairs):
-      while let key = try self.node(depth: depth + 1), let value = try self.node(depth: depth + 1) {
+      while let key = try self.node(depth: depth + 1, end: &node.end), let value = try self.node(depth: depth + 1) {
         pairs.append((key, value))
       }
       node.content = .mapping(pairs)
@@ -70,7 +81,7 @@ struct YamlParser {
   }
 
   /// The next event, with the node that it begins.
-  private func next() throws(Failure) -> (type: yaml_event_type_t, place: Place, node: YamlNode?) {
+  private func next() throws(Failure) -> (type: yaml_event_type_t, place: Place, end: Place, node: YamlNode?) {
     var event = yaml_event_t()
     guard yaml_parser_parse(parser, &event) == 1 else {
       let problem = parser.pointee.problem.map { String(cString: $0) } ?? "this is not YAML"
@@ -78,21 +89,25 @@ struct YamlParser {
         problem, context: parser.pointee.context.map { String(cString: $0) }, Place(parser.pointee.problem_mark))
     }
     defer { yaml_event_delete(&event) }
-    return (event.type, Place(event.start_mark), Self.node(begunBy: event))
+    return (event.type, Place(event.start_mark), Place(event.end_mark), Self.node(begunBy: event))
   }
 
   private static func node(begunBy event: yaml_event_t) -> YamlNode? {
-    func node(_ content: YamlNode.Content, _ tag: UnsafePointer<UInt8>?, _ anchor: UnsafePointer<UInt8>?) -> YamlNode {
+    func node(
+      _ content: YamlNode.Content, _ tag: UnsafePointer<UInt8>?, _ anchor: UnsafePointer<UInt8>?, isFlow: Bool = false
+    ) -> YamlNode {
       YamlNode(
-        content: content, place: Place(event.start_mark), tag: tag.map { String(cString: $0) } ?? "",
-        anchor: anchor.map { String(cString: $0) })
+        content: content, place: Place(event.start_mark), end: Place(event.end_mark), isFlow: isFlow,
+        tag: tag.map { String(cString: $0) } ?? "", anchor: anchor.map { String(cString: $0) })
     }
     let data = event.data
     if event.type == YAML_SEQUENCE_START_EVENT {
-      return node(.sequence([]), data.sequence_start.tag, data.sequence_start.anchor)
+      let start = data.sequence_start
+      return node(.sequence([]), start.tag, start.anchor, isFlow: start.style == YAML_FLOW_SEQUENCE_STYLE)
     }
     if event.type == YAML_MAPPING_START_EVENT {
-      return node(.mapping([]), data.mapping_start.tag, data.mapping_start.anchor)
+      let start = data.mapping_start
+      return node(.mapping([]), start.tag, start.anchor, isFlow: start.style == YAML_FLOW_MAPPING_STYLE)
     }
     guard event.type == YAML_SCALAR_EVENT else { return nil }
     let text = String(decoding: UnsafeBufferPointer(start: data.scalar.value, count: data.scalar.length), as: UTF8.self)

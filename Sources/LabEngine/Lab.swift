@@ -1,5 +1,5 @@
 import ClusterModel
-import GraphFile
+package import GraphFile
 import GraphNodes
 import LabWorld
 import Primitives
@@ -14,7 +14,7 @@ public struct LoadedGraph: Sendable {
   /// does not execute.
   public let graph: Graph?
   public let diagnostics: [DiagnosticReport]
-  let decoded: Decoded
+  package let decoded: Decoded
 
   /// The file's text, as it was read.
   public var text: String { decoded.source.text }

@@ -1,6 +1,7 @@
 public import LabEngine
 public import Lessons
 public import ProgressGraph
+public import Remedies
 public import Reporting
 public import Screen
 
@@ -25,6 +26,8 @@ public enum AppEvent: Sendable {
   /// Something goes on beside the screen; empty once it is over.
   case busy(String)
   case explained(Explanation)
+  /// What would make the design hold, for the explanation that is open.
+  case remedied(FixPlan)
   case checked(GraphReport)
   case studied(LoadStudy)
   /// A finding of the check is on the screen; it is about this.
@@ -60,6 +63,9 @@ public enum Command: Equatable, Sendable {
   case check(faults: Int)
   /// Shows the run of a violation that the last check found.
   case showFinding(Int)
+  /// Runs a remedy of the last explanation beside the design, or writes it to the file.
+  case tryFix(Int)
+  case applyFix(Int)
   /// Searches as `headway load` does.
   case study
   case start(RunPlan)

@@ -58,7 +58,9 @@ extension AppState {
     }
     // The answer first: on a low screen a long chain shows no more than a part.
     let answer = lines.firstIndex(where: \.isDecisive) ?? lines.count - 1
-    return Menu(title: explanation.title, items: items, cursor: max(0, answer))
+    var menu = Menu(title: explanation.title, items: items, cursor: max(0, answer))
+    menu.awaitsRemedies = explanation.advice != nil
+    return menu
   }
 
   mutating func show(_ report: GraphReport) {

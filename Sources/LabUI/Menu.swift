@@ -93,6 +93,8 @@ public struct Menu: Sendable {
   public var passed = 0
   /// True for the card of the lesson, of which there is one.
   var isLesson = false
+  /// True for the explanation of a violation, until its remedies have come.
+  var awaitsRemedies = false
 
   public init(title: String, items: [Item], cursor: Int = 0, filter: String? = nil) {
     self.title = title

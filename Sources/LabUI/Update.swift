@@ -1,6 +1,7 @@
 import GraphDrawing
 import LabEngine
 import Lessons
+import Remedies
 import Reporting
 import Screen
 
@@ -49,6 +50,7 @@ public func update(_ state: inout AppState, _ event: AppEvent) -> [Command] {
   case .explained(let explanation):
     state.lesson?.open(.why)
     state.openBelow(.menu(state.menu(explanation)))
+  case .remedied(let plan): state.add(plan)
   case .checked(let report): state.show(report)
   case .studied(let study): state.openBelow(.menu(state.menu(study)))
   case .lesson(let play, let turn): state.turn(to: play, turn)
@@ -211,6 +213,8 @@ extension AppState {
     focus = pane
     if pane.isInStrip { bottom = pane }
     if pane == .inspector { isInspecting = true }
+    // On a small screen it is enlarged already.
+    if pane == .log, size < .standard, logCursor == 0 { logCursor = LogPane(self).firstReplica(width: width - 1) }
   }
 
   /// What took its time waits below whatever a person is in the middle of.

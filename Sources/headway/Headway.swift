@@ -27,12 +27,11 @@ struct Headway: ParsableCommand {
 
   /// In the order of the help. A command that is not here does not exist yet and is not mentioned there.
   static let commands: [any ParsableCommand.Type] = [
-    LabCommand.self, CheckCommand.self, MergeCommand.self, LintCommand.self, RunCommand.self, LoadCommand.self,
-    ReplayCommand.self,
-    ShowCommand.self, RecordCommand.self, CouplingCommand.self, CompareCommand.self, DiffCommand.self, LogCommand.self,
-    LearnCommand.self,
-    ExplainCommand.self, ExportCommand.self, ImportCommand.self, InitCommand.self, SchemaCommand.self, KeysCommand.self,
-    ConfigCommand.self, CompletionsCommand.self,
+    LabCommand.self, CheckCommand.self, FixCommand.self, MergeCommand.self, LintCommand.self, RunCommand.self,
+    LoadCommand.self, ReplayCommand.self, ShowCommand.self, RecordCommand.self, CouplingCommand.self,
+    CompareCommand.self, DiffCommand.self, LogCommand.self, LearnCommand.self, ExplainCommand.self, ExportCommand.self,
+    ImportCommand.self, InitCommand.self, SchemaCommand.self, KeysCommand.self, ConfigCommand.self,
+    CompletionsCommand.self,
   ]
 
   static func main() {

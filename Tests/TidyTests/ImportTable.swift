@@ -77,14 +77,16 @@ enum ImportTable {
         "Primitives",
       ]),
     ImportRow(
-      layer: 8, target: "Reporting",
+      layer: 8, target: "Remedies",
+      imports: ["LabEngine", "CouplingAnalysis", "DesignRules", "GraphFile", "ProgressGraph", "Primitives"]),
+    ImportRow(
+      layer: 9, target: "Reporting",
       imports: [
         "GraphNodes", "MachineContract", "CouplingAnalysis", "DesignRules", "LabEngine", "LogBench", "LogPictures",
-        "GraphDrawing", "DesignDiff",
-        "ProgressGraph", "Primitives",
+        "GraphDrawing", "DesignDiff", "ProgressGraph", "Primitives", "Remedies",
       ]),
     ImportRow(
-      layer: 9, target: "Lessons",
+      layer: 10, target: "Lessons",
       imports: [
         "Reporting", "LabEngine", "LogBench", "CouplingAnalysis", "DesignRules", "GraphFile", "LogPictures",
         "ProgressGraph",
@@ -92,21 +94,20 @@ enum ImportTable {
       ]),
     ImportRow(layer: 8, target: "CNcurses", imports: []),
     ImportRow(
-      layer: 10, target: "LabUI",
+      layer: 11, target: "LabUI",
       imports: [
         "Reporting", "CouplingAnalysis", "LabEngine", "Lessons", "LogPictures", "GraphDrawing", "Screen",
-        "ProgressGraph",
-        "Primitives",
+        "ProgressGraph", "Primitives", "Remedies",
       ]),
     ImportRow(
-      layer: 9, target: "Interchange",
+      layer: 10, target: "Interchange",
       imports: ["LabEngine", "Reporting", "GraphDrawing", "GraphFile", "Screen", "ProgressGraph", "Primitives"]),
     ImportRow(layer: 9, target: "Curses", imports: ["Screen", "CNcurses"]),
     ImportRow(
-      layer: 11, target: "headway",
+      layer: 12, target: "headway",
       imports: [
         "LabEngine", "LogBench", "Lessons", "Reporting", "Interchange", "LabUI", "Curses", "DesignRules", "DesignDiff",
-        "Screen", "ProgressGraph", "Primitives",
+        "Screen", "ProgressGraph", "Primitives", "Remedies",
       ],
       outside: ["ArgumentParser"]),
   ]

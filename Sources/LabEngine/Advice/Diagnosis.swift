@@ -1,5 +1,5 @@
 import MachineContract
-import Primitives
+package import Primitives
 import ProgressGraph
 import Properties
 
@@ -132,7 +132,7 @@ struct Diagnosis {
 
 extension SimDuration {
   /// A round value that is at least a quarter longer.
-  var withMargin: SimDuration {
+  package var withMargin: SimDuration {
     let wanted = microseconds / 800_000 + 1
     let round: [Int64] = [1, 2, 5, 10, 30, 60, 120, 300, 600, 900, 1_800, 3_600, 7_200, 14_400, 21_600, 43_200]
     return .seconds(round.first { $0 >= wanted } ?? (wanted / 86_400 + 1) * 86_400)

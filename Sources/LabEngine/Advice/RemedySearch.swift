@@ -41,6 +41,13 @@ struct RemedySearch {
     return Advice(best.remedies, remaining: remaining, obstacle: obstacle)
   }
 
+  /// What the run suggests against its symptoms, or against all that it shows; nothing of it is tried.
+  mutating func lead(against wanted: [Advice.Symptom]?, pace: () -> Pace) -> Lead {
+    guard let run = trial([], limit: budget, pace: pace) else { return Lead() }
+    let diagnosis = Diagnosis(run, of: wanted ?? run.avoidable)
+    return Lead(candidates: diagnosis.candidates, suspects: diagnosis.suspects, obstacle: diagnosis.obstacle)
+  }
+
   private struct Goal {
     let original: RemedyTrial
     let wanted: [Advice.Symptom]

@@ -8,7 +8,7 @@ public struct LoadRemedy: Hashable, Sendable {
   public let node: String
   public let key: String
   public let value: String
-  let remedy: Remedy
+  package let remedy: Remedy
 
   public var written: String { "\(node).\(key)=\(value)" }
 
@@ -43,7 +43,7 @@ public struct LoadRemedy: Hashable, Sendable {
 
   /// What is worth trying after a run that went badly: at the nodes where work waits, and on the calls around them.
   /// Limits come first, at the longest line first, and capacity last.
-  static func candidates(in graph: Graph, after report: LoadReport) -> [LoadRemedy] {
+  package static func candidates(in graph: Graph, after report: LoadReport) -> [LoadRemedy] {
     let calls: [(caller: NodeID, step: StepID, call: Call)] = graph.stepIDs.compactMap { step in
       if case .call(let call) = graph[step].verb { (graph[graph[step].handler].node, step, call) } else { nil }
     }

@@ -117,6 +117,8 @@ public struct GraphReport: Equatable, Codable, Sendable {
   public var coverage: CoverageReport?
   /// True for a design out of infrastructure files. Optional, because stored parts of a check need not have it.
   public var isOnPlatform: Bool?
+  /// A change after which the check passes; nil where nobody has looked for one, or none was found soon.
+  public var fix: FilePatch?
 
   public init(file: String, name: String) {
     self.file = file

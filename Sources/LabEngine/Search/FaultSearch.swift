@@ -25,6 +25,8 @@ struct FaultSearch {
   var share = Share.everything
   /// As `CheckOptions.mostActions`.
   var mostActions = Int.max
+  /// The faults to try, by `FaultText.shape`; nil for all.
+  var wantedShapes: Set<Substring>?
   private let menu: FaultMenu
   private let planner: FaultPlanner
   private let crew: any Crew
@@ -200,11 +202,12 @@ struct FaultSearch {
     calmLength = max(calmLength, run.simulator.now - .start)
     hasSettled = true
     let isReduced = !isRestless && reduce(&sites, of: run)
+    if let wantedShapes { sites.removeAll { !wantedShapes.contains(FaultText.shape(of: $0.offer.fault.text)) } }
     return Way(
       choices: choices, number: number, messages: totals,
       fromStart: Set(sites.filter(\.isFromStart).map(\.offer.fault.text)), siteCount: sites.count / share.count,
       lastNews: isRestless ? lastNews : nil,
-      selection: isRestless || isReduced ? Set(sites.map(\.offer.fault.text)) : nil,
+      selection: isRestless || isReduced || wantedShapes != nil ? Set(sites.map(\.offer.fault.text)) : nil,
       snapshotSteps: Set(sites.map(\.action)))
   }
 

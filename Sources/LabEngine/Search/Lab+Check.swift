@@ -23,6 +23,10 @@ public struct CheckOptions: Equatable, Sendable {
   /// Where all single faults of one way would take more actions than this, about a minute of one core, only
   /// representatives are tried (`FaultClasses`).
   public var mostActions = 50_000_000
+  /// Faults as texts. Where there are some, the search tries only their like: the same at the same point, however long.
+  package var onlyLike: [String]?
+  /// False where nobody reads the runs that fail.
+  package var isTraced = true
 
   public init(
     run: RunOptions = RunOptions(), rules: RuleOptions? = nil, faults: Int = 1, seeds: Int = 0,
@@ -81,7 +85,8 @@ extension Lab {
     } else if part.isWhole, options.isSearch {
       let search = WholeSearch(deployment: deployment, options: options, crew: crew, share: share)
       let result = search.run(progress)
-      part.search = SearchSummary(deployment: deployment, loaded: loaded, options: options).slice(of: result)
+      let summary = SearchSummary(deployment: deployment, loaded: loaded, options: options, isTraced: options.isTraced)
+      part.search = summary.slice(of: result)
       reached.formUnion(result.tally.reached)
     }
     let all = Sometimes.all(in: deployment.graph)
@@ -136,7 +141,7 @@ extension Lab {
       reached.formUnion(run.judgement?.reached ?? [])
       report.diagnostics += warnings(onUnstruckFaultsOf: scenarioReport)
       report.diagnostics += warnings(onUnjudged: scenarioReport, in: loaded)
-      if !scenarioReport.passed, plan.isReadable, scenarioReport.overloadSpan == nil {
+      if options.isTraced, !scenarioReport.passed, plan.isReadable, scenarioReport.overloadSpan == nil {
         // The trace is only worth its memory where there is something to explain.
         run = execute(deployment, plan, options.run, recording: true)
         var places = TracePlaces(loaded)

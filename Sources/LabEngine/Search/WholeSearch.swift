@@ -32,6 +32,7 @@ struct WholeSearch {
     var search = FaultSearch(deployment, seed: options.run.seed, depth: options.faults, crew: crew)
     search.share = share
     search.mostActions = options.mostActions
+    search.wantedShapes = options.onlyLike.map { Set($0.map(FaultText.shape)) }
     search.run(limit: options.stateLimit, progress: progress)
     var result = Result(tally: search.tally)
     if options.faults > 0 {

@@ -153,6 +153,9 @@ public struct LabSession: Sendable {
     if let effect = effects.first(where: { $0.kind == .fault || $0.kind == .recovery }) { go(to: effect.step) }
   }
 
+  /// How many faults of the present branch never strike.
+  public var unstruckCount: Int { branches[current].finished.unstruck.count }
+
   /// The trace of any branch.
   public func events(of branch: Int) -> [TraceEvent] { branches[branch].trace }
 

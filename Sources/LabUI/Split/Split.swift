@@ -6,6 +6,8 @@ import Screen
 /// Another design under the load and the faults of one branch.
 public struct Counterpart: Sendable {
   public let file: String
+  /// Which remedy of the first design it is; nil for a design of its own.
+  public let remedy: Int?
   /// At the start of that run.
   public var session: LabSession
   /// The branch of the first design that it follows.
@@ -15,8 +17,8 @@ public struct Counterpart: Sendable {
   let runs: (own: ComparedRun, other: ComparedRun)
 
   /// Cost: a run for the branch, and one for each thing that was done to it by hand.
-  public init(_ session: LabSession, file: String, following own: LabSession) {
-    (self.file, self.session, branch) = (file, session, own.point.branch)
+  public init(_ session: LabSession, file: String, remedy: Int? = nil, following own: LabSession) {
+    (self.file, self.remedy, self.session, branch) = (file, remedy, session, own.point.branch)
     do { try self.session.mirror(own) } catch { obstacle = error.message }
     runs = (own.comparedRun, self.session.comparedRun)
   }

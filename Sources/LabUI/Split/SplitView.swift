@@ -15,7 +15,8 @@ struct SplitView {
 
   func draw(into grid: inout Grid) {
     if let area = layout.other {
-      let inner = framed(area, split.other.graph.name, into: &grid)
+      let title = split.counterpart.remedy == nil ? split.other.graph.name : split.counterpart.file
+      let inner = framed(area, title, into: &grid)
       if let obstacle {
         let lines = StyledLine(obstacle, Style(.warning)).wrapped(to: inner.width - 2, indent: 0, glyphs: state.glyphs)
         ScrolledList(lines).draw(into: &grid, in: inner.cut(left: 1).1, glyphs: state.glyphs)

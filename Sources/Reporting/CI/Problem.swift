@@ -35,6 +35,8 @@ struct Problem {
   var trace: [TraceEvent] = []
   /// The file of those events of the trace that name none.
   var traceFile = ""
+  /// A change that ends it, with all else that fails the check of its design.
+  var fix: FilePatch?
 
   var isKnown: Bool {
     if case .baseline = excuse { true } else { false }
@@ -148,6 +150,18 @@ extension GraphReport {
 }
 
 extension Report {
+  /// Those of all designs; each that fails the check has the fix of its design.
+  var problemsWithFixes: [Problem] {
+    graphs.flatMap { graph in
+      graph.problems.map { problem in
+        var problem = problem
+        // A fix has no way to say that its file is to be made.
+        if problem.excuse == nil, problem.severity >= failOn, graph.fix?.isNewFile == false { problem.fix = graph.fix }
+        return problem
+      }
+    }
+  }
+
   /// How many problems only the baseline excuses: counted in every format, so that nobody forgets them.
   var knownCount: Int { graphs.reduce(0) { $0 + $1.problems.count(where: \.isKnown) } }
 

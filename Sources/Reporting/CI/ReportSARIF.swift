@@ -9,7 +9,7 @@ public enum ReportSARIF {
   ///   `suppressions` and would raise an alert for each.
   public static func bytes(of report: Report, omittingSuppressed: Bool = false) -> [UInt8] {
     var writer = JSONWriter()
-    let fitting = SARIFResults(of: report.graphs.flatMap(\.problems), omittingSuppressed: omittingSuppressed)
+    let fitting = SARIFResults(of: report.problemsWithFixes, omittingSuppressed: omittingSuppressed)
     writer.object { writer in
       writer.field("$schema", schema)
       writer.field("version", "2.1.0")
@@ -117,7 +117,29 @@ public enum ReportSARIF {
           writer.field("justification", excuse.justification)
         }
       }
+      if let fix = problem.fix { write(fix, to: &writer) }
       if !result.flow.isEmpty { write(result.flow, of: problem.trace, in: problem.traceFile, to: &writer) }
+    }
+  }
+
+  /// Whole lines, from the start of one to the start of another, so that an insertion is an empty region.
+  private static func write(_ fix: FilePatch, to writer: inout JSONWriter) {
+    writer.list("fixes", [fix]) { writer, fix in
+      write("description", "With this change the design passes its check. `headway fix` may know others.", to: &writer)
+      writer.list("artifactChanges", [fix]) { writer, fix in
+        writer.object("artifactLocation") { $0.field("uri", uri(of: fix.file)) }
+        writer.list("replacements", fix.hunks) { writer, hunk in
+          // The last line of a file may have no line behind it.
+          let unended = hunk.removed.last.flatMap { $0.last?.isNewline == true ? nil : $0 }
+          writer.object("deletedRegion") { writer in
+            writer.field("startLine", hunk.line)
+            writer.field("startColumn", 1)
+            writer.field("endLine", hunk.line + hunk.removed.count - (unended == nil ? 0 : 1))
+            writer.field("endColumn", 1 + (unended?.utf16.count ?? 0))
+          }
+          write("insertedContent", hunk.added.joined(), to: &writer)
+        }
+      }
     }
   }
 

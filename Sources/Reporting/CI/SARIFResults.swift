@@ -73,7 +73,8 @@ struct SARIFResults {
 /// numbers and for the keys, which repeat.
 extension Problem {
   fileprivate var compressedSize: Int {
-    96 + message.utf8.count + file.utf8.count + (excuse?.justification.utf8.count ?? 0)
+    let edits = (fix?.hunks ?? []).reduce(0) { $0 + 32 + $1.added.joined().utf8.count }
+    return 96 + message.utf8.count + file.utf8.count + (excuse?.justification.utf8.count ?? 0) + edits
   }
 
   fileprivate func compressedSize(ofEvent position: Int) -> Int {

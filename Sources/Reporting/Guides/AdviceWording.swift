@@ -39,7 +39,7 @@ extension Advice.Symptom {
 }
 
 extension Advice.Obstacle {
-  fileprivate var words: String {
+  var words: String {
     switch self {
     case .poison(let step): "\(step.words) fails on every attempt, until its input or its code is fixed"
     case .noUndo(let step): "\(step.words) has no `undo` that takes it back when a later step fails"

@@ -2,6 +2,7 @@ import CouplingAnalysis
 import DesignRules
 import LabEngine
 import ProgressGraph
+import Remedies
 
 /// Something that this program says and that can be looked up: a rule or another code, an anomaly, a metric, a law of a
 /// log, a term, or a word of the graph file.
@@ -31,6 +32,7 @@ public struct Article: Sendable {
     public var text: String
     /// True for a graph file, which is printed as it stands.
     public var isVerbatim = false
+    public var language = "yaml"
   }
 
   /// Something to try at once.
@@ -64,6 +66,21 @@ extension Article {
   public static func find(_ word: String) -> Article? {
     let wanted = word.lowercased()
     return all.first { $0.code.lowercased() == wanted } ?? all.first { $0.title.lowercased() == wanted }
+  }
+
+  /// With what `headway fix` tries against it, and its edit of the example. That takes runs, so no list has it.
+  public var withRemedies: Article {
+    let kinds = RemedyKind.against(code)
+    guard !kinds.isEmpty, case .design(let text, let then) = example else { return self }
+    var added = [Section(heading: "What headway fix tries", text: kinds.map(\.words).joined(separator: "\n"))]
+    if let edit = FilePatch.against(code, in: text, runWith: then) {
+      let lines = edit.lines.map(\.text).joined(separator: "\n")
+      added.append(Section(heading: "Its edit of the example", text: lines, isVerbatim: true, language: "diff"))
+    }
+    var article = self
+    let position = sections.firstIndex { $0.heading == "Read on" } ?? sections.count
+    article.sections.insert(contentsOf: added, at: position)
+    return article
   }
 
   init(_ guide: RuleGuide) {

@@ -9,7 +9,7 @@ public enum ArticleMarkdown {
     for section in isTerm ? [] : article.sections {
       lines += ["## \(section.heading)", ""]
       if section.isVerbatim {
-        lines += ["```yaml", section.text, "```", ""]
+        lines += ["```\(section.language)", section.text, "```", ""]
       } else {
         let rows = section.text.split(separator: "\n").map(String.init)
         lines += (rows.count > 1 ? rows.map { "- \($0)" } : rows) + [""]

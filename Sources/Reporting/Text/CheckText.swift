@@ -33,6 +33,10 @@ struct CheckText {
     if let search = graph.search { write(search, to: &text) }
     writeExpectations(to: &text)
     writeBudgets(to: &text)
+    if graph.fix != nil, verdict == .fail {
+      let level = report.failOn == .error ? "" : " --fail-on \(report.failOn.rawValue)"
+      row("fix", "`headway fix \(quoted(graph.file))\(level)` knows a way to make it pass", .good, to: &text)
+    }
     let hasProblems =
       !graph.diagnostics.isEmpty || graph.findings.contains { !$0.isSuppressed }
       || graph.scenarios.contains { !$0.passed } || !(graph.search?.violations.isEmpty ?? true)

@@ -1,6 +1,7 @@
 import ArgumentParser
 import Glibc
 import LabEngine
+import Remedies
 import Reporting
 
 /// Every design named, read and broken in every single way: the command of pipelines.
@@ -178,9 +179,7 @@ struct CheckCommand: ParsableCommand {
           return limit.pace(at: status)
         }
         var report = Lab.join([part], of: loaded, options, isAll: shard == nil)
-        if shard == nil, output.format != .json {
-          Lab.advise(onCheck: &report, of: loaded, options.run) { Interruption.signal == nil ? .goOn : .stop }
-        }
+        if shard == nil { report.addHelp(for: output.format, of: loaded, options, failOn: verdict.failOn) }
         limit.finish(states: report.search?.states ?? 0)
         // The graphs of ten thousand files are not held for nothing.
         guard shard != nil else { return Checked(report: report, loaded: save == nil ? nil : loaded) }
@@ -216,6 +215,17 @@ struct CheckCommand: ParsableCommand {
     case "2": return 2
     default: throw ValidationError("There are `0`, `1` and `2`.")
     }
+  }
+}
+
+extension GraphReport {
+  /// Advice and a fix cost further runs, so they are looked for only where the format prints them.
+  mutating func addHelp(
+    for format: OutputOptions.Format, of loaded: LoadedGraph, _ options: CheckOptions, failOn: Severity
+  ) {
+    let pace: @Sendable () -> Pace = { Interruption.signal == nil ? .goOn : .stop }
+    if format != .json { Lab.advise(onCheck: &self, of: loaded, options.run, pace: pace) }
+    if format == .text || format == .sarif { lookForFix(of: loaded, options, failOn: failOn, pace: pace) }
   }
 }
 

@@ -40,7 +40,9 @@ struct MergeCommand: ParsableCommand {
     var report = Report(
       command: .check, seed: parts.order.seed, logs: parts.order.logs, failOn: parts.order.failOn,
       isComplete: parts.isComplete)
-    report.rulesOff = RuleOptions(parts.order.rules.compactMap(RuleArguments.Regrading.init)).off
+    let rules = RuleArguments.options(of: parts.order.rules.compactMap(RuleArguments.Regrading.init))
+    var options = parts.order.options
+    (options.rules, report.rulesOff) = (rules, rules.off)
     for position in parts.order.designs.indices {
       guard Interruption.signal == nil else {
         report.isComplete = false
@@ -48,9 +50,7 @@ struct MergeCommand: ParsableCommand {
       }
       guard let (joined, loaded) = try design(at: position, of: parts) else { continue }
       var graph = joined
-      if let loaded, output.format != .json {
-        Lab.advise(onCheck: &graph, of: loaded, parts.order.options.run) { Interruption.signal == nil ? .goOn : .stop }
-      }
+      if let loaded { graph.addHelp(for: output.format, of: loaded, options, failOn: parts.order.failOn) }
       if let loaded { saving.save(failuresIn: &graph, of: loaded, parts.order.options.run) }
       report.graphs.append(graph)
     }

@@ -67,6 +67,11 @@ struct RuleArguments: ParsableArguments {
 
   var options: RuleOptions { RuleOptions(regradings, today: today ?? (try? Self.day())) }
 
+  /// For a command without these options.
+  static var ofProject: RuleOptions { options(of: (try? project.get()) ?? []) }
+
+  static func options(of regradings: [Regrading]) -> RuleOptions { RuleOptions(regradings, today: try? day()) }
+
   /// The codes of the rules that are switched off.
   var off: [String] { options.off }
 

@@ -1,6 +1,8 @@
+import DesignRules
 import LabEngine
 import LabUI
 import ProgressGraph
+import Remedies
 import Reporting
 
 /// The design that a lab is open on, for what takes more than its session: checking it, saving failures of it.
@@ -17,6 +19,12 @@ struct LabDesign: Sendable {
     ) { status in
       work.pace("checking: \(status.words)")
     }
+  }
+
+  func remedies(_ work: SideWork) -> FixPlan {
+    var request = FixRequest(run: options, rules: RuleArguments.ofProject)
+    request.savedRuns = path.map { Regressions.runs(beside: .file(path: $0)) } ?? []
+    return FixSearch.plan(for: loaded, request, crew: SideWork.crew, pace: { _ in work.pace() })
   }
 
   func study(_ graph: Graph, _ work: SideWork) -> SideWork.Result {

@@ -3,6 +3,7 @@ import Glibc
 import LabEngine
 import LabUI
 import ProgressGraph
+import Remedies
 import Reporting
 import Screen
 
@@ -30,12 +31,13 @@ struct LabLoop {
   var session: LabSession
   /// Nil where nobody is taught.
   var room: LessonRoom?
-  private let design: LabDesign
+  let design: LabDesign
   /// What goes on beside the screen; one thing at a time.
   private var work: SideWork?
   /// The last check, by how many faults at a time it tried.
   var checked: (faults: Int, report: GraphReport)?
   private var studied: LoadStudy?
+  private(set) var remedies: FixPlan?
   private let terminal: Terminal
   /// Nil for a lab without one.
   private var file: DesignFile?
@@ -153,12 +155,7 @@ struct LabLoop {
   private mutating func perform(_ command: Command) {
     switch command {
     case .go(let step): session.go(to: step)
-    case .intervene(let intervention):
-      return change("running on with \(intervention.text)") { session in
-        guard session.intervene(intervention) else { return .failed("there is nothing to do: \(intervention.text)") }
-        session.showEffect()
-        return nil
-      }
+    case .intervene(let intervention): return intervene(intervention)
     case .plan(let text):
       do {
         return perform(.intervene(.fault(try session.fault(written: text))))
@@ -176,6 +173,8 @@ struct LabLoop {
       .export:
       return performBeside(command)
     case .lesson(let wish): return carryOut(wish)
+    case .tryFix(let position): return tryFix(position)
+    case .applyFix(let position): return applyFix(position) ? perform(.reload) : ()
     case .switchBranch(let position): session.switchBranch(to: position)
     case .show(let point): session.show(point)
     case .toggleBookmark: session.toggleBookmark()
@@ -218,6 +217,19 @@ struct LabLoop {
       return
     }
     handle(.session(session.history, session.moment))
+  }
+
+  private mutating func intervene(_ intervention: Intervention) {
+    begin("running on with \(intervention.text)") { [session] _ in
+      var copy = session
+      guard copy.intervene(intervention) else { return .event(.failed("there is nothing to do: \(intervention.text)")) }
+      copy.showEffect()
+      // A branch that ends as before would seem to have survived the fault.
+      guard case .fault = intervention, copy.unstruckCount > session.unstruckCount else {
+        return .session(copy, then: nil)
+      }
+      return .session(copy, then: .failed("this fault never strikes from here; plan it at an earlier step"))
+    }
   }
 
   private mutating func copy(_ text: String) {
@@ -294,9 +306,8 @@ struct LabLoop {
       work = nil
       handle(.busy(""))
     case .go, .intervene, .plan, .listOffers, .startScenario, .start, .switchBranch, .show, .toggleBookmark,
-      .renameBranch,
-      .deleteBranch, .compare, .watch, .lesson, .undo, .redo, .setMouse, .use, .copy, .copyRun, .compareBranches, .edit,
-      .reload, .saveSettings, .redraw, .suspend, .quit, .interrupt:
+      .renameBranch, .deleteBranch, .compare, .watch, .lesson, .undo, .redo, .setMouse, .use, .copy, .copyRun,
+      .compareBranches, .edit, .reload, .saveSettings, .redraw, .suspend, .quit, .interrupt, .tryFix, .applyFix:
       preconditionFailure("this is done at once")
     }
   }
@@ -319,9 +330,9 @@ struct LabLoop {
 
   /// Lets the other design of a split screen run the branch that is shown.
   private mutating func lookAfterSplit() {
-    guard work == nil, state.isSplitBehind, let other = state.split?.counterpart else { return }
+    guard work?.givesWay != false, state.isSplitBehind, let other = state.split?.counterpart else { return }
     begin("running \(other.file)") { [session] _ in
-      .event(.beside(Counterpart(other.session, file: other.file, following: session)))
+      .event(.beside(Counterpart(other.session, file: other.file, remedy: other.remedy, following: session)))
     }
   }
 
@@ -336,9 +347,12 @@ struct LabLoop {
     }
   }
 
-  mutating func begin(_ words: String, _ body: @escaping @Sendable (SideWork) -> SideWork.Result) {
-    guard work == nil else { return handle(.failed("one thing at a time: Esc stops what goes on")) }
-    let begun = SideWork(words, body)
+  mutating func begin(
+    _ words: String, givesWay: Bool = false, _ body: @escaping @Sendable (SideWork) -> SideWork.Result
+  ) {
+    guard work?.givesWay != false else { return handle(.failed("one thing at a time: Esc stops what goes on")) }
+    work?.letGo()
+    let begun = SideWork(words, givesWay: givesWay, body)
     work = begun
     // Most runs are done before anybody could see that they began.
     if let result = begun.result(within: 20) { return finish(result) }
@@ -359,7 +373,12 @@ struct LabLoop {
       session.adopt(copy)
       handle(.session(session.history, session.moment))
       if let then { handle(then) }
-    case .event(let event): handle(event)
+    case .event(let event):
+      handle(event)
+      if case .explained(let explanation) = event, explanation.advice != nil { offerRemedies() }
+    case .remedied(let plan):
+      remedies = plan
+      handle(.remedied(plan))
     case .checked(let report, let faults):
       checked = (faults, report)
       handle(.checked(report))

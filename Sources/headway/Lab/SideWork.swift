@@ -1,6 +1,7 @@
 import Glibc
 import LabEngine
 import LabUI
+import Remedies
 import Synchronization
 
 /// Long work on a thread of its own, while the screen stays alive.
@@ -14,6 +15,7 @@ final class SideWork: Sendable {
     case event(AppEvent)
     case checked(GraphReport, faults: Int)
     case studied(LoadStudy)
+    case remedied(FixPlan)
     case lesson(LessonCopy)
   }
   private struct Desk {
@@ -22,12 +24,15 @@ final class SideWork: Sendable {
     var isLetGo = false
   }
   private let desk: Mutex<Desk>
+  /// True for work that is let go when other work begins.
+  let givesWay: Bool
 
   /// One processor stays free for the screen.
   static var crew: Workers { Workers(jobs: max(1, Workers.processors - 1)) }
 
   /// - Parameter words: what is going on, for people.
-  init(_ words: String, _ body: @escaping @Sendable (SideWork) -> Result) {
+  init(_ words: String, givesWay: Bool = false, _ body: @escaping @Sendable (SideWork) -> Result) {
+    self.givesWay = givesWay
     desk = Mutex(Desk(words: words))
     let work = { @Sendable [self] in
       let result = body(self)

@@ -40,7 +40,7 @@ struct ExplainCommand: ParsableCommand {
       return try delivery.deliver(
         format == .markdown ? ArticleMarkdown.list() : ArticleText.list(style: delivery.style))
     }
-    guard let article = Article.find(code) else { throw unknown(code) }
+    guard let article = Article.find(code)?.withRemedies else { throw unknown(code) }
     guard let example else {
       return try delivery.deliver(
         format == .markdown

@@ -1,0 +1,49 @@
+/// A change of one file, line by line.
+public struct FilePatch: Equatable, Codable, Sendable {
+  /// Lines that take the place of others; each has its line break, where the file has one.
+  public struct Hunk: Equatable, Codable, Sendable {
+    /// Of the old text, from 1: the first that is removed, or else the one before which the others come.
+    public var line: Int
+    public var removed: [String] = []
+    public var added: [String] = []
+  }
+
+  /// As it is to be printed.
+  public var file: String
+  public var isNewFile: Bool
+  /// In the order of the file.
+  public private(set) var hunks: [Hunk] = []
+
+  /// - Parameter old: nil for a file that is not there.
+  public init(file: String, from old: [UInt8]?, to new: [UInt8]) {
+    (self.file, isNewFile) = (file, old == nil)
+    let (before, after) = (Self.lines(of: old ?? []), Self.lines(of: new))
+    var (removed, added): (Set<Int>, Set<Int>) = ([], [])
+    for change in after.difference(from: before) {
+      switch change {
+      case .remove(let offset, _, _): removed.insert(offset)
+      case .insert(let offset, _, _): added.insert(offset)
+      }
+    }
+    var (left, right) = (0, 0)
+    while left < before.count || right < after.count {
+      let gone = before.indices.dropFirst(left).prefix(while: removed.contains)
+      let come = after.indices.dropFirst(right).prefix(while: added.contains)
+      if gone.count + come.count > 0 {
+        hunks.append(Hunk(line: left + 1, removed: Array(before[gone]), added: Array(after[come])))
+      }
+      (left, right) = (left + gone.count + 1, right + come.count + 1)
+    }
+  }
+
+  private static func lines(of bytes: [UInt8]) -> [String] {
+    var (lines, start): ([String], Int) = ([], 0)
+    for (index, byte) in bytes.enumerated() {
+      let isLast = index == bytes.count - 1
+      guard isLast || byte == 0x0A || byte == 0x0D && bytes[index + 1] != 0x0A else { continue }
+      lines.append(String(decoding: bytes[start...index], as: UTF8.self))
+      start = index + 1
+    }
+    return lines
+  }
+}

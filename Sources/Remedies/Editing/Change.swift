@@ -1,0 +1,98 @@
+import Primitives
+import ProgressGraph
+
+/// One remedy as an edit of a file: the smallest part that can be taken back by itself.
+///
+/// It goes by names, not by identifiers or places, so that it means the same after other changes.
+public struct Change: Hashable, Sendable {
+  /// What has keys in a graph file.
+  enum Part: Hashable, Sendable {
+    case node(String)
+    case channel(String)
+    case reader(node: String, channel: String)
+    case step(node: String, handler: String?, label: String)
+    /// By its keys from the top of the file.
+    case path([String])
+  }
+
+  enum Operation: Hashable, Sendable {
+    case set(Part, String, YamlValue)
+    case remove(Part, String)
+    /// Gives a step another verb and object, and keeps its modifiers.
+    case replace(Part, verb: String, by: String, object: String)
+    /// Puts steps of one list into a `tx`.
+    case group(Part, through: Part)
+    case move(Part, behind: Part)
+  }
+
+  public let kind: RemedyKind
+  /// What it is made to: an effect, a node, a channel, or a call as `web -> shop`.
+  public let subject: String
+  let operations: [Operation]
+
+  init(_ kind: RemedyKind, _ subject: String, _ operations: [Operation]) {
+    (self.kind, self.subject, self.operations) = (kind, subject, operations)
+  }
+
+  /// How many keys it writes, changes or removes.
+  var words: Int {
+    operations.reduce(0) { sum, operation in
+      if case .set(_, _, let value) = operation { sum + value.size } else { sum + 1 }
+    }
+  }
+
+  /// `work: durable` is one word, and an engine that somebody has to run: without the surcharge it would be the
+  /// smallest answer to nearly everything.
+  var size: Int { words + (kind == .durable ? 2 : 0) }
+}
+
+extension Graph {
+  func part(_ id: StepID) -> Change.Part {
+    .step(node: self[node(of: id)].name, handler: self[self[id].handler].name, label: self[id].label)
+  }
+
+  func node(of step: StepID) -> NodeID { self[self[step].handler].node }
+
+  func step(node name: String, handler: String?, label: String) -> StepID? {
+    stepIDs.first {
+      self[$0].label == label && self[self[$0].handler].name == handler && self[node(of: $0)].name == name
+    }
+  }
+
+  /// The keys and positions under which a file has this step.
+  func path(of id: StepID) -> [String] {
+    func position(in steps: [StepID]) -> [String] { steps.firstIndex(of: id).map { [String($0)] } ?? [] }
+    guard let parent = self[id].parent else {
+      let handler = self[self[id].handler]
+      return ["nodes", self[handler.node].name] + (handler.name.map { ["handlers", $0] } ?? ["do"])
+        + position(in: handler.steps)
+    }
+    let above = path(of: parent)
+    if self[parent].undo == id { return above + ["undo"] }
+    switch self[parent].verb {
+    case .transaction(let steps, _): return above + ["tx"] + position(in: steps)
+    case .each(_, let steps, _): return above + ["do"] + position(in: steps)
+    case .wait(let wait): return above + ["else"] + position(in: wait.otherwise)
+    case .parallel(let branches, _):
+      let number = branches.firstIndex { $0.contains(id) } ?? 0
+      return above + ["parallel", String(number)] + position(in: branches[number])
+    case .choose(let choose):
+      let branch = choose.branches.first { $0.steps.contains(id) } ?? choose.branches[0]
+      return above + ["choose", branch.name] + position(in: branch.steps)
+    case .call(let call): return above + ["on_error"] + path(of: id, inFallbackOf: call)
+    case .compute, .send, .publish, .write, .read, .effect, .checkpoint, .signal, .reply, .fail:
+      preconditionFailure("\(self[parent].label) has no steps in it")
+    }
+  }
+
+  private func path(of id: StepID, inFallbackOf call: Call) -> [String] {
+    guard case .steps(let steps) = call.onError, let position = steps.firstIndex(of: id) else { return [] }
+    guard let caught = call.catches.first(where: { $0.steps.contains(position) }) else { return [String(position)] }
+    let name =
+      switch caught.error {
+      case .kind(let kind): kind.rawValue
+      case .named(let name): self[name]
+      }
+    return [name, String(position - caught.steps.lowerBound)]
+  }
+}

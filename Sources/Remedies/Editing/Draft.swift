@@ -1,0 +1,131 @@
+import GraphFile
+import LabEngine
+import Primitives
+import ProgressGraph
+
+/// A design with some changes made to its text. It always loads.
+struct Draft: Sendable {
+  private(set) var loaded: LoadedGraph
+  private(set) var graph: Graph
+  private(set) var changes: [Change] = []
+  /// As it was before any change.
+  let file: EditableFile
+  private var text: YamlText
+
+  /// Nil for a design that does not load.
+  init?(_ loaded: LoadedGraph) {
+    file = loaded.decoded.editable
+    guard let graph = loaded.graph, let text = try? YamlText(file.bytes) else { return nil }
+    (self.loaded, self.graph, self.text) = (loaded, graph, text)
+  }
+
+  var bytes: [UInt8] { text.bytes }
+  var size: Int { changes.reduce(0) { $0 + $1.size } }
+
+  var patch: FilePatch {
+    let folder = loaded.file.lastIndex(of: "/").map { String(loaded.file[...$0]) } ?? ""
+    return FilePatch(
+      file: file.name.map { folder + $0 } ?? loaded.file, from: file.exists ? file.bytes : nil, to: bytes)
+  }
+
+  /// Leaves out those that change nothing, have no place, or after which the design would not load.
+  func making(_ more: [Change]) -> Draft {
+    if more.count > 2, let all = makingAtOnce(more) { return all }
+    return more.reduce(self) { draft, change in
+      guard var next = draft.performing(change.operations) else { return draft }
+      next.changes.append(change)
+      return next
+    }
+  }
+
+  /// Nil where that changes nothing, has no place, or does not load.
+  func performing(_ operations: [Change.Operation]) -> Draft? {
+    var next = self
+    do {
+      for operation in operations { try next.perform(operation) }
+    } catch {
+      return nil
+    }
+    return next.bytes == bytes ? nil : next.reloaded
+  }
+
+  /// New keys move no step, so one load does for all of them. Nil where it takes one after the other.
+  private func makingAtOnce(_ more: [Change]) -> Draft? {
+    var next = self
+    for change in more {
+      let before = next.bytes
+      for operation in change.operations {
+        guard case .set = operation, (try? next.perform(operation)) != nil else { return nil }
+      }
+      if next.bytes != before { next.changes.append(change) }
+    }
+    return next.reloaded
+  }
+
+  private var reloaded: Draft? {
+    var next = self
+    next.loaded = Lab.load(loaded.decoded.text(replacing: file, by: bytes), file: loaded.file)
+    guard let graph = next.loaded.graph else { return nil }
+    next.graph = graph
+    return next
+  }
+
+  /// Whether the file itself has this key, and not only a default for it.
+  func writes(_ key: String, of part: Change.Part) -> Bool {
+    var copy = self
+    return (try? copy.open(part)).map { copy.text[$0 + [key]] != nil } ?? false
+  }
+
+  private mutating func perform(_ operation: Change.Operation) throws(NoPlace) {
+    switch operation {
+    case .set(let part, let key, let value): try text.set(try open(part) + [key], to: value)
+    case .remove(let part, let key): try text.remove(try open(part) + [key])
+    case .replace(let part, let old, let verb, let object):
+      let path = try open(part)
+      try text.set(path + [old], to: .word(object))
+      try text.rename(path + [old], to: verb)
+    case .group(let first, let last): try text.group(try open(first), through: try open(last), under: "tx")
+    case .move(let part, let target): try text.move(try open(part), behind: try open(target))
+    }
+  }
+
+  /// The path of a part. What the file only implies or has in a short form is written out, so that it can take a key.
+  private mutating func open(_ part: Change.Part) throws(NoPlace) -> [String] {
+    switch part {
+    case .path(let path): return path
+    case .node(let name):
+      guard let id = graph.node(named: name) else { throw NoPlace() }
+      if graph[id].isImplied, text[["nodes", name]] == nil { try text.set(["nodes", name], to: ["kind": "external"]) }
+      return ["nodes", name]
+    case .channel(let name):
+      guard let id = graph.channel(named: name) else { throw NoPlace() }
+      let (path, isRead) = (["channels", name], graph.isOnPlatform && graph[id].isDeclared)
+      if text[path]?.entries.isEmpty ?? !isRead { try text.set(path, to: ["kind": .word(graph[id].kind.rawValue)]) }
+      return path
+    case .reader(let node, let channel): return try openReader(of: channel, at: node)
+    case .step(let node, let handler, let label):
+      guard let id = graph.step(node: node, handler: handler, label: label) else { throw NoPlace() }
+      let path = graph.path(of: id)
+      try copyIntoOverlay(Array(path.prefix(3)))
+      return path
+    }
+  }
+
+  private mutating func openReader(of channel: String, at node: String) throws(NoPlace) -> [String] {
+    var path = ["nodes", node, "trigger"]
+    try copyIntoOverlay(path)
+    if case .list(let entries)? = text[path]?.content {
+      let own = entries.firstIndex { $0.text == channel || $0.position(of: channel) != nil }
+      guard let own else { throw NoPlace() }
+      path.append(String(own))
+    }
+    if text[path]?.text == channel { try text.set(path, to: [channel: [:]]) }
+    return path + [channel]
+  }
+
+  /// A key of an overlay replaces all that was read under it.
+  private mutating func copyIntoOverlay(_ path: [String]) throws(NoPlace) {
+    guard graph.isOnPlatform, text[path] == nil, let read = loaded.decoded.sources.flowText(at: path) else { return }
+    try text.set(path, to: .verbatim(read))
+  }
+}

@@ -1,0 +1,134 @@
+import GraphFile
+
+/// Edits by path, each in the style of the collection that it changes. A path through an alias changes the anchor.
+extension YamlText {
+  /// What a person would write a new key in front of: a node's steps are its longest part, and channels come first.
+  private static let keysThatComeLast = ["do", "handlers", "nodes"]
+
+  /// Gives the last key of a path this value. Maps on the way that are missing or empty are written too.
+  mutating func set(_ path: [String], to value: YamlValue) throws(NoPlace) {
+    guard let key = path.last else { throw NoPlace() }
+    let (above, entry) = (Array(path.dropLast()), YamlValue.Entry(key: key, value: value))
+    guard let parent = self[above], !parent.entries.isEmpty else {
+      guard self[above]?.text == nil else { throw NoPlace() }
+      return try set(above, to: .map([entry]))
+    }
+    if let position = parent.position(of: key) {
+      try replace(parent.entries[position], by: value, isSection: path.count == 1 && !root.isFlow)
+    } else if parent.entries[0].key == nil {
+      throw NoPlace()
+    } else if parent.isFlow {
+      try insert(entry, inFlow: parent)
+    } else {
+      try insert(entry, inBlock: parent, isSection: path.count == 1)
+    }
+  }
+
+  /// Takes a pair out of its map, or an element out of its list; nothing happens where there is none.
+  mutating func remove(_ path: [String]) throws(NoPlace) {
+    let above = Array(path.dropLast())
+    guard let parent = self[above], let position = path.last.flatMap(parent.position) else { return }
+    let (entries, own) = (parent.entries, parent.entries[position].range)
+    guard entries.count > 1 else { return try set(above, to: entries[0].key == nil ? .list([]) : .map([])) }
+    let start = parent.isFlow || entries[0].key != nil ? own.lowerBound : try dash(before: own.lowerBound)
+    if !parent.isFlow, beginsLine(start) {
+      try splice(lineStart(at: start)..<nextLine(at: own.upperBound), "")
+    } else if position + 1 < entries.count {
+      try splice(start..<entries[position + 1].range.lowerBound, "")
+    } else {
+      try splice(entries[position - 1].range.upperBound..<own.upperBound, "")
+    }
+  }
+
+  mutating func rename(_ path: [String], to name: String) throws(NoPlace) {
+    guard let parent = self[Array(path.dropLast())], let position = path.last.flatMap(parent.position),
+      let key = parent.entries[position].key
+    else { throw NoPlace() }
+    try splice(key.range, YamlValue.word(name).text(isJSON: isJSON))
+  }
+
+  /// Puts the elements of one list, from the first path to the last, into a map with this one key.
+  mutating func group(_ first: [String], through last: [String], under key: String) throws(NoPlace) {
+    guard first.dropLast() == last.dropLast(), let list = self[Array(first.dropLast())],
+      let start = self[first]?.range.lowerBound, let end = self[last]?.range.upperBound, start < end
+    else { throw NoPlace() }
+    guard !list.isFlow else {
+      return try splice([(start..<start, "{\(YamlValue.word(key).text(isJSON: isJSON)): ["), (end..<end, "]}")])
+    }
+    let top = lineStart(at: try dash(before: start))
+    let starts = sequence(first: top, next: nextLine).prefix { $0 < end }.filter { lineEnd(at: $0) > $0 }
+    let head = "\(indentation(ofLineAt: top))- \(key):\(lineBreak)"
+    try splice(starts.map { ($0..<$0, ($0 == top ? head : "") + "  " + step) })
+  }
+
+  /// Moves an element of one line behind an element that stands later, in the same list or one around it.
+  mutating func move(_ path: [String], behind target: [String]) throws(NoPlace) {
+    guard let moved = self[path]?.range, moved.upperBound <= lineEnd(at: moved.lowerBound),
+      let anchor = self[target]?.range, let list = self[Array(target.dropLast())]
+    else { throw NoPlace() }
+    if list.isFlow {
+      try splice(anchor.upperBound..<anchor.upperBound, ", " + self[moved])
+    } else {
+      let (end, dash) = (lineEnd(at: anchor.upperBound), try dash(before: anchor.lowerBound))
+      try splice(end..<end, "\(lineBreak)\(indentation(ofLineAt: dash))- \(self[moved])")
+    }
+    try remove(path)
+  }
+
+  // MARK: Private
+
+  /// - Parameter isSection: the entries of a map at the top of a file get a line each.
+  private mutating func replace(_ entry: YamlOutline.Entry, by value: YamlValue, isSection: Bool) throws(NoPlace) {
+    let old = entry.value
+    // Aliases may refer to the old value.
+    let anchor = self[old.range].hasPrefix("&") ? self[old.range].prefix { !$0.isWhitespace } + " " : ""
+    let text = anchor + value.text(isJSON: isJSON)
+    if isSection, old.range.isEmpty, let lines = lines(of: value, below: entry.range.lowerBound) {
+      let end = lineEnd(at: old.range.upperBound)
+      return try splice(end..<end, lines)
+    }
+    guard let key = entry.key, old.range.isEmpty || !old.isFlow && !old.isAlias && old.text == nil else {
+      return try splice(old.range, String(text))
+    }
+    try splice(key.range.upperBound..<old.range.upperBound, ": " + text)
+  }
+
+  private mutating func insert(_ entry: YamlValue.Entry, inFlow map: YamlOutline) throws(NoPlace) {
+    let (entries, text) = (map.entries, entry.text(isJSON: isJSON))
+    let last = entries[entries.count - 1].range
+    let isOnOwnLine = beginsLine(last.lowerBound)
+    let separator = isOnOwnLine ? "," + lineBreak + indentation(ofLineAt: last.lowerBound) : ", "
+    let change =
+      successor(in: map).map { (entries[$0].range.lowerBound, text + separator) } ?? (last.upperBound, separator + text)
+    guard map.range.lowerBound == entries[0].range.lowerBound else {
+      return try splice(change.0..<change.0, change.1)
+    }
+    // One pair in a flow list stands without braces, and two would be two elements.
+    let (start, end) = (last.lowerBound, last.upperBound)
+    try splice([(start..<start, "{"), (end..<end, ", \(text)}")])
+  }
+
+  private mutating func insert(_ entry: YamlValue.Entry, inBlock map: YamlOutline, isSection: Bool) throws(NoPlace) {
+    let entries = map.entries
+    let first = entries[0].range.lowerBound
+    let nested = isSection ? lines(of: entry.value, below: first) : nil
+    let text =
+      String(repeating: " ", count: column(of: first))
+      + (nested.map { "\(YamlOutline.written(entry.key)):\($0)" } ?? entry.text(isJSON: false))
+    guard let next = successor(in: map), beginsLine(entries[next].range.lowerBound) else {
+      let end = lineEnd(at: entries[entries.count - 1].range.upperBound)
+      return try splice(end..<end, lineBreak + text)
+    }
+    // What stands above the first key is about the whole map.
+    let start = next == 0 ? lineStart(at: first) : startOfComments(above: entries[next].range.lowerBound)
+    try splice(start..<start, text + lineBreak)
+  }
+
+  private func successor(in map: YamlOutline) -> Int? { Self.keysThatComeLast.compactMap(map.position).min() }
+
+  /// The entries of a map, each behind a line break and one level deeper than a key; nil for another value.
+  private func lines(of value: YamlValue, below key: Int) -> String? {
+    guard case .map(let entries) = value, !entries.isEmpty else { return nil }
+    return entries.map { lineBreak + indentation(ofLineAt: key) + step + $0.text(isJSON: false) }.joined()
+  }
+}

@@ -1,0 +1,41 @@
+import GraphFile
+
+/// A value that an edit writes.
+enum YamlValue: Hashable, Sendable, ExpressibleByStringLiteral, ExpressibleByDictionaryLiteral {
+  struct Entry: Hashable, Sendable {
+    let key: String
+    let value: YamlValue
+  }
+
+  case word(String)
+  case list([YamlValue])
+  case map([Entry])
+  /// In flow style already.
+  case verbatim(String)
+
+  init(stringLiteral text: String) { self = .word(text) }
+
+  init(dictionaryLiteral entries: (String, YamlValue)...) { self = .map(entries.map { Entry(key: $0.0, value: $0.1) }) }
+
+  /// How many keys have a value in it; at least one.
+  var size: Int {
+    guard case .map(let entries) = self else { return 1 }
+    return max(1, entries.reduce(0) { $0 + $1.value.size })
+  }
+
+  /// In flow style, which fits wherever a value may stand.
+  func text(isJSON: Bool) -> String {
+    switch self {
+    case .verbatim(let text): return text
+    case .word(let word):
+      guard isJSON, Int(word) == nil, word != "true", word != "false" else { return YamlOutline.written(word) }
+      return "\"" + word.replacing("\\", with: "\\\\").replacing("\"", with: "\\\"") + "\""
+    case .list(let elements): return "[" + elements.map { $0.text(isJSON: isJSON) }.joined(separator: ", ") + "]"
+    case .map(let entries): return "{" + entries.map { $0.text(isJSON: isJSON) }.joined(separator: ", ") + "}"
+    }
+  }
+}
+
+extension YamlValue.Entry {
+  func text(isJSON: Bool) -> String { "\(YamlValue.word(key).text(isJSON: isJSON)): \(value.text(isJSON: isJSON))" }
+}

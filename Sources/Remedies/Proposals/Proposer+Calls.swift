@@ -1,0 +1,76 @@
+import CouplingAnalysis
+import LabEngine
+import Primitives
+import ProgressGraph
+
+/// Remedies for how nodes are joined: retries, time-outs, and messages in place of calls.
+extension Proposer {
+  /// A caller that is not durable gives up at the first failure.
+  var retries: [Proposal] { calls.filter { $0.attempts == 1 }.map { [set("retry", "3", on: $0.step, .retry)] } }
+
+  /// A durable node that never gives up never compensates either.
+  var fewerRetries: [Proposal] {
+    let ofCalls = calls.filter { $0.attempts != 1 }.map {
+      set("retry", $0.attempts == nil ? "3" : "0", on: $0.step, .fewerRetries)
+    }
+    let endless = nodes.filter { graph[$0].work == .durable && graph[$0].policy.retry ?? .forever == .forever }
+    return (ofCalls + endless.map { set("retry", "10", on: $0, .fewerRetries) }).map { [$0] }
+  }
+
+  var timeouts: [Proposal] {
+    let endless = steps.filter { if case .wait(let wait) = graph[$0].verb { wait.limit == nil } else { false } }
+    return [nestedTimeouts, endless.map { set("timeout", "1h", on: $0, .timeouts) }]
+  }
+
+  /// Time-outs that grow towards the client. Each longer one makes its callers impatient in turn.
+  private var nestedTimeouts: Proposal {
+    var (changed, touched) = (graph, [StepID]())
+    var impatient = coupling.slowest.impatient
+    // In a circle of calls they would grow for ever.
+    for _ in 0..<12 {
+      let bounded = impatient.compactMap { late in late.answer.map { (step: late.call.step, answer: $0) } }
+      if bounded.isEmpty { break }
+      for (step, answer) in bounded {
+        guard case .call(var call) = changed[step].verb else { continue }
+        call.timeout = answer.withMargin
+        changed.steps[step.index].verb = .call(call)
+        touched.append(step)
+      }
+      impatient = CouplingReport(changed).slowest.impatient
+    }
+    return eachOnce(touched).compactMap { step in
+      guard case .call(let call) = changed[step].verb else { return nil }
+      return set("timeout", .duration(call.timeout), on: step, .timeouts)
+    }
+  }
+
+  /// The call becomes a record in a new channel, which triggers its callee. A third party reads no queue of ours, and
+  /// a caller that acts on the outcome cannot do without it.
+  func message(insteadOf wired: WiredCall, _ kind: ChannelKind) -> Change? {
+    let (callee, handler, step) = (graph[wired.to], graph[wired.callee], graph.part(wired.step))
+    let isOnlyCaller = index.callers(of: wired.callee) == [wired.step]
+    // Under `handlers` the name is the trigger, so the channel is called after the method.
+    let name = handler.name ?? "\(callee.name)-\(kind == .queue ? "requests" : "events")"
+    guard callee.kind != .external, handler.triggers == [.rpc], isOnlyCaller || handler.name == nil,
+      index.channel(named: name) == nil, graph.handlers.count(where: { $0.name == name }) <= 1,
+      !graph.steps.contains(where: { $0.parent == wired.step })
+    else { return nil }
+    let callOnly = [
+      "timeout", "retry", "backoff", "jitter", "retry_budget", "breaker", "cache", "factor", "max_backoff", "exhausted",
+      "await", "reliable", "on_error",
+    ]
+    var operations = callOnly.filter { draft.writes($0, of: step) }.map { Change.Operation.remove(step, $0) }
+    operations.append(.replace(step, verb: "call", by: kind == .queue ? "send" : "publish", object: name))
+    let channel: YamlValue = ["kind": .word(kind.rawValue), "dlq": "true", "redrive": team(of: wired.to)]
+    operations.append(.set(.path(["channels"]), name, channel))
+    if handler.name == nil {
+      operations.append(.set(.node(callee.name), "trigger", isOnlyCaller ? .word(name) : .list(["rpc", .word(name)])))
+    }
+    return Change(kind == .queue ? .queue : .event, subject(of: wired.step), operations)
+  }
+
+  /// Who looks after what is parked on its way to a node.
+  func team(of node: NodeID) -> YamlValue {
+    .word(graph[node].team == "default" ? "\(graph[node].name)-team" : graph[node].team)
+  }
+}

@@ -1,0 +1,158 @@
+import CouplingAnalysis
+import LabEngine
+import Primitives
+import ProgressGraph
+
+/// Remedies for what a node does: keys, transactions, compensation.
+extension Proposer {
+  /// The field that names one trigger: the one that the design goes by, else one called after what it stores.
+  var identity: String {
+    let own = graph.steps.compactMap(\.verb.key).first(where: namesOneTrigger)
+    // A write is called after a thing, such as `order`, or after what was done to it, such as `reserved`.
+    let stored = graph.stepIDs.filter(isWrite).map { graph[$0].label }.first { !$0.hasSuffix("ed") }
+    let made = stored.map { $0.replacing("-", with: "_") + "_id" }
+    return own.map { graph[$0] } ?? made.flatMap { index.name(spelled: $0) == nil ? $0 : nil } ?? "request_id"
+  }
+
+  private func namesOneTrigger(_ field: NameID) -> Bool {
+    let shared =
+      graph.expectations.ordered.map(\.field) + graph.nodes.compactMap(\.serial) + graph.usualLoad.same
+      + graph.scenarios.flatMap(\.load.same)
+    let isComputed = graph.steps.contains { if case .compute = $0.verb { $0.label == graph[field] } else { false } }
+    return !graph.isFresh(field) && !shared.contains(field) && !isComputed
+  }
+
+  private func keys(for steps: [StepID]) -> Proposal {
+    let field = identity
+    return steps.filter { graph[$0].verb.key.map(namesOneTrigger) != true }.map {
+      set("key", .word(field), on: $0, .key)
+    }
+  }
+
+  /// For the effects; then also for the calls, by which their receivers recognise a request.
+  var keys: [Proposal] {
+    let effects = keys(for: steps.filter { graph[$0].verb.ownEffect != nil })
+    let sent = steps.filter { if case .send = graph[$0].verb { true } else { false } }
+    return [effects, effects + keys(for: calls.map(\.step) + sent)]
+  }
+
+  var providerKeys: [Proposal] {
+    calls.filter { graph[$0.to].kind == .external && !graph[$0.to].acceptsKeys }.map {
+      [set("idempotency", "true", on: $0.to, .providerKeys)] + keys(for: [$0.step])
+    }
+  }
+
+  func work(_ control: WorkControl, _ kind: RemedyKind) -> [Proposal] {
+    nodes.filter { id in
+      guard [.service, .function, .agent].contains(graph[id].kind), graph[id].work != .durable else { return false }
+      // A transaction holds writes and, as an outbox, messages. It takes back nothing outside.
+      return control != .transactional || graph[id].handlers.flatMap { graph[$0].steps }.allSatisfy(fitsTransaction)
+    }.map { [set("work", .word(control.rawValue), on: $0, kind)] }
+  }
+
+  private func fitsTransaction(_ id: StepID) -> Bool {
+    switch graph[id].verb {
+    case .write, .send, .publish, .read, .compute: graph[id].undo == nil
+    case .call, .effect, .transaction, .checkpoint, .wait, .choose, .parallel, .each, .signal, .reply, .fail: false
+    }
+  }
+
+  /// Each run of neighbouring steps that has a write, and that one commit can hold.
+  var transactions: [Proposal] {
+    let open = steps.filter { fitsTransaction($0) && index[$0].transaction == nil && index[$0].role != .compensating }
+    var runs: [[StepID]] = []
+    for id in open {
+      // Such steps hold no others, so neighbours have neighbouring numbers.
+      if let last = runs.last?.last, last.index + 1 == id.index,
+        graph.path(of: last).dropLast() == graph.path(of: id).dropLast()
+      {
+        runs[runs.count - 1].append(id)
+      } else {
+        runs.append([id])
+      }
+    }
+    return runs.compactMap { run in
+      let changing = run.filter { isWrite($0) || graph[$0].verb.output != nil }
+      guard changing.contains(where: isWrite), let first = changing.first, let last = changing.last else { return nil }
+      let name = graph[graph.node(of: first)].name
+      return [Change(.transaction, name, [.group(graph.part(first), through: graph.part(last))])]
+    }
+  }
+
+  /// For each step by itself, and for all of them: a saga needs every one.
+  var undos: [Proposal] {
+    // Nothing can fail behind the only step of a handler: its caller is the one to take it back.
+    let own = (steps + calls.map(\.step)).filter { index.steps(of: graph[$0].handler).count > 1 }
+    let each = own.withoutRepeats.filter { graph[$0].undo == nil && index[$0].role == .forward }.map(undos(of:))
+    return each.joined().map { [$0] } + [each.compactMap(\.first)]
+  }
+
+  /// A handler of the callee that nobody uses is likely to be meant for it.
+  private func undos(of id: StepID) -> [Change] {
+    let step = graph[id]
+    guard graph[graph.node(of: id)].kind != .client, index[id].transaction == nil else { return [] }
+    let key = YamlValue.word(step.verb.key.map { graph[$0] } ?? identity)
+    let effects = step.verb.callee.map { index.steps(of: $0).compactMap { graph[$0].verb.ownEffect } }
+    guard let effect = step.verb.ownEffect ?? effects?.first else { return [] }
+    let declared = graph.expectations.compensatedBy.first { $0.effect == effect }.map { graph[$0.undoneBy] }
+    let own: YamlValue = [isWrite(id) ? "write" : "effect": .word(declared ?? "undo_" + graph[effect]), "key": key]
+    var undos = [own]
+    if case .call(let call) = step.verb {
+      let idle = graph[call.target].handlers.filter { graph[$0].triggers == [.rpc] && index.callers(of: $0).isEmpty }
+      let targets = idle.compactMap { graph[$0].name }.map { "\(graph[call.target].name).\($0)" }
+      undos = targets.map { ["call": .word($0), "key": key] } + undos
+    }
+    return undos.map { set("undo", $0, on: id, .undo) }
+  }
+
+  func recorded(_ id: StepID) -> Change { set("recorded", "true", on: id, .recorded) }
+
+  /// A reply goes behind the work that it answers for, and what a commit cannot hold goes behind the commit.
+  var reorderings: [Proposal] {
+    steps.compactMap { id in
+      var target = fitsTransaction(id) ? nil : index[id].transaction
+      if case .reply = graph[id].verb, graph[id].parent == nil {
+        target = graph[graph[id].handler].steps.first { later in
+          if case .transaction = graph[later].verb { return later > id }
+          return later > id && (isWrite(later) || graph[later].verb.output != nil)
+        }
+      }
+      return target.map { [Change(.reorder, subject(of: id), [.move(graph.part(id), behind: graph.part($0))])] }
+    }
+  }
+
+  func durableTimers(of node: NodeID) -> Proposal {
+    let triggers = graph[node].handlers.flatMap { graph[$0].triggers }
+    let words = triggers.map { trigger -> YamlValue in
+      switch trigger {
+      case .every(let interval), .cron(let interval): .word("every \(interval.written)")
+      case .channel(let channel): .word(graph[channel].name)
+      case .rpc: "rpc"
+      case .start: "start"
+      }
+    }
+    guard triggers.contains(where: { if case .cron = $0 { true } else { false } }) else { return [] }
+    return [set("trigger", words.count == 1 ? words[0] : .list(words), on: node, .durableTimer)]
+  }
+
+  /// Of nodes for their keys and starts, and of channels for repeated sends. A product's cannot be set.
+  var memories: [Proposal] {
+    let ofNodes = nodes.filter { graph[$0].dedupWindow != nil || graph[$0].startMemory != .forever }.map { node in
+      let horizon = graph[node].handlers.map { coupling.redrive[$0] ?? .forever }.max()?.finite
+      let length = horizon.map { max($0.withMargin, .hours(24)) } ?? .forever
+      return set("dedup_window", .duration(length), on: node, .dedupWindow)
+    }
+    let ofChannels = channels.filter { graph[$0].product == nil }.map { set("dedup", "24h", on: $0, .dedupWindow) }
+    return (ofNodes + ofChannels).map { [$0] }
+  }
+
+  var guarantees: [Proposal] {
+    nodes.filter { graph[$0].kind == .stream }.flatMap { id in
+      [
+        [set("transaction_timeout", "none", on: id, .guarantee)],
+        [set("guarantee", "exactly_once", on: id, .guarantee)],
+        [set("guarantee", "at_least_once", on: id, .guarantee)],
+      ]
+    }
+  }
+}

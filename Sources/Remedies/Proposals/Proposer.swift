@@ -1,0 +1,130 @@
+import CouplingAnalysis
+import LabEngine
+import Primitives
+import ProgressGraph
+
+/// Spells out each kind of remedy for one part of a design. It only guesses: a check decides.
+struct Proposer {
+  /// Changes that are tried together. It may hold too many: what is not needed is left out afterwards.
+  typealias Proposal = [Change]
+
+  let draft: Draft
+  let coupling: CouplingReport
+  /// The part in question, each in the order of suspicion.
+  let nodes: [NodeID]
+  let channels: [ChannelID]
+
+  var graph: Graph { draft.graph }
+  var index: GraphIndex { coupling.wiring.index }
+
+  /// A chain has as many suspects as nodes, and each proposal costs a check.
+  private static let mostSuspects = 6
+
+  /// - Parameter names: of nodes, channels and effects, as findings and anomalies have them.
+  init(_ draft: Draft, about names: [String], suspects: [NodeID] = []) {
+    let (graph, coupling) = (draft.graph, CouplingReport(draft.graph))
+    let index = coupling.wiring.index
+    let named = names.compactMap(index.channel(named:))
+    let owners = names.flatMap { name in
+      [index.node(named: name)].compactMap(\.self)
+        + graph.stepIDs.filter { graph[$0].verb.ownEffect.map { graph[$0] } == name }.map(graph.node(of:))
+    }
+    let known = suspects.filter { $0.index < graph.nodes.count }
+    nodes = Array((owners + named.flatMap(index.consumingNodes) + known).withoutRepeats.prefix(Self.mostSuspects))
+    let read = nodes.flatMap { graph[$0].handlers }.flatMap { graph[$0].channels }
+    channels = Array((named + read).withoutRepeats.prefix(Self.mostSuspects))
+    (self.draft, self.coupling) = (draft, coupling)
+  }
+
+  func proposals(of kind: RemedyKind) -> [Proposal] {
+    let all: [Proposal] =
+      switch kind {
+      case .key: keys
+      case .providerKeys: providerKeys
+      case .idempotent: work(.idempotent, kind)
+      case .transactional: work(.transactional, kind)
+      case .durable: work(.durable, kind)
+      case .transaction: transactions
+      case .retry: retries
+      case .fewerRetries: fewerRetries
+      case .reliable: calls.map { [set("reliable", "true", on: $0.step, kind)] }
+      case .optional: calls.map { [set("on_error", "ignore", on: $0.step, kind)] }
+      case .timeouts: timeouts
+      case .event: calls.compactMap { message(insteadOf: $0, .topic).map { [$0] } }
+      case .queue: calls.compactMap { message(insteadOf: $0, .queue).map { [$0] } }
+      case .deadLetters: readers.map { deadLetters(for: $0) }
+      case .owner: channels.flatMap { [$0] + index.channels(parkingIn: $0) }.map { [owner(of: $0)] }
+      case .undo: undos
+      case .acknowledgement: acknowledgements
+      case .lease: leases
+      case .dedupWindow: memories
+      case .retention: retentions
+      case .runtime: runtimes
+      case .version: [steps.filter { isWrite($0) }.map { set("version", "version", on: $0, kind) }]
+      case .order: orders
+      case .recorded: [steps.filter { draft.writes("recorded", of: graph.part($0)) }.map(recorded)]
+      case .durableTimer: nodes.map(durableTimers)
+      case .reorder: reorderings
+      case .log: logs
+      case .reader: readers.map { [set("partial", "record", on: $0, kind)] }
+      case .guarantee: guarantees
+      case .freshness: freshness
+      case .contract: channels.map(contract)
+      case .instances: nodes.map { [set("instances", "2", on: $0, kind)] }
+      // Only a run tells how many deliveries or places are needed.
+      case .deliveries, .limit: []
+      }
+    return all.filter { !$0.isEmpty }
+  }
+
+  // MARK: The part in question
+
+  var steps: [StepID] { nodes.flatMap { graph[$0].handlers }.flatMap(index.steps) }
+
+  /// From or to its nodes; those between two of them first.
+  var calls: [WiredCall] {
+    let touching = coupling.wiring.calls.filter { nodes.contains($0.from) || nodes.contains($0.to) }
+    let inner = touching.filter { nodes.contains($0.from) && nodes.contains($0.to) }
+    return Array((inner + touching.filter { !inner.contains($0) }).prefix(Self.mostSuspects))
+  }
+
+  var readers: [Consumption] { channels.flatMap(index.consumptions(of:)) }
+
+  func isWrite(_ step: StepID) -> Bool { if case .write = graph[step].verb { true } else { false } }
+
+  // MARK: Changes of one key
+
+  func set(_ key: String, _ value: YamlValue, on id: NodeID, _ kind: RemedyKind) -> Change {
+    Change(kind, graph[id].name, [.set(.node(graph[id].name), key, value)])
+  }
+
+  func set(_ key: String, _ value: YamlValue, on id: ChannelID, _ kind: RemedyKind) -> Change {
+    Change(kind, graph[id].name, [.set(.channel(graph[id].name), key, value)])
+  }
+
+  func set(_ key: String, _ value: YamlValue, on id: StepID, _ kind: RemedyKind) -> Change {
+    Change(kind, subject(of: id), [.set(graph.part(id), key, value)])
+  }
+
+  func set(_ key: String, _ value: YamlValue, on reading: Consumption, _ kind: RemedyKind) -> Change {
+    Change(
+      kind, reading.channel.name, [.set(.reader(node: reading.node.name, channel: reading.channel.name), key, value)])
+  }
+
+  func subject(of id: StepID) -> String {
+    guard graph[id].verb.callee != nil else { return graph[id].label }
+    return "\(graph[graph.node(of: id)].name) -> \(graph[id].label)"
+  }
+}
+
+extension YamlValue {
+  static func duration(_ length: SimDuration) -> YamlValue { .word(length.finite?.written ?? "forever") }
+  static func count(_ count: Int) -> YamlValue { .word(String(count)) }
+}
+
+extension Array where Element: Hashable {
+  var withoutRepeats: [Element] {
+    var seen: Set<Element> = []
+    return filter { seen.insert($0).inserted }
+  }
+}

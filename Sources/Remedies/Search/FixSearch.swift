@@ -1,0 +1,101 @@
+import CouplingAnalysis
+public import LabEngine
+public import Primitives
+import ProgressGraph
+
+/// Looks for the smallest changes after which a design holds: one `Mending` for each approach, and of their results
+/// those that no other beats.
+public struct FixSearch {
+  private let original: Draft
+  private var examiner: Examiner
+  private var plan: FixPlan
+  private var proven: [Fix] = []
+  private var nearest: Trial?
+  private let onProof: (Fix) -> Void
+
+  private static let mostFixes = 3
+
+  /// - Parameters:
+  ///   - checked: the report of a check under the same options, where there is one already.
+  ///   - crew: does the checks; whoever it is, the result is the same.
+  ///   - pace: told the number of runs so far, by any of the crew. A search that it stops keeps what it has proven.
+  ///   - onProof: told each design as soon as it is proven; a later one may beat it.
+  public static func plan(
+    for loaded: LoadedGraph, _ request: FixRequest, checked: GraphReport? = nil, crew: any Crew = OneByOne(),
+    pace: @escaping @Sendable (Int) -> Pace = { _ in .goOn }, onProof: @escaping (Fix) -> Void = { _ in }
+  ) -> FixPlan {
+    var plan = FixPlan(file: loaded.file, request: request)
+    guard let original = Draft(loaded) else {
+      plan.verdict = .error
+      return plan
+    }
+    var search = FixSearch(
+      original: original, examiner: Examiner(request, crew: crew, pace: pace), plan: plan, onProof: onProof)
+    if let report = checked ?? search.examiner.wholly(original) { search.run(from: report) }
+    (search.plan.drafts, search.plan.runs) = (search.examiner.drafts, search.examiner.runs)
+    return search.plan
+  }
+
+  private mutating func run(from report: GraphReport) {
+    let request = examiner.request
+    let standard = Standard(countsDeclared: request.isThorough, failOn: request.failOn, of: original, report)
+    (plan.verdict, plan.checkedRuns) = (report.verdict(failOn: request.failOn), examiner.runs)
+    plan.flaws = standard.flaws(in: report, of: original.graph, isWhole: true)
+    plan.warnings = report.findings.count {
+      !$0.isSuppressed && $0.severity == .warning && $0.severity < request.failOn
+    }
+    plan.coupling = CouplingFacts(original.graph)
+    guard !plan.holds, plan.verdict != .error, !report.isOpen || plan.flaws.count > 1 else { return }
+    _ = examiner.learn(from: report)
+    descend(standard)
+    if proven.isEmpty, request.isThorough, plan.verdict == .fail {
+      if examiner.isStopped { plan.untried.append(.undeclared) }
+      let lenient = Standard(countsDeclared: false, failOn: request.failOn, of: original, report)
+      if !examiner.isStopped, lenient.flaws(in: report, of: original.graph, isWhole: true).count < plan.flaws.count {
+        nearest = nil
+        descend(lenient)
+      }
+    }
+    plan.fixes = unbeaten
+    guard proven.isEmpty, let nearest else { return }
+    plan.remaining = nearest.flaws.enumerated().map { position, flaw in
+      var flaw = flaw
+      if position < Self.mostFixes { flaw.obstacle = nearest.lead(against: flaw, examiner).obstacle }
+      return flaw
+    }
+  }
+
+  private var unbeaten: [Fix] { proven.filter { fix in !proven.contains { fix.isWorse(than: $0) } } }
+
+  private mutating func descend(_ standard: Standard) {
+    var approaches: [(name: FixPlan.Approach, opening: [Change])] = [(.settings, []), (.anything, [])]
+    approaches += openings.map { (.beginning($0[0].kind, subject: $0[0].subject), $0) }
+    for (position, approach) in approaches.enumerated() where unbeaten.count < Self.mostFixes {
+      var mending = Mending(original, standard, isStructural: approach.name != .settings, opening: approach.opening)
+      switch mending.run(&examiner, known: proven.map { Set($0.changes) }) {
+      case .proven(let draft, let report):
+        proven.append(Fix(draft, report, of: original))
+        onProof(proven[proven.count - 1])
+        if !examiner.request.isThorough { return }
+      case .failed(let best):
+        if let best, best.flaws.count < nearest?.flaws.count ?? .max { nearest = best }
+        guard examiner.isStopped else { continue }
+        plan.untried = approaches[position...].map(\.name)
+        return
+      }
+    }
+  }
+
+  /// The decisions that a descent does not come to by itself, because a setting is always the smaller next step: to
+  /// store the work where it enters, or to make the node there safe to repeat.
+  private var openings: [Proposer.Proposal] {
+    let graph = original.graph
+    guard !graph.isOnPlatform else { return [] }
+    let starts = graph.nodeIDs.filter { graph[$0].kind == .client || $0 == graph.workflow.start }
+    let proposer = Proposer(original, about: [], suspects: starts)
+    let entries = Proposer(
+      original, about: [], suspects: proposer.steps.flatMap(proposer.index.receivers).map { graph[$0].node })
+    return [entries.proposals(of: .durable), proposer.proposals(of: .queue), entries.proposals(of: .idempotent)]
+      .flatMap { $0.prefix(2) }
+  }
+}

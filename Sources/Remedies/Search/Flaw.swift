@@ -1,0 +1,102 @@
+import DesignRules
+public import LabEngine
+import Primitives
+import ProgressGraph
+
+/// One reason why a design does not hold yet.
+public struct Flaw: Sendable {
+  public enum Source: Hashable, Sendable {
+    /// A finding of a rule, a budget or the reader.
+    case finding
+    case scenario(String)
+    /// A run of the search over single faults.
+    case search
+    case savedRun
+    /// The check did not come to its end.
+    case bound
+  }
+
+  /// What stays the same when a design changes and the flaw does not go.
+  struct Identity: Hashable, Sendable {
+    let source: Source
+    let code: String
+    let subject: String
+  }
+
+  public let source: Source
+  /// A rule or an anomaly; empty where a scenario only says what it breaks.
+  public let code: String
+  public let subject: String
+  public internal(set) var expectations: [String] = []
+  public internal(set) var faults: [String] = []
+  /// Why nothing helped, where that is certain.
+  public internal(set) var obstacle: Advice.Obstacle?
+  /// What else it is about.
+  var names: [String] = []
+  var choices = ForcedChoices.none
+
+  var identity: Identity { Identity(source: source, code: code, subject: subject) }
+}
+
+/// What a changed design is held to, beside the original one.
+struct Standard: Sendable {
+  /// Whether a broken expectation counts although a scenario's `outcome` has its code. An outcome describes what
+  /// happens; `tolerate` and `allow` accept it.
+  let countsDeclared: Bool
+  let failOn: Severity
+  /// What the original is told already. A remedy need not end a warning, and may not cause one.
+  private let known: Set<Flaw.Identity>
+  /// Those that were idle before any remedy are the file's own business, unless warnings are to be mended.
+  let keptWaivers: [Int]
+
+  init(countsDeclared: Bool, failOn: Severity, of draft: Draft, _ original: GraphReport) {
+    keptWaivers = failOn == .error ? draft.idleWaivers(in: original) : []
+    (self.countsDeclared, self.failOn) = (countsDeclared, failOn)
+    known = Set(Self.findings(in: original).map(\.flaw.identity))
+  }
+
+  /// Findings first: they cost no run, and their remedies end most anomalies too.
+  func flaws(in report: GraphReport, of graph: Graph, isWhole: Bool) -> [Flaw] {
+    var flaws = Self.findings(in: report).filter { flaw, severity in
+      // What no run has come to is known only after all of them.
+      (isWhole || flaw.code != Lab.neverReachedCode) && (severity >= failOn || !known.contains(flaw.identity))
+    }.map(\.flaw)
+    flaws += violations(in: report, of: graph) + report.scenarios.flatMap(self.flaws(of:))
+    flaws += report.regressions.filter { $0.state == .failing && (countsDeclared || !$0.isDeclared) }.map {
+      Flaw(source: .savedRun, code: $0.codes.first?.rawValue ?? "", subject: $0.run)
+    }
+    return flaws + (report.isOpen ? [Flaw(source: .bound, code: "", subject: report.name)] : [])
+  }
+
+  private static func findings(in report: GraphReport) -> [(flaw: Flaw, severity: Severity)] {
+    // A waiver that has become idle is taken out, and a saved run goes stale with any change.
+    let findings = report.findings.filter { !$0.isSuppressed && $0.rule != RuleBook.unusedWaiverCode }
+    let warnings = report.diagnostics.filter { $0.severity == .warning && $0.code != Lab.staleRunCode }
+    return findings.map { (Flaw(source: .finding, code: $0.rule, subject: $0.subject, names: $0.names), $0.severity) }
+      + warnings.map { (Flaw(source: .finding, code: $0.code, subject: $0.message), $0.severity) }
+  }
+
+  private func violations(in report: GraphReport, of graph: Graph) -> [Flaw] {
+    let declared = report.scenarios.flatMap { run in run.outcome.filter { run.expected?.contains($0) == true } }
+    let excused = countsDeclared ? [] : declared + graph.expectations.tolerate.map(\.anomaly)
+    return (report.search?.violations ?? []).filter { $0.isEvidence != true && !excused.contains($0.code) }.map {
+      Flaw(
+        source: .search, code: $0.code.rawValue, subject: $0.subject, expectations: $0.expectations, faults: $0.faults,
+        choices: $0.choices)
+    }
+  }
+
+  private func flaws(of run: ScenarioReport) -> [Flaw] {
+    let source = Flaw.Source.scenario(run.name)
+    let broken = run.expected == nil || countsDeclared ? run.violated : []
+    var allowed = run.expected ?? run.outcome
+    // To park what always fails is the best that any design can do with it.
+    if !Set(allowed).isDisjoint(with: [.stuck, .lost, .partial, .saga]) { allowed.append(.parked) }
+    let added = run.anomalies.filter { !allowed.contains($0.code) }.map { Advice.Symptom($0.code, $0.subject) }
+    return broken.map { Flaw(source: source, code: "", subject: $0, expectations: [$0], faults: run.faults) }
+      + added.withoutRepeats.map {
+        Flaw(source: source, code: $0.code.rawValue, subject: $0.subject, faults: run.faults)
+      }
+      + run.unstruck.map { Flaw(source: source, code: Lab.unstruckFaultCode, subject: $0) }
+  }
+}

@@ -1,0 +1,148 @@
+import DesignRules
+import GraphFile
+import LabEngine
+import Primitives
+import ProgressGraph
+
+/// One descent from a design to one that holds: flaw by flaw it takes the proposal that leaves the fewest, then leaves
+/// out what is not needed, and has the rest proven by a whole check. A fault that breaks the proof joins the quick
+/// checks, and the descent goes on.
+struct Mending {
+  enum Outcome {
+    case proven(Draft, GraphReport)
+    /// The best that it came to; nil where it was stopped, or came to a design that is known.
+    case failed(Trial?)
+  }
+
+  let original: Draft
+  let standard: Standard
+  /// Whether it may change how nodes work and how they are joined.
+  let isStructural: Bool
+  /// Changes to begin with. They are the last to be left out, so that what they make needless goes first.
+  let opening: [Change]
+  /// Quick checks that are left. A design that nothing mends would try every combination.
+  private var patience = 400
+
+  /// How many times in a row a change may make things no better, in the hope that the next one does.
+  private static let mostDetours = 2
+  private static let detoursTried = 3
+
+  init(_ original: Draft, _ standard: Standard, isStructural: Bool, opening: [Change] = []) {
+    (self.original, self.standard, self.isStructural, self.opening) = (original, standard, isStructural, opening)
+  }
+
+  /// - Parameter known: designs that need no second proof.
+  mutating func run(_ examiner: inout Examiner, known: [Set<Change>]) -> Outcome {
+    var draft = original.making(opening)
+    while let start = examiner.quickly([draft], standard).first {
+      let mended = mend(start, sparing: [], detours: Self.mostDetours, &examiner)
+      guard mended.flaws.isEmpty else { return .failed(mended) }
+      let least = pruned(mended, &examiner)
+      guard !examiner.isStopped, !known.contains(Set(least.draft.changes)) else { break }
+      let settled = least.draft.settled(by: least.report, keeping: standard.keptWaivers)
+      guard let report = examiner.wholly(settled) else { break }
+      let flaws = standard.flaws(in: report, of: settled.graph, isWhole: true)
+      if flaws.isEmpty, report.verdict(failOn: standard.failOn) == .pass { return .proven(settled, report) }
+      guard examiner.learn(from: report) else { return .failed(Trial(draft: settled, report: report, flaws: flaws)) }
+      draft = mended.draft
+    }
+    return .failed(nil)
+  }
+
+  /// - Parameter spared: flaws that are somebody else's to mend.
+  private mutating func mend(
+    _ start: Trial, sparing spared: Set<Flaw.Identity>, detours: Int, _ examiner: inout Examiner
+  ) -> Trial {
+    var (current, hopeless) = (start, spared)
+    while patience > 0, !examiner.isStopped, let flaw = current.flaws.first(where: { !hopeless.contains($0.identity) })
+    {
+      if let better = improve(current, against: flaw, detours: detours, &examiner) {
+        current = better
+      } else {
+        hopeless.insert(flaw.identity)
+      }
+    }
+    return current
+  }
+
+  /// A design with fewer flaws, or nil. Where no proposal has fewer, it follows the best: a `retry` that ends a loss
+  /// and doubles a charge is right once the charge has a `key`.
+  private mutating func improve(_ trial: Trial, against flaw: Flaw, detours: Int, _ examiner: inout Examiner) -> Trial?
+  {
+    let drafts = self.drafts(against: flaw, in: trial, examiner)
+    patience -= drafts.count
+    let tried = examiner.quickly(drafts, standard)
+    let ranked = tried.sorted { ($0.flaws.count, $0.draft.size) < ($1.flaws.count, $1.draft.size) }
+    let cures = ranked.filter { !$0.identities.contains(flaw.identity) }
+    if let best = [cures.first, ranked.first].compactMap(\.self).first(where: { $0.flaws.count < trial.flaws.count }) {
+      return best
+    }
+    guard detours > 0 else { return nil }
+    let others = trial.identities.subtracting([flaw.identity])
+    for detour in (cures + ranked.filter { $0.identities.contains(flaw.identity) }).prefix(Self.detoursTried) {
+      let end = mend(detour, sparing: others, detours: detours - 1, &examiner)
+      if end.flaws.count < trial.flaws.count { return end }
+    }
+    return nil
+  }
+
+  private func drafts(against flaw: Flaw, in trial: Trial, _ examiner: Examiner) -> [Draft] {
+    var seen: Set<[UInt8]> = [trial.draft.bytes]
+    let proposals = trial.proposals(against: flaw, examiner).filter { proposal in
+      isStructural || !proposal.contains(where: \.kind.isStructural)
+    }
+    let drafts = proposals.map(trial.draft.making).filter { seen.insert($0.bytes).inserted }
+    guard flaw.source == .finding else { return drafts }
+    // Whether a finding stays takes no run to see.
+    let rules = examiner.request.rules
+    let before = trial.draft.findings(like: flaw, rules)
+    return drafts.filter { $0.findings(like: flaw, rules) < before }
+  }
+
+  /// Without every change that the design holds without, the latest first, until none is left.
+  private func pruned(_ trial: Trial, _ examiner: inout Examiner) -> Trial {
+    var (least, hasShrunk) = (trial, true)
+    while hasShrunk {
+      hasShrunk = false
+      for change in least.draft.changes.reversed() where least.draft.changes.contains(change) {
+        if examiner.isStopped { return least }
+        let less = original.making(least.draft.changes.filter { $0 != change })
+        guard let next = examiner.quickly([less], standard).first, next.flaws.isEmpty else { continue }
+        (least, hasShrunk) = (next, true)
+      }
+    }
+    return least
+  }
+}
+
+extension Draft {
+  /// By their position under `allow`.
+  func idleWaivers(in report: GraphReport) -> [Int] {
+    graph.waivers.indices.filter { position in
+      let span = loaded.decoded.sources.span(at: ["allow", String(position), "rule"])
+      let line = span.map { loaded.decoded.source.origin(ofLine: $0.line).line }
+      return report.findings.contains {
+        $0.rule == RuleBook.unusedWaiverCode && $0.span.line == line && $0.span.column == span?.column
+      }
+    }
+  }
+
+  func findings(like flaw: Flaw, _ rules: RuleOptions) -> Int {
+    Lab.lint(loaded, rules).findings.count { !$0.isSuppressed && $0.rule == flaw.code && $0.subject == flaw.subject }
+  }
+
+  /// With the file's own statements about itself made true again: the `outcome` of its scenarios, and no waiver for a
+  /// finding that has gone. Neither is a remedy, and `check` would fail or warn without.
+  ///
+  /// - Parameter kept: positions of waivers that stay, idle or not.
+  fileprivate func settled(by report: GraphReport, keeping kept: [Int]) -> Draft {
+    let outcomes = report.scenarios.filter { $0.expected != nil && $0.expected != $0.outcome }.map {
+      Change.Operation.set(.path(["scenarios", $0.name]), "outcome", .list($0.outcome.map { .word($0.rawValue) }))
+    }
+    let idle = idleWaivers(in: report).filter { !kept.contains($0) }
+    let waivers: [Change.Operation] =
+      idle.count == graph.waivers.count && !idle.isEmpty
+      ? [.remove(.path([]), "allow")] : idle.reversed().map { .remove(.path(["allow"]), String($0)) }
+    return performing(outcomes + waivers) ?? self
+  }
+}

@@ -1,0 +1,39 @@
+import DesignRules
+import LabEngine
+import Primitives
+import ProgressGraph
+
+/// From a flaw to what may help against it.
+extension Trial {
+  /// First what the run that shows it suggests, then what its rule or anomaly names.
+  func proposals(against flaw: Flaw, _ examiner: Examiner) -> [Proposer.Proposal] {
+    let run = scenario(of: flaw)
+    let lead = lead(against: flaw, examiner)
+    let anomalies = flaw.code.isEmpty ? run?.anomalies ?? [] : []
+    let names = ([flaw.subject] + flaw.names + anomalies.map(\.subject)).withoutRepeats
+    let proposer = Proposer(draft, about: names, suspects: lead.suspects)
+    let kinds = ([flaw.code] + anomalies.map(\.code.rawValue)).flatMap(RemedyKind.against).withoutRepeats
+    let all = lead.candidates.map { $0.flatMap(proposer.changes) } + kinds.flatMap(proposer.proposals)
+    return all.withoutRepeats.filter { !draft.graph.isOnPlatform || $0.allSatisfy(\.kind.fitsTemplates) }
+  }
+
+  func lead(against flaw: Flaw, _ examiner: Examiner) -> Lead {
+    let (graph, run) = (draft.graph, scenario(of: flaw))
+    guard run != nil || flaw.source == .search else { return Lead() }
+    if let measures = run?.load, measures.isOverloaded {
+      // What else goes wrong in an overload follows from it, and the usual remedies, such as a retry, feed it.
+      return Lead(candidates: LoadRemedy.candidates(in: graph, after: measures).map { [$0.remedy] })
+    }
+    let load = graph.scenarios.first { $0.name == run?.name }?.load ?? graph.usualLoad
+    let symptoms = AnomalyCode(rawValue: flaw.code).map { [Advice.Symptom($0, flaw.subject)] }
+    return Lab.lead(
+      against: symptoms, in: graph, load: load, faults: flaw.faults, choices: flaw.choices, examiner.request.run
+    ) {
+      examiner.isStopped ? .stop : .goOn
+    }
+  }
+
+  private func scenario(of flaw: Flaw) -> ScenarioReport? {
+    report.scenarios.first { flaw.source == .scenario($0.name) }
+  }
+}

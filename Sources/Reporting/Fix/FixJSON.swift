@@ -1,0 +1,79 @@
+import LabEngine
+public import Remedies
+
+/// What `headway fix` found as one JSON object, `headway.fix/1` (docs/fix.md#json).
+public enum FixJSON {
+  /// - Parameter applied: the position of the fix that was written.
+  public static func bytes(of plan: FixPlan, applied: Int?) -> [UInt8] {
+    var writer = JSONWriter()
+    writer.object { writer in
+      writer.header(schema: "headway.fix/1")
+      writer.field("command", "fix")
+      writer.field("file", plan.file)
+      writer.field("seed", plan.request.run.seed)
+      writer.field("logs", plan.request.run.logs.rawValue)
+      writer.field("verdict", plan.outcome.rawValue)
+      writer.field("check", plan.verdict?.rawValue)
+      writer.field("holds", plan.holds)
+      writer.field("complete", plan.verdict != nil && plan.untried.isEmpty)
+      writer.words("untried", plan.untried.map(\.words))
+      writer.field("designs", plan.drafts)
+      writer.field("runs", plan.runs)
+      writer.list("problems", plan.flaws, write)
+      if let coupling = plan.coupling { write(coupling, to: &writer) }
+      writer.list("remedies", Array(plan.fixes.enumerated())) { writer, numbered in
+        writer.field("number", numbered.offset + 1)
+        write(numbered.element, to: &writer)
+      }
+      writer.list("remaining", plan.remaining, write)
+      writer.field("applied", applied.map { $0 + 1 })
+    }
+    return writer.finish()
+  }
+
+  private static func write(_ writer: inout JSONWriter, _ flaw: Flaw) {
+    writer.field("code", flaw.code.isEmpty ? nil : flaw.code)
+    writer.field("subject", flaw.subject)
+    writer.words("expectations", flaw.expectations)
+    writer.words("faults", flaw.faults)
+    writer.field("message", flaw.words)
+  }
+
+  private static func write(_ fix: Fix, to writer: inout JSONWriter) {
+    writer.field("title", fix.title)
+    writer.field("words", fix.words)
+    writer.field("size", fix.size)
+    writer.list("changes", fix.changes) { writer, change in
+      writer.field("kind", change.kind.rawValue)
+      writer.field("subject", change.subject)
+    }
+    writer.words("stillBroken", fix.stillBroken)
+    write(fix.coupling, to: &writer)
+    writer.field("file", fix.patch.file)
+    writer.list("edits", fix.patch.hunks) { writer, hunk in
+      writer.field("line", hunk.line)
+      writer.column("removed", hunk.removed)
+      writer.column("added", hunk.added)
+    }
+    writer.list("suggestions", fix.suggestions) { writer, suggestion in
+      writer.field("file", suggestion.file)
+      writer.field("line", suggestion.line)
+      writer.field("resource", suggestion.resource)
+      writer.field("change", suggestion.change)
+    }
+  }
+
+  private static func write(_ coupling: CouplingFacts, to writer: inout JSONWriter) {
+    writer.object("coupling") { writer in
+      writer.field("waitingPairs", coupling.waitingPairs)
+      writer.field("coordination", coupling.coordination)
+      writer.field("durability", coupling.durability)
+      for topic in CouplingFacts.Topic.allCases {
+        writer.list(topic.rawValue, coupling.ties.filter { $0.topic == topic }) { writer, tie in
+          writer.field("of", tie.subject)
+          writer.words("others", tie.others)
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,123 @@
+import LabEngine
+public import Remedies
+
+/// What `headway fix` found, for people.
+public struct FixText {
+  private let plan: FixPlan
+  private let explains: Bool
+  private var text: StyledText
+
+  private static let indent = 3
+  /// Of changed ties under one heading, and of flaws that remain.
+  private static let mostLines = 6
+
+  /// - Parameters:
+  ///   - command: what makes this search again, for `--apply`.
+  ///   - applied: the position of the fix that was written; only that one is shown then.
+  public static func bytes(
+    of plan: FixPlan, command: String, applied: Int?, explains: Bool, style: TextStyle
+  ) -> [UInt8] {
+    var page = FixText(plan: plan, explains: explains, text: StyledText(style: style))
+    page.writeOpening(isChoice: applied == nil)
+    for (position, fix) in plan.fixes.enumerated() where applied ?? position == position {
+      page.write(fix, number: position + 1)
+    }
+    page.writeRemaining()
+    if let applied {
+      page.text.line()
+      page.text.line("Written to \(plan.fixes[applied].patch.file).", .good)
+    } else if !plan.fixes.isEmpty {
+      page.text.line()
+      page.text.add("\(command) --apply 1")
+      page.text.line("    writes \(plan.fixes.count > 1 ? "the first" : "it") to \(plan.fixes[0].patch.file)", .muted)
+    }
+    return page.text.bytes
+  }
+
+  private mutating func writeOpening(isChoice: Bool) {
+    guard plan.verdict != nil else {
+      return text.paragraph("The check of \(plan.file) was stopped before its end, so nothing was tried.", .warning)
+    }
+    guard !plan.holds else {
+      text.paragraph("\(plan.file) holds in all \(counted(plan.checkedRuns, "run")): there is nothing to fix.", .good)
+      guard plan.warnings > 0 else { return }
+      return text.paragraph("It has \(counted(plan.warnings, "warning")); `--fail-on warning` mends warnings too.")
+    }
+    var seen: Set<String> = []
+    let broken = plan.flaws.flatMap(\.expectations).filter { seen.insert($0).inserted }.map { "`\($0)`" }
+    let codes = plan.flaws.filter(\.expectations.isEmpty).map(\.code).filter { !$0.isEmpty && seen.insert($0).inserted }
+    let clauses = (broken.isEmpty ? [] : ["breaks \(few(broken))"]) + (codes.isEmpty ? [] : ["shows \(few(codes))"])
+    let what = clauses.isEmpty ? "does not pass its check" : clauses.joined(separator: ", and ")
+    let declared = plan.verdict == .pass ? ", as its scenarios declare" : ""
+    let count = ["No remedy was found.", "One way", "Two ways", "Three ways"][plan.fixes.count]
+    let goal = plan.fixes.allSatisfy(\.stillBroken.isEmpty) ? "hold" : "pass its check"
+    let ways = plan.fixes.isEmpty ? " \(count)" : isChoice ? " \(count) to make it \(goal):" : ""
+    text.paragraph("\(plan.file) \(what)\(declared).\(ways)", .strong)
+  }
+
+  private mutating func write(_ fix: Fix, number: Int) {
+    text.line()
+    let head = "\(fix.sizeWords): \(fix.changes.isEmpty ? "only what it declares is out of date" : fix.title)"
+    for (row, words) in wrapped(printable(head, text.style.glyphs), to: text.style.width - Self.indent).enumerated() {
+      text.add(row == 0 ? String(number) : "", padded: Self.indent, .accent)
+      text.line(words, .strong)
+    }
+    let lines = fix.patch.lines
+    let digits = String(lines.map(\.number).max() ?? 0).count
+    for (isAdded, number, line) in lines {
+      text.add("\(number) ", rightAligned: Self.indent + digits + 1, .muted)
+      text.line(clipped(line, to: 400), isAdded ? .good : .bad)
+    }
+    for suggestion in fix.suggestions {
+      let place = "\(suggestion.file):\(suggestion.line)"
+      text.paragraph("to deploy: \(place), \(clipped(suggestion.resource)): \(suggestion.change)", indent: Self.indent)
+    }
+    if !fix.stillBroken.isEmpty {
+      let names = few(fix.stillBroken.map { "`\($0)`" })
+      text.paragraph("still breaks \(names), as the file declares", indent: Self.indent, .warning)
+    }
+    guard let old = plan.coupling else { return }
+    guard explains else { return text.paragraph(fix.couplingWords(since: old), indent: Self.indent, .muted) }
+    for topic in CouplingFacts.Topic.allCases { write(topic, of: fix.coupling, since: old) }
+    let (now, before) = (Self.position(of: fix.coupling), Self.position(of: old))
+    row("the plane", [now == before ? "as before: \(now)" : "\(now) (before: \(before))"])
+  }
+
+  private mutating func write(_ topic: CouplingFacts.Topic, of new: CouplingFacts, since old: CouplingFacts) {
+    let changed = new.changes(in: topic, since: old).map { "\(topic.sentence($0, $2)) (before: \(few($1)))" }
+    guard changed.isEmpty else { return row(topic.heading, changed) }
+    let same = new.ties.filter { $0.topic == topic }.prefix(2).map { topic.sentence($0.subject, $0.others) }
+    row(topic.heading, ["as before: " + (same.isEmpty ? "nobody" : same.joined(separator: "; "))], .muted)
+  }
+
+  private static func position(of facts: CouplingFacts) -> String {
+    guard let addressed = facts.coordination, let stored = facts.durability else { return "the goal needs no edge" }
+    return
+      "\(Int((addressed * 100).rounded()))% of the direct edges addressed, \(Int((stored * 100).rounded()))% stored"
+  }
+
+  private mutating func row(_ label: String, _ sentences: [String], _ ink: Ink = .plain) {
+    let more = sentences.count > Self.mostLines ? ["and \(sentences.count - Self.mostLines) more"] : []
+    let rows = (sentences.prefix(Self.mostLines) + more).flatMap {
+      wrapped(printable($0, text.style.glyphs), to: text.style.width - Self.indent - 12)
+    }
+    for (number, words) in rows.enumerated() {
+      text.blanks(Self.indent)
+      text.add(number == 0 ? label : "", padded: 12, .accent)
+      text.line(words, ink)
+    }
+  }
+
+  private mutating func writeRemaining() {
+    if !plan.remaining.isEmpty {
+      text.line()
+      text.paragraph("The best of \(counted(plan.drafts, "design")) that were tried still has:")
+      for flaw in plan.remaining.prefix(Self.mostLines) { text.paragraph(flaw.words, indent: 2) }
+      if plan.remaining.count > Self.mostLines { text.line("  and \(plan.remaining.count - Self.mostLines) more") }
+    }
+    guard !plan.untried.isEmpty else { return }
+    text.line()
+    let untried = plan.untried.map(\.words).joined(separator: "; ")
+    text.paragraph("Stopped before the end; a larger `--budget` goes on. Not tried to the end: \(untried).", .warning)
+  }
+}

@@ -1,0 +1,141 @@
+import LabEngine
+public import Remedies
+
+/// Remedies in words, for the command line, the lab and SARIF alike.
+extension Fix {
+  /// `a key for charge and order; shop becomes durable`
+  public var title: String {
+    var seen: Set<RemedyKind> = []
+    return changes.map(\.kind).filter { seen.insert($0).inserted }.map { kind in
+      var named: Set<String> = []
+      let subjects = changes.filter { $0.kind == kind && named.insert($0.subject).inserted }
+      return kind.words(for: few(subjects.map { "`\(clipped($0.subject))`" }))
+    }.joined(separator: "; ")
+  }
+
+  public var sizeWords: String { counted(words, "word") }
+
+  /// What it changes in who waits for whom, in one line.
+  public func couplingWords(since old: CouplingFacts) -> String {
+    let changed = coupling.changes(in: .upAtOnce, since: old).prefix(2).map { subject, _, after in
+      "\(clipped(subject)) waits for \(few(after))"
+    }
+    guard changed.isEmpty else { return changed.joined(separator: "; ") }
+    let same = coupling.ties.first { $0.topic == .upAtOnce }
+    let waits = same.map { "\(clipped($0.subject)) waits for \(few($0.others))" } ?? "nobody waits for anybody"
+    let (now, before) = (coupling.durability ?? 0, old.durability ?? 0)
+    return (now == before ? "coupling as before" : "\(now > before ? "more" : "less") of the way is stored")
+      + ": \(waits)"
+  }
+}
+
+/// `a, b and 3 more`, or `nobody`.
+func few(_ names: [String]) -> String {
+  guard names.count > 5 else { return names.isEmpty ? "nobody" : enumerated(names.map { clipped($0) }) }
+  return enumerated(names.prefix(4).map { clipped($0) } + ["\(names.count - 4) more"])
+}
+
+extension RemedyKind {
+  /// What it writes into a file.
+  var words: String {
+    switch self {
+    case .key: "a `key`"
+    case .providerKeys: "a provider that honours keys"
+    case .idempotent: "`work: idempotent`"
+    case .transaction: "one `tx`"
+    case .transactional: "`work: transactional`"
+    case .durable: "`work: durable`"
+    case .retry: "retries"
+    case .fewerRetries: "fewer retries"
+    case .reliable: "`reliable: true`"
+    case .timeouts: "fitting time-outs"
+    case .optional: "`on_error: ignore`"
+    case .event: "an event in place of a call"
+    case .queue: "a queue in place of a call"
+    case .deadLetters: "parking"
+    case .owner: "a `redrive` owner"
+    case .deliveries: "deliveries that outlast the fault"
+    case .undo: "an `undo`"
+    case .acknowledgement: "a later `ack`"
+    case .lease: "a lease that fits the work"
+    case .dedupWindow: "a longer memory for keys"
+    case .retention: "a longer `retention`"
+    case .runtime: "a longer `max_runtime`"
+    case .version: "a `version`"
+    case .order: "delivery in order"
+    case .recorded: "`recorded: true`"
+    case .durableTimer: "`every` in place of `cron`"
+    case .reorder: "a later place"
+    case .log: "a log that keeps what it confirms"
+    case .reader: "a reader that repeats and skips less"
+    case .guarantee: "output that outlasts a restart"
+    case .freshness: "more frequent commits"
+    case .contract: "a `schema` that stays compatible"
+    case .instances: "a second instance"
+    case .limit: "limits that fit the load"
+    }
+  }
+
+  fileprivate func words(for subjects: String) -> String {
+    [.event, .queue].contains(self)
+      ? words.replacing("a call", with: "the call \(subjects)") : "\(words) for \(subjects)"
+  }
+}
+
+extension CouplingFacts.Topic {
+  var heading: String {
+    switch self {
+    case .waitsFor: "waits for"
+    case .upAtOnce: "up at once"
+    case .asksAgain: "asks again"
+    case .lagsLater: "lags later"
+    }
+  }
+
+  func sentence(_ subject: String, _ others: [String]) -> String {
+    switch self {
+    case .waitsFor: "\(clipped(subject)) waits for \(few(others))"
+    case .upAtOnce: "\(clipped(subject)) needs \(few(others)) to be up"
+    case .asksAgain: "\(clipped(subject)) asks \(few(others)) again"
+    case .lagsLater: "while \(clipped(subject)) is down, \(few(others)) \(others.count > 1 ? "get" : "gets") work late"
+    }
+  }
+}
+
+extension FixPlan.Approach {
+  var words: String {
+    switch self {
+    case .settings: "settings alone"
+    case .anything: "other kinds of work and edges"
+    case .beginning(let kind, let subject): kind.words(for: "`\(clipped(subject))`")
+    case .undeclared: "mending only what the file does not declare"
+    }
+  }
+}
+
+extension Flaw {
+  var words: String {
+    let what = code.isEmpty ? "`\(clipped(subject))`" : "\(code) of `\(clipped(subject))`"
+    let reason = obstacle.map { ": \($0.words)" } ?? ""
+    return switch source {
+    case .finding: what + (RemedyKind.against(code).isEmpty ? ": only a person can say what it should be instead" : "")
+    case .scenario(let name): "\(what) in scenario \(clipped(name))\(reason)"
+    case .search: "\(what) with \(faults.isEmpty ? "no fault" : faults.joined(separator: " "))\(reason)"
+    case .savedRun: "the saved run \(clipped(subject))"
+    case .bound: "its check does not come to an end"
+    }
+  }
+}
+
+extension FilePatch {
+  /// As in a diff, without line breaks. A line that goes has its number in the old file, one that comes in the new.
+  var lines: [(isAdded: Bool, number: Int, text: String)] {
+    func plain(_ line: String) -> String { line.filter { !$0.isNewline } }
+    var shift = 0
+    return hunks.flatMap { hunk in
+      defer { shift += hunk.added.count - hunk.removed.count }
+      return hunk.removed.enumerated().map { (false, hunk.line + $0, "- " + plain($1)) }
+        + hunk.added.enumerated().map { (true, hunk.line + shift + $0, "+ " + plain($1)) }
+    }
+  }
+}

@@ -1,0 +1,119 @@
+import ArgumentParser
+import LabEngine
+import Primitives
+import Remedies
+import Reporting
+
+/// From what a check finds to a design that holds.
+struct FixCommand: ParsableCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "fix",
+    abstract: "Find the smallest changes after which a design holds under every single fault.",
+    discussion: """
+      EXAMPLES:
+        headway fix shop.yaml
+        headway fix shop.yaml --explain                what each remedy does to coupling
+        headway fix shop.yaml --apply 1                writes the first; comments and style stay
+        headway fix template.yaml --fail-on warning    edits headway.yaml, and says what to deploy
+
+      Each remedy has passed `headway check`, and breaks again without any one of its changes. Nothing is written \
+      without --apply. Exit code 0: the design passes its check, or a remedy was found. 1: none was. 3: the check of \
+      the design itself did not come to an end.
+      """)
+
+  @Argument(help: ArgumentHelp("The graph file, or an infrastructure file.", valueName: "graph"), completion: .file())
+  var path: String
+
+  @Option(help: ArgumentHelp("Write this remedy to the file.", valueName: "n"), transform: WholeNumber.within(1...3))
+  var apply: Int?
+
+  @Flag(help: "Tell for each remedy who waits for whom, what must be up together, what asks again and what lags.")
+  var explain = false
+
+  @Option(
+    help: ArgumentHelp(
+      "Stop after this time or this many runs, and say what was not tried. (default: 60s)", valueName: "duration|runs"),
+    transform: Self.parseBudget)
+  var budget = SearchBudget.milliseconds(60_000)
+
+  @Option(help: ArgumentHelp("The least severity that has to be mended.", valueName: "error|warning"))
+  var failOn: Severity = .error
+
+  @Option(
+    help: ArgumentHelp("Do this many checks at the same time. (default: one for each processor)", valueName: "n"),
+    transform: WholeNumber.within(1...256))
+  var jobs: Int?
+
+  @OptionGroup var engine: EngineOptions
+  @OptionGroup var rules: RuleArguments
+  @OptionGroup var output: DataOptions
+
+  func run() throws {
+    try rules.refuseMistakes()
+    var files = TakenFiles(reading: [path, GraphPaths.folder(of: path) + Lab.overlayName])
+    let delivery = try Delivery(to: output.place, sparing: &files)
+    let loaded = try RunRequest(
+      graph: path, scenario: nil, faults: [], choices: .none, engine.run, colour: output.place.color
+    ).loaded
+    let plan = search(loaded)
+    guard plan.verdict != .error else {
+      throw CommandFailure.cannot("'\(path)' cannot be judged; `headway check \(quoted(path))` says why")
+    }
+    if plan.fixes.first?.patch.isNewFile == true { try Fix.refuseForeignOverlay(beside: path) }
+    let chosen = apply.flatMap { plan.fixes.indices.contains($0 - 1) && Interruption.signal == nil ? $0 - 1 : nil }
+    if chosen != nil, !plan.untried.isEmpty, case .milliseconds = budget {
+      throw CommandFailure.cannot(
+        "the time ran out, so the numbers may not be those that you saw; repeat it with `--budget \(plan.runs + 1)`")
+    }
+    if let chosen { try plan.fixes[chosen].write(beside: path) }
+    try delivery.deliver(
+      output.format == .json
+        ? FixJSON.bytes(of: plan, applied: chosen)
+        : FixText.bytes(
+          of: plan, command: command(for: plan), applied: chosen, explains: explain, style: delivery.style))
+    if let signal = Interruption.signal { throw CommandFailure.verdict(128 + signal) }
+    if let apply, chosen == nil, !plan.fixes.isEmpty {
+      throw CommandFailure(message: "there is no remedy \(apply), so nothing was written", status: 64)
+    }
+    if plan.outcome != .pass { throw CommandFailure.verdict(plan.outcome.exitCode) }
+  }
+
+  private func search(_ loaded: LoadedGraph) -> FixPlan {
+    var request = FixRequest(run: engine.run, rules: rules.options)
+    (request.failOn, request.savedRuns) = (failOn, Regressions.runs(beside: .file(path: path)))
+    let (line, limit, isQuiet) = (ProgressLine(isSilent: output.place.quiet), WorkLimit(budget), output.place.quiet)
+    let pace: @Sendable (Int) -> Pace = { runs in
+      line.update("trying remedies: \(runs) runs")
+      return limit.allowsMore(with: runs) ? .goOn : .stop
+    }
+    let plan = FixSearch.plan(for: loaded, request, crew: Workers(jobs: jobs ?? Workers.processors), pace: pace) {
+      fix in
+      line.erase()
+      if !isQuiet { Console.message("proven: \(Notes.oneLine(fix.title))") }
+    }
+    line.finish("tried \(plan.drafts) designs in \(plan.runs) runs")
+    return plan
+  }
+
+  /// With every option that decides which remedy has which number.
+  private func command(for plan: FixPlan) -> String {
+    var words = ["headway", "fix", path.hasPrefix("-") ? "./" + path : path]
+    if failOn != .error { words += ["--fail-on", failOn.rawValue] }
+    if engine.seed != 1 { words += ["--seed", String(engine.seed)] }
+    if engine.logs != .replicated { words += ["--logs", engine.logs.rawValue] }
+    words += rules.rule.flatMap { ["--rule", $0.text] } + (rules.today.map { ["--today", $0] } ?? [])
+    switch budget {
+    case .states(let runs): words += ["--budget", String(runs)]
+    case .milliseconds where !plan.untried.isEmpty: words += ["--budget", String(plan.runs + 1)]
+    case .milliseconds(let length): if length != 60_000 { words += ["--budget", "\(length)ms"] }
+    }
+    return words.map(quoted).joined(separator: " ")
+  }
+
+  @Sendable private static func parseBudget(_ text: String) throws -> SearchBudget {
+    guard let budget = try? SearchBudget.argument(text) else {
+      throw ValidationError("A time such as `30s`, or a number of runs; more than zero.")
+    }
+    return budget
+  }
+}

@@ -1,0 +1,31 @@
+import LabEngine
+import Remedies
+
+extension Fix {
+  /// Writes the changed file, whole or not at all, and only over the text that it was proven on.
+  ///
+  /// - Parameter design: the path by which the design was named.
+  func write(beside design: String) throws(CommandFailure) {
+    let path = fileName.map { GraphPaths.folder(of: design) + $0 } ?? design
+    let mark: [UInt8] = [0xEF, 0xBB, 0xBF]
+    let now = try? InputFile.read(path, limit: GraphInput.sizeLimit)
+    let prefix = now?.starts(with: mark) == true ? mark : []
+    guard let before else {
+      try Self.refuseForeignOverlay(beside: design)
+      return try put(after, at: path)
+    }
+    guard now == prefix + before else { throw .cannot("'\(path)' was changed meanwhile, so nothing was written") }
+    try put(prefix + after, at: path)
+  }
+
+  /// Precondition: the design was read without an overlay.
+  static func refuseForeignOverlay(beside design: String) throws(CommandFailure) {
+    let path = GraphPaths.folder(of: design) + Lab.overlayName
+    guard GraphPaths.exists(path) else { return }
+    throw .cannot("'\(path)' is there and does not name \(GraphPaths.name(of: design)): add that to its `from`")
+  }
+
+  private func put(_ bytes: [UInt8], at path: String) throws(CommandFailure) {
+    do { try OutputFile(path).write(bytes) } catch { throw .cannot(error.message) }
+  }
+}

@@ -1,0 +1,121 @@
+import Foundation
+import Testing
+
+/// Method: the real program on files in a folder of its own, judged by its output and by the files afterwards.
+@Suite struct FixCommandTests {
+  private static let shop = """
+    expect: {once: [charge, order]}  # Ours.
+    nodes:
+      web: {kind: client, do: [{call: shop, retry: 2}]}
+      shop: {do: [{call: pay}, {write: order}]}
+      pay: {do: [{effect: charge}]}
+    """
+  private static let keyed = shop.replacing("order}", with: "order, key: order_id}")
+    .replacing("charge}", with: "charge, key: order_id}")
+
+  private let folder: Folder
+
+  init() throws {
+    folder = try Folder()
+    try folder.write("shop.yaml", Self.shop)
+  }
+
+  private func run(_ arguments: String...) throws -> Program { try Program.run(arguments, in: folder.url) }
+
+  private func json(_ program: Program) throws -> [String: Any] {
+    try #require(JSONSerialization.jsonObject(with: Data(program.output.utf8)) as? [String: Any])
+  }
+
+  @Test func nothingIsWrittenWithoutApply() throws {
+    let shown = try run("fix", "shop.yaml", "--explain")
+    #expect(shown.status == 0 && shown.messages.hasPrefix("proven: a `key` for"))
+    for words in ["1  2 words: a `key`", "+   pay: {do: [{effect: charge, key: order_id}]}", "web asks shop again"] {
+      #expect(shown.output.contains(words), "\(shown.output)")
+    }
+    #expect(try run("fix", "shop.yaml", "--explain", "--jobs", "1").output == shown.output)
+    #expect(try run("fix", "shop.yaml", "--apply", "3").status == 64)
+    #expect(try folder.text("shop.yaml") == Self.shop)
+  }
+
+  @Test func applyKeepsTheMarkAndTheLineEnds() throws {
+    func saved(_ text: String) -> String { "\u{FEFF}" + text.replacing("\n", with: "\r\n") }
+    try folder.write("shop.yaml", saved(Self.shop))
+    let applied = try run("fix", "shop.yaml", "--apply", "1", "--format", "json")
+    #expect(try json(applied)["applied"] as? Int == 1)
+    #expect(try Array(folder.text("shop.yaml").utf8) == Array(saved(Self.keyed).utf8))
+    #expect(try run("check", "shop.yaml").status == 0)
+    let again = try run("fix", "shop.yaml", "--apply", "1")
+    #expect(again.status == 0 && again.output.contains("nothing to fix"))
+  }
+
+  @Test func withoutARemedyItEndsWithOne() throws {
+    let cut = try run("fix", "shop.yaml", "--budget", "45")
+    #expect(cut.status == 1 && cut.output.contains("No remedy was found.") && cut.output.contains("settings alone"))
+    try folder.write("broken.yaml", "nodes: {a: {}}")
+    #expect(try run("fix", "broken.yaml").status == 2)
+  }
+
+  @Test func checkKnowsTheWayAndSARIFHasIt() throws {
+    #expect(try run("check", "shop.yaml").output.contains("`headway fix shop.yaml` knows a way"))
+    func list(_ object: [String: Any]?, _ key: String) -> [[String: Any]] { object?[key] as? [[String: Any]] ?? [] }
+    let results = list(list(try json(run("check", "shop.yaml", "--format", "sarif")), "runs").first, "results")
+    #expect(!results.isEmpty && results.allSatisfy { $0["fixes"] != nil })
+    let replacement = try #require(
+      list(list(list(results.first, "fixes").first, "artifactChanges").first, "replacements").first)
+    let last = Self.shop.split(separator: "\n")[4]
+    #expect(
+      replacement["deletedRegion"] as? [String: Int]
+        == ["startLine": 4, "startColumn": 1, "endLine": 5, "endColumn": last.count + 1])
+    let added = Self.keyed.split(separator: "\n").suffix(2).joined(separator: "\n")
+    #expect(replacement["insertedContent"] as? [String: String] == ["text": added])
+  }
+
+  @Test func anOverlayOfAnotherTemplateIsNotWrittenOver() throws {
+    let template = """
+      Resources:
+        Q: {Type: AWS::SQS::Queue}
+        F: {Type: AWS::Lambda::Function, Properties: {Timeout: 60}}
+        M: {Type: AWS::Lambda::EventSourceMapping, Properties: {EventSourceArn: !GetAtt Q.Arn, FunctionName: !Ref F}}
+      """
+    try folder.write("t.yaml", template)
+    try folder.write("headway.yaml", "from: other.yaml\n")
+    let refused = try run("fix", "t.yaml", "--apply", "1")
+    #expect(refused.status == 2 && refused.messages.contains("does not name t.yaml"))
+    try folder.write("headway.yaml", "from: t.yaml\nchannels:\n  # none yet\n")
+    #expect(try run("fix", "t.yaml", "--apply", "1").output.contains("`VisibilityTimeout: 360`"))
+    #expect(try folder.text("headway.yaml") == "from: t.yaml\nchannels:\n  Q: {lease: 6m}\n  # none yet\n")
+    #expect(try folder.text("t.yaml") == template)
+    #expect(try run("check", "t.yaml").status == 0)
+  }
+
+  // MARK: In the lab
+
+  private func labWithRemedies() throws -> PseudoTerminal {
+    let lab = try PseudoTerminal(
+      ["lab", "shop.yaml", "--fault", "{drop: pay -> shop}"], in: folder.url, columns: 120, rows: 40)
+    try lab.wait(for: "step ")
+    lab.type("Ge")
+    try lab.wait(for: "2 words: a `key`")
+    return lab
+  }
+
+  @Test func theLabRunsARemedyUnderTheSameFaultAndWritesIt() throws {
+    let lab = try labWithRemedies()
+    lab.type("1")
+    try lab.wait(for: "≠ clean")
+    #expect(try folder.text("shop.yaml") == Self.shop)
+    lab.type("e")
+    try lab.wait(for: "write remedy 1")
+    lab.type("a")
+    try lab.wait(for: "now clean")
+    #expect(try folder.text("shop.yaml") == Self.keyed)
+  }
+
+  @Test func whatWasChangedMeanwhileIsNotWrittenOver() throws {
+    let lab = try labWithRemedies()
+    try folder.write("shop.yaml", Self.shop + "\n# Theirs.\n")
+    lab.type("a")
+    try lab.wait(for: "was changed meanwhile")
+    #expect(try folder.text("shop.yaml") == Self.shop + "\n# Theirs.\n")
+  }
+}

@@ -1,0 +1,54 @@
+import LabEngine
+import LabTesting
+import Testing
+
+@testable import Remedies
+
+/// Method: seeded random designs with a comment on every line. What the search claims of each remedy is looked at with
+/// whole checks, which know nothing of it.
+@Suite struct RemedyLawTests {
+  private static func design(_ seed: UInt64) -> String {
+    var graph = RandomGraph(seed: seed)
+    let text = seed.isMultiple(of: 2) ? graph.text() : RandomSystem.text(seed: seed)
+    return text.split(separator: "\n").enumerated().map { "\($1)  # note \($0);\n" }.joined()
+  }
+
+  @Test func remediesPassKeepCommentsAndAreMinimal() throws {
+    var mended = 0
+    for seed in UInt64(1)...14 {
+      let text = Self.design(seed)
+      let loaded = load(text)
+      guard let original = Draft(loaded) else { continue }
+      let found = plan(loaded, mostRuns: 700)
+      if !found.fixes.isEmpty { mended += 1 }
+      let warned = Set(check(loaded).findings.map { "\($0.rule) \($0.subject)" })
+      func holds(_ design: LoadedGraph) -> Bool {
+        let report = check(design)
+        return report.verdict(failOn: .error) == .pass
+          && report.findings.allSatisfy { warned.contains("\($0.rule) \($0.subject)") }
+      }
+      for fix in found.fixes {
+        let context: Comment = "seed \(seed):\n\(fix.text)"
+        #expect(holds(load(fix.text)), context)
+        let notes = text.split(separator: "\n").indices.map { "# note \($0);" }
+        #expect(notes.allSatisfy(fix.text.contains), context)
+        #expect(!found.fixes.contains { fix.isWorse(than: $0) }, context)
+        for change in fix.changes {
+          #expect(!holds(original.making(fix.changes.filter { $0 != change }).loaded), "\(change.kind) of \(context)")
+        }
+      }
+    }
+    #expect(mended >= 5)
+  }
+
+  @Test func aPatchLeadsFromTheOldTextToTheNew() {
+    for seed in UInt64(1)...40 {
+      let (old, new) = (Self.design(seed), Self.design(seed + 2).dropLast(Int(seed % 2)))
+      var lines = old.split(separator: "\n").map { $0 + "\n" }
+      for hunk in FilePatch(file: "", from: Array(old.utf8), to: Array(new.utf8)).hunks.reversed() {
+        lines.replaceSubrange(hunk.line - 1..<hunk.line - 1 + hunk.removed.count, with: hunk.added.map { $0[...] })
+      }
+      #expect(lines.joined() == new, "seed \(seed)")
+    }
+  }
+}

@@ -1,0 +1,51 @@
+title: Make it hold
+summary: Guess the smallest change, then let Headway try them all.
+about: [fix, remedy, key, queue, idempotency]
+minutes: 8
+needs: [progressable-work]
+design: shop.yaml
+steps:
+  - say: |
+      The answer of `shop` is lost, `web` asks again, and the card is charged
+      twice. Three colleagues have a proposal each:
+
+        queue     put a queue between `web` and `shop`
+        durable   let `shop` keep a journal
+        key       give the charge and the order a key
+
+      Guess first: only one of them holds by itself under every single fault.
+    task: Go to the end of the run, and pick one of the three.
+    begin: [run lost-reply, go start]
+    goal: seen(DUP, charge) >= 1
+    ask: Which one is enough, `queue`, `durable` or `key`?
+    answer: [key, keys, a key, idempotency key]
+    hints:
+      - A queue and a journal both ask again after a crash.
+      - Whoever asks again needs somebody who recognises the second request.
+      - Press <tip>, and answer `key`.
+    solution: [go end]
+    done: |
+      A queue or a journal makes sure that the work is done at least once.
+      Only the receiver can make sure that it counts once.
+  - say: |
+      You need not guess. <explain> tells why it went wrong, and ends with the
+      smallest changes that Headway has checked under every single fault.
+
+      `1` runs the first one beside your design, with the same lost answer.
+      <explain> and then `a` writes it to the file. On the command line,
+      `headway fix` does the same.
+    task: Write a remedy to the file, and go to the end of the run `lost-reply`.
+    begin: [run lost-reply, go end]
+    goal: ended and struck(drop) and seen(DUP) = 0 and lint(HW202) = 0
+    hints:
+      - The remedies stand below the steps that led to the second charge.
+      - Each says how many words it changes, and who waits for whom afterwards.
+      - Press <explain>, then `a`, then <tip>.
+    solution: [design keyed.yaml, run lost-reply, go end]
+    done: |
+      Two words, and neither can be left out. `web` still waits for `shop` and
+      `pay`: a queue would end that, and would need the same two keys.
+aha: Asking again is half of reliable progress. The other half is a receiver that recognises it.
+read:
+  - {explain: DUP}
+  - {explain: HW202}

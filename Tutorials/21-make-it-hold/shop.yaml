@@ -1,0 +1,10 @@
+name: shop
+summary: A shop that asks again, and charges again.
+nodes:
+  web: {kind: client, do: [{call: shop, retry: 2}]}
+  shop: {do: [{call: pay}, {write: order}]}
+  pay: {do: [{effect: charge}]}
+expect: {once: [charge, order]}
+scenarios:
+  lost-reply:
+    faults: [{drop: shop -> web}]

@@ -89,6 +89,8 @@ struct LoadCommandTests {
     terminal.type(":load\r")
     try terminal.wait(for: "the smallest at")
     terminal.type("\r")
+    // Not "in time" alone, which the scenario's summary says before the run is open.
+    try terminal.wait(for: "branch load")
     try terminal.wait(for: "in time")
     terminal.type("G")
     try terminal.wait(for: "answers app is broken")

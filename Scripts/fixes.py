@@ -17,6 +17,8 @@ import core_yaml
 from mutants import mutants
 
 FOUND = ("holds", "passes")
+# In runs, so that the share does not depend on the machine. A design without a remedy uses all of them.
+BUDGET = 6000
 
 
 def designs(root, every):
@@ -47,7 +49,7 @@ def outcome(program, path, texts):
     """One of `sound`, `holds`, `passes` (its check), `none` and `wrong`, with what there is to say."""
     for text in texts:
         path.write_text(text, encoding="utf-8")
-        fixed = run(program, "fix", path, "--apply", "1", "--budget", "30000")
+        fixed = run(program, "fix", path, "--apply", "1", "--budget", str(BUDGET))
         if fixed.returncode != 2:
             break
     if fixed.returncode not in (0, 1, 3):

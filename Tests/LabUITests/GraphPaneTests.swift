@@ -178,8 +178,8 @@ import Testing
     #expect(state.text.contains("shop -rpc-> stock (1 lost)") && state.text.contains("(1 coming back)"))
   }
 
-  /// Method: time runs for most of the second half of a step; the one message moves at most one cell a frame, and at least
-  /// once. Without animation, and while time stands, nothing moves.
+  /// Method: time runs for most of the second half of a step; the one message moves at most one cell a frame, and at
+  /// least once. Without animation, and while time stands, nothing moves.
   @Test func messagesMoveOneCellAFrame() throws {
     var state = try Checkout.state(step: 0, width: 160, height: 48)
     state.moment.inFlight = [Flight(from: state.places[0], to: state.places[1], code: "7 1")]

@@ -3,6 +3,21 @@ import Testing
 
 /// `Scripts/headway` and `Scripts/test`, run in a copy in which Swift, git, apt and the compiler are stand-ins.
 @Suite struct ScriptTests {
+  @Test func `a changed target has all later ones built again`() throws {
+    let (bench, targets) = (try ScriptBench(), ["Low", "Middle", "High"])
+    try bench.write(
+      "Package.swift", "house(\"Low\"),\nhouse(\n  \"Middle\", [\"Low\"]),\nhouse(\"High\", [\"Middle\"])")
+    for target in targets {
+      try bench.write("Sources/\(target)/a.swift", "")
+      try bench.write(".build/release/Modules/\(target).swiftmodule", "built")
+    }
+    _ = try bench.run("Scripts/headway")
+    let changed = bench.root.appendingPathComponent("Sources/Middle/a.swift").path
+    try FileManager.default.setAttributes([.modificationDate: Date.distantFuture], ofItemAtPath: changed)
+    _ = try bench.run("Scripts/headway")
+    #expect(targets.map { bench.read(".build/release/Modules/\($0).swiftmodule") } == ["built", "", ""])
+  }
+
   @Test func `the program gets the arguments and the folder, and stdout is its own`() throws {
     let bench = try ScriptBench()
     try bench.write("else where/file", "")

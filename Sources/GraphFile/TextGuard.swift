@@ -1,3 +1,5 @@
+import Primitives
+
 /// The checks of a text before the YAML parser sees it, and the substitutions that keep the parser's work linear.
 ///
 /// Aliases (`*`) and explicit keys (`?`) are replaced by private-use characters of the same width, so that the parser
@@ -27,7 +29,7 @@ enum TextGuard {
         [Diagnostic(code: .notUtf8, message: "the file is UTF-16", hint: "save it as UTF-8")]
       )
     }
-    let bytes = input.starts(with: [0xEF, 0xBB, 0xBF]) ? Array(input.dropFirst(3)) : input
+    let bytes = input.withoutByteOrderMark
     if let offset = firstInvalidByte(bytes) {
       let source = SourceText(file: file, bytes: Array(String(decoding: bytes, as: UTF8.self).utf8))
       let place = SourceText(file: file, bytes: bytes).place(ofByte: offset)

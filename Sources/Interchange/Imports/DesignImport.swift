@@ -1,5 +1,6 @@
 import GraphFile
 import LabEngine
+import Primitives
 
 /// A graph file made of what another program knows about a system.
 public struct DesignImport: Sendable {
@@ -36,7 +37,7 @@ public struct DesignImport: Sendable {
     }
 
     /// Without the byte order mark that some editors put first.
-    var unmarked: [UInt8] { bytes.starts(with: [0xEF, 0xBB, 0xBF]) ? Array(bytes.dropFirst(3)) : bytes }
+    var unmarked: [UInt8] { bytes.withoutByteOrderMark }
   }
   /// What could not be mapped, or why nothing was: of each file in the order of its lines.
   public struct Remark: Equatable, Sendable {

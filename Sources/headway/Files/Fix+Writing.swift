@@ -1,4 +1,5 @@
 import LabEngine
+import Primitives
 import Remedies
 
 extension Fix {
@@ -7,9 +8,8 @@ extension Fix {
   /// - Parameter design: the path by which the design was named.
   func write(beside design: String) throws(CommandFailure) {
     let path = fileName.map { GraphPaths.folder(of: design) + $0 } ?? design
-    let mark: [UInt8] = [0xEF, 0xBB, 0xBF]
     let now = try? InputFile.read(path, limit: GraphInput.sizeLimit)
-    let prefix = now?.starts(with: mark) == true ? mark : []
+    let prefix = now?.starts(with: byteOrderMark) == true ? byteOrderMark : []
     guard let before else {
       try Self.refuseForeignOverlay(beside: design)
       return try put(after, at: path)

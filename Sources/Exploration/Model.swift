@@ -28,6 +28,11 @@ public protocol Model: Sendable {
 
   var reductions: SearchReductions { get }
 
+  /// A bound of exhaustive searches: while more answers than this could be delivered, nothing else happens. Nil, the
+  /// default, for any number.
+  var lateAnswers: Int? { get }
+  func isAnswer(_ message: M.Message) -> Bool
+
   // MARK: What is read
 
   /// Feeds all that `enabled` reads of a slot. It may always read the links.
@@ -41,6 +46,11 @@ public protocol Model: Sendable {
 
   /// Feeds all that `record` reads of a slot.
   func feedRecorded(_ slot: Slot<M>, into view: inout Fingerprinter)
+}
+
+extension Model {
+  public var lateAnswers: Int? { nil }
+  public func isAnswer(_ message: M.Message) -> Bool { false }
 }
 
 /// Actions that may come next. Messages are named all at once, so that one list serves whatever is in flight.

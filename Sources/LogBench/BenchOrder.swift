@@ -36,6 +36,8 @@ public struct BenchOrder: Equatable, Sendable {
   public var script: BenchScript?
   public var seed: UInt64 = 1
   public var reductions = Reductions()
+  /// How many answers may be on their way while anything else happens in an exhaustive search; nil for any number.
+  public var lateAnswers: Int?
   /// Distinct states at which an exhaustive search gives up.
   public var stateBound = 1 << 31
   /// Whether an exhaustive search goes on after a violation, to see every law that can be broken.

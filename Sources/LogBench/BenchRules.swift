@@ -16,13 +16,16 @@ struct BenchRules<Log: BenchedLog>: Model {
 
   let log: Log
   let limits: Budgets
+  let lateAnswers: Int?
   private let chosen: Reductions
   /// Before anything has happened.
   private let laws: Log.Laws
 
-  init(_ log: Log, limits: Budgets, reductions: Reductions) {
-    (self.log, self.limits, chosen, laws) = (log, limits, reductions, log.laws())
+  init(_ log: Log, limits: Budgets, reductions: Reductions, lateAnswers: Int? = nil) {
+    (self.log, self.limits, self.lateAnswers, chosen, laws) = (log, limits, lateAnswers, reductions, log.laws())
   }
+
+  func isAnswer(_ message: M.Message) -> Bool { log.isAnswer(message) }
 
   var reductions: SearchReductions {
     var reductions = SearchReductions()

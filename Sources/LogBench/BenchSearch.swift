@@ -15,7 +15,7 @@ struct BenchSearch<Log: BenchedLog>: ~Copyable {
   init(_ order: BenchOrder, after prologue: BenchTeller<Log>) {
     self.order = order
     self.prologue = prologue
-    start = prologue.start(with: order.reductions)
+    start = prologue.start(with: order.reductions, lateAnswers: order.lateAnswers)
     parts = ModelParts(from: start)
     explorer = Explorer(parts.space, bounds: ExplorationBounds(states: order.stateBound))
   }

@@ -35,7 +35,9 @@ struct BenchTeller<Log: BenchedLog> {
   private(set) var path: BenchPath<Log>
   private(set) var steps: [BenchStep] = []
 
-  init(_ log: Log, limits: Budgets) { path = BenchRules(log, limits: limits, reductions: .none).origin() }
+  init(from path: BenchPath<Log>) { self.path = path }
+
+  init(_ log: Log, limits: Budgets) { self.init(from: BenchRules(log, limits: limits, reductions: .none).origin()) }
 
   var rules: BenchRules<Log> { path.model }
   var cluster: Cluster<M> { path.cluster }
@@ -43,10 +45,9 @@ struct BenchTeller<Log: BenchedLog> {
   var picture: LogPicture { rules.log.picture(of: cluster, path.history.laws) }
 
   /// A path that begins behind what was told so far.
-  func start(with reductions: Reductions) -> BenchPath<Log> {
-    Path(
-      BenchRules(rules.log, limits: rules.limits, reductions: reductions), from: cluster, path.environment, path.history
-    )
+  func start(with reductions: Reductions, lateAnswers: Int? = nil) -> BenchPath<Log> {
+    let model = BenchRules(rules.log, limits: rules.limits, reductions: reductions, lateAnswers: lateAnswers)
+    return Path(model, from: cluster, path.environment, path.history)
   }
 
   func followed(by choices: [Int]) -> BenchTeller {

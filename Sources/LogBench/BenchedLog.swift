@@ -60,6 +60,9 @@ public protocol BenchedLog: Sendable {
   /// What they read of the messages in flight, as in `Model.classes`. By default, nothing.
   func classes(of envelope: Envelope<M>) -> UInt64
 
+  /// Whether a message is what its receiver has asked for. `--late-answers` bounds those.
+  func isAnswer(_ message: M.Message) -> Bool
+
   /// Who puts appends in their order now; nil where nobody does.
   func orderer(in cluster: Cluster<M>) -> MachineID?
 

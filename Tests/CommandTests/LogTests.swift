@@ -137,6 +137,17 @@ import Testing
     #expect(all.verdict == "fail" && all.steps.count == one.steps.count)
   }
 
+  @Test func fewerLateAnswersMakeASmallerSearchThatSaysSo() throws {
+    let search = ["raft", "--exhaustive", "--reads", "0"]
+    let states = try [["--late-answers", "0"], ["--late-answers", "1"], []].map {
+      try #require(try JSON(log(search + $0 + ["--format", "json"]).output)["distinctStates"] as? Int)
+    }
+    #expect(states[0] < states[1] && states[1] < states[2], "\(states)")
+    let found = try log(Self.weak + ["--exhaustive", "--reads", "0", "--late-answers", "0"])
+    #expect(found.status == 1 && found.output.contains(", late-answers 0\n"))
+    #expect(found.output.contains(" --late-answers 0 --exhaustive\n"))
+  }
+
   @Test func schedulesFindItAndNameTheSeed() throws {
     let run = try log(Self.weak + ["--seeds", "200", "--format", "json"])
     #expect(run.status == 1)
@@ -327,7 +338,7 @@ import Testing
     (["raft", "--exhaustive", "--without", "symetry"], "did you mean `symmetry`?"),
     (["raft", "--without", "symmetry"], "`--exhaustive`"), (["raft", "--go-on"], "`--exhaustive`"),
     (["raft", "--format", "xml"], "`text`, `json` and `mermaid`"), (["raft", "--budget", "5x"], "budget"),
-    (["raft", "kafka"], "kafka"),
+    (["raft", "kafka"], "kafka"), (["raft", "--late-answers", "0"], "`--exhaustive`"),
   ])
   func wrongUsageIsPointedAt(_ arguments: [String], _ message: String) throws {
     let run = try log(arguments)

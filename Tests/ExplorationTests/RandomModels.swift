@@ -17,11 +17,14 @@ func randomOrder(_ kind: BenchKind, seed: UInt64) -> BenchOrder {
     knob.values.dropFirst().filter { !$0.contains("...") }.map { BenchOrder.Choice(knob.name, $0) }
   }
   if draw(2) == 0 { order.weakened = [weakenings[draw(weakenings.count)]] }
+  if draw(3) == 0 { order.lateAnswers = draw(2) }
   return order
 }
 
 extension Bench {
-  var origin: BenchPath<Log> { BenchRules(log, limits: order.limits, reductions: order.reductions).origin() }
+  var origin: BenchPath<Log> {
+    BenchRules(log, limits: order.limits, reductions: order.reductions, lateAnswers: order.lateAnswers).origin()
+  }
 }
 
 extension Path {

@@ -32,11 +32,17 @@ struct ReferenceExplorer<Rules: Model> {
 
   static func successors(of state: Path<Rules>) -> [Path<Rules>] {
     let reductions = state.model.reductions
+    let answers = state.choices.indices.filter { number in
+      guard case .deliver(let id) = state.choices[number].action, let envelope = state.cluster[id] else { return false }
+      return state.model.isAnswer(envelope.message)
+    }
     return state.choices.indices.compactMap { number in
       var after = state
       guard after.take(number) else { return nil }
       let isSkipped: Bool
-      if case .deliver = state.choices[number].action {
+      if answers.count > state.model.lateAnswers ?? .max {
+        isSkipped = !answers.contains(number)
+      } else if case .deliver = state.choices[number].action {
         isSkipped = reductions.skipsIdleDeliveries && bringsNoNews(state, after, mayRepeat: false)
       } else if case .fire = state.choices[number].action {
         isSkipped = reductions.skipsRepetitions && bringsNoNews(state, after, mayRepeat: true)

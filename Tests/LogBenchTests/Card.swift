@@ -46,12 +46,16 @@ struct Card: Sendable, CustomTestStringConvertible {
     return try order.carryOut(crew: OneByOne()) { _ in true }.finding
   }
 
-  func play(isWeakened: Bool) throws -> BenchReport {
+  func order(isWeakened: Bool) throws -> BenchOrder {
     var order = Self.order(kind, setup + (isWeakened ? " " + weakened : ""))
     let root = String(#filePath.dropLast("Tests/LogBenchTests/Card.swift".count))
     let text = script.hasSuffix(".steps") ? TextFile.read(root + script) : script.replacing(";", with: "\n")
     order.script = BenchScript(try #require(text), name: name)
-    return try order.carryOut(crew: OneByOne()) { _ in true }
+    return order
+  }
+
+  func play(isWeakened: Bool) throws -> BenchReport {
+    try order(isWeakened: isWeakened).carryOut(crew: OneByOne()) { _ in true }
   }
 
   func check() throws {

@@ -151,6 +151,8 @@ struct PrimaryBackupBench: BenchedLog {
   func laws() -> Laws { Laws() }
   /// Epochs carry the number of their primary, so machines that lead cannot be exchanged.
   var interchangeable: Int { 1 }
+  func isAnswer(_ message: PrimaryBackup.Copy) -> Bool { message.isAnswer }
+
   func appendTargets(in cluster: Cluster<PrimaryBackup>) -> [MachineID] {
     cluster.machineIDs.filter { cluster[$0].isRunning && cluster[$0].machine.isPrimary }
   }

@@ -1,4 +1,5 @@
 import ClusterModel
+import Exploration
 import LogContract
 import LogPictures
 import MachineContract
@@ -62,6 +63,27 @@ import Testing
     control: ["client: b is acknowledged at 2", "A2: hole time-out", "A2 reads · at 1", "A2 reads b at 2"])
 
   @Test(arguments: cards) func `a rule left out breaks what its card says`(_ card: Card) throws { try card.check() }
+
+  /// A run ends at the first broken invariant, which is the protocol's own. Here it goes on until a client can tell.
+  @Test(arguments: [("Q-A1", "C6"), ("Q-A5", "C6"), ("Q-A6", "C2")])
+  func `a reader sees the damage`(_ name: String, _ law: String) throws {
+    let order = try #require(Self.cards.first { $0.name == name }).order(isWeakened: true)
+    var path = BenchTeller(try Bench<SequencedBench>(order).log, limits: order.limits).path
+    var (script, broken) = (try #require(order.script), Set<String>())
+    for line in script.lines {
+      script.lines = [line]
+      while true {
+        var history = path.history
+        history.broken = []
+        var teller = BenchTeller(from: Path(path.model, from: path.cluster, path.environment, history))
+        try teller.play(script)
+        path = teller.path
+        broken.formUnion(path.history.broken.map(\.id))
+        guard case .settle = line.wish, !path.history.broken.isEmpty else { break }
+      }
+    }
+    #expect(broken.contains(law), "\(broken.sorted())")
+  }
 
   @Test func `a hole that nobody fills leaves the read waiting`() throws {
     let report = try Self.unfilledHole.play(isWeakened: true)

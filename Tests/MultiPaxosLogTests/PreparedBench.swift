@@ -42,6 +42,7 @@ struct PreparedBench<Script: Prologue>: BenchedLog {
 
   func machines() -> [(machine: M, store: M.Store)] { prepared }
   func laws() -> MultiPaxosLaws { history }
+  func isAnswer(_ message: M.Message) -> Bool { bench.isAnswer(message) }
   func appendTargets(in cluster: Cluster<M>) -> [MachineID] { bench.appendTargets(in: cluster) }
   func readTargets(in cluster: Cluster<M>) -> [MachineID] { bench.readTargets(in: cluster) }
   func requests(in cluster: Cluster<M>) -> [BenchRequest<M>] { bench.requests(in: cluster) }

@@ -83,6 +83,25 @@ import Testing
     return try #require(Lab.run(loaded, plan, RunOptions(seed: 1, logs: .replicated)).scenarios.first)
   }
 
+  /// The app server dies between getting a position and writing there, and the restarted broker has to read past it.
+  @Test(arguments: [true, false]) func `work behind a hole is stuck unless somebody fills it`(_ fills: Bool) throws {
+    let text = """
+      name: hole
+      channels:
+        jobs: {kind: queue, log: {protocol: sequenced_log, storage_servers: 1, weaken: {fill_holes: \(fills)}}}
+      nodes:
+        web: {kind: client, do: [{send: jobs}]}
+        worker: {trigger: jobs, do: [{effect: mail, key: id}]}
+      scenarios:
+        hole:
+          faults:
+            - {crash: jobs/log/4, at: 13ms, restart: 1s}
+            - {crash: worker, at: 0s, restart: 1m}
+            - {crash: jobs/broker, at: 30s, restart: 1s}
+      """
+    #expect(try LabRun(text, scenario: "hole", logs: .replicated).codes == (fills ? [] : [.stuck]))
+  }
+
   struct NoSuchFault: Error {
     let text: String
   }

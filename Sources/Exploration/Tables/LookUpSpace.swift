@@ -28,15 +28,16 @@ public final class LookUpSpace: StateSpace {
   private let tables: PartTables
   private let source: PartSource
   private let reductions: SearchReductions
+  private let lateAnswers: Int?
   private let machineCount: Int
   public let start: (row: [UInt32], fingerprint: UInt64)
 
   init(
-    _ tables: PartTables, _ source: PartSource, _ reductions: SearchReductions, machineCount: Int,
+    _ tables: PartTables, _ source: PartSource, _ reductions: SearchReductions, lateAnswers: Int?, machineCount: Int,
     start: ([UInt32], UInt64)
   ) {
     (self.tables, self.source, self.reductions) = (tables, source, reductions)
-    (self.machineCount, self.start) = (machineCount, start)
+    (self.lateAnswers, self.machineCount, self.start) = (lateAnswers, machineCount, start)
   }
 
   public func transitions(from words: Row, only choice: Int?, into transitions: inout [Transition<Move>]) {
@@ -76,6 +77,7 @@ public final class LookUpSpace: StateSpace {
     var isQuiet = true
     for item in menu(of: row) {
       switch item {
+      case .deliveries where hasTooManyAnswers(row): return deliverAnswers(from: &origin, into: &transitions)
       case .deliveries:
         for cell in cells.indices where isDeliverable(cells[cell], in: row) {
           let step = step(input(.deliver, cells[cell]), from: row)
@@ -97,6 +99,23 @@ public final class LookUpSpace: StateSpace {
           if drop != 0 { inject(.drop, drop) }
           if duplicate != 0 { inject(.duplicate, duplicate) }
         }
+      }
+    }
+  }
+
+  private func hasTooManyAnswers(_ row: PartRow) -> Bool {
+    guard let lateAnswers else { return false }
+    return row.cells.count { isDeliverable($0, in: row) && tables.parts[$0].isAnswer } > lateAnswers
+  }
+
+  /// The idle ones too, which would otherwise hold up everything for good.
+  private func deliverAnswers(from origin: inout Origin, into transitions: inout [Transition<Move>]) {
+    let (row, cells) = (origin.row, origin.row.cells)
+    for cell in cells.indices where isDeliverable(cells[cell], in: row) {
+      if tables.parts[cells[cell]].isAnswer {
+        take(step(input(.deliver, cells[cell]), from: row), cell: cell, from: &origin, into: &transitions)
+      } else {
+        origin.choice += 1
       }
     }
   }

@@ -31,8 +31,8 @@ public final class ModelParts<Rules: Model>: Sendable {
 
   public var space: LookUpSpace {
     LookUpSpace(
-      tables, source, origin.model.reductions, machineCount: origin.cluster.slots.count,
-      start: state(of: origin))
+      tables, source, origin.model.reductions, lateAnswers: origin.model.lateAnswers,
+      machineCount: origin.cluster.slots.count, start: state(of: origin))
   }
 
   /// A visited state, but for the ids of its messages.
@@ -96,6 +96,7 @@ public final class ModelParts<Rules: Model>: Sendable {
     messages.number(of: envelope.numbered(0), hash: envelope.fingerprint) { value in
       var part = part(.message, value) { $0.feed(envelope) }
       (part.enabling, part.receiver) = (origin.model.classes(of: envelope), envelope.to.raw)
+      part.isAnswer = origin.model.isAnswer(envelope.message)
       return tables.parts.append(part)
     }
   }

@@ -25,6 +25,7 @@ struct Part {
   var recorded: UInt64 = 0
   /// Of a message.
   var receiver: UInt16 = 0
+  var isAnswer = false
   /// Of a slot.
   var isPaused = false
   /// Of a history.

@@ -41,6 +41,13 @@ public struct BookKeeperBench: BenchedLog {
 
   public func isPeer(_ machine: MachineID) -> Bool { machine.index < configuration.bookies }
 
+  public func isAnswer(_ message: M.Message) -> Bool {
+    switch message {
+    case .added, .fenced, .entryRead, .answer: true
+    case .add, .fence, .readEntry, .ask, .client: false
+    }
+  }
+
   public func appendTargets(in cluster: Cluster<M>) -> [MachineID] {
     brokers(in: cluster).filter { broker in
       guard let writer = broker.writer else { return false }

@@ -39,6 +39,13 @@ public struct KafkaBench: BenchedLog {
 
   // MARK: What may be asked
 
+  public func isAnswer(_ message: M.Message) -> Bool {
+    switch message {
+    case .fetchReply, .registered, .logInfo, .mayShutDown: true
+    case .fetch, .register, .heartbeat, .alterPartition, .metadata, .askLogInfo, .client: false
+    }
+  }
+
   public func appendTargets(in cluster: Cluster<M>) -> [MachineID] {
     leaders(in: cluster).filter { broker in
       let isr = broker.image.partition.isr

@@ -45,6 +45,17 @@ public struct MultiPaxosBench: BenchedLog {
 
   // MARK: What may be asked
 
+  public func isAnswer(_ message: M.Message) -> Bool {
+    switch message {
+    case .acceptorGreeting, .voteResponse, .appendResponse, .fetched, .trimmed, .walChunk, .basebackup, .confStatus,
+      .timeline:
+      true
+    case .greeting, .voteRequest, .elected, .append, .fetch, .getWal, .feedback, .getBasebackup, .confSwitch,
+      .confQuery, .bumpTerm, .pullTimeline, .timelineRequest, .client:
+      false
+    }
+  }
+
   public func appendTargets(in cluster: Cluster<M>) -> [MachineID] {
     let view = MultiPaxosView(group, cluster)
     return group.fronts.filter { view.runningCompute($0)?.isServing == true }

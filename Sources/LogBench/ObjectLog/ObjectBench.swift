@@ -48,6 +48,13 @@ public struct ObjectBench: BenchedLog {
 
   public var numbersAppends: Bool { configuration.idempotence }
 
+  public func isAnswer(_ message: M.Message) -> Bool {
+    switch message {
+    case .stored, .object, .listed, .committed, .condemned, .found, .verdict, .released: true
+    case .client, .put, .get, .delete, .list, .commit, .find, .condemn, .swap, .trim: false
+    }
+  }
+
   public func appendTargets(in cluster: Cluster<M>) -> [MachineID] { group.brokers.filter { cluster[$0].isRunning } }
 
   public func readTargets(in cluster: Cluster<M>) -> [MachineID] { appendTargets(in: cluster) }

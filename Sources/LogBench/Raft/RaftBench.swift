@@ -28,6 +28,13 @@ public struct RaftBench: BenchedLog {
 
   // MARK: What may be asked
 
+  public func isAnswer(_ message: M.Message) -> Bool {
+    switch message {
+    case .voteReply, .appendReply: true
+    case .requestVote, .appendEntries, .installSnapshot, .fetch, .client: false
+    }
+  }
+
   public func appendTargets(in cluster: Cluster<M>) -> [MachineID] { leaders(in: cluster) }
 
   public func readTargets(in cluster: Cluster<M>) -> [MachineID] { leaders(in: cluster) }

@@ -41,6 +41,13 @@ public struct SequencedBench: BenchedLog {
     group.sequencer(of: SequencedView(group, cluster).layout.epoch)
   }
 
+  public func isAnswer(_ message: M.Message) -> Bool {
+    switch message {
+    case .position, .tail, .over, .idle, .answer, .layout: true
+    case .client, .next, .askTail, .request, .copy, .getLayout, .putLayout, .join: false
+    }
+  }
+
   public func appendTargets(in cluster: Cluster<M>) -> [MachineID] { group.appServers.filter { cluster[$0].isRunning } }
 
   public func readTargets(in cluster: Cluster<M>) -> [MachineID] { appendTargets(in: cluster) }

@@ -52,6 +52,15 @@ public struct VirtualLogBench: BenchedLog {
 
   // MARK: What the outside does
 
+  public func isAnswer(_ message: M.Message) -> Bool {
+    switch message {
+    case .appended, .refused, .stored, .tail, .entries, .trimmed, .repaired, .foreignDisk, .backedUp, .chain: true
+    case .client, .shared, .replica, .append, .store, .seal, .tailQuery, .read, .repair, .trim, .backUp, .getChain,
+      .setChain:
+      false
+    }
+  }
+
   public func appendTargets(in cluster: Cluster<M>) -> [MachineID] { running(cluster) }
 
   public func readTargets(in cluster: Cluster<M>) -> [MachineID] { running(cluster) }

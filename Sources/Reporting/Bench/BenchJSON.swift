@@ -40,6 +40,7 @@ public enum BenchJSON {
     if case .seeds(let count) = order.mode { writer.field("seeds", count) }
     writer.bounds(order.limits)
     writer.field("clients", order.clients)
+    if let late = order.lateAnswers { writer.field("lateAnswers", late) }
     writer.words("without", order.reductions.turnedOff)
   }
 

@@ -29,6 +29,7 @@ extension BenchOrder {
       words += ["--\(budget.name)", "\(limits[budget])"]
     }
     if clients != 1 { words += ["--clients", "\(clients)"] }
+    if let lateAnswers { words += ["--late-answers", "\(lateAnswers)"] }
     if let script { words += ["--script", script.name] }
     switch mode {
     case .run: break

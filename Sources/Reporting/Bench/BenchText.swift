@@ -66,7 +66,8 @@ public struct BenchText {
     if !report.weakened.isEmpty {
       text.line("WEAKENED: " + report.weakened.map(\.words).joined(separator: " "), .bad)
     }
-    let bounds = Budget.allCases.filter { order.limits[$0] > 0 }.map { "\($0.name) \(order.limits[$0])" }
+    var bounds = Budget.allCases.filter { order.limits[$0] > 0 }.map { "\($0.name) \(order.limits[$0])" }
+    if let late = order.lateAnswers { bounds.append("late-answers \(late)") }
     line("bounds", bounds.isEmpty ? ["nothing"] : bounds, ", ", to: &text)
     if order.clients != 1 { line("clients", ["\(order.clients)"], ", ", to: &text) }
     if order.mode == .exhaustive { line("without", order.reductions.turnedOff, ", ", to: &text) }

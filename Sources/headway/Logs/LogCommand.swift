@@ -181,8 +181,12 @@ struct LogCommand: ParsableCommand {
     if case .states(let bound) = budget { order.stateBound = bound }
     order.reductions = try LogRequest.reductions(without: without)
     order.seesEverything = goOn
-    if order.mode != .exhaustive, goOn || !without.isEmpty || checkpoint != nil {
-      let option = goOn ? "--go-on" : checkpoint == nil ? "--without" : "--checkpoint"
+    order.lateAnswers = bounds.lateAnswers
+    let ofSearch = [
+      ("--go-on", goOn), ("--checkpoint", checkpoint != nil), ("--without", !without.isEmpty),
+      ("--late-answers", bounds.lateAnswers != nil),
+    ]
+    if order.mode != .exhaustive, let (option, _) = ofSearch.first(where: \.1) {
       throw CommandFailure(
         message: "`\(option)` is about the search that `--exhaustive` asks for", status: 64)
     }

@@ -54,6 +54,16 @@ struct LogBounds: ParsableArguments {
   @Option(parsing: .unconditional, help: help(.reconfigurations), transform: parser(.reconfigurations))
   var reconfigurations: Int = 0
 
+  @Option(
+    parsing: .unconditional,
+    help: ArgumentHelp(
+      """
+      Answers that may be on their way while anything else happens; requests can always be late. For --exhaustive. \
+      (default: any number)
+      """, valueName: "n"),
+    transform: WholeNumber.within(0...Budgets.most))
+  var lateAnswers: Int?
+
   var limits: Budgets {
     var limits = Budgets()
     for budget in Budget.allCases { limits[budget] = amount(of: budget) }

@@ -61,6 +61,13 @@ extension Lab {
 private struct LoadSearch {
   typealias Trial = LoadStudy.Trial
 
+  /// A piece of work, which returns how to enter its result.
+  struct Job: Sendable {
+    let part: LoadStudy.Part
+    var changes: [LoadRemedy] = []
+    let work: @Sendable (inout LoadRig) throws -> @Sendable (inout LoadStudy) -> Void
+  }
+
   let graph: Graph
   let question: LoadQuestion
   let crew: any Crew
@@ -86,9 +93,13 @@ private struct LoadSearch {
     let tipping = study.staysDown.filter { $0.trial.result == .down }
     if question.at == nil { try findThresholds(below: top) }
     study.unfinished.removeFirst()
-    try examine(tipping, at: question.at ?? highest * 0.8)
-    study.unfinished.removeFirst()
-    try tryRemedies(upTo: top)
+    // Together, because the smallest shock is one long piece, beside which the crew would be idle.
+    let jobs = examinations(of: tipping, at: question.at ?? highest * 0.8) + trialsOfRemedies(upTo: top)
+    let notes = each(jobs, changedBy: \.changes, part: \.part) { try $1.work(&$0) }
+    for case let note? in notes { note(&study) }
+    if !zip(jobs, notes).contains(where: { $0.part == .smallest && $1 == nil }) { study.unfinished.removeFirst() }
+    _ = try whole(notes)
+    try tryBestRemediesOnOtherShocks(at: top)
     study.unfinished.removeFirst()
   }
 
@@ -176,38 +187,36 @@ private struct LoadSearch {
 
   /// Of the shocks that tip it over at the highest load: from which load on the worst one does, and how short the
   /// worst few can be.
-  private mutating func examine(_ tipping: [(shock: Shock, trial: Trial)], at rate: Rate) throws {
+  private func examinations(of tipping: [(shock: Shock, trial: Trial)], at rate: Rate) -> [Job] {
     let ranked = study.staysDown.filter { tipping.map(\.shock).contains($0.shock) }
-    guard let worst = ranked.first, let high = tipping.first(where: { $0.shock == worst.shock })?.trial else { return }
-    let (isFixed, precision) = (question.at != nil, precision)
+    guard let worst = ranked.first, let high = tipping.first(where: { $0.shock == worst.shock })?.trial else {
+      return []
+    }
     let shocks =
       question.faults.isEmpty ? Array(ranked.filter { $0.trial.rate <= rate }.prefix(Self.closeLook / 2)) : []
-    let found = try whole(
-      each([true, false]) { rig, isFirst -> LoadStudy.Finding? in
-        guard isFirst else { return try rig.shortest(of: shocks, at: rate) }
-        guard !isFixed else { return nil }
-        let edge = try rig.threshold(
-          of: worst.shock, below: high, near: worst.trial.rate * 1.5, precision: precision, isPatient: true)
-        return LoadStudy.Finding(shock: worst.shock, trial: edge.failed)
-      })
-    (study.forGood, study.smallest) = (found[0], found[1])
+    let smallest = Job(part: .smallest) { rig in
+      let found = try rig.shortest(of: shocks, at: rate)
+      return { $0.smallest = found }
+    }
+    let forGood = Job(part: .smallest) { [precision] rig in
+      let edge = try rig.threshold(
+        of: worst.shock, below: high, near: worst.trial.rate * 1.5, precision: precision, isPatient: true)
+      return { $0.forGood = LoadStudy.Finding(shock: worst.shock, trial: edge.failed) }
+    }
+    return question.at == nil ? [smallest, forGood] : [smallest]
   }
 
-  private mutating func tryRemedies(upTo top: Rate) throws {
-    guard let (worst, down) = study.staysDown.first, let measures = down.measures else { return }
-    let (remedies, precision) = (LoadRemedy.candidates(in: graph, after: measures), precision)
-    let alone: @Sendable (LoadRemedy) -> [LoadRemedy] = { [$0] }
-    let helps = each(remedies, changedBy: alone) { rig, remedy -> LoadStudy.Help in
-      let low = try rig.shake(min(top, down.rate * 1.35), by: worst, seed: down.seed)
-      guard low.isServed else { return LoadStudy.Help(remedy: remedy) }
-      let high = try low.rate == top ? low : rig.shake(top, by: worst, seed: down.seed)
-      if high.isServed { return LoadStudy.Help(remedy: remedy, trial: high) }
-      return LoadStudy.Help(
-        remedy: remedy,
-        trial: try rig.threshold(of: worst, above: low, below: high, near: top * 0.8, precision: precision).served)
+  private func trialsOfRemedies(upTo top: Rate) -> [Job] {
+    guard let (worst, down) = study.staysDown.first, let measures = down.measures else { return [] }
+    return LoadRemedy.candidates(in: graph, after: measures).map { [precision] remedy in
+      Job(part: .help, changes: [remedy]) { rig in
+        let served = try rig.highestServed(after: worst, beyond: down, upTo: top, precision: precision)
+        return { $0.help.append(LoadStudy.Help(remedy: remedy, trial: served)) }
+      }
     }
-    study.help = helps.compactMap(\.self)
-    _ = try whole(helps)
+  }
+
+  private mutating func tryBestRemediesOnOtherShocks(at top: Rate) throws {
     let others = Array(study.staysDown.prefix(Self.closeLook).dropFirst())
     for (position, help) in study.help.enumerated().filter({ $1.trial?.rate == top }).prefix(2) {
       let trials = try whole(
@@ -220,14 +229,14 @@ private struct LoadSearch {
   /// Does each piece on a rig of its own; nil for one that was stopped.
   private mutating func each<Piece: Sendable, Result: Sendable>(
     _ pieces: [Piece], changedBy changes: @escaping @Sendable (Piece) -> [LoadRemedy] = { _ in [] },
-    _ body: @escaping @Sendable (inout LoadRig, Piece) throws -> Result
+    part: ((Piece) -> LoadStudy.Part)? = nil, _ body: @escaping @Sendable (inout LoadRig, Piece) throws -> Result
   ) -> [Result?] {
-    let part = study.unfinished[0]
+    let parts = pieces.map { part?($0) ?? study.unfinished[0] }
     let results = crew.map(pieces.count) { [graph, question, progress] position -> (result: Result?, runs: Int) in
-      guard progress(part, position, pieces.count) == .goOn else { return (nil, 0) }
+      guard progress(parts[position], position, pieces.count) == .goOn else { return (nil, 0) }
       var rig = LoadRig(
         deployment: Deployment(graph.with(changes(pieces[position])), logs: question.options.logs.deployed),
-        shape: question.parts, pace: { progress(part, position, pieces.count) })
+        shape: question.parts, pace: { progress(parts[position], position, pieces.count) })
       return (try? body(&rig, pieces[position]), rig.runs)
     }
     study.runs += results.reduce(0) { $0 + $1.runs }
@@ -265,6 +274,17 @@ extension LoadRig {
       (guess, stride) = (rate * (trial.hasFailed ? 1 / stride : stride), min(4, stride * stride))
     }
     return (served, failed)
+  }
+
+  /// The highest load at which it comes back; nil where that is not clearly above a load at which it stayed down.
+  fileprivate mutating func highestServed(
+    after shock: Shock, beyond down: LoadStudy.Trial, upTo top: Rate, precision: Double
+  ) throws(Stopped) -> LoadStudy.Trial? {
+    let low = try shake(min(top, down.rate * 1.35), by: shock, seed: down.seed)
+    guard low.isServed else { return nil }
+    let high = try low.rate == top ? low : shake(top, by: shock, seed: down.seed)
+    if high.isServed { return high }
+    return try threshold(of: shock, above: low, below: high, near: top * 0.8, precision: precision).served
   }
 
   /// Bisects the lengths of shocks, to 100 ms. Each only has to beat the shortest so far.

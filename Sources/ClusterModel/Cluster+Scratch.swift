@@ -33,6 +33,12 @@ extension Cluster {
 
     public init() {}
 
+    /// As `Outbox.takesDetails`.
+    public var takesDetails: Bool {
+      get { outbox.takesDetails }
+      set { outbox.takesDetails = newValue }
+    }
+
     /// What the last `apply` did, for whoever keeps it.
     public mutating func takeEvents() -> [Event<M>] {
       let taken = events

@@ -10,6 +10,8 @@ public struct Cluster<M: Machine>: Equatable, Sendable {
   public internal(set) var slots: SlotTable<M>
   /// A slab: an envelope keeps its position while in flight, and the position is then used again.
   private var envelopes: [Envelope<M>?] = []
+  /// Indexed like `envelopes`: what is asked before every delivery, and would cost a copy of the message.
+  private var addresses: [Address] = []
   /// The last one is used first.
   public private(set) var freePositions: [UInt32] = []
   private var nextSerial: UInt32 = 0
@@ -19,6 +21,12 @@ public struct Cluster<M: Machine>: Equatable, Sendable {
   private(set) var services: [[MachineID]] = []
   /// Indexed like `services`: the work that is on its way to an instance. Follows from the envelopes.
   private(set) var coming: [Int] = []
+
+  private struct Address: Equatable, Sendable {
+    var serial: UInt32 = 0
+    /// Nil at a free position.
+    var receiver: MachineID?
+  }
 
   public struct Link: Hashable, Comparable, Sendable {
     public let from: MachineID
@@ -45,6 +53,7 @@ public struct Cluster<M: Machine>: Equatable, Sendable {
     var cluster = Cluster(slots: [])
     (cluster.slots, cluster.severedLinks, cluster.services) = (slots, severedLinks, services)
     cluster.envelopes = inFlight.enumerated().map { $1.numbered(UInt32($0)) }
+    cluster.addresses = inFlight.enumerated().map { Address(serial: UInt32($0), receiver: $1.to) }
     cluster.nextSerial = UInt32(inFlight.count)
     cluster.coming = Array(repeating: 0, count: services.count)
     for envelope in inFlight where !services.isEmpty { cluster.countComing(envelope.message, to: envelope.to, 1) }
@@ -65,8 +74,7 @@ public struct Cluster<M: Machine>: Equatable, Sendable {
   /// Nil once it was delivered, dropped or lost.
   public func receiver(of id: EnvelopeID) -> MachineID? {
     let position = Int(id.slot)
-    guard position < envelopes.count, let envelope = envelopes[position], envelope.id == id else { return nil }
-    return envelope.to
+    return position < addresses.count && addresses[position].serial == id.serial ? addresses[position].receiver : nil
   }
 
   /// Everything in flight, by position in the slab.
@@ -187,6 +195,7 @@ extension Cluster {
   private mutating func take(_ id: EnvelopeID) -> Envelope<M>? {
     if !services.isEmpty, let envelope = self[id] { countComing(envelope.message, to: envelope.to, -1) }
     freePositions.append(id.slot)
+    addresses[Int(id.slot)] = Address()
     return envelopes[Int(id.slot)].take()
   }
 
@@ -196,16 +205,20 @@ extension Cluster {
   }
 
   private mutating func post(
-    _ message: M.Message, from: MachineID, to: MachineID, _ purpose: TimerPurpose, _ scratch: inout Scratch
+    _ message: consuming M.Message, from: MachineID, to: MachineID, _ purpose: TimerPurpose, _ scratch: inout Scratch
   ) {
     let to = services.isEmpty ? to : route(message, from: from, to: to)
     if !services.isEmpty { countComing(message, to: to, 1) }
     let position = freePositions.popLast() ?? UInt32(envelopes.count)
     let id = EnvelopeID(slot: position, serial: nextSerial)
     nextSerial &+= 1
-    let purpose = purpose == .background && M.isWork(message) ? .work : purpose
-    let envelope = Envelope<M>(id: id, from: from, to: to, message: message, purpose: purpose)
-    if Int(position) == envelopes.count { envelopes.append(envelope) } else { envelopes[Int(position)] = envelope }
+    let purpose = if purpose == .background, M.isWork(message) { TimerPurpose.work } else { purpose }
+    if Int(position) == envelopes.count {
+      envelopes.append(nil)
+      addresses.append(Address())
+    }
+    envelopes[Int(position)] = Envelope<M>(id: id, from: from, to: to, message: message, purpose: purpose)
+    addresses[Int(position)] = Address(serial: id.serial, receiver: to)
     scratch.tell(.sent(id), or: .sent(id, purpose))
   }
 
@@ -291,12 +304,10 @@ extension Cluster {
     _ scratch: inout Scratch
   ) {
     slots[machine.index].machine.step(input, into: &scratch.outbox)
-    for position in 0..<scratch.outbox.count {
-      guard let output = scratch.outbox.take(at: position) else { continue }
-      let isLast = endsAction && position == scratch.outbox.count - 1
-      interpret(consume output, of: machine, purpose, endsAction: isLast, &scratch)
+    while !scratch.outbox.isEmpty {
+      let output = scratch.outbox.removeFirst()
+      interpret(consume output, of: machine, purpose, endsAction: endsAction && scratch.outbox.isEmpty, &scratch)
     }
-    scratch.outbox.clear()
     if !scratch.instant.isEmpty { deliverInstant(from: machine, &scratch) }
   }
 
@@ -304,7 +315,7 @@ extension Cluster {
     _ output: consuming Output<M>, of machine: MachineID, _ purpose: TimerPurpose, endsAction: Bool = false,
     _ scratch: inout Scratch
   ) {
-    switch output {
+    switch consume output {
     case .send(let message, let receiver):
       if M.isInstant(message) { return scratch.instant.append((message, receiver)) }
       sendWhenDurable(message, from: machine, to: receiver, purpose, &scratch)
@@ -404,7 +415,7 @@ extension Cluster {
   /// It waits for every earlier write of its machine, not only for those of its own step: a search found two leaders in
   /// one term when a repeated vote request was answered while the vote itself was still being written.
   private mutating func sendWhenDurable(
-    _ message: M.Message, from machine: MachineID, to receiver: MachineID, _ purpose: TimerPurpose,
+    _ message: consuming M.Message, from machine: MachineID, to receiver: MachineID, _ purpose: TimerPurpose,
     _ scratch: inout Scratch
   ) {
     let pending = slots[machine.index].pending.count

@@ -65,7 +65,8 @@ public struct Slot<M: Machine>: Equatable, Sendable {
     openChoices.firstIndex(.generation, UInt64(generation)).map { openChoices[$0] }
   }
 
-  public var pendingWrites: [M.Write] { pending.map(\.write) }
+  /// No key path: in generic code one is made anew at every call.
+  public var pendingWrites: [M.Write] { pending.map { $0.write } }
   public var hasPendingWrites: Bool { !pending.isEmpty }
   /// Whether something like this was sent to a machine and waits for a write made before it.
   public func isHolding(for receiver: MachineID, _ isMeant: (M.Message) -> Bool) -> Bool {

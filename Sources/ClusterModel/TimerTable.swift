@@ -8,6 +8,9 @@ import Primitives
 struct TimerTable<M: Machine>: Equatable, Sendable {
   /// In the order in which they were armed, and all later than those of `older`.
   private var recent = Deque<ArmedTimer<M>>()
+  /// A few bits of the fingerprint of each of them, the latest lowest. They spare most comparisons: to arm a timer is
+  /// to look for it, mostly in vain.
+  private var tags: UInt64 = 0
   private var older: Index?
 
   private struct Index: Sendable {
@@ -49,6 +52,8 @@ struct TimerTable<M: Machine>: Equatable, Sendable {
   }
 
   private static var longestScan: Int { 12 }
+  private static var tagWidth: Int { UInt64.bitWidth / longestScan }
+  private static var tagMask: UInt64 { 1 << tagWidth - 1 }
 
   /// In the order in which they were armed.
   var all: [ArmedTimer<M>] {
@@ -61,27 +66,44 @@ struct TimerTable<M: Machine>: Equatable, Sendable {
   }
 
   func contains(_ timer: M.Timer) -> Bool {
-    recent.contains { $0.timer == timer } || older?.generationOf[timer] != nil
+    position(ofRecent: timer) != nil || older?.generationOf[timer] != nil
   }
 
   /// Precondition: the timer is not armed.
   mutating func insert(_ armed: ArmedTimer<M>) {
     if recent.count == Self.longestScan { indexRecent() }
+    tags = tags &<< Self.tagWidth | armed.timer.fingerprint & Self.tagMask
     recent.append(armed)
   }
 
   /// - Returns: nil where the timer is not armed.
   mutating func remove(_ timer: M.Timer) -> ArmedTimer<M>? {
-    if let position = recent.lastIndex(where: { $0.timer == timer }) { return recent.remove(at: position) }
+    if let position = position(ofRecent: timer) {
+      let later: UInt64 = 1 &<< ((recent.count - 1 - position) * Self.tagWidth) - 1
+      tags = tags &>> Self.tagWidth & ~later | tags & later
+      return recent.remove(at: position)
+    }
     defer { if older?.timers.isEmpty == true { older = nil } }
     return older?.remove(timer)
   }
 
   /// Leaves what outlasts a crash.
   mutating func keepDurable() {
-    let durable = all.filter(\.isDurable)
+    let durable = all.filter { $0.isDurable }
     self = TimerTable()
     for armed in durable { insert(armed) }
+  }
+
+  private func position(ofRecent timer: M.Timer) -> Int? {
+    var (position, rest) = (recent.count, tags)
+    guard position > 0 else { return nil }
+    let fingerprint = timer.fingerprint
+    while position > 0 {
+      position -= 1
+      if (rest ^ fingerprint) & Self.tagMask == 0, recent[position].timer == timer { return position }
+      rest &>>= Self.tagWidth
+    }
+    return nil
   }
 
   private mutating func indexRecent() {

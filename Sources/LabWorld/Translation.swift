@@ -26,8 +26,9 @@ extension Embedded {
     // Taken out of the workspace meanwhile, because `out` is written to.
     var own = Outbox<Self>()
     Self.exchange(&own, with: &out.workspace)
+    own.takesDetails = out.takesDetails
     step(input.map(message: Self.message, timer: Self.timer, write: Self.write, operation: Self.operation), into: &own)
-    own.drain { out.append($0.map(message: Self.embed, timer: Self.embed, write: Self.embed)) }
+    while !own.isEmpty { out.append(own.removeFirst().map(message: Self.embed, timer: Self.embed, write: Self.embed)) }
     Self.exchange(&own, with: &out.workspace)
   }
 }

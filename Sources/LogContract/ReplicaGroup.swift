@@ -52,9 +52,10 @@ extension ReplicaGroup {
     // Taken out of the workspace meanwhile, because `out` is written to.
     var own = Outbox<M>()
     swap(&own, &out.workspace[spare][as: Spare<M>.self].outbox)
+    own.takesDetails = out.takesDetails
     state[as: M.self].step(input, into: &own)
-    own.drain { output in
-      out.append(output.map(message: erase, timer: { Replica.Timer($0) }, write: { Erased($0) }))
+    while !own.isEmpty {
+      out.append(own.removeFirst().map(message: erase, timer: { Replica.Timer($0) }, write: { Erased($0) }))
     }
     swap(&own, &out.workspace[spare][as: Spare<M>.self].outbox)
   }

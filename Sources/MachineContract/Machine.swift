@@ -165,18 +165,20 @@ public enum Pacing: Sendable {
 
 /// Where a machine puts its outputs, in order, and its driver takes them out.
 ///
-/// Outputs are moved in and out, never copied, and an emptied place is filled again: destroying and copying values as
-/// large as these was a third of what an action cost.
+/// Outputs are moved in and out, never copied: destroying and copying values as large as these was a third of what an
+/// action cost.
 public struct Outbox<M: Machine>: Sendable {
-  /// Those from `count` on are empty.
-  private var places: [Output<M>?] = []
-  public private(set) var count = 0
+  private var waiting = Deque<Output<M>>()
   public var workspace: M.Workspace
+  /// False where a run is only measured: observations that are details are then left out where they arise. A machine
+  /// passes it on to those inside it.
+  public var takesDetails = true
 
   public init() { workspace = M.makeWorkspace() }
 
   /// What was put in and not taken out, in order.
-  public var outputs: [Output<M>] { places[..<count].compactMap { $0 } }
+  public var outputs: [Output<M>] { Array(waiting) }
+  public var isEmpty: Bool { waiting.count == 0 }
 
   @inlinable
   public mutating func send(_ message: consuming M.Message, to peer: MachineID) { append(.send(message, to: peer)) }
@@ -204,28 +206,28 @@ public struct Outbox<M: Machine>: Sendable {
   public mutating func commit(_ write: consuming M.Write) { append(.commit(write)) }
   @inlinable
   public mutating func observe(_ observation: Observation) { append(.observe(observation)) }
-  @inlinable
-  public mutating func observe(_ observation: WorkObservation) { append(.observe(.work(observation))) }
-  @inlinable
-  public mutating func observe(_ observation: LogObservation) { append(.observe(.log(observation))) }
+  @inlinable @inline(__always)
+  public mutating func observe(_ observation: WorkObservation) {
+    if takesDetails || !observation.isDetail { append(.observe(.work(observation))) }
+  }
+  @inlinable @inline(__always)
+  public mutating func observe(_ observation: LogObservation) {
+    if takesDetails || !observation.isDetail { append(.observe(.log(observation))) }
+  }
 
   public mutating func observe(_ observation: LoadObservation) { append(.observe(.load(observation))) }
 
   /// Tells of the state that a step leaves. It goes before the last output, which a driver may take as the step
   /// boundary.
   public mutating func report(_ observation: LoadObservation) {
+    guard !isEmpty else { return observe(observation) }
+    let last = waiting.remove(at: waiting.count - 1)
     observe(observation)
-    if count > 1 { places.swapAt(count - 2, count - 1) }
+    append(last)
   }
 
-  public mutating func append(_ output: consuming Output<M>) {
-    if count < places.count { places[count] = output } else { places.append(output) }
-    count += 1
-  }
+  public mutating func append(_ output: consuming Output<M>) { waiting.append(output) }
 
-  /// Takes out what stands at a position; nil where that was taken before.
-  public mutating func take(at position: Int) -> Output<M>? { places[position].take() }
-
-  /// Empties the outbox, once everything was taken, and keeps its room.
-  public mutating func clear() { count = 0 }
+  /// Precondition: it is not empty.
+  public mutating func removeFirst() -> Output<M> { waiting.removeFirst() }
 }

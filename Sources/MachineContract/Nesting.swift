@@ -22,10 +22,10 @@ extension Input {
 extension Output {
   /// The same output of the machine around it.
   @inlinable @inline(__always)
-  public func map<Outer: Machine>(
+  public consuming func map<Outer: Machine>(
     message: (M.Message) -> Outer.Message, timer: (M.Timer) -> Outer.Timer, write: (M.Write) -> Outer.Write
   ) -> Output<Outer> {
-    switch self {
+    switch consume self {
     case .send(let content, let receiver): .send(message(content), to: receiver)
     case .sendAhead(let content, let receiver): .sendAhead(message(content), to: receiver)
     case .arm(let name, let range, let purpose): .arm(timer(name), after: range, purpose: purpose)
@@ -36,16 +36,5 @@ extension Output {
     case .commit(let record): .commit(write(record))
     case .observe(let observation): .observe(observation)
     }
-  }
-}
-
-extension Outbox {
-  /// Takes everything out, in order.
-  @inlinable @inline(__always)
-  public mutating func drain(_ body: (Output<M>) -> Void) {
-    for position in 0..<count {
-      if let output = take(at: position) { body(output) }
-    }
-    clear()
   }
 }

@@ -98,6 +98,7 @@ struct BackgroundClocks<Content: Sendable>: Sendable {
       enqueueChanged()
       return disturbed.first.map { ($0.clock, $0.turn) }
     }
+    guard mayBeDue(by: next.instant) else { return nil }
     // Work at the end of time would be waited for without end: nothing moves there any more.
     let gap = next.instant > now && next.instant < .distantFuture ? next.instant - now : nil
     stopParked(before: next, now: now, for: gap)

@@ -34,20 +34,25 @@ struct Due<Content: Sendable>: Sendable {
 /// the heap deep.
 struct Schedule<Content: Sendable>: Sendable {
   private var heap: [Due<Content>] = []
-  /// Earlier than all of the heap. Most of what is scheduled comes next, and would pass through every level twice.
-  private var front: Due<Content>?
+  /// A few that are due soon, latest first. Most of what is scheduled comes soon, and would pass through every level of
+  /// a heap that is deep with time-outs.
+  private var soon: [Due<Content>] = []
+  /// Up to when something counts as due soon. It decides nothing but the speed.
+  private var soonEnds = SimInstant.start
   /// Latest first.
   private var foreseen: [Due<Content>] = []
 
   /// Nil where nothing is due. The turn alone: what is due is large, and this is asked several times an action.
   var first: Turn? { isForeseenFirst ? foreseen.last?.turn : firstInserted }
-  private var firstInserted: Turn? { front?.turn ?? heap.first?.turn }
+  private var firstInserted: Turn? { isSoonFirst ? soon.last?.turn : heap.first?.turn }
 
   var isEmpty: Bool { count == 0 }
-  var count: Int { heap.count + foreseen.count + (front == nil ? 0 : 1) }
+  var count: Int { heap.count + foreseen.count + soon.count }
 
   /// Everything in the order in which it is due. O(n log n).
-  var inOrder: [Due<Content>] { (heap + foreseen + (front.map { [$0] } ?? [])).sorted { $0.precedes($1) } }
+  var inOrder: [Due<Content>] { (heap + foreseen + soon).sorted { $0.precedes($1) } }
+
+  private var isSoonFirst: Bool { !soon.isEmpty && (heap.isEmpty || soon[soon.count - 1].precedes(heap[0])) }
 
   private var isForeseenFirst: Bool {
     guard let next = foreseen.last else { return false }
@@ -60,13 +65,20 @@ struct Schedule<Content: Sendable>: Sendable {
   }
 
   mutating func insert(_ due: Due<Content>) {
-    if let first = firstInserted, first < due.turn { return push(due) }
-    clearFront()
-    front = due
+    guard due.turn.instant <= soonEnds, soon.count < 32 else { return push(due) }
+    soon.append(due)
+    soon.withUnsafeMutableBufferPointer { soon in
+      var hole = soon.count - 1
+      while hole > 0, soon[hole - 1].precedes(due) {
+        soon[hole] = soon[hole - 1]
+        hole -= 1
+      }
+      soon[hole] = due
+    }
   }
 
-  private mutating func clearFront() {
-    if let due = front.take() { push(due) }
+  private mutating func clearSoon() {
+    while let due = soon.popLast() { push(due) }
   }
 
   private mutating func push(_ due: Due<Content>) {
@@ -82,8 +94,12 @@ struct Schedule<Content: Sendable>: Sendable {
   }
 
   mutating func popFirst() -> Due<Content>? {
-    if isForeseenFirst { return foreseen.popLast() }
-    if front != nil { return front.take() }
+    guard let due = isForeseenFirst ? foreseen.popLast() : isSoonFirst ? soon.popLast() : popHeap() else { return nil }
+    soonEnds = due.turn.instant + .milliseconds(50)
+    return due
+  }
+
+  private mutating func popHeap() -> Due<Content>? {
     guard let first = heap.first, let last = heap.popLast() else { return nil }
     if !heap.isEmpty { settle(last, at: 0) }
     return first
@@ -93,7 +109,7 @@ struct Schedule<Content: Sendable>: Sendable {
   mutating func remove(where isMeant: (Due<Content>) -> Bool) -> [Due<Content>] {
     let taken = inOrder.filter(isMeant)
     guard !taken.isEmpty else { return [] }
-    clearFront()
+    clearSoon()
     // What is sorted is a heap.
     heap = heap.filter { !isMeant($0) }.sorted { $0.precedes($1) }
     foreseen.removeAll(where: isMeant)
@@ -102,7 +118,7 @@ struct Schedule<Content: Sendable>: Sendable {
 
   /// Moves everything to another instant, to which the order is kept. O(n).
   mutating func move(_ instant: (Due<Content>) -> SimInstant) {
-    clearFront()
+    clearSoon()
     for position in heap.indices { heap[position].turn.instant = instant(heap[position]) }
     for position in stride(from: heap.count / 2 - 1, through: 0, by: -1) { settle(heap[position], at: position) }
     for position in foreseen.indices { foreseen[position].turn.instant = instant(foreseen[position]) }

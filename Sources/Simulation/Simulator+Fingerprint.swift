@@ -65,7 +65,7 @@ extension Simulator: Fingerprintable {
       fingerprinter.feed(machine)
       // A timer that is no longer armed fires for nobody.
       let armed = cluster[machine].timer(generation: generation)
-      fingerprinter.feed(armed.map(\.timer))
+      fingerprinter.feed(armed.map { $0.timer })
     case .completeWrite(let machine, let incarnation):
       fingerprinter.feed(3 as UInt64)
       fingerprinter.feed(machine)
@@ -73,7 +73,7 @@ extension Simulator: Fingerprintable {
     case .choose(let machine, let generation, let option):
       fingerprinter.feed(7 as UInt64)
       fingerprinter.feed(machine)
-      fingerprinter.feed(cluster[machine].choice(generation: generation).map(\.token))
+      fingerprinter.feed(cluster[machine].choice(generation: generation).map { $0.token })
       fingerprinter.feed(option)
     case .arrival(let number):
       fingerprinter.feed(9 as UInt64)

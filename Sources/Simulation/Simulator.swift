@@ -202,9 +202,10 @@ extension Simulator {
   /// a handler, their boundary is neither armed nor scheduled.
   ///
   /// The cluster may lack that timer afterwards: call `slowDown` before looking at it, or going on in any other way.
+  /// - Parameter tellsDetails: false leaves those observations out, as long as no fault waits for one.
   /// - Returns: nil where there was an action to do.
-  public mutating func hurry(until limit: SimInstant) -> Rest? {
-    scratch.isHurried = true
+  public mutating func hurry(until limit: SimInstant, tellsDetails: Bool = true) -> Rest? {
+    (scratch.isHurried, scratch.takesDetails) = (true, tellsDetails || injector.watchesWork)
     guard let machine = scratch.boundary?.machine, now <= limit, slowness[machine.index] == .zero,
       !injector.isInjecting, decisions.isEmpty, work.first?.instant ?? .distantFuture > now,
       !background.mayBeDue(by: now)
@@ -225,7 +226,7 @@ extension Simulator {
   /// Leaves the run as `advance` would have left it, but for the events of its last action.
   public mutating func slowDown() {
     armBoundary()
-    scratch.isHurried = false
+    (scratch.isHurried, scratch.takesDetails) = (false, true)
   }
 
   mutating func armBoundary() {

@@ -48,10 +48,12 @@ extension VirtualLogMachine {
     // Taken out of the workspace meanwhile, because `out` is written to.
     var own = Outbox<Replica>()
     swap(&own, &out.workspace)
+    own.takesDetails = out.takesDetails
     replica.step(input, into: &own)
-    own.drain { output in
+    while !own.isEmpty {
+      let output = own.removeFirst()
       // What the host announces is about another log than the one that is observed.
-      if case .observe = output { return }
+      if case .observe = output { continue }
       out.append(output.map(message: embed, timer: { .replica(.init(resizing: $0)) }, write: { .replica($0) }))
     }
     swap(&own, &out.workspace)

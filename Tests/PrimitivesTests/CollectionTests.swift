@@ -22,6 +22,8 @@ import Testing
       } else if dice.roll(8) == 0 {
         deque[position / 2].append(round)
         array[position / 2].append(round)
+      } else if dice.roll(3) == 0 {
+        #expect(deque.removeFirst() == array.removeFirst())
       } else {
         let position = min(position, array.count - 1)
         #expect(deque.remove(at: position) == array.remove(at: position))

@@ -32,7 +32,7 @@ struct OneServer {
     guard completingWrites else { return }
     let first = outputs
     for case .persist(let write) in first {
-      out.clear()
+      out = Outbox()
       machine.step(.persisted(write), into: &out)
       outputs += out.outputs
     }

@@ -102,10 +102,8 @@ extension NodeMachine {
 
   // MARK: The workers of a durable node
 
-  /// A durable run holds a place only while it spends its `latency` or a `takes`.
-  private var hasWorkers: Bool { node.work == .durable && deployment.places(of: id) != nil }
-
-  /// Ends the unit's phase after some time of work.
+  /// Ends the unit's phase after some time of work. A durable run holds a place only while it spends its `latency` or a
+  /// `takes`.
   mutating func spend(_ time: DurationRange, _ unit: Int, into out: inout Outbox<NodeMachine>) {
     if hasWorkers {
       guard intake.working != deployment.places(of: id) else {

@@ -48,6 +48,7 @@ extension NodeMachine {
     }
   }
 
+  @inline(__always)
   func program(of unit: Int) -> Program { deployment.programs[units[unit].trigger.work.handler.index] }
 
   mutating func beginStep(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {

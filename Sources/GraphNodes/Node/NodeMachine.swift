@@ -22,6 +22,8 @@ public struct NodeMachine: Equatable, Sendable {
   let id: NodeID
   /// Which of the node's machines it is, from 0.
   let instance: Int
+  /// Whether it is a durable node with a limited number of workers. Asked at every step under load.
+  let hasWorkers: Bool
   /// The machine's copy of its durable store, changed together with it.
   @Boxed var database: NodeStore
   var incarnation: UInt32 = 0
@@ -53,6 +55,7 @@ public struct NodeMachine: Equatable, Sendable {
     self.instance = instance
     self.deployment = deployment
     database = store
+    hasWorkers = deployment.graph[id].work == .durable && deployment.places(of: id) != nil
   }
 
   // Lent, not copied: a graph and a node are large, and every step looks at them.
@@ -192,7 +195,9 @@ extension NodeMachine {
     case .instant(.peer(let notice)): take(notice, from: sender, into: &out)
     case .reply(let reply):
       take(reply, from: sender, into: &out)
-      if node.machineCount > 1, sender == deployment.engine.map(deployment.broker) { share(reply, into: &out) }
+      if deployment.machines(of: id).count > 1, sender == deployment.engine.map(deployment.broker) {
+        share(reply, into: &out)
+      }
     case .instant(.result(let reply)): if !callers(awaiting: reply).isEmpty { take(reply, from: sender, into: &out) }
     case .stored(let message): takeConfirmation(of: message, into: &out)
     case .subscribed(let channel, let session): takeSession(session, at: channel, into: &out)

@@ -87,6 +87,7 @@ struct LoadMeter: Sendable {
 
   // MARK: Work
 
+  /// Reads none that `isDetail`: a search leaves those out.
   mutating func observe(_ observation: WorkObservation, at machine: MachineID) {
     if case .called(let unit, let step, let request, let attempt) = observation {
       startCall(step, key: request ^ unit.root, attempt: attempt)

@@ -260,7 +260,8 @@ struct Execution: Sendable {
   /// It stops after step `last` at the latest, and after the first one that is later than `end`.
   mutating func finish(atStep last: Int = .max, after end: SimInstant = .distantFuture, pace: () -> Pace = { .goOn }) {
     while simulator.steps < last, simulator.now <= end, mayGoOn(pace: pace), rest == nil {
-      rest = simulator.hurry(until: max(simulator.lastFault, horizon.start) + deployment.graph.horizon)
+      let limit = max(simulator.lastFault, horizon.start) + deployment.graph.horizon
+      rest = simulator.hurry(until: limit, tellsDetails: judgesWork)
       guard rest == nil else { break }
       for cue in simulator.cues {
         if case .observed(let machine, let observation) = cue { take(observation, of: machine) }

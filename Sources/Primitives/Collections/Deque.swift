@@ -69,6 +69,16 @@ public struct Deque<Element> {
     return element
   }
 
+  /// `remove(at: 0)`, short enough to be inlined.
+  @inline(__always)
+  public mutating func removeFirst() -> Element {
+    guard count > 0, isKnownUniquelyReferenced(&storage), header.pointee.room.count <= 64 else { return remove(at: 0) }
+    let first = header.pointee.first
+    header.pointee.count -= 1
+    header.pointee.first = header.pointee.count == 0 ? header.pointee.room.lowerBound : first + 1
+    return first.move()
+  }
+
   /// Takes memory of its own, with room for so many more elements on either side.
   @inline(never)
   private mutating func relocate(before: Int, behind: Int) {

@@ -1,0 +1,25 @@
+// What neither the measures of a load nor the scheduler read.
+
+extension WorkObservation {
+  @inlinable @inline(__always)
+  public var isDetail: Bool {
+    switch self {
+    case .started, .due, .arrived, .finished, .failed, .called, .answered, .callFailed, .retrying, .acknowledged: false
+    case .accepted, .began, .performed, .ended, .replayed, .chose, .checkpointed, .checkpointStored, .outputAborted,
+      .rewound, .strandFailed, .aborted, .suspended, .attached, .compensating, .waiting, .timedOut, .signalled,
+      .signalTaken, .effect, .deduplicated, .outdated, .read, .replied, .replyIgnored, .stored, .storedAgain,
+      .delivered, .leaseExpired, .parked, .passedOver, .dropped, .expired, .missed:
+      true
+    }
+  }
+}
+
+extension LogObservation {
+  @inlinable @inline(__always)
+  public var isDetail: Bool {
+    switch self {
+    case .becameLeader, .adoptedEpoch: false
+    case .voted, .appended, .committed, .truncated, .sealed, .acknowledged, .readAnswered, .read, .rejected: true
+    }
+  }
+}

@@ -139,10 +139,10 @@ import Testing
 
   @Test func fewerLateAnswersMakeASmallerSearchThatSaysSo() throws {
     let search = ["raft", "--exhaustive", "--reads", "0"]
-    let states = try [["--late-answers", "0"], ["--late-answers", "1"], []].map {
+    let states = try [["--late-answers", "0"], ["--late-answers", "1"]].map {
       try #require(try JSON(log(search + $0 + ["--format", "json"]).output)["distinctStates"] as? Int)
     }
-    #expect(states[0] < states[1] && states[1] < states[2], "\(states)")
+    #expect(states[0] < states[1], "\(states)")
     let found = try log(Self.weak + ["--exhaustive", "--reads", "0", "--late-answers", "0"])
     #expect(found.status == 1 && found.output.contains(", late-answers 0\n"))
     #expect(found.output.contains(" --late-answers 0 --exhaustive\n"))

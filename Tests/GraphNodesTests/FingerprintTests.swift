@@ -205,7 +205,7 @@ import Testing
       ("epoch, messages", changed { $0.job.epoch.messages = [Self.message()] }),
     ]
     Self.expectAllDiffer(changes, plain)
-    let constant = ["deployment", "instance"]
+    let constant = ["deployment", "instance", "hasWorkers"]
     let names = ["incarnation", "nextSerial", "freshIDs"]
     let fed = changes.map(\.0).filter { !$0.contains(",") }
     #expect(Set(Self.fields(of: plain, parts: ["job"])) == Set(fed + constant + names))

@@ -45,9 +45,10 @@ import Testing
     #expect(replay.divergedAt == nil && replay.difference == nil, "\(replay)")
     // Another decision is another run, and a decision that nobody left open is none.
     for tampered in ["choose 1 0 7", "choose 1 1 0", "choose 0 0 0", "choose 1 0"] {
-      var other = file
-      let position = try #require(other.actions.firstIndex { $0.hasPrefix("choose 1 0 ") })
-      other.actions[position] = tampered
+      var (other, actions) = (file, Array(file.actions))
+      let position = try #require(actions.firstIndex { $0.hasPrefix("choose 1 0 ") })
+      actions[position] = tampered
+      other.actions = ActionList(actions)
       #expect(Lab.replay(other).replay?.divergedAt == position + 1, "\(tampered)")
     }
   }

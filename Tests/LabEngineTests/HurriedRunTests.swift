@@ -75,20 +75,51 @@ import Testing
     #expect(forgetful >= 10)
   }
 
+  private static let mailing = """
+    name: late
+    nodes:
+      web: {kind: client, do: [{call: shop, timeout: 1s, retry: 1}]}
+      shop: {do: [{effect: mail}]}
+    """
+
   @Test func `a request that comes after its root was forgotten is still a duplicate`() throws {
-    let deployment = try deployment(
-      """
-      name: late
-      nodes:
-        web: {kind: client, do: [{call: shop, timeout: 1s, retry: 1}]}
-        shop: {do: [{effect: mail}]}
-      """)
+    let deployment = try deployment(Self.mailing)
     let delay = FaultKind.message(.delay(by: .hours(1)), .link(from: .node(NodeID(0)), to: .node(NodeID(1))))
     var run = Execution(
       deployment, load: Load(count: 2_000, every: .seconds(1)),
       faults: [Fault(kind: delay, point: .at(.start), nth: 600, text: "")], seed: 1)
     run.finishForgetting()
     #expect(run.cohorts == nil && run.judgement.outcome == [.dup])
+  }
+
+  /// A replay forgets nothing. The delayed request comes after its root was forgotten.
+  @Test(arguments: [false, true]) func `a large load is saved as it replays`(isDelayed: Bool) throws {
+    let faults = isDelayed ? ["{delay: web -> shop, nth: 600, by: 1h}"] : []
+    let (loaded, plan) = try LoadRun.plan(Self.mailing, "1/s for 2000s", faults)
+    let file = try #require(Lab.record(loaded, plan, RunOptions()))
+    #expect(file.expected.outcome == (isDelayed ? [.dup] : []))
+    #expect(Lab.replay(file).replay?.isExact == true)
+  }
+
+  @Test func `a large load that is cut is saved as it replays`() throws {
+    let design = LoadRun.pair(call: "timeout: 50ms").replacing("read:", with: "effect:")
+    let (loaded, plan) = try LoadRun.plan(design, "1/s for 6000s")
+    let file = try #require(Lab.record(loaded, RunRecipe(plan: plan), RunOptions(), limit: 30_000) { .goOn })
+    #expect(!file.expected.isComplete && Lab.replay(file).replay?.isExact == true)
+  }
+
+  @Test(arguments: ["concurrency: 1", "instances: 2, max_waiting: 2", "work: durable, concurrency: 1"])
+  func `a run that is not judged is measured the same`(server: String) throws {
+    let (loaded, plan) = try LoadRun.plan(
+      LoadRun.pair(call: "retry: 1", server: server), "~8/s for 10s", ["{pause: api, at: 2s, for: 2s}"])
+    var judged = Execution(
+      Deployment(try #require(loaded.graph), logs: .ideal), load: plan.load, faults: plan.faults, seed: 1)
+    var unjudged = judged
+    unjudged.judgesWork = false
+    judged.finish()
+    unjudged.finish()
+    #expect(unjudged.simulator.cluster == judged.simulator.cluster)
+    #expect(unjudged.loadReport != nil && unjudged.loadReport == judged.loadReport)
   }
 
   @Test func `the step limit grows with the load`() {

@@ -80,14 +80,14 @@ import Testing
 
   @Test func `an action that cannot be done diverges at its own step, and one left out at the next`() throws {
     let whole = try Self.recorded()
+    let actions = Array(whole.actions)
     for number in [1, 20, 40] {
       // Of two equal actions in a row it does not matter which is left out.
-      let step = try #require((number...60).first { whole.actions[$0 - 1] != whole.actions[$0] })
+      let step = try #require((number...60).first { actions[$0 - 1] != actions[$0] })
       var file = whole
-      file.actions[step - 1] = "deliver 999 999"
+      file.actions = ActionList(actions[..<(step - 1)] + ["deliver 999 999"] + actions[step...])
       #expect(Lab.replay(file).replay?.divergedAt == step)
-      file = whole
-      file.actions.remove(at: step - 1)
+      file.actions = ActionList(Array(actions[..<(step - 1)] + actions[step...]))
       #expect(Lab.replay(file).replay?.divergedAt == step)
     }
   }
@@ -100,7 +100,7 @@ import Testing
     file.hashes.final &+= 1
     #expect(Lab.replay(file).replay?.divergedAt == file.actions.count)
     file = try Self.recorded()
-    file.actions.removeLast(file.actions.count / 2)
+    file.actions = ActionList(file.actions.dropLast(file.actions.count / 2))
     #expect(Lab.replay(file).replay?.difference == "the last state hash differs")
   }
 
@@ -165,7 +165,7 @@ import Testing
 
   @Test func `a root that no key could hold is no trigger`() throws {
     var file = try Self.recorded()
-    file.actions.insert("trigger 0 18446744073709551615", at: 0)
+    file.actions = ActionList(["trigger 0 18446744073709551615"] + file.actions)
     #expect(Lab.replay(file).replay?.divergedAt == 1)
   }
 

@@ -97,7 +97,7 @@ import Testing
     for position in actions.indices {
       var fewer = actions
       fewer.remove(at: position)
-      #expect(!shrinker.isShown(by: fewer), "without \(shrinking.run.actions[position])")
+      #expect(!shrinker.isShown(by: fewer), "without \(Array(shrinking.run.actions)[position])")
     }
     #expect(Lab.shrink(loaded, .calm(of: try #require(loaded.graph)), options, isTold: true) { .goOn } == nil)
   }

@@ -105,7 +105,7 @@ import Testing
       for position in actions.indices {
         var fewer = actions
         fewer.remove(at: position)
-        #expect(!shrinker.isShown(by: fewer), "\(violation.code) without \(file.actions[position])")
+        #expect(!shrinker.isShown(by: fewer), "\(violation.code) without \(Array(file.actions)[position])")
       }
     }
     #expect(shrunk > 0)

@@ -12,7 +12,7 @@ import Testing
     file: "Graphs/naive.yaml", graphText: "name: naive # \"größe\"\nnodes:\n  web: {kind: client}\n", seed: .max,
     logs: .ideal, scenario: "payment-dies", faults: ["{crash: pay, after: work}"],
     load: NamedLoad(count: 3, every: .milliseconds(10), same: ["customer_id"]),
-    actions: ["deliver 3", "fire 1 2"],
+    actions: ActionList(["deliver 3", "fire 1 2"]),
     expected: RunFile.Expected(verdict: .fail, outcome: [.dup, .orphan], failed: 2, isComplete: true),
     hashes: RunFile.Hashes(every: 16, values: [1, .max], final: 42))
 
@@ -24,6 +24,16 @@ import Testing
     let bytes = RunFileJSON.bytes(of: run)
     #expect(try RunFileJSON.read(bytes) == run)
     #expect(RunFileJSON.bytes(of: try RunFileJSON.read(bytes)) == bytes)
+  }
+
+  @Test func aLongRunIsWrittenInPieces() throws {
+    var long = run
+    let actions = (0..<6_000).map { "deliver \($0 % 7) \($0)" } + ["", "two\nlines", "ÿ"]
+    long.actions = ActionList(actions)
+    var pieces: [[UInt8]] = []
+    RunFileJSON.write(long) { pieces.append($0) }
+    #expect(pieces.count > 1)
+    #expect(try Array(RunFileJSON.read(pieces.flatMap(\.self)).actions) == actions)
   }
 
   @Test func instantsAreOnePerActionOrNone() throws {

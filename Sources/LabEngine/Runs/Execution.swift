@@ -272,22 +272,28 @@ struct Execution: Sendable {
     simulator.slowDown()
   }
 
-  /// Does a whole run of which only `judgement`, `stateHash` and `progress` are wanted, so that the finished work of a
-  /// large load need not be remembered.
-  mutating func finishForgetting(pace: () -> Pace = { .goOn }) {
+  /// For a run of which only `judgement`, `stateHash` and `progress` are wanted: the finished work of a large load is
+  /// not remembered.
+  mutating func forgetFinishedWork() {
     precondition(simulator.steps == 0, "the cohorts have to see the whole run")
     // Patience goes by all work so far.
-    guard patience == nil, let fresh = CohortJudge(graph: deployment.graph, same: load.same, facts: facts) else {
-      return finish(pace: pace)
-    }
+    if patience == nil { cohorts = CohortJudge(graph: deployment.graph, same: load.same, facts: facts) }
+  }
+
+  /// True where only the same run without forgetting can be judged.
+  var hasForgottenTooMuch: Bool { cohorts != nil && (cohorts?.isMistaken == true || isEndless) }
+
+  /// Does a whole run with `forgetFinishedWork`, and again without where that was too much.
+  mutating func finishForgetting(pace: () -> Pace = { .goOn }) {
     let start = self
-    cohorts = fresh
+    forgetFinishedWork()
+    guard cohorts != nil else { return finish(pace: pace) }
     var last = 0
-    while simulator.steps == last, cohorts?.isMistaken == false {
+    while simulator.steps == last, !hasForgottenTooMuch {
       last += 16 * Self.stepsPerQuestion
       finish(atStep: last, pace: pace)
     }
-    guard cohorts?.isMistaken == true || isEndless else { return }
+    guard hasForgottenTooMuch else { return }
     self = start
     finish(pace: pace)
   }

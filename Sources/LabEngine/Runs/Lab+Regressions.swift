@@ -179,7 +179,8 @@ extension Lab {
     return shrinker.file(
       RunFile(
         file: loaded.file, graphText: loaded.decoded.source.text, seed: options.seed, logs: options.logs,
-        scenario: "interleaving", faults: violation.faults, load: NamedLoad(load, in: deployment.graph), actions: path,
+        scenario: "interleaving", faults: violation.faults, load: NamedLoad(load, in: deployment.graph),
+        actions: ActionList(path),
         expected: RunFile.Expected(verdict: .fail, outcome: [], failed: 0, isComplete: true),
         hashes: RunFile.Hashes(every: 64, values: [], final: 0)))
   }

@@ -32,16 +32,25 @@ extension Lab {
     precondition(hashEvery > 0, "hashes are taken every so many actions")
     let deployment = Deployment(graph, logs: options.logs.deployed)
     let plan = recipe.plan
-    var actions: [String] = []
+    var actions = ActionList()
     var hashes: [UInt64] = []
     var instants: [SimInstant] = []
-    let (run, _) = recipe.perform(
-      in: deployment, seed: options.seed, limit: limit, pace: pace,
-      observe: { action, before, run in
-        actions.append(ActionCode.text(of: action, in: before))
-        if run.judge.judgesByTime { instants.append(run.simulator.now) }
-        if actions.count % hashEvery == 0 { hashes.append(run.stateHash) }
-      })
+    func perform(isForgetting: Bool) -> Execution {
+      (actions, hashes, instants) = (ActionList(), [], [])
+      return recipe.perform(
+        in: deployment, seed: options.seed, limit: limit, isForgetting: isForgetting, pace: pace,
+        observe: { action, before, run in
+          actions.append(ActionCode.text(of: action, in: before))
+          if run.judge.judgesByTime { instants.append(run.simulator.now) }
+          if actions.count % hashEvery == 0 { hashes.append(run.stateHash) }
+        }
+      ).run
+    }
+    // Cohorts are told the faults at the start, and what a person does adds to them.
+    var run = perform(isForgetting: recipe.deeds.isEmpty)
+    // Forgotten cohorts were judged as settled, which the replay of a run that was cut would not do.
+    let isCut = !run.isComplete && !run.isStopped
+    if run.hasForgottenTooMuch || isCut && run.cohorts != nil { run = perform(isForgetting: false) }
     if run.isStopped { return nil }
     let judgement = run.judgement
     // What a person did has no text of its own in a file, but leaves faults behind that have one.

@@ -50,7 +50,7 @@ extension Lab {
       scenario.anomalies = less.anomalies.map { $0.report(in: deployment.graph) }
       scenario.failed = less.failed
     }
-    scenario.trace = isTold ? trace(of: run.actions, in: deployment, load: plan.load) : []
+    scenario.trace = isTold ? trace(of: Array(run.actions), in: deployment, load: plan.load) : []
     report.scenarios = [scenario]
     return ShrunkRun(
       run: run, report: report, before: whole.execution.simulator.steps, refusal: RunShrinker.refusal(of: file))

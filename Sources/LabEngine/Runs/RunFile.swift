@@ -24,7 +24,7 @@ public struct RunFile: Equatable, Sendable {
   /// What a run from the plan decides as told. A replay has the decisions among its actions.
   public var choices: ForcedChoices
   public var load: NamedLoad
-  public var actions: [String]
+  public var actions: ActionList
   /// When each action happened. Empty for a graph that sets no bound on the age of what it reads: nothing else is
   /// judged by the time.
   public var instants: [SimInstant]
@@ -99,7 +99,7 @@ public struct RunFile: Equatable, Sendable {
 
   public init(
     engine: String = RunFile.engineVersion, file: String, graphText: String, seed: UInt64, logs: LogChoice,
-    scenario: String, faults: [String], choices: ForcedChoices = .none, load: NamedLoad, actions: [String],
+    scenario: String, faults: [String], choices: ForcedChoices = .none, load: NamedLoad, actions: ActionList,
     instants: [SimInstant] = [], expected: Expected, hashes: Hashes
   ) {
     self.engine = engine

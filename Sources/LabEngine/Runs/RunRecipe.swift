@@ -41,11 +41,12 @@ struct RunRecipe: Sendable {
   /// - Parameters:
   ///   - pace: asked every few hundred actions.
   ///   - limit: how many actions are done at most.
+  ///   - isForgetting: as `Execution.forgetFinishedWork`. The run ends where it has forgotten too much.
   ///   - observe: told of every action, with the cluster before it and the run behind it.
   /// - Returns: the run, and the recipe as it was carried out: without what had no meaning any more.
   func perform(
-    in deployment: Deployment, seed: UInt64, limit: Int? = nil, pace: () -> Pace = { .goOn },
-    observe: ((Action<LabMachine>, Cluster<LabMachine>, Execution) -> Void)? = nil
+    in deployment: Deployment, seed: UInt64, limit: Int? = nil, isForgetting: Bool = false,
+    pace: () -> Pace = { .goOn }, observe: ((Action<LabMachine>, Cluster<LabMachine>, Execution) -> Void)? = nil
   ) -> (run: Execution, recipe: RunRecipe) {
     let planned = plan.faults.indices.filter { $0 != omitted }
     var done = RunRecipe(plan: plan)
@@ -53,8 +54,10 @@ struct RunRecipe: Sendable {
     // Where in this run each fault is that the recipe knows by its place; nil for one that is not in it.
     var places = plan.faults.indices.map { planned.firstIndex(of: $0) }
     var run = Execution(deployment, load: plan.load, faults: done.plan.faults, choices: plan.choices, seed: seed)
+    if isForgetting { run.forgetFinishedWork() }
     func advance() -> Bool {
-      guard run.simulator.steps < limit ?? LabSession.stepLimit(with: plan.load) else { return false }
+      guard run.simulator.steps < limit ?? LabSession.stepLimit(with: plan.load), !run.hasForgottenTooMuch
+      else { return false }
       guard let observe else { return run.advance(pace: pace) != nil }
       let before = run.simulator.cluster
       guard let action = run.advance(pace: pace) else { return false }

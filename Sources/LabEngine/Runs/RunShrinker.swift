@@ -37,7 +37,7 @@ struct RunShrinker {
 
   /// What a list of actions comes to.
   struct Performance {
-    var actions: [String] = []
+    var actions = ActionList()
     var hashes: [UInt64] = []
     var judgement: Judgement
     var isAtRest: Bool
@@ -95,7 +95,7 @@ struct RunShrinker {
 
   // MARK: Doing
 
-  func actions(of texts: [String]) -> Actions? {
+  func actions(of texts: ActionList) -> Actions? {
     var cluster = Cluster<LabMachine>(deployment)
     var scratch = Cluster<LabMachine>.Scratch()
     cluster.start(into: &scratch)
@@ -114,7 +114,7 @@ struct RunShrinker {
     var scratch = Cluster<LabMachine>.Scratch()
     var judge = WorkJudge(graph: deployment.graph, same: load.same)
     var promises = LogPromises()
-    var texts: [String] = []
+    var texts = ActionList()
     var hashes: [UInt64] = []
     cluster.start(into: &scratch)
     for portable in actions {

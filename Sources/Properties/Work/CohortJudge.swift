@@ -139,7 +139,9 @@ public struct CohortJudge: Sendable {
   public var rememberedRoots: Int { judges.reduce(0) { $0 + $1.ledger.roots.count } }
 
   public var dependsOnLogs: Bool { judges.contains(where: \.dependsOnLogs) }
-  public var appliedEffects: UInt64 { judges.reduce(applied) { $0 &+ $1.appliedEffects } }
+  public var appliedEffects: UInt64 {
+    kept.reduce(applied) { $0 &+ (cohorts[$1].judge?.wrappedValue.appliedEffects ?? 0) }
+  }
 
   public func hasComeRound(_ unit: WorkUnit) -> Bool {
     cohortOfRoot[unit.root].flatMap { cohorts[$0].judge?.wrappedValue.hasComeRound(unit) } ?? false

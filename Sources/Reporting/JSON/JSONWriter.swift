@@ -9,6 +9,8 @@ package struct JSONWriter {
   /// True right after an opening bracket, when neither comma nor line break is due before the closing one.
   private var isFresh = true
 
+  private static let pieceSize = 64 << 10
+
   package init() {}
 
   /// The document, ending in a line break.
@@ -69,6 +71,20 @@ package struct JSONWriter {
       for word in words {
         writer.separate()
         writer.string(word)
+      }
+    }
+  }
+
+  /// The same for lists of millions: `sink` takes the document so far, piece by piece, and `finish` has the rest.
+  mutating func column(_ key: String, _ words: some Sequence<String>, spillingTo sink: ([UInt8]) -> Void) {
+    self.key(key)
+    nested("[", "]") { writer in
+      for word in words {
+        writer.separate()
+        writer.string(word)
+        guard writer.bytes.count >= Self.pieceSize else { continue }
+        sink(writer.bytes)
+        writer.bytes.removeAll(keepingCapacity: true)
       }
     }
   }

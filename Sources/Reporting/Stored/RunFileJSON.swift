@@ -18,6 +18,13 @@ public enum RunFileJSON {
   // MARK: Writing
 
   public static func bytes(of run: RunFile) -> [UInt8] {
+    var bytes: [UInt8] = []
+    write(run) { bytes += $0 }
+    return bytes
+  }
+
+  /// Hands the file over in pieces, so that a long run is never in memory twice.
+  public static func write(_ run: RunFile, to sink: ([UInt8]) -> Void) {
     var writer = JSONWriter()
     writer.object { writer in
       writer.field("schema", schema)
@@ -58,10 +65,11 @@ public enum RunFileJSON {
         writer.column("values", run.hashes.values.map { hexadecimal($0) })
         writer.field(hash: "final", run.hashes.final)
       }
-      writer.column("actions", run.actions)
-      if !run.instants.isEmpty { writer.column("microseconds", run.instants.map { String($0.microseconds) }) }
+      writer.column("actions", run.actions, spillingTo: sink)
+      guard !run.instants.isEmpty else { return }
+      writer.column("microseconds", run.instants.lazy.map { String($0.microseconds) }, spillingTo: sink)
     }
-    return writer.finish()
+    sink(writer.finish())
   }
 
   static func write(_ load: NamedLoad, to writer: inout JSONWriter) {
@@ -110,7 +118,7 @@ public enum RunFileJSON {
       faults: try fields.strings("faults"),
       choices: try fields.optional("choices").map(choices) ?? .none,
       load: try load(fields.value("load")),
-      actions: actions,
+      actions: ActionList(actions),
       instants: try instants(&fields, count: actions.count),
       expected: try expected(fields.value("expected")),
       hashes: try hashes(fields.value("hashes")))

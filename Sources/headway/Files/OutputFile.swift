@@ -36,9 +36,15 @@ struct OutputFile {
   ///
   /// - Parameter isSynced: false leaves it to the system when the disk has it: the end of the program loses nothing
   ///   then, that of the machine may lose the last seconds.
-  func write(_ bytes: [UInt8], isSynced: Bool = true) throws(Failure) {
+  func write(_ bytes: [UInt8], isSynced: Bool = true) throws(Failure) { try write(isSynced: isSynced) { $0(bytes) } }
+
+  /// Makes what a file holds, and hands it piece by piece to the function that it is given.
+  typealias Content = (_ sink: ([UInt8]) -> Void) -> Void
+
+  /// The same for what is too large to be made at once.
+  func write(isSynced: Bool = true, _ content: Content) throws(Failure) {
     if isDirect {
-      try Self.fill(open(path, O_WRONLY | O_CLOEXEC), bytes, path, isSynced: isSynced)
+      try Self.fill(open(path, O_WRONLY | O_CLOEXEC), content, path, isSynced: isSynced)
       return
     }
     let cut = path.lastIndex(of: "/").map { path.index(after: $0) } ?? path.startIndex
@@ -47,7 +53,7 @@ struct OutputFile {
     let descriptor = open(draft, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0o666)
     if descriptor >= 0, let mode { fchmod(descriptor, mode) }
     do throws(Failure) {
-      try Self.fill(descriptor, bytes, path, isSynced: isSynced)
+      try Self.fill(descriptor, content, path, isSynced: isSynced)
       guard rename(draft, path) == 0 else { throw Self.failure(path) }
     } catch {
       unlink(draft)
@@ -74,18 +80,17 @@ struct OutputFile {
 
   /// Writes to an open descriptor, through to the disk where that is wanted, and closes it.
   private static func fill(
-    _ descriptor: Int32, _ bytes: [UInt8], _ path: String, isSynced: Bool
+    _ descriptor: Int32, _ content: Content, _ path: String, isSynced: Bool
   ) throws(Failure) {
     guard descriptor >= 0 else { throw failure(path) }
-    let isWritten = Console.write(bytes, to: descriptor)
+    var firstError: Int32?
+    content { if firstError == nil, !Console.write($0, to: descriptor) { firstError = errno } }
     // EINVAL and EROFS: what is no disk file cannot be synced, and need not be.
-    let isDone = isWritten && (!isSynced || fsync(descriptor) == 0 || errno == EINVAL || errno == EROFS)
-    let number = errno
+    if firstError == nil, isSynced, fsync(descriptor) != 0, errno != EINVAL, errno != EROFS { firstError = errno }
     close(descriptor)
-    guard isDone else {
-      errno = number
-      throw failure(path)
-    }
+    guard let firstError else { return }
+    errno = firstError
+    throw failure(path)
   }
 
   private static func failure(_ path: String) -> Failure {

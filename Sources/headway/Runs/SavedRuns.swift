@@ -57,14 +57,19 @@ struct SavedRuns {
 
   func save(_ run: RunFile) throws(CommandFailure) {
     guard case .file(let file) = place else { return }
-    let bytes = RunFileJSON.bytes(of: run)
-    if bytes.count > RunFileJSON.sizeLimit {
-      Console.message("warning: this run is too long for `headway replay`; the same command and seed make it again")
-    }
+    var size = 0
     do {
-      try file.write(bytes)
+      try file.write { sink in
+        RunFileJSON.write(run) { piece in
+          size += piece.count
+          sink(piece)
+        }
+      }
     } catch {
       throw CommandFailure.cannot(error.message)
+    }
+    if size > RunFileJSON.sizeLimit {
+      Console.message("warning: this run is too long for `headway replay`; the same command and seed make it again")
     }
   }
 

@@ -1,13 +1,17 @@
 public import MachineContract
 import Primitives
+import Synchronization
 
 /// The slots of a cluster, by `MachineID`, each shared by the copies of the cluster until one of them changes it: a
 /// snapshot costs a reference for each machine, and a step copies the slot of the one machine that takes it.
 public struct SlotTable<M: Machine>: Sendable {
-  /// One slot where copies share it. Written to by its only holder alone, which is what makes it safe to send.
+  /// One slot where copies share it. Only a sole holder writes to the slot, which is what makes it safe to send.
   fileprivate final class Place: @unchecked Sendable {
     /// Memory of its own: read from a property of a class, a slot is copied whole.
     let slot: UnsafeMutablePointer<Slot<M>>
+    /// Its fingerprint without a renaming, or 0: the hash of a state costs by what has changed since the last one.
+    /// Whoever shares the slot computes the same value, so the order of threads decides nothing.
+    let knownFingerprint = Atomic<UInt64>(0)
 
     init(_ slot: Slot<M>) {
       self.slot = .allocate(capacity: 1)
@@ -44,11 +48,18 @@ public struct SlotTable<M: Machine>: Sendable {
 
   /// Puts the first slot in front so many more times. They share it: thousands cost a reference each.
   mutating func repeatFirst(times count: Int) {
-    places.insert(contentsOf: repeatElement(places[0], count: count), at: 0)
+    // Not `repeatElement`: unspecialized, it asks for its type at every element.
+    places = Array(repeating: places[0], count: count) + places
   }
 
   func fingerprint(at position: Int, _ renaming: Renaming) -> UInt64 {
-    places[position].fingerprint(renaming)
+    let place = places[position]
+    guard renaming == .identity else { return place.fingerprint(renaming) }
+    let known = place.knownFingerprint.load(ordering: .relaxed)
+    guard known == 0 else { return known }
+    let fingerprint = place.fingerprint(renaming)
+    place.knownFingerprint.store(fingerprint, ordering: .relaxed)
+    return fingerprint
   }
 }
 
@@ -61,6 +72,7 @@ extension SlotTable: RandomAccessCollection {
     _read { yield places[position].slot.pointee }
     _modify {
       if !isKnownUniquelyReferenced(&places[position]) { places[position] = Place(places[position].slot.pointee) }
+      places[position].knownFingerprint.store(0, ordering: .relaxed)
       yield &places[position].slot.pointee
     }
   }

@@ -68,6 +68,18 @@ import Testing
     #expect(again.cluster == stage.cluster)
   }
 
+  @Test func `a fingerprint that was taken before changes no later one`() {
+    let (watched, unwatched) = (Stage(), Stage())
+    var (first, second) = (SeededGenerator(seed: 1), SeededGenerator(seed: 1))
+    var seen: Set<UInt64> = []
+    for _ in 0..<100 {
+      seen.insert(watched.cluster.fingerprint)
+      Self.walk(watched, watched.cluster.enabledActions(), &first)
+      Self.walk(unwatched, unwatched.cluster.enabledActions(), &second)
+    }
+    #expect(seen.count > 20 && watched.cluster.fingerprint == unwatched.cluster.fingerprint)
+  }
+
   /// Every candidate that the cluster could be asked for is tried on a copy: what happens is exactly what
   /// `enabledActions` lists.
   @Test func `the enabled actions are all that the system itself can do`() {

@@ -115,6 +115,7 @@ enum ImportTable {
   /// Parts of the platform, which no manifest declares, and who may import them.
   static let platform: [String: [String]] = [
     "headway": ["Foundation", "Glibc", "Synchronization"], "Curses": ["Glibc"], "Exploration": ["Synchronization"],
+    "ClusterModel": ["Synchronization"],
   ]
 
   static func row(of target: String) -> ImportRow? { rows.first { $0.target == target } }

@@ -46,7 +46,7 @@ extension LabMachine {
 
 extension LogSpecification {
   /// The knobs that a file has set to something else than their sound value, as `persist_vote=false`.
-  public var weakenedKnobs: [String] { `protocol`.descriptor?.knobs(weakenedBy: self) ?? [] }
+  public var weakenedKnobs: [String] { weakened.isEmpty ? [] : `protocol`.descriptor?.knobs(weakenedBy: self) ?? [] }
 }
 
 extension LogDescriptor {

@@ -72,6 +72,8 @@ public struct PlaceStatus: Equatable, Sendable {
   public var inHand = 0
   /// Attempts of a node that ended well.
   public var finished = 0
+  /// Messages of work that are on their way to a node.
+  public var inbox = 0
   public var hasRestarted = false
   /// Of a node with several.
   public var instances: [Health] = []

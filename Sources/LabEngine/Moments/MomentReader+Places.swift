@@ -242,10 +242,10 @@ extension MomentReader {
   // MARK: Machines
 
   func health(of machine: MachineID, in track: LabTrack) -> PlaceStatus.Health {
-    let slot = track.execution.simulator.cluster[machine]
-    if slot.status == .crashed { return .crashed }
-    if slot.isPaused { return .paused }
-    if slot.isRefusing { return .down }
+    // Field by field: a name for the slot would copy it.
+    if track.execution.simulator.cluster[machine].status == .crashed { return .crashed }
+    if track.execution.simulator.cluster[machine].isPaused { return .paused }
+    if track.execution.simulator.cluster[machine].isRefusing { return .down }
     return track.execution.simulator.slowness(of: machine) > .zero ? .slow : .up
   }
 

@@ -21,17 +21,18 @@ final class TrackSurvey: Sendable {
   init(_ track: LabTrack, findsWaits: Bool = true) {
     self.track = track
     waits = Waits(findsWaits ? track.execution.judge.progress() : [], in: track.execution.deployment.graph)
+    let (cluster, deployment) = (track.execution.simulator.cluster, track.execution.deployment)
     var inboxes: [MachineID: Int] = [:]
-    for envelope in track.execution.simulator.cluster.inFlight where envelope.purpose == .work {
-      inboxes[envelope.to, default: 0] += 1
+    var isBusy = Array(repeating: false, count: deployment.machineCount)
+    for envelope in cluster.inFlight {
+      if envelope.purpose == .work { inboxes[envelope.to, default: 0] += 1 }
+      (isBusy[envelope.from.index], isBusy[envelope.to.index]) = (true, true)
     }
     self.inboxes = inboxes
-    let (cluster, deployment) = (track.execution.simulator.cluster, track.execution.deployment)
-    let busy =
-      cluster.inFlight.flatMap { [$0.from, $0.to] }
-      + cluster.machineIDs.dropFirst(deployment.firstReplica).filter { !cluster[$0].pendingWrites.isEmpty }
-    busyLogs = Set(
-      busy.filter { $0.index >= deployment.firstReplica }.compactMap { deployment.placement(at: $0)?.owner })
+    let busy = deployment.placements.lazy.filter { log in
+      log.replicas.contains { isBusy[$0.index] || cluster[$0].hasPendingWrites }
+    }
+    busyLogs = Set(busy.map { $0.owner })
   }
 
   /// Every place whose facts may differ from those one action earlier, and few others.
@@ -47,14 +48,13 @@ final class TrackSurvey: Sendable {
     places += waits.places(differingFrom: before.waits)
     return Set(places)
   }
-
 }
 
 extension LabTrack {
   /// Whose state or inbox an event changes.
   func machine(of event: Event<LabMachine>) -> MachineID? {
     switch event {
-    case .sent(let id): execution.simulator.cluster[id]?.to
+    case .sent(let id): execution.simulator.cluster.receiver(of: id)
     case .delivered(let envelope), .lost(let envelope, _), .refused(let envelope): envelope.to
     case .armed(let machine, _), .disarmed(let machine, _), .fired(let machine, _), .choiceOpened(let machine, _),
       .chosen(let machine, _, _), .choiceAbandoned(let machine, _), .writeStarted(let machine, _),

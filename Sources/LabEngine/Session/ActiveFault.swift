@@ -51,10 +51,10 @@ extension Execution {
   }
 
   private func condition(of machine: MachineID, _ ends: [Operation]) -> ActiveFault.Condition? {
-    let slot = simulator.cluster[machine]
-    if slot.status == .crashed { return .crashed }
-    if slot.isPaused { return .paused }
-    if slot.isRefusing { return .down }
+    // Field by field: a name for the slot would copy it.
+    if simulator.cluster[machine].status == .crashed { return .crashed }
+    if simulator.cluster[machine].isPaused { return .paused }
+    if simulator.cluster[machine].isRefusing { return .down }
     if simulator.slowness(of: machine) > .zero { return .slow(by: simulator.slowness(of: machine)) }
     for case .jump(machine, let back) in ends { return .skewed(by: .zero - back) }
     return nil

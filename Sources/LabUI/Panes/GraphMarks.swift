@@ -56,8 +56,9 @@ struct GraphMarks {
     }
     guard story.isWorking else { return }
     if let spinner = state.spinner { canvas.put(spinner, at: head, Style(.accent), into: &grid) }
-    let words = story.replication ?? "\(state.moment[.channel(channel)].inHand) wait"
-    _ = write(StyledLine.Piece(words, Style(story.replication == nil ? .muted : .accent)), beside: area, into: &grid)
+    let replication = story.replication
+    let words = replication ?? "\(state.moment[.channel(channel)].inHand) wait"
+    _ = write(StyledLine.Piece(words, Style(replication == nil ? .muted : .accent)), beside: area, into: &grid)
   }
 
   private static let mostAlarms = 3

@@ -10,13 +10,16 @@ struct PlaceStory {
   private(set) var alarms: [StyledLine.Piece] = []
   /// The same in two cells, or else a count of its work.
   private(set) var badge: StyledLine.Piece?
-  /// How far its log has copied the last record, while it is at that.
-  private(set) var replication: String?
   let isWorking: Bool
+  private let logs: [LogStatus]
+
+  /// How far its log has copied the last record, while it is at that. It costs a picture of the log.
+  var replication: String? { logs.first(where: \.isReplicating)?.replication }
 
   init(of places: [Edge.End], in state: AppState) {
     let (moment, glyphs) = (state.moment, state.glyphs)
     let logs = moment.logs.filter { $0.place.map(places.contains) ?? false }
+    self.logs = logs
     let anomalies = moment.anomalies.filter { places.contains($0.place) }
     let inHand = places.reduce(0) { $0 + moment[$1].inHand }
     isWorking = inHand > 0 || logs.contains(where: \.isReplicating)
@@ -29,7 +32,6 @@ struct PlaceStory {
       }
     }
     for anomaly in anomalies where !anomaly.isViolation { add(anomaly, glyphs) }
-    replication = logs.lazy.compactMap(\.replication).first
     if badge == nil { badge = Self.count(of: places, inHand: inHand, in: state) }
   }
 

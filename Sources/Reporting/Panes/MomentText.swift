@@ -95,8 +95,9 @@ public struct MomentText {
       text.add(graph.name(of: place), padded: column + 2, .strong)
       text.add(kind(of: place), padded: 10, .muted)
       text.add(status.health.rawValue, padded: 9, ink(of: status.health))
-      let depth = status[.inbox].flatMap { $0.count == 0 ? nil : "inbox \($0.value)" }
-      let notes = [status.note, depth ?? "", status.hasRestarted ? "restarted" : ""]
+      let notes = [
+        status.note, status.inbox == 0 ? "" : "inbox \(status.inbox)", status.hasRestarted ? "restarted" : "",
+      ]
       let copies = logs[place]?.compactMap(\.replication) ?? []
       let troubles = anomalies[place]?.map { $0.sentence(times: text.style.glyphs == .ascii ? "x" : "×") } ?? []
       text.line((notes + copies + troubles).filter { !$0.isEmpty }.joined(separator: ", "))

@@ -74,8 +74,7 @@ struct ShowCommand: ParsableCommand {
       : try RunRequest(graph: path, scenario: scenario, faults: fault, choices: .none, engine.run, colour: color)
     guard let graph = request.loaded.graph else { throw CommandFailure.cannot("'\(path)' cannot be executed") }
     var session = try request.session(of: path)
-    session.go(to: session.history.tip)
-    if let step { session.go(to: step) }
+    session.go(to: step ?? session.history.tip)
     if let step, session.moment.step != step {
       throw CommandFailure(message: "the run ends at step \(session.history.tip)", status: 64)
     }

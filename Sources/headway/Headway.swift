@@ -50,6 +50,8 @@ struct Headway: ParsableCommand {
       }
       arguments = ["lab"]
     }
+    // The parser would look at every option first, and then lay the help out twice.
+    if arguments == ["--help"] || arguments == ["-h"] { return status(ofPrinting: helpMessage(columns: helpColumns)) }
     if let message = complaint(about: arguments[0]) {
       Console.message("error: \(message)\nSee `headway --help`.")
       return usage
@@ -81,7 +83,11 @@ struct Headway: ParsableCommand {
       Console.message(inOurWords(text))
       return code.rawValue
     }
-    if Console.write(Array((text + "\n").utf8), to: STDOUT_FILENO) { return code.rawValue }
+    return status(ofPrinting: text)
+  }
+
+  private static func status(ofPrinting text: String) -> Int32 {
+    if Console.write(Array((text + "\n").utf8), to: STDOUT_FILENO) { return 0 }
     Console.message("error: " + Console.cannotWriteOutput)
     return 2
   }

@@ -12,6 +12,7 @@ import Testing
     let examples = try #require(run.output.range(of: "EXAMPLES:"))
     let usage = try #require(run.output.range(of: "USAGE:"))
     #expect(examples.lowerBound < usage.lowerBound)
+    #expect(try run.output == Program.run(["help"]).output)
   }
 
   /// Method: every kind of wrong usage speaks with one voice, and a number that looks like an option is a number.

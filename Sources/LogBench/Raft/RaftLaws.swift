@@ -21,14 +21,14 @@ public struct RaftLaws<M: RaftReplica>: LogLaws {
     func feed(into fingerprinter: inout Fingerprinter) { fingerprinter.feed(votes) }
   }
 
+  /// Indexed by position in the group. First, because histories with one fingerprint differ here: comparing ends early.
+  private var past: [Past]
   let configuration: RaftConfiguration
   /// Indexed by term: who ever became its leader.
   private(set) var leaders: [ServerSet] = []
   var steady = SteadyOn()
   /// What any server was the first to call committed: every entry, also where servers have snapshots.
   public private(set) var committed = RaftEntries<M.Payload>()
-  /// Indexed by position in the group.
-  private var past: [Past]
 
   public init(_ configuration: RaftConfiguration) {
     self.configuration = configuration

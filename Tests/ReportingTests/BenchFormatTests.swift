@@ -95,6 +95,7 @@ import Testing
   private func run(_ mode: BenchOrder.Mode = .seeds(9)) throws -> BenchRunFile {
     var order = BenchSample.order(mode)
     order.reductions.turnOff("symmetry")
+    if mode == .exhaustive { order.lateAnswers = 2 }
     return try #require(BenchRunFile(BenchSample.report(order)))
   }
 

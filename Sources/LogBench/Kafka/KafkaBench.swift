@@ -37,14 +37,14 @@ public struct KafkaBench: BenchedLog {
 
   public func isPeer(_ machine: MachineID) -> Bool { machine != group.controller }
 
-  // MARK: What may be asked
-
   public func isAnswer(_ message: M.Message) -> Bool {
     switch message {
     case .fetchReply, .registered, .logInfo, .mayShutDown: true
     case .fetch, .register, .heartbeat, .alterPartition, .metadata, .askLogInfo, .client: false
     }
   }
+
+  // MARK: What may be asked
 
   public func appendTargets(in cluster: Cluster<M>) -> [MachineID] {
     leaders(in: cluster).filter { broker in

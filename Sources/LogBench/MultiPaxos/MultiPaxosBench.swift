@@ -43,8 +43,6 @@ public struct MultiPaxosBench: BenchedLog {
     return appendTargets(in: cluster).max { (view.compute($0)?.term ?? 0) < (view.compute($1)?.term ?? 0) }
   }
 
-  // MARK: What may be asked
-
   public func isAnswer(_ message: M.Message) -> Bool {
     switch message {
     case .acceptorGreeting, .voteResponse, .appendResponse, .fetched, .trimmed, .walChunk, .basebackup, .confStatus,
@@ -55,6 +53,8 @@ public struct MultiPaxosBench: BenchedLog {
       false
     }
   }
+
+  // MARK: What may be asked
 
   public func appendTargets(in cluster: Cluster<M>) -> [MachineID] {
     let view = MultiPaxosView(group, cluster)

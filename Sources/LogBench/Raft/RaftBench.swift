@@ -26,14 +26,14 @@ public struct RaftBench: BenchedLog {
   /// No rule looks at the order of servers; who is a member at the start is known without being told.
   public var interchangeable: Int { configuration.replicas }
 
-  // MARK: What may be asked
-
   public func isAnswer(_ message: M.Message) -> Bool {
     switch message {
     case .voteReply, .appendReply: true
     case .requestVote, .appendEntries, .installSnapshot, .fetch, .client: false
     }
   }
+
+  // MARK: What may be asked
 
   public func appendTargets(in cluster: Cluster<M>) -> [MachineID] { leaders(in: cluster) }
 

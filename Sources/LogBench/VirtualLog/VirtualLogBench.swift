@@ -50,8 +50,6 @@ public struct VirtualLogBench: BenchedLog {
     }
   }
 
-  // MARK: What the outside does
-
   public func isAnswer(_ message: M.Message) -> Bool {
     switch message {
     case .appended, .refused, .stored, .tail, .entries, .trimmed, .repaired, .foreignDisk, .backedUp, .chain: true
@@ -60,6 +58,8 @@ public struct VirtualLogBench: BenchedLog {
       false
     }
   }
+
+  // MARK: What the outside does
 
   public func appendTargets(in cluster: Cluster<M>) -> [MachineID] { running(cluster) }
 

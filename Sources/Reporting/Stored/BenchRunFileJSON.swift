@@ -21,6 +21,7 @@ public enum BenchRunFileJSON {
       writer.words("set", order.settings.map(\.words))
       writer.words("weaken", order.weakened.map(\.words))
       writer.bounds(order.limits)
+      if let late = order.lateAnswers { writer.field("lateAnswers", late) }
       writer.field("clients", order.clients)
       writer.field("mode", order.mode.name)
       if case .seeds(let count) = order.mode { writer.field("seeds", count) }
@@ -56,6 +57,9 @@ public enum BenchRunFileJSON {
     order.settings = try settings("set", &fields)
     order.weakened = try settings("weaken", &fields)
     order.limits = try bounds(fields.value("bounds"))
+    if try fields.optional("lateAnswers") != nil {
+      order.lateAnswers = try fields.integer("lateAnswers", in: 0...Budgets.most)
+    }
     order.clients = try fields.integer("clients", in: 1...BenchOrder.mostClients)
     order.mode = try mode(&fields)
     order.reductions = try reductions(&fields)

@@ -58,8 +58,8 @@ struct LogBounds: ParsableArguments {
     parsing: .unconditional,
     help: ArgumentHelp(
       """
-      Answers that may be on their way while anything else happens; requests can always be late. For --exhaustive. \
-      (default: any number)
+      Answers that may be on their way while anything else happens; requests can always be late. With 0, no fault \
+      strikes an answer. For --exhaustive. (default: any number)
       """, valueName: "n"),
     transform: WholeNumber.within(0...Budgets.most))
   var lateAnswers: Int?

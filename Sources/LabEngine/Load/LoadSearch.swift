@@ -96,8 +96,10 @@ private struct LoadSearch {
     // Together, because the smallest shock is one long piece, beside which the crew would be idle.
     let jobs = examinations(of: tipping, at: question.at ?? highest * 0.8) + trialsOfRemedies(upTo: top)
     let notes = each(jobs, changedBy: \.changes, part: \.part) { try $1.work(&$0) }
-    for case let note? in notes { note(&study) }
-    if !zip(jobs, notes).contains(where: { $0.part == .smallest && $1 == nil }) { study.unfinished.removeFirst() }
+    // A part that is called unfinished has no results.
+    let hasSmallest = !zip(jobs, notes).contains { $0.part == .smallest && $1 == nil }
+    for (job, note) in zip(jobs, notes) where hasSmallest || job.part != .smallest { note?(&study) }
+    if hasSmallest { study.unfinished.removeFirst() }
     _ = try whole(notes)
     try tryBestRemediesOnOtherShocks(at: top)
     study.unfinished.removeFirst()

@@ -1,10 +1,11 @@
 import GraphFile
+import Primitives
 
 /// Tells the format of a file by what it holds, for piped input has no name.
 extension DesignImport.Source {
   /// A broken file is recognised where possible, so that its reader can say what is wrong with it.
   public init?(recognising file: DesignImport.File) {
-    let text = String(decoding: file.unmarked, as: UTF8.self)
+    let text = String(decoding: file.bytes.withoutByteOrderMark, as: UTF8.self)
     guard let source = Self.drawing(text) ?? Self.description(file, text) else { return nil }
     self = source
   }

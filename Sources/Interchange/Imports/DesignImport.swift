@@ -35,9 +35,6 @@ public struct DesignImport: Sendable {
       self.name = name
       self.bytes = bytes
     }
-
-    /// Without the byte order mark that some editors put first.
-    var unmarked: [UInt8] { bytes.withoutByteOrderMark }
   }
   /// What could not be mapped, or why nothing was: of each file in the order of its lines.
   public struct Remark: Equatable, Sendable {
@@ -173,7 +170,7 @@ private struct Reading {
   }
 
   private func text(_ file: DesignImport.File) throws(ImportRefusal) -> String {
-    guard let text = String(validating: file.unmarked, as: Unicode.UTF8.self) else {
+    guard let text = String(validating: file.bytes.withoutByteOrderMark, as: Unicode.UTF8.self) else {
       throw ImportRefusal(line: 1, "the file is not valid UTF-8")
     }
     return text

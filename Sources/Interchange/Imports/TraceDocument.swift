@@ -1,3 +1,4 @@
+import Primitives
 import Reporting
 
 /// Traces in JSON: OpenTelemetry's protocol, bare or as Tempo and Jaeger wrap it, Jaeger's own form, or Zipkin's.
@@ -13,7 +14,7 @@ struct TraceDocument {
   static func all(
     in file: DesignImport.File, at position: Int
   ) throws(ImportRefusal) -> [TraceDocument] {
-    let bytes = file.unmarked
+    let bytes = file.bytes.withoutByteOrderMark
     do {
       return [TraceDocument(value: try JSONReader.read(bytes), file: position)]
     } catch {

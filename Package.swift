@@ -136,12 +136,6 @@ let package = Package(
       ]),
     // Layers 10 and 11
     house(
-      "LabUI",
-      [
-        "CouplingAnalysis", "LabEngine", "Lessons", "LogPictures", "GraphDrawing", "Screen", "ProgressGraph",
-        "Reporting", "Primitives", "Remedies",
-      ]),
-    house(
       "Interchange",
       ["LabEngine", "Reporting", "GraphDrawing", "GraphFile", "Screen", "ProgressGraph", "Primitives"]),
     house(
@@ -149,6 +143,12 @@ let package = Package(
       [
         "LabEngine", "LogBench", "CouplingAnalysis", "DesignRules", "GraphFile", "LogPictures", "ProgressGraph",
         "Reporting", "Primitives",
+      ]),
+    house(
+      "LabUI",
+      [
+        "CouplingAnalysis", "LabEngine", "Lessons", "LogPictures", "GraphDrawing", "Screen", "ProgressGraph",
+        "Reporting", "Primitives", "Remedies",
       ]),
     .target(name: "CNcurses", swiftSettings: house),
     house("Curses", ["Screen", "CNcurses"]),

@@ -17,9 +17,9 @@ final class ScriptBench {
 
   /// What the scripts use of the system.
   private static let systemTools = [
-    "awk", "bash", "basename", "cat", "cksum", "cmp", "cp", "diff", "dirname", "env", "find", "grep", "head", "ln",
-    "mkdir", "mktemp", "mv", "readlink", "rm", "script", "sed", "sleep", "sort", "stty", "tail", "tee", "timeout",
-    "touch",
+    "awk", "bash", "basename", "cat", "cksum", "cmp", "cp", "diff", "dirname", "env", "find", "flock", "grep", "head",
+    "ln", "mkdir", "mktemp", "mv", "readlink", "rm", "script", "sed", "sleep", "sort", "stty", "tail", "tee",
+    "timeout", "touch",
   ]
 
   init() throws {
@@ -57,6 +57,7 @@ final class ScriptBench {
           echo "build $*" >>"$FAKE_LOG"
           [ "${FAKE_BUILD:-}" != fails ] || { echo "main.swift:1: error: broken"; exit 1; }
           [ ! -e "$FAKE_ROOT/.build/x/ModuleCache" ] || { echo "was compiled with module cache path /old"; exit 1; }
+          sleep "${FAKE_BUILD_SECONDS:-0}"
           mkdir -p "$FAKE_ROOT/.build/release"
           program="$FAKE_ROOT/.build/release/headway"
           printf '#!/bin/bash\\necho "in $PWD"; printf "<%%s>" "$@"; exit ${FAKE_EXIT:-7}\\n' >"$program"

@@ -3,7 +3,7 @@ import Testing
 
 /// `Scripts/headway` and `Scripts/test`, run in a copy in which Swift, git, apt and the compiler are stand-ins.
 @Suite struct ScriptTests {
-  @Test func `a changed target has all later ones built again`() throws {
+  @Test(arguments: [true, false]) func `a changed target has all later ones built again`(hasStamp: Bool) throws {
     let (bench, targets) = (try ScriptBench(), ["Low", "Middle", "High"])
     try bench.write(
       "Package.swift", "house(\"Low\"),\nhouse(\n  \"Middle\", [\"Low\"]),\nhouse(\"High\", [\"Middle\"])")
@@ -11,11 +11,18 @@ import Testing
       try bench.write("Sources/\(target)/a.swift", "")
       try bench.write(".build/release/Modules/\(target).swiftmodule", "built")
     }
-    _ = try bench.run("Scripts/headway")
+    if hasStamp { _ = try bench.run("Scripts/headway") }
     let changed = bench.root.appendingPathComponent("Sources/Middle/a.swift").path
     try FileManager.default.setAttributes([.modificationDate: Date.distantFuture], ofItemAtPath: changed)
     _ = try bench.run("Scripts/headway")
     #expect(targets.map { bench.read(".build/release/Modules/\($0).swiftmodule") } == ["built", "", ""])
+  }
+
+  @Test func `two calls at once build once`() throws {
+    let bench = try ScriptBench()
+    try bench.write("twice", #"for _ in 1 2; do bash Scripts/headway & done; wait"#)
+    #expect(try bench.run("twice", with: ["FAKE_BUILD_SECONDS": "1"]).output.ranges(of: "in /").count == 2)
+    #expect(bench.log.count == 1)
   }
 
   @Test func `the program gets the arguments and the folder, and stdout is its own`() throws {

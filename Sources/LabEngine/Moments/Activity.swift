@@ -30,10 +30,11 @@ public struct Activity: Equatable, Sendable {
   /// Takes in the action that the run has just done.
   mutating func record(_ track: LabTrack) {
     var total = waiting[track.step - 1]
+    var counted: Set<MachineID> = []
     for event in track.execution.simulator.events {
-      // Most events are those of replicas, and to ask a machine what it is costs a copy.
+      // Most events are those of replicas, and a broker may have thousands of lanes to count.
       guard let machine = track.machine(of: event), machine.index < track.execution.deployment.firstReplica,
-        let backlog = track.backlog(at: machine)
+        counted.insert(machine).inserted, let backlog = track.backlog(at: machine)
       else { continue }
       total += backlog - (backlogs.updateValue(backlog, forKey: machine) ?? 0)
     }

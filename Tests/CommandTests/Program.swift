@@ -24,8 +24,8 @@ struct Program {
     let messages = try scratch.handle("stderr")
     let typed = try scratch.write("stdin", input)
     let process = try start(
-      arguments, in: folder, environment: environment, input: FileHandle(forReadingAtPath: typed), output: output,
-      messages: messages)
+      arguments, program: fastest, in: folder, environment: environment, input: FileHandle(forReadingAtPath: typed),
+      output: output, messages: messages)
     process.waitUntilExit()
     return Program(
       output: try scratch.text("stdout"), messages: try scratch.text("stderr"), status: status(of: process))
@@ -33,11 +33,11 @@ struct Program {
 
   /// Starts it with these streams and does not wait.
   static func start(
-    _ arguments: [String], in folder: URL? = nil, environment: [String: String] = [:],
+    _ arguments: [String], program: URL = executable, in folder: URL? = nil, environment: [String: String] = [:],
     input: FileHandle? = nil, output: Any, messages: Any
   ) throws -> Process {
     let process = Process()
-    process.executableURL = executable
+    process.executableURL = program
     process.arguments = arguments
     process.currentDirectoryURL = folder
     process.environment = ["PATH": ProcessInfo.processInfo.environment["PATH"] ?? "", "LC_ALL": "C.UTF-8"]
@@ -53,12 +53,14 @@ struct Program {
     process.terminationReason == .uncaughtSignal ? 128 + process.terminationStatus : process.terminationStatus
   }
 
-  /// True under `Scripts/test-release`.
-  static var isRelease: Bool { ProcessInfo.processInfo.environment["HEADWAY_PROGRAM"] != nil }
+  /// The release build, in CI and under `Scripts/test-release`.
+  private static let release = ProcessInfo.processInfo.environment["HEADWAY_PROGRAM"].map { URL(fileURLWithPath: $0) }
 
-  /// Beside the test runner, where one build puts both, unless `HEADWAY_PROGRAM` names another build.
+  static var isRelease: Bool { release != nil }
+  static var fastest: URL { release ?? executable }
+
+  /// The debug build, beside the test runner. Tests that interrupt the program count on its being slow.
   static var executable: URL {
-    if let named = ProcessInfo.processInfo.environment["HEADWAY_PROGRAM"] { return URL(fileURLWithPath: named) }
     let runner = URL(fileURLWithPath: CommandLine.arguments[0]).resolvingSymlinksInPath()
     let beside = runner.deletingLastPathComponent().appendingPathComponent("headway")
     if FileManager.default.isExecutableFile(atPath: beside.path) { return beside }

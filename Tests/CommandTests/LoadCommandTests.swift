@@ -84,7 +84,8 @@ struct LoadCommandTests {
   }
 
   @Test(arguments: [(160, 48), (80, 24)]) func theLabChartsWhatItsSearchFinds(columns: Int, rows: Int) throws {
-    let terminal = try PseudoTerminal(["lab", Self.storm, "--fresh"], columns: columns, rows: rows)
+    let terminal = try PseudoTerminal(
+      ["lab", Self.storm, "--fresh"], program: Program.fastest, columns: columns, rows: rows)
     try terminal.wait(for: "PAUSED")
     terminal.type(":load\r")
     try terminal.wait(for: "the smallest at")

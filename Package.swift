@@ -1,273 +1,261 @@
 // swift-tools-version: 6.2
 import PackageDescription
 
-/// What every target of ours is compiled with.
-let house: [SwiftSetting] = [
-  .treatAllWarnings(as: .error),
-  .enableUpcomingFeature("InternalImportsByDefault"),
-  .enableUpcomingFeature("MemberImportVisibility"),
-  .enableUpcomingFeature("ExistentialAny"),
-  .unsafeFlags(["-enforce-exclusivity=unchecked"], .when(configuration: .release)),
+// MARK: - Layers
+
+/// Who may import whom. A module imports only what it lists here, and only from the layers before its own.
+let layers: [[Module]] = [
+  [
+    hot("Kernel/Primitives")
+  ],
+  [
+    hot("Design/ProgressGraph", "Primitives"),
+    hot("Kernel/MachineContract", "Primitives"),
+    hot("Logs/Quorums", "Primitives"),
+    hot("Terminal/Screen"),
+    system("Formats/CLibYAML"),
+    clang("Terminal/CNcurses"),
+  ],
+  [
+    hot("Kernel/ClusterModel", "MachineContract Primitives"),
+    hot("Logs/LogContract", "MachineContract Primitives"),
+    cold("Design/GraphFile", "CLibYAML Primitives ProgressGraph"),
+    cold("Design/CouplingAnalysis", "Primitives ProgressGraph"),
+    cold("Terminal/Curses", "CNcurses Screen"),
+    cold("Terminal/GraphDrawing", "Primitives ProgressGraph Screen"),
+  ],
+  [
+    hot("Kernel/Simulation", "ClusterModel MachineContract Primitives ProgressGraph"),
+    hot("Kernel/Exploration", "ClusterModel MachineContract Primitives"),
+    hot("Logs/RaftLog", "LogContract MachineContract Primitives Quorums"),
+    hot("Logs/MultiPaxosLog", "LogContract MachineContract Primitives Quorums"),
+    hot("Logs/KafkaLog", "LogContract MachineContract Primitives Quorums"),
+    hot("Logs/BookKeeperLog", "LogContract MachineContract Primitives Quorums"),
+    hot("Logs/VirtualLog", "LogContract MachineContract Primitives Quorums"),
+    hot("Logs/SequencedLog", "LogContract MachineContract Primitives Quorums"),
+    hot("Logs/ObjectLog", "LogContract MachineContract Primitives"),
+    hot("Logs/IdealLog", "LogContract MachineContract Primitives"),
+    hot("Engine/GraphNodes", "LogContract MachineContract Primitives ProgressGraph"),
+    hot("Engine/Properties", "MachineContract Primitives ProgressGraph"),
+    cold("Design/DesignRules", "CouplingAnalysis Primitives ProgressGraph"),
+  ],
+  [
+    cold("Logs/LogPictures", "\(protocols) ClusterModel IdealLog LogContract MachineContract Primitives Quorums"),
+    cold("Design/DesignDiff", "CouplingAnalysis DesignRules Primitives ProgressGraph"),
+  ],
+  [
+    hot(
+      "Logs/LogDescriptors",
+      "\(protocols) ClusterModel LogContract LogPictures MachineContract Primitives ProgressGraph Quorums")
+  ],
+  [
+    hot(
+      "Logs/LogBench",
+      """
+      \(protocols) ClusterModel Exploration LogContract LogDescriptors LogPictures MachineContract Primitives Quorums
+      Simulation
+      """),
+    hot(
+      "Engine/LabWorld",
+      """
+      ClusterModel GraphNodes IdealLog LogContract LogDescriptors LogPictures MachineContract Primitives ProgressGraph
+      """),
+  ],
+  [
+    hot(
+      "Engine/LabEngine",
+      """
+      ClusterModel CouplingAnalysis DesignDiff DesignRules Exploration GraphFile GraphNodes LabWorld LogContract
+      LogPictures MachineContract Primitives ProgressGraph Properties Simulation
+      """)
+  ],
+  [
+    cold("Engine/Remedies", "CouplingAnalysis DesignRules GraphFile LabEngine Primitives ProgressGraph")
+  ],
+  [
+    cold(
+      "Formats/Reporting",
+      """
+      CouplingAnalysis DesignDiff DesignRules GraphDrawing GraphNodes LabEngine LogBench LogPictures MachineContract
+      Primitives ProgressGraph Remedies
+      """)
+  ],
+  [
+    cold("Formats/Interchange", "GraphDrawing GraphFile LabEngine Primitives ProgressGraph Reporting Screen"),
+    cold(
+      "Terminal/Lessons",
+      "CouplingAnalysis DesignRules GraphFile LabEngine LogBench LogPictures Primitives ProgressGraph Reporting"),
+  ],
+  [
+    cold(
+      "Terminal/LabUI",
+      """
+      CouplingAnalysis GraphDrawing LabEngine Lessons LogPictures Primitives ProgressGraph Remedies Reporting Screen
+      """)
+  ],
+  [
+    cold(
+      "headway",
+      """
+      ArgumentParser Curses DesignDiff DesignRules Interchange LabEngine LabUI Lessons LogBench Primitives
+      ProgressGraph Remedies Reporting Screen
+      """)
+  ],
+  [
+    executable("Main", "headway")
+  ],
 ]
 
-/// For what runs and searches spend their time in. Cross-module optimization specializes the generic kernel for its
-/// machines, which makes it tens of times faster. Without lowering by type layout, copies of its enums are compiled for
-/// their type instead of asking a description of it.
-let forSpeed: [SwiftSetting] = [
-  .unsafeFlags(["-cross-module-optimization"], .when(configuration: .release)),
-  .unsafeFlags(["-Xfrontend", "-disable-type-layout"], .when(configuration: .release)),
+/// A test may also import whatever the modules that it lists import.
+let tests: [Module] = [
+  cold("LabTesting", "ClusterModel Screen"),
+  test("Kernel/PrimitivesTests", "Primitives"),
+  test("Kernel/ClusterModelTests", "LabTesting"),
+  test("Kernel/SimulationTests", "LabTesting Reporting"),
+  test("Kernel/ExplorationTests", "LabTesting LabEngine LogBench"),
+  test("Logs/QuorumsTests", "Quorums"),
+  test("Logs/RaftLogTests", "LabTesting LogBench", data: "Transcripts"),
+  test("Logs/MultiPaxosLogTests", "LabTesting LogBench", data: "Transcripts"),
+  test("Logs/KafkaLogTests", "LabTesting LogBench", data: "Transcripts"),
+  test("Logs/BookKeeperLogTests", "LabTesting LogBench", data: "Transcripts"),
+  test("Logs/VirtualLogTests", "LabTesting LogBench", data: "Transcripts"),
+  test("Logs/LogDescriptorsTests", "LogBench"),
+  test("Logs/LogBenchTests", "LabTesting LogBench"),
+  test("Design/ProgressGraphTests", "GraphFile"),
+  test("Design/GraphFileTests", "LabTesting GraphFile", data: "Fixtures"),
+  test("Design/CouplingAnalysisTests", "LabTesting CouplingAnalysis GraphFile"),
+  test("Design/DesignRulesTests", "LabTesting DesignRules GraphFile"),
+  test("Design/DesignDiffTests", "LabTesting DesignDiff GraphFile"),
+  test("Engine/GraphNodesTests", "GraphFile LabWorld Simulation"),
+  test("Engine/PropertiesTests", "GraphFile Properties"),
+  test("Engine/LabEngineTests", "LabTesting Reporting"),
+  test("Engine/SemanticsTests", "LabTesting Reporting"),
+  test("Engine/RemediesTests", "LabTesting Remedies"),
+  test("Formats/ReportingTests", "LabTesting Reporting"),
+  test("Formats/InterchangeTests", "LabTesting Interchange", data: "Fixtures"),
+  test("Terminal/ScreenTests", "LabTesting"),
+  test("Terminal/GraphDrawingTests", "LabTesting GraphDrawing GraphFile", data: "Goldens"),
+  test("Terminal/LessonsTests", "LabTesting Lessons"),
+  test("Terminal/LabUITests", "LabTesting LabUI", data: "Goldens"),
+  test("CommandTests", "LabTesting headway"),
+  test("TidyTests"),
 ]
 
-/// For the targets that read, analyse and print, where the flags above only make the build longer.
-let forSize: [SwiftSetting] = [.unsafeFlags(["-Osize"], .when(configuration: .release))]
-let outsideTheKernel = [
-  "GraphFile", "CouplingAnalysis", "DesignRules", "DesignDiff", "Reporting", "Interchange", "Lessons", "LabUI",
-  "Curses", "Remedies",
-]
-
-func house(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
-  let optimization = outsideTheKernel.contains(name) ? forSize : forSpeed
-  return .target(name: name, dependencies: dependencies, exclude: readme(name), swiftSettings: house + optimization)
-}
-
-/// - Parameter exclude: folders that tests read by their path in the source tree, as goldens that can be rewritten.
-func tests(
-  _ name: String, _ dependencies: [Target.Dependency] = [], exclude: [String] = []
-) -> Target {
-  .testTarget(
-    name: name, dependencies: dependencies, exclude: exclude, swiftSettings: house)
-}
-
-/// Targets that carry a README of their own.
-func readme(_ name: String) -> [String] {
-  name.hasSuffix("Log") && name != "IdealLog" ? ["README.md"] : []
-}
-
-let arguments = Target.Dependency.product(name: "ArgumentParser", package: "swift-argument-parser")
+var protocols: String { "BookKeeperLog KafkaLog MultiPaxosLog ObjectLog RaftLog SequencedLog VirtualLog" }
 
 let package = Package(
   name: "headway",
   products: [
-    .executable(name: "headway", targets: ["headway"]),
-    // For `Benchmarks`, a package of its own, so that nobody builds it who does not run it.
-    .library(
-      name: "HeadwayKernel",
-      targets: [
-        "LabEngine", "GraphFile", "GraphDrawing", "Simulation", "Exploration", "LabWorld",
-      ]),
+    .executable(name: "headway", targets: ["Main"]),
+    // For `Benchmarks`, a package of its own, so that only those who run it build it.
+    .library(name: "HeadwayKernel", targets: ["LabEngine", "GraphDrawing"]),
   ],
   dependencies: [
     .package(url: "https://github.com/apple/swift-argument-parser", exact: "1.8.2")
   ],
-  targets: [
-    // Layer 0
-    house("Primitives"),
-    // Layer 1
-    house("ProgressGraph", ["Primitives"]),
-    house("MachineContract", ["Primitives"]),
-    house("Quorums", ["Primitives"]),
-    house("Screen"),
-    .systemLibrary(name: "CLibYAML"),
-    // Layer 2
-    house("LogContract", ["MachineContract", "Primitives"]),
-    house("GraphFile", ["ProgressGraph", "Primitives", "CLibYAML"]),
-    // Layer 3
-    house("RaftLog", ["MachineContract", "LogContract", "Quorums", "Primitives"]),
-    house("MultiPaxosLog", ["MachineContract", "LogContract", "Quorums", "Primitives"]),
-    house("KafkaLog", ["MachineContract", "LogContract", "Quorums", "Primitives"]),
-    house("BookKeeperLog", ["MachineContract", "LogContract", "Quorums", "Primitives"]),
-    house("VirtualLog", ["MachineContract", "LogContract", "Quorums", "Primitives"]),
-    house("SequencedLog", ["MachineContract", "LogContract", "Quorums", "Primitives"]),
-    house("ObjectLog", ["MachineContract", "LogContract", "Primitives"]),
-    house("IdealLog", ["MachineContract", "LogContract", "Primitives"]),
-    house("GraphNodes", ["MachineContract", "LogContract", "ProgressGraph", "Primitives"]),
-    house("ClusterModel", ["MachineContract", "Primitives"]),
-    // Layer 4
-    house("Simulation", ["ClusterModel", "MachineContract", "ProgressGraph", "Primitives"]),
-    house("Properties", ["MachineContract", "ProgressGraph", "Primitives"]),
-    house("Exploration", ["ClusterModel", "MachineContract", "Primitives"]),
-    house("GraphDrawing", ["ProgressGraph", "Screen", "Primitives"]),
-    house("CouplingAnalysis", ["ProgressGraph", "Primitives"]),
-    house(
-      "LogPictures",
-      [
-        "RaftLog", "MultiPaxosLog", "KafkaLog", "BookKeeperLog", "VirtualLog", "SequencedLog", "ObjectLog",
-        "IdealLog", "ClusterModel", "MachineContract", "LogContract", "Quorums", "Primitives",
-      ]),
-    // Layer 5
-    house("DesignRules", ["CouplingAnalysis", "ProgressGraph", "Primitives"]),
-    house(
-      "LogDescriptors",
-      [
-        "LogPictures", "RaftLog", "MultiPaxosLog", "KafkaLog", "BookKeeperLog", "VirtualLog", "SequencedLog",
-        "ObjectLog", "ProgressGraph", "ClusterModel", "MachineContract", "LogContract", "Quorums", "Primitives",
-      ]),
-    // Layer 6
-    house(
-      "LogBench",
-      [
-        "LogPictures", "RaftLog", "MultiPaxosLog", "KafkaLog", "BookKeeperLog", "VirtualLog", "SequencedLog",
-        "ObjectLog", "Exploration", "LogDescriptors", "Simulation", "ClusterModel", "MachineContract", "LogContract",
-        "Quorums", "Primitives",
-      ]),
-    house(
-      "LabWorld",
-      [
-        "ProgressGraph", "GraphNodes", "LogDescriptors", "LogPictures", "IdealLog", "ClusterModel", "MachineContract",
-        "LogContract", "Primitives",
-      ]),
-    house("DesignDiff", ["DesignRules", "CouplingAnalysis", "ProgressGraph", "Primitives"]),
-    // Layer 7
-    house(
-      "LabEngine",
-      [
-        "LabWorld", "LogPictures", "Simulation", "Exploration", "Properties", "DesignRules", "DesignDiff", "GraphFile",
-        "GraphNodes", "CouplingAnalysis", "LogContract", "ProgressGraph", "ClusterModel", "MachineContract",
-        "Primitives",
-      ]),
-    // Layer 8
-    house("Remedies", ["LabEngine", "CouplingAnalysis", "DesignRules", "GraphFile", "ProgressGraph", "Primitives"]),
-    // Layer 9
-    house(
-      "Reporting",
-      [
-        "CouplingAnalysis", "DesignRules", "LabEngine", "LogBench", "LogPictures", "DesignDiff", "GraphDrawing",
-        "GraphNodes", "MachineContract", "ProgressGraph", "Primitives", "Remedies",
-      ]),
-    // Layers 10 and 11
-    house(
-      "Interchange",
-      ["LabEngine", "Reporting", "GraphDrawing", "GraphFile", "Screen", "ProgressGraph", "Primitives"]),
-    house(
-      "Lessons",
-      [
-        "LabEngine", "LogBench", "CouplingAnalysis", "DesignRules", "GraphFile", "LogPictures", "ProgressGraph",
-        "Reporting", "Primitives",
-      ]),
-    house(
-      "LabUI",
-      [
-        "CouplingAnalysis", "LabEngine", "Lessons", "LogPictures", "GraphDrawing", "Screen", "ProgressGraph",
-        "Reporting", "Primitives", "Remedies",
-      ]),
-    .target(name: "CNcurses", swiftSettings: house),
-    house("Curses", ["Screen", "CNcurses"]),
-    // Layer 12
-    .executableTarget(
-      name: "headway",
-      dependencies: [
-        "LabEngine", "LogBench", "Lessons", "Reporting", "Interchange", "LabUI", "Curses", "DesignRules", "DesignDiff",
-        "ProgressGraph", "Screen", "Primitives", "Remedies", arguments,
-      ], swiftSettings: house + forSize),
-
-    // Tests
-    .target(
-      name: "LabTesting",
-      dependencies: ["ClusterModel", "MachineContract", "Screen", "Primitives"],
-      path: "Tests/LabTesting", swiftSettings: house),
-    tests("PrimitivesTests", ["Primitives"]),
-    tests("ProgressGraphTests", ["ProgressGraph", "GraphFile", "Primitives"]),
-    tests("QuorumsTests", ["Quorums", "Primitives"]),
-    tests("ScreenTests", ["Screen", "LabTesting"]),
-    tests("GraphFileTests", ["GraphFile", "ProgressGraph", "Primitives"], exclude: ["Fixtures"]),
-    tests(
-      "RaftLogTests",
-      [
-        "RaftLog", "IdealLog", "LogContract", "ClusterModel", "MachineContract", "LogBench", "Quorums", "LabTesting",
-        "Primitives",
-      ], exclude: ["Transcripts"]),
-    tests(
-      "MultiPaxosLogTests",
-      [
-        "MultiPaxosLog", "LogBench", "LogPictures", "LogContract", "Simulation", "ClusterModel", "MachineContract",
-        "Quorums", "LabTesting", "Primitives",
-      ], exclude: ["Transcripts"]),
-    tests(
-      "KafkaLogTests",
-      [
-        "KafkaLog", "LogBench", "LogPictures", "LogContract", "ClusterModel", "MachineContract", "Quorums",
-        "LabTesting", "Primitives",
-      ], exclude: ["Transcripts"]),
-    tests(
-      "BookKeeperLogTests",
-      [
-        "BookKeeperLog", "LogBench", "LogPictures", "LogContract", "ClusterModel", "MachineContract", "Quorums",
-        "LabTesting", "Primitives",
-      ], exclude: ["Transcripts"]),
-    tests(
-      "VirtualLogTests",
-      [
-        "VirtualLog", "RaftLog", "MultiPaxosLog", "KafkaLog", "BookKeeperLog", "LogBench", "LogContract",
-        "ClusterModel", "MachineContract", "Quorums", "LabTesting", "Primitives",
-      ], exclude: ["Transcripts"]),
-    tests(
-      "LogBenchTests",
-      [
-        "LogBench", "LogPictures", "RaftLog", "MultiPaxosLog", "KafkaLog", "BookKeeperLog", "VirtualLog", "IdealLog",
-        "SequencedLog", "ObjectLog", "Exploration", "Simulation", "ClusterModel", "MachineContract", "LogContract",
-        "Quorums", "LabTesting", "Primitives",
-      ]),
-    tests(
-      "LogDescriptorsTests",
-      [
-        "LogDescriptors", "LogBench", "VirtualLog", "ProgressGraph", "ClusterModel", "LogContract", "MachineContract",
-        "Primitives",
-      ]),
-    tests("ClusterModelTests", ["ClusterModel", "MachineContract", "LabTesting", "Primitives"]),
-    tests(
-      "GraphNodesTests",
-      [
-        "GraphNodes", "LabWorld", "Simulation", "ClusterModel", "ProgressGraph", "GraphFile", "LogContract",
-        "MachineContract", "Primitives",
-      ]),
-    tests(
-      "SimulationTests",
-      ["Simulation", "LabEngine", "Reporting", "ClusterModel", "MachineContract", "ProgressGraph", "Primitives"]),
-    tests(
-      "ExplorationTests",
-      [
-        "Exploration", "LabEngine", "LabWorld", "GraphNodes", "Simulation", "Properties", "ProgressGraph",
-        "LogBench", "LabTesting", "ClusterModel", "MachineContract", "Primitives",
-      ]),
-    tests("PropertiesTests", ["Properties", "MachineContract", "ProgressGraph", "GraphFile", "Primitives"]),
-    tests(
-      "GraphDrawingTests", ["GraphDrawing", "ProgressGraph", "GraphFile", "Screen", "LabTesting", "Primitives"],
-      exclude: ["Goldens"]),
-    tests("CouplingAnalysisTests", ["CouplingAnalysis", "LabTesting", "ProgressGraph", "GraphFile", "Primitives"]),
-    tests("DesignDiffTests", ["DesignDiff", "DesignRules", "GraphFile", "LabTesting", "ProgressGraph", "Primitives"]),
-    tests("DesignRulesTests", ["DesignRules", "GraphFile", "ProgressGraph", "LabTesting", "Primitives"]),
-    tests(
-      "SemanticsTests", ["LabEngine", "Reporting", "LabTesting", "ProgressGraph", "Properties", "Primitives"]),
-    tests(
-      "LabEngineTests",
-      [
-        "LabEngine", "LabWorld", "LogPictures", "Simulation", "Exploration", "Properties", "GraphNodes", "GraphFile",
-        "CouplingAnalysis", "DesignRules", "LabTesting", "ClusterModel", "LogContract", "IdealLog", "RaftLog",
-        "MultiPaxosLog", "KafkaLog", "BookKeeperLog", "VirtualLog", "MachineContract", "ProgressGraph", "Primitives",
-        "Reporting", "SequencedLog", "ObjectLog",
-      ]),
-    tests(
-      "ReportingTests",
-      [
-        "Reporting", "LabEngine", "LogBench", "LogPictures", "DesignRules", "LabTesting", "ProgressGraph", "Primitives",
-        "MachineContract",
-      ]),
-    tests(
-      "InterchangeTests",
-      [
-        "Interchange", "LabEngine", "Reporting", "GraphDrawing", "LabTesting", "Screen", "ProgressGraph", "Primitives",
-      ], exclude: ["Fixtures"]),
-    tests("RemediesTests", ["Remedies", "LabEngine", "DesignRules", "LabTesting", "ProgressGraph", "Primitives"]),
-    tests("LessonsTests", ["Lessons", "LabEngine", "LabTesting", "ProgressGraph", "Primitives"]),
-    tests(
-      "LabUITests",
-      [
-        "LabUI", "Reporting", "LabEngine", "Lessons", "LogPictures", "ProgressGraph", "Screen", "LabTesting",
-        "MachineContract", "Primitives",
-      ],
-      exclude: ["Goldens"]),
-    tests("CommandTests", ["headway", "LabEngine", "LogBench", "Reporting", "LabTesting", "Primitives"]),
-    tests("TidyTests"),
-  ],
+  targets: targets(),
   swiftLanguageModes: [.v6]
 )
+
+// MARK: - Modules
+
+struct Module {
+  enum Kind { case hot, cold, executable, test, clang, system }
+
+  let kind: Kind
+  /// Below `Sources` or `Tests`. Its last component is the name.
+  let folder: String
+  /// Separated by white space.
+  var imports = ""
+  /// A folder that tests read, and rewrite, in the source tree.
+  var data: String?
+
+  var name: String { String(folder.split(separator: "/").last ?? "") }
+}
+
+/// Runs and searches spend their time here, so every release build optimizes it.
+func hot(_ folder: String, _ imports: String = "") -> Module { Module(kind: .hot, folder: folder, imports: imports) }
+
+/// Reads, analyzes or prints. Only the full build optimizes it, which takes four times as long.
+func cold(_ folder: String, _ imports: String = "") -> Module { Module(kind: .cold, folder: folder, imports: imports) }
+
+func executable(_ folder: String, _ imports: String) -> Module {
+  Module(kind: .executable, folder: folder, imports: imports)
+}
+
+func test(_ folder: String, _ imports: String = "", data: String? = nil) -> Module {
+  Module(kind: .test, folder: folder, imports: imports, data: data)
+}
+
+func clang(_ folder: String) -> Module { Module(kind: .clang, folder: folder) }
+
+func system(_ folder: String) -> Module { Module(kind: .system, folder: folder) }
+
+// MARK: - Targets
+
+/// Each target depends on all that it imports, directly or not.
+///
+/// SwiftPM recompiles a target only when the module file of a direct dependency changes. A struct of that dependency
+/// can grow while the file stays the same, because one of its fields has a type from further down. With direct
+/// dependencies alone, the target would keep the old layout and the program would crash.
+func targets() -> [Target] {
+  var below: [String: Set<String>] = [:]
+  func target(_ module: Module, in root: String) -> Target {
+    let imports = module.imports.split(whereSeparator: \.isWhitespace).map(String.init)
+    let all = imports.reduce(Set(imports)) { $0.union(below[$1] ?? []) }
+    below[module.name] = all
+    return module.target(at: "\(root)/\(module.folder)", dependencies: all.sorted().map(dependency))
+  }
+  return layers.joined().map { target($0, in: "Sources") } + tests.map { target($0, in: "Tests") }
+}
+
+func dependency(named name: String) -> Target.Dependency {
+  name == "ArgumentParser" ? .product(name: name, package: "swift-argument-parser") : .target(name: name)
+}
+
+extension Module {
+  /// `HEADWAY_BUILD=full` is for packages and benchmarks. The default is the quick build, which the tests share.
+  private static var isFullBuild: Bool { Context.environment["HEADWAY_BUILD"] == "full" }
+
+  func target(at path: String, dependencies: [Target.Dependency]) -> Target {
+    let exclude = data.map { [$0] } ?? (name.hasSuffix("Log") && name != "IdealLog" ? ["README.md"] : [])
+    return switch kind {
+    case .hot, .cold:
+      .target(name: name, dependencies: dependencies, path: path, exclude: exclude, swiftSettings: swiftSettings)
+    case .executable:
+      .executableTarget(
+        name: name, dependencies: dependencies, path: path, swiftSettings: swiftSettings,
+        linkerSettings: [.unsafeFlags(Self.linkerFlags, .when(configuration: .release))])
+    case .test:
+      .testTarget(name: name, dependencies: dependencies, path: path, exclude: exclude, swiftSettings: swiftSettings)
+    case .clang: .target(name: name, path: path)
+    case .system: .systemLibrary(name: name, path: path)
+    }
+  }
+
+  private var swiftSettings: [SwiftSetting] {
+    [
+      .treatAllWarnings(as: .error),
+      .enableUpcomingFeature("InternalImportsByDefault"),
+      .enableUpcomingFeature("MemberImportVisibility"),
+      .enableUpcomingFeature("ExistentialAny"),
+      .unsafeFlags(releaseFlags, .when(configuration: .release)),
+    ]
+  }
+
+  private var releaseFlags: [String] {
+    // Profiles and backtraces keep the names of functions. Debug information would triple the program.
+    let common =
+      ["-enforce-exclusivity=unchecked", "-Xfrontend", "-gnone"] + (Self.isFullBuild ? [] : ["-enable-testing"])
+    // Cross-module optimization specializes the generic kernel for its machines, which makes it tens of times faster.
+    // Without lowering by type layout, copies of its enums are compiled for their type instead of interpreted.
+    if kind == .hot { return common + ["-cross-module-optimization", "-Xfrontend", "-disable-type-layout"] }
+    return common + [Self.isFullBuild ? "-Osize" : "-Onone"]
+  }
+
+  /// With the Swift library inside, the program starts in half the time and runs without a toolchain. Not every
+  /// toolchain has a static library, so the scripts say when it does.
+  private static var linkerFlags: [String] {
+    ["-Xlinker", "-z", "-Xlinker", "relro"] + (Context.environment["HEADWAY_STATIC"] == "1" ? ["-static-stdlib"] : [])
+  }
+}

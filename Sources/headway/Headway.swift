@@ -2,7 +2,6 @@ import ArgumentParser
 import Glibc
 
 /// The program: finds the command, runs it, and turns what it throws into an exit code (docs/commands.md#exit-codes).
-@main
 struct Headway: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "headway",
@@ -126,3 +125,6 @@ struct CommandFailure: Error {
   /// Ends with a verdict that the report has told already.
   static func verdict(_ status: Int32) -> CommandFailure { CommandFailure(message: nil, status: status) }
 }
+
+/// Runs the command of this process's arguments.
+public func runHeadway() { Headway.main() }

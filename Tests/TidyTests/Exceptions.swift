@@ -8,28 +8,28 @@ struct TidyException: Sendable {
 
   static let all: [TidyException] = [
     TidyException(
-      rule: "no-unsafe-sharing", path: "Sources/Primitives/Collections/Deque.swift", count: 1,
+      rule: "no-unsafe-sharing", path: "Sources/Kernel/Primitives/Collections/Deque.swift", count: 1,
       because: "copies of a deque share their memory; only a sole owner writes to it"),
     TidyException(
-      rule: "no-default-over-cases", path: "Sources/Reporting/Markup/TextMetrics.swift", count: 1,
+      rule: "no-default-over-cases", path: "Sources/Formats/Reporting/Markup/TextMetrics.swift", count: 1,
       because: "the general categories are the standard library's: thirty cases, of which three matter"),
     TidyException(
-      rule: "no-unsafe-sharing", path: "Sources/Exploration/Search/Lanes.swift", count: 1,
+      rule: "no-unsafe-sharing", path: "Sources/Kernel/Exploration/Search/Lanes.swift", count: 1,
       because: "each thread writes its own lane"),
     TidyException(
-      rule: "no-unsafe-sharing", path: "Sources/Exploration/Tables/Arena.swift", count: 2,
+      rule: "no-unsafe-sharing", path: "Sources/Kernel/Exploration/Tables/Arena.swift", count: 2,
       because: "what threads read without a lock never moves or changes"),
     TidyException(
-      rule: "no-unsafe-sharing", path: "Sources/Exploration/Tables/Memo.swift", count: 1,
+      rule: "no-unsafe-sharing", path: "Sources/Kernel/Exploration/Tables/Memo.swift", count: 1,
       because: "its entries are atomic"),
     TidyException(
-      rule: "no-unsafe-sharing", path: "Sources/Exploration/Tables/PartTables.swift", count: 1,
+      rule: "no-unsafe-sharing", path: "Sources/Kernel/Exploration/Tables/PartTables.swift", count: 1,
       because: "its memos grow only while no other thread is at work"),
     TidyException(
-      rule: "no-unsafe-sharing", path: "Sources/ClusterModel/SlotTable.swift", count: 1,
+      rule: "no-unsafe-sharing", path: "Sources/Kernel/ClusterModel/SlotTable.swift", count: 1,
       because: "copies of a cluster share slots; only a sole owner writes to one (docs/decisions/kernel.md)"),
     TidyException(
-      rule: "no-unsafe-sharing", path: "Sources/LogContract/Erased.swift", count: 2,
+      rule: "no-unsafe-sharing", path: "Sources/Logs/LogContract/Erased.swift", count: 2,
       because: "copies of a value share a box; only a sole owner writes to one (docs/decisions/logs.md)"),
   ]
 }

@@ -12,7 +12,7 @@ struct TidyRule: Sendable, CustomStringConvertible {
   /// None has a fault.
   let good: [String]
   /// The path that the snippets are given.
-  var snippetPath = "Sources/Primitives/Snippet.swift"
+  var snippetPath = "Sources/Kernel/Primitives/Snippet.swift"
 
   var description: String { name }
 

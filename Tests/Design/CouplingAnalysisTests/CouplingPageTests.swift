@@ -6,7 +6,7 @@ import Testing
 @Suite struct CouplingPageTests {
   @Test func `docs/coupling.md is printed from the metrics`() throws {
     let here: String = #filePath
-    let path = here.replacing("Tests/CouplingAnalysisTests/CouplingPageTests.swift", with: "docs/coupling.md")
+    let path = here.replacing("Tests/Design/CouplingAnalysisTests/CouplingPageTests.swift", with: "docs/coupling.md")
     if TextFile.acceptsChanges { #expect(TextFile.write(CouplingPage.text, to: path)) }
     #expect(TextFile.read(path) == CouplingPage.text, "print it with HEADWAY_ACCEPT=1")
   }

@@ -58,7 +58,7 @@ import Testing
   @Test func everyLawHasAnArticle() {
     var count = 0
     for part in ["", "/Raft", "/MultiPaxos", "/Kafka", "/BookKeeper", "/VirtualLog", "/SequencedLog", "/ObjectLog"] {
-      let folder = "\(Self.root)/Sources/LogBench\(part)"
+      let folder = "\(Self.root)/Sources/Logs/LogBench\(part)"
       for name in TextFile.names(in: folder, ending: ".swift") {
         let text = TextFile.read("\(folder)/\(name)") ?? ""
         for match in text.matches(of: /LawViolation\(\s*"([A-Z]+-?I?\d+)",\s*"(\w+)"/) {

@@ -93,26 +93,6 @@ install_package() {
     $as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq "$1" </dev/null >&2
 }
 
-# build_package ARGUMENT…: `swift build` in $root, with the check of imports. All of its output goes to stdout.
-build_package() {
-  local build=(swift build --package-path "$root" "$@" --explicit-target-dependency-import-check error)
-  local log=$root/.build/build.log
-  # The optimizer spends a sixth of its time in malloc, less with larger caches and huge pages.
-  local -x GLIBC_TUNABLES=${GLIBC_TUNABLES-glibc.malloc.hugetlb=1:glibc.malloc.tcache_count=4096}
-  mkdir -p "$root/.build"
-  "${build[@]}" </dev/null 2>&1 | tee "$log" && return
-  # Precompiled modules hold the path at which they were made.
-  if grep -q -e 'compiled with module cache path' -e 'is defined in both .*ModuleCache' "$log"; then
-    say "this folder was moved or copied after a build; building again without the old module cache"
-    find "$root/.build/" -name ModuleCache -prune -exec rm -rf {} +
-    "${build[@]}" </dev/null 2>&1 && return
-    say "if the errors are about the old place, remove $root/.build"
-  fi
-  require_proc
-  [ "$(ulimit -f)" = unlimited ] || say "files may have $(ulimit -f) KiB here; a build needs more: ulimit -f unlimited"
-  return 1
-}
-
 require_everything() {
   require_swift
   require_git

@@ -40,6 +40,7 @@ final class ScriptBench {
     }
     try write("Package.swift", "// a package")
     try write("Sources/headway/main.swift", "print(1)")
+    for folder in ["Graphs", "Tutorials"] { try write("\(folder)/a.yaml", "name: a\n") }
     try installStandIns()
   }
 
@@ -52,19 +53,21 @@ final class ScriptBench {
       """
       case $1 in
         --version) echo "Swift version ${FAKE_SWIFT:-6.3.1} (a release)" ;;
-        -print-target-info) echo '{}' ;;
+        -print-target-info) echo "\\"runtimeResourcePath\\": \\"$FAKE_ROOT/swift\\"" ;;
         build)
-          echo "build $*" >>"$FAKE_LOG"
+          echo "${HEADWAY_BUILD:+$HEADWAY_BUILD }${HEADWAY_STATIC:+static }$*" >>"$FAKE_LOG"
+          printf '%s\\n' '[1/4] Write sources' '[2/4] Compiling Low a.swift' '[3/4] Compiling High b.swift'
           [ "${FAKE_BUILD:-}" != fails ] || { echo "main.swift:1: error: broken"; exit 1; }
           [ ! -e "$FAKE_ROOT/.build/x/ModuleCache" ] || { echo "was compiled with module cache path /old"; exit 1; }
           sleep "${FAKE_BUILD_SECONDS:-0}"
-          mkdir -p "$FAKE_ROOT/.build/release"
-          program="$FAKE_ROOT/.build/release/headway"
+          while [ "$1" != --scratch-path ]; do shift; done
+          mkdir -p "$2/release"
+          program="$2/release/headway"
           printf '#!/bin/bash\\necho "in $PWD"; printf "<%%s>" "$@"; exit ${FAKE_EXIT:-7}\\n' >"$program"
           chmod +x "$program"
           ;;
         test)
-          echo "test $*" >>"$FAKE_LOG"
+          echo "${HEADWAY_BUILD:+$HEADWAY_BUILD }${HEADWAY_STATIC:+static }$*" >>"$FAKE_LOG"
           printf '%s\\n' "${FAKE_TESTS-✔ Test run with 3 tests in 1 suite passed after 0.1 seconds.}"
           exit "${FAKE_TEST_STATUS:-0}"
           ;;

@@ -3,21 +3,6 @@ import Testing
 
 /// `Scripts/headway` and `Scripts/test`, run in a copy in which Swift, git, apt and the compiler are stand-ins.
 @Suite struct ScriptTests {
-  @Test(arguments: [true, false]) func `a changed target has all later ones built again`(hasStamp: Bool) throws {
-    let (bench, targets) = (try ScriptBench(), ["Low", "Middle", "High"])
-    try bench.write(
-      "Package.swift", "house(\"Low\"),\nhouse(\n  \"Middle\", [\"Low\"]),\nhouse(\"High\", [\"Middle\"])")
-    for target in targets {
-      try bench.write("Sources/\(target)/a.swift", "")
-      try bench.write(".build/release/Modules/\(target).swiftmodule", "built")
-    }
-    if hasStamp { _ = try bench.run("Scripts/headway") }
-    let changed = bench.root.appendingPathComponent("Sources/Middle/a.swift").path
-    try FileManager.default.setAttributes([.modificationDate: Date.distantFuture], ofItemAtPath: changed)
-    _ = try bench.run("Scripts/headway")
-    #expect(targets.map { bench.read(".build/release/Modules/\($0).swiftmodule") } == ["built", "", ""])
-  }
-
   @Test func `two calls at once build once`() throws {
     let bench = try ScriptBench()
     try bench.write("twice", #"for _ in 1 2; do bash Scripts/headway & done; wait"#)
@@ -33,7 +18,42 @@ import Testing
     #expect(first.output == "in \(bench.root.path)/else where\n<run><a b><><*>")
     #expect(first.messages.contains("building"))
     #expect(bench.log.count == 1)
-    #expect(bench.log.first?.contains("--explicit-target-dependency-import-check error") == true)
+  }
+
+  @Test(arguments: [true, false])
+  func `the tests are built like the program, and leave it up to date`(hasStaticLibrary: Bool) throws {
+    let bench = try ScriptBench()
+    if hasStaticLibrary { try bench.write("swift_static/library", "") }
+    _ = try bench.run("Scripts/headway", with: ["HEADWAY_STATIC": "1"])
+    try bench.write("Sources/headway/main.swift", "print(2)")
+    _ = try bench.run("Scripts/test", with: ["HEADWAY_BUILD": "full"])
+    _ = try bench.run("Scripts/headway")
+    let build = "build --package-path \(bench.root.path) --scratch-path \(bench.root.path)/.build -c release"
+    let calls = [
+      "\(build) --product headway", "\(build) --build-tests --explicit-target-dependency-import-check error",
+      "test -c release --skip-build --disable-xctest --parallel",
+    ]
+    #expect(bench.log == calls.map { (hasStaticLibrary ? "static " : "") + $0 })
+  }
+
+  @Test func `the full build has its own folder and stamp`() throws {
+    let bench = try ScriptBench()
+    for _ in 1...2 { #expect(try bench.run("Scripts/headway", with: ["HEADWAY_BUILD": "full"]).status == 7) }
+    #expect(!bench.read(".build-full/release/headway").isEmpty && bench.read(".build/headway.stamp").isEmpty)
+    _ = try bench.run("Scripts/headway")
+    #expect(bench.log.map { $0.hasPrefix("full ") } == [true, false])
+    let unknown = try bench.run("Scripts/headway", with: ["HEADWAY_BUILD": "fast"])
+    #expect(unknown.status == 2 && unknown.messages.contains("quick or full"))
+  }
+
+  @Test func `progress is a line per target, and one line on a terminal`() throws {
+    let bench = try ScriptBench()
+    let plain = try bench.run("Scripts/headway").messages
+    #expect(plain.contains(" compiled Low\n") && plain.hasSuffix(" compiled High\n") && !plain.contains("\r"))
+    try bench.write("terminal", "rm -r .build; TERM=xterm SHELL=$BASH script -qec Scripts/headway /dev/null")
+    let drawn = try bench.run("terminal").output
+    #expect(drawn.contains(", 1 compiled, last Low\r\u{1B}[Kheadway: "), "\(drawn)")
+    #expect(drawn.contains(", 2 compiled, last High\r\u{1B}[Kin /"), "\(drawn)")
   }
 
   @Test func `a second start builds nothing until a source changes or goes`() throws {
@@ -49,9 +69,11 @@ import Testing
     try FileManager.default.removeItem(at: bench.root.appendingPathComponent("Sources/headway/Other.swift"))
     _ = try bench.run("Scripts/headway")
     #expect(bench.log.count == 3)
-    try bench.write("Package.swift", "// another package")
-    _ = try bench.run("Scripts/headway")
-    #expect(bench.log.count == 4)
+    for (index, file) in ["Package.swift", "Graphs/a.yaml", "Tutorials/a.yaml"].enumerated() {
+      try bench.write(file, "changed")
+      _ = try bench.run("Scripts/headway")
+      #expect(bench.log.count == 4 + index)
+    }
   }
 
   @Test(arguments: [("Scripts/headway", 7), ("Scripts/test", 0)] as [(String, Int32)])

@@ -1,0 +1,106 @@
+# shellcheck shell=bash
+# Builds the package, and knows whether the program is up to date. Sourced after set-up.bash, with `root` set.
+# Sets `build_folder` and `program`.
+
+: "${root:?}"
+
+# The two builds differ in their flags, so in one folder each would undo the other.
+case ${HEADWAY_BUILD:-quick} in
+  quick) build_folder=$root/.build ;;
+  full) build_folder=$root/.build-full ;;
+  *) fail "HEADWAY_BUILD is '$HEADWAY_BUILD'; it can be quick or full" ;;
+esac
+program=$build_folder/release/headway
+stamp=$build_folder/headway.stamp
+
+# The example designs and the lessons are embedded in the program.
+readonly inputs=(Package.swift Sources Graphs Tutorials)
+
+sum_of_inputs() {
+  (cd "$root" && find "${inputs[@]}" -type f -exec cksum {} + | LC_ALL=C sort | cksum | sed 's/ .*//')
+}
+
+is_current() {
+  local sum place
+  [ -x "$program" ] && [ -e "$stamp" ] || return 1
+  if read -r sum place <"$stamp" && [ "$place" != "$root" ]; then
+    # In a copy the times of files tell only in which order they were copied.
+    [ "$sum" = "$(sum_of_inputs)" ]
+  else
+    # A deleted file changes its folder, and find sees folders too.
+    [ -z "$(find "${inputs[@]/#/$root/}" -newer "$stamp" -print -quit)" ]
+  fi
+}
+
+# Every call of SwiftPM needs the same answer, or it links the program again.
+choose_linking() {
+  local shared
+  shared=$(swift -print-target-info 2>/dev/null </dev/null | sed -n 's/.*"runtimeResourcePath": "\(.*\)".*/\1/p' || true)
+  if [ -d "${shared}_static" ]; then export HEADWAY_STATIC=1; else unset HEADWAY_STATIC; fi
+}
+
+# Waits for other builds in the same folder, where the file system has locks. The lock ends with the (sub)shell.
+lock_build_folder() {
+  mkdir -p "$build_folder"
+  exec 9<"$build_folder"
+  flock 9 2>/dev/null || true
+}
+
+# Reads the output of `swift build`, which names a target when it is compiled. A terminal gets one line whose clock
+# keeps running, because a single target can take minutes; anything else gets a line per target.
+show_progress() {
+  local line='' part status clock start=$SECONDS count=0 latest=''
+  local compiled='^\[[0-9]+/[0-9]+\] Compiling ([A-Za-z0-9_]+) '
+  while :; do
+    status=0
+    IFS= read -r -t 1 part || status=$?
+    line+=$part
+    printf -v clock '%d:%02d' $(((SECONDS - start) / 60)) $(((SECONDS - start) % 60))
+    if [ "$status" = 0 ]; then
+      if [[ $line =~ $compiled && ${BASH_REMATCH[1]} != "$latest" ]]; then
+        latest=${BASH_REMATCH[1]} count=$((count + 1))
+        has_terminal || say "$clock compiled $latest"
+      fi
+      line=''
+    elif [ "$status" -le 128 ]; then
+      break
+    fi
+    if has_terminal; then printf '\r\033[Kheadway: %s, %s compiled%s' "$clock" "$count" "${latest:+, last $latest}" >&2; fi
+  done
+  if has_terminal; then printf '\r\033[K' >&2; fi
+}
+
+has_terminal() { [ -t 2 ] && [ "${TERM:-dumb}" != dumb ]; }
+
+swift_build() {
+  # The optimizer spends a sixth of its time in malloc, less with larger caches and huge pages.
+  local -x GLIBC_TUNABLES=${GLIBC_TUNABLES-glibc.malloc.hugetlb=1:glibc.malloc.tcache_count=4096}
+  swift build --package-path "$root" --scratch-path "$build_folder" -c release "$@" </dev/null 2>&1 9<&- |
+    tee "$build_folder/build.log" | show_progress
+}
+
+# Precompiled modules hold the path at which they were made.
+recover_from_move() {
+  grep -q -e 'compiled with module cache path' -e 'is defined in both .*ModuleCache' "$build_folder/build.log" || return
+  say "this folder was moved or copied after a build; building again without the old module cache"
+  find "$build_folder/" -name ModuleCache -prune -exec rm -rf {} +
+  swift_build "$@" && return
+  say "if the errors are about the old place, remove $build_folder"
+  return 1
+}
+
+# build ARGUMENT…: a release build that includes the program. Needs the lock; writes to stderr only.
+build() {
+  # Taken before the build, so that a file saved while it runs is newer than the stamp.
+  printf '%s %s\n' "$(sum_of_inputs)" "$root" | tee "$stamp.$$" >/dev/null ||
+    fail "cannot write in $build_folder: look at its permissions, the free space, and ulimit -f"
+  if swift_build "$@" || recover_from_move "$@"; then
+    mv "$stamp.$$" "$stamp"
+    return
+  fi
+  rm -f "$stamp.$$"
+  grep -av '^\[[0-9]*/[0-9]*\] ' "$build_folder/build.log" >&2 || true
+  require_proc
+  [ "$(ulimit -f)" = unlimited ] || say "files may have $(ulimit -f) KiB here; a build needs more: ulimit -f unlimited"
+  fail "the build failed"
+}

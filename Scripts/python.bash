@@ -1,17 +1,20 @@
-# A Python of the project's own, with the packages that checks from outside need. Sourced by other scripts.
+# One Python environment for all checks, with the packages of requirements.txt. Sourced after set-up.bash.
 
-# use_python NAME PACKAGE…: sets `python`, to be used for the modules behind the packages; calls `not_checked REASON`
-# where there can be none. NAME is the folder below `.build` that holds it.
+# Sets `python`, and installs the environment first if it is missing or out of date.
 use_python() {
-  local folder=$root/.build/$1
-  shift
+  local folder=$root/.build/python wanted=$root/Scripts/requirements.txt
   python=$folder/bin/python
-  # Nothing of a run stays beside the scripts.
-  export PYTHONDONTWRITEBYTECODE=1
-  [ -e "$folder/complete" ] && return
-  command -v python3 >/dev/null 2>&1 || not_checked "there is no python3"
-  python3 -m venv "$folder" >/dev/null 2>&1 || not_checked "python3 has no venv"
-  "$python" -m pip install --quiet --disable-pip-version-check "$@" >/dev/null 2>&1 </dev/null ||
-    not_checked "pip cannot install $*"
-  touch "$folder/complete"
+  # Modules are compiled when they are first used, and nothing of a run stays beside the scripts.
+  export PYTHONPYCACHEPREFIX=$folder/cache
+  mkdir -p "$folder"
+  {
+    flock 8 2>/dev/null || true
+    cmp -s "$wanted" "$folder/installed.txt" && return
+    need_tool python3 python3
+    python3 -m venv "$folder" >/dev/null 2>&1 || { install_package python3-venv && python3 -m venv "$folder" >&2; } ||
+      not_checked "python3 has no venv"
+    "$python" -m pip install --quiet --disable-pip-version-check --no-compile -r "$wanted" >&2 </dev/null ||
+      not_checked "pip cannot install $wanted"
+    cp "$wanted" "$folder/installed.txt"
+  } 8<"$folder"
 }

@@ -11,6 +11,20 @@ fail() {
   exit 2
 }
 
+# For a check that cannot be done on this machine. In CI that is a failure like any other.
+not_checked() {
+  echo "${0##*/}: not checked: $1"
+  exit 3
+}
+
+# need_tool COMMAND PACKAGE: for a check. Installs the package if the command is missing.
+need_tool() {
+  command -v "$1" >/dev/null 2>&1 && return
+  install_package "$2" && command -v "$1" >/dev/null 2>&1 && return
+  not_checked "$1 is missing. Type:
+  $(install_line "$2")"
+}
+
 require_swift() {
   local version
   if ! command -v swift >/dev/null 2>&1; then
@@ -88,9 +102,13 @@ install_package() {
     command -v sudo >/dev/null 2>&1 && sudo -n true >/dev/null 2>&1 || return 1
     as_root='sudo -n'
   fi
-  $as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq "$1" </dev/null >/dev/null 2>&1 && return
-  $as_root env DEBIAN_FRONTEND=noninteractive apt-get update -qq </dev/null >&2 &&
-    $as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq "$1" </dev/null >&2
+  {
+    # Steps of CI run at the same time, and a second apt would fail instead of waiting.
+    flock 7 2>/dev/null || true
+    $as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq "$1" </dev/null >/dev/null 2>&1 && return
+    $as_root env DEBIAN_FRONTEND=noninteractive apt-get update -qq </dev/null >&2 &&
+      $as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq "$1" </dev/null >&2
+  } 7<"$(command -v apt-get)"
 }
 
 require_everything() {

@@ -1,4 +1,4 @@
-"""Broken designs, and what `headway fix` makes of them. Called by `check-fixes`."""
+"""Broken designs, and what `headway fix` makes of them. Called by `check-library`."""
 
 import argparse
 import collections
@@ -9,6 +9,7 @@ import re
 import subprocess
 import sys
 import tempfile
+from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 
 import yaml
@@ -21,13 +22,13 @@ FOUND = ("holds", "passes")
 BUDGET = 6000
 
 
-def designs(root, every):
+def designs(root: pathlib.Path, every: int) -> Iterator[tuple[str, str, list[str]]]:
     """(group, name, texts): of the texts the first that loads counts."""
     library = sorted((root / "Graphs").rglob("*.yaml"))
     for group, paths in (("library", library), ("reports", sorted((root / "Tests/Fixtures/reports").glob("*.yaml")))):
         for path in paths:
             yield group, str(path.relative_to(root)), [path.read_text(encoding="utf-8")]
-    copies = [(path, *mutant) for path in library for mutant in mutants(core_yaml.load(path))]
+    copies = [(path, kind, wrong) for path in library for kind, wrong in mutants(core_yaml.load(path))]
     for path, (mistake, place), wrong in copies[::every]:
         # A scenario may strike at the very step that the mistake removed.
         graphs = (wrong, {key: value for key, value in wrong.items() if key != "scenarios"})
@@ -35,17 +36,20 @@ def designs(root, every):
         yield "wrong copies", f"{path.relative_to(root)}: {mistake}: {place}", texts
 
 
-def run(program, command, path, *options):
+def run(program: pathlib.Path, command: str, path: pathlib.Path, *options: str) -> subprocess.CompletedProcess[bytes]:
     return subprocess.run(
         [program, command, str(path), "--format", "json", "--quiet", "--jobs", "1", *options],
-        capture_output=True, stdin=subprocess.DEVNULL, check=False)
+        capture_output=True,
+        stdin=subprocess.DEVNULL,
+        check=False,
+    )
 
 
-def comments(text):
+def comments(text: str) -> collections.Counter[str]:
     return collections.Counter(re.findall(r"(?:^|\s)(#.*)", text))
 
 
-def outcome(program, path, texts):
+def outcome(program: pathlib.Path, path: pathlib.Path, texts: list[str]) -> tuple[str, str]:
     """One of `sound`, `holds`, `passes` (its check), `none` and `wrong`, with what there is to say."""
     for text in texts:
         path.write_text(text, encoding="utf-8")
@@ -67,16 +71,18 @@ def outcome(program, path, texts):
     return "passes" if remedy["stillBroken"] else "holds", remedy["title"]
 
 
-def share(name, counts):
+def share(name: str, counts: collections.Counter[str]) -> float:
     broken = sum(counts.values()) - counts["sound"]
     found = sum(counts[word] for word in FOUND)
     percent = 100 * found / broken if broken else 0
-    print(f"{name}: a remedy for {found} of {broken} broken designs, {percent:.1f} %;"
-          f" {counts['passes']} of them leave what the file declares")
+    print(
+        f"{name}: a remedy for {found} of {broken} broken designs, {percent:.1f} %;"
+        f" {counts['passes']} of them leave what the file declares"
+    )
     return percent
 
 
-def main():
+def main() -> None:
     parser = argparse.ArgumentParser()
     parser.add_argument("root", type=pathlib.Path)
     parser.add_argument("--list", action="store_true")
@@ -84,10 +90,12 @@ def main():
     parser.add_argument("--every", type=int, default=1)
     asked = parser.parse_args()
     program = asked.root / ".build/release/headway"
-    counts = collections.defaultdict(collections.Counter)
+    counts: dict[str, collections.Counter[str]] = collections.defaultdict(collections.Counter)
     with tempfile.TemporaryDirectory() as folder, ThreadPoolExecutor(os.cpu_count()) as pool:
-        jobs = [(group, name, pool.submit(outcome, program, pathlib.Path(folder) / f"{number}.yaml", texts))
-                for number, (group, name, texts) in enumerate(designs(asked.root, asked.every))]
+        jobs = [
+            (group, name, pool.submit(outcome, program, pathlib.Path(folder) / f"{number}.yaml", texts))
+            for number, (group, name, texts) in enumerate(designs(asked.root, asked.every))
+        ]
         for group, name, job in jobs:
             word, detail = job.result()
             counts[group][word] += 1
@@ -95,7 +103,7 @@ def main():
                 print(f"{word:7} {name}: {detail}", flush=True)
     for group, tally in counts.items():
         share(group, tally)
-    total = sum(counts.values(), collections.Counter())
+    total: collections.Counter[str] = sum(counts.values(), collections.Counter())
     percent = share("all", total)
     sys.exit(2 if total["wrong"] else 0 if percent >= asked.least else 1)
 

@@ -1,4 +1,4 @@
-"""What the structure of a graph foretells, against what its runs show. Called by `check-forecast`."""
+"""What the structure of a graph foretells, against what its runs show. Called by `check-library`."""
 
 import collections
 import json
@@ -10,7 +10,7 @@ def report(headway, *arguments):
     """Findings are no failure here; input that cannot be judged is."""
     run = subprocess.run([headway, *arguments, "--format", "json", "--quiet"], capture_output=True, text=True)
     if run.returncode not in (0, 1, 3):
-        sys.exit(f"check-forecast: headway {arguments[0]} ended with {run.returncode}\n{run.stderr}")
+        sys.exit(f"check-library: headway {arguments[0]} ended with {run.returncode}\n{run.stderr}")
     return json.loads(run.stdout)["graphs"]
 
 

@@ -1,4 +1,4 @@
-"""Wrong copies of graph files, and what a check says of them. Called by `check-mutants`."""
+"""Wrong copies of graph files, and what a check says of them. Called by `check-library`."""
 
 import argparse
 import copy

@@ -4,12 +4,31 @@ import Testing
 /// `.ci/run` in a copy in which everything it builds is a stand-in: what stops it, and what its last line is.
 @Suite struct MergeCheckTests {
   /// They would refuse the stand-ins for git and the program, so they get stand-ins of their own.
-  private static let needingRealTools = ["Scripts/check-lint", "Scripts/check-promises"]
+  private static let needingRealTools = ["lint", "promises", "formats", "library", "package"]
+    .map { "Scripts/check-\($0)" }
 
-  @Test(arguments: needingRealTools)
-  func `findings and broken promises stop it`(script: String) throws {
-    let result = try check { try $0.write(script, "#!/bin/bash\nexit 1\n") }
-    #expect(result.output.hasSuffix("== failed: \(script) (exit code 1)\n"))
+  @Test(arguments: needingRealTools, [1, 3] as [Int32])
+  func `a check that fails or cannot be done stops it`(script: String, status: Int32) throws {
+    let result = try check { try $0.write(script, "#!/bin/bash\necho the reason >&2; exit \(status)\n") }
+    #expect(result.status == status && result.output.contains("== \(script)\nthe reason\n"))
+    #expect(result.output.hasSuffix("== failed: \(script) (exit code \(status))\n"))
+  }
+
+  @Test func `the table has the time of every check`() throws {
+    let rows = try check { _ in }.output.matches(of: /\n +\d+ +\d+  (Scripts\/check-\w+)/).map { String($0.1) }
+    let scripts = try FileManager.default.contentsOfDirectory(atPath: ProjectFiles.root.path + "/Scripts")
+    #expect(rows.sorted() == scripts.filter { $0.hasPrefix("check-") }.map { "Scripts/\($0)" }.sorted())
+  }
+
+  @Test func `a failure stops the steps that run beside it`() throws {
+    let bench = try ScriptBench()
+    // The check holds a lock until it is stopped, and the build fails once the check has started.
+    try bench.write("Scripts/check-lint", "#!/bin/bash\nexec flock held bash -c 'echo >started; sleep 60'\n")
+    try bench.write("Scripts/headway", "#!/bin/bash\nread -r <started; exit 2\n")
+    // A child of the test runner inherits blocked signals.
+    try bench.write("steps", "mkfifo started; env --default-signal .ci/run; flock --timeout 30 held echo stopped")
+    let output = try bench.run("steps").output
+    #expect(output.hasSuffix("== failed: Scripts/headway --version (exit code 2)\nstopped\n"), "\(output)")
   }
 
   @Test func `the closing line of the tests comes last`() throws {
@@ -33,7 +52,7 @@ import Testing
   }
 
   @Test func `a graph that does not hold stops it`() throws {
-    let result = try check(with: ["FAKE_EXIT": "1"]) { _ in }
+    let result = try check { try $0.write("Scripts/headway", "#!/bin/bash\n[ $1 != check ]\n") }
     #expect(result.status == 1)
     #expect(result.output.hasSuffix("== failed: Scripts/headway check Graphs (exit code 1)\n"))
   }
@@ -61,7 +80,6 @@ import Testing
     with settings: [String: String] = [:], prepare: (ScriptBench) throws -> Void
   ) throws -> ScriptBench.Result {
     let bench = try ScriptBench()
-    try bench.write("Graphs/a.yaml", "name: a\n")
     try bench.write("README.md", "```sh\n$ echo hi\nhi\n```\n")
     try bench.write("Scripts/protocols.txt", "# none\n")
     // What the stand-in for the program says to `explain`.

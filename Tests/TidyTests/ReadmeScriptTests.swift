@@ -1,6 +1,6 @@
 import Testing
 
-/// `Scripts/check-readme` on small READMEs: what it runs, what it compares, what it rewrites.
+/// `Scripts/check-docs` on small READMEs: what it runs, what it compares, what it rewrites.
 @Suite struct ReadmeScriptTests {
   @Test func `shown output that is printed passes`() throws {
     let result = try check(
@@ -54,7 +54,7 @@ import Testing
     let bench = try ScriptBench()
     try bench.write("Graphs/a.yaml", "name: a\n")
     try bench.write("README.md", "```sh\n$ echo x >>Graphs/a.yaml; cat Graphs/a.yaml\nname: a\nx\n```\n")
-    #expect(try bench.run("Scripts/check-readme").status == 0)
+    #expect(try bench.run("Scripts/check-docs", ["README.md"]).status == 0)
     #expect(bench.read("Graphs/a.yaml") == "name: a\n")
   }
 
@@ -86,7 +86,7 @@ import Testing
       """
     try bench.write("Scripts/headway", program)
     try bench.write("README.md", prose)
-    #expect(try bench.run("Scripts/check-readme").output.hasSuffix("README: \(tally)\n"))
+    #expect(try bench.run("Scripts/check-docs", ["README.md"]).output.hasSuffix("README: \(tally)\n"))
   }
 
   @Test func `a block that never ends fails`() throws {
@@ -98,7 +98,7 @@ import Testing
   ) throws -> (result: ScriptBench.Result, text: String) {
     let bench = try ScriptBench()
     try bench.write("README.md", readme + "\n")
-    let result = try bench.run("Scripts/check-readme", accepting ? ["--accept"] : [])
+    let result = try bench.run("Scripts/check-docs", (accepting ? ["--accept"] : []) + ["README.md"])
     return (result, bench.read("README.md"))
   }
 }

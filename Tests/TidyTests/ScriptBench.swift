@@ -18,8 +18,8 @@ final class ScriptBench {
   /// What the scripts use of the system.
   private static let systemTools = [
     "awk", "bash", "basename", "cat", "cksum", "cmp", "cp", "diff", "dirname", "env", "find", "flock", "grep", "head",
-    "ln", "mkdir", "mktemp", "mv", "readlink", "rm", "script", "sed", "sleep", "sort", "stty", "tail", "tee",
-    "timeout", "touch",
+    "ln", "mkdir", "mkfifo", "mktemp", "mv", "nice", "readlink", "rm", "script", "sed", "sleep", "sort", "stty", "tail",
+    "tee", "timeout", "touch",
   ]
 
   init() throws {

@@ -3,7 +3,7 @@ import ProgressGraph
 
 /// Which anomalies one fault can show in a design, by the tables of failures.
 ///
-/// It must never miss one that a run shows, and may name one that none does: `Scripts/check-forecast` compares it with
+/// It must never miss one that a run shows, and may name one that none does: `Scripts/check-library` compares it with
 /// the fault search over the whole library and tells how often each code came true.
 struct Forecast {
   private let wiring: Wiring

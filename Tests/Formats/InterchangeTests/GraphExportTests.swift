@@ -7,7 +7,7 @@ import Screen
 import Testing
 
 /// Method: two designs, one with everything there is to draw and one whose names try to break out of their quotes, in
-/// every language. What other programs make of the files is checked by `Scripts/check-exports`.
+/// every language. What other programs make of the files is checked by `Scripts/check-formats`.
 @Suite struct GraphExportTests {
   private func text(_ design: String, _ format: ExportFormat) throws -> String {
     String(decoding: try #require(format.bytes(of: Designs.graph(design))), as: UTF8.self)

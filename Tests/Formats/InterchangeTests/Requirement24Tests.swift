@@ -6,7 +6,7 @@ import Primitives
 import ProgressGraph
 import Testing
 
-/// Exports say what happened, in documents that their programs accept. `Scripts/check-exports` gives them to those
+/// Exports say what happened, in documents that their programs accept. `Scripts/check-formats` gives them to those
 /// programs; here stands what they would pass over in silence: an arrow that is not drawn, a state that is another
 /// run's.
 @Suite struct Requirement24Tests {

@@ -3,7 +3,7 @@ import Testing
 
 @testable import Reporting
 
-/// What code scanning and Jenkins accept and show. `Scripts/check-reports` holds real reports against the same limits.
+/// What code scanning and Jenkins accept and show. `Scripts/check-formats` holds real reports against the same limits.
 @Suite struct ReaderLimitTests {
   /// A record that fails 6,000 times; what matters stands in the middle, where cutting at either end would lose it.
   private static let longRun: [TraceEvent] = {

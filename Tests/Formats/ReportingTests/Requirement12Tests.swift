@@ -7,7 +7,7 @@ import Testing
 /// Pipelines can rely on every format.
 ///
 /// Method: the hand-built report of `Sample` in the formats that other tools read, as whole pages where they are short
-/// and by their structure where not. `Scripts/check-reports` holds real reports against the official schemas.
+/// and by their structure where not. `Scripts/check-formats` holds real reports against the official schemas.
 @Suite struct Requirement12Tests {
   private func text(_ bytes: [UInt8]) -> String { String(decoding: bytes, as: UTF8.self) }
 

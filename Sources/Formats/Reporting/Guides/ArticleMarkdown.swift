@@ -1,6 +1,6 @@
 /// Articles as pages for a repository: each with its design, and what the program says to it.
 public enum ArticleMarkdown {
-  /// Where a command's output belongs stands `…`, for whoever runs it and fills it in (`Scripts/check-concepts`).
+  /// Where a command's output belongs stands `…`, for whoever runs it and fills it in (`Scripts/check-docs`).
   public static func bytes(of article: Article) -> [UInt8] {
     // A term is its meaning, which begins with the title.
     let isTerm = article.kind == .term

@@ -119,6 +119,8 @@ let tests: [Module] = [
   test("Logs/KafkaLogTests", "LabTesting LogBench", data: "Transcripts"),
   test("Logs/BookKeeperLogTests", "LabTesting LogBench", data: "Transcripts"),
   test("Logs/VirtualLogTests", "LabTesting LogBench", data: "Transcripts"),
+  test("Logs/SequencedLogTests", "LabTesting LogBench", data: "Transcripts"),
+  test("Logs/ObjectLogTests", "LabTesting LogBench", data: "Transcripts"),
   test("Logs/LogDescriptorsTests", "LogBench"),
   test("Logs/LogBenchTests", "LabTesting LogBench"),
   test("Design/ProgressGraphTests", "GraphFile"),

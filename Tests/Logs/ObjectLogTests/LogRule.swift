@@ -1,0 +1,1 @@
+../SequencedLogTests/LogRule.swift

@@ -1,0 +1,1 @@
+../SequencedLogTests/LogStage.swift

@@ -37,10 +37,12 @@ let layers: [[Module]] = [
     hot("Logs/IdealLog", "LogContract MachineContract Primitives"),
     hot("Engine/GraphNodes", "LogContract MachineContract Primitives ProgressGraph"),
     hot("Engine/Properties", "MachineContract Primitives ProgressGraph"),
+    cold("Design/Infrastructure", "GraphFile Primitives ProgressGraph"),
     cold("Design/DesignRules", "CouplingAnalysis Primitives ProgressGraph"),
   ],
   [
     cold("Logs/LogPictures", "\(protocols) ClusterModel IdealLog LogContract MachineContract Primitives Quorums"),
+    cold("Engine/Results", "GraphNodes MachineContract Primitives ProgressGraph Properties"),
     cold("Design/DesignDiff", "CouplingAnalysis DesignRules Primitives ProgressGraph"),
   ],
   [
@@ -53,7 +55,6 @@ let layers: [[Module]] = [
       "Logs/LogBench",
       """
       \(protocols) ClusterModel Exploration LogContract LogDescriptors LogPictures MachineContract Primitives Quorums
-      Simulation
       """),
     hot(
       "Engine/LabWorld",
@@ -65,40 +66,62 @@ let layers: [[Module]] = [
     hot(
       "Engine/LabEngine",
       """
-      ClusterModel CouplingAnalysis DesignDiff DesignRules Exploration GraphFile GraphNodes LabWorld LogContract
-      LogPictures MachineContract Primitives ProgressGraph Properties Simulation
+      ClusterModel GraphFile GraphNodes Infrastructure LabWorld LogPictures MachineContract Primitives ProgressGraph
+      Properties Results Simulation
       """)
   ],
   [
-    cold("Engine/Remedies", "CouplingAnalysis DesignRules GraphFile LabEngine Primitives ProgressGraph")
+    hot(
+      "Engine/Checking",
+      """
+      ClusterModel CouplingAnalysis DesignDiff DesignRules Exploration GraphFile GraphNodes Infrastructure LabEngine
+      LabWorld MachineContract Primitives ProgressGraph Properties Results Simulation
+      """)
+  ],
+  [
+    cold(
+      "Engine/Stepping",
+      """
+      Checking ClusterModel GraphFile GraphNodes Infrastructure LabEngine LabWorld LogContract LogPictures
+      MachineContract Primitives ProgressGraph Properties Results Simulation
+      """),
+    cold(
+      "Engine/Remedies",
+      "Checking CouplingAnalysis DesignRules GraphFile Infrastructure LabEngine Primitives ProgressGraph Results"),
   ],
   [
     cold(
       "Formats/Reporting",
       """
-      CouplingAnalysis DesignDiff DesignRules GraphDrawing GraphNodes LabEngine LogBench LogPictures MachineContract
-      Primitives ProgressGraph Remedies
+      Checking CouplingAnalysis DesignDiff DesignRules GraphDrawing GraphNodes LabEngine LogBench LogPictures
+      MachineContract Primitives ProgressGraph Remedies Results Stepping
       """)
   ],
   [
-    cold("Formats/Interchange", "GraphDrawing GraphFile LabEngine Primitives ProgressGraph Reporting Screen"),
+    cold(
+      "Formats/Interchange",
+      "GraphDrawing GraphFile LabEngine Primitives ProgressGraph Reporting Results Screen Stepping"),
     cold(
       "Terminal/Lessons",
-      "CouplingAnalysis DesignRules GraphFile LabEngine LogBench LogPictures Primitives ProgressGraph Reporting"),
+      """
+      Checking CouplingAnalysis DesignRules GraphFile LabEngine LogBench LogPictures Primitives ProgressGraph Reporting
+      Results Stepping
+      """),
   ],
   [
     cold(
       "Terminal/LabUI",
       """
-      CouplingAnalysis GraphDrawing LabEngine Lessons LogPictures Primitives ProgressGraph Remedies Reporting Screen
+      Checking CouplingAnalysis GraphDrawing LabEngine Lessons LogPictures Primitives ProgressGraph Remedies Reporting
+      Results Screen Stepping
       """)
   ],
   [
     cold(
       "headway",
       """
-      ArgumentParser Curses DesignDiff DesignRules Interchange LabEngine LabUI Lessons LogBench Primitives
-      ProgressGraph Remedies Reporting Screen
+      ArgumentParser Checking Curses DesignDiff DesignRules Interchange LabEngine LabUI Lessons LogBench Primitives
+      ProgressGraph Remedies Reporting Results Screen Stepping
       """)
   ],
   [
@@ -112,7 +135,7 @@ let tests: [Module] = [
   test("Kernel/PrimitivesTests", "Primitives"),
   test("Kernel/ClusterModelTests", "LabTesting"),
   test("Kernel/SimulationTests", "LabTesting Reporting"),
-  test("Kernel/ExplorationTests", "LabTesting LabEngine LogBench"),
+  test("Kernel/ExplorationTests", "LabTesting Checking LogBench"),
   test("Logs/QuorumsTests", "Quorums"),
   test("Logs/RaftLogTests", "LabTesting LogBench", data: "Transcripts"),
   test("Logs/MultiPaxosLogTests", "LabTesting LogBench", data: "Transcripts"),
@@ -124,7 +147,7 @@ let tests: [Module] = [
   test("Logs/LogDescriptorsTests", "LogBench"),
   test("Logs/LogBenchTests", "LabTesting LogBench"),
   test("Design/ProgressGraphTests", "GraphFile"),
-  test("Design/GraphFileTests", "LabTesting GraphFile", data: "Fixtures"),
+  test("Design/GraphFileTests", "LabTesting Infrastructure", data: "Fixtures"),
   test("Design/CouplingAnalysisTests", "LabTesting CouplingAnalysis GraphFile"),
   test("Design/DesignRulesTests", "LabTesting DesignRules GraphFile"),
   test("Design/DesignDiffTests", "LabTesting DesignDiff GraphFile"),
@@ -150,7 +173,7 @@ let package = Package(
   products: [
     .executable(name: "headway", targets: ["Main"]),
     // For `Benchmarks`, a package of its own, so that only those who run it build it.
-    .library(name: "HeadwayKernel", targets: ["LabEngine", "GraphDrawing"]),
+    .library(name: "HeadwayKernel", targets: ["Stepping", "GraphDrawing"]),
   ],
   dependencies: [
     .package(url: "https://github.com/apple/swift-argument-parser", exact: "1.8.2")

@@ -1,6 +1,7 @@
 import Foundation
 import LabEngine
 import Reporting
+import Stepping
 import Testing
 
 /// What a released program stored opens, whole. The files lie in `Tests/Fixtures/stored`, as that program wrote them.

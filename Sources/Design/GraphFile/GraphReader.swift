@@ -6,7 +6,6 @@ public enum GraphReader {
   ///
   /// - Parameter file: how messages name the file; nothing is opened.
   public static func decode(_ bytes: [UInt8], file: String) -> Decoded {
-    if let bundle = FileBundle(bytes) { return Infrastructure.decode(bundle, file: file) }
     var decoded = read(bytes, file: file)
     guard decoded.graph == nil else { return decoded }
     decoded.diagnostics = PastedText.explain(decoded.diagnostics, of: decoded.source) {
@@ -31,7 +30,7 @@ public enum GraphReader {
     return assemble(root, findings)
   }
 
-  static func assemble(_ root: Item, _ findings: Findings) -> Decoded {
+  package static func assemble(_ root: Item, _ findings: Findings) -> Decoded {
     let source = findings.source
     var assembly = GraphAssembly(findings: findings, root: Respelling.canonical(root, as: .table(Tables.graph)))
     assembly.readGraph()
@@ -67,6 +66,17 @@ public struct Decoded: Sendable {
   public var source: SourceText
   /// Nil for a design that was not read out of infrastructure files.
   public var platform: PlatformReading?
+
+  package init(
+    graph: Graph? = nil, diagnostics: [Diagnostic], sources: SourceMap, source: SourceText,
+    platform: PlatformReading? = nil
+  ) {
+    self.graph = graph
+    self.diagnostics = diagnostics
+    self.sources = sources
+    self.source = source
+    self.platform = platform
+  }
 }
 
 extension GraphReader {

@@ -6,17 +6,17 @@ public import Primitives
 /// target, a dead-letter queue) points at what implies it. Indexed like the graph's own arrays.
 public struct SourceMap: Sendable {
   public let source: SourceText
-  var root = Item(content: .empty, place: .start)
+  package var root = Item(content: .empty, place: .start)
   /// Of a design out of infrastructure files: as it is written, and the parameters that it could settle.
-  var overlay = Item.nothing
-  var openParameters: [String] = []
+  package var overlay = Item.nothing
+  package var openParameters: [String] = []
   var nodes: [Pair] = []
   var channels: [Pair] = []
   var handlers: [Pair] = []
-  var steps: [Item] = []
+  package var steps: [Item] = []
   var scenarios: [Pair] = []
 
-  init(source: SourceText) { self.source = source }
+  package init(source: SourceText) { self.source = source }
 
   // MARK: Nodes, channels, handlers
 

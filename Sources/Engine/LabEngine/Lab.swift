@@ -1,10 +1,12 @@
 import ClusterModel
 package import GraphFile
 import GraphNodes
+import Infrastructure
 import LabWorld
 import Primitives
 public import ProgressGraph
 import Properties
+public import Results
 
 /// A graph file as the engine works with it: the graph, where everything stands in the file, and what the reader says.
 public struct LoadedGraph: Sendable {
@@ -16,6 +18,11 @@ public struct LoadedGraph: Sendable {
   public let diagnostics: [DiagnosticReport]
   package let decoded: Decoded
 
+  package init(file: String, graph: Graph?, diagnostics: [DiagnosticReport], decoded: Decoded) {
+    (self.file, self.graph, self.diagnostics) = (file, graph, diagnostics)
+    self.decoded = decoded
+  }
+
   /// The file's text, as it was read.
   public var text: String { decoded.source.text }
 
@@ -24,6 +31,17 @@ public struct LoadedGraph: Sendable {
     if let graph = decoded.graph { return graph.name }
     let last = file.split(separator: "/").last.map(String.init) ?? file
     return last.hasSuffix(".yaml") ? String(last.dropLast(5)) : last
+  }
+
+  /// True where the two differ only in what no run depends on: comments, layout, summaries, waivers, budgets.
+  public func runsLike(_ other: LoadedGraph) -> Bool {
+    func bare(_ graph: Graph) -> Graph {
+      var graph = graph
+      (graph.summary, graph.waivers, graph.budgets) = ("", [], [])
+      for position in graph.scenarios.indices { graph.scenarios[position].summary = "" }
+      return graph
+    }
+    return graph.map(bare) == other.graph.map(bare)
   }
 }
 
@@ -42,7 +60,7 @@ public struct RunOptions: Equatable, Sendable {
 public enum Lab {
   /// Reads a graph.
   public static func load(_ bytes: [UInt8], file: String) -> LoadedGraph {
-    let decoded = GraphReader.decode(bytes, file: file)
+    let decoded = Infrastructure.decode(bytes, file: file)
     var lines = QuotedLines(source: decoded.source)
     return LoadedGraph(
       file: file, graph: decoded.graph,
@@ -59,13 +77,13 @@ public enum Lab {
 }
 
 /// The lines that diagnostics quote, each held once: ten thousand mistakes may lie in one line of four megabytes.
-struct QuotedLines {
+package struct QuotedLines {
   let source: SourceText
   private var texts: [Int: String] = [:]
 
-  init(source: SourceText) { self.source = source }
+  package init(source: SourceText) { self.source = source }
 
-  mutating func span(_ span: GraphFile.SourceSpan) -> SourceSpan {
+  package mutating func span(_ span: GraphFile.SourceSpan) -> Results.SourceSpan {
     var text = texts[span.line] ?? source.line(span.line)
     // A plan is one line of megabytes, which tells nobody anything and would be copied with each finding.
     if text.utf8.count > 10_000, source.part(withLine: span.line) != nil { text = "" }
@@ -92,8 +110,8 @@ extension DiagnosticReport {
   }
 }
 
-extension LabEngine.SourceSpan {
-  init(_ span: GraphFile.SourceSpan, in source: SourceText) {
+extension Results.SourceSpan {
+  package init(_ span: GraphFile.SourceSpan, in source: SourceText) {
     var lines = QuotedLines(source: source)
     self = lines.span(span)
   }

@@ -1,7 +1,9 @@
+import Checking
 import DesignRules
-public import LabEngine
+import LabEngine
 import Primitives
 import ProgressGraph
+public import Results
 
 extension FilePatch {
   /// The first edit that ends a finding or an anomaly in an example: what `headway fix` would try there. Nil where

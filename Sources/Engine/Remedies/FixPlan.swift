@@ -1,14 +1,17 @@
+public import Checking
 public import DesignRules
 import GraphFile
+import Infrastructure
 public import LabEngine
 import Primitives
 import ProgressGraph
+public import Results
 
 /// What a design is to be made to pass: a check with every single fault, under these options.
 public struct FixRequest: Sendable {
   public var run: RunOptions
   public var rules: RuleOptions
-  public var failOn = LabEngine.Severity.error
+  public var failOn = Results.Severity.error
   public var savedRuns: [SavedRun] = []
   /// False asks only for the first design that passes the check, whatever the file declares.
   public var isThorough = true

@@ -1,6 +1,8 @@
+public import Checking
 import DesignRules
 public import LabEngine
 import Primitives
+public import Results
 
 extension GraphReport {
   /// A design whose check takes more runs than this is not searched beside it.

@@ -1,4 +1,5 @@
 import GraphFile
+import Infrastructure
 import LabEngine
 import Primitives
 import ProgressGraph

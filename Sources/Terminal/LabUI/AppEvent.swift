@@ -1,9 +1,12 @@
+public import Checking
 public import LabEngine
 public import Lessons
 public import ProgressGraph
 public import Remedies
 public import Reporting
+public import Results
 public import Screen
+public import Stepping
 
 /// What reaches the lab from outside.
 public enum AppEvent: Sendable {

@@ -1,9 +1,10 @@
 import CouplingAnalysis
 import GraphDrawing
-public import LabEngine
+import LabEngine
 import Primitives
 public import ProgressGraph
 public import Screen
+public import Stepping
 
 /// The panes, by the digit that focuses them.
 public enum Pane: Int, CaseIterable, Sendable {

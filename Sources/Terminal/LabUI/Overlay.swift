@@ -5,6 +5,7 @@ import Primitives
 import ProgressGraph
 import Reporting
 import Screen
+import Stepping
 
 /// What the places of the graph tell beside their names.
 public enum Overlay: CaseIterable, Sendable {

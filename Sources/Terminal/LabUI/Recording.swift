@@ -1,5 +1,6 @@
-public import LabEngine
+import LabEngine
 public import Screen
+public import Stepping
 
 /// The frames that the lab shows while it plays a branch, without a terminal or a clock.
 public struct Recording: Sequence, IteratorProtocol {

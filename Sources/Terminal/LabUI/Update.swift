@@ -4,6 +4,7 @@ import Lessons
 import Remedies
 import Reporting
 import Screen
+import Stepping
 
 /// The one place where the state of the lab changes. Effects are returned, never performed.
 public func update(_ state: inout AppState, _ event: AppEvent) -> [Command] {

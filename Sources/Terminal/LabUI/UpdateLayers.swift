@@ -1,7 +1,9 @@
 import LabEngine
 import Primitives
 import ProgressGraph
+import Results
 import Screen
+import Stepping
 
 /// Keys while a menu or a prompt is open.
 extension AppState {

@@ -3,7 +3,9 @@ import LabEngine
 import LogPictures
 import ProgressGraph
 import Reporting
+import Results
 public import Screen
+import Stepping
 
 /// Draws the state into a grid of its size. A pure function: the same state gives the same cells.
 public func view(_ state: AppState, into grid: inout Grid) {

@@ -1,4 +1,5 @@
 import LabEngine
+import Stepping
 
 /// Reads an expression.
 ///

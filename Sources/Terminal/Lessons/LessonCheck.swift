@@ -1,6 +1,7 @@
 import LabEngine
 public import Primitives
 import ProgressGraph
+import Stepping
 
 /// Proves that a lesson works, step by step, as its author could not do by looking.
 ///

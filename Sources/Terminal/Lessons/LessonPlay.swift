@@ -2,6 +2,8 @@ public import LabEngine
 import LogBench
 public import Primitives
 import Reporting
+public import Results
+import Stepping
 
 /// How far somebody has come in a lesson, and what the lesson says to what they do.
 ///

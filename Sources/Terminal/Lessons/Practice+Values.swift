@@ -4,6 +4,8 @@ import LogBench
 import LogPictures
 import ProgressGraph
 import Reporting
+import Results
+import Stepping
 
 /// What an expression comes to.
 enum Value: Equatable, Sendable {

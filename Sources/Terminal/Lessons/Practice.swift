@@ -1,3 +1,4 @@
+import Checking
 import CouplingAnalysis
 import DesignRules
 public import LabEngine
@@ -5,6 +6,8 @@ public import LogBench
 import Primitives
 public import ProgressGraph
 import Reporting
+public import Results
+public import Stepping
 
 /// The lab as a lesson sees it: a design, a session on it, and what the learner has looked at and found out.
 ///

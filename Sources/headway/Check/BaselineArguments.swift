@@ -2,6 +2,7 @@ import ArgumentParser
 import DesignRules
 import LabEngine
 import Reporting
+import Results
 
 /// What was wrong before, so that only new problems fail.
 struct BaselineArguments: ParsableArguments {

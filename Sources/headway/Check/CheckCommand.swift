@@ -1,8 +1,10 @@
 import ArgumentParser
+import Checking
 import Glibc
 import LabEngine
 import Remedies
 import Reporting
+import Results
 
 /// Every design named, read and broken in every single way: the command of pipelines.
 struct CheckCommand: ParsableCommand {

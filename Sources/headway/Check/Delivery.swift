@@ -2,6 +2,7 @@ import ArgumentParser
 import Glibc
 import LabEngine
 import Reporting
+import Results
 
 /// Takes a finished report to where it was asked for, and ends the command with its exit code.
 struct Delivery {

@@ -1,7 +1,9 @@
 import ArgumentParser
+import Checking
 import DesignRules
 import LabEngine
 import Reporting
+import Results
 
 /// Joins what several machines found into the report that one would have written.
 struct MergeCommand: ParsableCommand {

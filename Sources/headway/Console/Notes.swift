@@ -1,4 +1,5 @@
 import LabEngine
+import Results
 
 /// What a person should know beside the result, one line each on stderr.
 struct Notes {

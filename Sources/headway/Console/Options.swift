@@ -1,7 +1,8 @@
 public import ArgumentParser
-public import LabEngine
+import LabEngine
 import Primitives
 import Reporting
+import Results
 
 /// How a report is printed and where it goes.
 struct OutputOptions: ParsableArguments {

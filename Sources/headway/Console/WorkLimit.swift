@@ -1,4 +1,5 @@
 import LabEngine
+import Results
 import Synchronization
 
 /// Decides whether long work may go on: until a signal comes, the time is over, or the states are used up. One limit

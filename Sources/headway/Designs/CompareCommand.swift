@@ -1,6 +1,8 @@
 import ArgumentParser
+import Checking
 import LabEngine
 import Reporting
+import Results
 
 /// Several designs of one system under the same faults, side by side.
 struct CompareCommand: ParsableCommand {

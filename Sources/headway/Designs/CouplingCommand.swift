@@ -1,6 +1,7 @@
 import ArgumentParser
 import LabEngine
 import Reporting
+import Results
 
 /// How tightly the parts of a design hang together, from its structure alone.
 struct CouplingCommand: ParsableCommand {

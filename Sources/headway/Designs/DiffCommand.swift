@@ -1,4 +1,5 @@
 public import ArgumentParser
+import Checking
 public import DesignDiff
 import LabEngine
 import Primitives

@@ -1,8 +1,10 @@
 import ArgumentParser
+import Checking
 import LabEngine
 import Primitives
 import Remedies
 import Reporting
+import Results
 
 /// From what a check finds to a design that holds.
 struct FixCommand: ParsableCommand {

@@ -1,6 +1,8 @@
 public import ArgumentParser
+import Checking
 public import Interchange
 import LabEngine
+import Results
 
 /// A graph file made of what another program knows.
 struct ImportCommand: ParsableCommand {

@@ -1,4 +1,5 @@
 import LabEngine
+import Results
 
 /// One graph file as the command line named it: its bytes, or the report that says why there are none.
 enum GraphInput {

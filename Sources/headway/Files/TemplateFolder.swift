@@ -1,4 +1,6 @@
+import Checking
 import LabEngine
+import Results
 
 /// The folder of an infrastructure file or an overlay: all of the disk that reading it may touch.
 struct TemplateFolder {

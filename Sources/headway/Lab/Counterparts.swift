@@ -3,6 +3,8 @@ import LabEngine
 import LabUI
 import Primitives
 import ProgressGraph
+import Results
+import Stepping
 
 /// Designs to be shown beside the one that a lab is open on.
 enum Counterparts {

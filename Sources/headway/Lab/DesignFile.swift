@@ -1,5 +1,7 @@
+import Checking
 import Glibc
 import LabEngine
+import Results
 
 /// The file of the design that a lab is open on, which anybody may write at any time.
 struct DesignFile {

@@ -2,6 +2,7 @@ import Curses
 import LabEngine
 import LabUI
 import Lessons
+import Results
 import Screen
 
 /// The gallery on a terminal, with the labs that are opened from it.

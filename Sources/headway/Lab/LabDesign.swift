@@ -1,9 +1,12 @@
+import Checking
 import DesignRules
 import LabEngine
 import LabUI
 import ProgressGraph
 import Remedies
 import Reporting
+import Results
+import Stepping
 
 /// The design that a lab is open on, for what takes more than its session: checking it, saving failures of it.
 struct LabDesign: Sendable {

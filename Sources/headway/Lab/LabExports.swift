@@ -4,7 +4,9 @@ import LabEngine
 import LabUI
 import ProgressGraph
 import Reporting
+import Results
 import Screen
+import Stepping
 
 /// Writes what a person takes out of the lab to files of the current folder. No file that is there is touched.
 struct LabExports {

@@ -2,7 +2,9 @@ import LabEngine
 import LabUI
 import Lessons
 import Reporting
+import Results
 import Screen
+import Stepping
 
 /// The lesson beside the lab: its goal is looked at after every action; what takes longer is done beside the screen.
 extension LabLoop {

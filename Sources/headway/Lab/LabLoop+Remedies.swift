@@ -2,6 +2,7 @@ import LabEngine
 import LabUI
 import ProgressGraph
 import Remedies
+import Stepping
 
 /// Remedies in the lab: searched once behind an explanation, run beside the design, written on request.
 extension LabLoop {

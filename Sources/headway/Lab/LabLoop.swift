@@ -1,3 +1,4 @@
+import Checking
 import Curses
 import Glibc
 import LabEngine
@@ -5,7 +6,9 @@ import LabUI
 import ProgressGraph
 import Remedies
 import Reporting
+import Results
 import Screen
+import Stepping
 
 /// Carries events in and commands out, one frame after the other. The only place where the lab meets the clock.
 struct LabLoop {

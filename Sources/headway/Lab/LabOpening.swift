@@ -2,6 +2,7 @@ import LabEngine
 import LabUI
 import ProgressGraph
 import Reporting
+import Stepping
 
 /// How the lab begins: with a session of its own, or where the last one of the same design was left.
 struct LabOpening {

@@ -2,6 +2,7 @@ import Curses
 import LabEngine
 import LabUI
 import Screen
+import Stepping
 
 /// A terminal, and how a person wants it to be used.
 ///

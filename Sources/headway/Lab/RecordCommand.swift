@@ -4,7 +4,9 @@ import LabEngine
 import LabUI
 import Primitives
 import ProgressGraph
+import Results
 import Screen
+import Stepping
 
 /// `headway record`: what the lab shows while a run plays, as a file.
 struct RecordCommand: ParsableCommand {

@@ -2,6 +2,8 @@ import LabEngine
 import Primitives
 import ProgressGraph
 import Reporting
+import Results
+import Stepping
 
 /// The `headway run` that makes the branch a person looks at: the scenario at its root, and every fault since.
 enum RunCommandLine {

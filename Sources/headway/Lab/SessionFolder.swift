@@ -1,6 +1,7 @@
 import Glibc
 import LabEngine
 import Reporting
+import Stepping
 
 /// Where sessions of the lab are kept: `sessions` in headway's state folder, one file for each.
 ///

@@ -1,4 +1,5 @@
 import LabEngine
+import Stepping
 
 /// Keeps the session of a lab in its file, after every change and before it is shown: what a person has seen is not
 /// lost. What cannot be written is tried again with every change.

@@ -1,7 +1,10 @@
+import Checking
 import Glibc
 import LabEngine
 import LabUI
 import Remedies
+import Results
+import Stepping
 import Synchronization
 
 /// Long work on a thread of its own, while the screen stays alive.

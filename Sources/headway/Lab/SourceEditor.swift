@@ -1,3 +1,4 @@
+import Checking
 import Curses
 import LabEngine
 import ProgressGraph

@@ -2,6 +2,8 @@ import LabEngine
 import LabUI
 import Lessons
 import Primitives
+import Results
+import Stepping
 
 /// A lesson in progress, and all that is kept of it: how far the learner has come, the design they work on, and every
 /// branch that they made.

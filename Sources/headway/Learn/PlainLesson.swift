@@ -4,7 +4,9 @@ import LabUI
 import Lessons
 import ProgressGraph
 import Reporting
+import Results
 import Screen
+import Stepping
 
 /// A lesson as a conversation in lines: for screen readers, for pipes, and for terminals that cannot draw.
 ///

@@ -1,8 +1,10 @@
 import ArgumentParser
+import Checking
 import LabEngine
 import Primitives
 import ProgressGraph
 import Reporting
+import Results
 
 /// How much a design bears, and what keeps it down.
 struct LoadCommand: ParsableCommand {

@@ -1,7 +1,9 @@
 import ArgumentParser
+import Checking
 import LabEngine
 import LogBench
 import Reporting
+import Results
 
 /// A saved run, executed again and compared.
 struct ReplayCommand: ParsableCommand {

@@ -1,8 +1,10 @@
 import ArgumentParser
+import Checking
 import Glibc
 import LabEngine
 import Primitives
 import Reporting
+import Results
 
 /// One seeded run, told as a trace.
 struct RunCommand: ParsableCommand {

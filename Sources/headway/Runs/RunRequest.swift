@@ -3,6 +3,8 @@ import LabEngine
 import Primitives
 import ProgressGraph
 import Reporting
+import Results
+import Stepping
 
 /// A graph and what is to be run of it, for commands whose result is no report: whatever is wrong with the input is
 /// told on stderr as every command tells it, and ends the command.

@@ -1,7 +1,9 @@
+import Checking
 import Interchange
 import LabEngine
 import LogBench
 import Reporting
+import Results
 
 /// Where a command keeps the runs that it was asked to save; nowhere, where it was not.
 struct SavedRuns {

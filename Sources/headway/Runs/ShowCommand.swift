@@ -3,6 +3,7 @@ import LabEngine
 import LogBench
 import Primitives
 public import Reporting
+import Stepping
 
 /// A pane of the lab as lines of text, for those without a screen.
 struct ShowCommand: ParsableCommand {

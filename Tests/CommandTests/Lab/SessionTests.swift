@@ -3,6 +3,8 @@ import Glibc
 import LabEngine
 import Primitives
 import Reporting
+import Results
+import Stepping
 import Testing
 
 @testable import headway
@@ -202,7 +204,9 @@ import Testing
       screen: ["focus=5", "list"])
     (session.designPaths, session.moments) = (["/a.yaml"], [SavedSession.Moment(point: point, anchor: anchor)])
     session.branches[1].outcome = "clean"
-    session.branches[1].earlier = [RunOutcome(outcome: nil, steps: 1), RunOutcome(outcome: "DUP charge", steps: 2)]
+    session.branches[1].earlier = [
+      RunOutcome(engine: version, outcome: nil, steps: 1), RunOutcome(codes: ["DUP charge"], steps: 2),
+    ]
     let bytes = SessionFileJSON.bytes(of: session)
     #expect(SessionFileJSON.recognises(bytes))
     #expect(try SessionFileJSON.read(bytes) == session)

@@ -2,6 +2,8 @@ import LabEngine
 import Primitives
 import ProgressGraph
 import Reporting
+import Results
+import Stepping
 import Testing
 
 /// What a person does to a run beside breaking it: healing, sending, deciding what comes next.

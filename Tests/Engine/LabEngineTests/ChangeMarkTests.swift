@@ -1,6 +1,7 @@
 import LabEngine
 import LabTesting
 import ProgressGraph
+import Stepping
 import Testing
 
 /// Method: a moment reads the facts of those places alone that its step has touched. Random designs are stepped

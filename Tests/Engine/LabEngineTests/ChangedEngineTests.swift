@@ -1,6 +1,9 @@
+import Checking
 import Primitives
 import ProgressGraph
 import Reporting
+import Results
+import Stepping
 import Testing
 
 @testable import LabEngine

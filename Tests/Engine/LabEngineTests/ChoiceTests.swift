@@ -1,3 +1,4 @@
+import Checking
 import ClusterModel
 import GraphNodes
 import MachineContract
@@ -6,6 +7,7 @@ import ProgressGraph
 import Properties
 import Reporting
 import Simulation
+import Stepping
 import Testing
 
 @testable import LabEngine

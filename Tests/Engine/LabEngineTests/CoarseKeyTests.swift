@@ -3,6 +3,7 @@ import GraphNodes
 import LabWorld
 import Primitives
 import ProgressGraph
+import Results
 import Simulation
 import Testing
 

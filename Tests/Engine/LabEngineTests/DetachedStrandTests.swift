@@ -2,6 +2,7 @@ import GraphNodes
 import Primitives
 import ProgressGraph
 import Reporting
+import Results
 import Testing
 
 @testable import LabEngine

@@ -1,3 +1,4 @@
+import Checking
 import GraphNodes
 import LabTesting
 import Primitives

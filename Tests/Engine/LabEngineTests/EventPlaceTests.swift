@@ -2,6 +2,7 @@ import LabEngine
 import Primitives
 import ProgressGraph
 import Reporting
+import Stepping
 import Testing
 
 /// Method: a consumer is called like something else that acts in a trace. Each is told only what happened to it.

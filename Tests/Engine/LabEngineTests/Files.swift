@@ -1,6 +1,7 @@
 import Foundation
 import LabEngine
 import ProgressGraph
+import Stepping
 import Testing
 
 /// Graph files of the project and graphs written in tests.

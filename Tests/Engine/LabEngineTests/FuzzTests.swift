@@ -1,6 +1,7 @@
 import LabEngine
 import LabTesting
 import ProgressGraph
+import Results
 import Testing
 
 /// Method: 2,000 valid designs drawn by seed (`RandomGraph`) are read, run with their faults on ideal logs, and judged;

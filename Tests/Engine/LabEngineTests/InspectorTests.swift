@@ -1,6 +1,8 @@
 import LabEngine
 import ProgressGraph
 import Reporting
+import Results
+import Stepping
 import Testing
 
 /// Method: a shop whose payment crashes while the shop waits for it; what the places say of each other at that step.

@@ -1,6 +1,8 @@
 import LabEngine
 import Primitives
 import ProgressGraph
+import Results
+import Stepping
 import Testing
 
 @Suite struct LabSessionTests {

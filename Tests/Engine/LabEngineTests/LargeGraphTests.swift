@@ -1,6 +1,7 @@
 import LabEngine
 import ProgressGraph
 import Reporting
+import Stepping
 import Testing
 
 /// Method: thousands of places with an edge each. What looks through all edges for every place, or through all places

@@ -1,6 +1,7 @@
 import LabEngine
 import Primitives
 import ProgressGraph
+import Results
 import Testing
 
 /// Laws that must hold for any design: small graphs are made by seed, changed in a way that must not matter (or only in

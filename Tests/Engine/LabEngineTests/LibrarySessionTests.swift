@@ -1,6 +1,7 @@
 import Foundation
 import LabEngine
 import ProgressGraph
+import Stepping
 import Testing
 
 /// Every design that comes with the program opens in the lab: what it shows at the start and at the end can be read.

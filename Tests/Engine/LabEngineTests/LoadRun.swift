@@ -1,5 +1,6 @@
 import Primitives
 import ProgressGraph
+import Results
 import Testing
 
 @testable import LabEngine

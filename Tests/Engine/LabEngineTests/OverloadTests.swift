@@ -3,6 +3,7 @@ import GraphNodes
 import Primitives
 import ProgressGraph
 import Properties
+import Results
 import Testing
 
 @testable import LabEngine

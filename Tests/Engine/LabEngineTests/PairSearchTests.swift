@@ -1,9 +1,11 @@
+import Checking
 import ClusterModel
 import GraphNodes
 import LabWorld
 import Primitives
 import ProgressGraph
 import Properties
+import Results
 import Simulation
 import Testing
 

@@ -1,7 +1,9 @@
+import Checking
 import Foundation
 import GraphNodes
 import Primitives
 import ProgressGraph
+import Results
 import Testing
 
 @testable import LabEngine

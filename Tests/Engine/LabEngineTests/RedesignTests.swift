@@ -1,6 +1,7 @@
 import LabEngine
 import ProgressGraph
 import Reporting
+import Stepping
 import Testing
 
 /// A design is changed while somebody has branches of it: they run again on the new one, and tell whether it helped.

@@ -1,6 +1,7 @@
 import Primitives
 import ProgressGraph
 import Reporting
+import Results
 import Testing
 
 @testable import LabEngine

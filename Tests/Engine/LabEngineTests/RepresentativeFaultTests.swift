@@ -1,6 +1,8 @@
+import Checking
 import LabEngine
 import LabTesting
 import ProgressGraph
+import Results
 import Testing
 
 /// Method: small designs are checked as if they were large, and compared with the search that tries every fault.

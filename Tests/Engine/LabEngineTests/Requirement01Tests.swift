@@ -1,6 +1,7 @@
 import LabEngine
 import Primitives
 import ProgressGraph
+import Stepping
 import Testing
 
 /// Nothing is lost. Whatever is done before the tip opens a branch of its own, and every earlier branch

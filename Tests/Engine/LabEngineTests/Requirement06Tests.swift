@@ -1,3 +1,4 @@
+import Checking
 import ClusterModel
 import GraphNodes
 import LabWorld
@@ -6,6 +7,7 @@ import Primitives
 import ProgressGraph
 import Properties
 import Simulation
+import Stepping
 import Testing
 
 @testable import LabEngine

@@ -1,5 +1,6 @@
 import DesignRules
 import LabEngine
+import Results
 import Testing
 
 /// Every finding has the file's true place: line and column of the word that it is about, wherever that word has moved.

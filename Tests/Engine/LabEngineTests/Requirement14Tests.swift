@@ -1,6 +1,8 @@
 import GraphNodes
 import LabWorld
 import ProgressGraph
+import Results
+import Stepping
 import Testing
 
 @testable import LabEngine

@@ -1,4 +1,6 @@
+import Checking
 import ProgressGraph
+import Stepping
 import Testing
 
 @testable import LabEngine

@@ -2,6 +2,7 @@ import LabTesting
 import Primitives
 import ProgressGraph
 import Reporting
+import Stepping
 import Testing
 
 @testable import LabEngine

@@ -1,7 +1,9 @@
+import Checking
 import GraphNodes
 import Primitives
 import ProgressGraph
 import Properties
+import Results
 import Testing
 
 @testable import LabEngine

@@ -1,5 +1,7 @@
+import Checking
 import Primitives
 import ProgressGraph
+import Stepping
 import Testing
 
 @testable import LabEngine

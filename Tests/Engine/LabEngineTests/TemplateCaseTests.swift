@@ -3,6 +3,7 @@ import GraphFile
 import LabEngine
 import Primitives
 import ProgressGraph
+import Results
 import Testing
 
 /// Each folder of `Tests/Templates` against its `expect.json`.

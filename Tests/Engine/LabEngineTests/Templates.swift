@@ -1,5 +1,7 @@
+import Checking
 import DesignRules
 import LabEngine
+import Results
 import Testing
 
 /// Infrastructure files in memory, loaded as the program loads them from a folder.

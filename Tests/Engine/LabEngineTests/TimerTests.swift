@@ -3,6 +3,7 @@ import Primitives
 import ProgressGraph
 import Properties
 import Reporting
+import Results
 import Testing
 
 @testable import LabEngine

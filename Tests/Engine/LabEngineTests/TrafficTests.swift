@@ -1,6 +1,7 @@
 import LabEngine
 import ProgressGraph
 import Reporting
+import Stepping
 import Testing
 
 /// Method: runs of one small design whose messages can be counted by hand.

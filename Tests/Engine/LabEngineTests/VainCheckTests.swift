@@ -1,5 +1,7 @@
+import Checking
 import LabEngine
 import ProgressGraph
+import Results
 import Testing
 
 /// Checks that prove nothing say so: faults that never strike, expectations that no run came to.

@@ -2,6 +2,7 @@ import LabEngine
 import Primitives
 import ProgressGraph
 import Reporting
+import Stepping
 import Testing
 
 /// Method: values watched over a run with an injected fault, compared with what the moment of each step shows.

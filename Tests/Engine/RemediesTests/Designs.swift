@@ -1,6 +1,8 @@
+import Checking
 import DesignRules
 import LabEngine
 import Remedies
+import Results
 
 /// On logs that never fail: what remedies change is above them, and a debug build is slow.
 let idealLogs = RunOptions(logs: .ideal)

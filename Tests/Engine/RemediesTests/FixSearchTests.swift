@@ -1,6 +1,7 @@
 import DesignRules
 import LabEngine
 import ProgressGraph
+import Results
 import Testing
 
 @testable import Remedies

@@ -1,5 +1,6 @@
 import LabEngine
 import LabTesting
+import Results
 import Testing
 
 @testable import Remedies

@@ -1,6 +1,7 @@
 import LabEngine
 import Primitives
 import ProgressGraph
+import Results
 import Testing
 
 /// The cells of docs/semantics.md#agents. They die and decide again: the first decision is the left branch, and any

@@ -1,5 +1,6 @@
 import LabEngine
 import ProgressGraph
+import Results
 import Testing
 
 /// The simulated outcome of every cell about calls, queues and topics equals the cell, over both kinds of log.

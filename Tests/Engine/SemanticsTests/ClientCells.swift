@@ -1,5 +1,6 @@
 import LabEngine
 import ProgressGraph
+import Results
 import Testing
 
 /// One cell of docs/semantics.md#clients: a person presses twice, or a script asks again.

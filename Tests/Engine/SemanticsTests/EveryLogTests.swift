@@ -1,6 +1,8 @@
+import Checking
 import LabEngine
 import Primitives
 import ProgressGraph
+import Results
 import Testing
 
 /// A graph comes to the same over every log: with nothing broken, with every single fault that a search knows, and with

@@ -1,5 +1,6 @@
 import LabEngine
 import ProgressGraph
+import Results
 import Testing
 
 /// The cells of docs/semantics.md#external-systems: who asks an external a second time after a time-out gets the effect

@@ -1,6 +1,7 @@
 import LabEngine
 import LabTesting
 import ProgressGraph
+import Results
 import Testing
 
 /// The examples of the graph format run calm: the checkouts clean, the agent to its end, over both kinds of log.

@@ -1,5 +1,6 @@
 import LabEngine
 import ProgressGraph
+import Results
 import Testing
 
 /// One cell about functions (docs/semantics.md#kinds-of-nodes): the platform kills a function that needs longer than

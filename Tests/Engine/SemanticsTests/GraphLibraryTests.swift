@@ -1,6 +1,7 @@
 import LabTesting
 import Primitives
 import ProgressGraph
+import Results
 import Testing
 
 @testable import LabEngine

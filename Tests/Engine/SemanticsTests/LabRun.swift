@@ -1,5 +1,6 @@
 import LabEngine
 import ProgressGraph
+import Results
 import Testing
 
 /// The one place where the tables meet the engine: a graph text and a scenario in, codes and FAIL out.

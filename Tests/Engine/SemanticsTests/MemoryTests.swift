@@ -1,5 +1,6 @@
 import LabEngine
 import ProgressGraph
+import Results
 import Testing
 
 /// `dedup_window`: a receiver knows a repetition for as long as it keeps the key, and not a moment longer.

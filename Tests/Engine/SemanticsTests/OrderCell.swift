@@ -1,5 +1,6 @@
 import LabEngine
 import ProgressGraph
+import Results
 import Testing
 
 /// One cell of docs/semantics.md#order (F8, and F9 of a FIFO group): two triggers of one key, of which

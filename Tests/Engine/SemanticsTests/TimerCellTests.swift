@@ -1,5 +1,6 @@
 import LabEngine
 import ProgressGraph
+import Results
 import Testing
 
 /// The simulated outcome of every cell of docs/semantics.md#timers-and-signals equals the cell, over both kinds of log.

@@ -1,6 +1,7 @@
 import LabEngine
 import ProgressGraph
 import Reporting
+import Results
 import Testing
 
 /// The cells of docs/semantics.md#stream-jobs, and what becomes of the records beside the one that fails.

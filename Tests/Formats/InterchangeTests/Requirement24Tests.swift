@@ -4,6 +4,7 @@ import Interchange
 import LabEngine
 import Primitives
 import ProgressGraph
+import Stepping
 import Testing
 
 /// Exports say what happened, in documents that their programs accept. `Scripts/check-formats` gives them to those

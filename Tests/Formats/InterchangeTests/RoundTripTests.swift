@@ -1,6 +1,7 @@
 import Interchange
 import LabEngine
 import ProgressGraph
+import Stepping
 import Testing
 
 /// Method: every kind of drawing is exported and imported, and the links of the two designs are compared.

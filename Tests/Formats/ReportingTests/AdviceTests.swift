@@ -1,5 +1,7 @@
+import Checking
 import LabEngine
 import ProgressGraph
+import Results
 import Testing
 
 @testable import Reporting

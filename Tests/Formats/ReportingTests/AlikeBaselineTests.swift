@@ -1,6 +1,7 @@
 import LabEngine
 import ProgressGraph
 import Reporting
+import Results
 import Testing
 
 /// Method: a baseline of a search that listed each subject, applied to one that tells them as one.

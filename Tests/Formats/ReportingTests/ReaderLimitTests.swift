@@ -1,4 +1,5 @@
 import LabEngine
+import Results
 import Testing
 
 @testable import Reporting

@@ -1,5 +1,6 @@
 import LabEngine
 import ProgressGraph
+import Results
 import Testing
 
 @testable import Reporting

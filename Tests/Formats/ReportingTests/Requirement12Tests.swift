@@ -1,5 +1,6 @@
 import Foundation
 import LabEngine
+import Results
 import Testing
 
 @testable import Reporting

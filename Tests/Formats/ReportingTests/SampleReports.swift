@@ -2,6 +2,7 @@ import LabEngine
 import MachineContract
 import Primitives
 import ProgressGraph
+import Results
 
 /// Hand-built reports that use every field: nothing here was computed by an engine.
 enum Sample {

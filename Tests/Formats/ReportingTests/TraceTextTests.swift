@@ -1,5 +1,6 @@
 import LabEngine
 import Primitives
+import Results
 import Testing
 
 @testable import Reporting

@@ -1,5 +1,6 @@
 import LabEngine
 import ProgressGraph
+import Results
 import Testing
 
 /// Method: the rules of docs/commands.md#exit-codes, one row each, on hand-built reports.

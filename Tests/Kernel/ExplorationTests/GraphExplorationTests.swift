@@ -1,3 +1,4 @@
+import Checking
 import ClusterModel
 import GraphNodes
 import LabWorld

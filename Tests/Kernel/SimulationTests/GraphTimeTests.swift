@@ -2,6 +2,7 @@ import Foundation
 import LabEngine
 import Primitives
 import ProgressGraph
+import Results
 import Testing
 
 /// Whole graphs: the same with and without replicated logs, twice in one process, and in two processes.

@@ -1,6 +1,7 @@
 import LabEngine
 import LabUI
 import Screen
+import Stepping
 import Testing
 
 /// The design's file says something else than the lab runs: that is told, and afterwards what it has changed.

@@ -4,7 +4,9 @@ import LogPictures
 import MachineContract
 import Primitives
 import ProgressGraph
+import Results
 import Screen
+import Stepping
 
 /// A lab over a run that is made up by hand: no engine decides what these tests see.
 enum Checkout {

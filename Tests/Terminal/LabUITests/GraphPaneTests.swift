@@ -3,6 +3,7 @@ import LabUI
 import Primitives
 import ProgressGraph
 import Screen
+import Stepping
 import Testing
 
 @Suite struct GraphPaneTests {

@@ -4,6 +4,7 @@ import LabUI
 import Primitives
 import ProgressGraph
 import Screen
+import Stepping
 import Testing
 
 /// Back is exact. Whoever steps forward and back again sees the same state and the same screen.

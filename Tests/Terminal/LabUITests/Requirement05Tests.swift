@@ -6,6 +6,7 @@ import Primitives
 import ProgressGraph
 import Reporting
 import Screen
+import Stepping
 import Testing
 
 /// What changed is visible. A step marks what it changed in every pane, the inspector tells old and new,

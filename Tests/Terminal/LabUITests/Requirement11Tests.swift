@@ -2,7 +2,9 @@ import LabEngine
 import LabUI
 import Primitives
 import ProgressGraph
+import Results
 import Screen
+import Stepping
 import Testing
 
 /// Faults are where one looks: `f` on a node, an edge, a message or a replica offers the same ways of breaking under

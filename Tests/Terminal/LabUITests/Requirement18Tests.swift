@@ -2,6 +2,7 @@ import LabEngine
 import LabUI
 import Primitives
 import Screen
+import Stepping
 import Testing
 
 /// Colour only repeats what a glyph or a word says, and the default colours can be read on black and on

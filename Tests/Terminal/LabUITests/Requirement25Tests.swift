@@ -4,6 +4,7 @@ import Primitives
 import ProgressGraph
 import Reporting
 import Screen
+import Stepping
 import Testing
 
 /// Whatever a pane of the lab shows is also there as plain lines, for those who do not look at a

@@ -4,7 +4,9 @@ import LabTesting
 import LabUI
 import Lessons
 import ProgressGraph
+import Results
 import Screen
+import Stepping
 import Testing
 
 @Suite struct ViewGoldenTests {

@@ -1,15 +1,19 @@
 import GraphNodes
-import Primitives
-import ProgressGraph
-import Properties
+package import Primitives
+package import ProgressGraph
+package import Properties
 
 /// How long callers and channels keep trying: what tells an outage that heals from one that does not.
-struct RetryBudgets {
+package struct RetryBudgets {
   let graph: Graph
+
+  package init(graph: Graph) {
+    self.graph = graph
+  }
 
   /// The longest finite time that anybody keeps trying or waits for an answer: calls with their attempts and waits,
   /// signals with a time-out, and deliveries of channels that park or drop. What tries for ever has no budget.
-  var longest: SimDuration {
+  package var longest: SimDuration {
     var longest = SimDuration.zero
     for (id, step) in zip(graph.stepIDs, graph.steps) {
       if case .call(let call) = step.verb, call.isAwaited, let extra = graph.limitedRetries(of: id) {
@@ -29,7 +33,7 @@ struct RetryBudgets {
   }
 
   /// The longest lease or time-out in the graph: what a pause must outlast to be noticed.
-  var longestWait: SimDuration {
+  package var longestWait: SimDuration {
     var longest = SimDuration.seconds(1)
     for step in graph.steps {
       if case .call(let call) = step.verb, call.isAwaited { longest = max(longest, call.timeout.finite ?? .zero) }
@@ -46,7 +50,7 @@ struct RetryBudgets {
   }
 
   /// What the judge is told of a run's faults, and of what its logs no longer hold.
-  func facts(of faults: [Fault], missing: Set<UInt64>) -> RunFacts {
+  package func facts(of faults: [Fault], missing: Set<UInt64>) -> RunFacts {
     RunFacts(
       neverHeals: neverHeals(faults), outlastsCallers: faults.contains { !isSurvived($0) && outlastsCallers($0) },
       missing: missing)

@@ -1,21 +1,25 @@
 import ClusterModel
-import GraphNodes
-import LabWorld
+package import GraphNodes
+package import LabWorld
 import MachineContract
-import Primitives
-import ProgressGraph
-import Simulation
+package import Primitives
+package import ProgressGraph
+package import Simulation
 
 /// Turns the faults of a file into what a simulator carries out on the machines of a deployment.
-struct FaultPlanner {
+package struct FaultPlanner {
   private typealias Operation = PlannedFault<LabMachine>.Operation
 
-  let deployment: Deployment
+  package let deployment: Deployment
+
+  package init(deployment: Deployment) {
+    self.deployment = deployment
+  }
   private var graph: Graph { deployment.graph }
 
   /// Nil for a fault on a machine that does not exist: an ideal log has no replica to break, a table without a source
   /// no job.
-  func plan(_ fault: Fault) -> PlannedFault<LabMachine>? {
+  package func plan(_ fault: Fault) -> PlannedFault<LabMachine>? {
     switch fault.kind {
     case .crash(let target, var restart, let disk):
       // Of a journal or a checkpoint another instance becomes the owner, and goes on as after a restart.
@@ -52,7 +56,7 @@ struct FaultPlanner {
   }
 
   /// The machine that a fault names; nil for a replica that the deployment does not have.
-  func machine(of target: FaultTarget) -> MachineID? {
+  package func machine(of target: FaultTarget) -> MachineID? {
     switch target {
     case .node(let node): return deployment.machine(of: node)
     case .channel(let channel): return deployment.brokers[channel.index]
@@ -142,7 +146,7 @@ struct FaultPlanner {
 
 extension Graph {
   /// A node that is down from the very start has no position in these, and misses what they get meanwhile.
-  func topicsReadFromLatest(by node: NodeID) -> [ChannelID] {
+  package func topicsReadFromLatest(by node: NodeID) -> [ChannelID] {
     eachOnce(self[node].handlers.flatMap { self[$0].channels }).filter {
       self[$0].kind == .topic && reader(node, of: $0).start == .latest
     }

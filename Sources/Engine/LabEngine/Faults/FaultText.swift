@@ -3,11 +3,11 @@ public import ProgressGraph
 
 /// Faults as they stand in a file, in flow style: `{crash: pay, after: work, restart: 2s}`.
 public struct FaultText: Sendable {
-  let graph: Graph
+  package let graph: Graph
 
   public init(graph: Graph) { self.graph = graph }
 
-  func text(of fault: Fault) -> String {
+  package func text(of fault: Fault) -> String {
     let point = point(of: fault)
     var parts: [String] =
       switch fault.kind {
@@ -30,14 +30,14 @@ public struct FaultText: Sendable {
   }
 
   /// Such a text up to its first duration. The search takes durations from the design, so they change with it.
-  static func shape(of text: String) -> Substring {
+  package static func shape(of text: String) -> Substring {
     let durations = text.utf8.indices.lazy.filter { text.utf8[$0] == UInt8(ascii: ",") }.filter { comma in
       [", restart: ", ", for: ", ", by: "].contains { text.utf8[comma...].starts(with: $0.utf8) }
     }
     return text[..<(durations.first ?? text.endIndex)]
   }
 
-  func names(in fault: Fault) -> [String] {
+  package func names(in fault: Fault) -> [String] {
     var places: [String] =
       switch fault.kind {
       case .crash(let target, _, _), .pause(let target, _): [name(target)]

@@ -8,7 +8,7 @@ import Simulation
 
 /// Tells which faults of a run came to nothing, because the moment they wait for never came. A run under a fault that
 /// does not happen shows nothing about it.
-struct FaultWitness: Sendable {
+package struct FaultWitness: Sendable {
   private let deployment: Deployment
   /// The faults by their number in the simulator; nil for one that the deployment cannot have, such as that of a
   /// replica under an ideal log.
@@ -29,7 +29,7 @@ struct FaultWitness: Sendable {
   }
 
   /// The simulator's number for a fault, by its position in the plan.
-  func number(at position: Int) -> Int? { planned[position].number }
+  package func number(at position: Int) -> Int? { planned[position].number }
 
   mutating func observe(_ observation: WorkObservation) {
     guard countsRecords, case .stored(let trigger) = observation,

@@ -1,11 +1,13 @@
 import MachineContract
 import Primitives
-import ProgressGraph
+package import ProgressGraph
+import Properties
+package import Results
 
 /// How the triggers of a client, or the calls to a node, are served. Each counts for the instant at which it started.
-struct AnswerMeter: Sendable {
-  struct Tally: Sendable {
-    var outcomes = LoadReport.Outcomes()
+package struct AnswerMeter: Sendable {
+  package struct Tally: Sendable {
+    package var outcomes = LoadReport.Outcomes()
     var latency = Histogram()
 
     var report: LoadReport.Service { LoadReport.Service(outcomes: outcomes, latency: latency.summary) }
@@ -16,10 +18,10 @@ struct AnswerMeter: Sendable {
     }
   }
 
-  let target: Expectations.Answers
-  private(set) var whole = Tally()
+  package let target: Expectations.Answers
+  package private(set) var whole = Tally()
   private(set) var periods: [Tally] = []
-  private(set) var judged = LoadReport.Outcomes()
+  package private(set) var judged = LoadReport.Outcomes()
   /// Those that ended before the first fault and the first change of the load.
   private(set) var undisturbed = LoadReport.Outcomes()
   private(set) var started: Series

@@ -1,4 +1,5 @@
 import Primitives
+import Results
 
 /// Durations in buckets of which 32 make a doubling, so that a percentile is right to 3%.
 struct Histogram: Sendable {

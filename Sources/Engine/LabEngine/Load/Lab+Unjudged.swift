@@ -2,10 +2,14 @@ import GraphFile
 import Primitives
 import ProgressGraph
 import Properties
+package import Results
 
 /// What a check says where `answers` and `drains` were never put to the test.
 extension Lab {
-  static func warnings(onUnjudged scenario: ScenarioReport, in loaded: LoadedGraph) -> [DiagnosticReport] {
+  /// No run of a check came to what the expectations are about.
+  public static let neverReachedCode = "HW902"
+
+  package static func warnings(onUnjudged scenario: ScenarioReport, in loaded: LoadedGraph) -> [DiagnosticReport] {
     guard let load = scenario.load, scenario.isComplete, let first = loaded.firstLoadExpectation else { return [] }
     let place = "in scenario `\(scenario.name)`"
     guard load.afterwards != nil else {
@@ -22,7 +26,7 @@ extension Lab {
     }
   }
 
-  static func warnings(onMissingLoadIn loaded: LoadedGraph) -> [DiagnosticReport] {
+  package static func warnings(onMissingLoadIn loaded: LoadedGraph) -> [DiagnosticReport] {
     guard let first = loaded.firstLoadExpectation else { return [] }
     let hint = "add a scenario with a `load` such as `50/s for 1m`, or run `headway load`"
     return unjudged(first, "no scenario has more than two triggers", hint: hint, in: loaded)
@@ -44,7 +48,7 @@ extension LoadedGraph {
   }
 
   /// Of `answers` and `drains`; nil for any other.
-  func span(of expectation: Expectation) -> SourceSpan? {
+  func span(of expectation: Expectation) -> Results.SourceSpan? {
     var path: [String]?
     if case .answers(let position) = expectation { path = ["expect", "answers", "\(position)"] }
     if case .drains(let channel) = expectation, let graph { path = ["expect", "drains", graph[channel].name] }

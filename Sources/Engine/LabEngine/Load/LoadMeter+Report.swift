@@ -1,12 +1,13 @@
 import GraphNodes
 import Primitives
-import ProgressGraph
+package import ProgressGraph
 import Properties
+package import Results
 import Simulation
 
 extension Execution {
   /// Nil for a run that is not measured.
-  var loadReport: LoadReport? {
+  package var loadReport: LoadReport? {
     guard var meter else { return nil }
     meter.startTriggers(until: simulator.now)
     let isJudged = !judgedFaults.contains { $0.hasNoEnd(in: deployment.graph) }
@@ -36,7 +37,7 @@ extension LoadMeter {
   private var length: SimDuration { max(now.time - .start, .milliseconds(1)) }
   private var span: SimDuration { load.duration ?? length }
 
-  func pressure(on place: Edge.End) -> Pressure {
+  package func pressure(on place: Edge.End) -> Pressure {
     func pressure(_ line: Gauge, _ refusals: Refusals) -> Pressure {
       Pressure(waiting: line.level, refused: refusals.count, isRefusing: refusals.isRecent(at: now.time))
     }
@@ -103,7 +104,7 @@ extension LoadMeter {
   }
 
   /// A line of this length forms by chance.
-  static let shortLine = 20.0
+  package static let shortLine = 20.0
 
   private func overload(wasBorne: Bool, recovers: Bool) -> LoadReport.Overload {
     guard phases.afterwards > .start else { return .tooMuchLoad }

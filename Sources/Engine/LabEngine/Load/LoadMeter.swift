@@ -1,23 +1,24 @@
-import GraphNodes
+package import GraphNodes
 import MachineContract
 import Primitives
-import ProgressGraph
+package import ProgressGraph
+import Results
 
 /// Measures a run under load. It watches, and is no part of the run's state or hash.
 ///
 /// Owner: the `Execution`. It keeps counters for each place, and an instant for each trigger, call and record that is
 /// under way; nothing of one that has ended.
-struct LoadMeter: Sendable {
-  let deployment: Deployment
+package struct LoadMeter: Sendable {
+  package let deployment: Deployment
   let load: Load
-  private(set) var phases: LoadPhases
+  package private(set) var phases: LoadPhases
   /// Those of `expect.answers` first, in their order; then the start, the other clients and the nodes that are called.
-  private(set) var answers: [AnswerMeter]
+  package private(set) var answers: [AnswerMeter]
   /// Indexed by `NodeID`, `ChannelID` and `StepID`.
-  private(set) var nodes: [NodeMeter]
-  private(set) var channels: [ChannelMeter]
+  package private(set) var nodes: [NodeMeter]
+  package private(set) var channels: [ChannelMeter]
   private(set) var calls: [CallMeter]
-  private(set) var triggers = 0
+  package private(set) var triggers = 0
   /// The last step that did anything to work, and the first one of each of `expect.answers` that was judged.
   private(set) var now = RunStep(0, at: .start)
   private(set) var judgedFromSteps: [Int?]
@@ -38,7 +39,7 @@ struct LoadMeter: Sendable {
   /// The attempt that started or ended last: what a breaker or a retry in the same step is about.
   private var lastCall: (key: UInt64, period: Int) = (0, 0)
 
-  var graph: Graph { _read { yield deployment.graph } }
+  package var graph: Graph { _read { yield deployment.graph } }
 
   init(_ deployment: Deployment, load: Load, faults: [Fault], lastFault: SimInstant, seed: UInt64) {
     let graph = deployment.graph

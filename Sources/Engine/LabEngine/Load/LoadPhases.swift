@@ -1,15 +1,17 @@
-import Primitives
-import ProgressGraph
+package import Primitives
+package import ProgressGraph
+import Properties
+import Results
 
 /// How faults and the parts of the load divide a run, and which time is judged (docs/load.md#the-judged-time).
-struct LoadPhases: Sendable {
+package struct LoadPhases: Sendable {
   private static let mostCuts = 4
 
   /// Nothing that starts later is judged.
   private let end: SimInstant
   /// Where periods begin, ascending, without the first.
   private(set) var cuts: [SimInstant] = []
-  private(set) var afterwards: SimInstant
+  package private(set) var afterwards: SimInstant
 
   init(of load: Load, faults: [Fault], lastFault: SimInstant) {
     end = load.duration == nil ? .distantFuture : load.end
@@ -35,7 +37,9 @@ struct LoadPhases: Sendable {
 
   func period(of instant: SimInstant) -> Int { cuts.count { $0 <= instant } }
 
-  func judgedFrom(after recovery: SimDuration) -> SimInstant { afterwards == .start ? .start : afterwards + recovery }
+  package func judgedFrom(after recovery: SimDuration) -> SimInstant {
+    afterwards == .start ? .start : afterwards + recovery
+  }
 
   func judges(_ start: SimInstant, after recovery: SimDuration) -> Bool {
     start >= judgedFrom(after: recovery) && start <= end
@@ -49,7 +53,7 @@ struct LoadPhases: Sendable {
 
 extension Fault {
   /// True where nothing comes afterwards. One instance that is gone for good is over at once: the others have to do it.
-  func hasNoEnd(in graph: Graph) -> Bool {
+  package func hasNoEnd(in graph: Graph) -> Bool {
     if case .crash(.node(let node), nil, _) = kind, instance != nil { return graph[node].instances == 1 }
     if case .crash(_, nil, _) = kind { return true }
     return if case .poison = kind { true } else { false }

@@ -1,9 +1,11 @@
 import MachineContract
-import Primitives
+package import Primitives
 import ProgressGraph
+package import Properties
+import Results
 
 /// The places and the line of one node, over all its instances.
-struct NodeMeter: Sendable {
+package struct NodeMeter: Sendable {
   private struct Instance {
     var busy = 0
     var waiting = 0
@@ -13,10 +15,10 @@ struct NodeMeter: Sendable {
 
   private var instances: [Instance]
   private(set) var busy: Gauge
-  private(set) var line: Gauge
+  package private(set) var line: Gauge
   private(set) var waits = Histogram()
   var (ended, inVain) = (0, 0)
-  var refusals = Refusals()
+  package var refusals = Refusals()
 
   init(instances: Int, under load: Load) {
     self.instances = Array(repeating: Instance(), count: instances)
@@ -45,20 +47,20 @@ struct NodeMeter: Sendable {
 }
 
 /// The backlog of one channel.
-struct ChannelMeter: Sendable {
+package struct ChannelMeter: Sendable {
   private var backlog = Backlog(stored: 0)
   /// When each record was stored, from the first unfinished one to the last.
   private var storedAt = Deque<SimInstant>()
-  private(set) var line: Gauge
+  package private(set) var line: Gauge
   private(set) var oldest = SimDuration.zero
   /// The last moment at which nothing waited, as of the last change.
-  private(set) var emptyAt = SimInstant.start
+  package private(set) var emptyAt = SimInstant.start
   /// The longest time since such a moment, afterwards; and the step at which it was first longer than `limit`.
   private(set) var undrained = SimDuration.zero
-  private(set) var overdueAt: Int?
-  let limit: SimDuration?
+  package private(set) var overdueAt: Int?
+  package let limit: SimDuration?
   var ended = 0
-  var refusals = Refusals()
+  package var refusals = Refusals()
 
   init(drains limit: SimDuration?, under load: Load) { (self.limit, line) = (limit, Gauge(for: load)) }
 
@@ -86,8 +88,8 @@ struct ChannelMeter: Sendable {
   mutating func judgeAnew() { (undrained, overdueAt) = (.zero, nil) }
 }
 
-struct Refusals: Sendable {
-  private(set) var count = 0
+package struct Refusals: Sendable {
+  package private(set) var count = 0
   private var last = SimInstant.start
 
   mutating func add(at now: SimInstant) { (count, last) = (count + 1, now) }

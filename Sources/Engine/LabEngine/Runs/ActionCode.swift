@@ -1,6 +1,6 @@
-import ClusterModel
+package import ClusterModel
 import GraphNodes
-import LabWorld
+package import LabWorld
 import MachineContract
 import Primitives
 
@@ -9,8 +9,8 @@ import Primitives
 /// Machines are slots. An envelope is its slot and serial; a timer is its position among the timers of its machine and
 /// an open choice its position among the choices, which is why reading one needs the cluster as it is just before the
 /// action.
-enum ActionCode {
-  static func text(of action: Action<LabMachine>, in cluster: Cluster<LabMachine>) -> String {
+package enum ActionCode {
+  package static func text(of action: Action<LabMachine>, in cluster: Cluster<LabMachine>) -> String {
     switch action {
     case .deliver(let id): "deliver \(text(of: id))"
     case .drop(let id): "drop \(text(of: id))"
@@ -41,10 +41,10 @@ enum ActionCode {
     }
   }
 
-  static func text(of id: EnvelopeID) -> String { "\(id.slot) \(id.serial)" }
+  package static func text(of id: EnvelopeID) -> String { "\(id.slot) \(id.serial)" }
 
   /// Nil for words that are no action, or name what this cluster does not have: files come from anywhere.
-  static func action(_ text: String, in cluster: Cluster<LabMachine>) -> Action<LabMachine>? {
+  package static func action(_ text: String, in cluster: Cluster<LabMachine>) -> Action<LabMachine>? {
     let words = text.split(separator: " ", omittingEmptySubsequences: false)
     guard let verb = words.first else { return nil }
     let reader = Reader(words: Array(words.dropFirst()), cluster: cluster)

@@ -11,7 +11,7 @@ public struct ActionList: Equatable, Sendable {
     for action in actions { append(action) }
   }
 
-  mutating func append(_ action: String) {
+  package mutating func append(_ action: String) {
     bytes += action.utf8
     bytes.append(Self.terminator)
     count += 1

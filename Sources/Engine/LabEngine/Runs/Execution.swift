@@ -1,39 +1,42 @@
-import ClusterModel
-import GraphNodes
-import LabWorld
+package import ClusterModel
+package import GraphNodes
+package import LabWorld
 import MachineContract
-import Primitives
-import ProgressGraph
-import Properties
-import Simulation
+package import Primitives
+package import ProgressGraph
+package import Properties
+package import Results
+package import Simulation
 
 /// One run of one graph: the simulator, and the judge that watches it.
 ///
 /// Owner: whoever drives it; a copy goes on exactly as the original would.
-struct Execution: Sendable {
-  let deployment: Deployment
-  private(set) var faults: [Fault]
-  private(set) var simulator: Simulator<LabMachine>
-  private(set) var judge: WorkJudge
+package struct Execution: Sendable {
+  package let deployment: Deployment
+  package private(set) var faults: [Fault]
+  package private(set) var simulator: Simulator<LabMachine>
+  package private(set) var judge: WorkJudge
   /// Where there is one, it sees the run and `judge` does not.
   private(set) var cohorts: CohortJudge?
   /// Nil for a load that is not measured.
-  private(set) var meter: LoadMeter?
+  package private(set) var meter: LoadMeter?
   /// False where only the measures are wanted.
-  var judgesWork = true
+  package var judgesWork = true
   private var promises = LogPromises()
-  private(set) var witness: FaultWitness
+  package private(set) var witness: FaultWitness
   private var horizon: Horizon
   /// Why it stopped; nil while it goes on.
-  private(set) var rest: Simulator<LabMachine>.Rest?
+  package private(set) var rest: Simulator<LabMachine>.Rest?
   /// True once somebody outside said stop: what is unfinished then says nothing about the design.
-  private(set) var isStopped = false
+  package private(set) var isStopped = false
 
   /// Where a run ends whatever it does. One that was disturbed shortly before is cut: nothing is known of its end.
-  static func stepLimit(with load: Load) -> Int { max(leastStepLimit, stepLimit / Load.mostTriggers * load.count) }
+  package static func stepLimit(with load: Load) -> Int {
+    max(leastStepLimit, stepLimit / Load.mostTriggers * load.count)
+  }
   private static let leastStepLimit = 4_000_000
   /// That of the largest load.
-  static let stepLimit = 400_000_000
+  package static let stepLimit = 400_000_000
   /// For how many actions a run may go on without new work once every trigger has started and every fault is over. A
   /// run that does so for longer will for ever, a loop of events that feeds itself or work that is tried again though
   /// nothing is broken, and is judged as at its horizon, which may be years away. Nil where the load is so large that
@@ -43,14 +46,14 @@ struct Execution: Sendable {
   /// Faults that a person took back before they struck, by position.
   private var withdrawn: Set<Int> = []
   /// Triggers, firings of timers and signals that a person sent.
-  private(set) var inputs = 0
-  let load: Load
+  package private(set) var inputs = 0
+  package let load: Load
   /// The last step at which a trigger was yet to come, a fault not over, or new work found.
   private var disturbedAt = 0
   /// True once the users of a closed load have started more triggers than any load may have: the run is cut.
   private var isExhausted = false
 
-  init(_ deployment: Deployment, load: Load, faults: [Fault], choices: ForcedChoices = .none, seed: UInt64) {
+  package init(_ deployment: Deployment, load: Load, faults: [Fault], choices: ForcedChoices = .none, seed: UInt64) {
     let deployment = deployment.sharing(load.same, isMeasured: load.isMeasured)
     self.deployment = deployment
     self.faults = faults
@@ -94,10 +97,10 @@ struct Execution: Sendable {
 
   /// How many actions are done before somebody is asked whether to go on: well under a tenth of a second's worth, also
   /// where a single action has become slow.
-  static let stepsPerQuestion = 256
+  package static let stepsPerQuestion = 256
 
   /// The firings of every timer, and a load that is even.
-  static func actions(of load: Load, in deployment: Deployment) -> [(SimInstant, Action<LabMachine>)] {
+  package static func actions(of load: Load, in deployment: Deployment) -> [(SimInstant, Action<LabMachine>)] {
     let timers = TimerSchedule(deployment.graph, load: load).actions(in: deployment)
     guard load.isEven, let trigger = trigger(in: deployment) else { return timers }
     return zip(Arrivals(of: load, seed: 0), 1...).map { ($0, trigger($1)) } + timers
@@ -113,7 +116,7 @@ struct Execution: Sendable {
   /// Does the next action and shows it to the judge.
   ///
   /// - Returns: the action; nil once the run rests.
-  mutating func advance() -> Action<LabMachine>? {
+  package mutating func advance() -> Action<LabMachine>? {
     guard rest == nil else { return nil }
     switch simulator.advance(until: max(simulator.lastFault, horizon.start) + deployment.graph.horizon) {
     case .rested(let rest):
@@ -186,7 +189,7 @@ struct Execution: Sendable {
   /// Adds a fault as if it had been planned from the start; the run must not have come to where it strikes.
   ///
   /// - Parameter matched: how many points or messages have fitted so far.
-  mutating func include(_ fault: Fault, _ planned: PlannedFault<LabMachine>, matched: Int) {
+  package mutating func include(_ fault: Fault, _ planned: PlannedFault<LabMachine>, matched: Int) {
     faults.append(fault)
     witness.add(fault, isPlanned: true)
     simulator.include(planned, matched: matched)
@@ -196,7 +199,7 @@ struct Execution: Sendable {
   // MARK: By hand
 
   /// Lets a person decide what comes next; a run that had come to rest goes on.
-  mutating func decide(_ change: (inout Simulator<LabMachine>) -> Void) {
+  package mutating func decide(_ change: (inout Simulator<LabMachine>) -> Void) {
     change(&simulator)
     rest = nil
   }
@@ -204,7 +207,7 @@ struct Execution: Sendable {
   mutating func countInput() { inputs += 1 }
 
   /// Takes note of a fault that a person has carried out already.
-  mutating func note(_ fault: Fault) {
+  package mutating func note(_ fault: Fault) {
     faults.append(fault)
     witness.add(fault, isPlanned: false)
   }
@@ -216,7 +219,7 @@ struct Execution: Sendable {
   }
 
   /// The fault is over now, however long it was to last: the judge must not take it for one that outlasts everybody.
-  mutating func end(fault position: Int) {
+  package mutating func end(fault position: Int) {
     guard let number = witness.number(at: position) else { return }
     faults[position].length = simulator.now - (simulator.injector.injectedAt(number) ?? .start)
   }
@@ -229,7 +232,7 @@ struct Execution: Sendable {
   }
 
   /// All that decides how it goes on and how it will be judged.
-  var fingerprint: UInt64 {
+  package var fingerprint: UInt64 {
     var fingerprinter = Fingerprinter()
     fingerprinter.feed(simulator)
     fingerprinter.feed(judge)
@@ -245,7 +248,7 @@ struct Execution: Sendable {
   /// Does the next action of a run that may be long: it ends at the step limit, and where `pace` says so.
   ///
   /// - Returns: the action; nil once the run rests or is cut.
-  mutating func advance(pace: () -> Pace) -> Action<LabMachine>? {
+  package mutating func advance(pace: () -> Pace) -> Action<LabMachine>? {
     mayGoOn(pace: pace) ? advance() : nil
   }
 
@@ -258,7 +261,9 @@ struct Execution: Sendable {
   /// Runs to the end, to the step limit, or until somebody stops it: as `advance` would, without making events.
   ///
   /// It stops after step `last` at the latest, and after the first one that is later than `end`.
-  mutating func finish(atStep last: Int = .max, after end: SimInstant = .distantFuture, pace: () -> Pace = { .goOn }) {
+  package mutating func finish(
+    atStep last: Int = .max, after end: SimInstant = .distantFuture, pace: () -> Pace = { .goOn }
+  ) {
     while simulator.steps < last, simulator.now <= end, mayGoOn(pace: pace), rest == nil {
       let limit = max(simulator.lastFault, horizon.start) + deployment.graph.horizon
       rest = simulator.hurry(until: limit, tellsDetails: judgesWork)
@@ -299,7 +304,7 @@ struct Execution: Sendable {
   }
 
   /// True for a run that would be busy for ever.
-  var isEndless: Bool {
+  package var isEndless: Bool {
     rest == nil && (isBottomless || patience.map { simulator.steps - disturbedAt >= $0 } ?? false)
   }
 
@@ -309,12 +314,12 @@ struct Execution: Sendable {
   private(set) var isBottomless = false
 
   /// False when the step limit or somebody outside cut the run.
-  var isComplete: Bool { rest != nil || isEndless }
+  package var isComplete: Bool { rest != nil || isEndless }
 
   /// Faults of the plan that never struck.
-  var unstruck: [Fault] { witness.unstruck(in: simulator) }
+  package var unstruck: [Fault] { witness.unstruck(in: simulator) }
 
-  var facts: RunFacts {
+  package var facts: RunFacts {
     let missing = cohorts?.dependsOnLogs ?? judge.dependsOnLogs ? promises.missing(in: simulator.cluster) : []
     var facts = RetryBudgets(graph: deployment.graph).facts(of: judgedFaults, missing: missing)
     facts.isEndless = isEndless
@@ -322,9 +327,9 @@ struct Execution: Sendable {
     return facts
   }
 
-  var judgement: Judgement {
+  package var judgement: Judgement {
     cohorts?.verdict(settled: isComplete, facts: facts) ?? judge.verdict(settled: isComplete, facts: facts)
   }
 
-  var progress: [WorkflowProgress] { cohorts?.progress() ?? judge.progress() }
+  package var progress: [WorkflowProgress] { cohorts?.progress() ?? judge.progress() }
 }

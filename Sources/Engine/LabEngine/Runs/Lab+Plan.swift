@@ -1,7 +1,8 @@
-import GraphFile
+package import GraphFile
 import GraphNodes
 public import Primitives
 import ProgressGraph
+public import Results
 
 /// What somebody asked to be run, by names and texts, or why there is no such run.
 public enum PlanRequest: Sendable {
@@ -54,11 +55,22 @@ extension Lab {
     return .plan(plan)
   }
 
-  static func report(
+  package static func report(
     on diagnostic: Diagnostic, in source: SourceText, as argument: String
   ) -> DiagnosticReport {
     var report = DiagnosticReport(diagnostic, in: source)
     report.file = argument
     return report
+  }
+}
+
+extension Lab {
+  /// The run that a search found a violation in; nil where its faults do not read back.
+  public static func plan(of violation: ViolationReport, in loaded: LoadedGraph) -> RunPlan? {
+    let request = plan(
+      loaded, scenario: nil, faults: violation.faults, choices: violation.choices, as: "the search")
+    guard case .plan(var plan) = request else { return nil }
+    plan.name = "\(violation.code.rawValue)-\(violation.subject)"
+    return plan
   }
 }

@@ -6,6 +6,7 @@ import MachineContract
 import Primitives
 import ProgressGraph
 import Properties
+public import Results
 import Simulation
 
 extension Lab {
@@ -24,7 +25,7 @@ extension Lab {
   }
 
   /// - Parameter limit: how many actions are done at most.
-  static func record(
+  package static func record(
     _ loaded: LoadedGraph, _ recipe: RunRecipe, _ options: RunOptions, hashEvery: Int = 64, limit: Int,
     pace: () -> Pace
   ) -> RunFile? {
@@ -95,16 +96,14 @@ extension Lab {
     let deployment = Deployment(graph, logs: file.logs.deployed)
     var recipe = RunRecipe(plan: plan)
     if let byHand = file.byHand {
-      var session = LabSession(graph, plan, RunOptions(seed: file.seed, logs: file.logs))
-      session.start(plan, doing: byHand.interventions)
-      recipe = session.recipe(of: session.point.branch)
+      recipe.redo(byHand.interventions, RunOptions(seed: file.seed, logs: file.logs), in: deployment)
     }
     let run = recipe.perform(in: deployment, seed: file.seed, limit: Execution.stepLimit, pace: pace).run
     return run.isStopped ? nil : (run, recipe)
   }
 
   /// The report of a saved run that is made anew. It has passed if it comes to the saved outcome.
-  static func rerun(_ file: RunFile, on loaded: LoadedGraph, pace: () -> Pace) -> ScenarioReport? {
+  package static func rerun(_ file: RunFile, on loaded: LoadedGraph, pace: () -> Pace) -> ScenarioReport? {
     guard let (run, recipe) = remake(file, on: loaded, pace: pace) else { return nil }
     let judgement = run.judgement
     var report = FinishedRun(
@@ -128,7 +127,7 @@ extension Lab {
   }
 
   /// Does the actions of a saved run on this graph, as far as they fit.
-  static func replayActions(of file: RunFile, on loaded: LoadedGraph, pace: () -> Pace) -> GraphReport {
+  package static func replayActions(of file: RunFile, on loaded: LoadedGraph, pace: () -> Pace) -> GraphReport {
     var report = report(on: loaded)
     report.checks = [.load, .replay]
     guard let graph = loaded.graph else { return report }

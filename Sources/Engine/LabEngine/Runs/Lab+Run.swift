@@ -1,10 +1,11 @@
 import ClusterModel
 import GraphFile
-import GraphNodes
+package import GraphNodes
 import LabWorld
 public import Primitives
 public import ProgressGraph
-import Properties
+package import Properties
+public import Results
 import Simulation
 
 /// What is to be run: a scenario of the file, or one made up on the command line.
@@ -64,7 +65,7 @@ extension Lab {
   ///   - progress: asked every few hundred actions; a run that it stops is told as far as it came and not judged.
   public static func run(
     _ loaded: LoadedGraph, _ plan: RunPlan, _ options: RunOptions, isTold: Bool = true,
-    progress: (Progress) -> Pace = { _ in .goOn }
+    progress: (Results.Progress) -> Pace = { _ in .goOn }
   ) -> GraphReport {
     var report = report(on: loaded)
     guard let graph = loaded.graph else { return report }
@@ -88,7 +89,7 @@ extension Lab {
     return report
   }
 
-  static func execute(
+  package static func execute(
     _ deployment: Deployment, _ plan: RunPlan, _ options: RunOptions, recording: Bool,
     pace: () -> Pace = { .goOn }
   ) -> FinishedRun {
@@ -107,17 +108,17 @@ extension Lab {
 }
 
 /// A run that came to rest, or was cut.
-struct FinishedRun {
+package struct FinishedRun {
   let plan: RunPlan
   let deployment: Deployment
-  let execution: Execution
+  package let execution: Execution
   /// Nil for a run that was stopped: it would be wrong, and a judge of a long run takes its time.
-  let judgement: Judgement?
-  let trace: [TraceEvent]
+  package let judgement: Judgement?
+  package let trace: [TraceEvent]
   /// True where somebody outside stopped it: what is unfinished then says nothing about the design.
-  var isStopped: Bool { judgement == nil }
+  package var isStopped: Bool { judgement == nil }
 
-  func report(in loaded: LoadedGraph) -> ScenarioReport {
+  package func report(in loaded: LoadedGraph) -> ScenarioReport {
     var report = ScenarioReport(name: plan.name)
     report.faults = plan.faults.map(\.text)
     report.expected = plan.outcome?.sorted()
@@ -145,7 +146,7 @@ struct FinishedRun {
 }
 
 extension Anomaly {
-  func report(in graph: Graph) -> AnomalyReport {
+  package func report(in graph: Graph) -> AnomalyReport {
     AnomalyReport(
       code: code, subject: subject.name(in: graph), key: code == .overload ? "" : graph.label(ofKey: key), count: count,
       step: step)
@@ -153,7 +154,7 @@ extension Anomaly {
 }
 
 extension LogChoice {
-  var deployed: Deployment.LogChoice {
+  package var deployed: Deployment.LogChoice {
     switch self {
     case .ideal: .ideal
     case .replicated: .replicated

@@ -1,14 +1,17 @@
-import ClusterModel
+package import ClusterModel
 import GraphNodes
-import LabWorld
-import MachineContract
+package import LabWorld
+package import MachineContract
 import Primitives
 import ProgressGraph
 
 /// What somebody was told to be in a log: stored messages and accepted durable runs.
 ///
 /// Compared with what the logs hold, it tells what a log has lost; whose fault that was it does not know.
-struct LogPromises: Sendable, Fingerprintable {
+package struct LogPromises: Sendable, Fingerprintable {
+
+  package init() {
+  }
   private struct Promise: Sendable {
     var id: UInt64
     /// Nil for a run, which is in its node's journal.
@@ -18,7 +21,7 @@ struct LogPromises: Sendable, Fingerprintable {
   /// In the order in which they were made; a broker that comes up again makes some of them once more.
   private var promises: [Promise] = []
 
-  mutating func observe(_ observation: WorkObservation) {
+  package mutating func observe(_ observation: WorkObservation) {
     switch observation {
     case .stored(let trigger): promises.append(Promise(id: trigger.message, channel: trigger.channel))
     case .accepted(let unit): promises.append(Promise(id: unit.trigger))
@@ -44,7 +47,7 @@ struct LogPromises: Sendable, Fingerprintable {
   /// No replica of any log holds them, in memory or on its disk; or the channel's broker has read its log anew, and
   /// they were not in it. A replica that was cut off may still hold such a record, at a place where the others have
   /// another.
-  func missing(in cluster: Cluster<LabMachine>) -> Set<UInt64> {
+  package func missing(in cluster: Cluster<LabMachine>) -> Set<UInt64> {
     var missing = Set(promises.map(\.id))
     var brokers: [ChannelID: BrokerMachine] = [:]
     for slot in cluster.slots {

@@ -1,5 +1,6 @@
 public import Primitives
 public import ProgressGraph
+public import Results
 
 /// A saved run: all that is needed to execute it again, offline, on any machine (docs/commands.md#saved-runs).
 ///
@@ -124,4 +125,9 @@ public struct RunFile: Equatable, Sendable {
     fingerprinter.feed(name: graphText)
     return fingerprinter.value
   }
+}
+
+extension RunOutcome {
+  /// What this version made of a run.
+  public init(codes: [String], steps: Int) { self.init(engine: RunFile.engineVersion, codes: codes, steps: steps) }
 }

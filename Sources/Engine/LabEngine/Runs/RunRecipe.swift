@@ -1,39 +1,58 @@
-import ClusterModel
-import GraphNodes
-import LabWorld
-import Primitives
-import ProgressGraph
-import Properties
+package import ClusterModel
+package import GraphNodes
+package import LabWorld
+package import Primitives
+package import ProgressGraph
+package import Properties
+package import Results
 import Simulation
 
 /// All that makes the run of a branch: the plan that it began with, and what a person did at which step.
-struct RunRecipe: Sendable {
-  struct Deed: Sendable {
-    var step: Int
+package struct RunRecipe: Sendable {
+  package struct Deed: Sendable {
+    package var step: Int
     /// When that was. Where something before it is left out, the step would be another one.
     var instant: SimInstant
-    var intervention: Intervention
+    package var intervention: Intervention
+
+    package init(step: Int, instant: SimInstant, intervention: Intervention) {
+      (self.step, self.instant, self.intervention) = (step, instant, intervention)
+    }
   }
-  var plan: RunPlan
+  package var plan: RunPlan
   /// In the order of their steps.
-  var deeds: [Deed] = []
+  package var deeds: [Deed] = []
   /// The part that is not done. It keeps its place, for what takes back a fault names the fault by its place; what
   /// comes behind it is done by the instant.
   private var omitted: Int?
 
-  init(plan: RunPlan, deeds: [Deed] = []) {
+  package init(plan: RunPlan, deeds: [Deed] = []) {
     (self.plan, self.deeds) = (plan, deeds)
   }
 
   /// The faults of the plan, and behind them the deeds: what can be left out.
-  var parts: Int { plan.faults.count + deeds.count }
+  package var parts: Int { plan.faults.count + deeds.count }
 
   /// The same but for one part. To go on from there, take the recipe that `perform` returns.
-  func without(_ part: Int) -> RunRecipe {
+  package func without(_ part: Int) -> RunRecipe {
     precondition(omitted == nil, "one part at a time")
     var less = self
     less.omitted = part
     return less
+  }
+
+  /// Adds what a person did to a saved run of the plan, each at the step that matches its anchor in this version. What
+  /// is no longer possible is kept as skipped.
+  mutating func redo(_ interventions: [SavedIntervention], _ options: RunOptions, in deployment: Deployment) {
+    var branch = LabBranch(plan, name: plan.name, options, in: deployment)
+    for saved in interventions {
+      let point = LabPoint(branch: 0, step: saved.anchor.map(branch.step) ?? branch.tip)
+      let intervention = (try? branch.intervention(like: saved, at: point.step)) ?? .skipped(saved.code)
+      guard let fork = branch.fork(point, intervention, name: plan.name, in: deployment) else { continue }
+      deeds.append(
+        Deed(step: point.step, instant: branch.chronology.instant(of: point.step), intervention: intervention))
+      branch = fork
+    }
   }
 
   /// Executes it to its end, or to where a session would cut it.
@@ -44,7 +63,7 @@ struct RunRecipe: Sendable {
   ///   - isForgetting: as `Execution.forgetFinishedWork`. The run ends where it has forgotten too much.
   ///   - observe: told of every action, with the cluster before it and the run behind it.
   /// - Returns: the run, and the recipe as it was carried out: without what had no meaning any more.
-  func perform(
+  package func perform(
     in deployment: Deployment, seed: UInt64, limit: Int? = nil, isForgetting: Bool = false,
     pace: () -> Pace = { .goOn }, observe: ((Action<LabMachine>, Cluster<LabMachine>, Execution) -> Void)? = nil
   ) -> (run: Execution, recipe: RunRecipe) {
@@ -56,7 +75,7 @@ struct RunRecipe: Sendable {
     var run = Execution(deployment, load: plan.load, faults: done.plan.faults, choices: plan.choices, seed: seed)
     if isForgetting { run.forgetFinishedWork() }
     func advance() -> Bool {
-      guard run.simulator.steps < limit ?? LabSession.stepLimit(with: plan.load), !run.hasForgottenTooMuch
+      guard run.simulator.steps < limit ?? LabBranch.stepLimit(with: plan.load), !run.hasForgottenTooMuch
       else { return false }
       guard let observe else { return run.advance(pace: pace) != nil }
       let before = run.simulator.cluster
@@ -82,7 +101,7 @@ struct RunRecipe: Sendable {
 
 extension Intervention {
   /// True for what appends one to the faults of the run.
-  var addsFault: Bool {
+  package var addsFault: Bool {
     switch self {
     case .fault, .message: true
     case .heal, .withdraw, .healAll, .quiet, .input, .next, .skipped: false
@@ -97,17 +116,17 @@ extension Intervention {
 }
 
 /// A violated expectation by what violates it, as reports print it.
-struct SeenFailure: Equatable, Sendable {
-  var code: AnomalyCode
-  var subject: String
+package struct SeenFailure: Equatable, Sendable {
+  package var code: AnomalyCode
+  package var subject: String
 
   /// The first one that a judgement tells of; nil where nothing is violated.
-  init?(_ judgement: Judgement, in graph: Graph) {
+  package init?(_ judgement: Judgement, in graph: Graph) {
     guard let violation = judgement.violations.first else { return nil }
     self.init(violation.cause, in: graph)
   }
 
-  init(_ cause: ViolationCause, in graph: Graph) {
+  package init(_ cause: ViolationCause, in graph: Graph) {
     switch cause {
     case .anomaly(let anomaly): self.init(code: anomaly.code, subject: anomaly.subject.name(in: graph))
     // A caller told "failed" where the work must complete is lost work.
@@ -115,12 +134,12 @@ struct SeenFailure: Equatable, Sendable {
     }
   }
 
-  init(code: AnomalyCode, subject: String) {
+  package init(code: AnomalyCode, subject: String) {
     self.code = code
     self.subject = subject
   }
 
-  func isShown(by judgement: Judgement, in graph: Graph) -> Bool {
+  package func isShown(by judgement: Judgement, in graph: Graph) -> Bool {
     judgement.violations.contains { violation in
       switch violation.cause {
       case .anomaly(let anomaly): anomaly.code == code && anomaly.subject.name(in: graph) == subject
@@ -135,7 +154,7 @@ extension RunRecipe {
   ///
   /// Starts over after each success: what was needed before may not be any more.
   /// - Returns: nil where the run does not show the failure, or somebody stopped it.
-  func shrunk(
+  package func shrunk(
     to failure: SeenFailure, in deployment: Deployment, seed: UInt64, limit: Int? = nil,
     pace: () -> Pace
   ) -> RunRecipe? {

@@ -1,14 +1,14 @@
-import ClusterModel
-import LabWorld
+package import ClusterModel
+package import LabWorld
 import Primitives
-import Properties
+package import Properties
 import Simulation
 
 /// The state of a run: that of its machines, and what they have done to the world. An effect without a key leaves no
 /// trace in any machine, and a run that did it twice is in another state than one that did it once.
 ///
 /// Every hash of a run is this one: of reports and of saved runs, of the search, of the lab.
-func stateHash(of cluster: Cluster<LabMachine>, _ judge: WorkJudge) -> UInt64 {
+package func stateHash(of cluster: Cluster<LabMachine>, _ judge: WorkJudge) -> UInt64 {
   hash(of: cluster, effects: judge.appliedEffects)
 }
 
@@ -20,7 +20,7 @@ private func hash(of cluster: Cluster<LabMachine>, effects: UInt64) -> UInt64 {
 }
 
 extension Execution {
-  var stateHash: UInt64 {
+  package var stateHash: UInt64 {
     hash(of: simulator.cluster, effects: cohorts?.appliedEffects ?? judge.appliedEffects)
   }
 }

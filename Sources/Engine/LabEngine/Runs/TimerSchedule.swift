@@ -1,20 +1,20 @@
 import ClusterModel
 import GraphNodes
 import LabWorld
-import MachineContract
-import Primitives
-import ProgressGraph
+package import MachineContract
+package import Primitives
+package import ProgressGraph
 
 /// The firings of the timers that trigger handlers: of each as many as the load has root triggers, the first one after
 /// its interval.
 ///
 /// A timer has no end of its own. Tied to the load, a run stays finite, a calm run shows each timer once, and whoever
 /// wants to see more firings raises the load. Under a load that is not even, timers fire for as long as it lasts.
-struct TimerSchedule: Sendable {
+package struct TimerSchedule: Sendable {
   /// By instant; at one instant in the order of the file.
-  private(set) var firings: [(instant: SimInstant, firing: TimerFiring)] = []
+  package private(set) var firings: [(instant: SimInstant, firing: TimerFiring)] = []
 
-  init(_ graph: Graph, load: Load) {
+  package init(_ graph: Graph, load: Load) {
     for handler in graph.handlerIDs { add(handler, of: graph, load) }
     firings = firings.enumerated().sorted { left, right in
       (left.element.instant, left.offset) < (right.element.instant, right.offset)

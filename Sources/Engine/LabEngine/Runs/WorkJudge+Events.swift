@@ -1,8 +1,8 @@
-import ClusterModel
-import GraphNodes
-import LabWorld
-import MachineContract
-import Primitives
+package import ClusterModel
+package import GraphNodes
+package import LabWorld
+package import MachineContract
+package import Primitives
 import ProgressGraph
 import Properties
 
@@ -11,7 +11,7 @@ extension WorkJudge {
   ///
   /// - Returns: what was observed of work, for whoever else looks at it.
   @discardableResult
-  mutating func take(
+  package mutating func take(
     _ event: Event<LabMachine>, in deployment: Deployment, step: Int, at instant: SimInstant
   ) -> WorkObservation? {
     switch event {
@@ -26,5 +26,22 @@ extension WorkJudge {
       .accepting, .severed, .healed:
       return nil
     }
+  }
+}
+
+extension Judgement {
+  /// Of the anomalies that violate an expectation, sorted, each once. A caller told "failed" where the work must
+  /// complete is lost work.
+  var violatingCodes: [AnomalyCode] {
+    var codes: [AnomalyCode] = []
+    for violation in violations {
+      let code: AnomalyCode =
+        switch violation.cause {
+        case .anomaly(let anomaly): anomaly.code
+        case .failure: .lost
+        }
+      if !codes.contains(code) { codes.append(code) }
+    }
+    return codes.sorted()
   }
 }

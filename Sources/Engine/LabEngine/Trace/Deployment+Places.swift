@@ -1,18 +1,19 @@
-import GraphNodes
-import Primitives
-import ProgressGraph
+package import GraphNodes
+package import Primitives
+package import ProgressGraph
+import Results
 
 /// From machines back to the nodes and channels of the file. What a deployment adds, the engine, has no place there.
 extension Deployment {
-  var allMachines: [MachineID] { (0..<machineCount).map { MachineID($0) } }
+  package var allMachines: [MachineID] { (0..<machineCount).map { MachineID($0) } }
 
   /// The place that a machine stands for; nil for replicas.
-  func place(of machine: MachineID) -> Edge.End? {
+  package func place(of machine: MachineID) -> Edge.End? {
     if let channel = channel(at: machine) { return place(of: .channel(channel)) }
     return node(at: machine).map { .node($0) }
   }
 
-  func place(of log: LogOwner) -> Edge.End? {
+  package func place(of log: LogOwner) -> Edge.End? {
     switch log {
     case .channel(let channel), .table(let channel): channel == engine ? nil : .channel(channel)
     case .journal(let node): .node(node)
@@ -29,7 +30,7 @@ extension Deployment {
   }
 
   /// The place that a machine stands for, or whose log it holds.
-  func owner(of machine: MachineID) -> Edge.End? {
+  package func owner(of machine: MachineID) -> Edge.End? {
     guard machine.index >= firstReplica else { return place(of: machine) }
     return placement(at: machine).flatMap { place(of: $0.owner) }
   }

@@ -5,6 +5,7 @@ import MachineContract
 import Primitives
 import ProgressGraph
 import Properties
+import Results
 import Simulation
 
 /// Turns what happens to machines into trace events, in the names of the design. Nil means: not worth an event.

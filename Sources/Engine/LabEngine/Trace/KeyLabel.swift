@@ -2,11 +2,11 @@ import Primitives
 import ProgressGraph
 
 extension Graph {
-  func label(ofRoot root: UInt64) -> String { label(ofKey: KeyValue(field: nil, root: root).packed) }
+  package func label(ofRoot root: UInt64) -> String { label(ofKey: KeyValue(field: nil, root: root).packed) }
 
   /// How people read a key: the field without its `_id`, and the number of the root trigger (`order-1`); a root without
   /// a field by the node that started it (`web-1`), and a timer's by the node that it triggers.
-  func label(ofKey packed: UInt64) -> String {
+  package func label(ofKey packed: UInt64) -> String {
     let key = KeyValue(packed: packed)
     let field = key.field.map { self[$0] }
     let word = field.map { $0.hasSuffix("_id") && $0.count > 3 ? String($0.dropLast(3)) : $0 }
@@ -22,7 +22,7 @@ extension Graph {
 
 extension RootNumber {
   /// Which trigger of the load, or which firing of its timer; from 1.
-  var ordinal: Int {
+  package var ordinal: Int {
     switch self {
     case .load(let number), .tick(_, let number): number
     }

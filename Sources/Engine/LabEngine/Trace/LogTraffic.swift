@@ -1,5 +1,5 @@
 import ClusterModel
-import GraphNodes
+package import GraphNodes
 import LabWorld
 import Primitives
 import Simulation
@@ -16,7 +16,7 @@ public struct ReplicaMessage: Equatable, Sendable {
 }
 
 /// What the machines of all logs say on one branch.
-struct LogTraffic: Sendable {
+package struct LogTraffic: Sendable {
   private struct Entry: Sendable {
     let envelope: Envelope<LabMachine>
     var journey: Journey
@@ -53,7 +53,7 @@ struct LogTraffic: Sendable {
   }
 
   /// The latest ones that are sent by this step, the oldest first.
-  func messages(of log: Int, upTo step: Int, in deployment: Deployment) -> [ReplicaMessage] {
+  package func messages(of log: Int, upTo step: Int, in deployment: Deployment) -> [ReplicaMessage] {
     let log = deployment.placements[log]
     let latest = entries[log.owner, default: []].prefix { $0.journey.sent <= step }.suffix(Self.mostRead)
     return zip(latest.indices, latest).map { position, entry in

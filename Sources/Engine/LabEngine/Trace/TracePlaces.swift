@@ -1,19 +1,20 @@
 import GraphFile
 import MachineContract
-import Primitives
+package import Primitives
 import ProgressGraph
+package import Results
 
 /// Where in its file each line of a trace has its reason.
-struct TracePlaces {
+package struct TracePlaces {
   private let loaded: LoadedGraph
   private var lines: QuotedLines
 
-  init(_ loaded: LoadedGraph) {
+  package init(_ loaded: LoadedGraph) {
     self.loaded = loaded
     lines = QuotedLines(source: loaded.decoded.source)
   }
 
-  mutating func located(_ trace: [TraceEvent]) -> [TraceEvent] {
+  package mutating func located(_ trace: [TraceEvent]) -> [TraceEvent] {
     trace.map { event in
       var event = event
       event.span = span(of: event)
@@ -21,7 +22,7 @@ struct TracePlaces {
     }
   }
 
-  private mutating func span(of event: TraceEvent) -> SourceSpan? {
+  private mutating func span(of event: TraceEvent) -> Results.SourceSpan? {
     guard let graph = loaded.graph else { return nil }
     let sources = loaded.decoded.sources
     // Steps that a deployment adds stand behind those of the file, and nowhere in it.
@@ -36,7 +37,7 @@ struct TracePlaces {
 
 extension WorkObservation {
   /// The step that it is about; nil where it is about a unit or a trigger as a whole.
-  var step: StepID? {
+  package var step: StepID? {
     switch self {
     case .began(_, let step), .performed(_, let step), .ended(_, let step), .replayed(_, let step),
       .chose(_, let step, _, _), .strandFailed(_, let step, _), .retrying(_, let step, _), .waiting(_, let step),

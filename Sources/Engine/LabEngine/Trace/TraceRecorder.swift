@@ -1,17 +1,18 @@
-import ClusterModel
-import GraphNodes
-import LabWorld
+package import ClusterModel
+package import GraphNodes
+package import LabWorld
 import MachineContract
-import Primitives
+package import Primitives
 import ProgressGraph
-import Simulation
+package import Results
+package import Simulation
 
 /// Records the trace of a run, each event with the event that caused it.
 ///
 /// Causes are exact, not guessed: what an action sends or arms remembers the event it belongs to, and when that message
 /// arrives or that timer fires, the events it leads to point back there.
-struct TraceRecorder: Sendable {
-  private(set) var events: [TraceEvent] = []
+package struct TraceRecorder: Sendable {
+  package private(set) var events: [TraceEvent] = []
   /// How many events came before `events`, and were taken.
   private(set) var taken = 0
   private(set) var translator: EventTranslator
@@ -26,10 +27,10 @@ struct TraceRecorder: Sendable {
     let generation: UInt32
   }
 
-  init(_ deployment: Deployment) { translator = EventTranslator(deployment) }
+  package init(_ deployment: Deployment) { translator = EventTranslator(deployment) }
 
   /// Adds what one action did, and what the faults of the plan did beside it.
-  mutating func record(
+  package mutating func record(
     _ action: Action<LabMachine>, _ happened: [Event<LabMachine>], _ interferences: [Interference<LabMachine>] = [],
     step: Int, at time: SimInstant
   ) {

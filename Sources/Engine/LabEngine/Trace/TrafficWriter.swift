@@ -1,4 +1,4 @@
-import ClusterModel
+package import ClusterModel
 import GraphNodes
 import LabWorld
 import MachineContract
@@ -6,12 +6,12 @@ import Primitives
 import ProgressGraph
 
 /// Follows every message between places through the events of a run.
-struct TrafficWriter: Sendable {
+package struct TrafficWriter: Sendable {
   private(set) var traffic = Traffic()
 
   let deployment: Deployment
   /// By envelope: the position of its passage, while it is under way.
-  private(set) var underWay: [EnvelopeID: Int] = [:]
+  package private(set) var underWay: [EnvelopeID: Int] = [:]
   /// By the call's number: the position of its passage. An answer names its call alone.
   private var calls: [UInt64: Int] = [:]
   /// By lease and channel: the position of the delivery's passage.

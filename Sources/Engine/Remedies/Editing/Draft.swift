@@ -1,7 +1,9 @@
 import GraphFile
+import Infrastructure
 import LabEngine
 import Primitives
 import ProgressGraph
+import Results
 
 /// A design with some changes made to its text. It always loads.
 struct Draft: Sendable {

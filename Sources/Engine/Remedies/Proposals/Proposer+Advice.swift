@@ -2,6 +2,7 @@ import CouplingAnalysis
 import LabEngine
 import Primitives
 import ProgressGraph
+import Results
 
 /// The advice on a run as edits. Its values come from what happened in that run, such as the length of an outage.
 extension Proposer {

@@ -1,3 +1,4 @@
+import Checking
 import CouplingAnalysis
 import LabEngine
 import Primitives

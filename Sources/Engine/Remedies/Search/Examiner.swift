@@ -1,8 +1,10 @@
+import Checking
 import DesignRules
 import GraphFile
 import LabEngine
 import Primitives
 import ProgressGraph
+import Results
 
 /// A draft with what a check found in it.
 struct Trial: Sendable {

@@ -1,7 +1,9 @@
+import Checking
 import CouplingAnalysis
 public import LabEngine
 public import Primitives
 import ProgressGraph
+public import Results
 
 /// Looks for the smallest changes after which a design holds: one `Mending` for each approach, and of their results
 /// those that no other beats.

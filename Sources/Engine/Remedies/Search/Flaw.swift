@@ -1,7 +1,9 @@
+import Checking
 import DesignRules
-public import LabEngine
+import LabEngine
 import Primitives
 import ProgressGraph
+public import Results
 
 /// One reason why a design does not hold yet.
 public struct Flaw: Sendable {

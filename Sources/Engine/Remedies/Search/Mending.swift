@@ -1,8 +1,11 @@
+import Checking
 import DesignRules
 import GraphFile
+import Infrastructure
 import LabEngine
 import Primitives
 import ProgressGraph
+import Results
 
 /// One descent from a design to one that holds: flaw by flaw it takes the proposal that leaves the fewest, then leaves
 /// out what is not needed, and has the rest proven by a whole check. A fault that breaks the proof joins the quick

@@ -1,7 +1,9 @@
+import Checking
 import DesignRules
 import LabEngine
 import Primitives
 import ProgressGraph
+import Results
 
 /// From a flaw to what may help against it.
 extension Trial {

@@ -2,6 +2,8 @@ import LabEngine
 import Primitives
 import ProgressGraph
 import Reporting
+import Results
+import Stepping
 
 /// A run as Chrome's trace events, which Perfetto shows on a timeline that can be zoomed and searched.
 ///

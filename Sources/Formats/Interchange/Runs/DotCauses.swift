@@ -1,6 +1,8 @@
 import LabEngine
 import ProgressGraph
 import Reporting
+import Results
+import Stepping
 
 /// The trace of a run as a graph of causes in the language of Graphviz: every line a box in the column of whoever did
 /// it, with an arrow from the line that caused it.

@@ -1,5 +1,6 @@
 import LabEngine
 import Reporting
+import Stepping
 
 extension ExportFormat {
   /// True for what shows a course of events and no design.

@@ -2,6 +2,8 @@ import LabEngine
 import Primitives
 import ProgressGraph
 import Reporting
+import Results
+import Stepping
 
 /// A run in the Informal Trace Format of Apalache and Quint: one state for each step, what the lab shows as variables.
 public enum ITFTrace {

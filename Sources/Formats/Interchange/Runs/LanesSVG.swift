@@ -1,7 +1,9 @@
 import LabEngine
 import ProgressGraph
 import Reporting
+import Results
 import Screen
+import Stepping
 
 /// A run as a picture with a lane for each place: messages as arrows, what broke or took effect as words in its lane.
 enum LanesSVG {

@@ -2,6 +2,8 @@ import LabEngine
 import Primitives
 import ProgressGraph
 import Reporting
+import Results
+import Stepping
 
 /// A run as data, `headway.story/1`: its trace with causes, every message between places, and who did not run when.
 public enum RunJSON {

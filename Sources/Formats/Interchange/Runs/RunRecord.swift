@@ -1,6 +1,8 @@
-public import LabEngine
+import LabEngine
 import Primitives
 import ProgressGraph
+import Results
+public import Stepping
 
 /// One branch of a session, from its first step to its tip, as it is exported.
 public struct RunRecord: Sendable {

@@ -1,5 +1,7 @@
+import Checking
 import LabEngine
 import ProgressGraph
+import Results
 
 /// One thing that speaks against a design, as the formats of other tools list it: a code, a sentence, a place.
 struct Problem {

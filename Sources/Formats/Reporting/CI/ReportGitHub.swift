@@ -1,4 +1,5 @@
-public import LabEngine
+import LabEngine
+public import Results
 
 /// A report as workflow commands, which GitHub shows beside the lines of a change.
 ///

@@ -1,4 +1,5 @@
-public import LabEngine
+import LabEngine
+public import Results
 
 /// A report as JUnit's XML, which every build server reads: a suite for each file, and in it a case for all that was
 /// checked. What remains open is an error there, for a case that passed or was skipped looks green.

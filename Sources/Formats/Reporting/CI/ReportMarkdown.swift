@@ -1,4 +1,6 @@
-public import LabEngine
+import Checking
+import LabEngine
+public import Results
 
 /// A report as Markdown, for pull requests: the verdict, a table of the designs, and for each problem its place, the
 /// way out, and the run that shows it as a sequence diagram.

@@ -1,6 +1,7 @@
-public import LabEngine
+import LabEngine
 import Primitives
 import ProgressGraph
+public import Results
 
 /// A report as SARIF 2.1.0, for code scanning: each problem a result, the run that shows it as a code flow with a
 /// thread for everybody who takes part.

@@ -1,4 +1,5 @@
 import LabEngine
+import Results
 
 /// The problems of a report, as far as they fit into a file that GitHub's code scanning accepts.
 ///

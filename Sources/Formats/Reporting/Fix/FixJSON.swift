@@ -1,5 +1,6 @@
 import LabEngine
 public import Remedies
+import Results
 
 /// What `headway fix` found as one JSON object, `headway.fix/1` (docs/fix.md#json).
 public enum FixJSON {

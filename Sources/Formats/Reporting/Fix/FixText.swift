@@ -1,5 +1,6 @@
 import LabEngine
 public import Remedies
+import Results
 
 /// What `headway fix` found, for people.
 public struct FixText {

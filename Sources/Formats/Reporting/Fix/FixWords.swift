@@ -1,5 +1,6 @@
 import LabEngine
 public import Remedies
+import Results
 
 /// Remedies in words, for the command line, the lab and SARIF alike.
 extension Fix {

@@ -1,6 +1,7 @@
-public import LabEngine
+import LabEngine
 import Primitives
 import ProgressGraph
+public import Results
 
 /// Advice in words: for each remedy what it is for, and in parentheses what to write where.
 extension Advice {

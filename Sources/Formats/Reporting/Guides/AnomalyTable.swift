@@ -1,5 +1,7 @@
+import Checking
 import LabEngine
 import ProgressGraph
+import Results
 
 /// Designs against anomalies: which design shows what, and whether its file says so.
 struct AnomalyTable {

@@ -1,8 +1,10 @@
+import Checking
 import CouplingAnalysis
 import DesignRules
 import LabEngine
 import ProgressGraph
 import Remedies
+import Results
 
 /// Something that this program says and that can be looked up: a rule or another code, an anomaly, a metric, a law of a
 /// log, a term, or a word of the graph file.

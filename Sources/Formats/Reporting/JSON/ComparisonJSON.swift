@@ -1,6 +1,8 @@
-public import LabEngine
+public import Checking
+import LabEngine
 import Primitives
 import ProgressGraph
+import Results
 
 /// A comparison as one JSON object, `headway.comparison/1`. Times are milliseconds of virtual time.
 public enum ComparisonJSON {

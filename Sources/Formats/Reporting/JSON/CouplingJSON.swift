@@ -1,5 +1,6 @@
 import CouplingAnalysis
-public import LabEngine
+import LabEngine
+public import Results
 
 /// The coupling of several graphs as one JSON object: a metric is a key of `metrics`, under
 /// its number. Unbounded values, and sets that are too many to list, are `null`. Times are milliseconds.

@@ -1,6 +1,7 @@
-public import LabEngine
+import LabEngine
 import Primitives
 import ProgressGraph
+public import Results
 
 /// A report as one JSON object, `headway.report/1`: the contract of docs/commands.md#json.
 ///

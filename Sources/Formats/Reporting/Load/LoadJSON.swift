@@ -1,5 +1,6 @@
 import LabEngine
 import Primitives
+import Results
 
 /// The `load` of a scenario in `headway.report/1` (docs/load.md#json). Times are microseconds.
 extension JSONWriter {

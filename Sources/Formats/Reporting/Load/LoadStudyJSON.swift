@@ -1,5 +1,7 @@
-public import LabEngine
+public import Checking
+import LabEngine
 import ProgressGraph
+import Results
 
 /// What `headway load` found as one JSON object, `headway.load/1`. Rates are per second, times microseconds.
 public enum LoadStudyJSON {

@@ -1,6 +1,8 @@
-public import LabEngine
+public import Checking
+import LabEngine
 import Primitives
 import ProgressGraph
+import Results
 
 /// What `headway load` found, for people. Below each claim stands the command that shows it.
 public struct LoadStudyText {

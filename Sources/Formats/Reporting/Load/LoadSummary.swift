@@ -1,5 +1,6 @@
 import LabEngine
 import Primitives
+import Results
 
 /// A run under load in place of its trace: charts, tables, and what they come to.
 struct LoadSummary {

@@ -1,5 +1,6 @@
-public import LabEngine
+import LabEngine
 public import Primitives
+public import Results
 
 /// `4,108`.
 public func thousands(_ number: Int) -> String {

@@ -1,6 +1,7 @@
 import GraphDrawing
 import LabEngine
 import ProgressGraph
+import Stepping
 
 /// The edges of a graph with the messages on them, one a line and in the words of the lab's list:
 /// `orders -topic:paid-> payments (2 in flight)`.

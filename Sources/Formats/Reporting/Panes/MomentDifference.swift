@@ -1,7 +1,8 @@
-public import LabEngine
+import LabEngine
 import LogPictures
 import Primitives
 public import ProgressGraph
+public import Stepping
 
 /// Everything that is known at two moments and not the same: of nodes and channels, then of logs, then of properties.
 ///

@@ -1,7 +1,9 @@
-public import LabEngine
+import LabEngine
 import LogPictures
 import Primitives
 public import ProgressGraph
+import Results
+public import Stepping
 
 /// What a pane of the lab shows at one step, as lines that can be read, compared and searched without a screen.
 public struct MomentText {

@@ -1,6 +1,7 @@
 public import LabEngine
 import LogPictures
 import ProgressGraph
+public import Stepping
 
 /// What a box of the graph says beside its state, on the screen and in `show` alike.
 extension PlacedAnomaly {

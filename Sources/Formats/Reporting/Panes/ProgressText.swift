@@ -1,4 +1,5 @@
 import LabEngine
+import Results
 
 /// The tree of every workflow, one line for each piece of work and each step.
 struct ProgressText {

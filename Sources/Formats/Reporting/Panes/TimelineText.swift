@@ -1,5 +1,7 @@
 import LabEngine
 import Primitives
+import Results
+import Stepping
 
 /// The timeline in words: every branch with where it left another one, and what is marked on it, step by step.
 struct TimelineText {

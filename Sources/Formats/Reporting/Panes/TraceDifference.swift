@@ -1,4 +1,6 @@
-public import LabEngine
+import LabEngine
+public import Results
+import Stepping
 
 /// What happened in one run and not in the other, whenever it happened.
 public struct TraceDifference: Equatable, Sendable {

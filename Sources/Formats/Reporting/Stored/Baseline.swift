@@ -1,4 +1,6 @@
-public import LabEngine
+import Checking
+import LabEngine
+public import Results
 
 /// What a team knew to be wrong with its designs when it wrote this list: that no longer fails a check, everything new
 /// does. An entry for something that is not found any more is a finding: it would let the same mistake back in.

@@ -1,4 +1,5 @@
 import LabEngine
+import Results
 
 /// A baseline as JSON, and back: what is needed to recognise a problem, and what a reviewer wants to read of it.
 extension Baseline {

@@ -1,4 +1,6 @@
+import Checking
 public import LabEngine
+public import Results
 
 /// All parts of one check: each once, and asked the same.
 public struct PartSet: Sendable {

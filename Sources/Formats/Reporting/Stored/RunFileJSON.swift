@@ -1,6 +1,7 @@
 public import LabEngine
 import Primitives
 import ProgressGraph
+import Results
 
 /// A saved run as JSON, and back (docs/commands.md#saved-runs).
 public enum RunFileJSON {

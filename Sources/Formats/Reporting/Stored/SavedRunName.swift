@@ -1,5 +1,6 @@
-public import LabEngine
+import LabEngine
 import ProgressGraph
+public import Results
 
 extension GraphReport {
   /// The name under which the run of a violation is saved, such as `checkout-DUP-charge.json`: the graph, what goes

@@ -1,6 +1,8 @@
-public import LabEngine
+import LabEngine
 import Primitives
 import ProgressGraph
+import Results
+public import Stepping
 
 /// A saved session as JSON, and back. The lab writes it after every change, so that nothing is lost when it is killed.
 public enum SessionFileJSON {

@@ -1,6 +1,7 @@
 import LabEngine
 import Primitives
 import ProgressGraph
+import Results
 
 /// One graph of a check: verdict, what ran, scenarios, search, expectations, then every failure with its shortest run.
 struct CheckText {

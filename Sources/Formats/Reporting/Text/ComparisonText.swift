@@ -1,6 +1,8 @@
-public import LabEngine
+public import Checking
+import LabEngine
 import Primitives
 import ProgressGraph
+import Results
 
 /// A comparison for people: a block for each set of faults with a line for each design, then the designs against all of
 /// it.

@@ -1,5 +1,6 @@
 public import CouplingAnalysis
 public import LabEngine
+public import Results
 
 /// A graph with its coupling, or with what kept it from being read.
 public struct CoupledDesign: Sendable {

@@ -1,6 +1,8 @@
+import Checking
 import CouplingAnalysis
 import LabEngine
 import ProgressGraph
+import Results
 
 /// The coupling of graphs for people: of one what it means, of several their figures side by side.
 public enum CouplingText {

@@ -1,5 +1,7 @@
+public import Checking
 import DesignDiff
-public import LabEngine
+import LabEngine
+import Results
 
 /// The changes of a design for people: what, where, and why it matters.
 public enum DiffText {

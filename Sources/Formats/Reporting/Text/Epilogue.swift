@@ -1,6 +1,7 @@
 import LabEngine
 import Primitives
 import ProgressGraph
+import Results
 
 /// The closing paragraph of a run: what was lost, doubled or left half done, in words, and which fault did it.
 struct Epilogue {

@@ -1,4 +1,5 @@
 import LabEngine
+import Results
 
 /// One finding in the convention of compilers: severity, code and message; the place; the source line with carets below
 /// the true token; other places that belong to it, underlined; notes.

@@ -1,5 +1,6 @@
-public import LabEngine
+import LabEngine
 import ProgressGraph
+public import Results
 
 /// A report for people: the checks of each graph as a block with what broke and how, or a run as a trace.
 public enum ReportText {

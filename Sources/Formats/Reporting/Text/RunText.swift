@@ -1,5 +1,6 @@
 import LabEngine
 import ProgressGraph
+import Results
 
 /// One run as a trace: what was run, the lines of the trace, and a closing paragraph.
 struct RunText {

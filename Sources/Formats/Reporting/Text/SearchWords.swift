@@ -1,4 +1,5 @@
 import LabEngine
+import Results
 
 /// What reports say about how a search went, beside what it found.
 extension SearchReport {

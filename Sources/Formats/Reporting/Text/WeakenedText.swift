@@ -1,4 +1,5 @@
 import LabEngine
+import Results
 
 extension StyledText {
   /// One line, where anything is weakened: what follows is not what the protocol does.

@@ -1,5 +1,6 @@
 import LabEngine
 import Primitives
+import Results
 
 /// Chooses the events that explain a run, for formats that have no room for all of them.
 ///

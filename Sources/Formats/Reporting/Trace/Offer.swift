@@ -1,6 +1,8 @@
 public import LabEngine
 import Primitives
 import ProgressGraph
+import Results
+public import Stepping
 
 /// Something that a person can do to the run at the step that is looked at, told in words.
 public struct Offer: Equatable, Sendable {

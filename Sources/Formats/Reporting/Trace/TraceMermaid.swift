@@ -1,4 +1,5 @@
 import LabEngine
+import Results
 
 /// A trace as a sequence diagram in Mermaid's language: who takes part in the order of their first lines, an arrow
 /// where one caused what another did, a note for everything else.

@@ -2,6 +2,8 @@ import GraphNodes
 public import LabEngine
 import MachineContract
 import Primitives
+public import Results
+public import Stepping
 
 /// Makes the words for trace events: the same on the command line, in the lab, in reports and in lessons.
 public enum TracePrinter: Sendable {

@@ -1,5 +1,6 @@
 import LabEngine
 import Primitives
+import Results
 
 /// The trace of a run as columns: step, virtual time, a mark, who, what, and because of which earlier step.
 ///

@@ -1,5 +1,6 @@
 import GraphDrawing
 public import LabEngine
+import Results
 public import Screen
 
 /// What the gallery asks its surroundings to do.

@@ -1,6 +1,7 @@
 import LabEngine
 import Lessons
 import Screen
+import Stepping
 
 /// What the lesson wants now, on a line that is always there while one goes on. Where there is no room for all of it,
 /// the task is worth more than the name of the lesson.

@@ -2,7 +2,9 @@ import LabEngine
 import Primitives
 import ProgressGraph
 import Reporting
+import Results
 import Screen
+import Stepping
 
 /// The trace of the branch, or those lines of it that match; what is still to come is dim. The present step is kept in
 /// the middle.

@@ -4,6 +4,7 @@ import LogPictures
 import Primitives
 import ProgressGraph
 import Screen
+import Stepping
 
 /// Writes the state of places over a drawing: into their boxes, and what has no room there beside them.
 struct GraphMarks {

@@ -5,6 +5,7 @@ import Primitives
 import ProgressGraph
 import Reporting
 import Screen
+import Stepping
 
 /// The graph as a drawing, with the state of each box and the messages on their way.
 struct GraphPane {

@@ -2,6 +2,7 @@ import GraphDrawing
 import LabEngine
 import ProgressGraph
 import Screen
+import Stepping
 
 /// The messages on their way, drawn on the lines they travel along.
 ///

@@ -3,6 +3,7 @@ import LabEngine
 import ProgressGraph
 import Reporting
 import Screen
+import Stepping
 
 /// Everything about the selected node, channel or edge; what changed in this step shows its old value. A long value
 /// goes on in the next row.

@@ -1,6 +1,8 @@
 import LabEngine
 import Primitives
 import ProgressGraph
+import Results
+import Stepping
 
 /// The messages of a branch as a Lamport diagram, before anything is drawn: a lane for each place, a row for each step
 /// at which something is seen, and for each message the track by which it goes down from the row that sent it to the

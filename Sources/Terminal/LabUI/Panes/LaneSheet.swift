@@ -1,7 +1,9 @@
 import LabEngine
 import Primitives
 import Reporting
+import Results
 import Screen
+import Stepping
 
 /// Some rows of a chart drawn over the whole width of all lanes.
 struct LaneSheet {

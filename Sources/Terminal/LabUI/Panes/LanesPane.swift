@@ -2,6 +2,7 @@ import LabEngine
 import Primitives
 import ProgressGraph
 import Screen
+import Stepping
 
 /// The lanes of a branch as far as they are visible: the selection's lane and the cursor's row always are.
 struct LanesPane {

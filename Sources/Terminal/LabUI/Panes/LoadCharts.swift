@@ -2,7 +2,9 @@ import LabEngine
 import Primitives
 import ProgressGraph
 import Reporting
+import Results
 import Screen
+import Stepping
 
 /// Up to three charts below the timeline, on its scale: answers in time, waiting, and busy places.
 struct LoadCharts {

@@ -2,6 +2,7 @@ import LabEngine
 import LogPictures
 import ProgressGraph
 import Screen
+import Stepping
 
 /// The logs that the selected thing has or uses, replica by replica: its own first, then those of the channels that it
 /// is joined to. Where there are none, the first of the design.

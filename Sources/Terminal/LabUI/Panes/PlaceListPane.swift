@@ -4,6 +4,7 @@ import LogPictures
 import ProgressGraph
 import Reporting
 import Screen
+import Stepping
 
 /// The graph as a list, for small screens and for those who cannot see a drawing: each place with its state, and below
 /// it each edge that leaves it, with the messages on it. What is folded in the drawing is folded here.

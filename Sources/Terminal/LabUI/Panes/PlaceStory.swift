@@ -2,7 +2,9 @@ import LabEngine
 import Primitives
 import ProgressGraph
 import Reporting
+import Results
 import Screen
+import Stepping
 
 /// What the graph says of a place, or of the places that are folded into one box.
 struct PlaceStory {

@@ -1,5 +1,7 @@
 import LabEngine
+import Results
 import Screen
+import Stepping
 
 /// How far each workflow has come at the present moment, as a tree: its work, the steps of the work, and below each
 /// step the work that it started.

@@ -1,5 +1,6 @@
 import LabEngine
 import Screen
+import Stepping
 
 /// What must hold and whether it does, why, and for how long; below it what the expectations need to see at least once,
 /// and how much of the design the session has been through.

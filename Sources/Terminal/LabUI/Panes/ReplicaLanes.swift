@@ -1,6 +1,7 @@
 import LabEngine
 import LogPictures
 import Screen
+import Stepping
 
 /// The machines of a log side by side, each a box with its role and log, and below them what they say to each other:
 /// a row for each message, the latest last.

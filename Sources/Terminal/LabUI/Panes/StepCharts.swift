@@ -1,5 +1,6 @@
 import LabEngine
 import Screen
+import Stepping
 
 /// Small charts below the timeline, on its scale: what is watched, then what waits, is retried and is in flight.
 struct StepCharts {

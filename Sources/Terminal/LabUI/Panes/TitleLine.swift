@@ -1,6 +1,7 @@
 import LabEngine
 import Primitives
 import Screen
+import Stepping
 
 /// The first line: what is shown and where in it we are. What does not fit is left out from the right, except that the
 /// verdict, whether time passes, and that the run was cut always stay.

@@ -1,7 +1,9 @@
-public import LabEngine
+import Checking
+import LabEngine
 import Primitives
 import ProgressGraph
 import Screen
+public import Stepping
 
 /// Another design under the load and the faults of one branch.
 public struct Counterpart: Sendable {

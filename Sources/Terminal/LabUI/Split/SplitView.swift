@@ -1,7 +1,10 @@
+import Checking
 import LabEngine
 import ProgressGraph
 import Reporting
+import Results
 import Screen
+import Stepping
 
 /// What a split screen adds: the graph of the other design, and below both how their runs differ.
 struct SplitView {

@@ -1,0 +1,106 @@
+import GraphFile
+
+/// The resources of all files of a design, and which of them a value means.
+struct Catalog {
+  private static let services: [String: Resource.Kind] = [
+    "sqs": .queue, "sns": .topic, "lambda": .function, "states": .machine, "events": .bus, "kinesis": .stream,
+    "dynamodb": .table, "s3": .bucket,
+  ]
+  /// Types that stand for another resource, with the property that names it.
+  private static let aliases = [
+    "AWS::Lambda::Version": "FunctionName", "AWS::Lambda::Alias": "FunctionName",
+    "AWS::Kinesis::StreamConsumer": "StreamARN",
+  ]
+  private static let nameProperties = [
+    "QueueName", "TopicName", "FunctionName", "TableName", "BucketName", "StateMachineName", "Name", "Arn", "Id",
+  ]
+
+  private(set) var resources: [Resource] = []
+  /// The file that is being read.
+  var file = ""
+  /// Exports, and outputs of nested stacks, by the id under which they are referred to.
+  var outputs: [String: Item] = [:]
+  private var positions: [String: Int] = [:]
+  private var deployedNames: [String: [Int]] = [:]
+  private var types: [String: [Int]] = [:]
+
+  mutating func add(_ resource: Resource) {
+    guard positions[resource.id] == nil else { return }
+    positions[resource.id] = resources.count
+    types[resource.type, default: []].append(resources.count)
+    for property in resource.kind == .other ? ["Arn", "Id", "Name", "RoleName"] : Self.nameProperties {
+      if let name = resource.values[property]?.text { deployedNames[name, default: []].append(resources.count) }
+    }
+    resources.append(resource)
+    resources[resources.count - 1].file = file
+  }
+
+  /// Tells equal names apart: by their file, then by their kind, then by a number.
+  mutating func settleNames() {
+    rename(by: \.file) { "\(Infrastructure.stem(of: $0.file))-\($0.name)" }
+    rename(by: \.file) { "\($0.file.pieces("/").dropLast().joined(separator: "-"))-\($0.name)" }
+    rename(by: \.kind.rawValue) { "\($0.name)-\($0.kind.rawValue)" }
+    rename(by: \.id) { [positions] in "\($0.name)-\(positions[$0.id] ?? 0)" }
+  }
+
+  private mutating func rename(by mark: (Resource) -> String, _ name: (Resource) -> String) {
+    func slot(_ resource: Resource) -> String { "\(resource.kind.isNode) \(resource.name)" }
+    let named = resources.indices.filter { resources[$0].kind != .other }
+    var marks: [String: Set<String>] = [:]
+    for index in named { marks[slot(resources[index]), default: []].insert(mark(resources[index])) }
+    for index in named where marks[slot(resources[index])]?.count != 1 {
+      resources[index].name = Resource.validName(name(resources[index]))
+    }
+  }
+
+  func all(_ wanted: String...) -> [Resource] { wanted.flatMap { types[$0] ?? [] }.map { resources[$0] } }
+
+  /// The resources of the files that a value refers to or names.
+  func declared(_ item: Item?, _ kind: Resource.Kind? = nil, depth: Int = 0) -> [Resource] {
+    guard depth < 6 else { return [] }
+    return (item?.texts ?? []).flatMap { text -> [Resource] in
+      let ids = Resource.references(in: text)
+      guard ids.isEmpty else {
+        // An alias or output stands for one resource, which also keeps a circle of them cheap.
+        return ids.prefix(depth == 0 ? .max : 1).flatMap { id in
+          guard let found = positions[id].map({ resources[$0] }) else { return follow(outputs[id], kind, depth) }
+          return Self.aliases[found.type].map { follow(found.values[$0], kind, depth) } ?? [found]
+        }
+      }
+      let (name, told) = Self.parse(text)
+      let named = ((deployedNames[text] ?? []) + (deployedNames[name] ?? [])).lazy.map { resources[$0] }
+      return named.first { $0.kind == told ?? kind ?? $0.kind }.map { [$0] } ?? []
+    }
+  }
+
+  private func follow(_ item: Item?, _ kind: Resource.Kind?, _ depth: Int) -> [Resource] {
+    item?.text == nil ? [] : declared(item, kind, depth: depth + 1)
+  }
+
+  /// The resource of the files that a value means, else something outside of them.
+  func resolve(_ item: Item?, _ kind: Resource.Kind) -> Resource? {
+    guard let item else { return nil }
+    let found = declared(item, kind)
+    if let best = found.first(where: { $0.kind == kind }) ?? found.first { return best }
+    guard let text = item.text ?? item.typed, !text.isEmpty, !text.hasPrefix("{%") else { return nil }
+    let (name, told) = Self.parse(text)
+    return Resource(mentioned: name, told ?? kind, at: item)
+  }
+
+  /// The name in an ARN, a URL or a placeholder, and the kind where the text tells it.
+  private static func parse(_ whole: String) -> (name: String, kind: Resource.Kind?) {
+    if let id = Resource.references(in: whole).first { return (id.after("/") ?? id, nil) }
+    if whole.hasPrefix("${"), whole.firstIndex(of: "}") == whole.indices.last {
+      return (String(whole.dropFirst(2).dropLast()).removing(suffix: "Arn"), nil)
+    }
+    let text = whole.after("/functions/") ?? whole
+    if let rest = text.after("://") {
+      return rest.hasPrefix("sqs.") ? (rest.pieces("/").last ?? rest, .queue) : (rest.pieces("./:").first ?? rest, nil)
+    }
+    let fields = text.split(separator: ":", maxSplits: 5, omittingEmptySubsequences: false).map(String.init)
+    guard fields.count == 6, fields[0] == "arn" else { return (text.pieces("/").last?.pieces(":").first ?? text, nil) }
+    let path = fields[5].pieces(":/")
+    let kind = ["activity", "api-destination"].contains(path.first) ? .other : services[fields[2]] ?? .other
+    return (path.dropFirst(kind == .bucket ? 0 : 1).first ?? path.first ?? text, kind)
+  }
+}

@@ -1,0 +1,48 @@
+import GraphFile
+
+/// Who leads to whom in a design, so that an uncertain edge can be left out where it would close a circle.
+struct Flow {
+  private enum Vertex: Hashable {
+    case node(String)
+    case channel(String)
+  }
+
+  private var arcs: [Vertex: [Vertex]] = [:]
+
+  /// With the certain edges.
+  init(_ design: PlatformDesign) {
+    for (from, to) in design.forwards { arcs[.channel(from), default: []].append(.channel(to)) }
+    for channel in design.channels.pairs {
+      let own = Vertex.channel(channel.name)
+      for topic in channel.value["from"]?.texts ?? [] { arcs[.channel(topic), default: []].append(own) }
+      arcs[own, default: []] += channel.value["dlq"]?.texts.map(Vertex.channel) ?? []
+    }
+    for node in design.nodes.pairs {
+      for read in node.value.entries("trigger") { arcs[.channel(read.name), default: []].append(.node(node.name)) }
+      arcs[.node(node.name)] = Self.targets(of: node.value, messages: "send")
+    }
+  }
+
+  /// The step, as far as it closes no circle.
+  mutating func add(_ step: Item, of node: String) -> Item? {
+    let targets = Self.targets(of: step, messages: "send", "publish")
+    var (open, seen) = (targets, Set<Vertex>())
+    while let vertex = open.popLast() {
+      if vertex == .node(node) { return step["tx"]?.children.first }
+      if seen.insert(vertex).inserted { open += arcs[vertex] ?? [] }
+    }
+    arcs[.node(node), default: []] += targets
+    return step
+  }
+
+  /// That a state publishes is a fact, but not who hears it: patterns and filters are not run.
+  mutating func addEvents(in steps: Item, of node: String) -> Item {
+    guard steps["publish"]?.text != nil else { return steps.mapChildren { addEvents(in: $0, of: node) } }
+    return add(steps, of: node) ?? steps.map(["compute": steps["publish"]])
+  }
+
+  private static func targets(of item: Item, messages verbs: String...) -> [Vertex] {
+    item.everything(named: "call").compactMap(\.text).map(Vertex.node)
+      + verbs.flatMap(item.everything).compactMap(\.text).map(Vertex.channel)
+  }
+}

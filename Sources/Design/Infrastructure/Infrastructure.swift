@@ -1,0 +1,128 @@
+public import GraphFile
+import ProgressGraph
+
+/// Reads a design out of the files that a team deploys from (docs/infrastructure.md).
+///
+/// Every format becomes a `Catalog` of resources in the words of CloudFormation. `PlatformDesign` makes the items of a
+/// graph file of it, each at the place that it comes from, and these are assembled like those of any graph file.
+public enum Infrastructure {
+  public static let overlayName = "headway.yaml"
+
+  /// An infrastructure file or overlay with all that it names, for `decode`; nil for any other file.
+  public static func bundle(
+    _ bytes: [UInt8], named name: String, withOverlay: Bool, read: @escaping (String) -> [UInt8]?,
+    list: @escaping (String) -> [String]
+  ) -> [UInt8]? {
+    guard FileBundle.path(name) == name, let format = InfrastructureFormat(bytes) else { return nil }
+    let files = TemplateFiles(
+      read: { $0 == name ? bytes : $0 == overlayName && !withOverlay ? nil : read($0) }, list: list)
+    _ = catalog(of: name, isOverlay: format == .overlay, files)
+    return files.bundle.bytes
+  }
+
+  /// Whether a file describes infrastructure by itself, which an overlay does not.
+  public static func isTemplate(_ bytes: [UInt8]) -> Bool {
+    ![nil, .overlay].contains(TemplateFiles.parse(bytes).flatMap(InfrastructureFormat.init))
+  }
+
+  public static func files(inBundle bytes: [UInt8]) -> [String] { FileBundle(bytes)?.files.map(\.name) ?? [] }
+
+  /// Decodes what `bundle` made, and any other bytes as a graph file.
+  public static func decode(_ bytes: [UInt8], file: String) -> Decoded {
+    FileBundle(bytes).map { decode($0, file: file) } ?? GraphReader.decode(bytes, file: file)
+  }
+
+  private static func decode(_ bundle: FileBundle, file: String) -> Decoded {
+    let files = TemplateFiles { name in
+      bundle.files.first { $0.name == name }?.bytes
+    } list: { folder in
+      bundle.files.map { $0.name.pieces("/") }.filter { $0.dropLast() == folder.pieces("/") }.compactMap(\.last)
+    }
+    let first = bundle.files[0]
+    let (catalog, overlay) = catalog(of: first.name, isOverlay: InfrastructureFormat(first.bytes) == .overlay, files)
+    var root = Item.nothing
+    if !files.hasError {
+      root = overlay.laid(over: PlatformDesign(catalog, overlay, files).root(named: stem(of: first.name)), files)
+    }
+    let (findings, remarks) = files.finish(file: file)
+    let source = findings.source
+    guard !findings.hasError else {
+      return Decoded(graph: nil, diagnostics: findings.sorted(), sources: SourceMap(source: source), source: source)
+    }
+    var decoded = GraphReader.assemble(root, findings)
+    decoded.graph?.isOnPlatform = true
+    // A template may well have a function that only other stacks call, and it never expects anything.
+    decoded.diagnostics.removeAll {
+      $0.code == DiagnosticCode.nothingExpected.rawValue
+        || $0.severity == .warning && source.part(withLine: $0.span.line)?.name != files.name(of: overlay.root)
+    }
+    (decoded.sources.overlay, decoded.sources.openParameters) = (overlay.root, files.openParameters.sorted())
+    decoded.platform = PlatformReading(hasGoals: overlay.hasGoals, remarks: remarks)
+    return decoded
+  }
+
+  /// The only phase that asks for files.
+  private static func catalog(of name: String, isOverlay: Bool, _ files: TemplateFiles) -> (Catalog, Overlay) {
+    var catalog = Catalog()
+    let start = Item(content: .faulty, place: Place(line: 2, column: 1))
+    // The named file comes first in the bundle.
+    _ = files.text(name)
+    let overlay = isOverlay ? Overlay(named: name, files) : Overlay(beside: name, files)
+    let paths = overlay.root.isEmpty ? [start.word(name)] : overlay.root.all("from")
+    if paths.isEmpty { files.error(.wrongType, at: overlay.root["from"] ?? start, "`from` names no file") }
+    var seen: Set<String> = []
+    for path in paths where !files.hasError {
+      if let name = path.text.flatMap({ FileBundle.path($0) }), let (source, _) = files.text(name),
+        InfrastructureFormat.isTerraformSource(source.bytes)
+      {
+        let folder = FileBundle.path(".", from: name) ?? ""
+        guard seen.insert(folder).inserted else { continue }
+        guard name.hasSuffix(".tf") else {
+          files.error(.wrongType, at: path, "Terraform source is read from files called `*.tf` only")
+          break
+        }
+        catalog.file = name
+        TerraformSource(
+          folder: folder, scope: "\(catalog.resources.count)/", variables: overlay.root["parameters"], files
+        )
+        .read(into: &catalog)
+      } else if let root = files.document(at: path) {
+        if seen.insert(files.name(of: root)).inserted { read(root, at: path, overlay, files, into: &catalog) }
+      } else if !files.hasError {
+        files.error(
+          .unreadableFile, at: path, "cannot read \(path.kindText)", hint: "name a file in this folder or below it")
+      }
+    }
+    catalog.settleNames()
+    return (catalog, overlay)
+  }
+
+  private static func read(
+    _ root: Item, at path: Item, _ overlay: Overlay, _ files: TemplateFiles, into catalog: inout Catalog
+  ) {
+    let (name, parameters) = (files.name(of: root), overlay.root["parameters"])
+    let stack = StackReading(files: files, scope: "\(catalog.resources.count)/", parameters: parameters)
+    catalog.file = name
+    switch InfrastructureFormat(root) {
+    case .cloudFormation where root.entries("Resources").isEmpty:
+      files.error(.emptyFile, at: root.pair("Resources")?.key ?? root, "this template has no `Resources`")
+    case .cloudFormation: stack.read(root, into: &catalog)
+    case .serverless: stack.read(ServerlessFile(root, parameters, files).template, into: &catalog)
+    case .terraform: TerraformPlan(root, scope: stack.scope, files).read(into: &catalog)
+    case .statesLanguage:
+      let key = root.pair("StartAt")?.key ?? root
+      let properties = key.map(["Definition": root])
+      catalog.add(
+        Resource(id: name, name: stem(of: name), type: "AWS::StepFunctions::StateMachine", key: key, values: properties)
+      )
+    case .overlay, .terraformSource, nil:
+      files.error(.wrongType, at: path, "\(path.kindText) is no template, state machine, plan or serverless.yml")
+    }
+  }
+
+  static func stem(of path: String) -> String {
+    [".json", ".yaml", ".yml", ".tf", ".asl", ".template"].reduce(path.pieces("/").last ?? path) {
+      $0.removing(suffix: $1)
+    }
+  }
+}

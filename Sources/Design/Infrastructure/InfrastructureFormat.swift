@@ -1,0 +1,79 @@
+import GraphFile
+
+/// What kind of file something is. The content decides, never the name.
+enum InfrastructureFormat {
+  case cloudFormation, statesLanguage, terraform, terraformSource, serverless, overlay
+
+  /// How the blocks of Terraform source begin.
+  private static let blocks =
+    ["resource", "module", "provider", "variable", "output", "data"].map { $0 + " \"" } + ["terraform {", "locals {"]
+
+  /// Nil for a graph file that stands alone.
+  init?(_ bytes: [UInt8]) {
+    // Most graph files are spared a second parse.
+    let keys = ["Resources", "AWSTemplateFormatVersion", "StartAt", "format_version", "provider", "from"]
+    guard Self.mayBegin(withOneOf: keys + Self.blocks, bytes) else { return nil }
+    let root = TemplateFiles.parse(bytes)
+    if let format = root.flatMap(Self.init) {
+      self = format
+    } else if Self.isTerraformSource(bytes) {
+      self = .terraformSource
+    } else if root == nil, Self.has("AWS::", bytes) {
+      // So that its mistake is told, and not each of its tags.
+      self = .cloudFormation
+    } else {
+      return nil
+    }
+  }
+
+  init?(_ root: Item) {
+    let provider = root.at("provider", "name") ?? root["provider"]
+    let types = root["Resources"]?.everything(named: "Type") ?? []
+    if root["AWSTemplateFormatVersion"] != nil || types.contains(where: { $0.text?.contains("::") == true }) {
+      self = .cloudFormation
+    } else if root["StartAt"] != nil, root["States"] != nil {
+      self = .statesLanguage
+    } else if root["format_version"] != nil, root["planned_values"] ?? root["values"] != nil {
+      self = .terraform
+    } else if root["service"] != nil, provider?.text == "aws" {
+      self = .serverless
+    } else if root["from"] != nil {
+      self = .overlay
+    } else {
+      return nil
+    }
+  }
+
+  static func isTerraformSource(_ bytes: [UInt8]) -> Bool {
+    bytes.split(separator: 0x0A).contains { line in blocks.contains { line.starts(with: $0.utf8) } }
+  }
+
+  /// False where no entry at the top of the file begins so. In plain block style these stand at the start of a line.
+  private static func mayBegin(withOneOf words: [String], _ bytes: [UInt8]) -> Bool {
+    var isPlain = false
+    for line in bytes.split(whereSeparator: { $0 == 0x0A || $0 == 0x0D }) {
+      switch Unicode.Scalar(line[line.startIndex]) {
+      case "#": continue
+      case " " where isPlain: continue
+      case "a"..."z", "A"..."Z":
+        if words.contains(where: { line.starts(with: $0.utf8) }) { return true }
+        isPlain = true
+      default: return words.contains { has($0, bytes) }
+      }
+    }
+    return false
+  }
+
+  private static func has(_ word: String, _ bytes: [UInt8]) -> Bool {
+    let word = Array(word.utf8)
+    let (first, count) = (word[0], bytes.count)
+    return bytes.withUnsafeBufferPointer { buffer in
+      var index = 0
+      while index < count {
+        if buffer[index] == first, buffer[index...].starts(with: word) { return true }
+        index += 1
+      }
+      return false
+    }
+  }
+}

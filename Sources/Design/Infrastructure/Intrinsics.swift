@@ -1,0 +1,151 @@
+import GraphFile
+
+/// Evaluates the intrinsic functions of one template. What only the deployment knows becomes `Item.unknown`.
+struct Intrinsics {
+  private static let functions = """
+    And Base64 Cidr Contains EachMemberEquals EachMemberIn Equals FindInMap GetAZs GetAtt GetStackOutput If \
+    ImportValue Join Length Not Or RefAll Select Split Sub ToJsonString Transform ValueOf ValueOfAll
+    """.pieces(" ")
+
+  let template: Item
+  let stack: StackReading
+  /// The identifiers of the loops around the value in hand.
+  var bindings: [String: String] = [:]
+
+  static func function(tagged tag: String) -> String? {
+    let name = String(tag.dropFirst())
+    return ["Ref", "Condition"].contains(name) ? name : functions.contains(name) ? "Fn::" + name : nil
+  }
+
+  func value(_ item: Item, _ depth: Int = 0) -> Item {
+    guard stack.files.spend(depth: depth, at: item) else { return item.unknown }
+    if let text = item.text { return text.hasPrefix("{{resolve:") ? unknown(text, at: item) : item }
+    if let elements = item.elements { return item.list(elements.map { value($0, depth + 1) }.filter { !$0.isEmpty }) }
+    guard let pairs = item.pairs else { return item }
+    if pairs.count == 1, let call = pairs.first, call.name == "Ref" || call.name.hasPrefix("Fn::"), !isLoop(call) {
+      let result = apply(call.name, to: call.value, depth + 1) ?? item.unknown
+      return stack.files.spend(result.texts.reduce(0) { $0 + 1 + $1.utf8.count / 32 }, at: item) ? result : item.unknown
+    }
+    let values = expanded(pairs, depth).map { Pair(key: $0.key, value: $1.value($0.value, depth + 1)) }
+    return item.map(pairs: values.filter { !$0.value.isEmpty })
+  }
+
+  /// The entries of a map with its loops unrolled, each with the evaluator that knows its turn.
+  func expanded(_ pairs: [Pair], _ depth: Int = 0) -> [(Pair, Intrinsics)] {
+    pairs.flatMap { pair -> [(Pair, Intrinsics)] in
+      guard isLoop(pair) else {
+        return [(bindings.isEmpty ? pair : Pair(key: pair.key.word(bound(pair.name)), value: pair.value), self)]
+      }
+      let parts = pair.value.children
+      guard parts.count == 3, let identifier = parts[0].text, let turns = value(parts[1], depth + 1).elements else {
+        stack.files.note("\(pair.key.kindText) is left out: only the deployment knows its list", at: pair.key)
+        return []
+      }
+      return turns.flatMap { turn -> [(Pair, Intrinsics)] in
+        guard stack.files.spend(20 * (1 + parts[2].children.count), depth: depth, at: pair.key) else { return [] }
+        var inner = self
+        inner.bindings[identifier] = turn.text.map { String($0.prefix(256)) }
+        return inner.expanded(parts[2].entries(), depth + 1)
+      }
+    }
+  }
+
+  /// Nil where the condition is unknown.
+  func holds(_ condition: Item?, _ depth: Int = 0) -> Bool? {
+    guard let condition, stack.files.spend(depth: depth, at: condition) else { return nil }
+    if condition.isOn || condition.isOff { return condition.isOn }
+    if let name = condition.text { return holds(template.at("Conditions", bound(name)), depth + 1) }
+    guard let call = condition.pairs?.first else { return nil }
+    switch call.name {
+    case "Condition": return holds(call.value, depth + 1)
+    case "Fn::Not": return holds(call.value.children.first, depth + 1).map { !$0 }
+    case "Fn::And", "Fn::Or":
+      let (parts, decisive) = (call.value.children.map { holds($0, depth + 1) }, call.name == "Fn::Or")
+      return parts.contains(decisive) ? decisive : parts.contains(nil) ? nil : !decisive
+    case "Fn::Equals":
+      let sides = call.value.children.compactMap { value($0, depth + 1).text }
+      return sides.count == 2 && !sides.contains { $0.contains("${") } ? sides[0] == sides[1] : nil
+    default: return nil
+    }
+  }
+
+  private func isLoop(_ pair: Pair) -> Bool { pair.name.hasPrefix("Fn::ForEach") }
+
+  private func bound(_ text: String) -> String {
+    guard !bindings.isEmpty else { return text }
+    return text.substituting { bindings[$0] }.replacing("&{", with: "${")
+      .substituting { bindings[$0]?.filter { $0.isLetter || $0.isNumber } }
+  }
+
+  private func apply(_ function: String, to argument: Item, _ depth: Int) -> Item? {
+    let parts = argument.elements ?? [argument]
+    func part(_ index: Int) -> Item? { index < parts.count ? value(parts[index], depth) : nil }
+    switch function {
+    case "Ref": return part(0)?.text.map { named(bound($0), at: argument) }
+    case "Fn::GetAtt": return named(bound(value(argument, depth).texts.joined(separator: ".")), at: argument)
+    case "Fn::If": return part(holds(parts.first, depth) == false ? 2 : 1)
+    case "Fn::ToJsonString": return value(argument, depth)
+    case "Fn::ImportValue": return part(0)?.text.map { argument.word(Resource.reference(to: "export/" + $0)) }
+    case "Fn::Sub":
+      guard let pattern = part(0), let text = pattern.text else { return nil }
+      let variables = part(1)
+      return pattern.word(
+        text.substituting {
+          $0.hasPrefix("!") ? "${\($0.dropFirst())}" : (variables?[$0] ?? named($0, at: pattern)).text
+        })
+    case "Fn::Join":
+      guard let separator = part(0)?.text, let pieces = part(1)?.elements,
+        stack.files.spend(separator.utf8.count * pieces.count / 32, at: argument)
+      else { return nil }
+      return argument.word(pieces.map { $0.text ?? "${\($0.typed ?? "unknown")}" }.joined(separator: separator))
+    case "Fn::Split":
+      guard let separator = part(0)?.text, !separator.isEmpty, let text = part(1)?.text else { return nil }
+      // Any piece of the ARN of a resource still stands for it.
+      guard Resource.references(in: text).isEmpty else { return argument.word(text) }
+      return argument.list(
+        text.split(separator: separator, omittingEmptySubsequences: false).map { argument.word(String($0)) })
+    case "Fn::Select":
+      guard let index = part(0)?.wholeNumber, index >= 0, let list = part(1) else { return nil }
+      return list.elements.map { $0.dropFirst(index).first } ?? list
+    case "Fn::FindInMap":
+      let keys = (0..<3).compactMap { part($0)?.text }.filter { !$0.contains("${") }
+      guard keys.count == 3 else { return nil }
+      return template.at("Mappings", keys[0], keys[1], keys[2])?.placed(at: argument) ?? part(3)?["DefaultValue"]
+    default: return nil
+    }
+  }
+
+  private func named(_ name: String, at item: Item) -> Item {
+    if let turn = bindings[name] { return item.word(turn) }
+    if name == "AWS::NoValue" { return Item(content: .empty, place: item.place) }
+    // Without its colons, which would shift the fields of an ARN.
+    if name.hasPrefix("AWS::") { return item.word("${\(name.dropFirst(5))}") }
+    guard let parameter = template["Parameters"]?[name] else {
+      let path = name.pieces(".")
+      let id = path.count == 3 && path[1] == "Outputs" ? path.joined(separator: "/") : path.first ?? name
+      if let resource = path.first { noteMisspelt(resource, at: item) }
+      return item.word(Resource.reference(to: stack.scope + id))
+    }
+    let type = parameter["Type"]?.text ?? ""
+    let usual = type.hasPrefix("AWS::SSM::Parameter") ? nil : parameter.at("Default")
+    guard let given = stack.parameters?.at(name) ?? usual else { return unknown(name, at: item) }
+    guard type.contains("List"), let text = given.text else { return given.placed(at: item) }
+    return item.list(text.pieces(", ").map(item.word))
+  }
+
+  /// What a typing mistake refers to would pass for a resource of another stack, of which nothing is reported.
+  /// Transforms and loops make resources too, called after those that are written.
+  private func noteMisspelt(_ id: String, at item: Item) {
+    guard template["Resources"]?[id] == nil else { return }
+    let written = template.entries("Resources").map(\.name)
+    guard !written.contains(where: { id.hasPrefix($0) || $0.hasPrefix("Fn::") }),
+      stack.files.spend(written.count / 16, at: item)
+    else { return }
+    var names = NearestName()
+    guard let meant = names.nearest(to: id, among: written) else { return }
+    stack.files.note("`\(shortened(id))` is no resource of this template", at: item, hint: "did you mean `\(meant)`?")
+  }
+
+  /// Where it stands for a resource, that one is called after it.
+  private func unknown(_ name: String, at item: Item) -> Item { Item(content: .faulty, place: item.place, typed: name) }
+}

@@ -1,0 +1,87 @@
+import GraphFile
+
+/// A graph file that adds to infrastructure files. Each key under a node or channel replaces what was read.
+struct Overlay {
+  /// Empty where there is no overlay.
+  let root: Item
+
+  init(named name: String, _ files: TemplateFiles) { root = files.document(name, isOverlay: true) ?? .nothing }
+
+  /// The one in the folder of a file, if it names that file. One that cannot be parsed might, so it is reported.
+  init(beside name: String, _ files: TemplateFiles) {
+    // Any Terraform source file stands for its whole folder.
+    func isSame(_ path: String) -> Bool {
+      path == name || name.hasSuffix(".tf") && path.hasSuffix(".tf") && !path.contains("/")
+    }
+    let counts = files.read(Infrastructure.overlayName).map { bytes in
+      TemplateFiles.parse(bytes)?.all("from").contains { $0.text.flatMap { FileBundle.path($0) }.map(isSame) == true }
+        ?? String(decoding: bytes, as: UTF8.self).contains(name)
+    }
+    root = (counts == true ? files.document(Infrastructure.overlayName, isOverlay: true) : nil) ?? .nothing
+  }
+
+  /// To tolerate an anomaly is not yet to say what must hold.
+  var hasGoals: Bool {
+    root.at("workflow") ?? root.at("budgets") != nil
+      || root.at("expect") != nil && root.entries("expect").map(\.name) != ["tolerate"]
+  }
+
+  /// What it says about a resource, by its name or its address.
+  func entry(_ section: String, _ resource: Resource) -> Item? {
+    root.at(section, resource.name) ?? root.at(section, resource.address)
+  }
+
+  func laid(over design: (root: Item, names: [String: String]), _ files: TemplateFiles) -> Item {
+    var result = design.root
+    for section in root.entries() where !section.value.isEmpty {
+      guard let read = result[section.name]?.pairs, let own = section.value.pairs else {
+        result = result.map(pairs: result.without(section.name).entries() + [section])
+        continue
+      }
+      var parts = read
+      var nearest = NearestName()
+      for pair in own {
+        let name = design.names[pair.name] ?? pair.name
+        if let position = read.firstIndex(where: { $0.name == name }) {
+          parts[position].value = lay(pair, over: parts[position].value, files)
+        } else if pair.value["kind"] ?? pair.value["product"] != nil || pair.value.text != nil {
+          parts.append(pair)
+        } else {
+          let meant = nearest.nearest(to: name, among: read.map(\.name))
+          files.error(
+            section.name == "nodes" ? .unknownNode : .unknownChannel, at: pair.key,
+            "the infrastructure has no \(section.name.dropLast()) \(pair.key.kindText)",
+            hint: meant.map { "did you mean `\($0)`?" } ?? "a new one has to say its `kind`")
+        }
+      }
+      result.set(section.name, result.map(pairs: parts))
+    }
+    if let parameters = root.at("parameters"), parameters.pairs == nil {
+      files.error(.wrongType, at: parameters, "`parameters` is a map, not \(parameters.kindText)")
+    }
+    let thrown = Set(result.everything(named: "fail").compactMap(\.text) + TaskErrors.kinds)
+    return withoutIdleCatches(result.without("from", "parameters"), thrown, files)
+  }
+
+  private func lay(_ own: Pair, over read: Item, _ files: TemplateFiles) -> Item {
+    guard let pairs = own.value.pairs else { return own.value.isEmpty ? read : own.value }
+    let steps = own.value.pair("do") ?? own.value.pair("handlers")
+    if let steps, read["engine"]?.text?.hasPrefix("step_functions") == true, read["do"]?.origin == .fact {
+      files.error(
+        .conflictingKeys, at: steps.key, "the steps of the state machine \(own.key.kindText) stand in its definition",
+        hint: "say what the functions do that it calls")
+    }
+    let kept = (steps == nil ? read : read.without("do")).entries().filter { own.value[$0.name] == nil }
+    return read.map(pairs: kept + pairs)
+  }
+
+  /// A state may catch an error that no step throws; in a graph file that would be a typing mistake.
+  private func withoutIdleCatches(_ item: Item, _ thrown: Set<String>, _ files: TemplateFiles) -> Item {
+    var result = item.mapChildren { withoutIdleCatches($0, thrown, files) }
+    guard item["call"] != nil, let catches = result["on_error"]?.pairs, files.name(of: item) != files.name(of: root)
+    else { return result }
+    let live = catches.filter { thrown.contains($0.name) }
+    result.set("on_error", item.map(pairs: live))
+    return live.isEmpty ? result.without("on_error") : result
+  }
+}

@@ -1,0 +1,116 @@
+import GraphFile
+
+/// What each function and service may do, as far as that says something about it alone.
+struct Permissions {
+  /// One allowed action, in lower case, with the resources of the files that it is allowed on.
+  struct Grant {
+    var action: String
+    var targets: [Resource]
+    var item: Item
+  }
+
+  /// The actions that change something, with the kind of resource that they are done to.
+  static let actions: KeyValuePairs<String, Resource.Kind> = [
+    "sqs:sendmessage": .queue, "sns:publish": .topic, "events:putevents": .bus, "kinesis:putrecord": .stream,
+    "dynamodb:putitem": .table, "dynamodb:updateitem": .table, "dynamodb:batchwriteitem": .table,
+    "dynamodb:transactwriteitems": .table, "s3:putobject": .bucket, "states:startexecution": .machine,
+    "states:startsyncexecution": .machine, "lambda:invokefunction": .function,
+  ]
+  private static let templates = [
+    "SQSSendMessagePolicy": "sqs:sendmessage", "SNSPublishMessagePolicy": "sns:publish", "SNSCrudPolicy": "sns:publish",
+    "EventBridgePutEventsPolicy": "events:putevents", "KinesisCrudPolicy": "kinesis:putrecord",
+    "DynamoDBWritePolicy": "dynamodb:putitem", "DynamoDBCrudPolicy": "dynamodb:putitem",
+    "S3WritePolicy": "s3:putobject", "S3CrudPolicy": "s3:putobject", "LambdaInvokePolicy": "lambda:invokefunction",
+    "StepFunctionsExecutionPolicy": "states:startexecution", "StepFunctionsCallbackPolicy": "states:sendtasksuccess",
+    "SESCrudPolicy": "ses:sendemail", "SESBulkTemplatedCrudPolicy": "ses:sendemail",
+  ]
+
+  private let catalog: Catalog
+  private let files: TemplateFiles
+  /// By the id of a role: the policies that name it.
+  private var attached: [String: [Resource]] = [:]
+  /// By the id of a role or policy: how many nodes have it.
+  private var users: [String: Int] = [:]
+
+  init(_ catalog: Catalog, _ files: TemplateFiles) {
+    (self.catalog, self.files) = (catalog, files)
+    for policy in catalog.all("AWS::IAM::Policy", "AWS::IAM::ManagedPolicy", "AWS::IAM::RolePolicy") {
+      for role in roles(policy.values["Roles"] ?? policy.values["Role"] ?? policy.values["RoleName"]) {
+        attached[role.id, default: []] += [policy] + catalog.declared(policy.values["PolicyArn"])
+      }
+    }
+    for worker in catalog.resources where worker.kind.isNode {
+      for id in Set(policies(of: worker).map(\.id)).sorted() { users[id, default: 0] += 1 }
+    }
+  }
+
+  /// True where the files do not show what the role of a function allows.
+  func isHidden(for worker: Resource) -> Bool {
+    guard worker.values["Role"] != nil else {
+      return worker.values["DefaultTimeout"] != nil && worker.values["Policies"] == nil
+    }
+    let policies = policies(of: worker)
+    // A policy of a plan that refers to something new is unknown as a whole.
+    return policies.isEmpty || policies.contains { $0.values["PolicyDocument"]?.text?.contains("{") == false }
+  }
+
+  func grants(of worker: Resource) -> [Grant] {
+    let own = policies(of: worker).filter { users[$0.id] == 1 }.map(\.values)
+    let documents = own.flatMap { $0.everything(named: "PolicyDocument") }.flatMap { document in
+      let sources = document.text == nil ? [] : catalog.declared(document).map(\.values)
+      return sources + [files.object(document)].compactMap { $0 }
+    }
+    let inline = worker.values.all("Policies")
+    let statements = (documents + inline).flatMap { $0.all("Statement") }.filter {
+      $0["Effect"]?.text ?? "Allow" == "Allow"
+    }
+    let stated = statements.flatMap { statement in
+      statement.all("Action").map { grant($0.text?.lowercased() ?? "", on: statement["Resource"], at: $0) }
+    }
+    let templated = inline.flatMap { $0.entries() }.compactMap { pair in
+      Self.templates[pair.name].map { grant($0, on: pair.value, at: pair.key) }
+    }
+    return stated + templated + connectors(of: worker)
+  }
+
+  private func grant(_ action: String, on resources: Item?, at item: Item) -> Grant {
+    let kind = Self.actions.first { action.hasPrefix($0.key) }?.value
+    var targets = catalog.declared(resources, kind).filter { $0.kind == kind ?? $0.kind }
+    if kind == .bus, resources?.texts.contains(where: { $0.pieces("/").last == "default" }) == true {
+      targets.append(Resource(mentioned: "default", .bus, at: item))
+    }
+    return Grant(action: action, targets: targets, item: item)
+  }
+
+  private func connectors(of worker: Resource) -> [Grant] {
+    let scope = worker.id.pieces("/").dropLast().map { $0 + "/" }.joined()
+    func ends(_ end: Item) -> [Resource] {
+      catalog.declared(end["Id"]?.text.map { end.word(Resource.reference(to: scope + $0)) } ?? end["Arn"])
+    }
+    let apart = catalog.all("AWS::Serverless::Connector").map(\.values).filter {
+      $0.all("Source").flatMap(ends).first?.id == worker.id
+    }
+    return (worker.values.entries("Connectors").compactMap { $0.value["Properties"] } + apart)
+      .filter { $0["Permissions"]?.texts.contains("Write") == true }.flatMap { $0.all("Destination") }
+      .flatMap { end in ends(end).compactMap { Self.grant(toChange: $0, at: end) } }
+  }
+
+  static func grant(toChange target: Resource, at item: Item) -> Grant? {
+    actions.first { $0.value == target.kind }.map { Grant(action: $0.key, targets: [target], item: item) }
+  }
+
+  private func roles(_ item: Item?) -> [Resource] {
+    let named = catalog.declared(item, .other).filter { $0.type == "AWS::IAM::Role" }
+    guard named.isEmpty, let name = item?.text else { return named }
+    return catalog.all("AWS::IAM::Role").filter { $0.values["Name"]?.text == name }
+  }
+
+  private func policies(of worker: Resource) -> [Resource] {
+    let task = catalog.declared(worker.values["TaskDefinition"]).first
+    let managed = worker.values.all("Policies").filter { $0.text != nil }.flatMap { catalog.declared($0) }
+    return managed
+      + roles(worker.values["Role"] ?? task?.values["TaskRoleArn"]).flatMap {
+        [$0] + (attached[$0.id] ?? []) + catalog.declared($0.values["ManagedPolicyArns"])
+      }
+  }
+}

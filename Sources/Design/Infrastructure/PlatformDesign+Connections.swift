@@ -1,0 +1,205 @@
+import GraphFile
+
+/// What starts what: events, subscriptions, rules and APIs.
+extension PlatformDesign {
+  /// Types that hold no fact of reliability of their own, or are read where another resource needs them.
+  private static let silentServices = """
+    IAM Logs CloudWatch KMS SSM SecretsManager EC2 Route53 CertificateManager CloudFront WAFv2 ApplicationAutoScaling \
+    CodeDeploy XRay Budgets ECR CDK CloudFormation Lambda SQS SNS S3 Events Scheduler ApiGateway ApiGatewayV2 Kinesis \
+    StepFunctions AmazonMQ MSK ECS Cognito
+    """.pieces(" ").map { "AWS::\($0)::" }
+  private static let silentWords = """
+    Custom:: Serverless::LayerVersion Serverless::Connector _iam_ resource_group _project _namespace network subnet \
+    _vpc security_group random_ null_resource terraform_data local_file time_sleep service_account authorization_rule \
+    aws_cloudwatch_ aws_kms_ aws_ssm_ aws_secretsmanager_ aws_route aws_acm_ aws_cloudfront_ aws_wafv2_ aws_ecr_ \
+    aws_appautoscaling_ aws_lambda_ aws_sqs_ aws_sns_ aws_s3_ aws_api_gateway_ aws_apigatewayv2_ aws_ecs_ \
+    aws_internet_gateway aws_nat_gateway aws_eip aws_instance aws_xray_ aws_budgets_ aws_codedeploy_
+    """.pieces(" ")
+
+  func connectAll() {
+    var unread = Parts()
+    // Subscriptions first: a mapping has to know what its queue gets.
+    for resource in catalog.all("AWS::SNS::Topic", "AWS::SNS::Subscription") { readSubscriptions(of: resource) }
+    for resource in catalog.resources where !connect(resource) && resource.kind == .other {
+      let type = resource.type
+      guard !Self.silentServices.contains(where: type.hasPrefix),
+        !Self.silentWords.contains(where: { type.contains($0) })
+      else { continue }
+      unread[type] = resource.key.list((unread[type]?.children ?? []) + [resource.key])
+    }
+    for type in unread.pairs {
+      let lines = type.value.children.map { String(files.line(of: $0)) }
+      let places = (lines.count == 1 ? "line " : "lines ") + lines.joined(separator: ", ")
+      files.note("the type \(type.key.kindText) is not read (\(places))", at: type.key)
+    }
+  }
+
+  /// False for a type that connects nothing.
+  private func connect(_ resource: Resource) -> Bool {
+    let (key, values) = (resource.key, resource.values)
+    switch resource.type {
+    case "AWS::Serverless::Function", "AWS::Serverless::StateMachine":
+      for event in values.entries("Events") { connect(event, to: resource) }
+      if let url = values["FunctionUrlConfig"] { enter(resource, at: url, waits: true) }
+    case "AWS::Lambda::Url":
+      enter(catalog.resolve(values["TargetFunctionArn"] ?? values["FunctionName"], .function), at: key, waits: true)
+    case "AWS::Lambda::EventSourceMapping":
+      if let function = catalog.resolve(values["FunctionName"], .function) { map(values, to: function, at: key) }
+    case "AWS::Pipes::Pipe": connect(pipe: resource)
+    case "AWS::Events::Rule":
+      for target in values.all("Targets") { connect(target: target, of: values) }
+    case "aws_cloudwatch_event_target":
+      let rules = catalog.all("AWS::Events::Rule")
+      let rule =
+        rules.first { $0.values["Name"]?.text ?? "" == values["Rule"]?.text } ?? catalog.declared(values["Rule"]).first
+      connect(target: values, of: rule?.values ?? values)
+    case "AWS::Scheduler::Schedule":
+      if isEnabled(values) { enter(catalog.resolve(values.at("Target", "Arn"), .function), at: key) }
+    case "AWS::IoT::TopicRule", "AWS::Logs::SubscriptionFilter":
+      for target in catalog.declared(values.without("LogGroupName", "Name")) where target.kind != .other {
+        enter(target, at: key)
+      }
+    case "AWS::Cognito::UserPool":
+      for target in catalog.declared(values["LambdaConfig"]) where target.kind.isNode {
+        enter(target, at: key, waits: true)
+      }
+    case "AWS::S3::Bucket": notify(of: resource, values["NotificationConfiguration"])
+    case "Custom::S3BucketNotifications":
+      notify(of: catalog.resolve(values["BucketName"], .bucket), values["NotificationConfiguration"] ?? values)
+    case "AWS::ApiGateway::Method": integrate(values["Integration"] ?? values, seconds: 29)
+    case "AWS::ApiGatewayV2::Integration":
+      let isSocket = catalog.declared(values["ApiId"]).first?.values["ProtocolType"]?.text == "WEBSOCKET"
+      integrate(values, seconds: isSocket ? 29 : 30)
+    case "AWS::ApiGateway::RestApi", "AWS::Serverless::Api": integrate(api: values, seconds: 29)
+    case "AWS::ApiGatewayV2::Api", "AWS::Serverless::HttpApi": integrate(api: values, seconds: 30)
+    default: return connect(ofOtherCloud: resource)
+    }
+    return true
+  }
+
+  func isEnabled(_ values: Item) -> Bool { values["Enabled"]?.isOff != true && values["State"]?.text != "DISABLED" }
+
+  private func connect(_ event: Pair, to target: Resource) {
+    let (key, values) = (event.key, event.value["Properties"] ?? .nothing)
+    guard isEnabled(values) else { return }
+    switch event.value["Type"]?.text ?? "" {
+    case let type where type == "Api" || type == "HttpApi":
+      let timeout = number("TimeoutInMillis", of: values, "ms") ?? key.word(type == "Api" ? "29s" : "30s")
+      enter(target, at: key, waits: target.kind == .function, timeout: timeout)
+    case "SQS", "MQ", "MSK", "SelfManagedKafka": map(values, to: target, at: key)
+    case "Kinesis", "DocumentDB": map(values, from: .stream, to: target, at: key)
+    case "DynamoDB": map(values, from: .table, to: target, at: key)
+    case "SNS":
+      guard let topic = source(values["Topic"], .topic, of: target) else { return }
+      guard let option = values["SqsSubscription"], !option.isOff else { return subscribe(target, to: topic, at: key) }
+      let name = target.name + event.name + "Queue"
+      let queue =
+        catalog.resolve(option["QueueArn"], .queue)
+        ?? Resource(id: name, name: name, type: "AWS::SQS::Queue", key: option, values: .nothing)
+      subscribe(queue, to: topic, at: key)
+      read(channel(queue), by: target, option, at: key)
+    case "S3":
+      if let bucket = source(values["Bucket"], .bucket, of: target) { subscribe(target, to: bucket, at: key) }
+    case "EventBridgeRule", "CloudWatchEvent": route(values, to: target, at: key)
+    case "Schedule", "ScheduleV2", "IoTRule", "CloudWatchLogs": enter(target, at: key)
+    case "Cognito", "AlexaSkill": enter(target, at: key, waits: true)
+    case let type: files.note("events of the type `\(shortened(type))` are not read", at: key)
+    }
+  }
+
+  /// The channel that a value means; one that only the deployment knows is called after its reader.
+  func source(_ item: Item?, _ kind: Resource.Kind, of reader: Resource) -> String? {
+    item.map { channel(catalog.resolve($0, kind) ?? Resource(mentioned: "\(reader.name)-\(kind)", kind, at: $0)) }
+  }
+
+  private func readSubscriptions(of resource: Resource) {
+    let isTopic = resource.kind == .topic
+    guard let topic = isTopic ? resource.name : source(resource.values["TopicArn"], .topic, of: resource) else {
+      return
+    }
+    let kinds: [String: Resource.Kind] = ["sqs": .queue, "lambda": .function, "http": .other, "https": .other]
+    for entry in isTopic ? resource.values.all("Subscription") : [resource.values] {
+      guard let kind = kinds[entry["Protocol"]?.text?.lowercased() ?? ""] else {
+        // People who hear of dead letters look after them.
+        change(topic, ["redrive": entry.word("its subscribers")])
+        continue
+      }
+      guard let target = catalog.resolve(entry["Endpoint"], kind) else { continue }
+      subscribe(target, to: topic, at: entry)
+      if target.kind == .other { change(target.name + ".async", ["max_deliveries": entry.word("4")]) }
+      if entry["RawMessageDelivery"]?.isOff ?? true { enveloped.insert(target.name) }
+    }
+  }
+
+  private func connect(target entry: Item, of rule: Item) {
+    guard isEnabled(rule), let target = catalog.resolve(entry["Arn"], .function),
+      !target.type.hasPrefix("AWS::Logs::"), target.type != "aws_cloudwatch_log_group"
+    else { return }
+    route(rule, to: target, at: entry)
+    guard target.kind == .other else { return }
+    let limit = number("MaximumRetryAttempts", of: entry["RetryPolicy"], adding: 1, within: 1...10_000)
+    change(
+      target.name + ".async",
+      ["max_deliveries": limit ?? entry.word("186").byDefault, "dlq": parking(entry.at("DeadLetterConfig", "Arn"))])
+  }
+
+  private func route(_ rule: Item, to target: Resource, at item: Item) {
+    guard let pattern = files.object(rule["EventPattern"] ?? rule["Pattern"]) else { return enter(target, at: item) }
+    guard let bus = source(rule["EventBusName"] ?? item.word("default"), .bus, of: target) else { return }
+    subscribe(target, to: bus, at: item)
+    if pattern["source"]?.texts.contains(where: { $0.hasPrefix("aws.") }) == true {
+      waysIn.append(item.words(["publish": bus]))
+    }
+  }
+
+  private func notify(of bucket: Resource?, _ configuration: Item?) {
+    guard let bucket, let configuration else { return }
+    let topic = channel(bucket)
+    let properties: KeyValuePairs<String, Resource.Kind> = [
+      "Function": .function, "LambdaFunctionArn": .function, "Queue": .queue, "QueueArn": .queue, "Topic": .topic,
+      "TopicArn": .topic,
+    ]
+    for entry in configuration.children.flatMap(\.children) {
+      for (property, kind) in properties {
+        if let target = catalog.resolve(entry[property], kind) { subscribe(target, to: topic, at: entry) }
+      }
+    }
+    if let bridge = configuration["EventBridgeConfiguration"] ?? configuration["Eventbridge"], bridge.texts != ["false"]
+    {
+      subscribe(Resource(mentioned: "default", .bus, at: bridge), to: topic, at: bridge)
+    }
+  }
+
+  // MARK: APIs
+
+  private func integrate(api: Item, seconds: Int) {
+    if let target = api["Target"] { integrate(target.map(["Uri": target]), seconds: seconds) }
+    let document = files.object(api["DefinitionBody"] ?? api["Body"] ?? api["Definition"])
+    for entry in document?.everything(named: "x-amazon-apigateway-integration") ?? [] {
+      let pairs = entry.entries().map { Pair(key: $0.key.word($0.name.capitalizedFirst), value: $0.value) }
+      integrate(entry.map(pairs: pairs), seconds: seconds)
+    }
+  }
+
+  private func integrate(_ values: Item, seconds: Int) {
+    guard let uri = values["IntegrationSubtype"] ?? values["Uri"] ?? values["IntegrationUri"] else { return }
+    let action = uri.text ?? ""
+    let signs: KeyValuePairs<String, Resource.Kind> = [
+      "SQS-Send": .queue, ":sqs:": .queue, ":sns:": .topic, "EventBridge-": .bus, ":events:action/": .bus,
+      "Kinesis-": .stream, ":kinesis:action/Put": .stream, "StepFunctions-Start": .machine,
+      ":states:action/Start": .machine,
+    ]
+    let kind = signs.first { action.contains($0.key) }?.value ?? .function
+    let given = ["QueueUrl", "EventBusName", "StreamName", "StateMachineArn"].compactMap {
+      values.at("RequestParameters", $0)
+    }
+    let named = action.after(":sqs:path/").map(uri.word) ?? (action.contains(":lambda:") ? uri : nil)
+    let target =
+      catalog.declared(values, kind).first { $0.kind == kind }
+      ?? catalog.resolve(given.first ?? named ?? (kind == .bus ? uri.word("default") : nil), kind)
+    let isEvent = values.at("RequestParameters", "integration.request.header.X-Amz-Invocation-Type")?.text == "'Event'"
+    enter(
+      target, at: uri, waits: kind == .function && !isEvent || action.contains("StartSyncExecution"),
+      timeout: number("TimeoutInMillis", of: values, "ms") ?? uri.word("\(seconds)s"))
+  }
+}

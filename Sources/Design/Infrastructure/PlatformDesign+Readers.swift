@@ -1,0 +1,133 @@
+import GraphFile
+
+/// Event source mappings and pipes, as the settings of a reader.
+extension PlatformDesign {
+  private static let envelope = """
+    Type MessageId TopicArn Subject Message Timestamp SignatureVersion Signature SigningCertURL UnsubscribeURL \
+    MessageAttributes SequenceNumber
+    """.pieces(" ")
+
+  func map(_ values: Item, from kind: Resource.Kind? = nil, to reader: Resource, at key: Item) {
+    guard isEnabled(values) else { return }
+    let arn = ["EventSourceArn", "Queue", "Stream", "Broker", "Cluster"].compactMap { values[$0] }.first
+    let broker = catalog.declared(arn).first
+    var names = values.all("Topics").map { topic($0, of: broker) } + values.all("Queues").map { queue($0, of: broker) }
+    if names.isEmpty { names = catalog.declared(arn).map(channel) }
+    if names.isEmpty, let name = source(arn, kind ?? (values["StartingPosition"] == nil ? .queue : .stream), of: reader)
+    {
+      names = [name]
+    }
+    for name in names { read(name, by: reader, values, at: key) }
+  }
+
+  func read(_ channel: String, by reader: Resource, _ values: Item, at key: Item) {
+    guard !reader.neverRuns else { return }
+    let product = channels[channel]?["product"]?.text
+    let usual = product?.hasPrefix("sqs") == true ? 10 : 100
+    let reportsFailures = values["FunctionResponseTypes"]?.texts.contains("ReportBatchItemFailures") == true
+    let findsRecord = values["BisectBatchOnFunctionError"]?.isOn == true || reportsFailures && isQueue(channel)
+    var settings = key.map([
+      "batch": number("BatchSize", of: values, usually: usual, within: 1...10_000) ?? key.word("\(usual)").byDefault,
+      "window": number("MaximumBatchingWindowInSeconds", of: values, "s") ?? (product == nil ? key.word("500ms") : nil),
+      "partial": key.word(findsRecord ? "record" : reportsFailures ? "rest" : "all"),
+    ])
+    if let limit = number("MaximumConcurrency", of: values["ScalingConfig"], within: 1...1000),
+      limit.wholeNumber ?? 0 < nodes[node(reader)]?["concurrency"]?.wholeNumber ?? .max
+    {
+      settings.set("concurrency", limit)
+    }
+    if !isQueue(channel) {
+      settings.set("start", key.word(values["StartingPosition"]?.text == "LATEST" ? "latest" : "earliest"))
+      // A reader has no word for an age, and how many attempts fit into it is not documented.
+      let limit =
+        number("MaximumRetryAttempts", of: values, adding: 1, within: 1...10_000)
+        ?? number("MaximumRecordAgeInSeconds", of: values)?.word("10").guessed
+      let destination =
+        values.at("DestinationConfig", "OnFailure", "Destination") ?? values.at("DeadLetterConfig", "Arn")
+      settings.set("max_deliveries", limit)
+      if let limit, limit.origin == .guess {
+        files.note("guess: `\(reader.name)` tries a record 10 times before it is too old", at: limit)
+      }
+      // Without a limit, the destination hears of a record only when it has expired.
+      if limit != nil { settings.set("dlq", parking(destination)) }
+      if let destination, !overlay.hasGoals, catalog.declared(destination).contains(where: { $0.kind != .bucket }),
+        product == "kinesis" || product == "dynamodb_streams"
+      {
+        files.caution(
+          "the failure destination of `\(reader.name)` gets only the position of a batch, not its records",
+          at: destination, hint: "read them from `\(channel)` before they expire, or make the destination a bucket")
+      }
+    }
+    read(channel, by: node(reader), settings: settings)
+    if enveloped.contains(channel) { judge(values["FilterCriteria"], on: channel, of: reader) }
+  }
+
+  private func judge(_ filter: Item?, on queue: String, of reader: Resource) {
+    let patterns = filter?.everything(named: "Pattern") ?? []
+    let strangers = patterns.compactMap { pattern in
+      files.object(pattern)?.entries("body").first {
+        !Self.envelope.contains($0.name) && $0.name != "$or" && $0.value.at("exists")?.isOff != true
+      }
+    }
+    guard let stranger = strangers.first, strangers.count == patterns.count else { return }
+    let remark = PlatformRemark(
+      code: "LOST", isError: true, subject: queue, names: [reader.name],
+      message: "Lambda deletes every message of `\(queue)`: its body is the envelope of a topic, which has no "
+        + stranger.key.kindText, hint: "turn on `RawMessageDelivery` at the subscription")
+    files.remark(remark, at: patterns[0])
+  }
+
+  private func topic(_ name: Item, of cluster: Resource?) -> String {
+    let topic = channel(Resource(mentioned: name.text ?? name.typed ?? "topic", .topic, at: name))
+    change(topic, ["fifo": name.word("true")])
+    let configuration = catalog.declared(cluster?.values.at("ConfigurationInfo", "Arn")).first
+    guard let text = configuration?.values["ServerProperties"] else { return topic }
+    let lines = (text.text ?? "").pieces("\n").map { $0.pieces("= ") }
+    let least = lines.last { $0.first == "min.insync.replicas" }?.last
+    let unclean = lines.last { $0.first == "unclean.leader.election.enable" }?.last
+    if least ?? unclean != nil {
+      change(topic, ["log": text.words(["protocol": "kafka", "min_isr": least, "unclean_election": unclean])])
+    }
+    return topic
+  }
+
+  private func queue(_ name: Item, of broker: Resource?) -> String {
+    let queue = Resource.validName(name.text ?? name.typed ?? "queue")
+    let single = broker?.values["DeploymentMode"].flatMap { $0.text == "SINGLE_INSTANCE" ? $0 : nil }
+    let log = single?.words(["protocol": "raft", "replicas": "1"]) ?? name.words(["protocol": "ideal"])
+    // What becomes of its dead letters is set in the broker, and stands in no template.
+    channels[queue] = (broker?.key ?? name).map(["kind": name.word("queue"), "log": log]).guessed
+    return queue
+  }
+
+  func connect(pipe: Resource) {
+    let (key, values) = (pipe.key, pipe.values)
+    guard values["DesiredState"]?.text != "STOPPED", let target = catalog.resolve(values["Target"], .other) else {
+      return
+    }
+    var settings = key.map(
+      pairs: values.all("SourceParameters").flatMap(\.children).flatMap { $0.all() }.flatMap { $0.entries() })
+    settings.set("EventSourceArn", values["Source"])
+    settings.set("FilterCriteria", values.at("SourceParameters", "FilterCriteria"))
+    settings.set("Topics", settings["TopicName"])
+    settings.set("Queues", settings["QueueName"])
+    let waits = values["TargetParameters"]?.texts.contains("FIRE_AND_FORGET") != true
+    let enrichment = catalog.resolve(values["Enrichment"], .function)
+    if enrichment == nil, target.kind.isNode, waits || target.kind == .machine && !target.isExpress {
+      return map(settings, to: target, at: key)
+    }
+    if enrichment == nil, let stream = catalog.resolve(values["Source"], .queue),
+      [.stream, .table].contains(stream.kind), target.kind == .queue || target.kind.isNode
+    {
+      return subscribe(target, to: channel(stream), at: key)
+    }
+    // Only a node can take a record out of a queue, or put one into a topic.
+    var relay = pipe
+    if nodes[relay.name] != nil { relay.name += "-pipe" }
+    let steps = [enrichment.flatMap { step(to: $0, at: key, waits: true) }, step(to: target, at: key, waits: waits)]
+    nodes[relay.name] = key.map([
+      "kind": key.word("service"), "managed": key.word("true"), "do": key.steps(steps.compactMap { $0 }),
+    ])
+    map(settings, to: relay, at: key)
+  }
+}

@@ -1,0 +1,205 @@
+import GraphFile
+
+/// The nodes and channels that a catalog describes, as the items of a graph file.
+///
+/// Owner: one reading. Phases, in this order: declarations, what connects them, state machines, guesses (which must
+/// know the facts, so as not to close a circle), and ways in for whatever nothing else starts.
+final class PlatformDesign {
+  /// Nodes or channels, in the order in which they were first needed.
+  struct Parts {
+    private(set) var pairs: [Pair] = []
+    private var positions: [String: Int] = [:]
+
+    /// A part stands where its first value does.
+    subscript(name: String) -> Item? {
+      get { positions[name].map { pairs[$0].value } }
+      set {
+        guard let newValue else { return }
+        if let position = positions[name] {
+          pairs[position].value = newValue
+        } else {
+          positions[name] = pairs.count
+          pairs.append(Pair(key: newValue.word(name), value: newValue))
+        }
+      }
+    }
+  }
+
+  let catalog: Catalog
+  let overlay: Overlay
+  let files: TemplateFiles
+  var nodes = Parts()
+  var channels = Parts()
+  /// The steps of `outside`, each a branch of its own.
+  var waysIn: [Item] = []
+  /// The resources behind `nodes`.
+  var workers: [Resource] = []
+  /// What Lambda does after a function has succeeded, by its name.
+  var lastSteps: [String: Item] = [:]
+  /// Topics that hand their records on to another topic.
+  var forwards: [(from: String, to: String)] = []
+  /// Queues whose messages come in the envelope of a topic.
+  var enveloped: Set<String> = []
+  /// What state machines wait for, and whom they ask.
+  var tokens: [(machine: String, signal: Item, asked: String?)] = []
+
+  init(_ catalog: Catalog, _ overlay: Overlay, _ files: TemplateFiles) {
+    (self.catalog, self.overlay, self.files) = (catalog, overlay, files)
+  }
+
+  /// The graph file, and the names in it by the addresses of their resources.
+  func root(named name: String) -> (root: Item, names: [String: String]) {
+    declareAll()
+    connectAll()
+    for machine in catalog.resources where machine.kind == .machine {
+      let steps = StateMachineReading(machine, self).steps()
+      nodes[machine.name]?.set("do", steps)
+    }
+    FunctionGuesses(self).write()
+    readAlarms()
+    noteIdleDestinations()
+    addWaysIn()
+    let top = catalog.resources.first?.key ?? .nothing
+    let steps = waysIn.count > 1 ? [top.map(["parallel": top.list(waysIn.map { $0.list([$0]) })])] : waysIn
+    let outside = Pair(key: top.word("outside"), value: top.map(["kind": top.word("client"), "do": top.steps(steps)]))
+    let root = top.map([
+      "name": top.word(Resource.validName(name)), "nodes": top.map(pairs: [outside] + nodes.pairs),
+      "channels": top.map(pairs: channels.pairs),
+      // To show that a message keeps coming back, an hour does as well as a day.
+      "horizon": overlay.hasGoals ? nil : top.word("1h"),
+    ])
+    let addresses = catalog.resources.filter { $0.address.contains(".") }.map { ($0.address, $0.name) }
+    return (root, Dictionary(addresses) { first, _ in first })
+  }
+
+  // MARK: Values
+
+  /// A number of the file, with a unit. Where only the deployment knows it, the default stands in as a guess.
+  func number(
+    _ property: String, of values: Item?, _ unit: String = "", usually usual: Int? = nil, adding extra: Int = 0,
+    within range: ClosedRange<Int> = 1...1_000_000_000
+  ) -> Item? {
+    guard let item = values?.at(property) else { return nil }
+    if let number = item.wholeNumber {
+      return number + extra < range.lowerBound ? nil : item.word("\(min(number + extra, range.upperBound))\(unit)")
+    }
+    if let name = item.typed, name == Resource.validName(name) { files.openParameters.insert(name) }
+    let source = item.typed.map { " (`\(shortened($0))`)" } ?? ""
+    files.note(
+      "only the deployment knows `\(property)`\(source) in line \(files.line(of: item)): "
+        + "\(usual.map { "\($0)\(unit)" } ?? "the default") is a guess",
+      at: item.guessed, hint: "give the value in headway.yaml, under `parameters` or at the node or channel")
+    return usual.map { item.word("\($0 + extra)\(unit)").guessed }
+  }
+
+  // MARK: Steps and edges
+
+  /// The step that hands something to a resource; nil for a function that never runs.
+  func step(to target: Resource, at item: Item, waits: Bool = false) -> Item? {
+    guard !target.neverRuns else { return nil }
+    switch target.kind {
+    case .queue:
+      return item.map(["send": item.word(channel(target)), "delay": number("DelaySeconds", of: target.values, "s")])
+    case .topic, .bus, .stream: return item.words(["publish": channel(target)])
+    case .table: return write(to: target, key: target.hashKey, at: item)
+    case .bucket: return write(to: target, key: "object", at: item)
+    case .function, .machine, .service, .other:
+      let name = node(target)
+      if waits { return item.words(["call": name, "timeout": nodes[name]?["max_runtime"]?.text ?? "15m"]) }
+      if target.kind == .function || target.isExpress { return item.words(["send": eventQueue(of: target)]) }
+      return item.words(["call": name, "await": "false", "reliable": target.kind == .machine ? "true" : nil])
+    }
+  }
+
+  /// A write and the event that the platform makes of it are one commit.
+  func write(to store: Resource, key: String?, at item: Item) -> Item {
+    let write = item.words(["write": store.name, "key": key])
+    guard !store.isMentioned, channels[store.name] != nil else { return write }
+    return item.map(["tx": item.list([write, item.words(["publish": store.name])]), "dedup": item.word("false")])
+  }
+
+  func read(_ channel: String, by node: String, settings: Item) {
+    var trigger = nodes[node]?["trigger"] ?? settings.map([:])
+    trigger.set(channel, settings)
+    nodes[node]?.set("trigger", trigger)
+  }
+
+  /// Lets a resource receive each record of a topic.
+  func subscribe(_ target: Resource, to topic: String, at item: Item) {
+    guard !target.neverRuns, !isQueue(topic) else { return }
+    if target.kind == .machine, !target.isExpress { return read(topic, by: node(target), settings: item.map([:])) }
+    let name = target.kind.isNode || target.kind == .other ? eventQueue(of: target, at: item) : channel(target)
+    if isQueue(name) { copy(topic, into: name) } else { forwards.append((topic, name)) }
+  }
+
+  func copy(_ topic: String, into queue: String) {
+    guard let own = channels[queue], own["from"]?.texts.contains(topic) != true else { return }
+    channels[queue]?.set("from", own.list(own.all("from") + [own.word(topic)]))
+  }
+
+  func isQueue(_ name: String) -> Bool { channels[name]?["kind"]?.text == "queue" }
+
+  /// The channel that takes what has failed.
+  func parking(_ destination: Item?, _ kind: Resource.Kind = .queue) -> Item? {
+    guard let destination else { return nil }
+    let target = catalog.resolve(destination, kind) ?? Resource(mentioned: "dead-letters", kind, at: destination)
+    let name = target.kind.isNode ? eventQueue(of: target) : channel(target)
+    // Its alarm would stand in the file that declares it.
+    if target.isMentioned { channels[name]?.set("redrive", destination.word("whoever owns it").guessed) }
+    return destination.word(name)
+  }
+
+  // MARK: Ways in
+
+  private func addWaysIn() {
+    let all = Item.nothing.list((nodes.pairs + channels.pairs).map(\.value) + waysIn + overlay.root.all("nodes"))
+    func named(by verbs: String...) -> Set<String> { Set(verbs.flatMap(all.everything).flatMap(\.texts)) }
+    let (called, signalled) = (named(by: "call"), named(by: "signal"))
+    // A function that nothing here starts never runs, so `outside` has to send in its place.
+    let running = nodes.pairs.filter { $0.value["engine"] ?? $0.value["trigger"] != nil || called.contains($0.name) }
+    let idle = Set(nodes.pairs.map(\.name)).subtracting(running.map(\.name))
+    let told = overlay.root.entries("nodes").filter { node in
+      !idle.contains(node.name) || node.value["trigger"] != nil || node.value["handlers"] != nil
+    }
+    let steps = all.list((running + told).map(\.value) + waysIn)
+    let started = Set(steps.everything(named: "call").flatMap(\.texts))
+    var written = named(by: "dlq").union(["send", "publish"].flatMap(steps.everything).flatMap(\.texts))
+    // A topic cannot take the records of another one, so its subscribers do.
+    for (from, to) in forwards where written.contains(from) {
+      for queue in channels.pairs where queue.value["from"]?.texts.contains(to) == true { copy(from, into: queue.name) }
+      if !nodes.pairs.contains(where: { $0.value.at("trigger", to) != nil }) { written.insert(to) }
+    }
+    let heard = named(by: "from", "trigger").union(
+      all.everything(named: "trigger").flatMap { $0.entries().map(\.name) })
+    for channel in channels.pairs where heard.contains(channel.name) && !written.contains(channel.name) {
+      guard channel.value["from"] == nil else { continue }
+      waysIn.append(channel.key.words([isQueue(channel.name) ? "send" : "publish": channel.name]))
+    }
+    for worker in workers {
+      if let trigger = nodes[worker.name]?["trigger"] {
+        if called.contains(worker.name) {
+          nodes[worker.name]?.set("trigger", trigger.list([trigger, trigger.word("rpc")]))
+        }
+      } else if worker.kind == .machine, !started.contains(worker.name) {
+        enter(worker, at: worker.key, waits: worker.isExpress)
+      }
+    }
+    waysIn += tokens.map(\.signal).filter { !signalled.contains($0.text ?? "") }.map { $0.map(["signal": $0]) }
+    // Two routes to one function would count as one request that is carried out twice.
+    var seen: Set<String> = []
+    waysIn = waysIn.filter { seen.insert(FlowText.text(of: $0)).inserted }
+  }
+
+  func enter(_ target: Resource?, at item: Item, waits: Bool = false, timeout: Item? = nil) {
+    guard let target else { return }
+    if !waits, !target.neverRuns, target.kind == .function || target.isExpress { _ = eventQueue(of: target, at: item) }
+    guard var step = step(to: target, at: item, waits: waits) else { return }
+    if step["timeout"] != nil { step.set("timeout", timeout) }
+    waysIn.append(step)
+  }
+}
+
+extension Item {
+  /// A list of steps, where a graph file wants one at least.
+  func steps(_ steps: [Item]) -> Item { list(steps.isEmpty ? [words(["compute": "nothing"])] : steps) }
+}

@@ -1,0 +1,71 @@
+import GraphFile
+
+/// One resource of any format, in the words of CloudFormation and with its values resolved.
+struct Resource {
+  enum Kind: String {
+    case function, machine, service, queue, topic, bus, stream, table, bucket, other
+
+    var isNode: Bool { [.function, .machine, .service].contains(self) }
+  }
+
+  private static let kinds: [String: Kind] = [
+    "AWS::Lambda::Function": .function, "AWS::Serverless::Function": .function, "AWS::ECS::Service": .service,
+    "AWS::StepFunctions::StateMachine": .machine, "AWS::Serverless::StateMachine": .machine, "AWS::SQS::Queue": .queue,
+    "AWS::SNS::Topic": .topic, "AWS::Events::EventBus": .bus, "AWS::Kinesis::Stream": .stream,
+    "AWS::DynamoDB::Table": .table, "AWS::DynamoDB::GlobalTable": .table, "AWS::Serverless::SimpleTable": .table,
+    "AWS::S3::Bucket": .bucket, "google_pubsub_topic": .topic, "google_pubsub_subscription": .queue,
+    "google_cloudfunctions2_function": .function, "azurerm_servicebus_topic": .topic,
+    "azurerm_servicebus_queue": .queue, "azurerm_servicebus_subscription": .queue,
+  ]
+
+  /// The scope of its stack or plan, a slash, and its logical id or address.
+  let id: String
+  /// Of its node or channel.
+  var name: String
+  /// Empty for something that the files only mention.
+  let type: String
+  var kind: Kind
+  /// Where its name stands.
+  let key: Item
+  var values: Item
+  var file = ""
+
+  init(id: String, name: String, type: String, key: Item, values: Item) {
+    (self.id, self.name, self.type, self.key, self.values) = (id, Self.validName(name), type, key, values)
+    kind = Self.kinds[type] ?? .other
+  }
+
+  init(mentioned name: String, _ kind: Kind, at item: Item) {
+    self.init(id: "\(kind) \(name)", name: name, type: "", key: item, values: item.map([:]))
+    self.kind = kind
+  }
+
+  var isMentioned: Bool { type.isEmpty }
+  /// A state machine in a file of its own, without the template that deploys it.
+  var isAlone: Bool { id == file }
+  var address: String { id.after("/") ?? id }
+  var isExpress: Bool { (values["StateMachineType"] ?? values["Type"])?.text == "EXPRESS" }
+  var neverRuns: Bool { values["ReservedConcurrentExecutions"]?.wholeNumber == 0 }
+
+  /// The attribute by which a table tells its items apart.
+  var hashKey: String {
+    let hash = values.all("KeySchema").first { $0["KeyType"]?.text == "HASH" }?["AttributeName"]
+    let name = Self.validName((hash ?? values["HashKey"] ?? values.at("PrimaryKey", "Name"))?.text ?? "id")
+    // As keys of a design these would mean a new value at each attempt.
+    return ["uuid", "now", "random", "attempt"].contains(name.lowercased()) ? "item_" + name : name
+  }
+
+  /// How a text refers to a resource. It survives `Fn::Join`, and being parsed as JSON.
+  static func reference(to id: String) -> String { "\u{27E6}\(id)\u{27E7}" }
+
+  static func references(in text: String) -> [String] {
+    guard text.utf8.contains(0xE2) else { return [] }
+    return (" " + text).pieces("\u{27E6}").dropFirst().compactMap { $0.pieces("\u{27E7}").first }
+  }
+
+  static func validName(_ text: String) -> String {
+    var name = text.prefix(180).split { !($0.isLetter || $0.isNumber || $0 == "_" || $0 == "-") }.joined(separator: "-")
+    while name.utf8.count > 180 { name.removeLast() }
+    return name.isEmpty ? "unnamed" : ["outside", "rpc", "start"].contains(name) ? name + "-resource" : name
+  }
+}

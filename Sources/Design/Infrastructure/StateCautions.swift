@@ -1,0 +1,111 @@
+import GraphFile
+
+/// Notes on what a failure leaves behind in a state machine. Only the names of its states tell what they do, so none of
+/// this is a finding; with `expect`, runs decide.
+struct StateCautions {
+  private static let trades = "buy sell purchase transfer debit credit withdraw deposit".pieces(" ")
+  private static let holds = trades + "charge pay payment payout book reserve".pieces(" ")
+  private static let reversals = "cancel refund release revert rollback undo compensate".pieces(" ")
+  private static let messages = ["sqs:sendMessage", "sns:publish", "events:putEvents"]
+
+  private let definition: Item
+  private let machine: String
+  private let files: TemplateFiles
+  private let graph: StateGraph
+
+  init(_ definition: Item, of machine: String, _ files: TemplateFiles) {
+    (self.definition, self.machine, self.files) = (definition, machine, files)
+    graph = StateGraph(definition, files)
+  }
+
+  func write() {
+    let forward = work(from: definition.all("StartAt"))
+    noteHalfDone(forward)
+    forward.forEach(noteRetriedTrade)
+    let usual = Set(forward.map(\.name))
+    for state in work(from: forward.flatMap { $0.value.all("Catch") }.compactMap { $0["Next"] })
+    where !usual.contains(state.name) {
+      noteLastResort(state)
+    }
+  }
+
+  /// Something lasts if its name says so, or if the machine has a state that takes something back.
+  private func noteHalfDone(_ forward: [Pair]) {
+    let changes = forward.filter { !isMessage($0) && !says(TaskReading.lookups + ["check", "validate"], $0.name) }
+      .filter { !says(Self.reversals, $0.name) }
+    let reversal = definition.entries("States").first { isWork($0) && says(Self.reversals, $0.name) }
+    guard let first = changes.first(where: isHold) ?? reversal.flatMap({ _ in changes.first }) else { return }
+    let exposed = work(from: first.value.all("Next")).filter {
+      $0.name != first.name && !isMessage($0) && !says(Self.reversals, $0.name) && !unhandled(in: $0).isEmpty
+    }
+    // A state with a time limit is one that its authors expect to fail.
+    guard
+      let state = exposed.first(where: { $0.value["TimeoutSeconds"] ?? $0.value["HeartbeatSeconds"] != nil })
+        ?? exposed.first
+    else { return }
+    let how = unhandled(in: state).map { $0 == "failed" ? "fails" : "times out" }.joined(separator: " or ")
+    files.note(
+      "guess: if \(state.key.kindText) \(how), `\(machine)` ends and nothing takes back \(first.key.kindText)"
+        + (exposed.count > 1 ? " (one of \(exposed.count) such states)" : ""),
+      at: state.key.guessed,
+      hint: "let a `Catch` of `States.ALL` lead to the compensation; `all_or_none` in headway.yaml has it tested")
+  }
+
+  /// The words that make a guessed effect have their finding already.
+  private func noteRetriedTrade(_ state: Pair) {
+    guard isAbout(Self.trades, state.name), !says(FunctionGuesses.verbs + TaskReading.lookups, state.name),
+      !isMessage(state), let retry = state.value.pair("Retry"),
+      TaskErrors(retriers: retry.value.children).isRetried
+    else { return }
+    files.note(
+      "guess: \(state.key.kindText) moves money, and is retried after errors that can follow the work",
+      at: retry.key.guessed, hint: "pass an idempotency key, and name it as the step's `key` in headway.yaml")
+  }
+
+  private func noteLastResort(_ state: Pair) {
+    guard state.value["Resource"]?.text?.hasSuffix("sqs:sendMessage") == true,
+      state.value["Retry"] ?? state.value["Catch"] == nil
+    else { return }
+    files.caution(
+      "\(state.key.kindText) queues what has failed, and has no `Retry`: if it fails too, the input is in no queue",
+      at: state.key, hint: "add a `Retry`, and an alarm on failed executions")
+  }
+
+  /// The kinds of error after which no further work is done.
+  private func unhandled(in state: Pair) -> [String] {
+    let isTimed = state.value.entries().contains { $0.name.hasPrefix("Timeout") || $0.name.hasPrefix("Heartbeat") }
+    return (isTimed ? ["failed", "timeout"] : ["failed"]).filter { kind in
+      let catcher = state.value.all("Catch").first { TaskErrors.errors(of: $0).contains(kind) }
+      return work(from: catcher?.all("Next") ?? [], atMost: 1).isEmpty
+    }
+  }
+
+  /// The states that do something on the ways without an error, the nearest first.
+  private func work(from starts: [Item], atMost limit: Int = .max) -> [Pair] {
+    var (open, seen, found) = (starts[...], Set<String>(), [Pair]())
+    while found.count < limit, let jump = open.popFirst(), files.spend(at: jump) {
+      guard let state = jump.text.flatMap({ graph[$0] }), seen.insert(state.name).inserted else { continue }
+      if isWork(state) { found.append(state) }
+      open += StateGraph.successors(of: state.value)
+    }
+    return found
+  }
+
+  private func isWork(_ state: Pair) -> Bool { ["Task", "Map", "Parallel"].contains(state.value["Type"]?.text) }
+
+  private func isHold(_ state: Pair) -> Bool {
+    let inner = state.value.everything(named: "States").flatMap { $0.entries() }
+    return ([state] + inner).contains { isWork($0) && isAbout(Self.holds, $0.name) }
+  }
+
+  private func isMessage(_ state: Pair) -> Bool {
+    Self.messages.contains { state.value["Resource"]?.text?.hasSuffix($0) == true }
+  }
+
+  /// By its verb or its object: `Buy stock` and `Process payment`, but not `Send purchase mail`.
+  private func isAbout(_ words: [String], _ name: String) -> Bool {
+    (name.nameWords.prefix(1) + name.nameWords.suffix(1)).contains(where: words.contains)
+  }
+
+  private func says(_ words: [String], _ name: String) -> Bool { name.nameWords.contains(where: words.contains) }
+}

@@ -1,0 +1,164 @@
+import GraphFile
+
+/// The steps of one `Task` state.
+struct TaskReading {
+  static let lookups = ["get", "list", "describe", "head", "query", "scan"]
+
+  let state: Pair
+  let machine: Resource
+  let errors: TaskErrors
+  let design: PlatformDesign
+
+  private var key: Item { state.key }
+  private var name: String { Resource.validName(state.name) }
+  private var resource: String { state.value["Resource"]?.text ?? "" }
+  private var arguments: Item { state.value["Parameters"] ?? state.value["Arguments"] ?? .nothing }
+
+  var steps: [Item] {
+    guard var step = action else { return [] }
+    if machine.isExpress, design.channels[machine.name + ".async"] != nil, errors.catches.children.isEmpty {
+      report(
+        "LOST",
+        "if \(key.kindText) fails, nobody hears of it: nobody waits for `\(machine.name)`, and no run is repeated",
+        hint: "add a `Catch` that keeps the input")
+    }
+    if resource.hasSuffix(".waitForTaskToken") { return callback(after: step) }
+    guard let target = step["call"]?.text, step["await"] == nil else {
+      // Only a call has `on_error`; a decision keeps the other way in the design.
+      guard let caught = errors.catches["failed"], !caught.children.isEmpty else { return [step] }
+      return [key.map(["choose": key.map([name: key.list([step]), name + "-fails": caught])])]
+    }
+    let node = design.nodes[target]
+    let runtime = node?["kind"]?.text == "function" ? seconds(node?["max_runtime"]) ?? 900 : nil
+    let diesFirst = runtime ?? .max < seconds(timeout) ?? .max
+    step.set("timeout", diesFirst ? runtime.map { key.word("\($0)s") } : timeout ?? key.word("none"))
+    errors.apply(to: &step, silence: diesFirst ? "failed" : "timeout")
+    return [step]
+  }
+
+  private var timeout: Item? {
+    ["TimeoutSeconds", "HeartbeatSeconds"].compactMap {
+      design.number($0, of: state.value, "s", usually: 3600) ?? state.value[$0 + "Path"]?.word("3600s").guessed
+    }.filter { seconds($0) != 99_999_999 }.min { seconds($0) ?? 0 < seconds($1) ?? 0 }
+  }
+
+  private func seconds(_ duration: Item?) -> Int? { duration?.text.flatMap { Int($0.dropLast()) } }
+
+  private func callback(after request: Item) -> [Item] {
+    var request = request
+    if request["timeout"] != nil { errors.apply(to: &request, silence: "failed") }
+    design.tokens.append((machine.name, key.word(name), (request["call"] ?? request["send"])?.text))
+    demandTimeout()
+    let late = key.steps(errors.catches["timeout"]?.children ?? [key.words(["fail": "States.Timeout"])])
+    return [request, key.map(["wait": key.word(name), "timeout": timeout, "else": timeout == nil ? nil : late])]
+  }
+
+  private func demandTimeout() {
+    guard timeout == nil, design.nodes[machine.name]?["max_runtime"] == nil,
+      design.overlay.entry("nodes", machine)?["max_runtime"] == nil
+    else { return }
+    report(
+      "HW407", "\(key.kindText) has no time-out (the default): if no answer comes, `\(machine.name)` waits for a year",
+      hint: "set `TimeoutSeconds` or `HeartbeatSeconds`, and catch `States.Timeout`", isError: true)
+  }
+
+  private var action: Item? {
+    guard let integration = resource.after(":states:::")?.pieces(":.").drop(while: { $0 == "aws-sdk" }),
+      let service = integration.first, let verb = integration.dropFirst().first
+    else { return direct }
+    switch "\(service):\(verb)" {
+    case "lambda:invoke":
+      return step(to: arguments["FunctionName"], .function, waits: arguments["InvocationType"]?.text != "Event")
+    case "sqs:sendMessage", "sqs:sendMessageBatch": return step(to: arguments["QueueUrl"], .queue)
+    case "sns:publish": return step(to: arguments["TopicArn"], .topic)
+    case "kinesis:putRecord", "kinesis:putRecords": return step(to: arguments["StreamName"], .stream)
+    case "events:putEvents", "eventbridge:putEvents":
+      return step(to: arguments.at("Entries", "EventBusName") ?? key.word("default"), .bus)
+    case "dynamodb:putItem", "dynamodb:deleteItem", "dynamodb:updateItem": return write
+    case "states:startExecution", "sfn:startExecution", "sfn:startSyncExecution":
+      return step(
+        to: arguments["StateMachineArn"], .machine, waits: integration.contains("sync") || verb.contains("Sync"))
+    case "http:invoke", "apigateway:invoke": return request
+    case _ where Self.lookups.contains(where: verb.hasPrefix): return read
+    default:
+      return step(to: arguments["TaskDefinition"] ?? arguments["JobName"] ?? key.word(service), .other, waits: true)
+    }
+  }
+
+  /// A function or an activity by its ARN, or a placeholder for an integration that only the arguments give away.
+  private var direct: Item? {
+    let callee = target(state.value["Resource"], .function)
+    if callee.isMentioned, resource.hasPrefix("${"), arguments["TableName"] != nil {
+      return resource.nameWords.contains(where: Self.lookups.contains) ? read : write
+    }
+    if callee.type == "AWS::StepFunctions::Activity" || resource.contains(":activity:") { demandTimeout() }
+    return design.step(to: callee, at: key, waits: true)
+  }
+
+  private var read: Item {
+    let table = target(arguments["TableName"], .table).name
+    // The channel of that name is the table's stream, which cannot be read so.
+    return key.words(["read": design.channels[table] == nil ? table : table + "-items"])
+  }
+
+  private var write: Item {
+    let table = target(arguments["TableName"], .table)
+    let expression = arguments["UpdateExpression"]?.text ?? ""
+    let addsUp =
+      arguments["ConditionExpression"] == nil && !expression.hasPrefix("{%")
+      && (expression.contains { "+-".contains($0) }
+        || expression.lowercased().pieces(" (=\n").contains { $0 == "add" || $0 == "list_append" })
+    if addsUp, errors.isRetried {
+      report(
+        "HW202",
+        "\(key.kindText) of `\(machine.name)` is retried, and adds to `\(table.name)` again after a lost answer",
+        hint: "add a `ConditionExpression` that recognises the request", isError: true, at: errors.retryKey)
+    } else if addsUp, machine.isAlone, !design.overlay.hasGoals {
+      design.files.caution(
+        "\(key.kindText) adds up without a condition: an Express machine can run twice, and then it does so twice",
+        at: key, hint: "check the template, which says of which type the machine is and what starts it")
+    }
+    return design.write(to: table, key: addsUp ? nil : table.hashKey, at: key)
+  }
+
+  private var request: Item? {
+    let host = arguments["ApiEndpoint"].map {
+      $0.text?.first?.isLetter == true && $0.text?.contains("://") == false ? $0.word("https://\($0.text ?? "")") : $0
+    }
+    let callee = target(host, .other)
+    var call = design.step(to: callee, at: key, waits: true)
+    if arguments.entries("Headers").contains(where: { $0.name.lowercased().hasPrefix("idempotency-key") }) {
+      if callee.kind == .other { design.nodes[callee.name]?.set("idempotency", key.word("true")) }
+      call?.set("key", key.word("id"))
+    } else if errors.isRetried, ["POST", "PATCH"].contains(arguments["Method"]?.text),
+      design.overlay.entry("nodes", callee) == nil
+    {
+      report(
+        "HW202",
+        "\(key.kindText) is retried without an `Idempotency-Key`: `\(callee.name)` can do its work twice "
+          + "(a guess, from line \(design.files.line(of: key)))",
+        hint: "send the header, or say in headway.yaml `nodes: {\(callee.name): {idempotency: true}}`",
+        at: errors.retryKey?.guessed)
+    }
+    return call
+  }
+
+  /// What comes from the data is called after the state.
+  private func target(_ item: Item?, _ kind: Resource.Kind) -> Resource {
+    design.catalog.resolve(item, kind) ?? Resource(mentioned: name, kind, at: key)
+  }
+
+  private func step(to item: Item?, _ kind: Resource.Kind, waits: Bool = false) -> Item? {
+    var callee = target(item, kind)
+    // A file may be called like a function that it calls.
+    if callee.isMentioned, callee.name == machine.name, kind != .machine { callee.name += "-\(kind)" }
+    return design.step(to: callee, at: key, waits: waits)
+  }
+
+  private func report(_ code: String, _ message: String, hint: String, isError: Bool = false, at item: Item? = nil) {
+    let remark = PlatformRemark(
+      code: code, isError: isError, isGuess: item?.origin == .guess, subject: machine.name, names: [name],
+      message: message, hint: hint)
+    design.files.remark(remark, at: item ?? key)
+  }
+}

@@ -1,0 +1,155 @@
+import GraphFile
+
+/// The files of one design while they are read, what is said about them, and how much work they may still cause.
+///
+/// Owner: one reading, whose phases share it. Items get the lines that they have in `bundle`.
+final class TemplateFiles {
+  private static let mostFiles = 200
+  /// Of values within values, references included.
+  static let deepest = 120
+
+  let read: (String) -> [UInt8]?
+  let list: (String) -> [String]
+  private(set) var bundle = FileBundle()
+  private var parts: [(name: String, firstLine: Int)] = []
+  private var opened: [String: (source: SourceText, offset: Int)] = [:]
+  private var documents: [String: Item] = [:]
+  private var lineCount = 0
+  private var byteCount = 0
+  private var mistakes: [(diagnostic: Diagnostic, item: Item?)] = []
+  private var remarks: [(remark: PlatformRemark, item: Item)] = []
+  /// Those without a value on which a number of the design depends.
+  var openParameters: Set<String> = []
+  private var said: Set<String> = []
+  /// Grows with the text, so that only what multiplies it runs out.
+  private var work = 100_000
+
+  init(read: @escaping (String) -> [UInt8]?, list: @escaping (String) -> [String]) {
+    (self.read, self.list) = (read, list)
+  }
+
+  var hasError: Bool { !mistakes.isEmpty }
+
+  // MARK: Files
+
+  /// Takes a file into the bundle. `offset` is the number of lines before it.
+  func text(_ name: String) -> (source: SourceText, offset: Int)? {
+    if let known = opened[name] { return known }
+    guard parts.count < Self.mostFiles, byteCount < 2 * TextGuard.maximumBytes, let bytes = read(name) else {
+      return nil
+    }
+    let (source, found) = TextGuard.clean(bytes, file: name)
+    let offset = lineCount + 1
+    // A carriage return at the end makes one break with the line feed behind it.
+    lineCount = offset + source.lineCount - (source.bytes.last == 0x0D ? 1 : 0)
+    byteCount += bytes.count
+    work += bytes.count / 2
+    bundle.files.append((name, bytes))
+    parts.append((name, offset + 1))
+    opened[name] = (source, offset)
+    add(found, below: offset)
+    return (source, offset)
+  }
+
+  func document(_ name: String, isOverlay: Bool = false) -> Item? {
+    if let known = documents[name] { return known }
+    guard let (source, offset) = text(name), !hasError else { return nil }
+    var findings = Findings(source: source)
+    let root = YamlDocument.read(
+      &findings, isForeign: !isOverlay, shortForms: isOverlay ? nil : { Intrinsics.function(tagged: $0) })
+    add(findings.list.filter { $0.severity == .error }, below: offset)
+    for doubled in findings.list where doubled.severity == .warning {
+      let place = Place(line: UInt32(doubled.span.line + offset), column: UInt32(doubled.span.column))
+      note(doubled.message, at: Item(content: .faulty, place: place))
+    }
+    guard !hasError else { return nil }
+    documents[name] = root?.moved { Place(line: $0.line + UInt32(offset), column: $0.column) }
+    return documents[name]
+  }
+
+  /// The document that a value names by its path from the file in which it stands.
+  func document(at path: Item) -> Item? {
+    path.text.flatMap { FileBundle.path($0, from: name(of: path)) }.flatMap { document($0) }
+  }
+
+  func name(of item: Item) -> String { part(with: item)?.name ?? "" }
+  func line(of item: Item) -> Int { Int(item.place.line) - (part(with: item)?.firstLine ?? 1) + 1 }
+
+  private func part(with item: Item) -> (name: String, firstLine: Int)? {
+    parts.last { $0.firstLine <= item.place.line }
+  }
+
+  /// JSON in a text as the object; any other value as it is. The lines of a literal block are kept.
+  func object(_ item: Item?) -> Item? {
+    guard let item, let text = item.text, spend(text.utf8.count / 16, at: item) else { return item }
+    guard let root = Self.parse(Array(text.utf8)), root.pairs != nil else { return item.unknown }
+    let (source, line) = (opened[name(of: item)]?.source, line(of: item))
+    guard let source, source.rest(from: Place(line: UInt32(line), column: item.place.column)).prefix(12).contains("|")
+    else { return root.placed(at: item) }
+    let indent = UInt32(source.line(line + 1).prefix { $0 == " " }.count)
+    let room = UInt32(max(0, source.lineCount - line))
+    return root.moved { Place(line: item.place.line + min($0.line, room), column: $0.column + indent) }
+  }
+
+  static func parse(_ bytes: [UInt8]) -> Item? {
+    let (source, mistakes) = TextGuard.clean(bytes, file: "")
+    var findings = Findings(source: source)
+    return mistakes.isEmpty ? YamlDocument.read(&findings, isForeign: true) : nil
+  }
+
+  // MARK: What is said
+
+  /// False once reading has to end.
+  func spend(_ amount: Int = 1, depth: Int = 0, at item: Item) -> Bool {
+    guard !hasError else { return false }
+    work -= amount
+    if depth > Self.deepest { error(.tooDeep, at: item, "references go round in a circle here, or nest too deep") }
+    if work < 0 { error(.tooMany, at: item, "the loops and references of this file stand for too many values") }
+    return !hasError
+  }
+
+  func error(_ code: DiagnosticCode, at item: Item, _ message: String, hint: String? = nil) {
+    mistakes.append((Diagnostic(code: code, message: message, hint: hint), item))
+  }
+
+  /// Tells of a guess if the item is one, else of something that is left out.
+  func note(_ message: String, at item: Item, hint: String? = nil) {
+    let isGuess = item.origin == .guess
+    remark(PlatformRemark(isGuess: isGuess, isOmission: !isGuess, message: message, hint: hint), at: item)
+  }
+
+  /// Tells of what is a mistake only if the team needs something that the files do not say.
+  func caution(_ message: String, at item: Item, hint: String? = nil) {
+    remark(PlatformRemark(message: message, hint: hint), at: item)
+  }
+
+  func remark(_ remark: PlatformRemark, at item: Item) {
+    if said.insert(remark.message).inserted { remarks.append((remark, item)) }
+  }
+
+  private func add(_ found: [Diagnostic], below offset: Int) {
+    for var diagnostic in found {
+      diagnostic.span.move(by: offset)
+      for index in diagnostic.related.indices { diagnostic.related[index].span.move(by: offset) }
+      mistakes.append((diagnostic, nil))
+    }
+  }
+
+  /// All that was said, located in the text of the bundle.
+  func finish(file: String) -> (findings: Findings, remarks: [PlatformRemark]) {
+    let clean = FileBundle(files: parts.map { ($0.name, opened[$0.name]?.source.bytes ?? []) })
+    var source = SourceText(file: file, bytes: clean.bytes)
+    source.parts = parts
+    var findings = Findings(source: source)
+    for (var diagnostic, item) in mistakes {
+      if let item { diagnostic.span = source.span(of: item) }
+      findings.add(diagnostic)
+    }
+    for index in remarks.indices { remarks[index].remark.span = source.span(of: remarks[index].item) }
+    return (findings, remarks.map(\.remark).sorted { $0.span < $1.span })
+  }
+}
+
+extension SourceSpan {
+  fileprivate mutating func move(by lines: Int) { (line, endLine) = (line + lines, endLine + lines) }
+}

@@ -1,0 +1,142 @@
+import LabEngine
+import MachineContract
+package import Primitives
+import ProgressGraph
+import Properties
+import Results
+
+/// Reads from the trace of a run which remedies are worth a trial. It only guesses: `RemedySearch` decides.
+struct Diagnosis {
+  /// Remedies that are tried together. It may hold too many: what is not needed is left out afterwards.
+  typealias Candidate = [Remedy]
+
+  /// Of the file's graph, without what a deployment adds.
+  let index: GraphIndex
+  let faults: [Fault]
+  /// Those that are to end, and the anomalies behind them.
+  let symptoms: [Advice.Symptom]
+  let anomalies: [Anomaly]
+  private let events: [TraceEvent.Verb: [TraceEvent]]
+
+  var graph: Graph { index.graph }
+
+  init(_ trial: RemedyTrial, of symptoms: [Advice.Symptom]) {
+    (index, faults, self.symptoms) = (GraphIndex(trial.graph), trial.faults, symptoms)
+    anomalies = symptoms.flatMap { trial.anomalies[$0] ?? [] }
+    events = Dictionary(grouping: trial.trace, by: \.verb)
+  }
+
+  /// Best first: what removes the cause, then what makes it harmless, then what changes how a node works.
+  var candidates: [Candidate] {
+    // No lease is long enough for every pause, so there it comes after the keys.
+    let isPaused = !all(.paused).isEmpty
+    let groups = [
+      isPaused ? [] : longerLeases, nodeSettings, channelSettings, readerSettings, journaling, ordering, keys,
+      isPaused ? longerLeases : [], calls, parking, workControls,
+    ]
+    var seen: Set<Candidate> = [[]]
+    return groups.joined().filter { seen.insert($0).inserted }
+  }
+
+  var obstacle: Advice.Obstacle? {
+    if shows(.saga), let step = stepWithoutUndo { return .noUndo(StepName(step, in: graph)) }
+    guard shows(.parked, .stuck, .partial, .orphan) else { return nil }
+    return steps(failing: .poisoned).first.map { .poison(StepName($0, in: graph)) }
+  }
+
+  private var stepWithoutUndo: StepID? {
+    let failed = steps(.failed)
+    let handlers = anomalies.filter { $0.code == .saga }.compactMap(\.handler)
+    let effective = steps(.wrote, .did)
+    return steps(.wrote, .did, .receivedReply).first { id in
+      let step = graph[id]
+      let effects = effective.filter { $0 == id || graph[$0].handler == step.verb.callee }
+      return step.undo == nil && index[id].role == .forward
+        && effects.contains { effect in
+          handlers.contains(step.handler) || graph[effect].verb.ownEffect.map(isInBrokenGroup) == true
+        } && failed.contains { $0 > id && graph[$0].handler == step.handler }
+    }
+  }
+
+  private func isInBrokenGroup(_ effect: NameID) -> Bool {
+    anomalies.contains {
+      if case .group(let position) = $0.subject {
+        graph.expectations.allOrNone[position].contains(effect)
+      } else {
+        false
+      }
+    }
+  }
+
+  // MARK: What happened
+
+  func shows(_ codes: AnomalyCode...) -> Bool { symptoms.contains { codes.contains($0.code) } }
+
+  var showsUnfinishedWork: Bool { shows(.lost, .stuck, .parked, .partial, .saga, .orphan) }
+
+  func all(_ verbs: TraceEvent.Verb...) -> [TraceEvent] { all(verbs) }
+
+  private func all(_ verbs: [TraceEvent.Verb]) -> [TraceEvent] { verbs.flatMap { events[$0] ?? [] } }
+
+  func steps(_ verbs: TraceEvent.Verb..., where fits: (TraceEvent) -> Bool = { _ in true }) -> [StepID] {
+    eachOnce(all(verbs).filter(fits).compactMap(\.site)).filter { $0.index < graph.steps.count }
+  }
+
+  func steps(failing reason: FailureReason) -> [StepID] {
+    steps(.failed, .branchFailed, .gaveUp) { $0.detail == .failure(reason) }
+  }
+
+  func nodes(_ verbs: TraceEvent.Verb..., where fits: (TraceEvent) -> Bool = { _ in true }) -> [NodeID] {
+    eachOnce(all(verbs).filter(fits).compactMap { if case .node(let node) = $0.place { node } else { nil } })
+  }
+
+  func channels(_ verbs: TraceEvent.Verb...) -> [ChannelID] {
+    eachOnce(all(verbs).compactMap { if case .channel(let channel) = $0.place { channel } else { nil } })
+  }
+
+  /// The nodes whose work the anomalies are about, then those that something happened to.
+  var suspects: [NodeID] {
+    let handlers = anomalies.compactMap(\.handler).filter { $0.index < graph.handlers.count }
+    let owners = eachOnce(handlers.map { graph[$0].node })
+    return owners + nodes(.crashed, .failed, .gaveUp, .rewound).filter { !owners.contains($0) }
+  }
+
+  /// How long all faults together hold work up.
+  var outage: SimDuration {
+    faults.reduce(.zero) { sum, fault in
+      if case .slow(_, let delay, _) = fault.kind { sum + delay } else { sum + (fault.length ?? .zero) }
+    }
+  }
+
+  /// Long enough to span from the start of the run to the last of these events.
+  func span(upTo moments: [TraceEvent]) -> SimDuration { ((moments.map(\.time).max() ?? .start) - .start).withMargin }
+
+  /// About how long one attempt of a node takes when nothing fails.
+  func workTime(of node: NodeID) -> SimDuration {
+    graph[node].handlers.flatMap(index.steps).reduce(graph[node].latency.typical) { sum, id in
+      var length = SimDuration.zero
+      if case .compute(let takes) = graph[id].verb { length = takes.typical }
+      if case .wait(let wait) = graph[id].verb { length = wait.limit ?? .zero }
+      if case .call(let call) = graph[id].verb { length = call.timeout.finite ?? graph[call.target].latency.typical }
+      return sum + length * Int64(graph.mostExecutions(of: id, countsStrands: false))
+    }
+  }
+
+  // MARK: Remedies by name
+
+  func set(_ setting: Remedy.NodeSetting, on id: NodeID) -> Remedy { .node(graph[id].name, setting) }
+  func set(_ setting: Remedy.ChannelSetting, on id: ChannelID) -> Remedy { .channel(graph[id].name, setting) }
+  func set(_ setting: Remedy.StepSetting, on id: StepID) -> Remedy { .step(StepName(id, in: graph), setting) }
+  func set(_ setting: Remedy.ReaderSetting, on node: NodeID, _ channel: ChannelID) -> Remedy {
+    .reader(node: graph[node].name, channel: graph[channel].name, setting)
+  }
+}
+
+extension SimDuration {
+  /// A round value that is at least a quarter longer.
+  package var withMargin: SimDuration {
+    let wanted = microseconds / 800_000 + 1
+    let round: [Int64] = [1, 2, 5, 10, 30, 60, 120, 300, 600, 900, 1_800, 3_600, 7_200, 14_400, 21_600, 43_200]
+    return .seconds(round.first { $0 >= wanted } ?? (wanted / 86_400 + 1) * 86_400)
+  }
+}

@@ -1,0 +1,108 @@
+import GraphNodes
+public import LabEngine
+import Primitives
+import ProgressGraph
+public import Results
+import Simulation
+
+/// Advice costs further runs, so it is added to a finished report by whoever will print it. Where `pace` stops it, the
+/// report stays without.
+extension Lab {
+  /// Actions for one finding and for all of one design; a million take about a second.
+  package static let adviceBudget = (finding: 600_000, design: 2_000_000)
+
+  /// Adds advice to the report of one run.
+  public static func advise(
+    onRun report: inout GraphReport, of loaded: LoadedGraph, _ plan: RunPlan, _ options: RunOptions,
+    pace: () -> Pace = { .goOn }
+  ) {
+    guard let graph = loaded.graph, let run = report.scenarios.first, !run.anomalies.isEmpty else { return }
+    if run.isOverloaded {
+      report.scenarios[0].advice = advice(onOverloadOf: run, graph, plan, options, pace: pace)
+      return
+    }
+    var search = RemedySearch(
+      graph: graph, load: plan.load, faults: run.faults, choices: plan.choices, options: options,
+      budget: adviceBudget.finding)
+    let advice = search.advice(against: run.symptoms, steps: run.steps, pace: pace)
+    if pace() == .goOn { report.scenarios[0].advice = advice }
+  }
+
+  /// Adds advice to the report of a replay.
+  public static func advise(onReplay report: inout GraphReport, of file: RunFile, pace: () -> Pace = { .goOn }) {
+    let loaded = load(Array(file.graphText.utf8), file: file.file)
+    guard report.replay?.holds == true, case .plan(let plan) = plan(of: file, in: loaded) else { return }
+    advise(onRun: &report, of: loaded, plan, RunOptions(seed: file.seed, logs: file.logs), pace: pace)
+  }
+
+  /// Adds advice to what fails a check. What the file declares gets none.
+  public static func advise(
+    onCheck report: inout GraphReport, of loaded: LoadedGraph, _ options: RunOptions, pace: () -> Pace = { .goOn }
+  ) {
+    guard let graph = loaded.graph else { return }
+    var left = adviceBudget.design
+    func advice(
+      against symptoms: [Advice.Symptom], load: Load, faults: [String], choices: ForcedChoices = .none,
+      seed: UInt64? = nil, steps: Int
+    ) -> Advice? {
+      let budget = min(left, adviceBudget.finding)
+      var search = RemedySearch(
+        graph: graph, load: load, faults: faults, choices: choices,
+        options: RunOptions(seed: seed ?? options.seed, logs: options.logs), budget: budget)
+      let advice = search.advice(against: symptoms, steps: steps, pace: pace)
+      left -= budget - search.budget
+      return pace() == .goOn ? advice : nil
+    }
+    for (position, run) in report.scenarios.enumerated() where !run.passed {
+      let undeclared = run.symptoms.filter { run.expected?.contains($0.code) != true }
+      guard !undeclared.isEmpty, let scenario = graph.scenarios.first(where: { $0.name == run.name }) else { continue }
+      if run.isOverloaded, let plan = plan(graph, scenario: run.name, faults: []) {
+        report.scenarios[position].advice = Self.advice(onOverloadOf: run, graph, plan, options, pace: pace)
+        continue
+      }
+      report.scenarios[position].advice = advice(
+        against: undeclared, load: scenario.load, faults: run.faults, steps: run.steps)
+    }
+    let load = graph.usualLoad
+    for (position, found) in (report.search?.violations ?? []).enumerated() where !found.isDeclared {
+      report.search?.violations[position].advice = advice(
+        against: [Advice.Symptom(found.code, found.subject)], load: load, faults: found.faults, choices: found.choices,
+        seed: found.seed, steps: found.steps)
+    }
+  }
+}
+
+extension Lab {
+  /// What else goes wrong in an overload mostly follows from it, and the usual remedies, such as a retry, feed it.
+  private static func advice(
+    onOverloadOf run: ScenarioReport, _ graph: Graph, _ plan: RunPlan, _ options: RunOptions, pace: () -> Pace
+  ) -> Advice? {
+    guard let measured = run.load else { return nil }
+    let remaining = [Advice.Symptom(.overload, run.name)]
+    var left = 2 * adviceBudget.design
+    for candidate in LoadRemedy.candidates(in: graph, after: measured) {
+      guard left > run.steps else { return Advice(remaining: remaining, obstacle: .budget) }
+      let deployment = Deployment(graph.with([candidate]), logs: options.logs.deployed)
+      var trial = Execution(deployment, load: plan.load, faults: plan.faults, choices: plan.choices, seed: options.seed)
+      trial.judgesWork = false
+      trial.finish(atStep: left, pace: pace)
+      if trial.isStopped { return nil }
+      if trial.isComplete, trial.loadReport?.isOverloaded == false { return Advice([candidate.remedy]) }
+      left -= trial.simulator.steps
+    }
+    return Advice(remaining: remaining)
+  }
+}
+
+extension ScenarioReport {
+  /// Also without an expectation, where callers give up because their receivers are behind.
+  fileprivate var isOverloaded: Bool {
+    guard let load, load.isOverloaded else { return false }
+    return outcome.contains(.overload) || load.nodes.contains { $0.inVain > 0 && $0.lineTime > load.length }
+  }
+
+  fileprivate var symptoms: [Advice.Symptom] {
+    var seen: Set<Advice.Symptom> = []
+    return anomalies.map { Advice.Symptom($0.code, $0.subject) }.filter { seen.insert($0).inserted }
+  }
+}

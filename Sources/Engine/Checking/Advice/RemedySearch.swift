@@ -1,0 +1,128 @@
+import GraphFile
+import GraphNodes
+package import LabEngine
+package import Primitives
+package import ProgressGraph
+package import Results
+import Simulation
+
+/// Looks for a few remedies with which one run no longer shows its symptoms.
+///
+/// Best first: it tries the candidates of a `Diagnosis`, and goes on from the trial that left the least. So a `retry`
+/// that ends an ORPHAN and doubles a charge is followed by a `key`. At last it leaves out what is not needed.
+package struct RemedySearch {
+  let graph: Graph
+  let load: Load
+  /// As texts, which are read anew for each design: a dead-letter queue renumbers the engine.
+  let faults: [String]
+  let choices: ForcedChoices
+  let options: RunOptions
+  /// How many actions all further trials may take.
+  var budget: Int
+  /// What somebody did to the run by hand.
+  var interventions: [SavedIntervention] = []
+
+  package init(
+    graph: Graph, load: Load, faults: [String], choices: ForcedChoices, options: RunOptions, budget: Int,
+    interventions: [SavedIntervention] = []
+  ) {
+    (self.graph, self.load, self.faults) = (graph, load, faults)
+    (self.choices, self.options, self.budget) = (choices, options, budget)
+    self.interventions = interventions
+  }
+
+  private static let mostDiagnoses = 6
+  /// Symptoms are compared pairwise, and a few remedies are no answer to more.
+  private static let mostSymptoms = 1_000
+
+  /// - Parameter steps: about how many actions the run takes on the design as it is.
+  package mutating func advice(against wanted: [Advice.Symptom], steps: Int, pace: () -> Pace) -> Advice {
+    guard steps * 2 <= budget, wanted.count <= Self.mostSymptoms, let original = trial([], limit: budget, pace: pace)
+    else {
+      return Advice(remaining: wanted, obstacle: .budget)
+    }
+    guard wanted.allSatisfy(original.symptoms.contains) else {
+      return Advice(remaining: wanted, obstacle: .unrepeatable)
+    }
+    // A design that is still stuck retries until its horizon; one such trial must not use up the budget.
+    let goal = Goal(original: original, wanted: wanted, limit: 40_000 + min(2 * steps, 2_000 * load.count))
+    let best = pruned(search(goal, pace: pace), goal, pace: pace)
+    let remaining = wanted.filter(best.symptoms.contains)
+    let obstacle = Diagnosis(best, of: remaining).obstacle ?? (budget <= 0 && !remaining.isEmpty ? .budget : nil)
+    return Advice(best.remedies, remaining: remaining, obstacle: obstacle)
+  }
+
+  /// What the run suggests against its symptoms, or against all that it shows; nothing of it is tried.
+  mutating func lead(against wanted: [Advice.Symptom]?, pace: () -> Pace) -> Lead {
+    guard let run = trial([], limit: budget, pace: pace) else { return Lead() }
+    let diagnosis = Diagnosis(run, of: wanted ?? run.avoidable)
+    return Lead(candidates: diagnosis.candidates, suspects: diagnosis.suspects, obstacle: diagnosis.obstacle)
+  }
+
+  private struct Goal {
+    let original: RemedyTrial
+    let wanted: [Advice.Symptom]
+    /// Actions of one trial.
+    let limit: Int
+
+    func remaining(in trial: RemedyTrial) -> [Advice.Symptom] { wanted.filter(trial.avoidable.contains) }
+    func open(in trial: RemedyTrial) -> [Advice.Symptom] { remaining(in: trial) + trial.sideEffects(since: original) }
+    func distance(of trial: RemedyTrial) -> (Int, Int) { (remaining(in: trial).count, open(in: trial).count) }
+  }
+
+  private mutating func search(_ goal: Goal, pace: () -> Pace) -> RemedyTrial {
+    var (best, frontier, seen) = (goal.original, [goal.original], Set([goal.original.symptoms]))
+    for _ in 0..<Self.mostDiagnoses where !frontier.isEmpty && !goal.remaining(in: best).isEmpty {
+      frontier.sort { goal.distance(of: $0) < goal.distance(of: $1) }
+      let base = frontier.removeFirst()
+      for candidate in Diagnosis(base, of: goal.open(in: base)).candidates {
+        let remedies = candidate.reduce(base.remedies) { $0.contains($1) ? $0 : $0 + [$1] }
+        guard remedies != base.remedies, let next = trial(remedies, for: goal, pace: pace) else { continue }
+        if next.isNoWorse(than: goal.original), goal.distance(of: next) < goal.distance(of: best) { best = next }
+        if goal.remaining(in: best).isEmpty { return best }
+        if seen.insert(next.symptoms).inserted { frontier.append(next) }
+      }
+    }
+    return best
+  }
+
+  private mutating func pruned(_ found: RemedyTrial, _ goal: Goal, pace: () -> Pace) -> RemedyTrial {
+    var best = found
+    for remedy in found.remedies.reversed() where best.remedies.count > 1 {
+      guard let less = trial(best.remedies.filter { $0 != remedy }, for: goal, pace: pace) else { continue }
+      if less.isNoWorse(than: goal.original), goal.distance(of: less) <= goal.distance(of: best) { best = less }
+    }
+    return best
+  }
+
+  private mutating func trial(_ remedies: [Remedy], for goal: Goal, pace: () -> Pace) -> RemedyTrial? {
+    trial(remedies, limit: goal.limit, pace: pace).flatMap { $0.meetsFaults(of: goal.original) ? $0 : nil }
+  }
+
+  /// Nil where the run is too long or stopped, or a fault has no meaning in the changed design.
+  private mutating func trial(_ remedies: [Remedy], limit: Int, pace: () -> Pace) -> RemedyTrial? {
+    guard budget > 0, pace() == .goOn else { return nil }
+    let changed = remedies.reduce(into: graph) { $0.apply($1) }
+    let deployment = Deployment(changed, logs: options.logs.deployed)
+    // To set up a large design costs more than a short run on it.
+    budget -= 20 * (deployment.machineCount + changed.steps.count)
+    let read = faults.compactMap { try? GraphReader.decodeFault($0, in: deployment.graph).get() }
+    guard read.count == faults.count else { return nil }
+    let plan = RunPlan(name: "advice", load: load, faults: read, choices: choices, outcome: nil)
+    guard interventions.isEmpty else {
+      let first = LabBranch(plan, name: plan.name, options, in: deployment)
+      guard let branch = try? first.redoing(interventions, in: deployment) else { return nil }
+      budget -= first.tip + branch.tip
+      guard !branch.isCut else { return nil }
+      let end = branch.finished
+      return RemedyTrial(end, branch.judgement, trace: branch.trace, of: changed, with: remedies)
+    }
+    var left = min(limit, budget)
+    let run = Lab.execute(deployment, plan, options, recording: true) {
+      defer { left -= Execution.stepsPerQuestion }
+      return left > 0 ? pace() : .stop
+    }
+    budget -= run.execution.simulator.steps
+    return run.judgement.map { RemedyTrial(run.execution, $0, trace: run.trace, of: changed, with: remedies) }
+  }
+}

@@ -1,0 +1,39 @@
+public import DesignDiff
+import GraphFile
+import Infrastructure
+public import LabEngine
+public import Results
+
+/// What changed between two versions of a design, each change with its place in the file that has it.
+public struct DiffReport: Equatable, Sendable {
+  public struct Change: Equatable, Sendable {
+    public var change: DesignChange
+    public var file: String
+    public var span: Results.SourceSpan
+  }
+  public var old: String
+  public var new: String
+  /// Breaking ones first.
+  public var changes: [Change]
+
+  public init(old: String, new: String, changes: [Change]) {
+    self.old = old
+    self.new = new
+    self.changes = changes
+  }
+}
+
+extension Lab {
+  /// Compares two versions; nil where one of them cannot be read.
+  public static func diff(from old: LoadedGraph, to new: LoadedGraph) -> DiffReport? {
+    guard let before = old.decoded.graph, let after = new.decoded.graph else { return nil }
+    let changes = DesignDiff(from: before, to: after).changes.map { change in
+      let file = change.isInOld ? old : new
+      let span = file.decoded.sources.span(of: change.place)
+      return DiffReport.Change(
+        change: change, file: file.decoded.source.origin(ofLine: span.line).file,
+        span: SourceSpan(span, in: file.decoded.source))
+    }
+    return DiffReport(old: old.file, new: new.file, changes: changes)
+  }
+}

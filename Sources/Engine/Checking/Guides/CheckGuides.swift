@@ -1,0 +1,93 @@
+import DesignRules
+import LabEngine
+
+/// What a check says about itself, beside the reader, the rules and the budgets: where it only looks as if something
+/// had been checked, and where an excuse excuses nothing. A code keeps its meaning for ever.
+extension Lab {
+  /// In the order of their codes.
+  static let ownCodes: [CodeGuide] = [
+    CodeGuide(
+      code: unstruckFaultCode, kind: .check, title: "a fault that never struck",
+      what: """
+        The run never reaches the point at which a scenario's fault is injected. The scenario fails whatever its \
+        outcome, because it does not test what it claims to.
+        """,
+      fix: "name a point that the run reaches, or lower `nth`; `headway run` shows the steps",
+      example: .design(
+        shop("scenarios: {dies: {faults: [{crash: pay, after: work, nth: 9}], outcome: []}}"),
+        then: ["check", "--faults", "0"])),
+    CodeGuide(
+      code: neverReachedCode, kind: .check, title: "an expectation that no run put to the test",
+      what: """
+        No run reached an effect that is expected to happen once, or the end of the workflow. The expectation holds \
+        only because nothing happened. Or `answers` and `drains` had nothing to judge: there is no load, it ends \
+        too early, or a fault never ends.
+        """,
+      fix: "add a scenario that reaches it, or remove it from `expect`",
+      example: .design(
+        """
+        name: unheard
+        nodes:
+          web: {kind: client, do: [{publish: orders, event: Placed}]}
+          shop: {trigger: orders, do: [{when: Placed, write: order}, {when: Paid, write: parcel}]}
+        expect: {once: [parcel]}
+        """, then: ["check"])),
+    CodeGuide(
+      code: staleRunCode, kind: .check, title: "a saved run that no longer fits",
+      what: """
+        The design has changed so much that a run in `headway-regressions` can no longer be replayed, so the run \
+        cannot catch a regression.
+        """,
+      fix: "delete it, or save the failure again with `headway check --save`",
+      example: .commands([
+        "headway explain HW202 --example try.yaml", "headway check try.yaml --save headway-regressions",
+        "headway explain HW402 --example try.yaml", "headway check try.yaml --faults 0",
+      ])),
+    CodeGuide(
+      code: RuleBook.unusedWaiverCode, kind: .check, title: "a waiver that waives nothing",
+      what: "An `allow` entry matches no finding. It would silently hide the next finding of that kind.",
+      fix: "delete the entry",
+      example: .design(shop("allow: [{rule: HW302, because: the circle is known}]"), then: ["lint"])),
+    CodeGuide(
+      code: RuleBook.expiredWaiverCode, kind: .check, title: "a waiver that has ended",
+      what: "An `allow` entry has expired, and the finding that it waived is still there.",
+      fix: "fix the finding, or set a later date",
+      example: .design(
+        """
+        name: payment
+        nodes:
+          web: {kind: client, do: [{call: pay, retry: 2}]}
+          pay: {do: [{effect: charge}]}
+        expect: {once: [charge]}
+        allow: [{rule: HW202, because: the key comes with the next release, until: 2020-01-31}]
+        """, then: ["lint"])),
+    CodeGuide(
+      code: staleBaselineCode, kind: .check, title: "a baseline entry for what is not found any more",
+      what: "The baseline lists a problem that has been fixed. The entry would hide it if it came back.",
+      fix: "regenerate the baseline with `--write-baseline`, or delete the entry",
+      example: .commands([
+        "headway explain HW202 --example try.yaml", "headway lint try.yaml --write-baseline known.json",
+        "headway explain HW402 --example try.yaml", "headway lint try.yaml --baseline known.json",
+      ])),
+    CodeGuide(
+      code: platformNoteCode, kind: .check, title: "what an infrastructure file does not tell",
+      what: """
+        A type of resource is not read, only the deployment knows a value, what a function does is a guess, or a \
+        setting is a mistake only if you need something that the file does not say. A note never changes the exit code.
+        """,
+      fix: "say it in an overlay; `headway init` with the name of the file writes one",
+      example: .design("Resources:\n  Jobs: {Type: AWS::Batch::JobQueue}", then: ["check"])),
+  ]
+
+  /// A design without a mistake, and one more line.
+  private static func shop(_ line: String) -> String {
+    """
+    name: payment
+    nodes:
+      web: {kind: client, do: [{call: pay, retry: 2}]}
+      pay: {work: idempotent, do: [{effect: charge, key: order_id}]}
+    expect: {once: [charge]}
+    \(line)
+    """
+  }
+}

@@ -1,0 +1,156 @@
+import GraphNodes
+import LabEngine
+import Primitives
+import ProgressGraph
+import Results
+import Simulation
+
+/// Runs one design at any rate, for no longer than it takes to tell how that goes.
+struct LoadRig: Sendable {
+  /// Somebody said stop.
+  struct Stopped: Error {}
+
+  let deployment: Deployment
+  /// The load, up to a factor. Its last part goes on for as long as is needed.
+  let shape: [Load.Part]
+  let pace: @Sendable () -> Pace
+  var runs = 0
+
+  /// A higher rate would have more triggers in a minute than a load may have.
+  static let highestRate = Rate(perHour: 10_000 * 3_600)
+
+  /// By the utilisation law, from a run that is too light for anything to wait.
+  mutating func bottleneck(at rate: Rate = Rate(perHour: 3_600), seed: UInt64) throws(Stopped) -> (
+    LoadStudy.Bottleneck?, LoadReport?
+  ) {
+    var run = start(Load(.open([Load.Part(rate, for: rate.time(for: 2_000), isPoisson: true)])), [], seed)
+    run.finish(atStep: 1_000_000, pace: pace)
+    if run.isStopped { throw Stopped() }
+    guard let report = run.loadReport, report.triggers > 0 else { return (nil, nil) }
+    var limits: [LoadStudy.Bottleneck] = []
+    for (node, meter) in zip(deployment.graph.nodes, report.nodes) where meter.ended > 0 {
+      // A node that even this load swamps has not come to all triggers.
+      let served = meter.mostWaiting > report.triggers / 10 ? min(meter.ended, report.triggers) : report.triggers
+      let demand = Double(meter.busyTime.microseconds) / Double(served)
+      func limit(_ places: Int?, _ perSecond: Double) -> LoadStudy.Bottleneck {
+        LoadStudy.Bottleneck(
+          node: node.name, places: places, demand: .microseconds(Int64(demand)), capacity: Rate(about: perSecond))
+      }
+      if let places = meter.places, demand > 0 { limits.append(limit(places, Double(places) * 1e6 / demand)) }
+      if let rate = node.admission.rate {
+        limits.append(limit(nil, rate.perSecond * Double(report.triggers) / Double(meter.ended + meter.refused)))
+      }
+    }
+    let least = limits.min { $0.capacity < $1.capacity }
+    guard let least, least.capacity < rate * 10, rate.perHour > 1 else { return (least, report) }
+    return try bottleneck(at: Rate(perHour: rate.perHour / 60), seed: seed)
+  }
+
+  /// Without a fault, for at least a minute and 5,000 triggers.
+  mutating func bear(_ rate: Rate, seed: UInt64) throws(Stopped) -> LoadStudy.Trial {
+    let length = max(.seconds(60), rate.time(for: 5_000)).roundedUp + (shape.count > 1 ? recovers : .zero)
+    let load = load(rate, lasting: length)
+    var run = start(load, [], seed)
+    var isBorne = true
+    for part: Int64 in 1...20 where isBorne {
+      run.finish(after: load.lastPartStart + .microseconds(length.microseconds / 20 * part), pace: pace)
+      guard !run.isStopped, let meter = run.meter else { throw Stopped() }
+      // Too many have failed already, were all others in time. And a line that keeps growing will break anything.
+      isBorne = meter.mainAnswers.allSatisfy {
+        let all = $0.judged.started * 20 / Int(part)
+        return $0.target.isMet(by: all - $0.judged.ended + $0.judged.inTime, of: all) || shape.count > 1
+      }
+      if part == 20 || shape.count == 1,
+        Recovery.Sample(meter, at: run.simulator.now).lines.contains(where: { $0 > load.count / 50 })
+      {
+        isBorne = false
+      }
+    }
+    if isBorne { run.finish(atStep: 2 * run.simulator.steps, pace: pace) }
+    if run.isStopped { throw Stopped() }
+    isBorne = isBorne && run.loadReport?.isOverloaded == false
+    return trial(run, rate, load, seed, isBorne ? .served(after: .zero) : .down)
+  }
+
+  /// - Parameter isPatient: whether to wait beyond `recovers`, to see if it ever comes back.
+  mutating func shake(_ rate: Rate, by shock: Shock, seed: UInt64, isPatient: Bool = false) throws(Stopped)
+    -> LoadStudy.Trial
+  {
+    let spike = shock.kind == .spike ? shock.length : nil
+    let fault = shock.fault(at: load(rate, lasting: .zero).end - .start + warmUp(rate), in: deployment)
+    let delay =
+      if case .at(let instant) = fault?.point { instant - .start + (fault?.length ?? .zero) } else { SimDuration.zero }
+    let patience = min(delay + max(.seconds(600), rate.time(for: 5_000)), rate.time(for: Load.mostTriggers / 2))
+      .roundedUp
+    var run = start(load(rate, spike: spike, lasting: patience), fault.map { [$0] } ?? [], seed)
+    let judged = max(.seconds(15), rate.time(for: 200))
+    var (recovery, result) = (Recovery(judgedFor: isPatient ? nil : judged), LoadStudy.Trial.Result?.none)
+    if fault?.hasNoEnd(in: deployment.graph) ?? (spike == nil) { result = .undecided }
+    while result == nil, run.simulator.now < run.load.end {
+      let steps = run.simulator.steps
+      let (now, afterwards) = (run.simulator.now, run.meter?.phases.afterwards ?? .start)
+      run.finish(after: now < afterwards ? afterwards : now + max(.seconds(1), rate.time(for: 20)), pace: pace)
+      guard !run.isStopped, let meter = run.meter else { throw Stopped() }
+      guard run.simulator.steps > steps else { break }
+      if run.unstruck.isEmpty { result = recovery.judge(meter, at: run.simulator.now) }
+    }
+    // The run that is handed out goes on for long enough to be judged by `answers` as well.
+    let tail = result == .down || result == .late ? judged : max(judged, min(.seconds(120), rate.time(for: 10_000)))
+    let shown =
+      max(run.simulator.now, (run.meter?.phases.afterwards ?? .start) + recovers) + tail
+    let length = min(patience, (shown - run.load.lastPartStart).roundedUp)
+    return trial(run, rate, load(rate, spike: spike, lasting: length), seed, result ?? .undecided)
+  }
+
+  private var recovers: SimDuration { deployment.graph.recovers }
+
+  private func warmUp(_ rate: Rate) -> SimDuration { rate.perSecond >= 10 ? .seconds(2) : rate.time(for: 50).roundedUp }
+
+  private func load(_ rate: Rate, spike: SimDuration? = nil, lasting length: SimDuration) -> Load {
+    let last = shape[shape.count - 1]
+    let factor = rate.perSecond / last.to.perSecond
+    var parts = shape.dropLast().map {
+      Load.Part($0.from * factor, to: $0.to * factor, for: $0.length, isPoisson: $0.isPoisson)
+    }
+    let steps = (spike.map { [(rate, warmUp(rate)), (rate * 2, $0)] } ?? []) + [(rate, length)]
+    parts += steps.map { Load.Part($0, for: $1, isPoisson: last.isPoisson) }
+    return Load(.open(parts))
+  }
+
+  private mutating func start(_ load: Load, _ faults: [Fault], _ seed: UInt64) -> Execution {
+    runs += 1
+    var run = Execution(deployment, load: load, faults: faults, seed: seed)
+    run.judgesWork = false
+    return run
+  }
+
+  private func trial(_ run: Execution, _ rate: Rate, _ load: Load, _ seed: UInt64, _ result: LoadStudy.Trial.Result)
+    -> LoadStudy.Trial
+  {
+    LoadStudy.Trial(
+      rate: rate, plan: RunPlan(name: "load", load: load, faults: run.faults, outcome: nil), seed: seed, result: result,
+      measures: result == .down || result == .late ? run.loadReport : nil)
+  }
+}
+
+extension Graph {
+  var recovers: SimDuration { expectations.answers.map(\.recovers).max() ?? .seconds(30) }
+}
+
+extension Rate {
+  /// A whole number in a second, a minute or an hour: the shortest of them in which it has two digits.
+  init(about perSecond: Double) {
+    let unit = perSecond >= 10 ? 3_600 : perSecond * 60 >= 10 ? 60 : 1
+    self.init(perHour: unit * Int((min(perSecond, 1e9) * 3_600 / Double(unit)).rounded()))
+  }
+
+  /// The least one above it that `init(about:)` gives.
+  var next: Rate { Rate(perHour: perHour + (perHour >= 36_000 ? 3_600 : perHour >= 600 ? 60 : 1)) }
+
+  static func * (rate: Rate, factor: Double) -> Rate { Rate(about: rate.perSecond * factor) }
+}
+
+extension SimDuration {
+  /// To ten seconds.
+  fileprivate var roundedUp: SimDuration { .seconds((microseconds + 9_999_999) / 10_000_000 * 10) }
+}

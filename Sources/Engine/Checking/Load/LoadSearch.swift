@@ -1,0 +1,317 @@
+import GraphFile
+import GraphNodes
+public import LabEngine
+public import Primitives
+public import ProgressGraph
+public import Results
+
+/// What `headway load` is asked.
+public struct LoadQuestion: Sendable {
+  public var options: RunOptions
+  /// Only this load.
+  public var at: Rate?
+  /// Only these faults, each alone; empty for all.
+  public var faults: [Fault] = []
+  /// A load whose shape is scaled; nil for arrivals by chance.
+  public var shape: Load?
+  public var changes: [LoadRemedy] = []
+
+  public init(_ options: RunOptions) { self.options = options }
+
+  /// Reads a rate such as `60/s`; nil for one that cannot be searched.
+  public static func rate(_ text: String) -> Rate? {
+    GraphReader.decodeRate(text).flatMap { $0 <= LoadRig.highestRate ? $0 : nil }
+  }
+
+  /// Why the design cannot be asked this; nil where it can.
+  public func obstacle(in graph: Graph) -> String? {
+    guard graph.workflow.start.map(graph.isStartedByLoad) == true else {
+      return "no load starts this design: its start is triggered by a timer"
+    }
+    if shape?.same.isEmpty == false { return "a load with `same` cannot be scaled" }
+    return parts.last?.to.perHour ?? 0 > 0
+      ? nil : "the load of this scenario does not end with a rate that could be scaled"
+  }
+
+  /// A ramp at the end is followed by its last rate.
+  fileprivate var parts: [Load.Part] {
+    guard let shape, shape.shape != nil || shape.every == .zero else {
+      return [Load.Part(Rate(perHour: 3_600), for: .zero, isPoisson: shape == nil)]
+    }
+    guard let last = shape.parts.last, last.from != last.to else { return shape.parts }
+    return shape.parts + [Load.Part(last.to, for: .zero, isPoisson: last.isPoisson)]
+  }
+}
+
+extension Lab {
+  /// Precondition: the question has no `obstacle`.
+  ///
+  /// - Parameter progress: told often, by any of the crew, which piece of how many of which part it is at.
+  public static func study(
+    _ graph: Graph, file: String, _ question: LoadQuestion, crew: any Crew = OneByOne(),
+    progress: @escaping @Sendable (LoadStudy.Part, Int, Int) -> Pace = { _, _, _ in .goOn }
+  ) -> LoadStudy {
+    var search = LoadSearch(
+      graph: graph.with(question.changes), question: question, crew: crew, progress: progress,
+      study: LoadStudy(file: file, options: question.options, changes: question.changes, at: question.at))
+    try? search.run()
+    return search.study
+  }
+}
+
+/// The steps of docs/load.md#the-search. Their pieces do not know each other, so the crew changes nothing but the time.
+private struct LoadSearch {
+  typealias Trial = LoadStudy.Trial
+
+  /// A piece of work, which returns how to enter its result.
+  struct Job: Sendable {
+    let part: LoadStudy.Part
+    var changes: [LoadRemedy] = []
+    let work: @Sendable (inout LoadRig) throws -> @Sendable (inout LoadStudy) -> Void
+  }
+
+  let graph: Graph
+  let question: LoadQuestion
+  let crew: any Crew
+  let progress: @Sendable (LoadStudy.Part, Int, Int) -> Pace
+  var study: LoadStudy
+
+  /// Where more shocks than these keep a design down, the others add little: their loads are told roughly.
+  private static let closeLook = 8
+  private var precision: Double { study.staysDown.count > Self.closeLook + 2 ? 0.25 : 0.1 }
+
+  private var seeds: [UInt64] { (0..<3).map { question.options.seed &+ $0 } }
+
+  mutating func run() throws {
+    study.recovers = graph.recovers
+    try findCapacity()
+    guard let highest = study.borne?.rate else {
+      study.unfinished = []
+      return
+    }
+    let top = question.at ?? highest * 0.95
+    study.unfinished.removeFirst()
+    try tryShocks(at: top)
+    let tipping = study.staysDown.filter { $0.trial.result == .down }
+    if question.at == nil { try findThresholds(below: top) }
+    study.unfinished.removeFirst()
+    // Together, because the smallest shock is one long piece, beside which the crew would be idle.
+    let jobs = examinations(of: tipping, at: question.at ?? highest * 0.8) + trialsOfRemedies(upTo: top)
+    let notes = each(jobs, changedBy: \.changes, part: \.part) { try $1.work(&$0) }
+    // A part that is called unfinished has no results.
+    let hasSmallest = !zip(jobs, notes).contains { $0.part == .smallest && $1 == nil }
+    for (job, note) in zip(jobs, notes) where hasSmallest || job.part != .smallest { note?(&study) }
+    if hasSmallest { study.unfinished.removeFirst() }
+    _ = try whole(notes)
+    try tryBestRemediesOnOtherShocks(at: top)
+    study.unfinished.removeFirst()
+  }
+
+  private mutating func findCapacity() throws {
+    let seeds = seeds
+    let (bottleneck, light) = try whole(each([seeds[0]]) { try $0.bottleneck(seed: $1) })[0]
+    (study.bottleneck, study.answers) = (bottleneck, light?.mainAnswers ?? [])
+    let bound = max(
+      Rate(perHour: 1), min(bottleneck.map { $0.capacity * 1.02 } ?? LoadRig.highestRate, LoadRig.highestRate))
+    var next = [question.at ?? bound * 0.87] + (question.at == nil ? [bound * 0.95] : [])
+    // With one seed, two rates at a time.
+    while !next.isEmpty {
+      for trial in try whole(each(next) { try $0.bear($1, seed: seeds[0]) })
+      where study.notBorne.map({ trial.rate < $0.rate }) ?? true {
+        if trial.isServed { study.borne = trial } else { study.notBorne = trial }
+      }
+      next = question.at == nil ? nextRates(bound: bound) : []
+    }
+    // Then down in growing steps, until the other seeds agree.
+    var (pending, step, rate) = (Array(seeds.dropFirst()), 0.02, study.borne?.rate)
+    let first = study.borne.take()
+    while let tried = rate {
+      let trials = try whole(each(pending) { try $0.bear(tried, seed: $1) })
+      guard let failed = trials.first(where: { !$0.isServed }) else {
+        study.borne = pending == seeds ? trials[0] : first
+        return
+      }
+      study.notBorne = failed
+      while tried * (1 - step) == tried { step *= 1.5 }
+      rate = question.at == nil && step < 1 && (tried * (1 - step)).perHour > 0 ? tried * (1 - step) : nil
+      (pending, step) = (seeds, step * 1.5)
+    }
+  }
+
+  /// The thirds of what is still open; none once that is within 2%.
+  private func nextRates(bound: Rate) -> [Rate] {
+    let low = study.borne?.rate ?? Rate(perHour: 0)
+    guard let high = study.notBorne?.rate else {
+      // The bound is an estimate: a node whose errors are ignored, for one, limits nothing.
+      let factors = low > bound ? [2.0, 4] : [1.02, 1.04]
+      return Set(factors.map { min(LoadRig.highestRate, max(low * $0, low.next)) }).filter { $0 > low }.sorted()
+    }
+    guard high > bound * 0.001, middle(low, high, precision: 0.02) != nil else { return [] }
+    let thirds = [1.0, 2].map { Rate(about: low.perSecond + (high.perSecond - low.perSecond) * $0 / 3) }
+    return Set(thirds).filter { low < $0 && $0 < high }.sorted()
+  }
+
+  private mutating func tryShocks(at top: Rate) throws {
+    let shocks =
+      question.faults.isEmpty ? Shock.all(in: graph) : question.faults.map { Shock(kind: .given($0), place: "") }
+    let (seeds, isFixed, margin) = (seeds, question.at != nil, graph.recovers.microseconds / 2)
+    let trials = each(shocks) { rig, shock -> Trial in
+      let first = try rig.shake(top, by: shock, seed: seeds[0])
+      guard case .served(let time) = first.result else { return first }
+      // Chance hardly doubles the time that it takes. Less load can be worse: a cache fills more slowly.
+      let others = isFixed || time.microseconds > margin ? seeds.dropFirst().map { (top, $0) } : []
+      for (rate, seed) in others + (isFixed || time == .zero && shock.kind != .crash ? [] : [(top * 0.5, seeds[0])]) {
+        let trial = try rig.shake(rate, by: shock, seed: seed)
+        if !trial.isServed { return trial }
+      }
+      return first
+    }
+    study.findings = zip(shocks, trials).map { LoadStudy.Finding(shock: $0, trial: $1) }
+    _ = try whole(trials)
+  }
+
+  /// Most shocks that tip a system over do so from about the same load on, so that the first two guide the others.
+  private mutating func findThresholds(below top: Rate) throws {
+    let failed = study.findings.enumerated().compactMap { position, found in
+      found.trial.flatMap { $0.hasFailed ? (position: position, shock: found.shock, trial: $0) : nil }
+    }
+    let guides = Array(failed.filter { $0.trial.result == .down }.prefix(2))
+    for (batch, precision) in [
+      (guides, 0.1), (failed.filter { !guides.map(\.position).contains($0.position) }, precision),
+    ] {
+      let lowest = study.staysDown.first.flatMap { $0.trial.rate < top ? $0.trial.rate : nil } ?? top * 0.4
+      let trials = each(batch) { rig, found in
+        let guess = found.trial.result == .down ? lowest * (precision > 0.1 ? 1.2 : 1) : top * (1.02 - precision)
+        return try rig.threshold(of: found.shock, below: found.trial, near: guess, precision: precision).failed
+      }
+      for case (let found, let trial?) in zip(batch, trials) { study.findings[found.position].trial = trial }
+      _ = try whole(trials)
+    }
+  }
+
+  /// Of the shocks that tip it over at the highest load: from which load on the worst one does, and how short the
+  /// worst few can be.
+  private func examinations(of tipping: [(shock: Shock, trial: Trial)], at rate: Rate) -> [Job] {
+    let ranked = study.staysDown.filter { tipping.map(\.shock).contains($0.shock) }
+    guard let worst = ranked.first, let high = tipping.first(where: { $0.shock == worst.shock })?.trial else {
+      return []
+    }
+    let shocks =
+      question.faults.isEmpty ? Array(ranked.filter { $0.trial.rate <= rate }.prefix(Self.closeLook / 2)) : []
+    let smallest = Job(part: .smallest) { rig in
+      let found = try rig.shortest(of: shocks, at: rate)
+      return { $0.smallest = found }
+    }
+    let forGood = Job(part: .smallest) { [precision] rig in
+      let edge = try rig.threshold(
+        of: worst.shock, below: high, near: worst.trial.rate * 1.5, precision: precision, isPatient: true)
+      return { $0.forGood = LoadStudy.Finding(shock: worst.shock, trial: edge.failed) }
+    }
+    return question.at == nil ? [smallest, forGood] : [smallest]
+  }
+
+  private func trialsOfRemedies(upTo top: Rate) -> [Job] {
+    guard let (worst, down) = study.staysDown.first, let measures = down.measures else { return [] }
+    return LoadRemedy.candidates(in: graph, after: measures).map { [precision] remedy in
+      Job(part: .help, changes: [remedy]) { rig in
+        let served = try rig.highestServed(after: worst, beyond: down, upTo: top, precision: precision)
+        return { $0.help.append(LoadStudy.Help(remedy: remedy, trial: served)) }
+      }
+    }
+  }
+
+  private mutating func tryBestRemediesOnOtherShocks(at top: Rate) throws {
+    let others = Array(study.staysDown.prefix(Self.closeLook).dropFirst())
+    for (position, help) in study.help.enumerated().filter({ $1.trial?.rate == top }).prefix(2) {
+      let trials = try whole(
+        each(others, changedBy: { _ in [help.remedy] }) { try $0.shake(top, by: $1.shock, seed: $1.trial.seed) })
+      study.help[position].tried = others.count + 1
+      study.help[position].remaining = zip(others, trials).filter { !$1.isServed }.map(\.0.shock)
+    }
+  }
+
+  /// Does each piece on a rig of its own; nil for one that was stopped.
+  private mutating func each<Piece: Sendable, Result: Sendable>(
+    _ pieces: [Piece], changedBy changes: @escaping @Sendable (Piece) -> [LoadRemedy] = { _ in [] },
+    part: ((Piece) -> LoadStudy.Part)? = nil, _ body: @escaping @Sendable (inout LoadRig, Piece) throws -> Result
+  ) -> [Result?] {
+    let parts = pieces.map { part?($0) ?? study.unfinished[0] }
+    let results = crew.map(pieces.count) { [graph, question, progress] position -> (result: Result?, runs: Int) in
+      guard progress(parts[position], position, pieces.count) == .goOn else { return (nil, 0) }
+      var rig = LoadRig(
+        deployment: Deployment(graph.with(changes(pieces[position])), logs: question.options.logs.deployed),
+        shape: question.parts, pace: { progress(parts[position], position, pieces.count) })
+      return (try? body(&rig, pieces[position]), rig.runs)
+    }
+    study.runs += results.reduce(0) { $0 + $1.runs }
+    return results.map(\.result)
+  }
+
+  private func whole<Result>(_ results: [Result?]) throws -> [Result] {
+    guard results.allSatisfy({ $0 != nil }) else { throw LoadRig.Stopped() }
+    return results.compactMap(\.self)
+  }
+}
+
+/// The next rate of a bisection; nil once its ends are close enough.
+private func middle(_ low: Rate?, _ high: Rate, precision: Double) -> Rate? {
+  let low = low ?? Rate(perHour: 0)
+  let middle = Rate(about: (low.perSecond + high.perSecond) / 2)
+  return low < middle && middle < high && low.perSecond < high.perSecond * (1 - precision) ? middle : nil
+}
+
+extension LoadRig {
+  /// Finds a load after which it comes back and one close above at which it does not: in growing strides from a guess,
+  /// then by halves.
+  fileprivate mutating func threshold(
+    of shock: Shock, above low: LoadStudy.Trial? = nil, below high: LoadStudy.Trial, near guess: Rate,
+    precision: Double,
+    isPatient: Bool = false
+  ) throws(Stopped) -> (served: LoadStudy.Trial?, failed: LoadStudy.Trial) {
+    var (served, failed, floor) = (low, high, low?.rate ?? Rate(perHour: 0))
+    var (guess, stride) = (guess, 0.98 / (1 - precision))
+    while failed.rate > high.rate * 0.01, let middle = middle(floor, failed.rate, precision: precision) {
+      let rate = floor < guess && guess < failed.rate ? guess : middle
+      let trial = try shake(rate, by: shock, seed: high.seed, isPatient: isPatient)
+      if trial.hasFailed { failed = trial } else { floor = rate }
+      if trial.isServed { served = trial }
+      (guess, stride) = (rate * (trial.hasFailed ? 1 / stride : stride), min(4, stride * stride))
+    }
+    return (served, failed)
+  }
+
+  /// The highest load at which it comes back; nil where that is not clearly above a load at which it stayed down.
+  fileprivate mutating func highestServed(
+    after shock: Shock, beyond down: LoadStudy.Trial, upTo top: Rate, precision: Double
+  ) throws(Stopped) -> LoadStudy.Trial? {
+    let low = try shake(min(top, down.rate * 1.35), by: shock, seed: down.seed)
+    guard low.isServed else { return nil }
+    let high = try low.rate == top ? low : shake(top, by: shock, seed: down.seed)
+    if high.isServed { return high }
+    return try threshold(of: shock, above: low, below: high, near: top * 0.8, precision: precision).served
+  }
+
+  /// Bisects the lengths of shocks, to 100 ms. Each only has to beat the shortest so far.
+  fileprivate mutating func shortest(of shocks: [(shock: Shock, trial: LoadStudy.Trial)], at rate: Rate) throws(Stopped)
+    -> LoadStudy.Finding?
+  {
+    var found: LoadStudy.Finding?
+    for (whole, known) in shocks {
+      var (shock, low) = (whole, Int64(0))
+      var high =
+        min(found.map { $0.shock.length - .milliseconds(100) } ?? .forever, shock.length).microseconds / 100_000
+      var tenths = high
+      while tenths > low {
+        shock.length = .milliseconds(100 * tenths)
+        let trial = try shake(rate, by: shock, seed: known.seed)
+        if trial.result == .down {
+          (found, high) = (LoadStudy.Finding(shock: shock, trial: trial), tenths)
+        } else {
+          low = tenths
+        }
+        tenths = (low + high) / 2
+      }
+    }
+    return found
+  }
+}

@@ -1,0 +1,143 @@
+import GraphNodes
+import LabEngine
+import Primitives
+import ProgressGraph
+import Properties
+import Results
+
+/// Tells early whether a system comes back, from a look at its measures now and then (docs/load.md#the-search).
+struct Recovery {
+  struct Sample {
+    let time: SimInstant
+    let triggers: Int
+    /// Triggers that were not answered in time, and requests that a node has refused.
+    let flaws: Int
+
+    /// Of the answers that count.
+    let answers: [LoadReport.Outcomes]
+    /// Of all nodes, and of the channels that somebody reads.
+    let lines: [Int]
+
+    init(_ meter: LoadMeter, at time: SimInstant) {
+      (self.time, triggers) = (time, meter.triggers)
+      answers = meter.mainAnswers.map(\.whole.outcomes)
+      flaws = answers.reduce(0) { $0 + $1.ended - $1.inTime } + meter.nodes.reduce(0) { $0 + $1.refusals.count }
+      lines = meter.nodes.map(\.line.level) + meter.readChannels.map(\.line.level)
+    }
+  }
+
+  /// How long the load goes on to be judged behind `recovers`; nil where it may take as long as it likes.
+  let judgedFor: SimDuration?
+  /// Those since the shock is over.
+  var samples: [Sample] = []
+
+  /// - Returns: nil while it is open.
+  mutating func judge(_ meter: LoadMeter, at time: SimInstant) -> LoadStudy.Trial.Result? {
+    let (now, afterwards) = (Sample(meter, at: time), meter.phases.afterwards)
+    samples.removeAll { $0.time < afterwards }
+    guard time >= afterwards else { return nil }
+    defer { samples.append(now) }
+    let isLate = isLate(meter, at: time)
+    // At a low rate it is late before there were enough triggers to tell whether it ever comes back.
+    if isLate, sample(before: now, seconds: 10, triggers: 300) != nil { return .late }
+    // Enough triggers that a share which is too low does not pass by luck.
+    let triggers = meter.mainAnswers.map { Int(min(500, max(100, 2 / (1.0001 - $0.target.share)))) }.max() ?? 100
+    guard let recent = sample(before: now, seconds: 2, triggers: triggers) else { return nil }
+    // Flaws come in bursts, so a system that still has some is watched for longer.
+    let calm = recent.flaws == now.flaws ? recent : sample(before: now, seconds: 10, triggers: 10 * triggers)
+    if let calm, !isLate, drains(meter, since: calm), serves(from: calm, to: now, meter), !grows(from: calm, to: now) {
+      return .served(
+        after: serves(from: samples[0], to: now, meter) && !shrinks(from: samples[0], to: now)
+          ? .zero : calm.time - afterwards)
+    }
+    // Right after a shock lines grow anyway, from the retries that it has left behind.
+    if let start = sample(before: now, seconds: 10, triggers: 200),
+      let middle = sample(before: now, seconds: 5, triggers: 100),
+      grows(from: start, to: middle), grows(from: middle, to: now), !improves(since: start, recent, now),
+      !awaitsLease(meter, from: start, to: now)
+    {
+      return .down
+    }
+    guard let start = sample(before: now, seconds: 60, triggers: 3_000), start.time > afterwards + .seconds(5),
+      !awaitsLease(meter, from: start, to: now)
+    else {
+      return nil
+    }
+    let isMending =
+      shrinks(from: start, to: now) || improves(since: start, recent, now) || serves(from: start, to: now, meter)
+    return isMending && !grows(from: start, to: now) ? nil : .down
+  }
+
+  private func sample(before now: Sample, seconds: Int64, triggers: Int) -> Sample? {
+    samples.last { now.time - $0.time >= .seconds(seconds) && now.triggers - $0.triggers >= triggers }
+  }
+
+  /// A channel stands still until the lease of a lost delivery has ended, and that is no overload.
+  private func awaitsLease(_ meter: LoadMeter, from start: Sample, to end: Sample) -> Bool {
+    let (passed, line) = (start.time - meter.phases.afterwards, end.lines.firstIndex(of: end.lines.max() ?? 0) ?? 0)
+    guard line >= meter.nodes.count else { return false }
+    return passed < (meter.graph[meter.readChannelIDs[line - meter.nodes.count]].lease.finite ?? .seconds(60))
+      + .seconds(5)
+  }
+
+  /// True once `answers` or `drains` is broken, whatever follows.
+  private func isLate(_ meter: LoadMeter, at time: SimInstant) -> Bool {
+    guard let judgedFor else { return false }
+    return meter.channels.contains { $0.overdueAt != nil }
+      || meter.mainAnswers.contains { answers in
+        let passed = time - meter.phases.judgedFrom(after: answers.target.recovers)
+        // Twice what is to be expected, to be sure.
+        let all =
+          answers.judged.started * Int(2 * ((judgedFor + passed).microseconds / max(1, passed.microseconds) + 1))
+        return !answers.target.isMet(by: all - answers.judged.ended + answers.judged.inTime, of: all)
+      }
+  }
+
+  /// A backlog for which the file sets no limit only has to shrink.
+  private func drains(_ meter: LoadMeter, since recent: Sample) -> Bool {
+    zip(meter.readChannels, meter.nodes.count...).allSatisfy { channel, line in
+      channel.line.level == 0 || channel.emptyAt > recent.time
+        || channel.limit == nil && samples.contains { 4 * channel.line.level < 3 * $0.lines[line] }
+    }
+  }
+
+  private func serves(from start: Sample, to end: Sample, _ meter: LoadMeter) -> Bool {
+    zip(meter.mainAnswers, zip(start.answers, end.answers)).allSatisfy { answers, outcomes in
+      let (before, after) = outcomes
+      let ended = after.ended - before.ended
+      return answers.target.isMet(by: after.inTime - before.inTime, of: ended)
+        && 5 * ended >= 4 * (after.started - before.started)
+    }
+  }
+
+  /// A cache that fills shortens no line where lines are limited.
+  private func improves(since start: Sample, _ recent: Sample, _ now: Sample) -> Bool {
+    func share(_ from: Sample, _ position: Int) -> Double {
+      let (before, after) = (from.answers[position], now.answers[position])
+      return Double(after.inTime - before.inTime) / Double(max(1, after.ended - before.ended))
+    }
+    return now.answers.indices.contains { share(recent, $0) > share(start, $0) + 0.02 }
+  }
+
+  /// By how much a line that is stable wanders: the standard deviation of arrivals less departures.
+  private func noise(from start: Sample, to end: Sample) -> Double {
+    Double(2 * (end.triggers - start.triggers)).squareRoot()
+  }
+
+  private func grows(from start: Sample, to end: Sample) -> Bool {
+    zip(start.lines, end.lines).contains { Double($1 - $0) > 3 * noise(from: start, to: end) }
+      && !shrinks(from: start, to: end)
+  }
+
+  private func shrinks(from start: Sample, to end: Sample) -> Bool {
+    zip(start.lines, end.lines).contains { Double($0 - $1) > LoadMeter.shortLine }
+  }
+}
+
+extension LoadMeter {
+  /// Those that the file expects, or else those of the start.
+  var mainAnswers: ArraySlice<AnswerMeter> { answers.prefix(max(1, graph.expectations.answers.count)) }
+
+  var readChannelIDs: [ChannelID] { graph.channelIDs.filter { !deployment.consumers[$0.index].isEmpty } }
+  var readChannels: [ChannelMeter] { readChannelIDs.map { channels[$0.index] } }
+}

@@ -1,0 +1,74 @@
+import GraphFile
+import GraphNodes
+import LabEngine
+public import Primitives
+public import ProgressGraph
+
+/// One short disturbance of a system under load: a fault by node or link, or twice the load.
+public struct Shock: Equatable, Sendable {
+  public enum Kind: Equatable, Sendable {
+    case pause, slow, crash, down, spike
+    /// The link to this other place.
+    case cut(String)
+    /// As somebody wrote it, with its own point and length.
+    case given(Fault)
+  }
+
+  public let kind: Kind
+  /// `pay`, `pay/1`, `orders/broker`; empty for a spike and a given fault.
+  public let place: String
+  public var length = SimDuration.seconds(10)
+
+  static func all(in graph: Graph) -> [Shock] {
+    let edges = graph.edges().filter { edge in
+      ![edge.from, edge.to].contains { if case .channel(let id) = $0 { !graph.isBusy(id) } else { false } }
+    }
+    var shocks: [Shock] = []
+    for node in graph.nodes where node.kind != .client && !node.isManaged {
+      for place in [node.name] + (node.instances > 1 ? ["\(node.name)/1"] : []) {
+        shocks += [.pause, .slow, .down].map { Shock(kind: $0, place: place) }
+        shocks += [.pause, .crash].map { Shock(kind: $0, place: place, length: .seconds(1)) }
+      }
+    }
+    for edge in edges where edge.from != edge.to {
+      let (from, to) = (graph.faultName(of: edge.from), graph.faultName(of: edge.to))
+      let cut = Shock(kind: .cut(to), place: from)
+      if !shocks.contains(cut), !shocks.contains(Shock(kind: .cut(from), place: to)) { shocks.append(cut) }
+    }
+    for channel in graph.channelIDs where graph.isBusy(channel) && !graph.isOnPlatform {
+      shocks.append(Shock(kind: .crash, place: graph.faultName(of: .channel(channel)), length: .seconds(1)))
+    }
+    return shocks + [Shock(kind: .spike, place: "")]
+  }
+
+  /// Nil for a spike.
+  func fault(at start: SimDuration, in deployment: Deployment) -> Fault? {
+    func scalar(_ name: String) -> String {
+      name.allSatisfy { $0.isLetter || $0.isNumber || "-_/.".contains($0) }
+        ? name : "'\(name.replacing("'", with: "''"))'"
+    }
+    let (name, when) = (scalar(place), "at: \(start.written), \(kind == .crash ? "restart" : "for"): \(length.written)")
+    let text: String
+    switch kind {
+    case .spike: return nil
+    case .given(let fault): return fault
+    case .pause: text = "{pause: \(name), \(when)}"
+    case .slow: text = "{slow: \(name), by: 1s, \(when)}"
+    case .crash: text = "{crash: \(name), \(when)}"
+    case .down: text = "{down: \(name), \(when)}"
+    case .cut(let other): text = "{partition: [\(name), \(scalar(other))], \(when)}"
+    }
+    return try? GraphReader.decodeFault(text, in: deployment.graph).get()
+  }
+}
+
+extension Graph {
+  /// False for a table, and for dead letters: no load passes their brokers.
+  fileprivate func isBusy(_ channel: ChannelID) -> Bool {
+    self[channel].kind != .table && self[channel].parksFor == nil
+  }
+
+  fileprivate func faultName(of place: Edge.End) -> String {
+    if case .channel = place { "\(name(of: place))/broker" } else { name(of: place) }
+  }
+}

@@ -1,0 +1,119 @@
+import GraphNodes
+import LabEngine
+import MachineContract
+import Primitives
+import ProgressGraph
+import Properties
+
+/// Sorts the injection points of a run into classes: the same fault, at parts that are alike, in work that the same
+/// kinds of step have led to.
+///
+/// A bus with 150 publishers and 150 readers has some 400,000 points and takes as many actions a run; nearly all of
+/// them repeat one of a hundred. Members of a class still differ in their timing, which is why three stand for it.
+struct FaultClasses {
+  private let symmetry: Symmetry
+  /// By the path of a piece of work: a fingerprint of the kinds of step that led to it.
+  private var lineages: [UInt64: UInt64] = [:]
+
+  /// - Parameter judge: has seen the whole run.
+  init(_ symmetry: Symmetry, judge: WorkJudge) {
+    self.symmetry = symmetry
+    for cause in judge.causes where lineages[cause.path] == nil {
+      var lineage = Fingerprinter()
+      lineage.feed(lineages[cause.parent])
+      lineage.feed(symmetry.first(like: cause.step))
+      lineages[cause.path] = lineage.value
+    }
+  }
+
+  /// The first, the middle and the last of each class, in the order in which they came.
+  func representatives(of sites: [FaultSite]) -> [FaultSite] {
+    let classes = Dictionary(grouping: sites.indices) { key(of: sites[$0]) }
+    return Set(classes.values.flatMap { [$0[0], $0[$0.count / 2], $0[$0.count - 1]] }).sorted().map { sites[$0] }
+  }
+
+  private struct Key: Hashable {
+    let kind: FaultKind
+    let point: FaultPoint
+    let instance: Int?
+    let message: MessageKind?
+    let step: StepID?
+    let lineage: UInt64?
+    /// Which trigger of the load, or which firing of its timer.
+    let trigger: Int?
+  }
+
+  private func key(of site: FaultSite) -> Key {
+    let work = site.occasion?.work
+    return Key(
+      kind: first(like: site.offer.fault.kind), point: first(like: site.offer.fault.point),
+      instance: site.offer.fault.instance, message: site.message,
+      step: site.occasion?.step.map(symmetry.first), lineage: work.flatMap { lineages[$0.path] },
+      trigger: work.map { RootNumber($0.root).ordinal })
+  }
+
+  // MARK: The same fault at the first of the parts that are alike
+
+  private func first(like kind: FaultKind) -> FaultKind {
+    switch kind {
+    case .crash(let target, let restart, let disk): .crash(first(like: target), restart: restart, disk: disk)
+    case .pause(let target, let length): .pause(first(like: target), for: length)
+    case .down(let node, let length): .down(symmetry.first(like: node), for: length)
+    case .poison(let step): .poison(symmetry.first(like: step))
+    case .partition(let left, let right, let isOneWay, let length):
+      .partition(first(like: left), first(like: right), oneWay: isOneWay, for: length)
+    case .message(let fault, .link(let from, let to)):
+      .message(fault, .link(from: first(like: from), to: first(like: to)))
+    case .message(let fault, .channel(let channel)): .message(fault, .channel(symmetry.first(like: channel)))
+    case .slow, .skew: kind
+    }
+  }
+
+  private func first(like point: FaultPoint) -> FaultPoint {
+    switch point {
+    case .at: point
+    case .before(let site): .before(first(like: site))
+    case .during(let site): .during(first(like: site))
+    case .after(let site): .after(first(like: site))
+    }
+  }
+
+  private func first(like site: FaultPoint.Site) -> FaultPoint.Site {
+    switch site {
+    case .checkpoint(let node): .checkpoint(symmetry.first(like: node))
+    case .work(let node): .work(symmetry.first(like: node))
+    case .step(let step): .step(symmetry.first(like: step))
+    }
+  }
+
+  private func first(like target: FaultTarget) -> FaultTarget {
+    switch target {
+    case .node(let node): .node(symmetry.first(like: node))
+    case .channel(let channel): .channel(symmetry.first(like: channel))
+    case .logReplica(let channel, let number): .logReplica(symmetry.first(like: channel), number)
+    case .journalReplica(let node, let number): .journalReplica(symmetry.first(like: node), number)
+    }
+  }
+}
+
+extension WorkObservation {
+  /// The piece of work that it is about, or that its record triggers.
+  fileprivate var work: (root: UInt64, path: UInt64)? {
+    switch self {
+    case .arrived(let unit, _), .accepted(let unit), .began(let unit, _), .performed(let unit, _), .ended(let unit, _),
+      .replayed(let unit, _), .chose(let unit, _, _, _), .finished(let unit), .checkpointed(let unit, _),
+      .failed(let unit, _, _), .strandFailed(let unit, _, _), .aborted(let unit), .retrying(let unit, _, _),
+      .attached(let unit), .compensating(let unit), .waiting(let unit, _), .timedOut(let unit, _),
+      .signalTaken(let unit, _, _), .deduplicated(let unit, _), .outdated(let unit, _), .read(let unit, _, _, _),
+      .called(let unit, _, _, _), .answered(let unit, _, _), .callFailed(let unit, _, _, _), .replied(let unit, _):
+      (unit.root, unit.path)
+    case .effect(let effect): (effect.unit.root, effect.unit.path)
+    case .stored(let record), .delivered(let record, _), .leaseExpired(let record), .acknowledged(let record),
+      .parked(let record), .dropped(let record), .expired(let record):
+      (record.root, record.path)
+    case .rewound, .signalled, .replyIgnored, .started, .due, .missed, .suspended, .checkpointStored, .outputAborted,
+      .storedAgain, .passedOver:
+      nil
+    }
+  }
+}

@@ -1,0 +1,90 @@
+import LabEngine
+public import Results
+
+/// What one of several programs found about one design. `Lab.join` makes the report of all parts, and of a part that is
+/// the whole: there is one way from what was found to what is told.
+public struct GraphPart: Equatable, Codable, Sendable {
+  /// Everything but the search, from whoever had it to do.
+  public var rest: GraphReport?
+  /// False where somebody stopped it.
+  var isWhole = true
+  /// Nil where none was asked for, or it was not begun.
+  var search: SearchSlice?
+  /// What its runs came to of what some run has to: positions in `Sometimes.all`.
+  var reached: [Int] = []
+
+  init(rest: GraphReport?, isWhole: Bool) {
+    self.rest = rest
+    self.isWhole = isWhole
+  }
+
+  public init(rest: GraphReport? = nil) { self.init(rest: rest, isWhole: true) }
+
+  /// Of a program that was stopped before it came to the design.
+  public static let notBegun = GraphPart(rest: nil, isWhole: false)
+}
+
+/// What a program tried of the search of one design.
+struct SearchSlice: Equatable, Codable, Sendable {
+  var parts: [CheckPart]
+  var isComplete: Bool
+  var leavesOutRounds: Bool
+  var represented: Int
+  var runs: Int
+  var states: StateHashes
+  var observed: [ObservedAnomaly]
+  var coverage: SearchCoverage
+  var interleavings: InterleavingReport?
+  var found: [FoundViolation]
+}
+
+/// A violation with what decides whether it is the one that is told.
+struct FoundViolation: Equatable, Codable, Sendable {
+  /// What tells it from every other thing that goes wrong in this design.
+  let thing: String
+  /// Where things that are alike count as one: how far its subject stands behind the first of them. The foremost is
+  /// told, whatever its run, so that a baseline goes on knowing it.
+  let distance: Int
+  let standing: SearchTally.Standing
+  var first: SearchTally.Place
+  var violation: ViolationReport
+
+  /// The better run of two that show the same thing.
+  func joined(with other: FoundViolation) -> FoundViolation {
+    let isBetter = other.distance == distance ? other.standing.isBetter(than: standing) : other.distance < distance
+    var best = isBetter ? other : self
+    best.first = other.first.precedes(first) ? other.first : first
+    let expectations = violation.expectations
+    best.violation.expectations =
+      expectations + other.violation.expectations.filter { !expectations.contains($0) }
+    return best
+  }
+}
+
+/// Hashes of the states that runs came to, each once.
+struct StateHashes: Equatable, Sendable {
+  var values: [UInt64]
+}
+
+/// One text for all of them: a search may come to millions.
+extension StateHashes: Codable {
+  init(from decoder: any Decoder) throws {
+    let digits = Array(try String(from: decoder).utf8)
+    values = []
+    for start in stride(from: 0, to: digits.count, by: 16) {
+      guard let value = UInt64(String(decoding: digits[start...].prefix(16), as: UTF8.self), radix: 16) else {
+        throw DecodingError.dataCorrupted(.init(codingPath: decoder.codingPath, debugDescription: "expected hashes"))
+      }
+      values.append(value)
+    }
+  }
+
+  func encode(to encoder: any Encoder) throws {
+    var text = ""
+    for value in values {
+      let digits = String(value, radix: 16)
+      text += String(repeating: "0", count: 16 - digits.utf8.count) + digits
+    }
+    try text.encode(to: encoder)
+  }
+}

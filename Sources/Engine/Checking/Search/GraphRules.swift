@@ -1,0 +1,117 @@
+import ClusterModel
+import Exploration
+import GraphNodes
+import LabEngine
+import LabWorld
+import MachineContract
+import Primitives
+import ProgressGraph
+import Properties
+
+/// What may come next in a graph, when every interleaving is explored: deliveries, writes and boundaries between steps
+/// in any order, time only when none of these is left, and what the budgets of faults allow.
+struct GraphRules: Model {
+  typealias M = LabMachine
+
+  /// How many faults a path may have.
+  struct Budgets: Equatable, Sendable {
+    /// Crashes of nodes, each with a restart after a second.
+    var crashes = 0
+    /// Timers that fire before their turn; nil for any number.
+    var early: Int? = 0
+  }
+
+  struct Environment: Fingerprintable, Equatable, Sendable {
+    var clock: PatientClock<LabMachine>
+    var budgets: Budgets
+
+    func feed(into fingerprinter: inout Fingerprinter) {
+      fingerprinter.feed(clock)
+      fingerprinter.feed(budgets.crashes)
+      fingerprinter.feed(budgets.early ?? -1)
+    }
+  }
+
+  enum Cost: Fingerprintable, Equatable, Sendable {
+    case crash
+    case time(PatientClock<LabMachine>.Turn, isEarly: Bool)
+
+    func feed(into fingerprinter: inout Fingerprinter) {
+      guard case .time(let turn, let isEarly) = self else { return }
+      fingerprinter.feed(turn)
+      fingerprinter.feed(isEarly)
+    }
+  }
+
+  let reductions = SearchReductions()
+  let deployment: Deployment
+  private let menu: FaultMenu
+
+  init(_ deployment: Deployment) {
+    self.deployment = deployment.sharing(deployment.graph.usualLoad.same)
+    menu = FaultMenu(self.deployment)
+  }
+
+  /// The design before anything has come from outside.
+  func start(_ budgets: Budgets) -> Path<GraphRules> {
+    var cluster = Cluster<LabMachine>(deployment)
+    var scratch = Cluster<LabMachine>.Scratch()
+    cluster.start(into: &scratch)
+    let load = deployment.graph.usualLoad
+    var clock = PatientClock<LabMachine>(arrivals: arrivals(load))
+    clock.note(scratch.events)
+    let history = WorkHistory(WorkJudge(graph: deployment.graph, same: load.same))
+    return Path(self, from: cluster, Environment(clock: clock, budgets: budgets), history)
+  }
+
+  /// The load, and the firings of timers.
+  private func arrivals(_ load: Load) -> [(SimDuration, MachineID, NodeOperation)] {
+    Execution.actions(of: load, in: deployment).compactMap { instant, action in
+      guard case .invoke(let machine, let operation) = action else { return nil }
+      return (instant - .start, machine, operation)
+    }
+  }
+
+  func enabled(in cluster: Cluster<M>, _ environment: Environment) -> [Enabled<M, Cost>] {
+    let agenda = environment.clock.agenda(cluster)
+    // Nothing is left to be broken once the system is at rest.
+    guard !agenda.isAtRest else { return [] }
+    var enabled: [Enabled<M, Cost>] = [.deliveries]
+    for (action, turn) in agenda.patient { enabled.append(.action(action, turn.map { .time($0, isEarly: false) })) }
+    if environment.budgets.crashes > 0 {
+      for node in deployment.graph.nodeIDs where menu.isWorker[node.index] {
+        for machine in deployment.machines(of: node) where cluster[machine].status == .up {
+          enabled.append(.action(.crash(machine, .keepPending), .crash))
+        }
+      }
+    }
+    if environment.budgets.early != 0 { enabled += agenda.hasty.map { .action($0, .time($1, isEarly: true)) } }
+    return enabled
+  }
+
+  func advance(_ environment: inout Environment, paying cost: Cost?, _ events: [Event<M>]) {
+    if cost == .crash { environment.budgets.crashes -= 1 }
+    if case .time(let turn, let isEarly) = cost {
+      environment.clock.take(turn)
+      if isEarly { environment.budgets.early? -= 1 }
+    }
+    environment.clock.note(events)
+  }
+
+  func record(_ events: [Event<M>], paying cost: Cost?, _ cluster: Cluster<M>, in history: inout WorkHistory) {
+    history.record(events, in: deployment)
+  }
+
+  func marks(of history: WorkHistory) -> StateMarks { history.hasNews ? [.notable, .notableAtRest] : .notableAtRest }
+
+  // MARK: What is read
+
+  func feedEnabling(_ slot: Slot<M>, into view: inout Fingerprinter) { PatientClock.feedRead(of: slot, into: &view) }
+
+  /// No machine is ever paused, so the clock asks only whether any message is in flight.
+  func classes(of envelope: Envelope<M>) -> UInt64 { 1 }
+
+  func environmentReads(_ event: Event<M>) -> Bool { PatientClock.reads(event) }
+  func historyReads(_ event: Event<M>) -> Bool { WorkHistory.reads(event) }
+  func feedRecorded(_ slot: Slot<M>, into view: inout Fingerprinter) {}
+}

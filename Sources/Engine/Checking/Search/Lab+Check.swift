@@ -1,0 +1,174 @@
+public import DesignRules
+import Exploration
+import GraphFile
+import GraphNodes
+public import LabEngine
+public import Primitives
+import ProgressGraph
+import Properties
+public import Results
+import Simulation
+
+/// How far a check goes.
+public struct CheckOptions: Equatable, Sendable {
+  public var run: RunOptions
+  /// How the design rules are applied; nil where they are not.
+  public var rules: RuleOptions?
+  /// How many faults at a time the systematic search tries: 0, 1 or 2.
+  public var faults: Int
+  /// How many random schedules of faults are tried beside it.
+  public var seeds: Int
+  /// Whether every interleaving is explored, within bounds; with `faults` above 0 each path may have one crash.
+  public var isExhaustive: Bool
+  /// Distinct states after which each part of the search stops and says so; nil for no bound but the exploration's own.
+  public var stateLimit: Int?
+  /// Where all single faults of one way would take more actions than this, about a minute of one core, only
+  /// representatives are tried (`FaultClasses`).
+  public var mostActions = 50_000_000
+  /// Faults as texts. Where there are some, the search tries only their like: the same at the same point, however long.
+  package var onlyLike: [String]?
+  /// False where nobody reads the runs that fail.
+  package var isTraced = true
+
+  public init(
+    run: RunOptions = RunOptions(), rules: RuleOptions? = nil, faults: Int = 1, seeds: Int = 0,
+    isExhaustive: Bool = false, stateLimit: Int? = nil
+  ) {
+    precondition((0...2).contains(faults) && seeds >= 0, "searches try at most two faults at a time")
+    self.run = run
+    self.rules = rules
+    self.faults = faults
+    self.seeds = seeds
+    self.isExhaustive = isExhaustive
+    self.stateLimit = stateLimit
+  }
+
+  fileprivate var isSearch: Bool { faults > 0 || seeds > 0 || isExhaustive }
+}
+
+extension Lab {
+  /// Executes the saved runs of the graph again, then every scenario of the file, then searches as far as asked, and
+  /// judges all of it.
+  ///
+  /// - Parameters:
+  ///   - regressions: saved runs of this graph, in the order in which they are told of.
+  ///   - crew: does the runs of a search; whoever it is, the report is the same.
+  ///   - progress: told after every run, by any of the crew; what it answers decides whether the check goes on.
+  public static func check(
+    _ loaded: LoadedGraph, _ options: CheckOptions, regressions: [SavedRun] = [], crew: any Crew = OneByOne(),
+    progress: @escaping @Sendable (Results.Progress) -> Pace = { _ in .goOn }
+  ) -> GraphReport {
+    let part = part(of: loaded, options, .everything, regressions: regressions, crew: crew, progress: progress)
+    return join([part], of: loaded, options)
+  }
+
+  /// Does what one of several programs has to do of a check.
+  public static func part(
+    of loaded: LoadedGraph, _ options: CheckOptions, _ share: Share, regressions: [SavedRun] = [],
+    crew: any Crew = OneByOne(), progress: @escaping @Sendable (Results.Progress) -> Pace = { _ in .goOn }
+  ) -> GraphPart {
+    var part = GraphPart()
+    var report = report(on: loaded)
+    guard let graph = loaded.graph else { return GraphPart(rest: share.hasRest ? report : nil) }
+    let deployment = Deployment(graph, logs: options.run.logs.deployed)
+    var reached: Set<Sometimes> = []
+    if share.hasRest {
+      report.weakened = deployment.weakenedLogs
+      if let rules = options.rules { applyRules(to: loaded, rules, &report) }
+      judgeBudgets(of: loaded, options.rules ?? RuleOptions(), into: &report)
+      part.isWhole =
+        execute(regressions, on: loaded, into: &report, progress)
+        && runScenarios(of: loaded, deployment, options, into: &report, &reached, progress)
+      part.rest = report
+    }
+    if part.isWhole, let search = SectionSearch(loaded, deployment, options) {
+      part.search = search.run(share, crew: crew, progress)
+      part.rest?.diagnostics += search.notes
+    } else if part.isWhole, options.isSearch {
+      let search = WholeSearch(deployment: deployment, options: options, crew: crew, share: share)
+      let result = search.run(progress)
+      let summary = SearchSummary(deployment: deployment, loaded: loaded, options: options, isTraced: options.isTraced)
+      part.search = summary.slice(of: result)
+      reached.formUnion(result.tally.reached)
+    }
+    let all = Sometimes.all(in: deployment.graph)
+    part.reached = all.indices.filter { reached.contains(all[$0]) }
+    return part
+  }
+
+  /// The report of a check from the parts of everybody who did some of it, in their order.
+  ///
+  /// - Parameter isAll: false for the parts of some only: what no run of them came to, another one's may have.
+  public static func join(
+    _ parts: [GraphPart], of loaded: LoadedGraph, _ options: CheckOptions, isAll: Bool = true
+  ) -> GraphReport {
+    var report = parts.compactMap(\.rest).first ?? report(on: loaded)
+    guard let graph = loaded.graph else { return report }
+    let isWhole = parts.allSatisfy(\.isWhole)
+    let deployment = Deployment(graph, logs: options.run.logs.deployed)
+    let slices = parts.compactMap(\.search)
+    if !slices.isEmpty {
+      report.checks += parts.first { $0.rest != nil }?.search?.parts ?? slices[0].parts
+      SearchSummary(deployment: deployment, loaded: loaded, options: options)
+        .write(slices, isWhole: isWhole, into: &report)
+      attachEvidence(to: &report)
+    } else if !isWhole {
+      report.search = SearchReport(faults: options.faults, runs: 0, states: 0, isComplete: false)
+    }
+    let isJudged = report.search?.isComplete ?? !report.scenarios.isEmpty
+    if isJudged, isAll {
+      let all = Sometimes.all(in: deployment.graph)
+      let reached = Set(parts.flatMap(\.reached).filter(all.indices.contains).map { all[$0] })
+      judgeSometimes(reached, deployment, of: loaded, into: &report)
+    }
+    PlatformReview(loaded)?.weighRuns(of: &report, from: SectionSearch(loaded, deployment, options))
+    return report
+  }
+
+  /// Returns false where `progress` stopped it.
+  private static func runScenarios(
+    of loaded: LoadedGraph, _ deployment: Deployment, _ options: CheckOptions, into report: inout GraphReport,
+    _ reached: inout Set<Sometimes>, _ progress: (Results.Progress) -> Pace
+  ) -> Bool {
+    let graph = deployment.graph
+    report.checks.append(.scenarios)
+    report.expectations = Expectation.names(in: graph).map { ExpectationReport(name: $0, holds: true) }
+    for (position, scenario) in graph.scenarios.enumerated() {
+      let status = Progress(part: .scenarios, runs: position, total: graph.scenarios.count, states: 0)
+      guard progress(status) == .goOn else { return false }
+      guard let plan = plan(graph, scenario: scenario.name, faults: []) else { continue }
+      var run = execute(deployment, plan, options.run, recording: false) { progress(status) }
+      guard !run.isStopped else { return false }
+      var scenarioReport = run.report(in: loaded)
+      reached.formUnion(run.judgement?.reached ?? [])
+      report.diagnostics += warnings(onUnstruckFaultsOf: scenarioReport)
+      report.diagnostics += warnings(onUnjudged: scenarioReport, in: loaded)
+      if options.isTraced, !scenarioReport.passed, plan.isReadable, scenarioReport.overloadSpan == nil {
+        // The trace is only worth its memory where there is something to explain.
+        run = execute(deployment, plan, options.run, recording: true)
+        var places = TracePlaces(loaded)
+        scenarioReport.trace = places.located(run.trace)
+      }
+      report.scenarios.append(scenarioReport)
+      // A declared outcome is the scenario's only judge; it says nothing against the expectations.
+      guard plan.outcome == nil else { continue }
+      for violated in scenarioReport.violated {
+        let index = report.position(ofExpectation: violated)
+        guard report.expectations[index].holds else { continue }
+        report.expectations[index].holds = false
+        report.expectations[index].scenario = scenario.name
+      }
+    }
+    if !graph.scenarios.contains(where: \.load.isMeasured) { report.diagnostics += warnings(onMissingLoadIn: loaded) }
+    return true
+  }
+}
+
+extension GraphReport {
+  /// Where an expectation stands in the list: at its end, if only a run that broke it told of it.
+  mutating func position(ofExpectation name: String) -> Int {
+    if let known = expectations.firstIndex(where: { $0.name == name }) { return known }
+    expectations.append(ExpectationReport(name: name, holds: true))
+    return expectations.count - 1
+  }
+}

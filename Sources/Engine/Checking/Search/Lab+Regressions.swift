@@ -1,0 +1,173 @@
+import ClusterModel
+import GraphFile
+import GraphNodes
+public import LabEngine
+import LabWorld
+import MachineContract
+import Primitives
+import ProgressGraph
+import Properties
+public import Results
+
+/// A file among the saved runs beside a graph.
+public struct SavedRun: Equatable, Sendable {
+  public enum Content: Equatable, Sendable {
+    case run(RunFile)
+    /// Why it cannot be read, and where in it that shows.
+    case unreadable(String, line: Int = 1, column: Int = 1)
+  }
+  /// As it is to be printed.
+  public var path: String
+  public var content: Content
+
+  public init(path: String, content: Content) {
+    self.path = path
+    self.content = content
+  }
+}
+
+extension Lab {
+  /// The code of the finding about a saved run that no longer fits. Never used for anything else.
+  public static let staleRunCode = "HW903"
+
+  /// Executes saved runs on the graph as it is now.
+  ///
+  /// - Returns: false where `progress` stopped it.
+  static func execute(
+    _ saved: [SavedRun], on loaded: LoadedGraph, into report: inout GraphReport, _ progress: (Results.Progress) -> Pace
+  ) -> Bool {
+    guard !saved.isEmpty else { return true }
+    report.checks.append(.replay)
+    for (position, run) in saved.enumerated() {
+      let status = Progress(part: .replay, runs: position, total: saved.count, states: 0)
+      guard progress(status) == .goOn else { return false }
+      switch run.content {
+      case .unreadable(let reason, let line, let column):
+        report.regressions.append(RegressionReport(run: run.path, state: .unreadable))
+        report.diagnostics.append(unreadable(run.path, reason, line, column))
+      case .run(let file):
+        let result = execute(file, path: run.path, on: loaded) { progress(status) }
+        report.regressions.append(result.report)
+        if let finding = result.finding { report.findings.append(finding) }
+        if result.report.state == .open { return false }
+      }
+    }
+    return true
+  }
+
+  private static func execute(
+    _ file: RunFile, path: String, on loaded: LoadedGraph, pace: () -> Pace
+  ) -> (report: RegressionReport, finding: FindingReport?) {
+    guard let graph = loaded.graph else { return (RegressionReport(run: path, state: .open), nil) }
+    // The question is what the design does today.
+    var file = file
+    file.hasFormerRules = false
+    let replayed = replayActions(of: file, on: loaded, pace: pace)
+    guard let replay = replayed.replay, let scenario = replayed.scenarios.first else {
+      // Its faults name something that the graph no longer has.
+      let mistake = replayed.diagnostics.last { $0.severity == .error }?.message ?? "it cannot be executed"
+      return (
+        RegressionReport(run: path, state: .stale), stale(path, loaded, "no longer fits the graph: \(mistake)")
+      )
+    }
+    guard replay.divergedAt != nil else {
+      guard scenario.isComplete else { return (RegressionReport(run: path, state: .open), nil) }
+      var report = RegressionReport(run: path, state: scenario.violatingCodes.isEmpty ? .fixed : .failing)
+      report.codes = scenario.violatingCodes
+      report.isDeclared = report.codes.allSatisfy(graph.declares)
+      return (report, nil)
+    }
+    var words = "no longer fits the graph: \(replay.difference ?? "it differs"), at step \(replay.divergedAt ?? 0)"
+    var report = RegressionReport(run: path, state: .stale)
+    let isUpgrade = replay.engine != nil && loaded.runsLike(load(Array(file.graphText.utf8), file: file.file))
+    if isUpgrade { words = "was \(file.outcome.words), and takes another course in this version" }
+    let hasCause = !file.faults.isEmpty || file.byHand != nil || file.expected.outcome.contains(.overload)
+    if isUpgrade || hasCause, let again = rerun(file, on: loaded, pace: pace) {
+      let codes = again.violatingCodes
+      // The run is another one, and the failure that it was kept for is there all the same.
+      if !codes.isEmpty { report.state = .failing }
+      report.codes = codes
+      report.isDeclared = !codes.isEmpty && codes.allSatisfy(graph.declares)
+      // An upgrade alone is no reason to save a run anew.
+      if isUpgrade, again.passed {
+        if codes.isEmpty { report.state = .fixed }
+        return (report, nil)
+      }
+      let what = codes.map(\.rawValue).joined(separator: ", ")
+      words += codes.isEmpty ? "; its faults violate nothing now" : "; its faults still lead to \(what)"
+    }
+    return (report, stale(path, loaded, words))
+  }
+
+  private static func unreadable(_ path: String, _ reason: String, _ line: Int, _ column: Int) -> DiagnosticReport {
+    var error = DiagnosticReport(
+      code: DiagnosticCode.unreadableFile.rawValue, severity: .error, message: "cannot read this saved run: \(reason)",
+      hint: "restore it, or delete it and save the failure anew with `headway check --save`",
+      span: SourceSpan(line: line, column: column, endLine: line, endColumn: column, text: ""))
+    error.file = path
+    return error
+  }
+
+  private static func stale(_ path: String, _ loaded: LoadedGraph, _ what: String) -> FindingReport {
+    FindingReport(
+      rule: staleRunCode, severity: .warning, subject: path, message: "the saved run \(path) \(what)",
+      hint: "delete it, or save the failure anew with `headway check --save`",
+      span: SourceSpan(line: 1, column: 1, endLine: 1, endColumn: 1, text: loaded.decoded.source.line(1)))
+  }
+
+  // MARK: Saving
+
+  /// The saved run of a violation that a check found, as short as it can be made.
+  ///
+  /// - Returns: nil where its faults do not read back, or `pace` stopped it.
+  public static func record(
+    _ violation: ViolationReport, of loaded: LoadedGraph, _ options: RunOptions, pace: () -> Pace = { .goOn }
+  ) -> RunFile? {
+    guard let graph = loaded.graph else { return nil }
+    let deployment = Deployment(graph, logs: options.logs.deployed)
+    if let path = violation.path { return record(path, violation, of: loaded, deployment, options) }
+    guard
+      case .plan(let plan) = plan(
+        loaded, scenario: nil, faults: violation.faults, choices: violation.choices, as: "the search")
+    else { return nil }
+    let run = RunOptions(seed: violation.seed ?? options.seed, logs: options.logs)
+    guard let file = record(loaded, plan, run, pace: pace) else { return nil }
+    let shrinker = RunShrinker(
+      deployment, load: graph.usualLoad, faults: violation.faults, code: violation.code, subject: violation.subject)
+    let shrunk = shrinker.shrink(file, pace: pace)
+    return pace() == .stop ? nil : shrunk
+  }
+
+  /// One interleaving as a saved run.
+  private static func record(
+    _ path: [String], _ violation: ViolationReport, of loaded: LoadedGraph, _ deployment: Deployment,
+    _ options: RunOptions
+  ) -> RunFile? {
+    let load = deployment.graph.usualLoad
+    let shrinker = RunShrinker(
+      deployment, load: load, faults: violation.faults, code: violation.code, subject: violation.subject)
+    return shrinker.file(
+      RunFile(
+        file: loaded.file, graphText: loaded.decoded.source.text, seed: options.seed, logs: options.logs,
+        scenario: "interleaving", faults: violation.faults, load: NamedLoad(load, in: deployment.graph),
+        actions: ActionList(path),
+        expected: RunFile.Expected(verdict: .fail, outcome: [], failed: 0, isComplete: true),
+        hashes: RunFile.Hashes(every: 64, values: [], final: 0)))
+  }
+
+  /// What happens in one interleaving; it has no times.
+  ///
+  /// - Parameter load: nil for the usual one.
+  static func trace(of path: [String], in deployment: Deployment, load: Load? = nil) -> [TraceEvent] {
+    let deployment = deployment.sharing((load ?? deployment.graph.usualLoad).same)
+    var cluster = Cluster<LabMachine>(deployment)
+    var scratch = Cluster<LabMachine>.Scratch()
+    var trace = TraceRecorder(deployment)
+    cluster.start(into: &scratch)
+    for (position, text) in path.enumerated() {
+      guard let action = ActionCode.action(text, in: cluster), cluster.apply(action, into: &scratch) else { break }
+      trace.record(action, scratch.events, step: position + 1, at: .start)
+    }
+    return trace.events
+  }
+}

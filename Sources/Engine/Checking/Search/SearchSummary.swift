@@ -1,0 +1,197 @@
+import GraphFile
+import GraphNodes
+import LabEngine
+import Primitives
+import ProgressGraph
+import Properties
+import Results
+
+/// What a search found, as a report prints it: first each part of it for itself, then all parts together.
+struct SearchSummary {
+  let deployment: Deployment
+  let loaded: LoadedGraph
+  let options: CheckOptions
+  /// False where the runs are repeated before anybody reads them.
+  var isTraced = true
+
+  private var graph: Graph { deployment.graph }
+
+  /// What one search found, in words: nothing of it needs the search any more.
+  func slice(of result: WholeSearch.Result) -> SearchSlice {
+    SearchSlice(
+      parts: result.parts, isComplete: result.tally.isComplete && !result.leavesOutRounds,
+      leavesOutRounds: result.leavesOutRounds, represented: result.reduction?.faults ?? 0, runs: result.tally.runs,
+      states: StateHashes(values: result.tally.stateList),
+      observed: AnomalyCode.allCases.sorted().compactMap { code in
+        result.tally.observed[code].map { ObservedAnomaly(code: code, count: $0) }
+      },
+      coverage: result.tally.coverage, interleavings: result.interleavings,
+      found: found(result.tally.findings, joinedBy: result.reduction?.symmetry))
+  }
+
+  /// Where representatives were tried, which of many readers shows a failure is an accident: one finding tells all.
+  private func found(_ findings: [SearchTally.Finding], joinedBy symmetry: Symmetry?) -> [FoundViolation] {
+    guard let symmetry else {
+      return findings.map {
+        FoundViolation(
+          thing: $0.thing.text, distance: 0, standing: $0.standing, first: $0.first, violation: violation($0))
+      }
+    }
+    func distance(_ finding: SearchTally.Finding) -> Int {
+      finding.anomaly.map { symmetry.distanceFromFirst($0.subject.part) } ?? 0
+    }
+    let groups = Dictionary(grouping: findings) { finding in
+      finding.anomaly.map { "\($0.code.rawValue) like \(symmetry.colour(of: $0.subject.part))" } ?? finding.thing.text
+    }
+    return groups.sorted { $0.key < $1.key }.map { thing, members in
+      var told = members.min { distance($0) < distance($1) } ?? members[0]
+      told.expectations = symmetry.expectations(like: members.flatMap(\.expectations), in: graph)
+      var report = violation(told)
+      report.alike = told.anomaly.map { symmetry.subjects(like: $0.subject).map { $0.name(in: graph) } } ?? []
+      return FoundViolation(
+        thing: thing, distance: distance(told), standing: told.standing, first: members[0].first, violation: report)
+    }
+  }
+
+  /// - Parameter slices: of all programs that shared the search, in their order; at least one.
+  func write(_ slices: [SearchSlice], isWhole: Bool, into report: inout GraphReport) {
+    var summary = SearchReport(
+      faults: options.faults, runs: slices.reduce(0) { $0 + $1.runs },
+      states: slices.count == 1 ? slices[0].states.values.count : Set(slices.flatMap(\.states.values)).count,
+      isComplete: isWhole && slices.allSatisfy(\.isComplete))
+    summary.leavesOutRounds = slices.contains(where: \.leavesOutRounds)
+    summary.represented = slices.map(\.represented).max() ?? 0
+    summary.seeds = options.seeds
+    summary.interleavings = slices.compactMap(\.interleavings).first
+    let names = Expectation.names(in: graph)
+    for found in Self.best(of: slices.flatMap(\.found)) {
+      var violation = found.violation
+      let undeclared = violation.expectations.filter { !names.contains($0) }
+      violation.expectations = names.filter { violation.expectations.contains($0) } + undeclared
+      for expectation in violation.expectations {
+        let index = report.position(ofExpectation: expectation)
+        report.expectations[index].holds = false
+        if report.expectations[index].violatedBy == nil {
+          report.expectations[index].violatedBy = summary.violations.count
+        }
+      }
+      summary.violations.append(violation)
+    }
+    summary.observed = AnomalyCode.allCases.sorted().compactMap { code in
+      guard !summary.violations.contains(where: { $0.code == code && !$0.isCleanFailure }) else { return nil }
+      let count = slices.flatMap(\.observed).filter { $0.code == code }.reduce(0) { $0 + $1.count }
+      return count == 0 ? nil : ObservedAnomaly(code: code, count: count)
+    }
+    report.search = summary
+    var coverage = slices[0].coverage
+    for slice in slices.dropFirst() { coverage.merge(slice.coverage) }
+    report.coverage = coverage.report(graph, FaultText(graph: graph))
+  }
+
+  /// Each thing once, in the order of the faults that show them.
+  private static func best(of found: [FoundViolation]) -> [FoundViolation] {
+    var best: [FoundViolation] = []
+    var positions: [String: Int] = [:]
+    for violation in found {
+      if let position = positions[violation.thing] {
+        best[position] = best[position].joined(with: violation)
+      } else {
+        positions[violation.thing] = best.count
+        best.append(violation)
+      }
+    }
+    return best.sorted { $0.first.precedes($1.first) }
+  }
+
+  private func violation(_ finding: SearchTally.Finding) -> ViolationReport {
+    // A caller told "failed" where the work must complete is lost work
+    // (docs/semantics.md#when-an-anomaly-fails-a-check).
+    let code = finding.anomaly?.code ?? .lost
+    let subject = finding.anomaly?.subject.name(in: graph) ?? graph.workflow.start.map { graph[$0].name } ?? graph.name
+    var report = ViolationReport(
+      code: code, subject: subject, faults: finding.faults.map(\.text), steps: finding.steps,
+      isDeclared: graph.declares(code))
+    report.expectations = finding.expectations.map { $0.name(in: graph) }
+    let root = KeyValue(field: nil, root: finding.anomaly?.root ?? finding.failure?.root ?? 0).packed
+    report.key = graph.label(ofKey: finding.anomaly?.key ?? root)
+    report.count = finding.anomaly?.count ?? 1
+    report.isCleanFailure = finding.anomaly == nil
+    report.span = span(of: finding)
+    if let path = finding.path {
+      report.path = path
+      report.trace = located(Lab.trace(of: path, in: deployment))
+      return report
+    }
+    if finding.seed != options.run.seed { report.seed = finding.seed }
+    report.choices = finding.choices
+    guard isTraced else { return report }
+    let plan = RunPlan(
+      name: "search", load: graph.usualLoad, faults: finding.faults, choices: finding.choices, outcome: nil)
+    let run = RunOptions(seed: finding.seed, logs: options.run.logs)
+    report.trace = located(Lab.execute(deployment, plan, run, recording: true).trace)
+    return report
+  }
+
+  private func located(_ trace: [TraceEvent]) -> [TraceEvent] {
+    var places = TracePlaces(loaded)
+    return places.located(trace)
+  }
+
+  /// The step that names the effect, or the handler.
+  private func span(of finding: SearchTally.Finding) -> Results.SourceSpan? {
+    let sources = loaded.decoded.sources
+    guard let anomaly = finding.anomaly else { return nil }
+    switch anomaly.subject {
+    case .effect(let name):
+      let step = graph.stepIDs.first { id in
+        switch graph[id].verb {
+        case .write(name, _, _), .effect(name, _): true
+        case .send(let send): deployment.channelNames[send.channel.index] == name
+        case .publish(let publish): deployment.channelNames[publish.channel.index] == name
+        case .compute, .call, .write, .read, .effect, .transaction, .checkpoint, .wait, .choose, .parallel, .each,
+          .signal, .reply, .fail:
+          false
+        }
+      }
+      return step.map { step in
+        let node = graph[graph[step].handler].node
+        if deployment.isTableJob(node) { return span(of: node) }
+        return SourceSpan(sources.span(of: step), in: loaded.decoded.source)
+      }
+    case .node(let node):
+      return span(of: node)
+    case .channel(let channel) where channel != deployment.engine:
+      return SourceSpan(sources.span(of: channel), in: loaded.decoded.source)
+    case .channel, .group, .exclusion:
+      return nil
+    }
+  }
+
+  /// The node's name. The job behind a table is no node of the file: it goes by the table's.
+  private func span(of node: NodeID) -> Results.SourceSpan {
+    let sources = loaded.decoded.sources
+    let table = deployment.tableJobs.firstIndex(of: node).map { ChannelID($0) }
+    return SourceSpan(table.map { sources.span(of: $0) } ?? sources.span(of: node), in: loaded.decoded.source)
+  }
+}
+
+extension SearchTally.Thing {
+  /// Tells it from every other thing of the same design.
+  fileprivate var text: String {
+    switch self {
+    case .failure: "failure"
+    case .anomaly(let code, .effect(let name)): "\(code.rawValue) effect \(name.index)"
+    case .anomaly(let code, .group(let position)): "\(code.rawValue) group \(position)"
+    case .anomaly(let code, .exclusion(let position)): "\(code.rawValue) exclusion \(position)"
+    case .anomaly(let code, .node(let node)): "\(code.rawValue) node \(node.index)"
+    case .anomaly(let code, .channel(let channel)): "\(code.rawValue) channel \(channel.index)"
+    }
+  }
+}
+
+extension Graph {
+  /// What a file declares is not a failure: the code stands in an outcome of one of its scenarios, or is tolerated.
+  func declares(_ code: AnomalyCode) -> Bool {
+    scenarios.contains { $0.outcome?.contains(code) ?? false } || expectations.tolerate.contains { $0.anomaly == code }
+  }
+}

@@ -1,0 +1,87 @@
+import Exploration
+import GraphNodes
+import LabEngine
+import Primitives
+import ProgressGraph
+import Properties
+import Results
+
+/// All searches that a check was asked for, one after the other, with one tally: systematic faults, random schedules,
+/// interleavings.
+struct WholeSearch {
+  let deployment: Deployment
+  let options: CheckOptions
+  let crew: any Crew
+  var share = Share.everything
+
+  struct Result {
+    var tally: SearchTally
+    var interleavings: InterleavingReport?
+    /// What comes round for ever in a run without faults was tried the first time only.
+    var leavesOutRounds = false
+    /// How many faults were left to their representatives, and by which symmetry; nil where none was.
+    var reduction: (faults: Int, symmetry: Symmetry)?
+    /// What was begun.
+    var parts: [CheckPart] = []
+  }
+
+  /// Single faults and random schedules know nothing of each other and are dealt out. Pairs do: each batch is spared
+  /// what an earlier one has come to, and so whoever has the rest has all of them.
+  func run(_ progress: @escaping FaultSearch.Telling) -> Result {
+    let isDealt = options.faults < 2
+    guard isDealt || share.hasRest else { return Result(tally: SearchTally(deployment.graph)) }
+    let share = isDealt ? share : .everything
+    var search = FaultSearch(deployment, seed: options.run.seed, depth: options.faults, crew: crew)
+    search.share = share
+    search.mostActions = options.mostActions
+    search.wantedShapes = options.onlyLike.map { Set($0.map(FaultText.shape)) }
+    search.run(limit: options.stateLimit, progress: progress)
+    var result = Result(tally: search.tally)
+    if options.faults > 0 {
+      result.parts.append(.search)
+      result.leavesOutRounds = search.leavesOutRounds
+      result.reduction = search.reduction
+    }
+    let hasSettled = search.hasSettled
+    if options.seeds > 0, hasSettled {
+      result.parts.append(.seeds)
+      tryRandomFaults(search, share, &result, progress)
+    }
+    shrink(&result.tally)
+    if options.isExhaustive, share.hasRest {
+      result.parts.append(.interleavings)
+      explore(&result, progress)
+    }
+    return result
+  }
+
+  private func tryRandomFaults(
+    _ search: FaultSearch, _ share: Share, _ result: inout Result, _ progress: @escaping FaultSearch.Telling
+  ) {
+    let random = RandomFaults(
+      deployment: deployment, offers: search.calmSites.map(\.offer), length: search.calmLength)
+    let seeds = RandomSearch(
+      deployment: deployment, random: random, crew: crew, firstSeed: options.run.seed &+ 1, share: share)
+    let isWhole = seeds.run(options.seeds, into: &result.tally, limit: options.stateLimit, progress: progress)
+    if !isWhole { result.tally.isComplete = false }
+  }
+
+  /// Faults that a failure does not need say nothing about it.
+  private func shrink(_ tally: inout SearchTally) {
+    for finding in tally.found where finding.faults.count > 1 || finding.seed != options.run.seed {
+      let shrinker = FaultShrinker(
+        deployment: deployment, seed: finding.seed, choices: finding.choices, thing: finding.thing)
+      guard let shrunk = shrinker.shrink(finding.faults) else { continue }
+      tally.replace(finding.thing, faults: shrunk.faults, steps: shrunk.steps)
+    }
+  }
+
+  private func explore(_ result: inout Result, _ progress: FaultSearch.Telling) {
+    let search = InterleavingSearch(
+      deployment: deployment, budgets: GraphRules.Budgets(crashes: min(1, options.faults)),
+      bounds: ExplorationBounds(states: options.stateLimit ?? InterleavingSearch.defaultBound), crew: crew)
+    let report = search.run(into: &result.tally, progress: progress)
+    result.interleavings = report
+    if report.bound != nil { result.tally.isComplete = false }
+  }
+}

@@ -1,0 +1,63 @@
+import ClusterModel
+import GraphNodes
+import LabWorld
+public import Primitives
+import ProgressGraph
+public import Results
+import Simulation
+
+/// Something that is broken at a moment.
+public struct ActiveFault: Equatable, Sendable {
+  public enum Condition: Equatable, Sendable {
+    case crashed, paused, down
+    case slow(by: SimDuration)
+    case skewed(by: SimDuration)
+    case cutOff(from: String)
+  }
+
+  public let machine: TraceEvent.Lane
+  public let condition: Condition
+  /// What has to be healed to end it.
+  public let scope: HealScope
+  /// Nil where it does not end by itself.
+  public let endsIn: SimDuration?
+
+  public init(_ machine: TraceEvent.Lane, _ condition: Condition, scope: HealScope, endsIn: SimDuration? = nil) {
+    (self.machine, self.condition, self.scope, self.endsIn) = (machine, condition, scope, endsIn)
+  }
+}
+
+extension Execution {
+  /// Machines first, then links.
+  package var activeFaults: [ActiveFault] {
+    let cluster = simulator.cluster
+    let ends = faults.isEmpty ? [] : simulator.scheduledInjections.filter { simulator.injector.hasInjected($0.fault) }
+    func fault(_ machine: MachineID, _ condition: ActiveFault.Condition, _ scope: HealScope, _ reach: Reach)
+      -> ActiveFault
+    {
+      let end = ends.first { reach.covers($0.operation) }
+      return ActiveFault(
+        deployment.lane(of: machine), condition, scope: scope, endsIn: end.map { $0.instant - simulator.now })
+    }
+    let machines = cluster.machineIDs.compactMap { machine in
+      condition(of: machine, ends.map(\.operation)).map {
+        fault(machine, $0, .machine(deployment.address(of: machine)), Reach(machines: [machine]))
+      }
+    }
+    return machines
+      + cluster.severedLinks.map { link in
+        let scope = HealScope.link(deployment.address(of: link.from), deployment.address(of: link.to))
+        return fault(link.from, .cutOff(from: deployment.name(of: link.to)), scope, Reach(link: [link.from, link.to]))
+      }
+  }
+
+  private func condition(of machine: MachineID, _ ends: [Operation]) -> ActiveFault.Condition? {
+    // Field by field: a name for the slot would copy it.
+    if simulator.cluster[machine].status == .crashed { return .crashed }
+    if simulator.cluster[machine].isPaused { return .paused }
+    if simulator.cluster[machine].isRefusing { return .down }
+    if simulator.slowness(of: machine) > .zero { return .slow(by: simulator.slowness(of: machine)) }
+    for case .jump(machine, let back) in ends { return .skewed(by: .zero - back) }
+    return nil
+  }
+}

@@ -1,0 +1,72 @@
+import GraphNodes
+package import Primitives
+import Simulation
+
+/// When each step of a run was, and which landmarks it passed: turns steps into anchors and back.
+///
+/// Invariant: in one run, the step of the anchor of a step is that step.
+package struct Chronology: Sendable {
+  private struct Entry: Sendable {
+    let step: Int
+    let landmark: Landmark
+    let nth: Int
+  }
+
+  private let deployment: Deployment
+  /// Indexed by step, from step 0.
+  package private(set) var instants: [SimInstant] = [.start]
+  /// In the order of their steps.
+  private var entries: [Entry] = []
+  /// Indexed by step: the first entry of the last step that has any; nil before the first.
+  private var latest: [Int?] = [nil]
+  private var counts: [Landmark: Int] = [:]
+
+  init(_ deployment: Deployment) { self.deployment = deployment }
+
+  /// Takes in the action that the run has just done.
+  mutating func record(_ run: Execution) {
+    let first = entries.count
+    for event in run.simulator.events {
+      guard let landmark = Landmark(event) else { continue }
+      let nth = counts[landmark, default: 0] + 1
+      counts[landmark] = nth
+      entries.append(Entry(step: instants.count, landmark: landmark, nth: nth))
+    }
+    latest.append(entries.count > first ? first : latest[instants.count - 1])
+    instants.append(run.simulator.now)
+  }
+
+  /// What a branch shares that leaves at this step.
+  func prefix(through step: Int) -> Chronology {
+    var shared = Chronology(deployment)
+    (shared.instants, shared.latest) = (Array(instants[...step]), Array(latest[...step]))
+    shared.entries = Array(entries.prefix { $0.step <= step })
+    for entry in shared.entries { shared.counts[entry.landmark] = entry.nth }
+    return shared
+  }
+
+  package func instant(of step: Int) -> SimInstant { instants[step] }
+
+  package func lastStep(by instant: SimInstant) -> Int { instants.lastIndex { $0 <= instant } ?? 0 }
+
+  /// - Parameter step: beyond the end, the last one.
+  package func anchor(of step: Int) -> Anchor {
+    let step = min(step, instants.count - 1)
+    let entry = latest[step].map { entries[$0] }
+    let (start, instant) = (entry?.step ?? 0, instants[step])
+    return Anchor(
+      landmark: entry?.landmark.words(in: deployment), nth: entry?.nth ?? 1, delay: instant - instants[start],
+      actions: instants[start..<step].reversed().prefix { $0 == instant }.count, instant: instant)
+  }
+
+  /// The step of this run that is the same moment. Cost: the length of the run.
+  package func step(of anchor: Anchor) -> Int {
+    let entry = entries.first { $0.nth == anchor.nth && $0.landmark.words(in: deployment) == anchor.landmark }
+    guard let start = anchor.landmark == nil ? 0 : entry?.step else { return lastStep(by: anchor.instant) }
+    let next = entries.first { $0.step > start }?.step ?? instants.count
+    let instant = instants[start] + anchor.delay
+    let last = min(next - 1, lastStep(by: instant))
+    let first = instants[start...last].firstIndex(of: instant) ?? last
+    return first + min(anchor.actions, last - first)
+  }
+}

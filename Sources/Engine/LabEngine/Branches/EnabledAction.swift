@@ -1,0 +1,148 @@
+import ClusterModel
+import GraphNodes
+import LabWorld
+import MachineContract
+public import Primitives
+import ProgressGraph
+import Properties
+public import Results
+import Simulation
+
+/// Something that a person can let happen next.
+public struct EnabledAction: Equatable, Sendable {
+  public enum Kind: Hashable, Sendable {
+    case receive(TraceEvent.Message)
+    case work, forgetKey, timer, sync
+    case choose(option: Int)
+    /// The load or the fault plan has it happen.
+    case planned
+    // From outside, by a person.
+    case trigger(key: String)
+    case tick
+    case signal(String, key: String)
+  }
+
+  public let kind: Kind
+  /// The machine that acts.
+  public let actor: String
+  /// How an intervention names it (`ActionCode`).
+  public let code: String
+  public var isRunning = true
+  /// Heartbeats and other background activity of a log.
+  public var isBackground = false
+  public var dueIn = SimDuration.zero
+  /// The first event that would follow.
+  public var outcome: TraceEvent?
+}
+
+extension LabTrack {
+  private var deployment: Deployment { execution.deployment }
+  private var graph: Graph { deployment.graph }
+  private var cluster: Cluster<LabMachine> { execution.simulator.cluster }
+
+  package var nextActions: [EnabledAction] {
+    let all = execution.simulator.upcoming
+    var actions: [EnabledAction] = []
+    // More than anybody reads; each costs a try.
+    for upcoming in (all.filter { $0.purpose == .work } + all.filter { $0.purpose == .background }).prefix(200) {
+      guard let (kind, machine) = kind(of: upcoming.action) else { continue }
+      var action = enabled(upcoming.action, kind, at: machine)
+      action.isBackground = upcoming.purpose == .background
+      action.dueIn = upcoming.instant - execution.simulator.now
+      action.outcome = outcome(of: upcoming.action)
+      // Replicas have several timers that nobody needs to tell apart: the first one stands for them.
+      let isListed = actions.contains {
+        $0.isBackground && ($0.kind, $0.actor, $0.outcome) == (kind, action.actor, action.outcome)
+      }
+      if !isListed { actions.append(action) }
+    }
+    return actions
+  }
+
+  private func kind(of action: Action<LabMachine>) -> (EnabledAction.Kind, MachineID)? {
+    switch action {
+    case .deliver(let id): cluster[id].map { (.receive(trace.translator.message($0)), $0.to) }
+    case .drop(let id), .duplicate(let id): cluster[id].map { (.planned, $0.to) }
+    case .fire(let machine, .node(.unit)): (.work, machine)
+    case .fire(let machine, .node(.memory)): (.forgetKey, machine)
+    case .fire(let machine, _): (.timer, machine)
+    case .choose(let machine, _, let option): (.choose(option: option), machine)
+    case .completeWrite(let machine): (.sync, machine)
+    case .crash(let machine, _), .restart(let machine), .pause(let machine), .refuse(let machine), .resume(let machine),
+      .accept(let machine), .sever(let machine, _), .heal(let machine, _), .invoke(let machine, _):
+      (.planned, machine)
+    }
+  }
+
+  /// Found by trying the action on a copy.
+  private func outcome(of action: Action<LabMachine>) -> TraceEvent? {
+    var (cluster, scratch, translator) = (cluster, Cluster<LabMachine>.Scratch(), trace.translator)
+    guard cluster.apply(action, into: &scratch) else { return nil }
+    let events = scratch.events.compactMap { translator.event(for: $0) }
+    return translator.event(for: action) ?? events.first
+  }
+
+  private func enabled(_ action: Action<LabMachine>, _ kind: EnabledAction.Kind, at machine: MachineID) -> EnabledAction
+  {
+    EnabledAction(
+      kind: kind, actor: deployment.name(of: machine), code: ActionCode.text(of: action, in: cluster),
+      isRunning: cluster[machine].isRunning)
+  }
+
+  // MARK: What can come from outside
+
+  package var inputs: [EnabledAction] { triggers + timers + signals }
+
+  private var triggers: [EnabledAction] {
+    guard let start = graph.workflow.start, graph.isStartedByLoad(start) else { return [] }
+    let root = RootNumber.load(number).root
+    return [input(.trigger(key: graph.label(ofRoot: root)), .trigger(root: root), at: start)]
+  }
+
+  private var timers: [EnabledAction] {
+    graph.handlerIDs.compactMap { handler in
+      let node = graph[handler].node
+      let kinds = graph[handler].triggers.compactMap { trigger -> Bool? in
+        switch trigger {
+        case .every: true
+        case .cron: false
+        case .rpc, .channel, .start: nil
+        }
+      }
+      guard let isDurable = kinds.first, number <= RootNumber.mostTicks else { return nil }
+      let firing = TimerFiring(
+        node: node, handler: handler, root: RootNumber.tick(handler, number).root, isDurable: isDurable)
+      return input(.tick, .tick(firing), at: node)
+    }
+  }
+
+  /// A signal for each workflow that is under way, whether or not somebody waits for it yet: one that comes too early
+  /// is what designs forget.
+  private var signals: [EnabledAction] {
+    let routes = SignalRoutes(graph)
+    let running = execution.judge.progress().filter { !$0.isComplete }.map(\.root)
+    var seen: Set<NameID> = []
+    return graph.steps.flatMap { step -> [EnabledAction] in
+      guard case .wait(let wait) = step.verb, case .signal(let name) = wait.subject, seen.insert(name).inserted,
+        let target = routes.target(of: name, from: graph[step.handler].node)
+      else { return [] }
+      return running.prefix(20).map { root in
+        let signal = Signal(fromOutside: name, root: root, id: UInt64(number))
+        return input(.signal(graph[name], key: graph.label(ofRoot: root)), .signal(signal), at: target)
+      }
+    }
+  }
+
+  private func input(_ kind: EnabledAction.Kind, _ operation: NodeOperation, at node: NodeID) -> EnabledAction {
+    let machine = deployment.machine(of: node)
+    return enabled(.invoke(machine, operation), kind, at: machine)
+  }
+
+  /// Behind every number that the load has used, and every input before this one.
+  private var number: Int {
+    (execution.load.isEven ? execution.load.count : 2 * Load.mostTriggers) * max(1, mostTimers) + execution.inputs + 1
+  }
+  private var mostTimers: Int {
+    graph.handlers.map { handler in handler.triggers.count { $0.isTimer } }.max() ?? 1
+  }
+}

@@ -1,0 +1,301 @@
+import ClusterModel
+package import GraphNodes
+import LabWorld
+import Primitives
+package import ProgressGraph
+package import Properties
+package import Results
+import Simulation
+
+/// A run in progress with everything that is told about it: a state that can be copied and gone on from.
+package struct LabTrack: Sendable {
+  package private(set) var execution: Execution
+  package private(set) var trace: TraceRecorder
+  /// Those of the last action; the branch has the earlier ones.
+  package private(set) var latestEvents: [TraceEvent] = []
+  package private(set) var tally: WorkTally
+  package private(set) var commits: CommitTally
+  package private(set) var traffic: TrafficWriter
+  package private(set) var troubles = TroubleTally()
+
+  init(_ deployment: Deployment, _ plan: RunPlan, _ options: RunOptions) {
+    execution = Execution(
+      deployment, load: plan.load, faults: plan.faults, choices: plan.choices, seed: options.seed)
+    trace = TraceRecorder(deployment)
+    tally = WorkTally(deployment)
+    commits = CommitTally(deployment)
+    traffic = TrafficWriter(deployment)
+  }
+
+  package var step: Int { execution.simulator.steps }
+
+  /// Does one action; false once nothing is left to do.
+  package mutating func advance() -> Bool {
+    guard let action = execution.advance() else { return false }
+    let simulator = execution.simulator
+    trace.record(action, simulator.events, simulator.interferences, step: simulator.steps, at: simulator.now)
+    latestEvents = trace.takeEvents()
+    troubles.record(latestEvents)
+    tally.record(simulator.events)
+    commits.record(simulator.events)
+    traffic.record(action, simulator.events, in: simulator.cluster, RunStep(simulator.steps, at: simulator.now))
+    return true
+  }
+
+  /// False, with nothing changed, where it has no meaning here.
+  package mutating func apply(_ intervention: Intervention) -> Bool {
+    execution.carryOut(intervention)
+  }
+}
+
+/// One branch: a run from the start to its tip, with snapshots to return to.
+package struct LabBranch: Sendable {
+  /// What makes it another run than every other.
+  package enum Beginning: Sendable {
+    case run(RunPlan)
+    /// Something done to another branch at a step of it.
+    case fork(LabPoint, Intervention)
+  }
+
+  package var name: String
+  /// Left out of lists; nothing of it is lost.
+  package var isDeleted = false
+  package let beginning: Beginning
+  /// What was done by hand on the way here, in order; the last one began this branch.
+  package let interventions: [(step: Int, saved: SavedIntervention)]
+  /// What other versions made of it, where that was something else; the oldest first.
+  package var earlier: [RunOutcome] = []
+  package let chronology: Chronology
+  package let trace: [TraceEvent]
+  package let commits: [LogCommit]
+  let marks: [BranchSummary.Mark]
+  package let traffic: Traffic
+  /// The messages that were lost, in the order of their ends.
+  package let losses: [Passage]
+  package let logTraffic: LogTraffic
+  package let activity: Activity
+  package let anomalyMap: AnomalyMap
+  package let judgement: Judgement
+  package let coverage: SearchCoverage
+  /// Nil for a load that is not charted.
+  package let load: LoadReport?
+  package let tip: Int
+  /// At the tip.
+  package let stateHash: UInt64
+  /// True when the bound on steps cut it before it settled.
+  package let isCut: Bool
+  /// After how many steps it was clear that the run never comes to rest; nil for one that does, or may.
+  package let endlessAfter: Int?
+  private let codes: [String]
+  /// `clean`, or its anomalies, as in `DUP charge`.
+  package let outcome: String
+  /// By step, the first one at step 0. A snapshot at the step of a fork stands behind the intervention.
+  private let snapshots: [LabTrack]
+  /// The steps at which this branch, and the branches it came from, left the one before; in order.
+  private let forks: [Int]
+
+  /// Runs are cut here: about what a person can look through.
+  package static let stepLimit = 100_000
+  /// The same for a run that is looked at through its charts.
+  package static func stepLimit(with load: Load) -> Int { load.isCharted ? 600_000 : stepLimit }
+
+  /// The most snapshots of a branch, forks aside; when it has more, every second one goes.
+  private static let snapshotLimit = 64
+
+  /// Runs to the end from `start`, which is at step 0, or at the fork with the intervention applied.
+  ///
+  /// - Parameter parent: the branch it leaves; the steps before the fork are its steps.
+  private init(
+    name: String, _ beginning: Beginning, from start: LabTrack, of parent: LabBranch? = nil,
+    by saved: SavedIntervention? = nil
+  ) {
+    self.name = name
+    self.beginning = beginning
+    var snapshots = parent?.snapshots.filter { $0.step < start.step } ?? []
+    snapshots.append(start)
+    let forks = (parent?.forks.filter { $0 < start.step } ?? []) + [start.step]
+    var commits = parent?.commits.filter { $0.step <= start.step } ?? []
+    let inherited = parent?.interventions.filter { $0.step <= start.step } ?? []
+    interventions = inherited + (saved.map { [(start.step, $0)] } ?? [])
+    var chronology = parent?.chronology.prefix(through: start.step) ?? Chronology(start.execution.deployment)
+    var logTraffic = parent?.logTraffic.prefix(through: start.step, in: start.execution.deployment) ?? LogTraffic()
+    var activity = parent?.activity.prefix(through: start) ?? Activity()
+    var track = start
+    var trace = Array(parent?.trace.prefix(start.trace.taken) ?? [])
+    var interval = Self.firstInterval(
+      machines: start.execution.deployment.machineCount
+        + (start.execution.load.isCharted ? start.execution.load.count : 0))
+    while track.step < LabBranch.stepLimit(with: start.execution.load), track.advance() {
+      trace += track.latestEvents
+      chronology.record(track.execution)
+      logTraffic.record(track.execution)
+      activity.record(track)
+      commits += track.commits.advanced.map { LogCommit(step: track.step, log: $0) }
+      guard track.step % interval == 0 else { continue }
+      snapshots.append(track)
+      if snapshots.count > Self.snapshotLimit + forks.count {
+        interval *= 2
+        let keptInterval = interval
+        // Every fork's own snapshot stays: a run from before it would go on without what was done there.
+        snapshots = snapshots.filter { $0.step % keptInterval == 0 || forks.contains($0.step) }
+      }
+    }
+    (self.snapshots, self.forks, self.commits, self.chronology) = (snapshots, forks, commits, chronology)
+    (self.logTraffic, self.activity) = (logTraffic, activity)
+    tip = track.step
+    load = track.execution.load.isCharted ? track.execution.loadReport : nil
+    stateHash = track.execution.stateHash
+    self.trace = trace
+    // Under load, failures would cover the whole timeline; the charts show them.
+    let marksFailures = load == nil
+    marks = trace.filter { $0.kind.isMark && (marksFailures || $0.kind != .failure) }.map {
+      BranchSummary.Mark(step: $0.step, kind: $0.kind)
+    }
+    traffic = track.traffic.traffic
+    losses = traffic.passages.filter { Journey($0).loss != nil }.sorted {
+      $0.ended?.number ?? 0 < $1.ended?.number ?? 0
+    }
+    let end = Self.end(of: track.execution)
+    judgement = end.judgement
+    anomalyMap = AnomalyMap(judgement, trace: trace, tip: tip, in: start.execution.deployment)
+    endlessAfter = end.isEndless ? end.simulator.steps : nil
+    coverage = track.execution.coverage
+    isCut = track.execution.rest == nil
+    codes = judgement.outcome.map(\.rawValue)
+    outcome = judgement.words(in: start.execution.deployment.graph)
+  }
+
+  /// Steps between snapshots, a power of two. A snapshot costs by the size of design and load, a step does not.
+  private static func firstInterval(machines: Int) -> Int {
+    var interval = 32
+    while interval < min(machines / 2, 2_048) { interval *= 2 }
+    return interval
+  }
+
+  /// A run that was cut may be one that is busy for ever. Whether it is shows behind the steps that are kept, and then
+  /// it is judged as such, like everywhere else; a run that comes to rest behind them stays undecided.
+  package static func end(of run: Execution) -> Execution {
+    guard run.rest == nil, run.patience != nil else { return run }
+    var ahead = run
+    while ahead.simulator.steps < judgedSteps, ahead.advance(pace: { .goOn }) != nil {}
+    return ahead.isEndless ? ahead : run
+  }
+
+  /// Beyond the patience with usual loads.
+  private static let judgedSteps = 500_000
+
+  /// A run from the start.
+  package init(_ plan: RunPlan, name: String, _ options: RunOptions, in deployment: Deployment) {
+    self.init(name: name, .run(plan), from: LabTrack(deployment, plan, options))
+  }
+
+  /// The branch on which something is done at a point of this one; nil where it has no meaning there.
+  ///
+  /// - Parameters:
+  ///   - state: the run at that step; found where it is not given.
+  ///   - saved: what was done at first, where this does it again: a later version may come closer to that.
+  package func fork(
+    _ point: LabPoint, _ intervention: Intervention, name: String, in deployment: Deployment,
+    from state: LabTrack? = nil, redoing saved: SavedIntervention? = nil
+  ) -> LabBranch? {
+    var start = state ?? track(at: point.step, from: nil)
+    let saved = saved ?? SavedIntervention(intervention, on: start, at: chronology.anchor(of: point.step))
+    guard start.apply(intervention) else { return nil }
+    return LabBranch(name: name, .fork(point, intervention), from: start, of: self, by: saved)
+  }
+
+  /// This run with what somebody did to another one.
+  package func redoing(_ interventions: [SavedIntervention], in deployment: Deployment) throws(Obstacle) -> LabBranch {
+    var branch = self
+    for saved in interventions {
+      let point = LabPoint(branch: 0, step: saved.anchor.map(branch.step) ?? branch.tip)
+      let intervention = try branch.intervention(like: saved, at: point.step)
+      branch = branch.fork(point, intervention, name: name, in: deployment) ?? branch
+    }
+    return branch
+  }
+
+  /// The same load, faults and choices are the same run, whatever they are called.
+  package func isRun(of plan: RunPlan) -> Bool {
+    guard case .run(let own) = beginning else { return false }
+    return own.load == plan.load && own.faults == plan.faults && own.choices == plan.choices
+  }
+
+  package func isFork(at point: LabPoint, with intervention: Intervention) -> Bool {
+    guard case .fork(point, let own) = beginning else { return false }
+    return own == intervention
+  }
+
+  package func hasFork(at step: Int) -> Bool { forks.contains(step) }
+
+  package var origin: LabPoint? {
+    switch beginning {
+    case .run: nil
+    case .fork(let point, _): point
+    }
+  }
+
+  package var listed: BranchSummary {
+    let summary =
+      switch beginning {
+      case .run(let plan): plan.faults.map(\.text).joined(separator: " ")
+      case .fork(_, let intervention): intervention.text
+      }
+    var listed = BranchSummary(
+      name: name, origin: origin, tip: tip, summary: summary, codes: codes, marks: marks, isDeleted: isDeleted)
+    listed.earlier = earlier
+    listed.outcome = outcome
+    listed.instants = chronology.instants
+    return listed
+  }
+
+  /// The run at its tip, where it knows that nothing is left to do.
+  package var finished: Execution {
+    var end = track(at: tip, from: nil)
+    if !isCut { _ = end.advance() }
+    return end.execution
+  }
+
+  /// Shows every state of this branch, from its first step on, until `visit` has seen enough.
+  package func walk(_ visit: (LabTrack) -> Pace) {
+    var track = snapshots[0]
+    var next = 1
+    while visit(track) == .goOn, track.step < tip, track.advance() {
+      // At the step of a fork the snapshot has the injected fault, and the track does not.
+      guard next < snapshots.count, snapshots[next].step == track.step else { continue }
+      track = snapshots[next]
+      next += 1
+    }
+  }
+
+  /// The run at a step of this branch, 0...tip.
+  ///
+  /// - Parameter nearby: a track of this branch to go on from where it is nearer than every snapshot.
+  package func track(at step: Int, from nearby: LabTrack?) -> LabTrack {
+    precondition((0...tip).contains(step), "a step outside of the branch")
+    var track = snapshots.last { $0.step <= step } ?? snapshots[0]
+    if let nearby, nearby.step <= step, nearby.step > track.step { track = nearby }
+    while track.step < step, track.advance() {}
+    return track
+  }
+}
+
+extension Judgement {
+  /// What went wrong and with what: a cure may help against one of two things that are doubled.
+  fileprivate func words(in graph: Graph) -> String {
+    var seen: Set<String> = []
+    let words = anomalies.map { "\($0.code.rawValue) \($0.subject.name(in: graph))" }
+      .filter { seen.insert($0).inserted }
+    return words.isEmpty ? "clean" : words.joined(separator: " + ")
+  }
+}
+
+extension TraceEvent.Kind {
+  /// True for what a branch is remembered by: it has a mark on the timeline.
+  fileprivate var isMark: Bool {
+    switch self {
+    case .fault, .recovery, .anomaly, .failure: true
+    case .effect, .message, .timer, .log, .note: false
+    }
+  }
+}

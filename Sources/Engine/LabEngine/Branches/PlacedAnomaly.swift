@@ -1,0 +1,74 @@
+import GraphNodes
+import Primitives
+public import ProgressGraph
+import Properties
+import Results
+
+/// The anomalies of one code about one subject, at the place where people look for them.
+public struct PlacedAnomaly: Equatable, Sendable {
+  public let place: Edge.End
+  public let code: AnomalyCode
+  /// Nil where it is about the work of the place as a whole.
+  public let effect: String?
+  public internal(set) var isViolation: Bool
+  /// The first at which it can be seen.
+  public internal(set) var step: Int
+  /// Of DUP: the most applications for one key.
+  public internal(set) var applications: Int
+}
+
+/// Where the anomalies of a branch are, and from when on.
+package struct AnomalyMap: Sendable {
+  /// Violations first.
+  private var anomalies: [PlacedAnomaly] = []
+  /// By effect: the steps at which it was applied more often than ever before. For look-up.
+  private var repeats: [String: [(step: Int, count: Int)]] = [:]
+
+  private struct Identity: Hashable {
+    let place: Edge.End
+    let code: AnomalyCode
+    let effect: String?
+  }
+
+  init(_ judgement: Judgement, trace: [TraceEvent], tip: Int, in deployment: Deployment) {
+    let violating = judgement.violations.compactMap {
+      if case .anomaly(let anomaly) = $0.cause { anomaly } else { nil }
+    }
+    var positions: [Identity: Int] = [:]
+    for (rank, anomaly) in (violating + judgement.anomalies).enumerated() {
+      let effect = if case .effect(let name) = anomaly.subject { deployment.graph[name] } else { String?.none }
+      let identity = Identity(place: Self.place(of: anomaly, in: deployment), code: anomaly.code, effect: effect)
+      if let known = positions[identity] {
+        anomalies[known].step = min(anomalies[known].step, anomaly.step)
+        continue
+      }
+      positions[identity] = anomalies.count
+      anomalies.append(
+        PlacedAnomaly(
+          place: identity.place, code: anomaly.code, effect: effect, isViolation: rank < violating.count,
+          step: min(anomaly.step, tip), applications: anomaly.count))
+    }
+    for event in trace {
+      guard case .repeated(let count, _) = event.detail, case .name(let effect) = event.subject else { continue }
+      if count > repeats[effect]?.last?.count ?? 0 { repeats[effect, default: []].append((event.step, count)) }
+    }
+  }
+
+  package func anomalies(at step: Int) -> [PlacedAnomaly] {
+    anomalies.filter { $0.step <= step }.map { anomaly in
+      var anomaly = anomaly
+      if let count = anomaly.effect.flatMap({ repeats[$0] })?.last(where: { $0.step <= step })?.count {
+        anomaly.applications = count
+      }
+      return anomaly
+    }
+  }
+
+  private static func place(of anomaly: Anomaly, in deployment: Deployment) -> Edge.End {
+    let graph = deployment.graph
+    var node = anomaly.handler.map { graph[$0].node } ?? graph.workflow.start ?? NodeID(0)
+    if case .node(let subject) = anomaly.subject { node = subject }
+    if case .channel(let channel) = anomaly.subject, channel != deployment.engine { return .channel(channel) }
+    return deployment.owner(of: deployment.machine(of: node)) ?? .node(node)
+  }
+}

@@ -1,0 +1,120 @@
+import ClusterModel
+import GraphNodes
+import LabWorld
+import Primitives
+import ProgressGraph
+import Simulation
+
+/// What a person did to a run, so that it can be done again in another engine, or to another design.
+public struct SavedIntervention: Equatable, Sendable {
+  /// `Intervention.code`. Its numbers of messages and timers are those of the engine that wrote it.
+  public var code: String
+  /// What those numbers mean (`ActionName`). Nil where it has none, and in `headway.session/1`.
+  public var action: String?
+  /// When it was done. Nil in `headway.session/1`.
+  public var anchor: Anchor?
+
+  public init(code: String, action: String? = nil, anchor: Anchor? = nil) {
+    (self.code, self.action, self.anchor) = (code, action, anchor)
+  }
+}
+
+/// Why something that a person did cannot be done again.
+package struct Obstacle: Error {
+  package let reason: String
+
+  package init(reason: String) {
+    self.reason = reason
+  }
+}
+
+extension SavedIntervention {
+  /// - Parameter track: the run just before it is done.
+  init(_ intervention: Intervention, on track: LabTrack, at anchor: Anchor) {
+    let action = track.targets(of: intervention).first { $0.aimed == intervention }?.name
+    self.init(code: intervention.code, action: action, anchor: anchor)
+  }
+
+  /// The same in a run where instants, messages and timers have other numbers.
+  ///
+  /// - Parameter track: that run at the same moment.
+  func intervention(on track: LabTrack) throws(Obstacle) -> Intervention {
+    let graph = track.execution.deployment.graph
+    let saved = try Intervention(reading: code, in: graph)
+    let now = track.execution.simulator.now
+    if case .fault(var fault) = saved, case .at(let due) = fault.point, let then = anchor?.instant, then <= due,
+      then != now
+    {
+      fault.point = .at(now + (due - then))
+      fault.text = FaultText(graph: graph).text(of: fault)
+      return .fault(fault)
+    }
+    guard let action else { return track.meant(byWordsOf: saved) }
+    guard let target = track.targets(of: saved).first(where: { $0.name == action }) else {
+      throw Obstacle(reason: "\(saved.text): this is not possible there any more")
+    }
+    return target.aimed
+  }
+}
+
+extension LabTrack {
+  /// Everything that an intervention of this kind could be aimed at now; nothing for one that names its own place.
+  fileprivate func targets(of intervention: Intervention) -> [(name: String, aimed: Intervention)] {
+    let cluster = execution.simulator.cluster
+    let targets: [(action: Action<LabMachine>, aimed: Intervention)]
+    switch intervention {
+    case .message(let fault, _, let text):
+      targets = cluster.inFlight.map(\.id).sorted { $0.serial < $1.serial }
+        .map { (.deliver($0), .message(fault, ActionCode.text(of: $0), text: text)) }
+    case .next(_, let text):
+      targets = execution.simulator.upcoming.map(\.action)
+        .map { ($0, .next(ActionCode.text(of: $0, in: cluster), text: text)) }
+    case .input(_, let text):
+      targets = inputs.compactMap { input in
+        ActionCode.action(input.code, in: cluster).map { ($0, .input(input.code, text: text)) }
+      }
+    case .withdraw(_, let text): return pendingFaults.map { ($0.name, .withdraw($0.position, text: text)) }
+    case .fault, .heal, .healAll, .quiet, .skipped: return []
+    }
+    let names = ActionName(deployment: execution.deployment, cluster: cluster).names(of: targets.map(\.action))
+    return zip(names, targets).map { ($0, $1.aimed) }
+  }
+
+  /// `headway.session/1` has no names of actions, but it calls a message `… from shop to pay`. Where its numbers mean
+  /// none on that way, the first one there is meant.
+  fileprivate func meant(byWordsOf saved: Intervention) -> Intervention {
+    guard case .message(let fault, _, let text) = saved else { return saved }
+    let deployment = execution.deployment
+    func place(_ machine: MachineID) -> String { deployment.place(of: machine).map(deployment.graph.name(of:)) ?? "" }
+    let onThatWay = execution.simulator.cluster.inFlight
+      .filter { text.hasSuffix(" from \(place($0.from)) to \(place($0.to))") }
+      .map { Intervention.message(fault, ActionCode.text(of: $0.id), text: text) }
+    return onThatWay.contains(saved) ? saved : onThatWay.first ?? saved
+  }
+
+  /// Named without their instants, which move with the moment at which they were planned.
+  private var pendingFaults: [(name: String, position: Int)] {
+    let positions = execution.pendingFaults
+    let names = positions.map { position in
+      var fault = execution.faults[position]
+      if case .at = fault.point { fault.point = .at(.start) }
+      return FaultText(graph: execution.deployment.graph).text(of: fault)
+    }
+    return Array(zip(ActionName.numbered(names), positions))
+  }
+}
+
+extension LabBranch {
+  /// The step of this branch at which something is done again; never before the branch began.
+  package func step(for anchor: Anchor) -> Int { max(origin?.step ?? 0, chronology.step(of: anchor)) }
+
+  /// What is to be done at this step to do the same again.
+  package func intervention(like saved: SavedIntervention, at step: Int) throws(Obstacle) -> Intervention {
+    var track = track(at: step, from: nil)
+    let intervention = try saved.intervention(on: track)
+    guard track.apply(intervention) else {
+      throw Obstacle(reason: "\(intervention.text) has no meaning there any more")
+    }
+    return intervention
+  }
+}

@@ -1,0 +1,91 @@
+package import Primitives
+package import ProgressGraph
+
+/// Sums over time in a bounded number of slots. When the run outgrows them, neighbours are joined.
+package struct Series: Equatable, Codable, Sendable {
+  /// So many slots cover the time of the load at first.
+  static let slots = 120
+
+  /// In microseconds.
+  package private(set) var slotLength: Int64
+  private(set) var sums: [Int64] = []
+  /// Nothing later is kept: a day of retries behind the load would leave one slot for the load itself.
+  private let limit: Int64
+
+  package init(for load: Load) {
+    let length = load.duration ?? .zero
+    slotLength = max(1_000, (length.microseconds - 1) / Int64(Self.slots) + 1)
+    limit = min(load.duration.map { $0 * 4 } ?? .forever, .hours(100 * 365 * 24)).microseconds
+  }
+
+  package mutating func add(at instant: SimInstant) {
+    if instant.microseconds < limit { sums[slot(of: instant.microseconds)] += 1 }
+  }
+
+  /// Adds the integral of a level.
+  package mutating func add(_ level: Int, from start: SimInstant, to end: SimInstant) {
+    var (time, end) = (start.microseconds, min(limit, end.microseconds))
+    while time < end, level > 0 {
+      let slot = slot(of: time)
+      let next = min(end, Int64(slot + 1) * slotLength)
+      sums[slot] = (.microseconds(sums[slot]) + SimDuration.microseconds(next - time) * Int64(level)).microseconds
+      time = next
+    }
+  }
+
+  /// A slot that lies within in part counts in part.
+  package func sum(in span: Range<SimInstant>) -> Double {
+    let (start, end) = (span.lowerBound.microseconds, span.upperBound.microseconds)
+    var (sum, slot) = (0.0, start / slotLength)
+    while slot < sums.count, slot * slotLength < end {
+      let overlap = min(end, (slot + 1) * slotLength) - max(start, slot * slotLength)
+      sum += Double(sums[Int(slot)]) * Double(overlap) / Double(slotLength)
+      slot += 1
+    }
+    return sum
+  }
+
+  private mutating func slot(of time: Int64) -> Int {
+    while time / slotLength >= 2 * Self.slots {
+      sums = stride(from: 0, to: sums.count, by: 2).map { first in
+        sums[first...].prefix(2).reduce(SimDuration.zero) { $0 + .microseconds($1) }.microseconds
+      }
+      slotLength *= 2
+    }
+    let slot = Int(time / slotLength)
+    if slot >= sums.count { sums += repeatElement(0, count: slot + 1 - sums.count) }
+    return slot
+  }
+}
+
+/// A number that stands until it changes, such as the length of a line.
+package struct Gauge: Sendable {
+  package private(set) var level = 0
+  package private(set) var most = 0
+  /// The level summed over time, up to its last change.
+  package private(set) var integral = SimDuration.zero
+  package private(set) var series: Series
+  private var since = SimInstant.start
+
+  package init(for load: Load) { series = Series(for: load) }
+
+  package mutating func set(_ level: Int, at now: SimInstant) {
+    series.add(self.level, from: since, to: now)
+    integral = integral + (now - since) * Int64(self.level)
+    (self.level, most, since) = (level, max(most, level), now)
+  }
+
+  package func closed(at now: SimInstant) -> Gauge {
+    var gauge = self
+    gauge.set(level, at: now)
+    return gauge
+  }
+}
+
+extension Load {
+  /// True for a load under which the lab shows charts, and counts time instead of steps.
+  package var isCharted: Bool { count >= 100 }
+
+  /// Nil for a burst, which is over long before its work is.
+  package var duration: SimDuration? { end >= .start + .seconds(1) ? end - .start : nil }
+}

@@ -1,0 +1,210 @@
+public import Primitives
+public import ProgressGraph
+package import Properties
+
+/// What was measured of one run under load (docs/load.md#measures).
+public struct LoadReport: Equatable, Codable, Sendable {
+  public struct Times: Equatable, Codable, Sendable {
+    public var mean, p50, p90, p99, longest: SimDuration
+
+    package init(mean: SimDuration, p50: SimDuration, p90: SimDuration, p99: SimDuration, longest: SimDuration) {
+      (self.mean, self.p50, self.p90) = (mean, p50, p90)
+      (self.p99, self.longest) = (p99, longest)
+    }
+  }
+
+  /// Triggers or attempts, by how they ended.
+  public struct Outcomes: Equatable, Codable, Sendable {
+    public var started = 0
+    public var inTime = 0
+    public var late = 0
+    public var refused = 0
+    public var timedOut = 0
+    public var failed = 0
+
+    package init(started: Int = 0, inTime: Int = 0, late: Int = 0, refused: Int = 0, timedOut: Int = 0, failed: Int = 0)
+    {
+      (self.started, self.inTime, self.late) = (started, inTime, late)
+      (self.refused, self.timedOut, self.failed) = (refused, timedOut, failed)
+    }
+
+    public var ended: Int { inTime + late + refused + timedOut + failed }
+  }
+
+  public struct Service: Equatable, Codable, Sendable {
+    public var outcomes: Outcomes
+    /// Of those that were answered.
+    public var latency: Times?
+
+    package init(outcomes: Outcomes, latency: Times? = nil) {
+      (self.outcomes, self.latency) = (outcomes, latency)
+    }
+  }
+
+  public struct Answers: Equatable, Codable, Sendable {
+    public var node: String
+    /// True for the triggers of a client or of the start, false for the attempts to call a node.
+    public var countsTriggers: Bool
+    public var isExpected: Bool
+    public var share: Double
+    public var within: SimDuration?
+    public var whole: Service
+    /// Indexed like `periodEnds`, by when they started.
+    public var periods: [Service]
+    /// Nil where nothing is left to judge.
+    public var judgedFrom: SimInstant?
+    public var judged: Outcomes
+    /// From when on enough were in time, until the load ended; never before `afterwards`.
+    public var servedFrom: SimInstant?
+    /// Nil where enough of those that are judged were in time.
+    public var overload: Overload?
+
+    package init(
+      node: String, countsTriggers: Bool, isExpected: Bool, share: Double, within: SimDuration? = nil, whole: Service,
+      periods: [Service], judgedFrom: SimInstant? = nil, judged: Outcomes, servedFrom: SimInstant? = nil,
+      overload: Overload? = nil
+    ) {
+      (self.node, self.countsTriggers, self.isExpected) = (node, countsTriggers, isExpected)
+      (self.share, self.within, self.whole) = (share, within, whole)
+      (self.periods, self.judgedFrom, self.judged) = (periods, judgedFrom, judged)
+      (self.servedFrom, self.overload) = (servedFrom, overload)
+    }
+  }
+
+  public struct Call: Equatable, Codable, Sendable {
+    public var from, to, step: String
+    /// Indexed like `periodEnds`: first attempts, and all that were sent.
+    public var meant, sent: [Int]
+    public var cached, shortCircuited: Int
+    /// How long callers waited, all together.
+    public var waited: SimDuration
+
+    package init(
+      from: String, to: String, step: String, meant: [Int], sent: [Int], cached: Int, shortCircuited: Int,
+      waited: SimDuration
+    ) {
+      (self.from, self.to, self.step) = (from, to, step)
+      (self.meant, self.sent, self.cached) = (meant, sent, cached)
+      (self.shortCircuited, self.waited) = (shortCircuited, waited)
+    }
+  }
+
+  public struct Node: Equatable, Codable, Sendable {
+    public var name: String
+    public var places: Int?
+    public var ended, refused, inVain, mostWaiting: Int
+    /// Places held, and the length of the line, summed over time.
+    public var busyTime, lineTime: SimDuration
+    /// How many had to wait for a place, for how long together, and each.
+    public var waited: Int
+    public var waitTime: SimDuration
+    public var wait: Times?
+
+    package init(
+      name: String, places: Int? = nil, ended: Int, refused: Int, inVain: Int, mostWaiting: Int, busyTime: SimDuration,
+      lineTime: SimDuration, waited: Int, waitTime: SimDuration, wait: Times? = nil
+    ) {
+      (self.name, self.places, self.ended) = (name, places, ended)
+      (self.refused, self.inVain, self.mostWaiting) = (refused, inVain, mostWaiting)
+      (self.busyTime, self.lineTime, self.waited) = (busyTime, lineTime, waited)
+      (self.waitTime, self.wait) = (waitTime, wait)
+    }
+  }
+
+  public struct Channel: Equatable, Codable, Sendable {
+    public var name: String
+    public var stored, ended, refused, mostWaiting: Int
+    public var lineTime: SimDuration
+    /// The age that a waiting record reached at most.
+    public var oldest: SimDuration
+    /// The longest time, afterwards, without a moment at which nothing waited.
+    public var undrained: SimDuration
+    public var drains: SimDuration?
+    public var overload: Overload?
+
+    package init(
+      name: String, stored: Int, ended: Int, refused: Int, mostWaiting: Int, lineTime: SimDuration, oldest: SimDuration,
+      undrained: SimDuration, drains: SimDuration? = nil, overload: Overload? = nil
+    ) {
+      (self.name, self.stored, self.ended) = (name, stored, ended)
+      (self.refused, self.mostWaiting, self.lineTime) = (refused, mostWaiting, lineTime)
+      (self.oldest, self.undrained, self.drains) = (oldest, undrained, drains)
+      self.overload = overload
+    }
+  }
+
+  public enum Overload: String, Codable, Sendable {
+    /// The same load was borne before the fault or the spike, and the system does not come back.
+    case metastable
+    /// It comes back, later than the file allows.
+    case slowRecovery = "slow recovery"
+    case tooMuchLoad = "too much load"
+  }
+
+  /// As a file says it.
+  public var load: String
+  public var triggers: Int
+  /// What the charts cover: the time of the load, or of a burst the whole run.
+  public var span: SimDuration
+  /// When the last work ended.
+  public var length: SimDuration
+  /// When the last fault was over and the last part of the load had begun; nil where a fault has no end.
+  public var afterwards: SimInstant?
+  /// The load's time, cut where faults begin and end and where its parts change.
+  public var periodEnds: [SimInstant]
+  public var answers: [Answers]
+  public var calls: [Call]
+  public var nodes: [Node]
+  public var channels: [Channel]
+  public var charts: [LoadChart]
+
+  package init(
+    load: String, triggers: Int, span: SimDuration, length: SimDuration, afterwards: SimInstant? = nil,
+    periodEnds: [SimInstant], answers: [Answers], calls: [Call], nodes: [Node], channels: [Channel], charts: [LoadChart]
+  ) {
+    (self.load, self.triggers, self.span) = (load, triggers, span)
+    (self.length, self.afterwards, self.periodEnds) = (length, afterwards, periodEnds)
+    (self.answers, self.calls, self.nodes) = (answers, calls, nodes)
+    (self.channels, self.charts) = (channels, charts)
+  }
+
+  /// Those that the file expects, or else those of the start.
+  public var mainAnswers: [Answers] { Array(answers.prefix(max(1, answers.count(where: \.isExpected)))) }
+
+  public var isOverloaded: Bool {
+    mainAnswers.contains { $0.overload != nil } || channels.contains { $0.overload != nil }
+  }
+}
+
+/// One measure of one place over time.
+public struct LoadChart: Equatable, Codable, Sendable {
+  public enum Kind: String, Codable, Sendable {
+    case inTime = "in time"
+    case waiting, busy
+  }
+
+  public let place: Edge.End
+  public let name: String
+  public let kind: Kind
+  let series: Series
+  /// What `series` is a part of: all that started, or so many places.
+  var whole: Series?
+  var places = 1
+
+  package init(place: Edge.End, name: String, kind: Kind, series: Series, whole: Series? = nil, places: Int = 1) {
+    (self.place, self.name, self.kind) = (place, name, kind)
+    (self.series, self.whole, self.places) = (series, whole, places)
+  }
+
+  /// A share of one, or the mean length of a line. Nil where nothing started.
+  public func value(in span: Range<SimInstant>) -> Double? {
+    let whole = whole?.sum(in: span) ?? Double(places) * Double((span.upperBound - span.lowerBound).microseconds)
+    return whole > 0 ? series.sum(in: span) / whole : nil
+  }
+
+  /// For so many equal parts of the time from the start on.
+  public func values(_ count: Int, over length: SimDuration) -> [Double?] {
+    func edge(_ part: Int) -> SimInstant { .start + .microseconds((length * Int64(part)).microseconds / Int64(count)) }
+    return (0..<count).map { value(in: edge($0)..<edge($0 + 1)) }
+  }
+}

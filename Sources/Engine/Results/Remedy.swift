@@ -1,0 +1,73 @@
+public import Primitives
+package import ProgressGraph
+
+/// One key of a graph file with a new value, and the node, channel, reader or step that it belongs to.
+public enum Remedy: Hashable, Codable, Sendable {
+  case node(String, NodeSetting)
+  case channel(String, ChannelSetting)
+  case reader(node: String, channel: String, ReaderSetting)
+  case step(StepName, StepSetting)
+
+  public enum NodeSetting: Hashable, Codable, Sendable {
+    case idempotent, transactional, durable, acceptsKeys, ackAfter, ackAtEnd, durableTimer, exactlyOnce, parkPoison
+    case retry(Int)
+    case pauseWhenExhausted
+    case serial(field: String)
+    case dedupWindow(SimDuration)
+    case transactionTimeout(SimDuration)
+    case maxRuntime(SimDuration)
+    case maxWaiting(Int)
+    case maxWait(SimDuration)
+    case concurrency(Int)
+    /// For all of its calls.
+    case retryBudget(percent: Int)
+    case breaker(SimDuration)
+    case noRetry, fullJitter
+  }
+
+  public enum ChannelSetting: Hashable, Codable, Sendable {
+    case fifo, defaultLog, upsert
+    case longerLease(SimDuration)
+    case finiteLease(SimDuration)
+    case maxHold(SimDuration)
+    case dedup(SimDuration)
+    case retention(SimDuration)
+    case commitInterval(SimDuration)
+  }
+
+  public enum ReaderSetting: Hashable, Codable, Sendable {
+    case partialRecord, commitRecord, startEarliest, deadLetters
+    case maxDeliveries(Int)
+    case backoff(SimDuration)
+  }
+
+  public enum StepSetting: Hashable, Codable, Sendable {
+    case key, version, recorded, reliable
+    /// In place of a key that triggers share, or that changes with every attempt.
+    case betterKey
+    case orderingKey(field: String)
+    /// Extra attempts, nil for ever: for a call that has none, and for one that has too few.
+    case retry(Int?)
+    case moreRetries(Int?)
+    case noRetry
+    case longerTimeout(SimDuration)
+    case shorterTimeout(SimDuration)
+  }
+}
+
+/// A step, with the names by which people find it in the file.
+public struct StepName: Hashable, Codable, Sendable {
+  public let id: StepID
+  /// `pay`, or `pay.refund` for one of several handlers.
+  public let handler: String
+  public let label: String
+
+  public init(_ id: StepID, handler: String, label: String) {
+    (self.id, self.handler, self.label) = (id, handler, label)
+  }
+
+  package init(_ id: StepID, in graph: Graph) {
+    let handler = graph[graph[id].handler]
+    self.init(id, handler: graph[handler.node].name + (handler.name.map { ".\($0)" } ?? ""), label: graph[id].label)
+  }
+}

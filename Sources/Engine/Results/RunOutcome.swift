@@ -1,0 +1,18 @@
+/// What one version of the program made of a run.
+public struct RunOutcome: Equatable, Codable, Sendable {
+  public var engine: String
+  /// `clean`, or its anomalies; nil where the file did not keep it (`headway.session/1`).
+  public var outcome: String?
+  public var steps: Int
+
+  public init(engine: String, outcome: String?, steps: Int) {
+    (self.engine, self.outcome, self.steps) = (engine, outcome, steps)
+  }
+
+  public init(engine: String, codes: [String], steps: Int) {
+    self.init(engine: engine, outcome: codes.isEmpty ? "clean" : codes.joined(separator: " + "), steps: steps)
+  }
+
+  /// `DUP charge in 54 steps with 0.1.0`
+  public var words: String { "\(outcome.map { "\($0) in " } ?? "")\(steps) steps with \(engine)" }
+}

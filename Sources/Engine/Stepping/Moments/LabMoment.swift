@@ -1,0 +1,231 @@
+public import LabEngine
+public import LogPictures
+public import Primitives
+public import ProgressGraph
+public import Results
+
+/// What there is to see of a run at one step.
+///
+/// Owner: the session that made it; screens only read. Everything in it follows from the branch and the step alone, so
+/// that stepping forward and back shows the same again.
+public struct LabMoment: Equatable, Sendable {
+  public var step: Int
+  public var time: SimInstant
+  /// Indexed by `NodeID`.
+  public var nodes: [PlaceStatus]
+  /// Indexed by `ChannelID`.
+  public var channels: [PlaceStatus]
+  /// Every log: those of channels, then of tables, then journals.
+  public var logs: [LogStatus]
+  /// In the order in which they were sent.
+  public var inFlight: [Flight]
+  /// Those that this step lost.
+  public var lost: [Flight] = []
+  /// Those that can be seen by now, violations first.
+  public var anomalies: [PlacedAnomaly] = []
+  public var activeFaults: [ActiveFault]
+  /// Pairs of places of which the first cannot reach the second.
+  public var cuts: [Cut]
+  /// Expectations first, in the order of the file, then the anomalies seen so far.
+  public var properties: [PropertyStatus]
+  /// How far each trigger has come.
+  public var progress: [WorkflowReport]
+  /// Equal exactly if the states of the run are.
+  public var stateHash: UInt64 { fingerprint.value }
+  var fingerprint: OnDemand<UInt64>
+
+  public init(
+    step: Int, time: SimInstant, nodes: [PlaceStatus], channels: [PlaceStatus], logs: [LogStatus] = [],
+    inFlight: [Flight] = [], activeFaults: [ActiveFault] = [], cuts: [Cut] = [], properties: [PropertyStatus] = [],
+    progress: [WorkflowReport] = [], stateHash: UInt64 = 0
+  ) {
+    self.step = step
+    self.time = time
+    self.nodes = nodes
+    self.channels = channels
+    self.logs = logs
+    self.inFlight = inFlight
+    self.activeFaults = activeFaults
+    self.cuts = cuts
+    self.properties = properties
+    self.progress = progress
+    fingerprint = OnDemand(known: stateHash)
+  }
+
+  public subscript(_ place: Edge.End) -> PlaceStatus {
+    switch place {
+    case .node(let node): nodes[node.index]
+    case .channel(let channel): channels[channel.index]
+    }
+  }
+}
+
+/// A node or a channel at a moment.
+public struct PlaceStatus: Equatable, Sendable {
+  public enum Health: String, CaseIterable, Sendable {
+    case up, crashed, paused, down, slow
+  }
+  public var health: Health
+  /// A few words for the box in the drawing: `2 running`, `q:3`.
+  public var note: String
+  /// Nil where the load is not charted.
+  public var pressure: Pressure?
+  /// Of a node the attempts that run, of a channel the records that wait.
+  public var inHand = 0
+  /// Attempts of a node that ended well.
+  public var finished = 0
+  /// Messages of work that are on their way to a node.
+  public var inbox = 0
+  public var hasRestarted = false
+  /// Of a node with several.
+  public var instances: [Health] = []
+  /// True where infrastructure files leave something of it to a guess.
+  public var isGuessed = false
+  /// What the inspector lists, in order.
+  public var facts: [Fact] {
+    get { lines.value }
+    set { (lines.value, mayHaveChanged) = (newValue, true) }
+  }
+  private var lines: OnDemand<[Fact]>
+  /// False where the last step is known to have left the place alone.
+  private var mayHaveChanged: Bool
+
+  public init(health: Health = .up, note: String = "", facts: [Fact] = []) {
+    self.init(health: health, note: note, lines: OnDemand(known: facts), mayHaveChanged: true)
+  }
+
+  init(health: Health, note: String, lines: OnDemand<[Fact]>, mayHaveChanged: Bool) {
+    (self.health, self.note, self.lines, self.mayHaveChanged) = (health, note, lines, mayHaveChanged)
+  }
+
+  /// Whether the last step changed one of its facts.
+  public var hasChanged: Bool { mayHaveChanged && facts.contains { $0.before != nil } }
+
+  public static func == (left: PlaceStatus, right: PlaceStatus) -> Bool {
+    left.health == right.health && left.note == right.note && left.pressure == right.pressure
+      && left.lines == right.lines
+  }
+
+  public subscript(key: Fact.Key) -> Fact? { facts.first { $0.key == key } }
+}
+
+/// A replicated log at a moment.
+public struct LogStatus: Equatable, Sendable {
+  /// The channel or node whose log it is; nil for that of the durable-execution engine.
+  public var place: Edge.End?
+  /// `orders`, `pay/journal`: how faults name it.
+  public var name: String
+  /// The protocol that runs, as files name it.
+  public var runs: String
+  public var picture: LogPicture { details.picture.value }
+  /// One step earlier; nil at the first step.
+  public var before: LogPicture? { details.before.value }
+  /// How a fault names the machine of each row of the picture; nil for what never fails.
+  public var targets: [FaultTarget?] { details.targets.value }
+  /// How far each consumer of a topic has come.
+  public var consumers: [String] { details.consumers.value }
+  public var machines: [Machine] { details.machines.value }
+  /// The latest ones, the oldest first.
+  public var messages: [ReplicaMessage] { details.messages.value }
+  /// True while its machines talk or write.
+  public var isReplicating = false
+  private let details: Details
+
+  public struct Machine: Equatable, Sendable {
+    public let id: MachineID
+    public let name: String
+    public let health: PlaceStatus.Health
+  }
+
+  struct Details: Equatable, Sendable {
+    var picture: OnDemand<LogPicture>
+    var before: OnDemand<LogPicture?>
+    var targets: OnDemand<[FaultTarget?]>
+    var consumers: OnDemand<[String]>
+    var machines = OnDemand<[Machine]>(known: [])
+    var messages = OnDemand<[ReplicaMessage]>(known: [])
+  }
+
+  public init(
+    of place: Edge.End?, name: String, runs: String, picture: LogPicture, before: LogPicture? = nil,
+    targets: [FaultTarget?] = []
+  ) {
+    let details = Details(
+      picture: OnDemand(known: picture), before: OnDemand(known: before), targets: OnDemand(known: targets),
+      consumers: OnDemand(known: []))
+    self.init(of: place, name: name, runs: runs, details)
+  }
+
+  init(of place: Edge.End?, name: String, runs: String, _ details: Details) {
+    (self.place, self.name, self.runs, self.details) = (place, name, runs, details)
+  }
+}
+
+/// A way on which everything is lost.
+public struct Cut: Equatable, Sendable {
+  public var from: Edge.End
+  public var to: Edge.End
+
+  public init(from: Edge.End, to: Edge.End) {
+    self.from = from
+    self.to = to
+  }
+}
+
+/// A message on its way along an edge of the graph.
+public struct Flight: Equatable, Sendable {
+  public var from: Edge.End
+  public var to: Edge.End
+  /// True for an answer: it travels against the edge that carried the request.
+  public var isReply: Bool
+  public var isDuplicate: Bool
+  /// How interventions name this message: the same as long as it is on its way, and no other message's.
+  public var code: String
+  public var journey = Journey(sent: 0)
+
+  public init(from: Edge.End, to: Edge.End, isReply: Bool = false, isDuplicate: Bool = false, code: String = "") {
+    self.code = code
+    self.from = from
+    self.to = to
+    self.isReply = isReply
+    self.isDuplicate = isDuplicate
+  }
+}
+
+/// An expectation or an anomaly at a moment.
+public struct PropertyStatus: Equatable, Sendable {
+  public enum Verdict: Sendable {
+    /// Nothing speaks against it so far; at the end of the run: it holds.
+    case holds
+    case violated
+    /// Only the end of the run decides it.
+    case open
+    /// An anomaly that violates no expectation.
+    case observed
+  }
+  public var name: String
+  public var verdict: Verdict
+  /// Why, in a few words; may be empty.
+  public var detail: String
+  /// The step that violated it.
+  public var step: Int?
+
+  public init(_ name: String, _ verdict: Verdict, detail: String = "", step: Int? = nil) {
+    self.name = name
+    self.verdict = verdict
+    self.detail = detail
+    self.step = step
+  }
+
+  /// How it stands at a step, since when, and why.
+  public func standing(at now: Int) -> String {
+    let place = step.map { " s\($0)" } ?? ""
+    let detail = detail.isEmpty ? "" : ": \(detail)"
+    return switch verdict {
+    case .holds: "held \(now) steps\(detail)"
+    case .open: "\(now) steps, not yet decided\(detail)"
+    case .violated: "broken\(place)\(detail)"
+    case .observed: "seen\(place)\(detail)"
+    }
+  }
+}

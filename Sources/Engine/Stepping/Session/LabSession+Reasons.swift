@@ -1,0 +1,134 @@
+import Checking
+import GraphNodes
+public import LabEngine
+import Primitives
+public import ProgressGraph
+import Properties
+public import Results
+import Simulation
+
+/// Questions that take more than a look: they execute the run again, and others like it.
+extension LabSession {
+  /// The steps that led to what somebody asks about; without lines where there is nothing to explain.
+  public func explain(_ riddle: Riddle, pace: () -> Pace = { .goOn }) -> Explanation {
+    let branch = branches[point.branch]
+    let explainer = Explainer(
+      deployment: deployment, seed: options.seed, recipe: recipe(of: point.branch), trace: branch.trace)
+    switch riddle {
+    case .property(let name):
+      let violations = branch.judgement.violations.filter { $0.expectation.name(in: deployment.graph) == name }
+      guard let first = violations.min(by: { $0.cause.step < $1.cause.step }) else {
+        return Explanation(.holds(name), lines: [])
+      }
+      let failure = SeenFailure(first.cause, in: deployment.graph)
+      var explanation = explainer.explain(failure, at: min(first.cause.step, branch.tip), called: name, pace: pace)
+      if failure.code != .overload { explanation.advice = advice(against: failure, pace: pace) }
+      return explanation
+    case .place(.node(let node)):
+      return explainer.explain(deployment.machine(of: node), at: moment.step, called: graph[node].name)
+    case .place(.channel(let channel)):
+      guard let broker = deployment.brokers[channel.index] else {
+        return Explanation(.wait(graph[channel].name), lines: [])
+      }
+      return explainer.explain(broker, at: moment.step, called: "\(graph[channel].name)/broker")
+    }
+  }
+
+  private func advice(against failure: SeenFailure, pace: () -> Pace) -> Advice {
+    let (branch, plan) = (branches[point.branch], recipe(of: point.branch).plan)
+    var search = RemedySearch(
+      graph: graph, load: plan.load, faults: plan.faults.map(\.text), choices: plan.choices, options: options,
+      budget: Lab.adviceBudget.finding, interventions: branch.interventions.map(\.saved))
+    return search.advice(against: [Advice.Symptom(failure.code, failure.subject)], steps: branch.tip, pace: pace)
+  }
+
+  /// What makes the run of a branch, from its beginning.
+  func recipe(of position: Int) -> RunRecipe {
+    switch branches[position].beginning {
+    case .run(let plan): return RunRecipe(plan: plan)
+    case .fork(let point, let intervention):
+      var recipe = recipe(of: point.branch)
+      // What was done on the other branch later than here is no part of this one.
+      recipe.deeds.removeAll { $0.step > point.step }
+      let instant = branches[point.branch].chronology.instant(of: point.step)
+      recipe.deeds.append(RunRecipe.Deed(step: point.step, instant: instant, intervention: intervention))
+      return recipe
+    }
+  }
+
+  /// The faults of the present branch: those it began with, then those that a person added.
+  public var faults: [Fault] {
+    let recipe = recipe(of: point.branch)
+    return recipe.plan.faults
+      + recipe.deeds.compactMap { if case .fault(let fault) = $0.intervention { fault } else { nil } }
+  }
+
+  // MARK: Shrinking
+
+  /// What shrinking came to.
+  public struct Shrinking: Equatable, Sendable {
+    public var code: AnomalyCode
+    public var subject: String
+    /// Faults and interventions before and after.
+    public var before: Int
+    public var after: Int
+
+    public init(code: AnomalyCode, subject: String, before: Int, after: Int) {
+      (self.code, self.subject, self.before, self.after) = (code, subject, before, after)
+    }
+  }
+
+  /// Reduces the run of the present branch to the fewest faults and interventions that show its first violation, and
+  /// shows that run, at the violation.
+  ///
+  /// - Returns: nil, with nothing changed, where nothing is violated or `pace` stopped it.
+  public mutating func shrink(pace: () -> Pace = { .goOn }) -> Shrinking? {
+    let whole = recipe(of: point.branch)
+    guard let failure = SeenFailure(branches[point.branch].judgement, in: deployment.graph),
+      let shrunk = whole.shrunk(to: failure, in: deployment, seed: options.seed, pace: pace)
+    else { return nil }
+    show(shrunk)
+    if let step = firstViolation { go(to: step) }
+    return Shrinking(code: failure.code, subject: failure.subject, before: whole.parts, after: shrunk.parts)
+  }
+
+  /// The run of the present branch in the fewest actions that show its first violation, as a file to be replayed.
+  ///
+  /// - Returns: nil where nothing is violated, or `pace` stopped it.
+  public func regression(
+    of loaded: LoadedGraph, pace: () -> Pace = { .goOn }
+  ) -> (run: RunFile, violation: ViolationReport)? {
+    guard let failure = SeenFailure(branches[point.branch].judgement, in: deployment.graph),
+      let file = recorded(of: loaded, pace: pace),
+      let shrunk = Lab.shrunk(file, to: failure, in: deployment, pace: pace)
+    else { return nil }
+    let violation = ViolationReport(
+      code: failure.code, subject: failure.subject, faults: file.faults, steps: shrunk.actions.count, isDeclared: false)
+    return (shrunk, violation)
+  }
+
+  /// The run of the present branch, to be saved; nil where this version would not come to it again.
+  public func recorded(of loaded: LoadedGraph, pace: () -> Pace = { .goOn }) -> RunFile? {
+    let recipe = recipe(of: point.branch)
+    var file = Lab.record(loaded, recipe, options, limit: LabBranch.stepLimit(with: recipe.plan.load), pace: pace)
+    guard !recipe.deeds.isEmpty else { return file }
+    file?.byHand = RunFile.ByHand(
+      faults: recipe.plan.faults.map(\.text), interventions: branches[point.branch].interventions.map(\.saved))
+    return file
+  }
+
+  /// The step that violates an expectation first; nil where all hold.
+  public var firstViolation: Int? {
+    let branch = branches[point.branch]
+    return branch.judgement.violations.map(\.cause.step).min().map { min(max(0, $0), branch.tip) }
+  }
+}
+
+extension ViolationCause {
+  fileprivate var step: Int {
+    switch self {
+    case .anomaly(let anomaly): anomaly.step
+    case .failure(let failure): failure.step
+    }
+  }
+}

@@ -1,0 +1,126 @@
+import LabEngine
+import Primitives
+import ProgressGraph
+import Results
+import Screen
+import Stepping
+
+/// The faults that the selected thing can suffer at the present moment. Whatever it is, the same key breaks it in the
+/// same way; what does not apply is listed with the reason.
+extension AppState {
+  func faultMenu() -> Menu {
+    let subject = faultSubject
+    var builder = FaultMenuBuilder(state: self)
+    switch subject.kind {
+    case .place(.node(let node)): builder.addFaults(of: node)
+    case .place(.channel(let channel)): builder.addFaults(of: channel)
+    case .edge(let edge): builder.addFaults(of: edge)
+    case .message(let flight): builder.addFaults(of: flight)
+    case .replica(let log, let row): builder.addFaults(of: log, row: row)
+    }
+    return Menu(title: "Break \(subject.name) at step \(moment.step)", items: builder.items)
+  }
+}
+
+/// Writes the lines of a fault menu and gives out their keys.
+struct FaultMenuBuilder {
+  let state: AppState
+  /// The first line of each way knows which it is.
+  private var lines: [(way: FaultWay?, item: Menu.Item)] = []
+  var items: [Menu.Item] { lines.map(\.item) }
+  var graph: Graph { state.graph }
+  var texts: FaultText { FaultText(graph: graph) }
+  /// The point as a graph file writes it.
+  var at: String { "at: \(faultTimeText(state.moment.time))" }
+
+  init(state: AppState) { self.state = state }
+
+  static let messageWays: [(way: FaultWay, word: String, fault: MessageFault)] = [
+    (.drop, "drop", .drop), (.duplicate, "duplicate", .duplicate), (.delay, "delay", .delay(by: .seconds(5))),
+    (.reorder, "reorder", .reorder),
+  ]
+
+  // MARK: Lines
+
+  /// A fault that strikes now, or a message fault that strikes the next one.
+  mutating func add(_ way: FaultWay?, _ label: String, _ text: String, _ kind: FaultKind, refusal: String? = nil) {
+    let fault = Fault(kind: kind, point: .at(state.moment.time), text: text)
+    add(way, label, detail: text, .fault(fault), refusal: refusal)
+  }
+
+  /// Ways that have no meaning for this thing.
+  mutating func refuse(_ ways: [FaultWay], because reason: String) {
+    for way in ways { add(way, way.words, detail: "", nil, refusal: reason) }
+  }
+
+  /// Adds a line. The first one of a way has its key; every other has the first digit or letter that is free, so that
+  /// it is two keys from the graph as well. The keys of the ways are never given to anything else.
+  mutating func add(
+    _ way: FaultWay?, _ label: String, detail: String, _ intervention: Intervention?, refusal: String? = nil
+  ) {
+    let isFirst = !lines.contains { $0.way == way }
+    let key = way.flatMap { isFirst ? state.keys.faultKeys[$0] : nil } ?? spareKey
+    let item = Menu.Item(
+      key: key, label: label, detail: detail, effect: intervention.map { .intervene($0) }, refusal: refusal)
+    lines.append((isFirst ? way : nil, item))
+  }
+
+  private var spareKey: Key? {
+    let taken = Set(lines.compactMap(\.item.key)).union(state.keys.faultKeys.values)
+    return "123456789abefgimtvABCDEFGHIJKLMNOPRSTUVWX".unicodeScalars.map { .character($0) }
+      .first { !taken.contains($0) }
+  }
+
+  /// The lines in the order of the ways that are everywhere, all others behind them.
+  mutating func sortByWay() {
+    let known = FaultWay.everywhere.compactMap { way in lines.first { $0.way == way } }
+    lines = known + lines.filter { line in !FaultWay.everywhere.contains { $0 == line.way } }
+  }
+
+  // MARK: What several things have in common
+
+  mutating func addHealing(of place: Edge.End, _ scope: HealScope) {
+    let isBroken =
+      state.moment.activeFaults.contains { $0.machine.place == place } || state.moment.cuts.contains { $0.to == place }
+    add(
+      .heal, "heal all that is broken here", detail: "heal \(scope.written)", .heal(scope),
+      refusal: isBroken ? nil : "nothing is broken here")
+  }
+
+  mutating func addPartitions(of place: Edge.End) {
+    let others = neighbours(of: place)
+    if others.isEmpty { refuse([.partition], because: "\(state.name(of: place)) is joined to nothing") }
+    for other in others { addPartition(place, other) }
+  }
+
+  mutating func addPartition(_ left: Edge.End, _ right: Edge.End) {
+    add(
+      .partition, "partition from \(state.name(of: right)) for 10s",
+      "{partition: [\(written(left)), \(written(right))], \(at), for: 10s}",
+      .partition(end(left), end(right), oneWay: false, for: .seconds(10)))
+  }
+
+  func neighbours(of place: Edge.End) -> [Edge.End] {
+    unique(graph.edges().compactMap { $0.from == place ? $0.to : $0.to == place ? $0.from : nil })
+      .filter { $0 != place }
+  }
+
+  func unique(_ places: [Edge.End]) -> [Edge.End] {
+    var found: [Edge.End] = []
+    for place in places where !found.contains(place) { found.append(place) }
+    return found
+  }
+
+  func end(_ place: Edge.End) -> FaultTarget {
+    switch place {
+    case .node(let node): .node(node)
+    case .channel(let channel): .channel(channel)
+    }
+  }
+
+  func written(_ place: Edge.End) -> String { texts.end(end(place)) }
+
+  func text(of word: String, on link: String) -> String {
+    word == "delay" ? "{delay: \(link), by: 5s, nth: 1}" : "{\(word): \(link), nth: 1}"
+  }
+}

@@ -1,0 +1,134 @@
+import LabEngine
+import Primitives
+import ProgressGraph
+import Screen
+import Stepping
+
+/// A fault of which what, where and when are picked one after the other.
+public struct FaultDraft: Sendable {
+  fileprivate var kind: PickedKind?
+  fileprivate var target: String?
+  /// Where the target is one, its steps are points.
+  fileprivate var node: NodeID?
+  fileprivate var point: String?
+
+  /// As a graph file writes it, as far as it is known.
+  fileprivate var text: String {
+    guard let kind else { return "{...}" }
+    let parts = ["\(kind.keyword): \(target ?? "...")", point ?? (target == nil ? "" : "..."), kind.rest]
+    return "{\(parts.filter { !$0.isEmpty }.joined(separator: ", "))}"
+  }
+
+  /// One answer earlier.
+  fileprivate var previous: FaultDraft { target == nil ? FaultDraft() : FaultDraft(kind: kind) }
+}
+
+private struct PickedKind: Sendable {
+  enum Target {
+    case machine, node, pair, link, step
+  }
+
+  let way: FaultWay
+  let keyword: String
+  let target: Target
+  let rest: String
+
+  init(_ way: FaultWay, _ keyword: String, _ target: Target, _ rest: String = "") {
+    (self.way, self.keyword, self.target, self.rest) = (way, keyword, target, rest)
+  }
+
+  static let all = [
+    Self(.crash, "crash", .machine), Self(.drop, "drop", .link), Self(.duplicate, "duplicate", .link),
+    Self(.delay, "delay", .link, "by: 5s"), Self(.reorder, "reorder", .link),
+    Self(.partition, "partition", .pair, "for: 10s"), Self(.refuse, "down", .node, "for: 10s"),
+    Self(.slow, "slow", .node, "by: 500ms, for: 10s"), Self(.pause, "pause", .machine, "for: 5s"),
+    Self(.poison, "poison", .step), Self(.stayDown, "crash", .machine, "restart: never"),
+    Self(.wipe, "crash", .machine, "disk: wipe"), Self(.clock, "skew", .node, "by: 30s, for: 10s"),
+  ]
+}
+
+extension AppState {
+  /// Asks the next question, or plans the fault.
+  mutating func pick(_ draft: FaultDraft) -> [Command] {
+    guard draft.point == nil else {
+      sentPrompts.append(Prompt(.planFault, text: draft.text))
+      notice = "planned \(draft.text) on a new branch; \(keys.keyName(of: .tip)) shows how it ends"
+      return (isAtEnd ? [.go(to: 0)] : []) + [.plan(draft.text)]
+    }
+    let (question, answers) = answers(to: draft)
+    let items = answers.enumerated().map { rank, answer in
+      let key = draft.kind == nil ? answer.draft.kind.flatMap { keys.faultKeys[$0.way] } : Self.digit(rank)
+      var item = Menu.Item(key: key, label: answer.label, detail: answer.draft.text, effect: .pick(answer.draft))
+      if draft.kind != nil { item.verbs = [Menu.Verb(key: .left, name: "back", effect: .pick(draft.previous))] }
+      if answer.draft.point != nil {
+        item.verbs.append(
+          Menu.Verb(key: .tab, name: "edit", effect: .prompt(Prompt(.planFault, text: answer.draft.text))))
+      }
+      return item
+    }
+    var menu = Menu(title: "\(question)  \(draft.text)", items: items)
+    // Beyond a screenful, typing a name is quicker than looking for it.
+    if items.count > 20 {
+      menu.filter = ""
+      for position in items.indices { menu.items[position].keyName = "" }
+    }
+    open(.menu(menu))
+    return []
+  }
+
+  /// Nothing is left to break there, so a fault is planned from the start.
+  private var isAtEnd: Bool { moment.step == history.tip }
+
+  private func answers(to draft: FaultDraft) -> (String, [(label: String, draft: FaultDraft)]) {
+    guard let kind = draft.kind else { return ("What?", PickedKind.all.map { ($0.way.words, FaultDraft(kind: $0)) }) }
+    guard let target = draft.target else {
+      let point = kind.target == .step ? "" : nil
+      return (
+        "Where?",
+        targets(kind.target).map { ($0, FaultDraft(kind: kind, target: $0, node: graph.node(named: $0), point: point)) }
+      )
+    }
+    return ("When?", points(of: draft).map { ($0, FaultDraft(kind: kind, target: target, point: $1)) })
+  }
+
+  private func targets(_ kind: PickedKind.Target) -> [String] {
+    let texts = FaultMenuBuilder(state: self)
+    let links = edges.filter { $0.from != $0.to }.map {
+      (from: texts.written($0.from), to: texts.written($0.to), edge: $0)
+    }
+    let all: [String] =
+      switch kind {
+      case .node: graph.nodes.map(\.name)
+      case .machine: graph.nodes.map(\.name) + graph.channels.map { "\($0.name)/broker" } + replicas
+      case .pair: links.map { "[\($0.from), \($0.to)]" }
+      case .link: links.flatMap { ["\($0.from) -> \($0.to)"] + ($0.edge.isAnswered ? ["\($0.to) -> \($0.from)"] : []) }
+      case .step: graph.stepIDs.map(texts.texts.path)
+      }
+    var seen: Set<String> = []
+    return all.filter { seen.insert($0).inserted }
+  }
+
+  private var replicas: [String] {
+    let logs =
+      graph.channels.map { ("\($0.name)/log", $0.log) } + graph.nodes.map { ("\($0.name)/journal", $0.journal) }
+    return logs.flatMap { name, log in (log?.layout.addresses ?? []).map { "\(name)/\($0)" } }
+  }
+
+  private func points(of draft: FaultDraft) -> [(label: String, text: String)] {
+    if draft.kind?.target == .link {
+      return zip(["next", "second", "third"], 1...).map { ("the \($0) message", "nth: \($1)") }
+    }
+    let now = isAtEnd ? .zero : moment.time - .start
+    let times = [SimDuration.zero, .milliseconds(10), .milliseconds(100), .seconds(1)].map { (now + $0).written }
+    var points = times.map { ("at \($0)", "at: \($0)") }
+    guard let node = draft.node, ["crash", "pause"].contains(draft.kind?.keyword) else { return points }
+    let steps = graph.stepIDs.filter { graph[graph[$0].handler].node == node }.map(FaultText(graph: graph).stepName)
+    points.insert(contentsOf: steps.map { ("after \($0)", "after: \($0)") }, at: 0)
+    return ["after", "during", "before"].map { ("\($0) its work", "\($0): work") } + points
+  }
+}
+
+extension Edge {
+  /// True where messages also travel against it.
+  var isAnswered: Bool { kind == .rpc && !isOneWay }
+}

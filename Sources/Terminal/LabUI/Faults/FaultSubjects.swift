@@ -1,0 +1,239 @@
+import LabEngine
+import LogPictures
+import Primitives
+import ProgressGraph
+import Stepping
+
+/// What each kind of thing can suffer.
+extension FaultMenuBuilder {
+  mutating func addFaults(of node: NodeID) {
+    let name = graph[node].name
+    let health = state.moment.nodes[node.index].health
+    let gone = health == .crashed ? "\(name) has crashed already" : nil
+    let still = gone ?? (health == .up || health == .slow ? nil : "\(name) is \(health.rawValue) already")
+    add(
+      .crash, "crash, back after 1s", "{crash: \(name), \(at)}", .crash(.node(node), restart: .seconds(1), disk: .keep),
+      refusal: gone)
+    addRestart(of: name, isDown: health == .crashed)
+    addInstances(of: node)
+    addPartitions(of: .node(node))
+    addHealing(of: .node(node), .node(name))
+    addMessageFaults(from: .node(node))
+    add(
+      .slow, "slow by 500ms for 10s", "{slow: \(name), \(at), by: 500ms, for: 10s}",
+      .slow(node, by: .milliseconds(500), for: .seconds(10)), refusal: gone)
+    add(
+      .clock, "clock jumps ahead by 30s, for 10s", "{skew: \(name), \(at), by: 30s, for: 10s}",
+      .skew(node, by: .seconds(30), for: .seconds(10)), refusal: gone)
+    refuse([.unsynced], because: "its database commits at once")
+    add(
+      .wipe, "crash, and the disk is gone", "{crash: \(name), \(at), disk: wipe}",
+      .crash(.node(node), restart: .seconds(1), disk: .wipe), refusal: gone)
+    add(
+      .stayDown, "crash for good", "{crash: \(name), \(at), restart: never}",
+      .crash(.node(node), restart: nil, disk: .keep), refusal: gone)
+    add(
+      .pause, "pause for 5s, then go on as if nothing happened", "{pause: \(name), \(at), for: 5s}",
+      .pause(.node(node), for: .seconds(5)), refusal: still)
+    add(
+      .refuse, "down for 10s: refuses all work", "{down: \(name), \(at), for: 10s}", .down(node, for: .seconds(10)),
+      refusal: still)
+    addPoison(of: node)
+    if let journal = graph[node].journal {
+      addReplicas(journal.layout, called: "\(name)/journal") { .journalReplica(node, $0) }
+    }
+    sortByWay()
+  }
+
+  /// What runs a table is the job that makes it from its source.
+  mutating func addFaults(of channel: ChannelID) {
+    let name = graph[channel].name
+    let isTable = graph[channel].kind == .table
+    let machine = isTable ? "the table's job" : "the broker"
+    let gone = state.moment.channels[channel.index].health == .crashed ? "\(name) has crashed already" : nil
+    add(
+      .crash, "crash \(machine), back after 1s", "{crash: \(name)/broker, \(at)}",
+      .crash(.channel(channel), restart: .seconds(1), disk: .keep), refusal: gone)
+    addRestart(of: "\(name)/broker", isDown: gone != nil)
+    addPartitions(of: .channel(channel))
+    addHealing(of: .channel(channel), .channel(name))
+    for (way, word, fault) in Self.messageWays {
+      add(
+        way, "\(word) the next record", text(of: word, on: name), .message(fault, .channel(channel)),
+        refusal: isTable ? "a table is read; it sends nothing" : nil)
+    }
+    refuse([.slow, .clock], because: "only nodes are slow or go by a clock")
+    refuse([.unsynced], because: "\(machine) has no disk; replicas of logs can fail to sync")
+    add(
+      .pause, "pause \(machine) for 5s", "{pause: \(name)/broker, \(at), for: 5s}",
+      .pause(.channel(channel), for: .seconds(5)), refusal: gone)
+    if let log = graph[channel].log {
+      addReplicas(log.layout, called: "\(name)/log") { .logReplica(channel, $0) }
+    }
+    sortByWay()
+  }
+
+  /// An edge through a channel has two ways: into the channel, and out of it.
+  mutating func addFaults(of edge: DrawnEdge) {
+    let ends = edge.hops.flatMap { [$0.from, $0.to] }.map(state.name)
+    refuse([.crash, .restart, .slow, .clock, .unsynced], because: "an edge is no machine; select \(ends[0])")
+    for hop in edge.hops {
+      let (from, to) = (written(hop.from), written(hop.to))
+      add(
+        .partition, "partition \(from) from \(to) for 10s", "{partition: [\(from), \(to)], \(at), for: 10s}",
+        .partition(end(hop.from), end(hop.to), oneWay: false, for: .seconds(10)))
+      add(
+        nil, "lose all from \(from) to \(to) for 10s, not the other way",
+        "{partition: \(from) -> \(to), \(at), for: 10s}",
+        .partition(end(hop.from), end(hop.to), oneWay: true, for: .seconds(10)))
+    }
+    let cut = edge.hops.first { hop in
+      state.moment.cuts.contains {
+        [$0.from, $0.to] == [hop.from, hop.to] || [$0.to, $0.from] == [hop.from, hop.to]
+      }
+    }
+    let hop = cut ?? edge.hops[0]
+    let link = HealScope.link(texts.name(end(hop.from)), texts.name(end(hop.to)))
+    add(
+      .heal, "heal it", detail: "heal \(link.written), both ways", .heal(link),
+      refusal: cut == nil ? "nothing is lost here" : nil)
+    for (way, word, fault) in Self.messageWays {
+      // What comes out of a channel is what its consumer sees.
+      for hop in edge.hops.reversed() {
+        let (from, to) = (written(hop.from), written(hop.to))
+        add(
+          way, "\(word) the next message to \(to)", text(of: word, on: "\(from) -> \(to)"),
+          .message(fault, .link(from: end(hop.from), to: end(hop.to))))
+      }
+    }
+    sortByWay()
+  }
+
+  mutating func addFaults(of flight: Flight) {
+    let name = state.words(for: flight)
+    let isLast = state.moment.inFlight.last { ($0.from, $0.to) == (flight.from, flight.to) } == flight
+    for (way, word, fault) in Self.messageWays {
+      let isAlone = way == .reorder && isLast ? "nothing follows it yet" : nil
+      let label = way == .delay ? "delay it by 5s" : way == .reorder ? "let the next one overtake it" : "\(word) it"
+      add(
+        way, label, detail: "\(word) the \(name)", .message(fault, flight.code, text: "\(word) the \(name)"),
+        refusal: isAlone)
+    }
+    addPartition(flight.from, flight.to)
+    refuse(
+      [.crash, .restart, .heal, .slow, .clock, .unsynced],
+      because: "a message is no machine; select \(state.name(of: flight.to))")
+    sortByWay()
+  }
+
+  /// A machine of a replicated log.
+  mutating func addFaults(of log: LogStatus, row: Int) {
+    let picture = log.picture.rows[row]
+    guard log.targets.indices.contains(row), let target = log.targets[row] else {
+      return refuse(FaultWay.everywhere, because: "this log is an ideal one, which never fails")
+    }
+    let address = texts.name(target)
+    let name = state.machineNames(address)
+    let gone = picture.isUp ? nil : "\(picture.name) is down already"
+    add(
+      .crash, "crash, back after 1s", "{crash: \(name), \(at)}", .crash(target, restart: .seconds(1), disk: .keep),
+      refusal: gone)
+    addRestart(of: address, isDown: !picture.isUp)
+    let others = log.targets.indices.filter { log.targets[$0] != target }
+    for other in others {
+      guard let there = log.targets[other] else { continue }
+      add(
+        .partition, "partition from \(log.picture.rows[other].name) for 10s",
+        "{partition: [\(name), \(texts.name(there))], \(at), for: 10s}",
+        .partition(target, there, oneWay: false, for: .seconds(10)))
+    }
+    add(
+      .heal, "heal all that is broken here", detail: "heal \(name)", .heal(.machine(address)),
+      refusal: picture.isUp && !picture.isPaused ? "it runs" : nil)
+    refuse(
+      [.drop, .duplicate, .delay, .reorder], because: "the messages of a log are many; a partition loses them all")
+    refuse([.slow, .clock], because: "only nodes are slow or go by a clock")
+    add(
+      .unsynced, "crash, and lose what is not synced", "{crash: \(name), \(at), disk: lose_unsynced}",
+      .crash(target, restart: .seconds(1), disk: .loseUnsynced), refusal: gone)
+    add(
+      .wipe, "crash, and the disk is gone", "{crash: \(name), \(at), disk: wipe}",
+      .crash(target, restart: .seconds(1), disk: .wipe), refusal: gone)
+    add(
+      .stayDown, "crash for good", "{crash: \(name), \(at), restart: never}", .crash(target, restart: nil, disk: .keep),
+      refusal: gone)
+    add(
+      .pause, "pause for 5s, then go on as if nothing happened", "{pause: \(name), \(at), for: 5s}",
+      .pause(target, for: .seconds(5)), refusal: gone ?? (picture.isPaused ? "it is paused already" : nil))
+    sortByWay()
+  }
+
+  // MARK: Parts
+
+  private mutating func addRestart(of name: String, isDown: Bool) {
+    add(
+      .restart, "restart now", detail: "heal \(name)", .heal(.machine(name)),
+      refusal: isDown ? nil : "it runs")
+  }
+
+  private mutating func addMessageFaults(from place: Edge.End) {
+    let callers = state.edges.filter { $0.to == place && $0.isAnswered }.map(\.from)
+    let targets = unique(state.edges.filter { $0.from == place }.map(\.to) + callers)
+    // What is on the wire comes before what will be.
+    if let flight = state.moment.inFlight.last(where: { $0.from == place }) {
+      for (way, word, fault) in Self.messageWays where way != .reorder {
+        let text = "\(word) the \(state.words(for: flight))"
+        add(way, text, detail: "it is on its way now", .message(fault, flight.code, text: text))
+      }
+    }
+    guard !targets.isEmpty else {
+      return refuse(Self.messageWays.map(\.way), because: "\(state.name(of: place)) sends nothing")
+    }
+    for (way, word, fault) in Self.messageWays {
+      for target in targets {
+        let link = "\(written(place)) -> \(written(target))"
+        add(
+          way, "\(word) the next \(callers.contains(target) ? "answer" : "message") to \(state.name(of: target))",
+          text(of: word, on: link),
+          .message(fault, .link(from: end(place), to: end(target))))
+      }
+    }
+  }
+
+  private mutating func addInstances(of node: NodeID) {
+    guard graph[node].machineCount > 1 else { return }
+    // Work goes to the first ones.
+    for instance in 1...min(3, graph[node].machineCount) {
+      let name = "\(graph[node].name)/\(instance)"
+      let ways: [(label: String, text: String, kind: FaultKind)] = [
+        ("crash only \(name)", "{crash: \(name), \(at)}", .crash(.node(node), restart: .seconds(1), disk: .keep)),
+        ("pause only \(name) for 1m", "{pause: \(name), \(at), for: 1m}", .pause(.node(node), for: .seconds(60))),
+      ]
+      for way in ways {
+        var fault = Fault(kind: way.kind, point: .at(state.moment.time), text: way.text)
+        fault.instance = instance
+        add(nil, way.label, detail: way.text, .fault(fault))
+      }
+    }
+  }
+
+  private mutating func addPoison(of node: NodeID) {
+    let name = graph[node].name
+    let steps = graph.stepIDs.filter { graph[graph[$0].handler].node == node }
+    for id in steps {
+      let handler = graph[graph[id].handler].name.map { $0 + "/" } ?? ""
+      let label = handler + graph[id].label
+      add(.poison, "poison: the next trigger fails at \(label) each time", "{poison: \(name)/\(label)}", .poison(id))
+    }
+    if steps.isEmpty { add(.poison, "poison a step", detail: "", nil, refusal: "\(name) has no step of its own") }
+  }
+
+  private mutating func addReplicas(_ layout: LogLayout, called name: String, _ target: (Int) -> FaultTarget) {
+    for replica in 1...layout.machineCount {
+      add(
+        nil, "crash \(layout.names[replica - 1]) of \(name)",
+        "{crash: \(name)/\(layout.addresses[replica - 1]), \(at)}",
+        .crash(target(replica), restart: .seconds(1), disk: .keep))
+    }
+  }
+}

@@ -1,0 +1,103 @@
+import LabEngine
+import Results
+import Stepping
+
+extension AppState {
+  /// Why an action does nothing now; nil where it works. Help, palette and key bar show what works.
+  func refusal(of action: Action) -> String? {
+    if let split, let target = split.position(after: action) { return split.refusal(toGoTo: target) }
+    switch action {
+    case .stepForward, .tip, .playPause, .nextNotable, .nextChange:
+      if isAtBound { return "the run was cut here; it would go on" }
+      if moment.step >= history.tip { return "this is the tip of the branch" }
+      if action == .nextNotable, notableStep(after: true) == nil { return "nothing notable follows" }
+      if action == .nextChange, changeStep(after: true) == nil { return "\(name(of: selection)) does nothing more" }
+      return nil
+    case .stepBack, .firstStep, .previousNotable, .previousChange:
+      if moment.step == 0 { return "this is the first step" }
+      if action == .previousNotable, notableStep(after: false) == nil { return "nothing notable before" }
+      if action == .previousChange, changeStep(after: false) == nil {
+        return "\(name(of: selection)) did nothing before"
+      }
+      return nil
+    case .bookmarks: return history.bookmarks.isEmpty ? "no bookmark is set" : nil
+    case .viewBack: return views.earlier.isEmpty ? "nothing was looked at before" : nil
+    case .viewForward: return views.later.isEmpty ? "nothing to go forward to" : nil
+    case .lastBranch: return views.lastBranch == nil ? "no other branch was looked at" : nil
+    case .compare:
+      return comparisons.isEmpty ? "there is only this one step" : nil
+    case .faster: return playback.speed + 1 < Playback.speeds.count ? nil : "this is the highest speed"
+    case .slower: return playback.speed > 0 ? nil : "this is the lowest speed"
+    case .editSource, .reload: return isEditable ? nil : "this run carries its design with it; there is no file to edit"
+    case .undo: return history.canUndo ? nil : "no action to undo"
+    case .redo: return history.canRedo ? nil : "nothing was undone"
+    case .explain: return riddle == nil ? "nothing is broken so far, and \(name(of: selection)) waits for nobody" : nil
+    case .shrink: return history.branches[history.current].codes.isEmpty ? "nothing goes wrong in this run" : nil
+    case .findNext, .findPrevious:
+      if find.isEmpty { return "nothing was searched for" }
+      return matches.isEmpty ? "nothing in \(focus.title) matches \"\(find)\"" : nil
+    case .showMatches: return find.isEmpty ? "nothing was searched for" : nil
+    case .minimap: return mapRefusal
+    case .fold: return foldingRefusal
+    case .lessAround, .moreAround: return neighbourhoodRefusal(isLess: action == .lessAround)
+    case .panLeft, .panRight, .panUp, .panDown, .zoomIn, .zoomOut, .zoomFit, .dimOthers:
+      return showsDrawing ? nil : "the graph is shown as a list"
+    case .listView:
+      return size >= .narrow ? nil : "the screen is too small for a drawing"
+    case .enlargePane: return size >= .standard ? nil : "one pane has the whole screen already"
+    case .open:
+      switch focus {
+      case .graph, .properties, .events, .lanes: return nil
+      case .inspector, .time, .log, .progress: return "nothing to open here"
+      }
+    case .lesson: return lesson == nil ? "no lesson is going on; `headway learn` lists them" : nil
+    case .nextMessage: return messages.isEmpty ? "no message is on its way here" : nil
+    case .faultMenu, .faultList, .inputMenu, .chooseNext:
+      return isAtBound ? "the run was cut here, and no branch goes further: go back a step or more" : nil
+    case .sideBySide, .overlay, .goToStep, .watch, .bookmark, .check, .load, .scenarioMenu, .branchMenu, .up,
+      .down, .left, .right, .pageUp, .pageDown, .nextPlace, .nextEdge, .find, .nextPane, .previousPane, .focusGraph,
+      .focusInspector, .focusTime, .focusLog,
+      .focusEvents, .focusLanes, .focusProperties, .focusProgress, .palette, .help, .settings, .copy, .export, .mouse,
+      .redraw,
+      .suspend,
+      .close, .quitNow,
+      .quitKeepingScreen:
+      return nil
+    }
+  }
+
+  /// True at the last step of a run that was cut before it came to rest.
+  var isAtBound: Bool { history.isCut && moment.step >= history.tip }
+
+  /// False where the list stands in for the drawing: by choice, or because the screen is small.
+  var showsDrawing: Bool { !look.isList && size >= .narrow }
+
+  /// The nearest notable step after, or before, this one. Where a log is looked at, its commits matter too.
+  func notableStep(after: Bool) -> Int? {
+    let notable = history.notableStep(after: after, moment.step)
+    return nearest([notable].compactMap { $0 } + (focus == .log ? commits : []), after: after)
+  }
+
+  /// The nearest step after, or before, this one at which the selection did something or its log committed something.
+  func changeStep(after: Bool) -> Int? {
+    if history.load?.triggers ?? 0 >= 1_000 { return nearestStep(after: after) { $0.verb == .started } }
+    let event = nearestStep(after: after) { $0.place == selection }
+    return nearest([event].compactMap { $0 } + commits, after: after)
+  }
+
+  /// The steps at which the log of the selection committed something.
+  private var commits: [Int] {
+    let logs = moment.logs.indices.filter { moment.logs[$0].place == selection }
+    return logs.isEmpty ? [] : history.commits.filter { logs.contains($0.log) }.map(\.step)
+  }
+
+  private func nearest(_ steps: [Int], after: Bool) -> Int? {
+    after ? steps.filter { $0 > moment.step }.min() : steps.filter { $0 < moment.step }.max()
+  }
+
+  private func nearestStep(after: Bool, where isWanted: (TraceEvent) -> Bool) -> Int? {
+    after
+      ? history.events.first { $0.step > moment.step && isWanted($0) }?.step
+      : history.events.last { $0.step < moment.step && isWanted($0) }?.step
+  }
+}

@@ -1,0 +1,50 @@
+import LabEngine
+import Reporting
+import Results
+import Screen
+import Stepping
+
+/// What can be taken from the screen to another program's clipboard.
+extension AppState {
+  func copyMenu() -> Menu {
+    let event = history.events.last { $0.step <= moment.step }.map { "\($0.step)  \($0.actor)  \($0.text)" }
+    func item(_ key: Unicode.Scalar, _ label: String, _ text: String?, otherwise: String) -> Menu.Item {
+      Menu.Item(
+        key: .character(key), label: label, detail: String((text ?? "").prefix { !$0.isNewline }),
+        effect: .copy(text ?? ""), refusal: text == nil ? otherwise : nil)
+    }
+    let command = Menu.Item(
+      key: .character("c"), label: "the command that makes this run", detail: "`headway run` with all its faults",
+      effect: .copyRun, refusal: isEditable ? nil : "this run carries its design with it")
+    return Menu(
+      title: "Copy",
+      items: [
+        item("n", "the selected name", name(of: selection), otherwise: ""),
+        item("e", "the present event", event, otherwise: "nothing has happened"),
+        command,
+        item("p", "the focused pane as text", paneText(), otherwise: ""),
+      ])
+  }
+
+  /// All of the focused pane, what the screen has no room for included.
+  private func paneText() -> String {
+    var whole = self
+    whole.layers = []
+    whole.isEnlarged = true
+    whole.width = max(120, width)
+    whole.height = focus == .graph ? max(40, height) : Self.copiedRows
+    whole.refreshDrawing()
+    var grid = Grid(width: whole.width, height: whole.height)
+    view(whole, into: &grid)
+    let area = LabLayout(whole).inside(focus) ?? grid.bounds
+    var part = Grid(width: area.width, height: area.height)
+    for y in 0..<area.height {
+      for x in 0..<area.width { part[x, y] = grid[area.x + x, area.y + y] }
+    }
+    let lines = part.lines().drop(while: \.isEmpty)
+    return lines.reversed().drop(while: \.isEmpty).reversed().joined(separator: "\n")
+  }
+
+  /// More than a clipboard is for.
+  private static let copiedRows = 500
+}

@@ -1,0 +1,133 @@
+import LabEngine
+import Lessons
+import ProgressGraph
+import Reporting
+import Results
+import Screen
+import Stepping
+
+/// Menus of what took longer than a key press: reasons, findings of a check, a shrunk run.
+extension AppState {
+  /// What `e` asks for: in the properties the selected one, else the first that is violated, else why the selection
+  /// waits.
+  var riddle: Riddle? {
+    if focus == .properties, moment.properties.indices.contains(propertyCursor),
+      moment.properties[propertyCursor].verdict == .violated
+    {
+      return .property(moment.properties[propertyCursor].name)
+    }
+    if let broken = moment.properties.first(where: { $0.verdict == .violated }) { return .property(broken.name) }
+    return isWaiting ? .place(selection) : nil
+  }
+
+  /// Whether work at the selection waits for somebody.
+  var isWaiting: Bool {
+    func waits(_ work: WorkReport) -> Bool {
+      let isHere = graph.node(named: work.node).map(Edge.End.node) == selection
+      return work.steps.contains { step in (isHere && step.waitsFor != nil) || step.below.contains(where: waits) }
+    }
+    return moment.progress.contains { $0.works.contains(where: waits) }
+  }
+
+  /// Each line jumps to its step.
+  func menu(_ explanation: Explanation) -> Menu {
+    let advice =
+      (explanation.advice?.sentence).map { TextWidth.wrapped($0, to: min(72, width - 12), glyphs: glyphs) } ?? []
+    // Where the whole chain does not fit, the effects, the fault and the remedy must.
+    let isCrowded = explanation.advice != nil && explanation.lines.count + advice.count + 6 > height
+    let lines = explanation.lines.filter { !isCrowded || $0.event.kind.isNotable }
+    var items = lines.map { line in
+      let detail = line.isDecisive ? "without this fault it would not have come to that" : clockText(line.event.time)
+      var item = Menu.Item(
+        keyName: "s\(line.event.step)",
+        label: "\(line.event.sentence)\(line.isDecisive ? "  <- decisive" : "")",
+        detail: detail, effect: .step(line.event.step))
+      item.style = line.event.kind.style
+      return item
+    }
+    if items.isEmpty { items = [Menu.Item(label: "nothing", effect: nil, refusal: "no step had a part in it")] }
+    if isWaiting, riddle != .place(selection) {
+      items.append(
+        Menu.Item(
+          key: .character("w"), label: "why does \(name(of: selection)) wait?", effect: .explain(.place(selection))))
+    }
+    if !advice.isEmpty {
+      items += ([""] + advice).map { text in
+        var item = Menu.Item(label: text, effect: nil)
+        item.style = Style(.good)
+        return item
+      }
+    }
+    // The answer first: on a low screen a long chain shows no more than a part.
+    let answer = lines.firstIndex(where: \.isDecisive) ?? lines.count - 1
+    var menu = Menu(title: explanation.title, items: items, cursor: max(0, answer))
+    menu.awaitsRemedies = explanation.advice != nil
+    return menu
+  }
+
+  mutating func show(_ report: GraphReport) {
+    lesson?.open(.check)
+    // Whoever is in the middle of something else is not interrupted.
+    guard layers.isEmpty else {
+      notice = "the check is done; \(keys.keyName(of: .check)) lists what it found"
+      return
+    }
+    open(.menu(menu(report)))
+  }
+
+  /// What a check found: each violation opens as a branch, at its step.
+  func menu(_ report: GraphReport) -> Menu {
+    let violations = report.search?.violations ?? []
+    var items = violations.enumerated().map { position, violation in
+      let declared = violation.isDeclared ? ", declared" : ""
+      return Menu.Item(
+        key: position < 9 ? .character(Unicode.Scalar(UInt8(ascii: "1") + UInt8(position))) : nil,
+        label: "\(violation.code.rawValue) \(violation.subject)\(declared)",
+        detail: violation.faults.isEmpty ? "without any fault" : violation.faults.joined(separator: " "),
+        effect: .finding(position))
+    }
+    items += report.scenarios.enumerated().filter { !$0.element.passed }.map { position, scenario in
+      Menu.Item(label: "scenario \(scenario.name) fails", detail: "Enter runs it", effect: .scenario(position))
+    }
+    items += report.regressions.filter { $0.state != .fixed }.map { saved in
+      Menu.Item(
+        label: "saved run \(saved.run): \(saved.state.rawValue)", effect: nil, refusal: "headway replay shows it")
+    }
+    let search = report.search
+    if items.isEmpty {
+      items = [Menu.Item(label: "all holds", effect: nil, refusal: "\(search?.runs ?? 0) runs with a fault each")]
+    }
+    items.append(
+      Menu.Item(
+        key: .character("p"), label: "check again with every pair of faults", detail: "may take a while",
+        effect: .check(faults: 2)))
+    let extent = search.map { "\($0.runs) runs\($0.isComplete ? "" : ", stopped before the end")" } ?? ""
+    return Menu(title: "What the check found: \(extent)", items: items)
+  }
+
+  /// Selects who did at this step what a finding is about: `DUP email` was done by somebody. Where nobody did anything,
+  /// whoever would have.
+  mutating func selectCulprit(of subject: String) {
+    let anomaly = history.events.first { $0.step == moment.step && $0.kind == .anomaly }
+    let named = places.first { name(of: $0) == subject }
+    let doer = graph.steps.first { $0.label == subject }.map { Edge.End.node(graph[$0.handler].node) }
+    guard let place = anomaly?.place ?? named ?? doer else { return }
+    selection = place
+    inspectorOffset = 0
+    keepSelectionVisible()
+  }
+
+  func menu(_ shrinking: LabSession.Shrinking) -> Menu {
+    let all =
+      shrinking.after == 0
+      ? "nothing" : shrinking.before == 1 ? "the one thing" : "\(shrinking.after) of the \(shrinking.before) things"
+    return Menu(
+      title: "\(shrinking.code.rawValue) \(shrinking.subject) needs \(all) done to it",
+      items: [
+        Menu.Item(key: .escape, label: "look at this run", effect: .step(moment.step)),
+        Menu.Item(
+          key: .character("s"), label: "save it as a regression beside the graph",
+          detail: "headway check replays it first, and tells when it no longer fits", effect: .saveRegression),
+      ])
+  }
+}

@@ -1,0 +1,44 @@
+import Checking
+import LabEngine
+import ProgressGraph
+import Reporting
+import Results
+import Stepping
+
+/// The lab under load: what `load` found, and one trigger among thousands.
+extension AppState {
+  /// Each line opens its run as a branch.
+  func menu(_ study: LoadStudy) -> Menu {
+    func item(_ label: String, _ trial: LoadStudy.Trial) -> Menu.Item {
+      Menu.Item(
+        label: label, detail: ([trial.plan.load.written] + trial.plan.faults.map(\.text)).joined(separator: "  "),
+        effect: .run(trial.plan), refusal: trial.seed == seed ? nil : "it takes a lab with --seed \(trial.seed)")
+    }
+    var items = [study.smallest].compactMap(\.self).compactMap { found in
+      found.trial.map { item("the smallest at \($0.rate.written): \(found.shock.words)", $0) }
+    }
+    let others = study.findings.compactMap { found in
+      found.trial.flatMap { $0.hasFailed ? nil : (found.shock, $0) }
+    }
+    items += study.staysDown.map { item("\(study.words(for: $1)): \($0.words)", $1) }
+    items += study.help.compactMap { help in
+      help.trial.map {
+        Menu.Item(
+          label: "\(help.remedy.words) comes back at \($0.rate.written)", detail: "Enter opens the file",
+          effect: .action(.editSource), refusal: refusal(of: .editSource))
+      }
+    }
+    items += others.map { item("\(study.words(for: $1)): \($0.words)", $1) }
+    if let borne = study.borne { items.append(item("bears \(borne.rate.written) without a fault", borne)) }
+    if let failed = study.notBorne { items.append(item("does not bear \(failed.rate.written)", failed)) }
+    return Menu(title: "Under load: it bears \(study.borne?.rate.written ?? "nothing")", items: items)
+  }
+
+  /// From 1,000 triggers on, Events shows one of them: that of the last event, or else of the first.
+  var followedRoot: UInt64? {
+    guard history.load?.triggers ?? 0 >= 1_000 else { return nil }
+    let events = history.events
+    return events.indices.last { events[$0].step <= moment.step && events[$0].root != nil }.flatMap { events[$0].root }
+      ?? 1
+  }
+}

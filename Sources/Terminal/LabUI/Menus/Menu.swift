@@ -1,0 +1,150 @@
+public import LabEngine
+public import Reporting
+public import Screen
+public import Stepping
+
+/// Lines to choose from, over the screen.
+public struct Menu: Sendable {
+  /// What choosing a line does.
+  public enum Effect: Sendable {
+    case action(Action)
+    case command(Command)
+    /// Goes on with a fault that is being picked.
+    case pick(FaultDraft)
+    case intervene(Intervention)
+    /// A position in the graph's scenarios; nil is the calm run.
+    case scenario(Int?)
+    case run(RunPlan)
+    case branch(Int)
+    case step(Int)
+    case prompt(Prompt)
+    case explain(Riddle)
+    /// A position among the violations of the last check.
+    case finding(Int)
+    case check(faults: Int)
+    case saveRegression
+    case show(LabPoint)
+    case renameBranch(Int)
+    case deleteBranch(Int)
+    case compare(LabPoint, LabPoint)
+    /// Selects what a difference is about, in the pane that shows it.
+    case inspect(MomentDifference.Subject)
+    /// The next word of a setting.
+    case cycle(Setting)
+    /// The settings, to the person's file.
+    case save
+    case copy(String)
+    /// The command line that makes the branch looked at.
+    case copyRun
+    case export(Export)
+    case lesson(LessonWish)
+  }
+  /// Something else that can be done with a line, by a key of its own.
+  public struct Verb: Sendable {
+    var key: Key
+    var name: String
+    var effect: Effect
+  }
+  public struct Item: Sendable {
+    /// Chooses the line at once.
+    public var key: Key?
+    public var keyName: String
+    public var label: String
+    /// Shown under the menu while the line is selected.
+    public var detail: String
+    /// Nil for a line that only closes the menu, or can never be chosen.
+    public var effect: Effect?
+    /// Why it cannot be chosen now; nil if it can.
+    public var refusal: String?
+    public var verbs: [Verb] = []
+    /// One or two words for the key bar; empty for a line that the bar leaves out.
+    var hint = ""
+    var style = Style.plain
+    /// The cursor passes over it.
+    private(set) var isHeading = false
+
+    static func heading(_ text: String, _ style: Style = Style(.title, bold: true)) -> Item {
+      var item = Item(label: text, effect: nil)
+      (item.style, item.isHeading) = (style, true)
+      return item
+    }
+
+    public init(
+      key: Key? = nil, keyName: String? = nil, label: String, detail: String = "", effect: Effect?,
+      refusal: String? = nil
+    ) {
+      self.key = key
+      self.keyName = keyName ?? key?.name ?? ""
+      self.label = label
+      self.detail = detail
+      self.effect = effect
+      self.refusal = refusal
+    }
+  }
+
+  public var title: String
+  public var items: [Item]
+  /// A position in `visible`.
+  public var cursor: Int
+  /// What was typed to narrow the lines; nil for a menu that is not searched.
+  public var filter: String?
+  /// To be read above the lines.
+  public var page = Page()
+  /// Rows of the page that are out of sight above.
+  public var passed = 0
+  /// True for the card of the lesson, of which there is one.
+  var isLesson = false
+  /// True for the explanation of a violation, until its remedies have come.
+  var awaitsRemedies = false
+
+  public init(title: String, items: [Item], cursor: Int = 0, filter: String? = nil) {
+    self.title = title
+    self.items = items
+    self.cursor = cursor
+    self.filter = filter
+  }
+
+  /// Items that answer what was typed, the best answers first.
+  public var visible: [Item] {
+    guard let filter, !filter.isEmpty else { return items }
+    let ranked = items.enumerated().compactMap { position, item in
+      item.rank(for: filter).map { (rank: $0, position: position) }
+    }
+    return ranked.sorted { ($0.rank, $0.position) < ($1.rank, $1.position) }.map { items[$0.position] }
+  }
+
+  public var selected: Item? {
+    visible.indices.contains(cursor) ? visible[cursor] : nil
+  }
+
+  mutating func move(by rows: Int) {
+    let lines = visible
+    let (open, wanted) = (lines.indices.filter { !lines[$0].isHeading }, cursor + rows)
+    cursor = (rows < 0 ? open.last { $0 <= wanted } ?? open.first : open.first { $0 >= wanted } ?? open.last) ?? 0
+  }
+}
+
+extension Menu.Item {
+  /// How well a line answers what was typed, 0 the best: its key, its name, a part of either text, or their letters in
+  /// order. Nil where even those are missing.
+  func rank(for typed: String) -> Int? {
+    if keyName == typed { return 0 }
+    let wanted = typed.lowercased()
+    let (name, help) = (detail.lowercased(), label.lowercased())
+    if name == wanted || help == wanted { return 1 }
+    if name.hasPrefix(wanted) { return 2 }
+    if name.contains(wanted) || help.contains(wanted) { return 3 }
+    var rest = "\(help) \(name) \(keyName.lowercased())"[...]
+    for character in wanted {
+      guard let found = rest.firstIndex(of: character) else { return nil }
+      rest = rest[rest.index(after: found)...]
+    }
+    return 4
+  }
+}
+
+/// What lies over the panes and takes the keys.
+public enum Layer: Sendable {
+  case menu(Menu)
+  case prompt(Prompt)
+}

@@ -1,88 +1,48 @@
-/// What `Package.swift` says, read as text: dumping the package would need the lock of the build that runs the tests.
-struct PackageManifest {
-  struct Target {
-    let name: String
-    /// Targets and products, in the order of the manifest.
-    let dependencies: [String]
-    /// `house`, `tests`, `.target`, `.executableTarget`, `.testTarget` or `.systemLibrary`.
-    let maker: String
-    let call: String
-  }
+import Foundation
+import Testing
 
-  /// In the order of the manifest.
-  let targets: [Target]
-  /// The text of the settings of the kernel: the lists `house` and `forSpeed`.
-  let settings: String
-
-  init(_ text: String) throws {
-    let comment = try Regex(#"^\s*//"#)
-    let withoutComments = text.split(separator: "\n").filter { $0.firstMatch(of: comment) == nil }
-      .joined(separator: "\n")
-    settings = ["house", "forSpeed"].compactMap {
-      Self.balanced(in: withoutComments, after: "let \($0): [SwiftSetting] = ")
-    }.joined()
-    let list = Self.balanced(in: withoutComments, after: "\n  targets: ") ?? ""
-    let names = Self.products(in: withoutComments)
-    let maker = try Regex<(Substring, Substring)>(
-      #"(house|tests|\.target|\.executableTarget|\.testTarget|\.systemLibrary)\("#)
-    targets = list.matches(of: maker).compactMap { match in
-      let open = list.index(before: match.range.upperBound)
-      guard let call = Self.balanced(list[open...]) else { return nil }
-      let quoted = Self.quoted(call)
-      guard let name = quoted.first else { return nil }
-      return Target(
-        name: name, dependencies: Self.dependencies(in: call, named: names), maker: String(match.1), call: call)
+/// What SwiftPM makes of `Package.swift`.
+struct PackageManifest: Decodable {
+  struct Target: Decodable {
+    struct Dependency: Decodable {
+      /// The name comes first. Nil for a product of another package.
+      let target: [String?]?
     }
-  }
 
-  /// The first list in the call: dependencies come before everything else that is a list.
-  private static func dependencies(in call: String, named products: [String: String]) -> [String] {
-    guard let open = call.firstIndex(of: "["), let list = balanced(call[open...]) else { return [] }
-    return list.dropFirst().dropLast().split(separator: ",").compactMap { item in
-      let word = item.trimming(while: { $0 == " " || $0 == "\n" })
-      if word.isEmpty { return nil }
-      return word.hasPrefix("\"") ? String(word.dropFirst().dropLast()) : products[String(word)] ?? String(word)
-    }
-  }
-
-  /// `let yams = Target.Dependency.product(name: "Yams", …)`: name of the constant → name of the product.
-  private static func products(in text: String) -> [String: String] {
-    var products: [String: String] = [:]
-    for line in text.split(separator: "\n") where line.contains("Target.Dependency.product(") {
-      let words = line.split(separator: " ")
-      if words.count > 1, let name = quoted(String(line)).first { products[String(words[1])] = name }
-    }
-    return products
-  }
-
-  private static func quoted(_ text: String) -> [String] {
-    text.split(separator: "\"", omittingEmptySubsequences: false).enumerated()
-      .filter { $0.offset % 2 == 1 }.map { String($0.element) }
-  }
-
-  private static func balanced(in text: String, after marker: String) -> String? {
-    text.firstRange(of: marker).flatMap { balanced(text[$0.upperBound...]) }
-  }
-
-  /// From the bracket at the start to the one that closes it, both included.
-  private static func balanced(_ text: Substring) -> String? {
-    var depth = 0
-    for index in text.indices {
-      if "([".contains(text[index]) { depth += 1 }
-      if ")]".contains(text[index]) {
-        depth -= 1
-        if depth == 0 { return String(text[...index]) }
+    struct Setting: Decodable {
+      struct Kind: Decodable {
+        let unsafeFlags: [String: [String]]?
+        let treatAllWarnings: [String: String]?
       }
-    }
-    return nil
-  }
-}
 
-extension StringProtocol {
-  fileprivate func trimming(while isBlank: (Character) -> Bool) -> SubSequence {
-    var slice = self[...]
-    while let first = slice.first, isBlank(first) { slice.removeFirst() }
-    while let last = slice.last, isBlank(last) { slice.removeLast() }
-    return slice
+      let kind: Kind
+    }
+
+    let name: String
+    let dependencies: [Dependency]
+    let settings: [Setting]
+
+    var targetDependencies: Set<String> { Set(dependencies.compactMap { $0.target?.first ?? nil }) }
+    var flags: [String] { settings.flatMap { $0.kind.unsafeFlags?["_0"] ?? [] } }
+    var treatsWarningsAsErrors: Bool { settings.contains { $0.kind.treatAllWarnings?["_0"] == "error" } }
+  }
+
+  let targets: [Target]
+
+  /// - Parameter build: the value of `HEADWAY_BUILD`.
+  init(build: String) throws {
+    // The build that runs the tests holds the lock of `.build`.
+    let scratch = FileManager.default.temporaryDirectory.appendingPathComponent("headway-manifest-\(UUID())")
+    defer { try? FileManager.default.removeItem(at: scratch) }
+    let (process, output) = (Process(), Pipe())
+    process.executableURL = URL(fileURLWithPath: "/usr/bin/env")
+    process.arguments = ["HEADWAY_BUILD=\(build)", "swift", "package", "--scratch-path", scratch.path, "dump-package"]
+    process.currentDirectoryURL = ProjectFiles.root
+    process.standardOutput = output
+    try process.run()
+    let json = output.fileHandleForReading.readDataToEndOfFile()
+    process.waitUntilExit()
+    try #require(process.terminationStatus == 0)
+    self = try JSONDecoder().decode(Self.self, from: json)
   }
 }

@@ -10,7 +10,7 @@ enum ProjectFiles {
   private static let textExtensions: Set<String> = [
     "swift", "md", "yaml", "yml", "txt", "json", "py", "cpp", "h", "sh", "bash", "modulemap", "pml",
   ]
-  private static let ignoredFolders: Set<String> = [".build", ".git", ".swiftpm", "node_modules"]
+  private static let ignoredFolders: Set<String> = [".git", ".swiftpm", "node_modules"]
 
   /// Every text file. A file without an extension counts when it stands in `Scripts`, `.ci` or `Benchmarks`.
   /// Read once, for all rules.
@@ -31,7 +31,7 @@ enum ProjectFiles {
     var found: [String] = []
     func visit(_ folder: String) throws {
       let names = try FileManager.default.contentsOfDirectory(atPath: root.appendingPathComponent(folder).path)
-      for name in names.sorted() where !ignoredFolders.contains(name) {
+      for name in names.sorted() where !ignoredFolders.contains(name) && !name.hasPrefix(".build") {
         let path = folder.isEmpty ? name : folder + "/" + name
         let values = try root.appendingPathComponent(path).resourceValues(forKeys: [.isDirectoryKey])
         if values.isDirectory == true { try visit(path) } else if isText(path) { found.append(path) }
@@ -74,8 +74,9 @@ struct ProjectFile: Sendable {
 
   /// The target a file under `Sources` or `Tests` belongs to.
   var target: String? {
-    let parts = path.split(separator: "/")
-    return parts.count > 2 && (parts[0] == "Sources" || parts[0] == "Tests") ? String(parts[1]) : nil
+    let parts = path.split(separator: "/").map(String.init)
+    guard parts.count > 2, parts[0] == "Sources" || parts[0] == "Tests" else { return nil }
+    return ["Kernel", "Logs", "Design", "Engine", "Formats", "Terminal"].contains(parts[1]) ? parts[2] : parts[1]
   }
 
   var isSource: Bool { path.hasPrefix("Sources/") && path.hasSuffix(".swift") }

@@ -7,7 +7,7 @@ extension TidyRule {
     pattern(
       "no-printer-in-the-engine", #"\bimport Reporting\b|\bTracePrinter\b|\bevent\.(sentence|text)\b"#,
       why: "the engine works on trace events; words are made where they are printed",
-      applies: { $0.path.hasPrefix("Sources/Engine/LabEngine/") || $0.path.hasPrefix("Sources/Kernel/Primitives/") },
+      applies: { $0.path.hasPrefix("Sources/Engine/") || $0.path.hasPrefix("Sources/Kernel/Primitives/") },
       bad: ["import Reporting", "let key = event.sentence"], good: ["let key = event.verb"]),
     pattern(
       "no-logic-on-printed-events",

@@ -3,7 +3,7 @@ public import ProgressGraph
 /// All coupling metrics of one graph, computed from its structure alone. Nothing runs.
 ///
 /// Made once and then read: `CouplingReport(graph).depth.path`.
-public struct CouplingReport: Sendable {
+public final class CouplingReport: Sendable {
   public let graph: Graph
   public let wiring: Wiring
   let triggers: TriggerPaths

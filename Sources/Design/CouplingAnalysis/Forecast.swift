@@ -6,10 +6,10 @@ import ProgressGraph
 /// It must never miss one that a run shows, and may name one that none does: `Scripts/check-library` compares it with
 /// the fault search over the whole library and tells how often each code came true.
 struct Forecast {
-  private let wiring: Wiring
+  @Boxed private var wiring: Wiring
   private var graph: Graph { wiring.graph }
   private var index: GraphIndex { wiring.index }
-  private let triggers: TriggerPaths
+  @Boxed private var triggers: TriggerPaths
   private let redrive: RedriveHorizon
   private let consumptions: [Consumption]
   /// Indexed by handler: what it does in one stroke, counted; a transaction is one.

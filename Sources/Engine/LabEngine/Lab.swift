@@ -9,7 +9,7 @@ import Properties
 public import Results
 
 /// A graph file as the engine works with it: the graph, where everything stands in the file, and what the reader says.
-public struct LoadedGraph: Sendable {
+public final class LoadedGraph: Sendable {
   /// As it is to be printed.
   public let file: String
   /// Nil exactly when there is an error among the diagnostics: the file cannot be read, or asks for what this version

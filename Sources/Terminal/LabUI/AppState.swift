@@ -1,7 +1,7 @@
 import CouplingAnalysis
 import GraphDrawing
 import LabEngine
-import Primitives
+public import Primitives
 public import ProgressGraph
 public import Screen
 public import Stepping
@@ -43,7 +43,7 @@ public enum Pane: Int, CaseIterable, Sendable {
 ///
 /// Owner: `update`. The session's part (`history`, `moment`) is replaced as a whole when the session moves.
 public struct AppState: Sendable {
-  public let graph: Graph
+  @Boxed public private(set) var graph: Graph
   /// As the title names it.
   public let file: String
   public let seed: UInt64
@@ -67,8 +67,8 @@ public struct AppState: Sendable {
   /// Where the mouse took hold of the drawing.
   var dragStart: Point?
 
-  public var history: LabHistory
-  public var moment: LabMoment
+  @Boxed public var history: LabHistory
+  @Boxed public var moment: LabMoment
 
   public var width: Int
   public var height: Int
@@ -110,13 +110,13 @@ public struct AppState: Sendable {
 
   /// Nil until an overlay asks for it.
   var coupling: CouplingReport?
-  private(set) var scene: GraphScene
+  @Boxed private(set) var scene: GraphScene
   /// Kept, because making them costs more than painting them.
   var keptLanes: KeptLanes?
   /// The inspector opens once somebody has selected something.
   public var isInspecting = false
   /// Nil while one design has the screen.
-  public internal(set) var split: Split?
+  @Boxed public internal(set) var split: Split?
   /// Of the design at the right of a split screen: where its graph goes.
   var sideArea: Rect?
   /// What was typed and sent, the latest last.

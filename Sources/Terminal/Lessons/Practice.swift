@@ -3,7 +3,7 @@ import CouplingAnalysis
 import DesignRules
 public import LabEngine
 public import LogBench
-import Primitives
+public import Primitives
 public import ProgressGraph
 import Reporting
 public import Results
@@ -17,14 +17,14 @@ public struct Practice: Sendable {
   /// Can be executed.
   public let design: LoadedGraph
   public let options: RunOptions
-  public var session: LabSession
+  @Boxed public var session: LabSession
   public var selection: Edge.End?
   /// What was opened since the step of the lesson began; each view once.
   public internal(set) var viewed: [View] = []
   /// The last check of this design with every single fault.
-  public var check: GraphReport?
+  @Boxed public var check: GraphReport?
   /// What the last search on the log bench came to.
-  public var bench: BenchReport?
+  @Boxed public var bench: BenchReport?
   /// How often another design, or the same one anew, has taken this one's place: each has a session of its own.
   public private(set) var replacements = 0
   /// What the design rules say of it, and what its coupling is.

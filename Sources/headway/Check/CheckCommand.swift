@@ -2,6 +2,7 @@ import ArgumentParser
 import Checking
 import Glibc
 import LabEngine
+import Primitives
 import Remedies
 import Reporting
 import Results
@@ -146,7 +147,7 @@ struct CheckCommand: ParsableCommand {
     var report: GraphReport
     var loaded: LoadedGraph?
     var text: String?
-    var part: GraphPart?
+    @Boxed var part: GraphPart?
   }
 
   var options: CheckOptions {

@@ -109,7 +109,7 @@ struct GalleryLoop {
       }
       var left: LabLoop?
       while case .changed = ending {
-        var lab = try open(entry.path, left)
+        let lab = try open(entry.path, left)
         ending = lab.run()
         screen.takeBack(from: lab)
         left = lab

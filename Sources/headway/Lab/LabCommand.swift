@@ -173,7 +173,7 @@ struct LabCommand: ParsableCommand {
     (again.step, again.focus, again.scenario, again.fault, again.choose) = (nil, nil, nil, [], .none)
     var opening = try again.opening(path, announces: false, takesOver: false)
     opening.lab.takeOver(left.session, screen: left.state.memory, keptIn: left.keeper?.path)
-    var loop = loop(opening, path, screen)
+    let loop = loop(opening, path, screen)
     if let other = left.state.split?.counterpart {
       loop.handle(.beside(Counterpart(other.session, file: other.file, following: loop.session)))
     }
@@ -184,7 +184,7 @@ struct LabCommand: ParsableCommand {
     let loaded = opening.request.loaded
     let isFile = savedRun == nil && !SavedRuns.isSaved(path)
     let design = LabDesign(loaded: loaded, options: opening.request.options, path: isFile ? path : nil)
-    var loop = LabLoop(
+    let loop = LabLoop(
       session: opening.lab.session, design: design, terminal: screen.terminal, state: state(for: opening, screen),
       keeper: opening.lab.keeper)
     if let news = opening.lab.news { loop.handle(news) }

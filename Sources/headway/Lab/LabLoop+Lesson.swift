@@ -8,7 +8,7 @@ import Stepping
 
 /// The lesson beside the lab: its goal is looked at after every action; what takes longer is done beside the screen.
 extension LabLoop {
-  init(_ room: LessonRoom, on screen: LabScreen) {
+  convenience init(_ room: LessonRoom, on screen: LabScreen) {
     let practice = room.practice
     let state = screen.state(
       of: practice.session, file: room.designPath ?? practice.design.file, seed: practice.options.seed,
@@ -24,7 +24,7 @@ extension LabLoop {
   }
 
   /// Asks what the last action means to the lesson.
-  mutating func lookAfterLesson() {
+  func lookAfterLesson() {
     guard ending == nil, var room, room.play.stage == .open else { return }
     room.practice.selection = state.selection
     for view in state.lesson?.opened ?? [] { room.practice.open(view) }
@@ -45,7 +45,7 @@ extension LabLoop {
     }
   }
 
-  mutating func carryOut(_ wish: LessonWish) {
+  func carryOut(_ wish: LessonWish) {
     guard var room else { return }
     (room.practice.session, room.practice.selection) = (session, state.selection)
     switch wish {
@@ -60,7 +60,7 @@ extension LabLoop {
     self.room?.play = room.play
   }
 
-  private mutating func carryOutBeside(_ wish: LessonWish, in room: LessonRoom) {
+  private func carryOutBeside(_ wish: LessonWish, in room: LessonRoom) {
     let isUnicode = state.glyphs == .unicode
     let style = TextStyle(isColoured: false, glyphs: isUnicode ? .unicode : .ascii, width: state.width - 4)
     let copy = LessonCopy(
@@ -79,7 +79,7 @@ extension LabLoop {
   }
 
   /// Takes over what was done beside the screen.
-  mutating func adopt(_ copy: LessonCopy) {
+  func adopt(_ copy: LessonCopy) {
     guard var room else { return }
     let before = room.practice.replacements
     do throws(CommandFailure) { try room.adopt(copy) } catch {
@@ -103,7 +103,7 @@ extension LabLoop {
   static func run(_ room: LessonRoom, on screen: LabScreen) throws(CommandFailure) -> Ending {
     var room = room
     while true {
-      var loop = LabLoop(room, on: screen)
+      let loop = LabLoop(room, on: screen)
       let ending = loop.run()
       screen.takeBack(from: loop)
       guard case .changed = ending, let left = loop.room else { return ending }

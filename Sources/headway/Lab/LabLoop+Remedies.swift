@@ -7,12 +7,12 @@ import Stepping
 /// Remedies in the lab: searched once behind an explanation, run beside the design, written on request.
 extension LabLoop {
   /// Nobody has asked for this search, so it gives way to whatever somebody does ask for.
-  mutating func offerRemedies() {
+  func offerRemedies() {
     if let remedies { return handle(.remedied(remedies)) }
     begin("trying remedies", givesWay: true) { [design] work in .remedied(design.remedies(work)) }
   }
 
-  mutating func tryFix(_ position: Int) {
+  func tryFix(_ position: Int) {
     guard let design = remedies?.fixes[position].design, let graph = design.graph else { return }
     begin("running remedy \(position + 1)") { [session, options = self.design.options] _ in
       let other = LabSession(graph, .calm(of: graph), options, sources: PlaceSources(design))
@@ -21,7 +21,7 @@ extension LabLoop {
   }
 
   /// - Returns: whether the file was written.
-  mutating func applyFix(_ position: Int) -> Bool {
+  func applyFix(_ position: Int) -> Bool {
     guard let fix = remedies?.fixes[position], let path = design.path else { return false }
     do {
       try fix.write(beside: path)

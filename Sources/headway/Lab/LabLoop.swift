@@ -11,7 +11,7 @@ import Screen
 import Stepping
 
 /// Carries events in and commands out, one frame after the other. The only place where the lab meets the clock.
-struct LabLoop {
+final class LabLoop {
   enum Ending {
     case quit
     /// The design was changed: the lab is to be opened on it anew.
@@ -65,13 +65,13 @@ struct LabLoop {
     self.keeper = keeper
   }
 
-  mutating func select(_ place: Edge.End, inspects: Bool = false) {
+  func select(_ place: Edge.End, inspects: Bool = false) {
     (state.selection, state.isInspecting) = (place, state.isInspecting || inspects)
     handle(.session(session.history, session.moment))
   }
 
   /// Runs until somebody ends it. A frame is drawn after each burst of input, and none while nothing happens.
-  mutating func run() -> Ending {
+  func run() -> Ending {
     // Ctrl-C just before the screen was open: whoever set the clock for it would end the program without closing it.
     if Interruption.signal != nil { return .interrupted }
     var lastTick = Self.milliseconds()
@@ -110,7 +110,7 @@ struct LabLoop {
     }
   }
 
-  private mutating func keep() {
+  private func keep() {
     let isPlaying = state.playback.isPlaying && ending == nil
     keeper?.keep(session, screen: state.memory, now: Self.milliseconds(), isPlaying: isPlaying)
     room?.keepPlace()
@@ -120,7 +120,7 @@ struct LabLoop {
 
   /// Whether somebody else has written the design. That is looked at when there is something to do anyway: an idle lab
   /// sleeps.
-  private mutating func lookAfterFile() {
+  private func lookAfterFile() {
     if let isChanged = file?.news() { handle(.fileChanged(isChanged)) }
   }
 
@@ -131,7 +131,7 @@ struct LabLoop {
   }
 
   /// Reads to the end of what was typed ahead of a question, just before it comes into sight.
-  private mutating func passOverKeysAhead() {
+  private func passOverKeysAhead() {
     guard question.isHidden else { return }
     for _ in 0..<4_096 {
       guard ending == nil, let input = terminal.next(within: 0) else { break }
@@ -141,21 +141,21 @@ struct LabLoop {
   }
 
   /// One thing that happens, and what it means to the lesson.
-  private mutating func take(_ event: AppEvent) {
+  private func take(_ event: AppEvent) {
     if case .input(let input) = event, question.keepsAway(input, at: Self.milliseconds()) { return }
     handle(event)
     lookAfterLesson()
     lookAfterSplit()
   }
 
-  mutating func handle(_ event: AppEvent) {
+  func handle(_ event: AppEvent) {
     var event = event
     if case .input(let input) = event { event = .input(clicks.marked(input, at: Self.milliseconds())) }
     for command in update(&state, event) { perform(command) }
     if case .lesson(_, _?) = event, case .prompt? = state.layers.last { question.open() }
   }
 
-  private mutating func perform(_ command: Command) {
+  private func perform(_ command: Command) {
     switch command {
     case .go(let step): session.go(to: step)
     case .intervene(let intervention): return intervene(intervention)
@@ -222,7 +222,7 @@ struct LabLoop {
     handle(.session(session.history, session.moment))
   }
 
-  private mutating func intervene(_ intervention: Intervention) {
+  private func intervene(_ intervention: Intervention) {
     begin("running on with \(intervention.text)") { [session] _ in
       var copy = session
       guard copy.intervene(intervention) else { return .event(.failed("there is nothing to do: \(intervention.text)")) }
@@ -235,7 +235,7 @@ struct LabLoop {
     }
   }
 
-  private mutating func copy(_ text: String) {
+  private func copy(_ text: String) {
     let isNested = Console.environment("TMUX") != nil
     let isInScreen = Console.environment("TERM")?.hasPrefix("screen") ?? false
     guard let bytes = Clipboard.sequence(for: text, through: isNested ? .tmux : isInScreen ? .screen : .nothing) else {
@@ -245,7 +245,7 @@ struct LabLoop {
     handle(.failed("handed to the terminal's clipboard: \(text.count) characters"))
   }
 
-  private mutating func edit(_ place: Edge.End) {
+  private func edit(_ place: Edge.End) {
     guard let file else { return }
     goOn(with: SourceEditor(file: file).edit(place, on: terminal))
     // Whatever the other program left, and whatever size the terminal has now.
@@ -253,7 +253,7 @@ struct LabLoop {
     terminal.setMouse(state.isMouseOn)
   }
 
-  private mutating func goOn(with finding: DesignFile.Finding) {
+  private func goOn(with finding: DesignFile.Finding) {
     switch finding {
     case .stay(let reason): handle(.failed(reason))
     case .changed: ending = .changed
@@ -265,7 +265,7 @@ struct LabLoop {
   /// How long to wait for a key before looking after what goes on beside the screen.
   private static let sideWorkWait = 50
 
-  private mutating func performBeside(_ command: Command) {
+  private func performBeside(_ command: Command) {
     let (session, design) = (session, design)
     switch command {
     case .explain(let riddle):
@@ -315,13 +315,13 @@ struct LabLoop {
     }
   }
 
-  private mutating func write(_ export: Export) {
+  private func write(_ export: Export) {
     let (exports, session, state) = (LabExports(loaded: design.loaded, seed: design.options.seed), session, state)
     guard export == .recording else { return handle(.told(exports.write(export, session, state))) }
     begin("recording") { work in .event(.told(exports.write(export, session, state) { work.pace() })) }
   }
 
-  private mutating func openBeside(_ path: String) {
+  private func openBeside(_ path: String) {
     begin("running \(path)") { [session, design] _ in
       do throws(CommandFailure) {
         return .event(.beside(try Counterparts.open(path, following: session, design.options)))
@@ -332,7 +332,7 @@ struct LabLoop {
   }
 
   /// Lets the other design of a split screen run the branch that is shown.
-  private mutating func lookAfterSplit() {
+  private func lookAfterSplit() {
     guard work?.givesWay != false, state.isSplitBehind, let other = state.split?.counterpart else { return }
     begin("running \(other.file)") { [session] _ in
       .event(.beside(Counterpart(other.session, file: other.file, remedy: other.remedy, following: session)))
@@ -342,7 +342,7 @@ struct LabLoop {
   /// Does something to a copy of the session, which takes its place when it is done.
   ///
   /// - Parameter body: returns what speaks against it.
-  private mutating func change(_ words: String, _ body: @escaping @Sendable (inout LabSession) -> AppEvent?) {
+  private func change(_ words: String, _ body: @escaping @Sendable (inout LabSession) -> AppEvent?) {
     let session = session
     begin(words) { _ in
       var copy = session
@@ -350,7 +350,7 @@ struct LabLoop {
     }
   }
 
-  mutating func begin(
+  func begin(
     _ words: String, givesWay: Bool = false, _ body: @escaping @Sendable (SideWork) -> SideWork.Result
   ) {
     guard work?.givesWay != false else { return handle(.failed("one thing at a time: Esc stops what goes on")) }
@@ -362,13 +362,13 @@ struct LabLoop {
     handle(.busy(words))
   }
 
-  private mutating func lookAfterWork() {
+  private func lookAfterWork() {
     guard let work else { return }
     if let result = work.result() { return finish(result) }
     if state.busy != work.words { handle(.busy(work.words)) }
   }
 
-  private mutating func finish(_ result: SideWork.Result) {
+  private func finish(_ result: SideWork.Result) {
     work = nil
     handle(.busy(""))
     switch result {

@@ -71,15 +71,15 @@ public struct LoadStudy: Equatable, Sendable {
   public var answers: [LoadReport.Answers] = []
   public var bottleneck: Bottleneck?
   /// The highest load that is borne, and the lowest that is not.
-  public var borne: Trial?
-  public var notBorne: Trial?
+  @Boxed public var borne: Trial?
+  @Boxed public var notBorne: Trial?
   public var findings: [Finding] = []
   /// The shock of the lowest load that tips it over, at the lowest load at which it never comes back.
-  public var forGood: Finding?
+  @Boxed public var forGood: Finding?
   /// The longest that any of `answers` may take to recover.
   public var recovers = SimDuration.zero
   /// The shortest shock that was found to tip it over at 80% of the highest load.
-  public var smallest: Finding?
+  @Boxed public var smallest: Finding?
   public var help: [Help] = []
   /// What the budget, or a signal, left unfinished.
   public var unfinished = Part.allCases

@@ -6,7 +6,7 @@ import Simulation
 
 /// A run under way beside the walk that reads it: from a copy the run goes on with one more fault.
 struct Trail: Sendable {
-  private(set) var run: Execution
+  @Boxed private(set) var run: Execution
   private(set) var walk: FaultWalk
 
   init(_ run: Execution, _ menu: FaultMenu) {

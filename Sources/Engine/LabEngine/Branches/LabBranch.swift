@@ -1,7 +1,7 @@
 import ClusterModel
 package import GraphNodes
 import LabWorld
-import Primitives
+package import Primitives
 package import ProgressGraph
 package import Properties
 package import Results
@@ -9,7 +9,7 @@ import Simulation
 
 /// A run in progress with everything that is told about it: a state that can be copied and gone on from.
 package struct LabTrack: Sendable {
-  package private(set) var execution: Execution
+  @Boxed package private(set) var execution: Execution
   package private(set) var trace: TraceRecorder
   /// Those of the last action; the branch has the earlier ones.
   package private(set) var latestEvents: [TraceEvent] = []

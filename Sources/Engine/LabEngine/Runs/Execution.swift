@@ -15,11 +15,11 @@ package struct Execution: Sendable {
   package let deployment: Deployment
   package private(set) var faults: [Fault]
   package private(set) var simulator: Simulator<LabMachine>
-  package private(set) var judge: WorkJudge
+  @Boxed package private(set) var judge: WorkJudge
   /// Where there is one, it sees the run and `judge` does not.
   private(set) var cohorts: CohortJudge?
   /// Nil for a load that is not measured.
-  package private(set) var meter: LoadMeter?
+  @Boxed package private(set) var meter: LoadMeter?
   /// False where only the measures are wanted.
   package var judgesWork = true
   private var promises = LogPromises()
@@ -152,7 +152,8 @@ package struct Execution: Sendable {
   }
 
   private mutating func advanceMeter() {
-    meter?.advance(to: RunStep(simulator.steps, at: simulator.now), lastFault: simulator.lastFault)
+    let (step, lastFault) = (RunStep(simulator.steps, at: simulator.now), simulator.lastFault)
+    meter?.advance(to: step, lastFault: lastFault)
   }
 
   private mutating func take(_ observation: WorkObservation) {
@@ -161,7 +162,8 @@ package struct Execution: Sendable {
     promises.observe(observation)
     witness.observe(observation)
     horizon.observe(observation, at: now, isDisturbed: now < simulator.lastFault) {
-      cohorts?.hasComeRound($0) ?? judge.hasComeRound($0)
+      // Through the box, because reading `judge` would overlap with the change of `horizon`.
+      cohorts?.hasComeRound($0) ?? _judge.wrappedValue.hasComeRound($0)
     }
     guard case .arrived = observation else { return }
     isBottomless = cohorts?.deepestCalls ?? judge.deepestCalls > deployment.graph.handlers.count + 100

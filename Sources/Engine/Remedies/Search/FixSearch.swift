@@ -12,7 +12,7 @@ public struct FixSearch {
   private var examiner: Examiner
   private var plan: FixPlan
   private var proven: [Fix] = []
-  private var nearest: Trial?
+  @Boxed private var nearest: Trial?
   private let onProof: (Fix) -> Void
 
   private static let mostFixes = 3

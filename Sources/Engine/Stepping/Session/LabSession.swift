@@ -3,7 +3,7 @@ import GraphFile
 import GraphNodes
 public import LabEngine
 import LabWorld
-import Primitives
+public import Primitives
 public import ProgressGraph
 import Properties
 public import Results
@@ -23,16 +23,16 @@ public struct FaultMistake: Error {
 public struct LabSession: Sendable {
   public static let stepLimit = LabBranch.stepLimit
 
-  public let graph: Graph
+  @Boxed public private(set) var graph: Graph
   let deployment: Deployment
   let options: RunOptions
-  private let directory: PlaceDirectory
+  @Boxed private var directory: PlaceDirectory
   private(set) var branches: [LabBranch]
   /// The position in `branches` of the one looked at.
   private var current: Int
   /// The state that is looked at.
-  private(set) var present: LabTrack
-  public private(set) var moment: LabMoment
+  @Boxed private(set) var present: LabTrack
+  @Boxed public private(set) var moment: LabMoment
   private let edges: [EdgeFacts]
 
   private var watched: [WatchExpression] = []
@@ -63,7 +63,8 @@ public struct LabSession: Sendable {
     bookmarks: [LabPoint] = [], done: [LabDeed] = [], undone: [LabDeed] = [], sources: PlaceSources? = nil
   ) {
     (self.graph, self.deployment, self.options) = (graph, deployment, options)
-    directory = PlaceDirectory(of: graph, deployment, sources: sources)
+    let directory = PlaceDirectory(of: graph, deployment, sources: sources)
+    self.directory = directory
     (self.branches, self.bookmarks, self.done, self.undone) = (branches, bookmarks, done, undone)
     current = point.branch
     edges = EdgeReader(graph: graph, sources: sources).edges()

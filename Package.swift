@@ -173,7 +173,9 @@ let package = Package(
   products: [
     .executable(name: "headway", targets: ["Main"]),
     // For `Benchmarks`, a package of its own, so that only those who run it build it.
-    .library(name: "HeadwayKernel", targets: ["Stepping", "GraphDrawing"]),
+    .library(
+      name: "HeadwayKernel",
+      targets: ["DesignRules", "Exploration", "GraphDrawing", "GraphFile", "LabWorld", "Simulation"]),
   ],
   dependencies: [
     .package(url: "https://github.com/apple/swift-argument-parser", exact: "1.8.2")

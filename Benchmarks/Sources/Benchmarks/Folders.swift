@@ -10,8 +10,8 @@ enum Folders {
     try String(contentsOf: benchmarks.appendingPathComponent("graphs/\(name).yaml"), encoding: .utf8)
   }
 
-  /// The program as `Scripts/headway` builds it.
-  static let headway = root.appendingPathComponent(".build/release/headway").path
+  /// The fully optimized program, as packages have it.
+  static let headway = root.appendingPathComponent(".build-full/release/headway").path
 
   static func path(_ inside: String) -> String { benchmarks.appendingPathComponent(inside).path }
 }

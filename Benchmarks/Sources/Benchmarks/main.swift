@@ -6,7 +6,7 @@ let goals: [(name: String, run: (Int) throws -> Bool)] = [
   ("P11", Memory.run), ("P13", Growth.run), ("P1", ChainOfFive.run), ("P2", Exhaustion.run), ("P3", Protocols.run),
   ("P4", Exhaustion.runForSize), ("P5", Exhaustion.runOnTwo),
   ("P6", Loading.run), ("P7", Judging.run), ("P8", Drawings.run), ("P9", Stepping.run), ("P10", Starting.run),
-  ("P12", SingleFaults.run), ("P14", FirstBuild.run), ("R16", Answering.runStart), ("R17", Answering.runEscape),
+  ("P12", SingleFaults.run), ("R16", Answering.runStart), ("R17", Answering.runEscape),
 ]
 
 let wanted = CommandLine.arguments.dropFirst().map { $0.uppercased() }

@@ -2,6 +2,7 @@ import ClusterModel
 import LogBench
 import LogContract
 import LogPictures
+import LogViews
 import MachineContract
 import MultiPaxosLog
 import Primitives

@@ -1,4 +1,5 @@
 import LogBench
+import LogContract
 import MachineContract
 import ObjectLog
 import Primitives

@@ -1,4 +1,5 @@
 import LogBench
+import LogContract
 import MachineContract
 import Primitives
 import SequencedLog

@@ -1,6 +1,8 @@
 // swift-tools-version: 6.2
 import PackageDescription
 
+import func Glibc.access
+
 // MARK: - Layers
 
 /// Who may import whom. A module imports only what it lists here, and only from the layers before its own.
@@ -15,6 +17,7 @@ let layers: [[Module]] = [
     hot("Terminal/Screen"),
     system("Formats/CLibYAML"),
     clang("Terminal/CNcurses"),
+    clang("CMain"),
   ],
   [
     hot("Kernel/ClusterModel", "MachineContract Primitives"),
@@ -125,7 +128,7 @@ let layers: [[Module]] = [
       """)
   ],
   [
-    executable("Main", "headway")
+    executable("Main", "CMain headway")
   ],
 ]
 
@@ -283,6 +286,13 @@ extension Module {
   /// With the Swift library inside, the program starts in half the time and runs without a toolchain. Not every
   /// toolchain has a static library, so the scripts say when it does.
   private static var linkerFlags: [String] {
-    ["-Xlinker", "-z", "-Xlinker", "relro"] + (Context.environment["HEADWAY_STATIC"] == "1" ? ["-static-stdlib"] : [])
+    let hardening = ["-Xlinker", "-z", "-Xlinker", "relro"]
+    guard Context.environment["HEADWAY_STATIC"] == "1" else { return hardening }
+    // ArgumentParser imports FoundationEssentials. Compiled against the shared library, it does not name what the
+    // static one needs.
+    let swift = ["-static-stdlib", "-l_FoundationCShims", "-l_FoundationCollections", "-lswiftSynchronization"]
+    // Debian and its derivatives also have archives of libyaml, ncurses and libstdc++, which that folder selects.
+    let hasArchives = ["x86_64", "aarch64"].contains { access("/usr/lib/\($0)-linux-gnu/libyaml.a", 0) == 0 }
+    return hardening + swift + (hasArchives ? ["-L\(Context.packageDirectory)/Packaging/static"] : [])
   }
 }

@@ -36,7 +36,7 @@ struct Headway: ParsableCommand {
   static func main() {
     Console.secureStreams()
     Interruption.install()
-    Glibc.exit(status(of: Array(ProcessArguments.all.dropFirst())))
+    Glibc.exit(status(of: Array(OperatingSystem.arguments.dropFirst())))
   }
 
   /// Runs the program with these arguments and tells its exit code.
@@ -127,4 +127,9 @@ struct CommandFailure: Error {
 }
 
 /// Runs the command of this process's arguments.
-public func runHeadway() { Headway.main() }
+///
+/// - Parameter examples: reads the files that are embedded in the executable.
+public func runHeadway(examples: @escaping @Sendable () -> [ExampleFile]) {
+  EmbeddedExamples.provide(examples)
+  Headway.main()
+}

@@ -11,7 +11,9 @@ import Testing
   @Test func everyVariableNamesItsFolder() {
     let found = directories([
       "HOME": "/home/ada", "XDG_CONFIG_HOME": "/c", "XDG_STATE_HOME": "/s/", "XDG_CACHE_HOME": "/",
+      "XDG_DATA_HOME": "/d",
     ])
+    #expect(found.data == "/d/headway")
     #expect(found.config == "/c/headway")
     #expect(found.state == "/s/headway")
     #expect(found.cache == "/headway")
@@ -22,6 +24,7 @@ import Testing
     let found = directories(variables.merging(["HOME": "/home/ada"]) { $1 })
     #expect(found.config == "/home/ada/.config/headway")
     #expect(found.state == "/home/ada/.local/state/headway")
+    #expect(found.data == "/home/ada/.local/share/headway")
     #expect(found.cache == "/home/ada/.cache/headway")
   }
 

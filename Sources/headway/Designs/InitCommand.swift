@@ -13,6 +13,7 @@ struct InitCommand: ParsableCommand {
         headway init
         headway init designs
         headway init template.yaml
+        headway init --examples
 
       With an infrastructure file, it writes headway.yaml beside it: the questions that the file cannot answer.
       """)
@@ -22,7 +23,11 @@ struct InitCommand: ParsableCommand {
     completion: .directory)
   var folder = "."
 
+  @Flag(help: "Write the example designs and the lessons instead, as the folders Graphs and Tutorials.")
+  var examples = false
+
   func run() throws {
+    if examples { return try writeExamples() }
     let isFile = [".yaml", ".yml", ".json", ".template", ".tf"].contains(where: folder.hasSuffix)
     if isFile, !GraphPaths.isFolder(folder) { return try writeOverlay(for: folder) }
     let files = [
@@ -48,6 +53,22 @@ struct InitCommand: ParsableCommand {
     if let template = usual.map({ folder == "." ? $0 : "\(folder)/\($0)" }).first(where: GraphPaths.exists) {
       Console.message("or       headway check \(template), and headway init \(template) for its open questions")
     }
+  }
+
+  private func writeExamples() throws(CommandFailure) {
+    guard !folder.isEmpty else { throw CommandFailure(message: "the name of the folder is empty", status: 64) }
+    let files = EmbeddedExamples.files
+    let missing = files.filter { !GraphPaths.exists("\(folder)/\($0.path)") }
+    do throws(OutputFile.Failure) {
+      try OutputFile.makeFolder(folder)
+      try EmbeddedExamples.write(missing, into: folder)
+    } catch {
+      throw .cannot(error.message)
+    }
+    let prefix = folder == "." ? "" : folder.hasSuffix("/") ? folder : folder + "/"
+    Console.message("written  \(missing.count) of \(files.count) files in \(prefix)Graphs and \(prefix)Tutorials")
+    if missing.count < files.count { Console.message("kept     the others: they were there already") }
+    Console.message("next     headway lab \(prefix)Graphs/naive-checkout.yaml\n         headway check \(prefix)Graphs")
   }
 
   private func writeOverlay(for template: String) throws {

@@ -6,6 +6,8 @@ struct BaseDirectories: Equatable {
   let config: String?
   /// What must outlast the program and can only be made by using it: sessions.
   let state: String?
+  /// What the user may edit: the examples that the program unpacks.
+  let data: String?
   /// What can be computed again.
   let cache: String?
 
@@ -21,6 +23,7 @@ struct BaseDirectories: Equatable {
     }
     config = folder("XDG_CONFIG_HOME", orBelowHome: ".config")
     state = folder("XDG_STATE_HOME", orBelowHome: ".local/state")
+    data = folder("XDG_DATA_HOME", orBelowHome: ".local/share")
     cache = folder("XDG_CACHE_HOME", orBelowHome: ".cache")
   }
 

@@ -74,8 +74,8 @@ struct FileWatch {
     guard stat(path, &status) == 0 else { return nil }
     return Stamp(
       // Of the last change of the file or of who may read it.
-      file: status.st_ino, size: Int(status.st_size), seconds: status.st_ctim.tv_sec,
-      nanoseconds: status.st_ctim.tv_nsec, saved: savedRuns(beside: path))
+      file: status.st_ino, size: Int(status.st_size), seconds: status.statusChanged.tv_sec,
+      nanoseconds: status.statusChanged.tv_nsec, saved: savedRuns(beside: path))
   }
 
   private static func savedRuns(beside path: String) -> [String] {

@@ -1,12 +1,18 @@
 import Glibc
 import LabUI
 
-/// The designs that come with the program (`docs/decisions/program.md#the-library-is-a-folder`).
+/// The designs that come with the program (`docs/install.md#examples-and-lessons`).
 enum GraphLibrary {
   /// Where `HEADWAY_LIBRARY` says; else near the program: in `share/headway` of the prefix that it is installed under,
-  /// or in the source tree that it was built in. Nil for a program that was copied away from both.
-  static func folder() -> String? {
-    if let named = Console.environment("HEADWAY_LIBRARY") { return named }
+  /// or in the source tree that it was built in. A program that was copied away from both unpacks its own.
+  ///
+  /// - Throws: where there is no folder to unpack into.
+  static func folder() throws(CommandFailure) -> String {
+    if let found = Console.environment("HEADWAY_LIBRARY") ?? nearProgram() { return found }
+    return try EmbeddedExamples.unpack() + "/Graphs"
+  }
+
+  private static func nearProgram() -> String? {
     guard let program = ProgramFile.path else { return nil }
     var above = Substring(program)
     while let slash = above.lastIndex(of: "/") {
@@ -28,6 +34,17 @@ struct GalleryShelves {
 
   /// Names looked at below the current folder: somebody's home has millions, and a person waits.
   static let nameLimit = 20_000
+
+  /// With the library and the lessons that come with the program. Without them it still lists the current folder.
+  static func current() -> GalleryShelves {
+    do {
+      return GalleryShelves(library: try GraphLibrary.folder(), lessons: try LessonFolder.course())
+    } catch {
+      var shelves = GalleryShelves(library: nil)
+      shelves.remark = error.message ?? shelves.remark
+      return shelves
+    }
+  }
 
   /// - Parameter lessons: folders, in the order of the course.
   init(library: String?, lessons: [String] = []) {

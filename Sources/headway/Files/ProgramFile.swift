@@ -5,8 +5,8 @@ import Primitives
 enum ProgramFile {
   /// Without links. A chroot or a build sandbox may have no `/proc`.
   static var path: String? {
-    GraphPaths.real("/proc/self/exe")
-      ?? ProcessArguments.all.first.flatMap { find($0, searching: Console.environment("PATH") ?? "") }
+    GraphPaths.real(OperatingSystem.programLink)
+      ?? OperatingSystem.arguments.first.flatMap { find($0, searching: Console.environment("PATH") ?? "") }
   }
 
   /// The file that a shell starts for a command.

@@ -44,8 +44,8 @@ struct DesignFile {
     var status = stat()
     guard stat(path, &status) == 0 else { return nil }
     return Stamp(
-      file: status.st_ino, size: Int(status.st_size), seconds: status.st_mtim.tv_sec,
-      nanoseconds: status.st_mtim.tv_nsec)
+      file: status.st_ino, size: Int(status.st_size), seconds: status.modified.tv_sec,
+      nanoseconds: status.modified.tv_nsec)
   }
 
   /// Whether the lab can be opened on it anew.

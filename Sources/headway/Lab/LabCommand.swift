@@ -112,8 +112,7 @@ struct LabCommand: ParsableCommand {
   /// The gallery, and whatever is opened from it.
   private func browse() throws {
     let screen = try LabScreen(try settings(), usesColour: usesColour)
-    let shelves = GalleryShelves(library: GraphLibrary.folder(), lessons: LessonFolder.course())
-    var gallery = GalleryLoop(shelves, screen) { path, left throws(CommandFailure) in
+    var gallery = GalleryLoop(.current(), screen) { path, left throws(CommandFailure) in
       if let left { return try reopened(path, after: left, screen) }
       return loop(try opening(path, announces: false), path, screen)
     }

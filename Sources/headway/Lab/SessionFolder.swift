@@ -55,7 +55,7 @@ struct SessionFolder {
   /// In nanoseconds: two labs may be left within a second.
   private static func changed(_ path: String) -> Int {
     var status = stat()
-    return stat(path, &status) == 0 ? status.st_mtim.tv_sec * 1_000_000_000 + status.st_mtim.tv_nsec : 0
+    return stat(path, &status) == 0 ? status.modified.tv_sec * 1_000_000_000 + status.modified.tv_nsec : 0
   }
 }
 
@@ -129,7 +129,7 @@ final class SessionFile {
     else { return }
     try OutputFile(backup).write(old)
     try OutputFile(path).write(SessionFileJSON.bytes(of: session))
-    utimensat(AT_FDCWD, path, [status.st_atim, status.st_mtim], 0)
+    utimensat(AT_FDCWD, path, [status.accessed, status.modified], 0)
   }
 
   /// Writes what has changed since the last time.

@@ -5,11 +5,11 @@ import Lessons
 enum LessonFolder {
   private static let sizeLimit = 1 << 20
   static let noCourse =
-    "no lessons were found beside the program; set HEADWAY_LIBRARY to the folder `Graphs` that lies beside `Tutorials`"
+    "no lessons were found beside the library; unset HEADWAY_LIBRARY, or set it to a folder `Graphs` beside `Tutorials`"
 
   /// The lessons that come with the program, in the order of the course; beside the designs of the library.
-  static func course() -> [String] {
-    guard let library = GraphLibrary.folder(), let real = GraphPaths.real(library) else { return [] }
+  static func course() throws(CommandFailure) -> [String] {
+    guard let real = GraphPaths.real(try GraphLibrary.folder()) else { return [] }
     let root = real.split(separator: "/").dropLast().map { "/" + $0 }.joined() + "/Tutorials"
     let names = (try? GraphPaths.entries(of: root)) ?? []
     return names.sorted().map { "\(root)/\($0)" }.filter { GraphPaths.exists("\($0)/\(Lesson.fileName)") }
@@ -18,7 +18,7 @@ enum LessonFolder {
   /// The folder of a lesson that somebody names by its number or its name, or by the folder itself.
   static func find(_ wanted: String) throws(CommandFailure) -> String {
     if GraphPaths.exists("\(wanted)/\(Lesson.fileName)") { return wanted }
-    let folders = course()
+    let folders = try course()
     let names = folders.map { Lesson.name(ofFolder: GraphPaths.name(of: $0)) }
     if let position = names.firstIndex(where: { $0.id == wanted }) { return folders[position] }
     if let number = Int(wanted), let position = names.firstIndex(where: { $0.number == number }) {

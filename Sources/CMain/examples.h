@@ -1,0 +1,976 @@
+// Written by EmbeddedExampleTests under HEADWAY_ACCEPT=1. The guards let that test build after a file is deleted.
+#if __has_embed("../../Graphs/agent-swarm/README.md")
+{"Graphs/agent-swarm/README.md", (const unsigned char[]){
+#embed "../../Graphs/agent-swarm/README.md" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/agent-swarm/agents-call-each-other.yaml")
+{"Graphs/agent-swarm/agents-call-each-other.yaml", (const unsigned char[]){
+#embed "../../Graphs/agent-swarm/agents-call-each-other.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/agent-swarm/blackboard.yaml")
+{"Graphs/agent-swarm/blackboard.yaml", (const unsigned char[]){
+#embed "../../Graphs/agent-swarm/blackboard.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/agent-swarm/supervisor.yaml")
+{"Graphs/agent-swarm/supervisor.yaml", (const unsigned char[]){
+#embed "../../Graphs/agent-swarm/supervisor.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/bank-transfer/README.md")
+{"Graphs/bank-transfer/README.md", (const unsigned char[]){
+#embed "../../Graphs/bank-transfer/README.md" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/bank-transfer/saga-with-hold.yaml")
+{"Graphs/bank-transfer/saga-with-hold.yaml", (const unsigned char[]){
+#embed "../../Graphs/bank-transfer/saga-with-hold.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/bank-transfer/single-ledger.yaml")
+{"Graphs/bank-transfer/single-ledger.yaml", (const unsigned char[]){
+#embed "../../Graphs/bank-transfer/single-ledger.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/bank-transfer/two-calls.yaml")
+{"Graphs/bank-transfer/two-calls.yaml", (const unsigned char[]){
+#embed "../../Graphs/bank-transfer/two-calls.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/bank-transfer/two-phase-commit.yaml")
+{"Graphs/bank-transfer/two-phase-commit.yaml", (const unsigned char[]){
+#embed "../../Graphs/bank-transfer/two-phase-commit.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/checkout/README.md")
+{"Graphs/checkout/README.md", (const unsigned char[]){
+#embed "../../Graphs/checkout/README.md" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/checkout/choreographed-outbox.yaml")
+{"Graphs/checkout/choreographed-outbox.yaml", (const unsigned char[]){
+#embed "../../Graphs/checkout/choreographed-outbox.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/checkout/durable-orchestrator.yaml")
+{"Graphs/checkout/durable-orchestrator.yaml", (const unsigned char[]){
+#embed "../../Graphs/checkout/durable-orchestrator.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/checkout/queue-entry.yaml")
+{"Graphs/checkout/queue-entry.yaml", (const unsigned char[]){
+#embed "../../Graphs/checkout/queue-entry.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/checkout/sync-chain.yaml")
+{"Graphs/checkout/sync-chain.yaml", (const unsigned char[]){
+#embed "../../Graphs/checkout/sync-chain.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/cold-cache/README.md")
+{"Graphs/cold-cache/README.md", (const unsigned char[]){
+#embed "../../Graphs/cold-cache/README.md" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/cold-cache/behind-a-limit.yaml")
+{"Graphs/cold-cache/behind-a-limit.yaml", (const unsigned char[]){
+#embed "../../Graphs/cold-cache/behind-a-limit.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/cold-cache/comes-back-empty.yaml")
+{"Graphs/cold-cache/comes-back-empty.yaml", (const unsigned char[]){
+#embed "../../Graphs/cold-cache/comes-back-empty.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/data-platform/README.md")
+{"Graphs/data-platform/README.md", (const unsigned char[]){
+#embed "../../Graphs/data-platform/README.md" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/data-platform/connector-per-team.yaml")
+{"Graphs/data-platform/connector-per-team.yaml", (const unsigned char[]){
+#embed "../../Graphs/data-platform/connector-per-team.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/data-platform/nightly-copy.yaml")
+{"Graphs/data-platform/nightly-copy.yaml", (const unsigned char[]){
+#embed "../../Graphs/data-platform/nightly-copy.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/data-platform/shared-table.yaml")
+{"Graphs/data-platform/shared-table.yaml", (const unsigned char[]){
+#embed "../../Graphs/data-platform/shared-table.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/diskless-topic/README.md")
+{"Graphs/diskless-topic/README.md", (const unsigned char[]){
+#embed "../../Graphs/diskless-topic/README.md" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/diskless-topic/on-kafka.yaml")
+{"Graphs/diskless-topic/on-kafka.yaml", (const unsigned char[]){
+#embed "../../Graphs/diskless-topic/on-kafka.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/diskless-topic/on-objects.yaml")
+{"Graphs/diskless-topic/on-objects.yaml", (const unsigned char[]){
+#embed "../../Graphs/diskless-topic/on-objects.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/email-notification/README.md")
+{"Graphs/email-notification/README.md", (const unsigned char[]){
+#embed "../../Graphs/email-notification/README.md" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/email-notification/fire-and-forget.yaml")
+{"Graphs/email-notification/fire-and-forget.yaml", (const unsigned char[]){
+#embed "../../Graphs/email-notification/fire-and-forget.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/email-notification/in-request.yaml")
+{"Graphs/email-notification/in-request.yaml", (const unsigned char[]){
+#embed "../../Graphs/email-notification/in-request.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/email-notification/queue-and-key.yaml")
+{"Graphs/email-notification/queue-and-key.yaml", (const unsigned char[]){
+#embed "../../Graphs/email-notification/queue-and-key.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/email-notification/queue.yaml")
+{"Graphs/email-notification/queue.yaml", (const unsigned char[]){
+#embed "../../Graphs/email-notification/queue.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/food-delivery/README.md")
+{"Graphs/food-delivery/README.md", (const unsigned char[]){
+#embed "../../Graphs/food-delivery/README.md" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/food-delivery/islands.yaml")
+{"Graphs/food-delivery/islands.yaml", (const unsigned char[]){
+#embed "../../Graphs/food-delivery/islands.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/food-delivery/one-orchestrator.yaml")
+{"Graphs/food-delivery/one-orchestrator.yaml", (const unsigned char[]){
+#embed "../../Graphs/food-delivery/one-orchestrator.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/fraud-detection/README.md")
+{"Graphs/fraud-detection/README.md", (const unsigned char[]){
+#embed "../../Graphs/fraud-detection/README.md" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/fraud-detection/call-per-event.yaml")
+{"Graphs/fraud-detection/call-per-event.yaml", (const unsigned char[]){
+#embed "../../Graphs/fraud-detection/call-per-event.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/fraud-detection/stream-to-topic.yaml")
+{"Graphs/fraud-detection/stream-to-topic.yaml", (const unsigned char[]){
+#embed "../../Graphs/fraud-detection/stream-to-topic.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/fraud-detection/stream-with-side-call.yaml")
+{"Graphs/fraud-detection/stream-with-side-call.yaml", (const unsigned char[]){
+#embed "../../Graphs/fraud-detection/stream-with-side-call.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/gift-card/README.md")
+{"Graphs/gift-card/README.md", (const unsigned char[]){
+#embed "../../Graphs/gift-card/README.md" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/gift-card/started-by-name.yaml")
+{"Graphs/gift-card/started-by-name.yaml", (const unsigned char[]){
+#embed "../../Graphs/gift-card/started-by-name.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/gift-card/started-by-the-queue.yaml")
+{"Graphs/gift-card/started-by-the-queue.yaml", (const unsigned char[]){
+#embed "../../Graphs/gift-card/started-by-the-queue.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/hidden-backlog/README.md")
+{"Graphs/hidden-backlog/README.md", (const unsigned char[]){
+#embed "../../Graphs/hidden-backlog/README.md" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/hidden-backlog/one-worker.yaml")
+{"Graphs/hidden-backlog/one-worker.yaml", (const unsigned char[]){
+#embed "../../Graphs/hidden-backlog/one-worker.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/hidden-backlog/two-workers.yaml")
+{"Graphs/hidden-backlog/two-workers.yaml", (const unsigned char[]){
+#embed "../../Graphs/hidden-backlog/two-workers.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/inventory-dual-write/README.md")
+{"Graphs/inventory-dual-write/README.md", (const unsigned char[]){
+#embed "../../Graphs/inventory-dual-write/README.md" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/inventory-dual-write/listen-to-yourself.yaml")
+{"Graphs/inventory-dual-write/listen-to-yourself.yaml", (const unsigned char[]){
+#embed "../../Graphs/inventory-dual-write/listen-to-yourself.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/inventory-dual-write/outbox.yaml")
+{"Graphs/inventory-dual-write/outbox.yaml", (const unsigned char[]){
+#embed "../../Graphs/inventory-dual-write/outbox.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/inventory-dual-write/publish-then-write.yaml")
+{"Graphs/inventory-dual-write/publish-then-write.yaml", (const unsigned char[]){
+#embed "../../Graphs/inventory-dual-write/publish-then-write.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/inventory-dual-write/write-then-publish.yaml")
+{"Graphs/inventory-dual-write/write-then-publish.yaml", (const unsigned char[]){
+#embed "../../Graphs/inventory-dual-write/write-then-publish.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/invoice-batch/README.md")
+{"Graphs/invoice-batch/README.md", (const unsigned char[]){
+#embed "../../Graphs/invoice-batch/README.md" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/invoice-batch/failed-items-only.yaml")
+{"Graphs/invoice-batch/failed-items-only.yaml", (const unsigned char[]){
+#embed "../../Graphs/invoice-batch/failed-items-only.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/invoice-batch/whole-batch.yaml")
+{"Graphs/invoice-batch/whole-batch.yaml", (const unsigned char[]){
+#embed "../../Graphs/invoice-batch/whole-batch.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/iot-ingestion/README.md")
+{"Graphs/iot-ingestion/README.md", (const unsigned char[]){
+#embed "../../Graphs/iot-ingestion/README.md" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/iot-ingestion/http-to-database.yaml")
+{"Graphs/iot-ingestion/http-to-database.yaml", (const unsigned char[]){
+#embed "../../Graphs/iot-ingestion/http-to-database.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/iot-ingestion/keyed-ack-before.yaml")
+{"Graphs/iot-ingestion/keyed-ack-before.yaml", (const unsigned char[]){
+#embed "../../Graphs/iot-ingestion/keyed-ack-before.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/iot-ingestion/keyed-by-version.yaml")
+{"Graphs/iot-ingestion/keyed-by-version.yaml", (const unsigned char[]){
+#embed "../../Graphs/iot-ingestion/keyed-by-version.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/iot-ingestion/round-robin.yaml")
+{"Graphs/iot-ingestion/round-robin.yaml", (const unsigned char[]){
+#embed "../../Graphs/iot-ingestion/round-robin.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/loan-application/README.md")
+{"Graphs/loan-application/README.md", (const unsigned char[]){
+#embed "../../Graphs/loan-application/README.md" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/loan-application/durable-wait.yaml")
+{"Graphs/loan-application/durable-wait.yaml", (const unsigned char[]){
+#embed "../../Graphs/loan-application/durable-wait.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/loan-application/split-handlers.yaml")
+{"Graphs/loan-application/split-handlers.yaml", (const unsigned char[]){
+#embed "../../Graphs/loan-application/split-handlers.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/loan-application/waiting-in-memory.yaml")
+{"Graphs/loan-application/waiting-in-memory.yaml", (const unsigned char[]){
+#embed "../../Graphs/loan-application/waiting-in-memory.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/loyalty-points/README.md")
+{"Graphs/loyalty-points/README.md", (const unsigned char[]){
+#embed "../../Graphs/loyalty-points/README.md" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/loyalty-points/by-message-id.yaml")
+{"Graphs/loyalty-points/by-message-id.yaml", (const unsigned char[]){
+#embed "../../Graphs/loyalty-points/by-message-id.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/loyalty-points/by-purchase-id.yaml")
+{"Graphs/loyalty-points/by-purchase-id.yaml", (const unsigned char[]){
+#embed "../../Graphs/loyalty-points/by-purchase-id.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/monthly-statement/README.md")
+{"Graphs/monthly-statement/README.md", (const unsigned char[]){
+#embed "../../Graphs/monthly-statement/README.md" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/monthly-statement/default-poll-interval.yaml")
+{"Graphs/monthly-statement/default-poll-interval.yaml", (const unsigned char[]){
+#embed "../../Graphs/monthly-statement/default-poll-interval.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/monthly-statement/longer-poll-interval.yaml")
+{"Graphs/monthly-statement/longer-poll-interval.yaml", (const unsigned char[]){
+#embed "../../Graphs/monthly-statement/longer-poll-interval.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/naive-checkout.yaml")
+{"Graphs/naive-checkout.yaml", (const unsigned char[]){
+#embed "../../Graphs/naive-checkout.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/payment-webhook/README.md")
+{"Graphs/payment-webhook/README.md", (const unsigned char[]){
+#embed "../../Graphs/payment-webhook/README.md" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/payment-webhook/own-intent.yaml")
+{"Graphs/payment-webhook/own-intent.yaml", (const unsigned char[]){
+#embed "../../Graphs/payment-webhook/own-intent.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/payment-webhook/response-and-webhook.yaml")
+{"Graphs/payment-webhook/response-and-webhook.yaml", (const unsigned char[]){
+#embed "../../Graphs/payment-webhook/response-and-webhook.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/payment-webhook/trust-the-response.yaml")
+{"Graphs/payment-webhook/trust-the-response.yaml", (const unsigned char[]){
+#embed "../../Graphs/payment-webhook/trust-the-response.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/payout/README.md")
+{"Graphs/payout/README.md", (const unsigned char[]){
+#embed "../../Graphs/payout/README.md" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/payout/again-on-monday.yaml")
+{"Graphs/payout/again-on-monday.yaml", (const unsigned char[]){
+#embed "../../Graphs/payout/again-on-monday.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/payout/again-on-saturday.yaml")
+{"Graphs/payout/again-on-saturday.yaml", (const unsigned char[]){
+#embed "../../Graphs/payout/again-on-saturday.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/poisoned-partition/README.md")
+{"Graphs/poisoned-partition/README.md", (const unsigned char[]){
+#embed "../../Graphs/poisoned-partition/README.md" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/poisoned-partition/block.yaml")
+{"Graphs/poisoned-partition/block.yaml", (const unsigned char[]){
+#embed "../../Graphs/poisoned-partition/block.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/poisoned-partition/hold.yaml")
+{"Graphs/poisoned-partition/hold.yaml", (const unsigned char[]){
+#embed "../../Graphs/poisoned-partition/hold.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/poisoned-partition/park.yaml")
+{"Graphs/poisoned-partition/park.yaml", (const unsigned char[]){
+#embed "../../Graphs/poisoned-partition/park.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/poisoned-partition/skip.yaml")
+{"Graphs/poisoned-partition/skip.yaml", (const unsigned char[]){
+#embed "../../Graphs/poisoned-partition/skip.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/report-export/README.md")
+{"Graphs/report-export/README.md", (const unsigned char[]){
+#embed "../../Graphs/report-export/README.md" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/report-export/durable-callback.yaml")
+{"Graphs/report-export/durable-callback.yaml", (const unsigned char[]){
+#embed "../../Graphs/report-export/durable-callback.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/report-export/request-and-poll.yaml")
+{"Graphs/report-export/request-and-poll.yaml", (const unsigned char[]){
+#embed "../../Graphs/report-export/request-and-poll.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/report-export/sync.yaml")
+{"Graphs/report-export/sync.yaml", (const unsigned char[]){
+#embed "../../Graphs/report-export/sync.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/research-agent/README.md")
+{"Graphs/research-agent/README.md", (const unsigned char[]){
+#embed "../../Graphs/research-agent/README.md" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/research-agent/durable-steps.yaml")
+{"Graphs/research-agent/durable-steps.yaml", (const unsigned char[]){
+#embed "../../Graphs/research-agent/durable-steps.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/research-agent/one-process.yaml")
+{"Graphs/research-agent/one-process.yaml", (const unsigned char[]){
+#embed "../../Graphs/research-agent/one-process.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/research-agent/queue-and-retry.yaml")
+{"Graphs/research-agent/queue-and-retry.yaml", (const unsigned char[]){
+#embed "../../Graphs/research-agent/queue-and-retry.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/retry-storm/README.md")
+{"Graphs/retry-storm/README.md", (const unsigned char[]){
+#embed "../../Graphs/retry-storm/README.md" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/retry-storm/ask-again.yaml")
+{"Graphs/retry-storm/ask-again.yaml", (const unsigned char[]){
+#embed "../../Graphs/retry-storm/ask-again.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/retry-storm/breaker.yaml")
+{"Graphs/retry-storm/breaker.yaml", (const unsigned char[]){
+#embed "../../Graphs/retry-storm/breaker.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/retry-storm/retry-budget.yaml")
+{"Graphs/retry-storm/retry-budget.yaml", (const unsigned char[]){
+#embed "../../Graphs/retry-storm/retry-budget.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/retry-storm/short-line.yaml")
+{"Graphs/retry-storm/short-line.yaml", (const unsigned char[]){
+#embed "../../Graphs/retry-storm/short-line.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/search-index/README.md")
+{"Graphs/search-index/README.md", (const unsigned char[]){
+#embed "../../Graphs/search-index/README.md" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/search-index/app-writes-both.yaml")
+{"Graphs/search-index/app-writes-both.yaml", (const unsigned char[]){
+#embed "../../Graphs/search-index/app-writes-both.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/search-index/log-keyed-by-document.yaml")
+{"Graphs/search-index/log-keyed-by-document.yaml", (const unsigned char[]){
+#embed "../../Graphs/search-index/log-keyed-by-document.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/search-index/outbox-and-version.yaml")
+{"Graphs/search-index/outbox-and-version.yaml", (const unsigned char[]){
+#embed "../../Graphs/search-index/outbox-and-version.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/support-agent/README.md")
+{"Graphs/support-agent/README.md", (const unsigned char[]){
+#embed "../../Graphs/support-agent/README.md" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/support-agent/engine-defaults.yaml")
+{"Graphs/support-agent/engine-defaults.yaml", (const unsigned char[]){
+#embed "../../Graphs/support-agent/engine-defaults.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/support-agent/one-run-per-ticket.yaml")
+{"Graphs/support-agent/one-run-per-ticket.yaml", (const unsigned char[]){
+#embed "../../Graphs/support-agent/one-run-per-ticket.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/three-logs/README.md")
+{"Graphs/three-logs/README.md", (const unsigned char[]){
+#embed "../../Graphs/three-logs/README.md" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/three-logs/cheap.yaml")
+{"Graphs/three-logs/cheap.yaml", (const unsigned char[]){
+#embed "../../Graphs/three-logs/cheap.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/three-logs/sound.yaml")
+{"Graphs/three-logs/sound.yaml", (const unsigned char[]){
+#embed "../../Graphs/three-logs/sound.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/trip-booking/README.md")
+{"Graphs/trip-booking/README.md", (const unsigned char[]){
+#embed "../../Graphs/trip-booking/README.md" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/trip-booking/events-one-is-deaf.yaml")
+{"Graphs/trip-booking/events-one-is-deaf.yaml", (const unsigned char[]){
+#embed "../../Graphs/trip-booking/events-one-is-deaf.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/trip-booking/events-that-take-back.yaml")
+{"Graphs/trip-booking/events-that-take-back.yaml", (const unsigned char[]){
+#embed "../../Graphs/trip-booking/events-that-take-back.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/trip-booking/holds-that-expire.yaml")
+{"Graphs/trip-booking/holds-that-expire.yaml", (const unsigned char[]){
+#embed "../../Graphs/trip-booking/holds-that-expire.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/trip-booking/plan-that-remembers.yaml")
+{"Graphs/trip-booking/plan-that-remembers.yaml", (const unsigned char[]){
+#embed "../../Graphs/trip-booking/plan-that-remembers.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/trip-booking/try-and-undo.yaml")
+{"Graphs/trip-booking/try-and-undo.yaml", (const unsigned char[]){
+#embed "../../Graphs/trip-booking/try-and-undo.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/user-sign-up/README.md")
+{"Graphs/user-sign-up/README.md", (const unsigned char[]){
+#embed "../../Graphs/user-sign-up/README.md" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/user-sign-up/core-and-event.yaml")
+{"Graphs/user-sign-up/core-and-event.yaml", (const unsigned char[]){
+#embed "../../Graphs/user-sign-up/core-and-event.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/user-sign-up/one-event.yaml")
+{"Graphs/user-sign-up/one-event.yaml", (const unsigned char[]){
+#embed "../../Graphs/user-sign-up/one-event.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/user-sign-up/orchestrator-calls-nine.yaml")
+{"Graphs/user-sign-up/orchestrator-calls-nine.yaml", (const unsigned char[]){
+#embed "../../Graphs/user-sign-up/orchestrator-calls-nine.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/video-transcode/README.md")
+{"Graphs/video-transcode/README.md", (const unsigned char[]){
+#embed "../../Graphs/video-transcode/README.md" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/video-transcode/durable-join.yaml")
+{"Graphs/video-transcode/durable-join.yaml", (const unsigned char[]){
+#embed "../../Graphs/video-transcode/durable-join.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/video-transcode/jobs-and-counter.yaml")
+{"Graphs/video-transcode/jobs-and-counter.yaml", (const unsigned char[]){
+#embed "../../Graphs/video-transcode/jobs-and-counter.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/video-transcode/one-function.yaml")
+{"Graphs/video-transcode/one-function.yaml", (const unsigned char[]){
+#embed "../../Graphs/video-transcode/one-function.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/01-see-the-graph/lesson.yaml")
+{"Tutorials/01-see-the-graph/lesson.yaml", (const unsigned char[]){
+#embed "../../Tutorials/01-see-the-graph/lesson.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/01-see-the-graph/teapot-shop.yaml")
+{"Tutorials/01-see-the-graph/teapot-shop.yaml", (const unsigned char[]){
+#embed "../../Tutorials/01-see-the-graph/teapot-shop.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/02-break-it/lesson.yaml")
+{"Tutorials/02-break-it/lesson.yaml", (const unsigned char[]){
+#embed "../../Tutorials/02-break-it/lesson.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/02-break-it/naive-checkout.yaml")
+{"Tutorials/02-break-it/naive-checkout.yaml", (const unsigned char[]){
+#embed "../../Tutorials/02-break-it/naive-checkout.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/03-reliable-trigger/done-too-early.yaml")
+{"Tutorials/03-reliable-trigger/done-too-early.yaml", (const unsigned char[]){
+#embed "../../Tutorials/03-reliable-trigger/done-too-early.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/03-reliable-trigger/lesson.yaml")
+{"Tutorials/03-reliable-trigger/lesson.yaml", (const unsigned char[]){
+#embed "../../Tutorials/03-reliable-trigger/lesson.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/03-reliable-trigger/order-mail.yaml")
+{"Tutorials/03-reliable-trigger/order-mail.yaml", (const unsigned char[]){
+#embed "../../Tutorials/03-reliable-trigger/order-mail.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/03-reliable-trigger/with-a-queue.yaml")
+{"Tutorials/03-reliable-trigger/with-a-queue.yaml", (const unsigned char[]){
+#embed "../../Tutorials/03-reliable-trigger/with-a-queue.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/04-progressable-work/billing.yaml")
+{"Tutorials/04-progressable-work/billing.yaml", (const unsigned char[]){
+#embed "../../Tutorials/04-progressable-work/billing.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/04-progressable-work/lesson.yaml")
+{"Tutorials/04-progressable-work/lesson.yaml", (const unsigned char[]){
+#embed "../../Tutorials/04-progressable-work/lesson.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/04-progressable-work/never-asked-again.yaml")
+{"Tutorials/04-progressable-work/never-asked-again.yaml", (const unsigned char[]){
+#embed "../../Tutorials/04-progressable-work/never-asked-again.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/04-progressable-work/recognised.yaml")
+{"Tutorials/04-progressable-work/recognised.yaml", (const unsigned char[]){
+#embed "../../Tutorials/04-progressable-work/recognised.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/04-progressable-work/with-keys.yaml")
+{"Tutorials/04-progressable-work/with-keys.yaml", (const unsigned char[]){
+#embed "../../Tutorials/04-progressable-work/with-keys.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/05-dual-write-and-outbox/event-first.yaml")
+{"Tutorials/05-dual-write-and-outbox/event-first.yaml", (const unsigned char[]){
+#embed "../../Tutorials/05-dual-write-and-outbox/event-first.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/05-dual-write-and-outbox/lesson.yaml")
+{"Tutorials/05-dual-write-and-outbox/lesson.yaml", (const unsigned char[]){
+#embed "../../Tutorials/05-dual-write-and-outbox/lesson.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/05-dual-write-and-outbox/order-and-parcel.yaml")
+{"Tutorials/05-dual-write-and-outbox/order-and-parcel.yaml", (const unsigned char[]){
+#embed "../../Tutorials/05-dual-write-and-outbox/order-and-parcel.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/05-dual-write-and-outbox/outbox-and-inbox.yaml")
+{"Tutorials/05-dual-write-and-outbox/outbox-and-inbox.yaml", (const unsigned char[]){
+#embed "../../Tutorials/05-dual-write-and-outbox/outbox-and-inbox.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/05-dual-write-and-outbox/outbox.yaml")
+{"Tutorials/05-dual-write-and-outbox/outbox.yaml", (const unsigned char[]){
+#embed "../../Tutorials/05-dual-write-and-outbox/outbox.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/06-coupling-you-can-measure/cut-in-two.yaml")
+{"Tutorials/06-coupling-you-can-measure/cut-in-two.yaml", (const unsigned char[]){
+#embed "../../Tutorials/06-coupling-you-can-measure/cut-in-two.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/06-coupling-you-can-measure/lesson.yaml")
+{"Tutorials/06-coupling-you-can-measure/lesson.yaml", (const unsigned char[]){
+#embed "../../Tutorials/06-coupling-you-can-measure/lesson.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/06-coupling-you-can-measure/one-after-the-other.yaml")
+{"Tutorials/06-coupling-you-can-measure/one-after-the-other.yaml", (const unsigned char[]){
+#embed "../../Tutorials/06-coupling-you-can-measure/one-after-the-other.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/07-timeouts-and-retries/chain.yaml")
+{"Tutorials/07-timeouts-and-retries/chain.yaml", (const unsigned char[]){
+#embed "../../Tutorials/07-timeouts-and-retries/chain.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/07-timeouts-and-retries/lesson.yaml")
+{"Tutorials/07-timeouts-and-retries/lesson.yaml", (const unsigned char[]){
+#embed "../../Tutorials/07-timeouts-and-retries/lesson.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/07-timeouts-and-retries/nested.yaml")
+{"Tutorials/07-timeouts-and-retries/nested.yaml", (const unsigned char[]){
+#embed "../../Tutorials/07-timeouts-and-retries/nested.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/07-timeouts-and-retries/one-level.yaml")
+{"Tutorials/07-timeouts-and-retries/one-level.yaml", (const unsigned char[]){
+#embed "../../Tutorials/07-timeouts-and-retries/one-level.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/07-timeouts-and-retries/retries.yaml")
+{"Tutorials/07-timeouts-and-retries/retries.yaml", (const unsigned char[]){
+#embed "../../Tutorials/07-timeouts-and-retries/retries.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/08-topics-order-poison/block.yaml")
+{"Tutorials/08-topics-order-poison/block.yaml", (const unsigned char[]){
+#embed "../../Tutorials/08-topics-order-poison/block.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/08-topics-order-poison/journal.yaml")
+{"Tutorials/08-topics-order-poison/journal.yaml", (const unsigned char[]){
+#embed "../../Tutorials/08-topics-order-poison/journal.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/08-topics-order-poison/lesson.yaml")
+{"Tutorials/08-topics-order-poison/lesson.yaml", (const unsigned char[]){
+#embed "../../Tutorials/08-topics-order-poison/lesson.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/08-topics-order-poison/park.yaml")
+{"Tutorials/08-topics-order-poison/park.yaml", (const unsigned char[]){
+#embed "../../Tutorials/08-topics-order-poison/park.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/08-topics-order-poison/serial.yaml")
+{"Tutorials/08-topics-order-poison/serial.yaml", (const unsigned char[]){
+#embed "../../Tutorials/08-topics-order-poison/serial.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/09-orchestrate-durably/checkout.yaml")
+{"Tutorials/09-orchestrate-durably/checkout.yaml", (const unsigned char[]){
+#embed "../../Tutorials/09-orchestrate-durably/checkout.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/09-orchestrate-durably/lesson.yaml")
+{"Tutorials/09-orchestrate-durably/lesson.yaml", (const unsigned char[]){
+#embed "../../Tutorials/09-orchestrate-durably/lesson.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/09-orchestrate-durably/refund-without-key.yaml")
+{"Tutorials/09-orchestrate-durably/refund-without-key.yaml", (const unsigned char[]){
+#embed "../../Tutorials/09-orchestrate-durably/refund-without-key.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/10-choreograph-honestly/events.yaml")
+{"Tutorials/10-choreograph-honestly/events.yaml", (const unsigned char[]){
+#embed "../../Tutorials/10-choreograph-honestly/events.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/10-choreograph-honestly/gifts.yaml")
+{"Tutorials/10-choreograph-honestly/gifts.yaml", (const unsigned char[]){
+#embed "../../Tutorials/10-choreograph-honestly/gifts.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/10-choreograph-honestly/lesson.yaml")
+{"Tutorials/10-choreograph-honestly/lesson.yaml", (const unsigned char[]){
+#embed "../../Tutorials/10-choreograph-honestly/lesson.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/10-choreograph-honestly/loyalty.yaml")
+{"Tutorials/10-choreograph-honestly/loyalty.yaml", (const unsigned char[]){
+#embed "../../Tutorials/10-choreograph-honestly/loyalty.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/10-choreograph-honestly/tracked.yaml")
+{"Tutorials/10-choreograph-honestly/tracked.yaml", (const unsigned char[]){
+#embed "../../Tutorials/10-choreograph-honestly/tracked.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/11-agents-and-streams/agent.yaml")
+{"Tutorials/11-agents-and-streams/agent.yaml", (const unsigned char[]){
+#embed "../../Tutorials/11-agents-and-streams/agent.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/11-agents-and-streams/durable-agent.yaml")
+{"Tutorials/11-agents-and-streams/durable-agent.yaml", (const unsigned char[]){
+#embed "../../Tutorials/11-agents-and-streams/durable-agent.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/11-agents-and-streams/lesson.yaml")
+{"Tutorials/11-agents-and-streams/lesson.yaml", (const unsigned char[]){
+#embed "../../Tutorials/11-agents-and-streams/lesson.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/11-agents-and-streams/stream-and-phone.yaml")
+{"Tutorials/11-agents-and-streams/stream-and-phone.yaml", (const unsigned char[]){
+#embed "../../Tutorials/11-agents-and-streams/stream-and-phone.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/11-agents-and-streams/stream.yaml")
+{"Tutorials/11-agents-and-streams/stream.yaml", (const unsigned char[]){
+#embed "../../Tutorials/11-agents-and-streams/stream.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/12-decide/calls.yaml")
+{"Tutorials/12-decide/calls.yaml", (const unsigned char[]){
+#embed "../../Tutorials/12-decide/calls.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/12-decide/durable.yaml")
+{"Tutorials/12-decide/durable.yaml", (const unsigned char[]){
+#embed "../../Tutorials/12-decide/durable.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/12-decide/event.yaml")
+{"Tutorials/12-decide/event.yaml", (const unsigned char[]){
+#embed "../../Tutorials/12-decide/event.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/12-decide/lesson.yaml")
+{"Tutorials/12-decide/lesson.yaml", (const unsigned char[]){
+#embed "../../Tutorials/12-decide/lesson.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/13-one-log-many-copies/lesson.yaml")
+{"Tutorials/13-one-log-many-copies/lesson.yaml", (const unsigned char[]){
+#embed "../../Tutorials/13-one-log-many-copies/lesson.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/13-one-log-many-copies/one-log.yaml")
+{"Tutorials/13-one-log-many-copies/one-log.yaml", (const unsigned char[]){
+#embed "../../Tutorials/13-one-log-many-copies/one-log.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/14-roles-taken-apart/by-length.yaml")
+{"Tutorials/14-roles-taken-apart/by-length.yaml", (const unsigned char[]){
+#embed "../../Tutorials/14-roles-taken-apart/by-length.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/14-roles-taken-apart/by-term.yaml")
+{"Tutorials/14-roles-taken-apart/by-term.yaml", (const unsigned char[]){
+#embed "../../Tutorials/14-roles-taken-apart/by-term.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/14-roles-taken-apart/lesson.yaml")
+{"Tutorials/14-roles-taken-apart/lesson.yaml", (const unsigned char[]){
+#embed "../../Tutorials/14-roles-taken-apart/lesson.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/14-roles-taken-apart/roles-apart.yaml")
+{"Tutorials/14-roles-taken-apart/roles-apart.yaml", (const unsigned char[]){
+#embed "../../Tutorials/14-roles-taken-apart/roles-apart.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/15-two-planes/eligible.yaml")
+{"Tutorials/15-two-planes/eligible.yaml", (const unsigned char[]){
+#embed "../../Tutorials/15-two-planes/eligible.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/15-two-planes/last-standing.yaml")
+{"Tutorials/15-two-planes/last-standing.yaml", (const unsigned char[]){
+#embed "../../Tutorials/15-two-planes/last-standing.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/15-two-planes/lesson.yaml")
+{"Tutorials/15-two-planes/lesson.yaml", (const unsigned char[]){
+#embed "../../Tutorials/15-two-planes/lesson.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/15-two-planes/two-planes.yaml")
+{"Tutorials/15-two-planes/two-planes.yaml", (const unsigned char[]){
+#embed "../../Tutorials/15-two-planes/two-planes.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/16-the-client-is-the-leader/lesson.yaml")
+{"Tutorials/16-the-client-is-the-leader/lesson.yaml", (const unsigned char[]){
+#embed "../../Tutorials/16-the-client-is-the-leader/lesson.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/16-the-client-is-the-leader/writer-leads.yaml")
+{"Tutorials/16-the-client-is-the-leader/writer-leads.yaml", (const unsigned char[]){
+#embed "../../Tutorials/16-the-client-is-the-leader/writer-leads.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/17-seal-and-go-on/chain-of-raft.yaml")
+{"Tutorials/17-seal-and-go-on/chain-of-raft.yaml", (const unsigned char[]){
+#embed "../../Tutorials/17-seal-and-go-on/chain-of-raft.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/17-seal-and-go-on/chain.yaml")
+{"Tutorials/17-seal-and-go-on/chain.yaml", (const unsigned char[]){
+#embed "../../Tutorials/17-seal-and-go-on/chain.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/17-seal-and-go-on/lesson.yaml")
+{"Tutorials/17-seal-and-go-on/lesson.yaml", (const unsigned char[]){
+#embed "../../Tutorials/17-seal-and-go-on/lesson.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/18-from-log-to-table/by-hand.yaml")
+{"Tutorials/18-from-log-to-table/by-hand.yaml", (const unsigned char[]){
+#embed "../../Tutorials/18-from-log-to-table/by-hand.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/18-from-log-to-table/by-snapshot.yaml")
+{"Tutorials/18-from-log-to-table/by-snapshot.yaml", (const unsigned char[]){
+#embed "../../Tutorials/18-from-log-to-table/by-snapshot.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/18-from-log-to-table/lesson.yaml")
+{"Tutorials/18-from-log-to-table/lesson.yaml", (const unsigned char[]){
+#embed "../../Tutorials/18-from-log-to-table/lesson.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/18-from-log-to-table/one-table.yaml")
+{"Tutorials/18-from-log-to-table/one-table.yaml", (const unsigned char[]){
+#embed "../../Tutorials/18-from-log-to-table/one-table.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/18-from-log-to-table/three-tables.yaml")
+{"Tutorials/18-from-log-to-table/three-tables.yaml", (const unsigned char[]){
+#embed "../../Tutorials/18-from-log-to-table/three-tables.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/19-order-here-data-there/lesson.yaml")
+{"Tutorials/19-order-here-data-there/lesson.yaml", (const unsigned char[]){
+#embed "../../Tutorials/19-order-here-data-there/lesson.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/19-order-here-data-there/objects.yaml")
+{"Tutorials/19-order-here-data-there/objects.yaml", (const unsigned char[]){
+#embed "../../Tutorials/19-order-here-data-there/objects.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/19-order-here-data-there/sequencer.yaml")
+{"Tutorials/19-order-here-data-there/sequencer.yaml", (const unsigned char[]){
+#embed "../../Tutorials/19-order-here-data-there/sequencer.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/20-under-load/busy-shop.yaml")
+{"Tutorials/20-under-load/busy-shop.yaml", (const unsigned char[]){
+#embed "../../Tutorials/20-under-load/busy-shop.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/20-under-load/lesson.yaml")
+{"Tutorials/20-under-load/lesson.yaml", (const unsigned char[]){
+#embed "../../Tutorials/20-under-load/lesson.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/20-under-load/short-line.yaml")
+{"Tutorials/20-under-load/short-line.yaml", (const unsigned char[]){
+#embed "../../Tutorials/20-under-load/short-line.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/21-make-it-hold/keyed.yaml")
+{"Tutorials/21-make-it-hold/keyed.yaml", (const unsigned char[]){
+#embed "../../Tutorials/21-make-it-hold/keyed.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/21-make-it-hold/lesson.yaml")
+{"Tutorials/21-make-it-hold/lesson.yaml", (const unsigned char[]){
+#embed "../../Tutorials/21-make-it-hold/lesson.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/21-make-it-hold/shop.yaml")
+{"Tutorials/21-make-it-hold/shop.yaml", (const unsigned char[]){
+#embed "../../Tutorials/21-make-it-hold/shop.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/your-own-design/lesson.yaml")
+{"Tutorials/your-own-design/lesson.yaml", (const unsigned char[]){
+#embed "../../Tutorials/your-own-design/lesson.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/your-own-design/mended.yaml")
+{"Tutorials/your-own-design/mended.yaml", (const unsigned char[]){
+#embed "../../Tutorials/your-own-design/mended.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/your-own-design/yours.yaml")
+{"Tutorials/your-own-design/yours.yaml", (const unsigned char[]){
+#embed "../../Tutorials/your-own-design/yours.yaml" suffix(,)
+0}},
+#endif

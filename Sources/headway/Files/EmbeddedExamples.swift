@@ -1,0 +1,79 @@
+import Glibc
+import Primitives
+import Synchronization
+
+/// A file of `Graphs` or `Tutorials`, as it was when the program was built.
+public struct ExampleFile: Sendable {
+  /// Begins with one of the two folders.
+  let path: String
+  let text: String
+
+  public init(path: String, text: String) { (self.path, self.text) = (path, text) }
+}
+
+/// The example designs and lessons inside the executable. They are unpacked before use, because editors, sessions and
+/// the gallery work on paths.
+enum EmbeddedExamples {
+  private static let reader = Mutex<@Sendable () -> [ExampleFile]>({ [] })
+
+  static var files: [ExampleFile] { reader.withLock { $0() } }
+
+  /// Called once, at the start. Only the executable links the files.
+  static func provide(_ read: @escaping @Sendable () -> [ExampleFile]) { reader.withLock { $0 = read } }
+
+  /// Returns a folder with `Graphs` and `Tutorials`, in the user's data folder or else in a temporary one.
+  ///
+  /// It is named after the contents, so two releases never mix their files. Edited files stay, and missing ones are
+  /// written again. Each appears whole, so programs that start together need no lock.
+  static func unpack() throws(CommandFailure) -> String {
+    let files = files
+    let name = "examples/\(String(fingerprint(of: files), radix: 16))"
+    func unpack(below base: String) throws(OutputFile.Failure) -> String {
+      let folder = "\(base)/\(name)"
+      // They are not synced, so a power failure can leave empty files.
+      try write(files.filter { !hasContents("\(folder)/\($0.path)") }, into: folder)
+      return folder
+    }
+    if let data = BaseDirectories.current.data, let folder = try? unpack(below: data) { return folder }
+    do {
+      return try unpack(below: privateTemporaryFolder())
+    } catch {
+      throw .cannot("cannot unpack the examples and lessons: \(error.message); set XDG_DATA_HOME to a writable folder")
+    }
+  }
+
+  static func write(_ files: [ExampleFile], into folder: String) throws(OutputFile.Failure) {
+    for file in files {
+      let path = "\(folder)/\(file.path)"
+      try OutputFile.makeFolder(GraphPaths.folder(of: path))
+      try OutputFile(path).write(Array(file.text.utf8), isSynced: false)
+    }
+  }
+
+  private static func fingerprint(of files: [ExampleFile]) -> UInt64 {
+    var fingerprinter = Fingerprinter()
+    for file in files {
+      fingerprinter.feed(name: file.path)
+      fingerprinter.feed(name: file.text)
+    }
+    return fingerprinter.value
+  }
+
+  private static func hasContents(_ path: String) -> Bool {
+    var status = stat()
+    return stat(path, &status) == 0 && status.st_size > 0
+  }
+
+  /// The name is predictable, so that every start finds the same folder. Another user could have made it first.
+  private static func privateTemporaryFolder() throws(OutputFile.Failure) -> String {
+    let path = "\(Console.environment("TMPDIR") ?? "/tmp")/headway-\(geteuid())"
+    guard mkdir(path, 0o700) == 0 || errno == EEXIST else {
+      throw OutputFile.Failure(message: "cannot make the folder '\(path)': \(InputFile.reason(errno))")
+    }
+    var status = stat()
+    guard lstat(path, &status) == 0, status.st_mode & S_IFMT == S_IFDIR, status.st_uid == geteuid(),
+      status.st_mode & 0o022 == 0
+    else { throw OutputFile.Failure(message: "'\(path)' is not a folder that only you can write") }
+    return path
+  }
+}

@@ -1,4 +1,5 @@
 """Takes the inventory of a program by using it, and compares it with those of the releases."""
+
 import argparse
 import pathlib
 import shutil
@@ -8,12 +9,13 @@ import traceback
 
 import command_line
 import environment
+import infrastructure
 import input_files
 import json_fields
 from program import Program
 
 HERE = pathlib.Path(__file__).parent
-PROBES = command_line.PROBES + json_fields.PROBES + input_files.PROBES + environment.PROBES
+PROBES = command_line.PROBES + json_fields.PROBES + input_files.PROBES + infrastructure.PROBES + environment.PROBES
 # Standard keys of the lab that do something else now. No file is written against one, and a setting gives it back.
 MOVED_KEYS = {"key zoom_in =": "key side_by_side ="}
 

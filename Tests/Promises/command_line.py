@@ -1,4 +1,5 @@
 """Commands, options, their values, codes and exit codes."""
+
 import re
 import signal
 
@@ -6,37 +7,118 @@ WRONG_USAGE = 64
 
 # What a command needs beside the option that is tried. With a file that is not there it ends right after parsing.
 OPERANDS = {
-    "diff": "absent absent", "export": "absent --to json", "import": "absent --from dot", "learn": "--list",
-    "log": "raft --exhaustive --budget 1", "keys": "", "explain": "DUP", "completions": "",
+    "diff": "absent absent",
+    "export": "absent --to json",
+    "import": "absent --from dot",
+    "learn": "--list",
+    "log": "raft --exhaustive --budget 1",
+    "keys": "",
+    "explain": "DUP",
+    "completions": "",
 }
 
 # By the name that the help gives a value, where that is no list of words.
 SAMPLES = {
     "duration|states": ["100", "250ms", "30s", "5m", "1h", "1d"],
     "code=off|warning|error": ["HW103=off", "HW103=warning", "HW103=error"],
-    "k/n": ["2/4"], "yyyy-mm-dd": ["2027-01-31"], "1=2,4=1": ["1=2,4=1"], "n": ["1"],
+    "k/n": ["2/4"],
+    "yyyy-mm-dd": ["2027-01-31"],
+    "1=2,4=1": ["1=2,4=1"],
+    "n": ["1"],
+    "duration": ["250ms", "30s", "5m", "1h"],
+    "60/s": ["60/s", "60/m"],
+    "size": ["40x10", "400x200"],
 }
 
 ENDINGS = [
-    "", "--help", "--version", "nonsense", "check", "check sound.yaml --nonsense",
-    "check sound.yaml", "check twice.yaml", "check wrong.yaml", "check absent.yaml", "check sound.yaml --budget 1",
-    "check twice.yaml --exit-zero", "check sound.yaml --budget 1 --exit-zero", "check wrong.yaml --exit-zero",
-    "check twice.yaml --baseline known.json", "check twice.yaml --baseline absent.json",
-    "check sound.yaml --shard 1/1 --output sound.part", "merge sound.part", "merge sound.part sound.part",
-    "check twice.yaml --shard 1/1 --output twice.part", "merge twice.part",
-    "lint sound.yaml", "lint shop.yaml", "lint wrong.yaml", "lint idle.yaml", "lint idle.yaml --fail-on warning",
-    "run sound.yaml --save run.json", "run twice.yaml --fault '{drop: shop -> web}'", "run wrong.yaml",
-    "run sound.yaml --scenario absent", "replay run.json", "replay absent.json", "lab sound.yaml",
-    "show sound.yaml", "show wrong.yaml", "coupling shop.yaml", "coupling wrong.yaml",
-    "compare sound.yaml twice.yaml", "compare sound.yaml wrong.yaml",
-    "diff sound.yaml sound.yaml", "diff shop.yaml sound.yaml", "diff shop.yaml sound.yaml --exit-zero",
-    "diff sound.yaml wrong.yaml", "log raft", "log raft --set replicas=0", "log raft --exhaustive --budget 1",
+    "",
+    "--help",
+    "--version",
+    "nonsense",
+    "check",
+    "check sound.yaml --nonsense",
+    "check sound.yaml",
+    "check twice.yaml",
+    "check wrong.yaml",
+    "check absent.yaml",
+    "check sound.yaml --budget 1",
+    "check twice.yaml --exit-zero",
+    "check sound.yaml --budget 1 --exit-zero",
+    "check wrong.yaml --exit-zero",
+    "check twice.yaml --baseline known.json",
+    "check twice.yaml --baseline absent.json",
+    "check sound.yaml --shard 1/1 --output sound.part",
+    "merge sound.part",
+    "merge sound.part sound.part",
+    "check twice.yaml --shard 1/1 --output twice.part",
+    "merge twice.part",
+    "lint sound.yaml",
+    "lint shop.yaml",
+    "lint wrong.yaml",
+    "lint idle.yaml",
+    "lint idle.yaml --fail-on warning",
+    "run sound.yaml --save run.json",
+    "run twice.yaml --fault '{drop: shop -> web}'",
+    "run wrong.yaml",
+    "run sound.yaml --scenario absent",
+    "replay run.json",
+    "replay absent.json",
+    "lab sound.yaml",
+    "show sound.yaml",
+    "show wrong.yaml",
+    "coupling shop.yaml",
+    "coupling wrong.yaml",
+    "compare sound.yaml twice.yaml",
+    "compare sound.yaml wrong.yaml",
+    "diff sound.yaml sound.yaml",
+    "diff shop.yaml sound.yaml",
+    "diff shop.yaml sound.yaml --exit-zero",
+    "diff sound.yaml wrong.yaml",
+    "log raft",
+    "log raft --set replicas=0",
+    "log raft --exhaustive --budget 1",
     "log raft --exhaustive --elections 2 --unsynced-crashes 1 --weaken persist_vote=off",
-    "export sound.yaml --to dot --output sound.dot", "export wrong.yaml --to dot", "import sound.dot --from dot",
-    "import absent --from dot", "import compose.yml --from compose", "import compose.yml --from compose --strict",
-    "explain DUP", "explain nonsense", "learn --list", "learn nonsense", "init new", "schema", "keys", "config path",
-    "config show", "completions bash", "completions nonsense", "help check",
+    "export sound.yaml --to dot --output sound.dot",
+    "export wrong.yaml --to dot",
+    "import sound.dot --from dot",
+    "import absent --from dot",
+    "import compose.yml --from compose",
+    "import compose.yml --from compose --strict",
+    "explain DUP",
+    "explain nonsense",
+    "learn --list",
+    "learn nonsense",
+    "init new",
+    "schema",
+    "keys",
+    "config path",
+    "config show",
+    "completions bash",
+    "completions nonsense",
+    "help check",
+    "fix sound.yaml",
+    "fix twice.yaml",
+    "fix wrong.yaml",
+    "fix twice.yaml --budget 1",
+    "fix absent.yaml",
+    "load busy.yaml --logs ideal --at 1/s --fault '{pause: pay, at: 5s, for: 100ms}'",
+    "load busy.yaml --logs ideal --at 20/s",
+    "load wrong.yaml",
+    "record sound.yaml",
+    "record wrong.yaml",
+    "record sound.yaml --size 1x1",
+    "run busy.yaml --scenario steady",
+    "run busy.yaml --scenario pay-stops",
+    "check cloud/template.yaml",
+    "check cloud/template.yaml --fail-on warning",
+    "init cloud/template.yaml",
+    "init absent.yaml",
 ]
+
+# Values that are read only together with the design.
+LOADS = ["2/s for 2s", "60/m for 2s", "3600/h for 2s", "~2/s for 2s", "1/s..2/s for 2s", "[1/s for 1s, 2/s for 1s]"]
+CHANGES = """shop.max_waiting=2 shop.max_wait=1s shop.concurrency=2 web.retry_budget=10% web.breaker=5s web.retry=0
+    web.jitter=full""".split()
 
 # Words that have left the help, and that the program still has to take.
 UNLISTED = {"log --without": ["commuting-deliveries"]}
@@ -97,6 +179,14 @@ def samples(value):
     return [value]
 
 
+def loads(program):
+    for option, values in ("--load", LOADS), ("--with", CHANGES):
+        line = f"run busy.yaml --logs ideal {option}"
+        assert program.status(f"{line} nonsense") not in (0, 1), "an option that takes anything proves nothing"
+        taken = [value for value in values if program.status(f"{line} '{value}'") in (0, 1)]
+        yield from (f"value headway run {option} {value}" for value in taken)
+
+
 def codes(program):
     yield from (f"code {code}" for code in re.findall(r"^  (\S+(?: \S+)*)  ", program.output("explain"), re.M))
     yield from (f"value headway learn #1 {lesson['id']}" for lesson in program.json("learn --format json")["lessons"])
@@ -108,4 +198,4 @@ def exit_codes(program):
         yield f"exit {program.status_after(stop, 'check sound.yaml --watch')} after {stop.name}"
 
 
-PROBES = [commands, knobs, codes, exit_codes]
+PROBES = [commands, knobs, loads, codes, exit_codes]

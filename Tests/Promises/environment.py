@@ -1,4 +1,5 @@
 """Environment variables. Each counts only where setting it has its effect."""
+
 COLOUR = "\x1b["
 SETTINGS = {"theme": "mono", "glyphs": "ascii", "mouse": "false", "animation": "false", "speed": "50"}
 

@@ -1,45 +1,123 @@
 """The keys and values of what people write: graph files, lessons and settings."""
+
 import json
 import re
 
 # The program has no command that lists the following, so each word is tried.
 SETTINGS = {
-    "theme": ["terminal", "dark", "light", "high-contrast", "mono"], "glyphs": ["auto", "unicode", "ascii"],
-    "mouse": [True, False], "animation": [True, False], "speed": [1, 2, 5, 10, 20, 50, 100, 500],
+    "theme": ["terminal", "dark", "light", "high-contrast", "mono"],
+    "glyphs": ["auto", "unicode", "ascii"],
+    "mouse": [True, False],
+    "animation": [True, False],
+    "speed": [1, 2, 5, 10, 20, 50, 100, 500],
 }
 KEY_NAMES = """Space Up Down Left Right Home End PgUp PageUp PgDn PageDown Enter Return Esc Escape Tab S-Tab Shift-Tab
     BkSp Backspace Del Delete F1 F12 Ctrl-X C-x ^X""".split()
 VIEWS = "graph inspector time log events lanes properties progress coupling why check compare".split()
 MOVES = [
-    "step", "step 5", "back", "back 5", "go 4", "go start", "go end", "next", "previous", "until ended",
-    "fault {crash: shop}", "heal", "heal shop", "quiet", "input", "input web", "choose web", "run calm", "branch calm",
-    "undo", "redo", "select shop", "check", "finding DUP", "why", "design shop.yaml", "bench", "answer yes",
+    "step",
+    "step 5",
+    "back",
+    "back 5",
+    "go 4",
+    "go start",
+    "go end",
+    "next",
+    "previous",
+    "until ended",
+    "fault {crash: shop}",
+    "heal",
+    "heal shop",
+    "quiet",
+    "input",
+    "input web",
+    "choose web",
+    "run calm",
+    "branch calm",
+    "undo",
+    "redo",
+    "select shop",
+    "check",
+    "finding DUP",
+    "why",
+    "design shop.yaml",
+    "bench",
+    "answer yes",
     *(f"show {view}" for view in VIEWS),
 ]
 GOALS = [
-    "shop.state", "step", "tip", "ended", "branches", "checked", "seen(any)", "seen(DUP, order)", "times(order)",
-    "struck(any)", "struck(crash, shop)", "selected(shop)", "viewed(graph)", "found(DUP)", "found(DUP, order)",
-    "lint(error)", "lint(HW201, shop)", "metric(M2)", "metric(M5, shop) > 99.5%", "trigger(shop) = 'rpc'", "kind(shop)",
-    "committed(orders)", "copies(orders)", "log(orders, leader)", "bench(pass)", "not (ended)",
+    "shop.state",
+    "step",
+    "tip",
+    "ended",
+    "branches",
+    "checked",
+    "seen(any)",
+    "seen(DUP, order)",
+    "times(order)",
+    "struck(any)",
+    "struck(crash, shop)",
+    "selected(shop)",
+    "viewed(graph)",
+    "found(DUP)",
+    "found(DUP, order)",
+    "lint(error)",
+    "lint(HW201, shop)",
+    "metric(M2)",
+    "metric(M5, shop) > 99.5%",
+    "trigger(shop) = 'rpc'",
+    "kind(shop)",
+    "committed(orders)",
+    "copies(orders)",
+    "log(orders, leader)",
+    "bench(pass)",
+    "not (ended)",
     *(f"step {operator} tip" for operator in "= != < <= > >= + - and or".split()),
 ]
 BOUNDS = """appends reads elections reconfigurations crashes unsynced-crashes wipes pauses drops duplicates partitions
-    clients states""".split()
+    clients states late-answers""".split()
 LESSON_PARTS = [
-    {}, {"about": ["a"]}, {"minutes": 5}, {"needs": ["break-it"]}, {"own": True}, {"read": [{"explain": "DUP"}]},
+    {},
+    {"about": ["a"]},
+    {"minutes": 5},
+    {"needs": ["break-it"]},
+    {"own": True},
+    {"read": [{"explain": "DUP"}]},
     {"read": [{"source": "a", "for": "b"}]},
 ]
 STEP_PARTS = [
-    {"begin": ["step"]}, {"ask": "a", "answer": "b"}, {"ask": "a", "value": "step", "within": 1},
-    {"dead_end": {"when": "ended", "say": "a", "way": ["step"]}}, {"dead_end": [{"when": "ended", "say": "a"}]},
+    {"begin": ["step"]},
+    {"ask": "a", "answer": "b"},
+    {"ask": "a", "value": "step", "within": 1},
+    {"dead_end": {"when": "ended", "say": "a", "way": ["step"]}},
+    {"dead_end": [{"when": "ended", "say": "a"}]},
     {"bench": {"protocol": "raft", "set": {}, "weaken": {}}},
     *({"bench": {"protocol": "raft", bound: 1}} for bound in BOUNDS),
 ]
 
 # A pattern may grow, so what is promised is the spellings that it matches.
 SPELLINGS = [
-    "1ms", "1.5s", "1m", "1h", "1d", "~1s", "1s..2s", "0.5%", "1/s for 1m", "1/m for 1m", "1/h for 1m", "HW201",
-    "every 1m", "cron 1h", "a -> b",
+    "1ms",
+    "1.5s",
+    "1m",
+    "1h",
+    "1d",
+    "~1s",
+    "1s..2s",
+    "0.5%",
+    "1/s for 1m",
+    "1/m for 1m",
+    "1/h for 1m",
+    "HW201",
+    "every 1m",
+    "cron 1h",
+    "a -> b",
+    "~1/s for 1m",
+    "1/s..2/s for 1m",
+    "~1/s..2/s for 1m",
+    "1/s",
+    "1/m",
+    "1/h",
 ]
 
 

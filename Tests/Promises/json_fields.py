@@ -2,6 +2,7 @@
 
 The commands are chosen so that each field that is only sometimes there shows at least once.
 """
+
 import json
 import re
 
@@ -9,6 +10,7 @@ BROKEN_RAFT = "log raft --elections 2 --unsynced-crashes 1 --weaken persist_vote
 
 # Their values are words that scripts compare, so they are promised as well.
 WORDS = {"schema", "command", "verdict", "severity", "level", "logs", "checks", "mode", "weight", "foundBy"}
+WORDS |= {"result", "overload", "measure"}
 TYPES = {dict: "object", list: "list", str: "string", bool: "boolean", int: "number", float: "number"}
 
 
@@ -47,18 +49,25 @@ def edit(program, source, target, change):
 
 def reports(program):
     yield from printed(
-        program, "report",
+        program,
+        "report",
         "check shop.yaml twice.yaml choice.yaml wrong.yaml --rule HW309=off --save headway-regressions",
         "check shop.yaml twice.yaml idle.yaml --write-baseline all.json",
-        "check twice.yaml --faults 0 --seeds 30", "check sound.yaml --budget 1",
-        "check sound.yaml --exhaustive --logs ideal", "check sound.yaml --exhaustive --faults 0 --budget 2",
-        "lint sound.yaml --baseline stale.json", "run sound.yaml --fault '{crash: nobody}'",
-        "run shop.yaml --scenario outage --save run.json", "replay run.json",
-        "run twice.yaml --fault '{drop: shop -> web}' --shrink --save headway-regressions/short.json")
+        "check twice.yaml --faults 0 --seeds 30",
+        "check sound.yaml --budget 1",
+        "check sound.yaml --exhaustive --logs ideal",
+        "check sound.yaml --exhaustive --faults 0 --budget 2",
+        "lint sound.yaml --baseline stale.json",
+        "run sound.yaml --fault '{crash: nobody}'",
+        "run shop.yaml --scenario outage --save run.json",
+        "replay run.json",
+        "run twice.yaml --fault '{drop: shop -> web}' --shrink --save headway-regressions/short.json",
+    )
     edit(program, "run.json", "other.json", lambda run: run.update(engine="0.0.1", actions=run["actions"][::-1]))
     yield from printed(program, "report", "replay other.json")
     yield from printed(
-        program, "sarif", "check shop.yaml twice.yaml --baseline known.json --rule HW309=off", option="--format sarif")
+        program, "sarif", "check shop.yaml twice.yaml --baseline known.json --rule HW309=off", option="--format sarif"
+    )
     yield from written(program, "baseline", "all.json")
     yield from written(program, "saved-run", "run.json")
     yield from written(program, "saved-run", "headway-regressions/*.json")
@@ -72,6 +81,46 @@ def analyses(program):
     yield from printed(program, "lessons", "learn --list")
 
 
+def remedies(program):
+    yield from printed(program, "fix", "fix sound.yaml", "fix shop.yaml --logs ideal --budget 300", "fix twice.yaml")
+    yield from printed(program, "sarif", "check twice.yaml", option="--format sarif")
+    yield from printed(program, "fix", "fix twice.yaml --apply 1")
+
+
+def load(program):
+    yield from printed(
+        program, "report", "run busy.yaml --scenario steady --save run.json", "run busy.yaml --scenario pay-stops"
+    )
+    yield from written(program, "saved-run", "run.json")
+    yield from printed(program, "compare", "compare busy.yaml sound.yaml --scenario steady")
+    yield from printed(
+        program, "load", "load busy.yaml --logs ideal --budget 1h --fault '{pause: pay, at: 5s, for: 10s}'"
+    )
+
+
+def large_designs(program):
+    """So many faults that the search tries only representatives."""
+    size = range(32)
+    calls = [[{"call": f"writer{number}"}] for number in size]
+    nodes = {"web": {"kind": "client", "do": [{"parallel": calls}]}}
+    nodes |= {f"writer{number}": {"do": [{"publish": "bus"}]} for number in size}
+    nodes |= {f"reader{number}": {"trigger": "bus", "do": [{"effect": f"mail{number}"}]} for number in size}
+    expect = {"once": [f"mail{number}" for number in size]}
+    program.write("bus.yaml", json.dumps({"channels": {"bus": {"kind": "topic"}}, "nodes": nodes, "expect": expect}))
+    yield from printed(program, "report", "check bus.yaml --logs ideal")
+
+
+def recordings(program):
+    program.run("record sound.yaml --output run.cast")
+    header, first, *_ = (program.folder / "run.cast").read_text(encoding="utf-8").splitlines()
+    yield from fields(json.loads(header), "json asciicast $")
+    yield f"json asciicast $.version = {json.loads(header)['version']}"
+    yield from fields(json.loads(first), "json asciicast-event $")
+    # Three steps, a pause by hand, and the export of that branch.
+    program.shows(".json", "lab sound.yaml --fresh", "...fzxr")
+    yield from written(program, "saved-run", "sound-*.json")
+
+
 def exports(program):
     yield from printed(program, "graph", "export shop.yaml", option="--to json")
     for name, language in ("story", "json"), ("trace", "trace"), ("itf", "itf"):
@@ -82,8 +131,15 @@ def logs(program):
     program.write("empty.steps", "")
     protocols = [f"log {protocol['name']}" for protocol in program.json("log --format json")["protocols"]]
     yield from printed(
-        program, "log", *protocols, "log raft --script empty.steps", "log raft --exhaustive --budget 1 --timing",
-        f"{BROKEN_RAFT} --seeds 2000 --save runs/random", f"{BROKEN_RAFT} --exhaustive --save runs/all")
+        program,
+        "log",
+        *protocols,
+        "log raft --script empty.steps",
+        "log raft --exhaustive --budget 1 --timing",
+        f"{BROKEN_RAFT} --seeds 2000 --save runs/random",
+        f"{BROKEN_RAFT} --exhaustive --save runs/all",
+        f"{BROKEN_RAFT} --exhaustive --late-answers 1 --save runs/late",
+    )
     yield from printed(program, "log", *(f"replay '{path}'" for path in program.folder.glob("runs/*/*")))
     yield from written(program, "saved-log-run", "runs/*/*")
     yield from printed(program, "protocols", "log")
@@ -91,4 +147,4 @@ def logs(program):
     yield from printed(program, "log-comparison", "log raft --compare")
 
 
-PROBES = [reports, analyses, exports, logs]
+PROBES = [reports, analyses, remedies, load, large_designs, recordings, exports, logs]

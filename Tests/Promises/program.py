@@ -1,4 +1,5 @@
 """The program under test, in a folder and an environment of its own."""
+
 import json
 import os
 import pty
@@ -24,8 +25,12 @@ class Program:
 
     def run(self, line, typed="", **variables):
         return subprocess.run(
-            **self._process(line, variables), input=typed, capture_output=True, encoding="utf-8",
-            timeout=DEADLINE_SECONDS)
+            **self._process(line, variables),
+            input=typed,
+            capture_output=True,
+            encoding="utf-8",
+            timeout=DEADLINE_SECONDS,
+        )
 
     def status(self, line, **variables):
         return self.run(line, **variables).returncode
@@ -52,7 +57,8 @@ class Program:
         """Whether the text comes to a terminal. The keys are typed once the lab has drawn its key bar."""
         ours, theirs = pty.openpty()
         process = subprocess.Popen(
-            **self._process(line, variables), stdin=theirs, stdout=theirs, stderr=theirs, start_new_session=True)
+            **self._process(line, variables), stdin=theirs, stdout=theirs, stderr=theirs, start_new_session=True
+        )
         os.close(theirs)
         seen, deadline = b"", time.monotonic() + DEADLINE_SECONDS
         try:

@@ -1,21 +1,23 @@
-"""Follows the pipeline recipes of docs/ci.md as they are written, with the package that they unpack.
+"""Follows the pipeline recipes of docs/ci.md as they are written, with the archive that they unpack.
 
-    recipes.py PAGE PACKAGE
+    recipes.py PAGE ARCHIVE
 
 GitHub's own actions and Slurm's queue are played here; every command of the page really runs.
 """
+
 import json
-import os
 import pathlib
 import re
 import shutil
 import subprocess
 import sys
 import tempfile
+from collections.abc import Sequence
+from typing import Any
 
 import yaml
 
-page, package = (pathlib.Path(argument).resolve() for argument in sys.argv[1:])
+page, archive = (pathlib.Path(argument).resolve() for argument in sys.argv[1:])
 
 # Two effects that happen twice; the finding about one of them is waived.
 DESIGN = """
@@ -28,24 +30,24 @@ allow: [{rule: HW202, on: pay, because: it is refunded}]
 """
 
 
-def block(containing):
-    return next(text for text in re.findall(r"^```\w.*?\n(.*?)^```", page.read_text("utf-8"), re.M | re.S)
-                if containing in text)
+def block(containing: str) -> str:
+    blocks: list[str] = re.findall(r"^```\w.*?\n(.*?)^```", page.read_text("utf-8"), re.M | re.S)
+    return next(text for text in blocks if containing in text)
 
 
-def check_out(folder):
+def check_out(folder: pathlib.Path) -> None:
     for name in "designs", "tools":
         (folder / name).mkdir(parents=True)
     (folder / "designs/shop.yaml").write_text(DESIGN)
-    shutil.copy(package, folder / "tools/headway.deb")
+    (folder / "tools/headway.tar.gz").symlink_to(archive)
 
 
-def shell(script, folder, path=(), **variables):
+def shell(script: str, folder: pathlib.Path, path: Sequence[str] = (), **variables: str | pathlib.Path) -> int:
     variables |= {"PATH": ":".join([*path, "/usr/bin", "/bin"]), "HOME": folder, "LC_ALL": "C.UTF-8"}
     return subprocess.run(["bash", "-c", script], cwd=folder, env=variables, stdin=subprocess.DEVNULL).returncode
 
 
-def run_job(job, shard, runner, artifacts):
+def run_job(job: dict[str, Any], shard: int | None, runner: pathlib.Path, artifacts: pathlib.Path) -> int:
     """On a runner with nothing installed. Returns the exit code of the step that failed, or 0."""
     work, added_path, status = runner / "work", runner / "path", 0
     work.mkdir(parents=True)
@@ -66,7 +68,7 @@ def run_job(job, shard, runner, artifacts):
     return status
 
 
-def github(scratch):
+def github(scratch: pathlib.Path) -> None:
     jobs, artifacts = yaml.safe_load(block("runs-on"))["jobs"], scratch / "artifacts"
     artifacts.mkdir()
     for shard in jobs["check"]["strategy"]["matrix"]["shard"]:
@@ -76,16 +78,15 @@ def github(scratch):
     assert results and not any("suppressions" in result for result in results)
 
 
-def by_hand(home):
+def by_hand(home: pathlib.Path) -> None:
     check_out(home)
     install = block("export PATH")
     assert shell(f"set -e\n{install}headway learn --check 1", home) == 0, "the unpacked program finds its lessons"
-    tasks = int(re.search(r"--array=1-(\d+)", block("#SBATCH"))[1])
+    tasks = int(re.findall(r"--array=1-(\d+)", block("#SBATCH"))[0])
     array = f"for SLURM_ARRAY_TASK_ID in $(seq {tasks}); do\n{block('#SBATCH')}done\n"
-    merge = re.search("--wrap '(.*)'", block("--wrap"))[1]
+    merge = re.findall("--wrap '(.*)'", block("--wrap"))[0]
     assert shell(install + array + merge, home, SLURM_ARRAY_TASK_COUNT=str(tasks), SLURM_CPUS_PER_TASK="1") == 1
-    if os.path.exists("/usr/bin/parallel"):
-        assert shell(install + block("parallel headway"), home) == 1
+    assert shell(install + block("parallel headway"), home) == 1
 
 
 for recipe in github, by_hand:

@@ -2,9 +2,8 @@ import Foundation
 import LabTesting
 import Testing
 
-/// Designs of a company's size get a complete verdict. A debug build would take an hour: `Scripts/test-release` runs
-/// these with the release build.
-@Suite(.serialized, .enabled(if: Program.isRelease))
+/// Designs of a company's size get a complete verdict.
+@Suite(.serialized)
 struct LargeDesignTests {
   private func search(_ design: String) throws -> (found: [String], represented: Int) {
     let folder = try Folder()

@@ -1,12 +1,12 @@
 import Foundation
+import LabTesting
 import Testing
 
 /// Method: the real program on published failures, and on a shop whose figures were computed apart from it.
 /// `Scripts/test-release` runs these.
-@Suite(.serialized, .enabled(if: Program.isRelease))
+@Suite(.serialized)
 struct LoadCommandTests {
-  private static let root = URL(fileURLWithPath: #filePath).appendingPathComponent("../../..").standardized.path
-  private static let storm = root + "/Graphs/retry-storm/ask-again.yaml"
+  private static let storm = Repository.path("Graphs/retry-storm/ask-again.yaml")
 
   private let shop = """
     nodes:
@@ -19,7 +19,7 @@ struct LoadCommandTests {
 
   @Test func publishedFailuresComeOutAsReported() throws {
     let report = try JSONReport(
-      Program.run(["check", Self.root + "/Tests/Fixtures/load", "--faults", "0", "--format", "json"]).output)
+      Program.run(["check", Repository.path("Tests/Fixtures/load"), "--faults", "0", "--format", "json"]).output)
     #expect(report.graphs.count == 10)
     for (position, file) in report.files.enumerated() {
       #expect(report.list("scenarios", ofGraph: position).map { $0["passed"] as? Bool } == [true], "\(file)")
@@ -53,7 +53,7 @@ struct LoadCommandTests {
   }
 
   @Test func aChannelThatWaitsForALeaseIsNotDown() throws {
-    let design = Self.root + "/Graphs/naive-checkout.yaml"
+    let design = Repository.path("Graphs/naive-checkout.yaml")
     #expect(
       try Program.run(["load", design, "--at", "15/s", "--fault", "{down: mailer, at: 2s, for: 10s}"]).status == 0)
   }
@@ -85,7 +85,7 @@ struct LoadCommandTests {
 
   @Test(arguments: [(160, 48), (80, 24)]) func theLabChartsWhatItsSearchFinds(columns: Int, rows: Int) throws {
     let terminal = try PseudoTerminal(
-      ["lab", Self.storm, "--fresh"], program: Program.fastest, columns: columns, rows: rows)
+      ["lab", Self.storm, "--fresh"], columns: columns, rows: rows)
     try terminal.wait(for: "PAUSED")
     terminal.type(":load\r")
     try terminal.wait(for: "the smallest at")

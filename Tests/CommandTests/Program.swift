@@ -1,10 +1,11 @@
 import Foundation
+import LabTesting
 import Testing
 
 /// The real program, run as a process of its own: what it wrote and how it ended.
 struct Program {
-  /// Of the repository.
-  static let root = (0..<3).reduce(URL(fileURLWithPath: #filePath)) { url, _ in url.deletingLastPathComponent() }.path
+  static let root = Repository.root
+  static let isRelease = true
 
   var output: String
   var messages: String
@@ -24,7 +25,7 @@ struct Program {
     let messages = try scratch.handle("stderr")
     let typed = try scratch.write("stdin", input)
     let process = try start(
-      arguments, program: fastest, in: folder, environment: environment, input: FileHandle(forReadingAtPath: typed),
+      arguments, in: folder, environment: environment, input: FileHandle(forReadingAtPath: typed),
       output: output, messages: messages)
     process.waitUntilExit()
     return Program(
@@ -33,11 +34,11 @@ struct Program {
 
   /// Starts it with these streams and does not wait.
   static func start(
-    _ arguments: [String], program: URL = executable, in folder: URL? = nil, environment: [String: String] = [:],
+    _ arguments: [String], in folder: URL? = nil, environment: [String: String] = [:],
     input: FileHandle? = nil, output: Any, messages: Any
   ) throws -> Process {
     let process = Process()
-    process.executableURL = program
+    process.executableURL = executable
     process.arguments = arguments
     process.currentDirectoryURL = folder
     process.environment = ["PATH": ProcessInfo.processInfo.environment["PATH"] ?? "", "LC_ALL": "C.UTF-8"]
@@ -53,20 +54,9 @@ struct Program {
     process.terminationReason == .uncaughtSignal ? 128 + process.terminationStatus : process.terminationStatus
   }
 
-  /// The release build, in CI and under `Scripts/test-release`.
-  private static let release = ProcessInfo.processInfo.environment["HEADWAY_PROGRAM"].map { URL(fileURLWithPath: $0) }
-
-  static var isRelease: Bool { release != nil }
-  static var fastest: URL { release ?? executable }
-
-  /// The debug build, beside the test runner. Tests that interrupt the program count on its being slow.
-  static var executable: URL {
-    let runner = URL(fileURLWithPath: CommandLine.arguments[0]).resolvingSymlinksInPath()
-    let beside = runner.deletingLastPathComponent().appendingPathComponent("headway")
-    if FileManager.default.isExecutableFile(atPath: beside.path) { return beside }
-    return URL(fileURLWithPath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
-      .deletingLastPathComponent().appendingPathComponent(".build/debug/headway")
-  }
+  /// Built together with the test runner, and beside it.
+  static let executable = URL(fileURLWithPath: CommandLine.arguments[0]).resolvingSymlinksInPath()
+    .deletingLastPathComponent().appendingPathComponent("headway")
 }
 
 /// A folder for one test, gone with it.

@@ -3,7 +3,6 @@ import Testing
 
 /// Method: 100,000 requests with each of five seeds, against the formulas. Tolerances are about three standard
 /// deviations of such runs. `Scripts/test-release` runs these.
-@Suite(.enabled(if: Program.isRelease))
 struct QueueingTheoryTests {
   private struct Measures {
     let root: [String: Any]

@@ -1,5 +1,6 @@
 import Foundation
 import Glibc
+import LabTesting
 import Testing
 
 /// Lessons of the course in the real lab, by keystrokes alone: what a learner does who takes the hints at their word.
@@ -74,7 +75,7 @@ import Testing
 
   /// - Parameter edits: what the editor does to the design, one after the other, as `sed` has it.
   private func play(_ lesson: String, edits: [String] = [], _ steps: [[Deed]]) throws {
-    let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent().appendingPathComponent("../../..")
+    let root = URL(fileURLWithPath: Repository.root)
     let folder = try Folder()
     try folder.write("edits", edits.joined(separator: "\n") + "\n")
     let editor = try folder.write(

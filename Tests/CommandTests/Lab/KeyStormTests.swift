@@ -11,7 +11,6 @@ import Testing
   /// How many strikes each size has to bear.
   private static let strikes = asked ?? 240
   private static let asked = ProcessInfo.processInfo.environment["HEADWAY_STRIKES"].flatMap { Int($0) }
-  fileprivate static let program = asked == nil ? Program.executable : Program.fastest
 
   /// Method: strikes in bursts; after each burst the program must come to rest. Now and then, and at the end, the
   /// screen has to be the one that is drawn anew, and after the program has ended, the session has to go on where it
@@ -48,8 +47,7 @@ private final class StormBench {
   private static func open(_ lab: LabFolder, _ columns: Int, _ rows: Int) throws -> PseudoTerminal {
     let home = lab.folder.url.path
     // `E` opens the editor, which must not take the rest.
-    let terminal = try lab.open(
-      program: KeyStormTests.program, columns: columns, rows: rows, environment: ["EDITOR": "true", "HOME": home])
+    let terminal = try lab.open(columns: columns, rows: rows, environment: ["EDITOR": "true", "HOME": home])
     try terminal.wait(until: "opened") { terminal.screen.isAlternate }
     return terminal
   }

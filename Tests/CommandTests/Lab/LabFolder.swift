@@ -12,12 +12,12 @@ struct LabFolder {
   }
 
   func open(
-    _ options: [String] = [], program: URL = Program.executable, columns: Int = 80, rows: Int = 24,
+    _ options: [String] = [], columns: Int = 80, rows: Int = 24,
     environment: [String: String] = [:]
   ) throws -> PseudoTerminal {
     // In a folder of its own, for the lab writes what is exported where it was started.
     try PseudoTerminal(
-      ["lab", graph] + options, program: program, in: folder.url, columns: columns, rows: rows, environment: environment
+      ["lab", graph] + options, in: folder.url, columns: columns, rows: rows, environment: environment
     )
   }
 }

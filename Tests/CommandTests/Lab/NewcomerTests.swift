@@ -1,10 +1,11 @@
 import Foundation
+import LabTesting
 import Testing
 
 /// Method: the real program on a pseudo-terminal, with the keys that a newcomer presses, judged by its screen alone.
 @Suite struct NewcomerTests {
 
-  private static let checkout = Program.root + "/Graphs/naive-checkout.yaml"
+  private static let checkout = Repository.path("Graphs/naive-checkout.yaml")
   private static let dies = ["--scenario", "payment-dies-after-charging"]
   private static let (up, right) = ("\u{1B}OA", "\u{1B}OC")
 
@@ -169,7 +170,7 @@ import Testing
   }
 
   @Test func nothingReplicatesOnceARunIsOver() throws {
-    let design = Program.root + "/Graphs/checkout/queue-entry.yaml"
+    let design = Repository.path("Graphs/checkout/queue-entry.yaml")
     let lab = try open(["lab", design, "--fresh", "--fault", "{crash: pay, after: work}"])
     try lab.press("G", until: "AT TIP")
     lab.expect(not: "3 copies")
@@ -187,7 +188,7 @@ import Testing
     try lab.press("]]", until: "2/3 up")
     lab.expect("3 instances", "up to 10 from jobs")
     try lab.press("s", until: "by readers, each for up to 30s")
-    let template = try open(["lab", Program.root + "/Tests/Templates/01-honey-labels/template.yaml"])
+    let template = try open(["lab", Repository.path("Tests/Templates/01-honey-labels/template.yaml")])
     template.expect("guessed")
   }
 

@@ -1,10 +1,11 @@
 import Foundation
+import LabTesting
 import Testing
 
 /// Method: recordings are played on the tests' own terminal, and every frame is looked at. Their time is virtual.
 @Suite struct RecordTests {
   private static let checkout =
-    Program.root
+    Repository.root
     + "/Graphs/naive-checkout.yaml"
 
   private struct Frame {

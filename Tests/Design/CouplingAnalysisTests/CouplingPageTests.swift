@@ -5,8 +5,7 @@ import Testing
 /// The page about coupling says what the metrics say of themselves. `HEADWAY_ACCEPT=1` prints it anew.
 @Suite struct CouplingPageTests {
   @Test func `docs/coupling.md is printed from the metrics`() throws {
-    let here: String = #filePath
-    let path = here.replacing("Tests/Design/CouplingAnalysisTests/CouplingPageTests.swift", with: "docs/coupling.md")
+    let path = Repository.path("docs/coupling.md")
     if TextFile.acceptsChanges { #expect(TextFile.write(CouplingPage.text, to: path)) }
     #expect(TextFile.read(path) == CouplingPage.text, "print it with HEADWAY_ACCEPT=1")
   }

@@ -6,7 +6,7 @@ import Testing
 
 /// `docs/rules.md` is made from the rules; `HEADWAY_ACCEPT=1` writes it anew.
 @Suite struct RuleTableTests {
-  private static let path = #filePath.split(separator: "/").dropLast(3).map { "/\($0)" }.joined() + "/docs/rules.md"
+  private static let path = Repository.path("docs/rules.md")
 
   @Test func thePageIsCurrent() {
     let text = Self.page

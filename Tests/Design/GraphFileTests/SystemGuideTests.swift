@@ -1,4 +1,5 @@
 import Foundation
+import LabTesting
 import ProgressGraph
 import Testing
 
@@ -30,7 +31,7 @@ import Testing
   }
 
   @Test func `the page says what the table says`() throws {
-    let file = FixtureFolder.root.appendingPathComponent("../../../docs/real-systems.md").standardized
+    let file = URL(fileURLWithPath: Repository.path("docs/real-systems.md"))
     if ProcessInfo.processInfo.environment["HEADWAY_ACCEPT"] == "1" { try Data(page.utf8).write(to: file) }
     #expect(try FixtureFolder.text(file) == page)
   }

@@ -8,7 +8,7 @@ import Testing
 /// `docs/codes.txt` holds every code that was ever given out. One that the program no longer has stays there as
 /// `retired`, so that nobody gives it to something else. `HEADWAY_ACCEPT=1` adds new ones.
 @Suite struct CodeListTests {
-  private static let path = #filePath.split(separator: "/").dropLast(3).map { "/\($0)" }.joined() + "/docs/codes.txt"
+  private static let path = Repository.path("docs/codes.txt")
   private static let retired = "retired"
 
   private static let codes: [(code: String, meaning: String)] =

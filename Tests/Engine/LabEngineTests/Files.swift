@@ -1,5 +1,6 @@
 import Foundation
 import LabEngine
+import LabTesting
 import ProgressGraph
 import Stepping
 import Testing
@@ -17,8 +18,7 @@ enum Files {
     return found.filter { $0.hasSuffix(".yaml") }.sorted()
   }()
 
-  private static let folder = URL(fileURLWithPath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
-    .deletingLastPathComponent().appendingPathComponent("Graphs")
+  private static let folder = URL(fileURLWithPath: Repository.path("Graphs"))
 
   static func text(_ name: String) throws -> String {
     String(decoding: try Data(contentsOf: folder.appendingPathComponent(name)), as: UTF8.self)

@@ -1,5 +1,6 @@
 import Foundation
 import LabEngine
+import LabTesting
 import ProgressGraph
 import Stepping
 import Testing
@@ -7,8 +8,7 @@ import Testing
 /// Every design that comes with the program opens in the lab: what it shows at the start and at the end can be read.
 @Suite struct LibrarySessionTests {
   private static let graphs: [String] = {
-    let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
-      .deletingLastPathComponent().appendingPathComponent("Graphs")
+    let root = URL(fileURLWithPath: Repository.path("Graphs"))
     let files =
       FileManager.default.enumerator(at: root, includingPropertiesForKeys: nil)?.compactMap { $0 as? URL } ?? []
     return files.filter { $0.pathExtension == "yaml" }.map(\.path).sorted()

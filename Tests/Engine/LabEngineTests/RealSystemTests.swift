@@ -1,6 +1,7 @@
 import Checking
 import Foundation
 import GraphNodes
+import LabTesting
 import Primitives
 import ProgressGraph
 import Results
@@ -11,8 +12,7 @@ import Testing
 /// Method: designs that show one documented behaviour or one public bug report each, with the outcome that their source
 /// gives; then what searches and saved runs make of instances and batches.
 @Suite struct RealSystemTests {
-  private static let fixtures = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-    .deletingLastPathComponent().appendingPathComponent("Fixtures")
+  private static let fixtures = URL(fileURLWithPath: Repository.path("Tests/Fixtures"))
 
   private static let cases = ["real-systems", "reports", "settings"].flatMap { folder in
     let files = try? FileManager.default.contentsOfDirectory(atPath: fixtures.appendingPathComponent(folder).path)

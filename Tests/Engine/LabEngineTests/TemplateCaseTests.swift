@@ -1,6 +1,7 @@
 import Foundation
 import GraphFile
 import LabEngine
+import LabTesting
 import Primitives
 import ProgressGraph
 import Results
@@ -8,7 +9,7 @@ import Testing
 
 /// Each folder of `Tests/Templates` against its `expect.json`.
 struct TemplateCaseTests {
-  private static let folder = URL(fileURLWithPath: #filePath + "/../../Templates").standardized.path
+  private static let folder = Repository.path("Tests/Templates")
 
   @Test(arguments: try FileManager.default.contentsOfDirectory(atPath: folder).sorted())
   func `a case holds`(_ name: String) throws {

@@ -6,8 +6,7 @@ import Testing
 
 /// The examples of the graph format run calm: the checkouts clean, the agent to its end, over both kinds of log.
 @Suite struct FormatExampleTests {
-  private static let folder =
-    #filePath.split(separator: "/").dropLast(2).map { "/\($0)" }.joined() + "/GraphFileTests/Fixtures/valid"
+  private static let folder = Repository.path("Tests/Design/GraphFileTests/Fixtures/valid")
 
   private static func run(_ name: String, _ logs: LogChoice) throws -> LabRun {
     try LabRun(try #require(TextFile.read("\(folder)/\(name).yaml")), scenario: nil, logs: logs)

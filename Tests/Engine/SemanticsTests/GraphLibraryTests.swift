@@ -11,7 +11,7 @@ import Testing
 ///
 /// Method: the files of `Graphs/` as they are, each scenario run once by the engine.
 @Suite struct GraphLibraryTests {
-  static let root = #filePath.split(separator: "/").dropLast(3).map { "/\($0)" }.joined() + "/Graphs"
+  static let root = Repository.path("Graphs")
 
   /// The files of the root and of each folder below it: a scenario is a folder, a design a file.
   static let files = folders.flatMap { folder in

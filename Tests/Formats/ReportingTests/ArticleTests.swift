@@ -10,8 +10,6 @@ import Testing
 
 /// Everything that a report can say can be looked up, and the example shows what the article says.
 @Suite struct ArticleTests {
-  private static let root = #filePath.split(separator: "/").dropLast(3).map { "/\($0)" }.joined()
-
   @Test(arguments: AnomalyCode.allCases)
   func anAnomalysExampleShowsIt(_ code: AnomalyCode) throws {
     let article = try #require(Article.find(code.rawValue))
@@ -20,7 +18,7 @@ import Testing
 
   /// The list of codes is what was ever given out, so that a new one cannot be forgotten here.
   @Test func everyCodeHasAnArticle() throws {
-    let list = try #require(TextFile.read("\(Self.root)/docs/codes.txt")).split(separator: "\n")
+    let list = try #require(TextFile.read("\(Repository.root)/docs/codes.txt")).split(separator: "\n")
     #expect(list.count > 80)
     for line in list where !line.hasSuffix(" retired") {
       let article = try #require(Article.find(String(line.prefix(5))), "\(line)")
@@ -59,7 +57,7 @@ import Testing
   @Test func everyLawHasAnArticle() {
     var count = 0
     for part in ["", "/Raft", "/MultiPaxos", "/Kafka", "/BookKeeper", "/VirtualLog", "/SequencedLog", "/ObjectLog"] {
-      let folder = "\(Self.root)/Sources/Logs/LogBench\(part)"
+      let folder = "\(Repository.root)/Sources/Logs/LogBench\(part)"
       for name in TextFile.names(in: folder, ending: ".swift") {
         let text = TextFile.read("\(folder)/\(name)") ?? ""
         for match in text.matches(of: /LawViolation\(\s*"([A-Z]+-?I?\d+)",\s*"(\w+)"/) {
@@ -73,7 +71,7 @@ import Testing
 
   /// `Scripts/check-protocols` executes every search of its list, so what stands there is true.
   @Test func searchesThatBreakALawAreCheckedOnes() {
-    let checked = TextFile.read("\(Self.root)/Scripts/protocols.txt") ?? ""
+    let checked = TextFile.read("\(Repository.root)/Scripts/protocols.txt") ?? ""
     for guide in LawGuide.all where guide.search.contains("--weaken") {
       #expect(checked.contains("| \(guide.search)\n"), "\(guide.code)")
     }

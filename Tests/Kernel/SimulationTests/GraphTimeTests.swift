@@ -1,5 +1,6 @@
 import Foundation
 import LabEngine
+import LabTesting
 import Primitives
 import ProgressGraph
 import Results
@@ -62,18 +63,13 @@ import Testing
 
   /// Hash seeds differ between processes: anything that iterated over a set or dictionary would differ with them.
   @Test func `two processes write the same bytes`() throws {
-    let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
-      .deletingLastPathComponent()
     let runner = URL(fileURLWithPath: CommandLine.arguments[0]).resolvingSymlinksInPath()
-    let beside = runner.deletingLastPathComponent().appendingPathComponent("headway")
-    let program =
-      FileManager.default.isExecutableFile(atPath: beside.path)
-      ? beside : root.appendingPathComponent(".build/debug/headway")
+    let program = runner.deletingLastPathComponent().appendingPathComponent("headway")
     func output(_ arguments: [String]) throws -> Data {
       let process = Process()
       process.executableURL = program
       process.arguments = arguments
-      process.currentDirectoryURL = root
+      process.currentDirectoryURL = URL(fileURLWithPath: Repository.root)
       process.environment = ["LC_ALL": "C.UTF-8"]
       process.standardInput = FileHandle.nullDevice
       process.standardError = FileHandle.nullDevice

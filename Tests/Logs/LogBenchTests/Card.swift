@@ -48,8 +48,7 @@ struct Card: Sendable, CustomTestStringConvertible {
 
   func order(isWeakened: Bool) throws -> BenchOrder {
     var order = Self.order(kind, setup + (isWeakened ? " " + weakened : ""))
-    let root = String(#filePath.dropLast("Tests/Logs/LogBenchTests/Card.swift".count))
-    let text = script.hasSuffix(".steps") ? TextFile.read(root + script) : script.replacing(";", with: "\n")
+    let text = script.hasSuffix(".steps") ? TextFile.read(Repository.path(script)) : script.replacing(";", with: "\n")
     order.script = BenchScript(try #require(text), name: name)
     return order
   }

@@ -1,6 +1,7 @@
 import Foundation
 import GraphDrawing
 import GraphFile
+import LabTesting
 import ProgressGraph
 import Screen
 import Testing
@@ -8,7 +9,7 @@ import Testing
 @Suite struct LibraryTests {
   /// Method: every graph of the library is decoded and drawn at every zoom; the checker reads the drawings back.
   @Test func theLibraryReadsBack() throws {
-    let folder = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../Graphs").standardized
+    let folder = URL(filePath: Repository.path("Graphs"))
     let names = try FileManager.default.subpathsOfDirectory(atPath: folder.path()).filter { $0.hasSuffix(".yaml") }
     try #require(!names.isEmpty)
     for name in names.sorted() {

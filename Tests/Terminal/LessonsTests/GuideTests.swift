@@ -1,4 +1,5 @@
 import Foundation
+import LabTesting
 import Testing
 
 @testable import Lessons
@@ -8,8 +9,7 @@ import Testing
   private let page: String
 
   init() throws {
-    let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent().appendingPathComponent("../..")
-    page = try String(contentsOf: root.appendingPathComponent("docs/lessons.md"), encoding: .utf8)
+    page = try String(contentsOfFile: Repository.path("docs/lessons.md"), encoding: .utf8)
   }
 
   @Test(arguments: Measure.allCases)

@@ -6,7 +6,7 @@ import Testing
 ///
 /// Method: the page's prose is written by hand; each table stands below a comment that names it.
 @Suite(.serialized) struct SemanticsPageTests {
-  private let path = #filePath.split(separator: "/").dropLast(4).map { "/\($0)" }.joined() + "/docs/semantics.md"
+  private let path = Repository.path("docs/semantics.md")
 
   private static var tables: KeyValuePairs<String, FailureTable> {
     [

@@ -112,7 +112,8 @@ import Testing
 
   @Test(arguments: ["1", "1ms"])
   func aBoundThatIsReachedIsInconclusive(_ budget: String) throws {
-    let (run, report) = try check(["sound.yaml", "--budget", budget], in: folder("sound.yaml", Designs.sound))
+    let design = budget == "1ms" ? Designs.endless : Designs.sound
+    let (run, report) = try check(["a.yaml", "--budget", budget], in: folder("a.yaml", design))
     #expect(run.status == 3)
     #expect(report.verdict == "inconclusive")
     #expect(report.isComplete == false)
@@ -168,55 +169,37 @@ import Testing
     let folder = try folder("a.yaml", Designs.sound)
     try folder.write("b.yaml", Designs.endless)
     try folder.write("partial.json", "old")
-    let messages = try folder.handle("stderr")
-    let process = try Program.start(
-      ["check", "a.yaml", "b.yaml", "--format", "json", "--output", "partial.json", "--save", "begun"],
-      in: folder.url, output: FileHandle.nullDevice, messages: messages)
-    // The folder is made when the handlers stand and the work is about to begin.
-    while process.isRunning, !FileManager.default.fileExists(atPath: folder.url.appendingPathComponent("begun").path) {
-      sched_yield()
-    }
-    kill(process.processIdentifier, signal)
-    process.waitUntilExit()
-    #expect(process.terminationReason == .exit)
-    #expect(Program.status(of: process) == status)
+    let check = ["check", "a.yaml", "b.yaml", "--format", "json", "--output", "partial.json", "--save", "runs"]
+    #expect(try Program.interrupt(check, in: folder, at: "b.yaml (2 of 2)", with: signal) == status)
     let report = try JSONReport(folder.text("partial.json"))
     #expect(report.isComplete == false)
     #expect(report.verdict == "inconclusive")
   }
 
   /// Method: where a single run is what takes long, a signal ends it as soon as one between two runs.
-  @Test(arguments: [["check", "loop.yaml", "--faults", "1"], ["run", "loop.yaml", "--save", "run.json"]])
+  @Test(arguments: [["check", "loop.yaml", "--faults", "1"], ["run", "loop.yaml", "--scenario", "busy", "--save", "run.json"]])
   func aSignalEndsASingleLongRun(_ arguments: [String]) throws {
-    let folder = try folder("loop.yaml", Designs.loop)
+    let folder = try folder("loop.yaml", Designs.loop + "scenarios: {busy: {load: {count: 100000, every: 10ms}}}\n")
     try folder.write("partial.json", "old")
-    let process = try Program.start(
-      arguments + ["--logs", "ideal", "--format", "json", "--output", "partial.json"], in: folder.url,
-      output: FileHandle.nullDevice, messages: FileHandle.nullDevice)
-    // A loop of this kind goes on for many seconds: half of one is enough to have begun.
-    usleep(500_000)
-    kill(process.processIdentifier, SIGINT)
-    process.waitUntilExit()
-    #expect(Program.status(of: process) == 130)
+    let options = ["--logs", "ideal", "--format", "json", "--output", "partial.json"]
+    let terminal = try PseudoTerminal(arguments + options, in: folder.url)
+    // A run that is being saved reports no progress. Nothing before it takes a tenth of this time.
+    try terminal.wait(until: "began its run", looking: 5) { terminal.processorMilliseconds >= 200 }
+    terminal.send(SIGINT)
+    #expect(try terminal.waitForExit() == 130)
     let report = try JSONReport(folder.text("partial.json"))
     #expect(report.isComplete == false)
     #expect(report.verdict == "inconclusive")
     #expect(try !folder.names().contains("run.json"), "half a run cannot be replayed")
   }
 
-  /// Method: a file so large that reading and laying it out take longer than anybody waits after Ctrl-C. Only a bound
-  /// that is far too long ends the wait, and then the test fails.
-  @Test func aSignalEndsTheWorkBeforeTheFirstRun() throws {
-    let nodes = (0..<60_000).map { "  n\($0): {do: [{write: x\($0)}]}\n" }.joined()
-    let folder = try folder("large.yaml", "nodes:\n" + nodes)
-    let process = try Program.start(
-      ["check", "large.yaml"], in: folder.url, output: FileHandle.nullDevice, messages: FileHandle.nullDevice)
-    usleep(500_000)
-    kill(process.processIdentifier, SIGINT)
-    for _ in 0..<400 where process.isRunning { usleep(50_000) }
-    kill(process.processIdentifier, SIGKILL)
-    process.waitUntilExit()
-    #expect(Program.status(of: process) == 130)
+  /// Method: reading reports no progress, and this input never ends. The signal comes when the program waits for it.
+  @Test func aSignalEndsWorkThatReportsNoProgress() throws {
+    let terminal = try PseudoTerminal(["import", "-", "--from", "mermaid"])
+    terminal.type("flowchart LR\n")
+    try terminal.settle()
+    terminal.send(SIGINT)
+    #expect(try terminal.waitForExit() == 130)
   }
 
   @Test func whatTheFileDeclaresIsNotSaved() throws {

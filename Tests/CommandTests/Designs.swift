@@ -71,7 +71,7 @@ enum Designs {
 
     """
 
-  /// So much load that a search takes far longer than any test waits.
+  /// The largest load that a file may have. A check of it takes days, and its first run alone takes seconds.
   static let endless = """
     name: endless
     nodes:
@@ -81,7 +81,7 @@ enum Designs {
       mailer: {trigger: orders, do: [{effect: email}]}
     expect: {once: [order]}
     scenarios:
-      busy: {load: {count: 2000, every: 10ms}}
+      busy: {load: {count: 100000, every: 10ms}}
     allow:
       - {rule: HW201, because: it is only meant to be busy}
       - {rule: HW202, because: it is only meant to be busy}

@@ -50,6 +50,18 @@ struct Program {
     return process
   }
 
+  /// Interrupts it on a terminal, once its line of progress shows this text.
+  ///
+  /// - Returns: the exit code, or minus the signal that killed it.
+  static func interrupt(_ arguments: [String], in folder: Folder, at progress: String, with signal: Int32) throws
+    -> Int32
+  {
+    let terminal = try PseudoTerminal(arguments, in: folder.url)
+    try terminal.wait(until: "reported \"\(progress)\"") { terminal.text.contains(progress) }
+    terminal.send(signal)
+    return try terminal.waitForExit()
+  }
+
   static func status(of process: Process) -> Int32 {
     process.terminationReason == .uncaughtSignal ? 128 + process.terminationStatus : process.terminationStatus
   }

@@ -1,8 +1,9 @@
 import Foundation
+import LabTesting
 import Testing
 
-/// Method: 100,000 requests with each of five seeds, against the formulas. Tolerances are about three standard
-/// deviations of such runs. `Scripts/test-release` runs these.
+/// Method: 100,000 requests with each seed, against the formulas. Tolerances are about three standard
+/// deviations of such runs.
 struct QueueingTheoryTests {
   private struct Measures {
     let root: [String: Any]
@@ -30,7 +31,7 @@ struct QueueingTheoryTests {
 
   private func runs(_ design: String, _ load: String, _ more: String...) throws -> [Measures] {
     let folder = try Folder()
-    return try (1...5).map { seed in
+    return try Sweep.sample(1...5).map { seed in
       let run = try Program.run(
         ["run", folder.write("q.yaml", design), "--load", load, "--seed", "\(seed)", "--format", "json"] + more)
       return Measures(root: try #require(JSONReport(run.output).list("scenarios").first?["load"] as? [String: Any]))

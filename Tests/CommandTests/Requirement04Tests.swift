@@ -91,14 +91,8 @@ import Testing
     try folder.write("a.yaml", Designs.sound)
     try folder.write("b.yaml", Designs.endless)
     for (more, name) in [(["--format", "json"], "report.json"), (["--shard", "1/1"], "part.json")] {
-      let messages = try folder.handle("stderr")
-      let process = try Program.start(
-        ["check", "a.yaml", "b.yaml", "--jobs", "1", "--output", name] + more, in: folder.url,
-        output: FileHandle.nullDevice, messages: messages)
-      usleep(700_000)
-      kill(process.processIdentifier, signal)
-      process.waitUntilExit()
-      #expect(Program.status(of: process) == status)
+      let check = ["check", "a.yaml", "b.yaml", "--jobs", "1", "--output", name] + more
+      #expect(try Program.interrupt(check, in: folder, at: "b.yaml (2 of 2)", with: signal) == status)
     }
     #expect(try JSONReport(folder.text("report.json")).isComplete == false)
     let merged = try Program.run(["merge", "part.json"], in: folder.url)

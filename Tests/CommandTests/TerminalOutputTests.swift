@@ -16,16 +16,18 @@ import Testing
   }
 
   @Test func progressIsOneLineRedrawnAtMostTenTimesASecond() throws {
-    let bench = try Bench(Designs.naive)
+    let bench = try Bench(Designs.endless)
     let terminal = bench.terminal
-    #expect(try terminal.waitForExit() == 1)
-    let last = try #require(terminal.text.firstMatch(of: /checked 1 of 1: \d+ runs, \d+ states, (\d+)\.(\d) s/))
+    try terminal.wait(until: "redrew its progress") { terminal.text.ranges(of: "scenario 1 of 1").count >= 5 }
+    terminal.send(SIGINT)
+    #expect(try terminal.waitForExit() == 130)
+    let last = try #require(terminal.text.firstMatch(of: /checked 1 of 1: \d+ runs, \d+ states, [a-z ]+, (\d+)\.(\d) s/))
     let tenths = (Int(last.1) ?? 0) * 10 + (Int(last.2) ?? 0)
     let redrawn = terminal.text.split(separator: "\r\u{1B}[K", omittingEmptySubsequences: false).count - 1
     // One redrawing for each tenth of a second, one that erases, one for the rounding.
     #expect(redrawn <= tenths + 2)
     // Each is drawn over the one before: nothing of them is left on the screen.
-    #expect(!terminal.screen.text.contains("fault 1 of"))
+    #expect(!terminal.screen.text.contains("scenario 1 of 1"))
     withExtendedLifetime(bench) {}
   }
 

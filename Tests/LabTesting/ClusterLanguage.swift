@@ -143,10 +143,10 @@ public struct ClusterLanguage<M: Machine> {
     return []
   }
 
-  /// Oldest message first, then one write of each machine, until neither is left.
+  /// Oldest message first, then one write of each machine, until neither is left. A livelock ends as an error.
   private mutating func settle() -> [String] {
     var lines: [String] = []
-    while true {
+    for _ in 0..<Self.settleLimit {
       if let envelope = flight.first(where: { !cluster[$0.to].isPaused }) {
         lines += apply(.deliver(envelope.id), observationsOnly: true)
         continue
@@ -155,7 +155,10 @@ public struct ClusterLanguage<M: Machine> {
       if writers.isEmpty { return lines }
       for writer in writers { lines += apply(.completeWrite(writer), observationsOnly: true) }
     }
+    return ["? not at rest after \(Self.settleLimit) steps"]
   }
+
+  private static var settleLimit: Int { 10_000 }
 
   private mutating func invoke(_ verb: String, _ words: [String]) -> [String] {
     guard let name = words.first, let machine = machine(name),

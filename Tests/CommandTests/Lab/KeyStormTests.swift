@@ -1,15 +1,15 @@
 import Foundation
 import Glibc
+import LabTesting
 import Testing
 
 /// Whatever is typed, clicked, pasted or resized: the lab stays alive, shows what is true, and leaves the terminal as
 /// it was.
 ///
-/// A few hundred strikes a size are enough for each change. `Scripts/check-keys` has ten thousand for the program that
-/// people use; both have the same seeds.
+/// `HEADWAY_STRIKES` asks for a longer storm, with the same seeds.
 @Suite(.serialized) struct KeyStormTests {
   /// How many strikes each size has to bear.
-  private static let strikes = asked ?? 240
+  private static let strikes = asked ?? Sweep.count(1_000)
   private static let asked = ProcessInfo.processInfo.environment["HEADWAY_STRIKES"].flatMap { Int($0) }
 
   /// Method: strikes in bursts; after each burst the program must come to rest. Now and then, and at the end, the

@@ -246,7 +246,7 @@ extension PseudoTerminal {
     try settleWholly()
   }
 
-  /// Does not wait for the remedies, which a debug build takes long for.
+  /// Does not wait for the remedies, which are searched for in the background.
   fileprivate func explain(after keys: String, until text: String) throws {
     type(keys + "e")
     try wait(for: text)

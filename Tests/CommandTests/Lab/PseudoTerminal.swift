@@ -105,8 +105,15 @@ final class PseudoTerminal {
   var hasEnded: Bool { state == "Z" }
 
   /// As the system calls it: `S` sleeps, `R` runs, `Z` is over.
-  private var state: Character? {
-    (try? String(contentsOfFile: "/proc/\(process)/stat", encoding: .utf8))?.components(separatedBy: ") ").last?.first
+  private var state: Character? { statistics.first?.first }
+
+  /// The processor time that the program has used, in steps of ten.
+  var processorMilliseconds: Int { statistics.dropFirst(11).prefix(2).compactMap { Int($0) }.reduce(0, +) * 10 }
+
+  /// The fields of `/proc/PID/stat` after the name.
+  private var statistics: [Substring] {
+    let line = (try? String(contentsOfFile: "/proc/\(process)/stat", encoding: .utf8)) ?? ""
+    return line.components(separatedBy: ") ").last?.split(separator: " ") ?? []
   }
 
   /// True if the program has read all input, has written all that it had to write, and sleeps: the screen is one frame.

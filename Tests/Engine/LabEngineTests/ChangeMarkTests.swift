@@ -1,6 +1,7 @@
 import LabEngine
 import LabTesting
 import ProgressGraph
+import Results
 import Stepping
 import Testing
 
@@ -16,7 +17,7 @@ import Testing
     }
   }
 
-  @Test(arguments: 0..<12 as Range<UInt64>) func `every place that changed is marked`(seed: UInt64) throws {
+  @Test(arguments: 0..<UInt64(Sweep.count(12))) func `every place that changed is marked`(seed: UInt64) throws {
     var random = RandomGraph(seed: seed)
     let graph = try graph(seed % 2 == 0 ? random.text() : RandomSystem.text(seed: seed)).graph
     let plan = try #require(Lab.plan(graph, scenario: graph.scenarios.last?.name, faults: []))

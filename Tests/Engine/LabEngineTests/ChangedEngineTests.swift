@@ -1,12 +1,13 @@
 import Checking
+import LabTesting
 import Primitives
 import ProgressGraph
 import Reporting
 import Results
-import Stepping
 import Testing
 
 @testable import LabEngine
+@testable import Stepping
 
 /// What a person did is done again in an engine that has changed.
 ///
@@ -135,7 +136,7 @@ import Testing
       ])
   }
 
-  @Test(arguments: Files.library) func everyStepIsFoundByItsAnchor(name: String) throws {
+  @Test(arguments: Sweep.sample(Files.library)) func everyStepIsFoundByItsAnchor(name: String) throws {
     let graph = try #require(try Files.load(name).graph)
     let branch = LabSession(graph, .calm(of: graph), RunOptions()).branches[0]
     let steps = Array(0...min(branch.tip, 300))

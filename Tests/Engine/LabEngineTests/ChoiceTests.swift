@@ -1,4 +1,3 @@
-import Checking
 import ClusterModel
 import GraphNodes
 import MachineContract
@@ -6,10 +5,12 @@ import Primitives
 import ProgressGraph
 import Properties
 import Reporting
+import Results
 import Simulation
 import Stepping
 import Testing
 
+@testable import Checking
 @testable import LabEngine
 
 /// Decisions in saved runs, in the search and in the lab.

@@ -2,6 +2,7 @@ import Checking
 import LabEngine
 import Primitives
 import ProgressGraph
+import Results
 import Testing
 
 /// Method: the four designs of the checkout, and small pairs of designs whose difference docs/semantics.md predicts,

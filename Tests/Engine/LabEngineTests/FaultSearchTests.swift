@@ -1,4 +1,3 @@
-import Checking
 import ClusterModel
 import GraphFile
 import GraphNodes
@@ -7,10 +6,12 @@ import MachineContract
 import Primitives
 import ProgressGraph
 import Properties
+import Results
 import Simulation
 import Synchronization
 import Testing
 
+@testable import Checking
 @testable import LabEngine
 
 /// Compares the search with a slow reference that leaves no run out, and its faults with what the definition of the

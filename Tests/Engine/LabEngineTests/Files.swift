@@ -2,6 +2,7 @@ import Foundation
 import LabEngine
 import LabTesting
 import ProgressGraph
+import Results
 import Stepping
 import Testing
 

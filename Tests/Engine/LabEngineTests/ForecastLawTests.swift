@@ -3,6 +3,7 @@ import CouplingAnalysis
 import LabEngine
 import LabTesting
 import ProgressGraph
+import Results
 import Testing
 
 /// The forecast of single faults (M24) misses nothing that a run shows.
@@ -20,13 +21,13 @@ import Testing
     #expect(seen.allSatisfy { forecast.contains($0) }, "\(seen) in \(forecast)\n\(text)")
   }
 
-  @Test(arguments: 1...40 as ClosedRange<UInt64>)
+  @Test(arguments: Sweep.sample(1...40 as ClosedRange<UInt64>))
   func everyAnomalyOfARandomDesignWasForetold(_ seed: UInt64) throws {
     var design = RandomGraph(seed: seed)
     try expectForetold(design.text())
   }
 
-  @Test(arguments: 1...40 as ClosedRange<UInt64>)
+  @Test(arguments: Sweep.sample(1...40 as ClosedRange<UInt64>))
   func everyAnomalyOfARandomSystemWasForetold(_ seed: UInt64) throws {
     try expectForetold(RandomSystem.text(seed: seed))
   }

@@ -1,6 +1,7 @@
 import Checking
 import LabEngine
 import LabTesting
+import Results
 import Testing
 
 /// Method: valid designs drawn by seed (`RandomGraph`) are searched with single faults. Whatever is found is looked for
@@ -8,7 +9,7 @@ import Testing
 @Suite struct FoundAgainTests {
   private static let batch = 8
 
-  @Test(arguments: 0..<4)
+  @Test(arguments: Sweep.sample(0..<4))
   func whatTheSearchFindsHappensAgainWithThePrintedFaults(_ batch: Int) throws {
     var found = 0
     for seed in batch * Self.batch..<(batch + 1) * Self.batch {

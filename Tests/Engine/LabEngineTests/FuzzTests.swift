@@ -10,7 +10,7 @@ import Testing
 @Suite struct FuzzTests {
   private static let batch = 100
 
-  @Test(arguments: 0..<20)
+  @Test(arguments: Sweep.sample(0..<20))
   func everyValidDesignRunsToAVerdict(_ batch: Int) throws {
     var outcomes: Set<[AnomalyCode]> = []
     for position in 0..<Self.batch {

@@ -6,9 +6,11 @@ import MachineContract
 import Primitives
 import ProgressGraph
 import Properties
+import Results
 import Simulation
 import Testing
 
+@testable import Checking
 @testable import LabEngine
 
 /// A run that nobody looks into is the run that somebody steps through: random designs, loads and faults, both ways.
@@ -32,8 +34,8 @@ import Testing
     return Execution(deployment, load: load, faults: faults, seed: seed)
   }
 
-  @Test(arguments: 1...40 as ClosedRange<UInt64>) func `it is in the same state wherever it is cut`(seed: UInt64) throws
-  {
+  @Test(arguments: 1...UInt64(Sweep.count(40)))
+  func `it is in the same state wherever it is cut`(seed: UInt64) throws {
     let load = Load(count: 3, every: .milliseconds(Int64(seed % 3) * 5))
     var stepped = try randomRun(seed, load: load, logs: seed % 4 < 2 ? .replicated : .ideal)
     var hurried = stepped

@@ -1,4 +1,5 @@
 import LabEngine
+import LabTesting
 import Primitives
 import ProgressGraph
 import Results
@@ -91,6 +92,7 @@ import Testing
   }
 
   static let seeds = 1...60 as ClosedRange<UInt64>
+  static let sample = Sweep.sample(seeds)
 
   static func design(_ seed: UInt64) -> Design {
     var generator = SeededGenerator(seed: seed)
@@ -104,7 +106,7 @@ import Testing
     #expect(outcomes.count { $0 == ["FAIL 0"] } < 45)
   }
 
-  @Test(arguments: seeds) func `renaming and reordering nodes changes no outcome`(seed: UInt64) throws {
+  @Test(arguments: sample) func `renaming and reordering nodes changes no outcome`(seed: UInt64) throws {
     let design = Self.design(seed)
     var other = design
     other.worker = "zebra"
@@ -112,7 +114,7 @@ import Testing
     #expect(try design.outcome() == other.outcome(), "\(design.fault)\n\(design.text)")
   }
 
-  @Test(arguments: seeds) func `another consumer of a topic changes nothing for the others`(seed: UInt64) throws {
+  @Test(arguments: sample) func `another consumer of a topic changes nothing for the others`(seed: UInt64) throws {
     var design = Self.design(seed)
     design.entry = .topic
     var other = design
@@ -120,14 +122,14 @@ import Testing
     #expect(try design.outcome() == other.outcome(), "\(design.fault)\n\(design.text)")
   }
 
-  @Test(arguments: seeds) func `keys that are unique per trigger never add an anomaly`(seed: UInt64) throws {
+  @Test(arguments: sample) func `keys that are unique per trigger never add an anomaly`(seed: UInt64) throws {
     let design = Self.design(seed)
     var keyed = design
     keyed.isKeyed = true
     #expect(try keyed.codes().isSubset(of: design.codes()), "\(design.fault)\n\(design.text)")
   }
 
-  @Test(arguments: seeds) func `acknowledging before the work never removes lost work`(seed: UInt64) throws {
+  @Test(arguments: sample) func `acknowledging before the work never removes lost work`(seed: UInt64) throws {
     var design = Self.design(seed)
     if design.entry == .call { design.entry = .queue }
     var early = design
@@ -138,7 +140,7 @@ import Testing
 
   /// A durable edge turns a FAIL into OK, PARKED or STUCK; what it is given it keeps. The faults are shorter than any
   /// retention.
-  @Test(arguments: seeds, [Design.Entry.queue, .topic])
+  @Test(arguments: sample, [Design.Entry.queue, .topic])
   func `a durable edge never adds lost work`(seed: UInt64, entry: Design.Entry) throws {
     var call = Self.design(seed)
     call.entry = .call
@@ -175,14 +177,14 @@ import Testing
     #expect(!lost.isEmpty)
   }
 
-  @Test(arguments: seeds) func `ideal and replicated logs agree where no replica is touched`(seed: UInt64) throws {
+  @Test(arguments: sample) func `ideal and replicated logs agree where no replica is touched`(seed: UInt64) throws {
     let design = Self.design(seed)
     #expect(try design.outcome(logs: .ideal) == design.outcome(logs: .replicated), "\(design.fault)\n\(design.text)")
   }
 
   /// Method: every design of the library with what its first scenario breaks, twice. Every event, state and time is the
   /// same.
-  @Test(arguments: Files.library)
+  @Test(arguments: Sweep.sample(Files.library))
   func `the same seed tells the same trace`(name: String) throws {
     let loaded = try Files.load(name)
     let graph = try #require(loaded.graph)

@@ -8,6 +8,7 @@ import MultiPaxosLog
 import ObjectLog
 import ProgressGraph
 import RaftLog
+import Results
 import SequencedLog
 import Testing
 import VirtualLog

@@ -8,6 +8,7 @@ import Simulation
 import Testing
 
 @testable import LabEngine
+@testable import Stepping
 
 /// Method: a queue over each protocol, with an orderer that dies while messages are on their way. After every action
 /// the picture of the log is held against its machines and against every picture before it.

@@ -1,5 +1,7 @@
+import Checking
 import LabEngine
 import ProgressGraph
+import Results
 import Testing
 
 /// Method: a template with the answers that `init` proposes, checked as somebody would who has accepted them.

@@ -1,4 +1,3 @@
-import Checking
 import ClusterModel
 import GraphNodes
 import LabWorld
@@ -9,6 +8,7 @@ import Results
 import Simulation
 import Testing
 
+@testable import Checking
 @testable import LabEngine
 
 /// Runs with faults that go on from snapshots are compared with runs from the start. `PruningTests` compares the search

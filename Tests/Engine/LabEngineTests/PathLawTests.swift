@@ -8,6 +8,7 @@ import ProgressGraph
 import Simulation
 import Testing
 
+@testable import Checking
 @testable import LabEngine
 
 /// What the simulator does under any seed is a path of the graph of interleavings.
@@ -27,12 +28,12 @@ import Testing
     return run.simulator.steps
   }
 
-  @Test(arguments: Files.library)
+  @Test(arguments: Sweep.sample(Files.library))
   func `of every design of the library`(name: String) throws {
     for seed in 1...2 as ClosedRange<UInt64> { #expect(try follow(Files.text(name), seed: seed) > 5) }
   }
 
-  @Test(arguments: 0..<10)
+  @Test(arguments: Sweep.sample(0..<10))
   func `of random designs`(batch: UInt64) throws {
     for seed in batch * 10..<batch * 10 + 10 {
       var design = RandomGraph(seed: seed)

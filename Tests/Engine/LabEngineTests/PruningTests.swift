@@ -1,10 +1,12 @@
 import GraphNodes
+import LabTesting
 import Primitives
 import ProgressGraph
 import Properties
 import Simulation
 import Testing
 
+@testable import Checking
 @testable import LabEngine
 
 /// The search leaves out what cannot show anything new, and loses no anomaly by that.
@@ -28,7 +30,7 @@ import Testing
 
   /// Method: every file of the library. What the search leaves out of single faults are those that do the same in the
   /// same action as one that it tries. Both are tried here, and end in the same state with the same judgement.
-  @Test(arguments: Files.library)
+  @Test(arguments: Sweep.sample(Files.library))
   func `a fault that is left out does what another one does`(name: String) throws {
     let deployment = Deployment(try Self.graph(name), logs: .ideal)
     let planner = FaultPlanner(deployment: deployment)

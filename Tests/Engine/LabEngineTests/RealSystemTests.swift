@@ -1,4 +1,3 @@
-import Checking
 import Foundation
 import GraphNodes
 import LabTesting
@@ -7,6 +6,7 @@ import ProgressGraph
 import Results
 import Testing
 
+@testable import Checking
 @testable import LabEngine
 
 /// Method: designs that show one documented behaviour or one public bug report each, with the outcome that their source

@@ -2,6 +2,7 @@ import LabEngine
 import LogPictures
 import Primitives
 import ProgressGraph
+import Results
 import Stepping
 import Testing
 

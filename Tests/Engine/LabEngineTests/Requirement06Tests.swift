@@ -6,11 +6,12 @@ import MachineContract
 import Primitives
 import ProgressGraph
 import Properties
+import Results
 import Simulation
-import Stepping
 import Testing
 
 @testable import LabEngine
+@testable import Stepping
 
 /// Why: an explanation shows only steps that had a part in what it explains, and names the fault without which it would
 /// not have come to that.

@@ -1,11 +1,12 @@
+import Checking
 import GraphNodes
 import LabWorld
 import ProgressGraph
 import Results
-import Stepping
 import Testing
 
 @testable import LabEngine
+@testable import Stepping
 
 /// Shrink: `R` leaves of a run that violates something only what is needed for it, which is tried here by leaving out
 /// each thing that remains.

@@ -2,10 +2,10 @@ import LabTesting
 import Primitives
 import ProgressGraph
 import Reporting
-import Stepping
 import Testing
 
 @testable import LabEngine
+@testable import Stepping
 
 /// A session that was saved is the session that goes on: the same branches, the same place, the same states.
 @Suite struct SavedSessionTests {
@@ -59,7 +59,7 @@ import Testing
 
   /// Method: random sessions; each is saved, made anew from what was saved, and compared in everything there is to see.
   /// Both then undo everything, and must still agree.
-  @Test(arguments: 1...12 as ClosedRange<UInt64>)
+  @Test(arguments: Sweep.sample(1...12 as ClosedRange<UInt64>))
   func aSavedSessionGoesOn(seed: UInt64) throws {
     let loaded = loaded()
     let graph = try #require(loaded.graph)

@@ -1,5 +1,6 @@
 import Checking
 import LabEngine
+import Results
 import Testing
 
 /// Method: a check is shared by several programs; the report of their parts must be that of the whole in every field.

@@ -1,4 +1,3 @@
-import Checking
 import GraphNodes
 import Primitives
 import ProgressGraph
@@ -6,6 +5,7 @@ import Properties
 import Results
 import Testing
 
+@testable import Checking
 @testable import LabEngine
 
 /// What a search keeps is reduced until nothing can be left out, which is tried here one removal at a time.

@@ -1,6 +1,7 @@
 import Checking
 import Primitives
 import ProgressGraph
+import Results
 import Stepping
 import Testing
 

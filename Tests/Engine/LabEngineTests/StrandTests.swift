@@ -3,9 +3,11 @@ import Primitives
 import ProgressGraph
 import Properties
 import Reporting
+import Results
 import Stepping
 import Testing
 
+@testable import Checking
 @testable import LabEngine
 
 /// What the judge, saved runs and the lab make of fan-outs.

@@ -1,3 +1,4 @@
+import Checking
 import LabEngine
 import Primitives
 import ProgressGraph

@@ -1,4 +1,6 @@
+import Checking
 import LabEngine
+import Results
 import Testing
 
 /// The less common resources and ways to write them: what is read, and what is reported where.

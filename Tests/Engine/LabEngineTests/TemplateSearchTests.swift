@@ -2,6 +2,7 @@ import Checking
 import DesignRules
 import LabEngine
 import ProgressGraph
+import Results
 import Testing
 
 /// Which faults are tried on infrastructure files, and that a search in sections says what one of the whole says.

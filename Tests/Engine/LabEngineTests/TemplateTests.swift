@@ -1,4 +1,6 @@
+import Checking
 import LabEngine
+import Results
 import Testing
 
 /// Small infrastructure files of each kind, with all that is reported of them and where.

@@ -6,6 +6,7 @@ import Reporting
 import Results
 import Testing
 
+@testable import Checking
 @testable import LabEngine
 
 /// Runs designs whose nodes are triggered by timers, calm and with their node down when a timer is due.

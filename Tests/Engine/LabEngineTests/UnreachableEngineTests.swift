@@ -2,6 +2,7 @@ import LabEngine
 import Primitives
 import ProgressGraph
 import Reporting
+import Results
 import Testing
 
 /// A reliable call whose engine never answers: the caller's time-out is its own, however often it repeats itself.

@@ -1,5 +1,6 @@
 import LabEngine
 import ProgressGraph
+import Results
 import Testing
 
 /// A queue on a Raft group that a file has weakened, with the fault that the missing rule guards against, and the same

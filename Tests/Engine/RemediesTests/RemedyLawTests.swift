@@ -16,7 +16,7 @@ import Testing
 
   @Test func remediesPassKeepCommentsAndAreMinimal() throws {
     var mended = 0
-    for seed in UInt64(1)...14 {
+    for seed in 1...UInt64(Sweep.count(14)) {
       let text = Self.design(seed)
       let loaded = load(text)
       guard let original = Draft(loaded) else { continue }
@@ -39,7 +39,7 @@ import Testing
         }
       }
     }
-    #expect(mended >= 5)
+    #expect(mended >= Sweep.count(5))
   }
 
   @Test func aPatchLeadsFromTheOldTextToTheNew() {

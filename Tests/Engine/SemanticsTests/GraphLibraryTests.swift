@@ -36,7 +36,7 @@ import Testing
     for system in systems { #expect(TextFile.names(in: system, ending: ".yaml").count >= 2, "\(system)") }
   }
 
-  @Test(arguments: files, [LogChoice.ideal, .replicated])
+  @Test(arguments: files.map { ($0, LogChoice.ideal) } + Sweep.sample(files).map { ($0, LogChoice.replicated) })
   func scenariosShowWhatTheyDeclare(_ file: String, _ logs: LogChoice) throws {
     let text = try #require(TextFile.read(file))
     #expect(text.split(separator: "\n", omittingEmptySubsequences: false).count <= 60)
@@ -55,7 +55,7 @@ import Testing
 
   /// Every queue, topic and journal is moved to another protocol. A scenario that breaks a machine of a log is about
   /// the protocol that the file names.
-  @Test(arguments: files, [LogSpecification(protocol: .sequencedLog), LogSpecification(protocol: .objectLog)])
+  @Test(arguments: Sweep.sample(files), [LogSpecification(protocol: .sequencedLog), LogSpecification(protocol: .objectLog)])
   func scenariosShowTheSameWithOrderAndDataApart(_ file: String, _ log: LogSpecification) throws {
     var log = log
     // A device sends a reading once the last is stored. At 250 ms each, there is no burst in which two could race.

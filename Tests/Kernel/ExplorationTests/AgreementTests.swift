@@ -5,6 +5,7 @@ import Primitives
 import ProgressGraph
 import Testing
 
+@testable import Checking
 @testable import LabEngine
 @testable import LogBench
 
@@ -28,12 +29,12 @@ import Testing
     }
   }
 
-  @Test(arguments: BenchKind.allCases, 0..<6 as Range<UInt64>)
+  @Test(arguments: BenchKind.allCases, Sweep.sample(0..<6 as Range<UInt64>))
   func `on random logs`(kind: BenchKind, seed: UInt64) throws {
     try kind.perform(Comparing(order: randomOrder(kind, seed: seed), seed: seed))
   }
 
-  @Test(arguments: 0..<24 as Range<UInt64>)
+  @Test(arguments: 0..<UInt64(Sweep.count(24)))
   func `on random designs`(seed: UInt64) throws {
     var design = RandomGraph(seed: seed)
     let rules = GraphRules(try GraphExplorationTests.deployment(design.text()))

@@ -1,13 +1,14 @@
-import Checking
 import ClusterModel
 import GraphNodes
 import LabWorld
 import Primitives
 import ProgressGraph
 import Properties
+import Results
 import Simulation
 import Testing
 
+@testable import Checking
 @testable import Exploration
 @testable import LabEngine
 

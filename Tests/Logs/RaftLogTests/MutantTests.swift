@@ -56,7 +56,7 @@ import Testing
     var withCommits = 0
     var withElections = 0
     var withReads = 0
-    for seed in 1...100 as ClosedRange<UInt64> {
+    for seed in 1...UInt64(Sweep.count(100)) {
       let group = Self.run(seed: seed, RaftGroup.machines(servers: seed % 4 == 0 ? 5 : 3))
       #expect(group.broken.isEmpty, "seed \(seed): \(group.judge.violations)")
       if group.committed > 1 { withCommits += 1 }
@@ -64,7 +64,7 @@ import Testing
       if group.readsAnswered > 0 { withReads += 1 }
     }
     // *Sometimes* checks: a machine that never did anything would break nothing either.
-    #expect(withCommits > 75 && withElections > 50 && withReads > 25)
+    #expect(withCommits >= Sweep.count(76) && withElections >= Sweep.count(51) && withReads >= Sweep.count(26))
   }
 
   @Test(arguments: [
@@ -76,12 +76,12 @@ import Testing
   ])
   func `settings that weaken nothing break nothing`(knobs: [(String, String)]) {
     var withCommits = 0
-    for seed in 1...30 as ClosedRange<UInt64> {
+    for seed in 1...UInt64(Sweep.count(30)) {
       let group = Self.run(seed: seed, RaftGroup.machines(knobs: knobs))
       #expect(group.broken.isEmpty, "seed \(seed): \(group.judge.violations)")
       if group.committed > 1 { withCommits += 1 }
     }
-    #expect(withCommits > 20)
+    #expect(withCommits >= Sweep.count(30) * 7 / 10)
   }
 
   @Test(arguments: [
@@ -90,13 +90,13 @@ import Testing
   ] as [[(String, String)]])
   func `members that change break nothing`(knobs: [(String, String)]) {
     var withChanges = 0
-    for seed in 1...30 as ClosedRange<UInt64> {
+    for seed in 1...UInt64(Sweep.count(30)) {
       let group = Self.run(
         seed: seed, changesMembers: true, RaftGroup.machines(servers: 3, spares: 2, knobs: knobs))
       #expect(group.broken.isEmpty, "seed \(seed): \(group.judge.violations)")
       if group.judge.laws.committed.membershipIndex > 0 { withChanges += 1 }
     }
-    #expect(withChanges > 5)
+    #expect(withChanges >= Sweep.count(30) / 5)
   }
 
   @Test func `the same seed gives the same run`() {

@@ -1,4 +1,5 @@
 import ClusterModel
+import LabTesting
 import Primitives
 import RaftLog
 import Testing
@@ -10,7 +11,7 @@ import Testing
     [("follower_fsync_before_reply", "off")],
   ] as [[(String, String)]])
   func `after the last fault every replica catches up`(knobs: [(String, String)]) {
-    for seed in 300...320 as ClosedRange<UInt64> {
+    for seed in Sweep.sample(300...320 as ClosedRange<UInt64>) {
       var group = MutantTests.run(seed: seed, steps: 250, RaftGroup.machines(knobs: knobs))
       mend(&group)
       let settled = (0..<12).contains { round in

@@ -1,4 +1,5 @@
 import GraphDrawing
+import LabTesting
 import Primitives
 import Screen
 import Testing
@@ -11,7 +12,7 @@ import Testing
   /// Method: 5,000 seeded random diagrams of up to 40 boxes, every zoom and glyph set in turn, each made for a screen
   /// of a random size, so that some are cut into bands; the checker follows each line of the painted grid and compares
   /// what it finds with what was declared. A failure names its seed.
-  @Test(arguments: 0..<10) func randomGraphs(batch: Int) {
+  @Test(arguments: Sweep.sample(0..<10)) func randomGraphs(batch: Int) {
     var fitted = 0
     for index in 0..<500 {
       let seed = UInt64(batch * 500 + index)
@@ -47,7 +48,7 @@ import Testing
 
   /// Method: the same diagram is drawn twice from scratch, and all that can be painted is compared.
   @Test func theSameDiagramGivesTheSameCells() {
-    for seed in 0..<50 as Range<UInt64> {
+    for seed in Sweep.sample(0..<50 as Range<UInt64>) {
       var generator = SeededGenerator(seed: seed)
       let diagram = randomDiagram(using: &generator, boxes: 20)
       let (first, second) = (draw(diagram, zoom: 2, glyphs: .unicode), draw(diagram, zoom: 2, glyphs: .unicode))

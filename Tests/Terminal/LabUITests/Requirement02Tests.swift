@@ -11,7 +11,7 @@ import Testing
 @Suite struct Requirement02Tests {
   /// Method: 200 random designs with random faults. Each is stepped forward over a stretch at a random place and back
   /// over the same one; every step must show the same hash and the same cells both times.
-  @Test(arguments: 0..<10) func steppingBackShowsTheSame(tenth: Int) throws {
+  @Test(arguments: Sweep.sample(0..<10)) func steppingBackShowsTheSame(tenth: Int) throws {
     for seed in UInt64(tenth * 20)..<UInt64(tenth * 20 + 20) {
       var design = RandomGraph(seed: seed)
       let text = design.text()

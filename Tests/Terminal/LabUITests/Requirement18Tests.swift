@@ -1,6 +1,7 @@
 import LabEngine
 import LabUI
 import Primitives
+import Results
 import Screen
 import Stepping
 import Testing

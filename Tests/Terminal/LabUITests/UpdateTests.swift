@@ -1,8 +1,10 @@
 import LabEngine
+import LabTesting
 import LabUI
 import Primitives
 import ProgressGraph
 import Screen
+import Stepping
 import Testing
 
 @Suite struct UpdateTests {
@@ -279,7 +281,8 @@ import Testing
 
   /// Method: after seeded random keys, sizes and clicks the state is sound and can be drawn: a selection that exists,
   /// a step within the branch, at most two layers.
-  @Test(arguments: 1...6 as ClosedRange<UInt64>) func randomInputKeepsTheStateSound(seed: UInt64) throws {
+  @Test(arguments: Sweep.sample(1...6 as ClosedRange<UInt64>))
+  func randomInputKeepsTheStateSound(seed: UInt64) throws {
     var state = try Checkout.state()
     var chance = SeededGenerator(seed: seed)
     let special: [Key] = [

@@ -1,4 +1,5 @@
 import LabTesting
+import LogTesting
 import Testing
 
 /// Plays the files in `Transcripts`. `HEADWAY_ACCEPT=1` rewrites the stories (`.txt`), but not the rules (`.rules`).

@@ -1,5 +1,6 @@
 import LogBench
 import LogContract
+import LogTesting
 import MachineContract
 import Primitives
 import SequencedLog

@@ -1,0 +1,52 @@
+import Foundation
+import Glibc
+import Testing
+
+/// However the lab ends, the terminal is as it was: modes, main screen, cursor and mouse.
+@Suite(.serialized) struct TerminalRestoreTests {
+  /// Method: the program is ended in every way a signal can end it; the terminal's modes are compared with those before
+  /// it began, and the bytes with what turns everything off.
+  @Test(arguments: [SIGTERM, SIGINT, SIGHUP, SIGQUIT, SIGSEGV, SIGBUS, SIGILL, SIGTRAP, SIGABRT])
+  func everySignalLeavesTheTerminalAsItWas(signal: Int32) throws {
+    // Two are exits with a code by contract; the others stay deaths by their signal, for whoever waits.
+    let status = signal == SIGTERM || signal == SIGINT ? 128 + signal : -signal
+    let bench = try LabFolder()
+    let terminal = try bench.open()
+    try terminal.wait(for: "step 0/")
+    #expect(terminal.screen.isMouseOn)
+    terminal.send(signal)
+    #expect(try terminal.waitForExit() == status)
+    expectRestored(terminal, "signal \(signal)")
+  }
+
+  /// Method: Ctrl-C as a key, also while a menu is open, ends at once with the code of an interrupt.
+  @Test func controlCQuitsAtOnce() throws {
+    let bench = try LabFolder()
+    let terminal = try bench.open()
+    try terminal.wait(for: "step 0/")
+    terminal.type("?")
+    try terminal.wait(for: "Keys that work now")
+    terminal.type([3])
+    #expect(try terminal.waitForExit() == 130)
+    expectRestored(terminal)
+  }
+
+  /// Method: Ctrl-Z gives the terminal back, and what continues draws everything again. The program leads its session
+  /// here, so the system does not stop it: it goes on at once.
+  @Test func suspendRestoresAndComesBack() throws {
+    let bench = try LabFolder()
+    let terminal = try bench.open()
+    try terminal.wait(for: "step 0/")
+    let drawn = terminal.output.count
+    terminal.type([26])
+    try terminal.wait(until: "left the second screen and came back") {
+      let since = String(decoding: terminal.output[drawn...], as: UTF8.self)
+      return since.contains("?1049l") && since.contains("?1049h") && terminal.screen.text.contains("step 0/")
+    }
+    terminal.type(".")
+    try terminal.wait(for: "step 1/")
+    terminal.type("q")
+    #expect(try terminal.waitForExit() == 0)
+    expectRestored(terminal)
+  }
+}

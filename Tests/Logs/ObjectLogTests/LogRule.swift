@@ -1,1 +1,0 @@
-../SequencedLogTests/LogRule.swift

@@ -1,1 +1,0 @@
-../SequencedLogTests/LogStage.swift

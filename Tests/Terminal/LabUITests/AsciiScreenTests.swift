@@ -1,0 +1,33 @@
+import LabEngine
+import Reporting
+import Screen
+import Testing
+
+@testable import LabUI
+
+/// In everything that is drawn with the ASCII set, no cell holds anything else, whatever names a file
+/// has. `LabTerminalTests` looks at the bytes of the real program.
+@Suite struct AsciiScreenTests {
+  @Test(arguments: ScreenSizeTests.sizes)
+  func everyScreenIsAscii(width: Int, height: Int) throws {
+    for pane in Pane.allCases {
+      for text in ["", ":", "?", "f", "S", "B", "e", "O", "P", "y", "/é", "t1"] {
+        var state = try Checkout.state(step: 31, width: width, height: height, glyphs: .ascii)
+        state.history.events[0].key = "schläft ☾ 眠"
+        state.focus(on: pane)
+        _ = Checkout.press(text, on: &state)
+        expectAscii(state.drawn(), "\(pane) after \(text)")
+      }
+    }
+    for text in ["", "?", "/é"] {
+      var state = GalleryTests.state(width: width, height: height, glyphs: .ascii)
+      for scalar in text.unicodeScalars { _ = state.handle(.key(.character(scalar))) }
+      expectAscii(state.drawn(), "the gallery after \(text)")
+    }
+  }
+
+  private func expectAscii(_ grid: Grid, _ what: String) {
+    let other = grid.cells.first { !$0.glyph.isASCII }
+    #expect(other == nil, "\(what) draws \(other?.glyph.description ?? "")")
+  }
+}

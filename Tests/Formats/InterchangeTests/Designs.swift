@@ -1,6 +1,7 @@
 import Foundation
 import LabEngine
 import ProgressGraph
+import Results
 import Testing
 
 /// Graphs that the tests of this target export.

@@ -4,6 +4,7 @@ import Interchange
 import LabEngine
 import Primitives
 import ProgressGraph
+import Results
 import Stepping
 import Testing
 

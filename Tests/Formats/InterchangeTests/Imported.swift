@@ -2,6 +2,7 @@ import GraphDrawing
 import Interchange
 import LabEngine
 import ProgressGraph
+import Results
 import Testing
 
 /// What an import made of some texts: a graph file that loads and whose run comes to an end.

@@ -1,6 +1,7 @@
 import Interchange
 import LabEngine
 import ProgressGraph
+import Results
 import Stepping
 import Testing
 

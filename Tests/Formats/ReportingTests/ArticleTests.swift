@@ -4,6 +4,7 @@ import LabEngine
 import LabTesting
 import Primitives
 import ProgressGraph
+import Results
 import Testing
 
 @testable import Reporting

@@ -1,6 +1,7 @@
 import LabEngine
 import Primitives
 import ProgressGraph
+import Results
 import Testing
 
 @testable import Reporting

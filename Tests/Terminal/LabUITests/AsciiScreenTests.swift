@@ -1,6 +1,8 @@
 import LabEngine
 import Reporting
+import Results
 import Screen
+import Stepping
 import Testing
 
 @testable import LabUI

@@ -1,5 +1,6 @@
 import LabEngine
 import Screen
+import Stepping
 import Testing
 
 @testable import LabUI

@@ -3,6 +3,7 @@ import LabUI
 import Primitives
 import ProgressGraph
 import Screen
+import Stepping
 import Testing
 
 /// Method: the made-up run's messages, whose steps are known, as the enlarged pane draws them.

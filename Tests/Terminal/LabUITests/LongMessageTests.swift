@@ -1,6 +1,7 @@
 import LabEngine
 import LabUI
 import Screen
+import Stepping
 import Testing
 
 /// What the lab says is there to be read, also on a screen that is small for it.

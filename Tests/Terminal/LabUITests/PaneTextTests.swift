@@ -3,6 +3,7 @@ import LabUI
 import Primitives
 import ProgressGraph
 import Reporting
+import Results
 import Screen
 import Stepping
 import Testing

@@ -2,7 +2,9 @@ import LabEngine
 import LabUI
 import ProgressGraph
 import Reporting
+import Results
 import Screen
+import Stepping
 import Testing
 
 /// The timeline with its branches, bookmarks, and going back to what was looked at.

@@ -1,4 +1,5 @@
 import LabEngine
+import Stepping
 import Testing
 
 @testable import Lessons

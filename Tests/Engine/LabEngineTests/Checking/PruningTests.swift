@@ -3,6 +3,7 @@ import LabTesting
 import Primitives
 import ProgressGraph
 import Properties
+import Results
 import Simulation
 import Testing
 

@@ -1,10 +1,10 @@
-import Checking
 import GraphNodes
 import LabWorld
 import ProgressGraph
 import Results
 import Testing
 
+@testable import Checking
 @testable import LabEngine
 @testable import Stepping
 

@@ -5,7 +5,6 @@ import Testing
 /// The real program, run as a process of its own: what it wrote and how it ended.
 struct Program {
   static let root = Repository.root
-  static let isRelease = true
 
   var output: String
   var messages: String

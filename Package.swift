@@ -44,25 +44,32 @@ let layers: [[Module]] = [
     cold("Design/DesignRules", "CouplingAnalysis Primitives ProgressGraph"),
   ],
   [
-    cold("Logs/LogPictures", "\(protocols) ClusterModel IdealLog LogContract MachineContract Primitives Quorums"),
+    hot("Logs/LogViews", "\(protocols) ClusterModel LogContract MachineContract Primitives Quorums")
+  ],
+  [
+    cold(
+      "Logs/LogPictures",
+      "\(protocols) ClusterModel IdealLog LogContract LogViews MachineContract Primitives Quorums"),
     cold("Engine/Results", "GraphNodes MachineContract Primitives ProgressGraph Properties"),
     cold("Design/DesignDiff", "CouplingAnalysis DesignRules Primitives ProgressGraph"),
   ],
   [
     hot(
       "Logs/LogDescriptors",
-      "\(protocols) ClusterModel LogContract LogPictures MachineContract Primitives ProgressGraph Quorums")
+      "\(protocols) ClusterModel LogContract LogPictures LogViews MachineContract Primitives ProgressGraph Quorums")
   ],
   [
     hot(
       "Logs/LogBench",
       """
-      \(protocols) ClusterModel Exploration LogContract LogDescriptors LogPictures MachineContract Primitives Quorums
+      \(protocols) ClusterModel Exploration LogContract LogDescriptors LogPictures LogViews MachineContract Primitives
+      Quorums
       """),
     hot(
       "Engine/LabWorld",
       """
-      ClusterModel GraphNodes IdealLog LogContract LogDescriptors LogPictures MachineContract Primitives ProgressGraph
+      ClusterModel GraphNodes IdealLog LogContract LogDescriptors LogPictures LogViews MachineContract Primitives
+      ProgressGraph
       """),
   ],
   [
@@ -135,17 +142,17 @@ let layers: [[Module]] = [
 /// A test may also import whatever the modules that it lists import.
 let tests: [Module] = [
   cold("LabTesting", "ClusterModel Screen"),
-  cold("Logs/LogTesting", "ClusterModel LabTesting LogBench LogContract MachineContract Primitives"),
+  cold("Logs/LogTesting", "ClusterModel LabTesting LogBench LogContract LogViews MachineContract Primitives"),
   test("Kernel/PrimitivesTests", "Primitives"),
   test("Kernel/ClusterModelTests", "LabTesting"),
   test("Kernel/SimulationTests", "LabTesting Reporting"),
   test("Kernel/ExplorationTests", "LabTesting Checking LogBench"),
   test("Logs/QuorumsTests", "Quorums"),
-  test("Logs/RaftLogTests", "LabTesting LogBench", data: "Transcripts"),
-  test("Logs/MultiPaxosLogTests", "LabTesting LogBench", data: "Transcripts"),
-  test("Logs/KafkaLogTests", "LabTesting LogBench", data: "Transcripts"),
-  test("Logs/BookKeeperLogTests", "LabTesting LogBench", data: "Transcripts"),
-  test("Logs/VirtualLogTests", "LabTesting LogBench", data: "Transcripts"),
+  test("Logs/RaftLogTests", "LogTesting", data: "Transcripts"),
+  test("Logs/MultiPaxosLogTests", "LogTesting Simulation", data: "Transcripts"),
+  test("Logs/KafkaLogTests", "LogTesting", data: "Transcripts"),
+  test("Logs/BookKeeperLogTests", "LogTesting", data: "Transcripts"),
+  test("Logs/VirtualLogTests", "LogTesting", data: "Transcripts"),
   test("Logs/SequencedLogTests", "LogTesting", data: "Transcripts"),
   test("Logs/ObjectLogTests", "LogTesting", data: "Transcripts"),
   test("Logs/LogDescriptorsTests", "LogBench"),

@@ -4,6 +4,7 @@ import IdealLog
 import LogContract
 import LogDescriptors
 public import LogPictures
+import LogViews
 import MachineContract
 import Primitives
 import ProgressGraph
@@ -18,11 +19,11 @@ extension Cluster where M == LabMachine {
     of log: Deployment.LogPlacement, committed: CommittedHistory, word: @escaping (Record) -> String
   ) -> LogPicture {
     func snapshot<Log: LogDescriptor>(_: Log.Type) -> LogPicture {
-      let replicas: Cluster<Log.M> = part(log.replicas) { machine, store in
+      let replicas: Cluster<Replica> = part(log.replicas) { machine, store in
         guard case .replica(let replica) = machine, case .replica(let store) = store else { mistaken() }
-        return (replica.state[as: Log.M.self], store.disk[as: Log.M.Store.self])
+        return (replica, store)
       }
-      return Log(log).snapshot(of: replicas, committed: committed) { word($0[as: Record.self]) }
+      return Log(log).snapshot(of: ClusterView(replicas), committed: committed) { word($0[as: Record.self]) }
     }
     if let descriptor = log.runs.descriptor { return snapshot(descriptor) }
     let ideal: Cluster<IdealMachine<Record>> = part(log.replicas) { machine, store in

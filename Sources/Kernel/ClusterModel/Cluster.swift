@@ -80,6 +80,16 @@ public struct Cluster<M: Machine>: Equatable, Sendable {
   /// Everything in flight, by position in the slab.
   public var inFlight: [Envelope<M>] { envelopes.compactMap { $0 } }
 
+  /// The same without a copy of each message.
+  public var inFlightIDs: [EnvelopeID] {
+    var ids: [EnvelopeID] = []
+    ids.reserveCapacity(addresses.count)
+    for (position, address) in addresses.enumerated() where address.receiver != nil {
+      ids.append(EnvelopeID(slot: UInt32(position), serial: address.serial))
+    }
+    return ids
+  }
+
   /// Changes nothing. Asked from outside, the machine would be copied for the question.
   public mutating func pacing(of timer: M.Timer, at machine: MachineID) -> Pacing {
     slots[machine.index].pacing(of: timer)

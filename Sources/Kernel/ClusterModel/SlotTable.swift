@@ -34,6 +34,10 @@ public struct SlotTable<M: Machine>: Sendable {
   /// A slot on its own, to be put into other clusters without a copy.
   public struct Shared: Sendable {
     fileprivate let place: Place
+
+    public init(_ slot: Slot<M>) { place = Place(slot) }
+    fileprivate init(place: Place) { self.place = place }
+
     public var slot: Slot<M> { _read { yield place.slot.pointee } }
     public func isIdentical(to other: Shared) -> Bool { place === other.place }
   }

@@ -1,4 +1,3 @@
-public import LogContract
 import MachineContract
 public import Primitives
 import Quorums
@@ -10,13 +9,13 @@ import Quorums
 ///
 /// Owner: `BookKeeperMachine`. Invariant: a bookie is named in a closed fragment only once it has confirmed every entry
 /// of its slot, unless `replicate_before_cas` is off.
-public struct AutoRecovery<Payload: LogPayload>: Equatable, Sendable {
-  typealias Out = Outbox<BookKeeperMachine<Payload>>
+public struct AutoRecovery: Equatable, Sendable {
+  typealias Out = Outbox<BookKeeperMachine>
 
   public let id: MachineID
   public let group: BookKeeperGroup
   /// Nil while nothing is missing that it knows of.
-  var audit: LedgerAudit<Payload>?
+  var audit: LedgerAudit?
   /// Bookies without a session when it last asked, in a group that runs itself.
   var absent = ServerSet()
 
@@ -31,7 +30,7 @@ public struct AutoRecovery<Payload: LogPayload>: Equatable, Sendable {
   /// What it does, for people.
   public var words: String { audit?.words ?? "idle" }
 
-  mutating func step(_ input: Input<BookKeeperMachine<Payload>>, into out: inout Out) {
+  mutating func step(_ input: Input<BookKeeperMachine>, into out: inout Out) {
     switch input {
     case .start: if group.runsItself { armAudit(into: &out) }
     case .message(let message, let sender): onMessage(message, from: sender, into: &out)
@@ -48,7 +47,7 @@ public struct AutoRecovery<Payload: LogPayload>: Equatable, Sendable {
   }
 
   private mutating func onMessage(
-    _ message: BookKeeperMessage<Payload>, from sender: MachineID, into out: inout Out
+    _ message: BookKeeperMessage, from sender: MachineID, into out: inout Out
   ) {
     switch message {
     case .answer(.session(_, let bookies)): onSession(bookies, into: &out)

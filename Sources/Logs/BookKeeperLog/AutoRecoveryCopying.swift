@@ -40,7 +40,7 @@ extension AutoRecovery {
   }
 
   mutating func onEntryRead(
-    _ question: LedgerRead, _ content: EntryContent<Payload>, from sender: MachineID, into out: inout Out
+    _ question: LedgerRead, _ content: EntryContent, from sender: MachineID, into out: inout Out
   ) {
     guard case .reading(let repair, let entry, let missing) = audit?.phase, repair.record.ledger == question.ledger,
       entry == question.entry, let bookie = group.position(ofBookie: sender)
@@ -84,7 +84,7 @@ extension AutoRecovery {
   // MARK: Questions
 
   /// Goes on to a phase, and asks for what it waits for.
-  mutating func enter(_ phase: LedgerAudit<Payload>.Phase, into out: inout Out) {
+  mutating func enter(_ phase: LedgerAudit.Phase, into out: inout Out) {
     audit?.phase = phase
     ask(into: &out)
   }

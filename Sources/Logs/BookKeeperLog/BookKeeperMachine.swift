@@ -3,18 +3,18 @@ public import MachineContract
 public import Primitives
 
 /// One machine of a topic on BookKeeper: every role, closed. README.md tells sources and differences.
-public enum BookKeeperMachine<Payload: LogPayload>: Machine {
-  case bookie(Bookie<Payload>)
+public enum BookKeeperMachine: Machine {
+  case bookie(Bookie)
   /// A Pulsar broker, with the managed ledger and the ledger client in it.
-  case broker(Broker<Payload>)
-  case metadataStore(MetadataStore<Payload>)
-  case autoRecovery(AutoRecovery<Payload>)
+  case broker(Broker)
+  case metadataStore(MetadataStore)
+  case autoRecovery(AutoRecovery)
 
-  public typealias Message = BookKeeperMessage<Payload>
+  public typealias Message = BookKeeperMessage
   public typealias Timer = BookKeeperTimer
-  public typealias Write = BookKeeperWrite<Payload>
-  public typealias Store = BookKeeperStore<Payload>
-  public typealias Operation = BookKeeperOperation<Payload>
+  public typealias Write = BookKeeperWrite
+  public typealias Store = BookKeeperStore
+  public typealias Operation = BookKeeperOperation
 
   public mutating func step(_ input: Input<Self>, into out: inout Outbox<Self>) {
     switch self {
@@ -56,7 +56,7 @@ public enum BookKeeperMachine<Payload: LogPayload>: Machine {
   public static func restart(from store: Store, previous: Self) -> Self {
     switch (store, previous) {
     case (.bookie(let disk), .bookie(let old)):
-      var bookie = Bookie<Payload>(id: old.id, group: old.group)
+      var bookie = Bookie(id: old.id, group: old.group)
       bookie.journal = disk
       return .bookie(bookie)
     case (.nothing, .broker(let old)): return .broker(Broker(id: old.id, group: old.group))
@@ -72,7 +72,7 @@ public enum BookKeeperMachine<Payload: LogPayload>: Machine {
   public static func wiped(_ store: Store) -> Store {
     switch store {
     case .bookie:
-      var disk = BookieStore<Payload>()
+      var disk = BookieStore()
       disk.hasCookie = false
       return .bookie(disk)
     case .nothing: return .nothing
@@ -114,11 +114,11 @@ extension BookKeeperMachine {
       machines.append((.bookie(Bookie(id: group.bookie(position), group: group)), .bookie(BookieStore())))
     }
     for position in 0..<group.brokers {
-      var broker = Broker<Payload>(id: group.broker(position), group: group)
+      var broker = Broker(id: group.broker(position), group: group)
       if position == 0 { broker.own(LedgerRecord(1, metadata), in: contents.chain) }
       machines.append((.broker(broker), .nothing))
     }
-    let store = MetadataStore<Payload>(id: group.metadataStore, group: group, contents: contents)
+    let store = MetadataStore(id: group.metadataStore, group: group, contents: contents)
     machines.append((.metadataStore(store), .metadata(contents)))
     if let id = group.autoRecovery { machines.append((.autoRecovery(AutoRecovery(id: id, group: group)), .nothing)) }
     return machines
@@ -128,8 +128,8 @@ extension BookKeeperMachine {
 // MARK: What surrounds a machine
 
 /// What a machine's disk holds.
-public enum BookKeeperStore<Payload: LogPayload>: Equatable, Sendable {
-  case bookie(BookieStore<Payload>)
+public enum BookKeeperStore: Equatable, Sendable {
+  case bookie(BookieStore)
   /// Brokers and auto-recovery remember nothing.
   case nothing
   case metadata(MetadataContents)
@@ -150,8 +150,8 @@ extension BookKeeperStore: Fingerprintable {
 }
 
 /// One write to a machine's disk.
-public enum BookKeeperWrite<Payload: LogPayload>: Equatable, Sendable {
-  case bookie(BookieWrite<Payload>)
+public enum BookKeeperWrite: Equatable, Sendable {
+  case bookie(BookieWrite)
   case metadata(MetadataContents)
 }
 
@@ -203,7 +203,7 @@ extension BookKeeperTimer: Fingerprintable {
 }
 
 /// What the outside may ask of a broker, and the last of auto-recovery. Others take no operations.
-public enum BookKeeperOperation<Payload: LogPayload>: LogOperation {
+public enum BookKeeperOperation: LogOperation {
   case append(request: UInt64, Payload)
   case read(request: UInt64, from: UInt64)
   /// Get the topic, and recover and close what its last owner wrote.

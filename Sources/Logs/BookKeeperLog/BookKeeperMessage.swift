@@ -3,15 +3,15 @@ public import Primitives
 public import Quorums
 
 /// Everything that the machines of a group and its clients send to each other. Bookies never speak to bookies.
-public enum BookKeeperMessage<Payload: LogPayload>: Equatable, Sendable {
+public enum BookKeeperMessage: Equatable, Sendable {
   // From a broker or auto-recovery to a bookie, and the answers.
-  case add(LedgerAdd<Payload>)
+  case add(LedgerAdd)
   case added(ledger: LedgerID, entry: EntryID, isFenced: Bool)
   /// Fence, and tell the highest LAC that an add carried.
   case fence(ledger: LedgerID, attempt: UInt32)
   case fenced(ledger: LedgerID, lac: EntryID, attempt: UInt32)
   case readEntry(LedgerRead)
-  case entryRead(LedgerRead, EntryContent<Payload>)
+  case entryRead(LedgerRead, EntryContent)
   // From everybody else to the metadata store, and the answers.
   case ask(MetadataRequest)
   case answer(MetadataAnswer)
@@ -19,7 +19,7 @@ public enum BookKeeperMessage<Payload: LogPayload>: Equatable, Sendable {
 }
 
 /// An entry for a bookie: from the writer, from a recovery that writes back what it read, or from auto-recovery.
-public struct LedgerAdd<Payload: LogPayload>: Equatable, Sendable {
+public struct LedgerAdd: Equatable, Sendable {
   public var ledger: LedgerID
   public var entry: EntryID
   /// The last entry that the sender knows as confirmed.
@@ -47,7 +47,7 @@ public struct LedgerRead: Equatable, Sendable, Fingerprintable {
 }
 
 /// What a bookie has of an entry.
-public enum EntryContent<Payload: LogPayload>: Equatable, Sendable {
+public enum EntryContent: Equatable, Sendable {
   case stored(Payload)
   case missing
   /// It may have had the entry and lost it (BP-46).

@@ -1,4 +1,4 @@
-public import LogContract
+import LogContract
 import MachineContract
 public import Primitives
 
@@ -6,13 +6,13 @@ public import Primitives
 ///
 /// Owner: `BookKeeperMachine`. Invariants: a fence is never taken back, an entry never changes; what is in `journal`
 /// and not on the disk is on its way there.
-public struct Bookie<Payload: LogPayload>: Equatable, Sendable {
-  typealias Out = Outbox<BookKeeperMachine<Payload>>
+public struct Bookie: Equatable, Sendable {
+  typealias Out = Outbox<BookKeeperMachine>
 
   public let id: MachineID
   public let group: BookKeeperGroup
   /// What this bookie knows, written or being written.
-  public internal(set) var journal = BookieStore<Payload>()
+  public internal(set) var journal = BookieStore()
   /// It came up after a crash that may have cost it entries, and has not heard yet of which ledgers.
   var isLost = false
 
@@ -64,7 +64,7 @@ public struct Bookie<Payload: LogPayload>: Equatable, Sendable {
 
   // MARK: Messages
 
-  mutating func onMessage(_ message: BookKeeperMessage<Payload>, from sender: MachineID, into out: inout Out) {
+  mutating func onMessage(_ message: BookKeeperMessage, from sender: MachineID, into out: inout Out) {
     guard journal.hasCookie else { return }
     switch message {
     case .add(let add): onAdd(add, from: sender, into: &out)
@@ -78,7 +78,7 @@ public struct Bookie<Payload: LogPayload>: Equatable, Sendable {
     }
   }
 
-  private mutating func onAdd(_ add: LedgerAdd<Payload>, from sender: MachineID, into out: inout Out) {
+  private mutating func onAdd(_ add: LedgerAdd, from sender: MachineID, into out: inout Out) {
     let isRefused = !add.isRecovery && refusesWriter(of: add.ledger)
     if !isRefused, journal[add.ledger]?[add.entry] == nil {
       write(.entry(ledger: add.ledger, entry: add.entry, lac: add.lac, add.payload), into: &out)
@@ -94,7 +94,7 @@ public struct Bookie<Payload: LogPayload>: Equatable, Sendable {
 
   private mutating func onRead(_ read: LedgerRead, from sender: MachineID, into out: inout Out) {
     if read.fences { fence(read.ledger, into: &out) }
-    let content: EntryContent<Payload>
+    let content: EntryContent
     if let payload = journal[read.ledger]?[read.entry] {
       content = .stored(payload)
     } else {
@@ -118,12 +118,12 @@ public struct Bookie<Payload: LogPayload>: Equatable, Sendable {
 
   // MARK: The journal
 
-  private mutating func write(_ record: BookieWrite<Payload>, into out: inout Out) {
+  private mutating func write(_ record: BookieWrite, into out: inout Out) {
     journal.absorb(record)
     out.persist(.bookie(record))
   }
 
-  private func answer(_ message: BookKeeperMessage<Payload>, to sender: MachineID, into out: inout Out) {
+  private func answer(_ message: BookKeeperMessage, to sender: MachineID, into out: inout Out) {
     if rules.syncsJournal {
       out.send(message, to: sender)
     } else {

@@ -2,7 +2,7 @@ public import LogContract
 public import Primitives
 
 /// What a bookie holds of one ledger.
-public struct BookieLedger<Payload: LogPayload>: Equatable, Sendable {
+public struct BookieLedger: Equatable, Sendable {
   public struct Entry: Equatable, Sendable, Fingerprintable {
     public var id: EntryID
     public var payload: Payload
@@ -62,9 +62,9 @@ extension BookieLedger: Fingerprintable {
 }
 
 /// A bookie's disk, and what the bookie has in memory of it.
-public struct BookieStore<Payload: LogPayload>: Equatable, Sendable {
+public struct BookieStore: Equatable, Sendable {
   /// Sorted by ledger; none that says nothing.
-  public private(set) var ledgers: [BookieLedger<Payload>] = []
+  public private(set) var ledgers: [BookieLedger] = []
   /// Ledgers with smaller names are in limbo: the bookie may have held more of them than it does.
   public internal(set) var limboEnd: LedgerID = 0
   /// The cookie that a bookie keeps on its disk and in the metadata store. A new disk has none, and so nobody takes an
@@ -73,9 +73,9 @@ public struct BookieStore<Payload: LogPayload>: Equatable, Sendable {
 
   public init() {}
 
-  public subscript(ledger: LedgerID) -> BookieLedger<Payload>? { ledgers.first { $0.ledger == ledger } }
+  public subscript(ledger: LedgerID) -> BookieLedger? { ledgers.first { $0.ledger == ledger } }
 
-  mutating func absorb(_ write: BookieWrite<Payload>) {
+  mutating func absorb(_ write: BookieWrite) {
     switch write {
     case .entry(let ledger, let entry, let lac, let payload): update(ledger) { $0.store(entry, payload, lac: lac) }
     case .fence(let ledger): update(ledger) { $0.isFenced = true }
@@ -83,7 +83,7 @@ public struct BookieStore<Payload: LogPayload>: Equatable, Sendable {
     }
   }
 
-  private mutating func update(_ ledger: LedgerID, _ change: (inout BookieLedger<Payload>) -> Void) {
+  private mutating func update(_ ledger: LedgerID, _ change: (inout BookieLedger) -> Void) {
     let position = ledgers.firstIndex { $0.ledger >= ledger } ?? ledgers.count
     if position == ledgers.count || ledgers[position].ledger != ledger {
       ledgers.insert(BookieLedger(ledger), at: position)
@@ -101,7 +101,7 @@ extension BookieStore: Fingerprintable {
 }
 
 /// One record of a bookie's journal.
-public enum BookieWrite<Payload: LogPayload>: Equatable, Sendable {
+public enum BookieWrite: Equatable, Sendable {
   case entry(ledger: LedgerID, entry: EntryID, lac: EntryID, Payload)
   case fence(LedgerID)
   /// Ledgers with smaller names are in limbo from now on.

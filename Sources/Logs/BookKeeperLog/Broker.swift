@@ -1,20 +1,20 @@
-public import LogContract
+import LogContract
 import MachineContract
 public import Primitives
 import Quorums
 
 /// What a broker is to the topic.
-public enum BrokerRole<Payload: LogPayload>: Equatable, Sendable {
+public enum BrokerRole: Equatable, Sendable {
   /// It never had the topic in this life.
   case standby
   /// It asked for the topic.
   case acquiring
-  indirect case recovering(LedgerRecovery<Payload>)
+  indirect case recovering(LedgerRecovery)
   /// Every ledger of the list is closed. `ensemble` is the last one's.
   case recovered(Ensemble)
   /// A new ledger is created, then listed; nil until it is created. Appends wait for it.
-  indirect case opening(LedgerRecord?, Ensemble, carried: [TakenAppend<Payload>])
-  indirect case writing(LedgerWriter<Payload>)
+  indirect case opening(LedgerRecord?, Ensemble, carried: [TakenAppend])
+  indirect case writing(LedgerWriter)
   /// It lost the topic, or gave up. What it had not confirmed stays without an answer: it may yet be read.
   case retired
 }
@@ -25,17 +25,17 @@ public enum BrokerRole<Payload: LogPayload>: Equatable, Sendable {
 /// Owner: `BookKeeperMachine`. The phases are extensions: taking over and opening ledgers (`BrokerChain`), recovery
 /// (`BrokerRecovery`), writing (`BrokerWriting`), changes of ensembles and closing (`BrokerChanges`), reading
 /// (`BrokerReading`), suspicion and repeats (`BrokerPatience`).
-public struct Broker<Payload: LogPayload>: Equatable, Sendable {
-  typealias Out = Outbox<BookKeeperMachine<Payload>>
+public struct Broker: Equatable, Sendable {
+  typealias Out = Outbox<BookKeeperMachine>
 
   public let id: MachineID
   public let group: BookKeeperGroup
-  public internal(set) var role = BrokerRole<Payload>.standby
+  public internal(set) var role = BrokerRole.standby
   /// The ledger list as this broker last read or wrote it; empty where it has not got the topic.
   public internal(set) var chain = LedgerChain()
   /// Reads that wait to hear whether this broker still has the topic.
   var reads: [ReadTicket] = []
-  var reader: ChainReader<Payload>?
+  var reader: ChainReader?
 
   // What a broker knows in a group that runs itself; constant in others.
   /// Who owns the topic, as far as is known.
@@ -61,14 +61,14 @@ public struct Broker<Payload: LogPayload>: Equatable, Sendable {
     registered = group.allBookies
   }
 
-  public var writer: LedgerWriter<Payload>? {
+  public var writer: LedgerWriter? {
     switch role {
     case .writing(let writer): writer
     case .standby, .acquiring, .recovering, .recovered, .opening, .retired: nil
     }
   }
 
-  public var recovery: LedgerRecovery<Payload>? {
+  public var recovery: LedgerRecovery? {
     switch role {
     case .recovering(let recovery): recovery
     case .standby, .acquiring, .recovered, .opening, .writing, .retired: nil
@@ -83,7 +83,7 @@ public struct Broker<Payload: LogPayload>: Equatable, Sendable {
     }
   }
 
-  mutating func step(_ input: Input<BookKeeperMachine<Payload>>, into out: inout Out) {
+  mutating func step(_ input: Input<BookKeeperMachine>, into out: inout Out) {
     switch input {
     case .start: start(into: &out)
     case .message(let message, let sender): onMessage(message, from: sender, into: &out)
@@ -99,7 +99,7 @@ public struct Broker<Payload: LogPayload>: Equatable, Sendable {
     if group.runsItself { beat(into: &out) }
   }
 
-  private mutating func onOperation(_ operation: BookKeeperOperation<Payload>, into out: inout Out) {
+  private mutating func onOperation(_ operation: BookKeeperOperation, into out: inout Out) {
     switch operation {
     case .append(let request, let payload):
       onAppend(TakenAppend(request: request, payload: payload, client: nil), into: &out)
@@ -117,7 +117,7 @@ public struct Broker<Payload: LogPayload>: Equatable, Sendable {
   }
 
   private mutating func onMessage(
-    _ message: BookKeeperMessage<Payload>, from sender: MachineID, into out: inout Out
+    _ message: BookKeeperMessage, from sender: MachineID, into out: inout Out
   ) {
     if let bookie = group.position(ofBookie: sender) { heard(bookie) }
     switch message {
@@ -177,7 +177,7 @@ public struct Broker<Payload: LogPayload>: Equatable, Sendable {
   func ask(_ request: MetadataRequest, into out: inout Out) { out.send(.ask(request), to: group.metadataStore) }
 
   /// Sends to bookies in the order of their positions.
-  mutating func send(_ message: BookKeeperMessage<Payload>, to bookies: ServerSet, into out: inout Out) {
+  mutating func send(_ message: BookKeeperMessage, to bookies: ServerSet, into out: inout Out) {
     for position in 0..<rules.bookies where bookies.contains(position) {
       out.send(message, to: group.bookie(position))
     }

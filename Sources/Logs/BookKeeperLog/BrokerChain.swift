@@ -47,7 +47,7 @@ extension Broker {
 
   // MARK: Opening a ledger
 
-  mutating func open(like ensemble: Ensemble, carrying carried: [TakenAppend<Payload>], into out: inout Out) {
+  mutating func open(like ensemble: Ensemble, carrying carried: [TakenAppend], into out: inout Out) {
     role = .opening(nil, ensemble, carried: carried)
     create(like: ensemble, into: &out)
   }
@@ -128,7 +128,7 @@ extension Broker {
     }
   }
 
-  mutating func write(_ record: LedgerRecord, carrying carried: [TakenAppend<Payload>], into out: inout Out) {
+  mutating func write(_ record: LedgerRecord, carrying carried: [TakenAppend], into out: inout Out) {
     role = .writing(LedgerWriter(record, waiting: carried))
     isAwaited = false
     out.observe(.becameLeader(epoch: UInt64(record.ledger)))
@@ -156,7 +156,7 @@ extension Broker {
   }
 
   /// The writer's ledger is closed.
-  mutating func goOn(after writer: LedgerWriter<Payload>, into out: inout Out) {
+  mutating func goOn(after writer: LedgerWriter, into out: inout Out) {
     chain.note(writer.ledger, lastEntry: writer.lac)
     out.observe(.sealed(epoch: UInt64(writer.ledger)))
     let carried = writer.pending.filter { !$0.isAnswered }.map(\.append) + writer.waiting

@@ -45,7 +45,7 @@ extension Broker {
   }
 
   private mutating func begin(
-    _ update: LedgerWriter<Payload>.Update, of writer: LedgerWriter<Payload>, into out: inout Out
+    _ update: LedgerWriter.Update, of writer: LedgerWriter, into out: inout Out
   ) {
     var writer = writer
     writer.update = update
@@ -54,7 +54,7 @@ extension Broker {
   }
 
   /// The metadata says what this writer asked for.
-  mutating func finishUpdate(of writer: LedgerWriter<Payload>, into out: inout Out) {
+  mutating func finishUpdate(of writer: LedgerWriter, into out: inout Out) {
     var writer = writer
     switch writer.update {
     case nil: return
@@ -82,7 +82,7 @@ extension Broker {
 
   /// Somebody else changed the metadata, or this writer did and never heard of it.
   mutating func onUpdateConflict(
-    _ current: LedgerMetadata, of writer: LedgerWriter<Payload>, into out: inout Out
+    _ current: LedgerMetadata, of writer: LedgerWriter, into out: inout Out
   ) {
     guard let update = writer.update, current.version >= update.metadata.version else { return }
     let isClosedAlike: Bool =

@@ -112,7 +112,7 @@ extension Broker {
     }
   }
 
-  private mutating func repeatWriting(_ writer: LedgerWriter<Payload>, _ failed: [Int], into out: inout Out) {
+  private mutating func repeatWriting(_ writer: LedgerWriter, _ failed: [Int], into out: inout Out) {
     switch writer.next {
     case nil, .listed: break
     case .creating: create(like: writer.ensemble, into: &out)
@@ -131,7 +131,7 @@ extension Broker {
   }
 
   private mutating func repeatRecovery(
-    _ recovery: LedgerRecovery<Payload>, _ failed: [Int], into out: inout Out
+    _ recovery: LedgerRecovery, _ failed: [Int], into out: inout Out
   ) {
     switch recovery.phase {
     case .marking, .publishing, .closing:

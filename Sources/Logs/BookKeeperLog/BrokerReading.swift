@@ -4,14 +4,14 @@ import Primitives
 import Quorums
 
 /// A client's read on its way through the ledgers of the list, entry by entry.
-struct ChainReader<Payload: LogPayload>: Equatable, Sendable {
+struct ChainReader: Equatable, Sendable {
   let ticket: ReadTicket
   /// Ledgers still to be read, the current one first, with what each has to give. None is empty.
   var stretches: [Stretch]
   /// Of the current ledger; nil until it is known.
   var metadata: LedgerMetadata?
   /// Entries of the current window, sorted; those before are in `done`.
-  var found: [BookieLedger<Payload>.Entry] = []
+  var found: [BookieLedger.Entry] = []
   var done: [Payload] = []
   /// How often the window was asked for: each time the next bookie of a write set.
   var attempts = 0
@@ -85,9 +85,9 @@ extension Broker {
   }
 
   private mutating func beginReading(
-    _ ticket: ReadTicket, through writer: LedgerWriter<Payload>, into out: inout Out
+    _ ticket: ReadTicket, through writer: LedgerWriter, into out: inout Out
   ) {
-    var stretches: [ChainReader<Payload>.Stretch] = []
+    var stretches: [ChainReader.Stretch] = []
     var before = 0
     for link in chain.links {
       let isOwn = link.ledger == writer.ledger
@@ -136,7 +136,7 @@ extension Broker {
   }
 
   mutating func onEntryRead(
-    _ question: LedgerRead, _ content: EntryContent<Payload>, from sender: MachineID, into out: inout Out
+    _ question: LedgerRead, _ content: EntryContent, from sender: MachineID, into out: inout Out
   ) {
     guard let bookie = group.position(ofBookie: sender) else { return }
     if question.attempt > 0 {
@@ -157,7 +157,7 @@ extension Broker {
     if isComplete { readOn(into: &out) }
   }
 
-  private func advance(_ reader: inout ChainReader<Payload>, past window: ClosedRange<EntryID>) {
+  private func advance(_ reader: inout ChainReader, past window: ClosedRange<EntryID>) {
     reader.done += reader.found.map(\.payload)
     reader.found.removeAll()
     reader.attempts = 0

@@ -9,12 +9,12 @@ extension Broker {
 
   /// Blocks the writer's ensemble changes and its close, and every earlier recovery's.
   mutating func mark(_ record: LedgerRecord, rest: [LedgerRecord], into out: inout Out) {
-    let recovery = LedgerRecovery<Payload>(record, rest: rest)
+    let recovery = LedgerRecovery(record, rest: rest)
     role = .recovering(recovery)
     ask(.writeLedger(LedgerRecord(recovery.ledger, recovery.metadata)), into: &out)
   }
 
-  mutating func onRecoveryWritten(_ recovery: LedgerRecovery<Payload>, into out: inout Out) {
+  mutating func onRecoveryWritten(_ recovery: LedgerRecovery, into out: inout Out) {
     switch recovery.phase {
     case .marking: fence(recovery, into: &out)
     case .publishing(let writeBack, let fresh):
@@ -25,7 +25,7 @@ extension Broker {
   }
 
   mutating func onRecoveryConflict(
-    _ record: LedgerRecord, _ recovery: LedgerRecovery<Payload>, into out: inout Out
+    _ record: LedgerRecord, _ recovery: LedgerRecovery, into out: inout Out
   ) {
     guard record.metadata.version >= recovery.metadata.version else { return }
     if record.metadata == recovery.metadata {
@@ -46,7 +46,7 @@ extension Broker {
 
   // MARK: Fencing
 
-  private mutating func fence(_ recovery: LedgerRecovery<Payload>, into out: inout Out) {
+  private mutating func fence(_ recovery: LedgerRecovery, into out: inout Out) {
     var recovery = recovery
     recovery.phase = .fencing(answered: ServerSet(), lac: -1)
     role = .recovering(recovery)
@@ -54,7 +54,7 @@ extension Broker {
     startReadingOnceFenced(into: &out)
   }
 
-  mutating func sendFences(_ recovery: LedgerRecovery<Payload>, into out: inout Out) {
+  mutating func sendFences(_ recovery: LedgerRecovery, into out: inout Out) {
     guard let last = recovery.frozen.last else { return }
     send(.fence(ledger: recovery.ledger, attempt: recovery.attempt), to: last.ensemble.set, into: &out)
   }
@@ -86,7 +86,7 @@ extension Broker {
 
   // MARK: Reading
 
-  private mutating func read(_ entry: EntryID, _ recovery: LedgerRecovery<Payload>, into out: inout Out) {
+  private mutating func read(_ entry: EntryID, _ recovery: LedgerRecovery, into out: inout Out) {
     var recovery = recovery
     recovery.phase = .reading(Tally(entry))
     role = .recovering(recovery)
@@ -94,14 +94,14 @@ extension Broker {
   }
 
   mutating func sendReads(
-    of entry: EntryID, _ recovery: LedgerRecovery<Payload>, to bookies: ServerSet, into out: inout Out
+    of entry: EntryID, _ recovery: LedgerRecovery, to bookies: ServerSet, into out: inout Out
   ) {
     let question = LedgerRead(
       ledger: recovery.ledger, entry: entry, fences: rules.recoveryReadsFence, attempt: recovery.attempt)
     send(.readEntry(question), to: bookies, into: &out)
   }
 
-  func readSet(of entry: EntryID, _ recovery: LedgerRecovery<Payload>) -> ServerSet {
+  func readSet(of entry: EntryID, _ recovery: LedgerRecovery) -> ServerSet {
     var metadata = recovery.metadata
     switch rules.recoveryReadTarget {
     case .frozen: metadata.fragments = recovery.frozen
@@ -111,7 +111,7 @@ extension Broker {
   }
 
   mutating func onRecoveryRead(
-    _ question: LedgerRead, _ content: EntryContent<Payload>, by bookie: Int, into out: inout Out
+    _ question: LedgerRead, _ content: EntryContent, by bookie: Int, into out: inout Out
   ) {
     guard case .recovering(var recovery) = role, recovery.ledger == question.ledger,
       recovery.attempt == question.attempt, case .reading(var tally) = recovery.phase,
@@ -141,7 +141,7 @@ extension Broker {
   // MARK: Writing back
 
   private mutating func writeBack(
-    _ entry: EntryID, _ payload: Payload, _ recovery: LedgerRecovery<Payload>, into out: inout Out
+    _ entry: EntryID, _ payload: Payload, _ recovery: LedgerRecovery, into out: inout Out
   ) {
     var recovery = recovery
     let writeBack = WriteBack(entry, payload)
@@ -151,12 +151,12 @@ extension Broker {
   }
 
   /// The last ensemble, as this recovery would have it.
-  func writeBackSet(of entry: EntryID, _ recovery: LedgerRecovery<Payload>) -> ServerSet {
+  func writeBackSet(of entry: EntryID, _ recovery: LedgerRecovery) -> ServerSet {
     group.writeSet(of: entry, in: recovery.metadata.lastFragment)
   }
 
   mutating func sendWriteBack(
-    _ writeBack: WriteBack<Payload>, _ recovery: LedgerRecovery<Payload>, to bookies: ServerSet, into out: inout Out
+    _ writeBack: WriteBack, _ recovery: LedgerRecovery, to bookies: ServerSet, into out: inout Out
   ) {
     let add = LedgerAdd(
       ledger: recovery.ledger, entry: writeBack.entry, lac: recovery.lac, payload: writeBack.payload,
@@ -165,7 +165,7 @@ extension Broker {
   }
 
   mutating func onWrittenBack(
-    _ entry: EntryID, by bookie: Int, _ recovery: LedgerRecovery<Payload>, into out: inout Out
+    _ entry: EntryID, by bookie: Int, _ recovery: LedgerRecovery, into out: inout Out
   ) {
     guard case .writingBack(var writeBack) = recovery.phase, writeBack.entry == entry,
       writeBackSet(of: entry, recovery).contains(bookie), !writeBack.acks.contains(bookie)
@@ -180,7 +180,7 @@ extension Broker {
   /// Bookies failed the write-back. The exchange stays with this recovery until it closes the ledger: a later recovery
   /// must go on reading the bookies that hold the entries.
   mutating func replaceInRecovery(
-    _ failed: [Int], by spares: [Int]?, _ recovery: LedgerRecovery<Payload>, into out: inout Out
+    _ failed: [Int], by spares: [Int]?, _ recovery: LedgerRecovery, into out: inout Out
   ) {
     guard case .writingBack(let writeBack) = recovery.phase else { return }
     let ensemble = recovery.metadata.lastFragment.ensemble
@@ -207,7 +207,7 @@ extension Broker {
   }
 
   private mutating func continueWritingBack(
-    _ writeBack: WriteBack<Payload>, freshly fresh: ServerSet, _ recovery: LedgerRecovery<Payload>,
+    _ writeBack: WriteBack, freshly fresh: ServerSet, _ recovery: LedgerRecovery,
     into out: inout Out
   ) {
     var recovery = recovery
@@ -222,7 +222,7 @@ extension Broker {
   // MARK: Closing
 
   private mutating func closeRecovered(
-    _ recovery: LedgerRecovery<Payload>, at last: EntryID, into out: inout Out
+    _ recovery: LedgerRecovery, at last: EntryID, into out: inout Out
   ) {
     var recovery = recovery
     recovery.metadata.status = .closed
@@ -233,7 +233,7 @@ extension Broker {
     ask(.writeLedger(LedgerRecord(recovery.ledger, recovery.metadata)), into: &out)
   }
 
-  private mutating func finish(_ recovery: LedgerRecovery<Payload>, into out: inout Out) {
+  private mutating func finish(_ recovery: LedgerRecovery, into out: inout Out) {
     chain.note(recovery.ledger, lastEntry: recovery.metadata.lastEntry)
     out.observe(.sealed(epoch: UInt64(recovery.ledger)))
     recover(recovery.rest, recovery.metadata.lastFragment.ensemble, into: &out)

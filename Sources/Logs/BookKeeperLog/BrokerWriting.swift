@@ -8,7 +8,7 @@ extension Broker {
   /// Entries of a ledger before its writer rolls by itself, in a group that runs itself.
   static var entriesPerLedger: Int { 1_000 }
 
-  mutating func onAppend(_ append: TakenAppend<Payload>, into out: inout Out) {
+  mutating func onAppend(_ append: TakenAppend, into out: inout Out) {
     switch role {
     case .writing(var writer):
       // A client that heard nothing repeats its request: it is on its way already.
@@ -35,12 +35,12 @@ extension Broker {
   }
 
   /// Every pending entry belongs to the last fragment.
-  func writeSet(of entry: EntryID, _ writer: LedgerWriter<Payload>) -> ServerSet {
+  func writeSet(of entry: EntryID, _ writer: LedgerWriter) -> ServerSet {
     group.writeSet(of: entry, in: writer.metadata.lastFragment)
   }
 
   mutating func sendAdd(
-    _ entry: EntryID, of writer: LedgerWriter<Payload>, to bookies: ServerSet, into out: inout Out
+    _ entry: EntryID, of writer: LedgerWriter, to bookies: ServerSet, into out: inout Out
   ) {
     let add = LedgerAdd(
       ledger: writer.ledger, entry: entry, lac: writer.lac,
@@ -93,7 +93,7 @@ extension Broker {
   }
 
   private func answer(
-    _ append: TakenAppend<Payload>, as entry: EntryID, of ledger: LedgerID, into out: inout Out
+    _ append: TakenAppend, as entry: EntryID, of ledger: LedgerID, into out: inout Out
   ) {
     let index = observedIndex(ledger, entry)
     let fingerprint = append.payload.fingerprint

@@ -3,7 +3,7 @@ import Primitives
 import Quorums
 
 /// One pass over all ledgers, for closed fragments that name lost bookies. A crash ends it, and the next begins anew.
-struct LedgerAudit<Payload: LogPayload>: Equatable, Sendable {
+struct LedgerAudit: Equatable, Sendable {
   enum Phase: Equatable, Sendable {
     /// Asks how many ledgers there are.
     case counting

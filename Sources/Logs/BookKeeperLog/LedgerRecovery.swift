@@ -1,18 +1,18 @@
-public import LogContract
+import LogContract
 public import Primitives
 import Quorums
 
 /// The ledger client's side of a ledger that somebody else wrote and that is to be closed. Lost in a crash.
-public struct LedgerRecovery<Payload: LogPayload>: Equatable, Sendable {
+public struct LedgerRecovery: Equatable, Sendable {
   enum Phase: Equatable, Sendable {
     /// The metadata is being set to `inRecovery`.
     case marking
     /// `lac` is the highest that was told so far.
     case fencing(answered: ServerSet, lac: EntryID)
-    case reading(Tally<Payload>)
-    case writingBack(WriteBack<Payload>)
+    case reading(Tally)
+    case writingBack(WriteBack)
     /// With `recovery_ensemble_change: eager`: the metadata is being told of exchanged bookies.
-    case publishing(WriteBack<Payload>, fresh: ServerSet)
+    case publishing(WriteBack, fresh: ServerSet)
     case closing
   }
 
@@ -67,7 +67,7 @@ public struct LedgerRecovery<Payload: LogPayload>: Equatable, Sendable {
 }
 
 /// What bookies told of one entry.
-struct Tally<Payload: LogPayload>: Equatable, Sendable {
+struct Tally: Equatable, Sendable {
   let entry: EntryID
   /// What the first that had it told.
   var payload: Payload?
@@ -81,7 +81,7 @@ struct Tally<Payload: LogPayload>: Equatable, Sendable {
 }
 
 /// An entry that a recovery writes again, so that an ack quorum of the last ensemble has it.
-struct WriteBack<Payload: LogPayload>: Equatable, Sendable {
+struct WriteBack: Equatable, Sendable {
   let entry: EntryID
   let payload: Payload
   var acks = ServerSet()

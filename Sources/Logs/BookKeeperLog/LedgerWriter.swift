@@ -3,7 +3,7 @@ public import Primitives
 public import Quorums
 
 /// An append that a broker took and has not answered.
-public struct TakenAppend<Payload: LogPayload>: Equatable, Sendable, Fingerprintable {
+public struct TakenAppend: Equatable, Sendable, Fingerprintable {
   public var request: UInt64
   public var payload: Payload
   /// Nil when the outside asked.
@@ -17,8 +17,8 @@ public struct TakenAppend<Payload: LogPayload>: Equatable, Sendable, Fingerprint
 }
 
 /// An entry that a writer sent and does not count as confirmed yet.
-public struct PendingAdd<Payload: LogPayload>: Equatable, Sendable, Fingerprintable {
-  public var append: TakenAppend<Payload>
+public struct PendingAdd: Equatable, Sendable, Fingerprintable {
+  public var append: TakenAppend
   /// Bookies that confirmed it.
   public var acks = ServerSet()
   /// Only where entries are acknowledged out of order.
@@ -34,7 +34,7 @@ public struct PendingAdd<Payload: LogPayload>: Equatable, Sendable, Fingerprinta
 /// The ledger client's side of a ledger that is being written. All of it is lost in a crash.
 ///
 /// Invariants: `pending` holds entries `lac + 1` and on, in order; all of them belong to the last fragment.
-public struct LedgerWriter<Payload: LogPayload>: Equatable, Sendable {
+public struct LedgerWriter: Equatable, Sendable {
   /// A change of metadata that the store has not answered. Meanwhile nothing is confirmed and nothing new is sent.
   enum Update: Equatable, Sendable {
     case ensemble(LedgerMetadata)
@@ -58,13 +58,13 @@ public struct LedgerWriter<Payload: LogPayload>: Equatable, Sendable {
   public internal(set) var metadata: LedgerMetadata
   /// LAC: the last entry that it and all before it have an ack quorum.
   public internal(set) var lac: EntryID = -1
-  public internal(set) var pending: [PendingAdd<Payload>] = []
+  public internal(set) var pending: [PendingAdd] = []
   /// Taken while the window was full or the metadata changed.
-  var waiting: [TakenAppend<Payload>]
+  var waiting: [TakenAppend]
   var update: Update?
   var next: Next?
 
-  init(_ record: LedgerRecord, waiting: [TakenAppend<Payload>] = []) {
+  init(_ record: LedgerRecord, waiting: [TakenAppend] = []) {
     ledger = record.ledger
     metadata = record.metadata
     self.waiting = waiting
@@ -76,7 +76,7 @@ public struct LedgerWriter<Payload: LogPayload>: Equatable, Sendable {
   public var isChanging: Bool { update != nil }
   public var isRolling: Bool { next != nil }
 
-  func holds(_ append: TakenAppend<Payload>) -> Bool {
+  func holds(_ append: TakenAppend) -> Bool {
     waiting.contains(append) || pending.contains { $0.append == append }
   }
 }

@@ -1,4 +1,3 @@
-public import LogContract
 import MachineContract
 public import Primitives
 import Quorums
@@ -28,8 +27,8 @@ public struct MetadataContents: Equatable, Sendable, Fingerprintable {
 ///
 /// It stands for a replicated service (ZooKeeper, etcd, Oxia) whose own consensus is taken for granted: each request is
 /// one atomic step, durable when it is answered. It can be down, and then comes up with everything but its sessions.
-public struct MetadataStore<Payload: LogPayload>: Equatable, Sendable {
-  typealias Out = Outbox<BookKeeperMachine<Payload>>
+public struct MetadataStore: Equatable, Sendable {
+  typealias Out = Outbox<BookKeeperMachine>
 
   public let id: MachineID
   public let group: BookKeeperGroup
@@ -51,7 +50,7 @@ public struct MetadataStore<Payload: LogPayload>: Equatable, Sendable {
     if let owner = contents.owner { armSession(of: owner, into: &out) }
   }
 
-  mutating func onMessage(_ message: BookKeeperMessage<Payload>, from sender: MachineID, into out: inout Out) {
+  mutating func onMessage(_ message: BookKeeperMessage, from sender: MachineID, into out: inout Out) {
     switch message {
     case .ask(let request): onRequest(request, from: sender, into: &out)
     case .add, .added, .fence, .fenced, .readEntry, .entryRead, .answer, .client: break

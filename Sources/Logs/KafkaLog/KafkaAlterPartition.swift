@@ -9,8 +9,8 @@ extension KafkaController {
   /// which they proved themselves, and of which the leader has heard the newest. Refusals are silent: each is explained
   /// by newer metadata, which is on its way, and once it is refused a change is refused for ever. An answer that
   /// refuses one copy of a request while another, late, is taken would let the leader count too few.
-  mutating func onAlterPartition<Payload>(
-    _ change: KafkaAlterPartition, from position: Int, into out: inout Outbox<KafkaMachine<Payload>>
+  mutating func onAlterPartition(
+    _ change: KafkaAlterPartition, from position: Int, into out: inout Outbox<KafkaMachine>
   ) {
     let partition = image.partition
     if configuration.checkPartitionEpoch {
@@ -38,8 +38,8 @@ extension KafkaController {
   // MARK: Reassignment
 
   /// Grows the replicas by those to come, and shrinks them by those to go once the others have caught up.
-  mutating func onReassign<Payload>(
-    to replicas: [MachineID], into out: inout Outbox<KafkaMachine<Payload>>
+  mutating func onReassign(
+    to replicas: [MachineID], into out: inout Outbox<KafkaMachine>
   ) {
     guard canReassign(to: replicas) else { return }
     var newer = image

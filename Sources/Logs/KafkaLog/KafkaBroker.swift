@@ -1,4 +1,3 @@
-public import LogContract
 import MachineContract
 public import Primitives
 import Quorums
@@ -6,7 +5,7 @@ import Quorums
 /// A broker with its replica of the partition: a leader, a follower, or neither.
 ///
 /// Invariants: `highWatermark <= log.endOffset`; it leads exactly where `leadership` is there, and only while it runs.
-public struct KafkaBroker<Payload: LogPayload>: Equatable, Sendable {
+public struct KafkaBroker: Equatable, Sendable {
   public enum Status: UInt8, Equatable, Sendable {
     /// Not registered yet in this uptime.
     case starting
@@ -17,7 +16,7 @@ public struct KafkaBroker<Payload: LogPayload>: Equatable, Sendable {
     case stopped
   }
 
-  typealias Out = Outbox<KafkaMachine<Payload>>
+  typealias Out = Outbox<KafkaMachine>
 
   public let id: MachineID
   public let group: KafkaGroup
@@ -34,7 +33,7 @@ public struct KafkaBroker<Payload: LogPayload>: Equatable, Sendable {
   /// Metadata as this broker has it.
   public internal(set) var image = KafkaImage()
 
-  public internal(set) var log = KafkaRecords<Payload>()
+  public internal(set) var log = KafkaRecords()
   /// Up to where the own log is committed, exclusive, as far as is known here. A follower's may go back.
   public internal(set) var highWatermark: UInt64 = 0
   /// As last given to the disk.
@@ -64,7 +63,7 @@ public struct KafkaBroker<Payload: LogPayload>: Equatable, Sendable {
   }
 
   /// Nothing but the log, its checkpoint, the directory id and the clean-shutdown file is known.
-  init(restarting previous: Self, from store: KafkaBrokerStore<Payload>) {
+  init(restarting previous: Self, from store: KafkaBrokerStore) {
     id = previous.id
     group = previous.group
     configuration = previous.configuration
@@ -82,7 +81,7 @@ public struct KafkaBroker<Payload: LogPayload>: Equatable, Sendable {
     return position
   }
 
-  mutating func step(_ input: Input<KafkaMachine<Payload>>, into out: inout Out) {
+  mutating func step(_ input: Input<KafkaMachine>, into out: inout Out) {
     switch input {
     case .start(let incarnation): onStart(incarnation, into: &out)
     case .message(let message, let sender):
@@ -103,7 +102,7 @@ public struct KafkaBroker<Payload: LogPayload>: Equatable, Sendable {
 // MARK: Dispatch
 
 extension KafkaBroker {
-  private mutating func onMessage(_ message: KafkaMessage<Payload>, from sender: MachineID, into out: inout Out) {
+  private mutating func onMessage(_ message: KafkaMessage, from sender: MachineID, into out: inout Out) {
     switch message {
     case .fetch(let fetch): onFetch(fetch, from: sender, into: &out)
     case .fetchReply(let reply): onFetchReply(reply, from: sender, into: &out)
@@ -130,7 +129,7 @@ extension KafkaBroker {
     }
   }
 
-  private mutating func onOperation(_ operation: KafkaOperation<Payload>, into out: inout Out) {
+  private mutating func onOperation(_ operation: KafkaOperation, into out: inout Out) {
     switch operation {
     case .append(let request, let payload): onAppend(request, payload, from: nil, into: &out)
     case .read(let request, let position): onRead(request, from: position, by: nil, into: &out)
@@ -140,7 +139,7 @@ extension KafkaBroker {
     }
   }
 
-  private mutating func onPersisted(_ write: KafkaWrite<Payload>, into out: inout Out) {
+  private mutating func onPersisted(_ write: KafkaWrite, into out: inout Out) {
     switch write {
     case .records(let offset, let records): onRecordsPersisted(from: offset, records, into: &out)
     case .cleanShutdown: onCleanShutdownPersisted(into: &out)
@@ -155,7 +154,7 @@ extension KafkaBroker {
   public var needsCheckpoint: Bool { highWatermark != checkpointed }
 
   /// Replaces everything from an offset on, in memory and on the disk.
-  mutating func write(_ records: [KafkaRecord<Payload>], at offset: UInt64, into out: inout Out) {
+  mutating func write(_ records: [KafkaRecord], at offset: UInt64, into out: inout Out) {
     let deletes = offset < log.endOffset
     guard deletes || !records.isEmpty else { return }
     if deletes {
@@ -196,7 +195,7 @@ extension KafkaBroker {
   /// Records up to the end of this write are durable, unless the log was cut below since. Writes complete in order, so
   /// where the last record is still the same one, so is everything before it on the disk.
   private mutating func onRecordsPersisted(
-    from offset: UInt64, _ records: [KafkaRecord<Payload>], into out: inout Out
+    from offset: UInt64, _ records: [KafkaRecord], into out: inout Out
   ) {
     let end = offset + UInt64(records.count)
     guard configuration.fsync, let last = records.last, end <= log.endOffset, end > durableEnd,

@@ -36,8 +36,8 @@ public struct KafkaController: Equatable, Sendable {
 
   public var store: KafkaControllerStore { KafkaControllerStore(image: image, incarnations: incarnations) }
 
-  mutating func step<Payload>(
-    _ input: Input<KafkaMachine<Payload>>, into out: inout Outbox<KafkaMachine<Payload>>
+  mutating func step(
+    _ input: Input<KafkaMachine>, into out: inout Outbox<KafkaMachine>
   ) {
     switch input {
     case .start: onStart(into: &out)
@@ -56,13 +56,13 @@ public struct KafkaController: Equatable, Sendable {
 
 extension KafkaController {
   /// Nothing is known of when brokers were last heard of, so each has a whole session from now on.
-  private mutating func onStart<Payload>(into out: inout Outbox<KafkaMachine<Payload>>) {
+  private mutating func onStart(into out: inout Outbox<KafkaMachine>) {
     for position in group.positions where !image.brokers[position].isFenced { armSession(position, into: &out) }
     considerRecovery(into: &out)
   }
 
-  private mutating func onMessage<Payload>(
-    _ message: KafkaMessage<Payload>, from position: Int, into out: inout Outbox<KafkaMachine<Payload>>
+  private mutating func onMessage(
+    _ message: KafkaMessage, from position: Int, into out: inout Outbox<KafkaMachine>
   ) {
     switch message {
     case .register(let incarnation, let previousEpoch, let directory):
@@ -76,7 +76,7 @@ extension KafkaController {
     }
   }
 
-  private mutating func onTimer<Payload>(_ timer: KafkaTimer, into out: inout Outbox<KafkaMachine<Payload>>) {
+  private mutating func onTimer(_ timer: KafkaTimer, into out: inout Outbox<KafkaMachine>) {
     switch timer {
     case .session(let broker):
       guard let position = group.position(of: broker) else { return }
@@ -87,8 +87,8 @@ extension KafkaController {
     }
   }
 
-  private mutating func onOperation<Payload>(
-    _ operation: KafkaOperation<Payload>, into out: inout Outbox<KafkaMachine<Payload>>
+  private mutating func onOperation(
+    _ operation: KafkaOperation, into out: inout Outbox<KafkaMachine>
   ) {
     switch operation {
     case .reassign(let replicas): onReassign(to: replicas, into: &out)
@@ -103,8 +103,8 @@ extension KafkaController {
   /// Commits newer metadata as one batch of records, and tells those for whom it changes something.
   ///
   /// - Parameter registered: who hears of its registration instead.
-  mutating func commit<Payload>(
-    _ proposed: KafkaImage, registering registered: Int? = nil, into out: inout Outbox<KafkaMachine<Payload>>
+  mutating func commit(
+    _ proposed: KafkaImage, registering registered: Int? = nil, into out: inout Outbox<KafkaMachine>
   ) {
     let before = image
     var newer = proposed

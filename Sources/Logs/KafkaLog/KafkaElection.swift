@@ -8,16 +8,16 @@ extension KafkaController {
   /// `broker.session.timeout.ms`.
   private static var sessionTimeout: DurationRange { .exactly(.seconds(9)) }
 
-  func armSession<Payload>(_ position: Int, into out: inout Outbox<KafkaMachine<Payload>>) {
+  func armSession(_ position: Int, into out: inout Outbox<KafkaMachine>) {
     out.arm(.session(group.broker(at: position)), after: Self.sessionTimeout, purpose: .background)
   }
 
   // MARK: Registration
 
   /// A broker's process started. Its earlier one is gone, so that is fenced first, if it was not yet.
-  mutating func onRegister<Payload>(
+  mutating func onRegister(
     _ incarnation: KafkaIncarnation, previousEpoch: UInt64?, directory: KafkaDirectoryID, from position: Int,
-    into out: inout Outbox<KafkaMachine<Payload>>
+    into out: inout Outbox<KafkaMachine>
   ) {
     guard incarnation >= incarnations[position] else { return }
     guard incarnation > incarnations[position] else {
@@ -41,8 +41,8 @@ extension KafkaController {
 
   // MARK: Heartbeats
 
-  mutating func onHeartbeat<Payload>(
-    _ heartbeat: KafkaHeartbeat, from position: Int, into out: inout Outbox<KafkaMachine<Payload>>
+  mutating func onHeartbeat(
+    _ heartbeat: KafkaHeartbeat, from position: Int, into out: inout Outbox<KafkaMachine>
   ) {
     // An earlier uptime's is late.
     guard heartbeat.brokerEpoch == image.brokers[position].epoch else { return }
@@ -63,8 +63,8 @@ extension KafkaController {
     armSession(position, into: &out)
   }
 
-  private mutating func onWantsShutdown<Payload>(
-    _ position: Int, into out: inout Outbox<KafkaMachine<Payload>>
+  private mutating func onWantsShutdown(
+    _ position: Int, into out: inout Outbox<KafkaMachine>
   ) {
     onSessionEnd(of: position, into: &out)
     out.disarm(.session(group.broker(at: position)))
@@ -74,7 +74,7 @@ extension KafkaController {
   // MARK: Fencing
 
   /// Nothing was heard of a broker for a whole session. It may be alive.
-  mutating func onSessionEnd<Payload>(of position: Int, into out: inout Outbox<KafkaMachine<Payload>>) {
+  mutating func onSessionEnd(of position: Int, into out: inout Outbox<KafkaMachine>) {
     var newer = image
     fence(position, in: &newer)
     electIfNeeded(in: &newer)

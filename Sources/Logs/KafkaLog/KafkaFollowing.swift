@@ -24,7 +24,7 @@ extension KafkaBroker {
     armFetchTimer(into: &out)
   }
 
-  mutating func onFetchReply(_ reply: KafkaFetchReply<Payload>, from sender: MachineID, into out: inout Out) {
+  mutating func onFetchReply(_ reply: KafkaFetchReply, from sender: MachineID, into out: inout Out) {
     guard isFollower else { return }
     if configuration.matchFetchReply {
       guard image.partition.leader == sender, reply.leaderEpoch == image.partition.leaderEpoch,

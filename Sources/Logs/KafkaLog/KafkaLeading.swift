@@ -79,7 +79,7 @@ extension KafkaBroker {
       fetch.brokerEpoch >= known[position].brokerEpoch
     else { return }
     if let diverging = divergence(of: fetch) {
-      let reply = KafkaFetchReply<Payload>(
+      let reply = KafkaFetchReply(
         leaderEpoch: image.partition.leaderEpoch, offset: fetch.offset, lastEpoch: fetch.lastEpoch, records: [],
         highWatermark: highWatermark, diverging: diverging)
       out.sendAhead(.fetchReply(reply), to: sender)

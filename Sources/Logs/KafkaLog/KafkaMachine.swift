@@ -1,4 +1,3 @@
-public import LogContract
 public import MachineContract
 public import Primitives
 import Quorums
@@ -7,17 +6,17 @@ import Quorums
 /// protocol with a KRaft controller; what differs is listed in this target's README.md.
 ///
 /// Owner: the driver that steps it.
-public enum KafkaMachine<Payload: LogPayload>: Machine {
-  case broker(KafkaBroker<Payload>)
+public enum KafkaMachine: Machine {
+  case broker(KafkaBroker)
   case controller(KafkaController)
   /// Only while a step is at work on what was here, so that nothing is copied.
   case stepping
 
-  public typealias Message = KafkaMessage<Payload>
+  public typealias Message = KafkaMessage
   public typealias Timer = KafkaTimer
-  public typealias Write = KafkaWrite<Payload>
-  public typealias Store = KafkaStore<Payload>
-  public typealias Operation = KafkaOperation<Payload>
+  public typealias Write = KafkaWrite
+  public typealias Store = KafkaStore
+  public typealias Operation = KafkaOperation
 
   public mutating func step(_ input: Input<Self>, into out: inout Outbox<Self>) {
     switch self {
@@ -83,7 +82,7 @@ extension KafkaMachine {
     image.partition.leaderEpoch = 1
     image.partition.partitionEpoch = 1
     let brokers = group.positions.map { position in
-      let broker = KafkaBroker<Payload>(group.broker(at: position), group, configuration, settledWith: image)
+      let broker = KafkaBroker(group.broker(at: position), group, configuration, settledWith: image)
       return (machine: Self.broker(broker), store: Store.broker(KafkaBrokerStore()))
     }
     let controller = KafkaController(group, configuration, settledWith: image)

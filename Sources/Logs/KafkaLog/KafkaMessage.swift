@@ -3,10 +3,10 @@ public import Primitives
 public import Quorums
 
 /// Everything that brokers, their controller and clients send to each other. The sender is told by the envelope.
-public enum KafkaMessage<Payload: LogPayload>: Equatable, Sendable {
+public enum KafkaMessage: Equatable, Sendable {
   // Between brokers.
   case fetch(KafkaFetch)
-  case fetchReply(KafkaFetchReply<Payload>)
+  case fetchReply(KafkaFetchReply)
 
   // From a broker to the controller.
   case register(incarnation: UInt32, previousEpoch: UInt64?, directory: KafkaDirectoryID = .first)
@@ -37,13 +37,13 @@ public struct KafkaFetch: Equatable, Sendable {
 }
 
 /// What a leader answers: at once where it has news, and else when it has.
-public struct KafkaFetchReply<Payload: LogPayload>: Equatable, Sendable {
+public struct KafkaFetchReply: Equatable, Sendable {
   public var leaderEpoch: UInt64
   /// Of the fetch that is answered.
   public var offset: UInt64
   /// Of the fetch that is answered.
   public var lastEpoch: UInt64
-  public var records: [KafkaRecord<Payload>]
+  public var records: [KafkaRecord]
   public var highWatermark: UInt64
   /// The follower's log is not the leader's: where the leader's last common epoch, or one before it, ends.
   public var diverging: KafkaEpochEnd?

@@ -20,7 +20,7 @@ public struct KafkaProduced: Hashable, Sendable, Fingerprintable {
 }
 
 /// One record of the partition's log.
-public struct KafkaRecord<Payload: LogPayload>: Equatable, Sendable, Fingerprintable {
+public struct KafkaRecord: Equatable, Sendable, Fingerprintable {
   /// Of the leader that appended it first.
   public var leaderEpoch: UInt64
   public var produced: KafkaProduced
@@ -54,9 +54,9 @@ public struct KafkaEpochEnd: Equatable, Sendable, Fingerprintable {
 ///
 /// The leader-epoch cache is what `epochEnd` finds in it. Each slot also carries the fingerprint of everything up to
 /// it, so that feeding a log costs the same however long it is.
-public struct KafkaRecords<Payload: LogPayload>: Equatable, Sendable {
+public struct KafkaRecords: Equatable, Sendable {
   private struct Slot: Equatable, Sendable {
-    var record: KafkaRecord<Payload>
+    var record: KafkaRecord
     /// Of this record and all before it.
     var prefix: UInt64
   }
@@ -74,7 +74,7 @@ public struct KafkaRecords<Payload: LogPayload>: Equatable, Sendable {
   /// Of the last record; 0 while there is none.
   public var lastEpoch: UInt64 { slots.last?.record.leaderEpoch ?? 0 }
 
-  public subscript(offset: UInt64) -> KafkaRecord<Payload> {
+  public subscript(offset: UInt64) -> KafkaRecord {
     precondition(offset < endOffset, "offset \(offset) of a log that ends at \(endOffset)")
     return slots[Int(offset)].record
   }
@@ -82,7 +82,7 @@ public struct KafkaRecords<Payload: LogPayload>: Equatable, Sendable {
   public func offset(of produced: KafkaProduced) -> UInt64? { offsets[produced] }
 
   /// At most `limit` records from an offset on.
-  public func records(from offset: UInt64, limit: Int) -> [KafkaRecord<Payload>] {
+  public func records(from offset: UInt64, limit: Int) -> [KafkaRecord] {
     guard offset < endOffset else { return [] }
     let start = Int(offset)
     // No key path: in a generic type it is built anew with every call.
@@ -102,7 +102,7 @@ public struct KafkaRecords<Payload: LogPayload>: Equatable, Sendable {
     return KafkaEpochEnd(epoch: slots[end - 1].record.leaderEpoch, endOffset: UInt64(end))
   }
 
-  public mutating func append(_ record: KafkaRecord<Payload>) {
+  public mutating func append(_ record: KafkaRecord) {
     offsets[record.produced] = endOffset
     var fingerprinter = Fingerprinter(seed: slots.last?.prefix ?? 0)
     fingerprinter.feed(record)

@@ -23,7 +23,7 @@ extension KafkaController {
   private static var recoveryWait: DurationRange { .exactly(.milliseconds(500)) }
 
   /// Begins, goes on with or ends a recovery, after any change of the metadata.
-  mutating func considerRecovery<Payload>(into out: inout Outbox<KafkaMachine<Payload>>) {
+  mutating func considerRecovery(into out: inout Outbox<KafkaMachine>) {
     let asked = replicasToAsk
     guard !asked.isEmpty else {
       if recovery != nil { out.disarm(.recovery) }
@@ -59,15 +59,15 @@ extension KafkaController {
     }
   }
 
-  private func ask<Payload>(_ positions: [Int], into out: inout Outbox<KafkaMachine<Payload>>) {
+  private func ask(_ positions: [Int], into out: inout Outbox<KafkaMachine>) {
     for position in positions where recovery?.answers[position] == nil {
       out.send(.askLogInfo(partitionEpoch: image.partition.partitionEpoch), to: group.broker(at: position))
     }
     out.arm(.recovery, after: Self.recoveryWait, purpose: .background)
   }
 
-  mutating func onLogInfo<Payload>(
-    _ info: KafkaLogInfo, from position: Int, into out: inout Outbox<KafkaMachine<Payload>>
+  mutating func onLogInfo(
+    _ info: KafkaLogInfo, from position: Int, into out: inout Outbox<KafkaMachine>
   ) {
     let asked = replicasToAsk
     guard asked.contains(position), info.partitionEpoch == recovery?.partitionEpoch,
@@ -77,7 +77,7 @@ extension KafkaController {
     if asked.allSatisfy({ recovery?.answers[$0] != nil }) { electBest(of: asked, into: &out) }
   }
 
-  mutating func onRecoveryTimer<Payload>(into out: inout Outbox<KafkaMachine<Payload>>) {
+  mutating func onRecoveryTimer(into out: inout Outbox<KafkaMachine>) {
     let asked = replicasToAsk
     guard !asked.isEmpty else { return }
     switch configuration.uncleanRecoveryStrategy {
@@ -88,7 +88,7 @@ extension KafkaController {
   }
 
   /// The log with the latest epoch, and of these the longest.
-  private mutating func electBest<Payload>(of asked: [Int], into out: inout Outbox<KafkaMachine<Payload>>) {
+  private mutating func electBest(of asked: [Int], into out: inout Outbox<KafkaMachine>) {
     guard let answers = recovery?.answers else { return }
     var best: (position: Int, tip: LogTip)?
     for position in asked {
@@ -103,7 +103,7 @@ extension KafkaController {
   }
 
   /// Whoever runs the system decides, while nobody leads.
-  mutating func onElectUnclean<Payload>(_ broker: MachineID, into out: inout Outbox<KafkaMachine<Payload>>) {
+  mutating func onElectUnclean(_ broker: MachineID, into out: inout Outbox<KafkaMachine>) {
     guard canElectUnclean(broker) else { return }
     var newer = image
     electUnclean(broker, in: &newer)

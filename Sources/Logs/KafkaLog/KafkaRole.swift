@@ -23,7 +23,7 @@ public enum KafkaTimer: Equatable, Sendable {
 }
 
 /// What the outside asks of a machine directly. The answers are observations.
-public enum KafkaOperation<Payload: LogPayload>: LogOperation {
+public enum KafkaOperation: LogOperation {
   case append(request: UInt64, Payload)
   /// Everything from a client's position on.
   case read(request: UInt64, from: UInt64)

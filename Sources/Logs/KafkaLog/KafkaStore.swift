@@ -1,16 +1,15 @@
-public import LogContract
 public import Primitives
 
 /// What a machine's disk holds.
-public enum KafkaStore<Payload: LogPayload>: Equatable, Sendable {
-  case broker(KafkaBrokerStore<Payload>)
+public enum KafkaStore: Equatable, Sendable {
+  case broker(KafkaBrokerStore)
   case controller(KafkaControllerStore)
 }
 
 /// A broker's disk. Its copy of the metadata is not kept: a broker that starts has to catch up to its registration
 /// before it does anything.
-public struct KafkaBrokerStore<Payload: LogPayload>: Equatable, Sendable, Fingerprintable {
-  public var log = KafkaRecords<Payload>()
+public struct KafkaBrokerStore: Equatable, Sendable, Fingerprintable {
+  public var log = KafkaRecords()
   /// The high watermark as last checkpointed.
   public var highWatermark: UInt64 = 0
   /// The clean-shutdown file: the broker's epoch when it shut down, the last thing that it wrote then.
@@ -56,9 +55,9 @@ public struct KafkaIncarnation: Equatable, Comparable, Sendable, Fingerprintable
 }
 
 /// One write to a machine's disk.
-public enum KafkaWrite<Payload: LogPayload>: Equatable, Sendable {
+public enum KafkaWrite: Equatable, Sendable {
   /// Replaces everything from this offset on.
-  case records(from: UInt64, [KafkaRecord<Payload>])
+  case records(from: UInt64, [KafkaRecord])
   case highWatermark(UInt64)
   case cleanShutdown(brokerEpoch: UInt64)
   case metadata(KafkaControllerStore)
@@ -72,7 +71,7 @@ extension KafkaStore: Fingerprintable {
     }
   }
 
-  mutating func absorb(_ write: KafkaWrite<Payload>) {
+  mutating func absorb(_ write: KafkaWrite) {
     switch (self, write) {
     case (.broker(var store), .records(let offset, let records)):
       // The parked store shares nothing with the one that is changed, so that no log is copied.

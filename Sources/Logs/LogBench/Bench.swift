@@ -4,44 +4,20 @@ import LogContract
 public import Primitives
 
 /// The bench for one protocol: makes the log that an order describes and puts it through what the order asks for.
-public struct Bench<Log: BenchedLog>: Sendable {
+public struct Bench: Sendable {
   public let order: BenchOrder
-  public let log: Log
+  public let log: any BenchedLog
   /// What the script of the order comes to.
-  private let prologue: BenchTeller<Log>
+  private let prologue: BenchTeller
 
+  /// - Parameter type: a protocol other than the one that the order names.
   /// - Throws: the first thing that is wrong with the order.
-  public init(_ order: BenchOrder) throws(BenchRefusal) {
-    let configuration = try Self.configuration(of: order)
+  public init(_ order: BenchOrder, of type: (any BenchedLog.Type)? = nil) throws(BenchRefusal) {
     self.order = order
-    let spares = min(order.limits[.reconfigurations], BenchOrder.mostSpares)
-    log = Log(configuration, clients: order.clients, spares: spares)
+    log = try (type ?? order.kind.log).make(for: order)
     var teller = BenchTeller(log, limits: order.limits)
     if let script = order.script { try teller.play(script) }
     prologue = teller
-  }
-
-  static func configuration(of order: BenchOrder) throws(BenchRefusal) -> Log.Configuration {
-    var configuration = Log.Configuration()
-    try set(order.settings, Log.Configuration.settings, in: &configuration) { .unknownSetting($0, known: $1) }
-    try set(order.weakened, Log.Configuration.knobs, in: &configuration) { .unknownKnob($0, known: $1) }
-    if let rule = configuration.impossibility { throw BenchRefusal(complaint: .impossible(rule: rule)) }
-    return configuration
-  }
-
-  private static func set(
-    _ choices: [BenchOrder.Choice], _ knobs: [LogKnob<Log.Configuration>], in configuration: inout Log.Configuration,
-    unknown: (String, [String]) -> BenchComplaint
-  ) throws(BenchRefusal) {
-    for choice in choices {
-      guard let knob = knobs.first(where: { $0.name == choice.name }) else {
-        throw BenchRefusal(complaint: unknown(choice.name, knobs.map(\.name)))
-      }
-      guard knob.set(choice.value, in: &configuration) else {
-        throw BenchRefusal(
-          complaint: .badValue(name: choice.name, value: choice.value, takes: knob.values))
-      }
-    }
   }
 
   /// - Parameters:
@@ -91,8 +67,7 @@ public struct Bench<Log: BenchedLog>: Sendable {
   private func report(_ finding: BenchFinding, steps: [BenchStep] = []) -> BenchReport {
     let teller = BenchTeller(log, limits: order.limits)
     return BenchReport(
-      order: order, configuration: Self.values(of: log.configuration),
-      warnings: log.configuration.warnings.map { "C9 QuorumSanity: \($0)" },
+      order: order, configuration: log.values, warnings: log.warnings.map { "C9 QuorumSanity: \($0)" },
       machines: teller.cluster.machineIDs.map(log.name), start: teller.picture, finding: finding, steps: steps)
   }
 
@@ -112,7 +87,7 @@ public struct Bench<Log: BenchedLog>: Sendable {
   }
 
   /// Of one schedule that somebody chose.
-  private func report(of teller: BenchTeller<Log>, isWhole: Bool = true) -> BenchReport {
+  private func report(of teller: BenchTeller, isWhole: Bool = true) -> BenchReport {
     let steps = teller.steps
     let isWithin = teller.rules.tolerates(teller.path)
     let law = steps.last?.broken.first
@@ -123,13 +98,6 @@ public struct Bench<Log: BenchedLog>: Sendable {
       brokenLaws: steps.last?.broken.identifiers ?? [],
       acknowledging: teller.path.history.common.hasAcknowledged ? 1 : 0)
     return report(finding, steps: steps)
-  }
-
-  private static func values(of configuration: Log.Configuration) -> [BenchOrder.Choice] {
-    let settings = Log.Configuration.settings
-    // What a graph file may choose and is unsafe is both.
-    let knobs = Log.Configuration.knobs.filter { knob in !settings.contains { $0.name == knob.name } }
-    return (settings + knobs).map { BenchOrder.Choice($0.name, $0.value(in: configuration)) }
   }
 }
 

@@ -67,6 +67,9 @@ public struct Budgets: Equatable, Sendable, Fingerprintable {
     }
   }
 
+  /// Whether one of this budget is left. Nil stands for what is free.
+  func allows(_ budget: Budget?) -> Bool { budget.map { self[$0] > 0 } ?? true }
+
   /// What of these was used, where `rest` is left.
   func used(leaving rest: Budgets) -> Budgets {
     var used = Budgets()

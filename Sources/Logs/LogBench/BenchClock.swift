@@ -5,9 +5,7 @@ import Primitives
 
 /// A log in time that is the same everywhere: every message takes one delay, every write one latency, every timer a
 /// time drawn from its range with a fixed seed. What is measured on it is a property of the protocol and of no network.
-struct BenchClock<Log: BenchedLog> {
-  typealias M = Log.M
-
+final class BenchClock {
   private enum Content {
     case deliver(EnvelopeID)
     case fire(MachineID, generation: UInt32)
@@ -22,34 +20,35 @@ struct BenchClock<Log: BenchedLog> {
   /// One way between any two machines.
   static var delay: SimDuration { .milliseconds(1) }
 
-  let log: Log
-  private(set) var cluster: Cluster<M>
+  let log: any BenchedLog
+  private(set) var cluster: Cluster<Replica>
   private(set) var now = SimInstant.start
   private(set) var messages = 0
   private(set) var writes = 0
   /// When each append was acknowledged, by request.
   private(set) var acknowledged: [(request: UInt64, instant: SimInstant)] = []
   /// Every message that has arrived, in order.
-  private(set) var delivered: [Envelope<M>] = []
+  private(set) var delivered: [Envelope<Replica>] = []
   private let writeLatency: SimDuration
   /// A machine whose messages take longer, and how long.
   private let slow: (machine: MachineID, delay: SimDuration)?
   /// Latest first; of one instant, what came later first.
   private var queue: [Due] = []
   private var timers = SeededGenerator(seed: 1).fork(label: "timers")
-  private var scratch = Cluster<M>.Scratch()
+  private var scratch = Cluster<Replica>.Scratch()
 
-  init(_ log: Log, writeLatency: SimDuration = .zero, slow: (machine: MachineID, delay: SimDuration)? = nil) {
+  init(_ log: any BenchedLog, writeLatency: SimDuration = .zero, slow: (machine: MachineID, delay: SimDuration)? = nil)
+  {
     self.log = log
     self.writeLatency = writeLatency
     self.slow = slow
-    cluster = Cluster(log.machines())
+    cluster = Cluster(log.replicas())
     cluster.start(into: &scratch)
     takeInEvents()
   }
 
   /// Goes on until nothing is due before this instant.
-  mutating func run(until instant: SimInstant) {
+  func run(until instant: SimInstant) {
     while let next = queue.last, next.instant <= instant {
       queue.removeLast()
       now = max(now, next.instant)
@@ -58,16 +57,16 @@ struct BenchClock<Log: BenchedLog> {
     now = max(now, instant)
   }
 
-  mutating func append(_ payload: BenchPayload, at machine: MachineID) {
-    apply(.invoke(machine, .append(request: UInt64(payload.number), payload)))
+  func append(_ payload: BenchPayload, at machine: MachineID) {
+    apply(.invoke(machine, log.append(payload)))
   }
 
-  mutating func apply(_ action: Action<M>) {
+  func apply(_ action: Action<Replica>) {
     guard cluster.apply(action, into: &scratch) else { return }
     takeInEvents()
   }
 
-  private func action(for content: Content) -> Action<M>? {
+  private func action(for content: Content) -> Action<Replica>? {
     switch content {
     case .deliver(let id): cluster[id] == nil ? nil : .deliver(id)
     case .fire(let machine, let generation):
@@ -77,7 +76,7 @@ struct BenchClock<Log: BenchedLog> {
     }
   }
 
-  private mutating func takeInEvents() {
+  private func takeInEvents() {
     for event in scratch.events {
       switch event {
       case .sent(let id):
@@ -105,7 +104,7 @@ struct BenchClock<Log: BenchedLog> {
     return slow.delay
   }
 
-  private mutating func schedule(_ content: Content, after duration: SimDuration) {
+  private func schedule(_ content: Content, after duration: SimDuration) {
     let due = Due(instant: now + duration, content: content)
     let place = queue.lastIndex { $0.instant > due.instant }.map { $0 + 1 } ?? 0
     queue.insert(due, at: place)

@@ -44,21 +44,14 @@ extension BenchKind {
 
 extension BenchOrder {
   /// Measures the protocol with the settings of this order.
-  public func measure() throws(BenchRefusal) -> BenchMeasures { try kind.perform(Measuring(order: self)) }
-
-  private struct Measuring: BenchTask {
-    let order: BenchOrder
-
-    func perform<Log: BenchedLog>(_ log: Log.Type) throws(BenchRefusal) -> BenchMeasures {
-      let configuration = try Bench<Log>.configuration(of: order)
-      return BenchStopwatch(log: Log.inTime(configuration, clients: 2), kind: order.kind).measures()
-    }
+  public func measure() throws(BenchRefusal) -> BenchMeasures {
+    BenchStopwatch(log: try kind.log.inTime(for: self), kind: kind).measures()
   }
 }
 
 /// Takes the measures of one protocol.
-private struct BenchStopwatch<Log: BenchedLog> {
-  let log: Log
+private struct BenchStopwatch {
+  let log: any BenchedLog
   let kind: BenchKind
 
   /// Until the group has settled.
@@ -67,14 +60,13 @@ private struct BenchStopwatch<Log: BenchedLog> {
   private static var appends: Int { 10 }
 
   func measures() -> BenchMeasures {
-    let plain = BenchClock(log)
-    let delay = self.delay(plain)
+    let delay = self.delay(BenchClock(log))
     let delays = Int64(delay?.rounded(.up) ?? 2)
-    let (idle, busy) = (windows(plain, delays, appending: false), windows(plain, delays, appending: true))
-    let copies = copies(plain)
-    let written = self.delay(BenchClock(log, writeLatency: BenchClock<Log>.delay))
+    let (idle, busy) = (windows(delays, appending: false), windows(delays, appending: true))
+    let copies = copies()
+    let written = self.delay(BenchClock(log, writeLatency: BenchClock.delay))
     return BenchMeasures(
-      kind: kind, machines: plain.cluster.slots.count, batchingWait: log.batchingWait, delaysToCommit: delay,
+      kind: kind, machines: log.replicas().count, batchingWait: log.batchingWait, delaysToCommit: delay,
       delaysAtClient: delay.map { $0 + 2 },
       messagesToCommit: Self.median(zip(busy, idle).map { $0.early - $1.early }),
       messages: Self.median(zip(busy, idle).map { $0.messages - $1.messages }),
@@ -93,15 +85,15 @@ private struct BenchStopwatch<Log: BenchedLog> {
     var writes = 0
   }
 
-  private func windows(_ clock: BenchClock<Log>, _ delays: Int64, appending: Bool) -> [Window] {
-    var clock = clock
+  private func windows(_ delays: Int64, appending: Bool) -> [Window] {
+    let clock = BenchClock(log)
     clock.run(until: Self.start)
     return (1...Self.appends).map { number in
       let (instant, messages, writes) = (clock.now, clock.messages, clock.writes)
       var window = Window()
-      if appending { append(number, &clock) }
+      if appending { append(number, clock) }
       // What the commit itself sets off comes at the end of the last delay.
-      clock.run(until: instant + log.batchingWait + (BenchClock<Log>.delay * delays - .microseconds(1)))
+      clock.run(until: instant + log.batchingWait + (BenchClock.delay * delays - .microseconds(1)))
       window.early = clock.messages - messages
       clock.run(until: instant + pause)
       window.messages = clock.messages - messages
@@ -113,31 +105,30 @@ private struct BenchStopwatch<Log: BenchedLog> {
   /// The middle one: an append moves heartbeats from one window to another.
   private static func median(_ counts: [Int]) -> Int { counts.sorted()[counts.count / 2] }
 
-  private func append(_ number: Int, _ clock: inout BenchClock<Log>) {
-    guard let target = log.appendTargets(in: clock.cluster).first else { return }
+  private func append(_ number: Int, _ clock: BenchClock) {
+    guard let target = log.appendTargets(among: clock.cluster).first else { return }
     clock.append(BenchPayload(UInt8(number)), at: target)
   }
 
   /// In delays, of the last of the appends: the first find things that are not yet known.
-  private func delay(_ clock: BenchClock<Log>) -> Double? {
-    var clock = clock
+  private func delay(_ clock: BenchClock) -> Double? {
     clock.run(until: Self.start)
     for number in 1...Self.appends {
-      append(number, &clock)
+      append(number, clock)
       clock.run(until: clock.now + pause)
     }
     guard let last = clock.acknowledged.last, last.request == UInt64(Self.appends) else { return nil }
     let asked = Self.start + .microseconds(pause.microseconds * Int64(Self.appends - 1))
-    return Double((last.instant - asked - log.batchingWait).microseconds) / Double(BenchClock<Log>.delay.microseconds)
+    return Double((last.instant - asked - log.batchingWait).microseconds) / Double(BenchClock.delay.microseconds)
   }
 
   /// Follows the last of the appends through the messages that carry its entry.
-  private func copies(_ clock: BenchClock<Log>) -> (throughOrderer: Int, betweenZones: Int) {
-    var clock = clock
+  private func copies() -> (throughOrderer: Int, betweenZones: Int) {
+    let clock = BenchClock(log)
     clock.run(until: Self.start)
-    let (orderer, target) = (log.orderer(in: clock.cluster), log.appendTargets(in: clock.cluster).first)
+    let (orderer, target) = (log.orderer(among: clock.cluster), log.appendTargets(among: clock.cluster).first)
     for number in 1...Self.appends {
-      append(number, &clock)
+      append(number, clock)
       clock.run(until: clock.now + pause)
     }
     let carrying = clock.delivered.filter { Self.holds(BenchPayload(UInt8(Self.appends)), $0.message) }
@@ -154,7 +145,7 @@ private struct BenchStopwatch<Log: BenchedLog> {
   }
 
   private func survivesSlow(_ delay: Double?) -> Bool {
-    let orderer = log.orderer(in: BenchClock(log).cluster)
+    let orderer = log.orderer(among: BenchClock(log).cluster)
     let slowness = SimDuration.milliseconds(20)
     return BenchClock(log).cluster.machineIDs.filter { $0 != orderer && log.isPeer($0) }.allSatisfy { machine in
       self.delay(BenchClock(log, slow: (machine, slowness))) == delay
@@ -163,9 +154,9 @@ private struct BenchStopwatch<Log: BenchedLog> {
 
   /// Appends are tried again and again, as clients do, wherever one can have an effect.
   private func outage(restarting: Bool) -> SimDuration? {
-    var clock = BenchClock(log)
+    let clock = BenchClock(log)
     clock.run(until: Self.start)
-    guard let orderer = log.orderer(in: clock.cluster) else { return nil }
+    guard let orderer = log.orderer(among: clock.cluster) else { return nil }
     clock.apply(.crash(orderer, .keepPending))
     if restarting { clock.apply(.restart(orderer)) }
     let crash = clock.now
@@ -173,7 +164,7 @@ private struct BenchStopwatch<Log: BenchedLog> {
     for attempt in 1...UInt8(200) {
       clock.run(until: clock.now + .milliseconds(attempt < 100 ? 10 : 500))
       guard clock.acknowledged.isEmpty else { break }
-      if let target = log.appendTargets(in: clock.cluster).first { clock.append(BenchPayload(attempt), at: target) }
+      if let target = log.appendTargets(among: clock.cluster).first { clock.append(BenchPayload(attempt), at: target) }
     }
     return clock.acknowledged.first.map { $0.instant - crash }
   }

@@ -48,8 +48,8 @@ extension Bench {
     var path = BenchRules(log, limits: order.limits, reductions: .none).origin()
     var history = BenchHistory()
     path.replay(BenchWalk(from: path, seed: order.seed).choices) { choice, _, after in
-      if case .append(let payload) = choice.cost {
-        history.events.append(.appendAsked(request: UInt64(payload.number), entry: payload.fingerprint))
+      if case .append(let number) = choice.cost {
+        history.events.append(.appendAsked(request: UInt64(number), entry: BenchPayload(number).fingerprint))
       }
       if case .read(let request) = choice.cost { history.events.append(.readAsked(request: request)) }
       for case .observed(_, .log(let observation)) in after.events { history.note(observation) }
@@ -60,12 +60,5 @@ extension Bench {
 
 extension BenchOrder {
   /// The history of the schedule of this order's seed.
-  public func history() throws(BenchRefusal) -> BenchHistory { try kind.perform(Remembering(order: self)) }
-
-  private struct Remembering: BenchTask {
-    let order: BenchOrder
-    func perform<Log: BenchedLog>(_ log: Log.Type) throws(BenchRefusal) -> BenchHistory {
-      try Bench<Log>(order).history()
-    }
-  }
+  public func history() throws(BenchRefusal) -> BenchHistory { try Bench(self).history() }
 }

@@ -5,27 +5,35 @@ import MachineContract
 import Primitives
 
 /// An execution of one log on the bench.
-typealias BenchPath<Log: BenchedLog> = Path<BenchRules<Log>>
+typealias BenchPath = Path<BenchRules>
 
 /// What may come next on the bench: everything that the protocol and the network can do at any time, and within their
 /// budgets what clients, operators and faults can.
-struct BenchRules<Log: BenchedLog>: Model {
-  typealias M = Log.M
-  typealias History = BenchChecker<Log.Laws>
+final class BenchRules: Model {
+  typealias M = Replica
+  typealias History = BenchChecker
   typealias Menu = [Enabled<M, BenchCost>]
 
-  let log: Log
+  let log: any BenchedLog
   let limits: Budgets
   let lateAnswers: Int?
   private let chosen: Reductions
   /// Before anything has happened.
-  private let laws: Log.Laws
+  private let laws: Erased
+  /// The operations of all appends and reads that the limits allow, in order.
+  private let appends: [Erased]
+  private let reads: [Erased]
 
-  init(_ log: Log, limits: Budgets, reductions: Reductions, lateAnswers: Int? = nil) {
-    (self.log, self.limits, self.lateAnswers, chosen, laws) = (log, limits, lateAnswers, reductions, log.laws())
+  init(_ log: any BenchedLog, limits: Budgets, reductions: Reductions, lateAnswers: Int? = nil) {
+    (self.log, self.limits, self.lateAnswers, chosen, laws) = (log, limits, lateAnswers, reductions, log.erasedLaws())
+    appends = (0..<limits[.appends]).map { log.append(BenchPayload(UInt8($0 + 1))) }
+    reads = (0..<limits[.reads]).map { log.read(request: Self.request(ofRead: $0)) }
   }
 
-  func isAnswer(_ message: M.Message) -> Bool { log.isAnswer(message) }
+  /// The requests of reads count on where those of appends can never be.
+  private static func request(ofRead number: Int) -> UInt64 { UInt64(256 + number) }
+
+  func isAnswer(_ message: M.Message) -> Bool { log.isAnswer(erased: message) }
 
   var reductions: SearchReductions {
     var reductions = SearchReductions()
@@ -38,8 +46,8 @@ struct BenchRules<Log: BenchedLog>: Model {
   }
 
   /// The log, started, before anybody has asked for anything.
-  func origin() -> BenchPath<Log> {
-    var cluster = Cluster<M>(log.machines())
+  func origin() -> BenchPath {
+    var cluster = Cluster<M>(log.replicas())
     var scratch = Cluster<M>.Scratch()
     cluster.start(into: &scratch)
     var history = History(laws: laws)
@@ -61,7 +69,7 @@ struct BenchRules<Log: BenchedLog>: Model {
     for writer in writers { menu.append(.action(.completeWrite(writer))) }
     for machine in machines where cluster[machine].isRunning {
       for armed in cluster[machine].timers {
-        switch log.allowance(for: armed.timer, of: machine, in: cluster) {
+        switch log.allowance(for: armed.timer, of: machine, among: cluster) {
         case .never: break
         case .anyTime(let budget): add(.fire(machine, armed.timer), budget, environment, &menu)
         case .whenQuiet: if writers.isEmpty { menu.append(.whenQuiet(.fire(machine, armed.timer))) }
@@ -76,45 +84,41 @@ struct BenchRules<Log: BenchedLog>: Model {
 
   /// Adds an action that is free, or whose budget is not used up.
   private func add(_ action: Action<M>, _ budget: Budget?, _ environment: BenchEnvironment, _ menu: inout Menu) {
-    if let budget, environment.left[budget] == 0 { return }
-    menu.append(.action(action, budget.map(BenchCost.one)))
+    if environment.left.allows(budget) { menu.append(.action(action, budget.map(BenchCost.one))) }
   }
 
   private func addRequests(_ cluster: Cluster<M>, _ environment: BenchEnvironment, _ menu: inout Menu) {
-    if environment.left[.appends] > 0 {
-      let targets = log.appendTargets(in: cluster)
-      for payload in nextPayloads(environment) {
-        let operation = M.Operation.append(request: UInt64(payload.number), payload)
-        for machine in targets { menu.append(.action(.invoke(machine, operation), .append(payload))) }
-      }
-    }
-    if log.numbersAppends, environment.left[.duplicates] > 0 { addRepeats(cluster, environment, &menu) }
+    if environment.left[.appends] > 0 { addAppends(cluster, environment, &menu) }
+    if environment.left[.duplicates] > 0, log.numbersAppends { addRepeats(cluster, environment, &menu) }
     if environment.left[.reads] > 0 {
-      // The requests of reads count on where those of appends can never be.
-      let request = UInt64(256 + limits[.reads] - environment.left[.reads])
-      for machine in log.readTargets(in: cluster) {
-        menu.append(.action(.invoke(machine, .read(request: request, from: 1)), .read(request: request)))
+      let number = limits[.reads] - environment.left[.reads]
+      for machine in log.readTargets(among: cluster) {
+        menu.append(.action(.invoke(machine, reads[number]), .read(request: Self.request(ofRead: number))))
       }
     }
-    for request in log.requests(in: cluster) {
-      add(.invoke(request.machine, request.operation), request.budget, environment, &menu)
+    for request in log.requests(among: cluster, within: environment.left) {
+      menu.append(.action(.invoke(request.machine, request.operation), request.budget.map(BenchCost.one)))
+    }
+  }
+
+  /// The first payload that was not appended, or with the reduction off each of them.
+  private func addAppends(_ cluster: Cluster<M>, _ environment: BenchEnvironment, _ menu: inout Menu) {
+    let targets = log.appendTargets(among: cluster)
+    for position in appends.indices where environment.appended & 1 << UInt64(position) == 0 {
+      for machine in targets {
+        menu.append(.action(.invoke(machine, appends[position]), .append(number: UInt8(position + 1))))
+      }
+      if chosen.payloads || log.numbersAppends { return }
     }
   }
 
   /// A client that has had no answer asks again, wherever it can.
   private func addRepeats(_ cluster: Cluster<M>, _ environment: BenchEnvironment, _ menu: inout Menu) {
-    for number in 0..<limits[.appends] where environment.appended & 1 << UInt64(number) != 0 {
-      let operation = M.Operation.append(request: UInt64(number + 1), BenchPayload(UInt8(number + 1)))
-      for machine in log.appendTargets(in: cluster) {
-        add(.invoke(machine, operation), .duplicates, environment, &menu)
+    for position in appends.indices where environment.appended & 1 << UInt64(position) != 0 {
+      for machine in log.appendTargets(among: cluster) {
+        add(.invoke(machine, appends[position]), .duplicates, environment, &menu)
       }
     }
-  }
-
-  /// Payloads that may be appended next: the first that was not, or with the reduction off any that was not.
-  private func nextPayloads(_ environment: BenchEnvironment) -> [BenchPayload] {
-    let free = (1...limits[.appends]).filter { environment.appended & 1 << UInt64($0 - 1) == 0 }
-    return free.prefix(chosen.payloads || log.numbersAppends ? 1 : free.count).map { BenchPayload(UInt8($0)) }
   }
 
   private func addFaults(
@@ -151,21 +155,22 @@ struct BenchRules<Log: BenchedLog>: Model {
 
   func advance(_ environment: inout BenchEnvironment, paying cost: BenchCost?, _ events: [Event<M>]) {
     if let cost { environment.left[cost.budget] -= 1 }
-    if case .append(let payload) = cost { environment.appended |= 1 << UInt64(payload.number - 1) }
+    if case .append(let number) = cost { environment.appended |= 1 << UInt64(number - 1) }
   }
 
   func record(_ events: [Event<M>], paying cost: BenchCost?, _ cluster: Cluster<M>, in history: inout History) {
-    if case .append(let payload) = cost { history.common.appendAsked(Int(payload.number), entry: payload.fingerprint) }
+    if case .append(let number) = cost {
+      history.common.appendAsked(Int(number), entry: BenchPayload(number).fingerprint)
+    }
     if case .read(let request) = cost {
       history.common.readAsked(request)
-      history.laws.readAsked(request)
+      log.readAsked(request, in: &history.laws)
     }
     var broken: [LawViolation] = []
     for case .observed(let machine, .log(let observation)) in events {
       if let violation = history.common.observe(observation, at: machine) { broken.append(violation) }
     }
-    broken += history.laws.judge(events, cluster)
-    broken += history.common.judge(history.laws, cluster)
+    broken += log.check(events, cluster, &history.laws, &history.common)
     history.broken = broken
   }
 
@@ -179,7 +184,7 @@ struct BenchRules<Log: BenchedLog>: Model {
   func feedEnabling(_ slot: Slot<M>, into view: inout Fingerprinter) {
     for flag in [slot.status == .up, slot.isPaused, slot.hasPendingWrites] { view.feed(flag) }
     view.feed(slot.timers.map { $0.timer })
-    log.feedRead(of: slot, into: &view)
+    log.feedEnabling(slot, into: &view)
   }
 
   func classes(of envelope: Envelope<M>) -> UInt64 { log.classes(of: envelope) }
@@ -187,15 +192,17 @@ struct BenchRules<Log: BenchedLog>: Model {
   func environmentReads(_ event: Event<M>) -> Bool { false }
 
   func historyReads(_ event: Event<M>) -> Bool {
-    if case .observed = event { true } else { laws.reads(event) }
+    if case .observed = event { true } else { log.laws(laws, read: event) }
   }
 
-  func feedRecorded(_ slot: Slot<M>, into view: inout Fingerprinter) { laws.feedRead(of: slot, into: &view) }
+  func feedRecorded(_ slot: Slot<M>, into view: inout Fingerprinter) {
+    log.feedRecorded(slot, by: laws, into: &view)
+  }
 
   /// Whether what a path has broken counts against the configuration as it is meant to be.
-  func tolerates(_ path: BenchPath<Log>) -> Bool {
+  func tolerates(_ path: BenchPath) -> Bool {
     let used = limits.used(leaving: path.environment.left)
-    if used[.unsyncedCrashes] > 0, path.history.laws.hasGivenUpUnsyncedWrites { return false }
+    if used[.unsyncedCrashes] > 0, log.hasGivenUpUnsyncedWrites(path.history.laws) { return false }
     let tolerance = log.tolerance
     return used[.unsyncedCrashes] <= tolerance.unsyncedCrashes ?? .max && used[.wipes] <= tolerance.wipes ?? .max
   }

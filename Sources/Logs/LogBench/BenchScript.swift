@@ -1,5 +1,6 @@
 import ClusterModel
 import Exploration
+import LogContract
 import MachineContract
 import Primitives
 
@@ -144,7 +145,7 @@ extension BenchTeller {
   }
 
   /// Requests and writes have none.
-  private func age(of action: Action<M>) -> UInt32 {
+  private func age(of action: Action<Replica>) -> UInt32 {
     switch action {
     case .deliver(let id), .drop(let id), .duplicate(let id): id.serial
     case .fire, .choose, .completeWrite, .crash, .restart, .pause, .resume, .refuse, .accept, .sever, .heal, .invoke: 0

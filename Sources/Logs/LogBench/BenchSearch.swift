@@ -4,15 +4,15 @@ import MachineContract
 import Primitives
 
 /// Goes through everything that can happen to a log within its budgets, breadth first.
-struct BenchSearch<Log: BenchedLog>: ~Copyable {
+struct BenchSearch: ~Copyable {
   private let order: BenchOrder
-  private let prologue: BenchTeller<Log>
-  private let start: BenchPath<Log>
-  private let parts: ModelParts<BenchRules<Log>>
+  private let prologue: BenchTeller
+  private let start: BenchPath
+  private let parts: ModelParts<BenchRules>
   private var explorer: Explorer<LookUpSpace>
   private var violations = Violations()
 
-  init(_ order: BenchOrder, after prologue: BenchTeller<Log>) {
+  init(_ order: BenchOrder, after prologue: BenchTeller) {
     self.order = order
     self.prologue = prologue
     start = prologue.start(with: order.reductions, lateAnswers: order.lateAnswers)
@@ -87,7 +87,7 @@ struct BenchSearch<Log: BenchedLog>: ~Copyable {
     return true
   }
 
-  private static func fingerprintOfFirstVersion(_ path: BenchPath<Log>, _ renamings: [Renaming]) -> UInt64 {
+  private static func fingerprintOfFirstVersion(_ path: BenchPath, _ renamings: [Renaming]) -> UInt64 {
     renamings.reduce(.max) { least, renaming in
       var fingerprinter = Fingerprinter(renaming: renaming)
       fingerprinter.feed(path.cluster)
@@ -123,7 +123,7 @@ private struct Violations {
   /// Each broken invariant, with the first state that breaks it.
   var broken: [(id: String, state: Int)] = []
 
-  mutating func note(_ path: BenchPath<some BenchedLog>, _ state: Int) {
+  mutating func note(_ path: BenchPath, _ state: Int) {
     for law in path.history.broken where !broken.contains(where: { $0.id == law.id }) { broken.append((law.id, state)) }
     if path.model.tolerates(path) { within = within ?? state } else { beyond = beyond ?? state }
   }

@@ -1,3 +1,4 @@
+import LogContract
 import Primitives
 
 /// What clients, operators and faults may still do on the bench.
@@ -14,7 +15,7 @@ struct BenchEnvironment: Fingerprintable, Equatable, Sendable {
 
 /// One of a budget. Appends and reads say which, since the invariants follow each of them.
 enum BenchCost: Fingerprintable, Equatable, Sendable {
-  case append(BenchPayload)
+  case append(number: UInt8)
   case read(request: UInt64)
   case one(Budget)
 
@@ -28,14 +29,15 @@ enum BenchCost: Fingerprintable, Equatable, Sendable {
 
   func feed(into fingerprinter: inout Fingerprinter) {
     fingerprinter.feed(Int(budget.rawValue))
-    if case .append(let payload) = self { fingerprinter.feed(payload) }
+    if case .append(let number) = self { fingerprinter.feed(UInt64(number)) }
     if case .read(let request) = self { fingerprinter.feed(request) }
   }
 }
 
 /// The invariants of a log with their history variables.
-struct BenchChecker<Laws: LogLaws>: Fingerprintable, Equatable, Sendable {
-  var laws: Laws
+struct BenchChecker: Fingerprintable, Equatable, Sendable {
+  /// The protocol's `LogLaws`.
+  var laws: Erased
   var common = CommonLaws()
   /// What the last action broke; a path ends there. Part of the state: of two orders of the same actions, which lead to
   /// the same machines, one can break an invariant and the other none.

@@ -28,24 +28,24 @@ public struct BenchStep: Equatable, Sendable {
 }
 
 /// A path on the bench, told step by step.
-struct BenchTeller<Log: BenchedLog> {
-  typealias M = Log.M
-
+struct BenchTeller {
   /// Without reductions, so that every action can be taken.
-  private(set) var path: BenchPath<Log>
+  private(set) var path: BenchPath
   private(set) var steps: [BenchStep] = []
 
-  init(from path: BenchPath<Log>) { self.path = path }
+  init(from path: BenchPath) { self.path = path }
 
-  init(_ log: Log, limits: Budgets) { self.init(from: BenchRules(log, limits: limits, reductions: .none).origin()) }
+  init(_ log: any BenchedLog, limits: Budgets) {
+    self.init(from: BenchRules(log, limits: limits, reductions: .none).origin())
+  }
 
-  var rules: BenchRules<Log> { path.model }
-  var cluster: Cluster<M> { path.cluster }
-  var choices: [Action<M>] { path.choices.map { $0.action } }
-  var picture: LogPicture { rules.log.picture(of: cluster, path.history.laws) }
+  var rules: BenchRules { path.model }
+  var cluster: Cluster<Replica> { path.cluster }
+  var choices: [Action<Replica>] { path.choices.map { $0.action } }
+  var picture: LogPicture { rules.log.picture(among: cluster, path.history.laws) }
 
   /// A path that begins behind what was told so far.
-  func start(with reductions: Reductions, lateAnswers: Int? = nil) -> BenchPath<Log> {
+  func start(with reductions: Reductions, lateAnswers: Int? = nil) -> BenchPath {
     let model = BenchRules(rules.log, limits: rules.limits, reductions: reductions, lateAnswers: lateAnswers)
     return Path(model, from: cluster, path.environment, path.history)
   }
@@ -69,18 +69,18 @@ struct BenchTeller<Log: BenchedLog> {
   }
 
   /// An action that may come next, as the step that it would be.
-  func words(for action: Action<M>) -> String { shape(of: action, cluster, isLost: false).words }
+  func words(for action: Action<Replica>) -> String { shape(of: action, cluster, isLost: false).words }
 
-  private func shape(of action: Action<M>, _ before: Cluster<M>, isLost: Bool) -> BenchStep.Shape {
+  private func shape(of action: Action<Replica>, _ before: Cluster<Replica>, isLost: Bool) -> BenchStep.Shape {
     let log = rules.log
     switch action {
     case .deliver(let id): return arrow(before[id], isLost: isLost)
     case .drop(let id): return arrow(before[id], isLost: true)
     case .duplicate(let id): return note(before[id]?.from, "sends once more: \(words(before[id]))")
-    case .fire(let machine, let timer): return note(machine, log.words(for: timer))
-    case .choose(let machine, let token, let option): return note(machine, "\(log.words(for: token)): \(option)")
+    case .fire(let machine, let timer): return note(machine, log.words(forTimer: timer))
+    case .choose(let machine, let token, let option): return note(machine, "\(log.words(forTimer: token)): \(option)")
     case .completeWrite(let machine):
-      return note(machine, before[machine].pendingWrites.first.map { "synced \(log.words(for: $0))" } ?? "synced")
+      return note(machine, before[machine].pendingWrites.first.map { "synced \(log.words(forWrite: $0))" } ?? "synced")
     case .crash(let machine, let fate): return note(machine, words(fate))
     case .restart(let machine): return note(machine, "restarts")
     case .pause(let machine): return note(machine, "pauses")
@@ -89,7 +89,7 @@ struct BenchTeller<Log: BenchedLog> {
     case .accept(let machine): return note(machine, "accepts work again")
     case .sever(let from, let to): return note(from, "link to \(log.name(of: to)) is cut")
     case .heal(let from, let to): return note(from, "link to \(log.name(of: to)) is back")
-    case .invoke(let machine, let operation): return note(machine, log.words(for: operation))
+    case .invoke(let machine, let operation): return note(machine, log.words(forOperation: operation))
     }
   }
 
@@ -101,9 +101,11 @@ struct BenchTeller<Log: BenchedLog> {
     .note(at: machine.map { rules.log.name(of: $0) } ?? "", label: label)
   }
 
-  private func words(_ envelope: Envelope<M>?) -> String { envelope.map { rules.log.words(for: $0.message) } ?? "" }
+  private func words(_ envelope: Envelope<Replica>?) -> String {
+    envelope.map { rules.log.words(forMessage: $0.message) } ?? ""
+  }
 
-  private func arrow(_ envelope: Envelope<M>?, isLost: Bool) -> BenchStep.Shape {
+  private func arrow(_ envelope: Envelope<Replica>?, isLost: Bool) -> BenchStep.Shape {
     guard let envelope else { return .note(at: "", label: "") }
     let (from, to) = (rules.log.name(of: envelope.from), rules.log.name(of: envelope.to))
     let label = words(envelope)
@@ -120,7 +122,7 @@ struct BenchTeller<Log: BenchedLog> {
 
   // MARK: Observations
 
-  private func observations(_ events: [Event<M>]) -> [String] {
+  private func observations(_ events: [Event<Replica>]) -> [String] {
     events.compactMap { event in
       guard case .observed(let machine, .log(let observation)) = event else { return nil }
       return words(observation, at: rules.log.name(of: machine))

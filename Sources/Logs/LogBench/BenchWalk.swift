@@ -12,7 +12,7 @@ struct BenchWalk: Sendable {
   let isWithinTolerance: Bool
   let hasAcknowledged: Bool
 
-  init(from start: BenchPath<some BenchedLog>, seed: UInt64) {
+  init(from start: BenchPath, seed: UInt64) {
     var path = start
     var walk = RandomWalk(using: SeededGenerator(seed: seed).fork(label: "bench"))
     walk.extend(&path, upTo: 400)
@@ -22,9 +22,9 @@ struct BenchWalk: Sendable {
 }
 
 /// Many random schedules, each from its own seed.
-struct BenchWalks<Log: BenchedLog> {
+struct BenchWalks {
   /// What has happened before each of them.
-  let prologue: BenchTeller<Log>
+  let prologue: BenchTeller
   let firstSeed: UInt64
   let count: Int
 

@@ -1,6 +1,7 @@
 public import ClusterModel
 public import LogContract
 public import LogPictures
+public import LogViews
 public import MachineContract
 public import Primitives
 
@@ -9,9 +10,9 @@ public import Primitives
 ///
 /// The bench asks machines directly (`LogOperation`), with no client machine in between; a client's hop is a delay that
 /// the answers' order does not depend on. Everything here depends on the state alone, so that a path can be replayed.
-public protocol BenchedLog: Sendable {
+public protocol BenchedLog: AnyBenchedLog, ReplicaGroup where M.Operation: LogOperation {
   associatedtype Configuration: LogConfiguration
-  associatedtype M: Machine where M.Operation: LogOperation, M.Operation.Payload == BenchPayload
+  associatedtype M
   associatedtype Laws: LogLaws where Laws.M == M
 
   /// As the command line and graph files name it: `virtual_log`.
@@ -42,29 +43,29 @@ public protocol BenchedLog: Sendable {
   var interchangeable: Int { get }
 
   /// Where an append can have an effect now. Elsewhere it would be turned away.
-  func appendTargets(in cluster: Cluster<M>) -> [MachineID]
+  func appendTargets(in cluster: ClusterView<M>) -> [MachineID]
 
   /// Where a linearizable read can have an effect now.
-  func readTargets(in cluster: Cluster<M>) -> [MachineID]
+  func readTargets(in cluster: ClusterView<M>) -> [MachineID]
 
   /// What whoever runs the system may ask now, beside appends and reads. Where nothing bounds a request, the state has
   /// to: it is offered only as long as it changes something.
-  func requests(in cluster: Cluster<M>) -> [BenchRequest<M>]
+  func requests(in cluster: ClusterView<M>) -> [BenchRequest<M>]
 
   /// When a timer that is armed may fire in a search.
-  func allowance(for timer: M.Timer, of machine: MachineID, in cluster: Cluster<M>) -> TimerAllowance
+  func allowance(for timer: M.Timer, of machine: MachineID, in cluster: ClusterView<M>) -> TimerAllowance
 
   /// Feeds all that targets, requests and allowances read of a slot, beside whether it runs. By default, everything.
-  func feedRead(of slot: Slot<M>, into view: inout Fingerprinter)
+  func feedRead(of slot: SlotView<M>, into view: inout Fingerprinter)
 
   /// What they read of the messages in flight, as in `Model.classes`. By default, nothing.
-  func classes(of envelope: Envelope<M>) -> UInt64
+  func classes(of envelope: Envelope<Replica>) -> UInt64
 
   /// Whether a message is what its receiver has asked for. `--late-answers` bounds those.
   func isAnswer(_ message: M.Message) -> Bool
 
   /// Who puts appends in their order now; nil where nobody does.
-  func orderer(in cluster: Cluster<M>) -> MachineID?
+  func orderer(in cluster: ClusterView<M>) -> MachineID?
 
   /// Whether a machine takes part in every append, or stores what others could store in its place: not one of a control
   /// plane, a learner or a client.
@@ -92,20 +93,29 @@ public protocol BenchedLog: Sendable {
   func words(for timer: M.Timer) -> String
   func words(for write: M.Write) -> String
   func words(for operation: M.Operation) -> String
-  func picture(of cluster: Cluster<M>, _ laws: Laws) -> LogPicture
+  func picture(of cluster: ClusterView<M>, _ laws: Laws) -> LogPicture
 }
 
 extension BenchedLog {
   public static func inTime(_ configuration: Configuration, clients: Int) -> Self {
     Self(configuration, clients: clients, spares: 0)
   }
-  public func feedRead(of slot: Slot<M>, into view: inout Fingerprinter) { view.feed(slot) }
-  public func classes(of envelope: Envelope<M>) -> UInt64 { 0 }
-  public func orderer(in cluster: Cluster<M>) -> MachineID? { appendTargets(in: cluster).first }
+  public func feedRead(of slot: SlotView<M>, into view: inout Fingerprinter) { view.feed(slot) }
+  public func classes(of envelope: Envelope<Replica>) -> UInt64 { 0 }
+  public func orderer(in cluster: ClusterView<M>) -> MachineID? { appendTargets(in: cluster).first }
   public func isPeer(_ machine: MachineID) -> Bool { true }
   public func zone(of machine: MachineID) -> Int? { isPeer(machine) ? machine.index % 3 : 0 }
   public var batchingWait: SimDuration { .zero }
   public var numbersAppends: Bool { false }
+}
+
+// The bench has no client machines, and shows a log by its picture.
+extension BenchedLog {
+  public static func wrap(_ message: LogMessage<Payload>) -> M.Message { preconditionFailure("no client has sent it") }
+  public static func unwrap(_ message: M.Message) -> LogMessage<Payload>? { nil }
+  public static func payloads(in machine: M) -> [Payload] { [] }
+  public static func payloads(on disk: M.Store) -> [Payload] { [] }
+  public static func status(of machine: M, on disk: M.Store) -> String? { nil }
 }
 
 /// Something that whoever runs the system may ask of a machine.

@@ -1,4 +1,4 @@
-public import ClusterModel
+public import LogViews
 public import MachineContract
 public import Primitives
 
@@ -151,7 +151,7 @@ public struct CommonLaws: Equatable, Sendable {
   // MARK: What stands
 
   /// C1, C3 and C4, after an action that the protocol's own laws have judged.
-  public mutating func judge<Laws: LogLaws>(_ laws: Laws, _ cluster: Cluster<Laws.M>) -> [LawViolation] {
+  public mutating func judge<Laws: LogLaws>(_ laws: Laws, _ cluster: ClusterView<Laws.M>) -> [LawViolation] {
     var broken: [LawViolation] = []
     for append in appends {
       guard let append, append.index > 0 || append.isUnplaced, !laws.stands(append.entry, at: append.index, in: cluster)

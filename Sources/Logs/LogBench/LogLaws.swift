@@ -1,4 +1,6 @@
 public import ClusterModel
+public import LogContract
+public import LogViews
 public import MachineContract
 public import Primitives
 
@@ -15,7 +17,7 @@ public protocol LogLaws: Fingerprintable, Equatable, Sendable {
   ///
   /// - Parameter cluster: as it is after the action.
   /// - Returns: what is broken now. A law of the state may be told again after every action.
-  mutating func judge(_ events: [Event<M>], _ cluster: Cluster<M>) -> [LawViolation]
+  mutating func judge(_ events: [Event<Replica>], _ cluster: ClusterView<M>) -> [LawViolation]
 
   /// Told before the action in which a client asks for a linearizable read is judged. By default, nothing is done.
   mutating func readAsked(_ request: UInt64)
@@ -23,32 +25,32 @@ public protocol LogLaws: Fingerprintable, Equatable, Sendable {
   /// C1: whether an acknowledged entry stands at its position in the log that the newest configuration defines, and can
   /// be read from machines that are up or can come up again. The position is 0 for an entry that was acknowledged
   /// without one.
-  func stands(_ entry: UInt64, at index: UInt64, in cluster: Cluster<M>) -> Bool
+  func stands(_ entry: UInt64, at index: UInt64, in cluster: ClusterView<M>) -> Bool
 
   /// C4: the committed tail as somebody who sees every machine tells it: the last committed position, 0 for none.
-  func committedTail(of cluster: Cluster<M>) -> UInt64
+  func committedTail(of cluster: ClusterView<M>) -> UInt64
 
   /// C3: the first committed position up to this one that no reader can be given any more, whichever of the machines
   /// that the protocol has readers go to come up again; nil where there is none. Positions that nothing was ever
   /// written at are no holes, nor are those that were trimmed.
-  func hole(upTo tail: UInt64, in cluster: Cluster<M>) -> UInt64?
+  func hole(upTo tail: UInt64, in cluster: ClusterView<M>) -> UInt64?
 
   /// Whether the protocol took a last resort, after which it no longer claims to survive the loss of unsynced writes.
   var hasGivenUpUnsyncedWrites: Bool { get }
 
   /// Whether `judge` looks at an event. A search shows it only these and the observations. By default, all.
-  func reads(_ event: Event<M>) -> Bool
+  func reads(_ event: Event<Replica>) -> Bool
 
   /// Feeds all that the invariants read of a slot: a search checks them once for slots that agree in it. By default,
   /// everything. They read neither links nor messages in flight.
-  func feedRead(of slot: Slot<M>, into view: inout Fingerprinter)
+  func feedRead(of slot: SlotView<M>, into view: inout Fingerprinter)
 }
 
 extension LogLaws {
   public mutating func readAsked(_ request: UInt64) {}
   public var hasGivenUpUnsyncedWrites: Bool { false }
-  public func reads(_ event: Event<M>) -> Bool { true }
-  public func feedRead(of slot: Slot<M>, into view: inout Fingerprinter) { view.feed(slot) }
+  public func reads(_ event: Event<Replica>) -> Bool { true }
+  public func feedRead(of slot: SlotView<M>, into view: inout Fingerprinter) { view.feed(slot) }
 }
 
 /// A law that an execution broke.

@@ -1,9 +1,10 @@
 public import Primitives
 
-/// A value of any type behind one reference, copied on write. It compares and fingerprints as the value does.
+/// A value of any type behind one reference, copied on write. It compares, fingerprints and prints as the value
+/// does.
 ///
 /// An existential would do the same through unspecialised code, and need a dynamic cast to give the value back.
-public struct Erased: LogPayload {
+public struct Erased: LogPayload, CustomStringConvertible {
   /// Written to by its only holder alone, which is what makes it safe to send.
   @usableFromInline class AnyBox: @unchecked Sendable {
     // Closures, because they are specialised where a value is erased. The methods of a generic class never are.
@@ -14,6 +15,8 @@ public struct Erased: LogPayload {
       self.feed = feed
       self.isEqual = isEqual
     }
+
+    var description: String { preconditionFailure("overridden") }
   }
 
   /// `Value` is unconstrained: for each constraint, the first use of a type would search all conformances.
@@ -23,9 +26,13 @@ public struct Erased: LogPayload {
     init(_ value: Value) where Value: Erasable {
       self.value = value
       super.init(
-        feed: { $0[as: Value.self].feed(into: &$1) },
-        isEqual: { $1.holds(Value.self) && $0[as: Value.self] == $1[as: Value.self] })
+        feed: { Erased.feed(&$0.box(of: Value.self).value, into: &$1) },
+        isEqual: {
+          $1.holds(Value.self) && Erased.areEqual(&$0.box(of: Value.self).value, &$1.box(of: Value.self).value)
+        })
     }
+
+    override var description: String { "\(value)" }
   }
 
   @usableFromInline var box: AnyBox
@@ -46,11 +53,23 @@ public struct Erased: LogPayload {
     }
   }
 
+  public var description: String { box.description }
+
   public func feed(into fingerprinter: inout Fingerprinter) { box.feed(self, &fingerprinter) }
 
   public static func == (left: Erased, right: Erased) -> Bool {
     left.box === right.box || left.box.isEqual(left, right)
   }
+
+  // These two write nothing. Only `inout` keeps the compiler from copying the value out of its box first.
+
+  @inline(never)
+  private static func feed(_ value: inout some Erasable, into fingerprinter: inout Fingerprinter) {
+    value.feed(into: &fingerprinter)
+  }
+
+  @inline(never)
+  private static func areEqual<Value: Erasable>(_ left: inout Value, _ right: inout Value) -> Bool { left == right }
 
   private func box<Value: Erasable>(of type: Value.Type) -> Box<Value> {
     precondition(holds(type), "a value is read as the type that was erased")

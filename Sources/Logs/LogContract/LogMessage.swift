@@ -3,6 +3,9 @@ public import Primitives
 /// What a log can carry: an equatable value with an identity that its sender chose.
 public protocol LogPayload: Fingerprintable, Equatable, Sendable {}
 
+/// What the protocols store. It is one type for all their users, so each protocol is compiled once, in its own target.
+public typealias Payload = Erased
+
 /// The client side of every replicated log, whatever protocol stands behind it.
 ///
 /// Positions count from 1; `index` of a protocol that numbers differently is mapped by its replicas. They have gaps

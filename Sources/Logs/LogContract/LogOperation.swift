@@ -3,7 +3,6 @@ public import Primitives
 /// What the outside may ask of the machines of a log with no client machine in between, whatever the protocol. Answers
 /// are observations. A protocol adds operations of its own, as those of whoever runs the system.
 public protocol LogOperation: Fingerprintable, Equatable, Sendable {
-  associatedtype Payload: LogPayload
   /// Appends, once; an answer that never comes leaves the outcome unknown.
   static func append(request: UInt64, _ payload: Payload) -> Self
   /// A linearizable read of everything from a client's position to the committed tail.

@@ -1,16 +1,22 @@
 public import MachineContract
 public import Primitives
 
-/// A machine of any replicated log, with entries of any type: what a graph runs on, and what holds the loglets of a
-/// virtual log.
+/// A machine of any replicated log, with entries of any type: what graphs and the bench run on, and what holds the
+/// loglets of a virtual log.
 ///
-/// Neither is compiled against a protocol, and a protocol is compiled once for both. Which protocol it is stays the
-/// same over a run and is left out of fingerprints.
+/// The kernel is specialized for this type, not for each protocol. Which protocol it is stays the same over a run and
+/// is left out of fingerprints.
 public struct Replica: Machine {
   public enum Message: Erasable {
     case client(LogMessage<Erased>)
     /// Among the machines of one log.
     case peer(Erased)
+
+    /// Precondition: it is a message of this type among the machines of one log.
+    public subscript<Content: Erasable>(as type: Content.Type) -> Content {
+      guard case .peer(let message) = self else { preconditionFailure("a client's message has no protocol") }
+      return message[as: type]
+    }
 
     public func feed(into fingerprinter: inout Fingerprinter) {
       switch self {
@@ -28,11 +34,7 @@ public struct Replica: Machine {
     public static func == (left: Self, right: Self) -> Bool { left.disk == right.disk }
   }
 
-  /// A replica is asked by messages alone: no value of this type exists.
-  public enum Operation: Erasable {
-    public func feed(into fingerprinter: inout Fingerprinter) {}
-  }
-
+  public typealias Operation = Erased
   public typealias Timer = ErasedTimer<SixteenBytes>
   public typealias Write = Erased
 

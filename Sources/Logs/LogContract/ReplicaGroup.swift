@@ -3,7 +3,6 @@ import Primitives
 
 /// The machines of one log, placed and configured, and what a `Replica` has to know of their protocol.
 public protocol ReplicaGroup: AnyReplicaGroup {
-  /// The protocol's machine, with `Erased` as its payload.
   associatedtype M: Machine
 
   /// Every machine with its disk, by number: somebody orders, and the log is empty.
@@ -46,7 +45,8 @@ extension ReplicaGroup {
         case .client(let message): wrap(message)
         case .peer(let message): message[as: M.Message.self]
         }
-      }, timer: { $0[as: M.Timer.self] }, write: { $0[as: M.Write.self] }, operation: absurd)
+      }, timer: { $0[as: M.Timer.self] }, write: { $0[as: M.Write.self] },
+      operation: { $0[as: M.Operation.self] })
     let spare = out.workspace.firstIndex { $0.holds(Spare<M>.self) } ?? out.workspace.count
     if spare == out.workspace.count { out.workspace.append(Erased(Spare<M>())) }
     // Taken out of the workspace meanwhile, because `out` is written to.
@@ -79,8 +79,6 @@ extension ReplicaGroup {
   private static func erase(_ message: M.Message) -> Replica.Message {
     if let answer = unwrap(message) { .client(answer) } else { .peer(Erased(message)) }
   }
-
-  private static func absurd(_ operation: Replica.Operation) -> M.Operation {}
 }
 
 /// An outbox between steps. It is empty then, so all are alike.

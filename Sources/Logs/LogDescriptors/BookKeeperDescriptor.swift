@@ -2,13 +2,14 @@ import BookKeeperLog
 import ClusterModel
 import LogContract
 import LogPictures
+import LogViews
 import MachineContract
 import Primitives
 import VirtualLog
 
 /// Bookies, their metadata store, and two brokers: one owns the topic, the other takes it over.
 struct BookKeeperDescriptor: LogDescriptor {
-  typealias M = BookKeeperMachine<Erased>
+  typealias M = BookKeeperMachine
 
   /// A session, 400 ms, and the repeats of a takeover or two audits of auto-recovery.
   static let settlingTime = SimDuration.seconds(2)
@@ -26,7 +27,9 @@ struct BookKeeperDescriptor: LogDescriptor {
     if case .client(let message) = message { message } else { nil }
   }
 
-  func snapshot(of cluster: Cluster<M>, committed: CommittedHistory, word: @escaping (Erased) -> String) -> LogPicture {
+  func snapshot(of cluster: ClusterView<M>, committed: CommittedHistory, word: @escaping (Erased) -> String)
+    -> LogPicture
+  {
     BookKeeperPicture(group, of: cluster, word: word).picture { ledger in
       committed.last(inSegment: UInt64(ledger)).map { EntryID($0 & 0xFFFF_FFFF) - 1 } ?? -1
     }
@@ -77,7 +80,7 @@ extension BookKeeperMachine {
   fileprivate var isWriter: Bool { if case .broker(let broker) = self { broker.writer != nil } else { false } }
 }
 
-extension BookieStore<Erased> {
+extension BookieStore {
   fileprivate var copies: [StoredCopy] {
     ledgers.flatMap { held in held.entries.map { (observedIndex(held.ledger, $0.id), $0.payload) } }
   }
@@ -86,7 +89,7 @@ extension BookieStore<Erased> {
 // MARK: - Status
 
 extension Bookie {
-  fileprivate func words(_ disk: BookieStore<Payload>) -> String {
+  fileprivate func words(_ disk: BookieStore) -> String {
     guard journal.hasCookie else { return "a new disk, out of service" }
     let ledgers = journal.ledgers.map { held in
       let entries = held.entries.last.map { "0..\($0.id)" } ?? "-"

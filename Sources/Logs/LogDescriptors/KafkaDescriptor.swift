@@ -2,6 +2,7 @@ import ClusterModel
 import KafkaLog
 import LogContract
 import LogPictures
+import LogViews
 import MachineContract
 import Primitives
 import Quorums
@@ -9,7 +10,7 @@ import VirtualLog
 
 /// The brokers of one partition and their controller.
 struct KafkaDescriptor: LogDescriptor {
-  typealias M = KafkaMachine<Erased>
+  typealias M = KafkaMachine
 
   /// A broker's session, 9 s, and the heartbeat with which it is noticed.
   static let settlingTime = SimDuration.seconds(15)
@@ -29,7 +30,9 @@ struct KafkaDescriptor: LogDescriptor {
     if case .client(let message) = message { message } else { nil }
   }
 
-  func snapshot(of cluster: Cluster<M>, committed: CommittedHistory, word: @escaping (Erased) -> String) -> LogPicture {
+  func snapshot(of cluster: ClusterView<M>, committed: CommittedHistory, word: @escaping (Erased) -> String)
+    -> LogPicture
+  {
     KafkaPicture(group, of: cluster, word: word).picture(committed: committed.last)
   }
 
@@ -78,7 +81,7 @@ extension KafkaDescriptor: LogletHost {
 // MARK: - Status
 
 extension KafkaBroker {
-  fileprivate func words(_ disk: KafkaBrokerStore<Payload>) -> String {
+  fileprivate func words(_ disk: KafkaBrokerStore) -> String {
     "\(role) high watermark \(highWatermark) end \(log.endOffset)" + durable(disk.log.endOffset, of: log.endOffset)
   }
 

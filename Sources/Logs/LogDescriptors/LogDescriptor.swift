@@ -1,6 +1,7 @@
-public import ClusterModel
+import ClusterModel
 public import LogContract
 public import LogPictures
+public import LogViews
 public import Primitives
 public import ProgressGraph
 import Quorums
@@ -19,7 +20,8 @@ public protocol LogDescriptor: ReplicaGroup {
   /// - Parameters:
   ///   - committed: what its machines have called committed so far.
   ///   - word: what a cell says of a payload.
-  func snapshot(of cluster: Cluster<M>, committed: CommittedHistory, word: @escaping (Erased) -> String) -> LogPicture
+  func snapshot(of cluster: ClusterView<M>, committed: CommittedHistory, word: @escaping (Erased) -> String)
+    -> LogPicture
 
   /// What one of its machines says to another, in a few words.
   func words(for message: M.Message) -> String

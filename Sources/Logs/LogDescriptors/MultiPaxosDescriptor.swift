@@ -1,6 +1,7 @@
 import ClusterModel
 import LogContract
 import LogPictures
+import LogViews
 import MachineContract
 import MultiPaxosLog
 import Primitives
@@ -8,7 +9,7 @@ import VirtualLog
 
 /// Safekeepers, a compute, pageservers and the storage controller.
 struct MultiPaxosDescriptor: LogDescriptor {
-  typealias M = MultiPaxosMachine<Erased>
+  typealias M = MultiPaxosMachine
 
   /// Three stages of a compute's start, each of which may have to be asked for again after a second.
   static let settlingTime = SimDuration.seconds(4)
@@ -35,7 +36,9 @@ struct MultiPaxosDescriptor: LogDescriptor {
     if case .client(let message) = message { message } else { nil }
   }
 
-  func snapshot(of cluster: Cluster<M>, committed: CommittedHistory, word: @escaping (Erased) -> String) -> LogPicture {
+  func snapshot(of cluster: ClusterView<M>, committed: CommittedHistory, word: @escaping (Erased) -> String)
+    -> LogPicture
+  {
     MultiPaxosPicture(group, of: cluster, word: word).picture(committed: committed.last)
   }
 
@@ -66,7 +69,7 @@ extension MultiPaxosDescriptor: LogletHost {
   }
 }
 
-extension MultiPaxosWal<Erased> {
+extension MultiPaxosWal {
   fileprivate var payloads: [Erased] { records(from: start, to: end).map(\.payload) }
   fileprivate var copies: [StoredCopy] { numbered(payloads, from: start) }
 }
@@ -75,7 +78,7 @@ extension MultiPaxosWal<Erased> {
 
 extension MultiPaxosMachine {
   /// Positions are told as the last one, so that they can be compared with the other protocols'.
-  fileprivate func words(_ disk: MultiPaxosStore<Payload>) -> String {
+  fileprivate func words(_ disk: MultiPaxosStore) -> String {
     switch self {
     case .safekeeper(let safekeeper):
       let last = safekeeper.wal.end - 1

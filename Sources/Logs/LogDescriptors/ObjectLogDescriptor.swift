@@ -1,13 +1,14 @@
 import ClusterModel
 import LogContract
 import LogPictures
+import LogViews
 import MachineContract
 import ObjectLog
 import Primitives
 
 /// Brokers that are all alike, the object store, and the metadata service.
 struct ObjectLogDescriptor: LogDescriptor {
-  typealias M = ObjectMachine<Erased>
+  typealias M = ObjectMachine
 
   /// Nobody is elected, so there is nothing to settle.
   static let settlingTime = SimDuration.zero
@@ -33,7 +34,9 @@ struct ObjectLogDescriptor: LogDescriptor {
     if case .objects(let objects) = disk { objects.values.flatMap { $0.entries.map(\.payload) } } else { [] }
   }
 
-  func snapshot(of cluster: Cluster<M>, committed: CommittedHistory, word: @escaping (Erased) -> String) -> LogPicture {
+  func snapshot(of cluster: ClusterView<M>, committed: CommittedHistory, word: @escaping (Erased) -> String)
+    -> LogPicture
+  {
     ObjectPicture(group, of: cluster, word: word).picture()
   }
 

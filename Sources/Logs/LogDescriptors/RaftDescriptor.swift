@@ -1,6 +1,7 @@
 import ClusterModel
 import LogContract
 import LogPictures
+import LogViews
 import MachineContract
 import Primitives
 import RaftLog
@@ -8,7 +9,7 @@ import VirtualLog
 
 /// Servers, the first of them their leader.
 struct RaftDescriptor: LogDescriptor {
-  typealias M = RaftMachine<Erased>
+  typealias M = RaftMachine
 
   /// An election time-out, at most 300 ms.
   static let settlingTime = SimDuration.milliseconds(500)
@@ -34,7 +35,9 @@ struct RaftDescriptor: LogDescriptor {
     if case .client(let message) = message { message } else { nil }
   }
 
-  func snapshot(of cluster: Cluster<M>, committed: CommittedHistory, word: @escaping (Erased) -> String) -> LogPicture {
+  func snapshot(of cluster: ClusterView<M>, committed: CommittedHistory, word: @escaping (Erased) -> String)
+    -> LogPicture
+  {
     RaftPicture(configuration, of: cluster, word: word)
       .picture(committed: committed.last, membership: nil, agreement: committed.agreement(with:))
   }
@@ -79,7 +82,7 @@ extension RaftDescriptor: LogletHost {
 // MARK: - Status
 
 extension RaftMachine {
-  fileprivate func words(_ disk: RaftStore<Payload>) -> String {
+  fileprivate func words(_ disk: RaftStore) -> String {
     let role =
       switch role {
       case .follower: "follower"

@@ -1,13 +1,14 @@
 import ClusterModel
 import LogContract
 import LogPictures
+import LogViews
 import MachineContract
 import Primitives
 import SequencedLog
 
 /// Storage servers, two sequencers, the layout store, and two app servers that clients speak to.
 struct SequencedLogDescriptor: LogDescriptor {
-  typealias M = SequencedMachine<Erased>
+  typealias M = SequencedMachine
 
   /// It has no background activity: every timer belongs to a request that somebody waits for.
   static let settlingTime = SimDuration.zero
@@ -33,7 +34,9 @@ struct SequencedLogDescriptor: LogDescriptor {
     if case .storage(let disk) = disk { disk.log.cells.compactMap { $0.content?.payload } } else { [] }
   }
 
-  func snapshot(of cluster: Cluster<M>, committed: CommittedHistory, word: @escaping (Erased) -> String) -> LogPicture {
+  func snapshot(of cluster: ClusterView<M>, committed: CommittedHistory, word: @escaping (Erased) -> String)
+    -> LogPicture
+  {
     SequencedPicture(group, of: cluster, word: word).picture()
   }
 

@@ -1,13 +1,14 @@
 import ClusterModel
 import LogContract
 import LogPictures
+import LogViews
 import MachineContract
 import Primitives
 import VirtualLog
 
 /// App servers, LogServers, the MetaStore, and whatever else holds loglets.
 struct VirtualLogDescriptor: LogDescriptor {
-  typealias M = VirtualLogMachine<Erased>
+  typealias M = VirtualLogMachine
 
   /// A loglet that does not answer is replaced after half a second. The time of its host comes on top.
   static let settlingTime = SimDuration.seconds(2)
@@ -43,14 +44,16 @@ struct VirtualLogDescriptor: LogDescriptor {
     }
   }
 
-  private static func payload(of record: Erased) -> Erased? { record[as: LogletRecord<Erased>.self].entry?.payload }
+  private static func payload(of record: Erased) -> Erased? { record[as: LogletRecord.self].entry?.payload }
 
   static func wrap(_ message: LogMessage<Erased>) -> M.Message { .client(message) }
   static func unwrap(_ message: M.Message) -> LogMessage<Erased>? {
     if case .client(let message) = message { message } else { nil }
   }
 
-  func snapshot(of cluster: Cluster<M>, committed: CommittedHistory, word: @escaping (Erased) -> String) -> LogPicture {
+  func snapshot(of cluster: ClusterView<M>, committed: CommittedHistory, word: @escaping (Erased) -> String)
+    -> LogPicture
+  {
     let view = VirtualLogView(cluster: cluster, group: group)
     // A loglet in the log of another protocol announces nothing of its own.
     let shared = view.chain.segments.last { $0.loglet.home == .sharedLog }.map { segment in
@@ -75,7 +78,7 @@ extension LogServerStore {
 // MARK: - Status
 
 extension VirtualLogMachine {
-  fileprivate func words(_ disk: VirtualLogStore<Payload>) -> String {
+  fileprivate func words(_ disk: VirtualLogStore) -> String {
     switch self {
     case .appServer(let server):
       var parts = ["chain \(server.chain.version), applied \(server.learner.end)"]
@@ -100,7 +103,7 @@ extension VirtualLogMachine {
 }
 
 extension LogServer {
-  fileprivate func words(_ disk: VirtualLogStore<Payload>) -> String {
+  fileprivate func words(_ disk: VirtualLogStore) -> String {
     guard !memory.copies.isEmpty else { return "stores nothing" }
     return memory.copies.map { copy in
       let stored: UInt64 = if case .logServer(let disk) = disk { disk[copy.id]?.tail ?? 0 } else { copy.tail }

@@ -1,20 +1,21 @@
 public import BookKeeperLog
-public import ClusterModel
+import ClusterModel
 public import LogContract
+public import LogViews
 import Primitives
 import Quorums
 
 /// A topic's ledgers to be drawn: bookies by entries, one row for each ledger; then brokers,
 /// the metadata store, and auto-recovery.
-public struct BookKeeperPicture<Payload: LogPayload> {
+public struct BookKeeperPicture {
   private let group: BookKeeperGroup
-  private let cluster: Cluster<BookKeeperMachine<Payload>>
-  private let view: BookKeeperView<Payload>
+  private let cluster: ClusterView<BookKeeperMachine>
+  private let view: BookKeeperView
   private let word: (Payload) -> String
 
   /// - Parameter word: what a cell says of a payload.
   public init(
-    _ group: BookKeeperGroup, of cluster: Cluster<BookKeeperMachine<Payload>>, word: @escaping (Payload) -> String
+    _ group: BookKeeperGroup, of cluster: ClusterView<BookKeeperMachine>, word: @escaping (Payload) -> String
   ) {
     self.group = group
     self.cluster = cluster
@@ -84,7 +85,7 @@ public struct BookKeeperPicture<Payload: LogPayload> {
       machine: machine)
   }
 
-  private func words(for broker: Broker<Payload>) -> (role: String, facts: [String]) {
+  private func words(for broker: Broker) -> (role: String, facts: [String]) {
     switch broker.role {
     case .standby: ("standby", [])
     case .acquiring: ("acquiring", [])

@@ -1,4 +1,4 @@
-public import LogContract
+import LogContract
 public import MachineContract
 public import RaftLog
 
@@ -40,7 +40,7 @@ public struct CommittedHistory: Equatable, Sendable {
 
   /// The last index up to which a Raft log holds what was committed: two logs with an entry of one term at one index
   /// are equal up to there (§5.3).
-  public func agreement<Payload: LogPayload>(with log: RaftEntries<Payload>) -> UInt64 {
+  public func agreement(with log: RaftEntries) -> UInt64 {
     var index = min(last, log.lastIndex)
     while index > 0, log.term(at: index) != epoch(at: index) { index -= 1 }
     return index

@@ -1,21 +1,22 @@
-public import ClusterModel
+import ClusterModel
 public import KafkaLog
 public import LogContract
+public import LogViews
 import MachineContract
 import Primitives
 import Quorums
 
 /// A partition to be drawn: replicas by offsets, with the controller's view of them.
-public struct KafkaPicture<Payload: LogPayload> {
-  typealias M = KafkaMachine<Payload>
+public struct KafkaPicture {
+  typealias M = KafkaMachine
 
   private let group: KafkaGroup
-  private let cluster: Cluster<KafkaMachine<Payload>>
+  private let cluster: ClusterView<KafkaMachine>
   private let word: (Payload) -> String
 
   /// - Parameter word: what a cell says of a payload.
   public init(
-    _ group: KafkaGroup, of cluster: Cluster<KafkaMachine<Payload>>, word: @escaping (Payload) -> String
+    _ group: KafkaGroup, of cluster: ClusterView<KafkaMachine>, word: @escaping (Payload) -> String
   ) {
     self.group = group
     self.cluster = cluster
@@ -40,13 +41,13 @@ public struct KafkaPicture<Payload: LogPayload> {
     return LogPicture(rows: rows, facts: facts)
   }
 
-  private func row(_ slot: Slot<M>, _ position: Int, role: String) -> LogPicture.Row {
+  private func row(_ slot: SlotView<M>, _ position: Int, role: String) -> LogPicture.Row {
     LogPicture.Row(
       group.name(of: group.broker(at: position)), role: role, isUp: slot.status == .up, isPaused: slot.isPaused,
       machine: group.broker(at: position))
   }
 
-  private func row(of position: Int, _ view: KafkaView<Payload>) -> LogPicture.Row {
+  private func row(of position: Int, _ view: KafkaView) -> LogPicture.Row {
     let slot = cluster[group.broker(at: position)]
     var row = row(slot, position, role: role(of: view.up(position), view.image))
     let log = view.log(position)
@@ -68,12 +69,12 @@ public struct KafkaPicture<Payload: LogPayload> {
     return row
   }
 
-  private func storedRecords(_ slot: Slot<M>) -> KafkaRecords<Payload> {
+  private func storedRecords(_ slot: SlotView<M>) -> KafkaRecords {
     guard case .broker(let store) = slot.store else { return KafkaRecords() }
     return store.log
   }
 
-  private func role(of broker: KafkaBroker<Payload>?, _ image: KafkaImage) -> String {
+  private func role(of broker: KafkaBroker?, _ image: KafkaImage) -> String {
     guard let broker else { return "down" }
     let partition = broker.image.partition
     switch broker.status {
@@ -87,7 +88,7 @@ public struct KafkaPicture<Payload: LogPayload> {
     return partition.leader == nil ? "waiting e\(partition.leaderEpoch)" : "follower e\(partition.leaderEpoch)"
   }
 
-  private func controllerRow(_ view: KafkaView<Payload>) -> LogPicture.Row {
+  private func controllerRow(_ view: KafkaView) -> LogPicture.Row {
     let slot = cluster[group.controller]
     var row = LogPicture.Row(
       "controller", role: "controller", isUp: slot.status == .up, isPaused: slot.isPaused, machine: group.controller)

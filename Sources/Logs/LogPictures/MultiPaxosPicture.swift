@@ -1,19 +1,20 @@
-public import ClusterModel
+import ClusterModel
 public import LogContract
+public import LogViews
 import MachineContract
 public import MultiPaxosLog
 import Primitives
 import Quorums
 
 /// A timeline to be drawn: safekeepers by positions, with the computes that write and the pageservers that read.
-public struct MultiPaxosPicture<Payload: LogPayload> {
+public struct MultiPaxosPicture {
   private let group: MultiPaxosGroup
-  private let cluster: Cluster<MultiPaxosMachine<Payload>>
+  private let cluster: ClusterView<MultiPaxosMachine>
   private let word: (Payload) -> String
 
   /// - Parameter word: what a cell says of a payload.
   public init(
-    _ group: MultiPaxosGroup, of cluster: Cluster<MultiPaxosMachine<Payload>>, word: @escaping (Payload) -> String
+    _ group: MultiPaxosGroup, of cluster: ClusterView<MultiPaxosMachine>, word: @escaping (Payload) -> String
   ) {
     self.group = group
     self.cluster = cluster
@@ -30,13 +31,13 @@ public struct MultiPaxosPicture<Payload: LogPayload> {
     return LogPicture(rows: rows, facts: ["committed \(committed)", group.words(for: view.register)])
   }
 
-  private func row(_ machine: MachineID, role: String, _ view: MultiPaxosView<Payload>) -> LogPicture.Row {
+  private func row(_ machine: MachineID, role: String, _ view: MultiPaxosView) -> LogPicture.Row {
     let slot = view.cluster[machine]
     return LogPicture.Row(
       group.name(of: machine), role: role, isUp: slot.status == .up, isPaused: slot.isPaused, machine: machine)
   }
 
-  private func safekeeperRow(_ position: Int, _ view: MultiPaxosView<Payload>) -> LogPicture.Row {
+  private func safekeeperRow(_ position: Int, _ view: MultiPaxosView) -> LogPicture.Row {
     let machine = group.safekeeper(position)
     let store = view.cluster[machine].store
     let control = view.safekeeper(position)?.control ?? store.control
@@ -57,7 +58,7 @@ public struct MultiPaxosPicture<Payload: LogPayload> {
   }
 
   private func cells(
-    of wal: MultiPaxosWal<Payload>, committedBelow commitLsn: UInt64, _ isDurable: (UInt64) -> Bool
+    of wal: MultiPaxosWal, committedBelow commitLsn: UInt64, _ isDurable: (UInt64) -> Bool
   ) -> [LogPicture.Cell] {
     (wal.start..<wal.end).map { lsn in
       LogPicture.Cell(
@@ -66,7 +67,7 @@ public struct MultiPaxosPicture<Payload: LogPayload> {
     }
   }
 
-  private func computeRow(_ machine: MachineID, _ view: MultiPaxosView<Payload>) -> LogPicture.Row {
+  private func computeRow(_ machine: MachineID, _ view: MultiPaxosView) -> LogPicture.Row {
     guard let compute = view.compute(machine) else { return row(machine, role: "compute", view) }
     let role =
       switch compute.phase {
@@ -86,7 +87,7 @@ public struct MultiPaxosPicture<Payload: LogPayload> {
     return row
   }
 
-  private func pageserverRow(_ machine: MachineID, _ view: MultiPaxosView<Payload>) -> LogPicture.Row {
+  private func pageserverRow(_ machine: MachineID, _ view: MultiPaxosView) -> LogPicture.Row {
     var row = row(machine, role: "learner", view)
     guard view.cluster[machine].status == .up, case .pageserver(let pageserver) = view.cluster[machine].machine
     else { return row }
@@ -95,7 +96,7 @@ public struct MultiPaxosPicture<Payload: LogPayload> {
     return row
   }
 
-  private func controllerRow(_ view: MultiPaxosView<Payload>) -> LogPicture.Row {
+  private func controllerRow(_ view: MultiPaxosView) -> LogPicture.Row {
     var row = row(group.storageController, role: "configuration store", view)
     row.facts = [group.words(for: view.register)]
     if let stage = view.runningController?.stage { row.facts.append("\(stage)") }

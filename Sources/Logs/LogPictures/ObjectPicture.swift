@@ -1,21 +1,22 @@
-public import ClusterModel
+import ClusterModel
 public import LogContract
+public import LogViews
 public import ObjectLog
 import Primitives
 
 /// A log on object storage to be drawn: the pointers, the newest objects, the brokers. Where other logs have the epoch
 /// of a cell, this one has the number of its object.
-public struct ObjectPicture<Payload: LogPayload> {
+public struct ObjectPicture {
   private let group: ObjectGroup
-  private let cluster: Cluster<ObjectMachine<Payload>>
-  private let view: ObjectView<Payload>
+  private let cluster: ClusterView<ObjectMachine>
+  private let view: ObjectView
   private let word: (Payload) -> String
 
   /// Of objects with pointers, and of those without: a long log has one for every few entries.
   private static var mostRows: Int { 4 }
 
   /// - Parameter word: what a cell says of a payload.
-  public init(_ group: ObjectGroup, of cluster: Cluster<ObjectMachine<Payload>>, word: @escaping (Payload) -> String) {
+  public init(_ group: ObjectGroup, of cluster: ClusterView<ObjectMachine>, word: @escaping (Payload) -> String) {
     (self.group, self.cluster, view, self.word) = (group, cluster, ObjectView(group, cluster), word)
   }
 
@@ -67,7 +68,7 @@ public struct ObjectPicture<Payload: LogPayload> {
     group.brokers.first { broker(at: $0)?.isUploading(key) == true }
   }
 
-  private func broker(at machine: MachineID) -> Broker<Payload>? {
+  private func broker(at machine: MachineID) -> Broker? {
     if cluster[machine].status == .up, case .broker(let broker) = cluster[machine].machine { broker } else { nil }
   }
 

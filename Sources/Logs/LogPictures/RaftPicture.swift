@@ -1,18 +1,19 @@
-public import ClusterModel
+import ClusterModel
 public import LogContract
+public import LogViews
 public import Primitives
 import Quorums
 public import RaftLog
 
 /// A Raft group to be drawn: a row for each server.
-public struct RaftPicture<Payload: LogPayload> {
+public struct RaftPicture {
   private let configuration: RaftConfiguration
-  private let cluster: Cluster<RaftMachine<Payload>>
+  private let cluster: ClusterView<RaftMachine>
   private let word: (Payload) -> String
 
   /// - Parameter word: what a cell says of a payload.
   public init(
-    _ configuration: RaftConfiguration, of cluster: Cluster<RaftMachine<Payload>>, word: @escaping (Payload) -> String
+    _ configuration: RaftConfiguration, of cluster: ClusterView<RaftMachine>, word: @escaping (Payload) -> String
   ) {
     self.configuration = configuration
     self.cluster = cluster
@@ -24,7 +25,7 @@ public struct RaftPicture<Payload: LogPayload> {
   ///   - membership: the last one that was committed; nil for that of the start.
   ///   - agreement: how far a log holds what was committed.
   public func picture(
-    committed last: UInt64, membership: RaftMembership?, agreement: (RaftEntries<Payload>) -> UInt64
+    committed last: UInt64, membership: RaftMembership?, agreement: (RaftEntries) -> UInt64
   ) -> LogPicture {
     let members = membership ?? configuration.initialMembership
     return LogPicture(
@@ -32,7 +33,7 @@ public struct RaftPicture<Payload: LogPayload> {
       facts: ["committed \(last)", "members \(members.words)"])
   }
 
-  private func row(of machine: MachineID, _ agreement: (RaftEntries<Payload>) -> UInt64) -> LogPicture.Row {
+  private func row(of machine: MachineID, _ agreement: (RaftEntries) -> UInt64) -> LogPicture.Row {
     let slot = cluster[machine]
     let isUp = slot.status == .up
     let log = isUp ? slot.machine.log : slot.store.log
@@ -52,7 +53,7 @@ public struct RaftPicture<Payload: LogPayload> {
         + (isUp ? facts(of: slot.machine) : []), machine: machine)
   }
 
-  private func facts(of server: RaftMachine<Payload>) -> [String] {
+  private func facts(of server: RaftMachine) -> [String] {
     var facts = ["commit \(server.commitIndex)"]
     if server.isRetired { facts.append("disk replaced") }
     if !server.votes.isEmpty { facts.append("votes \(server.votes.serverNames)") }

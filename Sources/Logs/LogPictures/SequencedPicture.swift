@@ -1,19 +1,20 @@
-public import ClusterModel
+import ClusterModel
 public import LogContract
+public import LogViews
 import Primitives
 public import SequencedLog
 
 /// A sequenced log to be drawn: storage servers in the order of the layout, those outside of it, then who holds no
 /// entries.
-public struct SequencedPicture<Payload: LogPayload> {
+public struct SequencedPicture {
   private let group: SequencedGroup
-  private let cluster: Cluster<SequencedMachine<Payload>>
-  private let view: SequencedView<Payload>
+  private let cluster: ClusterView<SequencedMachine>
+  private let view: SequencedView
   private let word: (Payload) -> String
 
   /// - Parameter word: what a cell says of a payload.
   public init(
-    _ group: SequencedGroup, of cluster: Cluster<SequencedMachine<Payload>>, word: @escaping (Payload) -> String
+    _ group: SequencedGroup, of cluster: ClusterView<SequencedMachine>, word: @escaping (Payload) -> String
   ) {
     (self.group, self.cluster, view, self.word) = (group, cluster, SequencedView(group, cluster), word)
   }
@@ -42,7 +43,7 @@ public struct SequencedPicture<Payload: LogPayload> {
   }
 
   /// - Parameter decided: by position, up to the last one that is in use.
-  private func storageRow(_ server: Int, _ decided: [Content<Payload>?]) -> LogPicture.Row {
+  private func storageRow(_ server: Int, _ decided: [Content?]) -> LogPicture.Row {
     let slot = cluster[group.machine(server)]
     let (disk, durable) = (slot.disk(withUnsynced: true), slot.disk(withUnsynced: false))
     let isMember = view.layout.member(server).map { !view.isLost($0) } ?? false

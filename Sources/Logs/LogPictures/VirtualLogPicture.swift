@@ -1,18 +1,19 @@
-public import ClusterModel
+import ClusterModel
 public import LogContract
+public import LogViews
 import MachineContract
 import Primitives
 import Quorums
 public import VirtualLog
 
 /// A virtual log to be drawn: a row for each LogServer and loglet, one for each client, one for the MetaStore.
-public struct VirtualLogPicture<Payload: LogPayload> {
-  private let view: VirtualLogView<Payload>
+public struct VirtualLogPicture {
+  private let view: VirtualLogView
   private let word: (Payload) -> String
 
   /// - Parameter word: what a cell says of a payload.
   public init(
-    _ group: VirtualLogGroup, of cluster: Cluster<VirtualLogMachine<Payload>>, word: @escaping (Payload) -> String
+    _ group: VirtualLogGroup, of cluster: ClusterView<VirtualLogMachine>, word: @escaping (Payload) -> String
   ) {
     view = VirtualLogView(cluster: cluster, group: group)
     self.word = word
@@ -57,7 +58,7 @@ public struct VirtualLogPicture<Payload: LogPayload> {
   }
 
   /// A stripe has its entries where they stand in the whole.
-  private func cells(of copy: LogletCopy<Payload>, at server: Int) -> [LogPicture.Cell] {
+  private func cells(of copy: LogletCopy, at server: Int) -> [LogPicture.Cell] {
     let segment = view.chain.segment(of: copy.id.whole)
     let durable = view.durable(server)[copy.id]
     let end = segment.map { $0.stop.map { $0 - copy.start } ?? .max } ?? 0
@@ -112,7 +113,7 @@ public struct VirtualLogPicture<Payload: LogPayload> {
     return row(group.name(of: machine), machine, role: "client", facts: facts)
   }
 
-  private func words(for step: Reconfiguration<Payload>.Step) -> String {
+  private func words(for step: Reconfiguration.Step) -> String {
     switch step {
     case .sealing: "sealing"
     case .tails: "looking for the tail"

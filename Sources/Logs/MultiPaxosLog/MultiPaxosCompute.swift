@@ -1,4 +1,3 @@
-public import LogContract
 import MachineContract
 public import Primitives
 public import Quorums
@@ -10,8 +9,8 @@ public import Quorums
 ///
 /// Invariants: what belongs to one phase is empty in every other, so that two computes with the same future are equal;
 /// `term` only grows, so that no term is asked for twice in one life.
-public struct MultiPaxosCompute<Payload: LogPayload>: Equatable, Sendable {
-  typealias Out = Outbox<MultiPaxosMachine<Payload>>
+public struct MultiPaxosCompute: Equatable, Sendable {
+  typealias Out = Outbox<MultiPaxosMachine>
 
   public enum Phase: UInt8, Equatable, Sendable {
     case down
@@ -63,7 +62,7 @@ public struct MultiPaxosCompute<Payload: LogPayload>: Equatable, Sendable {
   public internal(set) var term: UInt64 = 0
   /// The last that it won since it was started; 0 for none.
   public internal(set) var lastWonTerm: UInt64 = 0
-  public internal(set) var image: MultiPaxosImage<Payload>?
+  public internal(set) var image: MultiPaxosImage?
   /// Of the image that is awaited; nil for whatever is there.
   var awaitedLsn: UInt64?
 
@@ -79,7 +78,7 @@ public struct MultiPaxosCompute<Payload: LogPayload>: Equatable, Sendable {
   // Elected.
   public internal(set) var history = MultiPaxosTermHistory()
   /// The own term's records, and those before that some safekeeper lacks, as far as they were fetched.
-  public internal(set) var buffer = MultiPaxosWal<Payload>()
+  public internal(set) var buffer = MultiPaxosWal()
   public internal(set) var commitLsn: UInt64 = 1
   /// What stands below every member has, and the database instead of the buffer; 1 without `trim`.
   public internal(set) var truncateLsn: UInt64 = 1
@@ -122,7 +121,7 @@ public struct MultiPaxosCompute<Payload: LogPayload>: Equatable, Sendable {
   public var isServing: Bool { phase == .elected && !isSyncing }
   public var termStartLsn: UInt64 { history.last.lsn }
 
-  mutating func step(_ input: Input<MultiPaxosMachine<Payload>>, into out: inout Out) {
+  mutating func step(_ input: Input<MultiPaxosMachine>, into out: inout Out) {
     switch input {
     case .start(let incarnation): onStart(incarnation, into: &out)
     case .message(let message, let sender): onMessage(message, from: sender, into: &out)
@@ -151,7 +150,7 @@ public struct MultiPaxosCompute<Payload: LogPayload>: Equatable, Sendable {
   }
 
   private mutating func onMessage(
-    _ message: MultiPaxosMessage<Payload>, from sender: MachineID, into out: inout Out
+    _ message: MultiPaxosMessage, from sender: MachineID, into out: inout Out
   ) {
     switch message {
     case .client(let message): onClient(message, from: sender, into: &out)
@@ -165,7 +164,7 @@ public struct MultiPaxosCompute<Payload: LogPayload>: Equatable, Sendable {
     }
   }
 
-  private mutating func onAnswer(_ message: MultiPaxosMessage<Payload>, at position: Int, into out: inout Out) {
+  private mutating func onAnswer(_ message: MultiPaxosMessage, at position: Int, into out: inout Out) {
     switch message {
     case .acceptorGreeting(let connection, let membership, let term):
       onGreeting(connection, membership, term: term, at: position, into: &out)
@@ -180,7 +179,7 @@ public struct MultiPaxosCompute<Payload: LogPayload>: Equatable, Sendable {
   }
 
   /// To every safekeeper that has a say.
-  func sendToMembers(_ message: MultiPaxosMessage<Payload>, into out: inout Out) {
+  func sendToMembers(_ message: MultiPaxosMessage, into out: inout Out) {
     for position in 0..<group.safekeeperCount where membership.everybody.contains(position) {
       out.send(message, to: group.safekeeper(position))
     }

@@ -1,4 +1,3 @@
-public import LogContract
 public import MachineContract
 public import Primitives
 
@@ -6,21 +5,21 @@ public import Primitives
 /// listed in this target's README.md.
 ///
 /// Owner: the driver that steps it. Each role is a value of its own; here they only get their inputs.
-public enum MultiPaxosMachine<Payload: LogPayload>: Machine {
-  public typealias Message = MultiPaxosMessage<Payload>
+public enum MultiPaxosMachine: Machine {
+  public typealias Message = MultiPaxosMessage
   public typealias Timer = MultiPaxosTimer
-  public typealias Write = MultiPaxosWrite<Payload>
-  public typealias Store = MultiPaxosStore<Payload>
-  public typealias Operation = MultiPaxosOperation<Payload>
+  public typealias Write = MultiPaxosWrite
+  public typealias Store = MultiPaxosStore
+  public typealias Operation = MultiPaxosOperation
 
   /// The proposer.
-  case compute(MultiPaxosCompute<Payload>)
+  case compute(MultiPaxosCompute)
   /// An acceptor.
-  case safekeeper(MultiPaxosSafekeeper<Payload>)
+  case safekeeper(MultiPaxosSafekeeper)
   /// A learner.
-  case pageserver(MultiPaxosPageserver<Payload>)
+  case pageserver(MultiPaxosPageserver)
   /// The register of configurations, and the driver of their changes.
-  case storageController(MultiPaxosStorageController<Payload>)
+  case storageController(MultiPaxosStorageController)
 
   public mutating func step(_ input: Input<Self>, into out: inout Outbox<Self>) {
     // Consumed, so that the machine is moved out and back: a copy of it would make each change copy an array.
@@ -101,7 +100,7 @@ extension MultiPaxosMachine {
       let id = MachineID(group.first.index + offset)
       var store = Store()
       if group.position(of: id) != nil {
-        store.control = MultiPaxosSafekeeper<Payload>.settledControl(of: id, in: group)
+        store.control = MultiPaxosSafekeeper.settledControl(of: id, in: group)
         return (.safekeeper(MultiPaxosSafekeeper(id: id, group: group, store: store).heard), store)
       }
       if group.isPageserver(id) { return (.pageserver(MultiPaxosPageserver(id: id, group: group)), store) }
@@ -109,7 +108,7 @@ extension MultiPaxosMachine {
       if id == group.storageController {
         return (.storageController(MultiPaxosStorageController(group: group, register: store.membership)), store)
       }
-      let compute = MultiPaxosCompute<Payload>(id: id, group: group, membership: store.membership)
+      let compute = MultiPaxosCompute(id: id, group: group, membership: store.membership)
       return (.compute(id == group.compute(0) ? compute.electedAtStart : compute), store)
     }
   }
@@ -124,7 +123,7 @@ extension MultiPaxosMachine {
         store.control.history = MultiPaxosTermHistory()
         return (.safekeeper(MultiPaxosSafekeeper(id: safekeeper.id, group: group, store: store).heard), store)
       case .compute(let compute):
-        let idle = MultiPaxosCompute<Payload>(id: compute.id, group: group, membership: store.membership)
+        let idle = MultiPaxosCompute(id: compute.id, group: group, membership: store.membership)
         return (.compute(idle), store)
       case .pageserver, .storageController:
         return (machine, store)

@@ -6,12 +6,12 @@ import Quorums
 ///
 /// What stands for a connection is `connection`, the incarnation of the compute: an answer to an earlier life of the
 /// same machine is told apart by it. Within one life no term is used twice.
-public enum MultiPaxosMessage<Payload: LogPayload>: Equatable, Sendable {
+public enum MultiPaxosMessage: Equatable, Sendable {
   // From a compute to safekeepers.
   case greeting(connection: UInt32, MultiPaxosMembership)
   case voteRequest(connection: UInt32, generation: UInt64, term: UInt64)
   case elected(MultiPaxosElected)
-  case append(MultiPaxosAppend<Payload>)
+  case append(MultiPaxosAppend)
   /// For WAL in `from..<to` that the compute lacks and another safekeeper needs.
   case fetch(term: UInt64, from: UInt64, to: UInt64)
 
@@ -19,21 +19,21 @@ public enum MultiPaxosMessage<Payload: LogPayload>: Equatable, Sendable {
   case acceptorGreeting(connection: UInt32, MultiPaxosMembership, term: UInt64)
   case voteResponse(MultiPaxosVote)
   case appendResponse(MultiPaxosAppendResponse)
-  case fetched(term: UInt64, from: UInt64, [MultiPaxosRecord<Payload>])
+  case fetched(term: UInt64, from: UInt64, [MultiPaxosRecord])
   /// Instead of what was fetched: it is gone, up to here.
   case trimmed(term: UInt64, below: UInt64)
 
   // Between learners and safekeepers.
   /// Everything readable from here on, now and as it becomes so.
   case getWal(from: UInt64)
-  case walChunk(from: UInt64, [MultiPaxosRecord<Payload>])
+  case walChunk(from: UInt64, [MultiPaxosRecord])
   /// This much is in the learner's object store.
   case feedback(uploadedLsn: UInt64)
 
   // Between a compute and pageservers.
   /// Nil: whatever is there. Otherwise the answer waits until that much is.
   case getBasebackup(connection: UInt32, lsn: UInt64?)
-  case basebackup(connection: UInt32, MultiPaxosImage<Payload>)
+  case basebackup(connection: UInt32, MultiPaxosImage)
 
   // Between the storage controller and safekeepers (RFC 035). A compute asks to pull as well, where WAL is gone.
   case confSwitch(MultiPaxosMembership)
@@ -44,7 +44,7 @@ public enum MultiPaxosMessage<Payload: LogPayload>: Equatable, Sendable {
   case pullTimeline(MultiPaxosMembership, from: MachineID)
   // Among safekeepers: only to seed a new member.
   case timelineRequest
-  case timeline(MultiPaxosTermHistory, MultiPaxosWal<Payload>)
+  case timeline(MultiPaxosTermHistory, MultiPaxosWal)
 
   case client(LogMessage<Payload>)
 }
@@ -69,11 +69,11 @@ public struct MultiPaxosElected: Equatable, Sendable {
 }
 
 /// WAL at `beginLsn`, or only the news of what is committed.
-public struct MultiPaxosAppend<Payload: LogPayload>: Equatable, Sendable {
+public struct MultiPaxosAppend: Equatable, Sendable {
   public var generation: UInt64
   public var term: UInt64
   public var beginLsn: UInt64
-  public var records: [MultiPaxosRecord<Payload>]
+  public var records: [MultiPaxosRecord]
   public var commitLsn: UInt64
   /// The last round of confirmation that the compute had begun; the answer echoes it.
   public var round: UInt64
@@ -98,10 +98,10 @@ public struct MultiPaxosStatus: Equatable, Sendable {
 }
 
 /// The state of the database at a position: for a log, everything below it.
-public struct MultiPaxosImage<Payload: LogPayload>: Equatable, Sendable {
+public struct MultiPaxosImage: Equatable, Sendable {
   /// Exclusive: the image holds all that stands below.
   public var lsn: UInt64 { wal.end }
-  var wal = MultiPaxosWal<Payload>()
+  var wal = MultiPaxosWal()
 
   public var payloads: [Payload] { wal.records(from: 1, to: wal.end).map(\.payload) }
 }

@@ -1,4 +1,3 @@
-public import LogContract
 import MachineContract
 public import Primitives
 
@@ -6,8 +5,8 @@ public import Primitives
 ///
 /// Everything is rebuilt from the safekeepers' WAL after a crash, so nothing is written; where they trim theirs, it is
 /// taken from the object store.
-public struct MultiPaxosPageserver<Payload: LogPayload>: Equatable, Sendable {
-  typealias Out = Outbox<MultiPaxosMachine<Payload>>
+public struct MultiPaxosPageserver: Equatable, Sendable {
+  typealias Out = Outbox<MultiPaxosMachine>
 
   /// A compute that waits for an image of what is not applied yet.
   struct Waiting: Equatable, Sendable, Fingerprintable {
@@ -25,11 +24,11 @@ public struct MultiPaxosPageserver<Payload: LogPayload>: Equatable, Sendable {
   public let id: MachineID
   let group: MultiPaxosGroup
   /// What was applied.
-  public internal(set) var wal = MultiPaxosWal<Payload>()
+  public internal(set) var wal = MultiPaxosWal()
   /// One for each compute at most, sorted by it.
   var waiting: [Waiting] = []
 
-  init(id: MachineID, group: MultiPaxosGroup, wal: MultiPaxosWal<Payload> = MultiPaxosWal()) {
+  init(id: MachineID, group: MultiPaxosGroup, wal: MultiPaxosWal = MultiPaxosWal()) {
     self.id = id
     self.group = group
     self.wal = wal
@@ -38,7 +37,7 @@ public struct MultiPaxosPageserver<Payload: LogPayload>: Equatable, Sendable {
   /// Whether it will give this compute an image once it has come as far.
   public func owesImage(to compute: MachineID) -> Bool { waiting.contains { $0.compute == compute } }
 
-  mutating func step(_ input: Input<MultiPaxosMachine<Payload>>, into out: inout Out) {
+  mutating func step(_ input: Input<MultiPaxosMachine>, into out: inout Out) {
     switch input {
     case .start(let incarnation):
       armListen(into: &out)
@@ -69,7 +68,7 @@ public struct MultiPaxosPageserver<Payload: LogPayload>: Equatable, Sendable {
   }
 
   private mutating func apply(
-    _ records: [MultiPaxosRecord<Payload>], from start: UInt64, into out: inout Out
+    _ records: [MultiPaxosRecord], from start: UInt64, into out: inout Out
   ) {
     guard start <= wal.end, start + UInt64(records.count) > wal.end else { return }
     let (end, news) = (wal.end, Array(records[Int(wal.end - start)...]))
@@ -97,7 +96,7 @@ public struct MultiPaxosPageserver<Payload: LogPayload>: Equatable, Sendable {
   }
 
   private func send(imageAt lsn: UInt64, _ connection: UInt32, to compute: MachineID, into out: inout Out) {
-    var image = MultiPaxosImage<Payload>(wal: wal)
+    var image = MultiPaxosImage(wal: wal)
     image.wal.truncate(from: max(lsn, 1))
     // Ahead of the object store, which is there for what safekeepers drop.
     out.sendAhead(.basebackup(connection: connection, image), to: compute)

@@ -61,14 +61,14 @@ extension MultiPaxosCompute {
       return
     }
     // What earlier terms left goes record by record: up to the term's start a safekeeper is half repaired.
-    let limit = acked < termStartLsn ? 1 : MultiPaxosSafekeeper<Payload>.recordLimit
+    let limit = acked < termStartLsn ? 1 : MultiPaxosSafekeeper.recordLimit
     let records = buffer.records(from: acked, to: buffer.end, limit: limit)
     peers[position] = .streaming(acked: acked, sent: acked + UInt64(records.count), commitLsn: known)
     sendAppend(at: acked, records, to: position, into: &out)
   }
 
   func sendAppend(
-    at lsn: UInt64, _ records: [MultiPaxosRecord<Payload>], to position: Int, into out: inout Out
+    at lsn: UInt64, _ records: [MultiPaxosRecord], to position: Int, into out: inout Out
   ) {
     let append = MultiPaxosAppend(
       generation: membership.generation, term: term, beginLsn: lsn, records: records, commitLsn: commitLsn,
@@ -87,7 +87,7 @@ extension MultiPaxosCompute {
   }
 
   mutating func onFetched(
-    _ records: [MultiPaxosRecord<Payload>], from start: UInt64, term: UInt64, into out: inout Out
+    _ records: [MultiPaxosRecord], from start: UInt64, term: UInt64, into out: inout Out
   ) {
     guard phase == .elected, term == self.term, start < buffer.start,
       start + UInt64(records.count) == buffer.start

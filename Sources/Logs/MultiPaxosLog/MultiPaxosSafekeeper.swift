@@ -1,4 +1,3 @@
-public import LogContract
 import MachineContract
 public import Primitives
 import Quorums
@@ -6,8 +5,8 @@ import Quorums
 /// An acceptor: votes in terms, and stores WAL of the proposer elected last.
 ///
 /// Invariants: `wal.start <= commitLsn <= flushLsn <= wal.end`; terms and generations only grow.
-public struct MultiPaxosSafekeeper<Payload: LogPayload>: Equatable, Sendable {
-  typealias Out = Outbox<MultiPaxosMachine<Payload>>
+public struct MultiPaxosSafekeeper: Equatable, Sendable {
+  typealias Out = Outbox<MultiPaxosMachine>
 
   /// A learner that listens, and how far it was sent WAL.
   struct Listener: Equatable, Sendable, Fingerprintable {
@@ -41,7 +40,7 @@ public struct MultiPaxosSafekeeper<Payload: LogPayload>: Equatable, Sendable {
   // Persistent. What is in memory may be ahead of the disk; nobody is told before it is not.
   /// Its `commitLsn` is what was last written.
   public internal(set) var control: MultiPaxosControlFile
-  public internal(set) var wal: MultiPaxosWal<Payload>
+  public internal(set) var wal: MultiPaxosWal
 
   // Volatile.
   public internal(set) var flushLsn: UInt64
@@ -53,7 +52,7 @@ public struct MultiPaxosSafekeeper<Payload: LogPayload>: Equatable, Sendable {
   var peerHorizon: UInt64 = 1
 
   /// As it comes up from its disk.
-  init(id: MachineID, group: MultiPaxosGroup, store: MultiPaxosStore<Payload>) {
+  init(id: MachineID, group: MultiPaxosGroup, store: MultiPaxosStore) {
     self.id = id
     self.group = group
     control = store.control
@@ -94,7 +93,7 @@ public struct MultiPaxosSafekeeper<Payload: LogPayload>: Equatable, Sendable {
     }
   }
 
-  mutating func step(_ input: Input<MultiPaxosMachine<Payload>>, into out: inout Out) {
+  mutating func step(_ input: Input<MultiPaxosMachine>, into out: inout Out) {
     switch input {
     case .start(let incarnation): onStart(incarnation, into: &out)
     case .message(let message, let sender): onMessage(message, from: sender, into: &out)
@@ -112,7 +111,7 @@ public struct MultiPaxosSafekeeper<Payload: LogPayload>: Equatable, Sendable {
   }
 
   private mutating func onMessage(
-    _ message: MultiPaxosMessage<Payload>, from sender: MachineID, into out: inout Out
+    _ message: MultiPaxosMessage, from sender: MachineID, into out: inout Out
   ) {
     switch message {
     case .greeting(let connection, let membership):
@@ -138,7 +137,7 @@ public struct MultiPaxosSafekeeper<Payload: LogPayload>: Equatable, Sendable {
     }
   }
 
-  private mutating func onPersisted(_ write: MultiPaxosWrite<Payload>, into out: inout Out) {
+  private mutating func onPersisted(_ write: MultiPaxosWrite, into out: inout Out) {
     switch write {
     case .control(let control, let candidate):
       if let candidate { out.observe(.voted(epoch: control.term, candidate: candidate)) }
@@ -155,7 +154,7 @@ public struct MultiPaxosSafekeeper<Payload: LogPayload>: Equatable, Sendable {
 
   /// These are durable, and everything before them, as writes complete in the order in which they were made; but not
   /// what was cut or written over in memory since. What was trimmed since was durable.
-  private mutating func noteFlushed(_ records: [MultiPaxosRecord<Payload>], at lsn: UInt64) {
+  private mutating func noteFlushed(_ records: [MultiPaxosRecord], at lsn: UInt64) {
     var end = lsn
     for record in records {
       guard end < wal.start || end < wal.end && wal[end] == record else { break }

@@ -57,7 +57,7 @@ extension MultiPaxosSafekeeper {
   /// Takes a timeline that is ahead of its own: such a one holds everything that can have been committed with this
   /// safekeeper's copy. Neither the vote is copied, which is the other's, nor what is known to be committed.
   mutating func onTimeline(
-    _ history: MultiPaxosTermHistory, _ pulled: MultiPaxosWal<Payload>, into out: inout Out
+    _ history: MultiPaxosTermHistory, _ pulled: MultiPaxosWal, into out: inout Out
   ) {
     let own = LogTip(epoch: effectiveHistory.last.term, index: wal.end)
     guard control.membership.generation > 0, LogTip(epoch: history.last.term, index: pulled.end) > own else { return }

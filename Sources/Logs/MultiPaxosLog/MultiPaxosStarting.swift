@@ -76,7 +76,7 @@ extension MultiPaxosCompute {
       if term > self.term {
         giveUp(into: &out)
       } else if needsConnection(position) {
-        let request = MultiPaxosMessage<Payload>.voteRequest(
+        let request = MultiPaxosMessage.voteRequest(
           connection: connection, generation: membership.generation, term: self.term)
         out.send(request, to: group.safekeeper(position))
       }
@@ -187,7 +187,7 @@ extension MultiPaxosCompute {
   }
 
   mutating func onBasebackup(
-    _ connection: UInt32, _ image: MultiPaxosImage<Payload>, into out: inout Out
+    _ connection: UInt32, _ image: MultiPaxosImage, into out: inout Out
   ) {
     guard phase == .awaitingImage, connection == self.connection else { return }
     if let awaitedLsn, awaitedLsn != image.lsn { return }

@@ -1,4 +1,3 @@
-public import LogContract
 import MachineContract
 public import Primitives
 import Quorums
@@ -7,8 +6,8 @@ import Quorums
 ///
 /// The register is written by nobody else, so that a conditional write of it is one write. A change that a crash
 /// interrupts goes on from the register: every step can be taken again.
-public struct MultiPaxosStorageController<Payload: LogPayload>: Equatable, Sendable {
-  typealias Out = Outbox<MultiPaxosMachine<Payload>>
+public struct MultiPaxosStorageController: Equatable, Sendable {
+  typealias Out = Outbox<MultiPaxosMachine>
 
   public enum Stage: UInt8, Equatable, Sendable {
     /// The register is being written.
@@ -59,7 +58,7 @@ public struct MultiPaxosStorageController<Payload: LogPayload>: Equatable, Senda
   /// Whether the present stage waits for this safekeeper, or would go on with it.
   public func awaits(_ position: Int) -> Bool { asked.contains(position) && change?.done.contains(position) == false }
 
-  mutating func step(_ input: Input<MultiPaxosMachine<Payload>>, into out: inout Out) {
+  mutating func step(_ input: Input<MultiPaxosMachine>, into out: inout Out) {
     switch input {
     case .start(let incarnation): if incarnation > 0 { begin(into: &out) }
     case .invoke(.reconfigure(let members)): onReconfigure(to: members, into: &out)
@@ -141,7 +140,7 @@ public struct MultiPaxosStorageController<Payload: LogPayload>: Equatable, Senda
 
   private func ask(_ position: Int, into out: inout Out) {
     guard let change else { return }
-    let question: MultiPaxosMessage<Payload>
+    let question: MultiPaxosMessage
     switch change.stage {
     case .writing: return
     // Without the rule the old set only says where it stands, and goes on in its configuration (N-A11).

@@ -21,16 +21,16 @@ public struct MultiPaxosControlFile: Equatable, Sendable, Fingerprintable {
 }
 
 /// What a machine's disk holds. Computes and pageservers keep nothing on theirs.
-public struct MultiPaxosStore<Payload: LogPayload>: Equatable, Sendable, Fingerprintable {
+public struct MultiPaxosStore: Equatable, Sendable, Fingerprintable {
   /// A safekeeper's. Generation 0 on an empty disk.
   public var control = MultiPaxosControlFile(membership: .none)
   /// A safekeeper's.
-  public var wal = MultiPaxosWal<Payload>()
+  public var wal = MultiPaxosWal()
   /// At the storage controller, the register that holds the newest configuration; at a compute, the configuration that
   /// the control plane starts it with. Nil: the group's first.
   public var membership: MultiPaxosMembership?
   /// The object store's part of a pageserver, which outlives its machine. Empty without `trim`.
-  public var uploaded = MultiPaxosWal<Payload>()
+  public var uploaded = MultiPaxosWal()
 
   public init() {}
 
@@ -49,7 +49,7 @@ public struct MultiPaxosStore<Payload: LogPayload>: Equatable, Sendable, Fingerp
 }
 
 /// One write to a machine's disk.
-public enum MultiPaxosWrite<Payload: LogPayload>: Equatable, Sendable {
+public enum MultiPaxosWrite: Equatable, Sendable {
   /// The control file, as a whole; of term 0, all but the term (`persist_vote` off). `candidate`: who was voted for
   /// with it.
   case control(MultiPaxosControlFile, candidate: MachineID?)
@@ -57,15 +57,15 @@ public enum MultiPaxosWrite<Payload: LogPayload>: Equatable, Sendable {
   /// it asks for.
   case adoption(MultiPaxosControlFile, truncatingFrom: UInt64)
   /// Records at a position up to the end of the WAL.
-  case records(at: UInt64, [MultiPaxosRecord<Payload>])
+  case records(at: UInt64, [MultiPaxosRecord])
   /// A timeline that was pulled from another safekeeper.
-  case timeline(MultiPaxosControlFile, MultiPaxosWal<Payload>)
+  case timeline(MultiPaxosControlFile, MultiPaxosWal)
   /// The register, after a conditional write, or a compute's configuration.
   case membership(MultiPaxosMembership)
   /// Deletes WAL that nobody will ask this safekeeper for.
   case trimming(below: UInt64)
   /// Records for the object store, at its end.
-  case upload(at: UInt64, [MultiPaxosRecord<Payload>])
+  case upload(at: UInt64, [MultiPaxosRecord])
 }
 
 extension MultiPaxosWrite: Fingerprintable {
@@ -116,7 +116,7 @@ public enum MultiPaxosTimer: UInt8, Equatable, Sendable, Fingerprintable {
 }
 
 /// What the outside asks of a machine directly.
-public enum MultiPaxosOperation<Payload: LogPayload>: LogOperation {
+public enum MultiPaxosOperation: LogOperation {
   case append(request: UInt64, Payload)
   /// Everything from a client's position on.
   case read(request: UInt64, from: UInt64)

@@ -8,7 +8,7 @@ extension MultiPaxosSafekeeper {
   /// Records in one message: whoever is far behind catches up in several, so that no step grows with the log.
   static var recordLimit: Int { 64 }
 
-  mutating func onAppend(_ append: MultiPaxosAppend<Payload>, from compute: MachineID, into out: inout Out) {
+  mutating func onAppend(_ append: MultiPaxosAppend, from compute: MachineID, into out: inout Out) {
     guard append.generation == control.membership.generation else {
       // A proposer that learns of a later configuration goes on in that one.
       guard append.generation < control.membership.generation else { return }
@@ -33,7 +33,7 @@ extension MultiPaxosSafekeeper {
     confirm(term: append.term, round: append.round, to: compute, into: &out)
   }
 
-  private mutating func write(_ records: [MultiPaxosRecord<Payload>], into out: inout Out) {
+  private mutating func write(_ records: [MultiPaxosRecord], into out: inout Out) {
     let lsn = writeLsn
     if lsn < wal.end { out.observe(.truncated(from: lsn)) }
     wal.overwrite(at: lsn, with: records)

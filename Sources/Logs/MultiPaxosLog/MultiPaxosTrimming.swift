@@ -8,7 +8,7 @@ import Quorums
 
 extension MultiPaxosPageserver {
   /// Puts what was just applied into the object store, and then tells safekeepers that they need not keep it.
-  func upload(_ records: [MultiPaxosRecord<Payload>], at lsn: UInt64, into out: inout Out) {
+  func upload(_ records: [MultiPaxosRecord], at lsn: UInt64, into out: inout Out) {
     guard group.rules.trimsWal else { return }
     out.persist(.upload(at: lsn, records))
     tellUploaded(into: &out)
@@ -17,7 +17,7 @@ extension MultiPaxosPageserver {
   func tellUploaded(into out: inout Out) {
     guard group.rules.trimsWal else { return }
     for position in 0..<group.safekeeperCount {
-      let feedback = MultiPaxosMessage<Payload>.feedback(uploadedLsn: wal.end)
+      let feedback = MultiPaxosMessage.feedback(uploadedLsn: wal.end)
       if group.rules.uploadBeforeTrim {
         out.send(feedback, to: group.safekeeper(position))
       } else {

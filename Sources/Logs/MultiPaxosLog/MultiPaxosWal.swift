@@ -2,7 +2,7 @@ public import LogContract
 public import Primitives
 
 /// One position of the log. One record is one LSN here.
-public struct MultiPaxosRecord<Payload: LogPayload>: Equatable, Sendable {
+public struct MultiPaxosRecord: Equatable, Sendable {
   /// Of the proposer that wrote it. Told to observers; no rule reads it, histories say which term wrote what.
   public var term: UInt64
   public var payload: Payload
@@ -24,9 +24,9 @@ extension MultiPaxosRecord: Fingerprintable {
 ///
 /// Each slot also carries the fingerprint of everything up to it, so that feeding a WAL costs the same however long it
 /// is.
-public struct MultiPaxosWal<Payload: LogPayload>: Equatable, Sendable {
+public struct MultiPaxosWal: Equatable, Sendable {
   private struct Slot: Equatable, Sendable {
-    var record: MultiPaxosRecord<Payload>
+    var record: MultiPaxosRecord
     /// Of this record and all before it.
     var prefix: UInt64
   }
@@ -37,7 +37,7 @@ public struct MultiPaxosWal<Payload: LogPayload>: Equatable, Sendable {
 
   public init(start: UInt64 = 1) { self.start = start }
 
-  public init(start: UInt64 = 1, _ records: [MultiPaxosRecord<Payload>]) {
+  public init(start: UInt64 = 1, _ records: [MultiPaxosRecord]) {
     self.start = start
     for record in records { append(record) }
   }
@@ -45,20 +45,20 @@ public struct MultiPaxosWal<Payload: LogPayload>: Equatable, Sendable {
   public var end: UInt64 { start + UInt64(slots.count) }
 
   /// The record at a position in `start..<end`.
-  public subscript(lsn: UInt64) -> MultiPaxosRecord<Payload> {
+  public subscript(lsn: UInt64) -> MultiPaxosRecord {
     precondition(lsn >= start && lsn < end, "position \(lsn) of a WAL from \(start) to \(end)")
     return slots[Int(lsn - start)].record
   }
 
   /// The records in `lower..<upper` that it holds, at most `limit`.
-  public func records(from lower: UInt64, to upper: UInt64, limit: Int = .max) -> [MultiPaxosRecord<Payload>] {
+  public func records(from lower: UInt64, to upper: UInt64, limit: Int = .max) -> [MultiPaxosRecord] {
     let (first, last) = (max(lower, start), min(upper, end))
     guard first < last else { return [] }
     let offset = Int(first - start)
     return slots[offset..<(offset + min(Int(last - first), limit))].map(\.record)
   }
 
-  public mutating func append(_ record: MultiPaxosRecord<Payload>) {
+  public mutating func append(_ record: MultiPaxosRecord) {
     var fingerprinter = Fingerprinter(seed: slots.last?.prefix ?? 0)
     fingerprinter.feed(record)
     slots.append(Slot(record: record, prefix: fingerprinter.value))
@@ -80,7 +80,7 @@ public struct MultiPaxosWal<Payload: LogPayload>: Equatable, Sendable {
   }
 
   /// Writes at a position up to `end`, and leaves what stands behind (`truncate_at_divergence` off).
-  mutating func overwrite(at lsn: UInt64, with records: [MultiPaxosRecord<Payload>]) {
+  mutating func overwrite(at lsn: UInt64, with records: [MultiPaxosRecord]) {
     let kept = self.records(from: lsn + UInt64(records.count), to: end)
     truncate(from: lsn)
     for record in records + kept { append(record) }

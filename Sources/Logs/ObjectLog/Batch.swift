@@ -2,7 +2,7 @@ public import LogContract
 public import Primitives
 
 /// What an object holds: entries in the order in which a broker got them.
-public struct Batch<Payload: LogPayload>: Equatable, Sendable, Fingerprintable {
+public struct Batch: Equatable, Sendable, Fingerprintable {
   public struct Entry: Equatable, Sendable {
     let request: ClientRequest
     public let payload: Payload

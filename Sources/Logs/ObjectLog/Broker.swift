@@ -1,15 +1,15 @@
-public import LogContract
+import LogContract
 import MachineContract
 public import Primitives
 
 /// Takes the appends and reads of any client. It owns nothing and keeps nothing over a crash, so nobody succeeds it.
-public struct Broker<Payload: LogPayload>: Equatable, Sendable {
-  typealias Out = Outbox<ObjectMachine<Payload>>
+public struct Broker: Equatable, Sendable {
+  typealias Out = Outbox<ObjectMachine>
 
   /// A closed object on its way into the log.
   public struct Upload: Equatable, Sendable, Fingerprintable {
     public let key: ObjectKey
-    let batch: Batch<Payload>
+    let batch: Batch
     public internal(set) var isStored = false
     var isCommitting = false
 
@@ -25,11 +25,11 @@ public struct Broker<Payload: LogPayload>: Equatable, Sendable {
   private var life: UInt32 = 0
   private var keysUsed: UInt32 = 0
   /// What waits for the next object.
-  public private(set) var gathered = Batch<Payload>()
+  public private(set) var gathered = Batch()
   /// In the order in which they were closed.
   public internal(set) var uploads: [Upload] = []
   public internal(set) var reads: [Read] = []
-  var cache = KeyMap<Batch<Payload>>()
+  var cache = KeyMap<Batch>()
   var housekeeping = Housekeeping()
   /// With `tail_from: cache`: the last pointers that it got.
   var recent: PointerRange?
@@ -48,7 +48,7 @@ public struct Broker<Payload: LogPayload>: Equatable, Sendable {
     uploads.contains { $0.key == key } || housekeeping.merge?.upload.key == key
   }
 
-  mutating func step(_ input: Input<ObjectMachine<Payload>>, into out: inout Out) {
+  mutating func step(_ input: Input<ObjectMachine>, into out: inout Out) {
     switch input {
     case .start(let incarnation):
       if rules.uniqueKeys { life = incarnation }
@@ -71,7 +71,7 @@ public struct Broker<Payload: LogPayload>: Equatable, Sendable {
     if !isBusy { retries = nil }
   }
 
-  private mutating func onMessage(_ message: ObjectMessage<Payload>, from sender: MachineID, into out: inout Out) {
+  private mutating func onMessage(_ message: ObjectMessage, from sender: MachineID, into out: inout Out) {
     switch message {
     case .client(.append(let request, let payload)):
       append(payload, for: ClientRequest(request, of: sender), into: &out)
@@ -96,7 +96,7 @@ public struct Broker<Payload: LogPayload>: Equatable, Sendable {
   // MARK: Appends
 
   private mutating func append(_ payload: Payload, for request: ClientRequest, into out: inout Out) {
-    let entry = Batch<Payload>.Entry(request: request, payload: payload)
+    let entry = Batch.Entry(request: request, payload: payload)
     if let position = group.stamp(of: request).flatMap(window.position(of:)) {
       return acknowledge(entry, index: UInt64(position + 1), into: &out)
     }
@@ -118,7 +118,7 @@ public struct Broker<Payload: LogPayload>: Equatable, Sendable {
     scheduleCollection(into: &out)
   }
 
-  mutating func put(_ batch: Batch<Payload>, isCompacted: Bool = false, into out: inout Out) -> Upload {
+  mutating func put(_ batch: Batch, isCompacted: Bool = false, into out: inout Out) -> Upload {
     let key = ObjectKey(count: keysUsed, life: life, broker: UInt8(number), isCompacted: isCompacted)
     keysUsed += 1
     out.send(.put(key, batch), to: group.objectStore)
@@ -173,7 +173,7 @@ public struct Broker<Payload: LogPayload>: Equatable, Sendable {
     commitWhatIsDue(into: &out)
   }
 
-  private func acknowledge(_ entry: Batch<Payload>.Entry, index: UInt64, into out: inout Out) {
+  private func acknowledge(_ entry: Batch.Entry, index: UInt64, into out: inout Out) {
     out.observe(.acknowledged(request: entry.request.number, index: index, entry: entry.payload.fingerprint))
     guard let client = entry.request.client else { return }
     out.send(.client(.appended(request: entry.request.number, index: index)), to: client)

@@ -50,8 +50,8 @@ extension Broker {
     read(from: UInt64(housekeeping.compactedEnd + 1), for: nil, into: &out)
   }
 
-  mutating func merge(_ entries: [Batch<Payload>.Entry?], of old: PointerRange, into out: inout Out) {
-    let batch = Batch<Payload>(entries: entries.compactMap { $0 })
+  mutating func merge(_ entries: [Batch.Entry?], of old: PointerRange, into out: inout Out) {
+    let batch = Batch(entries: entries.compactMap { $0 })
     guard !entries.isEmpty, batch.entries.count == entries.count else { return }
     let upload = put(batch, isCompacted: true, into: &out)
     housekeeping.merge = Merge(upload: upload, old: old)
@@ -121,7 +121,7 @@ extension Broker {
   }
 
   /// Commits an orphan whose entries were acknowledged when it was stored.
-  mutating func adopt(_ key: ObjectKey, _ batch: Batch<Payload>?, into out: inout Out) {
+  mutating func adopt(_ key: ObjectKey, _ batch: Batch?, into out: inout Out) {
     guard let index = housekeeping.adopting.firstIndex(of: key) else { return }
     housekeeping.adopting.remove(at: index)
     guard let batch, !uploads.contains(where: { $0.key == key }) else { return }

@@ -42,7 +42,7 @@ extension Broker {
     finishReads(into: &out)
   }
 
-  mutating func onObject(_ key: ObjectKey, _ batch: Batch<Payload>?, into out: inout Out) {
+  mutating func onObject(_ key: ObjectKey, _ batch: Batch?, into out: inout Out) {
     for index in reads.indices {
       guard let place = reads[index].missing.firstIndex(of: key) else { continue }
       // An object that is gone stays in the cache: another read may have counted on it.
@@ -74,7 +74,7 @@ extension Broker {
   }
 
   private func answer(
-    _ request: ClientRequest, with entries: [Batch<Payload>.Entry?], of found: PointerRange, into out: inout Out
+    _ request: ClientRequest, with entries: [Batch.Entry?], of found: PointerRange, into out: inout Out
   ) {
     for case (let offset, let entry?) in entries.enumerated() {
       out.observe(.read(index: UInt64(found.first + offset + 1), entry: entry.payload.fingerprint))

@@ -1,11 +1,10 @@
-public import LogContract
 import MachineContract
 import Primitives
 
 /// Gives entries their positions, in the order in which commits arrive, and never sees an entry. It stands for a
 /// replicated service.
-public struct MetadataService<Payload: LogPayload>: Equatable, Sendable {
-  typealias Out = Outbox<ObjectMachine<Payload>>
+public struct MetadataService: Equatable, Sendable {
+  typealias Out = Outbox<ObjectMachine>
 
   let group: ObjectGroup
   /// With what is not yet durable.
@@ -13,7 +12,7 @@ public struct MetadataService<Payload: LogPayload>: Equatable, Sendable {
 
   private var rules: ObjectConfiguration { group.rules }
 
-  mutating func step(_ input: Input<ObjectMachine<Payload>>, into out: inout Out) {
+  mutating func step(_ input: Input<ObjectMachine>, into out: inout Out) {
     switch input {
     case .start:
       // A write may have survived the crash without having been announced.
@@ -29,7 +28,7 @@ public struct MetadataService<Payload: LogPayload>: Equatable, Sendable {
     }
   }
 
-  private mutating func answer(to message: ObjectMessage<Payload>, into out: inout Out) -> ObjectMessage<Payload>? {
+  private mutating func answer(to message: ObjectMessage, into out: inout Out) -> ObjectMessage? {
     switch message {
     case .commit(let key, let headers): commit(key, headers, into: &out)
     case .find(let request, let position): .found(request, catalog.log.from(position))
@@ -43,7 +42,7 @@ public struct MetadataService<Payload: LogPayload>: Equatable, Sendable {
   }
 
   private mutating func commit(_ key: ObjectKey, _ headers: [EntryHeader], into out: inout Out)
-    -> ObjectMessage<Payload>
+    -> ObjectMessage
   {
     if catalog.fates[key]?.isCondemned == true { return .condemned(key) }
     if catalog.fates[key] == nil || !rules.commitOnce {
@@ -70,7 +69,7 @@ public struct MetadataService<Payload: LogPayload>: Equatable, Sendable {
 
   /// Between "no pointer names it" and its deletion lies a message, in which time the commit could arrive. So the
   /// answer is also a promise to refuse that commit.
-  private mutating func condemn(_ keys: [ObjectKey], into out: inout Out) -> ObjectMessage<Payload> {
+  private mutating func condemn(_ keys: [ObjectKey], into out: inout Out) -> ObjectMessage {
     let unknown = keys.filter { catalog.fates[$0] == nil }
     // What was acknowledged when it was stored has to get its position.
     let isOwed = { [ack = rules.ack] (key: ObjectKey) in ack == .put && !key.isCompacted }
@@ -80,7 +79,7 @@ public struct MetadataService<Payload: LogPayload>: Equatable, Sendable {
     return .verdict(garbage: garbage.distinct, uncommitted: unknown.filter(isOwed))
   }
 
-  private mutating func swap(_ old: PointerRange, for key: ObjectKey, into out: inout Out) -> ObjectMessage<Payload> {
+  private mutating func swap(_ old: PointerRange, for key: ObjectKey, into out: inout Out) -> ObjectMessage {
     if catalog.fates[key] == nil {
       let isCurrent = old.pointers.indices.allSatisfy { catalog.log[old.first + $0] == old.pointers[$0] }
       let pointers = old.pointers.enumerated().map { Pointer(key: key, place: $0, checksum: $1.checksum) }
@@ -91,7 +90,7 @@ public struct MetadataService<Payload: LogPayload>: Equatable, Sendable {
     return .released((old.pointers.map(\.key) + [key]).distinct.filter(isUnused), by: key)
   }
 
-  private mutating func trim(below position: Int, into out: inout Out) -> ObjectMessage<Payload>? {
+  private mutating func trim(below position: Int, into out: inout Out) -> ObjectMessage? {
     let end = min(position, catalog.log.end)
     guard end > catalog.log.first else { return nil }
     let touched = catalog.log.pointers.prefix(end - catalog.log.first).map(\.key).distinct

@@ -3,16 +3,16 @@ public import MachineContract
 public import Primitives
 
 /// One machine of a log on object storage, in any of its roles. README.md tells sources and differences.
-public enum ObjectMachine<Payload: LogPayload>: Machine {
-  case broker(Broker<Payload>)
-  case objectStore(ObjectStore<Payload>)
-  case service(MetadataService<Payload>)
+public enum ObjectMachine: Machine {
+  case broker(Broker)
+  case objectStore(ObjectStore)
+  case service(MetadataService)
 
-  public typealias Message = ObjectMessage<Payload>
+  public typealias Message = ObjectMessage
   public typealias Timer = ObjectTimer
-  public typealias Write = ObjectWrite<Payload>
-  public typealias Store = ObjectDisk<Payload>
-  public typealias Operation = ObjectOperation<Payload>
+  public typealias Write = ObjectWrite
+  public typealias Store = ObjectDisk
+  public typealias Operation = ObjectOperation
 
   public mutating func step(_ input: Input<Self>, into out: inout Outbox<Self>) {
     // Consumed, so that the role is moved out and back: a copy of it would make each write copy the log.
@@ -76,9 +76,9 @@ public enum ObjectMachine<Payload: LogPayload>: Machine {
 }
 
 /// What a machine's disk holds.
-public enum ObjectDisk<Payload: LogPayload>: Equatable, Sendable, Fingerprintable {
+public enum ObjectDisk: Equatable, Sendable, Fingerprintable {
   case nothing
-  case objects(KeyMap<Batch<Payload>>)
+  case objects(KeyMap<Batch>)
   case catalog(Catalog)
 
   public func feed(into fingerprinter: inout Fingerprinter) {
@@ -90,9 +90,9 @@ public enum ObjectDisk<Payload: LogPayload>: Equatable, Sendable, Fingerprintabl
   }
 }
 
-public enum ObjectWrite<Payload: LogPayload>: Equatable, Sendable, Fingerprintable {
+public enum ObjectWrite: Equatable, Sendable, Fingerprintable {
   /// Nil deletes it.
-  case object(ObjectKey, Batch<Payload>?)
+  case object(ObjectKey, Batch?)
   case catalog(Catalog.Change)
 
   public func feed(into fingerprinter: inout Fingerprinter) {
@@ -127,7 +127,7 @@ public enum ObjectTimer: Equatable, Sendable, Fingerprintable {
 }
 
 /// What the outside may ask of a broker.
-public enum ObjectOperation<Payload: LogPayload>: LogOperation {
+public enum ObjectOperation: LogOperation {
   case append(request: UInt64, Payload)
   case read(request: UInt64, from: UInt64)
   /// One pass of the collector.

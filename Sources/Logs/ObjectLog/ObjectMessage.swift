@@ -3,15 +3,15 @@ public import Primitives
 
 /// What brokers say to the object store and the metadata service, and hear back. Positions count from 0, but for those
 /// of `client`.
-public enum ObjectMessage<Payload: LogPayload>: Equatable, Sendable {
+public enum ObjectMessage: Equatable, Sendable {
   case client(LogMessage<Payload>)
 
   // With the object store.
-  case put(ObjectKey, Batch<Payload>)
+  case put(ObjectKey, Batch)
   case stored(ObjectKey)
   case get(ObjectKey)
   /// Nil for an object that is gone.
-  case object(ObjectKey, Batch<Payload>?)
+  case object(ObjectKey, Batch?)
   case delete([ObjectKey])
   case list
   case listed([ObjectKey])

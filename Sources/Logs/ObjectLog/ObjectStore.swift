@@ -1,14 +1,13 @@
-public import LogContract
 import MachineContract
 import Primitives
 
 /// Puts, gets, lists and deletes whole objects, and never loses one. It knows nothing of the log.
-public struct ObjectStore<Payload: LogPayload>: Equatable, Sendable {
+public struct ObjectStore: Equatable, Sendable {
   /// With what is not yet durable.
-  public internal(set) var objects: KeyMap<Batch<Payload>>
+  public internal(set) var objects: KeyMap<Batch>
 
   mutating func onMessage(
-    _ message: ObjectMessage<Payload>, from sender: MachineID, into out: inout Outbox<ObjectMachine<Payload>>
+    _ message: ObjectMessage, from sender: MachineID, into out: inout Outbox<ObjectMachine>
   ) {
     switch message {
     case .put(let key, let batch):
@@ -23,8 +22,7 @@ public struct ObjectStore<Payload: LogPayload>: Equatable, Sendable {
     }
   }
 
-  private mutating func set(_ key: ObjectKey, to batch: Batch<Payload>?, into out: inout Outbox<ObjectMachine<Payload>>)
-  {
+  private mutating func set(_ key: ObjectKey, to batch: Batch?, into out: inout Outbox<ObjectMachine>) {
     guard objects[key] != batch else { return }
     objects[key] = batch
     out.persist(.object(key, batch))

@@ -15,7 +15,7 @@ extension RaftMachine {
   }
 
   /// Only now do the entries go: what memory no longer has, the disk has to tell.
-  mutating func onSnapshotPersisted(_ snapshot: RaftSnapshot<Payload>) {
+  mutating func onSnapshotPersisted(_ snapshot: RaftSnapshot) {
     // Else a later snapshot took the place of this one, or a rule is left out and committed entries were deleted since.
     guard log.holds(snapshot), snapshot.lastIndex <= commitIndex else { return }
     durableIndex = max(durableIndex, snapshot.lastIndex)
@@ -32,7 +32,7 @@ extension RaftMachine {
 
   // MARK: Followers
 
-  mutating func onInstall(_ install: RaftInstall<Payload>, from sender: MachineID, into out: inout Outbox<Self>) {
+  mutating func onInstall(_ install: RaftInstall, from sender: MachineID, into out: inout Outbox<Self>) {
     guard follow(sender, term: install.term, round: install.round, into: &out) else { return }
     // A snapshot can arrive late, or twice. What is committed here is the leader's as well: there is nothing to take.
     if install.snapshot.lastIndex > commitIndex { take(install.snapshot, into: &out) }
@@ -44,7 +44,7 @@ extension RaftMachine {
 
   /// Entries behind the snapshot stay where the log has the last one that it covers: the leader may have counted them
   /// (Figure 13).
-  private mutating func take(_ snapshot: RaftSnapshot<Payload>, into out: inout Outbox<Self>) {
+  private mutating func take(_ snapshot: RaftSnapshot, into out: inout Outbox<Self>) {
     let last = commitIndex
     commitIndex = snapshot.lastIndex
     if log.holds(snapshot) {
@@ -59,7 +59,7 @@ extension RaftMachine {
 
   /// An append without the entries that a snapshot covers here: they are committed, and the same in every later
   /// leader's log.
-  func beyondSnapshot(_ append: RaftAppend<Payload>) -> RaftAppend<Payload> {
+  func beyondSnapshot(_ append: RaftAppend) -> RaftAppend {
     let covered = log.firstIndex - 1
     guard append.previousIndex < covered else { return append }
     var rest = append

@@ -7,10 +7,10 @@ import Quorums
 /// Each slot also carries the fingerprint of everything up to it, so that feeding and comparing logs costs the same
 /// however long they are; the number of values up to it, because clients count values while Raft counts every entry;
 /// and where the membership then in force stands.
-public struct RaftEntries<Payload: LogPayload>: Equatable, Sendable {
+public struct RaftEntries: Equatable, Sendable {
   /// Not private, or other modules could not specialize its comparison.
   struct Slot: Equatable, Sendable {
-    var entry: RaftEntry<Payload>
+    var entry: RaftEntry
     /// Of this entry and all before it. Of memberships it tells only where they are.
     var prefix: UInt64
     /// How many of the entries up to here are values.
@@ -22,7 +22,7 @@ public struct RaftEntries<Payload: LogPayload>: Equatable, Sendable {
   /// Boxed: searches copy logs by the million, and few of them have a snapshot.
   private indirect enum Beginning: Equatable, Sendable {
     case whole
-    case covered(by: RaftSnapshot<Payload>)
+    case covered(by: RaftSnapshot)
   }
 
   private var beginning = Beginning.whole
@@ -33,12 +33,12 @@ public struct RaftEntries<Payload: LogPayload>: Equatable, Sendable {
 
   public init() {}
 
-  public init(_ entries: [RaftEntry<Payload>]) {
+  public init(_ entries: [RaftEntry]) {
     for entry in entries { append(entry) }
   }
 
   /// In the place of the first entries; it covers nothing in a log that has them all.
-  public var snapshot: RaftSnapshot<Payload> {
+  public var snapshot: RaftSnapshot {
     switch beginning {
     case .whole: RaftSnapshot()
     case .covered(let snapshot): snapshot
@@ -54,7 +54,7 @@ public struct RaftEntries<Payload: LogPayload>: Equatable, Sendable {
   var tip: LogTip { LogTip(epoch: slots.last?.entry.term ?? snapshot.lastTerm, index: lastIndex) }
 
   /// The entry at an index in `firstIndex...lastIndex`.
-  public subscript(index: UInt64) -> RaftEntry<Payload> { slot(index).entry }
+  public subscript(index: UInt64) -> RaftEntry { slot(index).entry }
 
   private func slot(_ index: UInt64) -> Slot {
     precondition(
@@ -71,14 +71,14 @@ public struct RaftEntries<Payload: LogPayload>: Equatable, Sendable {
   }
 
   /// At most `limit` entries from an index on, which is not in the snapshot.
-  public func entries(from index: UInt64, limit: Int) -> [RaftEntry<Payload>] {
+  public func entries(from index: UInt64, limit: Int) -> [RaftEntry] {
     guard index >= firstIndex, index <= lastIndex else { return [] }
     let start = Int(index - firstIndex)
     // No key path: in a generic type it is built anew with every call.
     return slots[start..<min(start + limit, slots.count)].map { $0.entry }
   }
 
-  public mutating func append(_ entry: RaftEntry<Payload>) {
+  public mutating func append(_ entry: RaftEntry) {
     var fingerprinter = Fingerprinter(seed: slots.last?.prefix ?? snapshot.prefix)
     var slot = Slot(entry: entry, prefix: 0, values: valueCount, membershipIndex: membershipIndex)
     switch entry.content {
@@ -106,7 +106,7 @@ public struct RaftEntries<Payload: LogPayload>: Equatable, Sendable {
 
   /// Puts entries in the place of everything from an index on. Only where a rule is left out can a snapshot cover some
   /// of them: then it stays as it is.
-  mutating func replace(from index: UInt64, with entries: [RaftEntry<Payload>]) {
+  mutating func replace(from index: UInt64, with entries: [RaftEntry]) {
     let first = max(index, firstIndex)
     truncate(from: first)
     precondition(lastIndex == first - 1, "a write would leave a gap in the log")
@@ -118,7 +118,7 @@ public struct RaftEntries<Payload: LogPayload>: Equatable, Sendable {
 
 extension RaftEntries {
   /// Of everything up to an index of `firstIndex...lastIndex`. Cost: proportional to the values.
-  func snapshot(through index: UInt64) -> RaftSnapshot<Payload> {
+  func snapshot(through index: UInt64) -> RaftSnapshot {
     let last = slot(index)
     return RaftSnapshot(
       lastIndex: index, lastTerm: last.entry.term, membership: membership(at: last.membershipIndex),
@@ -126,11 +126,11 @@ extension RaftEntries {
   }
 
   /// Whether the last entry that a snapshot covers is in this log, and with it every one before.
-  func holds(_ snapshot: RaftSnapshot<Payload>) -> Bool { term(at: snapshot.lastIndex) == snapshot.lastTerm }
+  func holds(_ snapshot: RaftSnapshot) -> Bool { term(at: snapshot.lastIndex) == snapshot.lastTerm }
 
   /// Puts a snapshot in the place of what it covers. What follows stays where the log holds the snapshot's last entry,
   /// else nothing does (Figure 13). Without effect where as much is covered already.
-  public mutating func install(_ snapshot: RaftSnapshot<Payload>) {
+  public mutating func install(_ snapshot: RaftSnapshot) {
     guard snapshot.lastIndex >= firstIndex else { return }
     slots.removeFirst(holds(snapshot) ? Int(snapshot.lastIndex + 1 - firstIndex) : slots.count)
     beginning = .covered(by: snapshot)

@@ -2,7 +2,7 @@ public import LogContract
 public import Primitives
 
 /// What one position of the log says.
-public enum RaftContent<Payload: LogPayload>: Equatable, Sendable {
+public enum RaftContent: Equatable, Sendable {
   case value(Payload)
   /// The empty entry with which a leader starts its term (§8).
   case noOp
@@ -20,11 +20,11 @@ public enum RaftContent<Payload: LogPayload>: Equatable, Sendable {
 }
 
 /// One position of the log, with the term of the leader that created it.
-public struct RaftEntry<Payload: LogPayload>: Equatable, Sendable {
+public struct RaftEntry: Equatable, Sendable {
   public var term: UInt64
-  public var content: RaftContent<Payload>
+  public var content: RaftContent
 
-  public init(term: UInt64, content: RaftContent<Payload>) {
+  public init(term: UInt64, content: RaftContent) {
     self.term = term
     self.content = content
   }

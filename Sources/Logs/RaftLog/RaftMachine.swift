@@ -1,4 +1,3 @@
-public import LogContract
 public import MachineContract
 public import Primitives
 public import Quorums
@@ -10,12 +9,12 @@ public import Quorums
 ///
 /// Invariants: `log.snapshot.lastIndex <= commitIndex <= log.lastIndex`; what belongs to one role is empty in every
 /// other, so that two servers with the same future are equal.
-public struct RaftMachine<Payload: LogPayload>: Machine {
-  public typealias Message = RaftMessage<Payload>
+public struct RaftMachine: Machine {
+  public typealias Message = RaftMessage
   public typealias Timer = RaftTimer
-  public typealias Write = RaftWrite<Payload>
-  public typealias Store = RaftStore<Payload>
-  public typealias Operation = RaftOperation<Payload>
+  public typealias Write = RaftWrite
+  public typealias Store = RaftStore
+  public typealias Operation = RaftOperation
 
   public let id: MachineID
   public let configuration: RaftConfiguration
@@ -24,7 +23,7 @@ public struct RaftMachine<Payload: LogPayload>: Machine {
   public internal(set) var currentTerm: UInt64 = 0
   /// Of the current term; nil while it has given no vote in it.
   public internal(set) var votedFor: MachineID?
-  public internal(set) var log = RaftEntries<Payload>()
+  public internal(set) var log = RaftEntries()
 
   // Volatile, every role.
   public internal(set) var role = RaftRole.follower

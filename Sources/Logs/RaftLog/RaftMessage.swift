@@ -4,13 +4,13 @@ public import Primitives
 /// Everything that servers of a group, and their clients, send to each other.
 ///
 /// The sender is told by the envelope, so no message repeats its candidate or leader.
-public enum RaftMessage<Payload: LogPayload>: Equatable, Sendable {
+public enum RaftMessage: Equatable, Sendable {
   case requestVote(RaftVoteRequest)
   case voteReply(term: UInt64, granted: Bool, isPreVote: Bool)
-  case appendEntries(RaftAppend<Payload>)
+  case appendEntries(RaftAppend)
   case appendReply(RaftAppendReply)
   /// Answered as an append is: the follower's log is the leader's up to the snapshot's last entry.
-  indirect case installSnapshot(RaftInstall<Payload>)
+  indirect case installSnapshot(RaftInstall)
   /// Pulling groups: a follower asks for what follows its position, which it confirms thereby.
   case fetch(RaftFetch)
   case client(LogMessage<Payload>)
@@ -26,11 +26,11 @@ public struct RaftVoteRequest: Equatable, Sendable {
 }
 
 /// A leader sends what follows `previousIndex`, or nothing: a heartbeat (Figure 2, AppendEntries).
-public struct RaftAppend<Payload: LogPayload>: Equatable, Sendable {
+public struct RaftAppend: Equatable, Sendable {
   public var term: UInt64
   public var previousIndex: UInt64
   public var previousTerm: UInt64
-  public var entries: [RaftEntry<Payload>]
+  public var entries: [RaftEntry]
   public var commitIndex: UInt64
   /// The last round of leadership confirmation that the leader had begun, zero while nobody waits for one; the reply
   /// echoes it.
@@ -40,9 +40,9 @@ public struct RaftAppend<Payload: LogPayload>: Equatable, Sendable {
 }
 
 /// A leader sends what took the place of the entries that a follower lacks (Figure 13, InstallSnapshot), in one piece.
-public struct RaftInstall<Payload: LogPayload>: Equatable, Sendable {
+public struct RaftInstall: Equatable, Sendable {
   public var term: UInt64
-  public var snapshot: RaftSnapshot<Payload>
+  public var snapshot: RaftSnapshot
   /// As in an append.
   public var round: UInt64
 }

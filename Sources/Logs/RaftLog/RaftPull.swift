@@ -23,7 +23,7 @@ extension RaftMachine {
   }
 
   /// Where this log and that of a leader whose entry at `previousIndex` is another may still agree.
-  func lastPossibleAgreement(with append: RaftAppend<Payload>) -> UInt64 {
+  func lastPossibleAgreement(with append: RaftAppend) -> UInt64 {
     min(append.previousIndex - 1, log.firstIndex(ofTermAtLeast: append.previousTerm + 1) - 1)
   }
 

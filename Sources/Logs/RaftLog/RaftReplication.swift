@@ -38,7 +38,7 @@ extension RaftMachine {
   }
 
   /// Takes an entry into the own log. The caller sends it.
-  mutating func appendOwn(_ content: RaftContent<Payload>, into out: inout Outbox<Self>) {
+  mutating func appendOwn(_ content: RaftContent, into out: inout Outbox<Self>) {
     let entry = RaftEntry(term: currentTerm, content: content)
     log.append(entry)
     announceAppended(from: log.lastIndex, into: &out)
@@ -79,7 +79,7 @@ extension RaftMachine {
   }
 
   mutating func post(
-    _ entries: [RaftEntry<Payload>], after previous: UInt64, to position: Int, isFetched: Bool = false,
+    _ entries: [RaftEntry], after previous: UInt64, to position: Int, isFetched: Bool = false,
     into out: inout Outbox<Self>
   ) {
     let peer = configuration.servers[position]
@@ -185,7 +185,7 @@ extension RaftMachine {
 
   // MARK: Followers
 
-  mutating func onAppend(_ append: RaftAppend<Payload>, from sender: MachineID, into out: inout Outbox<Self>) {
+  mutating func onAppend(_ append: RaftAppend, from sender: MachineID, into out: inout Outbox<Self>) {
     guard follow(sender, term: append.term, round: append.round, into: &out) else { return }
     let append = beyondSnapshot(append)
     if configuration.prevLogCheck, log.term(at: append.previousIndex) != append.previousTerm {
@@ -231,7 +231,7 @@ extension RaftMachine {
   }
 
   /// Stores what is missing. An append can arrive late, after a longer one, so what is there and agrees stays (§5.3).
-  private mutating func take(_ append: RaftAppend<Payload>, into out: inout Outbox<Self>) {
+  private mutating func take(_ append: RaftAppend, into out: inout Outbox<Self>) {
     // Without the check before, the leader's entries can start beyond the end of this log: they land at its end.
     let base = min(append.previousIndex, log.lastIndex)
     var agreed = 0
@@ -256,7 +256,7 @@ extension RaftMachine {
     out.persist(.entries(from: first, added))
   }
 
-  private func conflict(with append: RaftAppend<Payload>) -> RaftAppendReply.Outcome {
+  private func conflict(with append: RaftAppend) -> RaftAppendReply.Outcome {
     guard let term = log.term(at: append.previousIndex) else {
       return .conflicts(previousIndex: append.previousIndex, from: log.lastIndex + 1, term: nil)
     }
@@ -281,7 +281,7 @@ extension RaftMachine {
   /// Entries up to the end of this write are durable, unless the log was cut below since. Writes complete in order, so
   /// where the last entry is still the same one, so is everything before it on the disk.
   mutating func onEntriesPersisted(
-    from index: UInt64, _ entries: [RaftEntry<Payload>], into out: inout Outbox<Self>
+    from index: UInt64, _ entries: [RaftEntry], into out: inout Outbox<Self>
   ) {
     guard let last = entries.last else { return }
     let end = index + UInt64(entries.count) - 1

@@ -24,7 +24,7 @@ public enum RaftTimer: UInt8, Equatable, Sendable, Fingerprintable {
 }
 
 /// What the outside asks of a server directly, with no client machine in between. The answers are observations.
-public enum RaftOperation<Payload: LogPayload>: LogOperation {
+public enum RaftOperation: LogOperation {
   case append(request: UInt64, Payload)
   /// Everything from a client's position on.
   case read(request: UInt64, from: UInt64)

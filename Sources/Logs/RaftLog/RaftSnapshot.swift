@@ -6,7 +6,7 @@ public import Primitives
 ///
 /// The state is that of the plainest state machine, which remembers the values it was given. The terms of single
 /// entries are gone; their running fingerprint stays, so that whoever sees two logs can still compare them.
-public struct RaftSnapshot<Payload: LogPayload>: Equatable, Sendable {
+public struct RaftSnapshot: Equatable, Sendable {
   /// The last entry that it covers; zero where it covers none.
   public internal(set) var lastIndex: UInt64 = 0
   public internal(set) var lastTerm: UInt64 = 0

@@ -1,4 +1,3 @@
-public import LogContract
 public import Primitives
 
 /// A vote, with the term it was given in: a vote of an older term binds nobody.
@@ -18,10 +17,10 @@ public struct RaftVote: Equatable, Sendable, Fingerprintable {
 }
 
 /// What a server's disk holds (Figure 2, persistent state).
-public struct RaftStore<Payload: LogPayload>: Equatable, Sendable, Fingerprintable {
+public struct RaftStore: Equatable, Sendable, Fingerprintable {
   public var currentTerm: UInt64 = 0
   public var vote: RaftVote?
-  public var log = RaftEntries<Payload>()
+  public var log = RaftEntries()
   /// The disk took the place of one that was lost: what its server promised before is forgotten.
   public var isReplaced = false
 
@@ -36,14 +35,14 @@ public struct RaftStore<Payload: LogPayload>: Equatable, Sendable, Fingerprintab
 }
 
 /// One write to a server's disk.
-public enum RaftWrite<Payload: LogPayload>: Equatable, Sendable {
+public enum RaftWrite: Equatable, Sendable {
   /// Term and vote in one record, so that no crash separates a vote from the term it was given in. What is nil stays.
   case ballot(term: UInt64?, vote: RaftVote?)
   /// Replaces everything from this index on.
-  case entries(from: UInt64, [RaftEntry<Payload>])
+  case entries(from: UInt64, [RaftEntry])
   /// Takes the place of what it covers, and of all that follows where that does not belong to it: in one write, so that
   /// no crash leaves a gap.
-  indirect case snapshot(RaftSnapshot<Payload>)
+  indirect case snapshot(RaftSnapshot)
 }
 
 extension RaftWrite: Fingerprintable {

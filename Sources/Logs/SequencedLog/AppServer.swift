@@ -5,8 +5,8 @@ import Quorums
 
 /// Holds the client library, which is where the protocol runs: it gets positions, writes, reads, fills holes and
 /// replaces layouts. It keeps nothing over a crash.
-public struct AppServer<Payload: LogPayload>: Equatable, Sendable {
-  typealias Out = Outbox<SequencedMachine<Payload>>
+public struct AppServer: Equatable, Sendable {
+  typealias Out = Outbox<SequencedMachine>
 
   public struct Append: Equatable, Sendable {
     let request: ClientRequest
@@ -14,7 +14,7 @@ public struct AppServer<Payload: LogPayload>: Equatable, Sendable {
     /// Nil until the sequencer has answered.
     public internal(set) var position: Int?
 
-    var content: Content<Payload> { .entry(request, payload) }
+    var content: Content { .entry(request, payload) }
   }
 
   let group: SequencedGroup
@@ -41,7 +41,7 @@ public struct AppServer<Payload: LogPayload>: Equatable, Sendable {
   var rules: SequencedConfiguration { group.rules }
   public var isReconfiguring: Bool { reconfiguration != nil }
 
-  mutating func step(_ input: Input<SequencedMachine<Payload>>, into out: inout Out) {
+  mutating func step(_ input: Input<SequencedMachine>, into out: inout Out) {
     var heard: MachineID?
     switch input {
     case .start(let incarnation):
@@ -66,7 +66,7 @@ public struct AppServer<Payload: LogPayload>: Equatable, Sendable {
     if group.runsItself { watchPeers(heard: heard, into: &out) }
   }
 
-  private mutating func onMessage(_ message: SequencedMessage<Payload>, from sender: MachineID, into out: inout Out) {
+  private mutating func onMessage(_ message: SequencedMessage, from sender: MachineID, into out: inout Out) {
     switch message {
     case .client(.append(let request, let payload)):
       append(payload, for: ClientRequest(request, of: sender), into: &out)
@@ -92,7 +92,7 @@ public struct AppServer<Payload: LogPayload>: Equatable, Sendable {
     }
   }
 
-  private mutating func onAnswer(_ answer: StorageAnswer<Payload>, from server: Int, into out: inout Out) {
+  private mutating func onAnswer(_ answer: StorageAnswer, from server: Int, into out: inout Out) {
     switch answer {
     case .written(let position, let rank, let request):
       guard let content = proposals.first(where: { $0.position == position })?.content, content.request == request
@@ -131,7 +131,7 @@ public struct AppServer<Payload: LogPayload>: Equatable, Sendable {
   }
 
   /// What stands at a position for good: its append is acknowledged or starts over, and reads go on.
-  mutating func decide(_ content: Content<Payload>, at position: Int, into out: inout Out) {
+  mutating func decide(_ content: Content, at position: Int, into out: inout Out) {
     let index = UInt64(position + 1)
     if detector.retries != nil { detector.retries = 0 }
     out.observe(.committed(index: index, epoch: UInt64(layout.epoch), entry: content.digest))
@@ -183,7 +183,7 @@ public struct AppServer<Payload: LogPayload>: Equatable, Sendable {
     }
   }
 
-  func ask(_ members: [Layout.Member], _ request: StorageRequest<Payload>, in epoch: Int? = nil, into out: inout Out) {
+  func ask(_ members: [Layout.Member], _ request: StorageRequest, in epoch: Int? = nil, into out: inout Out) {
     for member in members {
       out.send(.request(epoch: epoch ?? layout.epoch, disk: member.disk, request), to: group.machine(member.server))
     }

@@ -10,7 +10,7 @@ extension AppServer {
     struct Copy: Equatable, Sendable {
       let position: Int
       let rank: Rank
-      let content: Content<Payload>
+      let content: Content
       var holders: ServerSet
     }
 
@@ -18,7 +18,7 @@ extension AppServer {
     /// The position of the first of `contents`.
     var first: Int
     /// Nil where it is not known to be decided. Once the tail is known, they reach up to it.
-    var contents: [Content<Payload>?] = []
+    var contents: [Content?] = []
     /// As the sequencer of the current epoch has told it.
     public internal(set) var tail: Int?
     /// Whether the layout store has named the current epoch, or an earlier one, since the read began. A sequencer that
@@ -38,7 +38,7 @@ extension AppServer {
       contents.indices.contains(position - first) && contents[position - first] == nil
     }
 
-    mutating func learn(_ content: Content<Payload>, at position: Int) {
+    mutating func learn(_ content: Content, at position: Int) {
       if isOpen(position) { contents[position - first] = content }
     }
 
@@ -92,7 +92,7 @@ extension AppServer {
 
   private var readQuorum: Int { rules.isChain ? 1 : rules.majority }
 
-  mutating func onCells(_ range: CellRange<Payload>, from asked: Int, of server: Int, into out: inout Out) {
+  mutating func onCells(_ range: CellRange, from asked: Int, of server: Int, into out: inout Out) {
     for index in reads.indices where reads[index].isFetching && reads[index].next >= asked {
       reads[index].answered.insert(server)
       var known = reads[index].copies[...]

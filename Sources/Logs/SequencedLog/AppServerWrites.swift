@@ -9,7 +9,7 @@ extension AppServer {
   /// The attempt to have one content stand at one position.
   struct Proposal: Equatable, Sendable, Fingerprintable {
     let position: Int
-    var content: Content<Payload>
+    var content: Content
     var rank: Rank
     /// False for the first write of an append, which gives way; true where anything may come to stand there.
     var isFill: Bool
@@ -30,7 +30,7 @@ extension AppServer {
 
   func isDeciding(_ position: Int) -> Bool { proposals.contains { $0.position == position } }
 
-  mutating func propose(_ content: Content<Payload>, at position: Int, into out: inout Out) {
+  mutating func propose(_ content: Content, at position: Int, into out: inout Out) {
     begin(Proposal(position: position, content: content, rank: Rank(epoch: layout.epoch), isFill: false), into: &out)
   }
 
@@ -52,7 +52,7 @@ extension AppServer {
   }
 
   func send(_ proposal: Proposal, into out: inout Out) {
-    let request: StorageRequest<Payload> =
+    let request: StorageRequest =
       proposal.adopted == nil
       ? .write(position: proposal.position, proposal.rank, proposal.content)
       : .promise(position: proposal.position, proposal.rank)
@@ -66,7 +66,7 @@ extension AppServer {
     return Array(proposal.isFill && rules.fillFrom == .last ? rest.suffix(1) : rest.prefix(1))
   }
 
-  mutating func onCell(_ cell: Cell<Payload>, at position: Int, of server: Int, into out: inout Out) {
+  mutating func onCell(_ cell: Cell, at position: Int, of server: Int, into out: inout Out) {
     guard let index = proposals.firstIndex(where: { $0.position == position }),
       awaited(by: proposals[index]).contains(where: { $0.server == server })
     else { return }
@@ -80,7 +80,7 @@ extension AppServer {
   // MARK: Chain
 
   private mutating func onChainWrite(
-    _ index: Int, holding content: Content<Payload>, of server: Int, into out: inout Out
+    _ index: Int, holding content: Content, of server: Int, into out: inout Out
   ) {
     let position = proposals[index].position
     guard content == proposals[index].content || proposals[index].isFill else {
@@ -102,7 +102,7 @@ extension AppServer {
 
   // MARK: Quorum
 
-  private mutating func onVote(_ index: Int, _ cell: Cell<Payload>, of server: Int, into out: inout Out) {
+  private mutating func onVote(_ index: Int, _ cell: Cell, of server: Int, into out: inout Out) {
     var proposal = proposals[index]
     if let adopted = proposal.adopted, cell.promised == proposal.rank {
       proposal.agreed.insert(server)
@@ -129,7 +129,7 @@ extension AppServer {
   }
 
   /// What a cell counts as. A slow minority may hold an entry that its writer has appended again in a later epoch.
-  func content(of cell: Cell<Payload>, at position: Int) -> Content<Payload>? {
+  func content(of cell: Cell, at position: Int) -> Content? {
     !rules.isChain && rules.voidRule && layout.voids(position, of: cell.rank.epoch) ? nil : cell.content
   }
 }

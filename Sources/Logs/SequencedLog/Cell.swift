@@ -2,7 +2,7 @@ public import LogContract
 public import Primitives
 
 /// What can stand at a position.
-public enum Content<Payload: LogPayload>: Equatable, Sendable, Fingerprintable {
+public enum Content: Equatable, Sendable, Fingerprintable {
   /// With its request, by which a writer knows its own entry from an equal one.
   case entry(ClientRequest, Payload)
   /// Fills a hole. Readers skip it.
@@ -42,8 +42,8 @@ public struct Rank: Comparable, Sendable, Fingerprintable {
 }
 
 /// One position on one storage server.
-public struct Cell<Payload: LogPayload>: Equatable, Sendable, Fingerprintable {
-  public internal(set) var content: Content<Payload>?
+public struct Cell: Equatable, Sendable, Fingerprintable {
+  public internal(set) var content: Content?
   /// Of the content; the lowest rank where there is none.
   public internal(set) var rank = Rank()
   /// No write of a lower rank is taken. Never below `rank`.
@@ -57,13 +57,13 @@ public struct Cell<Payload: LogPayload>: Equatable, Sendable, Fingerprintable {
 }
 
 /// Neighbouring cells of one storage server, up to the last that it has.
-public struct CellRange<Payload: LogPayload>: Equatable, Sendable, Fingerprintable {
+public struct CellRange: Equatable, Sendable, Fingerprintable {
   /// The position of the first cell. What lies below is trimmed, or was not asked for.
   public internal(set) var first = 0
-  public internal(set) var cells: [Cell<Payload>] = []
+  public internal(set) var cells: [Cell] = []
 
   /// Empty outside of the range. Precondition for setting: the position is not below `first`.
-  public internal(set) subscript(position: Int) -> Cell<Payload> {
+  public internal(set) subscript(position: Int) -> Cell {
     get { cells.indices.contains(position - first) ? cells[position - first] : Cell() }
     set {
       while cells.count <= position - first { cells.append(Cell()) }

@@ -1,14 +1,13 @@
-public import LogContract
 import MachineContract
 import Primitives
 
 /// A register that is compared and set. It stands for a replicated service.
-public struct LayoutStore<Payload: LogPayload>: Equatable, Sendable {
+public struct LayoutStore: Equatable, Sendable {
   public let group: SequencedGroup
   public internal(set) var layout: Layout
 
   mutating func onMessage(
-    _ message: SequencedMessage<Payload>, from sender: MachineID, into out: inout Outbox<SequencedMachine<Payload>>
+    _ message: SequencedMessage, from sender: MachineID, into out: inout Outbox<SequencedMachine>
   ) {
     if case .getLayout(let request) = message { return out.send(.layout(request, layout), to: sender) }
     guard case .putLayout(let next) = message else { return }

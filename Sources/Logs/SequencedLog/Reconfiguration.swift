@@ -10,7 +10,7 @@ extension AppServer {
       case sealing
       /// Reads the last member that stays.
       case fetching
-      case copying(CellRange<Payload>)
+      case copying(CellRange)
       case installing(Layout)
     }
 
@@ -53,7 +53,7 @@ extension AppServer {
   }
 
   /// An answer in the epoch that is to come.
-  mutating func onSealAnswer(_ answer: StorageAnswer<Payload>, from server: Int, into out: inout Out) {
+  mutating func onSealAnswer(_ answer: StorageAnswer, from server: Int, into out: inout Out) {
     guard var change = reconfiguration else { return }
     switch (answer, change.phase) {
     case (.sealedAt(let tail), .sealing):

@@ -3,17 +3,17 @@ public import MachineContract
 public import Primitives
 
 /// One machine of a sequenced log, in any of its roles. README.md tells sources and differences.
-public enum SequencedMachine<Payload: LogPayload>: Machine {
-  case storage(StorageServer<Payload>)
-  case sequencer(Sequencer<Payload>)
-  case appServer(AppServer<Payload>)
-  case layoutStore(LayoutStore<Payload>)
+public enum SequencedMachine: Machine {
+  case storage(StorageServer)
+  case sequencer(Sequencer)
+  case appServer(AppServer)
+  case layoutStore(LayoutStore)
 
-  public typealias Message = SequencedMessage<Payload>
+  public typealias Message = SequencedMessage
   public typealias Timer = SequencedTimer
-  public typealias Write = SequencedWrite<Payload>
-  public typealias Store = SequencedStore<Payload>
-  public typealias Operation = SequencedOperation<Payload>
+  public typealias Write = SequencedWrite
+  public typealias Store = SequencedStore
+  public typealias Operation = SequencedOperation
 
   public mutating func step(_ input: Input<Self>, into out: inout Outbox<Self>) {
     // Consumed, so that the role is moved out and back: a copy of it would make each write copy the log.
@@ -68,7 +68,7 @@ public enum SequencedMachine<Payload: LogPayload>: Machine {
   /// An empty log in epoch 1, on all storage servers. In the order of `SequencedGroup`.
   public static func settled(_ group: SequencedGroup) -> [(machine: Self, store: Store)] {
     var machines: [(machine: Self, store: Store)] = []
-    let disk = StorageDisk<Payload>(number: 0, epoch: 1)
+    let disk = StorageDisk(number: 0, epoch: 1)
     for place in group.servers {
       machines.append((.storage(StorageServer(group: group, place: place, disk: disk)), .storage(disk)))
     }
@@ -97,8 +97,8 @@ extension SequencedGroup {
 }
 
 /// What a machine's disk holds.
-public enum SequencedStore<Payload: LogPayload>: Equatable, Sendable, Fingerprintable {
-  case storage(StorageDisk<Payload>)
+public enum SequencedStore: Equatable, Sendable, Fingerprintable {
+  case storage(StorageDisk)
   /// The last epoch that it began; nil on a new disk.
   case sequencer(epoch: Int?)
   /// App servers remember nothing.
@@ -115,8 +115,8 @@ public enum SequencedStore<Payload: LogPayload>: Equatable, Sendable, Fingerprin
   }
 }
 
-public enum SequencedWrite<Payload: LogPayload>: Equatable, Sendable, Fingerprintable {
-  case storage(StorageDisk<Payload>.Change)
+public enum SequencedWrite: Equatable, Sendable, Fingerprintable {
+  case storage(StorageDisk.Change)
   /// Of a sequencer.
   case epoch(Int)
   case layout(Layout)
@@ -149,7 +149,7 @@ public enum SequencedTimer: Equatable, Sendable, Fingerprintable {
 }
 
 /// What the outside may ask of an app server.
-public enum SequencedOperation<Payload: LogPayload>: LogOperation {
+public enum SequencedOperation: LogOperation {
   case append(request: UInt64, Payload)
   case read(request: UInt64, from: UInt64)
   /// Replace the layout: without waiting for one storage server, and with one more. Both are named by their place.

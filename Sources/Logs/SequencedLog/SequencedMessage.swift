@@ -2,7 +2,7 @@ public import LogContract
 public import Primitives
 
 /// What the machines of a sequenced log say to each other. Positions count from 0, but for those of `client`.
-public enum SequencedMessage<Payload: LogPayload>: Equatable, Sendable {
+public enum SequencedMessage: Equatable, Sendable {
   case client(LogMessage<Payload>)
 
   // With a sequencer. Each names the client's request: an answer that was meant for another would be too old.
@@ -16,11 +16,11 @@ public enum SequencedMessage<Payload: LogPayload>: Equatable, Sendable {
   case idle(epoch: Int)
 
   // With a storage server.
-  case request(epoch: Int, disk: Int, StorageRequest<Payload>)
+  case request(epoch: Int, disk: Int, StorageRequest)
   /// `epoch` is that of the request.
-  case answer(epoch: Int, StorageAnswer<Payload>)
+  case answer(epoch: Int, StorageAnswer)
   /// To a server that joins: all that the member `source` holds.
-  case copy(epoch: Int, source: Int, CellRange<Payload>)
+  case copy(epoch: Int, source: Int, CellRange)
 
   // With the layout store.
   case getLayout(ClientRequest?)
@@ -33,8 +33,8 @@ public enum SequencedMessage<Payload: LogPayload>: Equatable, Sendable {
   case join(Layout)
 }
 
-public enum StorageRequest<Payload: LogPayload>: Equatable, Sendable {
-  case write(position: Int, Rank, Content<Payload>)
+public enum StorageRequest: Equatable, Sendable {
+  case write(position: Int, Rank, Content)
   case promise(position: Int, Rank)
   case read(from: Int)
   case seal
@@ -44,14 +44,14 @@ public enum StorageRequest<Payload: LogPayload>: Equatable, Sendable {
 }
 
 /// An answer states what the server holds, not whether it did as asked: so a late or repeated one misleads nobody.
-public enum StorageAnswer<Payload: LogPayload>: Equatable, Sendable {
+public enum StorageAnswer: Equatable, Sendable {
   /// The cell holds what was written: the entry of this request, or junk.
   case written(position: Int, Rank, ClientRequest?)
   /// To a promise, and to a write that was not taken: the cell as it is now.
-  case holds(position: Int, Cell<Payload>)
-  case cells(from: Int, CellRange<Payload>)
+  case holds(position: Int, Cell)
+  case cells(from: Int, CellRange)
   case sealedAt(tail: Int)
-  case fetched(CellRange<Payload>)
+  case fetched(CellRange)
   case copied(source: Int, disk: Int)
   case trimmed(below: Int)
   /// The refusal of an epoch that has ended.

@@ -1,11 +1,11 @@
-public import LogContract
+import LogContract
 import MachineContract
 public import Primitives
 
 /// Hands out positions, and never sees an entry. It writes once an epoch, not once an append, so a crash costs it its
 /// counter.
-public struct Sequencer<Payload: LogPayload>: Equatable, Sendable, Fingerprintable {
-  typealias Out = Outbox<SequencedMachine<Payload>>
+public struct Sequencer: Equatable, Sendable, Fingerprintable {
+  typealias Out = Outbox<SequencedMachine>
 
   let group: SequencedGroup
   /// The last epoch that it began; nil with a new disk, until it knows which ones it may have served.
@@ -15,7 +15,7 @@ public struct Sequencer<Payload: LogPayload>: Equatable, Sendable, Fingerprintab
   /// Tells the layout store's answer from one to an earlier life; 0 while none is awaited.
   var life: UInt64 = 0
 
-  mutating func step(_ input: Input<SequencedMachine<Payload>>, into out: inout Out) {
+  mutating func step(_ input: Input<SequencedMachine>, into out: inout Out) {
     switch input {
     case .start(let incarnation):
       guard epoch == nil else { return }

@@ -1,15 +1,14 @@
-public import LogContract
 public import Primitives
 
 /// What a storage server keeps.
-public struct StorageDisk<Payload: LogPayload>: Equatable, Sendable, Fingerprintable {
+public struct StorageDisk: Equatable, Sendable, Fingerprintable {
   public enum Change: Equatable, Sendable {
     case epoch(Int)
-    case cell(position: Int, Cell<Payload>)
+    case cell(position: Int, Cell)
     /// Without a mark the cells are only emptied.
     case trim(below: Int, leavesMark: Bool)
     /// Takes the place of all cells, together with the epoch.
-    case copy(epoch: Int, source: Int, CellRange<Payload>)
+    case copy(epoch: Int, source: Int, CellRange)
   }
 
   /// Counts the disks that this machine has lost.
@@ -17,7 +16,7 @@ public struct StorageDisk<Payload: LogPayload>: Equatable, Sendable, Fingerprint
   /// Requests of earlier epochs are refused.
   public internal(set) var epoch: Int
   /// `log.first` is the trim mark.
-  public internal(set) var log = CellRange<Payload>()
+  public internal(set) var log = CellRange()
   /// What lies below was dropped on purpose, with a mark or without.
   public internal(set) var trimmed = 0
   /// The member whose copy began this epoch here; nil where none did.
@@ -54,5 +53,5 @@ extension StorageDisk.Change: Fingerprintable {
 
 extension SequencedConfiguration {
   /// The number under which a disk is known to the others.
-  public func identity(of disk: StorageDisk<some LogPayload>) -> Int { freshIdentityOnWipe ? disk.number : 0 }
+  public func identity(of disk: StorageDisk) -> Int { freshIdentityOnWipe ? disk.number : 0 }
 }

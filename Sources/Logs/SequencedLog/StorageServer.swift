@@ -1,20 +1,19 @@
-public import LogContract
 import MachineContract
 import Primitives
 
 /// Keeps what stands at each position. It knows no other storage server, and of the layout only the epoch.
-public struct StorageServer<Payload: LogPayload>: Equatable, Sendable {
-  typealias Out = Outbox<SequencedMachine<Payload>>
+public struct StorageServer: Equatable, Sendable {
+  typealias Out = Outbox<SequencedMachine>
 
   let group: SequencedGroup
   let place: Int
   /// With what is not yet durable.
-  public internal(set) var disk: StorageDisk<Payload>
+  public internal(set) var disk: StorageDisk
 
   private var rules: SequencedConfiguration { group.rules }
   private var identity: Int { rules.identity(of: disk) }
 
-  mutating func step(_ input: Input<SequencedMachine<Payload>>, into out: inout Out) {
+  mutating func step(_ input: Input<SequencedMachine>, into out: inout Out) {
     switch input {
     case .start(let incarnation):
       if incarnation > 0, group.runsItself, rules.isChain { out.send(.getLayout(nil), to: group.layoutStore) }
@@ -31,8 +30,8 @@ public struct StorageServer<Payload: LogPayload>: Equatable, Sendable {
     }
   }
 
-  private mutating func serve(_ request: StorageRequest<Payload>, in epoch: Int, into out: inout Out)
-    -> StorageAnswer<Payload>?
+  private mutating func serve(_ request: StorageRequest, in epoch: Int, into out: inout Out)
+    -> StorageAnswer?
   {
     if epoch < disk.epoch, rules.checkEpoch { return .sealed(by: disk.epoch) }
     // Any request of a later epoch seals: a server that missed the seal needs no second one.
@@ -67,14 +66,14 @@ public struct StorageServer<Payload: LogPayload>: Equatable, Sendable {
     }
   }
 
-  private func takes(_ content: Content<Payload>, of rank: Rank, over cell: Cell<Payload>) -> Bool {
+  private func takes(_ content: Content, of rank: Rank, over cell: Cell) -> Bool {
     if !rules.writeOnce, cell.content != content { return true }
     return rules.isChain ? cell.content == nil : rank >= cell.promised && rank > cell.rank
   }
 
   /// One copy an epoch: a second one, of a rival or late, would wipe out what the epoch has written since.
-  private mutating func join(_ epoch: Int, with cells: CellRange<Payload>, of source: Int, into out: inout Out)
-    -> StorageAnswer<Payload>
+  private mutating func join(_ epoch: Int, with cells: CellRange, of source: Int, into out: inout Out)
+    -> StorageAnswer
   {
     if epoch > disk.epoch {
       var log = rules.copyBeforeJoin ? cells : CellRange(first: cells.first)
@@ -89,13 +88,13 @@ public struct StorageServer<Payload: LogPayload>: Equatable, Sendable {
       ? .copied(source: source, disk: identity) : .sealed(by: disk.epoch)
   }
 
-  private mutating func change(_ change: StorageDisk<Payload>.Change, into out: inout Out) {
+  private mutating func change(_ change: StorageDisk.Change, into out: inout Out) {
     disk.absorb(change)
     out.persist(.storage(change))
   }
 
   /// Without `fsync` an answer overtakes the disk, and no loss of unsynced writes is tolerated.
-  private func reply(_ message: SequencedMessage<Payload>, to sender: MachineID, into out: inout Out) {
+  private func reply(_ message: SequencedMessage, to sender: MachineID, into out: inout Out) {
     if rules.fsync { out.send(message, to: sender) } else { out.sendAhead(message, to: sender) }
   }
 }

@@ -1,4 +1,4 @@
-public import LogContract
+import LogContract
 import MachineContract
 public import Primitives
 import Quorums
@@ -7,37 +7,37 @@ import Quorums
 ///
 /// Owner: the machine that it is. Everything but its LogServer is soft state: it asks the MetaStore for the chain and
 /// the loglets for their entries again.
-public struct AppServer<Payload: LogPayload>: Equatable, Sendable, Fingerprintable {
-  typealias Out = Outbox<VirtualLogMachine<Payload>>
-  typealias Message = VirtualLogMessage<Payload>
+public struct AppServer: Equatable, Sendable, Fingerprintable {
+  typealias Out = Outbox<VirtualLogMachine>
+  typealias Message = VirtualLogMessage
 
   public let id: MachineID
   public let group: VirtualLogGroup
-  public internal(set) var logServer: LogServer<Payload>?
+  public internal(set) var logServer: LogServer?
 
   /// As the MetaStore told it last.
   public internal(set) var chain: VirtualLogChain
   /// The last loglet of the chain takes no appends any more: only a newer chain helps, or a reconfiguration.
   public internal(set) var isStale = false
   /// In the order in which they were asked.
-  public internal(set) var appends: [PendingAppend<Payload>] = []
+  public internal(set) var appends: [PendingAppend] = []
   public internal(set) var reads: [PendingRead] = []
   var tailCheck: TailCheck?
   /// The log of another protocol, where loglets are in one.
-  var shared = SharedLog<Payload>(incarnation: 0)
+  var shared = SharedLog(incarnation: 0)
   /// Counts questions for the tail, so that an answer to an earlier one is told apart.
   var round: UInt64
-  public internal(set) var change: Reconfiguration<Payload>?
-  public internal(set) var learner = Learner<Payload>()
+  public internal(set) var change: Reconfiguration?
+  public internal(set) var learner = Learner()
   /// Positions below it are not needed any more, as far as this app server was told.
   var trimGoal: UInt64 = 0
   /// Moves closed segments to the backup store, because it closed one.
   var archives = false
-  public internal(set) var edit: ChainEdit<Payload>?
+  public internal(set) var edit: ChainEdit?
   /// Both timers are armed.
   var isWaiting = false
 
-  init(id: MachineID, group: VirtualLogGroup, logServer: LogServer<Payload>?) {
+  init(id: MachineID, group: VirtualLogGroup, logServer: LogServer?) {
     (self.id, self.group, self.logServer) = (id, group, logServer)
     chain = group.firstChain
     round = 0
@@ -45,7 +45,7 @@ public struct AppServer<Payload: LogPayload>: Equatable, Sendable, Fingerprintab
 
   // MARK: Inputs
 
-  mutating func step(_ input: Input<VirtualLogMachine<Payload>>, into out: inout Out) {
+  mutating func step(_ input: Input<VirtualLogMachine>, into out: inout Out) {
     switch input {
     case .start(let incarnation): onStart(incarnation, into: &out)
     case .message(let message, let sender): onMessage(message, from: sender, into: &out)
@@ -95,7 +95,7 @@ public struct AppServer<Payload: LogPayload>: Equatable, Sendable, Fingerprintab
     }
   }
 
-  private mutating func onOperation(_ operation: VirtualLogOperation<Payload>, into out: inout Out) {
+  private mutating func onOperation(_ operation: VirtualLogOperation, into out: inout Out) {
     switch operation {
     case .append(let request, let payload): append(payload, request, for: nil, into: &out)
     case .read(let request, let position): read(request, from: position, for: nil, into: &out)

@@ -1,10 +1,10 @@
-public import LogContract
+import LogContract
 import MachineContract
 public import Primitives
 
 /// An append that its client was not told of.
-public struct PendingAppend<Payload: LogPayload>: Equatable, Sendable, Fingerprintable {
-  public let entry: VirtualLogEntry<Payload>
+public struct PendingAppend: Equatable, Sendable, Fingerprintable {
+  public let entry: VirtualLogEntry
   /// The loglet that was asked, and may have stored it; nil before the first.
   public internal(set) var loglet: LogletID?
   /// Where that loglet begins: once its entries are moved they are in another.

@@ -1,18 +1,17 @@
-public import LogContract
 import MachineContract
 public import Primitives
 
 /// A store for cold data: BackupLoglets, each the entries of one closed segment.
 ///
 /// It stands for a replicated store, as the MetaStore does: it can crash and never loses its disk.
-public struct BackupStore<Payload: LogPayload>: Equatable, Sendable, Fingerprintable {
-  typealias Out = Outbox<VirtualLogMachine<Payload>>
+public struct BackupStore: Equatable, Sendable, Fingerprintable {
+  typealias Out = Outbox<VirtualLogMachine>
 
-  public private(set) var memory: LogServerStore<Payload>
+  public private(set) var memory: LogServerStore
 
-  init(_ memory: LogServerStore<Payload>) { self.memory = memory }
+  init(_ memory: LogServerStore) { self.memory = memory }
 
-  mutating func onMessage(_ message: VirtualLogMessage<Payload>, from sender: MachineID, into out: inout Out) {
+  mutating func onMessage(_ message: VirtualLogMessage, from sender: MachineID, into out: inout Out) {
     switch message {
     case .backUp(let address, let from, let entries):
       // A crash can come between the two writes, so what counts is the end.
@@ -31,7 +30,7 @@ public struct BackupStore<Payload: LogPayload>: Equatable, Sendable, Fingerprint
     }
   }
 
-  private mutating func write(_ write: VirtualLogWrite<Payload>, into out: inout Out) {
+  private mutating func write(_ write: VirtualLogWrite, into out: inout Out) {
     memory.absorb(write)
     out.persist(write)
   }

@@ -1,10 +1,9 @@
-public import LogContract
 import MachineContract
 public import Primitives
 
 /// A change of the chain that needs no seal, because it is about closed segments only: a move to the backup store
 /// (reconfigModify), or what was trimmed goes (reconfigTruncate).
-public struct ChainEdit<Payload: LogPayload>: Equatable, Sendable, Fingerprintable {
+public struct ChainEdit: Equatable, Sendable, Fingerprintable {
   /// The version of the chain that is to be replaced.
   let expected: UInt64
   let next: VirtualLogChain
@@ -14,7 +13,7 @@ public struct ChainEdit<Payload: LogPayload>: Equatable, Sendable, Fingerprintab
   struct Copy: Equatable, Sendable, Fingerprintable {
     let address: LogletAddress
     let from: UInt64
-    let entries: [VirtualLogEntry<Payload>]
+    let entries: [VirtualLogEntry]
 
     func feed(into fingerprinter: inout Fingerprinter) {
       fingerprinter.feed(address)
@@ -80,7 +79,7 @@ extension AppServer {
     }
     let backup = segment.loglet.backup(LogletID(version: chain.version + 1, creator: id))
     let first = max(segment.start, learner.start, min(trimGoal, stop))
-    let copy = ChainEdit<Payload>.Copy(
+    let copy = ChainEdit.Copy(
       address: backup.backupAddress, from: first - segment.start,
       entries: learner.end >= stop ? learner.entries(from: first, to: stop) : [])
     edit = ChainEdit(

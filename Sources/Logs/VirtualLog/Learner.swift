@@ -1,12 +1,12 @@
-public import LogContract
+import LogContract
 import MachineContract
 public import Primitives
 import Quorums
 
 /// The state machine of an app server: here, the entries that it was given, in order.
-public struct Learner<Payload: LogPayload>: Equatable, Sendable, Fingerprintable {
+public struct Learner: Equatable, Sendable, Fingerprintable {
   /// From `start` on.
-  public private(set) var applied: [VirtualLogEntry<Payload>] = []
+  public private(set) var applied: [VirtualLogEntry] = []
   /// What lies below was trimmed before this learner came to it.
   public private(set) var start: UInt64 = 0
   /// Up to where somebody on this machine waits for it to read.
@@ -16,22 +16,22 @@ public struct Learner<Payload: LogPayload>: Equatable, Sendable, Fingerprintable
 
   private struct Early: Equatable, Sendable {
     let position: UInt64
-    let entry: VirtualLogEntry<Payload>
+    let entry: VirtualLogEntry
   }
 
   /// The first virtual position that was not applied.
   public var end: UInt64 { start + UInt64(applied.count) }
 
-  mutating func apply(_ entry: VirtualLogEntry<Payload>) { applied.append(entry) }
+  mutating func apply(_ entry: VirtualLogEntry) { applied.append(entry) }
 
-  mutating func keep(_ entry: VirtualLogEntry<Payload>, at position: UInt64) {
+  mutating func keep(_ entry: VirtualLogEntry, at position: UInt64) {
     let place = early.firstIndex { $0.position >= position } ?? early.count
     guard position > end, place == early.count || early[place].position > position else { return }
     early.insert(Early(position: position, entry: entry), at: place)
   }
 
   /// The next entry, if it came early.
-  mutating func takeEarly() -> VirtualLogEntry<Payload>? {
+  mutating func takeEarly() -> VirtualLogEntry? {
     while let first = early.first, first.position <= end {
       early.removeFirst()
       if first.position == end { return first.entry }
@@ -54,7 +54,7 @@ public struct Learner<Payload: LogPayload>: Equatable, Sendable, Fingerprintable
   }
 
   /// Entries of a stretch of virtual positions, as far as they were not skipped.
-  func entries(from first: UInt64, to end: UInt64) -> [VirtualLogEntry<Payload>] {
+  func entries(from first: UInt64, to end: UInt64) -> [VirtualLogEntry] {
     guard max(first, start) < end else { return [] }
     return Array(applied[Int(max(first, start) - start)..<Int(end - start)])
   }
@@ -114,7 +114,7 @@ extension AppServer {
   }
 
   mutating func onEntries(
-    _ entries: [VirtualLogEntry<Payload>], at from: UInt64, of loglet: LogletID, knownTail: UInt64,
+    _ entries: [VirtualLogEntry], at from: UInt64, of loglet: LogletID, knownTail: UInt64,
     into out: inout Out
   ) {
     if change != nil { onFetched(entries, at: from, of: loglet, into: &out) }
@@ -143,8 +143,8 @@ extension AppServer {
     editChain(into: &out)
   }
 
-  private mutating func apply(_ entry: VirtualLogEntry<Payload>, into out: inout Out) {
-    var next: VirtualLogEntry<Payload>? = entry
+  private mutating func apply(_ entry: VirtualLogEntry, into out: inout Out) {
+    var next: VirtualLogEntry? = entry
     while let entry = next {
       learner.apply(entry)
       out.observe(.read(index: learner.end, entry: entry.payload.fingerprint))

@@ -1,4 +1,3 @@
-public import LogContract
 import MachineContract
 public import Primitives
 import Quorums
@@ -7,20 +6,20 @@ import Quorums
 /// on it. Alone on a machine, or inside an app server (`placement: converged`).
 ///
 /// Owner: the machine it is a field of. What it answers waits for its disk, unless the method says why not.
-public struct LogServer<Payload: LogPayload>: Equatable, Sendable, Fingerprintable {
-  typealias Out = Outbox<VirtualLogMachine<Payload>>
+public struct LogServer: Equatable, Sendable, Fingerprintable {
+  typealias Out = Outbox<VirtualLogMachine>
 
   public let id: MachineID
   public let group: VirtualLogGroup
   /// As the disk will be once every write is done.
-  public internal(set) var memory: LogServerStore<Payload>
+  public internal(set) var memory: LogServerStore
   /// Volatile: behind the last position known to be committed, for loglets where that is not 0.
   var knownTails: [KnownTail] = []
   var sequencers: [Sequencer] = []
   /// Of striped loglets.
-  var dealers: [Dealer<Payload>] = []
+  var dealers: [Dealer] = []
   /// What a sequencer or dealer answers to whoever asked on its own machine. Empty between steps.
-  var ownAnswers: [VirtualLogMessage<Payload>] = []
+  var ownAnswers: [VirtualLogMessage] = []
 
   struct KnownTail: Equatable, Sendable, Fingerprintable {
     let loglet: LogletID
@@ -32,7 +31,7 @@ public struct LogServer<Payload: LogPayload>: Equatable, Sendable, Fingerprintab
     }
   }
 
-  init(id: MachineID, group: VirtualLogGroup, store: LogServerStore<Payload>) {
+  init(id: MachineID, group: VirtualLogGroup, store: LogServerStore) {
     (self.id, self.group, memory) = (id, group, store)
   }
 
@@ -52,7 +51,7 @@ public struct LogServer<Payload: LogPayload>: Equatable, Sendable, Fingerprintab
 
   /// - Returns: false for what is not a LogServer's to answer.
   mutating func onMessage(
-    _ message: VirtualLogMessage<Payload>, from sender: MachineID, into out: inout Out
+    _ message: VirtualLogMessage, from sender: MachineID, into out: inout Out
   ) -> Bool {
     switch message {
     case .append(let loglet, let entry): onAppend(entry, to: loglet, for: sender, into: &out)
@@ -77,7 +76,7 @@ public struct LogServer<Payload: LogPayload>: Equatable, Sendable, Fingerprintab
     return true
   }
 
-  mutating func onPersisted(_ write: VirtualLogWrite<Payload>, into out: inout Out) {
+  mutating func onPersisted(_ write: VirtualLogWrite, into out: inout Out) {
     switch write {
     case .entries(let address, let from, let entries):
       noteOwnCopy(of: address.id, from: from, through: from + UInt64(entries.count), into: &out)
@@ -116,7 +115,7 @@ public struct LogServer<Payload: LogPayload>: Equatable, Sendable, Fingerprintab
       localTail: copy?.tail ?? 0, knownTail: knownTail(of: loglet), isSealed: copy?.isSealed ?? false)
   }
 
-  func announce(_ copy: LogletCopy<Payload>, _ position: UInt64, into out: inout Out) {
+  func announce(_ copy: LogletCopy, _ position: UInt64, into out: inout Out) {
     guard let entry = copy[position] else { return }
     let index = copy.start + copy.id.offset(of: position) + 1
     out.observe(.appended(index: index, epoch: copy.id.version, entry: entry.payload.fingerprint))

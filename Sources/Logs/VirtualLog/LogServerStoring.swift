@@ -7,7 +7,7 @@ extension LogServer {
   // MARK: Storing
 
   mutating func onStore(
-    _ entries: [VirtualLogEntry<Payload>], at from: UInt64, of address: LogletAddress, knownTail: UInt64,
+    _ entries: [VirtualLogEntry], at from: UInt64, of address: LogletAddress, knownTail: UInt64,
     from sender: MachineID, into out: inout Out
   ) {
     guard accepts(address, from: sender, into: &out) else { return }
@@ -23,7 +23,7 @@ extension LogServer {
 
   /// Also what a sequencer does with its own copy.
   mutating func store(
-    _ entries: [VirtualLogEntry<Payload>], at from: UInt64, of address: LogletAddress, into out: inout Out
+    _ entries: [VirtualLogEntry], at from: UInt64, of address: LogletAddress, into out: inout Out
   ) -> StoreOutcome {
     let copy = memory.position(of: address)
     if memory.copies[copy].isSealed { return .isSealed }
@@ -39,7 +39,7 @@ extension LogServer {
   ///
   /// - Returns: false, with nothing stored, where another entry stands at one of the positions.
   private mutating func take(
-    _ entries: [VirtualLogEntry<Payload>], at from: UInt64, of address: LogletAddress, into out: inout Out
+    _ entries: [VirtualLogEntry], at from: UInt64, of address: LogletAddress, into out: inout Out
   ) -> Bool {
     let copy = memory.position(of: address)
     var missing = entries.count
@@ -62,7 +62,7 @@ extension LogServer {
 
   /// Stored although sealed: nobody repairs who has not found the end of a sealed loglet.
   mutating func onRepair(
-    _ entries: [VirtualLogEntry<Payload>], at from: UInt64, of address: LogletAddress, from sender: MachineID,
+    _ entries: [VirtualLogEntry], at from: UInt64, of address: LogletAddress, from sender: MachineID,
     into out: inout Out
   ) {
     guard accepts(address, from: sender, into: &out) else { return }

@@ -73,7 +73,7 @@ extension VirtualLogMachine {
 
   private static func embed(_ message: Replica.Message) -> Message {
     switch message {
-    case .client(let message): .shared(message.map { $0[as: LogletRecord<Payload>.self] })
+    case .client(let message): .shared(message.map { $0[as: LogletRecord.self] })
     case .peer(let message): .replica(message)
     }
   }

@@ -1,19 +1,18 @@
-public import LogContract
 import MachineContract
 public import Primitives
 
 /// The MetaStore: one versioned register that holds the chain. Asked only when a chain changes or is out of date.
 ///
 /// It stands for a replicated store of its own, so it can crash and never loses its disk.
-public struct MetaStore<Payload: LogPayload>: Equatable, Sendable, Fingerprintable {
-  typealias Out = Outbox<VirtualLogMachine<Payload>>
+public struct MetaStore: Equatable, Sendable, Fingerprintable {
+  typealias Out = Outbox<VirtualLogMachine>
 
   let group: VirtualLogGroup
   public private(set) var chain: VirtualLogChain
 
   init(group: VirtualLogGroup, chain: VirtualLogChain) { (self.group, self.chain) = (group, chain) }
 
-  mutating func onMessage(_ message: VirtualLogMessage<Payload>, from sender: MachineID, into out: inout Out) {
+  mutating func onMessage(_ message: VirtualLogMessage, from sender: MachineID, into out: inout Out) {
     switch message {
     case .getChain: out.send(.chain(chain, .current), to: sender)
     case .setChain(let new, let expected): set(new, expected: expected, for: sender, into: &out)

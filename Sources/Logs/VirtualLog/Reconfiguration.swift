@@ -1,10 +1,9 @@
-public import LogContract
 import MachineContract
 public import Primitives
 public import Quorums
 
 /// A client's way from one loglet to the next, or to the end of a sealed one.
-public struct Reconfiguration<Payload: LogPayload>: Equatable, Sendable, Fingerprintable {
+public struct Reconfiguration: Equatable, Sendable, Fingerprintable {
   public enum Step: Equatable, Sendable {
     /// Every LogServer is told to seal. `tail` where it was looked for before.
     case sealing(tail: UInt64?)
@@ -12,7 +11,7 @@ public struct Reconfiguration<Payload: LogPayload>: Equatable, Sendable, Fingerp
     case tails(isSealed: Bool)
     /// What the end needs more copies of is read from those that have it.
     case fetching(tail: UInt64)
-    case repairing(tail: UInt64, from: UInt64, [VirtualLogEntry<Payload>])
+    case repairing(tail: UInt64, from: UInt64, [VirtualLogEntry])
     /// The chain is at the MetaStore.
     case installing(VirtualLogChain)
   }
@@ -56,7 +55,7 @@ extension AppServer {
     begin(firstStep, servers ?? chain.last.servers, to: home ?? chain.last.home, into: &out)
   }
 
-  private var firstStep: Reconfiguration<Payload>.Step {
+  private var firstStep: Reconfiguration.Step {
     let configuration = group.configuration
     let sealsNow = configuration.sealFirst && configuration.orderOfSealAndTail == .sealThenTail
     return sealsNow ? .sealing(tail: nil) : .tails(isSealed: false)
@@ -68,7 +67,7 @@ extension AppServer {
   }
 
   private mutating func begin(
-    _ step: Reconfiguration<Payload>.Step, _ servers: ServerSet?, to home: Loglet.Home, into out: inout Out
+    _ step: Reconfiguration.Step, _ servers: ServerSet?, to home: Loglet.Home, into out: inout Out
   ) {
     change = Reconfiguration(
       expected: chain.version, servers: servers, home: home, step: step, round: round, reports: noReports,
@@ -78,7 +77,7 @@ extension AppServer {
 
   private var noReports: [TailReport?] { Array(repeating: nil, count: group.logServers.count) }
 
-  mutating func enter(_ step: Reconfiguration<Payload>.Step, into out: inout Out) {
+  mutating func enter(_ step: Reconfiguration.Step, into out: inout Out) {
     guard var next = change else { return }
     next.step = step
     switch step {
@@ -190,7 +189,7 @@ extension AppServer {
   }
 
   mutating func onFetched(
-    _ entries: [VirtualLogEntry<Payload>], at from: UInt64, of loglet: LogletID, into out: inout Out
+    _ entries: [VirtualLogEntry], at from: UInt64, of loglet: LogletID, into out: inout Out
   ) {
     guard let change, loglet == ending.id, case .fetching(let tail) = change.step,
       from == shortest(change.reports, below: tail), from + UInt64(entries.count) >= tail

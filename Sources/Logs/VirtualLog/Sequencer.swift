@@ -53,7 +53,7 @@ extension LogServer {
   // MARK: Ordering
 
   mutating func onAppend(
-    _ entry: VirtualLogEntry<Payload>, to loglet: Loglet, for asker: MachineID, into out: inout Out
+    _ entry: VirtualLogEntry, to loglet: Loglet, for asker: MachineID, into out: inout Out
   ) {
     if loglet.home == .striped { return deal(entry, of: loglet, for: asker, into: &out) }
     guard let own = group.position(of: id), let sequencer = sequencer(of: loglet.id) ?? begin(loglet, into: &out)
@@ -106,7 +106,7 @@ extension LogServer {
   }
 
   private mutating func send(
-    _ entries: [VirtualLogEntry<Payload>], at from: UInt64, of sequencer: Int,
+    _ entries: [VirtualLogEntry], at from: UInt64, of sequencer: Int,
     unlessAt holders: ServerSet = ServerSet(), into out: inout Out
   ) {
     let loglet = sequencers[sequencer].loglet
@@ -116,7 +116,7 @@ extension LogServer {
   }
 
   private mutating func send(
-    _ entries: [VirtualLogEntry<Payload>], at from: UInt64, of sequencer: Int, to position: Int, into out: inout Out
+    _ entries: [VirtualLogEntry], at from: UInt64, of sequencer: Int, to position: Int, into out: inout Out
   ) {
     let (loglet, knownTail) = (sequencers[sequencer].loglet, sequencers[sequencer].knownTail)
     let server = group.logServers[position]
@@ -216,7 +216,7 @@ extension LogServer {
   }
 
   /// Ahead of the own disk: what it tells rests on the copies of a quorum, or promises nothing.
-  mutating func answer(_ message: VirtualLogMessage<Payload>, to asker: MachineID, into out: inout Out) {
+  mutating func answer(_ message: VirtualLogMessage, to asker: MachineID, into out: inout Out) {
     if asker == id { ownAnswers.append(message) } else { out.sendAhead(message, to: asker) }
   }
 }

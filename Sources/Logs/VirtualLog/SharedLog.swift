@@ -6,10 +6,10 @@ public import Primitives
 ///
 /// One such log holds any number of loglets. A loglet's entries are those with its id before its first seal, each
 /// append once; what follows the seal is garbage. So everybody finds the same end, and nothing has to be repaired.
-public struct LogletRecord<Payload: LogPayload>: LogPayload {
+public struct LogletRecord: LogPayload {
   public let loglet: LogletID
   /// Nil seals the loglet.
-  public let entry: VirtualLogEntry<Payload>?
+  public let entry: VirtualLogEntry?
 
   public func feed(into fingerprinter: inout Fingerprinter) {
     fingerprinter.feed(loglet)
@@ -21,11 +21,11 @@ public struct LogletRecord<Payload: LogPayload>: LogPayload {
 ///
 /// An append is acknowledged only once a read shows its entry, and no seal before it: the log below confirms whatever
 /// it stores, also behind a seal. So every append is followed by a read from where the last one ended.
-struct SharedLog<Payload: LogPayload>: Equatable, Sendable, Fingerprintable {
+struct SharedLog: Equatable, Sendable, Fingerprintable {
   /// What was read of one loglet.
   struct Contents: Equatable, Sendable, Fingerprintable {
     let loglet: LogletID
-    var entries: [VirtualLogEntry<Payload>] = []
+    var entries: [VirtualLogEntry] = []
     var isSealed = false
 
     func feed(into fingerprinter: inout Fingerprinter) {
@@ -36,7 +36,7 @@ struct SharedLog<Payload: LogPayload>: Equatable, Sendable, Fingerprintable {
   }
 
   enum Request: Equatable, Sendable, Fingerprintable {
-    case append(LogletRecord<Payload>)
+    case append(LogletRecord)
     /// With its number among the reads.
     case read(UInt64)
 
@@ -72,7 +72,7 @@ struct SharedLog<Payload: LogPayload>: Equatable, Sendable, Fingerprintable {
   /// Appends a record, and reads behind it.
   ///
   /// - Returns: whether the head is new and has to be sent.
-  mutating func append(_ record: LogletRecord<Payload>) -> Bool {
+  mutating func append(_ record: LogletRecord) -> Bool {
     guard !waiting.contains(.append(record)) else { return false }
     waiting.append(.append(record))
     reads += 1
@@ -88,7 +88,7 @@ struct SharedLog<Payload: LogPayload>: Equatable, Sendable, Fingerprintable {
     return (reads, waiting.count == 1)
   }
 
-  var message: LogMessage<LogletRecord<Payload>>? {
+  var message: LogMessage<LogletRecord>? {
     switch waiting.first {
     case .append(let record): .append(request: request, record)
     case .read: .read(request: request, from: end + 1)
@@ -107,7 +107,7 @@ struct SharedLog<Payload: LogPayload>: Equatable, Sendable, Fingerprintable {
   /// Takes in an answer to the head.
   ///
   /// - Returns: nil where it answers something else; the number of the read, or 0 of an append.
-  mutating func take(_ message: LogMessage<LogletRecord<Payload>>) -> UInt64? {
+  mutating func take(_ message: LogMessage<LogletRecord>) -> UInt64? {
     switch (message, waiting.first) {
     case (.appended(let answered, _), .append) where answered == request:
       advance()
@@ -126,7 +126,7 @@ struct SharedLog<Payload: LogPayload>: Equatable, Sendable, Fingerprintable {
     request += 1
   }
 
-  private mutating func take(_ record: LogletRecord<Payload>) {
+  private mutating func take(_ record: LogletRecord) {
     end += 1
     let known = contents.firstIndex { $0.loglet == record.loglet }
     if known == nil { contents.append(Contents(loglet: record.loglet)) }

@@ -10,7 +10,7 @@ extension AppServer {
     out.sendAhead(.shared(message), to: shared.replica(among: group.replicaFronts))
   }
 
-  mutating func append(_ entry: VirtualLogEntry<Payload>?, toShared loglet: LogletID, into out: inout Out) {
+  mutating func append(_ entry: VirtualLogEntry?, toShared loglet: LogletID, into out: inout Out) {
     if shared.append(LogletRecord(loglet: loglet, entry: entry)) { sendHead(into: &out) }
   }
 
@@ -28,7 +28,7 @@ extension AppServer {
   }
 
   mutating func onShared(
-    _ message: LogMessage<LogletRecord<Payload>>, from replica: MachineID, into out: inout Out
+    _ message: LogMessage<LogletRecord>, from replica: MachineID, into out: inout Out
   ) {
     if case .redirected(_, let hint) = message {
       guard replica == shared.replica(among: group.replicaFronts), let hint, hint != replica,
@@ -92,7 +92,7 @@ extension AppServer {
   }
 
   /// A step that is entered: the seal is appended, or the end is read.
-  mutating func askShared(for step: Reconfiguration<Payload>.Step, into out: inout Out) {
+  mutating func askShared(for step: Reconfiguration.Step, into out: inout Out) {
     switch step {
     case .sealing:
       if shared[chain.last.id]?.isSealed == true {

@@ -1,4 +1,3 @@
-import LogContract
 import MachineContract
 public import Primitives
 
@@ -59,10 +58,10 @@ extension Loglet {
 /// A stripe commits a position while one before it, in another stripe, may never be. So an append is acknowledged once
 /// no stripe ends below it. Positions are the stripes' own, and whoever looks for the end asks them: the dealer is soft
 /// state that keeps the stripes level, and nothing but progress rests on it.
-struct Dealer<Payload: LogPayload>: Equatable, Sendable, Fingerprintable {
+struct Dealer: Equatable, Sendable, Fingerprintable {
   /// An append whose client was not told.
   struct Dealt: Equatable, Sendable, Fingerprintable {
-    let entry: VirtualLogEntry<Payload>
+    let entry: VirtualLogEntry
     /// The app server that asked.
     let asker: MachineID
     /// In the loglet as a whole, once its stripe has committed it.
@@ -111,7 +110,7 @@ struct Dealer<Payload: LogPayload>: Equatable, Sendable, Fingerprintable {
 
 extension LogServer {
   mutating func deal(
-    _ entry: VirtualLogEntry<Payload>, of loglet: Loglet, for asker: MachineID, into out: inout Out
+    _ entry: VirtualLogEntry, of loglet: Loglet, for asker: MachineID, into out: inout Out
   ) {
     let known = dealers.firstIndex { $0.loglet.id == loglet.id }
     guard let dealer = known ?? beginDealing(loglet, into: &out) else {
@@ -129,7 +128,7 @@ extension LogServer {
     }
   }
 
-  private mutating func pass(_ entry: VirtualLogEntry<Payload>, to stripe: Loglet, into out: inout Out) {
+  private mutating func pass(_ entry: VirtualLogEntry, to stripe: Loglet, into out: inout Out) {
     if stripe.sequencer == id { return onAppend(entry, to: stripe, for: id, into: &out) }
     // Ahead of the disk: a request.
     out.sendAhead(.append(stripe, entry), to: stripe.sequencer)
@@ -158,14 +157,14 @@ extension LogServer {
       dealer.outstanding[dealt].position = stripe.offset(of: position)
     }
     let end = dealer.end
-    let isDone = { (dealt: Dealer<Payload>.Dealt) in dealt.position.map { $0 < end } ?? false }
+    let isDone = { (dealt: Dealer.Dealt) in dealt.position.map { $0 < end } ?? false }
     let done = dealer.outstanding.filter(isDone).sorted { ($0.position ?? 0) < ($1.position ?? 0) }
     dealer.outstanding.removeAll(where: isDone)
     dealers[index] = dealer
     for dealt in done { announce(dealt, of: dealer.loglet, into: &out) }
   }
 
-  private mutating func announce(_ dealt: Dealer<Payload>.Dealt, of loglet: Loglet, into out: inout Out) {
+  private mutating func announce(_ dealt: Dealer.Dealt, of loglet: Loglet, into out: inout Out) {
     guard let position = dealt.position else { return }
     let (index, entry) = (loglet.start + position + 1, dealt.entry.payload.fingerprint)
     out.observe(.committed(index: index, epoch: loglet.id.version, entry: entry))

@@ -15,7 +15,7 @@ public struct AppendID: Hashable, Sendable, Fingerprintable {
 }
 
 /// What a loglet stores at one position: a payload with the append that it came by.
-public struct VirtualLogEntry<Payload: LogPayload>: LogPayload {
+public struct VirtualLogEntry: LogPayload {
   public let request: AppendID
   public let payload: Payload
 

@@ -88,21 +88,21 @@ public final class VirtualLogGroup: Equatable, Sendable {
   }
 
   /// Every machine with its disk, by number: the first chain is in the MetaStore, and every disk is empty.
-  public func machines<Payload: LogPayload>(
+  public func machines(
     of payload: Payload.Type = Payload.self
-  ) -> [(machine: VirtualLogMachine<Payload>, store: VirtualLogStore<Payload>)] {
+  ) -> [(machine: VirtualLogMachine, store: VirtualLogStore)] {
     let ids = (0..<machineCount - replicas.count).map { MachineID(logServers[0].index + $0) }
     let below = host?.replicas() ?? []
     return ids.map { machine($0) } + below.map { (.replica($0.machine), .replica($0.store)) }
   }
 
-  private func machine<Payload: LogPayload>(
+  private func machine(
     _ id: MachineID
-  ) -> (machine: VirtualLogMachine<Payload>, store: VirtualLogStore<Payload>) {
+  ) -> (machine: VirtualLogMachine, store: VirtualLogStore) {
     if id == metaStore {
       return (.metaStore(MetaStore(group: self, chain: firstChain)), .metaStore(firstChain))
     }
-    let disk = LogServerStore<Payload>(disk: 0)
+    let disk = LogServerStore(disk: 0)
     if id == backupStore { return (.backupStore(BackupStore(disk)), .backupStore(disk)) }
     guard position(of: id) != nil else { return (.appServer(AppServer(id: id, group: self, logServer: nil)), .none) }
     let logServer = LogServer(id: id, group: self, store: disk)

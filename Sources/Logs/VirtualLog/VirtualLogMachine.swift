@@ -6,21 +6,21 @@ public import Primitives
 /// its roles. What differs from the paper is listed in this target's README.md.
 ///
 /// Owner: the driver that steps it.
-public enum VirtualLogMachine<Payload: LogPayload>: Machine {
-  case appServer(AppServer<Payload>)
+public enum VirtualLogMachine: Machine {
+  case appServer(AppServer)
   /// Disaggregated placement.
-  case logServer(LogServer<Payload>)
-  case metaStore(MetaStore<Payload>)
+  case logServer(LogServer)
+  case metaStore(MetaStore)
   /// Where the configuration has one.
-  case backupStore(BackupStore<Payload>)
+  case backupStore(BackupStore)
   /// Of the log of another protocol under loglets.
   case replica(Replica)
 
-  public typealias Message = VirtualLogMessage<Payload>
+  public typealias Message = VirtualLogMessage
   public typealias Timer = VirtualLogTimer
-  public typealias Write = VirtualLogWrite<Payload>
-  public typealias Store = VirtualLogStore<Payload>
-  public typealias Operation = VirtualLogOperation<Payload>
+  public typealias Write = VirtualLogWrite
+  public typealias Store = VirtualLogStore
+  public typealias Operation = VirtualLogOperation
 
   public static func makeWorkspace() -> Outbox<Replica> { Outbox() }
 
@@ -79,10 +79,10 @@ public enum VirtualLogMachine<Payload: LogPayload>: Machine {
     }
   }
 
-  public var appServer: AppServer<Payload>? { if case .appServer(let server) = self { server } else { nil } }
+  public var appServer: AppServer? { if case .appServer(let server) = self { server } else { nil } }
 
   /// Alone, or inside an app server.
-  public var logServer: LogServer<Payload>? {
+  public var logServer: LogServer? {
     switch self {
     case .appServer(let server): server.logServer
     case .logServer(let server): server
@@ -123,7 +123,7 @@ public enum VirtualLogMachine<Payload: LogPayload>: Machine {
 
 extension LogServer {
   /// As a machine of its own.
-  mutating func step(_ input: Input<VirtualLogMachine<Payload>>, into out: inout Out) {
+  mutating func step(_ input: Input<VirtualLogMachine>, into out: inout Out) {
     switch input {
     case .start(let incarnation): onStart(incarnation, into: &out)
     case .message(let message, let sender): _ = onMessage(message, from: sender, into: &out)

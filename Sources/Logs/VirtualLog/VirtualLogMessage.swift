@@ -2,17 +2,17 @@ public import LogContract
 public import Primitives
 
 /// Everything that the machines of a virtual log, and its clients, send to each other.
-public enum VirtualLogMessage<Payload: LogPayload>: Equatable, Sendable {
+public enum VirtualLogMessage: Equatable, Sendable {
   case client(LogMessage<Payload>)
 
   // MARK: App server and the log under a loglet
-  indirect case shared(LogMessage<LogletRecord<Payload>>)
+  indirect case shared(LogMessage<LogletRecord>)
   /// Among the machines of that log.
   case replica(Erased)
 
   // MARK: App server and sequencer
   /// With the whole loglet: a sequencer holds soft state only, and may hear of its loglet for the first time.
-  indirect case append(Loglet, VirtualLogEntry<Payload>)
+  indirect case append(Loglet, VirtualLogEntry)
   /// At this position of the loglet.
   case appended(LogletID, AppendID, position: UInt64)
   /// The loglet takes no more appends: it is sealed, or its sequencer has stopped. Whether this one was stored, the end
@@ -21,7 +21,7 @@ public enum VirtualLogMessage<Payload: LogPayload>: Equatable, Sendable {
 
   // MARK: Sequencer and LogServer
   /// Entries from a position on, and how far the sequencer knows the loglet to be committed.
-  indirect case store(LogletAddress, from: UInt64, [VirtualLogEntry<Payload>], knownTail: UInt64)
+  indirect case store(LogletAddress, from: UInt64, [VirtualLogEntry], knownTail: UInt64)
   case stored(LogletID, StoreOutcome)
 
   // MARK: App server and LogServer
@@ -31,18 +31,18 @@ public enum VirtualLogMessage<Payload: LogPayload>: Equatable, Sendable {
   case tail(LogletID, TailReport, round: UInt64?)
   /// Entries from a position up to another.
   case read(LogletAddress, from: UInt64, to: UInt64)
-  indirect case entries(LogletID, from: UInt64, [VirtualLogEntry<Payload>], knownTail: UInt64)
+  indirect case entries(LogletID, from: UInt64, [VirtualLogEntry], knownTail: UInt64)
   /// What was asked for was deleted, with everything else below this position.
   case trimmed(LogletID, before: UInt64)
   /// Stored although the loglet is sealed.
-  indirect case repair(LogletAddress, from: UInt64, [VirtualLogEntry<Payload>])
+  indirect case repair(LogletAddress, from: UInt64, [VirtualLogEntry])
   case repaired(LogletID, localTail: UInt64)
   /// The asked LogServer does not have the disk that the loglet was placed on, but this one.
   case foreignDisk(LogletID, disk: UInt32)
   case trim(LogletAddress, before: UInt64)
 
   // MARK: App server and backup store
-  indirect case backUp(LogletAddress, from: UInt64, [VirtualLogEntry<Payload>])
+  indirect case backUp(LogletAddress, from: UInt64, [VirtualLogEntry])
   case backedUp(LogletID)
 
   // MARK: App server and MetaStore

@@ -3,7 +3,7 @@ public import Primitives
 public import Quorums
 
 /// What the outside asks of an app server. The answers are observations.
-public enum VirtualLogOperation<Payload: LogPayload>: LogOperation {
+public enum VirtualLogOperation: LogOperation {
   case append(request: UInt64, Payload)
   /// A linearizable read: everything from a client's position to the tail.
   case read(request: UInt64, from: UInt64)

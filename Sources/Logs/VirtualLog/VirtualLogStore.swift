@@ -2,20 +2,20 @@ public import LogContract
 public import Primitives
 
 /// What the disk of a machine of a virtual log holds.
-public enum VirtualLogStore<Payload: LogPayload>: Equatable, Sendable {
+public enum VirtualLogStore: Equatable, Sendable {
   /// An app server without a LogServer: everything it knows it can ask for again.
   case none
-  case logServer(LogServerStore<Payload>)
+  case logServer(LogServerStore)
   case metaStore(VirtualLogChain)
-  case backupStore(LogServerStore<Payload>)
+  case backupStore(LogServerStore)
   case replica(Replica.Store)
 }
 
 /// One write to such a disk.
-public enum VirtualLogWrite<Payload: LogPayload>: Equatable, Sendable {
+public enum VirtualLogWrite: Equatable, Sendable {
   /// An empty disk gets its number.
   case format(disk: UInt32)
-  case entries(LogletAddress, from: UInt64, [VirtualLogEntry<Payload>])
+  case entries(LogletAddress, from: UInt64, [VirtualLogEntry])
   case seal(LogletAddress)
   case trim(LogletAddress, before: UInt64)
   case chain(VirtualLogChain)
@@ -23,15 +23,15 @@ public enum VirtualLogWrite<Payload: LogPayload>: Equatable, Sendable {
 }
 
 /// A LogServer's disk.
-public struct LogServerStore<Payload: LogPayload>: Equatable, Sendable, Fingerprintable {
+public struct LogServerStore: Equatable, Sendable, Fingerprintable {
   /// Which disk this is: no two disks of a server have one number. Nil while it is empty and new.
   public internal(set) var disk: UInt32?
   /// In the order in which they came.
-  public internal(set) var copies: [LogletCopy<Payload>] = []
+  public internal(set) var copies: [LogletCopy] = []
 
   public init(disk: UInt32?) { self.disk = disk }
 
-  public subscript(loglet: LogletID) -> LogletCopy<Payload>? { copies.first { $0.id == loglet } }
+  public subscript(loglet: LogletID) -> LogletCopy? { copies.first { $0.id == loglet } }
 
   /// The position of a loglet's copy, which is made where there is none.
   mutating func position(of address: LogletAddress) -> Int {
@@ -40,7 +40,7 @@ public struct LogServerStore<Payload: LogPayload>: Equatable, Sendable, Fingerpr
     return copies.count - 1
   }
 
-  mutating func absorb(_ write: VirtualLogWrite<Payload>) {
+  mutating func absorb(_ write: VirtualLogWrite) {
     switch write {
     case .format(let disk): self.disk = disk
     case .entries(let address, let from, let entries):
@@ -63,13 +63,13 @@ public struct LogServerStore<Payload: LogPayload>: Equatable, Sendable, Fingerpr
 }
 
 /// A LogServer's copy of a loglet.
-public struct LogletCopy<Payload: LogPayload>: Equatable, Sendable, Fingerprintable {
+public struct LogletCopy: Equatable, Sendable, Fingerprintable {
   public let id: LogletID
   public let start: UInt64
   /// Positions below it were deleted.
   public private(set) var trimmed: UInt64 = 0
   /// From `trimmed` on. Nil is a hole, which only a LogServer that stores out of order has.
-  public private(set) var entries: [VirtualLogEntry<Payload>?] = []
+  public private(set) var entries: [VirtualLogEntry?] = []
   public internal(set) var isSealed = false
 
   init(_ address: LogletAddress) { (id, start) = (address.id, address.start) }
@@ -80,11 +80,11 @@ public struct LogletCopy<Payload: LogPayload>: Equatable, Sendable, Fingerprinta
   /// Nothing was ever stored.
   var isEmpty: Bool { tail == 0 }
 
-  public subscript(position: UInt64) -> VirtualLogEntry<Payload>? {
+  public subscript(position: UInt64) -> VirtualLogEntry? {
     position >= trimmed && position < tail ? entries[Int(position - trimmed)] : nil
   }
 
-  mutating func put(_ entry: VirtualLogEntry<Payload>, at position: UInt64) {
+  mutating func put(_ entry: VirtualLogEntry, at position: UInt64) {
     guard position >= trimmed else { return }
     while tail <= position { entries.append(nil) }
     entries[Int(position - trimmed)] = entry
@@ -97,8 +97,8 @@ public struct LogletCopy<Payload: LogPayload>: Equatable, Sendable, Fingerprinta
   }
 
   /// Entries from a position on, up to another or to the first that is missing.
-  func run(from: UInt64, to end: UInt64) -> [VirtualLogEntry<Payload>] {
-    var run: [VirtualLogEntry<Payload>] = []
+  func run(from: UInt64, to end: UInt64) -> [VirtualLogEntry] {
+    var run: [VirtualLogEntry] = []
     var position = from
     while position < end, let entry = self[position] {
       run.append(entry)

@@ -20,18 +20,9 @@ import Testing
     #expect(paths == reference.paths && done.transitions == reference.transitions)
   }
 
-  private struct Comparing: BenchTask {
-    let order: BenchOrder
-    let seed: UInt64
-
-    func perform<Log: BenchedLog>(_ log: Log.Type) throws(BenchRefusal) {
-      compare(from: try Bench<Log>(order).origin.walked(Int(seed) * 4, seed: seed))
-    }
-  }
-
   @Test(arguments: BenchKind.allCases, Sweep.sample(0..<6 as Range<UInt64>))
   func `on random logs`(kind: BenchKind, seed: UInt64) throws {
-    try kind.perform(Comparing(order: randomOrder(kind, seed: seed), seed: seed))
+    Self.compare(from: try Bench(randomOrder(kind, seed: seed)).origin.walked(Int(seed) * 4, seed: seed))
   }
 
   @Test(arguments: 0..<UInt64(Sweep.count(24)))

@@ -26,24 +26,16 @@ import Testing
     return wrong
   }
 
-  private struct Walking: BenchTask {
-    let order: BenchOrder
-
-    func perform<Log: BenchedLog>(_ log: Log.Type) throws(BenchRefusal) -> Int {
-      wrongLookUps(from: try Bench<Log>(order).origin, walks: 4)
-    }
-  }
-
   @Test(arguments: BenchKind.allCases, 10..<13 as Range<UInt64>)
   func `a log reads no more than it declares`(kind: BenchKind, seed: UInt64) throws {
-    #expect(try kind.perform(Walking(order: randomOrder(kind, seed: seed))) == 0)
+    #expect(Self.wrongLookUps(from: try Bench(randomOrder(kind, seed: seed)).origin, walks: 4) == 0)
   }
 
   @Test(arguments: ["raft", "kafka", "striped"])
   func `nor does a virtual log of other loglets`(loglet: String) throws {
     var order = BenchOrder(.virtualLog)
     (order.settings, order.limits[.reconfigurations]) = ([BenchOrder.Choice("loglet", loglet)], 2)
-    #expect(try order.kind.perform(Walking(order: order)) == 0)
+    #expect(Self.wrongLookUps(from: try Bench(order).origin, walks: 4) == 0)
   }
 
   /// Ensembles of the same bookies in another order have one fingerprint, and offer their replacements in another
@@ -52,7 +44,7 @@ import Testing
     var order = BenchOrder(.bookkeeper)
     (order.limits[.reconfigurations], order.limits[.appends], order.limits[.reads]) = (4, 0, 0)
     order.reductions.turnOff("symmetry")
-    #expect(Self.wrongLookUps(from: try Bench<BookKeeperBench>(order).origin, walks: 60) == 0)
+    #expect(Self.wrongLookUps(from: try Bench(order).origin, walks: 60) == 0)
   }
 
   @Test func `a model that reads more is caught`() {

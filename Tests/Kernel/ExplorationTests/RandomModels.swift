@@ -22,7 +22,7 @@ func randomOrder(_ kind: BenchKind, seed: UInt64) -> BenchOrder {
 }
 
 extension Bench {
-  var origin: BenchPath<Log> {
+  var origin: BenchPath {
     BenchRules(log, limits: order.limits, reductions: order.reductions, lateAnswers: order.lateAnswers).origin()
   }
 }

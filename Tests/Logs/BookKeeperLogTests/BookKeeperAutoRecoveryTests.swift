@@ -31,7 +31,7 @@ import Testing
     stage.apply(.restart(stage.b(bookie)))
   }
 
-  private func replicator(_ stage: BookKeeperStage) -> AutoRecovery<BenchPayload> {
+  private func replicator(_ stage: BookKeeperStage) -> AutoRecovery {
     guard case .autoRecovery(let machine) = stage.cluster[stage.replicator].machine else {
       preconditionFailure("the last machine")
     }

@@ -30,7 +30,7 @@ import Testing
 
   @Test func `every field of a broker is fed`() {
     check(
-      Broker<BenchPayload>(id: Self.group.broker(0), group: Self.group), constant: ["id", "group"],
+      Broker(id: Self.group.broker(0), group: Self.group), constant: ["id", "group"],
       [
         ("role", { $0.role = .retired }), ("chain", { $0.chain.version = 1 }),
         ("reads", { $0.reads = [ReadTicket(request: 1, from: 1, client: nil)] }),
@@ -48,7 +48,7 @@ import Testing
   /// What only a group that runs itself uses must not tell states apart where nothing ever changes it.
   @Test func `what a broker knows of time is constant on the bench, and not fed`() {
     let group = BookKeeperGroup(BookKeeperConfiguration(), brokers: 2, runsItself: false)
-    let plain = Broker<BenchPayload>(id: group.broker(0), group: group)
+    let plain = Broker(id: group.broker(0), group: group)
     var other = plain
     other.silent.insert(0)
     #expect(plain.fingerprint == other.fingerprint)
@@ -56,7 +56,7 @@ import Testing
 
   @Test func `every field of a writer is fed`() {
     check(
-      LedgerWriter<BenchPayload>(Self.record), constant: ["ledger"],
+      LedgerWriter(Self.record), constant: ["ledger"],
       [
         ("metadata", { $0.metadata.version = 1 }), ("lac", { $0.lac = 0 }),
         ("pending", { $0.pending = [PendingAdd(append: Self.append)] }), ("waiting", { $0.waiting = [Self.append] }),
@@ -78,11 +78,11 @@ import Testing
 
   @Test func `every field of a recovery is fed`() {
     check(
-      LedgerRecovery<BenchPayload>(Self.record, rest: []), constant: ["ledger", "frozen", "attempt", "rest"],
+      LedgerRecovery(Self.record, rest: []), constant: ["ledger", "frozen", "attempt", "rest"],
       [("metadata", { $0.metadata.lastEntry = 3 }), ("phase", { $0.phase = .closing })])
-    let plain = LedgerRecovery<BenchPayload>(Self.record, rest: [])
+    let plain = LedgerRecovery(Self.record, rest: [])
     var others = [plain, LedgerRecovery(Self.record, rest: [Self.record])]
-    for phase: LedgerRecovery<BenchPayload>.Phase in [
+    for phase: LedgerRecovery.Phase in [
       .fencing(answered: ServerSet(), lac: -1), .fencing(answered: ServerSet(first: 1), lac: -1),
       .fencing(answered: ServerSet(), lac: 0), .reading(Tally(0)), .reading(Tally(1)),
       .writingBack(WriteBack(0, BenchPayload(1))), .writingBack(WriteBack(1, BenchPayload(1))),
@@ -94,7 +94,7 @@ import Testing
     }
     #expect(Set(others.map(\.fingerprint)).count == others.count)
     check(
-      Tally<BenchPayload>(0), constant: ["entry"],
+      Tally(0), constant: ["entry"],
       [
         ("payload", { $0.payload = BenchPayload(1) }), ("stored", { $0.stored.insert(0) }),
         ("missing", { $0.missing.insert(0) }), ("unknown", { $0.unknown.insert(0) }),
@@ -104,10 +104,10 @@ import Testing
   }
 
   @Test func `every field of auto-recovery is fed`() {
-    let audit = LedgerAudit<BenchPayload>(lost: ServerSet(first: 1), spares: ServerSet(first: 2))
+    let audit = LedgerAudit(lost: ServerSet(first: 1), spares: ServerSet(first: 2))
     let repair = FragmentRepair(record: Self.record, place: 0, lost: 0, spare: 3)
     check(
-      AutoRecovery<BenchPayload>(id: MachineID(7), group: Self.group), constant: ["id", "group"],
+      AutoRecovery(id: MachineID(7), group: Self.group), constant: ["id", "group"],
       [("audit", { $0.audit = audit }), ("absent", { $0.absent.insert(0) })])
     check(
       audit, constant: ["lost", "spares"], [("end", { $0.end = 2 }), ("phase", { $0.phase = .examining(1) })])
@@ -116,7 +116,7 @@ import Testing
     let others = [(1, 0, 3), (0, 1, 3), (0, 0, 4)].map {
       FragmentRepair(record: Self.record, place: $0.0, lost: $0.1, spare: $0.2)
     }
-    for phase: LedgerAudit<BenchPayload>.Phase in [
+    for phase: LedgerAudit.Phase in [
       .examining(1), .examining(2), .reading(repair, 0, missing: ServerSet()),
       .reading(repair, 1, missing: ServerSet()), .reading(repair, 0, missing: ServerSet(first: 1)),
       .writing(repair, 0, BenchPayload(1)), .writing(repair, 1, BenchPayload(1)),
@@ -148,29 +148,29 @@ import Testing
         ("owner", { $0.owner = MachineID(0) }),
       ])
     check(
-      MetadataStore<BenchPayload>(id: MachineID(6), group: Self.group, contents: MetadataContents()),
+      MetadataStore(id: MachineID(6), group: Self.group, contents: MetadataContents()),
       constant: ["id", "group"],
       [("contents", { $0.contents.owner = MachineID(4) }), ("liveBookies", { $0.liveBookies.remove(0) })])
   }
 
   @Test func `every field of a bookie is fed`() {
     check(
-      Bookie<BenchPayload>(id: MachineID(0), group: Self.group), constant: ["id", "group"],
+      Bookie(id: MachineID(0), group: Self.group), constant: ["id", "group"],
       [("journal", { $0.journal.limboEnd = 1 }), ("isLost", { $0.isLost = true })])
     check(
-      BookieStore<BenchPayload>(),
+      BookieStore(),
       [
         ("ledgers", { $0.absorb(.fence(1)) }), ("limboEnd", { $0.limboEnd = 1 }),
         ("hasCookie", { $0.hasCookie = false }),
       ])
-    var stores: [BookieStore<BenchPayload>] = []
-    for writes: [BookieWrite<BenchPayload>] in [
+    var stores: [BookieStore] = []
+    for writes: [BookieWrite] in [
       [], [.fence(1)], [.entry(ledger: 1, entry: 0, lac: -1, BenchPayload(1))],
       [.entry(ledger: 1, entry: 1, lac: -1, BenchPayload(1))], [.entry(ledger: 1, entry: 0, lac: -1, BenchPayload(2))],
       [.entry(ledger: 1, entry: 0, lac: 0, BenchPayload(1))], [.entry(ledger: 2, entry: 0, lac: -1, BenchPayload(1))],
       [.entry(ledger: 1, entry: 0, lac: -1, BenchPayload(1)), .fence(1)], [.limbo(below: 2)],
     ] {
-      var store = BookieStore<BenchPayload>()
+      var store = BookieStore()
       for write in writes { store.absorb(write) }
       stores.append(store)
     }
@@ -178,7 +178,7 @@ import Testing
   }
 
   @Test func `a bookie's entries are the same in whatever order they came`() {
-    var (one, other) = (BookieStore<BenchPayload>(), BookieStore<BenchPayload>())
+    var (one, other) = (BookieStore(), BookieStore())
     let writes = (0..<5).map { BookieWrite.entry(ledger: 1, entry: $0, lac: -1, BenchPayload(UInt8($0) + 1)) }
     for write in writes { one.absorb(write) }
     for write in writes.reversed() { other.absorb(write) }
@@ -188,7 +188,7 @@ import Testing
   @Test func `messages that differ have different fingerprints`() {
     let read = LedgerRead(ledger: 1, entry: 0, fences: true, attempt: 1)
     let add = LedgerAdd(ledger: 1, entry: 0, lac: -1, payload: BenchPayload(1), isRecovery: false)
-    var messages: [BookKeeperMessage<BenchPayload>] = [
+    var messages: [BookKeeperMessage] = [
       .added(ledger: 1, entry: 0, isFenced: false), .added(ledger: 1, entry: 0, isFenced: true),
       .added(ledger: 1, entry: 1, isFenced: false), .added(ledger: 2, entry: 0, isFenced: false),
       .fence(ledger: 1, attempt: 1), .fence(ledger: 1, attempt: 2), .fence(ledger: 2, attempt: 1),
@@ -196,7 +196,7 @@ import Testing
       .fenced(ledger: 1, lac: 0, attempt: 2), .entryRead(read, .missing), .entryRead(read, .unknown),
       .entryRead(read, .stored(BenchPayload(1))), .client(.read(request: 1, from: 1)),
     ]
-    for change: (inout LedgerAdd<BenchPayload>) -> Void in [
+    for change: (inout LedgerAdd) -> Void in [
       { _ in }, { $0.ledger = 2 }, { $0.entry = 1 }, { $0.lac = 0 }, { $0.payload = BenchPayload(2) },
       { $0.isRecovery = true },
     ] {

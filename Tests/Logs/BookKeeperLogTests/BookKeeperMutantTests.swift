@@ -1,5 +1,6 @@
 import ClusterModel
 import LogBench
+import LogTesting
 import MachineContract
 import Primitives
 import Testing
@@ -26,7 +27,7 @@ import Testing
     var laws = stage.laws
     var scratch = Cluster<BookKeeper>.Scratch()
     cluster.start(into: &scratch)
-    return Set(laws.judge(scratch.events, cluster).map(\.id))
+    return Set(laws.judge(scratch.events.erased(), cluster.view).map(\.id))
   }
 
   private func broken(byMetadata change: (inout MetadataContents) -> Void) -> Set<String> {
@@ -162,7 +163,7 @@ import Testing
     #expect(stage.broken.isEmpty && stage.acknowledged == [1, 2])
     var laws = stage.laws
     let answer = LogObservation.acknowledged(request: 3, index: observedIndex(1, 1), entry: BenchPayload(3).fingerprint)
-    let broken = laws.judge([.observed(stage.w(1), .log(answer))], stage.cluster)
+    let broken = laws.judge([.observed(stage.w(1), .log(answer))], stage.cluster.view)
     #expect(broken.map(\.id) == ["B-I9"])
   }
 

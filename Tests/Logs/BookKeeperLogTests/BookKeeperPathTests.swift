@@ -1,6 +1,7 @@
 import BookKeeperLog
 import ClusterModel
 import LogBench
+import LogTesting
 import MachineContract
 import Primitives
 import Quorums
@@ -54,7 +55,7 @@ import Testing
     stage.append(1)
     stage.append(2)
     #expect(stage.broker(1).writer?.lastPushed == 0)
-    #expect(stage.bench.appendTargets(in: stage.cluster).isEmpty)
+    #expect(stage.bench.appendTargets(in: stage.cluster.view).isEmpty)
     stage.settle()
     #expect(stage.acknowledged == [1, 2] && stage.broker(1).writer?.lac == 1 && stage.bookie(2)[1]?.lac == 0)
   }

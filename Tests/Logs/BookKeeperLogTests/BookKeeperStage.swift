@@ -2,10 +2,11 @@ import BookKeeperLog
 import ClusterModel
 import LogBench
 import LogContract
+import LogTesting
 import MachineContract
 import Primitives
 
-typealias BookKeeper = BookKeeperMachine<BenchPayload>
+typealias BookKeeper = BookKeeperMachine
 
 /// A group on the bench as a test drives it, with its laws judged after every action. Bookies and brokers count from 1,
 /// like this: `b1`, `w1`.
@@ -54,8 +55,8 @@ struct BookKeeperStage {
   }
 
   private mutating func judge() {
-    violations += laws.judge(scratch.events, cluster)
-    hadHole = hadHole || laws.hole(upTo: laws.committedTail(of: cluster), in: cluster) != nil
+    violations += laws.judge(scratch.events.erased(), cluster.view)
+    hadHole = hadHole || laws.hole(upTo: laws.committedTail(of: cluster.view), in: cluster.view) != nil
     for case .observed(_, .log(let observation)) in scratch.events { observations.append(observation) }
   }
 
@@ -72,16 +73,16 @@ struct BookKeeperStage {
   var lost: [UInt64] {
     observations.compactMap { observation in
       guard case .acknowledged(let request, let index, let entry) = observation else { return nil }
-      return laws.stands(entry, at: index, in: cluster) ? nil : request
+      return laws.stands(entry, at: index, in: cluster.view) ? nil : request
     }
   }
 
-  func bookie(_ number: Int) -> BookieStore<BenchPayload> {
+  func bookie(_ number: Int) -> BookieStore {
     guard case .bookie(let bookie) = cluster[b(number)].machine else { preconditionFailure("no bookie") }
     return bookie.journal
   }
 
-  func broker(_ number: Int) -> Broker<BenchPayload> {
+  func broker(_ number: Int) -> Broker {
     guard case .broker(let broker) = cluster[w(number)].machine else { preconditionFailure("no broker") }
     return broker
   }
@@ -102,7 +103,7 @@ struct BookKeeperStage {
     apply(.invoke(w(broker), .append(request: UInt64(number), BenchPayload(number))))
   }
 
-  mutating func ask(_ operation: BookKeeperOperation<BenchPayload>, of broker: Int) {
+  mutating func ask(_ operation: BookKeeperOperation, of broker: Int) {
     apply(.invoke(w(broker), operation))
   }
 

@@ -3,6 +3,7 @@ import ClusterModel
 import LabTesting
 import LogBench
 import LogPictures
+import LogTesting
 import Primitives
 import Testing
 
@@ -55,14 +56,15 @@ import Testing
     }
 
     private func judge(_ events: [Event<BookKeeper>], _ cluster: Cluster<BookKeeper>) {
-      for violation in laws.judge(events, cluster) where !broken.contains(where: { $0.id == violation.id }) {
+      for violation in laws.judge(events.erased(), cluster.view)
+      where !broken.contains(where: { $0.id == violation.id }) {
         broken.append(violation)
       }
     }
 
     private func picture() -> [String] {
       guard let cluster = language?.cluster else { return [] }
-      let picture = bench.picture(of: cluster, laws)
+      let picture = bench.picture(of: cluster.view, laws)
       let rows = picture.rows.map { row in
         let cells = row.cells.map { cell in
           let text = cell.text + (cell.isDurable || cell.state == .hole ? "" : "~")

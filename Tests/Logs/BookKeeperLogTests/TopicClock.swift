@@ -48,7 +48,7 @@ struct TopicClock {
     return client
   }
 
-  func broker(_ number: Int) -> Broker<BenchPayload> {
+  func broker(_ number: Int) -> Broker {
     guard case .log(.broker(let broker)) = cluster[group.broker(number - 1)].machine else {
       preconditionFailure("no broker")
     }

@@ -10,9 +10,9 @@ enum TopicMachine: Machine, LogUser {
   case client(TopicClient)
 
   typealias Payload = BenchPayload
-  typealias Message = BookKeeperMessage<BenchPayload>
-  typealias Write = BookKeeperWrite<BenchPayload>
-  typealias Store = BookKeeperStore<BenchPayload>
+  typealias Message = BookKeeperMessage
+  typealias Write = BookKeeperWrite
+  typealias Store = BookKeeperStore
 
   enum Timer: Equatable, Sendable, Fingerprintable {
     case log(BookKeeperTimer)

@@ -116,7 +116,7 @@ import Testing
     let reply = KafkaFetchReply(
       leaderEpoch: 1, offset: 2, lastEpoch: 3, records: [Self.record], highWatermark: 4)
     let id = KafkaReadID(client: nil, request: 1)
-    let messages: [KafkaMessage<BenchPayload>] =
+    let messages: [KafkaMessage] =
       [
         { _ in }, { $0.brokerEpoch = 9 }, { $0.leaderEpoch = 9 }, { $0.offset = 9 }, { $0.lastEpoch = 9 },
         { $0.confirms = id },
@@ -135,12 +135,12 @@ import Testing
         .mayShutDown(brokerEpoch: 1), .askLogInfo(partitionEpoch: 1), .client(.append(request: 1, BenchPayload(1))),
       ]
     expectDistinct(messages.map(\.fingerprint))
-    let writes: [KafkaWrite<BenchPayload>] = [
+    let writes: [KafkaWrite] = [
       .records(from: 0, [Self.record]), .records(from: 1, [Self.record]), .records(from: 0, []), .highWatermark(1),
       .cleanShutdown(brokerEpoch: 1), .metadata(Self.controller.store),
     ]
     expectDistinct(writes.map(\.fingerprint))
-    let store = KafkaBrokerStore<BenchPayload>()
+    let store = KafkaBrokerStore()
     let stores = [
       store, Self.changed(store) { $0.log.append(Self.record) }, Self.changed(store) { $0.highWatermark = 1 },
       Self.changed(store) { $0.cleanShutdown = 1 }, KafkaBrokerStore(directory: .first.next),
@@ -150,8 +150,8 @@ import Testing
 
   /// The log feeds its length and one running fingerprint: any difference at any place has to show in it.
   @Test func `a log's fingerprint depends on every record and on their order`() {
-    func log(_ epochs: [UInt64]) -> KafkaRecords<BenchPayload> {
-      var log = KafkaRecords<BenchPayload>()
+    func log(_ epochs: [UInt64]) -> KafkaRecords {
+      var log = KafkaRecords()
       for epoch in epochs { log.append(Self.changed(Self.record) { $0.leaderEpoch = epoch }) }
       return log
     }
@@ -166,9 +166,9 @@ import Testing
     (0 as UInt64, 0 as UInt64, 0 as UInt64), (1, 1, 2), (2, 1, 2), (3, 3, 5), (4, 4, 6), (9, 4, 6),
   ])
   func `an epoch ends where the next one starts`(asked: UInt64, epoch: UInt64, end: UInt64) {
-    var log = KafkaRecords<BenchPayload>()
+    var log = KafkaRecords()
     for epoch in [1, 1, 3, 3, 3, 4] as [UInt64] { log.append(Self.changed(Self.record) { $0.leaderEpoch = epoch }) }
     #expect(log.epochEnd(of: asked) == KafkaEpochEnd(epoch: epoch, endOffset: end))
-    #expect(KafkaRecords<BenchPayload>().epochEnd(of: asked) == KafkaEpochEnd(epoch: asked, endOffset: 0))
+    #expect(KafkaRecords().epochEnd(of: asked) == KafkaEpochEnd(epoch: asked, endOffset: 0))
   }
 }

@@ -1,6 +1,7 @@
 import ClusterModel
 import LogBench
 import LogContract
+import LogTesting
 import MachineContract
 import Primitives
 import Quorums
@@ -16,11 +17,11 @@ import Testing
   private func judge(_ machines: Machines, committed: [UInt8] = []) -> [String] {
     let events = committed.enumerated().map { offset, number in
       let entry = BenchPayload(number).fingerprint
-      return Event<Kafka>.observed(
+      return Event<Replica>.observed(
         MachineID(0), .log(.committed(index: UInt64(offset) + 1, epoch: 1, entry: entry)))
     }
     var laws = KafkaBench(KafkaConfiguration(), clients: 1, spares: 0).laws()
-    let violations = laws.judge(events, Cluster(machines))
+    let violations = laws.judge(events, Cluster(machines).view)
     return violations.map(\.id).reduce(into: []) { if !$0.contains($1) { $0.append($1) } }
   }
 
@@ -31,7 +32,7 @@ import Testing
     return machines
   }
 
-  private static func record(_ number: UInt8) -> KafkaRecord<BenchPayload> {
+  private static func record(_ number: UInt8) -> KafkaRecord {
     let produced = KafkaProduced(producer: nil, sequence: UInt64(number))
     return KafkaRecord(leaderEpoch: 1, produced: produced, payload: BenchPayload(number))
   }
@@ -127,12 +128,12 @@ import Testing
     var short = machines([1])
     change(2, &short) { $0.log.truncate(to: 0) }
     var laws = KafkaBench(KafkaConfiguration(), clients: 1, spares: 0).laws()
-    let crash = Event<Kafka>.crashed(MachineID(1), .losePending, lostWrites: 1)
-    let commit = Event<Kafka>.observed(
+    let crash = Event<Replica>.crashed(MachineID(1), .losePending, lostWrites: 1)
+    let commit = Event<Replica>.observed(
       MachineID(0), .log(.committed(index: 1, epoch: 1, entry: BenchPayload(1).fingerprint)))
-    #expect(laws.judge([crash, commit], Cluster(short)).map(\.id) == ["K-I2", "K-I11"])
+    #expect(laws.judge([crash, commit], Cluster(short).view).map(\.id) == ["K-I2", "K-I11"])
     // Caught up, it has proved itself, and an old crash means nothing.
-    #expect(laws.judge([], Cluster(machines([1]))).isEmpty)
+    #expect(laws.judge([], Cluster(machines([1])).view).isEmpty)
   }
 
   @Test func `K-I12: two lead one epoch, or somebody is in an epoch that nobody began`() {

@@ -1,6 +1,7 @@
 import ClusterModel
 import KafkaLog
 import LogBench
+import LogTesting
 import MachineContract
 import Primitives
 import Testing
@@ -71,7 +72,7 @@ import Testing
   @Test func `K-A14: as many lossy crashes as there have to be copies`() {
     let script = losing(2)
     #expect(script.acknowledged.count == 1 && script.broken.contains("K-I7"))
-    #expect(script.laws.hole(upTo: 1, in: script.cluster) == 1, "C3")
+    #expect(script.laws.hole(upTo: 1, in: script.cluster.view) == 1, "C3")
   }
 
   @Test func `K-A14, control: one less loses nothing`() {
@@ -79,7 +80,7 @@ import Testing
     script.fence(1)
     script.settle()
     #expect(script.leader == 2 && script.log(2) == "a" && script.broken.isEmpty)
-    #expect(script.laws.hole(upTo: 1, in: script.cluster) == nil)
+    #expect(script.laws.hole(upTo: 1, in: script.cluster.view) == nil)
   }
 
   // MARK: K-A15

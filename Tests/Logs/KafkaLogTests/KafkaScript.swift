@@ -3,12 +3,13 @@ import KafkaLog
 import LabTesting
 import LogBench
 import LogContract
+import LogTesting
 import MachineContract
 import Primitives
 import Quorums
 
-typealias Kafka = KafkaMachine<BenchPayload>
-typealias Broker = KafkaBroker<BenchPayload>
+typealias Kafka = KafkaMachine
+typealias Broker = KafkaBroker
 typealias Knobs = [(String, String)]
 
 /// A partition's machines in a cluster of their own, with its laws judged after every action. Brokers are counted from
@@ -97,9 +98,9 @@ struct KafkaScript {
       guard case .observed(_, .log(let observation)) = event else { continue }
       take(observation)
     }
-    brokenNow = laws.judge(scratch.events, cluster).map(\.id)
+    brokenNow = laws.judge(scratch.events.erased(), cluster.view).map(\.id)
     brokenNow.forEach { note($0) }
-    for ack in acknowledged where !laws.stands(ack.entry, at: ack.index, in: cluster) { note("C1") }
+    for ack in acknowledged where !laws.stands(ack.entry, at: ack.index, in: cluster.view) { note("C1") }
   }
 
   private mutating func take(_ observation: LogObservation) {

@@ -2,6 +2,7 @@ import ClusterModel
 import KafkaLog
 import LabTesting
 import LogBench
+import LogTesting
 import MachineContract
 import Primitives
 import Testing
@@ -52,7 +53,7 @@ import Testing
     }
 
     private func judge(_ events: [Event<Kafka>], _ cluster: Cluster<Kafka>) {
-      for violation in laws?.judge(events, cluster) ?? [] {
+      for violation in laws?.judge(events.erased(), cluster.view) ?? [] {
         let line = "\(violation.id) \(violation.name): \(violation.message)"
         if !broken.contains(line) { broken.append(line) }
       }
@@ -74,7 +75,7 @@ import Testing
       ][word]
     }
 
-    private static func operation(_ verb: String, _ words: [String]) -> KafkaOperation<BenchPayload>? {
+    private static func operation(_ verb: String, _ words: [String]) -> KafkaOperation? {
       let numbers = words.compactMap { UInt8($0) }
       guard numbers.count == words.count else { return nil }
       switch (verb, numbers.count) {

@@ -1,4 +1,5 @@
 import LogBench
+import LogContract
 import Testing
 
 @Suite struct BenchPayloadTests {

@@ -17,7 +17,7 @@ import Testing
   private static func report(_ order: BenchOrder, goesOn: (BenchProgress) -> Bool = { _ in true }) throws
     -> BenchReport
   {
-    try Bench<PrimaryBackupBench>(order).carryOut(crew: OneByOne(), goesOn: goesOn)
+    try Bench(order, of: PrimaryBackupBench.self).carryOut(crew: OneByOne(), goesOn: goesOn)
   }
 
   @Test func `a search of the sound log sees everything and finds nothing`() throws {
@@ -46,7 +46,7 @@ import Testing
     let order = Self.order(.run, weakened: false)
     let report = try Self.report(order)
     #expect(try Self.report(order) == report)
-    let replayed = try Bench<PrimaryBackupBench>(order)
+    let replayed = try Bench(order, of: PrimaryBackupBench.self)
       .replay(report.steps.map(\.choice), words: report.steps.map(\.words))
     #expect(replayed.isWhole && replayed.steps == report.steps)
   }
@@ -75,7 +75,7 @@ import Testing
     order.stateBound = 300
     let checkpoint = try #require(try Self.report(order).finding.checkpoint)
     order.stateBound = 1 << 20
-    let bench = try Bench<PrimaryBackupBench>(order)
+    let bench = try Bench(order, of: PrimaryBackupBench.self)
     let rest = try bench.carryOut(from: checkpoint, crew: OneByOne()) { _ in true }.finding
     #expect(rest.verdict == .pass && rest == whole)
     for position in [0, 40, checkpoint.count / 2, checkpoint.count - 20] {
@@ -88,7 +88,7 @@ import Testing
     // Of another search.
     order.limits[.elections] = 2
     #expect(throws: BenchRefusal(complaint: .foreignCheckpoint)) {
-      try Bench<PrimaryBackupBench>(order).carryOut(from: checkpoint, crew: OneByOne()) { _ in true }
+      try Bench(order, of: PrimaryBackupBench.self).carryOut(from: checkpoint, crew: OneByOne()) { _ in true }
     }
   }
 
@@ -98,7 +98,7 @@ import Testing
     func resume(upTo states: Int, weakened: Bool) throws -> [UInt8]? {
       var order = Self.order(.exhaustive, weakened: weakened)
       (order.stateBound, order.wantsCheckpoint) = (states, true)
-      let bench = try Bench<PrimaryBackupBench>(order)
+      let bench = try Bench(order, of: PrimaryBackupBench.self)
       return try bench.carryOut(from: checkpoint, crew: OneByOne()) { _ in true }.finding.checkpoint
     }
     for states in [1, 30, 100, 200, 300] { checkpoint = try resume(upTo: states, weakened: false) }
@@ -121,12 +121,12 @@ import Testing
     var order = Self.order(.run, weakened: false)
     order.weakened = [.init("wait_for_copis", "off")]
     #expect(throws: BenchRefusal(complaint: .unknownKnob("wait_for_copis", known: ["wait_for_copies"]))) {
-      try Bench<PrimaryBackupBench>(order)
+      try Bench(order, of: PrimaryBackupBench.self)
     }
     order.weakened = [.init("wait_for_copies", "perhaps")]
     #expect(
       throws: BenchRefusal(
         complaint: .badValue(name: "wait_for_copies", value: "perhaps", takes: ["true", "false"]))
-    ) { try Bench<PrimaryBackupBench>(order) }
+    ) { try Bench(order, of: PrimaryBackupBench.self) }
   }
 }

@@ -1,6 +1,7 @@
 import ClusterModel
 import LogContract
 import LogPictures
+import LogViews
 import MachineContract
 import ObjectLog
 import Primitives
@@ -104,22 +105,22 @@ import Testing
 
   private struct Timed {
     let group: ObjectGroup
-    var clock: BenchClock<ObjectBench>
+    let clock: BenchClock
 
     init(_ change: (inout ObjectConfiguration) -> Void) {
       var rules = ObjectConfiguration()
       change(&rules)
-      clock = BenchClock(.inTime(rules, clients: 1))
-      group = clock.log.group
+      let log = ObjectBench.inTime(rules, clients: 1)
+      (clock, group) = (BenchClock(log), log.group)
     }
 
-    var view: ObjectView<BenchPayload> { ObjectView(group, clock.cluster) }
+    var view: ObjectView { ObjectView(group, ClusterView(clock.cluster)) }
     var isSilent: Bool { clock.cluster.inFlight.isEmpty && clock.cluster.slots.allSatisfy { $0.timers.isEmpty } }
 
-    mutating func wait(_ length: SimDuration) { clock.run(until: clock.now + length) }
+    func wait(_ length: SimDuration) { clock.run(until: clock.now + length) }
 
     /// The first broker dies for good between its put and its commit, and the client goes to the second.
-    mutating func orphan(thenAppend number: UInt8) {
+    func orphan(thenAppend number: UInt8) {
       clock.append(BenchPayload(1), at: group.brokers[0])
       wait(.milliseconds(251))
       clock.apply(.crash(group.brokers[0], .keepPending))
@@ -128,7 +129,7 @@ import Testing
   }
 
   @Test(arguments: [true, false]) func `an orphan goes once it is old, if somebody collects`(_ collector: Bool) {
-    var log = Timed { $0.collector = collector }
+    let log = Timed { $0.collector = collector }
     log.orphan(thenAppend: 1)
     log.wait(.hours(1) + .seconds(1))
     #expect(log.view.objects.keys.count == 2 && log.view.catalog.log.end == 1)
@@ -137,14 +138,14 @@ import Testing
   }
 
   @Test func `an orphan that was acknowledged is committed, not collected`() {
-    var log = Timed { $0.ack = .put }
+    let log = Timed { $0.ack = .put }
     log.orphan(thenAppend: 2)
     log.wait(.hours(4))
     #expect((0..<2).map(log.view.payload(at:)) == [BenchPayload(2), BenchPayload(1)] && log.isSilent)
   }
 
   @Test func `compaction merges small objects, which are deleted a minute later`() {
-    var log = Timed { $0.compaction = true }
+    let log = Timed { $0.compaction = true }
     for number in 1...UInt8(8) {
       log.clock.append(BenchPayload(number), at: log.group.brokers[0])
       log.wait(.seconds(1))
@@ -155,7 +156,7 @@ import Testing
   }
 
   @Test func `entries that come together share an object, and a full one does not wait`() {
-    var log = Timed { $0.flushEntries = 3 }
+    let log = Timed { $0.flushEntries = 3 }
     for number in 1...UInt8(4) { log.clock.append(BenchPayload(number), at: log.group.brokers[0]) }
     log.wait(.milliseconds(4))
     #expect(log.clock.acknowledged.count == 3 && log.clock.messages == 4)

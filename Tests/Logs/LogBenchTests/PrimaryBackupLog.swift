@@ -2,6 +2,7 @@ import ClusterModel
 import LogBench
 import LogContract
 import LogPictures
+import LogViews
 import MachineContract
 import Primitives
 
@@ -119,18 +120,20 @@ struct PrimaryBackupConfiguration: LogConfiguration {
 }
 
 struct PrimaryBackupBench: BenchedLog {
+  typealias M = PrimaryBackup
+
   struct Laws: LogLaws {
-    mutating func judge(_ events: [Event<PrimaryBackup>], _ cluster: Cluster<PrimaryBackup>) -> [LawViolation] { [] }
+    mutating func judge(_ events: [Event<Replica>], _ cluster: ClusterView<PrimaryBackup>) -> [LawViolation] { [] }
     /// At the primary of the highest epoch, or at everybody as long as there is none.
-    func stands(_ entry: UInt64, at index: UInt64, in cluster: Cluster<PrimaryBackup>) -> Bool {
-      let copies = cluster.slots.map { $0.status == .up ? $0.machine.state : $0.store }
+    func stands(_ entry: UInt64, at index: UInt64, in cluster: ClusterView<PrimaryBackup>) -> Bool {
+      let copies = cluster.machineIDs.map { cluster[$0] }.map { $0.status == .up ? $0.machine.state : $0.store }
       let newest = copies.map(\.epoch).max()
       return copies.contains {
         $0.epoch == newest && $0.log.count >= Int(index) && BenchPayload($0.log[Int(index) - 1]).fingerprint == entry
       }
     }
-    func committedTail(of cluster: Cluster<PrimaryBackup>) -> UInt64 { 0 }
-    func hole(upTo tail: UInt64, in cluster: Cluster<PrimaryBackup>) -> UInt64? { nil }
+    func committedTail(of cluster: ClusterView<PrimaryBackup>) -> UInt64 { 0 }
+    func hole(upTo tail: UInt64, in cluster: ClusterView<PrimaryBackup>) -> UInt64? { nil }
     func feed(into fingerprinter: inout Fingerprinter) {}
   }
 
@@ -153,16 +156,16 @@ struct PrimaryBackupBench: BenchedLog {
   var interchangeable: Int { 1 }
   func isAnswer(_ message: PrimaryBackup.Copy) -> Bool { message.isAnswer }
 
-  func appendTargets(in cluster: Cluster<PrimaryBackup>) -> [MachineID] {
+  func appendTargets(in cluster: ClusterView<PrimaryBackup>) -> [MachineID] {
     cluster.machineIDs.filter { cluster[$0].isRunning && cluster[$0].machine.isPrimary }
   }
-  func readTargets(in cluster: Cluster<PrimaryBackup>) -> [MachineID] { [] }
-  func requests(in cluster: Cluster<PrimaryBackup>) -> [BenchRequest<PrimaryBackup>] {
+  func readTargets(in cluster: ClusterView<PrimaryBackup>) -> [MachineID] { [] }
+  func requests(in cluster: ClusterView<PrimaryBackup>) -> [BenchRequest<PrimaryBackup>] {
     cluster.machineIDs.filter { cluster[$0].isRunning && !cluster[$0].machine.isPrimary }
       .map { BenchRequest(.promote, at: $0, costs: .elections) }
   }
   func allowance(
-    for timer: PrimaryBackup.Never, of machine: MachineID, in cluster: Cluster<PrimaryBackup>
+    for timer: PrimaryBackup.Never, of machine: MachineID, in cluster: ClusterView<PrimaryBackup>
   ) -> TimerAllowance { .never }
   var tolerance: FaultTolerance { FaultTolerance(unsyncedCrashes: nil, wipes: 0) }
 
@@ -178,12 +181,13 @@ struct PrimaryBackupBench: BenchedLog {
     case .promote: "is promoted"
     }
   }
-  func picture(of cluster: Cluster<PrimaryBackup>, _ laws: Laws) -> LogPicture {
+  func picture(of cluster: ClusterView<PrimaryBackup>, _ laws: Laws) -> LogPicture {
     LogPicture(
-      rows: cluster.slots.enumerated().map { number, slot in
+      rows: cluster.machineIDs.map { machine in
+        let slot = cluster[machine]
         let state = slot.status == .up ? slot.machine.state : slot.store
         return LogPicture.Row(
-          "P\(number + 1)", role: slot.machine.isPrimary ? "primary e\(state.epoch)" : "backup",
+          name(of: machine), role: slot.machine.isPrimary ? "primary e\(state.epoch)" : "backup",
           isUp: slot.status == .up, isPaused: slot.isPaused,
           cells: state.log.map {
             .init("\(BenchPayload($0))", epoch: state.epoch, isDurable: slot.store.log.contains($0), state: .stored)

@@ -2,6 +2,7 @@ import ClusterModel
 import Exploration
 import LogContract
 import LogPictures
+import LogViews
 import MachineContract
 import Primitives
 import SequencedLog
@@ -68,7 +69,7 @@ import Testing
   @Test(arguments: [("Q-A1", "C6"), ("Q-A5", "C6"), ("Q-A6", "C2")])
   func `a reader sees the damage`(_ name: String, _ law: String) throws {
     let order = try #require(Self.cards.first { $0.name == name }).order(isWeakened: true)
-    var path = BenchTeller(try Bench<SequencedBench>(order).log, limits: order.limits).path
+    var path = BenchTeller(try Bench(order).log, limits: order.limits).path
     var (script, broken) = (try #require(order.script), Set<String>())
     for line in script.lines {
       script.lines = [line]
@@ -110,22 +111,22 @@ import Testing
 
   private struct Timed {
     let group: SequencedGroup
-    var clock: BenchClock<SequencedBench>
+    let clock: BenchClock
 
     init(_ replication: SequencedConfiguration.Replication = .chain) {
       var rules = SequencedConfiguration()
       rules.replication = replication
-      clock = BenchClock(.inTime(rules, clients: 2))
-      group = clock.log.group
+      let log = SequencedBench.inTime(rules, clients: 2)
+      (clock, group) = (BenchClock(log), log.group)
     }
 
-    var view: SequencedView<BenchPayload> { SequencedView(group, clock.cluster) }
+    var view: SequencedView { SequencedView(group, ClusterView(clock.cluster)) }
     var members: [Int] { view.layout.members.map(\.server) }
     var isSilent: Bool { clock.cluster.inFlight.isEmpty && clock.cluster.slots.allSatisfy { $0.timers.isEmpty } }
 
-    mutating func wait(_ seconds: Int64) { clock.run(until: clock.now + .seconds(seconds)) }
+    func wait(_ seconds: Int64) { clock.run(until: clock.now + .seconds(seconds)) }
 
-    mutating func append(_ number: UInt8, at server: Int = 0, waiting seconds: Int64) {
+    func append(_ number: UInt8, at server: Int = 0, waiting seconds: Int64) {
       clock.append(BenchPayload(number), at: group.appServers[server])
       wait(seconds)
     }
@@ -133,7 +134,7 @@ import Testing
 
   @Test(arguments: [CrashFate.keepPending, .wipeDisk])
   func `a chain goes on without a member, which joins at the end when it is back`(_ fate: CrashFate) {
-    var log = Timed()
+    let log = Timed()
     log.append(1, waiting: 1)
     log.clock.apply(.crash(log.group.machine(0), fate))
     log.append(2, waiting: 8)
@@ -146,7 +147,7 @@ import Testing
   }
 
   @Test func `with too few copies appends wait, until a server that was left out can be reached`() {
-    var log = Timed()
+    let log = Timed()
     log.clock.apply(.sever(from: log.group.appServers[0], to: log.group.machine(2)))
     log.append(1, waiting: 10)
     log.clock.apply(.crash(log.group.machine(1), .keepPending))
@@ -158,7 +159,7 @@ import Testing
   }
 
   @Test func `quorum writes do not notice a lost server`() {
-    var log = Timed(.quorum)
+    let log = Timed(.quorum)
     log.clock.apply(.crash(log.group.machine(0), .wipeDisk))
     log.append(1, waiting: 1)
     #expect(log.clock.acknowledged.count == 1 && log.view.layout.epoch == 1 && log.isSilent)
@@ -166,11 +167,11 @@ import Testing
 
   @Test(arguments: SequencedConfiguration.Replication.allCases)
   func `a reader fills a hole after ten seconds`(_ replication: SequencedConfiguration.Replication) {
-    var log = Timed(replication)
+    let log = Timed(replication)
     log.append(1, waiting: 0)
     log.clock.apply(.crash(log.group.appServers[0], .keepPending))
     log.append(2, at: 1, waiting: 1)
-    log.clock.apply(.invoke(log.group.appServers[1], .read(request: 256, from: 1)))
+    log.clock.apply(.invoke(log.group.appServers[1], Erased(SequencedOperation.read(request: 256, from: 1))))
     log.wait(10)
     #expect(log.view.decidedEnd == 0)
     log.wait(1)
@@ -178,8 +179,9 @@ import Testing
   }
 
   @Test func `another app server finishes a reconfiguration whose author has died`() {
-    var log = Timed()
-    log.clock.apply(.invoke(log.group.appServers[0], .reconfigure(suspecting: nil, adding: nil)))
+    let log = Timed()
+    log.clock.apply(
+      .invoke(log.group.appServers[0], Erased(SequencedOperation.reconfigure(suspecting: nil, adding: nil))))
     log.clock.apply(.crash(log.group.appServers[0], .keepPending))
     log.append(1, at: 1, waiting: 9)
     #expect(log.clock.acknowledged.isEmpty)

@@ -7,7 +7,7 @@ package import Primitives
 
 /// What a `LogStage` needs to know of one protocol.
 package protocol StagedLog {
-  associatedtype M: Machine where M.Operation: LogOperation, M.Operation.Payload == BenchPayload
+  associatedtype M: Machine where M.Operation: LogOperation
   associatedtype Configuration: LogConfiguration
 
   /// A group that repeats requests and keeps its own timers, as it does under a graph.

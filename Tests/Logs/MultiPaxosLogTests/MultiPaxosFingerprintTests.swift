@@ -8,9 +8,9 @@ import Testing
 
 /// Changes one field at a time and expects another fingerprint; a field that a list forgets fails the count.
 @Suite struct MultiPaxosFingerprintTests {
-  typealias Compute = MultiPaxosCompute<BenchPayload>
-  typealias Safekeeper = MultiPaxosSafekeeper<BenchPayload>
-  typealias Wal = MultiPaxosWal<BenchPayload>
+  typealias Compute = MultiPaxosCompute
+  typealias Safekeeper = MultiPaxosSafekeeper
+  typealias Wal = MultiPaxosWal
 
   private static func changed<Value>(_ value: Value, _ change: (inout Value) -> Void) -> Value {
     var value = value
@@ -55,38 +55,52 @@ import Testing
   @Test func `every field of a safekeeper is fed`() {
     let safekeeper = MultiPaxosStage().safekeeper("A")
     let record = MultiPaxosRecord(term: 1, BenchPayload(1))
-    check(safekeeper, constant: ["id", "group"], [
-      ("control", { $0.control.term = 2 }), ("wal", { $0.wal.append(record) }), ("flushLsn", { $0.flushLsn = 2 }),
-      ("commitLsn", { $0.commitLsn = 2 }),
-      ("overwriting", { $0.overwriting = .init(position: 1, history: MultiPaxosTermHistory()) }),
-      ("listeners", { $0.listeners = [] }), ("peerHorizon", { $0.peerHorizon = 2 }),
-    ])
-    check(safekeeper.listeners[0], constant: [], [
-      ("learner", { $0.learner = MachineID(9) }), ("sent", { $0.sent = 2 }), ("uploaded", { $0.uploaded = 3 }),
-    ])
-    check(MultiPaxosStore<BenchPayload>(), constant: [], [
-      ("control", { $0.control.term = 2 }), ("wal", { $0.wal.append(record) }),
-      ("membership", { $0.membership = MultiPaxosMembership.none }), ("uploaded", { $0.uploaded.append(record) }),
-    ])
-    check(safekeeper.control, constant: [], [
-      ("term", { $0.term = 2 }), ("history", { $0.history = MultiPaxosTermHistory() }),
-      ("membership", { $0.membership.newMembers = ServerSet() }), ("commitLsn", { $0.commitLsn = 2 }),
-    ])
+    check(
+      safekeeper, constant: ["id", "group"],
+      [
+        ("control", { $0.control.term = 2 }), ("wal", { $0.wal.append(record) }), ("flushLsn", { $0.flushLsn = 2 }),
+        ("commitLsn", { $0.commitLsn = 2 }),
+        ("overwriting", { $0.overwriting = .init(position: 1, history: MultiPaxosTermHistory()) }),
+        ("listeners", { $0.listeners = [] }), ("peerHorizon", { $0.peerHorizon = 2 }),
+      ])
+    check(
+      safekeeper.listeners[0], constant: [],
+      [
+        ("learner", { $0.learner = MachineID(9) }), ("sent", { $0.sent = 2 }), ("uploaded", { $0.uploaded = 3 }),
+      ])
+    check(
+      MultiPaxosStore(), constant: [],
+      [
+        ("control", { $0.control.term = 2 }), ("wal", { $0.wal.append(record) }),
+        ("membership", { $0.membership = MultiPaxosMembership.none }), ("uploaded", { $0.uploaded.append(record) }),
+      ])
+    check(
+      safekeeper.control, constant: [],
+      [
+        ("term", { $0.term = 2 }), ("history", { $0.history = MultiPaxosTermHistory() }),
+        ("membership", { $0.membership.newMembers = ServerSet() }), ("commitLsn", { $0.commitLsn = 2 }),
+      ])
   }
 
   @Test func `every field of a pageserver, of a storage controller and of its change is fed`() {
     let stage = MultiPaxosStage()
-    check(stage.pageserver, constant: ["id", "group"], [
-      ("wal", { $0.wal.append(MultiPaxosRecord(term: 1, BenchPayload(1))) }),
-      ("waiting", { $0.waiting = [.init(compute: MachineID(3), connection: 0, lsn: 2)] }),
-    ])
-    check(stage.controller, constant: ["group"], [
-      ("register", { $0.register.generation = 2 }), ("change", { $0.change = .init(stage: .writing) }),
-    ])
-    check(MultiPaxosStorageController<BenchPayload>.Change(stage: .writing), constant: [], [
-      ("stage", { $0.stage = .syncing }), ("done", { $0.done.insert(0) }), ("position", { $0.position.index = 1 }),
-      ("term", { $0.term = 1 }), ("source", { $0.source = MachineID(0) }),
-    ])
+    check(
+      stage.pageserver, constant: ["id", "group"],
+      [
+        ("wal", { $0.wal.append(MultiPaxosRecord(term: 1, BenchPayload(1))) }),
+        ("waiting", { $0.waiting = [.init(compute: MachineID(3), connection: 0, lsn: 2)] }),
+      ])
+    check(
+      stage.controller, constant: ["group"],
+      [
+        ("register", { $0.register.generation = 2 }), ("change", { $0.change = .init(stage: .writing) }),
+      ])
+    check(
+      MultiPaxosStorageController.Change(stage: .writing), constant: [],
+      [
+        ("stage", { $0.stage = .syncing }), ("done", { $0.done.insert(0) }), ("position", { $0.position.index = 1 }),
+        ("term", { $0.term = 1 }), ("source", { $0.source = MachineID(0) }),
+      ])
   }
 
   @Test func `a WAL's fingerprint depends on where it starts, on every record and on their order`() {
@@ -116,7 +130,7 @@ import Testing
     let status = MultiPaxosStatus(generation: 1, term: 1, lastLogTerm: 1, flushLsn: 1)
     let response = MultiPaxosAppendResponse(term: 1, flushLsn: 1, commitLsn: 1, round: 0)
     let elected = MultiPaxosElected(generation: 1, term: 1, startStreamingAt: 1, history: history)
-    let messages: [MultiPaxosMessage<BenchPayload>] = [
+    let messages: [MultiPaxosMessage] = [
       .greeting(connection: 0, membership), .greeting(connection: 1, membership),
       .voteRequest(connection: 0, generation: 1, term: 1), .voteRequest(connection: 0, generation: 1, term: 2),
       .elected(elected), .elected(Self.changed(elected) { $0.startStreamingAt = 2 }), .append(append),
@@ -138,7 +152,7 @@ import Testing
     ]
     #expect(Set(messages.map(\.fingerprint)).count == messages.count)
     let control = MultiPaxosControlFile(membership: membership)
-    let writes: [MultiPaxosWrite<BenchPayload>] = [
+    let writes: [MultiPaxosWrite] = [
       .control(control, candidate: nil), .control(control, candidate: MachineID(1)),
       .adoption(control, truncatingFrom: 1), .adoption(control, truncatingFrom: 2), .records(at: 1, [record]),
       .records(at: 2, [record]), .timeline(control, Wal()), .membership(membership),

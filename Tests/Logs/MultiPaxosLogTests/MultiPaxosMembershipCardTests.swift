@@ -1,6 +1,7 @@
 import ClusterModel
 import LogBench
 import LogContract
+import LogTesting
 import MultiPaxosLog
 import Primitives
 import Quorums
@@ -52,7 +53,7 @@ import Testing
   @Test func `membership static: nothing changes`() {
     let stage = changingWithARecord([("membership", "static")])
     #expect(stage.controller.register.generation == 1 && stage.broken.isEmpty)
-    #expect(stage.bench.requests(in: stage.cluster).allSatisfy { $0.budget != .reconfigurations })
+    #expect(stage.bench.requests(in: stage.cluster.view).allSatisfy { $0.budget != .reconfigurations })
   }
 
   // MARK: N-A11 (ii)

@@ -1,6 +1,7 @@
 import ClusterModel
 import LogBench
 import LogContract
+import LogTesting
 import MachineContract
 import Primitives
 import Quorums
@@ -12,8 +13,8 @@ import Testing
 /// ablations of `donor_rule` and `learner_bound`.
 @Suite struct MultiPaxosMutantTests {
   typealias Machines = [(machine: MultiPaxos, store: MultiPaxos.Store)]
-  typealias Safekeeper = MultiPaxosSafekeeper<BenchPayload>
-  typealias Compute = MultiPaxosCompute<BenchPayload>
+  typealias Safekeeper = MultiPaxosSafekeeper
+  typealias Compute = MultiPaxosCompute
 
   private let a = MultiPaxosRecord(term: 1, BenchPayload(1))
   private let b = MultiPaxosRecord(term: 2, BenchPayload(2))
@@ -29,10 +30,10 @@ import Testing
     var laws = bench.laws()
     var scratch = Cluster<MultiPaxos>.Scratch()
     cluster.start(into: &scratch)
-    var violations = laws.judge(scratch.events, cluster)
+    var violations = laws.judge(scratch.events.erased(), cluster.view)
     for action in actions {
       cluster.apply(action, into: &scratch)
-      violations += laws.judge(scratch.events, cluster)
+      violations += laws.judge(scratch.events.erased(), cluster.view)
     }
     return Set(violations.map(\.id))
   }

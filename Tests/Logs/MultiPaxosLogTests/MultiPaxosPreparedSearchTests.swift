@@ -77,7 +77,7 @@ import Testing
     order.limits[.elections] = 1
     order.clients = 2
     order.stateBound = bound
-    return try Bench<PreparedBench<Script>>(order).carryOut(crew: OneByOne()) { _ in true }.finding
+    return try Bench(order, of: PreparedBench<Script>.self).carryOut(crew: OneByOne()) { _ in true }.finding
   }
 
   private func check<Script: Prologue>(

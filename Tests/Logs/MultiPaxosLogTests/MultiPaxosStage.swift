@@ -1,12 +1,13 @@
 import ClusterModel
 import LogBench
 import LogContract
+import LogTesting
 import MachineContract
 import MultiPaxosLog
 import Primitives
 import Quorums
 
-typealias MultiPaxos = MultiPaxosMachine<BenchPayload>
+typealias MultiPaxos = MultiPaxosMachine
 typealias Knobs = [(String, String)]
 
 /// A timeline on the bench as a test drives it, with its laws judged after every action. Safekeepers are called A, B, C
@@ -66,8 +67,8 @@ struct MultiPaxosStage {
       observations.append(observation)
       if let violation = common.observe(observation, at: machine) { violations.append(violation) }
     }
-    violations += laws.judge(scratch.events, cluster)
-    violations += common.judge(laws, cluster)
+    violations += laws.judge(scratch.events.erased(), cluster.view)
+    violations += common.judge(laws, cluster.view)
   }
 
   // MARK: What is asked
@@ -93,22 +94,22 @@ struct MultiPaxosStage {
     }
   }
 
-  func safekeeper(_ name: String) -> MultiPaxosSafekeeper<BenchPayload> {
+  func safekeeper(_ name: String) -> MultiPaxosSafekeeper {
     guard case .safekeeper(let safekeeper) = cluster[machine(name)].machine else { preconditionFailure("no \(name)") }
     return safekeeper
   }
 
-  func compute(_ name: String) -> MultiPaxosCompute<BenchPayload> {
+  func compute(_ name: String) -> MultiPaxosCompute {
     guard case .compute(let compute) = cluster[machine(name)].machine else { preconditionFailure("no \(name)") }
     return compute
   }
 
-  var pageserver: MultiPaxosPageserver<BenchPayload> {
+  var pageserver: MultiPaxosPageserver {
     guard case .pageserver(let server) = cluster[machine("pageserver")].machine else { preconditionFailure("learner") }
     return server
   }
 
-  var controller: MultiPaxosStorageController<BenchPayload> {
+  var controller: MultiPaxosStorageController {
     guard case .storageController(let controller) = cluster[machine("controller")].machine else {
       preconditionFailure("no controller")
     }
@@ -118,7 +119,7 @@ struct MultiPaxosStage {
   /// A safekeeper's records as words: `1a 2b`, the term before the payload.
   func log(_ name: String) -> String { Self.words(safekeeper(name).wal) }
 
-  static func words(_ wal: MultiPaxosWal<BenchPayload>) -> String {
+  static func words(_ wal: MultiPaxosWal) -> String {
     wal.records(from: wal.start, to: wal.end).map { "\($0.term)\($0.payload)" }.joined(separator: " ")
   }
 

@@ -2,6 +2,7 @@ import ClusterModel
 import LabTesting
 import LogBench
 import LogContract
+import LogTesting
 import MachineContract
 import MultiPaxosLog
 import Primitives
@@ -55,7 +56,7 @@ import Testing
     }
 
     private func judge(_ events: [Event<MultiPaxos>], _ cluster: Cluster<MultiPaxos>) {
-      for violation in laws?.judge(events, cluster) ?? [] {
+      for violation in laws?.judge(events.erased(), cluster.view) ?? [] {
         let line = "\(violation.id) \(violation.name): \(violation.message)"
         if !broken.contains(line) { broken.append(line) }
       }
@@ -73,7 +74,7 @@ import Testing
 
     private static func operation(
       _ verb: String, _ words: [String], _ bench: MultiPaxosBench
-    ) -> MultiPaxosOperation<BenchPayload>? {
+    ) -> MultiPaxosOperation? {
       let number = words.first.flatMap { UInt8($0) }
       switch verb {
       case "append": return number.map { .append(request: UInt64($0), BenchPayload($0)) }

@@ -44,10 +44,10 @@ struct PreparedBench<Script: Prologue>: BenchedLog {
   func machines() -> [(machine: M, store: M.Store)] { prepared }
   func laws() -> MultiPaxosLaws { history }
   func isAnswer(_ message: M.Message) -> Bool { bench.isAnswer(message) }
-  func appendTargets(in cluster: Cluster<M>) -> [MachineID] { bench.appendTargets(in: cluster) }
-  func readTargets(in cluster: Cluster<M>) -> [MachineID] { bench.readTargets(in: cluster) }
-  func requests(in cluster: Cluster<M>) -> [BenchRequest<M>] { bench.requests(in: cluster) }
-  func allowance(for timer: MultiPaxosTimer, of machine: MachineID, in cluster: Cluster<M>) -> TimerAllowance {
+  func appendTargets(in cluster: ClusterView<M>) -> [MachineID] { bench.appendTargets(in: cluster) }
+  func readTargets(in cluster: ClusterView<M>) -> [MachineID] { bench.readTargets(in: cluster) }
+  func requests(in cluster: ClusterView<M>) -> [BenchRequest<M>] { bench.requests(in: cluster) }
+  func allowance(for timer: MultiPaxosTimer, of machine: MachineID, in cluster: ClusterView<M>) -> TimerAllowance {
     bench.allowance(for: timer, of: machine, in: cluster)
   }
   func name(of machine: MachineID) -> String { bench.name(of: machine) }
@@ -55,5 +55,5 @@ struct PreparedBench<Script: Prologue>: BenchedLog {
   func words(for timer: MultiPaxosTimer) -> String { bench.words(for: timer) }
   func words(for write: M.Write) -> String { bench.words(for: write) }
   func words(for operation: M.Operation) -> String { bench.words(for: operation) }
-  func picture(of cluster: Cluster<M>, _ laws: MultiPaxosLaws) -> LogPicture { bench.picture(of: cluster, laws) }
+  func picture(of cluster: ClusterView<M>, _ laws: MultiPaxosLaws) -> LogPicture { bench.picture(of: cluster, laws) }
 }

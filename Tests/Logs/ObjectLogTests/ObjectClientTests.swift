@@ -7,7 +7,7 @@ import Testing
 
 /// What clients on other machines are told. Transcripts have none, so messages are passed on here, in order.
 @Suite struct ObjectClientTests {
-  typealias Log = ObjectMachine<BenchPayload>
+  typealias Log = ObjectMachine
 
   private static let (a, b) = (BenchPayload(1), BenchPayload(2))
   /// The first request of a client's second life.

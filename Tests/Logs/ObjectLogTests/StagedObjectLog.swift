@@ -10,7 +10,7 @@ import Primitives
 /// Brokers take turns with the numbers of objects, and each restart adds a thousand: of two brokers, B1 makes o1, o3
 /// and, after a restart, o1001. Its operations are `compact B1`, and `trim B1 2`, which drops positions 1 and 2.
 struct StagedObjectLog: StagedLog {
-  typealias M = ObjectMachine<BenchPayload>
+  typealias M = ObjectMachine
 
   private let labels: ObjectBench
   private let group: ObjectGroup
@@ -51,7 +51,7 @@ struct StagedObjectLog: StagedLog {
     return parts.joined(separator: ", ")
   }
 
-  private func letters(_ batch: Batch<BenchPayload>) -> String {
+  private func letters(_ batch: Batch) -> String {
     "[\(batch.entries.map(\.payload.description).joined(separator: " "))]"
   }
 }

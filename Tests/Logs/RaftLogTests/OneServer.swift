@@ -46,7 +46,7 @@ struct OneServer {
   }
 
   /// Messages in order, whether they wait for the disk or not.
-  var sent: [RaftMessage<Letters>] {
+  var sent: [RaftMessage] {
     outputs.compactMap {
       switch $0 {
       case .send(let message, _), .sendAhead(let message, _): message
@@ -55,15 +55,15 @@ struct OneServer {
     }
   }
 
-  var sentAhead: [RaftMessage<Letters>] {
+  var sentAhead: [RaftMessage] {
     outputs.compactMap { if case .sendAhead(let message, _) = $0 { message } else { nil } }
   }
 
-  var appends: [RaftAppend<Letters>] {
+  var appends: [RaftAppend] {
     sent.compactMap { if case .appendEntries(let append) = $0 { append } else { nil } }
   }
 
-  var installs: [RaftSnapshot<Letters>] {
+  var installs: [RaftSnapshot] {
     sent.compactMap { if case .installSnapshot(let install) = $0 { install.snapshot } else { nil } }
   }
 
@@ -75,7 +75,7 @@ struct OneServer {
     sent.compactMap { if case .voteReply(_, let granted, _) = $0 { granted } else { nil } }.first
   }
 
-  var written: [RaftWrite<Letters>] {
+  var written: [RaftWrite] {
     outputs.compactMap { if case .persist(let write) = $0 { write } else { nil } }
   }
 
@@ -92,7 +92,7 @@ struct OneServer {
 }
 
 /// Entries of these terms; the content tells position and term, as one leader's entries would.
-func entries(_ terms: [UInt64], after previous: Int = 0) -> [RaftEntry<Letters>] {
+func entries(_ terms: [UInt64], after previous: Int = 0) -> [RaftEntry] {
   terms.enumerated().map { offset, term in
     RaftEntry(term: term, content: .value(Letters("\(previous + offset + 1)of\(term)")))
   }
@@ -102,18 +102,18 @@ func entries(_ terms: [UInt64], after previous: Int = 0) -> [RaftEntry<Letters>]
 func append(
   term: UInt64, after previous: UInt64, _ previousTerm: UInt64, _ terms: [UInt64] = [], commit: UInt64 = 0
 ) -> Input<Raft> {
-  let append = RaftAppend<Letters>(
+  let append = RaftAppend(
     term: term, previousIndex: previous, previousTerm: previousTerm, entries: entries(terms, after: Int(previous)),
     commitIndex: commit, round: 0)
   return .message(.appendEntries(append), from: MachineID(1))
 }
 
 /// The snapshot of a log whose entries have these terms.
-func snapshot(of terms: [UInt64]) -> RaftSnapshot<Letters> {
+func snapshot(of terms: [UInt64]) -> RaftSnapshot {
   RaftEntries(entries(terms)).snapshot(through: UInt64(terms.count))
 }
 
-func install(term: UInt64, _ snapshot: RaftSnapshot<Letters>) -> Input<Raft> {
+func install(term: UInt64, _ snapshot: RaftSnapshot) -> Input<Raft> {
   .message(.installSnapshot(RaftInstall(term: term, snapshot: snapshot, round: 0)), from: MachineID(1))
 }
 

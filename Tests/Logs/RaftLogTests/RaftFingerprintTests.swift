@@ -65,10 +65,10 @@ import Testing
   }
 
   @Test func `messages, writes and stores that differ have different fingerprints`() {
-    let append = RaftAppend<Letters>(
+    let append = RaftAppend(
       term: 1, previousIndex: 2, previousTerm: 3, entries: entries([1]), commitIndex: 4, round: 5)
     let reply = RaftAppendReply(term: 1, outcome: .matches(through: 1), round: 0)
-    var messages: [RaftMessage<Letters>] = [
+    var messages: [RaftMessage] = [
       .requestVote(RaftVoteRequest(term: 1, lastIndex: 2, lastTerm: 3, isPreVote: false)),
       .requestVote(RaftVoteRequest(term: 1, lastIndex: 2, lastTerm: 3, isPreVote: true)),
       .requestVote(RaftVoteRequest(term: 1, lastIndex: 3, lastTerm: 2, isPreVote: false)),
@@ -76,7 +76,7 @@ import Testing
       .voteReply(term: 1, granted: true, isPreVote: true), .voteReply(term: 2, granted: true, isPreVote: false),
       .appendReply(reply), .client(.append(request: 1, "x")), .client(.read(request: 1, from: 1)),
     ]
-    for change: (inout RaftAppend<Letters>) -> Void in [
+    for change: (inout RaftAppend) -> Void in [
       { _ in }, { $0.term = 9 }, { $0.previousIndex = 9 }, { $0.previousTerm = 9 }, { $0.entries = [] },
       { $0.commitIndex = 9 }, { $0.round = 9 }, { $0.isFetched = true },
     ] {
@@ -100,7 +100,7 @@ import Testing
       messages.append(.fetch(other))
     }
     #expect(Set(messages.map(\.fingerprint)).count == messages.count)
-    let writes: [RaftWrite<Letters>] = [
+    let writes: [RaftWrite] = [
       .ballot(term: 1, vote: nil), .ballot(term: nil, vote: RaftVote(term: 1, candidate: MachineID(0))),
       .ballot(term: 1, vote: RaftVote(term: 1, candidate: MachineID(0))), .entries(from: 1, entries([1])),
       .entries(from: 2, entries([1])), .entries(from: 1, []),

@@ -1,27 +1,38 @@
 import ClusterModel
 import LabTesting
 import LogBench
-import LogContract
+public import LogContract
 import MachineContract
 import Primitives
 import Quorums
 import RaftLog
 
 /// What these tests put into logs.
-struct Letters: LogPayload, ExpressibleByStringLiteral {
-  var text: String
-  init(stringLiteral text: String) { self.text = text }
-  init(_ text: String) { self.text = text }
-  func feed(into fingerprinter: inout Fingerprinter) { fingerprinter.feed(name: text) }
+typealias Letters = Payload
+
+extension Letters: ExpressibleByStringLiteral {
+  private struct Text: LogPayload {
+    let text: String
+    func feed(into fingerprinter: inout Fingerprinter) { fingerprinter.feed(name: text) }
+  }
+
+  public init(stringLiteral text: String) { self.init(Text(text: text)) }
+  init(_ text: String) { self.init(stringLiteral: text) }
+  var text: String { self[as: Text.self].text }
 }
 
-typealias Raft = RaftMachine<Letters>
+typealias Raft = RaftMachine
 
 /// A machine that speaks Raft's types: the sound one, or one that a test broke.
-protocol RaftServer: RaftReplica
-where Payload == Letters, Message == RaftMessage<Letters>, Timer == RaftTimer, Operation == RaftOperation<Letters> {}
+protocol RaftServer: Machine
+where Store == RaftStore, Message == RaftMessage, Timer == RaftTimer, Operation == RaftOperation {
+  /// All that the invariants look at.
+  var server: Raft { get }
+}
 
-extension RaftMachine: RaftServer where Payload == Letters {}
+extension RaftMachine: RaftServer {
+  var server: Raft { self }
+}
 
 /// A group of servers in a cluster of their own, with its laws judged after every action.
 struct Group<Server: RaftServer> {
@@ -82,7 +93,7 @@ extension Group where Server == Raft {
 
   static func machines(
     servers: Int = 3, spares: Int = 0, leader: Int? = 0, knobs: [(String, String)] = []
-  ) -> [(machine: Raft, store: RaftStore<Letters>)] {
+  ) -> [(machine: Raft, store: RaftStore)] {
     var rules = RaftConfiguration(servers: (0..<servers).map { MachineID($0) })
     for (name, value) in knobs {
       let knob = (RaftConfiguration.knobs + RaftConfiguration.settings).first { $0.name == name }

@@ -1,5 +1,6 @@
 import ClusterModel
 import LogBench
+import LogTesting
 import Primitives
 import Testing
 
@@ -62,14 +63,14 @@ import Testing
     var group = RaftGroup()
     group.propose(0, "a")
     group.settle()
-    #expect(group.judge.laws.committedTail(of: group.cluster) == 2)
+    #expect(group.judge.laws.committedTail(of: group.cluster.view) == 2)
     for server in 0..<3 { group.crash(server, .wipeDisk) }
     #expect(group.broken.contains("C4") && group.broken.contains("C1"))
   }
 
   /// Symmetric searches look at laws under other names.
   @Test func `laws under other names are those of the renamed group`() {
-    func laws(leader: Int) -> RaftLaws<Raft> {
+    func laws(leader: Int) -> RaftLaws {
       var group = RaftGroup(leader: nil)
       group.fire(leader, .election)
       group.settle()

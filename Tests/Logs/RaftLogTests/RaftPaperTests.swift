@@ -37,7 +37,7 @@ import Testing
   @Test func `Figure 2: term and vote are written before the vote is told`() {
     var server = OneServer()
     server.step(voteRequest(term: 2))
-    let write = RaftWrite<Letters>.ballot(term: 2, vote: RaftVote(term: 2, candidate: MachineID(1)))
+    let write = RaftWrite.ballot(term: 2, vote: RaftVote(term: 2, candidate: MachineID(1)))
     #expect(server.written == [write])
     let positions = server.outputs.indices.filter {
       switch server.outputs[$0] {
@@ -112,8 +112,8 @@ import Testing
   @Test func `5·2: a majority of votes of this term makes a leader`() {
     var server = OneServer(servers: 5)
     server.step(.timer(.election), completingWrites: true)
-    let vote = RaftMessage<Letters>.voteReply(term: 2, granted: true, isPreVote: false)
-    let older = RaftMessage<Letters>.voteReply(term: 1, granted: true, isPreVote: false)
+    let vote = RaftMessage.voteReply(term: 2, granted: true, isPreVote: false)
+    let older = RaftMessage.voteReply(term: 1, granted: true, isPreVote: false)
     server.step(.message(vote, from: MachineID(1)))
     server.step(.message(vote, from: MachineID(1)))
     server.step(.message(older, from: MachineID(2)))

@@ -203,14 +203,14 @@ import Testing
   }
 
   @Test func `writes replace the log from their first index on`() {
-    var store = RaftStore<Letters>()
+    var store = RaftStore()
     Raft.absorb(.entries(from: 1, entries([1, 1, 1])), into: &store)
     Raft.absorb(.entries(from: 2, entries([2], after: 1)), into: &store)
     Raft.absorb(.ballot(term: 3, vote: nil), into: &store)
     Raft.absorb(.ballot(term: nil, vote: RaftVote(term: 3, candidate: MachineID(2))), into: &store)
     #expect(store.log == RaftEntries(entries([1]) + entries([2], after: 1)))
     #expect(store.currentTerm == 3 && store.vote == RaftVote(term: 3, candidate: MachineID(2)))
-    var blank = RaftStore<Letters>()
+    var blank = RaftStore()
     blank.isReplaced = true
     #expect(Raft.wiped(store) == blank)
   }

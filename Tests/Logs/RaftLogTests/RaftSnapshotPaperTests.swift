@@ -137,7 +137,7 @@ import Testing
     server.step(install(term: 3, snapshot(of: covered)), completingWrites: true)
     #expect(server.terms == after && server.machine.log.firstIndex == 4 && server.machine.commitIndex == 3)
     #expect(server.machine.durableIndex == server.machine.log.lastIndex)
-    var store = RaftStore<Letters>()
+    var store = RaftStore()
     store.log = RaftEntries(entries(log))
     Raft.absorb(.snapshot(snapshot(of: covered)), into: &store)
     #expect(store.log == server.machine.log)

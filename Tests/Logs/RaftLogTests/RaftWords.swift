@@ -12,7 +12,7 @@ enum RaftWords {
       timer: { ["election": .election, "heartbeat": .heartbeat, "lease": .lease][$0] }, operation: operation)
   }
 
-  static func operation(_ verb: String, _ words: [String]) -> RaftOperation<Letters>? {
+  static func operation(_ verb: String, _ words: [String]) -> RaftOperation? {
     if verb == "propose", words.count == 2, let request = UInt64(words[0]) {
       return .append(request: request, Letters(words[1]))
     }
@@ -29,17 +29,17 @@ enum RaftWords {
       + "last \(machine.log.lastIndex) durable \(machine.durableIndex) commit \(machine.commitIndex)"
   }
 
-  private static func describe(_ log: RaftEntries<Letters>) -> String {
+  private static func describe(_ log: RaftEntries) -> String {
     let snapshot = log.firstIndex > 1 ? describe(log.snapshot) + " " : ""
     let entries = log.entries(from: log.firstIndex, limit: .max)
     return snapshot + "[" + entries.map(describe).joined(separator: " ") + "]"
   }
 
-  private static func describe(_ snapshot: RaftSnapshot<Letters>) -> String {
+  private static func describe(_ snapshot: RaftSnapshot) -> String {
     "\(snapshot.lastIndex):\(snapshot.lastTerm)(\(snapshot.values.map(\.text).joined(separator: " ")))"
   }
 
-  private static func describe(_ entry: RaftEntry<Letters>) -> String {
+  private static func describe(_ entry: RaftEntry) -> String {
     switch entry.content {
     case .value(let letters): "\(entry.term):\(letters.text)"
     case .noOp: "\(entry.term):-"
@@ -56,7 +56,7 @@ enum RaftWords {
     servers.map { "S\($0 + 1)" }.joined(separator: " ")
   }
 
-  private static func describe(_ message: RaftMessage<Letters>) -> String {
+  private static func describe(_ message: RaftMessage) -> String {
     switch message {
     case .requestVote(let request):
       "\(request.isPreVote ? "pre-vote?" : "vote?") t\(request.term) log \(request.lastIndex):\(request.lastTerm)"

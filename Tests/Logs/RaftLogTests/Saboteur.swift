@@ -7,7 +7,6 @@ import Quorums
 
 /// A Raft server with one law broken that no knob breaks, so that the observer of that law can be shown to see it.
 struct Saboteur: RaftServer {
-  typealias Payload = Letters
   typealias Message = Raft.Message
   typealias Timer = Raft.Timer
   typealias Write = Raft.Write

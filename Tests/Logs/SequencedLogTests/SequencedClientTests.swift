@@ -8,7 +8,7 @@ import Testing
 
 /// What a client on another machine is told, by stepping one app server. Transcripts have no such client.
 @Suite struct SequencedClientTests {
-  typealias Log = SequencedMachine<BenchPayload>
+  typealias Log = SequencedMachine
 
   private let group = SequencedGroup(SequencedConfiguration(), appServers: 1, runsItself: true)
   private let client = MachineID(20)
@@ -32,7 +32,7 @@ import Testing
 
   @Test func `a client is not given junk`() {
     let request = ClientRequest(8, of: client)
-    let cells = CellRange<BenchPayload>(cells: [Cell(content: .junk), Cell(content: .entry(request, entry))])
+    let cells = CellRange(cells: [Cell(content: .junk), Cell(content: .entry(request, entry))])
     let told = replies(to: [
       (.client(.read(request: 8, from: 1)), client), (.tail(request, epoch: 1, 2), group.sequencers[0]),
       (.layout(request, group.firstLayout), group.layoutStore),

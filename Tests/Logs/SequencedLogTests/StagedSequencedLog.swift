@@ -10,7 +10,7 @@ import SequencedLog
 /// Its operations are `reconfigure A1`, `reconfigure A1 without S2`, `reconfigure A1 with S2`, and `trim A1 2`, which
 /// drops positions 1 and 2.
 struct StagedSequencedLog: StagedLog {
-  typealias M = SequencedMachine<BenchPayload>
+  typealias M = SequencedMachine
 
   private let group: SequencedGroup
   private let labels: SequencedBench

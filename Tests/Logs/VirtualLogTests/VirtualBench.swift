@@ -1,12 +1,13 @@
 import ClusterModel
 import LogBench
 import LogContract
+import LogTesting
 import MachineContract
 import Primitives
 
 @testable import VirtualLog
 
-typealias Virtual = VirtualLogMachine<BenchPayload>
+typealias Virtual = VirtualLogMachine
 
 extension BenchPayload {
   static let (x, y, z) = (BenchPayload(1), BenchPayload(2), BenchPayload(3))
@@ -78,8 +79,8 @@ struct VirtualBench {
       if let violation = common.observe(observation, at: machine) { found.append(violation) }
       if let news = Self.told(observation) { told.append(news) }
     }
-    found += laws.judge(scratch.events, cluster)
-    found += common.judge(laws, cluster)
+    found += laws.judge(scratch.events.erased(), cluster.view)
+    found += common.judge(laws, cluster.view)
     for violation in found where !broken.contains(violation.id) { broken.append(violation.id) }
   }
 
@@ -103,12 +104,12 @@ struct VirtualBench {
 
   var metaStore: MachineID { log.metaStore }
 
-  func appServer(_ number: Int) -> AppServer<BenchPayload> {
+  func appServer(_ number: Int) -> AppServer {
     guard let server = cluster[client(number)].machine.appServer else { preconditionFailure("an app server") }
     return server
   }
 
-  func disk(_ server: Int) -> LogServerStore<BenchPayload> {
+  func disk(_ server: Int) -> LogServerStore {
     guard case .logServer(let store) = cluster[MachineID(server)].store else { preconditionFailure("a LogServer") }
     return store
   }
@@ -196,13 +197,13 @@ extension VirtualBench {
 }
 
 extension VirtualLogMachine {
-  mutating func changeAppServer(_ change: (inout AppServer<Payload>) -> Void) {
+  mutating func changeAppServer(_ change: (inout AppServer) -> Void) {
     guard case .appServer(var server) = self else { preconditionFailure("an app server") }
     change(&server)
     self = .appServer(server)
   }
 
-  mutating func changeLogServer(_ change: (inout LogServer<Payload>) -> Void) {
+  mutating func changeLogServer(_ change: (inout LogServer) -> Void) {
     guard case .logServer(var server) = self else { preconditionFailure("a LogServer of its own") }
     change(&server)
     self = .logServer(server)

@@ -8,8 +8,8 @@ import Testing
 
 /// Changes one field at a time and expects another fingerprint; a field that the list forgets fails the count.
 @Suite struct VirtualLogFingerprintTests {
-  typealias Server = LogServer<BenchPayload>
-  typealias App = AppServer<BenchPayload>
+  typealias Server = LogServer
+  typealias App = AppServer
 
   private static let group = VirtualLogGroup(VirtualLogConfiguration(), clients: 3)
   private static let loglet = group.firstChain.last
@@ -50,10 +50,12 @@ import Testing
 
   @Test func `every field of a dealer is fed`() {
     // The history stands for whose turn each append was.
-    Self.check(Dealer<BenchPayload>(Self.loglet), unfed: ["loglet", "turns"], [
-      ("outstanding", { $0.outstanding = [.init(entry: Self.entry, asker: MachineID(0))] }),
-      ("tails", { $0.tails = [1] }), ("history", { $0.deal(Self.request) }),
-    ])
+    Self.check(
+      Dealer(Self.loglet), unfed: ["loglet", "turns"],
+      [
+        ("outstanding", { $0.outstanding = [.init(entry: Self.entry, asker: MachineID(0))] }),
+        ("tails", { $0.tails = [1] }), ("history", { $0.deal(Self.request) }),
+      ])
   }
 
   @Test func `every field of a sequencer is fed`() {
@@ -68,7 +70,7 @@ import Testing
   }
 
   @Test func `every field of an app server is fed`() {
-    let change = Reconfiguration<BenchPayload>(
+    let change = Reconfiguration(
       expected: 1, servers: nil, home: .logServers, step: .sealing(tail: nil), round: 0, reports: [], disks: [])
     Self.check(Self.app, unfed: ["id", "group"], [
       ("logServer", { $0.logServer?.memory.disk = 1 }), ("chain", { $0.chain.version = 2 }),
@@ -85,11 +87,11 @@ import Testing
   }
 
   @Test func `every field of a reconfiguration is fed`() {
-    let plain = Reconfiguration<BenchPayload>(
+    let plain = Reconfiguration(
       expected: 1, servers: nil, home: .logServers, step: .sealing(tail: nil), round: 0, reports: [nil, nil, nil],
       disks: [0, 0, 0])
     var fingerprints = [plain.fingerprint]
-    let steps: [Reconfiguration<BenchPayload>.Step] = [
+    let steps: [Reconfiguration.Step] = [
       .sealing(tail: 0), .tails(isSealed: true), .tails(isSealed: false), .fetching(tail: 1),
       .repairing(tail: 1, from: 0, [Self.entry]), .repairing(tail: 1, from: 0, []), .installing(Self.group.firstChain),
     ]
@@ -104,7 +106,7 @@ import Testing
   }
 
   @Test func `messages and writes that differ have different fingerprints`() {
-    typealias Message = VirtualLogMessage<BenchPayload>
+    typealias Message = VirtualLogMessage
     let (id, address) = (Self.loglet.id, Self.loglet.address(at: 0))
     let other = LogletID(version: 2, creator: MachineID(1))
     let report = TailReport(localTail: 1, knownTail: 0, isSealed: true)
@@ -125,7 +127,7 @@ import Testing
       .client(.read(request: 1, from: 1)),
     ]
     #expect(Set(messages.map(\.fingerprint)).count == messages.count)
-    let writes: [VirtualLogWrite<BenchPayload>] = [
+    let writes: [VirtualLogWrite] = [
       .format(disk: 0), .format(disk: 1), .entries(address, from: 0, []), .entries(address, from: 1, []),
       .entries(address, from: 0, [Self.entry]), .seal(address), .trim(address, before: 1),
       .chain(Self.group.firstChain),

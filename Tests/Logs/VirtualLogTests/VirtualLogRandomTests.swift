@@ -16,7 +16,7 @@ import VirtualLog
   }
 
   private static func finding(_ order: BenchOrder) throws -> BenchFinding {
-    try Bench<VirtualLogBench>(order).carryOut(crew: OneByOne()) { _ in true }.finding
+    try Bench(order).carryOut(crew: OneByOne()) { _ in true }.finding
   }
 
   @Test(arguments: ["converged", "disaggregated"], ["native", "backup", "striped"])

@@ -1,6 +1,7 @@
 import ClusterModel
 import LabTesting
 import LogBench
+import LogContract
 import MachineContract
 import Primitives
 import Testing
@@ -49,7 +50,7 @@ import VirtualLog
       operation: operation)
   }
 
-  private static func operation(_ verb: String, _ words: [String]) -> VirtualLogOperation<BenchPayload>? {
+  private static func operation(_ verb: String, _ words: [String]) -> VirtualLogOperation? {
     switch (verb, words.first) {
     case ("append", let letter?):
       ["a": 1, "b": 2, "c": 3][letter].map { .append(request: UInt64($0), BenchPayload($0)) }

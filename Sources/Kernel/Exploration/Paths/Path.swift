@@ -24,7 +24,7 @@ public struct Path<Rules: Model>: Sendable {
   /// - Parameter cluster: started.
   public init(_ model: Rules, from cluster: Cluster<M>, _ environment: Rules.Environment, _ history: Rules.History) {
     (self.model, self.cluster, self.environment, self.history) = (model, cluster, environment, history)
-    choices = listChoices()
+    listChoices()
   }
 
   /// What the last action did.
@@ -37,7 +37,7 @@ public struct Path<Rules: Model>: Sendable {
     model.advance(&environment, paying: choices[number].cost, scratch.events)
     model.record(scratch.events, paying: choices[number].cost, cluster, in: &history)
     taken.append(number)
-    choices = listChoices()
+    listChoices()
     return true
   }
 
@@ -58,33 +58,41 @@ public struct Path<Rules: Model>: Sendable {
     }
   }
 
-  private func listChoices() -> [Choice] {
-    guard !model.marks(of: history).contains(.final) else { return [] }
-    var choices: [Choice] = []
+  private mutating func listChoices() {
+    choices.removeAll(keepingCapacity: true)
+    guard !model.marks(of: history).contains(.final) else { return }
     var isQuiet: Bool?
     for enabled in model.enabled(in: cluster, environment) {
       switch enabled {
-      case .deliveries: for envelope in deliverable { choices.append(Choice(action: .deliver(envelope.id), cost: nil)) }
+      case .deliveries:
+        for id in cluster.inFlightIDs where isDeliverable(id) {
+          choices.append(Choice(action: .deliver(id), cost: nil))
+        }
       case .action(let action, let cost): choices.append(Choice(action: action, cost: cost))
       case .whenQuiet(let action):
-        if isQuiet == nil { isQuiet = deliverable.allSatisfy(changesNothing) }
+        if isQuiet == nil { isQuiet = noDeliveryChangesAnything }
         if isQuiet == true { choices.append(Choice(action: action, cost: nil)) }
       case .messageFaults(let drop, let duplicate):
-        for envelope in cluster.inFlight {
-          if drop != nil { choices.append(Choice(action: .drop(envelope.id), cost: drop)) }
-          if duplicate != nil { choices.append(Choice(action: .duplicate(envelope.id), cost: duplicate)) }
+        for id in cluster.inFlightIDs {
+          if drop != nil { choices.append(Choice(action: .drop(id), cost: drop)) }
+          if duplicate != nil { choices.append(Choice(action: .duplicate(id), cost: duplicate)) }
         }
       }
     }
-    return choices
   }
 
-  private var deliverable: [Envelope<M>] { cluster.inFlight.filter { !cluster[$0.to].isPaused } }
+  private func isDeliverable(_ id: EnvelopeID) -> Bool {
+    cluster.receiver(of: id).map { !cluster[$0].isPaused } ?? false
+  }
 
-  private func changesNothing(_ envelope: Envelope<M>) -> Bool {
-    var (after, scratch) = (cluster, Cluster<M>.Scratch())
-    after.apply(.deliver(envelope.id), into: &scratch)
-    return scratch.events.allSatisfy { $0.fitsIdleDelivery }
-      && after.fingerprint(of: envelope.to) == cluster.fingerprint(of: envelope.to)
+  private var noDeliveryChangesAnything: Bool {
+    var scratch = Cluster<M>.Scratch()
+    return cluster.inFlightIDs.allSatisfy { id in
+      guard let receiver = cluster.receiver(of: id), isDeliverable(id) else { return true }
+      var after = cluster
+      after.apply(.deliver(id), into: &scratch)
+      return scratch.events.allSatisfy { $0.fitsIdleDelivery }
+        && after.fingerprint(of: receiver) == cluster.fingerprint(of: receiver)
+    }
   }
 }

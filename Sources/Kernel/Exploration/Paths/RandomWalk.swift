@@ -5,21 +5,32 @@ public import Primitives
 /// A random schedule: at every state one of its choices, by the weight of its kind.
 public struct RandomWalk {
   private var generator: SeededGenerator
+  /// Of the present state, kept so that a step allocates nothing: the kind of each choice, and the weight of each kind.
+  private var kinds: [Kind] = []
+  private var weights = Kind.allCases.map { $0.weight }
 
   public init(using generator: SeededGenerator) { self.generator = generator }
 
   /// - Parameter length: at which it stops: a system that repeats what it says for ever never comes to rest.
   public mutating func extend(_ path: inout Path<some Model>, upTo length: Int) {
     while path.taken.count < length, !path.choices.isEmpty {
-      path.take(draw(among: path.choices.map { Kind($0.action) }))
+      kinds.removeAll(keepingCapacity: true)
+      for choice in path.choices { kinds.append(Kind(choice.action)) }
+      path.take(draw())
     }
   }
 
   /// Kinds first, so that a state with fifty messages to lose is not all about losing messages.
-  private mutating func draw(among kinds: [Kind]) -> Int {
-    let kind = generator.draw(weights: Kind.allCases.map { kinds.contains($0) ? $0.weight : 0 })
-    let ofKind = kinds.indices.filter { kinds[$0].rawValue == kind }
-    return ofKind[Int(generator.next(below: UInt64(ofKind.count)))]
+  private mutating func draw() -> Int {
+    for kind in weights.indices { weights[kind] = 0 }
+    for kind in kinds { weights[kind.rawValue] = kind.weight }
+    let kind = generator.draw(weights: weights)
+    var skipped = generator.next(below: UInt64(kinds.count { $0.rawValue == kind }))
+    for position in kinds.indices where kinds[position].rawValue == kind {
+      if skipped == 0 { return position }
+      skipped -= 1
+    }
+    preconditionFailure("a draw lies below the count of its kind")
   }
 
   private enum Kind: Int, CaseIterable {

@@ -1,5 +1,7 @@
 public import BookKeeperLog
-public import ClusterModel
+import ClusterModel
+import LogContract
+public import LogViews
 public import Primitives
 import Quorums
 
@@ -10,7 +12,7 @@ import Quorums
 /// takes the place of another is part of what is asked, so that bookies can be exchanged. With `auto_recovery` any
 /// bookie may be taken for lost, whether it is or not.
 public struct BookKeeperBench: BenchedLog {
-  public typealias M = BookKeeperMachine<BenchPayload>
+  public typealias M = BookKeeperMachine
   public typealias Laws = BookKeeperLaws
 
   public static let name = "bookkeeper"
@@ -48,23 +50,23 @@ public struct BookKeeperBench: BenchedLog {
     }
   }
 
-  public func appendTargets(in cluster: Cluster<M>) -> [MachineID] {
+  public func appendTargets(in cluster: ClusterView<M>) -> [MachineID] {
     brokers(in: cluster).filter { broker in
       guard let writer = broker.writer else { return false }
       return !writer.isChanging && writer.pending.count < configuration.inflight
     }.map(\.id)
   }
 
-  public func readTargets(in cluster: Cluster<M>) -> [MachineID] {
+  public func readTargets(in cluster: ClusterView<M>) -> [MachineID] {
     brokers(in: cluster).filter { $0.writer != nil }.map(\.id)
   }
 
-  public func requests(in cluster: Cluster<M>) -> [BenchRequest<M>] {
+  public func requests(in cluster: ClusterView<M>) -> [BenchRequest<M>] {
     brokers(in: cluster).flatMap { requests(at: $0) } + restorations(in: cluster)
   }
 
   /// Every bookie that a closed ledger has entries on may be taken for lost, and every one beside it may stand in.
-  private func restorations(in cluster: Cluster<M>) -> [BenchRequest<M>] {
+  private func restorations(in cluster: ClusterView<M>) -> [BenchRequest<M>] {
     guard let replicator = group.autoRecovery, cluster[replicator].isRunning,
       case .metadata(let contents) = cluster[group.metadataStore].store
     else { return [] }
@@ -80,7 +82,7 @@ public struct BookKeeperBench: BenchedLog {
     return found
   }
 
-  private func requests(at broker: Broker<BenchPayload>) -> [BenchRequest<M>] {
+  private func requests(at broker: Broker) -> [BenchRequest<M>] {
     switch broker.role {
     case .standby: [BenchRequest(.takeOver, at: broker.id)]
     // Once is free; who lost the topic again gets it again only at a cost, or two could go on for ever.
@@ -98,7 +100,7 @@ public struct BookKeeperBench: BenchedLog {
   }
 
   /// Every bookie of an ensemble may be taken for failed, and every other one may take its place.
-  private func replacements(in ensemble: Ensemble, at broker: Broker<BenchPayload>) -> [BenchRequest<M>] {
+  private func replacements(in ensemble: Ensemble, at broker: Broker) -> [BenchRequest<M>] {
     exchanges(in: ensemble).map { failed, spare in
       BenchRequest(.replace(failed, by: spare), at: broker.id, costs: .reconfigurations)
     }
@@ -112,7 +114,7 @@ public struct BookKeeperBench: BenchedLog {
     }
   }
 
-  private func brokers(in cluster: Cluster<M>) -> [Broker<BenchPayload>] {
+  private func brokers(in cluster: ClusterView<M>) -> [Broker] {
     group.fronts.compactMap { id in
       guard cluster[id].isRunning, case .broker(let broker) = cluster[id].machine else { return nil }
       return broker
@@ -120,7 +122,9 @@ public struct BookKeeperBench: BenchedLog {
   }
 
   /// None is armed.
-  public func allowance(for timer: M.Timer, of machine: MachineID, in cluster: Cluster<M>) -> TimerAllowance { .never }
+  public func allowance(for timer: M.Timer, of machine: MachineID, in cluster: ClusterView<M>) -> TimerAllowance {
+    .never
+  }
 
   /// An ack quorum less one may lose their disks. A bookie that does not sync forgets fences as well as entries in a
   /// crash, and then one crash is too many.

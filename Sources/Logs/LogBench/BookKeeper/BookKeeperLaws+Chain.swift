@@ -20,7 +20,7 @@ extension BookKeeperLaws {
   }
 
   func judgeChain(
-    _ metadata: MetadataContents, _ bookies: [BookieStore<BenchPayload>], _ found: inout [LawViolation]
+    _ metadata: MetadataContents, _ bookies: [BookieStore], _ found: inout [LawViolation]
   ) {
     // B-I8: what a ledger holds can be found.
     for number in 1...LedgerID(metadata.ledgers.count) where !metadata.chain.contains(number) {

@@ -1,5 +1,6 @@
 import BookKeeperLog
 import ClusterModel
+import LogViews
 import Quorums
 
 // The laws of one ledger: B-I1 to B-I7.
@@ -19,7 +20,7 @@ extension BookKeeperLaws {
   }
 
   mutating func judgeLedger(
-    _ ledger: LedgerID, _ metadata: LedgerMetadata, _ bookies: [BookieStore<BenchPayload>],
+    _ ledger: LedgerID, _ metadata: LedgerMetadata, _ bookies: [BookieStore],
     _ found: inout [LawViolation]
   ) {
     judgeEnd(ledger, metadata, &found)
@@ -60,7 +61,7 @@ extension BookKeeperLaws {
   /// B-I2 and B-I3: what was confirmed is on one bookie of its fragment at least, and on an ack quorum as long as no
   /// disk lost anything.
   private func judgeCopies(
-    _ ledger: LedgerID, _ metadata: LedgerMetadata, _ bookies: [BookieStore<BenchPayload>],
+    _ ledger: LedgerID, _ metadata: LedgerMetadata, _ bookies: [BookieStore],
     _ found: inout [LawViolation]
   ) {
     let last = metadata.status == .closed ? metadata.lastEntry : confirmed[Int(ledger) - 1]
@@ -87,9 +88,9 @@ extension BookKeeperLaws {
 
   /// B-I4: an entry id stands for what its writer sent under it, whoever stored it.
   private func judgeAgreement(
-    _ ledger: LedgerID, _ bookies: [BookieStore<BenchPayload>], _ found: inout [LawViolation]
+    _ ledger: LedgerID, _ bookies: [BookieStore], _ found: inout [LawViolation]
   ) {
-    var seen: [BookieLedger<BenchPayload>.Entry] = []
+    var seen: [BookieLedger.Entry] = []
     for bookie in bookies {
       for entry in bookie[ledger]?.entries ?? [] {
         guard let other = seen.first(where: { $0.id == entry.id }) else {
@@ -107,7 +108,7 @@ extension BookKeeperLaws {
   }
 
   /// B-I6, second half: a fence on a disk stays there.
-  mutating func judgeFences(_ cluster: Cluster<M>, _ found: inout [LawViolation]) {
+  mutating func judgeFences(_ cluster: ClusterView<M>, _ found: inout [LawViolation]) {
     for bookie in 0..<rules.bookies {
       let disk = durable(of: bookie, in: cluster)
       for place in fenced.indices {

@@ -1,6 +1,7 @@
 public import BookKeeperLog
-public import ClusterModel
+import ClusterModel
 import LogPictures
+public import LogViews
 import MachineContract
 import Primitives
 import Quorums
@@ -24,7 +25,7 @@ extension BookKeeperLaws {
   }
 
   /// Looks at the ledgers that somebody still writes: nobody else could acknowledge anything in them.
-  mutating func lookAtLedgers(_ metadata: MetadataContents, _ cluster: Cluster<M>) {
+  mutating func lookAtLedgers(_ metadata: MetadataContents, _ cluster: ClusterView<M>) {
     let segments = group.fronts.compactMap { writer(at: $0, in: cluster) }.compactMap { writer in
       metadata[writer.ledger].map { segment(writer.ledger, $0, cluster) }
     }
@@ -34,7 +35,7 @@ extension BookKeeperLaws {
 
   /// A fence counts once it is on the disk. Where a ledger was closed without any, nothing that is acknowledged later
   /// was in time but what counts.
-  private func segment(_ ledger: LedgerID, _ metadata: LedgerMetadata, _ cluster: Cluster<M>) -> SteadyOn.Segment {
+  private func segment(_ ledger: LedgerID, _ metadata: LedgerMetadata, _ cluster: ClusterView<M>) -> SteadyOn.Segment {
     let fenced = metadata.lastFragment.ensemble.set.map { durable(of: $0, in: cluster) }
       .compactMap { $0[ledger] }.filter(\.isFenced)
     let isSealed = fenced.count >= rules.fenceQuorum
@@ -44,7 +45,7 @@ extension BookKeeperLaws {
     return SteadyOn.Segment(UInt64(ledger), mode, heldEnd: UInt64(end + 1))
   }
 
-  private func writer(at machine: MachineID, in cluster: Cluster<M>) -> LedgerWriter<BenchPayload>? {
+  private func writer(at machine: MachineID, in cluster: ClusterView<M>) -> LedgerWriter? {
     guard cluster[machine].status == .up, case .broker(let broker) = cluster[machine].machine else { return nil }
     return broker.writer
   }
@@ -52,7 +53,7 @@ extension BookKeeperLaws {
   // MARK: S-2
 
   /// As a ledger is taken into use: nobody can add anything to those before it in the list.
-  func judgeOpening(of ledger: LedgerID, _ metadata: MetadataContents, _ cluster: Cluster<M>) -> LawViolation? {
+  func judgeOpening(of ledger: LedgerID, _ metadata: MetadataContents, _ cluster: ClusterView<M>) -> LawViolation? {
     let before = metadata.chain.links.prefix { $0.ledger != ledger }.map(\.ledger)
     let unsealed = group.fronts.compactMap { writer(at: $0, in: cluster) }.first { writer in
       guard before.contains(writer.ledger), let record = metadata[writer.ledger] else { return false }
@@ -64,7 +65,7 @@ extension BookKeeperLaws {
   }
 
   /// Whether a bookie would store an entry for the ledger's writer, now or when it is up again.
-  private func takesEntries(of ledger: LedgerID, _ position: Int, _ cluster: Cluster<M>) -> Bool {
+  private func takesEntries(of ledger: LedgerID, _ position: Int, _ cluster: ClusterView<M>) -> Bool {
     let slot = cluster[group.bookie(position)]
     if slot.status == .up, case .bookie(let bookie) = slot.machine { return !bookie.refusesWriter(of: ledger) }
     let disk = durable(of: position, in: cluster)
@@ -90,7 +91,7 @@ extension BookKeeperLaws {
   // MARK: C3
 
   /// Readers ask the bookies that the metadata names for an entry, whichever of them come up again.
-  public func hole(upTo tail: UInt64, in cluster: Cluster<M>) -> UInt64? {
+  public func hole(upTo tail: UInt64, in cluster: ClusterView<M>) -> UInt64? {
     let metadata = contents(of: cluster)
     let bookies = (0..<rules.bookies).map { disk(of: $0, in: cluster) }
     for link in metadata.chain.links {

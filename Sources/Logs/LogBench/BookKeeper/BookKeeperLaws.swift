@@ -1,6 +1,8 @@
 public import BookKeeperLog
 public import ClusterModel
+public import LogContract
 import LogPictures
+public import LogViews
 import MachineContract
 public import Primitives
 import Quorums
@@ -11,7 +13,7 @@ import Quorums
 /// in `BookKeeperLaws+Ledger`, those of the list in `BookKeeperLaws+Chain`, those of every log in
 /// `BookKeeperLaws+Shared`.
 public struct BookKeeperLaws: LogLaws {
-  public typealias M = BookKeeperMachine<BenchPayload>
+  public typealias M = BookKeeperMachine
 
   let group: BookKeeperGroup
   /// By ledger, the last entry that its writer ever confirmed; -1 for none. Writers forget, and what they told stays.
@@ -28,7 +30,7 @@ public struct BookKeeperLaws: LogLaws {
 
   var rules: BookKeeperConfiguration { group.configuration }
 
-  public mutating func judge(_ events: [Event<M>], _ cluster: Cluster<M>) -> [LawViolation] {
+  public mutating func judge(_ events: [Event<Replica>], _ cluster: ClusterView<M>) -> [LawViolation] {
     let metadata = contents(of: cluster)
     guard events.contains(where: reads) else {
       // Its writer may have given up.
@@ -71,13 +73,13 @@ public struct BookKeeperLaws: LogLaws {
 
   // MARK: What somebody sees who sees every machine
 
-  func contents(of cluster: Cluster<M>) -> MetadataContents { BookKeeperView(group, cluster).contents }
+  func contents(of cluster: ClusterView<M>) -> MetadataContents { BookKeeperView(group, cluster).contents }
 
-  func disk(of bookie: Int, in cluster: Cluster<M>) -> BookieStore<BenchPayload> {
+  func disk(of bookie: Int, in cluster: ClusterView<M>) -> BookieStore {
     BookKeeperView(group, cluster).disk(of: bookie)
   }
 
-  func durable(of bookie: Int, in cluster: Cluster<M>) -> BookieStore<BenchPayload> {
+  func durable(of bookie: Int, in cluster: ClusterView<M>) -> BookieStore {
     BookKeeperView(group, cluster).durable(of: bookie)
   }
 
@@ -88,7 +90,7 @@ public struct BookKeeperLaws: LogLaws {
 
   // MARK: What every protocol is asked
 
-  public func stands(_ entry: UInt64, at index: UInt64, in cluster: Cluster<M>) -> Bool {
+  public func stands(_ entry: UInt64, at index: UInt64, in cluster: ClusterView<M>) -> Bool {
     let (ledger, id) = Self.parts(of: index)
     let metadata = contents(of: cluster)
     guard let record = metadata[ledger], metadata.chain.contains(ledger) else { return false }
@@ -100,7 +102,7 @@ public struct BookKeeperLaws: LogLaws {
   }
 
   /// The end of what was confirmed or closed: pending entries with an ack quorum can still lose it with an ensemble.
-  public func committedTail(of cluster: Cluster<M>) -> UInt64 {
+  public func committedTail(of cluster: ClusterView<M>) -> UInt64 {
     let metadata = contents(of: cluster)
     for link in metadata.chain.links.reversed() {
       guard let record = metadata[link.ledger] else { continue }

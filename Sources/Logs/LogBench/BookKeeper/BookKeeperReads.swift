@@ -1,5 +1,7 @@
 public import BookKeeperLog
 public import ClusterModel
+public import LogContract
+public import LogViews
 import MachineContract
 public import Primitives
 
@@ -7,7 +9,7 @@ public import Primitives
 
 extension BookKeeperLaws {
   /// Most actions move messages, and no law speaks of messages.
-  public func reads(_ event: Event<M>) -> Bool {
+  public func reads(_ event: Event<Replica>) -> Bool {
     switch event {
     case .observed, .writeCompleted, .crashed, .restarted: true
     case .delivered(let envelope):
@@ -18,7 +20,7 @@ extension BookKeeperLaws {
     }
   }
 
-  public func feedRead(of slot: Slot<M>, into view: inout Fingerprinter) {
+  public func feedRead(of slot: SlotView<M>, into view: inout Fingerprinter) {
     view.feed(slot.store)
     guard slot.status == .up else { return }
     if case .bookie = slot.machine { view.feed(slot.machine) }
@@ -29,14 +31,14 @@ extension BookKeeperLaws {
 }
 
 extension BookKeeperBench {
-  public func feedRead(of slot: Slot<M>, into view: inout Fingerprinter) {
+  public func feedRead(of slot: SlotView<M>, into view: inout Fingerprinter) {
     if case .bookie = slot.machine { return }
     view.feed(slot)
     // Replacements are offered in the order of an ensemble, which its fingerprint leaves out.
     for ensemble in ensembles(in: slot) { for bookie in ensemble.bookies { view.feed(bookie) } }
   }
 
-  private func ensembles(in slot: Slot<M>) -> [Ensemble] {
+  private func ensembles(in slot: SlotView<M>) -> [Ensemble] {
     if case .metadata(let contents) = slot.store { return contents.ledgers.flatMap(\.fragments).map(\.ensemble) }
     guard case .broker(let broker) = slot.machine else { return [] }
     if case .recovering(let recovery) = broker.role { return [recovery.ensemble] }

@@ -1,7 +1,8 @@
-public import ClusterModel
+import ClusterModel
 public import KafkaLog
 import LogContract
 import LogPictures
+public import LogViews
 import MachineContract
 public import Primitives
 import Quorums
@@ -11,7 +12,7 @@ import Quorums
 /// Brokers cannot be exchanged for each other: a leader is elected in the order of the replica list. A broker that is
 /// suspected though it is alive costs an election, whether it leads or not; one that is down, only if it leads.
 public struct KafkaBench: BenchedLog {
-  public typealias M = KafkaMachine<BenchPayload>
+  public typealias M = KafkaMachine
 
   public static let name = "kafka"
   public static let title = "Kafka's replication: the leader orders, in-sync replicas store, a controller decides"
@@ -46,16 +47,16 @@ public struct KafkaBench: BenchedLog {
 
   // MARK: What may be asked
 
-  public func appendTargets(in cluster: Cluster<M>) -> [MachineID] {
+  public func appendTargets(in cluster: ClusterView<M>) -> [MachineID] {
     leaders(in: cluster).filter { broker in
       let isr = broker.image.partition.isr
       return configuration.acks != .all || isr.count >= configuration.minISR
     }.map(\.id)
   }
 
-  public func readTargets(in cluster: Cluster<M>) -> [MachineID] { leaders(in: cluster).map(\.id) }
+  public func readTargets(in cluster: ClusterView<M>) -> [MachineID] { leaders(in: cluster).map(\.id) }
 
-  private func leaders(in cluster: Cluster<M>) -> [KafkaBroker<BenchPayload>] {
+  private func leaders(in cluster: ClusterView<M>) -> [KafkaBroker] {
     group.positions.compactMap { position in
       let machine = group.broker(at: position)
       guard cluster[machine].isRunning, case .broker(let broker) = cluster[machine].machine else { return nil }
@@ -65,7 +66,7 @@ public struct KafkaBench: BenchedLog {
 
   /// Reassignments that bring in one spare, take out one replica, or do both; controlled shutdowns; and, where nobody
   /// else decides, who shall lead uncleanly.
-  public func requests(in cluster: Cluster<M>) -> [BenchRequest<M>] {
+  public func requests(in cluster: ClusterView<M>) -> [BenchRequest<M>] {
     var requests: [BenchRequest<M>] = []
     for position in group.positions {
       guard let broker = runningBroker(position, in: cluster), broker.status == .running else { continue }
@@ -99,7 +100,7 @@ public struct KafkaBench: BenchedLog {
       unsyncedCrashes: configuration.fsync ? nil : configuration.minISR - 1, wipes: configuration.minISR - 1)
   }
 
-  func runningBroker(_ position: Int, in cluster: Cluster<M>) -> KafkaBroker<BenchPayload>? {
+  func runningBroker(_ position: Int, in cluster: ClusterView<M>) -> KafkaBroker? {
     let machine = group.broker(at: position)
     guard cluster[machine].isRunning, case .broker(let broker) = cluster[machine].machine else { return nil }
     return broker
@@ -109,7 +110,7 @@ public struct KafkaBench: BenchedLog {
 // MARK: Timers
 
 extension KafkaBench {
-  public func allowance(for timer: KafkaTimer, of machine: MachineID, in cluster: Cluster<M>) -> TimerAllowance {
+  public func allowance(for timer: KafkaTimer, of machine: MachineID, in cluster: ClusterView<M>) -> TimerAllowance {
     switch timer {
     case .session(let broker): return suspicion(of: broker, in: cluster)
     case .recovery: return configuration.uncleanRecoveryStrategy == .proactive ? deadline(in: cluster) : .whenQuiet
@@ -130,7 +131,7 @@ extension KafkaBench {
   }
 
   /// A broker that is down, paused, or not registered in its present uptime is rightly suspected.
-  private func suspicion(of machine: MachineID, in cluster: Cluster<M>) -> TimerAllowance {
+  private func suspicion(of machine: MachineID, in cluster: ClusterView<M>) -> TimerAllowance {
     guard let position = group.position(of: machine),
       case .controller(let controller) = cluster[group.controller].machine
     else { return .never }
@@ -140,7 +141,7 @@ extension KafkaBench {
   }
 
   /// With answers a proactive recovery may decide at any moment; without them it asks again.
-  private func deadline(in cluster: Cluster<M>) -> TimerAllowance {
+  private func deadline(in cluster: ClusterView<M>) -> TimerAllowance {
     guard case .controller(let controller) = cluster[group.controller].machine,
       controller.recovery?.hasAnswers == true
     else { return .whenQuiet }
@@ -149,7 +150,7 @@ extension KafkaBench {
 
   /// Whether the controller waits to hear of this broker, or the broker of the controller.
   private func isMissed(
-    _ broker: KafkaBroker<BenchPayload>, at position: Int, in cluster: Cluster<M>
+    _ broker: KafkaBroker, at position: Int, in cluster: ClusterView<M>
   ) -> Bool {
     guard cluster[group.controller].isRunning,
       case .controller(let controller) = cluster[group.controller].machine
@@ -161,7 +162,7 @@ extension KafkaBench {
 
   /// Whether another fetch would tell the leader nothing, or nobody.
   private func isParked(
-    _ broker: KafkaBroker<BenchPayload>, at position: Int, in cluster: Cluster<M>
+    _ broker: KafkaBroker, at position: Int, in cluster: ClusterView<M>
   ) -> Bool {
     guard let leader = broker.image.partition.leader.flatMap({ group.position(of: $0) }),
       let leading = runningBroker(leader, in: cluster), let leadership = leading.leadership,
@@ -172,7 +173,7 @@ extension KafkaBench {
       && follower.endOffset == broker.log.endOffset
   }
 
-  private func someoneLags(behind broker: KafkaBroker<BenchPayload>) -> Bool {
+  private func someoneLags(behind broker: KafkaBroker) -> Bool {
     guard let leadership = broker.leadership, leadership.pendingChange == nil else { return false }
     let isr = broker.image.partition.isr
     return group.positions.contains { position in
@@ -181,10 +182,7 @@ extension KafkaBench {
     }
   }
 
-  private func checkpoint(of broker: KafkaBroker<BenchPayload>) -> TimerAllowance {
+  private func checkpoint(of broker: KafkaBroker) -> TimerAllowance {
     broker.needsCheckpoint ? .anyTime(costs: nil) : .never
   }
 }
-
-/// A cluster of the bench, taken apart.
-typealias KafkaView = LogPictures.KafkaView<BenchPayload>

@@ -1,6 +1,7 @@
-public import ClusterModel
+import ClusterModel
 public import KafkaLog
 import LogPictures
+public import LogViews
 import MachineContract
 import Primitives
 import Quorums
@@ -41,7 +42,7 @@ extension KafkaLaws {
   }
 
   /// How many records two logs begin with alike.
-  private static func agreement(_ left: KafkaRecords<BenchPayload>, _ right: KafkaRecords<BenchPayload>) -> UInt64 {
+  private static func agreement(_ left: KafkaRecords, _ right: KafkaRecords) -> UInt64 {
     let end = min(left.endOffset, right.endOffset)
     return (0..<end).first { left[$0] != right[$0] } ?? end
   }
@@ -67,7 +68,7 @@ extension KafkaLaws {
   }
 
   /// As the controller gets a proposal: it takes only one that was made from the state that it has.
-  func judgeProposal(_ message: KafkaMessage<BenchPayload>, _ view: KafkaView) -> LawViolation? {
+  func judgeProposal(_ message: KafkaMessage, _ view: KafkaView) -> LawViolation? {
     guard case .alterPartition(let change) = message, let decided, decided != view.image.partition else { return nil }
     let isConditional =
       change.leaderEpoch == decided.leaderEpoch && change.partitionEpoch == decided.partitionEpoch
@@ -78,17 +79,17 @@ extension KafkaLaws {
   // MARK: C1, C3 and C4
 
   /// In the leader's log; while there is none that runs, in the log of somebody who may be elected.
-  public func stands(_ entry: UInt64, at index: UInt64, in cluster: Cluster<M>) -> Bool {
+  public func stands(_ entry: UInt64, at index: UInt64, in cluster: ClusterView<M>) -> Bool {
     let view = KafkaView(group, cluster)
     return index > 0 && stands(entry, at: index - 1, in: view.successors.map { view.log($0) })
   }
 
-  public func committedTail(of cluster: Cluster<M>) -> UInt64 {
+  public func committedTail(of cluster: ClusterView<M>) -> UInt64 {
     committed.isEmpty ? 0 : committedTail(KafkaView(group, cluster))
   }
 
   /// Readers ask a leader. So a record can be read as long as some replica has it that the controller may let lead.
-  public func hole(upTo tail: UInt64, in cluster: Cluster<M>) -> UInt64? {
+  public func hole(upTo tail: UInt64, in cluster: ClusterView<M>) -> UInt64? {
     guard !committed.isEmpty else { return nil }
     let view = KafkaView(group, cluster)
     let logs = view.recoverable.map { view.log($0) }
@@ -103,7 +104,7 @@ extension KafkaLaws {
     return UInt64(lost ?? committed.count)
   }
 
-  private func stands(_ entry: UInt64, at offset: UInt64, in logs: [KafkaRecords<BenchPayload>]) -> Bool {
+  private func stands(_ entry: UInt64, at offset: UInt64, in logs: [KafkaRecords]) -> Bool {
     logs.contains { offset < $0.endOffset && $0[offset].payload.fingerprint == entry }
   }
 }

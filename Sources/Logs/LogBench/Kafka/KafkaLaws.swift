@@ -1,6 +1,8 @@
 public import ClusterModel
 public import KafkaLog
+public import LogContract
 import LogPictures
+public import LogViews
 import MachineContract
 public import Primitives
 import Quorums
@@ -11,16 +13,17 @@ import Quorums
 /// Names are those of Vanlightly's specification of Kafka's replication. A broker counts as running once the controller
 /// knows this uptime of it. K-I10 is told wherever C4 is: where something committed stands nowhere any more.
 public struct KafkaLaws: LogLaws {
-  public typealias M = KafkaMachine<BenchPayload>
+  public typealias M = KafkaMachine
 
+  /// What the controller had decided before this action. Not fed: it is what the controller has. First, because
+  /// histories with one fingerprint differ here: comparing ends early.
+  private(set) var decided: KafkaPartition?
   let group: KafkaGroup
   let configuration: KafkaConfiguration
   /// By offset, the fingerprint of what some leader committed there first: the true log, up to the true high watermark.
   private(set) var committed: [UInt64] = []
   /// Brokers that stopped uncleanly, and were not seen since with everything committed.
   private var unproven = ServerSet()
-  /// What the controller had decided before this action. Not fed: it is what the controller has.
-  private(set) var decided: KafkaPartition?
   /// Set once the last known leader was elected after a crash that took committed records from it.
   public private(set) var hasGivenUpUnsyncedWrites = false
   var steady = SteadyOn()
@@ -30,7 +33,7 @@ public struct KafkaLaws: LogLaws {
     self.configuration = configuration
   }
 
-  public mutating func judge(_ events: [Event<M>], _ cluster: Cluster<M>) -> [LawViolation] {
+  public mutating func judge(_ events: [Event<Replica>], _ cluster: ClusterView<M>) -> [LawViolation] {
     let view = KafkaView(group, cluster)
     var violations: [LawViolation] = []
     for event in events {
@@ -43,7 +46,7 @@ public struct KafkaLaws: LogLaws {
       case .observed(_, .log(.becameLeader(let epoch))):
         if let change = judgeElection(in: epoch, view) { violations.append(change) }
       case .delivered(let envelope):
-        if let change = judgeProposal(envelope.message, view) { violations.append(change) }
+        if let change = judgeProposal(envelope.message[as: M.Message.self], view) { violations.append(change) }
       case .observed, .sent, .lost, .refused, .armed, .disarmed, .fired, .choiceOpened, .chosen,
         .choiceAbandoned, .writeStarted, .writeCompleted, .writeAbandoned, .restarted, .paused, .resumed, .refusing,
         .accepting, .severed, .healed:
@@ -56,9 +59,11 @@ public struct KafkaLaws: LogLaws {
     notePerfectCopies(view)
     judgeLeaders(view, &violations)
     judgeCandidates(view, &violations)
-    judgeLogs(view, &violations)
-    judgeMetadata(view, &violations)
-    judgeEpochs(view, &violations)
+    // By position, here and below, because a copy of a broker is expensive.
+    let up = group.positions.filter { view.brokers[$0]?.status != nil }
+    judgeLogs(of: up, view, &violations)
+    judgeMetadata(of: up, view, &violations)
+    judgeEpochs(of: up, view, &violations)
     if committedTail(view) < UInt64(committed.count) {
       violations.append(LawViolation("K-I10", "TrueHighWatermarkMonotone", "the committed tail went back"))
     }
@@ -108,7 +113,7 @@ public struct KafkaLaws: LogLaws {
     }
   }
 
-  private func holdsCommitted(_ log: KafkaRecords<BenchPayload>) -> Bool {
+  private func holdsCommitted(_ log: KafkaRecords) -> Bool {
     log.endOffset >= UInt64(committed.count)
       && committed.indices.allSatisfy { log[UInt64($0)].payload.fingerprint == committed[$0] }
   }
@@ -125,7 +130,7 @@ public struct KafkaLaws: LogLaws {
         violations.append(LawViolation("K-I1", "LeaderCompleteness", text))
       }
     }
-    for position in group.positions {
+    for position in group.positions where view.leads(position) {
       guard let broker = view.running(position), let leadership = broker.leadership,
         broker.image.partition.leaderEpoch == partition.leaderEpoch
       else { continue }
@@ -142,7 +147,7 @@ public struct KafkaLaws: LogLaws {
   }
 
   private func judgeQuorum(
-    of broker: KafkaBroker<BenchPayload>, _ leadership: KafkaLeadership, _ decided: KafkaPartition,
+    of broker: KafkaBroker, _ leadership: KafkaLeadership, _ decided: KafkaPartition,
     _ violations: inout [LawViolation]
   ) {
     let isr = broker.image.partition.isr
@@ -174,43 +179,39 @@ public struct KafkaLaws: LogLaws {
 
   // MARK: Logs
 
-  private func judgeLogs(_ view: KafkaView, _ violations: inout [LawViolation]) {
-    let brokers = view.brokers.compactMap { $0 }
-    for (index, left) in brokers.enumerated() {
-      for right in brokers[(index + 1)...] where !agree(left, right) {
+  private func judgeLogs(of up: [Int], _ view: KafkaView, _ violations: inout [LawViolation]) {
+    let copies = group.positions.map { view.log($0) }
+    for left in up {
+      for right in up where left < right {
+        let end = min(view.highWatermark(left), view.highWatermark(right))
+        if (0..<end).allSatisfy({ copies[left][$0].payload == copies[right][$0].payload }) { continue }
         let text = "\(name(left)) and \(name(right)) differ below their high watermarks"
         violations.append(LawViolation("K-I4", "LogMatching", text))
       }
     }
-    let copies = group.positions.map { view.log($0) }
     for (offset, entry) in committed.enumerated() where !copies.contains(where: { contains(entry, $0) }) {
       violations.append(
         LawViolation("K-I7", "NoCommittedRecordLostGlobally", "what was committed at \(offset + 1) is nowhere"))
     }
   }
 
-  private func agree(_ left: KafkaBroker<BenchPayload>, _ right: KafkaBroker<BenchPayload>) -> Bool {
-    let end = min(left.highWatermark, right.highWatermark)
-    return (0..<end).allSatisfy { left.log[$0].payload == right.log[$0].payload }
-  }
-
-  private func contains(_ entry: UInt64, _ log: KafkaRecords<BenchPayload>) -> Bool {
+  private func contains(_ entry: UInt64, _ log: KafkaRecords) -> Bool {
     (0..<log.endOffset).contains { log[$0].payload.fingerprint == entry }
   }
 
   private func name(_ position: Int) -> String { "broker \(position + 1)" }
-  private func name(_ broker: KafkaBroker<BenchPayload>) -> String { name(broker.id.index - group.first.index) }
 }
 
 // MARK: Metadata
 
 extension KafkaLaws {
-  private func judgeMetadata(_ view: KafkaView, _ violations: inout [LawViolation]) {
+  private func judgeMetadata(of up: [Int], _ view: KafkaView, _ violations: inout [LawViolation]) {
     let decided = view.image
-    for broker in view.brokers.compactMap({ $0 }) {
-      let isOther = broker.image.offset == decided.offset && broker.image != decided
-      guard isOther || broker.image.offset > decided.offset else { continue }
-      let text = "\(name(broker)) has metadata that the controller has not"
+    for position in up {
+      guard let image = view.brokers[position]?.image, image.offset >= decided.offset, image != decided else {
+        continue
+      }
+      let text = "\(name(position)) has metadata that the controller has not"
       violations.append(LawViolation("K-I5", "MetadataLogMatching", text))
     }
     let partition = decided.partition
@@ -234,20 +235,15 @@ extension KafkaLaws {
   }
 
   /// One leader for each leader epoch, one broker epoch for each uptime, and nobody ahead of the controller.
-  private func judgeEpochs(_ view: KafkaView, _ violations: inout [LawViolation]) {
-    let brokers = view.brokers.compactMap { $0 }
-    let decided = view.image
-    for (index, broker) in brokers.enumerated() {
-      let partition = broker.image.partition
-      let position = group.position(of: broker.id) ?? 0
-      if partition.leaderEpoch > decided.partition.leaderEpoch || broker.brokerEpoch > decided.brokers[position].epoch {
+  private func judgeEpochs(of up: [Int], _ view: KafkaView, _ violations: inout [LawViolation]) {
+    for broker in up {
+      let (leaderEpoch, brokerEpoch) = (view.leaderEpoch(broker), view.brokerEpoch(broker))
+      if leaderEpoch > view.image.partition.leaderEpoch || brokerEpoch > view.image.brokers[broker].epoch {
         violations.append(LawViolation("K-I12", "EpochsMonotone", "\(name(broker)) is in an epoch that nobody began"))
       }
-      for other in brokers[(index + 1)...] {
-        let shareLeadership =
-          broker.leadership != nil && other.leadership != nil
-          && partition.leaderEpoch == other.image.partition.leaderEpoch
-        if shareLeadership || (broker.brokerEpoch != 0 && broker.brokerEpoch == other.brokerEpoch) {
+      for other in up where broker < other {
+        let shareLeadership = view.leads(broker) && view.leads(other) && leaderEpoch == view.leaderEpoch(other)
+        if shareLeadership || (brokerEpoch != 0 && brokerEpoch == view.brokerEpoch(other)) {
           let text = "\(name(broker)) and \(name(other)) share an epoch"
           violations.append(LawViolation("K-I12", "EpochsMonotone", text))
         }

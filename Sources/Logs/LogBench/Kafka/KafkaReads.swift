@@ -1,5 +1,7 @@
 public import ClusterModel
 public import KafkaLog
+public import LogContract
+public import LogViews
 import MachineContract
 public import Primitives
 import Quorums
@@ -7,12 +9,14 @@ import Quorums
 // What the bench reads of a broker or controller. Whoever reads another field has to add it here.
 
 extension KafkaLaws {
-  public func reads(_ event: Event<M>) -> Bool {
-    if case .delivered(let envelope) = event, case .alterPartition = envelope.message { return true }
+  public func reads(_ event: Event<Replica>) -> Bool {
+    if case .delivered(let envelope) = event, case .alterPartition = envelope.message[as: M.Message.self] {
+      return true
+    }
     return if case .crashed = event { true } else { false }
   }
 
-  public func feedRead(of slot: Slot<M>, into view: inout Fingerprinter) {
+  public func feedRead(of slot: SlotView<M>, into view: inout Fingerprinter) {
     view.feed(slot.store)
     guard slot.status == .up, case .broker(let broker) = slot.machine else { return }
     view.feed(UInt64(broker.status.rawValue))
@@ -26,7 +30,7 @@ extension KafkaLaws {
 }
 
 extension KafkaBench {
-  public func feedRead(of slot: Slot<M>, into view: inout Fingerprinter) {
+  public func feedRead(of slot: SlotView<M>, into view: inout Fingerprinter) {
     guard slot.isRunning else { return }
     guard case .broker(let broker) = slot.machine else { return view.feed(slot.machine) }
     view.feed(UInt64(broker.status.rawValue))

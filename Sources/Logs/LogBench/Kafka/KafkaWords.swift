@@ -1,7 +1,8 @@
-public import ClusterModel
+import ClusterModel
 public import KafkaLog
 import LogContract
 public import LogPictures
+public import LogViews
 import MachineContract
 public import Primitives
 import Quorums
@@ -10,7 +11,7 @@ import Quorums
 extension KafkaBench {
   public func name(of machine: MachineID) -> String { group.name(of: machine) }
 
-  public func picture(of cluster: Cluster<M>, _ laws: KafkaLaws) -> LogPicture {
+  public func picture(of cluster: ClusterView<M>, _ laws: KafkaLaws) -> LogPicture {
     KafkaPicture(group, of: cluster) { "\($0)" }.picture(committed: UInt64(laws.committed.count))
   }
 
@@ -37,14 +38,14 @@ extension KafkaBench {
     }
   }
 
-  private func words(for reply: KafkaFetchReply<BenchPayload>) -> String {
+  private func words(for reply: KafkaFetchReply) -> String {
     let head = "FetchReply e\(reply.leaderEpoch) at \(reply.offset)"
     if let diverging = reply.diverging { return "\(head) diverges after \(diverging.endOffset)/e\(diverging.epoch)" }
     let confirm = reply.confirm == nil ? "" : " confirm"
     return "\(head) [\(words(for: reply.records))] hw \(reply.highWatermark)\(confirm)"
   }
 
-  private func words(for records: [KafkaRecord<BenchPayload>]) -> String {
+  private func words(for records: [KafkaRecord]) -> String {
     records.map { "\($0.payload)" }.joined(separator: " ")
   }
 
@@ -59,7 +60,7 @@ extension KafkaBench {
       + " isr \(words(for: partition.isr))\(elr)\(fencing)"
   }
 
-  private func words(for message: LogMessage<BenchPayload>) -> String {
+  private func words(for message: LogMessage<Payload>) -> String {
     switch message {
     case .append(_, let payload): "Produce \(payload)"
     case .read(_, let position): "Read from \(position)"

@@ -1,6 +1,7 @@
-public import ClusterModel
+import ClusterModel
 import LogContract
 import LogPictures
+public import LogViews
 import MachineContract
 public import MultiPaxosLog
 public import Primitives
@@ -12,7 +13,7 @@ import Quorums
 /// There is one place more than computes may run at the start, so that an election can always bring a further one. An
 /// election is the start of a compute where none runs, or the restart of one whose own start came to nothing.
 public struct MultiPaxosBench: BenchedLog {
-  public typealias M = MultiPaxosMachine<BenchPayload>
+  public typealias M = MultiPaxosMachine
 
   public static let name = "multipaxos"
   public static let title = "MultiPaxos with its roles apart: a compute orders, safekeepers store, a majority decides"
@@ -38,7 +39,7 @@ public struct MultiPaxosBench: BenchedLog {
   public var tolerance: FaultTolerance { FaultTolerance(unsyncedCrashes: configuration.fsync ? nil : 0, wipes: 0) }
 
   /// Of several computes that believe in themselves, the one of the highest term.
-  public func orderer(in cluster: Cluster<M>) -> MachineID? {
+  public func orderer(in cluster: ClusterView<M>) -> MachineID? {
     let view = MultiPaxosView(group, cluster)
     return appendTargets(in: cluster).max { (view.compute($0)?.term ?? 0) < (view.compute($1)?.term ?? 0) }
   }
@@ -56,14 +57,14 @@ public struct MultiPaxosBench: BenchedLog {
 
   // MARK: What may be asked
 
-  public func appendTargets(in cluster: Cluster<M>) -> [MachineID] {
+  public func appendTargets(in cluster: ClusterView<M>) -> [MachineID] {
     let view = MultiPaxosView(group, cluster)
     return group.fronts.filter { view.runningCompute($0)?.isServing == true }
   }
 
-  public func readTargets(in cluster: Cluster<M>) -> [MachineID] { appendTargets(in: cluster) }
+  public func readTargets(in cluster: ClusterView<M>) -> [MachineID] { appendTargets(in: cluster) }
 
-  public func requests(in cluster: Cluster<M>) -> [BenchRequest<M>] {
+  public func requests(in cluster: ClusterView<M>) -> [BenchRequest<M>] {
     let view = MultiPaxosView(group, cluster)
     var requests: [BenchRequest<M>] = []
     // Which of several free places is taken decides nothing.
@@ -93,7 +94,7 @@ public struct MultiPaxosBench: BenchedLog {
   // MARK: Timers
 
   public func allowance(
-    for timer: MultiPaxosTimer, of machine: MachineID, in cluster: Cluster<M>
+    for timer: MultiPaxosTimer, of machine: MachineID, in cluster: ClusterView<M>
   ) -> TimerAllowance {
     let view = MultiPaxosView(group, cluster)
     switch timer {
@@ -142,6 +143,3 @@ public struct MultiPaxosBench: BenchedLog {
     return isUseful ? .whenQuiet : .never
   }
 }
-
-/// A cluster of the bench, taken apart.
-typealias MultiPaxosView = LogPictures.MultiPaxosView<BenchPayload>

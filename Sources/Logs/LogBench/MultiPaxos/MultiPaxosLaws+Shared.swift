@@ -1,5 +1,6 @@
-public import ClusterModel
+import ClusterModel
 import LogPictures
+public import LogViews
 import MachineContract
 public import MultiPaxosLog
 import Primitives
@@ -39,12 +40,12 @@ extension MultiPaxosLaws {
     steady.forget(allBut: segments)
   }
 
-  private static func segment(of compute: MultiPaxosCompute<BenchPayload>) -> UInt64 {
+  private static func segment(of compute: MultiPaxosCompute) -> UInt64 {
     compute.term << 32 | compute.membership.generation
   }
 
   /// By majorities, whatever `quorum` says.
-  private static func canCommit(_ compute: MultiPaxosCompute<BenchPayload>, without gone: [Int]) -> Bool {
+  private static func canCommit(_ compute: MultiPaxosCompute, without gone: [Int]) -> Bool {
     let sets = [compute.membership.members] + (compute.membership.newMembers.map { [$0] } ?? [])
     return sets.allSatisfy { set in set.count { !gone.contains($0) } >= majority(of: set.count) }
   }
@@ -84,7 +85,7 @@ extension MultiPaxosLaws {
   // MARK: C3
 
   /// Learners follow whatever the next elections can go on from.
-  public func hole(upTo tail: UInt64, in cluster: Cluster<M>) -> UInt64? {
+  public func hole(upTo tail: UInt64, in cluster: ClusterView<M>) -> UInt64? {
     guard !committed.isEmpty else { return nil }
     let view = MultiPaxosView(group, cluster)
     let logs = view.possibleLogs

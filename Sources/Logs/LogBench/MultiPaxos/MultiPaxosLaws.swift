@@ -1,5 +1,7 @@
 public import ClusterModel
+public import LogContract
 import LogPictures
+public import LogViews
 import MachineContract
 public import MultiPaxosLog
 public import Primitives
@@ -11,7 +13,7 @@ import Quorums
 /// Remembered is what no machine has to know any more: which terms were won, what was committed, and which
 /// configurations there were.
 public struct MultiPaxosLaws: LogLaws {
-  public typealias M = MultiPaxosMachine<BenchPayload>
+  public typealias M = MultiPaxosMachine
 
   /// A record that some machine called committed.
   struct Committed: Equatable, Sendable, Fingerprintable {
@@ -43,7 +45,7 @@ public struct MultiPaxosLaws: LogLaws {
     commitLsns = Array(repeating: 1, count: group.safekeeperCount)
   }
 
-  public mutating func judge(_ events: [Event<M>], _ cluster: Cluster<M>) -> [LawViolation] {
+  public mutating func judge(_ events: [Event<Replica>], _ cluster: ClusterView<M>) -> [LawViolation] {
     var broken: [LawViolation] = []
     let view = MultiPaxosView(group, cluster)
     var restarted = ServerSet()
@@ -106,7 +108,7 @@ public struct MultiPaxosLaws: LogLaws {
     judgeImage(of: compute, &broken)
   }
 
-  private func judgeImage(of compute: MultiPaxosCompute<BenchPayload>, _ broken: inout [LawViolation]) {
+  private func judgeImage(of compute: MultiPaxosCompute, _ broken: inout [LawViolation]) {
     let image = compute.image
     guard let image, image.lsn == compute.termStartLsn else {
       broken.append(
@@ -174,7 +176,7 @@ public struct MultiPaxosLaws: LogLaws {
   }
 
   static func holds(
-    _ wal: MultiPaxosWal<BenchPayload>, _ record: Committed, _ view: MultiPaxosView
+    _ wal: MultiPaxosWal, _ record: Committed, _ view: MultiPaxosView
   ) -> Bool {
     view.holds(wal, at: record.lsn) { $0.term == record.term && $0.payload.fingerprint == record.entry }
   }
@@ -229,7 +231,7 @@ public struct MultiPaxosLaws: LogLaws {
 
   // MARK: What stands
 
-  public func stands(_ entry: UInt64, at index: UInt64, in cluster: Cluster<M>) -> Bool {
+  public func stands(_ entry: UInt64, at index: UInt64, in cluster: ClusterView<M>) -> Bool {
     let view = MultiPaxosView(group, cluster)
     return view.possibleLogs.allSatisfy { log in
       view.holds(log, at: index) { $0.payload.fingerprint == entry }
@@ -237,7 +239,7 @@ public struct MultiPaxosLaws: LogLaws {
   }
 
   /// Up to where everything that was committed stands.
-  public func committedTail(of cluster: Cluster<M>) -> UInt64 {
+  public func committedTail(of cluster: ClusterView<M>) -> UInt64 {
     guard !committed.isEmpty else { return 0 }
     let view = MultiPaxosView(group, cluster)
     let logs = view.possibleLogs

@@ -1,4 +1,6 @@
 public import ClusterModel
+public import LogContract
+public import LogViews
 import MachineContract
 public import MultiPaxosLog
 public import Primitives
@@ -7,11 +9,11 @@ import Quorums
 // What the bench reads of the machines of a timeline. Whoever reads another field has to add it here.
 
 extension MultiPaxosLaws {
-  public func reads(_ event: Event<M>) -> Bool {
+  public func reads(_ event: Event<Replica>) -> Bool {
     if case .restarted = event { true } else { false }
   }
 
-  public func feedRead(of slot: Slot<M>, into view: inout Fingerprinter) {
+  public func feedRead(of slot: SlotView<M>, into view: inout Fingerprinter) {
     view.feed(slot.store)
     guard slot.status == .up else { return }
     if case .safekeeper = slot.machine { view.feed(slot.machine) }

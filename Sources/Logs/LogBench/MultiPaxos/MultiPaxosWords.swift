@@ -1,6 +1,7 @@
-public import ClusterModel
+import ClusterModel
 import LogContract
 public import LogPictures
+public import LogViews
 import MachineContract
 public import MultiPaxosLog
 public import Primitives
@@ -10,7 +11,7 @@ import Quorums
 extension MultiPaxosBench {
   public func name(of machine: MachineID) -> String { group.name(of: machine) }
 
-  public func picture(of cluster: Cluster<M>, _ laws: MultiPaxosLaws) -> LogPicture {
+  public func picture(of cluster: ClusterView<M>, _ laws: MultiPaxosLaws) -> LogPicture {
     MultiPaxosPicture(group, of: cluster) { "\($0)" }.picture(committed: UInt64(laws.committed.count))
   }
 
@@ -68,11 +69,11 @@ extension MultiPaxosBench {
     return "history \(switches.isEmpty ? "-" : switches.joined(separator: " "))"
   }
 
-  private func words(for records: [MultiPaxosRecord<BenchPayload>]) -> String {
+  private func words(for records: [MultiPaxosRecord]) -> String {
     records.map { "\($0.payload)" }.joined(separator: " ")
   }
 
-  private func words(for message: LogMessage<BenchPayload>) -> String {
+  private func words(for message: LogMessage<Payload>) -> String {
     switch message {
     case .append(_, let payload): "append \(payload)"
     case .read(_, let position): "read from \(position)"

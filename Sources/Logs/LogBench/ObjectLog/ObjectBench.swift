@@ -1,6 +1,7 @@
-public import ClusterModel
+import ClusterModel
 import LogContract
 public import LogPictures
+public import LogViews
 public import ObjectLog
 public import Primitives
 
@@ -9,7 +10,7 @@ public import Primitives
 /// No time passes: an object may be closed or deleted at any moment, and an operator asks for each compaction, trim and
 /// pass of the collector.
 public struct ObjectBench: BenchedLog {
-  public typealias M = ObjectMachine<BenchPayload>
+  public typealias M = ObjectMachine
   public typealias Laws = ObjectLaws
 
   public static let name = "object_log"
@@ -42,7 +43,7 @@ public struct ObjectBench: BenchedLog {
   /// The store is a service of the region, which every zone reaches within itself.
   public func zone(of machine: MachineID) -> Int? { machine == group.objectStore ? nil : 0 }
 
-  public func orderer(in cluster: Cluster<M>) -> MachineID? { group.service }
+  public func orderer(in cluster: ClusterView<M>) -> MachineID? { group.service }
 
   public var batchingWait: SimDuration { configuration.flushEntries == 1 ? .zero : configuration.flushInterval }
 
@@ -55,11 +56,13 @@ public struct ObjectBench: BenchedLog {
     }
   }
 
-  public func appendTargets(in cluster: Cluster<M>) -> [MachineID] { group.brokers.filter { cluster[$0].isRunning } }
+  public func appendTargets(in cluster: ClusterView<M>) -> [MachineID] {
+    group.brokers.filter { cluster[$0].isRunning }
+  }
 
-  public func readTargets(in cluster: Cluster<M>) -> [MachineID] { appendTargets(in: cluster) }
+  public func readTargets(in cluster: ClusterView<M>) -> [MachineID] { appendTargets(in: cluster) }
 
-  public func requests(in cluster: Cluster<M>) -> [BenchRequest<M>] {
+  public func requests(in cluster: ClusterView<M>) -> [BenchRequest<M>] {
     let view = ObjectView(group, cluster)
     let log = view.catalog.log
     var operations: [M.Operation] = []
@@ -72,20 +75,20 @@ public struct ObjectBench: BenchedLog {
   }
 
   /// The others are armed only in a group that runs itself.
-  public func allowance(for timer: M.Timer, of machine: MachineID, in cluster: Cluster<M>) -> TimerAllowance {
+  public func allowance(for timer: M.Timer, of machine: MachineID, in cluster: ClusterView<M>) -> TimerAllowance {
     switch timer {
     case .flush, .delete: .anyTime(costs: nil)
     case .retry, .collect: .never
     }
   }
 
-  public func feedRead(of slot: Slot<M>, into view: inout Fingerprinter) { laws().feedRead(of: slot, into: &view) }
+  public func feedRead(of slot: SlotView<M>, into view: inout Fingerprinter) { laws().feedRead(of: slot, into: &view) }
 
   public var tolerance: FaultTolerance { FaultTolerance(unsyncedCrashes: nil, wipes: nil) }
 
   public func name(of machine: MachineID) -> String { group.name(of: machine) }
 
-  public func picture(of cluster: Cluster<M>, _ laws: Laws) -> LogPicture {
+  public func picture(of cluster: ClusterView<M>, _ laws: Laws) -> LogPicture {
     ObjectPicture(group, of: cluster) { "\($0)" }.picture()
   }
 }

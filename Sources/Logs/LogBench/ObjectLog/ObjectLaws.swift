@@ -1,6 +1,7 @@
 public import ClusterModel
-import LogContract
+public import LogContract
 import LogPictures
+public import LogViews
 import MachineContract
 public import ObjectLog
 public import Primitives
@@ -8,8 +9,8 @@ public import Primitives
 /// The invariants of the log on object storage, O-I1 to O-I6. It is one segment that never ends, so S-1 and S-2 have
 /// nothing to judge.
 public struct ObjectLaws: LogLaws {
-  public typealias M = ObjectMachine<BenchPayload>
-  private typealias View = ObjectView<BenchPayload>
+  public typealias M = ObjectMachine
+  private typealias View = ObjectView
 
   private struct Read: Equatable, Sendable {
     let request: UInt64
@@ -33,7 +34,7 @@ public struct ObjectLaws: LogLaws {
 
   public mutating func readAsked(_ request: UInt64) { reads.append(Read(request: request, owed: acknowledged)) }
 
-  public mutating func judge(_ events: [Event<M>], _ cluster: Cluster<M>) -> [LawViolation] {
+  public mutating func judge(_ events: [Event<Replica>], _ cluster: ClusterView<M>) -> [LawViolation] {
     let view = View(group, cluster)
     var found: [LawViolation] = []
     if let position = view.firstUnreadable {
@@ -107,7 +108,7 @@ public struct ObjectLaws: LogLaws {
   }
 
   /// An entry without a position stands while it is in an object, or has got one since.
-  public func stands(_ entry: UInt64, at index: UInt64, in cluster: Cluster<M>) -> Bool {
+  public func stands(_ entry: UInt64, at index: UInt64, in cluster: ClusterView<M>) -> Bool {
     let view = View(group, cluster)
     let trimmed = view.catalog.log.first
     guard index == 0 else { return index <= trimmed || view.payload(at: Int(index) - 1)?.fingerprint == entry }
@@ -115,17 +116,17 @@ public struct ObjectLaws: LogLaws {
       || view.objects.values.contains { $0.entries.contains { $0.payload.fingerprint == entry } }
   }
 
-  public func committedTail(of cluster: Cluster<M>) -> UInt64 { UInt64(View(group, cluster).catalog.log.end) }
+  public func committedTail(of cluster: ClusterView<M>) -> UInt64 { UInt64(View(group, cluster).catalog.log.end) }
 
-  public func hole(upTo tail: UInt64, in cluster: Cluster<M>) -> UInt64? {
+  public func hole(upTo tail: UInt64, in cluster: ClusterView<M>) -> UInt64? {
     let view = View(group, cluster)
     let position = view.firstUnreadable ?? view.catalog.log.end
     return position < tail ? UInt64(position + 1) : nil
   }
 
-  public func reads(_ event: Event<M>) -> Bool { false }
+  public func reads(_ event: Event<Replica>) -> Bool { false }
 
-  public func feedRead(of slot: Slot<M>, into view: inout Fingerprinter) {
+  public func feedRead(of slot: SlotView<M>, into view: inout Fingerprinter) {
     view.feed(slot.store)
     if !group.rules.serviceSync, slot.status == .up, case .service = slot.machine { view.feed(slot.machine) }
   }

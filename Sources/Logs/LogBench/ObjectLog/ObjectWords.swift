@@ -32,7 +32,7 @@ extension ObjectBench {
 
   private func words(_ key: ObjectKey) -> String { group.words(for: [key]) }
 
-  private func words(_ batch: Batch<BenchPayload>) -> String {
+  private func words(_ batch: Batch) -> String {
     "[\(batch.entries.map(\.payload.description).joined(separator: " "))]"
   }
 

@@ -1,4 +1,6 @@
-public import ClusterModel
+import ClusterModel
+import LogContract
+public import LogViews
 import MachineContract
 public import Primitives
 import Quorums
@@ -6,8 +8,8 @@ public import RaftLog
 
 /// Raft on the bench: a settled group, the first server its leader.
 public struct RaftBench: BenchedLog {
-  public typealias M = RaftMachine<BenchPayload>
-  public typealias Laws = RaftLaws<M>
+  public typealias M = RaftMachine
+  public typealias Laws = RaftLaws
 
   public static let name = "raft"
   public static let title = "Raft: every server orders, stores and decides"
@@ -35,17 +37,17 @@ public struct RaftBench: BenchedLog {
 
   // MARK: What may be asked
 
-  public func appendTargets(in cluster: Cluster<M>) -> [MachineID] { leaders(in: cluster) }
+  public func appendTargets(in cluster: ClusterView<M>) -> [MachineID] { leaders(in: cluster) }
 
-  public func readTargets(in cluster: Cluster<M>) -> [MachineID] { leaders(in: cluster) }
+  public func readTargets(in cluster: ClusterView<M>) -> [MachineID] { leaders(in: cluster) }
 
-  private func leaders(in cluster: Cluster<M>) -> [MachineID] {
+  private func leaders(in cluster: ClusterView<M>) -> [MachineID] {
     configuration.servers.filter { cluster[$0].isRunning && cluster[$0].machine.role == .leader }
   }
 
   /// One server more, one less, or one in the place of another; never so few that fewer lost disks are survived than
   /// at the start.
-  public func requests(in cluster: Cluster<M>) -> [BenchRequest<M>] {
+  public func requests(in cluster: ClusterView<M>) -> [BenchRequest<M>] {
     leaders(in: cluster).flatMap { leader -> [BenchRequest<M>] in
       let machine = cluster[leader].machine
       return memberships(near: machine.membership.members).filter(machine.accepts).map {
@@ -68,7 +70,7 @@ public struct RaftBench: BenchedLog {
 
   // MARK: Timers
 
-  public func allowance(for timer: RaftTimer, of machine: MachineID, in cluster: Cluster<M>) -> TimerAllowance {
+  public func allowance(for timer: RaftTimer, of machine: MachineID, in cluster: ClusterView<M>) -> TimerAllowance {
     let server = cluster[machine].machine
     switch timer {
     case .election:
@@ -83,7 +85,7 @@ public struct RaftBench: BenchedLog {
 
   /// Whether a leader's lease can rest on this server: its timer runs, so that of the server, armed later and longer,
   /// cannot have fired. The bound that leases rely on; a leader that is paused breaks it.
-  private func isPromised(_ server: M, in cluster: Cluster<M>) -> Bool {
+  private func isPromised(_ server: M, in cluster: ClusterView<M>) -> Bool {
     configuration.servers.contains { machine in
       guard cluster[machine].isRunning, cluster[machine].machine.leaseRound > 0 else { return false }
       let leader = cluster[machine].machine
@@ -94,7 +96,7 @@ public struct RaftBench: BenchedLog {
 
   /// Whether a heartbeat of this leader would tell anybody anything: an entry that was lost on the way, how far the log
   /// is committed, or who leads.
-  private func hasNews(_ leader: M, in cluster: Cluster<M>) -> Bool {
+  private func hasNews(_ leader: M, in cluster: ClusterView<M>) -> Bool {
     leader.peers.contains { position in
       let peer = configuration.servers[position]
       guard cluster[peer].isRunning, !cluster.isSevered(from: leader.id, to: peer) else { return false }

@@ -1,7 +1,8 @@
-public import ClusterModel
+import ClusterModel
 import LogPictures
+public import LogViews
 import Quorums
-import RaftLog
+public import RaftLog
 
 // The laws that every log shares, as Raft keeps them.
 //
@@ -17,14 +18,14 @@ extension RaftLaws {
 
   /// Asked with the ends as they were before the action. An answer may come late, from a member that has voted for
   /// somebody else since: what it confirmed it held when it did.
-  func judgeAcknowledgement(of index: UInt64, at position: Int, _ cluster: Cluster<M>) -> LawViolation? {
+  func judgeAcknowledgement(of index: UInt64, at position: Int, _ cluster: ClusterView<M>) -> LawViolation? {
     let term = server(position, cluster).currentTerm
     return steady.acknowledged(index, in: term, named: "the leader of term \(term)")
   }
 
   /// Looks at the terms that somebody has gone beyond and whose leaders are still in office: nobody else could
   /// acknowledge anything late.
-  mutating func lookAtTerms(_ cluster: Cluster<M>) {
+  mutating func lookAtTerms(_ cluster: ClusterView<M>) {
     let newest = configuration.servers.map { cluster[$0].store.currentTerm }.max() ?? 0
     var segments: [SteadyOn.Segment] = []
     // Nobody has gone beyond the newest term.
@@ -39,7 +40,7 @@ extension RaftLaws {
 
   /// A higher term seals once it is on disks. A disk that is lost may have held what its server confirmed, so it does
   /// not count here.
-  private func segment(of position: Int, _ cluster: Cluster<M>) -> SteadyOn.Segment {
+  private func segment(of position: Int, _ cluster: ClusterView<M>) -> SteadyOn.Segment {
     let leader = server(position, cluster)
     let gone = servers { cluster[configuration.servers[$0]].store.currentTerm > leader.currentTerm }
     // Half of four leave too few behind as well, until the leader goes on with three.
@@ -48,7 +49,7 @@ extension RaftLaws {
     return SteadyOn.Segment(leader.currentTerm, isSealed ? .sealing : .ordering, heldEnd: held + 1)
   }
 
-  private func canCommit(_ leader: RaftMachine<M.Payload>, without gone: ServerSet) -> Bool {
+  private func canCommit(_ leader: RaftMachine, without gone: ServerSet) -> Bool {
     leader.membership.isQuorum(servers { !gone.contains($0) }, size: configuration.soundReplicationQuorum)
   }
 
@@ -60,7 +61,7 @@ extension RaftLaws {
 
   /// As a server takes office: the conditional write is that of the votes, of which each member has one in a term, and
   /// whoever leads an earlier term still has lost the members it would need. A server with a new disk is no member.
-  func judgeElection(in term: UInt64, _ cluster: Cluster<M>) -> LawViolation? {
+  func judgeElection(in term: UInt64, _ cluster: ClusterView<M>) -> LawViolation? {
     let unsealed = (0..<term).first { earlier in
       leaders[Int(earlier)].contains { position in
         guard isInOffice(position, in: earlier, cluster) else { return false }
@@ -71,27 +72,26 @@ extension RaftLaws {
       from: "term \(unsealed ?? term - 1)", isConditional: leaders[Int(term)].count == 1, isSealed: unsealed == nil)
   }
 
-  private func hasLeft(_ term: UInt64, _ position: Int, _ cluster: Cluster<M>) -> Bool {
+  private func hasLeft(_ term: UInt64, _ position: Int, _ cluster: ClusterView<M>) -> Bool {
     guard !isRetired(position, cluster) else { return true }
     return isUp(position, cluster)
       ? server(position, cluster).currentTerm > term
       : cluster[configuration.servers[position]].store.currentTerm > term
   }
 
-  private func isRetired(_ position: Int, _ cluster: Cluster<M>) -> Bool {
+  private func isRetired(_ position: Int, _ cluster: ClusterView<M>) -> Bool {
     configuration.freshIdentityOnWipe && cluster[configuration.servers[position]].store.isReplaced
   }
 
-  private func isInOffice(_ position: Int, in term: UInt64, _ cluster: Cluster<M>) -> Bool {
-    guard isUp(position, cluster) else { return false }
-    let server = server(position, cluster)
-    return server.role == .leader && server.currentTerm == term
+  func isInOffice(_ position: Int, in term: UInt64, _ cluster: ClusterView<M>) -> Bool {
+    let slot = cluster[configuration.servers[position]]
+    return slot.status == .up && slot.machine.currentTerm == term && slot.machine.role == .leader
   }
 
   // MARK: C3
 
   /// Readers ask a leader. So a position can be read as long as somebody holds it whom some quorum would elect.
-  public func hole(upTo tail: UInt64, in cluster: Cluster<M>) -> UInt64? {
+  public func hole(upTo tail: UInt64, in cluster: ClusterView<M>) -> UInt64? {
     guard committedTail(of: cluster) < tail else { return nil }
     let members = committed.membership ?? configuration.initialMembership
     let logs = members.all.filter { !isRetired($0, cluster) }.map { (position: $0, log: log(of: $0, cluster)) }
@@ -103,7 +103,7 @@ extension RaftLaws {
     return readable < tail ? readable + 1 : nil
   }
 
-  private func tip(of log: RaftEntries<M.Payload>) -> LogTip {
+  private func tip(of log: RaftEntries) -> LogTip {
     LogTip(epoch: log.term(at: log.lastIndex) ?? 0, index: log.lastIndex)
   }
 }

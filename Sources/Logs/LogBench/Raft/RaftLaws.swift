@@ -1,4 +1,6 @@
 public import ClusterModel
+public import LogContract
+public import LogViews
 import MachineContract
 public import Primitives
 import Quorums
@@ -9,7 +11,9 @@ public import RaftLog
 ///
 /// Most are predicates over the servers as they are. Remembered is what no server has to know any more: who led each
 /// term, what was committed, and votes in terms in which their voters can still vote.
-public struct RaftLaws<M: RaftReplica>: LogLaws {
+public struct RaftLaws: LogLaws {
+  public typealias M = RaftMachine
+
   /// The past of one server, as far as future verdicts depend on it.
   private struct Past: Equatable, Sendable, Fingerprintable {
     /// In the order of their terms.
@@ -28,14 +32,14 @@ public struct RaftLaws<M: RaftReplica>: LogLaws {
   private(set) var leaders: [ServerSet] = []
   var steady = SteadyOn()
   /// What any server was the first to call committed: every entry, also where servers have snapshots.
-  public private(set) var committed = RaftEntries<M.Payload>()
+  public private(set) var committed = RaftEntries()
 
   public init(_ configuration: RaftConfiguration) {
     self.configuration = configuration
     past = Array(repeating: Past(), count: configuration.servers.count)
   }
 
-  public mutating func judge(_ events: [Event<M>], _ cluster: Cluster<M>) -> [LawViolation] {
+  public mutating func judge(_ events: [Event<Replica>], _ cluster: ClusterView<M>) -> [LawViolation] {
     var broken: [LawViolation] = []
     var seen = ServerSet()
     var changedLogs = ServerSet()
@@ -80,29 +84,25 @@ public struct RaftLaws<M: RaftReplica>: LogLaws {
 
   private func position(of machine: MachineID) -> Int? { configuration.servers.firstIndex(of: machine) }
 
-  func isUp(_ position: Int, _ cluster: Cluster<M>) -> Bool {
+  func isUp(_ position: Int, _ cluster: ClusterView<M>) -> Bool {
     cluster[configuration.servers[position]].status == .up
   }
 
-  func server(_ position: Int, _ cluster: Cluster<M>) -> RaftMachine<M.Payload> {
-    cluster[configuration.servers[position]].machine.server
+  func server(_ position: Int, _ cluster: ClusterView<M>) -> RaftMachine {
+    cluster[configuration.servers[position]].machine
   }
 
   /// What a server has: in memory while it is up, else on its disk.
-  func log(of position: Int, _ cluster: Cluster<M>) -> RaftEntries<M.Payload> {
+  func log(of position: Int, _ cluster: ClusterView<M>) -> RaftEntries {
     let machine = configuration.servers[position]
-    return cluster[machine].status == .up ? cluster[machine].machine.server.log : cluster[machine].store.log
+    return cluster[machine].status == .up ? cluster[machine].machine.log : cluster[machine].store.log
   }
 
   /// The leader of the newest term that ever had one, where it is still in office.
-  private func newestLeader(_ cluster: Cluster<M>) -> Int? {
+  private func newestLeader(_ cluster: ClusterView<M>) -> Int? {
     guard let newest = leaders.last else { return nil }
     let term = UInt64(leaders.count - 1)
-    return newest.first { position in
-      guard isUp(position, cluster) else { return false }
-      let server = server(position, cluster)
-      return server.role == .leader && server.currentTerm == term
-    }
+    return newest.first { isInOffice($0, in: term, cluster) }
   }
 
   private func name(_ position: Int) -> String { "S\(position + 1)" }
@@ -121,7 +121,7 @@ extension RaftLaws {
   }
 
   /// R-I2: two logs with an entry of one term at one index are equal up to there (§5.3).
-  private func judgeMatching(at position: Int, _ cluster: Cluster<M>, _ broken: inout [LawViolation]) {
+  private func judgeMatching(at position: Int, _ cluster: ClusterView<M>, _ broken: inout [LawViolation]) {
     let own = log(of: position, cluster)
     for other in configuration.servers.indices where other != position {
       let log = log(of: other, cluster)
@@ -141,7 +141,7 @@ extension RaftLaws {
 
   /// R-I3: a leader never deletes or replaces an entry of its own log (§5.3).
   private func judgeDeletion(
-    from index: UInt64, at position: Int, _ cluster: Cluster<M>, _ broken: inout [LawViolation]
+    from index: UInt64, at position: Int, _ cluster: ClusterView<M>, _ broken: inout [LawViolation]
   ) {
     guard isUp(position, cluster), server(position, cluster).role == .leader else { return }
     broken.append(
@@ -149,7 +149,7 @@ extension RaftLaws {
   }
 
   /// R-I4: what was committed is in the log of every later leader (§5.4.3).
-  private func judgeNewestLeader(_ cluster: Cluster<M>, _ broken: inout [LawViolation]) {
+  private func judgeNewestLeader(_ cluster: ClusterView<M>, _ broken: inout [LawViolation]) {
     guard let leader = newestLeader(cluster) else { return }
     let log = log(of: leader, cluster)
     guard log.lastIndex < committed.lastIndex || !log.agrees(with: committed, through: committed.lastIndex)
@@ -163,7 +163,7 @@ extension RaftLaws {
   /// R-I5: logs agree as far as their servers call them committed (§5.4.3, State Machine Safety). R-I6: an entry is
   /// called committed once a quorum holds it; a server whose disk was replaced may have held it. R-I10: a snapshot
   /// covers nothing that was not committed before (§7).
-  private mutating func judgeCommit(at position: Int, _ cluster: Cluster<M>, _ broken: inout [LawViolation]) {
+  private mutating func judgeCommit(at position: Int, _ cluster: ClusterView<M>, _ broken: inout [LawViolation]) {
     let server = server(position, cluster)
     let index = min(server.commitIndex, server.log.lastIndex)
     guard server.log.agrees(with: committed, through: min(index, committed.lastIndex)) else {
@@ -192,7 +192,7 @@ extension RaftLaws {
         "\(name(position)) calls the entry at \(index) committed, which \(holders.count) servers hold"))
   }
 
-  private func holds(_ entries: RaftEntries<M.Payload>, _ position: Int, _ cluster: Cluster<M>) -> Bool {
+  private func holds(_ entries: RaftEntries, _ position: Int, _ cluster: ClusterView<M>) -> Bool {
     if cluster[configuration.servers[position]].store.isReplaced { return true }
     let log = log(of: position, cluster)
     return log.lastIndex >= entries.lastIndex && log.agrees(with: entries, through: entries.lastIndex)
@@ -200,7 +200,7 @@ extension RaftLaws {
 
   /// R-I7: all votes of a server in one term name one candidate, across its restarts (§5.2).
   private mutating func noteVote(
-    _ vote: RaftVote, of position: Int, _ cluster: Cluster<M>, _ broken: inout [LawViolation]
+    _ vote: RaftVote, of position: Int, _ cluster: ClusterView<M>, _ broken: inout [LawViolation]
   ) {
     let given = past[position].votes.filter { $0.term == vote.term }
     if given.contains(where: { $0.candidate != vote.candidate }) {
@@ -217,7 +217,7 @@ extension RaftLaws {
 
   /// R-I8: within one life of a server neither its term nor its commit index decreases, and it calls nothing committed
   /// beyond the end of its log.
-  private mutating func judgeProgress(at position: Int, _ cluster: Cluster<M>, _ broken: inout [LawViolation]) {
+  private mutating func judgeProgress(at position: Int, _ cluster: ClusterView<M>, _ broken: inout [LawViolation]) {
     let server = server(position, cluster)
     let before = past[position]
     var message: String?
@@ -233,7 +233,7 @@ extension RaftLaws {
   }
 
   /// R-I9: of the memberships in a leader's log all but the last are committed.
-  private func judgeReconfigurations(at position: Int, _ cluster: Cluster<M>, _ broken: inout [LawViolation]) {
+  private func judgeReconfigurations(at position: Int, _ cluster: ClusterView<M>, _ broken: inout [LawViolation]) {
     let server = server(position, cluster)
     guard server.role == .leader, server.log.membershipCount(after: committed.lastIndex) > 1 else { return }
     broken.append(
@@ -246,14 +246,14 @@ extension RaftLaws {
 // MARK: - What every protocol is asked
 
 extension RaftLaws {
-  public func stands(_ entry: UInt64, at index: UInt64, in cluster: Cluster<M>) -> Bool {
+  public func stands(_ entry: UInt64, at index: UInt64, in cluster: ClusterView<M>) -> Bool {
     guard index >= 1, index <= committedTail(of: cluster) else { return false }
     return committed[index].content.entryFingerprint == entry
   }
 
   /// As far as what was ever committed can be told: by the newest leader, or, while there is none, by the member that
   /// has most of it.
-  public func committedTail(of cluster: Cluster<M>) -> UInt64 {
+  public func committedTail(of cluster: ClusterView<M>) -> UInt64 {
     if let leader = newestLeader(cluster) { return committed.agreement(with: log(of: leader, cluster)) }
     let members = (committed.membership ?? configuration.initialMembership).all
     return members.reduce(0) { most, member in

@@ -1,4 +1,6 @@
 public import ClusterModel
+public import LogContract
+public import LogViews
 import MachineContract
 public import Primitives
 import Quorums
@@ -7,20 +9,20 @@ public import RaftLog
 // What the bench reads of a Raft server. Whoever reads another field has to add it here.
 
 extension RaftLaws {
-  public func reads(_ event: Event<M>) -> Bool {
+  public func reads(_ event: Event<Replica>) -> Bool {
     if case .restarted = event { true } else { false }
   }
 
-  public func feedRead(of slot: Slot<M>, into view: inout Fingerprinter) {
+  public func feedRead(of slot: SlotView<M>, into view: inout Fingerprinter) {
     view.feed(slot.store.currentTerm)
     view.feed(slot.store.isReplaced)
     guard slot.status == .up else { return view.feed(slot.store.log) }
-    slot.machine.server.feedStanding(into: &view)
+    slot.machine.feedStanding(into: &view)
   }
 }
 
 extension RaftBench {
-  public func feedRead(of slot: Slot<M>, into view: inout Fingerprinter) {
+  public func feedRead(of slot: SlotView<M>, into view: inout Fingerprinter) {
     guard slot.isRunning else { return }
     let server = slot.machine
     server.feedStanding(into: &view)

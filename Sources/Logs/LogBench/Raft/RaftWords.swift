@@ -1,6 +1,7 @@
-public import ClusterModel
+import ClusterModel
 import LogContract
 public import LogPictures
+public import LogViews
 import MachineContract
 public import Primitives
 import Quorums
@@ -10,7 +11,7 @@ public import RaftLog
 extension RaftBench {
   public func name(of machine: MachineID) -> String { configuration.name(of: machine) }
 
-  public func picture(of cluster: Cluster<M>, _ laws: Laws) -> LogPicture {
+  public func picture(of cluster: ClusterView<M>, _ laws: Laws) -> LogPicture {
     RaftPicture(configuration, of: cluster) { "\($0)" }.picture(
       committed: laws.committed.lastIndex, membership: laws.committed.membership,
       agreement: laws.committed.agreement(with:))
@@ -68,7 +69,7 @@ extension RaftBench {
     }
   }
 
-  private func words(for snapshot: RaftSnapshot<BenchPayload>) -> String {
+  private func words(for snapshot: RaftSnapshot) -> String {
     "to \(snapshot.lastIndex)/t\(snapshot.lastTerm) [\(snapshot.values.map(\.description).joined(separator: " "))]"
       + (snapshot.membership.map { " members \($0.words)" } ?? "")
   }
@@ -81,7 +82,7 @@ extension RaftBench {
     }
   }
 
-  private func words(for content: RaftContent<BenchPayload>) -> String { content.words { "\($0)" } }
+  private func words(for content: RaftContent) -> String { content.words { "\($0)" } }
 
   private func words(for servers: ServerSet) -> String { RaftMembership(servers).words }
 }

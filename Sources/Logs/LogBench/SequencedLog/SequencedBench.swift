@@ -1,6 +1,7 @@
-public import ClusterModel
+import ClusterModel
 import LogContract
 public import LogPictures
+public import LogViews
 public import Primitives
 public import SequencedLog
 
@@ -8,7 +9,7 @@ public import SequencedLog
 ///
 /// No time passes: an operator asks for each new layout, and says whom not to wait for and who joins.
 public struct SequencedBench: BenchedLog {
-  public typealias M = SequencedMachine<BenchPayload>
+  public typealias M = SequencedMachine
   public typealias Laws = SequencedLaws
 
   public static let name = "sequenced_log"
@@ -37,7 +38,7 @@ public struct SequencedBench: BenchedLog {
 
   public func isPeer(_ machine: MachineID) -> Bool { group.servers.contains(machine.index) }
 
-  public func orderer(in cluster: Cluster<M>) -> MachineID? {
+  public func orderer(in cluster: ClusterView<M>) -> MachineID? {
     group.sequencer(of: SequencedView(group, cluster).layout.epoch)
   }
 
@@ -48,11 +49,13 @@ public struct SequencedBench: BenchedLog {
     }
   }
 
-  public func appendTargets(in cluster: Cluster<M>) -> [MachineID] { group.appServers.filter { cluster[$0].isRunning } }
+  public func appendTargets(in cluster: ClusterView<M>) -> [MachineID] {
+    group.appServers.filter { cluster[$0].isRunning }
+  }
 
-  public func readTargets(in cluster: Cluster<M>) -> [MachineID] { appendTargets(in: cluster) }
+  public func readTargets(in cluster: ClusterView<M>) -> [MachineID] { appendTargets(in: cluster) }
 
-  public func requests(in cluster: Cluster<M>) -> [BenchRequest<M>] {
+  public func requests(in cluster: ClusterView<M>) -> [BenchRequest<M>] {
     let trims = trims(in: cluster)
     return appendTargets(in: cluster).flatMap { machine -> [BenchRequest<M>] in
       guard case .appServer(let server) = cluster[machine].machine, !server.isReconfiguring else { return [] }
@@ -71,7 +74,7 @@ public struct SequencedBench: BenchedLog {
   }
 
   /// Only what is decided may be dropped. A lost disk may have held less than the others, and have been copied.
-  private func trims(in cluster: Cluster<M>) -> [M.Operation] {
+  private func trims(in cluster: ClusterView<M>) -> [M.Operation] {
     guard configuration.trim else { return [] }
     let view = SequencedView(group, cluster)
     guard !view.layout.members.contains(where: view.isLost), view.decidedEnd > view.trimmed else { return [] }
@@ -80,12 +83,12 @@ public struct SequencedBench: BenchedLog {
 
   /// A hole may be filled at any moment. Two fills with quorum writes could outbid each other for ever, so an app
   /// server that has seen a round pays for the next like a candidate.
-  public func allowance(for timer: M.Timer, of machine: MachineID, in cluster: Cluster<M>) -> TimerAllowance {
+  public func allowance(for timer: M.Timer, of machine: MachineID, in cluster: ClusterView<M>) -> TimerAllowance {
     guard timer == .hole, case .appServer(let server) = cluster[machine].machine else { return .never }
     return .anyTime(costs: server.round == 0 ? nil : .elections)
   }
 
-  public func feedRead(of slot: Slot<M>, into view: inout Fingerprinter) {
+  public func feedRead(of slot: SlotView<M>, into view: inout Fingerprinter) {
     if configuration.trim { laws().feedRead(of: slot, into: &view) }
     guard slot.status == .up, case .appServer(let server) = slot.machine else { return }
     view.feed(numbers: server.isReconfiguring ? 1 : 0, min(server.round, 1), then: server.layout)
@@ -100,7 +103,7 @@ public struct SequencedBench: BenchedLog {
 
   public func name(of machine: MachineID) -> String { group.name(of: machine) }
 
-  public func picture(of cluster: Cluster<M>, _ laws: Laws) -> LogPicture {
+  public func picture(of cluster: ClusterView<M>, _ laws: Laws) -> LogPicture {
     SequencedPicture(group, of: cluster) { "\($0)" }.picture()
   }
 }

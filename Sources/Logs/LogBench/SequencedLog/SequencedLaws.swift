@@ -1,6 +1,7 @@
 public import ClusterModel
-import LogContract
+public import LogContract
 import LogPictures
+public import LogViews
 import MachineContract
 public import Primitives
 public import SequencedLog
@@ -10,8 +11,8 @@ public import SequencedLog
 /// "Steady on!": a segment is an epoch, and its sequencer orders in it. It is sealed once so many members refuse it
 /// that no write can complete, and the write of the next layout ends it.
 public struct SequencedLaws: LogLaws {
-  public typealias M = SequencedMachine<BenchPayload>
-  private typealias View = SequencedView<BenchPayload>
+  public typealias M = SequencedMachine
+  private typealias View = SequencedView
 
   /// What somebody was told of a position.
   private struct Outcome: Equatable, Sendable {
@@ -45,7 +46,7 @@ public struct SequencedLaws: LogLaws {
 
   private var rules: SequencedConfiguration { group.rules }
 
-  public mutating func judge(_ events: [Event<M>], _ cluster: Cluster<M>) -> [LawViolation] {
+  public mutating func judge(_ events: [Event<Replica>], _ cluster: ClusterView<M>) -> [LawViolation] {
     let view = View(group, cluster)
     var found: [LawViolation] = []
     for event in events {
@@ -92,8 +93,9 @@ public struct SequencedLaws: LogLaws {
   }
 
   /// As it arrives: a sequencer may forget what it has not answered yet.
-  private static func grant(in event: Event<M>) -> Grant? {
-    guard case .delivered(let envelope) = event, case .position(let request, let epoch, let position) = envelope.message
+  private static func grant(in event: Event<Replica>) -> Grant? {
+    guard case .delivered(let envelope) = event,
+      case .position(let request, let epoch, let position) = envelope.message[as: M.Message.self]
     else { return nil }
     return Grant(epoch: epoch, position: position, request: request.number)
   }
@@ -193,12 +195,12 @@ public struct SequencedLaws: LogLaws {
       && (rules.isChain || believed(at: position, view).allSatisfy { $0 == digest })
   }
 
-  public func stands(_ entry: UInt64, at index: UInt64, in cluster: Cluster<M>) -> Bool {
+  public func stands(_ entry: UInt64, at index: UInt64, in cluster: ClusterView<M>) -> Bool {
     stands(entry, at: Int(index) - 1, View(group, cluster))
   }
 
   /// An entry may be acknowledged beyond it, above a hole.
-  public func committedTail(of cluster: Cluster<M>) -> UInt64 {
+  public func committedTail(of cluster: ClusterView<M>) -> UInt64 {
     let view = View(group, cluster)
     let open = outcomes.indices.first { position in
       outcomes[position].map { !stands($0.digest, at: position, view) } ?? true
@@ -206,16 +208,16 @@ public struct SequencedLaws: LogLaws {
     return UInt64(open ?? outcomes.count)
   }
 
-  public func hole(upTo tail: UInt64, in cluster: Cluster<M>) -> UInt64? {
+  public func hole(upTo tail: UInt64, in cluster: ClusterView<M>) -> UInt64? {
     let end = committedTail(of: cluster)
     return end < tail ? end + 1 : nil
   }
 
   // MARK: What is read
 
-  public func reads(_ event: Event<M>) -> Bool { Self.grant(in: event) != nil }
+  public func reads(_ event: Event<Replica>) -> Bool { Self.grant(in: event) != nil }
 
-  public func feedRead(of slot: Slot<M>, into view: inout Fingerprinter) {
+  public func feedRead(of slot: SlotView<M>, into view: inout Fingerprinter) {
     if case .sequencer = slot.store { return }
     view.feed(slot.store)
     if !rules.fsync, slot.status == .up, case .storage = slot.machine { view.feed(slot.machine) }

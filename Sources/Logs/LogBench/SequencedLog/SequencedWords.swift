@@ -23,7 +23,7 @@ extension SequencedBench {
     }
   }
 
-  private func words(for request: StorageRequest<BenchPayload>) -> String {
+  private func words(for request: StorageRequest) -> String {
     switch request {
     case .write(let position, let rank, let content): "Write \(words(for: content)) at \(position + 1)\(round(rank))"
     case .promise(let position, let rank): "Promise at \(position + 1)\(round(rank))"
@@ -34,7 +34,7 @@ extension SequencedBench {
     }
   }
 
-  private func words(for answer: StorageAnswer<BenchPayload>) -> String {
+  private func words(for answer: StorageAnswer) -> String {
     switch answer {
     case .written(let position, let rank, _): "Written at \(position + 1)\(round(rank))"
     case .holds(let position, let cell): "Holds \(words(for: cell, at: position))"
@@ -48,16 +48,16 @@ extension SequencedBench {
     }
   }
 
-  private func words(for content: Content<BenchPayload>?) -> String {
+  private func words(for content: Content?) -> String {
     content.map { $0.payload?.description ?? "junk" } ?? "nothing"
   }
 
-  private func words(for cell: Cell<BenchPayload>, at position: Int) -> String {
+  private func words(for cell: Cell, at position: Int) -> String {
     let promise = cell.promised > cell.rank ? ", promised round \(cell.promised.round)" : ""
     return "\(words(for: cell.content)) at \(position + 1)\(round(cell.rank))\(promise)"
   }
 
-  private func words(for range: CellRange<BenchPayload>) -> String {
+  private func words(for range: CellRange) -> String {
     "[\(range.cells.map { $0.content == nil ? "-" : words(for: $0.content) }.joined(separator: " "))]"
   }
 

@@ -1,6 +1,8 @@
-public import ClusterModel
+import ClusterModel
+import LogContract
 import LogDescriptors
 public import LogPictures
+public import LogViews
 import MachineContract
 public import Primitives
 import Quorums
@@ -12,7 +14,7 @@ public import VirtualLog
 /// client talks to, are the ones that can stand for each other; all of them, where each has a client.
 public struct VirtualLogBench: BenchedLog {
   public typealias Configuration = VirtualLogConfiguration
-  public typealias M = VirtualLogMachine<BenchPayload>
+  public typealias M = VirtualLogMachine
   public typealias Laws = VirtualLogLaws
 
   public static let name = "virtual_log"
@@ -34,7 +36,7 @@ public struct VirtualLogBench: BenchedLog {
   public func isPeer(_ machine: MachineID) -> Bool { group.logServers.contains(machine) }
 
   /// The sequencer of the loglet that is appended to.
-  public func orderer(in cluster: Cluster<M>) -> MachineID? {
+  public func orderer(in cluster: ClusterView<M>) -> MachineID? {
     VirtualLogView(cluster: cluster, group: group).chain.last.sequencer
   }
 
@@ -61,15 +63,15 @@ public struct VirtualLogBench: BenchedLog {
 
   // MARK: What the outside does
 
-  public func appendTargets(in cluster: Cluster<M>) -> [MachineID] { running(cluster) }
+  public func appendTargets(in cluster: ClusterView<M>) -> [MachineID] { running(cluster) }
 
-  public func readTargets(in cluster: Cluster<M>) -> [MachineID] { running(cluster) }
+  public func readTargets(in cluster: ClusterView<M>) -> [MachineID] { running(cluster) }
 
-  private func running(_ cluster: Cluster<M>) -> [MachineID] {
+  private func running(_ cluster: ClusterView<M>) -> [MachineID] {
     group.appServers.filter { cluster[$0].isRunning }
   }
 
-  public func requests(in cluster: Cluster<M>) -> [BenchRequest<M>] {
+  public func requests(in cluster: ClusterView<M>) -> [BenchRequest<M>] {
     let view = VirtualLogView(cluster: cluster, group: group)
     return running(cluster).flatMap { machine -> [BenchRequest<M>] in
       guard let server = cluster[machine].machine.appServer else { return [] }
@@ -82,7 +84,7 @@ public struct VirtualLogBench: BenchedLog {
   /// A new loglet has its price. Where one is on its way already, whoever else makes one is free: at most one of them
   /// gets into the chain, and with it the others are over.
   private func reconfigurations(
-    by server: AppServer<BenchPayload>, at machine: MachineID, _ view: VirtualLogView
+    by server: AppServer, at machine: MachineID, _ view: VirtualLogView
   ) -> [BenchRequest<M>] {
     guard server.change == nil else { return [] }
     let budget = server.chain.version == view.chain.version && isEnding(view) ? nil : Budget.reconfigurations
@@ -105,7 +107,7 @@ public struct VirtualLogBench: BenchedLog {
   }
 
   /// Whether some LogServer holds what the learner may read next.
-  private func canLearn(_ server: AppServer<BenchPayload>, _ view: VirtualLogView) -> Bool {
+  private func canLearn(_ server: AppServer, _ view: VirtualLogView) -> Bool {
     guard let segment = server.chain.segment(holding: server.learner.end) else { return false }
     let (stripe, next) = segment.loglet.place(of: server.learner.end - segment.start)
     let native = segment.loglet.stripe(stripe)
@@ -124,9 +126,9 @@ public struct VirtualLogBench: BenchedLog {
 
   /// Whether entries that the learner asked for are still to come. Their answer may wait for the disk of a LogServer:
   /// without a look at that, a search could ask for ever while one write is pending.
-  private func isReading(_ server: AppServer<BenchPayload>, _ cluster: Cluster<M>) -> Bool {
-    cluster.inFlight.contains { envelope in
-      switch envelope.message {
+  private func isReading(_ server: AppServer, _ cluster: ClusterView<M>) -> Bool {
+    cluster.hasInFlight { envelope in
+      switch envelope.message[as: M.Message.self] {
       case .read: envelope.from == server.id
       case .entries: envelope.to == server.id
       case .client, .shared, .replica, .append, .appended, .refused, .store, .stored, .seal, .tailQuery, .tail,
@@ -141,7 +143,8 @@ public struct VirtualLogBench: BenchedLog {
 
   /// What is asked again changes nothing while the first answer may still come. Replacing a loglet that does not answer
   /// is among the requests.
-  public func allowance(for timer: VirtualLogTimer, of machine: MachineID, in cluster: Cluster<M>) -> TimerAllowance {
+  public func allowance(for timer: VirtualLogTimer, of machine: MachineID, in cluster: ClusterView<M>) -> TimerAllowance
+  {
     switch timer {
     case .retry, .resend: .whenQuiet
     case .reconfigure: .never
@@ -160,7 +163,7 @@ public struct VirtualLogBench: BenchedLog {
 
   public func name(of machine: MachineID) -> String { group.name(of: machine) }
 
-  public func picture(of cluster: Cluster<M>, _ laws: VirtualLogLaws) -> LogPicture {
+  public func picture(of cluster: ClusterView<M>, _ laws: VirtualLogLaws) -> LogPicture {
     VirtualLogPicture(group, of: cluster) { "\($0)" }.picture(committed: laws.committedTail(of: cluster))
   }
 }
@@ -171,6 +174,3 @@ extension VirtualLogBench {
   public func machine(ofClient number: Int) -> MachineID { group.appServers[number] }
   public var metaStore: MachineID { group.metaStore }
 }
-
-/// A cluster of the bench, taken apart.
-typealias VirtualLogView = LogPictures.VirtualLogView<BenchPayload>

@@ -1,5 +1,6 @@
 import ClusterModel
 import LogPictures
+import LogViews
 import Primitives
 import Quorums
 import VirtualLog

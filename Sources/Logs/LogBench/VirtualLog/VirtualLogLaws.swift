@@ -1,5 +1,7 @@
 public import ClusterModel
+public import LogContract
 import LogPictures
+public import LogViews
 import MachineContract
 public import Primitives
 import Quorums
@@ -9,7 +11,7 @@ public import VirtualLog
 ///
 /// What a loglet's sequencer commits is called acknowledged by the loglet here: it answers in the same step.
 public struct VirtualLogLaws: LogLaws {
-  public typealias M = VirtualLogMachine<BenchPayload>
+  public typealias M = VirtualLogMachine
 
   /// A position that a loglet acknowledged.
   struct Ack: Fingerprintable, Equatable, Sendable {
@@ -82,7 +84,7 @@ public struct VirtualLogLaws: LogLaws {
     committed = Mark(loglet: chain.last.id, value: 0)
   }
 
-  public mutating func judge(_ events: [Event<M>], _ cluster: Cluster<M>) -> [LawViolation] {
+  public mutating func judge(_ events: [Event<Replica>], _ cluster: ClusterView<M>) -> [LawViolation] {
     let view = VirtualLogView(cluster: cluster, group: group)
     var broken: [LawViolation] = []
     for case .observed(let machine, .log(let observation)) in events {
@@ -220,7 +222,7 @@ public struct VirtualLogLaws: LogLaws {
 
   // MARK: Common questions
 
-  public func stands(_ entry: UInt64, at index: UInt64, in cluster: Cluster<M>) -> Bool {
+  public func stands(_ entry: UInt64, at index: UInt64, in cluster: ClusterView<M>) -> Bool {
     let view = VirtualLogView(cluster: cluster, group: group)
     guard index > view.chain.start else { return true }
     guard let segment = view.chain.segment(holding: index - 1) else { return false }
@@ -229,7 +231,7 @@ public struct VirtualLogLaws: LogLaws {
       || view.entries(of: segment.loglet, at: position).contains { $0.payload.fingerprint == entry }
   }
 
-  public func committedTail(of cluster: Cluster<M>) -> UInt64 {
+  public func committedTail(of cluster: ClusterView<M>) -> UInt64 {
     chain.last.start + committed.value
   }
 

@@ -1,4 +1,6 @@
 public import ClusterModel
+public import LogContract
+public import LogViews
 import MachineContract
 public import Primitives
 public import VirtualLog
@@ -8,7 +10,7 @@ public import VirtualLog
 extension VirtualLogLaws {
   /// What is only sent, delivered to no effect, or timed changes nothing that the laws of the state look at; what a
   /// delivery changes starts a write or is announced.
-  public func reads(_ event: Event<M>) -> Bool {
+  public func reads(_ event: Event<Replica>) -> Bool {
     switch event {
     case .writeStarted, .writeCompleted, .writeAbandoned, .crashed, .restarted, .observed, .delivered: true
     case .sent, .lost, .refused, .armed, .disarmed, .fired, .choiceOpened, .chosen, .choiceAbandoned, .paused, .resumed,
@@ -17,7 +19,7 @@ extension VirtualLogLaws {
     }
   }
 
-  public func feedRead(of slot: Slot<M>, into view: inout Fingerprinter) {
+  public func feedRead(of slot: SlotView<M>, into view: inout Fingerprinter) {
     view.feed(slot.store)
     guard slot.status == .up else { return }
     guard slot.machine.logServer != nil || slot.machine.appServer != nil else { return view.feed(slot.machine) }
@@ -32,9 +34,10 @@ extension VirtualLogLaws {
 
 extension VirtualLogBench {
   /// A class for each learner: its reads, and their answers.
-  public func classes(of envelope: Envelope<M>) -> UInt64 {
-    if case .read = envelope.message { return 1 << (group.appServers.firstIndex(of: envelope.from) ?? 64) }
-    if case .entries = envelope.message { return 1 << (group.appServers.firstIndex(of: envelope.to) ?? 64) }
+  public func classes(of envelope: Envelope<Replica>) -> UInt64 {
+    let message = envelope.message[as: M.Message.self]
+    if case .read = message { return 1 << (group.appServers.firstIndex(of: envelope.from) ?? 64) }
+    if case .entries = message { return 1 << (group.appServers.firstIndex(of: envelope.to) ?? 64) }
     return 0
   }
 }

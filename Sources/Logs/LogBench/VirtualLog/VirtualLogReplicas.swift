@@ -1,6 +1,7 @@
 import ClusterModel
 import LogContract
 import LogPictures
+import LogViews
 import MachineContract
 import Primitives
 import VirtualLog
@@ -8,7 +9,7 @@ import VirtualLog
 // What people read of the log of another protocol under loglets. What its machines tell each other is told in full on
 // their own bench; here it is one word.
 extension VirtualLogBench {
-  func word(_ message: LogMessage<LogletRecord<BenchPayload>>) -> String {
+  func word(_ message: LogMessage<LogletRecord>) -> String {
     switch message {
     case .append(_, let record): "Append \(word(record))"
     case .read(_, let from): "Read from \(from)"
@@ -18,7 +19,7 @@ extension VirtualLogBench {
     }
   }
 
-  private func word(_ record: LogletRecord<BenchPayload>) -> String {
+  private func word(_ record: LogletRecord) -> String {
     "\(word(record.loglet)):\(record.entry?.payload.description ?? "seal")"
   }
 
@@ -46,7 +47,7 @@ extension LogletHost {
 
 extension VirtualLogBench {
   /// What keeps that log alive matters while somebody waits for it. Whoever is down is rightly suspected.
-  func allowance(for timer: ErasedTimer<UInt32>, in cluster: Cluster<M>) -> TimerAllowance {
+  func allowance(for timer: ErasedTimer<UInt32>, in cluster: ClusterView<M>) -> TimerAllowance {
     let isAwaited = group.appServers.contains { server in
       cluster[server].isRunning && cluster[server].machine.appServer?.awaitsSharedLog == true
     }

@@ -1,6 +1,7 @@
 import ClusterModel
 import LogContract
 import LogPictures
+import LogViews
 import MachineContract
 import Primitives
 import Quorums
@@ -10,7 +11,7 @@ public import VirtualLog
 extension VirtualLogBench {
   func word(_ loglet: LogletID) -> String { group.name(of: loglet) }
 
-  private func word(_ entries: [VirtualLogEntry<BenchPayload>]) -> String {
+  private func word(_ entries: [VirtualLogEntry]) -> String {
     "[\(entries.map(\.payload.description).joined(separator: " "))]"
   }
 

@@ -1,12 +1,12 @@
 import ClusterModel
-import LogContract
+public import LogContract
 import MachineContract
 public import Primitives
 public import VirtualLog
 
 // The log of another protocol under loglets, as somebody sees it who sees every machine.
 extension VirtualLogView {
-  public typealias Record = LogletRecord<Payload>
+  public typealias Record = LogletRecord
 
   /// A record that a machine stores, and where in the log.
   struct Held: Equatable {
@@ -16,7 +16,7 @@ extension VirtualLogView {
 
   /// What a loglet is by some records of that log: its entries before its first seal, each append once.
   public struct Contents {
-    public var entries: [(entry: VirtualLogEntry<Payload>, copies: Int)] = []
+    public var entries: [(entry: VirtualLogEntry, copies: Int)] = []
     public var isSealed = false
   }
 
@@ -66,7 +66,7 @@ extension VirtualLogView {
 extension LogletHost {
   fileprivate func copies(in replica: Replica) -> [StoredCopy]? { Self.copies(in: replica.state[as: M.self]) }
   fileprivate func copies(on store: Replica.Store) -> [StoredCopy]? { Self.copies(on: store.disk[as: M.Store.self]) }
-  func role(of replica: Replica) -> String { Self.role(of: replica.state[as: M.self]) }
+  public func role(of replica: Replica) -> String { Self.role(of: replica.state[as: M.self]) }
 }
 
 /// The name of an enum's case with values, such as `safekeeper`.

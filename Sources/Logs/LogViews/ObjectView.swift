@@ -1,17 +1,17 @@
-public import ClusterModel
+import ClusterModel
 public import LogContract
 import MachineContract
 public import ObjectLog
 import Primitives
 
 /// A log on object storage as somebody sees it who sees every machine.
-public struct ObjectView<Payload: LogPayload> {
+public struct ObjectView {
   /// What the service has vouched for: what is durable or, without `service_sync`, what is in its memory.
   public let catalog: Catalog
   /// What is durable in the store.
-  public let objects: KeyMap<Batch<Payload>>
+  public let objects: KeyMap<Batch>
 
-  public init(_ group: ObjectGroup, _ cluster: Cluster<ObjectMachine<Payload>>) {
+  public init(_ group: ObjectGroup, _ cluster: ClusterView<ObjectMachine>) {
     let service = cluster[group.service]
     guard case .objects(let objects) = cluster[group.objectStore].store, case .catalog(var catalog) = service.store
     else {

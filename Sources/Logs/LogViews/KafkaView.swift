@@ -1,22 +1,22 @@
-public import ClusterModel
+import ClusterModel
 public import KafkaLog
-public import LogContract
+import LogContract
 import MachineContract
 public import Primitives
 public import Quorums
 
 /// A cluster of one partition, taken apart.
-public struct KafkaView<Payload: LogPayload> {
-  public typealias M = KafkaMachine<Payload>
+public struct KafkaView {
+  public typealias M = KafkaMachine
 
   let group: KafkaGroup
-  let cluster: Cluster<M>
+  let cluster: ClusterView<M>
   /// What the controller has decided: as it is on its disk, because a controller that is down decided it no less.
   public let image: KafkaImage
   /// By position; nil where it is down, or has shut down. Taken out once, because a broker is large.
-  public let brokers: [KafkaBroker<Payload>?]
+  public let brokers: [KafkaBroker?]
 
-  public init(_ group: KafkaGroup, _ cluster: Cluster<M>) {
+  public init(_ group: KafkaGroup, _ cluster: ClusterView<M>) {
     self.group = group
     self.cluster = cluster
     guard case .controller(let store) = cluster[group.controller].store else {
@@ -33,10 +33,10 @@ public struct KafkaView<Payload: LogPayload> {
   }
 
   /// Nil where it is down, or has shut down.
-  public func up(_ position: Int) -> KafkaBroker<Payload>? { brokers[position] }
+  public func up(_ position: Int) -> KafkaBroker? { brokers[position] }
 
   /// Nil unless it is up, and in the uptime that the controller knows.
-  public func running(_ position: Int) -> KafkaBroker<Payload>? {
+  public func running(_ position: Int) -> KafkaBroker? {
     guard let broker = up(position), broker.status != .starting,
       broker.brokerEpoch == image.brokers[position].epoch
     else { return nil }
@@ -49,13 +49,17 @@ public struct KafkaView<Payload: LogPayload> {
   }
 
   /// Brokers that believe that they lead.
-  public var leaders: [Int] { brokers.indices.filter { brokers[$0]?.leadership != nil } }
+  public var leaders: [Int] { brokers.indices.filter { leads($0) } }
+
+  public func leads(_ position: Int) -> Bool { brokers[position]?.leadership != nil }
 
   /// As a broker knows it; 0 where it is down.
   public func leaderEpoch(_ position: Int) -> UInt64 { brokers[position]?.image.partition.leaderEpoch ?? 0 }
+  public func brokerEpoch(_ position: Int) -> UInt64 { brokers[position]?.brokerEpoch ?? 0 }
+  public func highWatermark(_ position: Int) -> UInt64 { brokers[position]?.highWatermark ?? 0 }
 
   /// In memory, or on the disk of a broker that is down.
-  public func log(_ position: Int) -> KafkaRecords<Payload> {
+  public func log(_ position: Int) -> KafkaRecords {
     if let log = brokers[position]?.log { return log }
     let slot = cluster[group.broker(at: position)]
     switch (slot.status, slot.machine, slot.store) {

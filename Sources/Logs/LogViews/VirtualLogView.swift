@@ -1,19 +1,19 @@
-public import ClusterModel
-public import LogContract
+import ClusterModel
+import LogContract
 import MachineContract
 public import Primitives
 import Quorums
 public import VirtualLog
 
 /// A cluster of a virtual log as somebody sees it who sees every machine.
-public struct VirtualLogView<Payload: LogPayload> {
-  public typealias M = VirtualLogMachine<Payload>
-  public typealias Copy = LogletCopy<Payload>
+public struct VirtualLogView {
+  public typealias M = VirtualLogMachine
+  public typealias Copy = LogletCopy
 
-  public let cluster: Cluster<M>
+  public let cluster: ClusterView<M>
   public let group: VirtualLogGroup
 
-  public init(cluster: Cluster<M>, group: VirtualLogGroup) {
+  public init(cluster: ClusterView<M>, group: VirtualLogGroup) {
     self.cluster = cluster
     self.group = group
   }
@@ -26,7 +26,7 @@ public struct VirtualLogView<Payload: LogPayload> {
     return chain
   }
 
-  public func durable(_ server: Int) -> LogServerStore<Payload> {
+  public func durable(_ server: Int) -> LogServerStore {
     guard case .logServer(let store) = cluster[group.logServers[server]].store else {
       preconditionFailure("a LogServer's machine has its store")
     }
@@ -34,7 +34,7 @@ public struct VirtualLogView<Payload: LogPayload> {
   }
 
   /// What a LogServer knows: its memory while it is up, its disk while it is down.
-  public func known(_ server: Int) -> LogServerStore<Payload> {
+  public func known(_ server: Int) -> LogServerStore {
     let slot = cluster[group.logServers[server]]
     guard slot.status == .up, let logServer = slot.machine.logServer else { return durable(server) }
     return logServer.memory
@@ -65,7 +65,7 @@ public struct VirtualLogView<Payload: LogPayload> {
   }
 
   /// The entry at a position of a loglet, once for each machine that holds it.
-  public func entries(of loglet: Loglet, at position: UInt64) -> [VirtualLogEntry<Payload>] {
+  public func entries(of loglet: Loglet, at position: UInt64) -> [VirtualLogEntry] {
     switch loglet.home {
     case .logServers, .backupStore: return copies(of: loglet).compactMap { $0[position] }
     case .striped:

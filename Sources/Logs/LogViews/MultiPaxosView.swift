@@ -1,38 +1,38 @@
-public import ClusterModel
-public import LogContract
+import ClusterModel
+import LogContract
 import MachineContract
 public import MultiPaxosLog
 public import Primitives
 import Quorums
 
 /// A cluster of one timeline, taken apart.
-public struct MultiPaxosView<Payload: LogPayload> {
-  public typealias M = MultiPaxosMachine<Payload>
+public struct MultiPaxosView {
+  public typealias M = MultiPaxosMachine
 
   let group: MultiPaxosGroup
-  public let cluster: Cluster<M>
+  public let cluster: ClusterView<M>
 
-  public init(_ group: MultiPaxosGroup, _ cluster: Cluster<M>) {
+  public init(_ group: MultiPaxosGroup, _ cluster: ClusterView<M>) {
     self.group = group
     self.cluster = cluster
   }
 
   // MARK: Machines that take inputs; nil where one does not
 
-  public func runningCompute(_ machine: MachineID) -> MultiPaxosCompute<Payload>? {
+  public func runningCompute(_ machine: MachineID) -> MultiPaxosCompute? {
     cluster[machine].isRunning ? compute(machine) : nil
   }
 
-  public func runningPageserver(_ machine: MachineID) -> MultiPaxosPageserver<Payload>? {
+  public func runningPageserver(_ machine: MachineID) -> MultiPaxosPageserver? {
     guard cluster[machine].isRunning, case .pageserver(let pageserver) = cluster[machine].machine else { return nil }
     return pageserver
   }
 
-  public func runningSafekeeper(_ position: Int) -> MultiPaxosSafekeeper<Payload>? {
+  public func runningSafekeeper(_ position: Int) -> MultiPaxosSafekeeper? {
     cluster[group.safekeeper(position)].isRunning ? safekeeper(position) : nil
   }
 
-  public var runningController: MultiPaxosStorageController<Payload>? {
+  public var runningController: MultiPaxosStorageController? {
     let slot = cluster[group.storageController]
     guard slot.isRunning, case .storageController(let controller) = slot.machine else { return nil }
     return controller
@@ -45,20 +45,20 @@ public struct MultiPaxosView<Payload: LogPayload> {
   // MARK: What they hold
 
   /// Nil where it is crashed; one that is paused is there.
-  public func compute(_ machine: MachineID) -> MultiPaxosCompute<Payload>? {
+  public func compute(_ machine: MachineID) -> MultiPaxosCompute? {
     guard cluster[machine].status == .up, case .compute(let compute) = cluster[machine].machine else { return nil }
     return compute
   }
 
   /// Nil where it is crashed.
-  public func safekeeper(_ position: Int) -> MultiPaxosSafekeeper<Payload>? {
+  public func safekeeper(_ position: Int) -> MultiPaxosSafekeeper? {
     let slot = cluster[group.safekeeper(position)]
     guard slot.status == .up, case .safekeeper(let safekeeper) = slot.machine else { return nil }
     return safekeeper
   }
 
   /// What a safekeeper holds: in memory while it is up, else on its disk.
-  public func wal(_ position: Int) -> MultiPaxosWal<Payload> {
+  public func wal(_ position: Int) -> MultiPaxosWal {
     safekeeper(position)?.wal ?? cluster[group.safekeeper(position)].store.wal
   }
 
@@ -91,9 +91,9 @@ public struct MultiPaxosView<Payload: LogPayload> {
 
   /// Every log that an election in the newest configuration could go on from: for each quorum, that of the best voter,
   /// by the sound rule.
-  public var possibleLogs: [MultiPaxosWal<Payload>] {
+  public var possibleLogs: [MultiPaxosWal] {
     let register = register
-    var logs: [MultiPaxosWal<Payload>] = []
+    var logs: [MultiPaxosWal] = []
     for old in Self.majorities(of: register.members) {
       for new in register.newMembers.map(Self.majorities) ?? [ServerSet()] {
         let best = old.union(new).max { tip($0) < tip($1) }
@@ -105,7 +105,7 @@ public struct MultiPaxosView<Payload: LogPayload> {
 
   /// Whether a log holds this at a position; where it was trimmed, whether a pageserver has it in its object store.
   public func holds(
-    _ log: MultiPaxosWal<Payload>, at lsn: UInt64, _ isWanted: (MultiPaxosRecord<Payload>) -> Bool
+    _ log: MultiPaxosWal, at lsn: UInt64, _ isWanted: (MultiPaxosRecord) -> Bool
   ) -> Bool {
     guard lsn < log.start else { return lsn < log.end && isWanted(log[lsn]) }
     return group.pageservers.contains { pageserver in

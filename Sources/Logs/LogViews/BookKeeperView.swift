@@ -1,15 +1,15 @@
 public import BookKeeperLog
-public import ClusterModel
-public import LogContract
+import ClusterModel
+import LogContract
 import MachineContract
 public import Primitives
 
 /// A cluster of ledgers, taken apart.
-public struct BookKeeperView<Payload: LogPayload> {
+public struct BookKeeperView {
   let group: BookKeeperGroup
-  let cluster: Cluster<BookKeeperMachine<Payload>>
+  let cluster: ClusterView<BookKeeperMachine>
 
-  public init(_ group: BookKeeperGroup, _ cluster: Cluster<BookKeeperMachine<Payload>>) {
+  public init(_ group: BookKeeperGroup, _ cluster: ClusterView<BookKeeperMachine>) {
     self.group = group
     self.cluster = cluster
   }
@@ -22,13 +22,13 @@ public struct BookKeeperView<Payload: LogPayload> {
   }
 
   /// What a bookie has: in its memory as well while it is up. Nothing where its disk is not the one it had.
-  public func disk(of bookie: Int) -> BookieStore<Payload> {
+  public func disk(of bookie: Int) -> BookieStore {
     let slot = cluster[group.bookie(bookie)]
     if slot.status == .up, case .bookie(let machine) = slot.machine { return machine.journal }
     return durable(of: bookie)
   }
 
-  public func durable(of bookie: Int) -> BookieStore<Payload> {
+  public func durable(of bookie: Int) -> BookieStore {
     guard case .bookie(let store) = cluster[group.bookie(bookie)].store else {
       preconditionFailure("the first machines are bookies")
     }

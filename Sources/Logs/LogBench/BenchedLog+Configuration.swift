@@ -1,0 +1,52 @@
+import LogContract
+
+// Between the names and values of an order and the configuration of a protocol.
+extension BenchedLog {
+  static var knobs: [BenchKnob] { described(Configuration.knobs) }
+  static var settings: [BenchKnob] { described(Configuration.settings) }
+
+  static func make(for order: BenchOrder) throws(BenchRefusal) -> Self {
+    let spares = min(order.limits[.reconfigurations], BenchOrder.mostSpares)
+    return Self(try configuration(of: order), clients: order.clients, spares: spares)
+  }
+
+  static func inTime(for order: BenchOrder) throws(BenchRefusal) -> Self {
+    inTime(try configuration(of: order), clients: 2)
+  }
+
+  var warnings: [String] { configuration.warnings }
+
+  /// Every setting and every knob with its value.
+  var values: [BenchOrder.Choice] {
+    let settings = Configuration.settings
+    // What a graph file may choose and is unsafe is both.
+    let knobs = Configuration.knobs.filter { knob in !settings.contains { $0.name == knob.name } }
+    return (settings + knobs).map { BenchOrder.Choice($0.name, $0.value(in: configuration)) }
+  }
+
+  private static func described(_ knobs: [LogKnob<Configuration>]) -> [BenchKnob] {
+    knobs.map { BenchKnob(name: $0.name, values: $0.values, meaning: $0.meaning) }
+  }
+
+  private static func configuration(of order: BenchOrder) throws(BenchRefusal) -> Configuration {
+    var configuration = Configuration()
+    try set(order.settings, Configuration.settings, in: &configuration) { .unknownSetting($0, known: $1) }
+    try set(order.weakened, Configuration.knobs, in: &configuration) { .unknownKnob($0, known: $1) }
+    if let rule = configuration.impossibility { throw BenchRefusal(complaint: .impossible(rule: rule)) }
+    return configuration
+  }
+
+  private static func set(
+    _ choices: [BenchOrder.Choice], _ knobs: [LogKnob<Configuration>], in configuration: inout Configuration,
+    unknown: (String, [String]) -> BenchComplaint
+  ) throws(BenchRefusal) {
+    for choice in choices {
+      guard let knob = knobs.first(where: { $0.name == choice.name }) else {
+        throw BenchRefusal(complaint: unknown(choice.name, knobs.map(\.name)))
+      }
+      guard knob.set(choice.value, in: &configuration) else {
+        throw BenchRefusal(complaint: .badValue(name: choice.name, value: choice.value, takes: knob.values))
+      }
+    }
+  }
+}

@@ -1,0 +1,49 @@
+public import ClusterModel
+public import LogContract
+public import MachineContract
+public import Primitives
+
+/// A cluster of replicas, read as the machines of their protocol.
+///
+/// Invariants and pictures read this instead of a `Cluster<M>`, so the kernel is not specialized for each protocol.
+public struct ClusterView<M: Machine> {
+  private let cluster: Cluster<Replica>
+
+  /// Precondition: every replica is an `M`.
+  public init(_ cluster: Cluster<Replica>) { self.cluster = cluster }
+
+  public subscript(_ machine: MachineID) -> SlotView<M> { SlotView(cluster.slots.shared(at: machine.index)) }
+
+  public var machineIDs: [MachineID] { cluster.machineIDs }
+
+  public func isSevered(from: MachineID, to: MachineID) -> Bool { cluster.isSevered(from: from, to: to) }
+
+  public func hasInFlight(where isMeant: (Envelope<Replica>) -> Bool) -> Bool {
+    cluster.inFlight.contains(where: isMeant)
+  }
+}
+
+/// The slot of a replica, read as a machine of its protocol.
+public struct SlotView<M: Machine>: Fingerprintable {
+  private let shared: SlotTable<Replica>.Shared
+
+  /// Precondition: the replica is an `M`.
+  public init(_ slot: Slot<Replica>) { shared = SlotTable.Shared(slot) }
+
+  init(_ shared: SlotTable<Replica>.Shared) { self.shared = shared }
+
+  public var machine: M { @inline(__always) _read { yield shared.slot.machine.state[as: M.self] } }
+  /// What is durable.
+  public var store: M.Store { @inline(__always) _read { yield shared.slot.store.disk[as: M.Store.self] } }
+
+  public var status: Slot<Replica>.Status { shared.slot.status }
+  public var isPaused: Bool { shared.slot.isPaused }
+  public var isRunning: Bool { shared.slot.isRunning }
+
+  /// As `Slot.isHolding`.
+  public func isHolding(for receiver: MachineID, _ isMeant: (M.Message) -> Bool) -> Bool {
+    shared.slot.isHolding(for: receiver) { isMeant($0[as: M.Message.self]) }
+  }
+
+  public func feed(into fingerprinter: inout Fingerprinter) { fingerprinter.feed(shared.slot) }
+}

@@ -177,7 +177,7 @@ import Testing
   }
 
   /// Method: where a single run is what takes long, a signal ends it as soon as one between two runs.
-  @Test(arguments: [["check", "loop.yaml", "--faults", "1"], ["run", "loop.yaml", "--scenario", "busy", "--save", "run.json"]])
+  @Test(arguments: [["check", "loop.yaml"], ["run", "loop.yaml", "--scenario", "busy", "--save", "run.json"]])
   func aSignalEndsASingleLongRun(_ arguments: [String]) throws {
     let folder = try folder("loop.yaml", Designs.loop + "scenarios: {busy: {load: {count: 100000, every: 10ms}}}\n")
     try folder.write("partial.json", "old")

@@ -21,7 +21,7 @@ import Testing
     try terminal.wait(until: "redrew its progress") { terminal.text.ranges(of: "scenario 1 of 1").count >= 5 }
     terminal.send(SIGINT)
     #expect(try terminal.waitForExit() == 130)
-    let last = try #require(terminal.text.firstMatch(of: /checked 1 of 1: \d+ runs, \d+ states, [a-z ]+, (\d+)\.(\d) s/))
+    let last = try #require(terminal.text.firstMatch(of: /states, stopped before the end, (\d+)\.(\d) s/))
     let tenths = (Int(last.1) ?? 0) * 10 + (Int(last.2) ?? 0)
     let redrawn = terminal.text.split(separator: "\r\u{1B}[K", omittingEmptySubsequences: false).count - 1
     // One redrawing for each tenth of a second, one that erases, one for the rounding.

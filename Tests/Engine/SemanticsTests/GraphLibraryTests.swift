@@ -55,7 +55,7 @@ import Testing
 
   /// Every queue, topic and journal is moved to another protocol. A scenario that breaks a machine of a log is about
   /// the protocol that the file names.
-  @Test(arguments: Sweep.sample(files), [LogSpecification(protocol: .sequencedLog), LogSpecification(protocol: .objectLog)])
+  @Test(arguments: Sweep.sample(files), [LogProtocol.sequencedLog, .objectLog].map { LogSpecification(protocol: $0) })
   func scenariosShowTheSameWithOrderAndDataApart(_ file: String, _ log: LogSpecification) throws {
     var log = log
     // A device sends a reading once the last is stored. At 250 ms each, there is no burst in which two could race.

@@ -26,9 +26,9 @@ import Testing
     try bench.write("Scripts/check-lint", "#!/bin/bash\nexec flock held bash -c 'echo >started; sleep 60'\n")
     try bench.write("Scripts/headway", "#!/bin/bash\nread -r <started; exit 2\n")
     // A child of the test runner inherits blocked signals.
-    try bench.write("steps", "mkfifo started; env --default-signal .ci/run; flock --timeout 30 held echo stopped")
-    let output = try bench.run("steps").output
-    #expect(output.hasSuffix("== failed: Scripts/headway --version (exit code 2)\nstopped\n"), "\(output)")
+    try bench.write("steps", "mkfifo started; env --default-signal .ci/run; flock -w 30 held cat <<<stopped")
+    let result = try bench.run("steps")
+    #expect(result.output.hasSuffix("== failed: Scripts/headway --version (exit code 2)\nstopped\n"), "\(result)")
   }
 
   @Test func `the closing line of the tests comes last`() throws {

@@ -1,15 +1,18 @@
 public import ClusterModel
 public import LogContract
 public import LogViews
-import MachineContract
+public import MachineContract
 import Primitives
 
 // Invariants and pictures read replicas. A test that steps a protocol's own machines converts what it shows them.
 
 extension Cluster {
   /// The machines, their disks and whether they run. Links and messages are left out.
-  public var view: ClusterView<M> {
-    ClusterView(part(machineIDs) { Single(machine: $0, store: $1).replicas()[0] })
+  public var view: ClusterView<M> { view { $0 } }
+
+  /// The same for machines that wrap those of a protocol.
+  public func view<Inner>(of inner: (M) -> Inner) -> ClusterView<Inner> where Inner.Store == M.Store {
+    ClusterView(part(machineIDs) { Single(machine: inner($0), store: $1).replicas()[0] })
   }
 }
 

@@ -1,6 +1,6 @@
 import ClusterModel
 import LabTesting
-package import LogBench
+import LogBench
 package import LogContract
 package import MachineContract
 package import Primitives

@@ -27,7 +27,7 @@ struct RaftJudge<Server: RaftServer> {
     for case .observed(let machine, .log(let observation)) in events {
       if let violation = common.observe(observation, at: machine) { note(violation) }
     }
-    let servers = cluster.part(cluster.machineIDs) { (machine: $0.server, store: $1) }.view
+    let servers = cluster.view { $0.server }
     for violation in laws.judge(events.erased(), servers) { note(violation) }
     for violation in common.judge(laws, servers) { note(violation) }
   }

@@ -59,7 +59,8 @@ final class BenchRules: Model {
 
   func enabled(in cluster: Cluster<M>, _ environment: BenchEnvironment) -> Menu {
     let machines = cluster.machineIDs
-    let writers = machines.filter { cluster[$0].isRunning && cluster[$0].hasPendingWrites }
+    let running = machines.filter { cluster[$0].status == .up && !cluster[$0].isPaused }
+    let writers = running.filter { cluster[$0].hasPendingWrites }
     if chosen.promptWrites, environment.left[.unsyncedCrashes] == 0, let writer = writers.first {
       return [.action(.completeWrite(writer))]
     }
@@ -67,7 +68,7 @@ final class BenchRules: Model {
     menu.reserveCapacity(16)
     menu.append(.deliveries)
     for writer in writers { menu.append(.action(.completeWrite(writer))) }
-    for machine in machines where cluster[machine].isRunning {
+    for machine in running {
       for armed in cluster[machine].timers {
         switch log.allowance(for: armed.timer, of: machine, among: cluster) {
         case .never: break
@@ -127,8 +128,8 @@ final class BenchRules: Model {
     guard cluster[machine].status == .up else { return menu.append(.action(.restart(machine))) }
     add(.crash(machine, .keepPending), .crashes, environment, &menu)
     // With nothing to lose it is a crash like any other.
-    if cluster[machine].hasPendingWrites || environment.left[.crashes] == 0 {
-      add(.crash(machine, .losePending), .unsyncedCrashes, environment, &menu)
+    if environment.left[.unsyncedCrashes] > 0, environment.left[.crashes] == 0 || cluster[machine].hasPendingWrites {
+      menu.append(.action(.crash(machine, .losePending), .one(.unsyncedCrashes)))
     }
     add(.crash(machine, .wipeDisk), .wipes, environment, &menu)
     if cluster[machine].isPaused {

@@ -38,7 +38,8 @@ public struct SlotView<M: Machine>: Fingerprintable {
 
   public var status: Slot<Replica>.Status { shared.slot.status }
   public var isPaused: Bool { shared.slot.isPaused }
-  public var isRunning: Bool { shared.slot.isRunning }
+  /// From stored properties, because any other question copies the slot.
+  public var isRunning: Bool { status == .up && !isPaused }
 
   /// As `Slot.isHolding`.
   public func isHolding(for receiver: MachineID, _ isMeant: (M.Message) -> Bool) -> Bool {

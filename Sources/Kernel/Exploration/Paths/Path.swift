@@ -59,10 +59,13 @@ public struct Path<Rules: Model>: Sendable {
   }
 
   private mutating func listChoices() {
-    choices.removeAll(keepingCapacity: true)
+    // Both lists are emptied one by one: the compiler then knows what it destroys, and does not look up its type.
+    while !choices.isEmpty { choices.removeLast() }
     guard !model.marks(of: history).contains(.final) else { return }
     var isQuiet: Bool?
-    for enabled in model.enabled(in: cluster, environment) {
+    var menu = model.enabled(in: cluster, environment)
+    menu.reverse()
+    while let enabled = menu.popLast() {
       switch enabled {
       case .deliveries:
         for id in cluster.inFlightIDs where isDeliverable(id) {

@@ -284,12 +284,16 @@ extension Module {
 
   private var releaseFlags: [String] {
     // Profiles and backtraces keep the names of functions. Debug information would triple the program.
-    let common =
-      ["-enforce-exclusivity=unchecked", "-Xfrontend", "-gnone"] + (Self.isFullBuild ? [] : ["-enable-testing"])
+    var flags = ["-enforce-exclusivity=unchecked", "-Xfrontend", "-gnone"]
     // Cross-module optimization specializes the generic kernel for its machines, which makes it tens of times faster.
     // Without lowering by type layout, copies of its enums are compiled for their type instead of interpreted.
-    if kind == .hot { return common + ["-cross-module-optimization", "-Xfrontend", "-disable-type-layout"] }
-    return common + [Self.isFullBuild ? "-Osize" : "-Onone"]
+    if kind == .hot { flags += ["-cross-module-optimization", "-Xfrontend", "-disable-type-layout"] }
+    if kind != .hot { flags += [Self.isFullBuild ? "-Osize" : "-Onone", "-no-emit-module-separately-wmo"] }
+    // The compiler's checks of its own output take a tenth of the time. The full build keeps them.
+    if !Self.isFullBuild {
+      flags += ["-enable-testing", "-Xfrontend", "-sil-verify-none", "-Xfrontend", "-disable-llvm-verify"]
+    }
+    return flags
   }
 
   /// With the Swift library inside, the program starts in half the time and runs without a toolchain. Not every

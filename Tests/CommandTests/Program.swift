@@ -33,11 +33,11 @@ struct Program {
 
   /// Starts it with these streams and does not wait.
   static func start(
-    _ arguments: [String], in folder: URL? = nil, environment: [String: String] = [:],
+    _ arguments: [String], program: URL = executable, in folder: URL? = nil, environment: [String: String] = [:],
     input: FileHandle? = nil, output: Any, messages: Any
   ) throws -> Process {
     let process = Process()
-    process.executableURL = executable
+    process.executableURL = program
     process.arguments = arguments
     process.currentDirectoryURL = folder
     process.environment = ["PATH": ProcessInfo.processInfo.environment["PATH"] ?? "", "LC_ALL": "C.UTF-8"]

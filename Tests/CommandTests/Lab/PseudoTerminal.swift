@@ -23,7 +23,7 @@ final class PseudoTerminal {
 
   /// - Parameter environment: all that reaches the program, beside the path and a UTF-8 locale.
   init(
-    _ arguments: [String], in folder: URL? = nil, columns: Int = 80, rows: Int = 24,
+    _ arguments: [String], program: URL = Program.executable, in folder: URL? = nil, columns: Int = 80, rows: Int = 24,
     environment: [String: String] = [:]
   ) throws {
     var ends: (master: Int32, slave: Int32) = (-1, -1)
@@ -42,7 +42,7 @@ final class PseudoTerminal {
     // `env` becomes the program; spawning into a folder is an extension that the module map leaves out.
     let entering = folder.map { ["/usr/bin/env", "-C", $0.path] } ?? []
     process = try Self.spawn(
-      entering + [Program.executable.path] + arguments, variables, on: path, closing: [master, slave])
+      entering + [program.path] + arguments, variables, on: path, closing: [master, slave])
   }
 
   deinit {

@@ -3,7 +3,6 @@ import LabTesting
 import Testing
 
 /// Method: the real program on published failures, and on a shop whose figures were computed apart from it.
-/// `Scripts/test-release` runs these.
 @Suite(.serialized)
 struct LoadCommandTests {
   private static let storm = Repository.path("Graphs/retry-storm/ask-again.yaml")

@@ -48,7 +48,10 @@ import Testing
       Not modelled: the difference between a closed and a silent connection, a broker's jitter, priorities, receive \
       limits, maximum queue lengths, a time to live for single messages, and losses on the way to a dead-letter queue.
       """,
-      "Generated from `Sources/Design/GraphFile/RealSystems` by `HEADWAY_ACCEPT=1 swift test --filter SystemGuideTests`.",
+      """
+      Generated from `Sources/Design/GraphFile/RealSystems` by \
+      `HEADWAY_ACCEPT=1 Scripts/test --filter SystemGuideTests`.
+      """,
     ]
     let guides = GraphReader.wordGuides.filter { $0.kind != .key }
     for kind in [WordGuide.Kind.product, .engine] {

@@ -4,7 +4,7 @@ import LabEngine
 import Remedies
 import Results
 
-/// On logs that never fail: what remedies change is above them, and a debug build is slow.
+/// On logs that never fail: what remedies change is above them.
 let idealLogs = RunOptions(logs: .ideal)
 
 func load(_ text: String) -> LoadedGraph { Lab.load(Array(text.utf8), file: "d.yaml") }

@@ -4,7 +4,7 @@ import Testing
 
 @testable import Lessons
 
-@Suite struct BeginAgainTests {
+@Suite struct StepRestartTests {
   /// Method: the learner has changed the design and gone on in it; the step begins again with the design that it had,
   /// at its start, and its dead ends lead back to there.
   @Test func `a step begins again with the design that it had`() throws {

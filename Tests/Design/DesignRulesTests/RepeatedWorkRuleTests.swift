@@ -5,7 +5,7 @@ import Testing
 /// What is done a second time, and by whom it is noticed: HW204 about third parties, HW404 about what takes back.
 ///
 /// Method: small designs that differ in the word that decides.
-@Suite struct SecondTimeTests {
+@Suite struct RepeatedWorkRuleTests {
   private func codes(_ nodes: String) throws -> [String] {
     let decoded = GraphReader.decode(
       "nodes:\n  web: {kind: client, do: [{call: o, retry: 3}]}\n\(nodes)", file: "a.yaml")

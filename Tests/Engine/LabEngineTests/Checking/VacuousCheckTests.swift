@@ -5,7 +5,7 @@ import Results
 import Testing
 
 /// Checks that prove nothing say so: faults that never strike, expectations that no run came to.
-@Suite struct VainCheckTests {
+@Suite struct VacuousCheckTests {
   private static func check(_ text: String, faults: Int = 0, logs: LogChoice = .ideal) throws -> GraphReport {
     Lab.check(try graph(text).loaded, CheckOptions(run: RunOptions(logs: logs), faults: faults))
   }

@@ -7,7 +7,7 @@ import Stepping
 import Testing
 
 /// What a person does to a run beside breaking it: healing, sending, deciding what comes next.
-@Suite struct ByHandTests {
+@Suite struct ManualActionTests {
   private static let text = """
     name: shop
     nodes:

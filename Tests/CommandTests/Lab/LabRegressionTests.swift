@@ -2,7 +2,7 @@ import Foundation
 import Testing
 
 /// Acting in the lab as the real program: what takes its time leaves the screen alive, and what is found is kept.
-@Suite(.serialized) struct ActingTests {
+@Suite(.serialized) struct LabRegressionTests {
   /// Method: a check beside the screen; its first finding opens as a branch at the violation, is shrunk and saved; the
   /// next check on the command line replays the file and fails by it.
   @Test func aFindingBecomesARegression() throws {

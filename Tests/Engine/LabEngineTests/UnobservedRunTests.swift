@@ -14,7 +14,7 @@ import Testing
 @testable import LabEngine
 
 /// A run that nobody looks into is the run that somebody steps through: random designs, loads and faults, both ways.
-@Suite struct HurriedRunTests {
+@Suite struct UnobservedRunTests {
   private func deployment(_ text: String, logs: Deployment.LogChoice = .ideal) throws -> Deployment {
     Deployment(try #require(Lab.load(Array(text.utf8), file: "a.yaml").graph), logs: logs)
   }

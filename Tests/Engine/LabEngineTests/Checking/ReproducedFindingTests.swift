@@ -6,7 +6,7 @@ import Testing
 
 /// Method: valid designs drawn by seed (`RandomGraph`) are searched with single faults. Whatever is found is looked for
 /// in a run with the faults as they are printed, read again as from the command line.
-@Suite struct FoundAgainTests {
+@Suite struct ReproducedFindingTests {
   private static let batch = 8
 
   @Test(arguments: Sweep.sample(0..<4))

@@ -24,8 +24,8 @@ let layers: [[Module]] = [
     hot("Logs/LogContract", "MachineContract Primitives"),
     cold("Design/GraphFile", "CLibYAML Primitives ProgressGraph"),
     cold("Design/CouplingAnalysis", "Primitives ProgressGraph"),
-    cold("Terminal/Curses", "CNcurses Screen"),
-    cold("Terminal/GraphDrawing", "Primitives ProgressGraph Screen"),
+    warm("Terminal/Curses", "CNcurses Screen"),
+    warm("Terminal/GraphDrawing", "Primitives ProgressGraph Screen"),
   ],
   [
     hot("Kernel/Simulation", "ClusterModel MachineContract Primitives ProgressGraph"),
@@ -44,7 +44,12 @@ let layers: [[Module]] = [
     cold("Design/DesignRules", "CouplingAnalysis Primitives ProgressGraph"),
   ],
   [
-    hot("Logs/LogViews", "\(protocols) ClusterModel LogContract MachineContract Primitives Quorums")
+    hot(
+      "Logs/LogViews",
+      """
+      BookKeeperLog ClusterModel KafkaLog LogContract MachineContract MultiPaxosLog ObjectLog Primitives Quorums
+      SequencedLog VirtualLog
+      """)
   ],
   [
     cold(
@@ -81,7 +86,7 @@ let layers: [[Module]] = [
       """)
   ],
   [
-    hot(
+    cold(
       "Engine/Checking",
       """
       ClusterModel CouplingAnalysis DesignDiff DesignRules Exploration GraphFile GraphNodes Infrastructure LabEngine
@@ -119,7 +124,7 @@ let layers: [[Module]] = [
       """),
   ],
   [
-    cold(
+    warm(
       "Terminal/LabUI",
       """
       Checking CouplingAnalysis GraphDrawing LabEngine Lessons LogPictures Primitives ProgressGraph Remedies Reporting
@@ -142,7 +147,7 @@ let layers: [[Module]] = [
 /// A test may also import whatever the modules that it lists import.
 let tests: [Module] = [
   cold("LabTesting", "ClusterModel Screen"),
-  cold("Logs/LogTesting", "ClusterModel LabTesting LogBench LogContract LogViews MachineContract Primitives"),
+  cold("Logs/LogTesting", "LabTesting LogBench"),
   test("Kernel/PrimitivesTests", "Primitives"),
   test("Kernel/ClusterModelTests", "LabTesting"),
   test("Kernel/SimulationTests", "LabTesting Reporting"),
@@ -199,7 +204,7 @@ let package = Package(
 // MARK: - Modules
 
 struct Module {
-  enum Kind { case hot, cold, executable, test, clang, system }
+  enum Kind { case hot, warm, cold, executable, test, clang, system }
 
   let kind: Kind
   /// Below `Sources` or `Tests`. Its last component is the name.
@@ -215,7 +220,10 @@ struct Module {
 /// Runs and searches spend their time here, so every release build optimizes it.
 func hot(_ folder: String, _ imports: String = "") -> Module { Module(kind: .hot, folder: folder, imports: imports) }
 
-/// Reads, analyzes or prints. Only the full build optimizes it, which takes four times as long.
+/// Draws each frame of the lab, so every release build optimizes it, for size.
+func warm(_ folder: String, _ imports: String = "") -> Module { Module(kind: .warm, folder: folder, imports: imports) }
+
+/// Reads, analyzes, prints, or directs runs that hot modules execute. Only the full build optimizes it.
 func cold(_ folder: String, _ imports: String = "") -> Module { Module(kind: .cold, folder: folder, imports: imports) }
 
 func executable(_ folder: String, _ imports: String) -> Module {
@@ -259,7 +267,7 @@ extension Module {
   func target(at path: String, dependencies: [Target.Dependency]) -> Target {
     let exclude = data.map { [$0] } ?? (name.hasSuffix("Log") && name != "IdealLog" ? ["README.md"] : [])
     return switch kind {
-    case .hot, .cold:
+    case .hot, .warm, .cold:
       .target(name: name, dependencies: dependencies, path: path, exclude: exclude, swiftSettings: swiftSettings)
     case .executable:
       .executableTarget(
@@ -285,10 +293,15 @@ extension Module {
   private var releaseFlags: [String] {
     // Profiles and backtraces keep the names of functions. Debug information would triple the program.
     var flags = ["-enforce-exclusivity=unchecked", "-Xfrontend", "-gnone"]
-    // Cross-module optimization specializes the generic kernel for its machines, which makes it tens of times faster.
-    // Without lowering by type layout, copies of its enums are compiled for their type instead of interpreted.
-    if kind == .hot { flags += ["-cross-module-optimization", "-Xfrontend", "-disable-type-layout"] }
-    if kind != .hot { flags += [Self.isFullBuild ? "-Osize" : "-Onone", "-no-emit-module-separately-wmo"] }
+    // `Checking` specializes the exhaustive search for graphs.
+    if kind == .hot || Self.isFullBuild && name == "Checking" {
+      // Cross-module optimization specializes the generic kernel for its machines, which makes it tens of times faster.
+      // Without lowering by type layout, copies of its enums are compiled for their type instead of interpreted.
+      flags += ["-cross-module-optimization", "-Xfrontend", "-disable-type-layout"]
+      if !Self.isFullBuild { flags += ["-Osize"] }
+    } else {
+      flags += [kind == .warm || Self.isFullBuild ? "-Osize" : "-Onone", "-no-emit-module-separately-wmo"]
+    }
     // The compiler's checks of its own output take a tenth of the time. The full build keeps them.
     if !Self.isFullBuild {
       flags += ["-enable-testing", "-Xfrontend", "-sil-verify-none", "-Xfrontend", "-disable-llvm-verify"]

@@ -56,7 +56,7 @@ extension TidyRule {
 
   @Sendable private static func undocumentedStart(in file: ProjectFile) throws -> [Int] {
     let declaration = try Regex(
-      #"^(@\w+(\([^)]*\))?\s+)*((public|internal|private|fileprivate|final|indirect)\s+)*"#
+      #"^(@\w+(\([^)]*\))?\s+)*((public|package|internal|private|fileprivate|final|indirect)\s+)*"#
         + #"(struct|enum|class|protocol|func|actor|typealias)\s"#)
     guard let first = file.code.indices.first(where: { file.code[$0].prefixMatch(of: declaration) != nil })
     else { return [] }

@@ -9,7 +9,14 @@ struct FileBundle {
 
   var files: [(name: String, bytes: [UInt8])] = []
 
-  var bytes: [UInt8] { files.flatMap { Self.mark + Array("\($0.bytes.count) \($0.name)\n".utf8) + $0.bytes + [0x0A] } }
+  var bytes: [UInt8] {
+    files.reduce(into: []) { bytes, file in
+      bytes += Self.mark
+      bytes += "\(file.bytes.count) \(file.name)\n".utf8
+      bytes += file.bytes
+      bytes.append(0x0A)
+    }
+  }
 
   /// A path seen from a file of the bundle, as a path from its folder; nil for one that leads out of it.
   static func path(_ path: String, from file: String = "") -> String? {

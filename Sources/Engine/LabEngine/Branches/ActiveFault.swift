@@ -51,6 +51,9 @@ extension Execution {
       }
   }
 
+  /// Nil for a healthy machine, whatever its clock says.
+  package func condition(of machine: MachineID) -> ActiveFault.Condition? { condition(of: machine, []) }
+
   private func condition(of machine: MachineID, _ ends: [Operation]) -> ActiveFault.Condition? {
     // Field by field: a name for the slot would copy it.
     if simulator.cluster[machine].status == .crashed { return .crashed }

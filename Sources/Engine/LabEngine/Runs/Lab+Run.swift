@@ -93,7 +93,7 @@ extension Lab {
     _ deployment: Deployment, _ plan: RunPlan, _ options: RunOptions, recording: Bool,
     pace: () -> Pace = { .goOn }
   ) -> FinishedRun {
-    var execution = Execution(
+    @Boxed var execution = Execution(
       deployment, load: plan.load, faults: plan.faults, choices: plan.choices, seed: options.seed)
     var trace = TraceRecorder(deployment)
     if !recording { execution.finishForgetting(pace: pace) }

@@ -243,11 +243,13 @@ extension MomentReader {
   // MARK: Machines
 
   func health(of machine: MachineID, in track: LabTrack) -> PlaceStatus.Health {
-    // Field by field: a name for the slot would copy it.
-    if track.execution.simulator.cluster[machine].status == .crashed { return .crashed }
-    if track.execution.simulator.cluster[machine].isPaused { return .paused }
-    if track.execution.simulator.cluster[machine].isRefusing { return .down }
-    return track.execution.simulator.slowness(of: machine) > .zero ? .slow : .up
+    switch track.execution.condition(of: machine) {
+    case .crashed: .crashed
+    case .paused: .paused
+    case .down: .down
+    case .slow: .slow
+    case .skewed, .cutOff, nil: .up
+    }
   }
 
   private func state(of machine: MachineID, in track: LabTrack) -> String {

@@ -50,17 +50,7 @@ extension LabHistory {
   public func notableStep(after isAfter: Bool, _ step: Int) -> Int? {
     let forks = listed.compactMap { branches[$0].origin }.filter { $0.branch == current }.map(\.step)
     let own = branches[current].origin.map { [$0.step] } ?? []
-    let steps = events.filter(\.kind.isNotable).map(\.step) + forks + own
+    let steps = forks + own + [events.notableStep(after: isAfter, step)].compactMap { $0 }
     return isAfter ? steps.filter { $0 > step }.min() : steps.filter { $0 < step }.max()
-  }
-}
-
-extension TraceEvent.Kind {
-  /// True for what a person wants to stop at; the rest is traffic.
-  public var isNotable: Bool {
-    switch self {
-    case .fault, .recovery, .effect, .anomaly, .failure: true
-    case .message, .timer, .log, .note: false
-    }
   }
 }

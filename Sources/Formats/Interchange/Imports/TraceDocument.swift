@@ -69,12 +69,15 @@ struct TraceDocument {
   private func otlp(_ resource: JSONValue) -> [TraceSpan] {
     let service = attributes(resource["resource"]?["attributes"]).first { $0.key == "service.name" }?.value
     let scopes = (resource["scopeSpans"] ?? resource["instrumentationLibrarySpans"])?.elements ?? []
-    return scopes.flatMap { $0["spans"]?.elements ?? [] }.map { span in
-      TraceSpan(
-        service: service ?? "", name: span["name"]?.text ?? "", kind: TraceSpan.Kind(span["kind"]?.text),
+    let spans: [JSONValue] = scopes.flatMap { $0["spans"]?.elements ?? [] }
+    return spans.map { span in
+      // Apart, because in one expression they take the type checker seconds.
+      let name: String = span["name"]?.text ?? ""
+      let links: [String] = (span["links"]?.elements ?? []).map { "\(id($0["traceId"])) \(id($0["spanId"]))" }
+      return TraceSpan(
+        service: service ?? "", name: name, kind: TraceSpan.Kind(span["kind"]?.text),
         id: id(span["spanId"]), parent: id(span["parentSpanId"]), trace: id(span["traceId"]),
-        attributes: attributes(span["attributes"]),
-        links: (span["links"]?.elements ?? []).map { "\(id($0["traceId"])) \(id($0["spanId"]))" },
+        attributes: attributes(span["attributes"]), links: links,
         start: number(span["startTimeUnixNano"]), end: number(span["endTimeUnixNano"]),
         line: offset + span.place.line, file: file)
     }

@@ -1,5 +1,6 @@
 import Checking
 import LabEngine
+import Primitives
 import ProgressGraph
 import Reporting
 import Results
@@ -9,7 +10,7 @@ import Stepping
 /// What a split screen adds: the graph of the other design, and below both how their runs differ.
 struct SplitView {
   let state: AppState
-  let split: Split
+  @Boxed private(set) var split: Split
   let layout: LabLayout
 
   private var obstacle: String? {

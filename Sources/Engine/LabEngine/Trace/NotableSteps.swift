@@ -1,0 +1,23 @@
+public import Results
+
+/// The lab asks for these in every frame, of a trace that may have 100,000 events.
+extension [TraceEvent] {
+  /// The nearest step after, or before, this one that has a notable event.
+  package func notableStep(after isAfter: Bool, _ step: Int) -> Int? {
+    let position =
+      isAfter
+      ? indices.first { self[$0].step > step && self[$0].kind.isNotable }
+      : indices.last { self[$0].step < step && self[$0].kind.isNotable }
+    return position.map { self[$0].step }
+  }
+}
+
+extension TraceEvent.Kind {
+  /// True for what a person wants to stop at; the rest is traffic.
+  public var isNotable: Bool {
+    switch self {
+    case .fault, .recovery, .effect, .anomaly, .failure: true
+    case .message, .timer, .log, .note: false
+    }
+  }
+}

@@ -23,10 +23,12 @@ struct Program {
     let output = try scratch.handle("stdout")
     let messages = try scratch.handle("stderr")
     let typed = try scratch.write("stdin", input)
+    let ended = DispatchSemaphore(value: 0)
     let process = try start(
       arguments, in: folder, environment: environment, input: FileHandle(forReadingAtPath: typed),
-      output: output, messages: messages)
-    process.waitUntilExit()
+      output: output, messages: messages, onExit: { _ in ended.signal() })
+    // `waitUntilExit` polls, which adds 50 ms to each of thousands of runs.
+    ended.wait()
     return Program(
       output: try scratch.text("stdout"), messages: try scratch.text("stderr"), status: status(of: process))
   }
@@ -34,7 +36,7 @@ struct Program {
   /// Starts it with these streams and does not wait.
   static func start(
     _ arguments: [String], program: URL = executable, in folder: URL? = nil, environment: [String: String] = [:],
-    input: FileHandle? = nil, output: Any, messages: Any
+    input: FileHandle? = nil, output: Any, messages: Any, onExit: (@Sendable (Process) -> Void)? = nil
   ) throws -> Process {
     let process = Process()
     process.executableURL = program
@@ -45,6 +47,7 @@ struct Program {
     process.standardInput = input ?? FileHandle.nullDevice
     process.standardOutput = output
     process.standardError = messages
+    process.terminationHandler = onExit
     try process.run()
     return process
   }

@@ -26,12 +26,12 @@ import Testing
     if hasStaticLibrary { try bench.write("swift_static/library", "") }
     _ = try bench.run("Scripts/headway", with: ["HEADWAY_STATIC": "1"])
     try bench.write("Sources/headway/main.swift", "print(2)")
-    _ = try bench.run("Scripts/test", with: ["HEADWAY_BUILD": "full"])
+    _ = try bench.run("Scripts/test", ["--quiet"], with: ["HEADWAY_BUILD": "full"])
     _ = try bench.run("Scripts/headway")
     let build = "build --package-path \(bench.root.path) --scratch-path \(bench.root.path)/.build -c release"
     let calls = [
       "\(build) --product headway", "\(build) --build-tests --explicit-target-dependency-import-check error",
-      "test -c release --skip-build --disable-xctest --parallel",
+      "test -c release --skip-build --ignore-lock --disable-xctest --parallel --quiet",
     ]
     #expect(bench.log == calls.map { (hasStaticLibrary ? "static " : "") + $0 })
   }

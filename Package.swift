@@ -292,22 +292,26 @@ extension Module {
 
   private var releaseFlags: [String] {
     // Profiles and backtraces keep the names of functions. Debug information would triple the program.
-    var flags = ["-enforce-exclusivity=unchecked", "-Xfrontend", "-gnone"]
+    let common = ["-enforce-exclusivity=unchecked", "-no-emit-module-separately-wmo"] + frontend("-gnone")
+    // The compiler's checks of its own output take a tenth of the time. The full build keeps them.
+    let quick = ["-enable-testing"] + frontend("-sil-verify-none", "-disable-llvm-verify")
+    return common + optimization + (Self.isFullBuild ? [] : quick)
+  }
+
+  /// The level goes to the frontend, where it overrides the one that `Scripts/build.bash` sets for dependencies.
+  private var optimization: [String] {
     // `Checking` specializes the exhaustive search for graphs.
     if kind == .hot || Self.isFullBuild && name == "Checking" {
       // Cross-module optimization specializes the generic kernel for its machines, which makes it tens of times faster.
       // Without lowering by type layout, copies of its enums are compiled for their type instead of interpreted.
-      flags += ["-cross-module-optimization", "-Xfrontend", "-disable-type-layout"]
-      if !Self.isFullBuild { flags += ["-Osize"] }
-    } else {
-      flags += [kind == .warm || Self.isFullBuild ? "-Osize" : "-Onone", "-no-emit-module-separately-wmo"]
+      return ["-cross-module-optimization"] + frontend("-O", "-disable-type-layout")
     }
-    // The compiler's checks of its own output take a tenth of the time. The full build keeps them.
-    if !Self.isFullBuild {
-      flags += ["-enable-testing", "-Xfrontend", "-sil-verify-none", "-Xfrontend", "-disable-llvm-verify"]
-    }
-    return flags
+    if kind == .warm || Self.isFullBuild { return frontend("-Osize") }
+    // With one object file, the support code that several files need is generated once.
+    return frontend("-Onone", "-enable-single-module-llvm-emission")
   }
+
+  private func frontend(_ flags: String...) -> [String] { flags.flatMap { ["-Xfrontend", $0] } }
 
   /// With the Swift library inside, the program starts in half the time and runs without a toolchain. Not every
   /// toolchain has a static library, so the scripts say when it does.

@@ -2,7 +2,7 @@ import Foundation
 import LabTesting
 import Testing
 
-/// Designs of a company's size get a complete verdict.
+/// Designs of a company's size get a complete verdict. The two largest take minutes, and run with complete sweeps only.
 @Suite(.serialized)
 struct LargeDesignTests {
   private func search(_ design: String) throws -> (found: [String], represented: Int) {
@@ -20,11 +20,11 @@ struct LargeDesignTests {
     #expect(search.represented == 0 && search.found.contains("DUP row2"))
   }
 
-  @Test func threeTeamsOfFifty() throws {
+  @Test(.enabled(if: Sweep.isComplete)) func threeTeamsOfFifty() throws {
     #expect(try search(LargeDesign.teams(3, of: 50)).represented == 0)
   }
 
-  @Test func aBusOfThreeHundredWithOneCarelessReader() throws {
+  @Test(.enabled(if: Sweep.isComplete)) func aBusOfThreeHundredWithOneCarelessReader() throws {
     let search = try search(LargeDesign.bus(publishers: 150, readers: 150, careless: [97]))
     #expect(search.found == ["DUP mail97"])
     #expect(search.represented > 300_000)

@@ -27,6 +27,8 @@ is_current() {
     # In a copy the times of files tell only in which order they were copied.
     [ "$sum" = "$(sum_of_inputs)" ]
   else
+    # A plain `swift build` has linked it since, and against the toolchain's libraries.
+    [ ! "$program" -nt "$stamp.linked" ] || return 1
     # A deleted file changes its folder, and find sees folders too.
     [ -z "$(find "${inputs[@]/#/$root/}" -newer "$stamp" -print -quit)" ]
   fi
@@ -98,6 +100,7 @@ build() {
     fail "cannot write in $build_folder: look at its permissions, the free space, and ulimit -f"
   if swift_build "$@" || recover_from_move "$@"; then
     mv "$stamp.$$" "$stamp"
+    touch "$stamp.linked"
     return
   fi
   rm -f "$stamp.$$"

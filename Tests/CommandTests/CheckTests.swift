@@ -193,6 +193,16 @@ import Testing
     #expect(try !folder.names().contains("run.json"), "half a run cannot be replayed")
   }
 
+  /// Method: a file so large that reading and laying it out take seconds, and report no progress.
+  @Test func aSignalEndsTheWorkBeforeTheFirstRun() throws {
+    let nodes = (0..<60_000).map { "  n\($0): {do: [{write: x\($0)}]}\n" }.joined()
+    let folder = try folder("large.yaml", "nodes:\n" + nodes)
+    let terminal = try PseudoTerminal(["check", "large.yaml"], in: folder.url)
+    try terminal.wait(until: "began to read", looking: 5) { terminal.processorMilliseconds >= 100 }
+    terminal.send(SIGINT)
+    #expect(try terminal.waitForExit() == 130)
+  }
+
   /// Method: reading reports no progress, and this input never ends. The signal comes when the program waits for it.
   @Test func aSignalEndsWorkThatReportsNoProgress() throws {
     let terminal = try PseudoTerminal(["import", "-", "--from", "mermaid"])

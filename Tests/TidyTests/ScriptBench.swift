@@ -59,7 +59,7 @@ final class ScriptBench {
           printf '%s\\n' '[1/4] Write sources' '[2/4] Compiling Low a.swift' '[3/4] Compiling High b.swift'
           [ "${FAKE_BUILD:-}" != fails ] || { echo "main.swift:1: error: broken"; exit 1; }
           [ ! -e "$FAKE_ROOT/.build/x/ModuleCache" ] || { echo "was compiled with module cache path /old"; exit 1; }
-          sleep "${FAKE_BUILD_SECONDS:-0}"
+          [ ! -p "$FAKE_ROOT/proceed" ] || read -r <"$FAKE_ROOT/proceed"
           while [ "$1" != --scratch-path ]; do shift; done
           mkdir -p "$2/release"
           program="$2/release/headway"

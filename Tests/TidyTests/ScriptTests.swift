@@ -5,9 +5,26 @@ import Testing
 @Suite struct ScriptTests {
   @Test func `two calls at once build once`() throws {
     let bench = try ScriptBench()
-    try bench.write("twice", #"for _ in 1 2; do bash Scripts/headway & done; wait"#)
-    #expect(try bench.run("twice", with: ["FAKE_BUILD_SECONDS": "1"]).output.ranges(of: "in /").count == 2)
+    // The build proceeds only when both calls have found the program out of date.
+    try bench.write(
+      "twice",
+      """
+      mkfifo proceed messages; exec 3<>proceed 4<>messages
+      for _ in 1 2; do bash Scripts/headway 2>&4 & done
+      for _ in 1 2; do until read -r line <&4 && [[ $line = *building* ]]; do :; done; done
+      printf '\\n\\n' >&3; wait
+      """)
+    #expect(try bench.run("twice").output.ranges(of: "in /").count == 2)
     #expect(bench.log.count == 1)
+  }
+
+  @Test func `a program that something else has linked is built again`() throws {
+    let bench = try ScriptBench()
+    _ = try bench.run("Scripts/headway")
+    let program = bench.root.appendingPathComponent(".build/release/headway").path
+    try FileManager.default.setAttributes([.modificationDate: Date() + 60], ofItemAtPath: program)
+    for _ in 1...2 { _ = try bench.run("Scripts/headway") }
+    #expect(bench.log.count == 2)
   }
 
   @Test func `the program gets the arguments and the folder, and stdout is its own`() throws {

@@ -31,12 +31,12 @@ let layers: [[Module]] = [
     hot("Kernel/Simulation", "ClusterModel MachineContract Primitives ProgressGraph"),
     hot("Kernel/Exploration", "ClusterModel MachineContract Primitives"),
     hot("Logs/RaftLog", "LogContract MachineContract Primitives Quorums"),
-    hot("Logs/MultiPaxosLog", "LogContract MachineContract Primitives Quorums"),
+    cold("Logs/MultiPaxosLog", "LogContract MachineContract Primitives Quorums"),
     hot("Logs/KafkaLog", "LogContract MachineContract Primitives Quorums"),
-    hot("Logs/BookKeeperLog", "LogContract MachineContract Primitives Quorums"),
+    cold("Logs/BookKeeperLog", "LogContract MachineContract Primitives Quorums"),
     hot("Logs/VirtualLog", "LogContract MachineContract Primitives Quorums"),
-    hot("Logs/SequencedLog", "LogContract MachineContract Primitives Quorums"),
-    hot("Logs/ObjectLog", "LogContract MachineContract Primitives"),
+    cold("Logs/SequencedLog", "LogContract MachineContract Primitives Quorums"),
+    cold("Logs/ObjectLog", "LogContract MachineContract Primitives"),
     hot("Logs/IdealLog", "LogContract MachineContract Primitives"),
     hot("Engine/GraphNodes", "LogContract MachineContract Primitives ProgressGraph"),
     hot("Engine/Properties", "MachineContract Primitives ProgressGraph"),
@@ -264,6 +264,11 @@ extension Module {
   /// `HEADWAY_BUILD=full` is for packages and benchmarks. The default is the quick build, which the tests share.
   private static var isFullBuild: Bool { Context.environment["HEADWAY_BUILD"] == "full" }
 
+  /// Cold for most designs, but hot in exhaustive searches and for designs that choose these logs.
+  private static var hotInFullBuild: [String] {
+    ["Checking", "BookKeeperLog", "MultiPaxosLog", "ObjectLog", "SequencedLog"]
+  }
+
   func target(at path: String, dependencies: [Target.Dependency]) -> Target {
     let exclude = data.map { [$0] } ?? (name.hasSuffix("Log") && name != "IdealLog" ? ["README.md"] : [])
     return switch kind {
@@ -300,8 +305,7 @@ extension Module {
 
   /// The level goes to the frontend, where it overrides the one that `Scripts/build.bash` sets for dependencies.
   private var optimization: [String] {
-    // `Checking` specializes the exhaustive search for graphs.
-    if kind == .hot || Self.isFullBuild && name == "Checking" {
+    if kind == .hot || Self.isFullBuild && Self.hotInFullBuild.contains(name) {
       // Cross-module optimization specializes the generic kernel for its machines, which makes it tens of times faster.
       // Without lowering by type layout, copies of its enums are compiled for their type instead of interpreted.
       return ["-cross-module-optimization"] + frontend("-O", "-disable-type-layout")

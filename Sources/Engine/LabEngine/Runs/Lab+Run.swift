@@ -93,7 +93,7 @@ extension Lab {
     _ deployment: Deployment, _ plan: RunPlan, _ options: RunOptions, recording: Bool,
     pace: () -> Pace = { .goOn }
   ) -> FinishedRun {
-    @Boxed var execution = Execution(
+    var execution = Execution(
       deployment, load: plan.load, faults: plan.faults, choices: plan.choices, seed: options.seed)
     var trace = TraceRecorder(deployment)
     if !recording { execution.finishForgetting(pace: pace) }
@@ -111,7 +111,7 @@ extension Lab {
 package struct FinishedRun {
   let plan: RunPlan
   let deployment: Deployment
-  package let execution: Execution
+  @Boxed package private(set) var execution: Execution
   /// Nil for a run that was stopped: it would be wrong, and a judge of a long run takes its time.
   package let judgement: Judgement?
   package let trace: [TraceEvent]

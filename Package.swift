@@ -109,7 +109,7 @@ let layers: [[Module]] = [
       "Formats/Reporting",
       """
       Checking CouplingAnalysis DesignDiff DesignRules GraphDrawing GraphNodes LabEngine LogBench LogPictures
-      MachineContract Primitives ProgressGraph Remedies Results Stepping
+      MachineContract Primitives ProgressGraph Properties Remedies Results Stepping
       """)
   ],
   [

@@ -39,7 +39,7 @@ struct Forecast {
     AnomalyCode.allCases.filter { code in
       switch code {
       case .diverge: graph.stepIDs.contains { canDecideTwice($0) }
-      case .dup: graph.stepIDs.contains { graph.effectName(of: $0) != nil && canRepeat($0) }
+      case .dup: graph.stepIDs.contains { graph.effectName(of: $0) != nil && canRepeat($0) } || sharesAnEffect
       case .lost: canLose
       case .ooo: graph.usualLoad != .single || hasEventLoop || isStartedTwice
       case .orphan: canOrphan
@@ -78,6 +78,20 @@ struct Forecast {
     case .transactional: return graph[id].verb.isOutside || isAskedAnew[handler.index] || isLeftBehind(id)
     case .none, .durable: return true
     }
+  }
+
+  /// Two handlers do one effect under different keys, so that neither receiver recognises the other's.
+  private var sharesAnEffect: Bool {
+    var first: [NameID: Step] = [:]
+    var (handlersDiffer, keysDiffer) = (Set<NameID>(), Set<NameID>())
+    for step in graph.steps where triggers.isReached[step.handler.index] {
+      guard let name = step.verb.ownEffect else { continue }
+      let known = first[name] ?? step
+      first[name] = known
+      if known.handler != step.handler { handlersDiffer.insert(name) }
+      if known.verb.identity != step.verb.identity { keysDiffer.insert(name) }
+    }
+    return !handlersDiffer.isDisjoint(with: keysDiffer)
   }
 
   /// In a strand that a join does not wait for: it can come after the transaction that it began in.
@@ -226,6 +240,8 @@ struct Forecast {
     if wiring.calls.contains(where: \.isStored) || graph.handlers.contains(where: \.isFiredByTimer) { return true }
     if graph.channels.contains(where: { $0.kind == .table }) { return true }
     if graph.steps.contains(where: \.verb.waitsWithoutTimeout) { return true }
+    let retries = ErrorKind.allCases.flatMap { kind in graph.stepIDs.map { graph.retry(of: $0, after: kind) } }
+    if retries.contains(.forever) { return true }
     return consumptions.contains { consumption in
       let channel = consumption.channel
       guard consumption.node.acknowledgement != .before else { return false }
@@ -298,7 +314,8 @@ extension Verb {
   }
 
   fileprivate var waitsWithoutTimeout: Bool {
-    if case .call(let call) = self { call.timeout == .forever } else { false }
+    if case .wait(let wait) = self { return wait.limit == nil }
+    return if case .call(let call) = self { call.timeout == .forever } else { false }
   }
 
   fileprivate var boundsAge: Bool {

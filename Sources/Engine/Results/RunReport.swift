@@ -12,6 +12,7 @@ public struct AnomalyReport: Equatable, Codable, Sendable {
   public var count: Int
   /// The step of the run at which it can first be seen.
   public var step: Int
+  public var account: AnomalyAccount?
 
   public init(code: AnomalyCode, subject: String, key: String, count: Int, step: Int) {
     self.code = code
@@ -158,6 +159,10 @@ public struct ViolationReport: Equatable, Codable, Sendable {
   /// True for LOST where a caller was told FAIL, truthfully, of work that must complete
   /// (docs/semantics.md#when-an-anomaly-fails-a-check).
   public var isCleanFailure: Bool
+  /// Of the anomaly in this run. Optional, because stored parts of a check need not have it.
+  public var account: AnomalyAccount?
+  /// Those of `expectations` that this run breaks, where other runs of the same finding break more; else nil.
+  public var brokenHere: [String]?
   /// Nil until `Lab.advise` has looked for some.
   public var advice: Advice?
   /// True when the file declares the code (an `outcome` or a `tolerate`): shown, but no failure.

@@ -55,10 +55,10 @@ import Testing
     }
     while run.simulator.steps < 1_000, run.advance() != nil {
       for event in run.simulator.events {
-        if case .observed(_, .work(let observation)) = event {
-          cohorts.observe(observation, step: run.simulator.steps, at: run.simulator.now)
+        if case .observed(let machine, .work(let observation)) = event {
+          cohorts.observe(observation, on: machine, step: run.simulator.steps, at: run.simulator.now)
         } else if case .crashed(let machine, _, _) = event, let node = run.deployment.node(at: machine) {
-          cohorts.noteLostMemory(of: node, step: run.simulator.steps)
+          cohorts.noteLostMemory(of: node, on: machine, step: run.simulator.steps)
         }
       }
     }

@@ -128,7 +128,7 @@ struct Story {
 
   mutating func tell(_ observations: WorkObservation...) {
     for observation in observations {
-      judge.observe(observation, step: steps, at: now)
+      judge.observe(observation, on: nil, step: steps, at: now)
       steps += 1
     }
   }

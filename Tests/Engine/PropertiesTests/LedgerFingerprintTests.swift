@@ -20,7 +20,7 @@ import Testing
         "unit", "arrivedAt", "acceptedAt", "finishedAt", "abortedAt", "suspendedAt", "failedAt", "hasAnswered", "begun",
         "effects",
         "recognised", "outdated", "stale", "calls", "undone", "parentCall",
-        "decisions", "branchEffects",
+        "decisions", "branchEffects", "waits",
         "lastSeenAt", "reads", "arrivals", "ended", "current", "retries", "depth", "interruptedAt",
       ])
     #expect(
@@ -28,7 +28,7 @@ import Testing
         of: EffectRecord(
           identity: EffectKey(name: NameID(1), key: 1, root: 1, ordinal: 0), step: StepID(1), isCompensation: false))
         == [
-          "identity", "step", "isCompensation", "count", "lastAt", "repeatedBy", "isForgotten", "works",
+          "identity", "step", "isCompensation", "count", "lastAt", "repeatedBy", "isForgotten", "works", "firstStrand",
           "repeatedAt", "firstAt",
         ])
     #expect(
@@ -46,7 +46,8 @@ import Testing
         "channel", "message", "root", "path", "consumers", "expiredAt",
         "seenAt", "origin",
       ])
-    #expect(Self.fields(of: RootRecord(root: 1)) == ["root", "node", "startedAt", "timer", "work", "effects"])
+    #expect(
+      Self.fields(of: RootRecord(root: 1)) == ["root", "node", "startedAt", "timer", "work", "isLost", "effects"])
     #expect(
       Self.fields(of: WorkLedger(catalogue: EffectCatalogue(graph: CallDesign().builder.graph, same: []))) == [
         "works", "effects", "applications", "calls", "stored", "roots", "signals", "requests", "requested", "lookUps",
@@ -79,8 +80,8 @@ import Testing
       .finished(design.shopUnit()),
     ]
     for (step, observation) in observations.enumerated() {
-      near.observe(observation, step: step, at: .start)
-      far.observe(observation, step: 1_000 * step + 7, at: .start)
+      near.observe(observation, on: nil, step: step, at: .start)
+      far.observe(observation, on: nil, step: 1_000 * step + 7, at: .start)
     }
     #expect(near.fingerprint == far.fingerprint)
   }

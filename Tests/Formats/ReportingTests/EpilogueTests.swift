@@ -1,5 +1,6 @@
 import LabEngine
 import ProgressGraph
+import Properties
 import Results
 import Testing
 
@@ -56,7 +57,7 @@ import Testing
       run.faults = ["{down: pay, at: 0s, for: 1s}", "{crash: shop, at: 2s}"]
       run.anomalies = ["order-1", "order-2", "order-3", "order-4"].map { anomaly(.lost, "email", $0) }
     }
-    #expect(text.contains("`email` never happened for order-1, order-2 and 2 more, although"))
+    #expect(text.contains("`email` never happened for order-1, order-2 and 2 more, and nothing"))
     #expect(
       text.contains("The faults that led there: {down: pay, at: 0s, for: 1s} and {crash: shop, at: 2s}."))
   }
@@ -86,13 +87,14 @@ import Testing
   }
 
   @Test func callersThatWereToldAreCounted() {
-    #expect(paragraph { $0.failed = 1 }.contains("One caller was told that the request failed"))
-    #expect(paragraph { $0.failed = 3 }.contains("3 callers were told that the request failed"))
+    #expect(paragraph { $0.failed = 1 }.contains("One request failed or timed out"))
+    #expect(paragraph { $0.failed = 3 }.contains("3 requests failed or timed out"))
   }
 
   @Test func aTruthfulRefusalOfWorkThatMustCompleteIsNotToldAsALoss() {
-    let clause = AnomalyWording(code: .lost, isCleanFailure: true).clause(subject: "`web`", key: "web-1", count: 1)
-    #expect(clause == "`web` was told that it failed for web-1, and this workflow must complete")
+    let wording = AnomalyWording(code: .lost, account: AnomalyAccount(.requestTimedOut))
+    let clause = wording.clause(subject: "`web`", key: "web-1", count: 1)
+    #expect(clause == "`web` gave up for web-1 after a timeout, and no effect remains")
   }
 
   @Test(arguments: AnomalyCode.allCases)

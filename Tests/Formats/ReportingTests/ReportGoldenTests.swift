@@ -66,14 +66,13 @@ import Testing
       page.hasSuffix(
         """
 
-        One caller was told that the request failed, and rightly:
-        nothing of it remains (FAIL). `charge` happened twice for
-        order-1 (DUP, step 9). The caller of `shop` saw an error or
-        no answer for order-1, although its effects exist (ORPHAN,
-        step 6). One fault did it: {crash: pay, after: work} (pay at
-        step 4, 0.012s). The file declares exactly this outcome.
-        What would help: make repeats harmless (a `key` on step
-        `charge` of `pay`).
+        One request failed or timed out, and left no effect (FAIL).
+        `charge` happened twice for order-1 (DUP, step 9). The
+        caller of `shop` saw an error or no answer for order-1,
+        although its effects exist (ORPHAN, step 6). One fault did
+        it: {crash: pay, after: work} (pay at step 4, 0.012s). The
+        file declares exactly this outcome. What would help: make
+        repeats harmless (a `key` on step `charge` of `pay`).
 
         PASS  DUP ORPHAN, 57 steps, state 00abcdef01234567
 

@@ -26,17 +26,11 @@ extension Lab {
   }
 
   /// Gives each finding the shortest run of the search that does what the finding says could happen.
-  static func attachEvidence(to report: inout GraphReport) {
+  static func attachEvidence(to report: inout GraphReport, about graph: Graph) {
     guard let violations = report.search?.violations, !violations.isEmpty else { return }
+    let evidence = FindingEvidence(graph)
     for index in report.findings.indices {
-      let rule = report.findings[index].rule
-      let anomalies = RuleBook.guide(to: rule)?.anomalies ?? [AnomalyCode(rawValue: rule)].compactMap { $0 }
-      let names = [report.findings[index].subject] + report.findings[index].names
-      let shown = violations.indices.filter { position in
-        anomalies.contains(violations[position].code) && names.contains(violations[position].subject)
-      }
-      // The first of equally short ones, so that two reports are the same.
-      report.findings[index].shownBy = shown.min { violations[$0].steps < violations[$1].steps }
+      report.findings[index].shownBy = evidence.shortest(for: report.findings[index], among: violations)
     }
   }
 }

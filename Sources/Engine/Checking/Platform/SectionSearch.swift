@@ -131,6 +131,7 @@ struct SectionSearch: Sendable {
     else { return nil }
     var (violation, places) = (found, TracePlaces(loaded))
     (violation.steps, violation.key, violation.count) = (told.steps, anomaly.key, anomaly.count)
+    violation.account = anomaly.account
     violation.trace = places.located(run.trace)
     return violation
   }

@@ -111,7 +111,7 @@ extension Lab {
       report.checks += parts.first { $0.rest != nil }?.search?.parts ?? slices[0].parts
       SearchSummary(deployment: deployment, loaded: loaded, options: options)
         .write(slices, isWhole: isWhole, into: &report)
-      attachEvidence(to: &report)
+      attachEvidence(to: &report, about: deployment.graph)
     } else if !isWhole {
       report.search = SearchReport(faults: options.faults, runs: 0, states: 0, isComplete: false)
     }

@@ -26,7 +26,21 @@ struct SearchSummary {
         result.tally.observed[code].map { ObservedAnomaly(code: code, count: $0) }
       },
       coverage: result.tally.coverage, interleavings: result.interleavings,
-      found: found(result.tally.findings, joinedBy: result.reduction?.symmetry))
+      found: found(result.tally.findings, joinedBy: result.reduction?.symmetry) + evidence(result.tally.byReader))
+  }
+
+  /// Runs that are told only if a finding about their consumer needs them, and traced only then.
+  private func evidence(_ findings: [SearchTally.Finding]) -> [FoundViolation] {
+    let untraced = SearchSummary(deployment: deployment, loaded: loaded, options: options, isTraced: false)
+    return findings.compactMap { finding in
+      guard let reader = finding.reader, finding.path == nil else { return nil }
+      var report = untraced.violation(finding)
+      (report.isDeclared, report.isEvidence, report.expectations) = (true, true, [])
+      let place = finding.standing.place
+      return FoundViolation(
+        thing: "\(finding.thing.text) reader \(reader.index)", distance: 0, standing: finding.standing, first: place,
+        violation: report)
+    }.sorted { $0.thing < $1.thing }
   }
 
   /// Where representatives were tried, which of many readers shows a failure is an accident: one finding tells all.
@@ -64,10 +78,12 @@ struct SearchSummary {
     summary.seeds = options.seeds
     summary.interleavings = slices.compactMap(\.interleavings).first
     let names = Expectation.names(in: graph)
-    for found in Self.best(of: slices.flatMap(\.found)) {
+    let best = Self.best(of: slices.flatMap(\.found))
+    for found in best where found.violation.isEvidence != true {
       var violation = found.violation
       let undeclared = violation.expectations.filter { !names.contains($0) }
       violation.expectations = names.filter { violation.expectations.contains($0) } + undeclared
+      if violation.brokenHere?.count == violation.expectations.count { violation.brokenHere = nil }
       for expectation in violation.expectations {
         let index = report.position(ofExpectation: expectation)
         report.expectations[index].holds = false
@@ -77,6 +93,7 @@ struct SearchSummary {
       }
       summary.violations.append(violation)
     }
+    addEvidence(best.map(\.violation).filter { $0.isEvidence == true }, for: report.findings, to: &summary)
     summary.observed = AnomalyCode.allCases.sorted().compactMap { code in
       guard !summary.violations.contains(where: { $0.code == code && !$0.isCleanFailure }) else { return nil }
       let count = slices.flatMap(\.observed).filter { $0.code == code }.reduce(0) { $0 + $1.count }
@@ -86,6 +103,22 @@ struct SearchSummary {
     var coverage = slices[0].coverage
     for slice in slices.dropFirst() { coverage.merge(slice.coverage) }
     report.coverage = coverage.report(graph, FaultText(graph: graph))
+  }
+
+  /// Adds a run for each finding that the violations show only for another consumer of its channel.
+  private func addEvidence(_ runs: [ViolationReport], for findings: [FindingReport], to summary: inout SearchReport) {
+    guard !runs.isEmpty else { return }
+    let evidence = FindingEvidence(graph)
+    // A design that is searched in sections repeats its evidence later, within a budget.
+    let isRepeatedLater = SectionSearch(loaded, deployment, options) != nil
+    for finding in findings where evidence.shortest(for: finding, among: summary.violations) == nil {
+      guard var run = evidence.shortest(for: finding, among: runs).map({ runs[$0] }) else { continue }
+      if !isRepeatedLater, let plan = Lab.plan(of: run, in: loaded) {
+        let options = RunOptions(seed: run.seed ?? options.run.seed, logs: options.run.logs)
+        run.trace = located(Lab.execute(deployment, plan, options, recording: true).trace)
+      }
+      summary.violations.append(run)
+    }
   }
 
   /// Each thing once, in the order of the faults that show them.
@@ -112,9 +145,7 @@ struct SearchSummary {
       code: code, subject: subject, faults: finding.faults.map(\.text), steps: finding.steps,
       isDeclared: graph.declares(code))
     report.expectations = finding.expectations.map { $0.name(in: graph) }
-    let root = KeyValue(field: nil, root: finding.anomaly?.root ?? finding.failure?.root ?? 0).packed
-    report.key = graph.label(ofKey: finding.anomaly?.key ?? root)
-    report.count = finding.anomaly?.count ?? 1
+    describe(finding, in: &report)
     report.isCleanFailure = finding.anomaly == nil
     report.span = span(of: finding)
     if let path = finding.path {
@@ -128,8 +159,24 @@ struct SearchSummary {
     let plan = RunPlan(
       name: "search", load: graph.usualLoad, faults: finding.faults, choices: finding.choices, outcome: nil)
     let run = RunOptions(seed: finding.seed, logs: options.run.logs)
-    report.trace = located(Lab.execute(deployment, plan, run, recording: true).trace)
+    let repeated = Lab.execute(deployment, plan, run, recording: true)
+    report.trace = located(repeated.trace)
+    // The finding may be that of a run before it was shrunk, and has the expectations of all runs that show it.
+    let shown = repeated.judgement.flatMap { judgement in
+      SearchTally.findings(in: SearchTally.Run(judgement: judgement, steps: finding.steps, seed: finding.seed))
+        .first { $0.thing == finding.thing }
+    }
+    guard let shown else { return report }
+    describe(shown, in: &report)
+    report.brokenHere = shown.expectations.map { $0.name(in: graph) }
     return report
+  }
+
+  private func describe(_ finding: SearchTally.Finding, in report: inout ViolationReport) {
+    let root = KeyValue(field: nil, root: finding.anomaly?.root ?? finding.failure?.root ?? 0).packed
+    report.key = graph.label(ofKey: finding.anomaly?.key ?? root)
+    report.count = finding.anomaly?.count ?? 1
+    report.account = finding.anomaly?.account(in: graph) ?? finding.failure.map { AnomalyAccount($0.reason) }
   }
 
   private func located(_ trace: [TraceEvent]) -> [TraceEvent] {

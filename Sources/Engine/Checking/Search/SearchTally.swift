@@ -30,6 +30,9 @@ struct SearchTally: Sendable {
     /// The first faults in the order of the file that show it, whichever run is kept.
     fileprivate(set) var first: Place
     var expectations: [Expectation]
+
+    /// The consumer, where the thing is about a channel.
+    var reader: HandlerID? { if case .anomaly(_, .channel) = thing { anomaly?.handler } else { nil } }
   }
 
   /// A finished run as the tally needs it.
@@ -86,6 +89,8 @@ struct SearchTally: Sendable {
   private(set) var stateList: [UInt64] = []
   private(set) var found: [Finding] = []
   private var positions: [Thing: Int] = [:]
+  /// Of things about a channel, the best run for each consumer: a finding about one is not shown by another's run.
+  private(set) var byReader: [Finding] = []
   var coverage: SearchCoverage
 
   init(_ graph: Graph) { coverage = SearchCoverage(graph) }
@@ -148,10 +153,20 @@ struct SearchTally: Sendable {
     reached.formUnion(other.reached)
     for state in other.stateList { note(state: state) }
     for finding in other.found { keep(finding) }
+    for finding in other.byReader { keepForReader(finding) }
     coverage.merge(other.coverage)
   }
 
+  private mutating func keepForReader(_ finding: Finding) {
+    guard let reader = finding.reader else { return }
+    guard let known = byReader.firstIndex(where: { $0.reader == reader && $0.thing == finding.thing }) else {
+      return byReader.append(finding)
+    }
+    if finding.standing.isBetter(than: byReader[known].standing) { byReader[known] = finding }
+  }
+
   mutating func keep(_ finding: Finding) {
+    keepForReader(finding)
     guard let position = positions[finding.thing] else {
       positions[finding.thing] = found.count
       found.append(finding)

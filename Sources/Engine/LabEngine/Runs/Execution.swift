@@ -134,8 +134,8 @@ package struct Execution: Sendable {
     guard case .crashed(let machine, _, _) = event, let node = deployment.node(at: machine) else { return }
     advanceMeter()
     meter?.noteCrash(of: machine, node)
-    judge.noteLostMemory(of: node, step: simulator.steps)
-    cohorts?.noteLostMemory(of: node, step: simulator.steps)
+    judge.noteLostMemory(of: node, on: machine, step: simulator.steps)
+    cohorts?.noteLostMemory(of: node, on: machine, step: simulator.steps)
   }
 
   private mutating func take(_ observation: Observation, of machine: MachineID) {
@@ -147,7 +147,7 @@ package struct Execution: Sendable {
     case .work(let observation):
       advanceMeter()
       meter?.observe(observation, at: machine)
-      if judgesWork { take(observation) }
+      if judgesWork { take(observation, on: machine) }
     }
   }
 
@@ -156,9 +156,11 @@ package struct Execution: Sendable {
     meter?.advance(to: step, lastFault: lastFault)
   }
 
-  private mutating func take(_ observation: WorkObservation) {
+  private mutating func take(_ observation: WorkObservation, on machine: MachineID) {
     let (step, now) = (simulator.steps, simulator.now)
-    if cohorts?.observe(observation, step: step, at: now) == nil { judge.observe(observation, step: step, at: now) }
+    if cohorts?.observe(observation, on: machine, step: step, at: now) == nil {
+      judge.observe(observation, on: machine, step: step, at: now)
+    }
     promises.observe(observation)
     witness.observe(observation)
     horizon.observe(observation, at: now, isDisturbed: now < simulator.lastFault) {

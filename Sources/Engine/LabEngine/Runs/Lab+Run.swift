@@ -147,9 +147,11 @@ package struct FinishedRun {
 
 extension Anomaly {
   package func report(in graph: Graph) -> AnomalyReport {
-    AnomalyReport(
+    var report = AnomalyReport(
       code: code, subject: subject.name(in: graph), key: code == .overload ? "" : graph.label(ofKey: key), count: count,
       step: step)
+    report.account = account(in: graph)
+    return report
   }
 }
 

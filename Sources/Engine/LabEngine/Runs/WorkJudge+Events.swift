@@ -15,11 +15,11 @@ extension WorkJudge {
     _ event: Event<LabMachine>, in deployment: Deployment, step: Int, at instant: SimInstant
   ) -> WorkObservation? {
     switch event {
-    case .observed(_, .work(let observation)):
-      observe(observation, step: step, at: instant)
+    case .observed(let machine, .work(let observation)):
+      observe(observation, on: machine, step: step, at: instant)
       return observation
     case .crashed(let machine, _, _):
-      if let node = deployment.node(at: machine) { noteLostMemory(of: node, step: step) }
+      if let node = deployment.node(at: machine) { noteLostMemory(of: node, on: machine, step: step) }
       return nil
     case .observed, .sent, .delivered, .lost, .refused, .armed, .disarmed, .fired, .choiceOpened, .chosen,
       .choiceAbandoned, .writeStarted, .writeCompleted, .writeAbandoned, .restarted, .paused, .resumed, .refusing,

@@ -10,22 +10,17 @@ import Simulation
 
 /// Turns what happens to machines into trace events, in the names of the design. Nil means: not worth an event.
 struct EventTranslator: Sendable {
-  private struct Effect: Hashable {
-    let name: NameID
-    let key: UInt64
-    let root: UInt64
-    let strand: StrandPath
-    let step: StepID
-  }
-
   private let deployment: Deployment
-  private var applications: [Effect: Int] = [:]
+  private var applications: EffectCounter
   /// Records announced so far: a broker that reads its log again announces them once more.
   private var records: Set<UInt64> = []
   private var acknowledged: Set<StoredTrigger> = []
   private var graph: Graph { deployment.graph }
 
-  init(_ deployment: Deployment) { self.deployment = deployment }
+  init(_ deployment: Deployment) {
+    self.deployment = deployment
+    applications = EffectCounter(graph: deployment.graph)
+  }
 
   // MARK: Machines and the network
 
@@ -208,10 +203,7 @@ struct EventTranslator: Sendable {
 
   private mutating func event(for effect: AppliedEffect, at lane: TraceEvent.Lane) -> TraceEvent? {
     if let record = effect.record, !records.insert(record).inserted { return nil }
-    let identity = Effect(
-      name: effect.name, key: effect.key, root: effect.unit.root, strand: effect.strand, step: effect.step)
-    let count = applications[identity, default: 0] + 1
-    applications[identity] = count
+    let count = applications.count(effect)
     let key = graph.label(ofKey: effect.key) + (effect.strand.numbers ?? []).map { "/\($0)" }.joined()
     var event = TraceEvent(lane, .did, .name(graph[effect.name]), for: key)
     if effect.isCompensation { event.detail = .compensation }

@@ -52,7 +52,7 @@ public struct Anomaly: Equatable, Sendable {
   public var step: Int
   /// The work it happened to; nil where no work ever began.
   public var unit: WorkUnit?
-  /// The handler whose work it is; known even where no work began.
+  /// The handler whose work it is; known even where no work began. Of callers that wait for each other, the outermost.
   public var handler: HandlerID?
   /// The root trigger above it; for DUP, the root of the second application.
   public var root: UInt64
@@ -60,6 +60,13 @@ public struct Anomaly: Equatable, Sendable {
   public var isForgotten = false
   /// OVERLOAD: the expectation that it breaks.
   public var expectation: Expectation?
+  public var reason: AnomalyReason
+  /// ORPHAN: the callee, or the signal.
+  public var other: AnomalySubject?
+  /// PARTIAL and SAGA: the effects that stand.
+  public var standing: [NameID] = []
+  /// STUCK: who waits for whom.
+  public var waits = WaitChain()
 
   public init(
     code: AnomalyCode, subject: AnomalySubject, key: UInt64, count: Int, step: Int, unit: WorkUnit?,
@@ -73,6 +80,7 @@ public struct Anomaly: Equatable, Sendable {
     self.unit = unit
     self.handler = handler
     self.root = root
+    reason = AnomalyReason(code, about: subject)
   }
 
   /// - Parameter count: the callers that were not answered in time, or the most records that waited.
@@ -102,6 +110,8 @@ public struct CleanFailure: Equatable, Sendable {
   public var root: UInt64
   /// The event by which the caller knew.
   public var step: Int
+  /// Whether its last call got an error or no answer.
+  public var reason = AnomalyReason.requestFailed
 }
 
 /// What the judge knows of a run from outside the stream of observations.

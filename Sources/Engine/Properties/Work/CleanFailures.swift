@@ -8,7 +8,10 @@ func cleanFailures(_ evidence: Evidence) -> [CleanFailure] {
   return evidence.ledger.roots.compactMap { root in
     guard root.timer == nil, let step = evidence.toldFailed(root), !root.effects.contains(where: evidence.stands)
     else { return nil }
-    return held.contains(root.root) ? nil : CleanFailure(root: root.root, step: step)
+    guard !held.contains(root.root) else { return nil }
+    let calls = root.work.map { evidence.ledger.works[$0].calls.map { evidence.ledger.calls[$0] } }
+    let hasTimedOut = calls?.max { $0.failedAt < $1.failedAt }?.outcome == .failed(.timedOut)
+    return CleanFailure(root: root.root, step: step, reason: hasTimedOut ? .requestTimedOut : .requestFailed)
   }
 }
 

@@ -56,12 +56,16 @@ public struct CohortJudge: Sendable {
 
   // MARK: Observing
 
-  public mutating func observe(_ observation: WorkObservation, step: Int, at instant: SimInstant) {
+  public mutating func observe(
+    _ observation: WorkObservation, on machine: MachineID?, step: Int, at instant: SimInstant
+  ) {
     if step - sweeps.last > 64 * size { sweep(at: step) }
     guard let cohort = cohort(of: observation) else { return }
     cohorts[cohort].lastSeenAt = step
     cohorts[cohort].unreplied += observation.awaitedReplies
-    if cohorts[cohort].judge?.wrappedValue.observe(observation, step: step, at: instant) == nil { isMistaken = true }
+    if cohorts[cohort].judge?.wrappedValue.observe(observation, on: machine, step: step, at: instant) == nil {
+      isMistaken = true
+    }
     if case .arrived = observation {
       deepestCalls = max(deepestCalls, cohorts[cohort].judge?.wrappedValue.ledger.deepest ?? 0)
     } else if case .signalTaken(let unit, _, let signal) = observation,
@@ -71,8 +75,8 @@ public struct CohortJudge: Sendable {
     }
   }
 
-  public mutating func noteLostMemory(of node: NodeID, step: Int) {
-    for cohort in kept { cohorts[cohort].judge?.wrappedValue.noteLostMemory(of: node, step: step) }
+  public mutating func noteLostMemory(of node: NodeID, on machine: MachineID?, step: Int) {
+    for cohort in kept { cohorts[cohort].judge?.wrappedValue.noteLostMemory(of: node, on: machine, step: step) }
   }
 
   private mutating func cohort(of observation: WorkObservation) -> Int? {
@@ -116,7 +120,7 @@ public struct CohortJudge: Sendable {
         told += judge.wrappedValue.ledger.roots.count { $0.work != nil }
       } else if (sweeps.before..<sweeps.last).contains(cohorts[cohort].lastSeenAt) {
         let isQuiet = cohorts[cohort].unreplied == 0 && judge.wrappedValue.hasEndedAll
-        guard isQuiet || judge.wrappedValue.seemsOver else { continue }
+        guard isQuiet || judge.wrappedValue.seemsOver, !judge.wrappedValue.mayWaitForever else { continue }
         let verdict = judge.wrappedValue.verdict(settled: true, facts: facts)
         if !verdict.anomalies.isEmpty || !verdict.failures.isEmpty {
           guard isQuiet else { continue }
@@ -158,8 +162,12 @@ public struct CohortJudge: Sendable {
     var whole = blank.wrappedValue.verdict(settled: settled, facts: facts)
     var facts = facts
     facts.overloads = []
+    let waits = WaitGraph(judges.flatMap { $0.waiters(facts: facts) }, catalogue: blank.wrappedValue.catalogue)
     let parts =
-      [whole] + cohorts.compactMap { $0.judge?.wrappedValue.verdict(settled: settled, facts: facts) ?? $0.verdict }
+      [whole]
+      + cohorts.compactMap { cohort in
+        cohort.judge?.wrappedValue.verdict(settled: settled, facts: facts, waits: waits) ?? cohort.verdict
+      }
     whole.anomalies = parts.flatMap(\.anomalies).sorted(by: Anomaly.precedes)
     whole.failures = parts.flatMap(\.failures)
     for position in whole.expectations.indices {

@@ -4,17 +4,47 @@ import ProgressGraph
 
 /// DUP: some effect was applied more than once, compensations included (undoing twice is a duplicate too).
 ///
-/// Counted for each root trigger: two triggers that share a key's value may each apply it once.
+/// Counted for each root trigger: two triggers that share a key's value may each apply it once. Another key does not
+/// make another effect (`EffectCatalogue.sharedEffect`).
 ///
 /// One anomaly per effect, with its count. The only predicate that nothing later can take back.
 func duplicateEffects(_ evidence: Evidence) -> [Anomaly] {
-  var anomalies: [Anomaly] = []
-  for effect in evidence.ledger.effects where effect.count > 1 {
+  let effects = evidence.ledger.effects
+  var (anomalies, merged) = repeatsUnderDifferentKeys(evidence)
+  for index in effects.indices where effects[index].count > 1 && !merged.contains(index) {
+    let effect = effects[index]
     var anomaly = Anomaly(
       code: .dup, subject: .effect(effect.identity.name), key: effect.identity.key, count: effect.count,
       step: effect.repeatedAt, unit: effect.repeatedBy, handler: effect.repeatedBy?.handler, root: effect.identity.root)
     anomaly.isForgotten = effect.isForgotten
+    if evidence.graph[effect.step].verb.output != nil { anomaly.reason = .sentTwice }
+    if evidence.graph[effect.step].verb.callee != nil { anomaly.reason = .calledTwice }
     anomalies.append(anomaly)
   }
   return anomalies
+}
+
+/// - Returns: with the positions of the effects that they count, for look-up.
+private func repeatsUnderDifferentKeys(_ evidence: Evidence) -> (anomalies: [Anomaly], merged: Set<Int>) {
+  let (ledger, catalogue) = (evidence.ledger, evidence.catalogue)
+  guard catalogue.hasSharedEffects else { return ([], []) }
+  var groups: [[Application]] = []
+  var positions: [SharedEffect: Int] = [:]
+  for application in ledger.applications {
+    let effect = ledger.effects[application.effect]
+    guard let shared = catalogue.sharedEffect(effect.step, root: effect.identity.root, strand: effect.firstStrand)
+    else { continue }
+    let position = positions[shared] ?? groups.count
+    if position == groups.count { groups.append([]) }
+    positions[shared] = position
+    groups[position].append(application)
+  }
+  let mixed = groups.filter { group in group.contains { $0.effect != group[0].effect } }
+  let anomalies = mixed.map { group in
+    Anomaly(
+      .dup, about: .effect(ledger.effects[group[0].effect].identity.name), in: ledger.works[group[1].work].unit,
+      count: group.count, step: group[1].at
+    ).because(.differentKeys)
+  }
+  return (anomalies, Set(mixed.joined().map(\.effect)))
 }

@@ -38,6 +38,10 @@ struct EffectCatalogue: Sendable {
   private(set) var isDecidedByTurns: [Bool] = []
   /// Names that stand on the right of `compensated_by`.
   private(set) var compensatingNames = IdentifierSet<NameID>()
+  /// The steps at which work can wait with no limit.
+  private(set) var endlessSteps = IdentifierSet<StepID>()
+  /// As `stepsSharingAnEffect` gives them.
+  private(set) var firstSharingSteps: [StepID?] = []
 
   init(graph: Graph, same shared: [NameID]) {
     self.graph = graph
@@ -54,9 +58,13 @@ struct EffectCatalogue: Sendable {
     let exclusive = ExclusiveGroups(self)
     isDecidedByTurns = graph.expectations.exclusive.map { exclusive.areBranches($0) }
     for compensation in graph.expectations.compensatedBy { compensatingNames.insert(compensation.undoneBy) }
+    for step in graph.stepIDs where graph.canWaitForever(at: step) { endlessSteps.insert(step) }
+    firstSharingSteps = stepsSharingAnEffect()
   }
 
   // MARK: Queries
+
+  var hasSharedEffects: Bool { !firstSharingSteps.isEmpty }
 
   /// True when this effect, done by this step, is what an expectation calls by this name.
   func isNamed(_ name: NameID, effect: NameID, step: StepID) -> Bool {

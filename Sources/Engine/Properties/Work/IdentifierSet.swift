@@ -45,5 +45,5 @@ struct IdentifierSet<Element: Identifier>: Equatable, Sendable {
   }
 
   var count: Int { rest.reduce(first.nonzeroBitCount) { $0 + $1.nonzeroBitCount } }
-  var isEmpty: Bool { count == 0 }
+  var isEmpty: Bool { first == 0 }
 }

@@ -25,10 +25,11 @@ private func splitGroups(_ evidence: Evidence) -> [Anomaly] {
       let last = present.joined().max { evidence.ledger.effects[$0].lastAt < evidence.ledger.effects[$1].lastAt }
       guard let last, let work = evidence.ledger.effects[last].works.last else { continue }
       let unit = evidence.ledger.works[work].unit
-      anomalies.append(
-        Anomaly(
-          code: .saga, subject: .group(position), key: root.root, count: present.count,
-          step: evidence.ledger.effects[last].lastAt, unit: unit, handler: unit.handler, root: root.root))
+      var anomaly = Anomaly(
+        .saga, about: .group(position), in: unit, count: present.count, step: evidence.ledger.effects[last].lastAt)
+      (anomaly.key, anomaly.root) = (root.root, root.root)
+      anomaly.standing = zip(asked, standing).filter { !$1.isEmpty }.map(\.0)
+      anomalies.append(anomaly)
     }
   }
   return anomalies
@@ -44,16 +45,32 @@ private func abandonedRuns(_ evidence: Evidence) -> [Anomaly] {
     let covering = groups.filter { $0.contains(where: reach.contains) }
     // A group across nodes is judged above; here only groups inside one node are left to judge.
     let judged = covering.filter { !evidence.catalogue.spansNodes($0) }
-    let left = evidence.effects(below: index).filter { effect in
+    let left = evidence.effects(ofAbortedRun: index).filter { effect in
       guard evidence.stands(effect),
         evidence.catalogue.index[evidence.ledger.effects[effect].step].role == .forward
       else { return false }
       return covering.isEmpty || judged.joined().contains { evidence.isNamed($0, effect) }
     }
     guard !left.isEmpty else { continue }
-    anomalies.append(Anomaly(.saga, in: work.unit, count: left.count, step: work.abortedAt))
+    var anomaly = Anomaly(.saga, in: work.unit, count: left.count, step: work.abortedAt)
+    anomaly.standing = evidence.names(ofEffects: left)
+    anomalies.append(anomaly)
   }
   return anomalies
+}
+
+extension Evidence {
+  /// Two runs of one trigger share a record. Where the other one finished, it accounts for one application of each
+  /// effect that was there by then, and of those below the calls that it made.
+  fileprivate func effects(ofAbortedRun index: Int) -> [Int] {
+    let work = ledger.works[index]
+    guard work.isFinished else { return effects(below: index) }
+    let laterCalls = work.calls.filter { ledger.calls[$0].calledAt > work.finishedAt }
+    let later = work.effects + laterCalls.flatMap(effects(belowCall:))
+    return effects(below: index).filter { effect in
+      ledger.effects[effect].count > 1 || ledger.effects[effect].firstAt > work.finishedAt && later.contains(effect)
+    }
+  }
 }
 
 extension EffectCatalogue {

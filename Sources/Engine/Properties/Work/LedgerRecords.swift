@@ -20,7 +20,7 @@ struct WorkRecord: Sendable {
   var suspendedAt: EventStep = never
   /// The end of the last attempt that did not finish.
   var failedAt: EventStep = never
-  /// When the last attempt went with the memory of its node. Only told: what comes of it is judged by what follows.
+  /// When the last attempt went with the memory of its node, or may have: any instance counts. `waits` is exact.
   var interruptedAt: EventStep = never
   var lastSeenAt: EventStep = never
   /// It sent an answer of success, which may be before its end.
@@ -35,6 +35,7 @@ struct WorkRecord: Sendable {
   var ended = IdentifierSet<StepID>()
   /// The step in hand, by strand.
   var current: [(strand: StrandPath, step: StepID)] = []
+  var waits = OpenWaits()
   /// Attempts beyond the first at steps of the latest attempt.
   var retries: [(step: StepID, count: Int)] = []
   /// Steps whose receiver recognised the key: the effect stands, though this work may not have applied it.
@@ -143,6 +144,8 @@ struct EffectRecord: Sendable {
   var identity: EffectKey
   var step: StepID
   var isCompensation: Bool
+  /// The branch of its first application; `identity` has none for an effect with a key.
+  var firstStrand = StrandPath.none
   /// Applications.
   var count = 0
   var firstAt: EventStep = never
@@ -248,6 +251,8 @@ struct RootRecord: Sendable {
   var timer: TimerFiring?
   /// The work of the start node, once it arrived.
   var work: Int?
+  /// Its node crashed before it arrived.
+  var isLost = false
   /// Positions in `WorkLedger.effects`, each once.
   var effects: [Int] = []
 }

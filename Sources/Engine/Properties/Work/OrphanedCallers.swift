@@ -17,7 +17,10 @@ func orphanedCallers(_ evidence: Evidence) -> [Anomaly] {
     let below = standing[index] ?? evidence.effects(belowCall: index).count(where: evidence.stands)
     guard below > 0 else { continue }
     let caller = evidence.ledger.works[record.work]
-    anomalies.append(Anomaly(.orphan, in: caller.unit, count: below, step: seenAt))
+    var anomaly = Anomaly(.orphan, in: caller.unit, count: below, step: seenAt)
+    if record.outcome == .pending { anomaly.reason = .replyIgnored }
+    anomaly.other = evidence.graph[record.step].verb.callee.map { .node(evidence.graph[$0].node) }
+    anomalies.append(anomaly)
   }
   return anomalies + orphanedReplies(evidence)
 }
@@ -29,9 +32,11 @@ private func orphanedReplies(_ evidence: Evidence) -> [Anomaly] {
   evidence.ledger.signals.compactMap { record in
     guard !record.isTaken, !evidence.isExpected(record.signal) else { return nil }
     let signal = record.signal
-    return Anomaly(
+    var anomaly = Anomaly(
       code: .orphan, subject: .node(signal.node), key: signal.root, count: 0, step: record.arrivedAt, unit: nil,
       handler: nil, root: signal.root)
+    (anomaly.reason, anomaly.other) = (.signalUnused, .effect(signal.name))
+    return anomaly
   }
 }
 

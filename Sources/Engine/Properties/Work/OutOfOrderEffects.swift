@@ -94,7 +94,7 @@ private struct EffectOrder {
           guard let known = latest[row], known.position > position else { continue }
           report(
             Turn(row: row, position: position, handler: handler), by: anomaly.unit, root: anomaly.root,
-            at: max(anomaly.step, known.at))
+            at: max(anomaly.step, known.at), reason: .parkedBehind)
           break
         }
       }
@@ -177,11 +177,14 @@ private struct EffectOrder {
   // MARK: Reporting
 
   private mutating func report(_ turn: Turn, by unit: WorkUnit, at step: EventStep) {
-    report(turn, by: unit, root: unit.root, at: step)
+    let isRecord = if case .channel = turn.row.place { true } else { false }
+    report(turn, by: unit, root: unit.root, at: step, reason: isRecord ? .storedOutOfOrder : .overwritten)
   }
 
   /// One anomaly for each effect, key and trigger, however often the trigger's effect came over a later one.
-  private mutating func report(_ turn: Turn, by unit: WorkUnit?, root: UInt64, at step: EventStep) {
+  private mutating func report(
+    _ turn: Turn, by unit: WorkUnit?, root: UInt64, at step: EventStep, reason: AnomalyReason
+  ) {
     let subject = AnomalySubject.effect(turn.row.name)
     let identity = [UInt64(turn.row.name.raw), turn.row.key, root]
     if let known = reported[identity] {
@@ -192,7 +195,8 @@ private struct EffectOrder {
     anomalies.append(
       Anomaly(
         code: .ooo, subject: subject, key: turn.row.key, count: 1, step: step, unit: unit, handler: turn.handler,
-        root: root))
+        root: root
+      ).because(reason))
   }
 }
 

@@ -23,7 +23,9 @@ func partialWork(_ evidence: Evidence) -> [Anomaly] {
     guard standing > 0, standing < expected || evidence.abandonsCalls(work) else { continue }
     let last = work.effects.map { evidence.ledger.effects[$0].lastAt }.max() ?? work.lastSeenAt
     let step = max(last, work.failedAt, work.interruptedAt)
-    anomalies.append(Anomaly(.partial, in: work.unit, count: standing, step: step))
+    var anomaly = Anomaly(.partial, in: work.unit, count: standing, step: step)
+    anomaly.standing = evidence.names(ofEffects: work.effects.filter(evidence.stands))
+    anomalies.append(anomaly)
   }
   return anomalies
 }

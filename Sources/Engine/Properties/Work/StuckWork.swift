@@ -5,15 +5,15 @@ import ProgressGraph
 /// STUCK: something stored still asks for work that nothing will do.
 ///
 /// That is a record which a subscribed consumer neither acknowledged nor parked, a durable run that neither finished
-/// nor aborted, an invocation that the engine holds for a caller, and a durable timer. A plain request is never stuck:
-/// nothing holds it. Only a run that never comes to rest is stuck even where nothing stored says so: by the work that
-/// was seen last.
+/// nor aborted, an invocation that the engine holds for a caller, and a durable timer. `WaitingWork` adds what waits
+/// forever in memory. A run that never comes to rest is stuck even where nothing stored says so: by the work that was
+/// seen last.
 func stuckWork(_ evidence: Evidence) -> [Anomaly] {
   let stored = stuckRecords(evidence) + stuckRuns(evidence) + stuckInvocations(evidence) + stuckTimers(evidence)
   guard evidence.facts.isEndless, stored.isEmpty,
     let last = evidence.ledger.works.max(by: { $0.lastSeenAt < $1.lastSeenAt })
   else { return stored }
-  return [Anomaly(.stuck, in: last.unit, step: last.lastSeenAt)]
+  return [Anomaly(.stuck, in: last.unit, step: last.lastSeenAt).because(.endless)]
 }
 
 private func stuckRecords(_ evidence: Evidence) -> [Anomaly] {
@@ -30,7 +30,8 @@ private func stuckRecords(_ evidence: Evidence) -> [Anomaly] {
         Anomaly(
           code: .stuck, subject: .channel(record.channel), key: record.root, count: 1,
           step: max(record.seenAt, work?.lastSeenAt ?? record.seenAt), unit: work?.unit, handler: consumer,
-          root: record.root))
+          root: record.root
+        ).because(work?.isFinished == true ? .notAcknowledged : .recordKept))
     }
   }
   return anomalies

@@ -8,7 +8,9 @@ func swallowedTriggers(_ evidence: Evidence) -> [Anomaly] {
   for work in evidence.ledger.works(where: { $0.isFinished && !$0.recognised.isEmpty }) {
     for step in work.recognised where evidence.bearsEffect(step, in: work) && !evidence.isKnown(step, in: work) {
       let name = evidence.catalogue.names[step.index].first
-      anomalies.append(Anomaly(.lost, about: name.map { .effect($0) }, in: work.unit, step: work.finishedAt))
+      var anomaly = Anomaly(.lost, about: name.map { .effect($0) }, in: work.unit, step: work.finishedAt)
+      anomaly.reason = name == nil ? .runShared : .keyShared
+      anomalies.append(anomaly)
     }
   }
   return anomalies
@@ -25,7 +27,8 @@ func swallowedCalls(_ evidence: Evidence) -> [Anomaly] {
     if worked.contains([caller.unit.root, UInt64(call.handler.raw)]) { return nil }
     return Anomaly(
       code: .lost, subject: .node(call.target), key: caller.unit.root, count: 1,
-      step: max(record.calledAt, record.answeredAt), unit: nil, handler: call.handler, root: caller.unit.root)
+      step: max(record.calledAt, record.answeredAt), unit: nil, handler: call.handler, root: caller.unit.root
+    ).because(.runShared)
   }
 }
 

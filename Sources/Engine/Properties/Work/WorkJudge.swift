@@ -24,16 +24,22 @@ public struct WorkJudge: Sendable {
   /// Folds one observation in.
   ///
   /// - Parameters:
+  ///   - machine: where it was observed; it tells the instances of a node apart.
   ///   - step: the event it came with, not below the one before.
   ///   - instant: when that was, in virtual time; only the age of data is judged by it.
   @inline(never)
-  public mutating func observe(_ observation: WorkObservation, step: Int, at instant: SimInstant) {
+  public mutating func observe(
+    _ observation: WorkObservation, on machine: MachineID?, step: Int, at instant: SimInstant
+  ) {
     ledger.observe(observation, step: step, at: instant, catalogue: catalogue)
+    guard !catalogue.endlessSteps.isEmpty, let (unit, change) = catalogue.waitChange(observation) else { return }
+    ledger.noteWaits(change, of: unit, on: machine)
   }
 
-  /// Takes in that a node has lost what it had in memory, as whoever looks at the node can tell. It decides no verdict,
-  /// only when what is lost was lost.
-  public mutating func noteLostMemory(of node: NodeID, step: Int) { ledger.noteLostMemory(of: node, step: step) }
+  /// Takes in that an instance of a node has lost what it had in memory: its work waits for nothing any more.
+  public mutating func noteLostMemory(of node: NodeID, on machine: MachineID?, step: Int) {
+    ledger.noteLostMemory(of: node, on: machine, step: step, catalogue: catalogue)
+  }
 
   /// A fingerprint of what was done to the world so far: every effect, as often as it was applied.
   public var appliedEffects: UInt64 { ledger.applied }
@@ -53,18 +59,30 @@ public struct WorkJudge: Sendable {
   /// - Parameter settled: true at quiescence and at the horizon, where nothing more will happen. While the run is still
   ///   under way only what is already there is told, DUP, OOO, PARKED and STALE: everything else may yet come right.
   public func verdict(settled: Bool, facts: RunFacts = RunFacts()) -> Judgement {
+    verdict(settled: settled, facts: facts, waits: nil)
+  }
+
+  func waiters(facts: RunFacts) -> [Waiter] {
+    guard facts.neverHeals || !catalogue.endlessSteps.isEmpty else { return [] }
+    return Evidence(ledger: ledger, catalogue: catalogue, facts: facts).waiters
+  }
+
+  /// - Parameter waits: of the whole run, where this judge has seen only some of its root triggers.
+  func verdict(settled: Bool, facts: RunFacts, waits: WaitGraph?) -> Judgement {
     let evidence = Evidence(ledger: ledger, catalogue: catalogue, facts: facts)
     var anomalies = duplicateEffects(evidence) + outOfOrderEffects(evidence) + parkedWork(evidence)
     anomalies += staleReads(evidence) + facts.overloads
     var failures: [CleanFailure] = []
     if settled {
       failures = cleanFailures(evidence)
-      anomalies += lostWork(evidence, failures: failures)
+      anomalies += evidence.explainingLosses(lostWork(evidence, failures: failures), failures: failures)
       anomalies += orphanedCallers(evidence)
       anomalies += partialWork(evidence)
       anomalies += inconsistentSagas(evidence)
       anomalies += stuckWork(evidence)
       anomalies += divergentBranches(evidence)
+      let waits = waits ?? WaitGraph(evidence.waiters, catalogue: catalogue)
+      if !waits.isEmpty { anomalies = WaitingWork(evidence, graph: waits, beside: anomalies).added(to: anomalies) }
     }
     anomalies.sort(by: Anomaly.precedes)
     let judge = ExpectationJudge(evidence: evidence, anomalies: anomalies, failures: failures)

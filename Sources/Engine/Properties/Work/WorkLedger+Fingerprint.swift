@@ -80,6 +80,7 @@ extension WorkRecord {
     fingerprinter.feed(hasAnswered)
     if suspendedAt >= 0 { fingerprinter.feed(true) }
     begun.feed(into: &fingerprinter)
+    waits.feed(into: &fingerprinter)
     fingerprinter.feed(positions: effects)
     fingerprinter.feed(recognised)
     fingerprinter.feed(outdated)
@@ -121,6 +122,7 @@ extension EffectRecord {
     fingerprinter.feed(identity.ordinal)
     fingerprinter.feed(step)
     fingerprinter.feed(isCompensation)
+    if firstStrand != .none { fingerprinter.feed(firstStrand) }
     fingerprinter.feed(min(count, 2))
     fingerprinter.feed(repeatedBy)
     fingerprinter.feed(isForgotten)
@@ -181,7 +183,7 @@ extension RootRecord {
     fingerprinter.feed(node)
     fingerprinter.feed(startedAt >= 0)
     fingerprinter.feed(timer)
-    fingerprinter.feed(work ?? -1)
+    fingerprinter.feed(work ?? (isLost ? -2 : -1))
     fingerprinter.feed(positions: effects)
   }
 }

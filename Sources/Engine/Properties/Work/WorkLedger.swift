@@ -114,10 +114,20 @@ struct WorkLedger: Sendable {
     }
   }
 
-  /// A node has lost its memory. What a journal holds of its work goes on.
-  mutating func noteLostMemory(of node: NodeID, step: EventStep) {
-    for index in works.indices where works[index].unit.node == node && works[index].isInHand {
-      if works[index].acceptedAt < 0 { works[index].interruptedAt = step }
+  mutating func noteWaits(_ change: OpenWaits.Change, of unit: WorkUnit, on machine: MachineID?) {
+    let index = workRecord(of: unit)
+    works[index].waits.apply(change, of: unit, on: machine)
+  }
+
+  /// An instance of a node has lost its memory. What a journal holds of its work goes on.
+  mutating func noteLostMemory(of node: NodeID, on machine: MachineID?, step: EventStep, catalogue: EffectCatalogue) {
+    for index in works.indices where works[index].unit.node == node {
+      if works[index].isInHand, works[index].acceptedAt < 0 { works[index].interruptedAt = step }
+      if !works[index].waits.entries.isEmpty { works[index].waits.forget(machine: machine) }
+    }
+    guard !catalogue.endlessSteps.isEmpty else { return }
+    for index in roots.indices where roots[index].node == node && roots[index].work == nil {
+      roots[index].isLost = true
     }
   }
 
@@ -278,15 +288,14 @@ struct WorkLedger: Sendable {
     if catalogue.index[effect.step].role == .compensating {
       works[work].noteUndone(effect.step, effect.unit.strand, step: step)
     }
-    let ordinal = catalogue.ordinals[effect.step.index]
-    let key = EffectKey(
-      name: effect.name, key: effect.key, root: effect.unit.root, strand: effect.strand, ordinal: ordinal)
+    let key = catalogue.identity(of: effect)
     let index: Int
     if let known = effectIndex[key] {
       index = known
     } else {
       index = effects.count
       effects.append(EffectRecord(identity: key, step: effect.step, isCompensation: effect.isCompensation))
+      if catalogue.hasSharedEffects { effects[index].firstStrand = effect.unit.strand }
       effectIndex[key] = index
     }
     applications.append(Application(effect: index, work: work, at: step))

@@ -204,15 +204,19 @@ extension ScenarioReport {
 }
 
 extension ViolationReport {
-  var wording: AnomalyWording { AnomalyWording(code: code, isCleanFailure: isCleanFailure) }
+  var wording: AnomalyWording { AnomalyWording(code: code, account: account) }
 
   /// What happened, and which expectations it breaks.
   var complaint: String {
     let clause = wording.clause(subject: "`\(clipped(subject))`", key: key, count: count)
     guard !expectations.isEmpty else { return clause }
-    let verb = expectations.count == 1 ? "does" : "do"
-    var names = expectations.map { "`\(clipped($0))`" }
-    if !alike.isEmpty, names.count > 4 { names = names.prefix(3) + ["\(names.count - 3) more"] }
-    return "\(clause); \(enumerated(names)) \(verb) not hold"
+    func listed(_ expectations: [String]) -> String {
+      let names = expectations.map { "`\(clipped($0))`" }
+      return enumerated(!alike.isEmpty && names.count > 4 ? names.prefix(3) + ["\(names.count - 3) more"] : names)
+    }
+    let here = expectations.filter { brokenHere?.contains($0) ?? true }
+    let elsewhere = expectations.filter { !here.contains($0) }
+    let others = elsewhere.isEmpty ? "" : ", and other runs break \(listed(elsewhere))"
+    return "\(clause); \(listed(here)) \(here.count == 1 ? "does" : "do") not hold\(others)"
   }
 }

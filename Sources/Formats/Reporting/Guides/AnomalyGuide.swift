@@ -33,7 +33,9 @@ struct AnomalyGuide {
       why: "The customer gets both a refund and a replacement. Keys do not help, because the effects differ.",
       example: Article.example(of: "HW507", "{crash: offers, during: discount}", choices: "1=1")),
     AnomalyGuide(
-      code: "DUP", title: "duplicate effect", what: "An effect happened more than once for one trigger.",
+      code: "DUP", title: "duplicate effect",
+      what: "An effect happened more than once for one trigger. It is the same effect if two handlers do it under "
+        + "different keys, or one with a key and one without.",
       why: "A caller cannot tell a lost reply from a lost request, so it retries. One order is charged twice.",
       example: Article.example(of: "HW202", "{drop: pay -> web}")),
     AnomalyGuide(
@@ -88,7 +90,8 @@ struct AnomalyGuide {
       example: Article.example(of: "HW508")),
     AnomalyGuide(
       code: "STUCK", title: "stuck work",
-      what: "The trigger is still stored, but its work never finishes.",
+      what: "Work never finishes. Either its trigger is still stored, or it waits forever in a node's memory: for a "
+        + "reply, a signal, or a place that other waiting work holds. The report names who waits for whom.",
       why: "Someone has to step in. In a topic, it also blocks every later record of its partition.",
       example: Article.example(of: "HW103", "{poison: shipping/parcel}")),
     AnomalyGuide(

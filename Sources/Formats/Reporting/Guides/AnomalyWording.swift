@@ -1,25 +1,26 @@
 import ProgressGraph
+import Results
 
 /// What each anomaly code says in a sentence about one subject, and what cures it: the definitions of
 /// docs/semantics.md#anomaly-codes, for people who have not read them.
 struct AnomalyWording {
   let code: AnomalyCode
-  /// True where LOST means a caller who was told FAIL, truthfully, of work that must complete.
-  var isCleanFailure = false
+  /// What one run showed; nil for what the code means in any.
+  var account: AnomalyAccount?
 
   /// A clause without a full stop: `charge happened 2 times for order-1`.
   ///
   /// - Parameter key: the keys it is about, already joined; may be empty.
   func clause(subject: String, key: String, count: Int) -> String {
+    if let account { return AccountWording(account, subject: subject, key: key, count: count).clause }
     let about = key.isEmpty ? "" : " for \(key)"
-    if isCleanFailure { return "\(subject) was told that it failed\(about), and this workflow must complete" }
     switch code {
     case .dup:
       return "\(subject) happened \(count == 2 ? "twice" : "\(count) times")\(about)"
     case .lost:
-      return "\(subject) never happened\(about), although whoever asked for it was told that it was accepted"
+      return "\(subject) never happened\(about), and nothing will retry it"
     case .stuck:
-      return "\(subject) is stuck\(about): its trigger is stored, its work unfinished, and nothing will move it again"
+      return "\(subject) is stuck\(about): its work never finishes"
     case .parked:
       return "\(subject) was given up\(about): its trigger lies in a dead-letter queue until somebody redrives it"
     case .partial:
@@ -47,7 +48,8 @@ struct AnomalyWording {
     case .lost:
       "leave the work in a log until it is done: take it through a queue, or make the node `work: durable`"
     case .stuck:
-      "give the channel `dlq: true`, or the node `skip_poison: park`, so that one bad trigger does not block the rest"
+      "give the channel `dlq: true`, or the node `skip_poison: park`, so that one bad trigger does not block the rest. "
+        + "Give every call and wait a `timeout`"
     case .parked:
       "name who redrives the dead letters (`redrive`), or raise `max_deliveries` above the longest outage"
     case .partial:

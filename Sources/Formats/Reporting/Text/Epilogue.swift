@@ -1,6 +1,7 @@
 import LabEngine
 import Primitives
 import ProgressGraph
+import Properties
 import Results
 
 /// The closing paragraph of a run: what was lost, doubled or left half done, in words, and which fault did it.
@@ -30,27 +31,32 @@ struct Epilogue {
 
   // MARK: What happened
 
-  /// Anomalies of one code about one subject: one clause, however many keys.
+  /// Anomalies of which the same can be said: one clause, however many keys.
   private struct Loss {
     var code: AnomalyCode
     var subject: String
+    var account: AnomalyAccount?
     var keys: [String]
-    var count: Int
+    var counts: ClosedRange<Int>
     var firstStep: Int
   }
 
   private var losses: [Loss] {
     var losses: [Loss] = []
     for anomaly in run.anomalies where anomaly.code != .overload || run.load == nil {
-      if let position = losses.firstIndex(where: { $0.code == anomaly.code && $0.subject == anomaly.subject }) {
-        losses[position].keys.append(anomaly.key)
-        losses[position].count = max(losses[position].count, anomaly.count)
+      let same = losses.firstIndex {
+        $0.code == anomaly.code && $0.subject == anomaly.subject && $0.account == anomaly.account
+      }
+      if let position = same {
+        let counts = losses[position].counts
+        if losses[position].keys.last != anomaly.key { losses[position].keys.append(anomaly.key) }
+        losses[position].counts = min(counts.lowerBound, anomaly.count)...max(counts.upperBound, anomaly.count)
         losses[position].firstStep = min(losses[position].firstStep, anomaly.step)
       } else {
         losses.append(
           Loss(
-            code: anomaly.code, subject: anomaly.subject, keys: [anomaly.key], count: anomaly.count,
-            firstStep: anomaly.step))
+            code: anomaly.code, subject: anomaly.subject, account: anomaly.account, keys: [anomaly.key],
+            counts: anomaly.count...anomaly.count, firstStep: anomaly.step))
       }
     }
     return losses
@@ -68,13 +74,13 @@ struct Epilogue {
       let steps = counted(run.steps, "step")
       sentences.append("It never comes to rest: after \(steps) it was still busy, and nothing was broken any more.")
     } else if run.anomalies.isEmpty {
-      let fault = run.faults.isEmpty ? "" : " in spite of \(enumerated(run.faults))"
+      let fault = injected.isEmpty ? "" : " in spite of \(enumerated(injected))"
       sentences.append("Nothing was lost, doubled or left half done\(fault).")
     }
     for fault in run.unstruck { sentences.append("\(fault) was never injected: the run shows nothing about it.") }
     if run.failed > 0 {
-      let caller = run.failed == 1 ? "One caller was" : "\(thousands(run.failed)) callers were"
-      sentences.append("\(caller) told that the request failed, and rightly: nothing of it remains (FAIL).")
+      let requests = run.failed == 1 ? "One request" : "\(thousands(run.failed)) requests"
+      sentences.append("\(requests) failed or timed out, and left no effect (FAIL).")
     }
     return sentences
   }
@@ -84,23 +90,35 @@ struct Epilogue {
     var key = enumerated(Array(named.prefix(2)))
     if named.count > 2 { key = named.prefix(2).joined(separator: ", ") + " and \(thousands(named.count - 2)) more" }
     let subject = "`\(clipped(loss.subject))`"
-    let clause = AnomalyWording(code: loss.code).clause(subject: subject, key: key, count: loss.count)
+    let wording = AnomalyWording(code: loss.code, account: loss.account)
+    var clause = wording.clause(subject: subject, key: key, count: loss.counts.lowerBound)
+    if loss.code == .dup, loss.counts.count > 1 { clause += ", for some up to \(loss.counts.upperBound) times" }
+    if [.requestFailed, .requestTimedOut].contains(loss.account?.reason) {
+      clause += ", although the workflow must complete"
+    }
     return clause.prefix(1).uppercased() + clause.dropFirst() + " (\(loss.code.rawValue), step \(loss.firstStep))."
   }
 
   // MARK: What did it
 
+  private var injected: [String] { run.faults.filter { !run.unstruck.contains($0) } }
+
   private var blame: [String] {
     guard isTrusted, let last = run.anomalies.map(\.step).max() else { return [] }
-    if run.faults.isEmpty { return ["No fault was needed: the design does this by itself."] }
+    if injected.isEmpty { return ["No fault was needed: the design does this by itself."] }
     // A fault that struck only after the last anomaly cannot have done it.
     let strikes = run.trace.filter { $0.kind == .fault && $0.step <= last }
+    // Only these are events of their own. The step of any other is the last that was seen of the work.
+    let areEvents = run.anomalies.allSatisfy { [.dup, .ooo, .stale, .diverge].contains($0.code) }
+    if areEvents, strikes.isEmpty, run.trace.contains(where: { $0.kind == .fault }) {
+      return ["That was before any fault: the design does this by itself."]
+    }
     // A shrunk run has no times.
     let isTimed = run.trace.contains { $0.time > .start }
     let when = strikes.map { "\(clipped($0.actor)) at step \($0.step)" + (isTimed ? ", \(clock($0.time))" : "") }
     let places = when.isEmpty ? "" : " (\(enumerated(when)))"
-    if run.faults.count == 1 { return ["One fault did it: \(run.faults[0])\(places)."] }
-    return ["The faults that led there: \(enumerated(run.faults))\(places)."]
+    if injected.count == 1 { return ["One fault did it: \(injected[0])\(places)."] }
+    return ["The faults that led there: \(enumerated(injected))\(places)."]
   }
 
   private var judgement: [String] {

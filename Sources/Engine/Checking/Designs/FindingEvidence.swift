@@ -1,0 +1,33 @@
+import DesignRules
+import ProgressGraph
+import Results
+
+/// Decides which run of a search shows what a finding of a design rule says could happen.
+struct FindingEvidence {
+  /// By the name of a channel, the names of the nodes that consume it. For look-up only.
+  private var consumers: [String: Set<String>] = [:]
+
+  init(_ graph: Graph) {
+    for handler in graph.handlers {
+      for channel in handler.channels { consumers[graph[channel].name, default: []].insert(graph[handler.node].name) }
+    }
+  }
+
+  /// The first of equally short ones, so that two reports are the same.
+  func shortest(for finding: FindingReport, among violations: [ViolationReport]) -> Int? {
+    let codes = RuleBook.guide(to: finding.rule)?.anomalies ?? [AnomalyCode(rawValue: finding.rule)].compactMap { $0 }
+    let names = [finding.subject] + finding.names
+    let shown = violations.indices.filter { position in
+      let violation = violations[position]
+      return codes.contains(violation.code) && names.contains(violation.subject) && !isOfAnother(violation, than: names)
+    }
+    return shown.min { violations[$0].steps < violations[$1].steps }
+  }
+
+  /// True where a finding names consumers of the channel, and the run is about a different one.
+  private func isOfAnother(_ violation: ViolationReport, than names: [String]) -> Bool {
+    guard let readers = consumers[violation.subject], let worker = violation.account?.worker, readers.contains(worker)
+    else { return false }
+    return !names.contains(worker) && names.contains(where: readers.contains)
+  }
+}

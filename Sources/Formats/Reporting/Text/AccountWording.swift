@@ -1,0 +1,101 @@
+import Properties
+import Results
+
+/// What happened in one run, as a clause without a full stop. Each claims only what its reason establishes.
+struct AccountWording {
+  private let account: AnomalyAccount
+  private let subject: String
+  /// ` for order-1`, or empty.
+  private let about: String
+  private let count: Int
+
+  /// - Parameter key: the keys that it is about, already joined; may be empty.
+  init(_ account: AnomalyAccount, subject: String, key: String, count: Int) {
+    (self.account, self.subject, self.count) = (account, subject, count)
+    about = key.isEmpty ? "" : " for \(key)"
+  }
+
+  var clause: String {
+    let times = count == 2 ? "twice" : "\(count) times"
+    let message = "the message in \(subject)\(about)"
+    return switch account.reason {
+    case .repeated: "\(subject) happened \(times)\(about)"
+    case .differentKeys: "\(subject) happened \(times)\(about), in steps that do not share a key"
+    case .sentTwice: "\(subject) stored the same message \(times)\(about)"
+    case .calledTwice: "the call to \(subject) took effect \(times)\(about)"
+    case .recordGone: "\(message) is gone, and \(worker) has not done its work"
+    case .outputLost: "the output of \(worker)\(about) never reached \(subject)"
+    case .journalLost: "the journal of \(subject) lost its run\(about) before any effect"
+    case .timerLost: "the timer of \(subject) was due\(about), and its work was never done"
+    case .repliedEarly: "\(subject) replied ok\(about), and then never did its work"
+    case .notAwaited: "\(subject) never did its work\(about), and its caller did not wait for a reply"
+    case .keyShared: "\(worker) skipped \(subject)\(about), because another trigger had used the same key"
+    case .runShared: "\(subject) did no work\(about), because another trigger had used the same key"
+    case .requestFailed: "\(subject) gave up\(about) after an error, and no effect remains"
+    case .requestTimedOut: "\(subject) gave up\(about) after a timeout, and no effect remains"
+    case .unfinished: "\(subject) ended\(about) without doing its work"
+    case .recordKept: "\(worker) never finishes \(message)" + (waits.map { ": \($0)" } ?? ", which stays stored")
+    case .notAcknowledged: "\(worker) did its work, but never acknowledges \(message) in time"
+    case .triggerKept, .waiting:
+      "\(subject) is stuck\(about): \(waits ?? "its trigger is stored, and its work never finishes")"
+    case .endless: "\(subject) was still busy\(about) when the run was cut"
+    case .deadLetter: "\(message) went to a dead-letter queue, where it waits for a redrive"
+    case .suspended: "\(subject) has no attempt left\(about), and its run waits for a person"
+    case .partlyDone: "\(subject) did only part of its work\(about)" + (effects.map { " (\($0))" } ?? "")
+    case .groupSplit: "of \(subject), only \(effects ?? "some") took effect\(about) and stayed"
+    case .runAborted: "\(subject) gave up\(about), and left \(effects ?? "effects") in place"
+    case .overwritten: "\(subject) was overwritten\(about) by the effect of an older trigger"
+    case .storedOutOfOrder: "\(subject) stored the message of an older trigger\(about) after that of a newer one"
+    case .parkedBehind: "a parked message still owes \(subject)\(about), which a newer trigger has done since"
+    case .callFailed: "\(subject) got an error or no answer from \(other)\(about), although effects of the call exist"
+    case .replyIgnored: "the reply of \(other)\(about) came when \(subject) no longer waited, and its effects exist"
+    case .signalUnused: "\(subject) received \(other)\(about), and no wait took it"
+    case .decidedTwice: "\(subject) took two branches that exclude each other\(about)"
+    case .bothExclusive: "\(count) of \(subject) happened\(about), although they exclude each other"
+    case .staleRead: "\(worker) acted\(about) on a snapshot of \(subject) that was older than its `max_age`"
+    case .overloaded: "\(subject) does not keep up\(about), although nothing is broken any more"
+    }
+  }
+
+  private func code(_ name: String) -> String { "`\(clipped(name))`" }
+  private var worker: String { account.worker.map(code) ?? "its consumer" }
+  private var other: String { account.other.map(code) ?? subject }
+
+  private var effects: String? {
+    let more = account.effects.count > 5 ? ["\(account.effects.count - 4) more"] : []
+    return account.effects.isEmpty ? nil : enumerated(account.effects.prefix(5 - more.count).map(code) + more)
+  }
+
+  // MARK: Who waits for whom
+
+  private var waits: String? {
+    guard !account.waits.isEmpty else { return nil }
+    var phrases = account.waits.indices.map { phrase(account.waits[$0], isLast: $0 == account.waits.count - 1) }
+    if phrases.count > 6 { phrases.replaceSubrange(2..<phrases.count - 3, with: ["\(phrases.count - 5) more wait"]) }
+    guard let start = account.cycleStart else { return phrases.joined(separator: "; ") }
+    var cycle: [String] = []
+    for name in account.waits[start...].flatMap({ [$0.waiter, $0.target] }) where name != cycle.last {
+      cycle.append(name)
+    }
+    if cycle.count == 1 || cycle.last != cycle[0] { cycle.append(cycle[0]) }
+    return phrases.joined(separator: "; ") + " (a deadlock: \(cycle.map(code).joined(separator: " -> ")))"
+  }
+
+  private func phrase(_ wait: AnomalyAccount.Wait, isLast: Bool) -> String {
+    let (waiter, target) = (code(wait.waiter), code(wait.target))
+    let waiting =
+      switch wait.kind {
+      case .reply where isLast && wait.obstacle == nil: "\(waiter) waits forever for the reply of \(target)"
+      case .reply: "\(waiter) waits for \(target)"
+      case .retry: "\(waiter) retries \(target) forever"
+      case .signal: "\(waiter) waits forever for the signal \(target)"
+      case .confirmation: "\(waiter) waits forever for the confirmation of \(target)"
+      case .start: "the trigger waits for \(target)"
+      }
+    return switch wait.obstacle {
+    case .full: waiting + ", which has no free place"
+    case .serial: waiting + ", which is busy with the same `serial` key"
+    case nil: waiting
+    }
+  }
+}

@@ -18,17 +18,16 @@ nodes:
     handlers:
       hold: [{write: held, key: transfer_id}]
       confirm: [{write: debited, key: transfer_id}]
-      release: [{write: released, key: transfer_id}]
+      release: [{write: released, key: transfer_id, cancels: held}]     # a hold that comes after it is refused
   taker:
     team: bank_b
     handlers:
       credit: [{write: credited, key: transfer_id}]
-      reverse: [{write: reversed, key: transfer_id}]
+      reverse: [{write: reversed, key: transfer_id, cancels: credited}]
 workflow: {start: app, core: [transfer, giver, taker], must_complete: true}
 expect:
   once: [held, debited, credited]
   all_or_none: [[held, debited, credited]]
-  compensated_by: {held: released, credited: reversed}
 
 scenarios:
   calm: {outcome: []}

@@ -19,18 +19,17 @@ nodes:
     handlers:
       prepare: [{write: giver_locked, key: transfer_id}]
       commit: [{write: debited, key: transfer_id}]
-      rollback: [{write: giver_freed, key: transfer_id}]
+      rollback: [{write: giver_freed, key: transfer_id, cancels: giver_locked}]     # a late prepare locks nothing
   taker:
     team: bank_b
     handlers:
       prepare: [{write: taker_locked, key: transfer_id}]
       commit: [{write: credited, key: transfer_id}]
-      rollback: [{write: taker_freed, key: transfer_id}]
+      rollback: [{write: taker_freed, key: transfer_id, cancels: taker_locked}]
 workflow: {start: app, core: [coordinator, giver, taker], must_complete: true}
 expect:
   once: [giver_locked, taker_locked, debited, credited]
   all_or_none: [[giver_locked, taker_locked, debited, credited]]
-  compensated_by: {giver_locked: giver_freed, taker_locked: taker_freed}
 
 scenarios:
   calm: {outcome: []}

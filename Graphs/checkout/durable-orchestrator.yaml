@@ -12,23 +12,23 @@ nodes:
     do:
       - {write: order_pending, key: order_id}
       - reply: accepted                 # stored, so from here on it is not the customer who has to ask again
-      # An undo is registered before its step runs: an unknown outcome counts as happened.
+      # An undo is registered before its step runs: an unknown outcome counts as happened. It can overtake its step,
+      # so each service remembers it (`cancels`).
       - {call: stock.reserve, key: order_id, timeout: 2s, retry: 13, undo: {call: stock.release, key: order_id}}
       - {call: pay.charge, key: order_id, timeout: 2s, retry: 13, undo: {call: pay.refund, key: order_id}}
       - {call: ship.book, key: order_id, timeout: 2s, retry: 13, undo: {call: ship.cancel, key: order_id}}
       - {publish: orders, event: OrderPlaced}
   stock: {team: stock, work: idempotent, handlers: {
-    reserve: [{write: reserved, key: order_id}], release: [{write: released, key: order_id}]}}
+    reserve: [{write: reserved, key: order_id}], release: [{write: released, key: order_id, cancels: reserved}]}}
   pay: {team: payments, work: idempotent, handlers: {
-    charge: [{effect: charged, key: order_id}], refund: [{effect: refunded, key: order_id}]}}
+    charge: [{effect: charged, key: order_id}], refund: [{effect: refunded, key: order_id, cancels: charged}]}}
   ship: {team: shipping, work: idempotent, handlers: {
-    book: [{effect: shipment, key: order_id}], cancel: [{effect: cancelled, key: order_id}]}}
+    book: [{effect: shipment, key: order_id}], cancel: [{effect: cancelled, key: order_id, cancels: shipment}]}}
   mailer: {trigger: orders, do: [{effect: email}]}        # indirect: the order does not wait for it
 workflow: {start: web, core: [order, stock, pay, ship], must_complete: true}
 expect:
   once: [reserved, charged, shipment]
   all_or_none: [[reserved, charged, shipment]]
-  compensated_by: {reserved: released, charged: refunded, shipment: cancelled}
   tolerate: [{anomaly: DUP, of: email, because: "a second email is a nuisance, a missing one is a call to support"}]
 
 scenarios:

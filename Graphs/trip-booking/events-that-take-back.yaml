@@ -9,8 +9,7 @@ channels:
   failures: {kind: topic, key: trip_id, schema: failure.v1, dlq: true, redrive: team-trips}
 nodes:
   web: {kind: client, do: [{call: trip, key: trip_id, retry: 3}]}
-  trip:
-    do: [{tx: [{write: trip_requested, key: trip_id}, {publish: trips, event: TripRequested}]}]
+  trip: {do: [{tx: [{write: trip_requested, key: trip_id}, {publish: trips, event: TripRequested}]}]}
   hotel:
     handlers:
       trips: [{tx: [{write: hotel_booked, key: trip_id}, {publish: hotels, event: HotelBooked}]}]
@@ -25,12 +24,13 @@ nodes:
         - {call: rental.book, key: trip_id, retry: 3, on_error: [{publish: failures, event: CarRefused, key: trip_id}]}
       # The one that failed listens too: the rental may book late what car has given up, and late counts as "happened".
       failures: [{call: rental.cancel, key: trip_id}]
-  rental: {handlers: {book: [{effect: car_booked, key: trip_id}], cancel: [{effect: car_cancelled, key: trip_id}]}}
+  rental: {handlers: {
+    book: [{effect: car_booked, key: trip_id}], cancel: [{effect: car_cancelled, key: trip_id, cancels: car_booked}]}}
 workflow: {start: web, core: [trip, hotel, flight, car, rental], must_complete: true}
 expect:
   once: [car_booked]
   all_or_none: [[hotel_booked, flight_booked, car_booked]]
-  compensated_by: {hotel_booked: hotel_cancelled, flight_booked: flight_cancelled, car_booked: car_cancelled}
+  compensated_by: {hotel_booked: hotel_cancelled, flight_booked: flight_cancelled}
 
 scenarios:
   calm: {outcome: []}

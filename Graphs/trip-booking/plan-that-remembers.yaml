@@ -1,6 +1,6 @@
-# Design (b): the same plan, journalled. An undo is registered before its step runs, so whatever happened is taken back,
-# and what may have happened is taken back too: an unknown outcome counts as "happened" for the undo, and as
-# "not happened" for the retry. Both are safe only because book and cancel carry the same key.
+# Design (b): the same plan, journalled. An unknown outcome counts as "happened" for the undo, which is registered before
+# its step runs, and as "not happened" for the retry. Both are safe only because book and cancel carry the same key, and
+# because a cancel is remembered (`cancels`): it can overtake its booking, which is then refused.
 name: plan-that-remembers
 summary: A trip as a durable plan. It ends booked or cancelled, never in between, whoever dies and whenever.
 nodes:
@@ -15,17 +15,16 @@ nodes:
       - {call: flight.book, key: trip_id, retry: 5, undo: {call: flight.cancel, key: trip_id}}
       - {call: car.book, key: trip_id, retry: 5, undo: {call: car.cancel, key: trip_id}}
       - {write: trip_booked, key: trip_id}
-  hotel: {team: hotel, handlers: {
-    book: [{effect: hotel_booked, key: trip_id}], cancel: [{effect: hotel_cancelled, key: trip_id}]}}
-  flight: {team: flight, handlers: {
-    book: [{effect: flight_booked, key: trip_id}], cancel: [{effect: flight_cancelled, key: trip_id}]}}
-  car: {team: car, handlers: {
-    book: [{effect: car_booked, key: trip_id}], cancel: [{effect: car_cancelled, key: trip_id}]}}
+  hotel: {team: hotel, handlers: {book: [{effect: hotel_booked, key: trip_id}],
+    cancel: [{effect: hotel_cancelled, key: trip_id, cancels: hotel_booked}]}}
+  flight: {team: flight, handlers: {book: [{effect: flight_booked, key: trip_id}],
+    cancel: [{effect: flight_cancelled, key: trip_id, cancels: flight_booked}]}}
+  car: {team: car, handlers: {book: [{effect: car_booked, key: trip_id}],
+    cancel: [{effect: car_cancelled, key: trip_id, cancels: car_booked}]}}
 workflow: {start: web, core: [trip, hotel, flight, car], must_complete: true}
 expect:
   once: [hotel_booked, flight_booked, car_booked]
   all_or_none: [[hotel_booked, flight_booked, car_booked, trip_booked]]
-  compensated_by: {hotel_booked: hotel_cancelled, flight_booked: flight_cancelled, car_booked: car_cancelled}
 
 scenarios:
   calm: {outcome: []}
@@ -57,3 +56,4 @@ scenarios:
     summary: The first request arrives long after the second one. Its key is known, so it books nothing.
     faults: [{delay: trip -> flight, by: 3s}]
     outcome: []
+  the-cancel-overtakes-the-booking: {faults: [{slow: flight, at: 0s, by: 1m, for: 8s}], outcome: []}

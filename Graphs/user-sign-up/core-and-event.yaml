@@ -13,9 +13,9 @@ nodes:
       - {call: billing.open, retry: 8, undo: {call: billing.close}}
       - {publish: sign_ups, event: SignedUp}            # a fact: said when it is true, and to nobody in particular
   profile: {team: accounts, handlers: {
-    create: [{write: profile_row, key: user_id}], delete: [{write: profile_gone, key: user_id}]}}
+    create: [{write: profile_row, key: user_id}], delete: [{write: profile_gone, key: user_id, cancels: profile_row}]}}
   billing: {team: billing, handlers: {
-    open: [{write: billing_row, key: user_id}], close: [{write: billing_gone, key: user_id}]}}
+    open: [{write: billing_row, key: user_id}], close: [{write: billing_gone, key: user_id, cancels: billing_row}]}}
   crm: {team: sales, trigger: sign_ups, do: [{write: crm_row, key: user_id}]}
   analytics: {team: data, trigger: sign_ups, do: [{write: analytics_row, key: user_id}]}
   newsletter: {team: marketing, trigger: sign_ups, do: [{write: subscription, key: user_id}]}
@@ -27,7 +27,6 @@ workflow: {start: web, core: [sign_up, profile, billing], must_complete: true}
 expect:
   once: [profile_row, billing_row, crm_row, analytics_row, subscription, score, document, interests, audit_row]
   all_or_none: [[profile_row, billing_row]]
-  compensated_by: {profile_row: profile_gone, billing_row: billing_gone}
 
 scenarios:
   calm: {outcome: []}

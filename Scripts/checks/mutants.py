@@ -20,6 +20,7 @@ PREDICTED = {
     "tx opened": {"PARTIAL", "DUP", "LOST", "SAGA", "STUCK"},
     "acknowledged before": {"LOST", "PARTIAL", "SAGA"},
     "undo dropped": {"SAGA", "PARTIAL"},
+    "cancels dropped": {"SAGA"},
 }
 
 # Why a mutant may survive, by file, mistake and place. Told beside each survivor; one without a reason is a finding.
@@ -30,8 +31,6 @@ VERSIONED = "the version recognises the same record without a key"
 REASONS = {
     ("bank-transfer/two-phase-commit.yaml", "undo dropped"): SHOWN_ANYWAY,
     ("checkout/durable-orchestrator.yaml", "key removed"): SHOWN_UNNAMED,
-    ("checkout/durable-orchestrator.yaml", "undo dropped"):
-        "no single fault lets the last step happen and its answer be lost as often as it is asked",
     ("gift-card/started-by-the-queue.yaml", "key removed"): SHOWN_ANYWAY,
     ("iot-ingestion/keyed-by-version.yaml", "key removed"): VERSIONED,
     ("loyalty-points/by-message-id.yaml", "tx opened"): SHOWN_ANYWAY,
@@ -101,6 +100,8 @@ def mutants(graph):
                 yield changed(graph, name, index, "key removed", called(step), remove_key)
             if "undo" in step:
                 yield changed(graph, name, index, "undo dropped", called(step), drop_undo)
+            if "cancels" in step:
+                yield changed(graph, name, index, "cancels dropped", called(step), drop_cancels)
             if isinstance(step.get("tx"), list):
                 yield changed(graph, name, index, "tx opened", "tx", open_transaction)
         # The word alone is the key of everything that the node does.
@@ -125,6 +126,10 @@ def used_channels(graph):
 def changed(graph, name, index, mistake, place, change):
     wrong = copy.deepcopy(graph)
     node = wrong["nodes"][name]
+    # A mistake may take `cancels` away, and must not take with it what that implies.
+    for _, _, other in steps_of(node):
+        if "cancels" in other:
+            wrong.setdefault("expect", {}).setdefault("compensated_by", {})[other["cancels"]] = own_effect(other)
     steps, position, step = list(steps_of(node))[index]
     change(node, steps, position, step)
     return (mistake, f"{name}/{place}"), wrong
@@ -132,9 +137,21 @@ def changed(graph, name, index, mistake, place, change):
 
 def remove_key(node, steps, position, step):
     del step["key"]
+    # `cancels` needs the key on both of its steps.
+    for _, _, other in steps_of(node):
+        if "cancels" in other and (other is step or other["cancels"] == own_effect(step)):
+            del other["cancels"]
     # The word alone makes a key of the trigger's id.
     if node.get("work") == "idempotent":
         del node["work"]
+
+
+def own_effect(step):
+    return step.get("effect", step.get("write"))
+
+
+def drop_cancels(node, steps, position, step):
+    del step["cancels"]
 
 
 def drop_undo(node, steps, position, step):

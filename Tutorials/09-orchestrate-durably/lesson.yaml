@@ -1,6 +1,6 @@
 title: Orchestrate durably
 summary: One node holds the plan, writes down how far it has come, and takes back what it cannot finish.
-about: [saga, compensation, undo, durable execution, workflow engine, journal, idempotency key]
+about: [saga, compensation, undo, cancels, durable execution, workflow engine, journal, idempotency key]
 minutes: 15
 needs: [break-it]
 design: checkout.yaml
@@ -56,7 +56,7 @@ steps:
   - say: |
       Taking back is work too, and it can be interrupted like any other work.
 
-      This is the same plan with one word less: the refund has no `key`. `ship`
+      This is the same plan with one change: the refund has no `key`. `ship`
       has refused the order again, and `pay` has just given the money back.
       `shop` has not heard of it yet.
     task: Crash `pay` now, and go to the end of the run.
@@ -114,10 +114,49 @@ steps:
       - "<nextPlace> until the inspector says `pay`, <faultMenu>, <partition>, <tip>. The events name what it calls after it gives up."
     solution: ["fault {partition: [shop, pay], for: 10s}", go end]
     done: >-
-      It has to: from where `shop` stands the two runs are the same. So a real `pay` must accept a refund
-      for a charge that it has never seen, and refuse that charge if it comes late.
+      It has to: from where `shop` stands the two runs are the same. So `pay` must accept a refund
+      for a charge that it has never seen. But what if that charge is only late?
+  - say: |
+      Back to the plan whose refund has no key, so `pay` remembers nothing of it.
+
+      For three seconds `pay` is slow: each charge that arrives then takes half a
+      minute. `shop` will time out three times, give up and ask for the refund.
+      By then `pay` is fast again, and still busy with the charges.
+    task: Go to the end of the run, and read what `pay` does last.
+    begin: ["design refund-without-key.yaml", select web, "fault {slow: pay, by: 30s, for: 3s}"]
+    goal: seen(SAGA) and ended
+    ask: "Which happens first: the charge or the refund?"
+    answer: [refund, refunded, pay.refund]
+    hints:
+      - Nothing more has to break. Only the order of two events matters.
+      - "<tip> goes to the end of the run."
+      - "<tip>, then look for `does refunded` and `does charged` in the events."
+    solution: [go end]
+    done: >-
+      The undo overtook its own request. It took nothing back, and the charge that came afterwards
+      stands. No time-out is long enough to rule this out.
+  - say: |
+      The same slow `pay`, in the plan that you began with. There the refund is
+
+        {effect: refunded, key: order_id, cancels: charged}
+
+      `pay` keeps the key of each refund, and looks at it before it charges.
+    task: Go to the end of the run, and read what becomes of the slow charges.
+    begin: ["design checkout.yaml", select web, "fault {slow: pay, by: 30s, for: 3s}"]
+    goal: times(refunded) = 1 and times(charged) = 0 and ended
+    ask: How many times is the card charged?
+    answer: ["0", zero, never, none, 0 times, not at all]
+    hints:
+      - Nothing more has to break. The three charges are still under way when the refund is done.
+      - "<tip> goes to the end of the run."
+      - "<tip>, then read the last events of `pay`."
+    solution: [go end]
+    done: >-
+      Each late charge finds its key cancelled, and is refused. Any call that can time out needs both an
+      `undo` and `cancels`, even the last one of the plan. The rule HW403 finds what is missing.
 aha: An unknown outcome has not happened when you try again, and has happened when you take back.
 read:
+  - {explain: cancels}
   - {explain: HW404}
   - {explain: SAGA}
   - {explain: temporal}

@@ -1,4 +1,4 @@
-# The same plan. Only the refund has lost its key.
+# The same plan. Only the refund has lost its key, and with it the memory of what it cancels.
 name: refund-without-key
 summary: Reserve, charge, ship. One node holds the plan and writes down how far it has come.
 nodes:
@@ -9,12 +9,15 @@ nodes:
       - reply: accepted
       - {call: stock.reserve, key: order_id, retry: 2, undo: {call: stock.release, key: order_id}}
       - {call: pay.charge, key: order_id, retry: 2, undo: {call: pay.refund}}
-      - {call: ship, key: order_id, retry: 2}
-  stock: {handlers: {reserve: [{write: reserved, key: order_id}], release: [{write: released, key: order_id}]}}
-  pay: {handlers: {charge: [{effect: charged, key: order_id}], refund: [{effect: refunded}]}}
-  ship: {do: [{effect: parcel, key: order_id}]}
+      - {call: ship.send, key: order_id, retry: 2, undo: {call: ship.recall, key: order_id}}
+  stock: {handlers: {
+    reserve: [{write: reserved, key: order_id}], release: [{write: released, key: order_id, cancels: reserved}]}}
+  pay: {handlers: {
+    charge: [{effect: charged, key: order_id}], refund: [{effect: refunded}]}}
+  ship: {handlers: {
+    send: [{effect: parcel, key: order_id}], recall: [{effect: recalled, key: order_id, cancels: parcel}]}}
 workflow: {start: web, core: [shop, stock, pay, ship], must_complete: true}
 expect:
   once: [reserved, charged, parcel]
   all_or_none: [[reserved, charged, parcel]]
-  compensated_by: {reserved: released, charged: refunded}
+  compensated_by: {charged: refunded}

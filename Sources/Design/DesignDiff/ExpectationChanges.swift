@@ -64,12 +64,14 @@ extension DesignDiff {
       graph.expectations.compensatedBy.map { [graph[$0.effect], graph[$0.undoneBy]] }
     }
     let (before, after) = (pairs(old), pairs(new))
-    return after.filter { !before.contains($0) && known.isSuperset(of: $0) }.map { pair in
+    // What follows from `cancels` is reported with its step.
+    let implied = [old, new].flatMap { graph in graph.cancellations.map { [graph[$0.effect], graph[$0.undoneBy]] } }
+    return after.filter { !(before + implied).contains($0) && known.isSuperset(of: $0) }.map { pair in
       DesignChange(
         pair[0], .risky("counts as undone by `\(pair[1])` now", because: "the gate lets more through", by: "HW403"),
         at: .path(["expect", "compensated_by", pair[0]]))
     }
-      + before.filter { !after.contains($0) && unknown.isSuperset(of: $0) }.map { pair in
+      + before.filter { !(after + implied).contains($0) && unknown.isSuperset(of: $0) }.map { pair in
         DesignChange(
           pair[0], .safe("does not count as undone by `\(pair[1])` any more", because: "the gate lets less through"),
           at: .path(["expect", "compensated_by", pair[0]]), inOld: true)

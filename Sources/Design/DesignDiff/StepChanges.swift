@@ -45,6 +45,7 @@ extension DesignDiff {
     let label = new[other].label
     return [
       Setting("key", keyRemark(on: one, other)), Setting("undo", undoRemark(old[one].undo, new[other].undo, label)),
+      Setting("cancels", cancelsRemark(old[one].cancels.map { old[$0] }, new[other].cancels.map { new[$0] }, label)),
       Setting(nil, hasConsequence(other, in: new) ? surroundings(of: one, other, label) : nil),
       Setting(
         "recorded",
@@ -63,6 +64,17 @@ extension DesignDiff {
     case (let one?, let other?):
       one == other
         ? nil : .risky("takes `\(label)` back by `\(other)`", because: "before, that was done by `\(one)`", by: "HW403")
+    }
+  }
+
+  private func cancelsRemark(_ before: String?, _ after: String?, _ label: String) -> Remark? {
+    guard before != after else { return nil }
+    if let before {
+      return .risky(
+        "does not refuse `\(before)` after `\(label)` any more", because: "a late request outlives its undo", by: "HW403")
+    }
+    return after.map {
+      .safe("refuses `\($0)` after `\(label)`", because: "a late request cannot outlive its undo", by: "HW403")
     }
   }
 

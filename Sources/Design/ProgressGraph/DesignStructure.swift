@@ -81,6 +81,7 @@ struct DesignStructure: Sendable {
     case .step(let id):
       _ = blank(graph[id].when)
       refer(to: graph[id].undo.map { [.step($0)] } ?? [])
+      refer(to: graph[id].cancelledBy.map(Part.step))
       return .step(blank(graph[id].verb), isRecorded: graph[id].isRecorded)
     case .name(let id): return label(id, in: graph)
     case .allOrNone(let group):

@@ -110,3 +110,13 @@ public struct Expectations: Equatable, Sendable {
     isDeclared = false
   }
 }
+
+extension Graph {
+  /// The entries of `compensated_by` that follow from `cancels`, in the order of the steps.
+  public var cancellations: [Expectations.Compensation] {
+    steps.compactMap { step in
+      guard let effect = step.cancels, let undoing = step.verb.ownEffect else { return nil }
+      return Expectations.Compensation(effect: effect, undoneBy: undoing)
+    }
+  }
+}

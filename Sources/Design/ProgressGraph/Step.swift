@@ -13,6 +13,10 @@ public struct Step: Equatable, Sendable {
   public var when: NameID?
   /// The compensation registered before this step runs.
   public var undo: StepID?
+  /// Of a `write` or an `effect`: the one of its node that it takes back, and that is refused for this key afterwards.
+  public var cancels: NameID?
+  /// The steps whose `cancels` names this one. They have its node and its key.
+  public var cancelledBy: [StepID] = []
   /// False for a step of a durable node that is not in the journal: it runs again at every replay, and after each wait.
   /// A `choose` has a flag of its own.
   public var isRecorded = true

@@ -85,6 +85,11 @@ public enum FailureReason: UInt8, Equatable, Sendable, CaseIterable {
   case killed
   /// A replay took another way than its journal, which then cannot be followed.
   case mismatched
+  /// A compensation with `cancels` came first for this key, here or somewhere below: no retry.
+  case cancelled
+
+  /// True for an error that is an answer: another attempt would get the same.
+  public var isTerminal: Bool { self == .terminal || self == .cancelled }
 }
 
 /// What happens to work (docs/semantics.md#terms): the events from which every anomaly is judged.

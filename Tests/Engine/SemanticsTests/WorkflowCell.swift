@@ -47,11 +47,11 @@ struct WorkflowCell: Equatable, Sendable, CustomTestStringConvertible {
     switch (design, mishap) {
     case (.chain, _): [.plain, .callerAsksAgain]
     case (.tryAndUndo, .staysDown): [.plain, .undoTargetIsDown]
-    case (.tryAndUndo, .succeedsLate): [.plain, .undoWaitsBehind]
+    case (.tryAndUndo, .succeedsLate): [.plain, .undoWaitsBehind, .cancels]
     case (.tryAndUndo, .coordinatorDies), (.tryAndUndo, .refuses): [.plain]
     case (.durablePlan, .coordinatorDies): [.plain, .inFlight]
-    case (.durablePlan, .refuses), (.durablePlan, .staysDown): [.plain, .givesUp]
-    case (.durablePlan, .succeedsLate): [.plain, .undoWaitsBehind, .givesUp]
+    case (.durablePlan, .refuses), (.durablePlan, .staysDown): [.plain, .givesUp, .givesUpAndCancels]
+    case (.durablePlan, .succeedsLate): [.plain, .undoWaitsBehind, .givesUp, .givesUpAndCancels]
     case (.queueFedTree, .refuses), (.queueFedTree, .staysDown): [.plain, .takesBack]
     case (.queueFedTree, .coordinatorDies), (.queueFedTree, .succeedsLate): [.plain]
     case (.outbox, .coordinatorDies): [.plain, .afterCommit, .afterCommitWithKeys]
@@ -93,6 +93,9 @@ enum WorkflowVariant: String, Sendable {
   case afterCommitWithKeys = "just after the commit, effects have a `key`"
   /// The plan's retries are used up; otherwise it asks for ever.
   case givesUp = "limited `retry`"
+  /// Each participant remembers an undo, and refuses the request that comes after it.
+  case cancels = "with `cancels`"
+  case givesUpAndCancels = "limited `retry`, with `cancels`"
   /// An undo at each step, or a subscription to the event that tells of the refusal.
   case takesBack = "with compensation"
   /// Every node knows what it has done for a trigger.

@@ -43,16 +43,17 @@ struct WorkflowGraph {
 
   /// One plan calls all three, in memory or with a journal.
   private func planned(work: String, from entry: String, steps first: [String]) -> [String] {
-    let isKeyed = work == "durable"
-    let key = isKeyed ? ", key: order_id" : ""
-    let budget = isKeyed && isBounded ? ", retry: \(cell.mishap == .succeedsLate ? 0 : 2)" : ""
+    let isDurable = work == "durable"
+    let cancels = cell.variant == .cancels || cell.variant == .givesUpAndCancels
+    let key = isDurable || cancels ? ", key: order_id" : ""
+    let budget = isDurable && isBounded ? ", retry: \(cell.mishap == .succeedsLate ? 0 : 2)" : ""
     let calls = (1...3).map { number in
       "{call: p\(number).book, timeout: 5s\(budget)\(key), undo: {call: p\(number).cancel\(key)}}"
     }
     let hands = cell.variant == .undoWaitsBehind ? 1 : 2
     let participants = (1...3).map { number in
       "  p\(number): {concurrency: \(hands), handlers: {book: [{effect: e\(number)\(key)}], "
-        + "cancel: [{effect: u\(number)\(key)}]}}"
+        + "cancel: [{effect: u\(number)\(key)\(cancels ? ", cancels: e\(number)" : "")}]}}"
     }
     return [
       "nodes:", "  client: {kind: client, do: [{call: plan, \(entry)}]}",
@@ -60,7 +61,7 @@ struct WorkflowGraph {
     ] + participants + [agreedOrUndone]
   }
 
-  private var isBounded: Bool { cell.variant == .givesUp || cell.variant == .undoWaitsBehind }
+  private var isBounded: Bool { [.givesUp, .givesUpAndCancels, .undoWaitsBehind].contains(cell.variant) }
 
   private var queueFedTree: [String] {
     let undoes = cell.variant == .takesBack

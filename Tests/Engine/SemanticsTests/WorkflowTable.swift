@@ -37,7 +37,7 @@ enum WorkflowTable {
     case .refuses: return .failure
     case .staysDown: return cell.variant == .undoTargetIsDown ? halfDone : .failure
     // A race: the late success stands where it comes after its undo. One that is undone leaves no orphan.
-    case .succeedsLate: return cell.variant == .undoWaitsBehind ? .failure : halfDone
+    case .succeedsLate: return cell.variant == .plain ? halfDone : .failure
     }
   }
 
@@ -83,7 +83,7 @@ enum WorkflowTable {
       case .acknowledgedBefore: return Expected(.partial, .saga)
       case .idempotent: return .fine
       case .plain, .callerAsksAgain, .undoTargetIsDown, .undoWaitsBehind, .inFlight, .givesUp, .takesBack, .afterCommit,
-        .afterCommitWithKeys:
+        .afterCommitWithKeys, .cancels, .givesUpAndCancels:
         return Expected(.dup)
       }
     case (.refuses, _):
@@ -91,7 +91,7 @@ enum WorkflowTable {
       case .acknowledgedBefore: return Expected(.partial, .saga)
       case .idempotent: return Expected(.partial, .saga, .stuck)
       case .plain, .callerAsksAgain, .undoTargetIsDown, .undoWaitsBehind, .inFlight, .givesUp, .takesBack, .afterCommit,
-        .afterCommitWithKeys:
+        .afterCommitWithKeys, .cancels, .givesUpAndCancels:
         return Expected(.dup, .partial, .saga, .stuck)
       }
     // An outage alone comes between no two writes.

@@ -79,6 +79,16 @@ struct Demonstration: Sendable {
   /// What the worker's steps may name, and the node that this brings into the design.
   private static let neighbours = [
     (name: "warehouse", line: "  warehouse: {do: [{effect: parcel}]}"),
+    (
+      name: "depot",
+      line: """
+          depot:
+            dedup_window: 1m
+            handlers:
+              ship: [{effect: parcel, key: order_id}]
+              recall: [{effect: recalled, key: order_id, cancels: parcel}]
+        """
+    ),
     (name: "bank", line: "  bank: {do: [{effect: charge}]}"),
     (name: "receipts", line: "  mailer: {trigger: receipts, do: [{effect: mail}]}"),
   ]

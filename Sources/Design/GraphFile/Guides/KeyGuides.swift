@@ -155,6 +155,16 @@ enum KeyGuides {
 
   private static let nodes: [WordGuide] = [
     key(
+      "cancels", "refuse a request that comes after its own undo",
+      """
+      Stands on the `effect` or `write` that takes another one of the same node back. Once it has happened for a key, \
+      the named step is refused for that key with a terminal error, and a record that asks for it is acknowledged. \
+      It implies `compensated_by`. The node forgets the cancellation after its `dedup_window`, as in this example.
+      """,
+      Demonstration(
+        shows: .saga, faults: "{delay: worker -> depot, by: 10m}", worker: "work: durable",
+        steps: "{call: depot.ship, retry: 0, undo: {call: depot.recall}}, {call: bank}")),
+    key(
       "engine", "the defaults of a real engine",
       """
       Gives a node the documented defaults of a workflow engine or a stream processor. Any key that you write \

@@ -8,6 +8,7 @@ extension GraphAssembly {
     graph.expectations.isDeclared = item != nil
     let known = producedNames()
     if let item { readDeclared(item, known) }
+    completeCompensations()
     completeCore(wanted: mentionedNames())
     completeExpectations(item, GraphIndex(graph))
   }
@@ -124,6 +125,13 @@ extension GraphAssembly {
   }
 
   // MARK: Defaults
+
+  /// `cancels` says what takes an effect back, so `compensated_by` need not repeat it.
+  private mutating func completeCompensations() {
+    for pair in graph.cancellations where !graph.expectations.compensatedBy.contains(pair) {
+      graph.expectations.compensatedBy.append(pair)
+    }
+  }
 
   private mutating func completeExpectations(_ item: Item?, _ design: GraphIndex) {
     let roots = graph.handlerIDs.filter { graph[$0].startsItself || !design.isTriggered($0) }

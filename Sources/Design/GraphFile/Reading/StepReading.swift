@@ -13,6 +13,7 @@ extension GraphAssembly {
       graph.handlers[index].steps = readSteps(pair.value, HandlerID(index), parent: nil)
       numberLabels(from: first)
     }
+    readCancellations()
   }
 
   /// Makes every label the name of one step of its handler: the first keeps its object's name, later ones get the next

@@ -26,6 +26,8 @@ enum StepTables {
 
   private static let key = Table.Key("key", .anyName, "The field that identifies the effect.")
   private static let undo = Table.Key("undo", .step, "The compensation, registered before the step runs.")
+  private static let cancels = Table.Key(
+    "cancels", .anyName, "The effect or write of this node that it takes back, and refuses for this key afterwards.")
 
   private static let verbs: [VerbKeys] = [
     VerbKeys(
@@ -45,12 +47,12 @@ enum StepTables {
       modifiers: [key, .init("event", .anyName, "The event's name.")]),
     VerbKeys(
       name: "write", object: .anyName, summary: "A write to the node's own database.",
-      modifiers: [key, .init("version", .anyName, "The field by which older writes are rejected."), undo]),
+      modifiers: [key, .init("version", .anyName, "The field by which older writes are rejected."), undo, cancels]),
     VerbKeys(
       name: "read", object: .anyName, summary: "Own state, or a table.",
       modifiers: [.init("max_age", .duration, "How stale the answer may be.")]),
     VerbKeys(
-      name: "effect", object: .anyName, summary: "An irreversible effect outside.", modifiers: [key, undo]),
+      name: "effect", object: .anyName, summary: "An irreversible effect outside.", modifiers: [key, undo, cancels]),
     VerbKeys(
       name: "tx", object: .steps, summary: "An atomic group of steps.",
       modifiers: [.init("dedup", .flag, "Keep an inbox row.")]),

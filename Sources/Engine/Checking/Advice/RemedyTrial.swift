@@ -59,7 +59,9 @@ struct RemedyTrial {
   private var abandonedRuns: Int {
     guard !trace.contains(where: { $0.detail == .compensation }) else { return 0 }
     return trace.count { event in
-      guard event.verb == .failed, event.detail != .failure(.terminal), case .node(let node) = event.place else {
+      guard event.verb == .failed, event.detail != .failure(.terminal), event.detail != .failure(.cancelled),
+        case .node(let node) = event.place
+      else {
         return false
       }
       return graph[node].work == .durable && graph[node].acknowledgement != .end

@@ -44,7 +44,7 @@ extension BrokerMachine {
     guard let (lane, entry) = found, case .leased(let number, let target, _) = lanes[lane].entries[entry].state
     else { return }
     out.disarm(.lease(number))
-    if reply.failure == nil || reply.failure == .terminal {
+    if reply.failure?.isTerminal ?? true {
       lanes[lane].set(entry, to: .acknowledging(number: number, consumer: target))
       if let error = reply.error { errors.set(RowVersion(row: reply.request, version: UInt64(error.index))) }
       results.insert(reply.request, reply.failure)

@@ -54,7 +54,7 @@ extension NodeMachine {
     _ failure: FailureReason?, of step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>
   ) {
     guard case .call(let call) = graph.steps[step.index].verb else { return }
-    let hasFailed = failure != nil && failure != .terminal
+    let hasFailed = failure?.isTerminal == false
     if let share = call.policy.budget, !hasFailed {
       let earned = Int((share * Double(CallGuard.retry)).rounded())
       self[guardOf: step].saved = min(CallGuard.mostSaved, self[guardOf: step].saved + earned)

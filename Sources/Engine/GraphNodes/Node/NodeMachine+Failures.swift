@@ -9,7 +9,7 @@ extension NodeMachine {
 
   /// An attempt at a step failed: try again, recover as the step says, or fail the unit.
   mutating func failStep(_ step: StepID, _ unit: Int, _ reason: FailureReason, into out: inout Outbox<NodeMachine>) {
-    if reason != .terminal {
+    if !reason.isTerminal {
       if triesAgain(step, unit, after: reason.kind), spendRetry(of: step) { return backOff(step, unit, into: &out) }
       if pauses(at: step, unit) { return recordSuspension(at: step, unit, into: &out) }
       note(error: nil, of: units[unit].work, into: &out)
@@ -113,7 +113,7 @@ extension NodeMachine {
     if units[unit].compensation.isRunning { return abandonUndo(unit, into: &out) }
     out.observe(.failed(units[unit].work, step, reason))
     units[unit].buffer = nil
-    units[unit].compensation.cause = reason == .terminal || node.work == .durable ? .terminal : .failed
+    units[unit].compensation.cause = reason.isTerminal ? reason : node.work == .durable ? .terminal : .failed
     withdrawUndo(of: step, unit)
     units[unit].compensation.undos.reverse()
     if node.work == .durable {
@@ -168,7 +168,7 @@ extension FailureReason {
     switch self {
     case .timedOut: .timeout
     case .refused: .refused
-    case .failed, .terminal, .poisoned, .killed, .mismatched: .failed
+    case .failed, .terminal, .poisoned, .killed, .mismatched, .cancelled: .failed
     }
   }
 }

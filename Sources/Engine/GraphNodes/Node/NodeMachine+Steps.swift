@@ -202,6 +202,7 @@ extension NodeMachine {
   private mutating func apply(
     _ effect: NameID, key: NameID?, _ step: StepID, _ unit: Int, outside: Bool, into out: inout Outbox<NodeMachine>
   ) {
+    if isCancelled(step, root: units[unit].work.root) { return failStep(step, unit, .cancelled, into: &out) }
     var applied = AppliedEffect(
       unit: units[unit].work, step: step, name: effect, key: countedKey(key, unit),
       isCompensation: units[unit].isUndoing)

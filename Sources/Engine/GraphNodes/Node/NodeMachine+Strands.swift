@@ -174,7 +174,7 @@ extension Unit {
         succeeded += 1
         return
       }
-      if self.failure == nil || failure == .terminal { self.failure = failure }
+      if self.failure == nil || failure.isTerminal { self.failure = failure }
     }
   }
 

@@ -49,6 +49,10 @@ extension NodeMachine {
   mutating func commitTransaction(_ step: StepID?, _ unit: Int, into out: inout Outbox<NodeMachine>) {
     if isStream { return completeStep(unit, into: &out) }
     guard let buffer = units[unit].buffer else { preconditionFailure("a commit follows its begin") }
+    // The cancellation may have come between the write and its commit.
+    if let refused = buffer.effects.first(where: { isCancelled($0.step, root: $0.unit.root) }) {
+      return failStep(refused.step, unit, .cancelled, into: &out)
+    }
     units[unit].buffer = nil
     var keys = buffer.keys
     let inboxRow = inboxRow(step, unit).map { DedupKey($0) }
@@ -84,7 +88,7 @@ extension NodeMachine {
     of effect: AppliedEffect, _ unit: Int, isForgotten: Bool, besides stored: inout [DedupKey]
   ) -> WorkObservation {
     guard let row = row(of: effect.step, root: effect.unit.root) else {
-      let key = key(of: effect)
+      let key = rememberedKey(of: effect.step, root: effect.unit.root)
       if let key {
         if database.remembers(key) || stored.contains(key) { return .deduplicated(units[unit].work, effect.step) }
         stored.append(key)
@@ -98,15 +102,6 @@ extension NodeMachine {
     case .same: return .deduplicated(units[unit].work, effect.step)
     case .older: return .outdated(units[unit].work, effect.step)
     }
-  }
-
-  /// What the database recognises a keyed write of the transaction by.
-  private func key(of effect: AppliedEffect) -> DedupKey? {
-    guard case .write(let name, let key?, _) = graph[effect.step].verb, !isFresh(key) else { return nil }
-    var fingerprinter = Fingerprinter()
-    fingerprinter.feed(name)
-    fingerprinter.feed(deployment.value(of: key, root: effect.unit.root).packed)
-    return DedupKey(fingerprinter.value)
   }
 
   /// The row that stops a second commit for the same trigger; nil with `dedup: false`.

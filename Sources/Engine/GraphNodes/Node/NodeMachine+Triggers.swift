@@ -181,14 +181,16 @@ extension NodeMachine {
       process(unit, into: &out)
       return remove(unit, into: &out)
     }
-    if failure == nil || failure == .terminal { forgetProgress(of: unit, into: &out) }
+    if failure?.isTerminal ?? true { forgetProgress(of: unit, into: &out) }
     answer(unit, failure, into: &out)
-    if failure == nil || failure == .terminal {
+    if failure?.isTerminal ?? true {
       closeTick(root: units[unit].work.trigger, into: &out)
     } else {
       putOffTick(root: units[unit].work.trigger, into: &out)
     }
-    guard var next = report(unit, hasFailed: failure != nil, isKilled: isKilled, into: &out) else {
+    // A record whose work was cancelled is dealt with: another delivery would be refused as well.
+    let hasFailed = failure != nil && failure != .cancelled
+    guard var next = report(unit, hasFailed: hasFailed, isKilled: isKilled, into: &out) else {
       return remove(unit, into: &out)
     }
     guard node.work != .durable, !isBlocked(next, besides: units[unit].serial) else {
@@ -203,7 +205,7 @@ extension NodeMachine {
 
   mutating func answer(_ unit: Int, _ failure: FailureReason?, into out: inout Outbox<NodeMachine>) {
     let waiters = units[unit].trigger.waiters
-    if units[unit].trigger.isInvocation, failure == nil || failure == .terminal {
+    if units[unit].trigger.isInvocation, failure?.isTerminal ?? true {
       servedInvocations.insert(units[unit].work.trigger, failure)
     }
     units[unit].hasReplied = true

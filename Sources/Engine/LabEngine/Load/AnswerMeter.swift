@@ -43,7 +43,7 @@ package struct AnswerMeter: Sendable {
 
   mutating func end(_ failure: FailureReason?, startedAt start: SimInstant, at now: SimInstant, in phases: LoadPhases) {
     // A `fail` is an answer, too.
-    let (failure, isLate) = (failure == .terminal ? nil : failure, now - start > target.within)
+    let (failure, isLate) = (failure?.isTerminal == true ? nil : failure, now - start > target.within)
     whole.end(after: now - start, failure, within: target.within)
     periods[phases.period(of: start)].end(after: now - start, failure, within: target.within)
     if phases.judges(start, after: target.recovers) { judged.end(failure, isLate: isLate) }
@@ -69,7 +69,7 @@ package struct AnswerMeter: Sendable {
 extension LoadReport.Outcomes {
   fileprivate mutating func end(_ failure: FailureReason?, isLate: Bool) {
     switch failure {
-    case nil, .terminal: if isLate { late += 1 } else { inTime += 1 }
+    case nil, .terminal, .cancelled: if isLate { late += 1 } else { inTime += 1 }
     case .refused: refused += 1
     case .timedOut: timedOut += 1
     case .failed, .poisoned, .killed, .mismatched: failed += 1

@@ -70,6 +70,15 @@ struct Evidence {
     }
   }
 
+  /// True for work that was refused because its own trigger was cancelled, so that it is no longer owed. Where another
+  /// trigger cancelled the key, the key is too coarse and the work is lost.
+  func isCancelled(_ work: WorkRecord) -> Bool {
+    guard work.wasRefused, let root = ledger.root(work.unit.root) else { return false }
+    return root.effects.contains { effect in
+      graph.steps.contains { $0.cancels != nil && $0.verb.ownEffect == ledger.effects[effect].identity.name }
+    }
+  }
+
   func effects(named name: NameID, under root: UInt64) -> [Int] {
     if let index = namedEffects[root] { return index[name] ?? [] }
     guard let record = ledger.root(root) else { return [] }

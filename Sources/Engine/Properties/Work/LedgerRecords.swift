@@ -25,6 +25,8 @@ struct WorkRecord: Sendable {
   var lastSeenAt: EventStep = never
   /// It sent an answer of success, which may be before its end.
   var hasAnswered = false
+  /// An attempt was refused because its key was cancelled.
+  var wasRefused = false
   /// Steps that some attempt began, performed or replayed.
   var begun = IdentifierSet<StepID>()
   /// Effects that some attempt applied, each once: positions in `WorkLedger.effects`.
@@ -81,6 +83,11 @@ struct WorkRecord: Sendable {
 
   mutating func noteStrandEnd(_ strand: StrandPath) {
     if let position = current.firstIndex(where: { $0.strand == strand }) { current.remove(at: position) }
+  }
+
+  mutating func noteFailure(_ reason: FailureReason, at step: EventStep) {
+    failedAt = step
+    if reason == .cancelled { wasRefused = true }
   }
 
   mutating func noteRetry(of step: StepID, count: Int) {

@@ -27,6 +27,7 @@ private func lostRecords(_ evidence: Evidence) -> [Anomaly] {
       guard done >= 0 || isOwed else { continue }
       let work = evidence.ledger.work(of: record, at: node, handler: consumer)
       if let work, work.isFinished || evidence.isTakenOver(work) || evidence.hasStandingEffect(work) { continue }
+      if let work, evidence.isCancelled(work) { continue }
       if let work, !work.outdated.isEmpty, evidence.catalogue.expectedEffects(of: work) == 0 { continue }
       anomalies.append(
         Anomaly(
@@ -93,7 +94,7 @@ private func lostAfterAnswer(_ evidence: Evidence) -> [Anomaly] {
     guard record.outcome == .answered, !evidence.isHeldByEngine(record) else { return nil }
     let callees = record.callees.map { evidence.ledger.works[$0] }
     if callees.contains(where: { $0.isFinished || $0.acceptedAt >= 0 || evidence.hasStandingEffect($0) }) { return nil }
-    guard let last = callees.last(where: \.hasAnswered), last.recognised.isEmpty,
+    guard let last = callees.last(where: \.hasAnswered), last.recognised.isEmpty, !evidence.isCancelled(last),
       evidence.catalogue.bearsWork[last.unit.handler.index]
     else { return nil }
     if !last.outdated.isEmpty, evidence.catalogue.expectedEffects(of: last) == 0 { return nil }
@@ -110,7 +111,7 @@ private func lostRequests(_ evidence: Evidence) -> [Anomaly] {
       evidence.ledger.works[record.work].isFinished, evidence.catalogue.bearsWork[call.handler.index]
     else { return nil }
     let callees = record.callees.map { evidence.ledger.works[$0] }
-    if callees.contains(where: { $0.isFinished || $0.acceptedAt >= 0 }) { return nil }
+    if callees.contains(where: { $0.isFinished || $0.acceptedAt >= 0 || evidence.isCancelled($0) }) { return nil }
     guard !evidence.effects(belowCall: index).contains(where: evidence.stands) else { return nil }
     return Anomaly(
       code: .lost, subject: .node(call.target), key: evidence.ledger.works[record.work].unit.root, count: 1,

@@ -74,7 +74,7 @@ extension Evidence {
     case .pending: return record.ignoredAt >= 0 ? record.ignoredAt : nil
     case .failed(let reason):
       // The callee's run came to its terminal end and said so: what it left behind is a saga, and no surprise.
-      if reason == .terminal, record.callees.contains(where: { ledger.works[$0].isAborted }) { return nil }
+      if reason.isTerminal, record.callees.contains(where: { ledger.works[$0].isAborted }) { return nil }
       if record.ignoredAt > record.failedAt { return record.ignoredAt }
       return observedFailure(record, call, by: caller) ? record.failedAt : nil
     }

@@ -76,7 +76,7 @@ struct WorkLedger: Sendable {
       let isStream = catalogue.isStream[unit.node.index]
       note(unit, step) { if !isStream { $0.finishedAt = step } }
     case .checkpointed(let unit, _): note(unit, step) { $0.finishedAt = step }
-    case .failed(let unit, _, _): note(unit, step) { $0.failedAt = step }
+    case .failed(let unit, _, let reason): note(unit, step) { $0.noteFailure(reason, at: step) }
     case .aborted(let unit): note(unit, step) { $0.abortedAt = step }
     case .attached(let unit): noteAttachment(of: unit)
     case .retrying(let unit, let at, let attempt): note(unit, step) { $0.noteRetry(of: at, count: attempt - 1) }

@@ -183,6 +183,7 @@ extension TracePrinter.Parts {
     case .refused: "refused"
     case .failed: "the attempt failed"
     case .terminal: "a terminal error"
+    case .cancelled: "its key was cancelled"
     case .poisoned: "this trigger never gets past it"
     case .killed: "it ran longer than it may"
     case .mismatched: "the journal has another step here"

@@ -164,11 +164,12 @@ extension ClientCell {
 extension WorkflowCell {
   var entry: FailureTable.Entry {
     let countsEffects = mishap == .coordinatorDies && design != .outbox && design != .dualWrite
-    let hasKeys = variant == .afterCommitWithKeys
+    let (hasKeys, cancels) = (variant == .afterCommitWithKeys, variant == .givesUpAndCancels)
     return .init(
       design.rawValue, mishap.rawValue, WorkflowTable.lookup(self),
       [
-        (hasKeys ? .afterCommit : variant).rawValue: variant != .plain, keyed: hasKeys,
+        (hasKeys ? .afterCommit : cancels ? .givesUp : variant).rawValue: variant != .plain, keyed: hasKeys,
+        WorkflowVariant.cancels.rawValue: cancels,
         "at the first step": position == (countsEffects ? 0 : 1),
         allEffects: countsEffects && position == 3,
         "nothing to publish": variant == .afterCommit && position == 3,

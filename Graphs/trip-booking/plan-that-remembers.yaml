@@ -17,7 +17,7 @@ nodes:
       - {write: trip_booked, key: trip_id}
   hotel: {team: hotel, handlers: {book: [{effect: hotel_booked, key: trip_id}],
     cancel: [{effect: hotel_cancelled, key: trip_id, cancels: hotel_booked}]}}
-  flight: {team: flight, handlers: {book: [{effect: flight_booked, key: trip_id}],
+  flight: {team: flight, concurrency: 8, handlers: {book: [{effect: flight_booked, key: trip_id}],
     cancel: [{effect: flight_cancelled, key: trip_id, cancels: flight_booked}]}}
   car: {team: car, handlers: {book: [{effect: car_booked, key: trip_id}],
     cancel: [{effect: car_cancelled, key: trip_id, cancels: car_booked}]}}

@@ -12,7 +12,7 @@ nodes:
       - {call: ship.send, key: order_id, retry: 2, undo: {call: ship.recall, key: order_id}}
   stock: {handlers: {
     reserve: [{write: reserved, key: order_id}], release: [{write: released, key: order_id, cancels: reserved}]}}
-  pay: {handlers: {
+  pay: {concurrency: 4, handlers: {
     charge: [{effect: charged, key: order_id}], refund: [{effect: refunded, key: order_id, cancels: charged}]}}
   ship: {handlers: {
     send: [{effect: parcel, key: order_id}], recall: [{effect: recalled, key: order_id, cancels: parcel}]}}

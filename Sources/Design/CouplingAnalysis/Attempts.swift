@@ -29,6 +29,13 @@ extension Graph {
   /// True where the step then fails, instead of waiting for a person.
   public func canGiveUp(at step: StepID) -> Bool { canExhaustAttempts(at: step) && policy(of: step).exhausted == .fail }
 
+  /// True for a call that can fail its handler with a time-out, while the request may still be on its way.
+  public func canAbandonCall(at step: StepID) -> Bool {
+    guard case .call(let call) = self[step].verb, call.isAwaited, call.timeout != .forever else { return false }
+    return retry(of: step, after: .timeout) != .forever && policy(of: step).exhausted == .fail
+      && call.failsHandler(after: [.timeout])
+  }
+
   /// True for a message whose channel can take a repetition for a second record, with a new id.
   public func canStoreTwice(_ step: StepID) -> Bool {
     guard let channel = self[step].verb.output else { return false }

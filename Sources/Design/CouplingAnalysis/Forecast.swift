@@ -39,7 +39,9 @@ struct Forecast {
     AnomalyCode.allCases.filter { code in
       switch code {
       case .diverge: graph.stepIDs.contains { canDecideTwice($0) }
-      case .dup: graph.stepIDs.contains { graph.effectName(of: $0) != nil && canRepeat($0) } || sharesAnEffect
+      case .dup:
+        graph.stepIDs.contains { graph.effectName(of: $0) != nil && (canRepeat($0) || canBeForgotten($0)) }
+          || sharesAnEffect
       case .lost: canLose
       case .ooo: graph.usualLoad != .single || hasEventLoop || isStartedTwice
       case .orphan: canOrphan
@@ -92,6 +94,12 @@ struct Forecast {
       if known.verb.identity != step.verb.identity { keysDiffer.insert(name) }
     }
     return !handlersDiffer.isDisjoint(with: keysDiffer)
+  }
+
+  /// An outage or a delay can outlast any window, however long the design plans to ask again.
+  private func canBeForgotten(_ id: StepID) -> Bool {
+    let receiver = graph[id].verb.callee ?? graph[id].handler
+    return graph[graph[receiver].node].dedupWindow != nil && triggers.isReached[receiver.index] && hasMessage(receiver)
   }
 
   /// In a strand that a join does not wait for: it can come after the transaction that it began in.
@@ -199,10 +207,11 @@ struct Forecast {
     if consumption.limit?.then == .drop || reader.deadLetters.map(index.discardsEverything) == true { return true }
     if reader.start == .latest { return true }
     // What nobody can finish is deleted before the run is judged, which is after all that the file puts off.
+    // An outage of the consumer can outlast a short retention, too.
     let lastWait = reader.backoff?.wait(afterRetries: 1_000) ?? .zero
     let end = graph.horizon + (consumption.deliverySpan ?? lastWait) + (channel.hold.finite ?? .zero) * 2
     return [channel.retention, reader.deadLetters.flatMap { graph[$0].retention }].contains {
-      $0.map { $0 <= end } ?? false
+      $0.map { $0 <= end || $0 < .hours(24) } ?? false
     }
   }
 

@@ -71,7 +71,8 @@ extension DesignDiff {
     guard before != after else { return nil }
     if let before {
       return .risky(
-        "does not refuse `\(before)` after `\(label)` any more", because: "a late request outlives its undo", by: "HW403")
+        "does not refuse `\(before)` after `\(label)` any more", because: "a late request outlives its undo",
+        by: "HW403")
     }
     return after.map {
       .safe("refuses `\($0)` after `\(label)`", because: "a late request cannot outlive its undo", by: "HW403")

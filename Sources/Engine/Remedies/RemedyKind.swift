@@ -3,7 +3,7 @@ public enum RemedyKind: String, CaseIterable, Sendable {
   case key, providerKeys, idempotent, transaction, transactional, durable
   case retry, fewerRetries, reliable, timeouts, optional
   case event, queue, deadLetters, owner, deliveries
-  case undo, acknowledgement, lease, dedupWindow, retention, runtime
+  case undo, cancels, acknowledgement, lease, dedupWindow, retention, runtime
   case version, order, recorded, durableTimer, reorder
   case log, reader, guarantee, freshness, contract, instances, limit
 
@@ -25,7 +25,7 @@ public enum RemedyKind: String, CaseIterable, Sendable {
     "HW301": [.queue, .event], "HW302": [.event, .queue], "HW303": [.timeouts, .fewerRetries, .queue],
     "HW304": [.fewerRetries], "HW305": [.fewerRetries], "HW306": [.optional, .event, .queue],
     "HW307": [.optional, .event], "HW309": [.contract], "HW310": [.instances],
-    "HW401": [.event], "HW403": [.undo], "HW404": [.key, .idempotent], "HW405": [.durable],
+    "HW401": [.event], "HW403": [.undo, .cancels], "HW404": [.key, .idempotent], "HW405": [.durable],
     "HW407": [.timeouts, .durable],
     "HW501": [.order, .version], "HW503": [.key], "HW504": [.key, .durable], "HW507": [.recorded],
     "HW508": [.freshness], "HW510": [.recorded, .key], "HW511": [.guarantee],
@@ -36,7 +36,7 @@ public enum RemedyKind: String, CaseIterable, Sendable {
     "OOO": [.version, .order], "ORPHAN": [.timeouts, .retry, .undo, .durable, .queue],
     "OVERLOAD": [.limit, .fewerRetries], "PARKED": [.lease, .deliveries],
     "PARTIAL": [.retry, .transaction, .acknowledgement, .undo, .transactional, .durable, .queue],
-    "SAGA": [.undo, .retry, .deliveries, .durable], "STALE": [.freshness],
+    "SAGA": [.undo, .cancels, .retry, .deliveries, .dedupWindow, .durable], "STALE": [.freshness],
     "STUCK": [.deadLetters, .lease, .timeouts, .fewerRetries, .durable],
   ]
 }

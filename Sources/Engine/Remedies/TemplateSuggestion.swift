@@ -81,5 +81,7 @@ public struct TemplateSuggestion: Equatable, Sendable {
 
 extension RemedyKind {
   /// A property or the code of a resource can say it; the others need new resources, or another runtime.
-  var fitsTemplates: Bool { (!isStructural || self == .idempotent) && ![.log, .transaction, .undo].contains(self) }
+  var fitsTemplates: Bool {
+    (!isStructural || self == .idempotent) && ![.log, .transaction, .undo, .cancels].contains(self)
+  }
 }

@@ -11,6 +11,13 @@ import Testing
       .dup, WorkerDesign(jobs: "kind: queue, dedup: %", worker: "work: idempotent", steps: "{effect: mail}"), "none",
       "forever"
     ),
+    (
+      .dup,
+      WorkerDesign(
+        jobs: "kind: queue, dlq: true, max_deliveries: 2", worker: "dedup_window: %", steps: "{effect: mail, key: id}"),
+      "30d", "forever"
+    ),
+    (.lost, WorkerDesign(jobs: "kind: queue, dlq: true, retention: %"), "23h", "14d"),
     (.lost, WorkerDesign(topic: "start: %"), "latest", "earliest"),
     (.lost, WorkerDesign(jobs: "kind: queue, max_deliveries: 3, dlq: %"), "false", "true"),
     (.lost, WorkerDesign(worker: "ack: %"), "fetch", "after"),

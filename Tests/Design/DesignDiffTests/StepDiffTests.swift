@@ -118,6 +118,14 @@ import Testing
     #expect(found.contains { $0.change == "does not take `order` back any more" && $0.basis == "HW403" }, "\(found)")
   }
 
+  @Test func aCancellationIsOneChange() throws {
+    let guarded = ShopVersions.base.replacing("invoice, key: order_id", with: "invoice, key: order_id, cancels: label")
+    let added = try ShopVersions.changes(ShopVersions.base, guarded)
+    #expect(added.map(\.change) == ["refuses `label` after `invoice`"], "\(added)")
+    let removed = try ShopVersions.changes(guarded, ShopVersions.base)
+    #expect(removed.map(\.change) == ["does not refuse `label` after `invoice` any more"], "\(removed)")
+  }
+
   /// Method: the shop's call to the bank is made by somebody else, or by nobody.
   @Test func aCallIsMissedUnlessSomebodyElseMakesIt() throws {
     let call = "\n      - {call: bank, key: order_id, retry: 3, timeout: 2s}"

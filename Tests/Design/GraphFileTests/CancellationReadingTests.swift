@@ -45,6 +45,6 @@ import Testing
         web: {kind: client, do: [{publish: trips}]}
         job: {kind: stream, trigger: trips, do: [{write: room, key: id}, {write: freed, key: id, cancels: room}]}
       """
-    #expect(GraphReader.decode(text, file: "job.yaml").diagnostics.map(\.code) == [.misplacedKey])
+    #expect(GraphReader.decode(text, file: "job.yaml").diagnostics.map(\.code) == ["HW031"])
   }
 }

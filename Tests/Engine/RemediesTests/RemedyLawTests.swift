@@ -34,7 +34,9 @@ import Testing
         let notes = text.split(separator: "\n").indices.map { "# note \($0);" }
         #expect(notes.allSatisfy(fix.text.contains), context)
         #expect(!found.fixes.contains { fix.isWorse(than: $0) }, context)
-        for change in fix.changes {
+        // A broken saga also loses its warnings, which `holds` lets pass.
+        let completesSaga = warned.contains { $0.hasPrefix("HW403") }
+        for change in fix.changes where !(completesSaga && [.undo, .cancels].contains(change.kind)) {
           #expect(!holds(original.making(fix.changes.filter { $0 != change }).loaded), "\(change.kind) of \(context)")
         }
       }

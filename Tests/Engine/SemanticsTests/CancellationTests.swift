@@ -1,4 +1,5 @@
 import LabEngine
+import MachineContract
 import ProgressGraph
 import Results
 import Testing
@@ -66,7 +67,7 @@ import Testing
         web: {kind: client, do: [{send: bookings}]}
         hotel: {trigger: bookings, do: [{write: room, key: id}, {write: freed, key: id, cancels: room}]}
       scenarios:
-        run: {load: {count: 2, every: 1s, same: id}}
+        run: {load: {count: 2, every: 1s, same: [id]}}
       """
     #expect(try LabRun(text, scenario: "run", logs: .ideal).codes == [.lost])
   }
@@ -77,7 +78,7 @@ import Testing
       nodes:
         web: {kind: client, do: [{call: plan, key: id, timeout: 1m}]}
         plan: {work: durable, do: [{call: hotel.book, key: id, retry: 0, undo: {call: hotel.cancel, key: id}}]}
-        hotel: {\(hotel.replacing("%", with: ", cancels: room"))}
+        hotel: {concurrency: 2, \(hotel.replacing("%", with: ", cancels: room"))}
       scenarios:
         run: {faults: [\(faults)]}
       """

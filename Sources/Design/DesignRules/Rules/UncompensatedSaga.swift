@@ -8,7 +8,8 @@ enum UncompensatedSaga: Rule {
     code: "HW403", title: "saga without compensation", grade: .error,
     what: """
       An `all_or_none` group spans several nodes, and one member has no `undo` or `compensated_by` entry although a \
-      later step can fail. A durable node that retries forever, or pauses, cannot fail.
+      later step can fail. A durable node that retries forever, or pauses, cannot fail. A warning is given where a \
+      durable saga gives up on a call that can still succeed: the call has no `undo`, or no step `cancels` its effect.
       """,
     why: """
       No transaction spans two services. When the third step is refused, the first two have happened: money taken, room \
@@ -28,12 +29,14 @@ enum UncompensatedSaga: Rule {
       nodes:
         web: {kind: client, do: [{call: trip, key: trip_id, retry: 3}]}
         trip: {work: durable, do: [{call: hotel.book, retry: 5, undo: {call: hotel.cancel}}, {call: car.book}]}
-        hotel: {handlers: {book: [{effect: hotel_booked, key: trip_id}], cancel: [{effect: hotel_cancelled, key: trip_id}]}}
+        hotel:
+          handlers:
+            book: [{effect: hotel_booked, key: trip_id}]
+            cancel: [{effect: hotel_cancelled, key: trip_id, cancels: hotel_booked}]
         car: {handlers: {book: [{effect: car_booked, key: trip_id}]}}
-      expect: {all_or_none: [[hotel_booked, car_booked]], compensated_by: {hotel_booked: hotel_cancelled}}
+      expect: {all_or_none: [[hotel_booked, car_booked]]}
       """,
-    fix:
-      "give it an `undo`, or do it last; or hold first and confirm afterwards, so that there is nothing to take back",
+    fix: "give it an `undo` that `cancels` it; or hold first and confirm afterwards, so that nothing is to take back",
     references: [
       "Hector Garcia-Molina and Kenneth Salem, Sagas (1987): https://doi.org/10.1145/38713.38742",
       "Chris Richardson, Saga: https://microservices.io/patterns/data/saga.html",
@@ -41,6 +44,11 @@ enum UncompensatedSaga: Rule {
     anomalies: [.saga])
 
   static func findings(in design: Design) -> [Finding] {
+    let missing = missingCompensations(design)
+    return missing + design.lateEffects.filter { late in !missing.contains { $0.place == late.place } }
+  }
+
+  private static func missingCompensations(_ design: Design) -> [Finding] {
     let graph = design.graph
     guard !graph.expectations.allOrNone.isEmpty else { return [] }
     var bearers: [String: [StepID]] = [:]

@@ -82,12 +82,12 @@ struct Demonstration: Sendable {
     (
       name: "depot",
       line: """
-          depot:
-            dedup_window: 1m
-            handlers:
-              ship: [{effect: parcel, key: order_id}]
-              recall: [{effect: recalled, key: order_id, cancels: parcel}]
-        """
+        depot:
+          dedup_window: 1m
+          handlers:
+            ship: [{effect: parcel, key: order_id}]
+            recall: [{effect: recalled, key: order_id, cancels: parcel}]
+      """
     ),
     (name: "bank", line: "  bank: {do: [{effect: charge}]}"),
     (name: "receipts", line: "  mailer: {trigger: receipts, do: [{effect: mail}]}"),

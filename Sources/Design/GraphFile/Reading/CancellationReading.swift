@@ -4,7 +4,9 @@ import ProgressGraph
 /// `cancels`, which can name a step further down in the file and is therefore read after all of them.
 extension GraphAssembly {
   mutating func readCancellations() {
-    let cancelling = graph.stepIDs.filter { graph[$0].verb.ownEffect != nil && sources.steps[$0.index]["cancels"] != nil }
+    let cancelling = graph.stepIDs.filter {
+      graph[$0].verb.ownEffect != nil && sources.steps[$0.index]["cancels"] != nil
+    }
     guard !cancelling.isEmpty else { return }
     let byName = Dictionary(grouping: graph.stepIDs) { id in graph[id].verb.ownEffect.map { graph[$0] } }
     for id in cancelling {
@@ -31,7 +33,8 @@ extension GraphAssembly {
     } else if let key = graph[id].verb.key {
       guard graph.isFresh(key) else { return true }
       findings.error(
-        .conflictingKeys, at: place, "`cancels` needs a `key` that stays the same, and `\(graph[key])` is new each time",
+        .conflictingKeys, at: place,
+        "`cancels` needs a `key` that stays the same, and `\(graph[key])` is new each time",
         hint: "use the field that the request and its cancellation share")
     } else {
       findings.error(
@@ -41,7 +44,7 @@ extension GraphAssembly {
     return false
   }
 
-  /// Those of the steps with the cancelled name that belong to the same node; none, with an error, where there are none.
+  /// Those of the steps with the cancelled name that belong to the same node. It is an error if there is none.
   private mutating func targets(among named: [StepID], of id: StepID, at place: Item) -> [StepID] {
     let (name, home) = (place.text ?? "", node(of: id))
     let own = named.filter { node(of: $0) == home }

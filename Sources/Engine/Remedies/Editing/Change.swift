@@ -23,6 +23,8 @@ public struct Change: Hashable, Sendable {
     /// Puts steps of one list into a `tx`.
     case group(Part, through: Part)
     case move(Part, behind: Part)
+    /// Turns the `do` of a node into the first of its `handlers`.
+    case nameHandler(of: String, String)
   }
 
   public let kind: RemedyKind

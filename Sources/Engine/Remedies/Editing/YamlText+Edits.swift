@@ -61,6 +61,21 @@ extension YamlText {
     try splice(starts.map { ($0..<$0, ($0 == top ? head : "") + "  " + step) })
   }
 
+  /// Puts one pair of a map into a map of its own, under a new key.
+  mutating func nest(_ path: [String], under key: String) throws(NoPlace) {
+    guard let map = self[Array(path.dropLast())], let position = path.last.flatMap(map.position) else {
+      throw NoPlace()
+    }
+    let (start, end) = (map.entries[position].range.lowerBound, map.entries[position].range.upperBound)
+    let name = YamlValue.word(key).text(isJSON: isJSON)
+    guard !map.isFlow else { return try splice([(start..<start, "\(name): {"), (end..<end, "}")]) }
+    guard beginsLine(start) else { throw NoPlace() }
+    let top = lineStart(at: start)
+    let starts = sequence(first: top, next: nextLine).prefix { $0 < end }.filter { lineEnd(at: $0) > $0 }
+    let head = "\(indentation(ofLineAt: top))\(name):\(lineBreak)"
+    try splice(starts.map { ($0..<$0, ($0 == top ? head : "") + step) })
+  }
+
   /// Moves an element of one line behind an element that stands later, in the same list or one around it.
   mutating func move(_ path: [String], behind target: [String]) throws(NoPlace) {
     guard let moved = self[path]?.range, moved.upperBound <= lineEnd(at: moved.lowerBound),

@@ -19,8 +19,11 @@ enum YamlValue: Hashable, Sendable, ExpressibleByStringLiteral, ExpressibleByDic
 
   /// How many keys have a value in it; at least one.
   var size: Int {
-    guard case .map(let entries) = self else { return 1 }
-    return max(1, entries.reduce(0) { $0 + $1.value.size })
+    switch self {
+    case .word, .verbatim: 1
+    case .list(let elements): max(1, elements.reduce(0) { if case .map = $1 { $0 + $1.size } else { $0 } })
+    case .map(let entries): max(1, entries.reduce(0) { $0 + $1.value.size })
+    }
   }
 
   /// In flow style, which fits wherever a value may stand.

@@ -4,7 +4,7 @@ import LabEngine
 import Primitives
 import ProgressGraph
 
-/// Remedies for what a node does: keys, transactions, compensation.
+/// Remedies for what a node does: keys and transactions.
 extension Proposer {
   /// The field that names one trigger: the one that the design goes by, else one called after what it stores.
   var identity: String {
@@ -80,32 +80,6 @@ extension Proposer {
     }
   }
 
-  /// For each step by itself, and for all of them: a saga needs every one.
-  var undos: [Proposal] {
-    // Nothing can fail behind the only step of a handler: its caller is the one to take it back.
-    let own = (steps + calls.map(\.step)).filter { index.steps(of: graph[$0].handler).count > 1 }
-    let each = own.withoutRepeats.filter { graph[$0].undo == nil && index[$0].role == .forward }.map(undos(of:))
-    return each.joined().map { [$0] } + [each.compactMap(\.first)]
-  }
-
-  /// A handler of the callee that nobody uses is likely to be meant for it.
-  private func undos(of id: StepID) -> [Change] {
-    let step = graph[id]
-    guard graph[graph.node(of: id)].kind != .client, index[id].transaction == nil else { return [] }
-    let key = YamlValue.word(step.verb.key.map { graph[$0] } ?? identity)
-    let effects = step.verb.callee.map { index.steps(of: $0).compactMap { graph[$0].verb.ownEffect } }
-    guard let effect = step.verb.ownEffect ?? effects?.first else { return [] }
-    let declared = graph.expectations.compensatedBy.first { $0.effect == effect }.map { graph[$0.undoneBy] }
-    let own: YamlValue = [isWrite(id) ? "write" : "effect": .word(declared ?? "undo_" + graph[effect]), "key": key]
-    var undos = [own]
-    if case .call(let call) = step.verb {
-      let idle = graph[call.target].handlers.filter { graph[$0].triggers == [.rpc] && index.callers(of: $0).isEmpty }
-      let targets = idle.compactMap { graph[$0].name }.map { "\(graph[call.target].name).\($0)" }
-      undos = targets.map { ["call": .word($0), "key": key] } + undos
-    }
-    return undos.map { set("undo", $0, on: id, .undo) }
-  }
-
   func recorded(_ id: StepID) -> Change { set("recorded", "true", on: id, .recorded) }
 
   /// A reply goes behind the work that it answers for, and what a commit cannot hold goes behind the commit.
@@ -138,10 +112,11 @@ extension Proposer {
 
   /// Of nodes for their keys and starts, and of channels for repeated sends. A product's cannot be set.
   var memories: [Proposal] {
-    let ofNodes = nodes.filter { graph[$0].dedupWindow != nil || graph[$0].startMemory != .forever }.map { node in
+    let ofNodes = nodes.filter { graph[$0].dedupWindow != nil || graph[$0].startMemory != .forever }.flatMap { node in
       let horizon = graph[node].handlers.map { coupling.redrive[$0] ?? .forever }.max()?.finite
       let length = horizon.map { max($0.withMargin, .hours(24)) } ?? .forever
-      return set("dedup_window", .duration(length), on: node, .dedupWindow)
+      // An outage can outlast every window but the last.
+      return [length, .forever].withoutRepeats.map { set("dedup_window", .duration($0), on: node, .dedupWindow) }
     }
     let ofChannels = channels.filter { graph[$0].product == nil }.map { set("dedup", "24h", on: $0, .dedupWindow) }
     return (ofNodes + ofChannels).map { [$0] }

@@ -55,6 +55,7 @@ struct Proposer {
       case .deadLetters: readers.map { deadLetters(for: $0) }
       case .owner: channels.flatMap { [$0] + index.channels(parkingIn: $0) }.map { [owner(of: $0)] }
       case .undo: undos
+      case .cancels: cancellations
       case .acknowledgement: acknowledgements
       case .lease: leases
       case .dedupWindow: memories

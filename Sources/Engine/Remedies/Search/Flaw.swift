@@ -47,7 +47,7 @@ struct Standard: Sendable {
   let countsDeclared: Bool
   let failOn: Severity
   /// What the original is told already. A remedy need not end a warning, and may not cause one.
-  private let known: Set<Flaw.Identity>
+  private var known: Set<Flaw.Identity>
   /// Those that were idle before any remedy are the file's own business, unless warnings are to be mended.
   let keptWaivers: [Int]
 
@@ -55,6 +55,21 @@ struct Standard: Sendable {
     keptWaivers = failOn == .error ? draft.idleWaivers(in: original) : []
     (self.countsDeclared, self.failOn) = (countsDeclared, failOn)
     known = Set(Self.findings(in: original).map(\.flaw.identity))
+    // A saga that is changed at all gets its whole shape: a longer time-out would only hide the race from one fault.
+    // An external without steps has no place for it.
+    guard breaksSaga(original, draft.graph) else { return }
+    let graph = draft.graph
+    let editable = graph.nodes.filter { $0.handlers.contains { !graph[$0].steps.isEmpty } }.map(\.name)
+    known.subtract(editable.map { Flaw.Identity(source: .finding, code: Self.sagaRule, subject: $0) })
+  }
+
+  private static let sagaRule = "HW403"
+
+  private func breaksSaga(_ report: GraphReport, _ graph: Graph) -> Bool {
+    flaws(in: report, of: graph, isWhole: true).contains { flaw in
+      [AnomalyCode.saga.rawValue, Self.sagaRule].contains(flaw.code)
+        || report.scenarios.contains { flaw.source == .scenario($0.name) && $0.outcome.contains(.saga) }
+    }
   }
 
   /// Findings first: they cost no run, and their remedies end most anomalies too.

@@ -57,6 +57,7 @@ extension RemedyKind {
     case .owner: "a `redrive` owner"
     case .deliveries: "deliveries that outlast the fault"
     case .undo: "an `undo`"
+    case .cancels: "`cancels`"
     case .acknowledgement: "a later `ack`"
     case .lease: "a lease that fits the work"
     case .dedupWindow: "a longer memory for keys"

@@ -1,0 +1,67 @@
+import CouplingAnalysis
+import Primitives
+import ProgressGraph
+
+/// The second half of HW403: effects that can come after their saga has given up and compensated.
+extension Design {
+  var lateEffects: [Finding] {
+    var reported: Set<StepID> = []
+    return graph.handlerIDs.filter { node(of: $0).work == .durable }.flatMap { handler -> [Finding] in
+      let steps = index.forwardSteps(of: handler)
+      guard steps.contains(where: { graph[$0].undo != nil }) else { return [] }
+      // Where a group covers the saga, only its members have to agree.
+      let names = Set(steps.flatMap { [$0] + effects(askedBy: $0) }.flatMap(namesInGroups))
+      let members = Set(graph.expectations.allOrNone.joined().map { graph[$0] }).intersection(names)
+      return steps.filter(graph.canAbandonCall).compactMap { call in
+        let late = effects(askedBy: call).first { effect in
+          (graph[effect].cancelledBy.isEmpty || graph[call].undo == nil && !isCancelled(effect, from: handler))
+            && (members.isEmpty || namesInGroups(effect).contains(where: members.contains))
+        }
+        return late.flatMap { reported.insert($0).inserted ? finding(for: $0, of: call) : nil }
+      }
+    }
+  }
+
+  /// What the request alone leads to in its receiver: not what waits for a confirmation. An external without steps has
+  /// its effect under the calling step.
+  private func effects(askedBy step: StepID) -> [StepID] {
+    guard let callee = graph[step].verb.callee else { return [] }
+    guard !graph[callee].steps.isEmpty else { return [step] }
+    let asked = index.forwardSteps(of: callee).prefix { id in
+      if case .wait(let wait) = graph[id].verb, case .signal = wait.subject { false } else { true }
+    }
+    return asked.filter { graph[$0].verb.ownEffect != nil }
+  }
+
+  /// True where another step of the saga, such as a fallback, calls the handler that cancels the effect.
+  private func isCancelled(_ effect: StepID, from saga: HandlerID) -> Bool {
+    graph[effect].cancelledBy.contains { cancelling in
+      let handler = graph[cancelling].handler
+      return !graph[handler].channels.isEmpty || index.callers(of: handler).contains { graph[$0].handler == saga }
+    }
+  }
+
+  private func namesInGroups(_ step: StepID) -> [String] {
+    guard let callee = graph[step].verb.callee, graph[callee].steps.isEmpty else { return names(of: step) }
+    return [node(of: callee).name, graph[step].label]
+  }
+
+  private func finding(for effect: StepID, of call: StepID) -> Finding {
+    let (name, saga) = (effectName(of: effect) ?? graph[call].label, node(of: call).name)
+    let receiver = graph[call].verb.callee.map { node(of: $0).name } ?? saga
+    let cancels =
+      effect == call
+      ? "give `\(receiver)` `handlers` with steps, and the compensating effect `cancels`"
+      : "add `cancels: \(name)` to the step of `\(receiver)` that takes it back"
+    let hasUndo = graph[call].undo != nil
+    return Finding(
+      receiver,
+      hasUndo
+        ? "`\(name)` can happen after its own undo, and then stands"
+        : "`\(name)` can happen after `\(saga)` has given up, and nothing takes it back",
+      at: .step(effect), names: [name, saga],
+      related: effect == call ? [] : [.init(.step(call), "this call can time out and still succeed")], grade: .warning,
+      fix: hasUndo
+        ? cancels : "give the call an `undo`" + (graph[effect].cancelledBy.isEmpty ? ", and \(cancels)" : ""))
+  }
+}

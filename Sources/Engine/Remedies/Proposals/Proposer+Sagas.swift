@@ -1,0 +1,113 @@
+import CouplingAnalysis
+import Primitives
+import ProgressGraph
+
+/// Remedies that take work back: an `undo` for each step, and a receiver that refuses what it has cancelled.
+extension Proposer {
+  /// For all steps together, since a saga needs every one, and then for each by itself.
+  var undos: [Proposal] {
+    let each = sagaSteps.filter { graph[$0].undo == nil }.map(undos(of:))
+    let all = each.compactMap(\.first).joined()
+    return [all.isEmpty ? [] : all + (cancellations.first ?? [])] + each.joined()
+  }
+
+  /// For the calls that have their undo already.
+  var cancellations: [Proposal] {
+    let changes = sagaSteps.flatMap { id -> [Change] in
+      guard let callee = graph[id].verb.callee, let undoing = graph[id].undo.flatMap({ graph[$0].verb.callee })
+      else { return [] }
+      return cancellations(of: callee, in: undoing)
+    }.withoutRepeats
+    return [changes] + changes.map { [$0] }
+  }
+
+  /// The steps in question, and the other calls of their durable runs.
+  private var sagaSteps: [StepID] {
+    let runs = calls.map(\.caller).filter { graph[graph[$0].node].work == .durable }.withoutRepeats
+    let siblings = runs.flatMap(index.steps).filter { graph[$0].verb.callee != nil }
+    return (steps + calls.map(\.step) + siblings).withoutRepeats.filter { id in
+      // Nothing can fail behind the only step of a handler: its caller is the one to take it back.
+      index.steps(of: graph[id].handler).count > 1 && index[id].role == .forward && index[id].transaction == nil
+        && graph[graph.node(of: id)].kind != .client
+    }
+  }
+
+  /// A handler of the callee that nobody uses is likely to be meant for it.
+  private func undos(of id: StepID) -> [Proposal] {
+    guard case .call(let call) = graph[id].verb else {
+      return graph[id].verb.ownEffect == nil ? [] : [[set("undo", opposite(of: id), on: id, .undo)]]
+    }
+    guard let first = effects(of: call.handler).first else { return [] }
+    let idle = graph[call.target].handlers.filter { graph[$0].triggers == [.rpc] && index.callers(of: $0).isEmpty }
+    let existing = idle.compactMap { handler in
+      graph[handler].name.map {
+        [Change(.undo, subject(of: id), [undo(id, by: $0, of: call.target)])]
+          + cancellations(of: call.handler, in: handler)
+      }
+    }
+    // A call that is never abandoned cannot be overtaken, so that is no reason to rebuild a node with one handler.
+    guard graph[call.handler].name != nil || graph.canAbandonCall(at: id) else {
+      return [[set("undo", opposite(of: first), on: id, .undo)]]
+    }
+    return existing + [[newHandler(undoing: id, call)]]
+  }
+
+  private func newHandler(undoing id: StepID, _ call: Call) -> Change {
+    let (node, effects) = (graph[call.target], effects(of: call.handler))
+    let taken = node.handlers.compactMap { graph[$0].name }
+    let name = taken.count > 1 || taken == ["cancel"] ? "cancel_\(graph[call.handler].name ?? "")" : "cancel"
+    var operations = effects.flatMap { keying($0, by: field(of: $0)) } + [undo(id, by: name, of: call.target)]
+    if taken.isEmpty {
+      operations += index.callers(of: call.handler).map { .set(graph.part($0), "call", .word(node.name + ".run")) }
+      operations.append(.nameHandler(of: node.name, "run"))
+    }
+    let steps = effects.reversed().map { opposite(of: $0, cancels: true) }.withoutRepeats
+    operations.append(.set(.path(["nodes", node.name, "handlers"]), name, .list(steps)))
+    return Change(.undo, subject(of: id), operations)
+  }
+
+  /// Pairs each effect with the step that `compensated_by` names for it, else with the next one that is left.
+  private func cancellations(of handler: HandlerID, in undoing: HandlerID) -> [Change] {
+    guard graph[handler].node == graph[undoing].node, handler != undoing else { return [] }
+    var free = effects(of: undoing).filter { graph[$0].cancels == nil }
+    return effects(of: handler).filter { graph[$0].cancelledBy.isEmpty }.compactMap { effect in
+      let declared = compensation(of: effect)
+      guard let position = free.firstIndex(where: { declared == nil || name(of: $0) == declared }) else { return nil }
+      let (step, field) = (free.remove(at: position), field(of: effect))
+      let cancels = Change.Operation.set(graph.part(step), "cancels", .word(name(of: effect)))
+      return Change(.cancels, name(of: effect), keying(effect, by: field) + keying(step, by: field) + [cancels])
+    }
+  }
+
+  // MARK: Parts of a proposal
+
+  private func undo(_ id: StepID, by handler: String, of node: NodeID) -> Change.Operation {
+    .set(graph.part(id), "undo", ["call": .word("\(graph[node].name).\(handler)"), "key": .word(field(of: id))])
+  }
+
+  /// The step that takes a write or an effect back.
+  private func opposite(of id: StepID, cancels: Bool = false) -> YamlValue {
+    let words = [
+      (isWrite(id) ? "write" : "effect", compensation(of: id) ?? "undo_" + name(of: id)), ("key", field(of: id)),
+    ]
+    return .map((words + (cancels ? [("cancels", name(of: id))] : [])).map { .init(key: $0.0, value: .word($0.1)) })
+  }
+
+  private func keying(_ id: StepID, by field: String) -> [Change.Operation] {
+    graph[id].verb.key.map { graph[$0] } == field ? [] : [.set(graph.part(id), "key", .word(field))]
+  }
+
+  private func field(of id: StepID) -> String {
+    graph[id].verb.key.flatMap { graph.isFresh($0) ? nil : graph[$0] } ?? identity
+  }
+
+  private func effects(of handler: HandlerID) -> [StepID] {
+    index.forwardSteps(of: handler).filter { graph[$0].verb.ownEffect != nil }
+  }
+
+  private func name(of effect: StepID) -> String { graph[effect].verb.ownEffect.map { graph[$0] } ?? "" }
+
+  private func compensation(of effect: StepID) -> String? {
+    graph.expectations.compensatedBy.first { $0.effect == graph[effect].verb.ownEffect }.map { graph[$0.undoneBy] }
+  }
+}

@@ -56,6 +56,8 @@ public struct Channel: Hashable, Sendable {
   /// Topics; 1 for every other kind.
   public var partitions: Int
   public var retention: SimDuration?
+  /// From this retention on, expiry is a limit of the system and no mistake of the design.
+  public static let longRetention = SimDuration.hours(24)
   public var schema: String?
   public var compatibility: String?
   /// Tables: the topic it is made from, and how often it commits.

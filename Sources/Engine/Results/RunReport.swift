@@ -44,6 +44,10 @@ public struct ScenarioReport: Equatable, Codable, Sendable {
   public var anomalies: [AnomalyReport]
   /// Nil until `Lab.advise` has looked for some.
   public var advice: Advice?
+  /// Codes that break no expectation here, because a fault outlasts the retries.
+  public var excused: [AnomalyCode] = []
+  /// Nodes that gave up before an effect that `eventually` names, without telling a caller.
+  public var gaveUp: [String] = []
   /// How many callers were told that nothing happened, truthfully.
   public var failed: Int
   public var steps: Int

@@ -45,8 +45,10 @@ struct FaultClasses {
 
   private func key(of site: FaultSite) -> Key {
     let work = site.occasion?.work
+    // An outage that begins at a message is told by that message, not by its instant.
+    let point = site.message == nil ? first(like: site.offer.fault.point) : .at(.start)
     return Key(
-      kind: first(like: site.offer.fault.kind), point: first(like: site.offer.fault.point),
+      kind: first(like: site.offer.fault.kind), point: point,
       instance: site.offer.fault.instance, message: site.message,
       step: site.occasion?.step.map(symmetry.first), lineage: work.flatMap { lineages[$0.path] },
       trigger: work.map { RootNumber($0.root).ordinal })
@@ -65,7 +67,8 @@ struct FaultClasses {
     case .message(let fault, .link(let from, let to)):
       .message(fault, .link(from: first(like: from), to: first(like: to)))
     case .message(let fault, .channel(let channel)): .message(fault, .channel(symmetry.first(like: channel)))
-    case .slow, .skew: kind
+    case .slow(let node, let delay, let length): .slow(symmetry.first(like: node), by: delay, for: length)
+    case .skew(let node, let distance, let length): .skew(symmetry.first(like: node), by: distance, for: length)
     }
   }
 

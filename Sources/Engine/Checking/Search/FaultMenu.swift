@@ -13,15 +13,17 @@ struct FaultMenu: Sendable {
   /// fault was found in. Of two faults that lead to the same thing in as many steps, the first one is told.
   struct Rank: Hashable, Comparable, Codable, Sendable {
     enum Kind: UInt64, Sendable {
-      case crash, checkpointCrash, replicaCrash, pause, outage, partition, message, poison
+      case crash, checkpointCrash, replicaCrash, pause, outage, partition, message, poison, slow, skew
     }
     private let word: UInt64
+    /// 0 for the short faults, which come first; then the lengths of a long outage.
+    var variant = 0
 
     init(_ kind: Kind, _ subject: Int, _ place: Int = 0, nth: Int = 1) {
       word = kind.rawValue << 60 | UInt64(subject) << 44 | UInt64(place) << 28 | UInt64(min(nth, 1 << 28 - 1))
     }
 
-    static func < (left: Rank, right: Rank) -> Bool { left.word < right.word }
+    static func < (left: Rank, right: Rank) -> Bool { (left.variant, left.word) < (right.variant, right.word) }
   }
 
   let deployment: Deployment
@@ -30,8 +32,9 @@ struct FaultMenu: Sendable {
   let pause: SimDuration
   /// Longer than anybody waits for a message.
   let delay: SimDuration
-  /// Shorter than the retry budget, and longer.
-  let outages: [SimDuration]
+  /// Shorter than the longest retry budget.
+  let shortOutage: SimDuration
+  let longOutage: SimDuration
   /// Indexed by node: whose own faults are tried. Clients are outside, and a managed node is its provider's affair.
   let isWorker: [Bool]
   private let hasPlatform: Bool
@@ -48,8 +51,8 @@ struct FaultMenu: Sendable {
     let budgets = RetryBudgets(graph: graph)
     pause = sayable(SimDuration(microseconds: budgets.longestWait.microseconds / 2 * 3))
     delay = sayable(budgets.longestWait + .seconds(1))
-    let longest = max(budgets.longest, .seconds(1))
-    outages = [sayable(SimDuration(microseconds: longest.microseconds / 2)), sayable(longest * 2)]
+    shortOutage = sayable(SimDuration(microseconds: max(budgets.longest, .seconds(1)).microseconds / 2))
+    longOutage = budgets.beyondAllDeadlines
     isWorker = graph.nodeIDs.map { node in
       graph[node].kind != .client && !graph[node].handlers.isEmpty && !deployment.isTableJob(node)
         && !graph[node].isManaged
@@ -116,7 +119,7 @@ struct FaultMenu: Sendable {
   }
 
   /// A platform ends a function at its `max_runtime`, which a crash shows: it never wakes up days later.
-  private func withinRuntime(_ duration: SimDuration, of node: NodeID) -> SimDuration {
+  func withinRuntime(_ duration: SimDuration, of node: NodeID) -> SimDuration {
     guard hasPlatform, graph[node].kind == .function, let limit = graph[node].maxRuntime, duration >= limit else {
       return duration
     }
@@ -191,6 +194,9 @@ struct FaultMenu: Sendable {
       .init(.replicaCrash, channel.index))
   }
 
+  /// The last instant that a file can name and that is not after this one.
+  func previous(_ instant: SimInstant) -> SimInstant { next(instant) + .milliseconds(-1) }
+
   // MARK: To a message
 
   func faults(onMessage nth: Int, of link: FaultWalk.Link, number: Int, hasSuccessor: Bool) -> [FaultSite.Offer] {
@@ -232,23 +238,22 @@ struct FaultMenu: Sendable {
     guard isWorker[node.index] else { return [] }
     // Down from the very start would mean that it never had a position.
     let start = SimInstant.start + (graph.topicsReadFromLatest(by: node).isEmpty ? .zero : .milliseconds(1))
-    let all = outages.enumerated().map { position, length in
-      offer(.down(node, for: length), .at(start), 1, .init(.outage, node.index, position))
-    }
+    let short = offer(.down(node, for: shortOutage), .at(start), 1, .init(.outage, node.index))
+    let all = [short] + (prolonged(short).map { [$0] } ?? [])
     guard graph[node].machineCount > 1 else { return all }
-    return all + [
-      offer(.down(node, for: outages[1]), .at(start), 1, .init(.outage, node.index, all.count), instance: 1)
-    ]
+    return all + [offer(.down(node, for: longOutage), .at(start), 1, .init(.outage, node.index, 2), instance: 1)]
   }
 
   func partitions(of link: FaultWalk.Link, number: Int) -> [FaultSite.Offer] {
-    // The store of a platform's starts is part of the state machine, and never cut off.
-    if graph.isOnPlatform, [link.from, link.to].contains(deployment.engine.map(deployment.broker)) { return [] }
-    return outages.enumerated().map { position, length in
-      offer(
-        .partition(end(link.from), end(link.to), oneWay: false, for: length), .at(.start), 1,
-        .init(.partition, number, position))
-    }
+    guard canCut(link) else { return [] }
+    let cut = FaultKind.partition(end(link.from), end(link.to), oneWay: false, for: shortOutage)
+    let short = offer(cut, .at(.start), 1, .init(.partition, number))
+    return [short] + (prolonged(short).map { [$0] } ?? [])
+  }
+
+  /// The store of a platform's starts is part of the state machine, and never cut off.
+  func canCut(_ link: FaultWalk.Link) -> Bool {
+    !graph.isOnPlatform || ![link.from, link.to].contains(deployment.engine.map(deployment.broker))
   }
 
   func poisons(of step: StepID) -> [FaultSite.Offer] {
@@ -281,7 +286,7 @@ struct FaultMenu: Sendable {
 
   // MARK: What a file can say
 
-  private func offer(_ kind: FaultKind, _ point: FaultPoint, _ nth: Int, _ rank: Rank, instance: Int? = nil)
+  func offer(_ kind: FaultKind, _ point: FaultPoint, _ nth: Int, _ rank: Rank, instance: Int? = nil)
     -> FaultSite.Offer
   {
     var fault = Fault(kind: kind, point: point, nth: nth, text: "")
@@ -302,7 +307,7 @@ struct FaultMenu: Sendable {
     }
   }
 
-  private func end(_ machine: MachineID) -> FaultTarget {
+  func end(_ machine: MachineID) -> FaultTarget {
     let node = NodeID(raw: machine.raw)
     if machine.index < graph.nodes.count, !deployment.isTableJob(node) { return .node(node) }
     guard let channel = deployment.brokers.firstIndex(of: machine) else {

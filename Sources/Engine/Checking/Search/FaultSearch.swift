@@ -295,22 +295,33 @@ struct FaultSearch {
 
     func result(of site: FaultSite, from snapshot: Trail?) -> Result {
       var result = Result(tally: SearchTally(deployment.graph))
-      guard var trail = snapshot else {
-        preconditionFailure("the calm run is the same each time")
+      guard let snapshot else { preconditionFailure("the calm run is the same each time") }
+      for (position, length) in attempt(site, from: snapshot, &result).enumerated() where result.tally.isComplete {
+        var shorter = site
+        shorter.offer = menu.offer(site.offer, lasting: length, variant: position + 2)
+        _ = attempt(shorter, from: snapshot, &result)
       }
-      guard trail.include(site, planner) else { return result }
-      let start = trail
+      return result
+    }
+
+    /// - Returns: for a long outage, the shorter lengths that have to be tried too.
+    private func attempt(_ site: FaultSite, from snapshot: Trail, _ result: inout Result) -> [SimDuration] {
+      var trail = snapshot
+      guard trail.include(site, planner) else { return [] }
+      let hasPairs = depth > 1 && site.isPaired
+      let start = hasPairs ? trail : nil
       guard trail.strike(pace: pace) else {
         if trail.run.isStopped { result.tally.isComplete = false }
-        return result
+        return []
       }
+      if isPruning, trail.hasLostNothing { return [] }
       result.tally.note(state: trail.run.stateHash)
       if way.isRestless {
         trail.finish(within: FaultSearch.actionsFollowed, pace: pace)
         take(trail.run, [site.offer], &result.tally)
-        return result
+        return []
       }
-      if depth > 1 {
+      if let start {
         result.visited.insert(trail.run.fingerprint)
         // Once to its end, so that the walk knows how many messages each link carries.
         trail = start
@@ -318,8 +329,8 @@ struct FaultSearch {
       }
       trail.finish(pace: pace)
       take(trail.run, [site.offer], &result.tally)
-      if depth > 1, result.tally.isComplete { tryPairs(site, start, trail.walk.messages, &result) }
-      return result
+      if let start, result.tally.isComplete { tryPairs(site, start, trail.walk.messages, &result) }
+      return trail.shorterLengths
     }
 
     private func tryPairs(
@@ -337,7 +348,7 @@ struct FaultSearch {
           sites = trail.finishWalk()
           isOver = true
         }
-        for site in sites where isSecond(site, to: first) {
+        for site in sites where site.isPaired && isSecond(site, to: first) {
           tryPair(first, site, before, &result)
           guard result.tally.isComplete else { return }
         }

@@ -1,4 +1,6 @@
+import ClusterModel
 import LabEngine
+import LabWorld
 import Primitives
 import ProgressGraph
 import Results
@@ -38,6 +40,7 @@ struct Trail: Sendable {
   mutating func include(_ site: FaultSite, _ planner: FaultPlanner) -> Bool {
     guard let planned = planner.plan(site.offer.fault) else { return false }
     run.include(site.offer.fault, planned, matched: site.matched)
+    if site.offer.isLong { run.watchDeadlines() }
     return true
   }
 
@@ -50,6 +53,18 @@ struct Trail: Sendable {
       guard run.advance(pace: pace) != nil else { return run.simulator.injector.hasInjected(last) }
     }
     return true
+  }
+
+  /// True just after a crash that was to lose unsynced writes and found none: it is the crash that keeps them.
+  var hasLostNothing: Bool {
+    run.simulator.events.contains { if case .crashed(_, .losePending, lostWrites: 0) = $0 { true } else { false } }
+  }
+
+  /// At the end of a run under a long outage: the shorter ones that lead to something else.
+  var shorterLengths: [SimDuration] {
+    let injector = run.simulator.injector
+    guard let length = run.faults.last?.length, let start = injector.injectedAt(injector.count - 1) else { return [] }
+    return run.deadlines?.lengths(shorterThan: length, from: start) ?? []
   }
 
   mutating func finish(pace: () -> Pace) { run.finish(pace: pace) }

@@ -10,11 +10,13 @@ import Simulation
 /// One place in a run where one fault can strike.
 struct FaultSite: Sendable {
   struct Offer: Sendable {
-    let fault: Fault
-    let rank: FaultMenu.Rank
+    var fault: Fault
+    var rank: FaultMenu.Rank
+    /// Outlasts every deadline, and stands for all shorter lengths too.
+    var isLong = false
   }
 
-  let offer: Offer
+  var offer: Offer
   /// How many actions are done before the one in which it strikes; 0 for what strikes as the run begins.
   let action: Int
   /// How many points or messages that fit have come before that action.
@@ -27,7 +29,9 @@ struct FaultSite: Sendable {
   var message: MessageKind?
 
   /// True for a place that the run comes to for the first time, and for an instant.
-  var isNews: Bool { offer.fault.nth == 1 }
+  var isNews: Bool { offer.fault.nth == 1 && (message == nil || offer.rank.variant == 0) }
+  /// Pairs are made of the short faults and of the outages from the start.
+  var isPaired: Bool { offer.rank.variant == 0 || offer.isLong && offer.fault.point == .at(.start) && isFromStart }
 }
 
 /// Reads a run, action by action, and tells where it could be broken.
@@ -64,8 +68,19 @@ struct FaultWalk: Sendable {
   private var isOutageTold: [Bool]
   private var isPoisonTold: [Bool]
   private var isDoublingTold: [Bool]
-  /// Crashes of replicas that wait for their instant.
-  private var timed: [FaultSite.Offer] = []
+  /// Faults that wait for their instant.
+  private var timed: [(offer: FaultSite.Offer, occasion: WorkObservation?, message: MessageKind?)] = []
+  /// Indexed by node: how often it has taken work, sent a message or done an effect. Between two of these, a long
+  /// outage leaves the same behind wherever it begins.
+  private var activity: [Int]
+  /// The activity at which each fault of a node was last prolonged.
+  private var prolongedAt: [Prolonged: Int] = [:]
+  private struct Prolonged: Hashable, Sendable {
+    let kind: FaultKind
+    let instance: Int?
+  }
+  /// When an outage last began, by its kind.
+  private var lastOutage: [FaultKind: SimInstant] = [:]
   private struct Appends: Sendable {
     /// The instant after it that a fault can name.
     var last: SimInstant?
@@ -88,6 +103,7 @@ struct FaultWalk: Sendable {
     isOutageTold = Array(repeating: false, count: deployment.graph.nodes.count)
     isPoisonTold = Array(repeating: false, count: deployment.graph.steps.count)
     isDoublingTold = Array(repeating: false, count: deployment.graph.channels.count)
+    activity = Array(repeating: 0, count: deployment.graph.nodes.count)
     checkpoints = Array(repeating: [], count: deployment.graph.nodes.count)
     appends = Array(repeating: Appends(), count: deployment.placements.count)
     var placementOfReplica: [Int?] = Array(repeating: nil, count: deployment.machineCount)
@@ -131,21 +147,50 @@ struct FaultWalk: Sendable {
         found.occasion = observation
         note(observation, &found)
       case .sent(let id):
-        if let envelope = cluster[id] { note(envelope, &found) }
+        if let envelope = cluster[id] { note(envelope, at: now, &found) }
       case .observed, .delivered, .lost, .refused, .armed, .disarmed, .fired, .choiceOpened, .chosen, .choiceAbandoned,
         .writeStarted, .writeCompleted, .writeAbandoned, .crashed, .restarted, .paused, .resumed, .refusing,
         .accepting, .severed, .healed:
         break
       }
     }
-    return found.sites
+    return found.sites + prolong(found.sites)
   }
 
   /// What was still to come when the run came to rest.
   mutating func finish(_ run: Execution) -> [FaultSite] {
     var found = Found(action: run.simulator.steps, isFromStart: false)
     takeDue(at: .distantFuture, into: &found)
-    return found.sites
+    return found.sites + prolong(found.sites)
+  }
+
+  /// The long outages that begin where these short faults do. After the whole action, because that is when they begin.
+  private mutating func prolong(_ sites: [FaultSite]) -> [FaultSite] {
+    guard limit == nil else { return [] }
+    return sites.compactMap { site in
+      guard site.offer.rank.variant == 0, isWorthProlonging(site), let long = menu.prolonged(site.offer) else {
+        return nil
+      }
+      var site = site
+      site.offer = long
+      return site
+    }
+  }
+
+  private mutating func isWorthProlonging(_ site: FaultSite) -> Bool {
+    let fault = site.offer.fault
+    switch (fault.kind, fault.point) {
+    case (.message(.delay, _), _): return site.message?.carriesWork ?? false
+    // Replicas elect a leader without the one that is away, however long that takes: its first append shows it.
+    case (.crash(.logReplica, _, let disk), _), (.crash(.journalReplica, _, let disk), _):
+      return disk == .keep && prolongedAt.updateValue(0, forKey: Prolonged(kind: fault.kind, instance: nil)) == nil
+    case (.crash, .at): return true
+    case (.crash(.node(let node), _, _), _), (.pause(.node(let node), _), _):
+      let key = Prolonged(kind: fault.kind, instance: fault.instance)
+      return prolongedAt.updateValue(activity[node.index], forKey: key) != activity[node.index]
+    case (.crash, _), (.pause, _), (.down, _), (.slow, _), (.skew, _), (.partition, _), (.message, _), (.poison, _):
+      return false
+    }
   }
 
   private struct Found {
@@ -174,11 +219,13 @@ struct FaultWalk: Sendable {
 
   private mutating func takeDue(at now: SimInstant, into found: inout Found) {
     guard !timed.isEmpty else { return }
-    var later: [FaultSite.Offer] = []
-    for offer in timed {
-      if case .at(let instant) = offer.fault.point, instant > now { later.append(offer) } else { found.add([offer]) }
+    timed.removeAll { offer, occasion, message in
+      if case .at(let instant) = offer.fault.point, instant > now { return false }
+      found.occasion = occasion
+      found.add([offer], message: message)
+      return true
     }
-    timed = later
+    found.occasion = nil
   }
 
   // MARK: Work
@@ -187,6 +234,7 @@ struct FaultWalk: Sendable {
     switch observation {
     case .arrived(let unit, _):
       noteInvolvement(of: unit.node, &found)
+      activity[unit.node.index] += 1
       note(.before(.work(unit.node)), &found)
     case .began(_, let step):
       if !isPoisonTold[step.index] {
@@ -199,16 +247,23 @@ struct FaultWalk: Sendable {
       let isHalf = deployment.graph[unit.node].work == .durable
       note(.during(.step(step)), isTold: isHalf, &found)
     // A wait has a middle in any node.
-    case .waiting(_, let step): note(.during(.step(step)), &found)
+    case .waiting(let unit, let step):
+      activity[unit.node.index] += 1
+      note(.during(.step(step)), &found)
+      let nth = counts[Place(point: .during(.step(step)), instance: nil)] ?? 1
+      if limit == nil { found.add(menu.skew(inWait: step, nth: nth), matched: nth - 1) }
+    case .effect(let effect): activity[effect.unit.node.index] += 1
     case .ended(_, let step): note(.after(.step(step)), &found)
     case .finished(let unit): note(.after(.work(unit.node)), &found)
-    case .checkpointStored(let node): note(.during(.checkpoint(node)), &found)
+    case .checkpointStored(let node):
+      activity[node.index] += 1
+      note(.during(.checkpoint(node)), &found)
     case .stored(let trigger):
       guard !isDoublingTold[trigger.channel.index] else { return }
       isDoublingTold[trigger.channel.index] = true
       if let doubled = menu.doubledRecord(in: trigger.channel) { found.addFromStart([doubled]) }
     case .accepted, .attached, .replayed, .chose, .checkpointed, .rewound, .failed, .strandFailed, .aborted, .retrying,
-      .compensating, .effect, .deduplicated, .outdated, .read, .called, .answered, .callFailed, .replied,
+      .compensating, .deduplicated, .outdated, .read, .called, .answered, .callFailed, .replied,
       .replyIgnored, .delivered, .leaseExpired, .acknowledged, .parked, .dropped, .expired, .started, .due, .missed,
       .suspended, .outputAborted, .storedAgain, .passedOver,
       .timedOut, .signalled, .signalTaken:
@@ -251,22 +306,37 @@ struct FaultWalk: Sendable {
   // MARK: Messages
 
   /// Only messages among nodes and brokers: what a log says to itself is the log's affair.
-  private mutating func note(_ envelope: Envelope<LabMachine>, _ found: inout Found) {
+  private mutating func note(_ envelope: Envelope<LabMachine>, at now: SimInstant, _ found: inout Found) {
+    if let node = deployment.node(at: envelope.from) { activity[node.index] += 1 }
     guard envelope.from.index < deployment.firstReplica, envelope.to.index < deployment.firstReplica else { return }
     if let node = deployment.node(at: envelope.to) { noteInvolvement(of: node, &found) }
     let link = Link(from: end(envelope.from), to: end(envelope.to))
     let number = number(of: link)
     count(link, &found)
     if let caller = menu.caller(of: envelope) { count(Link(from: caller, to: link.to), &found) }
-    if isPartitionTold.insert(link).inserted, isPartitionTold.insert(Link(from: link.to, to: link.from)).inserted {
-      found.addFromStart(menu.partitions(of: link, number: number))
-    }
+    let isFirst =
+      isPartitionTold.insert(link).inserted && isPartitionTold.insert(Link(from: link.to, to: link.from)).inserted
+    if isFirst { found.addFromStart(menu.partitions(of: link, number: number)) }
     let nth = messages[link] ?? 1
+    if limit == nil { noteOutages(before: envelope.message.kind, of: link, isFirst: isFirst, at: now, &found) }
     if let limit, nth - (uncountedMessages[link] ?? 0) > limit { return }
     let hasSuccessor = if let totals { nth < totals[link] ?? 0 } else { true }
     found.add(
       menu.faults(onMessage: nth, of: link, number: number, hasSuccessor: hasSuccessor),
       matched: nth - found.links.count { $0 == link }, message: envelope.message.kind)
+  }
+
+  private mutating func noteOutages(
+    before kind: MessageKind, of link: Link, isFirst: Bool, at now: SimInstant, _ found: inout Found
+  ) {
+    // Over a faster network the message may arrive before the next instant that a file can name.
+    let isInTime =
+      if case .exactly(let latency) = deployment.graph.networkLatency { latency >= .milliseconds(1) } else { false }
+    let instant = isInTime ? menu.next(now) : menu.previous(now)
+    let offers = menu.outages(
+      at: instant, beforeMessage: messages[link] ?? 1, kind, of: link, number: number(of: link), isFirst: isFirst
+    ).filter { lastOutage.updateValue(instant, forKey: $0.fault.kind) != instant }
+    if isInTime { timed += offers.map { ($0, found.occasion, kind) } } else { found.addFromStart(offers) }
   }
 
   private mutating func count(_ link: Link, _ found: inout Found) {
@@ -297,9 +367,9 @@ struct FaultWalk: Sendable {
     if nth == 1, case .channel(let channel) = deployment.placements[placement].owner,
       let crash = menu.brokerCrash(of: channel, at: due)
     {
-      timed.append(crash)
+      timed.append((crash, nil, nil))
     }
     guard nth - appends[placement].uncounted <= limit ?? Self.appendLimit else { return }
-    timed += menu.faults(ofPlacement: placement, at: due, nth: nth)
+    timed += menu.faults(ofPlacement: placement, at: due, nth: nth).map { ($0, nil, nil) }
   }
 }

@@ -34,11 +34,11 @@ struct RandomFaults: Sendable {
   /// Nothing but points is tried by the systematic search: here a crash or an outage may begin between any two.
   private func moveToInstant(_ fault: inout Fault, _ generator: inout SeededGenerator) {
     switch fault.kind {
-    case .crash, .pause, .down, .partition:
+    case .crash, .pause, .down, .partition, .slow, .skew:
       let milliseconds = UInt64(max(1, length.microseconds / 1_000))
       fault.point = .at(.start + .milliseconds(Int64(generator.next(below: milliseconds))))
       fault.nth = 1
-    case .slow, .poison, .message, .skew: break
+    case .poison, .message: break
     }
   }
 }

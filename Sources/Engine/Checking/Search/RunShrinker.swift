@@ -130,8 +130,7 @@ package struct RunShrinker {
       if texts.count % hashEvery == 0 { hashes.append(stateHash(of: cluster, judge)) }
     }
     let isAtRest = !cluster.hasWork
-    let facts = RetryBudgets(graph: deployment.graph).facts(
-      of: faults, missing: isAtRest ? promises.missing(in: cluster) : [])
+    let facts = RunFacts(of: faults, in: deployment.graph, missing: isAtRest ? promises.missing(in: cluster) : [])
     return Performance(
       actions: texts, hashes: hashes, judgement: judge.verdict(settled: isAtRest, facts: facts), isAtRest: isAtRest,
       final: stateHash(of: cluster, judge))

@@ -140,7 +140,8 @@ struct SearchSummary {
     // A caller told "failed" where the work must complete is lost work
     // (docs/semantics.md#when-an-anomaly-fails-a-check).
     let code = finding.anomaly?.code ?? .lost
-    let subject = finding.anomaly?.subject.name(in: graph) ?? graph.workflow.start.map { graph[$0].name } ?? graph.name
+    let node = finding.failure?.abandonedBy ?? graph.workflow.start
+    let subject = finding.anomaly?.subject.name(in: graph) ?? node.map { graph[$0].name } ?? graph.name
     var report = ViolationReport(
       code: code, subject: subject, faults: finding.faults.map(\.text), steps: finding.steps,
       isDeclared: graph.declares(code))

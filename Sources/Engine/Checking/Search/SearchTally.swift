@@ -56,6 +56,8 @@ struct SearchTally: Sendable {
     let ranks: [FaultMenu.Rank]
     let position: Int
 
+    var isLong: Bool { ranks.contains { $0.variant > 0 } }
+
     func precedes(_ other: Place) -> Bool {
       if ranks.count != other.ranks.count { return ranks.count < other.ranks.count }
       if way != other.way { return way < other.way }
@@ -74,6 +76,8 @@ struct SearchTally: Sendable {
       // A run that a command line can name is worth more than one that only a file can.
       if isPath != other.isPath { return !isPath }
       if faults != other.faults { return faults < other.faults }
+      // A short fault is the more likely one.
+      if place.isLong != other.place.isLong { return !place.isLong }
       return steps != other.steps ? steps < other.steps : place.precedes(other.place)
     }
   }

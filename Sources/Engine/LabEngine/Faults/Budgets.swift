@@ -1,9 +1,7 @@
-import GraphNodes
 package import Primitives
 package import ProgressGraph
-package import Properties
 
-/// How long callers and channels keep trying: what tells an outage that heals from one that does not.
+/// How long callers and channels keep trying: the search takes the lengths of its outages from here.
 package struct RetryBudgets {
   let graph: Graph
 
@@ -49,96 +47,58 @@ package struct RetryBudgets {
     attempt * Int64(extra + 1) + graph.backoff(of: step).total(ofRetries: extra)
   }
 
-  /// What the judge is told of a run's faults, and of what its logs no longer hold.
-  package func facts(of faults: [Fault], missing: Set<UInt64>) -> RunFacts {
-    RunFacts(
-      neverHeals: neverHeals(faults), outlastsCallers: faults.contains { !isSurvived($0) && outlastsCallers($0) },
-      missing: missing)
+  /// Longer than all deadlines of the design one after the other, so that whatever can give up or be forgotten is.
+  package var beyondAllDeadlines: SimDuration {
+    // A set, because a hundred readers that are alike wait side by side.
+    let distinct = Set(stepDeadlines + nodeDeadlines + channelDeadlines).compactMap(\.finite).sorted()
+    let sum = min(distinct.reduce(.seconds(5), +), .hours(24 * 10_000))
+    return .roundest(above: sum + SimDuration(microseconds: sum.microseconds / 4), below: sum * 2)
   }
 
-  /// True under poison, and under an outage that outlasts every budget
-  /// (docs/semantics.md#when-an-anomaly-fails-a-check).
-  func neverHeals(_ faults: [Fault]) -> Bool {
-    let longest = longest
-    return faults.filter { !isSurvived($0) }.contains { fault in
-      switch fault.kind {
-      case .poison: true
-      case .crash(_, let restart, _): restart == nil
-      case .pause(_, let length), .down(_, let length), .partition(_, _, _, let length): length > longest
-      case .slow, .message, .skew: false
+  private var stepDeadlines: [SimDuration] {
+    zip(graph.stepIDs, graph.steps).flatMap { id, step -> [SimDuration] in
+      switch step.verb {
+      case .call(let call):
+        [budget(of: id, attempt: call.timeout.finite ?? .zero, extra: graph.limitedRetries(of: id) ?? 0)]
+      case .wait(let wait): [wait.limit ?? .zero]
+      case .send(let send): [send.delay]
+      case .compute(let takes): [takes.typical]
+      case .read(_, _, let maxAge): [maxAge ?? .zero]
+      case .publish, .write, .effect, .transaction, .checkpoint, .choose, .parallel, .each, .signal, .reply, .fail: []
       }
     }
   }
 
-  /// The other instances go on.
-  private func isSurvived(_ fault: Fault) -> Bool {
-    switch fault.kind {
-    case .crash(.node(let node), _, _), .pause(.node(let node), _), .down(let node, _):
-      fault.instance != nil && graph[node].instances > 1
-    case .crash, .pause, .slow, .poison, .partition, .message, .skew: false
-    }
-  }
-
-  // MARK: The caller's own budget
-
-  /// True for an outage longer than the start of the workflow keeps trying to get through to what it hits.
-  ///
-  /// A node that is down refuses at once, so that only the waits between attempts count; a paused or cut-off one lets
-  /// every attempt run into its time-out.
-  private func outlastsCallers(_ fault: Fault) -> Bool {
-    switch fault.kind {
-    case .down(let node, let length): outlasts(length, [node], isRefusing: true)
-    case .pause(.node(let node), let length): outlasts(length, [node], isRefusing: false)
-    case .partition(.node(let left), .node(let right), _, let length):
-      outlasts(length, [left, right], isRefusing: false)
-    case .pause, .partition, .crash, .slow, .poison, .message, .skew: false
-    }
-  }
-
-  private func outlasts(_ length: SimDuration, _ nodes: [NodeID], isRefusing: Bool) -> Bool {
-    guard let start = graph.workflow.start else { return false }
-    return nodes.contains { node in
-      var known: [NodeID: SimDuration?] = [:]
-      guard let budget = patience(of: start, with: node, isRefusing: isRefusing, &known) else { return false }
-      return length > budget
-    }
-  }
-
-  /// How long `node` keeps trying when `target` does no work; nil where it does not call it, or only for ever.
-  ///
-  /// - Parameter known: answers so far: the ways through a graph multiply with every hop. A node that is being asked
-  ///   counts as one that does not call: a circle adds nothing to it.
-  private func patience(
-    of node: NodeID, with target: NodeID, isRefusing: Bool, _ known: inout [NodeID: SimDuration?]
-  ) -> SimDuration? {
-    if let answer = known[node] { return answer }
-    known[node] = .some(nil)
-    var longest: SimDuration?
-    for (id, step) in zip(graph.stepIDs, graph.steps) where graph[step.handler].node == node {
-      guard case .call(let call) = step.verb, call.isAwaited else { continue }
-      // A call that is tried for ever tells nobody of a failure: it is the other calls that run out of patience.
-      let kind: ErrorKind? = call.target != target ? nil : isRefusing ? .refused : .timeout
-      guard case .times(let extra) = graph.retry(of: id, after: kind) else { continue }
-      let budget: SimDuration
-      if call.target == target {
-        budget = self.budget(of: id, attempt: isRefusing ? .zero : call.timeout, extra: extra)
-      } else if let below = patience(of: call.target, with: target, isRefusing: isRefusing, &known) {
-        budget = self.budget(of: call, at: id, extra: extra, below: below)
-      } else {
-        continue
+  private var nodeDeadlines: [SimDuration] {
+    graph.nodes.flatMap { node -> [SimDuration] in
+      var deadlines = [node.latency.typical, node.maxRuntime, node.dedupWindow, node.transactionTimeout]
+      if node.kind == .stream { deadlines.append(node.checkpointInterval) }
+      switch node.startMemory {
+      case .window(let window), .keyed(let window): deadlines.append(window)
+      case .none, .running, .forever: break
       }
-      longest = max(longest ?? .zero, budget)
+      for trigger in node.handlers.flatMap({ graph[$0].triggers }) {
+        if case .every(let period) = trigger { deadlines.append(period) }
+        if case .cron(let period) = trigger { deadlines.append(period) }
+      }
+      return deadlines.compactMap { $0 }
     }
-    known[node] = .some(longest)
-    return longest
   }
 
-  /// How long a call keeps trying whose target itself gives up after `below`.
-  private func budget(of call: Call, at id: StepID, extra: Int, below: SimDuration) -> SimDuration {
-    switch graph[call.target].work {
-    case .none, .idempotent, .transactional: budget(of: id, attempt: min(below, call.timeout), extra: extra)
-    // Attempts join the run in hand, and its terminal error is not tried again.
-    case .durable: min(below, budget(of: id, attempt: call.timeout, extra: extra))
+  private var channelDeadlines: [SimDuration] {
+    var deadlines: [SimDuration] = []
+    for channel in graph.channels {
+      if let retention = channel.retention, retention < Channel.longRetention { deadlines.append(retention) }
+      if case .window(let window) = channel.sendMemory { deadlines.append(window) }
     }
+    for (id, handler) in zip(graph.handlerIDs, graph.handlers) {
+      for channel in handler.channels {
+        let reader = graph.reader(id, of: channel)
+        let deliveries = reader.limit(at: graph[handler.node])?.deliveries ?? 1
+        let leases = (graph[channel].lease.finite ?? .zero) * Int64(deliveries)
+        deadlines += [leases + (reader.backoff?.total(ofRetries: deliveries - 1) ?? .zero), graph[channel].hold]
+      }
+    }
+    return deadlines
   }
 }

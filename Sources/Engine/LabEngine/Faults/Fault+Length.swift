@@ -1,5 +1,6 @@
 package import Primitives
-import ProgressGraph
+package import ProgressGraph
+package import Properties
 
 extension Fault {
   /// How long it lasts; nil for what is over at once, or never ends.
@@ -25,6 +26,31 @@ extension Fault {
       case .crash(let target, _, let disk): kind = .crash(target, restart: newValue, disk: disk)
       case .poison, .skew, .message(.drop, _), .message(.duplicate, _), .message(.reorder, _): break
       }
+    }
+  }
+}
+
+extension RunFacts {
+  /// - Parameter missing: what the logs no longer hold.
+  package init(of faults: [Fault], in graph: Graph, missing: Set<UInt64>) {
+    let outage = faults.map { $0.outage(in: graph) }.max() ?? .zero
+    let isPoisoned = faults.contains { if case .poison = $0.kind { true } else { false } }
+    self.init(neverHeals: isPoisoned || outage == .forever, outage: outage, missing: missing)
+  }
+}
+
+extension Fault {
+  /// For how long it can hold work up. Zero where other instances go on.
+  fileprivate func outage(in graph: Graph) -> SimDuration {
+    switch kind {
+    case .crash(.node(let node), _, _), .pause(.node(let node), _), .down(let node, _), .slow(let node, _, _):
+      if instance != nil, graph[node].instances > 1 { return .zero }
+    case .crash, .pause, .poison, .partition, .message, .skew: break
+    }
+    switch kind {
+    case .crash(_, let restart, _): return restart ?? .forever
+    case .slow(_, let amount, let length), .skew(_, let amount, let length): return amount + length
+    case .pause, .down, .partition, .message, .poison: return length ?? .zero
     }
   }
 }

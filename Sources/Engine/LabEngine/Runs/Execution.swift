@@ -25,6 +25,8 @@ package struct Execution: Sendable {
   private var promises = LogPromises()
   package private(set) var witness: FaultWitness
   private var horizon: Horizon
+  /// Nil unless `watchDeadlines` was called.
+  package private(set) var deadlines: Deadlines?
   /// Why it stopped; nil while it goes on.
   package private(set) var rest: Simulator<LabMachine>.Rest?
   /// True once somebody outside said stop: what is unfinished then says nothing about the design.
@@ -163,6 +165,7 @@ package struct Execution: Sendable {
     }
     promises.observe(observation)
     witness.observe(observation)
+    deadlines?.observe(observation, at: now)
     horizon.observe(observation, at: now, isDisturbed: now < simulator.lastFault) {
       // Through the box, because reading `judge` would overlap with the change of `horizon`.
       cohorts?.hasComeRound($0) ?? _judge.wrappedValue.hasComeRound($0)
@@ -199,6 +202,8 @@ package struct Execution: Sendable {
     simulator.include(planned, matched: matched)
     rest = nil
   }
+
+  package mutating func watchDeadlines() { deadlines = Deadlines(from: simulator.now) }
 
   // MARK: By hand
 
@@ -243,9 +248,9 @@ package struct Execution: Sendable {
     fingerprinter.feed(promises)
     fingerprinter.feed(Int(clamping: (horizon.start - simulator.now).microseconds))
     fingerprinter.feed(horizon.turns)
-    let facts = RetryBudgets(graph: deployment.graph).facts(of: judgedFaults, missing: [])
+    let facts = RunFacts(of: judgedFaults, in: deployment.graph, missing: [])
     fingerprinter.feed(facts.neverHeals)
-    fingerprinter.feed(facts.outlastsCallers)
+    fingerprinter.feed(Int(clamping: facts.outage.microseconds))
     return fingerprinter.value
   }
 
@@ -325,7 +330,7 @@ package struct Execution: Sendable {
 
   package var facts: RunFacts {
     let missing = cohorts?.dependsOnLogs ?? judge.dependsOnLogs ? promises.missing(in: simulator.cluster) : []
-    var facts = RetryBudgets(graph: deployment.graph).facts(of: judgedFaults, missing: missing)
+    var facts = RunFacts(of: judgedFaults, in: deployment.graph, missing: missing)
     facts.isEndless = isEndless
     facts.overloads = overloads
     return facts

@@ -145,7 +145,7 @@ extension Lab {
     guard faults.count == file.faults.count else { return report }
     var replay = Replay(file: file, deployment: deployment)
     replay.run(pace: pace)
-    var facts = RetryBudgets(graph: deployment.graph).facts(of: faults, missing: replay.missing)
+    var facts = RunFacts(of: faults, in: deployment.graph, missing: replay.missing)
     // Actions tell no time, so the measures come from the same run made anew.
     let timed = file.expected.outcome.contains(.overload) ? remake(file, on: loaded, pace: pace)?.run : nil
     facts.overloads = timed?.overloads ?? []

@@ -141,6 +141,11 @@ package struct FinishedRun {
     report.passed = isAsWanted && report.unstruck.isEmpty
     report.anomalies = judgement.anomalies.map { $0.report(in: deployment.graph) }
     report.failed = judgement.failed
+    report.excused = eachOnce(judgement.anomalies.filter { $0.isExcused && $0.code != .parked }.map(\.code))
+    let gaveUp = judgement.violations.compactMap {
+      if case .failure(let failure) = $0.cause { failure.abandonedBy } else { nil }
+    }
+    report.gaveUp = eachOnce(gaveUp).map { deployment.graph[$0].name }
     return report
   }
 }

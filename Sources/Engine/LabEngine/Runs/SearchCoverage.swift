@@ -8,7 +8,7 @@ package import Results
 package struct SearchCoverage: Equatable, Codable, Sendable {
   /// The kinds of fault that a search tries.
   package enum Kind: Int, CaseIterable, Sendable {
-    case crash, replicaCrash, pause, down, partition, drop, duplicate, delay, reorder, poison
+    case crash, replicaCrash, pause, down, partition, drop, duplicate, delay, reorder, poison, slow, skew
 
     var name: String {
       switch self {
@@ -22,6 +22,8 @@ package struct SearchCoverage: Equatable, Codable, Sendable {
       case .delay: "delay"
       case .reorder: "reorder"
       case .poison: "poison"
+      case .slow: "slow"
+      case .skew: "skew"
       }
     }
   }
@@ -119,8 +121,9 @@ extension SearchCoverage.Kind {
     case .crash(.node, _, _), .crash(.channel, _, _): self = .crash
     case .crash(.logReplica, _, _), .crash(.journalReplica, _, _): self = .replicaCrash
     case .pause: self = .pause
-    // A search tries neither of the two that only slow a node down.
-    case .down, .slow, .skew: self = .down
+    case .down: self = .down
+    case .slow: self = .slow
+    case .skew: self = .skew
     case .partition: self = .partition
     case .poison: self = .poison
     case .message(.drop, _): self = .drop

@@ -4,13 +4,13 @@ import ProgressGraph
 
 /// Which anomaly violates which expectation (docs/semantics.md#when-an-anomaly-fails-a-check).
 ///
-/// A tolerated anomaly violates nothing. Where a fault never heals, PARKED, FAIL, compensation and the STUCK of a
-/// durable run are right answers and violate nothing, nor do the missing effects that they stand for; silence does.
+/// An anomaly violates nothing if it is tolerated, or if the faults excuse it (`Evidence.excuse`).
 struct ExpectationJudge {
   private let evidence: Evidence
   private let anomalies: [Anomaly]
   private let failures: [CleanFailure]
   private let failedRoots: Set<UInt64>
+  private let abandoned: [(handler: HandlerID, failure: CleanFailure)]
   /// Indexed like `anomalies`.
   private let isCounted: [Bool]
   /// An expectation may name the channel where the effect is counted by the event, or the reverse.
@@ -23,17 +23,13 @@ struct ExpectationJudge {
     let root: UInt64
   }
 
-  init(evidence: Evidence, anomalies: [Anomaly], failures: [CleanFailure]) {
+  init(evidence: Evidence, anomalies: [Anomaly], failures: [CleanFailure], isSettled: Bool) {
     self.evidence = evidence
     self.anomalies = anomalies
     self.failures = failures
     failedRoots = Set(failures.map(\.root))
-    let owned = Set(anomalies.filter { evidence.isRightAnswer($0) }.map(\.root))
-    isCounted = anomalies.map { anomaly in
-      if evidence.isTolerated(anomaly) || evidence.isRightAnswer(anomaly) { return false }
-      // The rest of a work whose trigger lies in plain sight is neither silent nor forgotten.
-      return !((anomaly.code == .partial || anomaly.code == .saga) && owned.contains(anomaly.root))
-    }
+    abandoned = isSettled && !evidence.graph.expectations.eventually.isEmpty ? evidence.abandonedWork : []
+    isCounted = anomalies.map { !$0.isExcused && !evidence.isTolerated($0) }
     guard anomalies.contains(where: { $0.code == .dup }) else { return }
     for effect in evidence.ledger.effects {
       let identity = effect.identity
@@ -51,7 +47,7 @@ struct ExpectationJudge {
       for (index, anomaly) in anomalies.enumerated() where isCounted[index] && violates(anomaly, expectation) {
         causes.append(.anomaly(anomaly))
       }
-      causes += failures.filter { violates($0, expectation) }.map { .failure($0) }
+      if case .eventually(let name) = expectation { causes += failures(without: name).map { .failure($0) } }
       return ExpectationResult(expectation: expectation, violatedBy: causes)
     }
   }
@@ -75,14 +71,17 @@ struct ExpectationJudge {
     }
   }
 
-  /// FAIL violates what needs the work done; `must_complete` has it as LOST already.
-  private func violates(_ failure: CleanFailure, _ expectation: Expectation) -> Bool {
-    guard case .eventually(let name) = expectation, !evidence.facts.neverHeals,
-      !evidence.facts.outlastsCallers, !evidence.graph.workflow.mustComplete,
-      let index = evidence.ledger.root(failure.root)?.work
-    else { return false }
-    let handler = evidence.ledger.works[index].unit.handler
-    return reaches(handler, name) && isOwed(name, under: failure.root)
+  /// Work that gave up before an effect that `eventually` names, with or without telling a caller.
+  private func failures(without name: NameID) -> [CleanFailure] {
+    let ledger = evidence.ledger
+    // `must_complete` has these as LOST already.
+    let told = (evidence.graph.workflow.mustComplete ? [] : failures).filter { failure in
+      ledger.root(failure.root)?.work.map { reaches(ledger.works[$0].unit.handler, name) } ?? false
+    }
+    var reported = failedRoots.union(anomalies.filter { $0.code == .parked || isNeverDone($0, name) }.map(\.root))
+    let untold = abandoned.filter { reaches($0.handler, name) && reported.insert($0.failure.root).inserted }
+    let all = (told + untold.map(\.failure)).filter { isOwed(name, under: $0.root) }
+    return all.isEmpty || evidence.isOutlasted ? [] : all
   }
 
   // MARK: By expectation
@@ -180,14 +179,19 @@ struct ExpectationJudge {
 }
 
 extension Evidence {
-  /// True for an anomaly that is the right answer to a fault that never heals.
-  fileprivate func isRightAnswer(_ anomaly: Anomaly) -> Bool {
-    guard facts.neverHeals else { return false }
-    switch anomaly.code {
-    case .parked: return true
-    case .stuck: return anomaly.handler.map { graph[graph[$0].node].work == .durable } ?? false
-    case .lost, .dup, .partial, .saga, .ooo, .orphan, .overload, .diverge, .stale: return false
+  /// Runs that gave up, and calls that failed in the end, each with the handler whose work is left undone.
+  fileprivate var abandonedWork: [(handler: HandlerID, failure: CleanFailure)] {
+    func failure(of unit: WorkUnit, at step: EventStep) -> CleanFailure {
+      CleanFailure(root: unit.root, step: step, reason: .abandoned, abandonedBy: unit.node)
     }
+    let runs = unfinished.filter(\.isAborted).map { work in
+      (work.unit.handler, failure(of: work.unit, at: work.abortedAt))
+    }
+    return runs
+      + ledger.calls.compactMap { record in
+        guard case .failed = record.outcome, case .call(let call) = graph[record.step].verb else { return nil }
+        return (call.handler, failure(of: ledger.works[record.work].unit, at: record.failedAt))
+      }
   }
 
   /// `tolerate` names an effect, a node or a channel; a node's work is also known by the effects of its handler.

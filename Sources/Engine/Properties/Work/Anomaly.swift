@@ -58,6 +58,8 @@ public struct Anomaly: Equatable, Sendable {
   public var root: UInt64
   /// DUP: the receiver would have recognised the second application, had it not forgotten the key.
   public var isForgotten = false
+  /// It breaks no expectation, because no design could have avoided it under these faults.
+  public var isExcused = false
   /// OVERLOAD: the expectation that it breaks.
   public var expectation: Expectation?
   public var reason: AnomalyReason
@@ -112,18 +114,18 @@ public struct CleanFailure: Equatable, Sendable {
   public var step: Int
   /// Whether its last call got an error or no answer.
   public var reason = AnomalyReason.requestFailed
+  /// Set where no caller was told: this node gave up on work that `eventually` asks for.
+  public var abandonedBy: NodeID?
 }
 
 /// What the judge knows of a run from outside the stream of observations.
 ///
-/// Observers are blind to faults, so whoever planned the faults says whether one of them never heals.
+/// Observers are blind to faults, so whoever planned the faults says how long they lasted.
 public struct RunFacts: Equatable, Sendable {
-  /// True under poison, and under an outage longer than every retry budget: then PARKED, FAIL and the STUCK of a
-  /// durable run are right answers.
+  /// True under poison, and after a crash without a restart.
   public var neverHeals: Bool
-  /// True under an outage longer than the whole retry budget of whoever waits for what it hits: then FAIL is a right
-  /// answer, however long others keep trying.
-  public var outlastsCallers: Bool
+  /// The longest time for which a fault held work up, of whatever kind; `forever` for a crash without a restart.
+  public var outage: SimDuration
   /// True for a run that was ended because it would be busy for ever.
   public var isEndless: Bool
   /// Ids of messages and invocations that were stored or accepted and that no log holds any more: what would be STUCK
@@ -133,10 +135,10 @@ public struct RunFacts: Equatable, Sendable {
   public var overloads: [Anomaly] = []
 
   public init(
-    neverHeals: Bool = false, outlastsCallers: Bool = false, isEndless: Bool = false, missing: Set<UInt64> = []
+    neverHeals: Bool = false, outage: SimDuration = .zero, isEndless: Bool = false, missing: Set<UInt64> = []
   ) {
     self.neverHeals = neverHeals
-    self.outlastsCallers = outlastsCallers
+    self.outage = outage
     self.isEndless = isEndless
     self.missing = missing
   }

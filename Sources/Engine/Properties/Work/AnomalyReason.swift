@@ -29,6 +29,8 @@ public enum AnomalyReason: String, CaseIterable, Codable, Sendable {
   case requestTimedOut
   /// A durable run ended with an error, or the work ended in no way that has a name here.
   case unfinished
+  /// A node gave up before an effect that `eventually` names, and no caller was told.
+  case abandoned
 
   // STUCK
   case recordKept

@@ -27,6 +27,8 @@ struct WorkRecord: Sendable {
   var hasAnswered = false
   /// An attempt was refused because its key was cancelled.
   var wasRefused = false
+  /// One of its waits ended without the signal or reply.
+  var hasTimedOut = false
   /// Steps that some attempt began, performed or replayed.
   var begun = IdentifierSet<StepID>()
   /// Effects that some attempt applied, each once: positions in `WorkLedger.effects`.

@@ -5,7 +5,7 @@ import ProgressGraph
 /// LOST: somebody was told that the work is in good hands, it is in nobody's, and no effect of it exists.
 ///
 /// - Parameter failures: the callers told FAIL. Where the workflow must complete each of them is lost work, unless a
-///   fault never heals.
+///   fault outlasts the retries.
 func lostWork(_ evidence: Evidence, failures: [CleanFailure]) -> [Anomaly] {
   lostRecords(evidence) + lostRuns(evidence) + lostTimers(evidence) + lostRequests(evidence) + lostAfterAnswer(evidence)
     + swallowedTriggers(evidence) + swallowedCalls(evidence) + brokenPromises(evidence, failures)
@@ -121,8 +121,7 @@ private func lostRequests(_ evidence: Evidence) -> [Anomaly] {
 }
 
 private func brokenPromises(_ evidence: Evidence, _ failures: [CleanFailure]) -> [Anomaly] {
-  guard evidence.graph.workflow.mustComplete, !evidence.facts.neverHeals, !evidence.facts.outlastsCallers
-  else { return [] }
+  guard evidence.graph.workflow.mustComplete, !failures.isEmpty, !evidence.isOutlasted else { return [] }
   return failures.compactMap { failure in
     guard let root = evidence.ledger.root(failure.root), let index = root.work else { return nil }
     return Anomaly(.lost, in: evidence.ledger.works[index].unit, step: failure.step)

@@ -85,7 +85,8 @@ public struct WorkJudge: Sendable {
       if !waits.isEmpty { anomalies = WaitingWork(evidence, graph: waits, beside: anomalies).added(to: anomalies) }
     }
     anomalies.sort(by: Anomaly.precedes)
-    let judge = ExpectationJudge(evidence: evidence, anomalies: anomalies, failures: failures)
+    evidence.excuse(&anomalies)
+    let judge = ExpectationJudge(evidence: evidence, anomalies: anomalies, failures: failures, isSettled: settled)
     return Judgement(anomalies: anomalies, failures: failures, expectations: judge.results(),
       reached: evidence.reached())
   }

@@ -80,6 +80,7 @@ extension WorkRecord {
     fingerprinter.feed(hasAnswered)
     if suspendedAt >= 0 { fingerprinter.feed(true) }
     if wasRefused { fingerprinter.feed(2 as UInt64) }
+    if hasTimedOut { fingerprinter.feed(3 as UInt64) }
     begun.feed(into: &fingerprinter)
     waits.feed(into: &fingerprinter)
     fingerprinter.feed(positions: effects)

@@ -81,7 +81,8 @@ struct WorkLedger: Sendable {
     case .attached(let unit): noteAttachment(of: unit)
     case .retrying(let unit, let at, let attempt): note(unit, step) { $0.noteRetry(of: at, count: attempt - 1) }
     case .strandFailed(let unit, _, _): note(unit, step) { $0.noteStrandEnd(unit.strand) }
-    case .compensating(let unit), .waiting(let unit, _), .timedOut(let unit, _): note(unit, step) { _ in }
+    case .compensating(let unit), .waiting(let unit, _): note(unit, step) { _ in }
+    case .timedOut(let unit, _): note(unit, step) { $0.hasTimedOut = true }
     case .signalled(let signal): noteSignal(signal, step: step)
     case .signalTaken(let unit, _, let signal): noteTaken(signal, by: unit, step: step)
     case .effect(let effect): noteEffect(effect, step: step, catalogue: catalogue)

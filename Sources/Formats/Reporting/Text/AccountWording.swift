@@ -34,6 +34,7 @@ struct AccountWording {
     case .requestFailed: "\(subject) gave up\(about) after an error, and no effect remains"
     case .requestTimedOut: "\(subject) gave up\(about) after a timeout, and no effect remains"
     case .unfinished: "\(subject) ended\(about) without doing its work"
+    case .abandoned: "\(subject) gave up\(about), so an effect that must eventually happen never does"
     case .recordKept: "\(worker) never finishes \(message)" + (waits.map { ": \($0)" } ?? ", which stays stored")
     case .notAcknowledged: "\(worker) did its work, but never acknowledges \(message) in time"
     case .triggerKept, .waiting:

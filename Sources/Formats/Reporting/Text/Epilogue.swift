@@ -73,6 +73,9 @@ struct Epilogue {
     } else if run.isEndless {
       let steps = counted(run.steps, "step")
       sentences.append("It never comes to rest: after \(steps) it was still busy, and nothing was broken any more.")
+    } else if !run.gaveUp.isEmpty {
+      sentences.append(
+        "\(enumerated(run.gaveUp.map { "`\(clipped($0))`" })) gave up before an effect that must happen.")
     } else if run.anomalies.isEmpty {
       let fault = injected.isEmpty ? "" : " in spite of \(enumerated(injected))"
       sentences.append("Nothing was lost, doubled or left half done\(fault).")
@@ -131,6 +134,11 @@ struct Epilogue {
         let codes = expected.isEmpty ? "no anomaly" : enumerated(expected.map(\.rawValue))
         sentences.append("The \(declarer) declares \(codes) instead.")
       }
+    }
+    if run.expected == nil, !run.excused.isEmpty {
+      let codes = enumerated(run.excused.map(\.rawValue))
+      let verb = run.excused.count == 1 ? "breaks" : "break"
+      sentences.append("\(codes) \(verb) no expectation here, because the fault outlasts every retry.")
     }
     if !run.violated.isEmpty {
       let names = enumerated(run.violated.map { "`\(clipped($0))`" })

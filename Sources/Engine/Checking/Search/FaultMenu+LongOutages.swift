@@ -1,0 +1,82 @@
+import GraphNodes
+import LabEngine
+import Primitives
+import ProgressGraph
+
+/// Faults that outlast every deadline of the design (docs/semantics.md#why-these-faults-are-enough). The search
+/// derives the shorter ones that matter from the run under each.
+extension FaultMenu {
+  /// The same fault, as long as it can be. Nil where that is no longer.
+  func prolonged(_ short: FaultSite.Offer) -> FaultSite.Offer? {
+    var length = longOutage
+    switch short.fault.kind {
+    case .pause(.node(let node), _): length = withinRuntime(length, of: node)
+    case .message(.delay, .link(let from, let to)):
+      length = [from, to].compactMap(\.node).reduce(length, withinRuntime)
+    case .crash, .pause, .down, .slow, .skew, .partition, .message, .poison: break
+    }
+    guard let usual = short.fault.length, length > usual else { return nil }
+    var long = offer(short, lasting: length, variant: 1)
+    long.isLong = true
+    return long
+  }
+
+  /// - Parameter variant: tells the lengths of one fault apart, from 1.
+  func offer(_ other: FaultSite.Offer, lasting length: SimDuration, variant: Int) -> FaultSite.Offer {
+    var offer = FaultSite.Offer(fault: other.fault, rank: other.rank)
+    offer.fault.length = length
+    if case .slow(let node, _, _) = offer.fault.kind { offer.fault.kind = .slow(node, by: length, for: length) }
+    offer.fault.text = texts.text(of: offer.fault)
+    offer.rank.variant = variant
+    return offer
+  }
+
+  /// What can begin just before a message arrives: its link is cut, or its receiver is down or slow.
+  ///
+  /// - Parameter isFirst: the first message between the two, for which the outages from the start stand.
+  func outages(
+    at instant: SimInstant, beforeMessage nth: Int, _ kind: MessageKind, of link: FaultWalk.Link, number: Int,
+    isFirst: Bool
+  ) -> [FaultSite.Offer] {
+    var offers: [FaultSite.Offer] = []
+    func add(_ kind: FaultKind, _ rank: Rank.Kind, place: Int = 0, isLong: Bool = true) {
+      var offer = offer(kind, .at(instant), 1, Rank(rank, number, place, nth: nth))
+      (offer.rank.variant, offer.isLong) = (1, isLong)
+      offers.append(offer)
+    }
+    if !isFirst, canCut(link) {
+      add(.partition(end(link.from), end(link.to), oneWay: true, for: longOutage), .partition, place: 2)
+    }
+    guard kind.carriesWork, let node = end(link.to).node, isWorker[node.index] else { return offers }
+    if !isFirst { add(.down(node, for: longOutage), .outage, place: 3) }
+    guard kind != .signal else { return offers }
+    // One piece of work that hangs, and all of them too late.
+    add(.slow(node, by: withinRuntime(longOutage, of: node), for: longOutage), .slow)
+    add(.slow(node, by: withinRuntime(pause, of: node), for: longOutage), .slow, place: 1, isLong: false)
+    return offers
+  }
+
+  /// A clock that jumps ends a wait at once. Other timers that fire early are timeouts, which a delay also causes.
+  func skew(inWait step: StepID, nth: Int) -> [FaultSite.Offer] {
+    let node = deployment.graph[deployment.graph[step].handler].node
+    guard isWorker[node.index], case .wait(let wait) = deployment.graph[step].verb, wait.limit != nil else { return [] }
+    let skew = FaultKind.skew(node, by: longOutage, for: .seconds(10))
+    var offer = offer(skew, .during(.step(step)), nth, Rank(.skew, node.index, step.index, nth: nth))
+    offer.rank.variant = 1
+    return [offer]
+  }
+}
+
+extension MessageKind {
+  /// True for a message that makes its receiver do something new, however late it arrives.
+  var carriesWork: Bool {
+    switch self {
+    case .request, .record, .delivery, .signal: true
+    case .reply, .stored, .subscribe, .subscribed, .ack, .processed, .acked, .revoked, .nack, .log: false
+    }
+  }
+}
+
+extension FaultTarget {
+  var node: NodeID? { if case .node(let node) = self { node } else { nil } }
+}

@@ -1,0 +1,136 @@
+import MachineContract
+package import Primitives
+import ProgressGraph
+
+/// Watches a run under a long outage, and tells which shorter outages would lead to something else.
+///
+/// While the outage lasts, the design passes its own deadlines one by one: a call makes its last attempt, a record is
+/// parked, a wait times out, a timer starts new work. Outages that end between the same two deadlines leave the same
+/// work undone, so the latest one stands for them all. It has also passed the most deduplication windows.
+package struct Deadlines: Sendable {
+  /// A call, or the deliveries of a record to one consumer.
+  private struct Key: Hashable {
+    var step: StepID?
+    var channel: ChannelID?
+    var consumer: NodeID?
+    let root: UInt64
+
+    init(_ unit: WorkUnit, _ step: StepID) { (self.step, root) = (step, unit.root) }
+    init(_ record: StoredTrigger) { (channel, consumer, root) = (record.channel, record.consumer, record.root) }
+  }
+
+  private struct Attempts {
+    var number = 0
+    /// When the last attempt began, and the one before it.
+    var last = SimInstant.start
+    var previous = SimInstant.start
+    var hasFailed = false
+    /// Only the first time counts: a caller further up has its own last attempt.
+    var hasRunOut = false
+  }
+
+  /// The instants at which an outage can end just in time for one deadline.
+  private struct Window {
+    let start: SimInstant
+    let end: SimInstant
+  }
+
+  private var positions: [Key: Int] = [:]
+  private var attempts: [Attempts] = []
+  private var windows: [Window] = []
+  private var passed: Set<Key> = []
+  /// When something last failed or passed a deadline.
+  private var lastEvent: SimInstant
+
+  /// What follows within this time is the reaction to the same deadline.
+  private static let reaction = SimDuration.milliseconds(50)
+
+  init(from start: SimInstant) { lastEvent = start }
+
+  mutating func observe(_ observation: WorkObservation, at now: SimInstant) {
+    switch observation {
+    case .called(let unit, let step, _, let number): begin(attempt: number, of: Key(unit, step), at: now)
+    case .delivered(let record, let number): begin(attempt: number, of: Key(record), at: now)
+    case .callFailed(let unit, let step, _, _): fail(Key(unit, step), at: now)
+    case .leaseExpired(let record), .parked(let record), .dropped(let record): fail(Key(record), at: now)
+    case .answered(let unit, let step, _): succeed(Key(unit, step))
+    case .acknowledged(let record): succeed(Key(record))
+    case .timedOut(let unit, let step): pass(Key(unit, step), at: now)
+    case .effect(let effect): pass(Key(effect.unit, effect.step), at: now)
+    case .expired(let record): pass(Key(record), at: now)
+    case .failed(_, _, .killed), .outputAborted, .missed: pass(nil, at: now)
+    case .arrived, .attached, .accepted, .began, .performed, .ended, .replayed, .chose, .finished, .checkpointed,
+      .rewound, .failed, .strandFailed, .aborted, .retrying, .compensating, .waiting, .signalled, .signalTaken,
+      .deduplicated, .outdated, .read, .replied, .replyIgnored, .stored, .started, .due, .suspended, .checkpointStored,
+      .storedAgain, .passedOver:
+      break
+    }
+  }
+
+  /// As few lengths as hit every window, shortest first. Each is the roundest that does.
+  package func lengths(shorterThan length: SimDuration, from start: SimInstant) -> [SimDuration] {
+    let all = windows + attempts.compactMap(Self.window)
+    var open: [(low: SimDuration, high: SimDuration)] = []
+    for window in all.sorted(by: { ($0.end, $0.start) < ($1.end, $1.start) }) {
+      let (low, high) = (max(.zero, window.start - start), window.end - start)
+      guard high - low > .milliseconds(1), high < length else { continue }
+      if let last = open.last, last.high - low > .milliseconds(1) {
+        open[open.count - 1].low = max(last.low, low)
+      } else {
+        open.append((low, high))
+      }
+    }
+    return open.map { SimDuration.roundest(above: $0.low, below: $0.high) }
+  }
+
+  private static func window(before attempts: Attempts) -> Window? {
+    guard attempts.hasFailed, !attempts.hasRunOut, attempts.number > 1 else { return nil }
+    return Window(start: attempts.previous, end: attempts.last)
+  }
+
+  private mutating func position(of key: Key) -> Int {
+    if let known = positions[key] { return known }
+    positions[key] = attempts.count
+    attempts.append(Attempts())
+    return attempts.count - 1
+  }
+
+  private mutating func begin(attempt number: Int, of key: Key, at now: SimInstant) {
+    let position = position(of: key)
+    if number < attempts[position].number, let window = Self.window(before: attempts[position]) {
+      windows.append(window)
+      attempts[position].hasRunOut = true
+    }
+    attempts[position].previous = attempts[position].last
+    (attempts[position].number, attempts[position].last, attempts[position].hasFailed) = (number, now, false)
+  }
+
+  private mutating func fail(_ key: Key, at now: SimInstant) {
+    attempts[position(of: key)].hasFailed = true
+    lastEvent = now
+  }
+
+  private mutating func succeed(_ key: Key) {
+    if let position = positions[key] { attempts[position].number = 0 }
+  }
+
+  private mutating func pass(_ key: Key?, at now: SimInstant) {
+    if let key, !passed.insert(key).inserted { return }
+    let quiet = now - lastEvent
+    if quiet > Self.reaction {
+      windows.append(Window(start: now + SimDuration(microseconds: quiet.microseconds / -4), end: now))
+    }
+    lastEvent = now
+  }
+}
+
+extension SimDuration {
+  private static let roundSteps: [SimDuration] =
+    [240, 24, 6, 1].map(hours) + [600, 60, 10, 1].map(seconds) + [100, 10, 1].map(milliseconds)
+
+  /// The multiple of the largest unit that lies strictly between the two; of several, the last.
+  package static func roundest(above low: SimDuration, below high: SimDuration) -> SimDuration {
+    let multiples = roundSteps.lazy.map { $0 * ((high.microseconds - 1) / $0.microseconds) }
+    return multiples.first { $0 > low } ?? high
+  }
+}

@@ -1,0 +1,102 @@
+import MachineContract
+import Primitives
+import ProgressGraph
+
+/// What a run may leave undone under its faults (docs/semantics.md#faults-that-outlast-the-retries).
+///
+/// The rule asks how long the outage was and which work ran out of attempts, never what kind of outage it was.
+extension Evidence {
+  /// True where no design could have finished its work, so that a visible failure is the right answer.
+  var isOutlasted: Bool {
+    guard !facts.neverHeals else { return true }
+    guard facts.outage > .zero else { return false }
+    return ledger.calls.contains { facts.outage > retrySpan(of: $0) ?? .forever }
+      || ledger.stored.contains { facts.outage > retrySpan(of: $0) ?? .forever || outlastsRetention(of: $0) }
+      || facts.outage > Self.restart && ledger.works.contains(where: \.hasTimedOut)
+  }
+
+  /// Marks the anomalies that the faults excuse.
+  func excuse(_ anomalies: inout [Anomaly]) {
+    guard !anomalies.isEmpty, isOutlasted else { return }
+    let pending = Dictionary(grouping: anomalies.filter(isPending), by: \.root)
+    let expired = Set(ledger.stored.filter(outlastsRetention).map(\.root))
+    func isExcused(_ anomaly: Anomaly) -> Bool {
+      switch anomaly.code {
+      case .parked: true
+      case .stuck: isPending(anomaly) || expired.contains(anomaly.root)
+      case .lost: expired.contains(anomaly.root)
+      case .partial, .saga:
+        expired.contains(anomaly.root) || pending[anomaly.root, default: []].contains { canFinish($0, anomaly) }
+      case .dup, .ooo, .orphan, .overload, .diverge, .stale: false
+      }
+    }
+    for position in anomalies.indices { anomalies[position].isExcused = isExcused(anomalies[position]) }
+  }
+
+  // MARK: Retries
+
+  /// A crash lasts this long by default, and every design is expected to ride that out.
+  private static let restart = SimDuration.seconds(1)
+
+  /// The shortest outage that explains why a call ran out of attempts; nil where it did not.
+  private func retrySpan(of record: CallRecord) -> SimDuration? {
+    guard case .call(let call) = graph[record.step].verb else { return nil }
+    let backoff = graph.backoff(of: record.step)
+    let retries = record.attempts - 1
+    let engine = isHeldByEngine(record) ? graph.limitedRetries(of: record.step).map(backoff.shortestTotal) : nil
+    guard case .failed(let reason) = record.outcome else { return engine }
+    switch reason {
+    case .refused: return backoff.shortestTotal(ofRetries: retries)
+    case .timedOut where retries < 1: return min(call.timeout, engine ?? .forever)
+    // From the end of the first attempt to the start of the last.
+    case .timedOut: return backoff.shortestTotal(ofRetries: retries) + call.timeout * Int64(retries - 1)
+    case .failed, .killed: return retries < 1 ? engine : backoff.shortestTotal(ofRetries: retries)
+    case .terminal, .cancelled, .poisoned, .mismatched: return nil
+    }
+  }
+
+  /// The same for a record that was parked after its last delivery.
+  private func retrySpan(of record: StoredRecord) -> SimDuration? {
+    record.consumers.filter { $0.parkedAt >= 0 }.map { consumer in
+      let reader = graph.reader(consumer.node, of: record.channel)
+      let retries = (reader.limit(at: graph[consumer.node])?.deliveries ?? 1) - 1
+      let lease = min(graph[record.channel].lease, graph[record.channel].hold)
+      let leases = lease * Int64(retries == 0 ? 1 : retries - 1)
+      return max(Self.restart, min(leases, reader.backoff?.shortestTotal(ofRetries: retries) ?? .forever))
+    }.min()
+  }
+
+  /// Half of the retention is enough: the record may be that old already, or its next delivery that far away.
+  private func outlastsRetention(of record: StoredRecord) -> Bool {
+    guard record.expiredAt >= 0, record.channel.index < graph.channels.count,
+      let retention = graph[record.channel].retention, retention >= Channel.longRetention
+    else { return false }
+    return facts.outage * 2 > retention
+  }
+
+  // MARK: Work that can still be finished
+
+  /// True for work that is stored where an operator sees it, and goes on after a redrive or a repair.
+  private func isPending(_ anomaly: Anomaly) -> Bool {
+    guard anomaly.code == .stuck else { return anomaly.code == .parked }
+    return facts.outage == .forever || anomaly.handler.map { catalogue.isDurable[graph[$0].node.index] } ?? false
+  }
+
+  /// True where the pending work leads to the effects of the half-done work, or to their compensations.
+  private func canFinish(_ pending: Anomaly, _ halfDone: Anomaly) -> Bool {
+    guard let handler = pending.handler, let other = halfDone.handler, handler != other else { return true }
+    let reach = catalogue.reach[handler.index]
+    var names = graph.stepIDs.flatMap { catalogue.names[$0.index] }.filter(catalogue.reach[other.index].contains)
+    if case .group(let position) = halfDone.subject { names = graph.expectations.allOrNone[position] }
+    return names.contains(where: reach.contains)
+      || graph.expectations.compensatedBy.contains { names.contains($0.effect) && reach.contains($0.undoneBy) }
+  }
+}
+
+extension Backoff {
+  /// The waits before so many retries, where jitter makes each as short as it can be.
+  fileprivate func shortestTotal(ofRetries retries: Int) -> SimDuration {
+    let total = total(ofRetries: retries)
+    return if case .uniform(let low, _) = jitter.range(around: total) { low } else { total }
+  }
+}

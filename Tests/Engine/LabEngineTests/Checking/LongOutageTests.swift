@@ -1,0 +1,173 @@
+import Checking
+import LabEngine
+import Primitives
+import ProgressGraph
+import Results
+import Testing
+
+/// What an outage excuses, and what the search finds only with a long one.
+///
+/// Method: small designs under outages of every kind, shorter and longer than their retries.
+@Suite struct LongOutageTests {
+  private static func load(_ text: String) throws -> LoadedGraph {
+    let loaded = Lab.load(Array(text.utf8), file: "design.yaml")
+    try #require(loaded.graph != nil, "\(loaded.diagnostics.map(\.message))")
+    return loaded
+  }
+
+  private static func run(_ text: String, under fault: String) throws -> ScenarioReport {
+    let loaded = try load("\(text)\nscenarios: {it: {faults: [\(fault)]}}")
+    let scenario = try #require(Lab.check(loaded, CheckOptions(faults: 0)).scenarios.first)
+    #expect(scenario.unstruck.isEmpty)
+    return scenario
+  }
+
+  private static func violations(_ text: String) throws -> [ViolationReport] {
+    let search = try #require(Lab.check(try load(text), CheckOptions()).search)
+    #expect(search.isComplete)
+    for violation in search.violations where violation.faults.count == 1 {
+      #expect(try !run(text, under: violation.faults[0]).violated.isEmpty, "\(violation.faults) shows it again")
+    }
+    return search.violations
+  }
+
+  // MARK: One rule for every kind of outage
+
+  private static func order(retry: Int) -> String {
+    """
+    nodes:
+      web: {kind: client, do: [{call: shop, key: id, retry: \(retry)}]}
+      shop: {work: durable, do: [{write: order, key: id}]}
+    workflow: {must_complete: true}
+    """
+  }
+
+  @Test(arguments: [
+    "{down: shop, for: 1m}", "{crash: shop, before: work, restart: 1m}", "{crash: shop, before: work, restart: never}",
+    "{partition: [web, shop], for: 1m}", "{partition: web -> shop, for: 1m}",
+  ])
+  func `a caller may fail when any kind of outage outlasts its retries`(fault: String) throws {
+    let run = try Self.run(Self.order(retry: 5), under: fault)
+    #expect(run.failed == 1 && run.outcome.isEmpty && run.passed)
+  }
+
+  @Test func `a caller that does not retry loses work in an ordinary crash`() throws {
+    #expect(try Self.run(Self.order(retry: 0), under: "{crash: shop, before: work}").outcome == [.lost])
+    #expect(try Self.violations(Self.order(retry: 0)).map(\.code) == [.lost])
+    #expect(try Self.violations(Self.order(retry: 5)).isEmpty)
+  }
+
+  @Test func `two short faults that use up the retries excuse nothing`() throws {
+    let faults = "{drop: web -> shop}, {drop: web -> shop, nth: 2}"
+    #expect(try Self.run(Self.order(retry: 1), under: faults).outcome == [.lost])
+  }
+
+  private static func mailer(_ channel: String, _ node: String = "") -> String {
+    """
+    channels: {jobs: {dlq: true, \(channel)}}
+    nodes:
+      web: {kind: client, do: [{publish: jobs}]}
+      worker: {trigger: jobs, \(node) do: [{effect: charge, key: id}, {effect: mail, key: id}]}
+    """
+  }
+
+  @Test func `half-done work may be parked after a long crash, but not after a short one`() throws {
+    let long = try Self.run(Self.mailer("product: sns_http"), under: "{crash: worker, after: charge, restart: 1h}")
+    #expect(long.outcome == [.parked, .partial] && long.passed)
+    let short = try Self.run(Self.mailer("kind: topic, max_deliveries: 1"), under: "{crash: worker, after: charge}")
+    #expect(short.outcome == [.parked, .partial] && !short.passed)
+    #expect(try Self.violations(Self.mailer("product: sns_http")).isEmpty)
+  }
+
+  @Test func `a record may wait for a consumer that never restarts`() throws {
+    let run = try Self.run(Self.mailer("kind: topic"), under: "{crash: worker, after: charge, restart: never}")
+    #expect(run.outcome == [.partial, .stuck] && run.passed)
+  }
+
+  @Test func `a record may outlive a retention of days, but not one of an hour`() throws {
+    let long = try Self.run(Self.mailer("kind: topic"), under: "{down: worker, for: 30d}")
+    #expect(long.outcome == [.lost] && long.passed)
+    let short = Self.mailer("kind: topic, retention: 1h")
+    #expect(try !Self.run(short, under: "{down: worker, for: 2h}").passed)
+    #expect(try Self.violations(short).contains { $0.code == .lost })
+  }
+
+  @Test(arguments: ["5m", "24h", "3d"])
+  func `no outage is long enough to excuse a duplicate`(window: String) throws {
+    let design = Self.mailer("kind: topic, dedup: forever", "dedup_window: \(window),")
+    #expect(try !Self.run(design, under: "{crash: worker, after: work, restart: 4d}").passed)
+    #expect(try Self.violations(design).map(\.code) == [.dup, .dup])
+  }
+
+  // MARK: Sagas
+
+  private static let trip = """
+    nodes:
+      web: {kind: client, do: [{call: trip, key: id, retry: 3}]}
+      trip:
+        work: durable
+        do:
+          - {call: hotel.book, key: id, retry: 3, undo: {call: hotel.cancel, key: id}}
+          - {call: flight, key: id, retry: 3}
+      hotel: {handlers: {book: [{effect: room, key: id}], cancel: [{effect: room_freed, key: id}]}}
+      flight: {do: [{effect: seat, key: id}]}
+    expect: {all_or_none: [[room, seat]], compensated_by: {room: room_freed}}
+    """
+
+  @Test(arguments: [
+    "{slow: flight, by: 6s}", "{crash: flight, after: work, restart: 1d}", "{partition: flight -> trip}",
+    "{crash: flight, after: work, restart: never}",
+  ])
+  func `no outage is long enough to excuse a saga that ended half done`(fault: String) throws {
+    #expect(try Self.run(Self.trip, under: fault).violated.contains("all_or_none room, seat"))
+  }
+
+  @Test func `the search finds a step that succeeds after its saga gave up`() throws {
+    #expect(try Self.violations(Self.trip).map(\.code) == [.saga])
+    let withoutGroup = """
+      nodes:
+        web: {kind: client, do: [{call: shop, key: id, retry: 3}]}
+        shop:
+          work: durable
+          do: [{effect: order, key: id, undo: {effect: cancel, key: id}}, {call: pay, key: id, retry: 1}]
+        pay: {do: [{effect: charge, key: id}]}
+      """
+    #expect(try Self.violations(withoutGroup).map(\.code) == [.saga])
+  }
+
+  // MARK: Lengths in between
+
+  /// A short outage ends within the window, and after a very long one the caller has given up.
+  @Test func `the search ends an outage just before the last attempt`() throws {
+    let design = """
+      nodes:
+        web: {kind: client, do: [{call: pay, key: id, retry: 8, timeout: 100ms}]}
+        pay: {dedup_window: 20s, do: [{effect: charge, key: id}]}
+      """
+    #expect(try Self.run(design, under: "{crash: pay, after: work}").passed)
+    #expect(try Self.run(design, under: "{crash: pay, after: work, restart: 1h}").passed)
+    #expect(try !Self.run(design, under: "{crash: pay, after: work, restart: 20s}").passed)
+    let deployment = try Self.load(design)
+    var options = CheckOptions()
+    options.onlyLike = ["{crash: pay, after: charge, restart: 1s}"]
+    #expect(
+      Lab.check(deployment, options).search?.violations.map(\.faults) == [["{crash: pay, after: charge, restart: 20s}"]]
+    )
+  }
+
+  // MARK: Work that gives up without telling a caller
+
+  @Test(arguments: [
+    "flow: {work: durable, do: [{reply: ok}, {wait: ready, timeout: 1m, else: [{fail: late}]}, {effect: mail, key: id}]}",
+    "flow: {do: [{call: mailer, on_error: ignore}]}\n  mailer: {do: [{effect: mail, key: id}]}",
+  ])
+  func `eventually is broken by work that gives up before the effect`(nodes: String) throws {
+    let design = """
+      nodes:
+        web: {kind: client, do: [{call: flow, key: id, retry: 5, timeout: 5s}]}
+        \(nodes)
+      expect: {once: [], eventually: [mail]}
+      """
+    #expect(try Self.violations(design).contains { $0.expectations.contains("eventually mail") })
+  }
+}

@@ -141,7 +141,9 @@ package struct FinishedRun {
     report.passed = isAsWanted && report.unstruck.isEmpty
     report.anomalies = judgement.anomalies.map { $0.report(in: deployment.graph) }
     report.failed = judgement.failed
-    report.excused = eachOnce(judgement.anomalies.filter { $0.isExcused && $0.code != .parked }.map(\.code))
+    report.excused = judgement.outcome.filter { code in
+      code != .parked && judgement.anomalies.allSatisfy { $0.code != code || $0.isExcused }
+    }
     let gaveUp = judgement.violations.compactMap {
       if case .failure(let failure) = $0.cause { failure.abandonedBy } else { nil }
     }

@@ -23,7 +23,7 @@ nodes:
       flights:
         - {call: rental.book, key: trip_id, retry: 3, on_error: [{publish: failures, event: CarRefused, key: trip_id}]}
       # The one that failed listens too: the rental may book late what car has given up, and late counts as "happened".
-      failures: [{call: rental.cancel, key: trip_id}]
+      failures: [{call: rental.cancel, key: trip_id, reliable: true, await: false}]     # an undo is never given up
   rental: {handlers: {
     book: [{effect: car_booked, key: trip_id}], cancel: [{effect: car_cancelled, key: trip_id, cancels: car_booked}]}}
 workflow: {start: web, core: [trip, hotel, flight, car, rental], must_complete: true}

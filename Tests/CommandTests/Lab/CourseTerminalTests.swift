@@ -48,7 +48,8 @@ import Testing
         [.keys("Tssss"), .breaking("fx"), .keys("G"), .answer("charge")],
         [.keys("Tsss"), Self.crash, .keys("G"), .answer("2")],
         [.keys("Tsss"), .breaking("fp"), .keys("G"), .answer("3")],
-        [.keys("Tsss"), .breaking("fp"), .keys("G"), .answer("refund")],
+        [.keys("Tsss"), .breaking("fp"), .keys("G"), .answer("refund")], [.keys("TG"), .answer("refund")],
+        [.keys("TG"), .answer("0")],
       ])
   }
 

@@ -55,7 +55,7 @@ struct AnomalyWording {
     case .partial:
       "make the node `work: durable`, so that it goes on where it stopped, or put its steps into one `tx`"
     case .saga:
-      "make the coordinator `work: durable` and give each step an `undo`"
+      "make the coordinator `work: durable` and give each step an `undo` that `cancels` it"
     case .ooo:
       "order by `key`, serialise with `serial`, or reject older writes with `version`"
     case .orphan:

@@ -211,7 +211,7 @@ struct Forecast {
     let lastWait = reader.backoff?.wait(afterRetries: 1_000) ?? .zero
     let end = graph.horizon + (consumption.deliverySpan ?? lastWait) + (channel.hold.finite ?? .zero) * 2
     return [channel.retention, reader.deadLetters.flatMap { graph[$0].retention }].contains {
-      $0.map { $0 <= end || $0 < .hours(24) } ?? false
+      $0.map { $0 <= end || $0 < Channel.longRetention } ?? false
     }
   }
 

@@ -59,8 +59,7 @@ public final class Terminal {
 
   /// Shows a grid of the terminal's size. Only rows that changed are handed to curses.
   public func present(_ grid: Grid) {
-    let isSameSize = shown?.width == grid.width && shown?.height == grid.height
-    for y in 0..<grid.height where !isSameSize || (0..<grid.width).contains(where: { shown?[$0, y] != grid[$0, y] }) {
+    for y in grid.rows(differingFrom: shown) {
       let row = (0..<grid.width).filter { grid[$0, y] != .continuation }.map { character(for: grid[$0, y]) }
       mvwadd_wchnstr(lab_screen(), Int32(y), 0, row, Int32(row.count))
     }

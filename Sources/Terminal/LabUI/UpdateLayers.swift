@@ -14,7 +14,7 @@ extension AppState {
       return perform(.lesson)
     }
     var menu = menu
-    if menu.scroll(key, extent(of: menu)) {
+    if !menu.page.isEmpty, menu.scroll(key, extent(of: menu)) {
       layers[layers.count - 1] = .menu(menu)
       return []
     }

@@ -9,7 +9,7 @@ import Stepping
 
 /// Draws the state into a grid of its size. A pure function: the same state gives the same cells.
 public func view(_ state: AppState, into grid: inout Grid) {
-  grid.fill(grid.bounds, with: .blank)
+  grid = Grid(width: grid.width, height: grid.height)
   guard state.size > .tiny else {
     viewTiny(state, into: &grid)
     return

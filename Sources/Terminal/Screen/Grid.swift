@@ -94,6 +94,12 @@ public struct Grid: Hashable, Sendable {
     set { if x >= 0 && x < width && y >= 0 && y < height { cells[y * width + x] = newValue } }
   }
 
+  /// All rows if there is no other grid of the same size.
+  public func rows(differingFrom other: Grid?) -> [Int] {
+    guard let other, other.width == width, other.height == height else { return Array(0..<height) }
+    return (0..<height).filter { y in (y * width..<(y + 1) * width).contains { cells[$0] != other.cells[$0] } }
+  }
+
   /// The rows as text, trailing blanks removed: what a person would copy off the screen.
   public func lines() -> [String] {
     (0..<height).map { y in

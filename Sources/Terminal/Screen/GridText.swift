@@ -10,9 +10,11 @@ extension Grid {
   public mutating func write(
     _ text: String, at point: Point, style: Style = .plain, limit: Int? = nil, glyphs: GlyphSet = .unicode
   ) -> Int {
-    let line = limit.map { TextWidth.cut(text, to: $0, glyphs: glyphs) } ?? text
+    var line = text
+    if let limit, TextWidth.of(text, glyphs: glyphs) > limit { line = TextWidth.cut(text, to: limit, glyphs: glyphs) }
     var x = point.x
-    for scalar in TextWidth.shown(line, glyphs: glyphs) {
+    for written in line.unicodeScalars {
+      guard let scalar = TextWidth.shown(written, glyphs: glyphs) else { continue }
       let cells = TextWidth.of(scalar)
       put(scalar, width: cells, at: Point(x: x, y: point.y), style: style)
       x += cells

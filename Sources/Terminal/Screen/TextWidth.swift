@@ -15,22 +15,20 @@ public enum TextWidth {
   /// The cells of the whole text.
   public static func of(_ text: String, glyphs: GlyphSet = .unicode) -> Int {
     var width = 0
-    for scalar in shown(text, glyphs: glyphs) { width += of(scalar) }
+    for scalar in text.unicodeScalars { width += shown(scalar, glyphs: glyphs).map(of) ?? 0 }
     return width
   }
 
   /// The scalars that reach cells: unsafe ones replaced, those without a cell left out. In ASCII every other
   /// character is replaced, by one glyph whatever its width.
   public static func shown(_ text: String, glyphs: GlyphSet = .unicode) -> [Unicode.Scalar] {
-    var scalars: [Unicode.Scalar] = []
-    for scalar in text.unicodeScalars {
-      if mustBeReplaced(scalar) {
-        scalars.append(glyphs.replacement)
-      } else if of(scalar) > 0 {
-        scalars.append(glyphs == .ascii && !scalar.isASCII ? glyphs.replacement : scalar)
-      }
-    }
-    return scalars
+    text.unicodeScalars.compactMap { shown($0, glyphs: glyphs) }
+  }
+
+  static func shown(_ scalar: Unicode.Scalar, glyphs: GlyphSet) -> Unicode.Scalar? {
+    if mustBeReplaced(scalar) { return glyphs.replacement }
+    guard of(scalar) > 0 else { return nil }
+    return glyphs == .ascii && !scalar.isASCII ? glyphs.replacement : scalar
   }
 
   /// The text in at most `limit` cells, its end replaced by an ellipsis where it is longer.

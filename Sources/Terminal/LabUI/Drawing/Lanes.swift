@@ -31,7 +31,7 @@ extension AppState {
 
   /// Makes the chart anew where another branch is shown, or another part of it. A branch never changes.
   mutating func refreshLanes() {
-    guard LabLayout(self)[.lanes] != nil, keptLanes?.key != laneKey else { return }
+    guard bottom == .lanes || focus == .lanes, keptLanes?.key != laneKey, LabLayout(self)[.lanes] != nil else { return }
     keptLanes = KeptLanes(key: laneKey, chart: makeLanes())
   }
 

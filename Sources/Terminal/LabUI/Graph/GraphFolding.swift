@@ -62,9 +62,11 @@ extension AppState {
 
   /// For the title of the pane: `7 nodes`, `5 of 7 nodes`, `7 nodes, 1 group folded`, `60 nodes, 3 out of sight`.
   var extentWords: String {
+    let scene = scene
     let shown = graph.nodeIDs.count { scene.box(of: .node($0)) != nil }
     let groups = scene.folding.shown.boxes.indices.count { scene.folding.isGroup($0) }
     let nodes = shown == graph.nodes.count ? "\(shown) nodes" : "\(shown) of \(graph.nodes.count) nodes"
+    let hiddenBoxes = hiddenBoxes
     let parts = [
       nodes, groups == 0 ? "" : "\(groups) group\(groups == 1 ? "" : "s") folded",
       hiddenBoxes == 0 ? "" : "\(hiddenBoxes) out of sight",

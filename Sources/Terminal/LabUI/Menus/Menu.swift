@@ -114,7 +114,8 @@ public struct Menu: Sendable {
   }
 
   public var selected: Item? {
-    visible.indices.contains(cursor) ? visible[cursor] : nil
+    let lines = visible
+    return lines.indices.contains(cursor) ? lines[cursor] : nil
   }
 
   mutating func move(by rows: Int) {

@@ -71,6 +71,7 @@ extension Menu {
 
   /// The box as it lies on the screen: what the mouse needs as well.
   func popup(glyphs: GlyphSet) -> PopupMenu {
+    let visible = visible
     let widest = visible.map { TextWidth.of($0.keyName, glyphs: glyphs) }.max() ?? 0
     let lines = visible.map { item in
       if item.isHeading { return StyledLine(item.label, item.style) }
@@ -85,7 +86,7 @@ extension Menu {
     var popup = PopupMenu(
       title: filter.map { "\(title): \($0)_" } ?? title,
       lines: lines.isEmpty ? [StyledLine("nothing fits", Style(.muted))] : lines, cursor: cursor,
-      footer: selected?.detail ?? "")
+      footer: visible.indices.contains(cursor) ? visible[cursor].detail : "")
     (popup.page, popup.passed) = (page, passed)
     return popup
   }

@@ -43,7 +43,7 @@ struct EventsPane {
     return low > 0 ? low - 1 : nil
   }
 
-  private func line(_ position: Int, _ actorWidth: Int) -> StyledLine {
+  private func line(_ position: Int, _ actorWidth: Int, _ timeWidth: Int) -> StyledLine {
     let event = event(position)
     let isPast = event.step <= step
     let faded = Style(.muted, dim: true)
@@ -52,9 +52,7 @@ struct EventsPane {
     let column = String(repeating: " ", count: max(0, stepWidth - number.count)) + number
     var line = StyledLine(query.matches(event) ? "/" : " ", Style(.accent, bold: true))
     line.append(event.kind.glyph(glyphs) + " ", isPast ? event.kind.style : faded)
-    // No time of the run is wider than the last one, or than the last before an hour.
-    let (time, end) = (clockText(event.time), events.last?.time ?? .start)
-    let timeWidth = max(clockText(end).count, clockText(min(end, .start + .seconds(3_599))).count)
+    let time = clockText(event.time)
     line.append(
       column + String(repeating: " ", count: 2 + max(0, timeWidth - time.count)) + time + "  ",
       isPast ? Style(.muted) : faded)
@@ -78,8 +76,12 @@ struct EventsPane {
     let visible = first..<min(count, first + area.height)
     let actors = visible.map { TextWidth.of(names(event($0).actor), glyphs: glyphs) }
     let actorWidth = min(max(10, actors.max() ?? 0), max(10, area.width / 3))
+    // No time of the run is wider than the last one, or than the last before an hour.
+    let end = events.last?.time ?? .start
+    let timeWidth = max(clockText(end).count, clockText(min(end, .start + .seconds(3_599))).count)
     let list = ScrolledList(
-      visible.map { line($0, actorWidth) }, cursor: present.flatMap { visible.contains($0) ? $0 - first : nil })
+      visible.map { line($0, actorWidth, timeWidth) },
+      cursor: present.flatMap { visible.contains($0) ? $0 - first : nil })
     list.draw(into: &grid, in: area, glyphs: glyphs)
     if first > 0 { grid[area.maxX - 1, area.y] = Cell(glyphs.upArrow, Style(.accent, bold: true)) }
     if visible.upperBound < count {

@@ -8,7 +8,9 @@ import Screen
 import Stepping
 
 /// The graph as a drawing, with the state of each box and the messages on their way.
-struct GraphPane {
+///
+/// A class, because a struct of this size is copied for each closure that uses it.
+final class GraphPane {
   private let state: AppState
   private let drawing: Drawing
   private let glyphs: GlyphSet
@@ -16,21 +18,29 @@ struct GraphPane {
   private let overlay: OverlayView?
   /// Places of which there may be something to say although they are out of sight. For look-up.
   private let troubled: Set<Edge.End>
+  private let selectedBox: Int?
+  // Read once: each read from the state copies them.
+  private let scene: GraphScene
+  private let moment: LabMoment
 
   init(_ state: AppState, drawing: Drawing) {
     self.state = state
     overlay = state.overlay
     self.drawing = drawing
     glyphs = state.glyphs
-    troubled = state.moment.troubledPlaces
+    (scene, moment) = (state.scene, state.moment)
+    troubled = moment.troubledPlaces
+    selectedBox = scene.box(of: state.selection)
   }
 
   func draw(into grid: inout Grid, in area: Rect) {
     let (below, space) = area.cut(bottom: 1)
     let canvas = GraphCanvas(drawing: drawing, area: space, pan: state.look.pan)
-    let stories = drawing.boxes.indices.map { box in
-      let places = state.scene.places(in: box)
-      let isTold = canvas.shows(drawing.boxes[box]) || places.contains(where: troubled.contains)
+    let stories = drawing.boxes.indices.map { box -> PlaceStory? in
+      let isShown = canvas.shows(drawing.boxes[box])
+      guard isShown || !troubled.isEmpty else { return nil }
+      let places = scene.places(in: box)
+      let isTold = isShown || places.contains(where: troubled.contains)
       return isTold ? PlaceStory(of: places, in: state) : nil
     }
     drawing.paint(
@@ -57,8 +67,6 @@ struct GraphPane {
     }
   }
 
-  private var selectedBox: Int? { state.scene.box(of: state.selection) }
-
   // MARK: Boxes and links
 
   private func faces(_ stories: [PlaceStory?]) -> [Face] {
@@ -67,7 +75,7 @@ struct GraphPane {
       let place = drawing.diagram.boxes[box].id
       if let overlay { return overlay.face(of: place) }
       let tone =
-        isNear(box) ? story.alarms.first?.style ?? state.moment[place].pressure?.style : Style(.muted, dim: true)
+        isNear(box) ? story.alarms.first?.style ?? moment[place].pressure?.style : Style(.muted, dim: true)
       let lines = drawing.zoom < 2 ? [] : story.alarms + lines(of: box, story)
       var face = Face(
         lines: lines.map(\.text), text: tone ?? .plain, border: tone ?? Style(story.isWorking ? .accent : .muted),
@@ -79,9 +87,9 @@ struct GraphPane {
 
   /// Its work, and then what it is.
   private func lines(of box: Int, _ story: PlaceStory) -> [StyledLine.Piece] {
-    guard !state.scene.folding.isGroup(box) else { return [.init("folded group", Style(.muted))] }
+    guard !scene.folding.isGroup(box) else { return [.init("folded group", Style(.muted))] }
     let place = drawing.diagram.boxes[box].id
-    let status = state.moment[place]
+    let status = moment[place]
     if let pressure = status.pressure, !pressure.lines.isEmpty {
       return pressure.lines.map { .init($0, pressure.style ?? .plain) }
     }
@@ -94,7 +102,7 @@ struct GraphPane {
 
   /// The replicas of a place's log, each as high as its log is long: one that lags is lower.
   private func log(of place: Edge.End) -> String? {
-    guard let picture = state.moment.logs.first(where: { $0.place == place })?.picture,
+    guard let picture = moment.logs.first(where: { $0.place == place })?.picture,
       picture.rows.contains(where: { !$0.cells.isEmpty })
     else { return nil }
     let lengths = picture.rows.filter { !$0.cells.isEmpty }.map { Int($0.places.upperBound) - 1 }
@@ -127,7 +135,7 @@ struct GraphPane {
         canvas.put(glyph, at: corner, mark.style, into: &grid)
         continue
       }
-      if let pressure = state.moment[drawing.diagram.boxes[box].id].pressure, let mark = pressure.mark(glyphs),
+      if let pressure = moment[drawing.diagram.boxes[box].id].pressure, let mark = pressure.mark(glyphs),
         let style = pressure.style
       {
         canvas.put(mark, at: corner, style, into: &grid)
@@ -140,21 +148,22 @@ struct GraphPane {
   private func markChanges(into grid: inout Grid, on canvas: GraphCanvas) {
     guard let mark = LogTable.changeMark.unicodeScalars.first else { return }
     for (box, area) in drawing.boxes.enumerated() where area.width > 2 && canvas.shows(area) {
-      guard state.scene.places(in: box).contains(where: { state.moment[$0].hasChanged }) else { continue }
+      guard scene.places(in: box).contains(where: { moment[$0].hasChanged }) else { continue }
       let corner = Point(x: area.maxX - (drawing.zoom < 2 ? 1 : 2), y: drawing.titlePlace(in: area).y)
       canvas.put(mark, at: corner, Style(.accent, bold: true), into: &grid)
     }
   }
 
   private var linkStyles: [Style] {
-    let edge = state.selectedEdge.flatMap { state.scene.link(of: $0) }
-    return drawing.diagram.links.enumerated().map { position, link in
+    let edge = state.selectedEdge.flatMap { scene.link(of: $0) }
+    let (boxes, links) = (drawing.diagram.boxes, drawing.diagram.links)
+    return links.indices.map { position in
+      let link = links[position]
       let isSelected =
         state.selectedEdge == nil
         ? link.channel.map { .channel($0) == state.selection } ?? false : position == edge
       if isSelected { return Style(Style.Role(link.kind), bold: true, reversed: true) }
-      let ends = [link.from, link.to].map { drawing.diagram.boxes[$0].id }
-      if let isDirect = overlay?.isDirect(from: ends[0], to: ends[1]) {
+      if let isDirect = overlay?.isDirect(from: boxes[link.from].id, to: boxes[link.to].id) {
         return isDirect ? Style(Style.Role(link.kind), bold: true) : Style(.muted, dim: true)
       }
       let isDimmed = state.look.dimsOthers && link.from != selectedBox && link.to != selectedBox
@@ -163,7 +172,7 @@ struct GraphPane {
       {
         return alarm.style
       }
-      let pressure = state.moment[link.channel.map(Edge.End.channel) ?? ends[1]].pressure
+      let pressure = moment[link.channel.map(Edge.End.channel) ?? boxes[link.to].id].pressure
       return isDimmed ? Style(.muted, dim: true) : pressure?.style ?? Style(Style.Role(link.kind))
     }
   }

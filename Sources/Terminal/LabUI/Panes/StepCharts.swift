@@ -6,9 +6,12 @@ import Stepping
 struct StepCharts {
   struct Chart {
     let name: String
-    let role: Style.Role
     /// Indexed by step.
-    let values: [Int]
+    let bars: BarChart
+
+    init(name: String, role: Style.Role, values: [Int]) {
+      (self.name, bars) = (name, BarChart(values, style: Style(role)))
+    }
   }
 
   private(set) var charts: [Chart] = []
@@ -33,7 +36,7 @@ struct StepCharts {
       Chart(name: "retries", role: .warning, values: activity.retries),
     ]
     let hasRoom = state.size == .full || state.focus == .time
-    charts = Array((watched + usual.filter { hasRoom && $0.values.contains { $0 > 0 } }).prefix(Self.most))
+    charts = Array((watched + usual.filter { hasRoom && $0.bars.peak > 0 }).prefix(Self.most))
   }
 
   /// - Parameters:
@@ -43,17 +46,11 @@ struct StepCharts {
     for (y, chart) in zip(area.y..<area.maxY, charts) {
       let room = columns.lowerBound - area.x - 2
       grid.write(chart.name, at: Point(x: area.x + 1, y: y), style: Style(.muted), limit: room, glyphs: glyphs)
-      // A count of one is no peak.
-      let top = max(4, chart.values.max() ?? 0)
-      for (offset, x) in columns.enumerated() {
-        let end = ((offset + 1) * last - 1) / (columns.count - 1) + 1
-        let first = min(end - 1, (offset * last + columns.count - 2) / (columns.count - 1))
-        guard let peak = chart.values[(first..<end).clamped(to: chart.values.indices)].max(), peak > 0 else { continue }
-        grid[x, y] = Cell(glyphs.bar(peak, of: top), first <= step ? Style(chart.role) : Style(.muted, dim: true))
-      }
-      guard chart.values.indices.contains(step), chart.values[step] != 0 else { continue }
+      let (bars, row) = (chart.bars, Rect(x: columns.lowerBound, y: y, width: columns.count, height: 1))
+      bars.draw(into: &grid, in: row, last: last, present: step, glyphs: glyphs)
+      guard bars.values.indices.contains(step), bars.values[step] != 0 else { continue }
       grid.write(
-        String(chart.values[step]), at: Point(x: columns.upperBound + 1, y: y), style: Style(chart.role),
+        String(bars.values[step]), at: Point(x: columns.upperBound + 1, y: y), style: bars.style,
         limit: area.maxX - columns.upperBound - 1, glyphs: glyphs)
     }
   }

@@ -24,8 +24,11 @@ struct TimelinePane {
 
   /// The place of a step on the ruler: its number, or under load its time in milliseconds.
   private func place(of step: Int, on branch: Int) -> Int {
-    guard history.load != nil else { return step }
-    let instants = history.branches[branch].instants
+    place(of: step, among: history.load == nil ? nil : history.branches[branch].instants)
+  }
+
+  private func place(of step: Int, among instants: [SimInstant]?) -> Int {
+    guard let instants else { return step }
     return Int(instants[min(step, instants.count - 1)].microseconds / 1_000)
   }
 
@@ -159,21 +162,28 @@ struct TimelinePane {
     let branch = history.branches[position]
     let isCurrent = position == history.current
     let present = ruler.column(of: place(of: isCurrent ? step : branch.tip, on: position))
-    for x in ruler.column(of: place(of: start, on: position))...ruler.column(of: place(of: branch.tip, on: position)) {
-      let isPast = x <= present
-      let style = isPast ? Style(isCurrent ? .plain : .muted) : Style(.muted, dim: true)
-      grid[x, y] = Cell(isPast ? glyph("─", "-") : glyph("┄", "."), style)
-    }
+    let first = ruler.column(of: place(of: start, on: position))
+    let last = ruler.column(of: place(of: branch.tip, on: position))
+    let line = Rect(x: first, y: y, width: last - first + 1, height: 1)
+    grid.fill(line, with: Cell(glyph("┄", "."), Style(.muted, dim: true)))
+    let past = Rect(x: first, y: y, width: min(present, last) - first + 1, height: 1)
+    grid.fill(past, with: Cell(glyph("─", "-"), Style(isCurrent ? .plain : .muted)))
     for child in history.listed {
       guard let origin = history.visibleOrigin(of: child), origin.branch == position else { continue }
       grid[ruler.column(of: place(of: origin.step, on: position)), y] = Cell(glyph("┬", "+"), Style(.muted))
     }
+    let marks = markedColumns(of: position, on: ruler, after: start)
+    func mark(_ kind: TraceEvent.Kind) {
+      for x in marks[kind] ?? [] {
+        grid.write(kind.glyph(glyphs), at: Point(x: x, y: y), style: kind.style, glyphs: glyphs)
+      }
+    }
     // Weak marks first, so that a strong one on the same cell covers them.
-    for kind in [TraceEvent.Kind.failure, .recovery] { mark(kind, of: position, on: ruler, from: start, y, &grid) }
+    for kind in [TraceEvent.Kind.failure, .recovery] { mark(kind) }
     for bookmark in history.bookmarks.map(history.owner) where bookmark.branch == position {
       grid[ruler.column(of: place(of: bookmark.step, on: position)), y] = Cell("b", Style(.accent, bold: true))
     }
-    for kind in [TraceEvent.Kind.fault, .anomaly] { mark(kind, of: position, on: ruler, from: start, y, &grid) }
+    for kind in [TraceEvent.Kind.fault, .anomaly] { mark(kind) }
   }
 
   /// The cursor covers a mark and shows it in reverse, so that neither hides the other.
@@ -184,14 +194,18 @@ struct TimelinePane {
     grid[x, y] = Cell(isMark ? under : glyph("▲", "^"), Style(.accent, bold: true, reversed: isMark))
   }
 
-  private func mark(
-    _ kind: TraceEvent.Kind, of position: Int, on ruler: Ruler, from start: Int, _ y: Int, _ grid: inout Grid
-  ) {
-    for mark in history.branches[position].marks where mark.kind == kind && mark.step > start {
-      grid.write(
-        kind.glyph(glyphs), at: Point(x: ruler.column(of: place(of: mark.step, on: position)), y: y), style: kind.style,
-        glyphs: glyphs)
+  /// A long branch has many marks in each column, which is listed once. For look-up.
+  private func markedColumns(of position: Int, on ruler: Ruler, after start: Int) -> [TraceEvent.Kind: [Int]] {
+    let instants = history.load == nil ? nil : history.branches[position].instants
+    var columns: [TraceEvent.Kind: [Int]] = [:]
+    var latest: (kind: TraceEvent.Kind, x: Int)?
+    for mark in history.branches[position].marks where mark.step > start {
+      let x = ruler.column(of: place(of: mark.step, among: instants))
+      if let latest, latest.x == x, latest.kind == mark.kind { continue }
+      latest = (mark.kind, x)
+      columns[mark.kind, default: []].append(x)
     }
+    return columns
   }
 
   private func glyph(_ unicode: Unicode.Scalar, _ ascii: Unicode.Scalar) -> Unicode.Scalar {

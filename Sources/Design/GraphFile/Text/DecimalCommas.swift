@@ -8,13 +8,18 @@ enum DecimalCommas {
     var result: [UInt8] = []
     var copied = 0
     var isInValue = false
-    for (index, byte) in bytes.enumerated() where isIndicator(byte) {
+    var index = 0
+    // Not `enumerated()`: unoptimized, it would take a tenth of the time of reading a file.
+    while index < bytes.count {
+      let byte = bytes[index]
+      defer { index += 1 }
+      guard isIndicator(byte) else { continue }
       if byte == UInt8(ascii: ","), isInValue, continuesNumber(at: index, of: bytes) {
         result += bytes[copied..<index]
         result += mark.utf8
         copied = index + 1
       } else {
-        isInValue = bytes[index...].starts(with: ": ".utf8)
+        isInValue = byte == UInt8(ascii: ":") && index + 1 < bytes.count && bytes[index + 1] == UInt8(ascii: " ")
       }
     }
     return result + bytes[copied...]

@@ -182,6 +182,24 @@ package struct JSONWriter {
 
   fileprivate mutating func string(_ value: String) {
     raw("\"" as Unicode.Scalar)
+    var value = value
+    value.withUTF8 { text in
+      // Plain ASCII is copied in runs, which is many times faster in an unoptimized build.
+      var (start, end) = (0, 0)
+      while start < text.count {
+        let isPlain = Self.isPlain(text[start])
+        while end < text.count, Self.isPlain(text[end]) == isPlain { end += 1 }
+        let run = UnsafeBufferPointer(rebasing: text[start..<end])
+        if isPlain { bytes.append(contentsOf: run) } else { escape(String(decoding: run, as: UTF8.self)) }
+        start = end
+      }
+    }
+    raw("\"" as Unicode.Scalar)
+  }
+
+  private static func isPlain(_ byte: UInt8) -> Bool { byte >= 0x20 && byte < 0x7F && byte != 0x22 && byte != 0x5C }
+
+  private mutating func escape(_ value: String) {
     for scalar in value.unicodeScalars {
       switch scalar {
       case "\"": raw("\\\"")
@@ -197,7 +215,6 @@ package struct JSONWriter {
         }
       }
     }
-    raw("\"" as Unicode.Scalar)
   }
 }
 

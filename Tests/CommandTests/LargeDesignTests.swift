@@ -2,7 +2,8 @@ import Foundation
 import LabTesting
 import Testing
 
-/// Designs of a company's size get a complete verdict. The two largest take minutes, and run with complete sweeps only.
+/// Designs of a company's size get a complete verdict. They take minutes, so only complete sweeps run the two
+/// largest, and all records of the others.
 @Suite(.serialized)
 struct LargeDesignTests {
   private func search(_ design: String) throws -> (found: [String], represented: Int) {
@@ -16,7 +17,8 @@ struct LargeDesignTests {
   }
 
   @Test(arguments: [(50, 3), (70, 4)]) func manyRecordsOfOneTrigger(records: Int, readers: Int) throws {
-    let search = try search(LargeDesign.fanOut(records: records, readers: readers) + "expect: {once: [row2]}\n")
+    let design = LargeDesign.fanOut(records: Sweep.count(records), readers: readers)
+    let search = try search(design + "expect: {once: [row2]}\n")
     #expect(search.represented == 0 && search.found.contains("DUP row2"))
   }
 

@@ -25,7 +25,8 @@ struct LoadCommandTests {
     }
   }
 
-  @Test func theShopHasItsFiguresAndEachClaimReplays() throws {
+  /// A whole study takes half a minute; `threadsChangeNothing` runs a small one.
+  @Test(.enabled(if: Sweep.isComplete)) func theShopHasItsFiguresAndEachClaimReplays() throws {
     let folder = try Folder()
     let study = try JSONReport(
       Program.run(["load", folder.write("shop.yaml", shop), "--format", "json", "--budget", "1h"]).output
@@ -82,7 +83,8 @@ struct LoadCommandTests {
     #expect(replay.output.contains("The same run") && replay.output.contains("too much load"))
   }
 
-  @Test(arguments: [(160, 48), (80, 24)]) func theLabChartsWhatItsSearchFinds(columns: Int, rows: Int) throws {
+  @Test(arguments: Sweep.sample([(160, 48), (80, 24)]))
+  func theLabChartsWhatItsSearchFinds(columns: Int, rows: Int) throws {
     let terminal = try PseudoTerminal(
       ["lab", Self.storm, "--fresh"], columns: columns, rows: rows)
     try terminal.wait(for: "PAUSED")

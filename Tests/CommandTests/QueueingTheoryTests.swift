@@ -38,7 +38,7 @@ struct QueueingTheoryTests {
     }
   }
 
-  @Test(arguments: [("~10ms", 50, 20.0, 0.6), ("~10ms", 80, 50.0, 4.5), ("10ms", 80, 30.0, 1.8)])
+  @Test(arguments: Sweep.sample([("~10ms", 50, 20.0, 0.6), ("~10ms", 80, 50.0, 4.5), ("10ms", 80, 30.0, 1.8)]))
   func oneServer(service: String, rate: Int, mean: Double, tolerance: Double) throws {
     for run in try runs(server("latency: \(service)"), "~\(rate)/s for \(100_000 / rate)s") {
       #expect(abs(run.meanMilliseconds - mean) <= tolerance)
@@ -46,7 +46,7 @@ struct QueueingTheoryTests {
     }
   }
 
-  @Test(arguments: ["concurrency: 4", "instances: 4"]) func erlangC(places: String) throws {
+  @Test(arguments: Sweep.sample(["concurrency: 4", "instances: 4"])) func erlangC(places: String) throws {
     for run in try runs(server("latency: ~40ms, \(places)"), "~80/s for 1250s") {
       #expect(abs(run.meanMilliseconds / 69.8 - 1) <= 0.06)
       #expect(abs(run["nodes.1.waited"] / run["triggers"] - 0.596) <= 0.02)
@@ -59,7 +59,8 @@ struct QueueingTheoryTests {
     }
   }
 
-  @Test(arguments: [(5, 43.6), (10, 78.5), (20, 99.8)]) func aClosedLoop(users: Int, rate: Double) throws {
+  @Test(arguments: Sweep.sample([(5, 43.6), (10, 78.5), (20, 99.8)]))
+  func aClosedLoop(users: Int, rate: Double) throws {
     for run in try runs(server("latency: ~10ms"), "{users: \(users), think: ~100ms, for: \(Int(100_000 / rate))s}") {
       #expect(abs(run["answers.0.throughput"] / rate - 1) <= 0.03)
     }

@@ -14,17 +14,32 @@ struct BraceScanner {
   init(_ code: String) { self.code = Array(code.utf8) }
 
   /// Line number, from 1. Cost: linear.
-  func line(of position: Int) -> Int { 1 + code[..<position].count { $0 == UInt8(ascii: "\n") } }
+  func line(of position: Int) -> Int { lines(in: 0..<position) }
+
+  private func lines(in range: Range<Int>) -> Int {
+    var (count, position) = (1, range.lowerBound)
+    while position < range.upperBound {
+      if code[position] == 0x0A { count += 1 }
+      position += 1
+    }
+    return count
+  }
 
   /// Where this word starts as a word of its own, not as a member.
   func words(_ word: String) -> [Int] {
     let bytes = Array(word.utf8)
-    return code.indices.filter { start in
-      guard code[start] == bytes[0], code[start...].starts(with: bytes) else { return false }
+    var starts: [Int] = []
+    var start = 0
+    // A plain loop: unoptimized, `filter` takes ten times as long.
+    while start < code.count {
+      defer { start += 1 }
+      guard code[start] == bytes[0], start + bytes.count <= code.count else { continue }
       let end = start + bytes.count
+      guard code[end - 1] == bytes[bytes.count - 1], code[start..<end].elementsEqual(bytes) else { continue }
       let isStart = start == 0 || !(isWordByte(code[start - 1]) || ".`".utf8.contains(code[start - 1]))
-      return isStart && (end == code.count || !isWordByte(code[end]) && code[end] != UInt8(ascii: "`"))
+      if isStart, end == code.count || !isWordByte(code[end]) && code[end] != UInt8(ascii: "`") { starts.append(start) }
     }
+    return starts
   }
 
   /// The first braces after this position that are not inside parentheses, unless a declaration starts or the enclosing
@@ -46,7 +61,7 @@ struct BraceScanner {
     return nil
   }
 
-  func lineCount(of body: Body) -> Int { 1 + code[body].count { $0 == UInt8(ascii: "\n") } }
+  func lineCount(of body: Body) -> Int { lines(in: Range(body)) }
 
   /// The labels that belong to the switch with this body, in order.
   func labels(in body: Body) -> [Label] {

@@ -54,16 +54,14 @@ extension TidyRule {
   /// Finds what walks over a name that this file declares as a set or a dictionary. Names are not scoped: a name that
   /// is an array elsewhere in the same file deserves another name. Members of other values are not known.
   @Sendable private static func unorderedIteration(in file: ProjectFile) throws -> [Int] {
-    let typed = try Regex<(Substring, Substring)>(
-      #"\b(\w+)\s*:\s*(?:inout\s+)?(?:Set<|Dictionary<|\[\s*[\w.<>]+\s*:\s*[^\]])"#
-    ).wordBoundaryKind(.simple)
-    let assigned = try Regex<(Substring, Substring)>(
-      #"\b(?:let|var)\s+(\w+)\s*=\s*(?:Set[<(]|Dictionary[<(]|\[:\]|\[\s*[\w.]+\s*:\s*[^\]]*\]\(\))"#
-    ).wordBoundaryKind(.simple)
+    let typed = #"\b(\w+)\s*:\s*(?:inout\s+)?(?:Set<|Dictionary<|\[\s*[\w.<>]+\s*:\s*[^\]])"#
+    let assigned = #"\b(?:let|var)\s+(\w+)\s*=\s*(?:Set[<(]|Dictionary[<(]|\[:\]|\[\s*[\w.]+\s*:\s*[^\]]*\]\(\))"#
     var names: Set<String> = []
-    for line in file.code {
-      for match in line.matches(of: typed) { names.insert(String(match.1)) }
-      for match in line.matches(of: assigned) { names.insert(String(match.1)) }
+    for pattern in [typed, assigned] {
+      let regex = try Regex<(Substring, Substring)>(pattern).wordBoundaryKind(.simple)
+      for line in try matchingLines(of: pattern, in: file.code) {
+        for match in file.code[line - 1].matches(of: regex) { names.insert(String(match.1)) }
+      }
     }
     guard !names.isEmpty else { return [] }
     let name = "(?:" + names.sorted().joined(separator: "|") + ")"

@@ -1,4 +1,5 @@
 @testable import GraphFile
+import LabTesting
 import Primitives
 import ProgressGraph
 import Testing
@@ -19,7 +20,7 @@ import Testing
 
   private static func repeated(_ text: String, _ count: Int) -> String { String(repeating: text, count: count) }
 
-  @Test(arguments: [10_000, 1_000_000])
+  @Test(arguments: Sweep.sample([10_000, 1_000_000]))
   func `deep nesting is refused in every style`(depth: Int) {
     let tooDeep = ["HW008"]
     #expect(Self.codes(Self.repeated("[", depth)) == tooDeep)
@@ -147,7 +148,7 @@ import Testing
     #expect(Self.codes("nodes: {a: {do: []}}\nscenarios: {s: {load: \(nines)/s for 1s}}\n") == ["HW020"])
   }
 
-  @Test func `more things than identifiers can count are refused`() {
+  @Test(.enabled(if: Sweep.isComplete)) func `more things than identifiers can count are refused`() {
     let nodes = (0..<66_000).map { "n\($0): {do: []}\n" }.map { "  " + $0 }.joined()
     #expect(Self.codes("nodes:\n" + nodes) == ["HW036"])
     let steps = Self.repeated("{write: a},", 66_000)
@@ -180,7 +181,7 @@ import Testing
 
   @Test func `all mistakes are listed up to a bound, and those beyond are counted as errors`() throws {
     let warnings = (0..<11_000).map { "  n\($0): {do: [{write: x}]}\n" }.joined()
-    for (count, isBeyond) in [(5_000, false), (10_500, true)] {
+    for (count, isBeyond) in Sweep.sample([(10_500, true), (5_000, false)]) {
       let keys = (0..<count).map { "k\($0): 1" }.joined(separator: ", ")
       let decoded = GraphReader.decode("nodes:\n\(warnings)  a: {do: [], \(keys)}\n", file: "many.yaml")
       let errors = decoded.diagnostics.filter { $0.severity == .error }
@@ -207,8 +208,8 @@ import Testing
   @Test func `every prefix and every damaged byte of a valid file ends in an answer`() throws {
     let file = try #require(FixtureFolder.files(in: "valid", "orchestrated.yaml").first)
     let bytes = Array(try FixtureFolder.text(file).utf8)
-    for end in stride(from: 0, to: bytes.count, by: 13) { _ = Self.codes(Array(bytes[..<end])) }
-    for index in stride(from: 0, to: bytes.count, by: 11) {
+    for end in Sweep.sample(stride(from: 0, to: bytes.count, by: 13)) { _ = Self.codes(Array(bytes[..<end])) }
+    for index in Sweep.sample(stride(from: 0, to: bytes.count, by: 11)) {
       for replacement in [UInt8(ascii: "]"), UInt8(ascii: "&"), UInt8(ascii: "*"), UInt8(ascii: "'"), 0x0A, 0xE9] {
         var damaged = bytes
         damaged[index] = replacement

@@ -1,5 +1,6 @@
 import Interchange
 import LabEngine
+import LabTesting
 import Testing
 
 /// Method: traces and descriptions of systems that send messages, as small as they can be; what they tell is who
@@ -174,7 +175,7 @@ import Testing
   }
 
   /// Method: as many operations as a document may have, all of which could lead back to each other.
-  @Test func thousandsOfOperationsAreRead() throws {
+  @Test(.enabled(if: Sweep.isComplete)) func thousandsOfOperationsAreRead() throws {
     let numbers = 0..<1_900
     let text =
       "asyncapi: 3.0.0\ninfo: {title: Big}\nchannels:\n"

@@ -1,4 +1,5 @@
 import ClusterModel
+import LabTesting
 import Primitives
 import Testing
 
@@ -26,7 +27,7 @@ import Testing
     return wrong
   }
 
-  @Test(arguments: BenchKind.allCases, 10..<13 as Range<UInt64>)
+  @Test(arguments: BenchKind.allCases, Sweep.sample(10..<13 as Range<UInt64>))
   func `a log reads no more than it declares`(kind: BenchKind, seed: UInt64) throws {
     #expect(Self.wrongLookUps(from: try Bench(randomOrder(kind, seed: seed)).origin, walks: 4) == 0)
   }

@@ -1,4 +1,5 @@
 import ClusterModel
+import LabTesting
 import MachineContract
 import Primitives
 import Testing
@@ -80,7 +81,7 @@ import Testing
   }
 
   /// The lattice is wide enough for many pieces and several batches in one layer, and the bounds cut within them.
-  @Test(arguments: [1_000_000, 9_999, 3] as [Int])
+  @Test(arguments: Sweep.sample([9_999, 1_000_000]) + [3])
   func whoDoesWhichPartFirstChangesNothing(_ states: Int) {
     let runs = ([OneByOne(), Backwards(), Threads()] as [any Crew]).map { crew in
       Self.run(Self.explorer([5, 5, 5, 5, 5, 4], states: states), crew: crew)

@@ -1,4 +1,5 @@
 import GraphDrawing
+import LabTesting
 import ProgressGraph
 import Screen
 import Testing
@@ -17,7 +18,7 @@ import Testing
     #expect(DrawingChecker.complaints(about: drawing).isEmpty)
     let others: [Unicode.Scalar] = glyphs == .unicode ? [" ", "┼", "┘", "═", "│"] : [" ", "+", "/", "=", "|"]
     for y in 0..<painted.height {
-      for x in 0..<painted.width where painted[x, y] != .blank {
+      for x in Sweep.sample((0..<painted.width).filter { painted[$0, y] != .blank }) {
         if drawing.box(at: Point(x: x, y: y)) != nil { continue }
         for other in others where painted[x, y].glyph != other {
           var changed = painted

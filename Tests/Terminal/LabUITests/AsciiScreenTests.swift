@@ -12,11 +12,13 @@ import Testing
 @Suite struct AsciiScreenTests {
   @Test(arguments: ScreenSizeTests.sizes)
   func everyScreenIsAscii(width: Int, height: Int) throws {
+    var opened = try Checkout.state(step: 31, width: width, height: height, glyphs: .ascii)
+    opened.history.events[0].key = "schläft ☾ 眠"
     for pane in Pane.allCases {
+      var focused = opened
+      focused.focus(on: pane)
       for text in ["", ":", "?", "f", "S", "B", "e", "O", "P", "y", "/é", "t1"] {
-        var state = try Checkout.state(step: 31, width: width, height: height, glyphs: .ascii)
-        state.history.events[0].key = "schläft ☾ 眠"
-        state.focus(on: pane)
+        var state = focused
         _ = Checkout.press(text, on: &state)
         expectAscii(state.drawn(), "\(pane) after \(text)")
       }

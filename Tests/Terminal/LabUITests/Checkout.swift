@@ -34,7 +34,9 @@ enum Checkout {
       payment-dies: {summary: The answer did not arrive, faults: [{crash: pay, after: work}]}
     """
 
-  static func graph() throws -> Graph {
+  static func graph() throws -> Graph { try read.get() }
+
+  private static let read = Result {
     let loaded = Lab.load(Array(text.utf8), file: "checkout.yaml")
     guard let graph = loaded.graph else { throw Mistake(diagnostics: loaded.diagnostics.map(\.message)) }
     return graph
@@ -46,8 +48,8 @@ enum Checkout {
 
   static let tip = 40
 
-  static var trace: [TraceEvent] {
-    let graph = try? graph()
+  static let trace: [TraceEvent] = {
+    let graph = try? Checkout.graph()
     func place(_ actor: String) -> Edge.End? {
       let name = String(actor.prefix { $0 != "/" })
       return graph?.node(named: name).map { .node($0) } ?? graph?.channel(named: name).map { .channel($0) }
@@ -74,7 +76,7 @@ enum Checkout {
       event(30, "stock", .wrote, "reserved", 8, .repeated(2, isKeyForgotten: false)),
       event(38, "shipper", .did, "parcel", 8),
     ]
-  }
+  }()
 
   static var explanation: Explanation {
     Explanation(

@@ -138,7 +138,10 @@ import Testing
 
   /// Letters and digits in a row, but for words that are cut and for pauses, which follow from the times.
   private static func words(_ text: String) -> Set<String> {
-    let whole = text.lowercased().replacing(/[^ ]*…/, with: "").replacing(/nothing for [0-9.]+s/, with: "")
+    // A `Regex` for cut words takes quadratic time on the borders of a wide screen.
+    let pieces = text.utf8.split(separator: UInt8(ascii: " ")).map { Substring($0) }
+    let uncut = pieces.map { $0[($0.lastIndex(of: "…") ?? $0.startIndex)...] }.joined(separator: " ")
+    let whole = uncut.lowercased().replacing(/nothing for [0-9.]+s/, with: "")
     return Set(whole.split { !$0.isLetter && !$0.isNumber }.map(String.init))
   }
 }

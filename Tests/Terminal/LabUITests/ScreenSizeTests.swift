@@ -16,10 +16,12 @@ import Testing
   func everythingIsDrawn(width: Int, height: Int) throws {
     let keys = ["", ":", "?", "f", "S", "B", "e", "O", "P", "y", "/a", "t1"]
     for (first, last) in [((width, height), (width, height)), ((160, 48), (width, height))] {
+      let opened = try Checkout.state(step: 31, width: first.0, height: first.1)
       for pane in Pane.allCases {
+        var focused = opened
+        focused.focus(on: pane)
         for text in keys {
-          var state = try Checkout.state(step: 31, width: first.0, height: first.1)
-          state.focus(on: pane)
+          var state = focused
           _ = Checkout.press(text, on: &state)
           _ = update(&state, .input(.resized(width: last.0, height: last.1)))
           let grid = state.drawn()
@@ -43,8 +45,9 @@ import Testing
   /// Method: types each command's description into the palette; it is the line that Enter runs, and it runs, or says
   /// why it does not.
   @Test func thePaletteGivesEveryCommand() throws {
+    let opened = try Checkout.state(step: 20)
     for binding in KeyMap.standard where binding.action != .palette {
-      var state = try Checkout.state(step: 20)
+      var state = opened
       _ = Checkout.press(":" + binding.help, on: &state)
       guard case .menu(let menu)? = state.layers.last, case .action(binding.action)? = menu.selected?.effect else {
         Issue.record("the palette does not find \(binding.action)")

@@ -81,7 +81,7 @@ import Testing
   }
 
   /// Method: the search as it is and the search leaving nothing out find the same codes of the same subjects.
-  @Test(arguments: ["naive-checkout.yaml", "checkout/sync-chain.yaml"])
+  @Test(arguments: Sweep.sample(["checkout/sync-chain.yaml", "naive-checkout.yaml"]))
   func `what is left out of pairs loses no anomaly`(name: String) throws {
     let graph = try Self.graph(name)
     let pruned = Self.search(graph, depth: 2, isPruning: true)

@@ -118,6 +118,12 @@ extension DesignDiff {
           up: .safe("takes longer for a message", because: "the gate lets less through: time-outs strike earlier"),
           down: .risky("takes less long for a message", because: "the gate lets more through: time-outs strike less"))),
       Setting(
+        "max_outage",
+        .shift(
+          from: old.maxOutage ?? .forever, to: new.maxOutage ?? .forever,
+          up: .safe("is tried with longer outages", because: "the gate lets less through"),
+          down: .risky("is tried with shorter outages", because: "the gate lets more through"))),
+      Setting(
         "horizon",
         old.horizon == new.horizon
           ? nil : .risky("judges what does not end at another time", because: "other runs count as stuck")),

@@ -26,6 +26,8 @@ public struct Graph: Equatable, Sendable {
   public var networkLatency: DurationRange
   /// When a run that does not settle is judged, counted from the last fault.
   public var horizon: SimDuration
+  /// The longest fault that a search tries; nil for no limit.
+  public var maxOutage: SimDuration?
   public var budgets: [Budget]
   public var waivers: [Waiver]
   /// Read out of infrastructure files, so that the promises of a managed platform hold.

@@ -106,6 +106,8 @@ public struct SearchReport: Equatable, Codable, Sendable {
   public var leavesOutRounds = false
   /// How many faults were not run because the same fault was, at three points that are alike.
   public var represented = 0
+  /// The design's `max_outage`, as a file writes it.
+  public var maxOutage: String?
   /// Into how many sections the design was cut; nil where it was searched as a whole.
   public var sections: Int?
   /// Those of them that were too large to be searched.

@@ -45,6 +45,8 @@ public struct FaultInjector<M: Machine>: Sendable {
     return distance
   }
 
+  func isInOutage(at now: SimInstant) -> Bool { spans.contains { $0.begun <= now && now < $0.end } }
+
   func operation(of fault: Int, at position: Int) -> PlannedFault<M>.Operation {
     entries[fault].fault.injections[position].operation
   }

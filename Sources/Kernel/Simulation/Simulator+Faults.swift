@@ -68,6 +68,7 @@ extension Simulator {
       case .duplicate: injector.enqueue(.act(.duplicate(envelope.id)), of: fault)
       case .delay(let delay):
         total = total.map { $0 + delay }
+        lastDelayed = max(lastDelayed, now + (total ?? delay))
         interfere(.delayed(envelope, by: delay))
       case .reorder:
         guard total.take() != nil else { continue }
@@ -102,9 +103,11 @@ extension Simulator {
       interfere(.slowed(machine, by: delay))
     case .jump(let machine, let distance):
       jumpClock(of: machine, by: distance)
+      lastDelayed = max(lastDelayed, now + (.zero - distance))
       interfere(.clockJumped(machine, by: distance))
     case .postpone(let id, let delay):
       guard let envelope = cluster[id] else { return nil }
+      lastDelayed = max(lastDelayed, now + delay)
       let isMoved: (Due<Content>) -> Bool = { if case .deliver(id) = $0.content { true } else { false } }
       for due in work.remove(where: isMoved) { schedule(due.content, at: max(now, due.turn.instant) + delay) }
       interfere(.delayed(envelope, by: delay))

@@ -32,6 +32,10 @@ public struct Simulator<M: Machine>: Sendable {
   /// When the last fault began or ended, or will as far as is known: an outage that lasts longer than the horizon does
   /// not cut its own run.
   public internal(set) var lastFault = SimInstant.start
+  /// When the last message, piece of work or timer that a fault has delayed is due.
+  var lastDelayed = SimInstant.start
+  /// From when nothing is broken or late any more.
+  public var endOfFaults: SimInstant { max(lastFault, lastDelayed) }
 
   public internal(set) var injector = FaultInjector<M>()
   /// Interferences since the action before the last one.
@@ -376,14 +380,16 @@ extension Simulator {
   /// from the beginning and the end of faults, and has its true rhythm around them.
   private mutating func paced(_ wait: SimDuration, _ timer: ArmedTimer<M>, of machine: MachineID) -> SimDuration {
     guard timer.purpose == .work else { return wait }
-    let thinned =
-      wait == .zero || now < pollsFullyUntil
-      ? wait : min(.hours(1), SimDuration(microseconds: injector.calm(around: now).microseconds / 4))
+    let calm = SimDuration(microseconds: injector.calm(around: now).microseconds / 4)
+    let thinned = wait == .zero || now < pollsFullyUntil ? wait : calm
     guard thinned > wait || slowness[machine.index] > .zero else { return wait }
-    return switch cluster.pacing(of: timer.timer, at: machine) {
-    case .fixed: wait
-    case .processing: wait + slowness[machine.index]
-    case .polling: max(wait, thinned)
+    switch cluster.pacing(of: timer.timer, at: machine) {
+    case .fixed: return wait
+    case .processing:
+      if slowness[machine.index] > .zero { lastDelayed = max(lastDelayed, now + slowness[machine.index]) }
+      return wait + slowness[machine.index]
+    case .polling: return max(wait, injector.isInOutage(at: now) ? thinned : min(.hours(1), thinned))
+    case .leaseOfPoll: return injector.isInOutage(at: now) ? max(wait, thinned) : wait
     }
   }
 

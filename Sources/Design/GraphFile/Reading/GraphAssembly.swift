@@ -87,6 +87,7 @@ struct GraphAssembly {
     graph.summary = root["summary"]?.text ?? ""
     if let network = root["network"], let latency = network["latency"]?.latency { graph.networkLatency = latency }
     if let horizon = root["horizon"]?.duration { graph.horizon = horizon }
+    graph.maxOutage = root["max_outage"]?.duration
   }
 
   /// `Graphs/checkout/saga.yaml` is `saga`.

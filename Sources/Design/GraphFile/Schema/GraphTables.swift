@@ -21,6 +21,7 @@ enum Tables {
     .init("scenarios", .names(.other, .table(scenario), minimum: 0), "Named runs: load, faults, expected outcome."),
     .init("network", .table(network), "How long messages take."),
     .init("horizon", .duration, "When a run that does not settle is judged, counted from the last fault."),
+    .init("max_outage", .duration, "The longest outage, pause or delay that `check` tries. Without it, any."),
     .init("budgets", .table(budgets), "Thresholds on coupling metrics."),
     .init("allow", .list(.table(waiver)), "Findings that the owners accept, with the reason."),
   ])

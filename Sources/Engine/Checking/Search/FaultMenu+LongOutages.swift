@@ -18,7 +18,32 @@ extension FaultMenu {
     guard let usual = short.fault.length, length > usual else { return nil }
     var long = offer(short, lasting: length, variant: 1)
     long.isLong = true
+    long.shortLength = usual
+    // These change nothing before the first deadline that they pass.
+    if case .message = long.fault.kind { long.shortLength = .zero }
+    if SearchCoverage.Kind(of: long.fault) == .replicaCrash { long.shortLength = .zero }
     return long
+  }
+
+  /// A long pause where a crash is tried. The retries that pile up meanwhile arrive after their key is forgotten.
+  func longPause(insteadOf crash: FaultSite.Offer) -> FaultSite.Offer? {
+    guard forgetsKeys, case .crash(let target, _, .keep) = crash.fault.kind,
+      SearchCoverage.Kind(of: crash.fault) == .crash
+    else { return nil }
+    // One instance of a node that runs on one machine can only crash.
+    if crash.fault.instance != nil, let node = target.node, deployment.graph[node].machineCount == 1 { return nil }
+    var short = crash
+    short.fault.kind = .pause(target, for: .zero)
+    var long = prolonged(short)
+    long?.rank = crash.rank.asPause
+    return long
+  }
+
+  /// Which of the lengths that a long outage has shown are worth a run. Until its first deadline an outage only
+  /// uses up attempts, and so does the short fault.
+  func worthTrying(_ lengths: [SimDuration], of long: FaultSite.Offer) -> [SimDuration] {
+    guard !forgetsKeys, let short = long.shortLength, let first = lengths.first, short <= first else { return lengths }
+    return Array(lengths.dropFirst())
   }
 
   /// - Parameter variant: tells the lengths of one fault apart, from 1.
@@ -39,19 +64,20 @@ extension FaultMenu {
     isFirst: Bool
   ) -> [FaultSite.Offer] {
     var offers: [FaultSite.Offer] = []
-    func add(_ kind: FaultKind, _ rank: Rank.Kind, place: Int = 0, isLong: Bool = true) {
+    func add(_ kind: FaultKind, _ rank: Rank.Kind, place: Int = 0, isLong: Bool = true, short: SimDuration? = nil) {
       var offer = offer(kind, .at(instant), 1, Rank(rank, number, place, nth: nth))
-      (offer.rank.variant, offer.isLong) = (1, isLong)
+      (offer.rank.variant, offer.isLong, offer.shortLength) = (1, isLong, short)
       offers.append(offer)
     }
     if !isFirst, canCut(link) {
-      add(.partition(end(link.from), end(link.to), oneWay: true, for: longOutage), .partition, place: 2)
+      // A short one drops the message.
+      add(.partition(end(link.from), end(link.to), oneWay: true, for: longOutage), .partition, place: 2, short: .zero)
     }
     guard kind.carriesWork, let node = end(link.to).node, isWorker[node.index] else { return offers }
     if !isFirst { add(.down(node, for: longOutage), .outage, place: 3) }
     guard kind != .signal else { return offers }
     // One piece of work that hangs, and all of them too late.
-    add(.slow(node, by: withinRuntime(longOutage, of: node), for: longOutage), .slow)
+    add(.slow(node, by: withinRuntime(longOutage, of: node), for: longOutage), .slow, short: pause)
     add(.slow(node, by: withinRuntime(pause, of: node), for: longOutage), .slow, place: 1, isLong: false)
     return offers
   }

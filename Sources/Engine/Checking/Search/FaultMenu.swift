@@ -13,7 +13,7 @@ struct FaultMenu: Sendable {
   /// fault was found in. Of two faults that lead to the same thing in as many steps, the first one is told.
   struct Rank: Hashable, Comparable, Codable, Sendable {
     enum Kind: UInt64, Sendable {
-      case crash, checkpointCrash, replicaCrash, pause, outage, partition, message, poison, slow, skew
+      case crash, checkpointCrash, replicaCrash, pause, outage, partition, message, poison, slow, skew, longPause
     }
     private let word: UInt64
     /// 0 for the short faults, which come first; then the lengths of a long outage.
@@ -22,6 +22,11 @@ struct FaultMenu: Sendable {
     init(_ kind: Kind, _ subject: Int, _ place: Int = 0, nth: Int = 1) {
       word = kind.rawValue << 60 | UInt64(subject) << 44 | UInt64(place) << 28 | UInt64(min(nth, 1 << 28 - 1))
     }
+
+    /// That of a long pause at the point of this crash.
+    var asPause: Rank { Rank(word: word & ~(15 << 60) | Kind.longPause.rawValue << 60, variant: 1) }
+
+    private init(word: UInt64, variant: Int) { (self.word, self.variant) = (word, variant) }
 
     static func < (left: Rank, right: Rank) -> Bool { (left.variant, left.word) < (right.variant, right.word) }
   }
@@ -35,6 +40,7 @@ struct FaultMenu: Sendable {
   /// Shorter than the longest retry budget.
   let shortOutage: SimDuration
   let longOutage: SimDuration
+  let forgetsKeys: Bool
   /// Indexed by node: whose own faults are tried. Clients are outside, and a managed node is its provider's affair.
   let isWorker: [Bool]
   private let hasPlatform: Bool
@@ -49,10 +55,12 @@ struct FaultMenu: Sendable {
     hasPlatform = graph.isOnPlatform || graph.nodes.contains(where: \.isManaged)
     texts = FaultText(graph: graph)
     let budgets = RetryBudgets(graph: graph)
-    pause = sayable(SimDuration(microseconds: budgets.longestWait.microseconds / 2 * 3))
-    delay = sayable(budgets.longestWait + .seconds(1))
-    shortOutage = sayable(SimDuration(microseconds: max(budgets.longest, .seconds(1)).microseconds / 2))
-    longOutage = budgets.beyondAllDeadlines
+    let limit = sayable(graph.maxOutage ?? .hours(1 << 20))
+    pause = min(limit, sayable(SimDuration(microseconds: budgets.longestWait.microseconds / 2 * 3)))
+    delay = min(limit, sayable(budgets.longestWait + .seconds(1)))
+    shortOutage = min(limit, sayable(SimDuration(microseconds: max(budgets.longest, .seconds(1)).microseconds / 2)))
+    longOutage = min(limit, budgets.beyondAllDeadlines)
+    forgetsKeys = budgets.forgetsKeys
     isWorker = graph.nodeIDs.map { node in
       graph[node].kind != .client && !graph[node].handlers.isEmpty && !deployment.isTableJob(node)
         && !graph[node].isManaged
@@ -104,7 +112,7 @@ struct FaultMenu: Sendable {
     if case .checkpoint = site {
       // Without a time-out, the crashes around each checkpoint show all that this one would.
       guard let timeout = graph[node].transactionTimeout, graph[node].guarantee == .exactlyOnce else { return [] }
-      restart = sayable(timeout * 2)
+      restart = min(longOutage, sayable(timeout * 2))
     }
     let order = nth + (instance ?? 0) << 22
     let crash = FaultKind.crash(.node(node), restart: restart, disk: .keep)

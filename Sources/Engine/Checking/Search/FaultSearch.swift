@@ -330,7 +330,7 @@ struct FaultSearch {
       trail.finish(pace: pace)
       take(trail.run, [site.offer], &result.tally)
       if let start, result.tally.isComplete { tryPairs(site, start, trail.walk.messages, &result) }
-      return trail.shorterLengths
+      return menu.worthTrying(trail.shorterLengths, of: site.offer)
     }
 
     private func tryPairs(

@@ -14,6 +14,8 @@ struct FaultSite: Sendable {
     var rank: FaultMenu.Rank
     /// Outlasts every deadline, and stands for all shorter lengths too.
     var isLong = false
+    /// Of a long outage, the length of the short fault that is tried at the same place.
+    var shortLength: SimDuration?
   }
 
   var offer: Offer
@@ -167,14 +169,18 @@ struct FaultWalk: Sendable {
   /// The long outages that begin where these short faults do. After the whole action, because that is when they begin.
   private mutating func prolong(_ sites: [FaultSite]) -> [FaultSite] {
     guard limit == nil else { return [] }
-    return sites.compactMap { site in
-      guard site.offer.rank.variant == 0, isWorthProlonging(site), let long = menu.prolonged(site.offer) else {
-        return nil
+    var long: [FaultSite] = []
+    for var site in sites where site.offer.rank.variant == 0 {
+      let short = site.offer
+      if isWorthProlonging(site), let offer = menu.prolonged(short) {
+        site.offer = offer
+        long.append(site)
+        guard let pause = menu.longPause(insteadOf: short) else { continue }
+        site.offer = pause
+        long.append(site)
       }
-      var site = site
-      site.offer = long
-      return site
     }
+    return long
   }
 
   private mutating func isWorthProlonging(_ site: FaultSite) -> Bool {
@@ -185,6 +191,8 @@ struct FaultWalk: Sendable {
     case (.crash(.logReplica, _, let disk), _), (.crash(.journalReplica, _, let disk), _):
       return disk == .keep && prolongedAt.updateValue(0, forKey: Prolonged(kind: fault.kind, instance: nil)) == nil
     case (.crash, .at): return true
+    // Every crash has its pause then.
+    case (.pause, _) where menu.forgetsKeys: return false
     case (.crash(.node(let node), _, _), _), (.pause(.node(let node), _), _):
       let key = Prolonged(kind: fault.kind, instance: fault.instance)
       return prolongedAt.updateValue(activity[node.index], forKey: key) != activity[node.index]

@@ -76,6 +76,7 @@ struct SearchSummary {
     summary.leavesOutRounds = slices.contains(where: \.leavesOutRounds)
     summary.represented = slices.map(\.represented).max() ?? 0
     summary.seeds = options.seeds
+    summary.maxOutage = graph.maxOutage?.written
     summary.interleavings = slices.compactMap(\.interleavings).first
     let names = Expectation.names(in: graph)
     let best = Self.best(of: slices.flatMap(\.found))

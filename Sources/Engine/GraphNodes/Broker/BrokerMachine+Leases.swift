@@ -56,8 +56,10 @@ extension BrokerMachine {
     else { return .fixed }
     let reader = reader(of: consumer)
     let isUnlimited = reader.limit(at: deployment.graph[consumer]) == nil || !counts(record.lease)
-    return record.lease.end == .untaken || record.lease.end == .failed && isUnlimited && reader.backoff != nil
-      ? .polling : .fixed
+    if record.lease.end == .untaken || record.lease.end == .failed && isUnlimited && reader.backoff != nil {
+      return .polling
+    }
+    return isUnlimited || record.uncounted + record.refusals > Pacing.attemptsBeforePolling ? .leaseOfPoll : .fixed
   }
 
   // MARK: Heartbeats

@@ -50,9 +50,24 @@ package struct RetryBudgets {
   /// Longer than all deadlines of the design one after the other, so that whatever can give up or be forgotten is.
   package var beyondAllDeadlines: SimDuration {
     // A set, because a hundred readers that are alike wait side by side.
-    let distinct = Set(stepDeadlines + nodeDeadlines + channelDeadlines).compactMap(\.finite).sorted()
+    let distinct = Set(stepDeadlines + nodeDeadlines + channelDeadlines + keyWindows).compactMap(\.finite).sorted()
     let sum = min(distinct.reduce(.seconds(5), +), .hours(24 * 10_000))
     return .roundest(above: sum + SimDuration(microseconds: sum.microseconds / 4), below: sum * 2)
+  }
+
+  /// True where a repeat that comes late is no longer recognised.
+  package var forgetsKeys: Bool { !keyWindows.isEmpty }
+
+  private var keyWindows: [SimDuration] {
+    let starts = graph.nodes.compactMap { node -> SimDuration? in
+      switch node.startMemory {
+      case .window(let window), .keyed(let window): window
+      case .none, .running: .zero
+      case .forever: nil
+      }
+    }
+    let sends = graph.channels.compactMap { if case .window(let window) = $0.sendMemory { window } else { nil } }
+    return graph.nodes.compactMap(\.dedupWindow) + starts + sends
   }
 
   private var stepDeadlines: [SimDuration] {
@@ -71,12 +86,8 @@ package struct RetryBudgets {
 
   private var nodeDeadlines: [SimDuration] {
     graph.nodes.flatMap { node -> [SimDuration] in
-      var deadlines = [node.latency.typical, node.maxRuntime, node.dedupWindow, node.transactionTimeout]
+      var deadlines = [node.latency.typical, node.maxRuntime, node.transactionTimeout]
       if node.kind == .stream { deadlines.append(node.checkpointInterval) }
-      switch node.startMemory {
-      case .window(let window), .keyed(let window): deadlines.append(window)
-      case .none, .running, .forever: break
-      }
       for trigger in node.handlers.flatMap({ graph[$0].triggers }) {
         if case .every(let period) = trigger { deadlines.append(period) }
         if case .cron(let period) = trigger { deadlines.append(period) }
@@ -86,11 +97,7 @@ package struct RetryBudgets {
   }
 
   private var channelDeadlines: [SimDuration] {
-    var deadlines: [SimDuration] = []
-    for channel in graph.channels {
-      if let retention = channel.retention, retention < Channel.longRetention { deadlines.append(retention) }
-      if case .window(let window) = channel.sendMemory { deadlines.append(window) }
-    }
+    var deadlines = graph.channels.compactMap(\.retention).filter { $0 < Channel.longRetention }
     for (id, handler) in zip(graph.handlerIDs, graph.handlers) {
       for channel in handler.channels {
         let reader = graph.reader(id, of: channel)

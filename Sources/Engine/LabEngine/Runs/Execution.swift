@@ -120,7 +120,7 @@ package struct Execution: Sendable {
   /// - Returns: the action; nil once the run rests.
   package mutating func advance() -> Action<LabMachine>? {
     guard rest == nil else { return nil }
-    switch simulator.advance(until: max(simulator.lastFault, horizon.start) + deployment.graph.horizon) {
+    switch simulator.advance(until: max(simulator.endOfFaults, horizon.start) + deployment.graph.horizon) {
     case .rested(let rest):
       self.rest = rest
       return nil
@@ -166,7 +166,7 @@ package struct Execution: Sendable {
     promises.observe(observation)
     witness.observe(observation)
     deadlines?.observe(observation, at: now)
-    horizon.observe(observation, at: now, isDisturbed: now < simulator.lastFault) {
+    horizon.observe(observation, at: now, isDisturbed: now < simulator.endOfFaults) {
       // Through the box, because reading `judge` would overlap with the change of `horizon`.
       cohorts?.hasComeRound($0) ?? _judge.wrappedValue.hasComeRound($0)
     }
@@ -179,7 +179,7 @@ package struct Execution: Sendable {
       simulator.releaseUser(afterAtLeast: pause)
       isExhausted = simulator.arrivals?.count ?? 0 > Load.mostTriggers
     }
-    if simulator.now <= max(lastTrigger, simulator.lastFault) { disturbedAt = simulator.steps }
+    if simulator.now <= max(lastTrigger, simulator.endOfFaults) { disturbedAt = simulator.steps }
     if let patience, simulator.steps - disturbedAt == patience, judge.hasNewWork(since: disturbedAt + patience / 2) {
       disturbedAt = simulator.steps
     }
@@ -274,7 +274,7 @@ package struct Execution: Sendable {
     atStep last: Int = .max, after end: SimInstant = .distantFuture, pace: () -> Pace = { .goOn }
   ) {
     while simulator.steps < last, simulator.now <= end, mayGoOn(pace: pace), rest == nil {
-      let limit = max(simulator.lastFault, horizon.start) + deployment.graph.horizon
+      let limit = max(simulator.endOfFaults, horizon.start) + deployment.graph.horizon
       rest = simulator.hurry(until: limit, tellsDetails: judgesWork)
       guard rest == nil else { break }
       for cue in simulator.cues {

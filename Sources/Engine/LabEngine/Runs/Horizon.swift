@@ -50,6 +50,9 @@ struct Horizon: Sendable {
       let pause = graph.backoff(of: step).wait(afterRetries: attempt - 2)
       start = max(start, now + graph.policy(of: step).jitter.range(around: pause).typical)
     }
+    if isDisturbed, case .delivered(let record, let attempt) = observation, record.channel == deployment.engine {
+      start = max(start, now + longestInvocation(of: record.consumer, attempt: attempt))
+    }
     // Most delays end well before the horizon, and need no memory.
     if let (length, id) = delay(observation, isDisturbed), (now + length - start) * 2 > graph.horizon,
       delays.insert(id).inserted
@@ -67,6 +70,14 @@ struct Horizon: Sendable {
     turn.feed(step)
     turns &+= turn.value
     start = max(start, now + length)
+  }
+
+  /// An attempt of the engine at a reliable call, and the pause behind it. The record does not say which call it is.
+  private func longestInvocation(of target: NodeID?, attempt: Int) -> SimDuration {
+    zip(graph.stepIDs, graph.steps).reduce(.zero) { longest, step in
+      guard case .call(let call) = step.1.verb, call.isReliable, call.target == target else { return longest }
+      return max(longest, (call.timeout.finite ?? .zero) + graph.backoff(of: step.0).wait(afterRetries: attempt - 1))
+    }
   }
 
   /// How long the file lets the next thing take, and what tells this delay from others.

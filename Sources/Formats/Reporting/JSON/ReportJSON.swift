@@ -154,6 +154,7 @@ public enum ReportJSON {
       writer.field("sections", sections)
       writer.field("skippedSections", search.skippedSections)
     }
+    if let length = search.maxOutage { writer.field("maxOutage", length) }
     if search.represented > 0 { writer.field("represented", search.represented) }
     writer.list("violations", search.violations) { writer, violation in
       writer.field("code", violation.code.rawValue)

@@ -143,6 +143,9 @@ struct CheckText {
       row(
         "sections", "\(sections), cut at the channels and run apart\(skipped); --every-fault runs the whole", to: &text)
     }
+    if let length = search.maxOutage {
+      row("outages", "none longer than \(length) was tried (`max_outage`)", to: &text)
+    }
     if search.represented > 0 {
       let others = "\(counted(search.represented, "more fault")) at points that are alike"
       row("alike", "these stand for \(others); --every-fault runs all", to: &text)

@@ -22,7 +22,7 @@ struct ArbitraryFaults {
     self.graph = graph
     self.calmLength = calmLength
     generator = SeededGenerator(seed: seed).fork(label: "faults")
-    nodes = graph.nodeIDs.filter { graph[$0].kind != .client && !graph[$0].isManaged && !graph[$0].handlers.isEmpty }
+    nodes = graph.nodeIDs.filter { graph[$0].kind != .client && !graph[$0].handlers.isEmpty }
     replicas = deployment.placements.filter { !$0.isIdeal }.flatMap { placement in
       placement.replicas.indices.compactMap { position in
         switch placement.owner {
@@ -49,14 +49,14 @@ struct ArbitraryFaults {
   }
 
   private mutating func text() -> String {
-    guard !nodes.isEmpty, !links.isEmpty else { return "{crash: \(graph.channels[0].name)/broker, \(instant())}" }
     let node = pick(nodes)
     let target = graph[node].name + (graph[node].instances > 1 ? pick(["", "/1", "/2"]) : "")
     let (from, to) = pick(links)
     let nth = pick(["", "", ", nth: 2", ", nth: 3"])
     let machine = pick(graph.channels.map { "\($0.name)/broker" } + replicas + [target])
     let disk = pick(["keep", "lose_unsynced"])
-    return switch generator.next(below: 16) {
+    let kind = graph[node].isManaged ? 10 + generator.next(below: 6) : generator.next(below: 16)
+    return switch kind {
     case 0, 1, 2: "{crash: \(target), \(point(at: node)), restart: \(restart())}"
     case 3: "{crash: \(machine), \(instant()), restart: \(restart()), disk: \(disk)}"
     case 4: "{pause: \(target), \(point(at: node)), for: \(duration())}"

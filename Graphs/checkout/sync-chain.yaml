@@ -43,9 +43,9 @@ scenarios:
     faults: [{crash: shop, after: work, restart: 10m}]
     outcome: [ORPHAN]
   stock-is-cut-off-for-four-seconds:
-    summary: Web is still trying when the link heals, but the last attempt fell into the gap. The order had to complete.
+    summary: The last attempt falls into the gap too. The outage has outlasted the retries, so web may fail.
     faults: [{partition: [shop, stock], at: 0s, for: 4s}]
-    outcome: [LOST]
+    outcome: []
   shop-is-down:
     summary: No patience outlasts this one. Nothing happened and web knows it, so FAIL is no anomaly.
     faults: [{down: shop, at: 0s, for: 10m}]

@@ -13,14 +13,14 @@ nodes:
       apply:
         - {write: credit_held, key: loan_id, undo: {write: credit_released, key: loan_id}}
         - reply: accepted
-        - {call: officer, key: loan_id, await: false}     # handed over and stored there; nobody waits on the line
+        - {call: officer, key: loan_id}                   # repeated until the officer has it
         - {wait: approval, timeout: 3d, else: [{fail: expired}]}
         - {effect: money_paid, key: loan_id}
       approve: [{signal: approval, key: loan_id}]
   officer:
     team: branch
     work: durable                       # the pile on the desk
-    do: [{compute: read_it, takes: 26h}, {call: loan.approve, key: loan_id}]
+    do: [{reply: received}, {compute: read_it, takes: 26h}, {call: loan.approve, key: loan_id}]
 workflow: {start: customer, core: [loan, officer], must_complete: true}
 expect:
   once: [money_paid]

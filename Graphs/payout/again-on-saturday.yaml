@@ -3,6 +3,7 @@
 # statement. `retention` says for how long work can come back, and HW208 holds that against the bank's `dedup_window`.
 name: again-on-saturday
 summary: Parked work is asked for while its receiver remembers it, or not at all.
+max_outage: 12h                         # a longer one outlasts the retention, and then the bank's memory
 channels:
   payouts: {kind: queue, lease: 1m, max_deliveries: 3, dlq: true, redrive: on-call, retention: 20h}
 nodes:

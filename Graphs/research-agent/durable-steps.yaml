@@ -3,6 +3,7 @@
 # gap: an answer that never arrived has to be asked for, and paid, once more.
 name: durable-steps
 summary: An agent that remembers its own decisions. A crash costs one more call of the model at most.
+max_outage: 4m                          # after 5m the queue takes a repeated send for a new question
 channels:
   questions: {product: sqs_fifo, lease: 2m, dlq: true, redrive: team-agents}    # a send repeated within 5m is one run
 nodes:

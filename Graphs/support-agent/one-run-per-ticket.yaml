@@ -2,6 +2,7 @@
 # as long as its history is kept. Keys alone would not do: a second decision uses another tool.
 name: one-run-per-ticket
 summary: An agent on Temporal with keys on its tools and ids that are not reused. One ticket, one decision.
+max_outage: 7d                          # after 30d the id is forgotten, and a late start is a second run
 nodes:
   helpdesk: {kind: client, do: [{call: agent, key: ticket_id, timeout: 30s, retry: 3}]}
   agent:

@@ -73,6 +73,10 @@ extension FaultMenu {
       // A short one drops the message.
       add(.partition(end(link.from), end(link.to), oneWay: true, for: longOutage), .partition, place: 2, short: .zero)
     }
+    if !isFirst, kind == .record || kind == .ack, case .channel(let channel) = end(link.to), losesStateWithTime(channel)
+    {
+      add(.crash(.channel(channel), restart: longOutage, disk: .keep), .outage, place: 4)
+    }
     guard kind.carriesWork, let node = end(link.to).node, isWorker[node.index] else { return offers }
     if !isFirst { add(.down(node, for: longOutage), .outage, place: 3) }
     guard kind != .signal else { return offers }
@@ -80,6 +84,12 @@ extension FaultMenu {
     add(.slow(node, by: withinRuntime(longOutage, of: node), for: longOutage), .slow, short: pause)
     add(.slow(node, by: withinRuntime(pause, of: node), for: longOutage), .slow, place: 1, isLong: false)
     return offers
+  }
+
+  /// Elsewhere a broker that is away for long only delays its messages, as a partition does.
+  private func losesStateWithTime(_ channel: ChannelID) -> Bool {
+    guard channel != deployment.engine, deployment.graph[channel].kind != .table else { return false }
+    return forgetsKeys || deployment.graph[channel].retention.map { $0 < Channel.longRetention } ?? false
   }
 
   /// A clock that jumps ends a wait at once. Other timers that fire early are timeouts, which a delay also causes.

@@ -40,17 +40,16 @@ extension RunFacts {
 }
 
 extension Fault {
-  /// For how long it can hold work up. Zero where other instances go on.
+  /// For how long it can hold work up. Other instances take over from one that is away, but not from a slow one.
   fileprivate func outage(in graph: Graph) -> SimDuration {
     switch kind {
-    case .crash(.node(let node), _, _), .pause(.node(let node), _), .down(let node, _), .slow(let node, _, _):
-      if instance != nil, graph[node].instances > 1 { return .zero }
-    case .crash, .pause, .poison, .partition, .message, .skew: break
-    }
-    switch kind {
-    case .crash(_, let restart, _): return restart ?? .forever
-    case .slow(_, let amount, let length), .skew(_, let amount, let length): return amount + length
-    case .pause, .down, .partition, .message, .poison: return length ?? .zero
+    case .slow(_, let amount, let length), .skew(_, let amount, let length): amount + length
+    case .crash(.node(let node), let restart, _) where instance != nil && graph[node].instances > 1:
+      graph[node].machineCount == 1 ? min(restart ?? .forever, FaultPlanner.takeover) : .zero
+    case .pause(.node(let node), let length), .down(let node, let length):
+      instance != nil && graph[node].instances > 1 ? .zero : length
+    case .crash(_, let restart, _): restart ?? .forever
+    case .pause, .partition, .message, .poison: length ?? .zero
     }
   }
 }

@@ -11,6 +11,8 @@ package struct FaultPlanner {
   private typealias Operation = PlannedFault<LabMachine>.Operation
 
   package let deployment: Deployment
+  /// Until another instance owns the journal or the checkpoint of one that crashed.
+  static let takeover = SimDuration.seconds(1)
 
   package init(deployment: Deployment) {
     self.deployment = deployment
@@ -25,7 +27,7 @@ package struct FaultPlanner {
       // Of a journal or a checkpoint another instance becomes the owner, and goes on as after a restart.
       if case .node(let node) = target, fault.instance != nil, graph[node].instances > 1, graph[node].machineCount == 1
       {
-        restart = min(restart ?? .forever, .seconds(1))
+        restart = min(restart ?? .forever, Self.takeover)
       }
       return plan(fault, on: target, for: restart) { (.act(.crash($0, fate(disk))), .act(.restart($0))) }
     case .pause(let target, let length):

@@ -118,7 +118,9 @@ extension Proposer {
       // An outage can outlast every window but the last.
       return [length, .forever].withoutRepeats.map { set("dedup_window", .duration($0), on: node, .dedupWindow) }
     }
-    let ofChannels = channels.filter { graph[$0].product == nil }.map { set("dedup", "24h", on: $0, .dedupWindow) }
+    let ofChannels = channels.filter { graph[$0].product == nil }.flatMap { channel in
+      [.hours(24), .forever].map { set("dedup", .duration($0), on: channel, .dedupWindow) }
+    }
     return (ofNodes + ofChannels).map { [$0] }
   }
 

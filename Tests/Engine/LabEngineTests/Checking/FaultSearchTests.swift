@@ -156,7 +156,7 @@ import Testing
     for node in graph.nodeIDs where graph[node].kind != .client {
       #expect(crashes.contains(.before(.work(node))) && pauses.contains(.before(.work(node))))
       let lengths = faults.compactMap { if case .down(node, let length) = $0.kind { length } else { nil } }
-      #expect(lengths.count == 2 && lengths[0] < lengths[1])
+      #expect(lengths.count >= 2 && lengths[0] < lengths[1])
     }
     for step in graph.stepIDs where begun.contains(step) {
       let node = graph[graph[step].handler].node
@@ -200,13 +200,15 @@ import Testing
     func count(_ isWanted: (FaultKind) -> Bool) -> Int { faults.count { isWanted($0.kind) } }
     #expect(count { if case .message(.drop, .link) = $0 { true } else { false } } == messages)
     #expect(count { if case .message(.duplicate, .link) = $0 { true } else { false } } == messages)
-    #expect(count { if case .message(.delay, .link) = $0 { true } else { false } } == messages)
+    let delay = FaultMenu(deployment).delay
+    #expect(count { if case .message(.delay(delay), .link) = $0 { true } else { false } } == messages)
     #expect(
       count { if case .message(.reorder, .link) = $0 { true } else { false } } == messages - links.count,
       "the last message of a link has no successor")
     var pairs: Set<Set<UInt16>> = []
     for link in links { pairs.insert([link.from.raw, link.to.raw]) }
-    #expect(count { if case .partition = $0 { true } else { false } } == 2 * pairs.count)
+    #expect(count { if case .partition(_, _, false, _) = $0 { true } else { false } } == 2 * pairs.count)
+    #expect(count { if case .partition(_, _, true, _) = $0 { true } else { false } } == messages - pairs.count)
   }
 
   // MARK: Stopping

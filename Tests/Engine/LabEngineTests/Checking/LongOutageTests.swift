@@ -99,6 +99,24 @@ import Testing
     #expect(try Self.violations(design).map(\.code) == [.dup, .dup])
   }
 
+  @Test func `the search tries no outage beyond max_outage`() throws {
+    let design = Self.mailer("kind: topic, dedup: forever", "dedup_window: 24h,")
+    #expect(try Self.violations(design + "\nmax_outage: 12h").isEmpty)
+    #expect(try !Self.violations(design + "\nmax_outage: 25h").isEmpty)
+  }
+
+  @Test(arguments: ["{slow: worker, by: 3d}", "{down: worker, for: 3d}", "{pause: worker, before: work, for: 3d}"])
+  func `work that is days late is not stuck, and takes few steps`(fault: String) throws {
+    let design = """
+      channels: {jobs: {kind: queue, lease: 2s}}
+      nodes:
+        web: {kind: client, do: [{send: jobs}]}
+        worker: {trigger: jobs, work: durable, do: [{effect: mail, key: id}]}
+      """
+    let run = try Self.run(design, under: fault)
+    #expect(run.outcome.isEmpty && run.steps < 10_000, "\(run.steps) steps")
+  }
+
   // MARK: Sagas
 
   private static let trip = """
@@ -147,11 +165,11 @@ import Testing
     #expect(try Self.run(design, under: "{crash: pay, after: work}").passed)
     #expect(try Self.run(design, under: "{crash: pay, after: work, restart: 1h}").passed)
     #expect(try !Self.run(design, under: "{crash: pay, after: work, restart: 20s}").passed)
-    let deployment = try Self.load(design)
+    let loaded = try Self.load(design)
     var options = CheckOptions()
     options.onlyLike = ["{crash: pay, after: charge, restart: 1s}"]
     #expect(
-      Lab.check(deployment, options).search?.violations.map(\.faults) == [["{crash: pay, after: charge, restart: 20s}"]]
+      Lab.check(loaded, options).search?.violations.map(\.faults) == [["{crash: pay, after: charge, restart: 20s}"]]
     )
   }
 

@@ -122,13 +122,18 @@ let layers: [[Module]] = [
       Checking CouplingAnalysis DesignRules GraphFile LabEngine LogBench LogPictures Primitives ProgressGraph Reporting
       Results Stepping
       """),
+    warm(
+      "Terminal/LabGraph",
+      """
+      CouplingAnalysis GraphDrawing LabEngine LogPictures Primitives ProgressGraph Reporting Results Screen Stepping
+      """),
   ],
   [
-    warm(
+    cold(
       "Terminal/LabUI",
       """
-      Checking CouplingAnalysis GraphDrawing LabEngine Lessons LogPictures Primitives ProgressGraph Remedies Reporting
-      Results Screen Stepping
+      Checking CouplingAnalysis GraphDrawing LabEngine LabGraph Lessons LogPictures Primitives ProgressGraph Remedies
+      Reporting Results Screen Stepping
       """)
   ],
   [
@@ -220,7 +225,7 @@ struct Module {
 /// Runs and searches spend their time here, so every release build optimizes it.
 func hot(_ folder: String, _ imports: String = "") -> Module { Module(kind: .hot, folder: folder, imports: imports) }
 
-/// Draws each frame of the lab, so every release build optimizes it, for size.
+/// Loops over the cells or boxes of each frame of the lab, so every release build optimizes it, for size.
 func warm(_ folder: String, _ imports: String = "") -> Module { Module(kind: .warm, folder: folder, imports: imports) }
 
 /// Reads, analyzes, prints, or directs runs that hot modules execute. Only the full build optimizes it.

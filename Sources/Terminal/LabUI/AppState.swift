@@ -1,6 +1,7 @@
 import CouplingAnalysis
 import GraphDrawing
 import LabEngine
+public import LabGraph
 public import Primitives
 public import ProgressGraph
 public import Screen
@@ -162,20 +163,31 @@ public struct AppState: Sendable {
     }
     let line = look.overlay == .state ? min(20, max(11, effectWidth + 3)) : OverlayView.widestLine
     scene.refresh(
-      look, in: showsDrawing ? graphSpace : nil, room: BoxRoom(line: line, badge: 3, link: 8), glyphs: glyphs)
+      look, in: showsDrawing ? graphSpace(in: LabLayout(self)) : nil, room: BoxRoom(line: line, badge: 3, link: 8),
+      glyphs: glyphs)
     if drawing != older { keepSelectionVisible() }
   }
 
   var drawing: Drawing? { scene.drawing }
 
   /// Where the drawing goes; nil while its pane is not visible.
-  private var graphSpace: Rect? {
-    (sideArea ?? LabLayout(self).inside(.graph)).map { $0.cut(bottom: 1).1 }
+  private func graphSpace(in layout: LabLayout) -> Rect? {
+    (sideArea ?? layout.inside(.graph)).map { $0.cut(bottom: 1).1 }
   }
 
-  var canvas: GraphCanvas? {
-    guard let drawing, let space = graphSpace else { return nil }
+  var canvas: GraphCanvas? { canvas(in: LabLayout(self)) }
+
+  func canvas(in layout: LabLayout) -> GraphCanvas? {
+    guard let drawing, let space = graphSpace(in: layout) else { return nil }
     return GraphCanvas(drawing: drawing, area: space, pan: look.pan)
+  }
+
+  var graphState: GraphState {
+    let state = GraphState(graph, at: moment, scene: scene, look: look, glyphs: glyphs, selection: selection)
+    (state.selectedEdge, state.selectedFlight, state.overlay) = (selectedEdge, selectedFlight, overlay)
+    (state.losses, state.playhead, state.spinner) = (history.losses, playhead, spinner)
+    state.stepsPerSecond = playback.isPlaying ? playback.stepsPerSecond : 0
+    return state
   }
 
   /// How long to wait for input before a tick is due; nil while nothing moves.

@@ -1,5 +1,6 @@
 import GraphDrawing
 import LabEngine
+import LabGraph
 import Lessons
 import Remedies
 import Reporting

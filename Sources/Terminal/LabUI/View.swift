@@ -1,5 +1,6 @@
 import GraphDrawing
 import LabEngine
+import LabGraph
 import LogPictures
 import ProgressGraph
 import Reporting
@@ -27,7 +28,7 @@ public func view(_ state: AppState, into grid: inout Grid) {
 
 func drawGraph(of state: AppState, into grid: inout Grid, in area: Rect) {
   if state.showsDrawing, let drawing = state.drawing {
-    GraphPane(state, drawing: drawing).draw(into: &grid, in: area)
+    GraphPane(state.graphState, drawing: drawing).draw(into: &grid, in: area)
   } else {
     PlaceListPane(state, showsLinks: state.size >= .narrow).draw(into: &grid, in: area)
   }
@@ -100,7 +101,7 @@ private func title(of pane: Pane, _ state: AppState, _ layout: LabLayout) -> Sty
     if state.split != nil { line.append(dash + state.graph.name, Style(.title, bold: true)) }
     if let overlay = state.overlay { line.append("\(dash)\(overlay.title)", Style(.accent, bold: true)) }
     if state.showsDrawing, let drawing = state.drawing {
-      line.append("\(dash)zoom \(drawing.zoom)/3\(dash)\(state.extentWords) ", Style(.muted))
+      line.append("\(dash)zoom \(drawing.zoom)/3\(dash)\(state.extentWords(in: layout)) ", Style(.muted))
     } else {
       line.append("\(dash)\(state.places.count) places ", Style(.muted))
     }

@@ -1,3 +1,4 @@
+import LabGraph
 import LabUI
 import ProgressGraph
 import Screen

@@ -1,3 +1,4 @@
+import LabGraph
 import Screen
 import Testing
 

@@ -1,4 +1,5 @@
 import LabEngine
+import LabGraph
 import LabTesting
 import LabUI
 import Primitives

@@ -42,6 +42,7 @@ public struct PlaceSources: Sendable {
 
   private func words(for span: GraphFile.SourceSpan) -> String {
     let (file, line) = sources.source.origin(ofLine: span.line)
-    return "\(file.split(separator: "/").last ?? ""):\(line)"
+    let name = file.lastIndex(of: "/").map(file.index(after:)) ?? file.startIndex
+    return "\(file[name...]):\(line)"
   }
 }

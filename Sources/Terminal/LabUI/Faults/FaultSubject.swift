@@ -1,4 +1,5 @@
 import LabEngine
+import LabGraph
 import LogPictures
 import ProgressGraph
 import Screen
@@ -24,7 +25,9 @@ extension AppState {
     if focus == .log, let (log, row) = selectedReplica {
       return FaultSubject(kind: .replica(log, row: row), name: "\(log.picture.rows[row].name) of \(log.name)")
     }
-    if let flight = selectedFlight { return FaultSubject(kind: .message(flight), name: "the \(words(for: flight))") }
+    if let flight = selectedFlight {
+      return FaultSubject(kind: .message(flight), name: "the \(graph.words(for: flight))")
+    }
     switch selected {
     case .place(let place): return FaultSubject(kind: .place(place), name: name(of: place))
     case .edge(let edge): return FaultSubject(kind: .edge(edge), name: name(of: edge))
@@ -57,9 +60,5 @@ extension AppState {
     let next = selectedFlight.flatMap { messages.firstIndex(of: $0) }.map { $0 + 1 } ?? 0
     selectedMessage = messages.indices.contains(next) ? messages[next].code : nil
     notice = "\(faultSubject.name): \(keys.keyName(of: .faultMenu)) breaks it"
-  }
-
-  func words(for flight: Flight) -> String {
-    "\(flight.isReply ? "answer" : "message") from \(name(of: flight.from)) to \(name(of: flight.to))"
   }
 }

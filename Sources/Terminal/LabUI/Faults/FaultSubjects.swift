@@ -1,4 +1,5 @@
 import LabEngine
+import LabGraph
 import LogPictures
 import Primitives
 import ProgressGraph
@@ -110,7 +111,7 @@ extension FaultMenuBuilder {
   }
 
   mutating func addFaults(of flight: Flight) {
-    let name = state.words(for: flight)
+    let name = state.graph.words(for: flight)
     let isLast = state.moment.inFlight.last { ($0.from, $0.to) == (flight.from, flight.to) } == flight
     for (way, word, fault) in Self.messageWays {
       let isAlone = way == .reorder && isLast ? "nothing follows it yet" : nil
@@ -182,7 +183,7 @@ extension FaultMenuBuilder {
     // What is on the wire comes before what will be.
     if let flight = state.moment.inFlight.last(where: { $0.from == place }) {
       for (way, word, fault) in Self.messageWays where way != .reorder {
-        let text = "\(word) the \(state.words(for: flight))"
+        let text = "\(word) the \(state.graph.words(for: flight))"
         add(way, text, detail: "it is on its way now", .message(fault, flight.code, text: text))
       }
     }

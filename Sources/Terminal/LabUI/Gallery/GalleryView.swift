@@ -1,4 +1,5 @@
 import GraphDrawing
+import LabGraph
 import Lessons
 import ProgressGraph
 public import Screen

@@ -1,4 +1,5 @@
 import GraphDrawing
+import LabGraph
 import Primitives
 import ProgressGraph
 import Screen
@@ -61,12 +62,12 @@ extension AppState {
   }
 
   /// For the title of the pane: `7 nodes`, `5 of 7 nodes`, `7 nodes, 1 group folded`, `60 nodes, 3 out of sight`.
-  var extentWords: String {
+  func extentWords(in layout: LabLayout) -> String {
     let scene = scene
     let shown = graph.nodeIDs.count { scene.box(of: .node($0)) != nil }
     let groups = scene.folding.shown.boxes.indices.count { scene.folding.isGroup($0) }
     let nodes = shown == graph.nodes.count ? "\(shown) nodes" : "\(shown) of \(graph.nodes.count) nodes"
-    let hiddenBoxes = hiddenBoxes
+    let hiddenBoxes = hiddenBoxes(in: layout)
     let parts = [
       nodes, groups == 0 ? "" : "\(groups) group\(groups == 1 ? "" : "s") folded",
       hiddenBoxes == 0 ? "" : "\(hiddenBoxes) out of sight",
@@ -75,8 +76,8 @@ extension AppState {
   }
 
   /// How many boxes have their name beyond the edges of the pane.
-  private var hiddenBoxes: Int {
-    guard let drawing, let canvas else { return 0 }
+  private func hiddenBoxes(in layout: LabLayout) -> Int {
+    guard let drawing, let canvas = canvas(in: layout) else { return 0 }
     return drawing.boxes.count { !canvas.viewport.contains(canvas.cell(of: drawing.titlePlace(in: $0))) }
   }
 

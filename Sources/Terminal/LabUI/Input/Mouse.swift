@@ -1,3 +1,4 @@
+import LabGraph
 import Screen
 
 /// What the mouse does beyond selecting things. Nothing here is out of reach of the keys.

@@ -1,3 +1,4 @@
+import LabGraph
 public import Lessons
 
 /// What a learner asks of the lesson beside the lab.

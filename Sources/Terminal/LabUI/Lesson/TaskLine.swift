@@ -1,4 +1,5 @@
 import LabEngine
+import LabGraph
 import Lessons
 import Screen
 import Stepping

@@ -1,5 +1,6 @@
 import GraphDrawing
 import LabEngine
+import LabGraph
 import Primitives
 import ProgressGraph
 import Results

@@ -1,5 +1,6 @@
 import CouplingAnalysis
 import LabEngine
+import LabGraph
 import ProgressGraph
 import Reporting
 import Screen

@@ -1,4 +1,5 @@
 import LabEngine
+import LabGraph
 import LogPictures
 import ProgressGraph
 import Screen

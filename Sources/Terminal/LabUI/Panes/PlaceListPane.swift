@@ -1,5 +1,6 @@
 import GraphDrawing
 import LabEngine
+import LabGraph
 import LogPictures
 import ProgressGraph
 import Reporting
@@ -71,7 +72,7 @@ struct PlaceListPane {
     line.append(status.hasChanged ? LogTable.changeMark : " ", Style(.accent, bold: true))
     line.append(String(repeating: " ", count: column - TextWidth.of(name, glyphs: glyphs) + 1))
     let isTroubled = status.health != .up || troubled.contains(place)
-    let alarms = isTroubled ? PlaceStory(of: [place], in: state).alarms : []
+    let alarms = isTroubled ? PlaceStory(of: [place], in: state.graphState).alarms : []
     line.append(
       alarms.isEmpty ? status.health.word : alarms.map(\.text).joined(separator: ", "), alarms.first?.style ?? .plain)
     if let mark = overlay?.mark(of: place) {

@@ -1,4 +1,5 @@
 import LabEngine
+import LabGraph
 import Primitives
 import Reporting
 import Results

@@ -1,15 +1,15 @@
 import LabEngine
 import Primitives
-import ProgressGraph
+package import ProgressGraph
 import Reporting
 import Results
-import Screen
+package import Screen
 import Stepping
 
 /// What the graph says of a place, or of the places that are folded into one box.
-struct PlaceStory {
+package struct PlaceStory {
   /// What must be seen at any zoom, the gravest first.
-  private(set) var alarms: [StyledLine.Piece] = []
+  package private(set) var alarms: [StyledLine.Piece] = []
   /// The same in two cells, or else a count of its work.
   private(set) var badge: StyledLine.Piece?
   let isWorking: Bool
@@ -18,7 +18,7 @@ struct PlaceStory {
   /// How far its log has copied the last record, while it is at that. It costs a picture of the log.
   var replication: String? { logs.first(where: \.isReplicating)?.replication }
 
-  init(of places: [Edge.End], in state: AppState) {
+  package init(of places: [Edge.End], in state: GraphState) {
     let (moment, glyphs) = (state.moment, state.glyphs)
     let logs = moment.logs.filter { $0.place.map(places.contains) ?? false }
     self.logs = logs
@@ -48,10 +48,10 @@ struct PlaceStory {
     add(anomaly.sentence(times: times), short, Style(anomaly.isViolation ? .bad : .warning, bold: true))
   }
 
-  private mutating func addOutages(of place: Edge.End, isAlone: Bool, in state: AppState) {
+  private mutating func addOutages(of place: Edge.End, isAlone: Bool, in state: GraphState) {
     let status = state.moment[place]
     let glyph = status.health.glyph(state.glyphs)
-    let who = isAlone ? "" : state.name(of: place) + " "
+    let who = isAlone ? "" : state.graph.name(of: place) + " "
     guard status.health == .up else { return add("\(glyph) \(who)\(status.health.word)", glyph, status.health.style) }
     let well = status.instances.count { $0 == .up }
     if well < status.instances.count {
@@ -59,7 +59,7 @@ struct PlaceStory {
     }
   }
 
-  private static func count(of places: [Edge.End], inHand: Int, in state: AppState) -> StyledLine.Piece? {
+  private static func count(of places: [Edge.End], inHand: Int, in state: GraphState) -> StyledLine.Piece? {
     let number = { (count: Int) in count > 9 ? "+" : String(count) }
     if inHand > 0 {
       return StyledLine.Piece(String(state.spinner ?? state.glyphs.pick("▸", ">")) + number(inHand), Style(.accent))
@@ -71,5 +71,5 @@ struct PlaceStory {
 
 extension LabMoment {
   /// Those whose story may have an alarm. For look-up.
-  var troubledPlaces: Set<Edge.End> { Set(anomalies.map(\.place) + activeFaults.compactMap(\.machine.place)) }
+  package var troubledPlaces: Set<Edge.End> { Set(anomalies.map(\.place) + activeFaults.compactMap(\.machine.place)) }
 }

@@ -1,15 +1,15 @@
-import GraphDrawing
-import ProgressGraph
-import Screen
+package import GraphDrawing
+package import ProgressGraph
+package import Screen
 
 /// The graph as it is drawn: folded as the look wants it, arranged, and placed for the space there is.
 ///
 /// Owner: `AppState`. Each part is made anew only when what it depends on has changed, because making it costs more
 /// than painting it.
-struct GraphScene: Sendable {
-  private(set) var folding: Folding
+package struct GraphScene: Sendable {
+  package private(set) var folding: Folding
   /// Nil until there was space for one.
-  private(set) var drawing: Drawing?
+  package private(set) var drawing: Drawing?
   private var arrangement: Arrangement
   /// The one it began with. All others follow it, so that what a look shows does not depend on those before.
   private let first: (extent: GraphLook.Extent, arrangement: Arrangement)
@@ -27,7 +27,7 @@ struct GraphScene: Sendable {
     var glyphs: GlyphSet
   }
 
-  init(_ diagram: Diagram, _ extent: GraphLook.Extent) {
+  package init(_ diagram: Diagram, _ extent: GraphLook.Extent) {
     var boxes: [Edge.End: Int] = [:]
     for (position, box) in diagram.boxes.enumerated() { boxes[box.id] = position }
     boxOfPlace = boxes
@@ -45,7 +45,7 @@ struct GraphScene: Sendable {
   }
 
   /// - Parameter space: nil while no drawing is visible.
-  mutating func refresh(_ look: GraphLook, in space: Rect?, room: BoxRoom, glyphs: GlyphSet) {
+  package mutating func refresh(_ look: GraphLook, in space: Rect?, room: BoxRoom, glyphs: GlyphSet) {
     if look.extent != foldedFor {
       foldedFor = look.extent
       folding = Self.fold(whole, look.extent)
@@ -64,26 +64,28 @@ struct GraphScene: Sendable {
 
   // MARK: From the graph to what is shown, and back
 
-  var whole: Diagram { folding.whole }
+  package var whole: Diagram { folding.whole }
 
   /// The position of a place among the boxes of the whole graph; nil for a channel that is a link.
-  func position(of place: Edge.End) -> Int? { boxOfPlace[place] }
+  package func position(of place: Edge.End) -> Int? { boxOfPlace[place] }
 
   /// The box that stands for a place now.
-  func box(of place: Edge.End) -> Int? { boxOfPlace[place].flatMap { folding.boxes[$0] } }
+  package func box(of place: Edge.End) -> Int? { boxOfPlace[place].flatMap { folding.boxes[$0] } }
 
   /// The places that a box stands for.
-  func places(in box: Int) -> [Edge.End] { folding.members[box].map { whole.boxes[$0].id } }
+  package func places(in box: Int) -> [Edge.End] { folding.members[box].map { whole.boxes[$0].id } }
 
   /// The link on which a message travels, as it is shown.
-  func link(from: Edge.End, to: Edge.End) -> Int? { index.link(from: from, to: to).flatMap { folding.links[$0] } }
+  package func link(from: Edge.End, to: Edge.End) -> Int? {
+    index.link(from: from, to: to).flatMap { folding.links[$0] }
+  }
 
-  func link(of edge: DrawnEdge) -> Int? {
+  package func link(of edge: DrawnEdge) -> Int? {
     whole.links.indices.first { DrawnEdge(whole.links[$0], in: whole) == edge }.flatMap { folding.links[$0] }
   }
 
   /// Of several that are bundled, the first.
-  func edge(of link: Int) -> DrawnEdge? {
+  package func edge(of link: Int) -> DrawnEdge? {
     folding.links.firstIndex(of: link).map { DrawnEdge(whole.links[$0], in: whole) }
   }
 }

@@ -1,11 +1,11 @@
-import CouplingAnalysis
+package import CouplingAnalysis
 import GraphDrawing
 import LabEngine
 import Primitives
-import ProgressGraph
+package import ProgressGraph
 import Reporting
-import Screen
-import Stepping
+package import Screen
+package import Stepping
 
 /// What the places of the graph tell beside their names.
 public enum Overlay: CaseIterable, Sendable {
@@ -16,7 +16,7 @@ public enum Overlay: CaseIterable, Sendable {
   /// Whether something asks again for their work, and whether it may.
   case progress
 
-  var next: Overlay {
+  package var next: Overlay {
     switch self {
     case .state: .coupling
     case .coupling: .progress
@@ -26,36 +26,15 @@ public enum Overlay: CaseIterable, Sendable {
 }
 
 /// What an overlay says of one place.
-struct OverlayMark: Equatable {
-  var glyph: String
+package struct OverlayMark: Equatable {
+  package var glyph: String
   /// The most important first.
-  var words: [String]
-  var style: Style
-}
-
-extension AppState {
-  /// The coupling is computed when it is first looked at: most sessions never do.
-  mutating func show(overlay: Overlay) {
-    look.overlay = overlay
-    if coupling == nil { coupling = CouplingReport(graph) }
-  }
-
-  mutating func showNextOverlay() {
-    show(overlay: look.overlay.next)
-    (inspectorOffset, isInspecting) = (0, true)
-    notice =
-      switch look.overlay {
-      case .state: "the graph shows what happens"
-      case .coupling: "coupling of \(name(of: selection)): select another to see its own"
-      case .progress: "progress: who is asked again, and may be"
-      }
-  }
-
-  var overlay: OverlayView? { coupling.flatMap { OverlayView(self, $0) } }
+  package var words: [String]
+  package var style: Style
 }
 
 /// The overlay that is switched on, for the selection as it is now. Drawing, list and inspector read the same one.
-struct OverlayView {
+package struct OverlayView {
   private enum Content {
     case coupling(NodeCoupling)
     /// Of a channel: who writes to it and who reads it.
@@ -63,7 +42,7 @@ struct OverlayView {
     case progress
   }
   /// `≈ lags later`, `not repeatable`, `↻ asks it again`.
-  static let widestLine = 15
+  package static let widestLine = 15
 
   private let content: Content
   private let report: CouplingReport
@@ -72,15 +51,17 @@ struct OverlayView {
   private let glyphs: GlyphSet
 
   /// Nil where none is.
-  init?(_ state: AppState, _ report: CouplingReport) {
-    switch (state.look.overlay, state.selection) {
+  package init?(
+    _ overlay: Overlay, of selection: Edge.End, _ report: CouplingReport, at moment: LabMoment, glyphs: GlyphSet
+  ) {
+    switch (overlay, selection) {
     case (.state, _): return nil
     case (.progress, _): content = .progress
     case (.coupling, .node(let node)): content = .coupling(report.node(node))
     case (.coupling, .channel(let channel)): content = .ends(channel)
     }
     self.report = report
-    (selection, moment, glyphs) = (state.selection, state.moment, state.glyphs)
+    (self.selection, self.moment, self.glyphs) = (selection, moment, glyphs)
   }
 
   // MARK: Places
@@ -94,7 +75,7 @@ struct OverlayView {
     return Face(lines: lines, text: mark.style, border: mark.style, isSelected: place == selection)
   }
 
-  func mark(of place: Edge.End) -> OverlayMark {
+  package func mark(of place: Edge.End) -> OverlayMark {
     switch (content, place) {
     case (.progress, .node(let node)): promise(of: node)
     case (.progress, .channel(let channel)): stock(of: channel)
@@ -166,7 +147,7 @@ struct OverlayView {
   // MARK: Edges
 
   /// True for an edge that the goal needs; nil where the overlay does not tell them apart.
-  func isDirect(from: Edge.End, to: Edge.End) -> Bool? {
+  package func isDirect(from: Edge.End, to: Edge.End) -> Bool? {
     if case .progress = content { return nil }
     let sources = nodes(at: from, report.wiring.producers)
     let targets = nodes(at: to, report.wiring.consumers)
@@ -182,7 +163,7 @@ struct OverlayView {
 
   // MARK: Words
 
-  var title: String {
+  package var title: String {
     switch content {
     case .coupling, .ends: "coupling"
     case .progress: "progress"
@@ -190,7 +171,7 @@ struct OverlayView {
   }
 
   /// What the glyphs mean, on one line.
-  var legend: String {
+  package var legend: String {
     let signs: [(String, String)] =
       switch content {
       case .coupling:
@@ -206,7 +187,7 @@ struct OverlayView {
   }
 
   /// What the inspector lists before the state of the selection.
-  var remarks: [NodeCoupling.Remark] {
+  package var remarks: [NodeCoupling.Remark] {
     switch content {
     case .coupling(let coupling): return coupling.remarks
     case .ends(let channel): return report.remarks(on: channel)

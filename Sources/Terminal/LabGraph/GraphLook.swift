@@ -16,6 +16,8 @@ public struct GraphLook: Equatable, Sendable {
     /// A position in the boxes of the whole diagram.
     public var centre: Int
     public var links: Int
+
+    package init(centre: Int, links: Int) { (self.centre, self.links) = (centre, links) }
   }
 
   /// Nil is fit: the highest zoom at which every node is visible.

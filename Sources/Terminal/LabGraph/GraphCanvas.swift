@@ -1,13 +1,13 @@
-import GraphDrawing
-import Screen
+package import GraphDrawing
+package import Screen
 
 /// Where a drawing lies in its pane: in the middle if it fits, else scrolled.
-struct GraphCanvas {
-  let viewport: Rect
+package struct GraphCanvas {
+  package let viewport: Rect
   /// The cell of the drawing in the upper left corner of `viewport`.
-  let scroll: Point
+  package let scroll: Point
 
-  init(drawing: Drawing, area: Rect, pan: Point) {
+  package init(drawing: Drawing, area: Rect, pan: Point) {
     let spareX = area.width - drawing.width
     let spareY = area.height - drawing.height
     // What a compact box has no room for is written at its right.
@@ -19,23 +19,23 @@ struct GraphCanvas {
   }
 
   /// The cell of the grid at which a cell of the drawing lies, which may be outside of the viewport.
-  func cell(of point: Point) -> Point {
+  package func cell(of point: Point) -> Point {
     Point(x: viewport.x + point.x - scroll.x, y: viewport.y + point.y - scroll.y)
   }
 
   /// The cell of the drawing under a cell of the grid.
-  func point(at cell: Point) -> Point {
+  package func point(at cell: Point) -> Point {
     Point(x: cell.x - viewport.x + scroll.x, y: cell.y - viewport.y + scroll.y)
   }
 
   /// Whether some of a box of the drawing is visible.
-  func shows(_ box: Rect) -> Bool {
+  package func shows(_ box: Rect) -> Bool {
     box.maxX > scroll.x && box.x < scroll.x + viewport.width && box.maxY > scroll.y
       && box.y < scroll.y + viewport.height
   }
 
   /// The least scrolling after which a box is wholly visible.
-  func scroll(showing box: Rect) -> Point {
+  package func scroll(showing box: Rect) -> Point {
     var scroll = scroll
     scroll.x = min(max(scroll.x, box.maxX - viewport.width), box.x)
     scroll.y = min(max(scroll.y, box.maxY - viewport.height), box.y)
@@ -43,7 +43,7 @@ struct GraphCanvas {
   }
 
   /// Arrows at the edges of the pane behind which the drawing goes on, so that nothing is hidden in silence.
-  func markRest(of drawing: Drawing, in pane: Rect, into grid: inout Grid, glyphs: GlyphSet) {
+  package func markRest(of drawing: Drawing, in pane: Rect, into grid: inout Grid, glyphs: GlyphSet) {
     guard !pane.isEmpty else { return }
     let arrow = Style(.accent, bold: true)
     let (right, bottom, middle) = (pane.maxX - 1, pane.maxY - 1, pane.y + pane.height / 2)
@@ -54,7 +54,7 @@ struct GraphCanvas {
   }
 
   /// Puts a character where a cell of the drawing is, if that is visible.
-  func put(_ scalar: Unicode.Scalar, at point: Point, _ style: Style, into grid: inout Grid) {
+  package func put(_ scalar: Unicode.Scalar, at point: Point, _ style: Style, into grid: inout Grid) {
     let cell = cell(of: point)
     if viewport.contains(cell) { grid[cell.x, cell.y] = Cell(scalar, style) }
   }

@@ -1,13 +1,13 @@
 import LabEngine
-import ProgressGraph
+package import ProgressGraph
 import Results
-import Screen
+package import Screen
 import Stepping
 
 /// How the states of things are written: always with a word or a glyph, never by colour alone.
 extension PlaceStatus.Health {
   /// In front of a name.
-  func glyph(_ glyphs: GlyphSet) -> String {
+  package func glyph(_ glyphs: GlyphSet) -> String {
     switch (self, glyphs) {
     case (.up, .unicode): "·"
     case (.crashed, .unicode): "✗"
@@ -22,9 +22,9 @@ extension PlaceStatus.Health {
     }
   }
 
-  var word: String { self == .up ? "ok" : rawValue }
+  package var word: String { self == .up ? "ok" : rawValue }
 
-  var style: Style {
+  package var style: Style {
     switch self {
     case .up: Style(.plain)
     case .crashed, .down: Style(.bad, bold: true)
@@ -34,7 +34,7 @@ extension PlaceStatus.Health {
 }
 
 extension PropertyStatus.Verdict {
-  func glyph(_ glyphs: GlyphSet) -> String {
+  package func glyph(_ glyphs: GlyphSet) -> String {
     switch (self, glyphs) {
     case (.holds, .unicode): "✓"
     case (.violated, .unicode): "✗"
@@ -45,7 +45,7 @@ extension PropertyStatus.Verdict {
     }
   }
 
-  var style: Style {
+  package var style: Style {
     switch self {
     case .holds: Style(.good)
     case .violated: Style(.bad, bold: true)
@@ -57,7 +57,7 @@ extension PropertyStatus.Verdict {
 
 extension TraceEvent.Kind {
   /// One glyph before the line, and the mark on the timeline.
-  func glyph(_ glyphs: GlyphSet) -> String {
+  package func glyph(_ glyphs: GlyphSet) -> String {
     switch (self, glyphs) {
     case (.fault, _): "f"
     case (.recovery, _): "h"
@@ -70,7 +70,7 @@ extension TraceEvent.Kind {
     }
   }
 
-  var style: Style {
+  package var style: Style {
     switch self {
     case .fault, .anomaly: Style(.bad, bold: true)
     case .recovery: Style(.good)
@@ -82,7 +82,7 @@ extension TraceEvent.Kind {
 }
 
 extension Style.Role {
-  init(_ kind: Edge.Kind) {
+  package init(_ kind: Edge.Kind) {
     switch kind {
     case .rpc: self = .rpc
     case .queue: self = .queue

@@ -1,15 +1,15 @@
-import GraphDrawing
+package import GraphDrawing
 import Screen
 
 /// The whole drawing in a corner of the pane, one dot a box, with a frame around what the pane shows.
-struct GraphMap {
+package struct GraphMap {
   let drawing: Drawing
   let canvas: GraphCanvas
   let selected: Int?
   let glyphs: GlyphSet
 
   /// Why there is no map; nil if there is one.
-  static func refusal(_ drawing: Drawing, _ canvas: GraphCanvas) -> String? {
+  package static func refusal(_ drawing: Drawing, _ canvas: GraphCanvas) -> String? {
     let view = canvas.viewport
     if drawing.width <= view.width, drawing.height <= view.height { return "the whole graph is visible" }
     return view.width < 30 || view.height < 6 ? "the pane is too small for a map" : nil

@@ -8,7 +8,7 @@ import Stepping
 
 /// Writes the state of places over a drawing: into their boxes, and what has no room there beside them.
 struct GraphMarks {
-  let state: AppState
+  let state: GraphState
   let drawing: Drawing
   let canvas: GraphCanvas
   /// All that the drawing could cover.
@@ -16,7 +16,7 @@ struct GraphMarks {
   /// Alarms that found no room at their place, with its name.
   private(set) var unplaced: [StyledLine.Piece] = []
 
-  init(_ state: AppState, _ drawing: Drawing, on canvas: GraphCanvas, in space: Rect) {
+  init(_ state: GraphState, _ drawing: Drawing, on canvas: GraphCanvas, in space: Rect) {
     (self.state, self.drawing, self.canvas, self.space) = (state, drawing, canvas, space)
   }
 

@@ -2,13 +2,13 @@ import GraphDrawing
 import LabEngine
 import ProgressGraph
 import Screen
-import Stepping
+package import Stepping
 
 /// The messages on their way, drawn on the lines they travel along.
 ///
 /// Where each one is follows from the step and the share of it that has been played, so stepping back shows the same
 /// again.
-struct GraphTokens {
+package struct GraphTokens {
   enum Kind: CaseIterable {
     case request, reply, duplicate, lost
 
@@ -52,15 +52,15 @@ struct GraphTokens {
   /// By link shown: the cells they travel through; none where nothing travels.
   private let lines: [[Point]]
 
-  init(_ state: AppState, drawing: Drawing) {
+  init(_ state: GraphState, drawing: Drawing) {
     scene = state.scene
     self.drawing = drawing
     playhead = state.playhead
-    let since = state.moment.step - max(4, state.playback.isPlaying ? state.playback.stepsPerSecond : 0)
-    let ended = state.history.losses.prefix { $0.ended?.number ?? 0 <= state.moment.step }
+    let since = state.moment.step - max(4, state.stepsPerSecond)
+    let ended = state.losses.prefix { $0.ended?.number ?? 0 <= state.moment.step }
     lost = ended.suffix(100).filter { $0.ended?.number ?? 0 >= since }.map(Flight.init)
     losses = lost.suffix(1).map {
-      .init("\(Kind.lost.glyph(state.glyphs)) lost: \(state.words(for: $0))", Kind.lost.style)
+      .init("\(Kind.lost.glyph(state.glyphs)) lost: \(state.graph.words(for: $0))", Kind.lost.style)
     }
     selected = state.selectedFlight
     var crowds = Array(repeating: [Flight](), count: drawing.diagram.links.count)
@@ -77,7 +77,7 @@ struct GraphTokens {
   }
 
   /// The link a message travels on: that of the call it belongs to, or one through its channel.
-  static func link(of flight: Flight, in scene: GraphScene) -> Int? {
+  package static func link(of flight: Flight, in scene: GraphScene) -> Int? {
     flight.isReply ? scene.link(from: flight.to, to: flight.from) : scene.link(from: flight.from, to: flight.to)
   }
 
@@ -161,5 +161,11 @@ extension Flight {
     self.init(
       from: passage.from, to: passage.to, isReply: ![.call, .record, .delivery, .signal].contains(passage.content))
     journey = Journey(passage)
+  }
+}
+
+extension Graph {
+  package func words(for flight: Flight) -> String {
+    "\(flight.isReply ? "answer" : "message") from \(name(of: flight.from)) to \(name(of: flight.to))"
   }
 }

@@ -1,17 +1,15 @@
-import GraphDrawing
+package import GraphDrawing
 import LabEngine
 import LogPictures
 import Primitives
 import ProgressGraph
 import Reporting
-import Screen
+package import Screen
 import Stepping
 
 /// The graph as a drawing, with the state of each box and the messages on their way.
-///
-/// A class, because a struct of this size is copied for each closure that uses it.
-final class GraphPane {
-  private let state: AppState
+package struct GraphPane {
+  private let state: GraphState
   private let drawing: Drawing
   private let glyphs: GlyphSet
   /// Nil where the boxes tell their state.
@@ -19,27 +17,23 @@ final class GraphPane {
   /// Places of which there may be something to say although they are out of sight. For look-up.
   private let troubled: Set<Edge.End>
   private let selectedBox: Int?
-  // Read once: each read from the state copies them.
-  private let scene: GraphScene
-  private let moment: LabMoment
 
-  init(_ state: AppState, drawing: Drawing) {
+  package init(_ state: GraphState, drawing: Drawing) {
     self.state = state
     overlay = state.overlay
     self.drawing = drawing
     glyphs = state.glyphs
-    (scene, moment) = (state.scene, state.moment)
-    troubled = moment.troubledPlaces
-    selectedBox = scene.box(of: state.selection)
+    troubled = state.moment.troubledPlaces
+    selectedBox = state.scene.box(of: state.selection)
   }
 
-  func draw(into grid: inout Grid, in area: Rect) {
+  package func draw(into grid: inout Grid, in area: Rect) {
     let (below, space) = area.cut(bottom: 1)
     let canvas = GraphCanvas(drawing: drawing, area: space, pan: state.look.pan)
     let stories = drawing.boxes.indices.map { box -> PlaceStory? in
       let isShown = canvas.shows(drawing.boxes[box])
       guard isShown || !troubled.isEmpty else { return nil }
-      let places = scene.places(in: box)
+      let places = state.scene.places(in: box)
       let isTold = isShown || places.contains(where: troubled.contains)
       return isTold ? PlaceStory(of: places, in: state) : nil
     }
@@ -75,7 +69,7 @@ final class GraphPane {
       let place = drawing.diagram.boxes[box].id
       if let overlay { return overlay.face(of: place) }
       let tone =
-        isNear(box) ? story.alarms.first?.style ?? moment[place].pressure?.style : Style(.muted, dim: true)
+        isNear(box) ? story.alarms.first?.style ?? state.moment[place].pressure?.style : Style(.muted, dim: true)
       let lines = drawing.zoom < 2 ? [] : story.alarms + lines(of: box, story)
       var face = Face(
         lines: lines.map(\.text), text: tone ?? .plain, border: tone ?? Style(story.isWorking ? .accent : .muted),
@@ -87,9 +81,9 @@ final class GraphPane {
 
   /// Its work, and then what it is.
   private func lines(of box: Int, _ story: PlaceStory) -> [StyledLine.Piece] {
-    guard !scene.folding.isGroup(box) else { return [.init("folded group", Style(.muted))] }
+    guard !state.scene.folding.isGroup(box) else { return [.init("folded group", Style(.muted))] }
     let place = drawing.diagram.boxes[box].id
-    let status = moment[place]
+    let status = state.moment[place]
     if let pressure = status.pressure, !pressure.lines.isEmpty {
       return pressure.lines.map { .init($0, pressure.style ?? .plain) }
     }
@@ -102,7 +96,7 @@ final class GraphPane {
 
   /// The replicas of a place's log, each as high as its log is long: one that lags is lower.
   private func log(of place: Edge.End) -> String? {
-    guard let picture = moment.logs.first(where: { $0.place == place })?.picture,
+    guard let picture = state.moment.logs.first(where: { $0.place == place })?.picture,
       picture.rows.contains(where: { !$0.cells.isEmpty })
     else { return nil }
     let lengths = picture.rows.filter { !$0.cells.isEmpty }.map { Int($0.places.upperBound) - 1 }
@@ -135,7 +129,7 @@ final class GraphPane {
         canvas.put(glyph, at: corner, mark.style, into: &grid)
         continue
       }
-      if let pressure = moment[drawing.diagram.boxes[box].id].pressure, let mark = pressure.mark(glyphs),
+      if let pressure = state.moment[drawing.diagram.boxes[box].id].pressure, let mark = pressure.mark(glyphs),
         let style = pressure.style
       {
         canvas.put(mark, at: corner, style, into: &grid)
@@ -148,14 +142,14 @@ final class GraphPane {
   private func markChanges(into grid: inout Grid, on canvas: GraphCanvas) {
     guard let mark = LogTable.changeMark.unicodeScalars.first else { return }
     for (box, area) in drawing.boxes.enumerated() where area.width > 2 && canvas.shows(area) {
-      guard scene.places(in: box).contains(where: { moment[$0].hasChanged }) else { continue }
+      guard state.scene.places(in: box).contains(where: { state.moment[$0].hasChanged }) else { continue }
       let corner = Point(x: area.maxX - (drawing.zoom < 2 ? 1 : 2), y: drawing.titlePlace(in: area).y)
       canvas.put(mark, at: corner, Style(.accent, bold: true), into: &grid)
     }
   }
 
   private var linkStyles: [Style] {
-    let edge = state.selectedEdge.flatMap { scene.link(of: $0) }
+    let edge = state.selectedEdge.flatMap { state.scene.link(of: $0) }
     let (boxes, links) = (drawing.diagram.boxes, drawing.diagram.links)
     return links.indices.map { position in
       let link = links[position]
@@ -172,7 +166,7 @@ final class GraphPane {
       {
         return alarm.style
       }
-      let pressure = moment[link.channel.map(Edge.End.channel) ?? boxes[link.to].id].pressure
+      let pressure = state.moment[link.channel.map(Edge.End.channel) ?? boxes[link.to].id].pressure
       return isDimmed ? Style(.muted, dim: true) : pressure?.style ?? Style(Style.Role(link.kind))
     }
   }

@@ -31,6 +31,34 @@ package struct NearestName {
     }
     return best
   }
+
+  /// The first candidate that one slip of the finger turns into the word. Stricter than `nearest`, because the word is
+  /// valid as it stands: members of a series, such as `svc1` and `svc2` or `zone-a` and `zone-b`, are no typos.
+  mutating func mistyped(as word: String, among candidates: [String]) -> String? {
+    let letters = Array(word.lowercased().utf8)
+    for candidate in candidates where abs(candidate.utf8.count - letters.count) <= 1 && candidate != word {
+      guard comparisons > 0 else { break }
+      comparisons -= 1
+      let other = Array(candidate.lowercased().utf8)
+      if letters == other { return candidate }
+      guard other.count >= 3, editDistance(letters, other, limit: 1) == 1 else { continue }
+      if Self.series(of: word) != Self.series(of: candidate) { return candidate }
+    }
+    return nil
+  }
+
+  /// A name without its digits, and without the letters that stand alone in it.
+  private static func series(of name: String) -> String {
+    var words: [String] = []
+    var previous: Character = " "
+    for character in name {
+      defer { previous = character }
+      guard character.isLetter else { continue }
+      if !previous.isLetter || character.isUppercase && previous.isLowercase { words.append("") }
+      words[words.count - 1].append(character)
+    }
+    return words.filter { $0.count > 1 }.joined(separator: " ").lowercased()
+  }
 }
 
 /// Insertions, deletions, substitutions and swaps of neighbours that turn one word into the other (optimal string

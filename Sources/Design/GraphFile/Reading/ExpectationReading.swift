@@ -218,24 +218,8 @@ extension GraphAssembly {
           code: .nothingExpected, severity: .warning, message: "the file has neither expectations nor scenarios",
           hint: "add `expect:` or `scenarios:`"))
     }
-    warnAboutLookalikes()
+    warnAboutLookalikes(design)
     warnAboutWaits()
-  }
-
-  /// A call implies the node that it names, so that `call: Stock` would pass by the node `stock` without a word.
-  private mutating func warnAboutLookalikes() {
-    // Typographic quotes and spaces are letters to YAML.
-    func plain(_ name: String) -> String { name.lowercased().filter { $0.isASCII || $0.isLetter || $0.isNumber } }
-    let declared = Dictionary(grouping: graph.nodes.filter { !$0.isImplied }.map(\.name), by: plain)
-    for (index, node) in graph.nodes.enumerated() where node.isImplied {
-      guard !plain(node.name).isEmpty, let meant = declared[plain(node.name)]?.first else { continue }
-      let isCase = meant.lowercased() == node.name.lowercased()
-      let cause = isCase ? "names are case-sensitive" : "typographic quotes and non-breaking spaces are part of a name"
-      findings.warning(
-        .unknownNode, at: sources.nodes[index].key,
-        "\(cause): `\(shortened(node.name))` is taken for an external system",
-        hint: "did you mean `\(shortened(meant))`?")
-    }
   }
 
   /// A wait is completed by a `signal`, a `reply_to` of its node, or a handler of its node with its name.

@@ -12,7 +12,8 @@ struct HCLParser {
 
   static func body(of name: String, _ files: TemplateFiles) -> [Pair] {
     guard let (source, offset) = files.text(name) else { return [] }
-    var parser = HCLParser(source: source, lineOffset: offset, files: files)
+    var parser = HCLParser(
+      source: SourceText(file: source.file, bytes: source.bytes.withLineFeeds), lineOffset: offset, files: files)
     return parser.body(until: "\0", 0).entries()
   }
 
@@ -61,7 +62,9 @@ struct HCLParser {
       index += 1
       skipBlanks(and: "\n")
       if take("for ") { index = start } else { value = isList ? list(until: "]", depth) : body(until: "}", depth) }
-    } else if let word = name() {
+    } else if var word = name() {
+      if Double(word + "0") != nil, take("+") { word += "+" + (name() ?? "") }
+      word = PlainNumber.text(of: word)
       let isLiteral = ["true", "false"].contains(word) || Double(word) != nil
       value = take("(") ? item.map([word + "()": list(until: ")", depth)]) : item.word(isLiteral ? word : "${\(word)}")
       if word == "null" { value?.content = .empty }

@@ -45,7 +45,7 @@ enum InfrastructureFormat {
   }
 
   static func isTerraformSource(_ bytes: [UInt8]) -> Bool {
-    bytes.split(separator: 0x0A).contains { line in blocks.contains { line.starts(with: $0.utf8) } }
+    bytes.withLineFeeds.split(separator: 0x0A).contains { line in blocks.contains { line.starts(with: $0.utf8) } }
   }
 
   /// False where no entry at the top of the file begins so. In plain block style these stand at the start of a line.

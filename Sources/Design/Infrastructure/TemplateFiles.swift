@@ -38,7 +38,7 @@ final class TemplateFiles {
     guard parts.count < Self.mostFiles, byteCount < 2 * TextGuard.maximumBytes, let bytes = read(name) else {
       return nil
     }
-    let (source, found) = TextGuard.clean(bytes, file: name)
+    let (source, found) = TextGuard.clean(bytes, file: name, isForeign: true)
     let offset = lineCount + 1
     // A carriage return at the end makes one break with the line feed behind it.
     lineCount = offset + source.lineCount - (source.bytes.last == 0x0D ? 1 : 0)
@@ -92,7 +92,7 @@ final class TemplateFiles {
   }
 
   static func parse(_ bytes: [UInt8]) -> Item? {
-    let (source, mistakes) = TextGuard.clean(bytes, file: "")
+    let (source, mistakes) = TextGuard.clean(bytes, file: "", isForeign: true)
     var findings = Findings(source: source)
     return mistakes.isEmpty ? YamlDocument.read(&findings, isForeign: true) : nil
   }

@@ -96,13 +96,13 @@ struct GalleryShelves {
   /// Every design has nodes; a folder full of other people's YAML must not bury the designs under errors.
   private static func looksLikeDesign(_ path: String) -> Bool {
     guard let bytes = try? InputFile.read(path, limit: 1 << 16) else { return true }
-    return bytes.split(separator: UInt8(ascii: "\n")).contains { $0.starts(with: "nodes".utf8) }
+    return bytes.split { $0 == 0x0A || $0 == 0x0D }.contains { $0.starts(with: "nodes".utf8) }
   }
 
   /// The first paragraph of the folder's README, as people see it when they come by other ways.
   private static func summary(of folder: String) -> String? {
     guard let bytes = try? InputFile.read("\(folder)/README.md", limit: 1 << 16) else { return nil }
-    let lines = String(decoding: bytes, as: UTF8.self).split(separator: "\n", omittingEmptySubsequences: false)
+    let lines = String(decoding: bytes, as: UTF8.self).split(omittingEmptySubsequences: false) { $0.isNewline }
     let paragraph = lines.drop { $0.isEmpty || $0.hasPrefix("#") }.prefix { !$0.isEmpty }
     return paragraph.isEmpty ? nil : paragraph.joined(separator: " ")
   }

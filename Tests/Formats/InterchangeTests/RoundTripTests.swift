@@ -26,8 +26,7 @@ import Testing
 
   @Test(arguments: languages)
   func `tables and timers are read back`(format: ExportFormat, source: DesignImport.Source) throws {
-    let graph = try Designs.graph(
-      Designs.everything.replacing("1h", with: "3600.5s").replacing(", dlq: true", with: ""))
+    let graph = try Designs.graph(Designs.everything.replacing("1h", with: "3600.5s"))
     #expect(try imported(format.bytes(of: graph), from: source).drawn == links(graph))
   }
 
@@ -44,6 +43,40 @@ import Testing
     let text = String(decoding: bytes, as: UTF8.self)
     #expect(text.contains("sqs") && text.contains("kafka"))
     #expect(try imported(bytes, from: source).drawn == links(graph))
+  }
+
+  private static let parking = """
+    channels: {jobs: {kind: queue, dlq: true}, chores: queue, rest: queue}
+    nodes:
+      web: {kind: client, do: [{send: jobs}, {send: chores}]}
+      worker: {trigger: [jobs, chores], do: [{send: rest}]}
+
+    """
+
+  @Test(
+    arguments: languages,
+    [
+      parking, parking + "  repair: {trigger: jobs.dlq, do: []}",
+      parking.replacing("true}", with: "aside}, aside: queue"),
+      parking.replacing("true}", with: "aside}, aside: queue") + "  repair: {trigger: aside, do: []}",
+      parking.replacing("chores: queue", with: "chores: {kind: queue, dlq: true}"),
+      parking.replacing("[jobs, chores]", with: "chores"),
+    ])
+  func `a dead-letter queue is read back as one`(language: (ExportFormat, DesignImport.Source), design: String) throws {
+    func parked(_ graph: Graph) -> [String] {
+      graph.channels.compactMap { channel in channel.deadLetters.map { "\(channel.name) \(graph[$0].name)" } }.sorted()
+    }
+    let graph = try Designs.graph(design)
+    let result = try imported(language.0.bytes(of: graph), from: language.1)
+    #expect(parked(result.graph) == parked(graph) && result.drawn == links(graph) && result.remarks == [])
+    #expect(!result.text.contains("send: jobs.dlq") && !result.text.contains("send: aside"))
+  }
+
+  @Test(arguments: languages)
+  func `a carriage return ends a line`(format: ExportFormat, source: DesignImport.Source) throws {
+    let graph = try Designs.graph(Self.parking.replacing("true}", with: "aside}, aside: queue"))
+    let bytes = try #require(format.bytes(of: graph))
+    #expect(try imported(bytes.map { $0 == 0x0A ? 0x0D : $0 }, from: source).text == imported(bytes, from: source).text)
   }
 
   @Test func `an event bus has a line from every publisher to every reader`() throws {

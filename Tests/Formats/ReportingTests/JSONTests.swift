@@ -82,8 +82,8 @@ import Testing
     ("", 1, 1), ("  \n ", 2, 2), ("{", 1, 2), ("[1,]", 1, 4), ("{\"a\":1,}", 1, 8), ("{a:1}", 1, 2),
     ("[1 2]", 1, 4), ("01", 1, 2), ("-", 1, 2), ("1.", 1, 3), ("1e", 1, 3), ("+1", 1, 1), ("tru", 1, 1),
     ("nul", 1, 1), ("'a'", 1, 1), ("\"a", 1, 3), ("\"\\q\"", 1, 4), ("\"\\u12g4\"", 1, 6), ("\"a\nb\"", 1, 3),
-    ("{} {}", 1, 4), ("// c\n{}", 1, 1), ("{\"a\":1,\n\"a\":2}", 2, 1), ("\"\\ud800\"", 1, 8),
-    ("\"\\udc00\\ud800\"", 1, 8), ("\"\\ud800\\u0041\"", 1, 14), ("NaN", 1, 1),
+    ("{} {}", 1, 4), ("// c\n{}", 1, 1), ("{\"a\":1,\n\"a\":2}", 2, 1), ("\"\\ud800\\u00\"", 1, 12),
+    ("[\r1,\r\n2,\r?]", 4, 1), ("NaN", 1, 1),
   ])
   func malformedDocumentsAreRefusedWhereTheyBreak(_ text: String, _ line: Int, _ column: Int) {
     let error = #expect(throws: JSONError.self) { try JSONReader.read(Array(text.utf8)) }
@@ -107,6 +107,7 @@ import Testing
   }
 
   @Test func everyKindOfValueIsRead() throws {
+    #expect(try JSONReader.read(Array(#""\udc00\ud800\u0041""#.utf8)).text == "\u{FFFD}\u{FFFD}A")
     let text = #"{"a": [null, true, false, -0.5e+10, "\u00e9\ud83d\ude9a\/"], "b": {}}"#
     guard case .object(let members) = try JSONReader.read(Array(text.utf8)).content,
       case .list(let elements) = members[0].value.content

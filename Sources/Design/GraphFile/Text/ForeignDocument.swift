@@ -11,7 +11,7 @@ package struct ForeignDocument: Sendable {
 
   /// The document, or what is wrong with the text; never neither.
   package static func read(_ bytes: [UInt8], file: String) -> (document: ForeignDocument?, mistakes: [Diagnostic]) {
-    let (source, mistakes) = TextGuard.clean(bytes, file: file)
+    let (source, mistakes) = TextGuard.clean(bytes, file: file, isForeign: true)
     var findings = Findings(source: source)
     for mistake in mistakes { findings.add(mistake) }
     guard !findings.hasError, let root = YamlDocument.read(&findings, isForeign: true), !findings.hasError else {

@@ -15,7 +15,11 @@ package enum TextGuard {
   static let commaMark: Unicode.Scalar = "\u{E002}"
 
   /// The bytes without a byte order mark and as valid UTF-8, with what is wrong with them.
-  package static func clean(_ input: [UInt8], file: String) -> (source: SourceText, findings: [Diagnostic]) {
+  ///
+  /// - Parameter isForeign: the file is another tool's. If it is JSON, its strings may hold any character.
+  package static func clean(
+    _ input: [UInt8], file: String, isForeign: Bool = false
+  ) -> (source: SourceText, findings: [Diagnostic]) {
     guard input.count <= maximumBytes else {
       let size = "\(input.count) bytes, and a graph file may have \(maximumBytes)"
       return (
@@ -39,7 +43,9 @@ package enum TextGuard {
     }
     let source = SourceText(file: file, bytes: bytes)
     let invisible = invisibleCharacters(in: source)
-    return (source, invisible.isEmpty ? excess(in: source) : invisible)
+    let tooMuch = excess(in: source)
+    if invisible.isEmpty { return (source, tooMuch) }
+    return (source, isForeign && tooMuch.isEmpty && JSONParser.document(in: bytes) != nil ? [] : invisible)
   }
 
   /// Brackets deeper, or values more numerous, than a design can use: both make the parser slow before it could refuse

@@ -66,6 +66,7 @@ package struct YamlDocument {
     switch node.content {
     case .scalar(let text, let isPlain):
       result = scalar(text, isPlain: isPlain, place: node.place, depth: depth)
+      if let typed = node.typed { result.item.typed = typed }
       checkTag(of: node, core: ["str", "int", "float", "bool", "null"])
     case .sequence(let sequence):
       result = list(sequence, place: node.place, depth: depth)

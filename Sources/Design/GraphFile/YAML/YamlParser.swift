@@ -17,6 +17,8 @@ struct YamlNode {
   /// Empty where there is none.
   var tag = ""
   var anchor: String?
+  /// A number as it is written, where `content` spells it differently.
+  var typed: String?
 }
 
 /// The only place that knows libyaml.
@@ -32,6 +34,7 @@ struct YamlParser {
 
   /// Nil for a text without a document. Precondition: it has no aliases (`TextGuard.disarmed`).
   static func document(in text: String) throws(Failure) -> YamlNode? {
+    if let json = JSONParser.document(in: Array(text.utf8)) { return json }
     let parser = UnsafeMutablePointer<yaml_parser_t>.allocate(capacity: 1)
     let input = UnsafeMutableBufferPointer<UInt8>.allocate(capacity: text.utf8.count + 1)
     yaml_parser_initialize(parser)

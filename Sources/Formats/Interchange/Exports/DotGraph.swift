@@ -20,6 +20,7 @@ public enum DotGraph {
     }
     for box in teams.free { lines.append("  " + text(of: diagram.boxes[box], names.ids[box], in: graph)) }
     for link in diagram.links { lines.append("  " + text(of: link, names, in: graph)) }
+    lines += DeadLetterComments.lines(of: graph, opening: "//")
     return Array((lines.joined(separator: "\n") + "\n}\n").utf8)
   }
 

@@ -27,6 +27,7 @@ public enum MermaidFlowchart {
       let words = label.isEmpty ? "" : "|\"\(escaped(label))\(caption(graph.product(of: link)))\"|"
       lines.append("  \(names.ids[link.from]) \(arrow(of: link.kind))\(words) \(names.ids[link.to])")
     }
+    lines += DeadLetterComments.lines(of: graph, opening: "%%")
     return Array((lines.joined(separator: "\n") + "\n").utf8)
   }
 

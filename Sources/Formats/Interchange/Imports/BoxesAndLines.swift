@@ -61,6 +61,8 @@ struct BoxesAndLines {
 
   private(set) var boxes: [Box] = []
   var lines: [Line] = []
+  /// As `DeadLetterComments.sources`.
+  var parkingChannels: [String: [String]] = [:]
   private(set) var groups: [Group] = []
   private(set) var notes: [ImportNote] = []
   private var positions: [String: Int] = [:]

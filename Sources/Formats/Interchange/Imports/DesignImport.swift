@@ -33,7 +33,7 @@ public struct DesignImport: Sendable {
 
     public init(name: String, bytes: [UInt8]) {
       self.name = name
-      self.bytes = bytes
+      self.bytes = bytes.withLineFeeds
     }
   }
   /// What could not be mapped, or why nothing was: of each file in the order of its lines.

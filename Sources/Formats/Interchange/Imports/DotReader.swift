@@ -33,6 +33,7 @@ struct DotReader {
     try reader.scan(EmbeddedDesign.source(inDot: text) ?? text)
     try reader.readGraph()
     try reader.refuseTerraform()
+    reader.drawing.parkingChannels = DeadLetterComments.sources(in: text)
     return try DrawnDesign.sketch(reader.drawing, name: reader.name)
   }
 

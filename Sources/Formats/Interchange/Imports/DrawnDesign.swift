@@ -41,9 +41,13 @@ struct DrawnDesign {
     }
     guard !sketch.nodes.isEmpty else { throw ImportRefusal(line: 1, "there are only channels in this drawing") }
     nameChannels()
-    for (position, line) in drawing.lines.enumerated() where !isParking(line) { add(line, position) }
+    let named = drawing.lines.map(namedSources)
+    for (position, line) in drawing.lines.enumerated() where named[position].isEmpty && !isParking(line) {
+      add(line, position)
+    }
+    for (line, sources) in zip(drawing.lines, named) where !sources.isEmpty { park(line, from: sources) }
     // Last, for by now it is known what each node takes from.
-    for line in drawing.lines where isParking(line) { park(line) }
+    for (line, sources) in zip(drawing.lines, named) where sources.isEmpty && isParking(line) { park(line) }
     let touched = Set(drawing.lines.flatMap { [$0.from, $0.to] })
     for (position, box) in drawing.boxes.enumerated() where !touched.contains(position) {
       guard isStore(position) || channels[position] != nil else { continue }
@@ -139,6 +143,40 @@ struct DrawnDesign {
   private mutating func noteGap(_ line: BoxesAndLines.Line) {
     let (from, to) = (drawing.boxes[line.from].label, drawing.boxes[line.to].label)
     note(line, "nothing moves records from `\(from)` to `\(to)`; add a node between")
+  }
+
+  /// The channels whose dead letters a line stands for, where a comment or the name `CHANNEL.dlq` says so: the one
+  /// that it starts at, or those that its node reads.
+  private func namedSources(of line: BoxesAndLines.Line) -> [String] {
+    let isToBox = channels[line.to] != nil
+    guard isToBox || line.kind == .queue || line.kind == .topic, !isReading(line) else { return [] }
+    let target = isToBox ? drawing.boxes[line.to].label : line.label
+    let names = (drawing.parkingChannels[target] ?? []) + (target.hasSuffix(".dlq") ? [String(target.dropLast(4))] : [])
+    guard channels[line.from] == nil else { return names.filter { $0 == drawing.boxes[line.from].label } }
+    return names.filter { name in
+      drawing.lines.contains { input in
+        input.to == line.from && input.kind != .rpc
+          && name == (channels[input.from] == nil ? input.label : drawing.boxes[input.from].label)
+      }
+    }
+  }
+
+  private mutating func park(_ line: BoxesAndLines.Line, from sources: [String]) {
+    if let kind = channels[line.from] { _ = channel(line.from, kind) }
+    let target: Int
+    if let kind = channels[line.to] {
+      target = channel(line.to, kind)
+    } else {
+      let kind = line.kind == .queue ? ChannelKind.queue : .topic
+      target = sketch.channel("\(kind.rawValue) \(line.label)", kind, named: line.label, line: line.line)
+      sketch.take(from: target, by: node(line.to))
+    }
+    for name in sources {
+      guard let source = sketch.channels.firstIndex(where: { $0.name == name }), sketch.park(source, in: target) else {
+        noteGap(line)
+        continue
+      }
+    }
   }
 
   private func isParking(_ line: BoxesAndLines.Line) -> Bool {

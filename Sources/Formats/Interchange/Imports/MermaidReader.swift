@@ -13,9 +13,9 @@ struct MermaidReader {
 
   static func read(_ text: String, name: String) throws(ImportRefusal) -> (Sketch, [ImportNote]) {
     let blocks = MarkdownBlock.mermaid(in: text)
-    guard let first = blocks.first else { return try read(TextScanner(text), name: name) }
+    guard let first = blocks.first else { return try read(text, from: 1, name: name) }
     let chosen = blocks.first { isDrawing($0.text) } ?? first
-    let (sketch, notes) = try read(TextScanner(chosen.text, line: chosen.line + 1), name: name)
+    let (sketch, notes) = try read(chosen.text, from: chosen.line + 1, name: name)
     let others = blocks.filter { $0.line != chosen.line }.map {
       ImportNote(line: $0.line, "this diagram is left out: only the one at line \(chosen.line) is read")
     }
@@ -29,14 +29,16 @@ struct MermaidReader {
     return reader.scanner.take("sequenceDiagram") || (try? reader.readHead()) != nil && reader.scanner.peek != ":"
   }
 
-  private static func read(_ scanner: TextScanner, name: String) throws(ImportRefusal) -> (Sketch, [ImportNote]) {
-    var reader = MermaidReader(scanner: scanner, name: name)
+  private static func read(_ text: String, from line: Int, name: String) throws(ImportRefusal) -> (Sketch, [ImportNote])
+  {
+    var reader = MermaidReader(scanner: TextScanner(text, line: line), name: name)
     reader.readFrontMatter()
     if reader.scanner.take("sequenceDiagram") {
       return try DrawnDesign.sketch(SequenceReader.read(&reader.scanner), name: reader.name)
     }
     try reader.readHead()
     while reader.scanner.peek != nil { try reader.readStatement() }
+    reader.drawing.parkingChannels = DeadLetterComments.sources(in: text)
     return try DrawnDesign.sketch(reader.drawing, name: reader.name)
   }
 

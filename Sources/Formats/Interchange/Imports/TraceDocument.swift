@@ -1,3 +1,4 @@
+import GraphFile
 import Primitives
 import Reporting
 
@@ -120,7 +121,9 @@ struct TraceDocument {
   }
 
   /// Whole numbers of 64 bits are texts in OTLP, though some exporters write them as numbers.
-  private func number(_ value: JSONValue?) -> UInt64 { value?.text.flatMap { UInt64($0) } ?? 0 }
+  private func number(_ value: JSONValue?) -> UInt64 {
+    value?.text.flatMap { UInt64(PlainNumber.text(of: $0).prefix { $0 != "." }) } ?? 0
+  }
 
   private func times(microseconds start: JSONValue?, _ duration: JSONValue?) -> (start: UInt64, end: UInt64) {
     (number(start) &* 1_000, (number(start) &+ number(duration)) &* 1_000)

@@ -143,18 +143,19 @@ package struct JSONReader {
     }
   }
 
-  /// One `\uXXXX`, or a surrogate pair of two.
+  /// One `\uXXXX`, or a surrogate pair of two. Half a pair, which a string that was cut can end in, is U+FFFD.
   private mutating func escapedScalar() throws(JSONError) -> Unicode.Scalar {
     let first = try codeUnit()
     if let scalar = Unicode.Scalar(first) { return scalar }
-    guard first < 0xDC00, take(UInt8(ascii: "\\")), take(UInt8(ascii: "u")) else {
-      throw error("half a surrogate pair")
-    }
-    let second = try codeUnit()
-    guard (0xDC00...0xDFFF).contains(second),
+    let behind = position
+    if first < 0xDC00, take(UInt8(ascii: "\\")), take(UInt8(ascii: "u")), case let second = try codeUnit(),
+      (0xDC00...0xDFFF).contains(second),
       let scalar = Unicode.Scalar(0x10000 + (UInt32(first) - 0xD800) << 10 + (UInt32(second) - 0xDC00))
-    else { throw error("half a surrogate pair") }
-    return scalar
+    {
+      return scalar
+    }
+    position = behind
+    return "\u{FFFD}"
   }
 
   private mutating func codeUnit() throws(JSONError) -> UInt16 {
@@ -188,10 +189,11 @@ package struct JSONReader {
   private mutating func skipBlanks() {
     while let byte = peek {
       switch byte {
-      case UInt8(ascii: " "), UInt8(ascii: "\t"), UInt8(ascii: "\r"):
+      case UInt8(ascii: " "), UInt8(ascii: "\t"):
         position += 1
-      case UInt8(ascii: "\n"):
+      case UInt8(ascii: "\n"), UInt8(ascii: "\r"):
         position += 1
+        if byte == UInt8(ascii: "\r") { _ = take(UInt8(ascii: "\n")) }
         line += 1
         lineStart = position
       default:

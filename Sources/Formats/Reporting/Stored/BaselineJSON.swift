@@ -30,7 +30,9 @@ extension Baseline {
     do {
       var fields = try JSONFields(JSONReader.read(bytes), schema: schema)
       // Other fields, `engine` among them, are passed over: a team shares this file across versions.
-      let lines = bytes.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
+      let lines = bytes.replacing([0x0D, 0x0A], with: [0x0A]).split(omittingEmptySubsequences: false) {
+        $0 == 0x0A || $0 == 0x0D
+      }
       var entries: [Entry] = []
       for value in try fields.list("known") { entries.append(try entry(value, lines)) }
       return Baseline(file: file, entries: entries)

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Glibc
+import Reporting
 
 /// The program: finds the command, runs it, and turns what it throws into an exit code (docs/commands.md#exit-codes).
 struct Headway: ParsableCommand {
@@ -108,7 +109,7 @@ struct Headway: ParsableCommand {
       return "there is no command `\(word)`; did you mean `\(nearest)`?"
     }
     if word.hasSuffix(".yaml") || word.contains("/") {
-      return "there is no command `\(word)`; did you mean `headway run \(word)`?"
+      return "there is no command `\(word)`; did you mean `headway run \(quoted(word))`?"
     }
     return "there is no command `\(word)`"
   }

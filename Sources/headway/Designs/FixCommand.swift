@@ -59,7 +59,7 @@ struct FixCommand: ParsableCommand {
     ).loaded
     let plan = search(loaded)
     guard plan.verdict != .error else {
-      throw CommandFailure.cannot("'\(path)' cannot be judged; `headway check \(quoted(path))` says why")
+      throw CommandFailure.cannot("'\(path)' cannot be judged; `headway check \(quotedPath(path))` says why")
     }
     if plan.fixes.first?.patch.isNewFile == true { try Fix.refuseForeignOverlay(beside: path) }
     let chosen = apply.flatMap { plan.fixes.indices.contains($0 - 1) && Interruption.signal == nil ? $0 - 1 : nil }
@@ -99,7 +99,7 @@ struct FixCommand: ParsableCommand {
 
   /// With every option that decides which remedy has which number.
   private func command(for plan: FixPlan) -> String {
-    var words = ["headway", "fix", path.hasPrefix("-") ? "./" + path : path]
+    var words = ["headway", "fix", pathArgument(path)]
     if failOn != .error { words += ["--fail-on", failOn.rawValue] }
     if engine.seed != 1 { words += ["--seed", String(engine.seed)] }
     if engine.logs != .replicated { words += ["--logs", engine.logs.rawValue] }

@@ -2,6 +2,7 @@ import ArgumentParser
 import Checking
 import LabEngine
 import LabUI
+import Reporting
 
 /// The first files of somebody who begins.
 struct InitCommand: ParsableCommand {
@@ -37,21 +38,21 @@ struct InitCommand: ParsableCommand {
       try OutputFile.makeFolder(folder)
       for (name, text) in files {
         let path = folder == "." ? name : "\(folder)/\(name)"
-        guard !GraphPaths.exists(path) else {
+        guard !GraphPaths.exists(path), try OutputFile(path).create(Array(text.utf8)) else {
           Console.message("kept     \(path): it was there already")
           continue
         }
-        try OutputFile(path).write(Array(text.utf8))
         Console.message("written  \(path)")
       }
     } catch {
       throw CommandFailure.cannot(error.message)
     }
-    let design = folder == "." ? "first.yaml" : "\(folder)/first.yaml"
+    let design = quotedPath(folder == "." ? "first.yaml" : "\(folder)/first.yaml")
     Console.message("next     headway lab \(design)\n         headway check \(design)")
     let usual = ["template.yaml", "template.yml", "template.json", "serverless.yml", "main.tf"]
     if let template = usual.map({ folder == "." ? $0 : "\(folder)/\($0)" }).first(where: GraphPaths.exists) {
-      Console.message("or       headway check \(template), and headway init \(template) for its open questions")
+      let word = quotedPath(template)
+      Console.message("or       headway check \(word), and headway init \(word) for its open questions")
     }
   }
 
@@ -68,7 +69,8 @@ struct InitCommand: ParsableCommand {
     let prefix = folder == "." ? "" : folder.hasSuffix("/") ? folder : folder + "/"
     Console.message("written  \(missing.count) of \(files.count) files in \(prefix)Graphs and \(prefix)Tutorials")
     if missing.count < files.count { Console.message("kept     the others: they were there already") }
-    Console.message("next     headway lab \(prefix)Graphs/naive-checkout.yaml\n         headway check \(prefix)Graphs")
+    let (design, all) = (quotedPath(prefix + "Graphs/naive-checkout.yaml"), quotedPath(prefix + "Graphs"))
+    Console.message("next     headway lab \(design)\n         headway check \(all)")
   }
 
   private func writeOverlay(for template: String) throws {
@@ -77,14 +79,19 @@ struct InitCommand: ParsableCommand {
       let cause = GraphPaths.exists(template) ? "is no template, state machine, plan or serverless.yml" : "is not there"
       throw CommandFailure.cannot("'\(template)' \(cause)")
     }
-    guard !GraphPaths.exists(path) else {
+    let isWritten: Bool
+    do {
+      isWritten = try GraphPaths.exists(path) ? false : OutputFile(path).create(Array(text.utf8))
+    } catch {
+      throw CommandFailure.cannot(error.message)
+    }
+    guard isWritten else {
       Console.message("kept     \(path): it was there already")
       if template == path || TemplateFolder(of: template).parts(withOverlay: true).contains(path) { return }
       return Console.message(
         "next     it does not name \(GraphPaths.name(of: template)): add that to its `from`, which takes a list")
     }
-    do { try OutputFile(path).write(Array(text.utf8)) } catch { throw CommandFailure.cannot(error.message) }
-    Console.message("written  \(path)\nnext     answer its questions, then: headway check \(template)")
+    Console.message("written  \(path)\nnext     answer its questions, then: headway check \(quotedPath(template))")
   }
 
   private static let design = """

@@ -11,12 +11,17 @@ extension Fix {
     let path = fileName.map { GraphPaths.folder(of: design) + $0 } ?? design
     let now = try? InputFile.read(path, limit: GraphInput.sizeLimit)
     let prefix = now?.starts(with: byteOrderMark) == true ? byteOrderMark : []
-    guard let before else {
-      try Self.refuseForeignOverlay(beside: design)
-      return try put(after, at: path)
+    let isWritten: Bool
+    do {
+      let file = try OutputFile(path)
+      isWritten =
+        if let before { try file.replace(prefix + before, with: prefix + after) } else { try file.create(after) }
+    } catch {
+      throw .cannot(error.message)
     }
-    guard now == prefix + before else { throw .cannot("'\(path)' was changed meanwhile, so nothing was written") }
-    try put(prefix + after, at: path)
+    guard isWritten else {
+      throw .cannot("'\(path)' was \(before == nil ? "created" : "changed") meanwhile, so nothing was written")
+    }
   }
 
   /// Precondition: the design was read without an overlay.
@@ -24,9 +29,5 @@ extension Fix {
     let path = GraphPaths.folder(of: design) + Lab.overlayName
     guard GraphPaths.exists(path) else { return }
     throw .cannot("'\(path)' is there and does not name \(GraphPaths.name(of: design)): add that to its `from`")
-  }
-
-  private func put(_ bytes: [UInt8], at path: String) throws(CommandFailure) {
-    do { try OutputFile(path).write(bytes) } catch { throw .cannot(error.message) }
   }
 }

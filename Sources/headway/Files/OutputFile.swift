@@ -11,8 +11,8 @@ struct OutputFile {
   }
 
   private let path: String
-  /// The mode of the file that it replaces; nil where there is none.
-  private let mode: mode_t?
+  /// Of the file that it replaces; nil where there is none.
+  private let old: (mode: mode_t, owner: uid_t, group: gid_t)?
   private let isDirect: Bool
 
   /// Looks whether it can be written at all, so that a wrong path is found before the work and not after it.
@@ -23,9 +23,9 @@ struct OutputFile {
       throw Failure(message: "cannot write '\(path)': it is a folder")
     }
     isDirect = exists && status.st_mode & S_IFMT != S_IFREG
-    mode = exists && !isDirect ? status.st_mode & 0o7777 : nil
+    old = exists && !isDirect ? (status.st_mode & 0o7777, status.st_uid, status.st_gid) : nil
     // Through a link to its target: a rename would replace the link.
-    self.path = mode == nil ? path : GraphPaths.real(path) ?? path
+    self.path = old == nil ? path : GraphPaths.real(path) ?? path
     let folder = self.path.lastIndex(of: "/").map { String(self.path[...$0]) } ?? "."
     guard isDirect || access(folder, W_OK | X_OK) == 0, !exists || access(path, W_OK) == 0, !path.isEmpty else {
       throw Self.failure(path)
@@ -47,17 +47,38 @@ struct OutputFile {
       try Self.fill(open(path, O_WRONLY | O_CLOEXEC), content, path, isSynced: isSynced)
       return
     }
-    let cut = path.lastIndex(of: "/").map { path.index(after: $0) } ?? path.startIndex
-    // In the same folder: a rename works only within one file system.
-    let draft = "\(path[..<cut]).\(path[cut...]).headway-\(getpid())"
-    let descriptor = open(draft, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0o666)
-    if descriptor >= 0, let mode { fchmod(descriptor, mode) }
-    do throws(Failure) {
-      try Self.fill(descriptor, content, path, isSynced: isSynced)
-      guard rename(draft, path) == 0 else { throw Self.failure(path) }
-    } catch {
-      unlink(draft)
-      throw error
+    try withDraft(content, isSynced: isSynced) { (draft, _) throws(Failure) in try move(draft) }
+  }
+
+  /// Writes a file that is not there.
+  ///
+  /// - Returns: false where one is, however late it came; that one stays.
+  func create(_ bytes: [UInt8]) throws(Failure) -> Bool {
+    try withDraft({ $0(bytes) }, isSynced: true) { (draft, _) throws(Failure) in
+      // Unlike a rename, a link never replaces anything.
+      if link(draft, path) == 0 { return true }
+      // Some file systems have no links.
+      let descriptor = errno == EEXIST ? -1 : open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o666)
+      if descriptor < 0, errno == EEXIST { return false }
+      try Self.fill(descriptor, { $0(bytes) }, path, isSynced: true)
+      return true
+    }
+  }
+
+  /// Replaces a user's own file, which keeps its owner and mode.
+  ///
+  /// - Returns: false where it no longer has the `expected` bytes. They are compared last, after the slow part.
+  func replace(_ expected: [UInt8], with bytes: [UInt8]) throws(Failure) -> Bool {
+    try withDraft({ $0(bytes) }, isSynced: true) { (draft, hasOwner) throws(Failure) in
+      guard (try? InputFile.read(path, limit: expected.count + 1)) == expected else { return false }
+      if hasOwner {
+        try move(draft)
+      } else {
+        // Only root can give a file away, so another user's file is rewritten in place, in the room of the draft.
+        unlink(draft)
+        try Self.fill(open(path, O_WRONLY | O_TRUNC | O_CLOEXEC), { $0(bytes) }, path, isSynced: true)
+      }
+      return true
     }
   }
 
@@ -77,6 +98,32 @@ struct OutputFile {
   }
 
   // MARK: Private
+
+  /// Writes the content beside the file, and removes what is left of that afterwards.
+  ///
+  /// - Parameter place: told the draft's path, and whether it has the owner and group of the file that it replaces.
+  private func withDraft<Result>(
+    _ content: Content, isSynced: Bool, _ place: (String, Bool) throws(Failure) -> Result
+  ) throws(Failure) -> Result {
+    let cut = path.lastIndex(of: "/").map { path.index(after: $0) } ?? path.startIndex
+    // In the same folder: a rename works only within one file system.
+    let draft = "\(path[..<cut]).\(path[cut...]).headway-\(getpid())"
+    unlink(draft)
+    let descriptor = open(draft, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, old == nil ? 0o666 : 0o600)
+    defer { unlink(draft) }
+    var hasOwner = true
+    if descriptor >= 0, let old {
+      // Before the mode, because a change of owner clears some of its bits.
+      hasOwner = fchown(descriptor, old.owner, old.group) == 0
+      fchmod(descriptor, old.mode)
+    }
+    try Self.fill(descriptor, content, path, isSynced: isSynced)
+    return try place(draft, hasOwner)
+  }
+
+  private func move(_ draft: String) throws(Failure) {
+    guard rename(draft, path) == 0 else { throw Self.failure(path) }
+  }
 
   /// Writes to an open descriptor, through to the disk where that is wanted, and closes it.
   private static func fill(

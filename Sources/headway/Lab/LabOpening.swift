@@ -98,7 +98,7 @@ struct LabOpening {
   /// Goes on where a session was left before its design was changed: with its branches, and looking the way it did.
   mutating func takeOver(_ old: LabSession, screen: [String], keptIn file: String?) {
     (self.screen, notice, keeper.keepsBeginning) = (screen, "", true)
-    news = .redesigned(session.takeOver(old), command: file.map { "headway lab \(quoted($0))" })
+    news = .redesigned(session.takeOver(old), command: file.map { "headway lab \(quotedPath($0))" })
   }
 }
 

@@ -27,7 +27,7 @@ enum RunCommandLine {
   }
 
   private static func command(_ design: LabDesign, _ path: String, scenario: String?, _ faults: [String]) -> String {
-    var words = ["headway", "run", path, "--seed", String(design.options.seed)]
+    var words = ["headway", "run", pathArgument(path), "--seed", String(design.options.seed)]
     if design.options.logs != .replicated { words += ["--logs", design.options.logs.rawValue] }
     if let scenario { words += ["--scenario", scenario] }
     return (words + faults.flatMap { ["--fault", $0] }).map(quoted).joined(separator: " ")

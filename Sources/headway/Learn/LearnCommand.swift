@@ -96,7 +96,7 @@ struct LearnCommand: ParsableCommand {
     }
     try ending.conclude(screen)
     let isDone = LearnFile()?.record(of: room.play.lesson.id)?.isDone ?? false
-    let again = "`headway learn \(lesson ?? room.play.lesson.id)` goes on where you left"
+    let again = "`headway learn \(quotedPath(lesson ?? room.play.lesson.id))` goes on where you left"
     Console.message(isDone ? "this lesson is done; `headway learn` lists what comes next" : again)
   }
 

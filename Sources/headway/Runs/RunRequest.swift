@@ -92,7 +92,7 @@ struct RunRequest {
       throw CommandFailure.cannot(
         """
         its faults alone do not lead to this very run: it was shortened, or led by hand; \
-        `headway replay \(path)` tells it
+        `headway replay \(quotedPath(path))` tells it
         """)
     }
     session.go(to: 0)

@@ -113,7 +113,7 @@ struct ShowCommand: ParsableCommand {
     // Showing another run than the saved one would be a lie.
     if run.difference(from: replay) != nil {
       throw CommandFailure.cannot(
-        "this version runs it differently; `headway replay \(path)` says from which step on")
+        "this version runs it differently; `headway replay \(quotedPath(path))` says from which step on")
     }
     let tip = report.steps.count
     guard step ?? tip <= tip else { throw CommandFailure(message: "the run ends at step \(tip)", status: 64) }

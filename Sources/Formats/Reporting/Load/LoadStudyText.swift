@@ -154,7 +154,7 @@ extension LoadStudy {
   /// The command that makes the run again. The lab opens only what a file says.
   func command(_ trial: Trial, verb: String = "run", with remedy: LoadRemedy? = nil) -> String {
     let remedies = changes + [remedy].compactMap(\.self)
-    var words = ["headway", remedies.isEmpty ? verb : "run", file, "--load", trial.plan.load.written]
+    var words = ["headway", remedies.isEmpty ? verb : "run", pathArgument(file), "--load", trial.plan.load.written]
     words += trial.plan.faults.flatMap { ["--fault", $0.text] } + remedies.flatMap { ["--with", $0.written] }
     if trial.seed != 1 { words += ["--seed", "\(trial.seed)"] }
     if options.logs != .replicated { words += ["--logs", options.logs.rawValue] }

@@ -12,3 +12,8 @@ public func quoted(_ word: String) -> String {
   if isPlain, !word.isEmpty { return word }
   return "'" + word.split(separator: "'", omittingEmptySubsequences: false).joined(separator: "'\\''") + "'"
 }
+
+/// A path as an argument of a command, where a leading dash would make it an option.
+public func pathArgument(_ path: String) -> String { path.hasPrefix("-") ? "./" + path : path }
+
+public func quotedPath(_ path: String) -> String { quoted(pathArgument(path)) }

@@ -129,7 +129,7 @@ public enum ReportText {
       text: "\(violation.code.rawValue) of \(clipped(violation.subject)) in \(counted(violation.steps, "step")): "
         + (violation.faults.isEmpty ? "without any fault" : enumerated(violation.faults)))
     guard let run = violation.run else { return [did] }
-    let open = "headway lab \(quoted(graph.file)) --run \(quoted(run))"
+    let open = "headway lab \(quotedPath(graph.file)) --run \(quoted(run))"
     return [did, Excerpt.Note(label: "open", text: open, isCommand: true)]
   }
 

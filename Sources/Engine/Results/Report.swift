@@ -157,9 +157,13 @@ public struct GraphReport: Equatable, Codable, Sendable {
   }
 
   /// True where something that was asked for was not done to its end, whatever else was found.
-  public var isOpen: Bool {
+  public var isOpen: Bool { isCutShort || search?.isComplete == false }
+
+  /// Open because of a limit, so that more work could find more. A design that is busy forever is open too, but every
+  /// check of it finds the same.
+  public var isCutShort: Bool {
     scenarios.contains { !$0.isComplete } || regressions.contains { $0.state == .open }
-      || search?.isComplete == false || budgets.contains { $0.holds == nil }
+      || search.map { !$0.isComplete && !$0.isEndless } == true || budgets.contains { $0.holds == nil }
   }
 }
 

@@ -99,11 +99,13 @@ public struct SearchReport: Equatable, Codable, Sendable {
   public var runs: Int
   /// Distinct states of the cluster over all runs.
   public var states: Int
-  /// False when a bound was reached before every fault was tried.
+  /// False when not every fault was tried.
   public var isComplete: Bool
   /// True where a run without faults comes to the same points without end, and each fault was tried only the first time
   /// that its point came, and not followed to the horizon: one reason not to be complete.
   public var leavesOutRounds = false
+  /// True where no run without faults ends, so that no fault was tried: another reason not to be complete.
+  public var isEndless = false
   /// How many faults were not run because the same fault was, at three points that are alike.
   public var represented = 0
   /// The design's `max_outage`, as a file writes it.
@@ -216,11 +218,14 @@ public struct SometimesReport: Equatable, Codable, Sendable {
   }
 }
 
-/// Whether one expectation held everywhere it was looked for.
+/// Whether one expectation is held, broken or not judged.
 public struct ExpectationReport: Equatable, Codable, Sendable {
   /// `once charge`.
   public var name: String
+  /// False both where it is broken and where it is not judged.
   public var holds: Bool
+  /// Why it is not judged; nil where it is held or broken.
+  public private(set) var notJudged: String?
   /// The position in `SearchReport.violations` of the run that breaks it.
   public var violatedBy: Int?
   /// The first scenario that breaks it.
@@ -231,6 +236,13 @@ public struct ExpectationReport: Equatable, Codable, Sendable {
     self.holds = holds
     self.violatedBy = violatedBy
     self.scenario = scenario
+  }
+
+  public var isBroken: Bool { !holds && notJudged == nil }
+
+  /// Takes back that it holds. What is broken stays broken.
+  public mutating func leaveUnjudged(_ reason: String) {
+    if holds { (holds, notJudged) = (false, reason) }
   }
 }
 

@@ -39,6 +39,7 @@ extension PropertyStatus.Verdict {
     case (.holds, .unicode): "✓"
     case (.violated, .unicode): "✗"
     case (.open, _): "?"
+    case (.notJudged, _): "-"
     case (.observed, _): "!"
     case (.holds, .ascii): "+"
     case (.violated, .ascii): "x"
@@ -49,7 +50,7 @@ extension PropertyStatus.Verdict {
     switch self {
     case .holds: Style(.good)
     case .violated: Style(.bad, bold: true)
-    case .open: Style(.muted)
+    case .open, .notJudged: Style(.muted)
     case .observed: Style(.warning)
     }
   }

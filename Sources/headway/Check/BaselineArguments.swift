@@ -83,7 +83,7 @@ struct BaselineDesk {
       return nil
     }
     // Half a list would call the other half new.
-    guard report.isComplete, report.verdict != .error, !report.graphs.contains(where: \.isOpen) else {
+    guard report.isComplete, report.verdict != .error, !report.graphs.contains(where: \.isCutShort) else {
       return .cannot("'\(target.name)' was not written: not every design was checked to its end")
     }
     let baseline = Baseline(of: report, file: target.name)

@@ -37,10 +37,26 @@ struct TemplateSearchTests {
     #expect(Lab.check(loaded, options) { _ in .stop }.search?.isComplete == false)
   }
 
-  @Test func `a section that is too large is named`() throws {
-    let states = (0..<60).map { "S\($0): {Type: Task, Resource: f\($0), Next: S\($0 + 1)}, " }.joined()
-    let report = try Templates("StartAt: S0\nStates: {\(states)S60: {Type: Succeed}}").report
+  private func chain(of count: Int) throws -> Templates {
+    let states = (0..<count).map { "S\($0): {Type: Task, Resource: f\($0), Next: S\($0 + 1)}, " }.joined()
+    return try Templates("StartAt: S0\nStates: {\(states)S\(count): {Type: Succeed}}")
+  }
+
+  @Test(arguments: [60, 100])
+  func `a long state machine is searched`(states: Int) throws {
+    // The run without faults is enough to show that the search began.
+    var options = CheckOptions()
+    options.onlyLike = []
+    let report = Lab.check(try chain(of: states).loaded, options)
+    #expect(report.search?.runs == 1 && report.search?.skippedSections == 0)
+    #expect(report.coverage?.parts.first?.missing == [])
+  }
+
+  @Test func `a section that is too large is named, and the check is inconclusive`() throws {
+    let report = try chain(of: 150).report
     #expect(report.diagnostics.contains { $0.message.hasPrefix("no faults were tried on `t`") })
+    #expect(report.search?.skippedSections == 1 && report.search?.isComplete == false)
+    #expect(report.verdict(failOn: .error) == .inconclusive)
   }
 
   @Test func `retries over days are searched to their end`() throws {

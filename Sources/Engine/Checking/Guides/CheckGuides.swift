@@ -19,9 +19,10 @@ extension Lab {
     CodeGuide(
       code: neverReachedCode, kind: .check, title: "an expectation that no run put to the test",
       what: """
-        No run reached an effect that is expected to happen once, or the end of the workflow. The expectation holds \
-        only because nothing happened. Or `answers` and `drains` had nothing to judge: there is no load, it ends \
-        too early, or a fault never ends.
+        The expectation is not judged: no run could have broken it. No run reached an effect that is expected to \
+        happen once, or the end of the workflow. Or `answers` and `drains` had nothing to judge: there is no load, it \
+        ends too early, or a fault never ends. Or nothing in the design can be stale or overloaded, as `max_age` or \
+        `never` assumes.
         """,
       fix: "add a scenario that reaches it, or remove it from `expect`",
       example: .design(

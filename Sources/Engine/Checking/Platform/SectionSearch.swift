@@ -16,8 +16,8 @@ import Results
 struct SectionSearch: Sendable {
   /// Nodes and channels up to which the whole is searched.
   private static let mostWhole = 24
-  /// Nodes of one section up to which evidence is worth its search.
-  private static let mostInSection = 60
+  /// Nodes of one section up to which it is searched. The cost grows with their square; these take tens of seconds.
+  private static let mostInSection = 150
   /// Actions for all the runs that are repeated on the whole; about a second.
   private static let mostRepeated = 200_000
 
@@ -53,7 +53,7 @@ struct SectionSearch: Sendable {
         if let result { add(result.slice, of: result.graph, to: &whole) } else { whole.isComplete = false }
       }
     }
-    if !rest.isEmpty { whole.isComplete = false }
+    if !rest.isEmpty || sections.members.contains(where: Self.isTooLarge) { whole.isComplete = false }
     return whole
   }
 
@@ -62,10 +62,9 @@ struct SectionSearch: Sendable {
     sections.members.filter(Self.isTooLarge).map { names in
       let span = loaded.decoded.sources.span(of: .path(["nodes", names[0]]))
       return DiagnosticReport(
-        note: "no faults were tried on `\(names[0])`, which works with \(names.count - 1) other nodes: without "
-          + "`expect`, runs add no finding",
-        hint: "`--every-fault` looks for a run that shows each finding", at: SourceSpan(span, in: loaded.decoded.source)
-      )
+        note: "no faults were tried on `\(names[0])`, which works with \(names.count - 1) other nodes",
+        hint: "`--every-fault` searches it, however long that takes; `headway lint` applies the rules alone",
+        at: SourceSpan(span, in: loaded.decoded.source))
     }
   }
 
@@ -98,6 +97,7 @@ struct SectionSearch: Sendable {
     let result = WholeSearch(deployment: deployment, options: options, crew: OneByOne()).run(progress)
     var slice = SearchSummary(deployment: deployment, loaded: section, options: options, isTraced: false).slice(
       of: result)
+    slice.isEndless = result.isEndless
     // Identifiers are those of the section, so that equal ones mean nothing beyond it.
     slice.states.values = slice.states.values.map { $0 ^ UInt64(position).fingerprint }
     slice.found = slice.found.enumerated().map { number, found in
@@ -110,6 +110,7 @@ struct SectionSearch: Sendable {
 
   private func add(_ slice: SearchSlice, of section: Graph, to whole: inout SearchSlice) {
     whole.isComplete = whole.isComplete && slice.isComplete
+    whole.isEndless = whole.isEndless || slice.isEndless
     whole.leavesOutRounds = whole.leavesOutRounds || slice.leavesOutRounds
     whole.represented = max(whole.represented, slice.represented)
     whole.runs += slice.runs

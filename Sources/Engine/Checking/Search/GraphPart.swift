@@ -12,6 +12,9 @@ public struct GraphPart: Equatable, Codable, Sendable {
   var search: SearchSlice?
   /// What its runs came to of what some run has to: positions in `Sometimes.all`.
   var reached: [Int] = []
+  /// The names of the expectations that its scenarios put to the test, and those that its search did.
+  var testedByScenarios: [String] = []
+  var testedBySearch: [String] = []
 
   init(rest: GraphReport?, isWhole: Bool) {
     self.rest = rest
@@ -36,6 +39,8 @@ struct SearchSlice: Equatable, Codable, Sendable {
   var coverage: SearchCoverage
   var interleavings: InterleavingReport?
   var found: [FoundViolation]
+  /// As `SearchReport.isEndless`.
+  var isEndless = false
 }
 
 /// A violation with what decides whether it is the one that is told.

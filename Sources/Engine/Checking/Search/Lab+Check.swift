@@ -73,13 +73,14 @@ extension Lab {
     let deployment = Deployment(graph, logs: options.run.logs.deployed)
     var reached: Set<Sometimes> = []
     if share.hasRest {
+      var tested: Set<String> = []
       report.weakened = deployment.weakenedLogs
       if let rules = options.rules { applyRules(to: loaded, rules, &report) }
       judgeBudgets(of: loaded, options.rules ?? RuleOptions(), into: &report)
       part.isWhole =
         execute(regressions, on: loaded, into: &report, progress)
-        && runScenarios(of: loaded, deployment, options, into: &report, &reached, progress)
-      part.rest = report
+        && runScenarios(of: loaded, deployment, options, into: &report, &reached, &tested, progress)
+      (part.rest, part.testedByScenarios) = (report, tested.sorted())
     }
     if part.isWhole, let search = SectionSearch(loaded, deployment, options) {
       part.search = search.run(share, crew: crew, progress)
@@ -89,7 +90,12 @@ extension Lab {
       let result = search.run(progress)
       let summary = SearchSummary(deployment: deployment, loaded: loaded, options: options, isTraced: options.isTraced)
       part.search = summary.slice(of: result)
+      part.search?.isEndless = result.isEndless
       reached.formUnion(result.tally.reached)
+      let coverage = result.tally.coverage
+      let runs = RunExtent(
+        nodes: coverage.nodes, steps: coverage.steps, reached: result.tally.reached, load: graph.usualLoad)
+      part.testedBySearch = WorkJudge(graph: deployment.graph).tested(by: runs).map { $0.name(in: deployment.graph) }
     }
     let all = Sometimes.all(in: deployment.graph)
     part.reached = all.indices.filter { reached.contains(all[$0]) }
@@ -111,6 +117,10 @@ extension Lab {
       report.checks += parts.first { $0.rest != nil }?.search?.parts ?? slices[0].parts
       SearchSummary(deployment: deployment, loaded: loaded, options: options)
         .write(slices, isWhole: isWhole, into: &report)
+      if report.search?.isComplete == true, slices.contains(where: \.isEndless) {
+        report.search?.isComplete = false
+        report.search?.isEndless = true
+      }
       attachEvidence(to: &report, about: deployment.graph)
     } else if !isWhole {
       report.search = SearchReport(faults: options.faults, runs: 0, states: 0, isComplete: false)
@@ -121,6 +131,7 @@ extension Lab {
       let reached = Set(parts.flatMap(\.reached).filter(all.indices.contains).map { all[$0] })
       judgeSometimes(reached, deployment, of: loaded, into: &report)
     }
+    if isAll { judgeExpectations(parts, deployment, of: loaded, into: &report) }
     PlatformReview(loaded)?.weighRuns(of: &report, from: SectionSearch(loaded, deployment, options))
     return report
   }
@@ -128,7 +139,7 @@ extension Lab {
   /// Returns false where `progress` stopped it.
   private static func runScenarios(
     of loaded: LoadedGraph, _ deployment: Deployment, _ options: CheckOptions, into report: inout GraphReport,
-    _ reached: inout Set<Sometimes>, _ progress: (Results.Progress) -> Pace
+    _ reached: inout Set<Sometimes>, _ tested: inout Set<String>, _ progress: (Results.Progress) -> Pace
   ) -> Bool {
     let graph = deployment.graph
     report.checks.append(.scenarios)
@@ -141,16 +152,17 @@ extension Lab {
       guard !run.isStopped else { return false }
       var scenarioReport = run.report(in: loaded)
       reached.formUnion(run.judgement?.reached ?? [])
+      tested.formUnion((run.judgement.map(run.execution.tested) ?? []).map { $0.name(in: graph) })
       report.diagnostics += warnings(onUnstruckFaultsOf: scenarioReport)
       report.diagnostics += warnings(onUnjudged: scenarioReport, in: loaded)
       if options.isTraced, !scenarioReport.passed, plan.isReadable, scenarioReport.overloadSpan == nil {
         // The trace is only worth its memory where there is something to explain.
-        run = execute(deployment, plan, options.run, recording: true)
+        run = execute(deployment, plan, options.run, recording: true) { progress(status) }
         var places = TracePlaces(loaded)
-        scenarioReport.trace = places.located(run.trace)
+        if !run.isStopped { scenarioReport.trace = places.located(run.trace) }
       }
       report.scenarios.append(scenarioReport)
-      // A declared outcome is the scenario's only judge; it says nothing against the expectations.
+      // What a scenario with a declared outcome breaks is weighed against the search (`judgeExpectations`).
       guard plan.outcome == nil else { continue }
       for violated in scenarioReport.violated {
         let index = report.position(ofExpectation: violated)

@@ -19,6 +19,8 @@ struct WholeSearch {
     var interleavings: InterleavingReport?
     /// What comes round for ever in a run without faults was tried the first time only.
     var leavesOutRounds = false
+    /// No run without faults ends, so no fault was tried.
+    var isEndless = false
     /// How many faults were left to their representatives, and by which symmetry; nil where none was.
     var reduction: (faults: Int, symmetry: Symmetry)?
     /// What was begun.
@@ -43,6 +45,7 @@ struct WholeSearch {
       result.reduction = search.reduction
     }
     let hasSettled = search.hasSettled
+    result.isEndless = !hasSettled && search.isComplete && (options.faults > 0 || options.seeds > 0)
     if options.seeds > 0, hasSettled {
       result.parts.append(.seeds)
       tryRandomFaults(search, share, &result, progress)

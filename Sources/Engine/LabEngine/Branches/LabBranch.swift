@@ -84,6 +84,8 @@ package struct LabBranch: Sendable {
   package let stateHash: UInt64
   /// True when the bound on steps cut it before it settled.
   package let isCut: Bool
+  /// The expectations that the branch does not put to the test, each with the reason.
+  package let untested: [Expectation: String]
   /// After how many steps it was clear that the run never comes to rest; nil for one that does, or may.
   package let endlessAfter: Int?
   private let codes: [String]
@@ -157,6 +159,7 @@ package struct LabBranch: Sendable {
     }
     let end = Self.end(of: track.execution)
     judgement = end.judgement
+    untested = end.untested(by: judgement)
     anomalyMap = AnomalyMap(judgement, trace: trace, tip: tip, in: start.execution.deployment)
     endlessAfter = end.isEndless ? end.simulator.steps : nil
     coverage = track.execution.coverage

@@ -81,10 +81,13 @@ extension Lab {
     report.scenarios[0].progress = run.execution.progress.reports(in: deployment.graph)
     guard let judgement = run.judgement else { return report }
     report.diagnostics += warnings(onUnjudged: report.scenarios[0], in: loaded)
+    let untested = run.execution.untested(by: judgement)
     report.expectations = judgement.expectations.map {
-      ExpectationReport(
+      var told = ExpectationReport(
         name: $0.expectation.name(in: deployment.graph), holds: $0.holds, violatedBy: nil,
         scenario: $0.holds ? nil : plan.name)
+      if let reason = untested[$0.expectation] { told.leaveUnjudged(reason) }
+      return told
     }
     return report
   }

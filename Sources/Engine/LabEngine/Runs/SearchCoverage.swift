@@ -28,8 +28,8 @@ package struct SearchCoverage: Equatable, Codable, Sendable {
     }
   }
 
-  private var nodes: [Bool]
-  private var steps: [Bool]
+  package private(set) var nodes: [Bool]
+  package private(set) var steps: [Bool]
   private var halfPoints: [Bool]
   private var channels: [Bool]
   private var kinds = Array(repeating: false, count: Kind.allCases.count)

@@ -200,6 +200,8 @@ public struct PropertyStatus: Equatable, Sendable {
     case violated
     /// Only the end of the run decides it.
     case open
+    /// The run has ended without putting it to the test.
+    case notJudged
     /// An anomaly that violates no expectation.
     case observed
   }
@@ -224,6 +226,7 @@ public struct PropertyStatus: Equatable, Sendable {
     return switch verdict {
     case .holds: "held \(now) steps\(detail)"
     case .open: "\(now) steps, not yet decided\(detail)"
+    case .notJudged: "not judged\(detail)"
     case .violated: "broken\(place)\(detail)"
     case .observed: "seen\(place)\(detail)"
     }

@@ -178,10 +178,12 @@ final class MomentReader: Sendable {
   /// The judgement of the whole branch, as far as it can be known at this step.
   private func properties(at step: Int) -> [PropertyStatus] {
     let isOver = step == branch.tip
+    let untested = isOver ? branch.untested : [:]
     var properties = branch.judgement.expectations.map { result in
       let steps = result.violatedBy.map(Self.step)
       let name = result.expectation.name(in: deployment.graph)
       guard let first = steps.min(), first <= step || isOver else {
+        if let reason = untested[result.expectation] { return PropertyStatus(name, .notJudged, detail: reason) }
         return PropertyStatus(name, isOver ? .holds : .open)
       }
       return PropertyStatus(name, .violated, detail: detail(of: result), step: min(first, branch.tip))

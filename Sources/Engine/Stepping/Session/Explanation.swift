@@ -31,6 +31,8 @@ public struct Explanation: Equatable, Sendable {
     case violation(String)
     /// The expectation that was asked about is not violated.
     case holds(String)
+    /// Nor did the run put it to the test.
+    case notJudged(String, reason: String)
     case wait(String)
   }
   public var question: Question

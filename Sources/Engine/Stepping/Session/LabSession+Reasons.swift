@@ -18,7 +18,9 @@ extension LabSession {
     case .property(let name):
       let violations = branch.judgement.violations.filter { $0.expectation.name(in: deployment.graph) == name }
       guard let first = violations.min(by: { $0.cause.step < $1.cause.step }) else {
-        return Explanation(.holds(name), lines: [])
+        let asked = branch.judgement.expectations.first { $0.expectation.name(in: deployment.graph) == name }
+        let reason = asked.flatMap { branch.untested[$0.expectation] }
+        return Explanation(reason.map { .notJudged(name, reason: $0) } ?? .holds(name), lines: [])
       }
       let failure = SeenFailure(first.cause, in: deployment.graph)
       var explanation = explainer.explain(failure, at: min(first.cause.step, branch.tip), called: name, pace: pace)

@@ -63,7 +63,7 @@ public enum ITFTrace {
     switch verdict {
     case .holds: "holds"
     case .violated: "violated"
-    case .open: "open"
+    case .open, .notJudged: "open"
     case .observed: "observed"
     }
   }

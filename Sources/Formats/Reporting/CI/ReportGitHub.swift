@@ -22,6 +22,8 @@ public enum ReportGitHub {
       counts.append(counted(problems.count, severity.rawValue) + (left > 0 ? ", \(left) more than are shown" : ""))
     }
     if report.knownCount > 0 { counts.append("\(report.knownCount) known") }
+    let unjudged = report.graphs.reduce(0) { $0 + $1.unjudgedCount }
+    if unjudged > 0 { counts.append("\(counted(unjudged, "expectation")) not judged") }
     if !report.rulesOff.isEmpty { counts.append("switched off: \(enumerated(report.rulesOff))") }
     let graphs = counted(report.graphs.count, "graph")
     var verdict = ([report.verdict.rawValue, graphs] + counts).joined(separator: ", ")

@@ -2,7 +2,7 @@ import LabEngine
 public import Results
 
 /// A report as JUnit's XML, which every build server reads: a suite for each file, and in it a case for all that was
-/// checked. What remains open is an error there, for a case that passed or was skipped looks green.
+/// checked. What makes a check inconclusive is an error there, for a case that passed or was skipped looks green.
 public enum ReportJUnit {
   public static func bytes(of report: Report) -> [UInt8] {
     var suites = report.graphs.map {
@@ -41,8 +41,8 @@ public enum ReportJUnit {
       case failed([Problem])
       /// Could not be judged, or not to the end.
       case open(String)
-      /// Nothing but what the baseline lists.
-      case known(Int)
+      /// Neither a failure nor a pass: known from the baseline, declared, or not judged.
+      case skipped(String)
     }
     var name: String
     var result: Result
@@ -69,7 +69,8 @@ public enum ReportJUnit {
       let found = counted.filter(isAbout)
       let new = found.filter { !$0.isKnown }
       if !new.isEmpty { return .failed(new) }
-      return found.isEmpty ? .passed : .known(found.count)
+      return found.isEmpty
+        ? .passed : .skipped("\(Reporting.counted(found.count, "problem")) known before: the baseline has the list")
     }
     var cases = [Case("the file is valid", result { $0.origin == .reader })]
     if graph.diagnostics.contains(where: { $0.severity == .error }) { return cases }
@@ -86,7 +87,11 @@ public enum ReportJUnit {
         "scenario \(scenario.name)",
         isCut ? .open("a bound cut the run before it settled") : result { $0.origin == .scenario(scenario.name) })
     }
-    if let search = graph.search { cases += self.cases(of: search, graph.expectations, result) }
+    if let search = graph.search {
+      cases += self.cases(of: search, graph.expectations, result)
+    } else {
+      cases += graph.expectations.filter { $0.notJudged != nil }.map { Case("expect \($0.name)", unbroken($0)) }
+    }
     cases += graph.budgets.map { budget in
       Case(
         "budget \(budget.name)",
@@ -110,13 +115,24 @@ public enum ReportJUnit {
       return judged { problem in positions.contains { problem.origin == .violation($0) } }
     }
     let names = expectations.map(\.name)
-    var cases = names.map { name in Case("expect \(name)", result(where: { $0.expectations.contains(name) })) }
+    var cases = expectations.map { expectation in
+      var found = result { $0.expectations.contains(expectation.name) }
+      if case .passed = found { found = unbroken(expectation) }
+      return Case("expect \(expectation.name)", found)
+    }
     cases.append(Case("nothing else goes wrong", result(where: { !$0.expectations.contains(where: names.contains) })))
     cases.append(
       Case(
         "every fault was tried",
         search.gap.map { .open($0) } ?? .passed))
     return cases
+  }
+
+  /// The result of an expectation for which the search has no failure to report. It passes only if it holds.
+  private static func unbroken(_ expectation: ExpectationReport) -> Case.Result {
+    if let reason = expectation.notJudged { return .skipped("not judged: \(reason)") }
+    if expectation.holds { return .passed }
+    return .skipped(expectation.scenario.map { "broken in scenario \($0)" } ?? "broken, as the design declares")
   }
 
   /// `HW2` for the rules about work: all groups, where rules were checked, so that a clean one is seen to be clean.
@@ -136,8 +152,8 @@ public enum ReportJUnit {
 
   /// For a suite alone: Jenkins' schema refuses this attribute on `testsuites`.
   private static func skipped(_ cases: [Case]) -> String {
-    let known = cases.count { if case .known = $0.result { true } else { false } }
-    return known > 0 ? " skipped=\"\(known)\"" : ""
+    let count = cases.count { if case .skipped = $0.result { true } else { false } }
+    return count > 0 ? " skipped=\"\(count)\"" : ""
   }
 
   private static func lines(of item: Case, in file: String) -> [String] {
@@ -146,8 +162,7 @@ public enum ReportJUnit {
     case .passed: return [head + "/>"]
     case .open(let message):
       return [head + ">", "      <error type=\"inconclusive\" message=\"\(xml(message))\"/>", "    </testcase>"]
-    case .known(let count):
-      let message = "\(counted(count, "problem")) known before: the baseline has the list"
+    case .skipped(let message):
       return [head + ">", "      <skipped message=\"\(xml(message))\"/>", "    </testcase>"]
     case .failed(let problems): return [head + ">", failure(of: problems), "    </testcase>"]
     }

@@ -20,8 +20,9 @@ public enum ReportMarkdown {
       let measured = graph.scenarios.filter {
         $0.load != nil && (report.command == .run || !$0.passed && !$0.isKnown && $0.trace.isEmpty)
       }
-      guard !problems.isEmpty || !measured.isEmpty else { continue }
+      guard !problems.isEmpty || !measured.isEmpty || graph.unjudgedCount > 0 else { continue }
       lines += ["", "## \(markdown(label))"]
+      for words in graph.unjudgedWords { lines += ["", "**Not judged**: \(markdownSentence(words))"] }
       for problem in problems.prefix(limit) { lines += section(on: problem) }
       for scenario in measured.prefix(limit) { lines += measures(of: scenario) }
       let left = problems.count - limit

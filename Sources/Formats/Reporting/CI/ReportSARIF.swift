@@ -83,9 +83,20 @@ public enum ReportSARIF {
   /// Whatever was not looked at must not pass for clean.
   private static func write(invocation report: Report, leftOut: [String], to writer: inout JSONWriter) {
     let open = report.graphs.filter { $0.verdict(failOn: report.failOn) == .inconclusive }
-    var names = open.prefix(mostNamedOpen).map(\.file)
-    if open.count > names.count { names.append(counted(open.count - names.count, "more design")) }
-    var notes = names.map { "\($0): a bound was reached before all that was asked for was checked" } + leftOut
+    let bound = "a bound was reached before all that was asked for was checked"
+    var notes = open.prefix(mostNamedOpen).map { graph in
+      let gap = graph.search.flatMap { $0.isEndless || $0.skippedSections > 0 ? $0.gap : nil }
+      return "\(graph.file): \(gap ?? bound)"
+    }
+    if open.count > mostNamedOpen { notes.append("\(counted(open.count - mostNamedOpen, "more design")): \(bound)") }
+    let unjudged = report.graphs.filter { $0.unjudgedCount > 0 }
+    notes += unjudged.prefix(mostNamedOpen).map {
+      "\($0.file): not judged: \($0.unjudgedWords.joined(separator: "; "))"
+    }
+    if unjudged.count > mostNamedOpen {
+      notes.append("\(counted(unjudged.count - mostNamedOpen, "more design")): expectations were not judged")
+    }
+    notes += leftOut
     if !report.isComplete { notes.append("the check was stopped before its end") }
     if let off = report.rulesOffWords { notes.append(off) }
     writer.list("invocations", [notes]) { writer, notes in

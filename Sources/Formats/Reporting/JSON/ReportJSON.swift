@@ -50,6 +50,8 @@ public enum ReportJSON {
       writer.field("holds", expectation.holds)
       writer.field("violatedBy", expectation.violatedBy)
       writer.field("scenario", expectation.scenario)
+      writer.field("state", expectation.holds ? "held" : expectation.isBroken ? "broken" : "not judged")
+      if let reason = expectation.notJudged { writer.field("reason", reason) }
     }
     writer.list("sometimes", graph.sometimes) { writer, sometimes in
       writer.field("name", sometimes.name)

@@ -233,6 +233,7 @@ public struct MomentText {
     case .holds: ("holds", .good)
     case .violated: ("VIOLATED", .bad)
     case .open: ("open", .muted)
+    case .notJudged: ("unjudged", .muted)
     case .observed: ("seen", .warning)
     }
   }

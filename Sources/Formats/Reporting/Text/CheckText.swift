@@ -36,7 +36,7 @@ struct CheckText {
     writeBudgets(to: &text)
     if graph.fix != nil, verdict == .fail {
       let level = report.failOn == .error ? "" : " --fail-on \(report.failOn.rawValue)"
-      row("fix", "`headway fix \(quoted(graph.file))\(level)` knows a way to make it pass", .good, to: &text)
+      row("fix", "`headway fix \(quotedPath(graph.file))\(level)` knows a way to make it pass", .good, to: &text)
     }
     let hasProblems =
       !graph.diagnostics.isEmpty || graph.findings.contains { !$0.isSuppressed }
@@ -129,9 +129,11 @@ struct CheckText {
       case 1: "with 1 fault each"
       case let count: "with at most \(count) faults each"
       }
-    let reason = search.leavesOutRounds ? "" : ": a bound was reached first"
+    let isExplained = search.leavesOutRounds || search.isEndless || search.skippedSections > 0
+    let reason = isExplained ? "" : ": a bound was reached first"
     let end = search.isComplete ? "complete" : "NOT complete\(reason)"
-    if search.violations.contains(where: { $0.faults.isEmpty && $0.expectations.contains("settles") }) {
+    let isRestless = search.violations.contains { $0.faults.isEmpty && $0.expectations.contains("settles") }
+    if search.isEndless || isRestless {
       row("search", "a run without faults never comes to rest: on its way no fault was tried", .warning, to: &text)
     }
     if search.leavesOutRounds, let gap = search.gap { row("search", gap, .warning, to: &text) }
@@ -194,15 +196,16 @@ struct CheckText {
 
   private func writeExpectations(to text: inout StyledText) {
     guard !graph.expectations.isEmpty else { return }
-    let broken = graph.expectations.filter { !$0.holds }.map { clipped($0.name) }
-    let total = graph.expectations.count
-    if broken.isEmpty, graph.verdict(failOn: report.failOn) == .inconclusive {
-      row("expected", "none of \(total) is known to be broken", to: &text)
-    } else if broken.isEmpty {
-      row("expected", total == 1 ? "the one expectation holds" : "all \(total) hold", to: &text)
-    } else {
-      row("expected", "\(total - broken.count) of \(total) hold; broken: \(broken.joined(separator: ", "))", to: &text)
+    let broken = graph.expectations.filter(\.isBroken).map { clipped($0.name) }
+    let (total, held) = (graph.expectations.count, graph.expectations.count(where: \.holds))
+    guard held < total else {
+      return row("expected", total == 1 ? "the one expectation holds" : "all \(total) hold", to: &text)
     }
+    var parts = ["\(held) of \(total) hold"]
+    if graph.unjudgedCount > 0 { parts.append("\(graph.unjudgedCount) not judged") }
+    if !broken.isEmpty { parts.append("broken: \(broken.joined(separator: ", "))") }
+    row("expected", parts.joined(separator: "; "), to: &text)
+    for words in graph.unjudgedWords { row("not judged", words, .warning, to: &text) }
   }
 
   private func writeBudgets(to text: inout StyledText) {
@@ -252,7 +255,7 @@ struct CheckText {
       notes.append(Excerpt.Note(label: "alike", text: "built the same way: \(few(of: violation.alike))"))
     }
     if let run = violation.run {
-      notes.append(Excerpt.Note(label: "replay", text: "headway replay \(quoted(run))", isCommand: true))
+      notes.append(Excerpt.Note(label: "replay", text: "headway replay \(quotedPath(run))", isCommand: true))
     } else {
       notes.append(Excerpt.Note(label: "again", text: again(violation), isCommand: true))
     }
@@ -285,17 +288,17 @@ struct CheckText {
   /// An interleaving has no name but its actions: it is found again, and saved.
   private func again(_ violation: ViolationReport) -> String {
     let logs = report.logs == .ideal ? " --logs ideal" : ""
-    if violation.path != nil { return "headway check \(quoted(graph.file)) --exhaustive --save runs\(logs)" }
+    if violation.path != nil { return "headway check \(quotedPath(graph.file)) --exhaustive --save runs\(logs)" }
     var options = violation.faults.map { "--fault \(quoted($0))" }
     if !violation.choices.isEmpty { options.append("--choose \(quoted(violation.choices.text))") }
     let what = options.joined(separator: " ")
     guard let seed = violation.seed else { return again(what) }
-    return "headway run \(quoted(graph.file)) \(what) --seed \(seed)\(logs)"
+    return "headway run \(quotedPath(graph.file)) \(what) --seed \(seed)\(logs)"
   }
 
   /// The command that shows this run.
   private func again(_ what: String) -> String {
-    var command = "headway run \(quoted(graph.file)) \(what)"
+    var command = "headway run \(quotedPath(graph.file)) \(what)"
     if report.seed != 1 { command += " --seed \(report.seed)" }
     if report.logs == .ideal { command += " --logs ideal" }
     return command

@@ -6,9 +6,28 @@ extension SearchReport {
   /// Why not every fault was tried; nil where every one was.
   var gap: String? {
     if isComplete { return nil }
+    if skippedSections > 0 { return "no fault was tried in \(counted(skippedSections, "section")) too large to run" }
+    if isEndless { return "a run without faults never comes to rest: on its way no fault was tried" }
     return leavesOutRounds
       ? "a run without faults never comes to rest: what comes round was broken once, and followed a while"
       : "a bound was reached before every fault was tried"
+  }
+}
+
+extension GraphReport {
+  /// Names listed for one reason; `--format json` has them all.
+  private static let mostUnjudgedNamed = 6
+
+  var unjudgedCount: Int { expectations.count { $0.notJudged != nil } }
+
+  /// One text for each reason: `answers web; drains jobs (not measured under load)`. A name may have commas.
+  var unjudgedWords: [String] {
+    var seen: Set<String> = []
+    return expectations.compactMap(\.notJudged).filter { seen.insert($0).inserted }.map { reason in
+      let names = expectations.filter { $0.notJudged == reason }.map { clipped($0.name) }
+      let more = names.count > Self.mostUnjudgedNamed ? " and \(names.count - Self.mostUnjudgedNamed) more" : ""
+      return "\(names.prefix(Self.mostUnjudgedNamed).joined(separator: "; "))\(more) (\(reason))"
+    }
   }
 }
 

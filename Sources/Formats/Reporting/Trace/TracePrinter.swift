@@ -203,6 +203,7 @@ extension Explanation {
     switch question {
     case .violation(let name): "Why \(name)?"
     case .holds(let name): "\(name) holds"
+    case .notJudged(let name, let reason): "\(name) is not judged: \(reason)"
     case .wait(let name): "Why does \(name) wait?"
     }
   }

@@ -95,14 +95,20 @@ extension AppState {
         label: "saved run \(saved.run): \(saved.state.rawValue)", effect: nil, refusal: "headway replay shows it")
     }
     let search = report.search
-    if items.isEmpty {
-      items = [Menu.Item(label: "all holds", effect: nil, refusal: "\(search?.runs ?? 0) runs with a fault each")]
+    let unjudged = report.expectations.compactMap { expectation in
+      expectation.notJudged.map { Menu.Item(label: "not judged: \(expectation.name)", effect: nil, refusal: $0) }
     }
+    if items.isEmpty {
+      let isAll = !report.isOpen && report.expectations.allSatisfy(\.holds)
+      let runs = "\(search?.runs ?? 0) runs with a fault each"
+      items = [Menu.Item(label: isAll ? "all holds" : "nothing fails", effect: nil, refusal: runs)]
+    }
+    items += unjudged
     items.append(
       Menu.Item(
         key: .character("p"), label: "check again with every pair of faults", detail: "may take a while",
         effect: .check(faults: 2)))
-    let extent = search.map { "\($0.runs) runs\($0.isComplete ? "" : ", stopped before the end")" } ?? ""
+    let extent = search.map { "\($0.runs) runs\($0.isComplete ? "" : ", not complete")" } ?? ""
     return Menu(title: "What the check found: \(extent)", items: items)
   }
 

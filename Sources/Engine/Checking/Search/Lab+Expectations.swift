@@ -1,0 +1,95 @@
+import GraphFile
+import GraphNodes
+import LabEngine
+import Primitives
+import ProgressGraph
+import Properties
+import Results
+
+/// Which of the expectations that no run of a check broke hold, and which are not judged
+/// (docs/commands.md#held-broken-or-not-judged).
+extension Lab {
+  static func judgeExpectations(
+    _ parts: [GraphPart], _ deployment: Deployment, of loaded: LoadedGraph, into report: inout GraphReport
+  ) {
+    let graph = deployment.graph
+    let all = WorkJudge(graph: graph).expectations
+    let byName = Dictionary(all.map { ($0.name(in: graph), $0) }) { first, _ in first }
+    let bySearch = Set(parts.flatMap(\.testedBySearch))
+    let tested = bySearch.union(parts.flatMap(\.testedByScenarios))
+    let hasEnded = parts.allSatisfy(\.isWhole) && report.scenarios.allSatisfy(\.isComplete)
+    for (index, told) in report.expectations.enumerated() where told.holds {
+      guard let expectation = byName[told.name] else { continue }
+      let breaking = report.scenarios.first { $0.violated.contains(told.name) }
+      if let breaking, !bySearch.contains(told.name) {
+        // A declared outcome excuses the scenario. Without a search nothing else speaks for the expectation.
+        report.expectations[index].holds = false
+        report.expectations[index].scenario = breaking.name
+      } else if !hasEnded {
+        report.expectations[index].leaveUnjudged("the scenarios did not all end")
+      } else if report.search?.isComplete == false, !expectation.needsLoad {
+        report.expectations[index].leaveUnjudged("the search is not complete")
+      } else if report.search == nil, report.scenarios.isEmpty {
+        report.expectations[index].leaveUnjudged("nothing was run")
+      } else if !tested.contains(told.name) {
+        report.expectations[index].leaveUnjudged(expectation.untestedReason)
+      }
+    }
+    guard report.checks.contains(.scenarios) else { return }
+    noteAgesOfOwnState(in: loaded, into: &report)
+    warnAboutIdleCodes(among: all, in: loaded, into: &report)
+  }
+
+  /// Only a table lags, so `max_age` on any other read is never looked at.
+  private static func noteAgesOfOwnState(in loaded: LoadedGraph, into report: inout GraphReport) {
+    guard let graph = loaded.graph else { return }
+    for step in graph.stepIDs {
+      guard case .read(let name, nil, _?) = graph[step].verb else { continue }
+      let position = report.position(ofExpectation: "max_age \(graph[name])")
+      report.expectations[position].leaveUnjudged("a node's own state is never stale")
+      report.diagnostics.append(
+        DiagnosticReport(
+          code: neverReachedCode, severity: .warning,
+          message: "`\(graph[name])` is the node's own state, which is never stale: `max_age` has nothing to judge",
+          hint: "read a channel of `kind: table`, or remove `max_age`",
+          span: SourceSpan(loaded.decoded.sources.span(of: step, key: "max_age"), in: loaded.decoded.source)))
+    }
+  }
+
+  /// STALE and OVERLOAD exist only as breaches of a limit that the design sets.
+  private static func warnAboutIdleCodes(
+    among all: [Expectation], in loaded: LoadedGraph, into report: inout GraphReport
+  ) {
+    guard let expected = loaded.graph?.expectations else { return }
+    let sources = loaded.decoded.sources
+    func warn(_ code: AnomalyCode, _ cause: String, hint: String) {
+      guard let position = expected.never.firstIndex(of: code) else { return }
+      let span = sources.span(at: ["expect", "never", "\(position)"]) ?? sources.span(at: ["expect", "never"])
+      report.diagnostics.append(
+        DiagnosticReport(
+          code: neverReachedCode, severity: .warning,
+          message: "\(cause): `never \(code.rawValue)` has nothing to judge",
+          hint: hint, span: SourceSpan(span ?? .fileStart, in: loaded.decoded.source)))
+    }
+    if !all.contains(where: { if case .maxAge = $0 { true } else { false } }) {
+      warn(.stale, "no table is read with `max_age`", hint: "give the `read` of a table a `max_age`")
+    }
+    if !expected.concernsLoad {
+      warn(
+        .overload, "the design sets no limit under load",
+        hint: "add `answers` or `drains`, and a scenario with a `load`")
+    }
+  }
+}
+
+extension Expectation {
+  /// Only a scenario with a load judges these; the search for faults has no part in it.
+  fileprivate var needsLoad: Bool {
+    switch self {
+    case .answers, .drains, .never(.overload): true
+    case .once, .atMostOnce, .allOrNone, .wholeHandler, .ordered, .exclusive, .eventually, .mustComplete, .maxAge,
+      .never, .settles:
+      false
+    }
+  }
+}

@@ -1,0 +1,37 @@
+import GraphNodes
+import Primitives
+import ProgressGraph
+package import Properties
+import Results
+
+extension Execution {
+  /// The expectations that this run put to the test. A run that was cut tested none: they may still break.
+  package func tested(by judgement: Judgement) -> [Expectation] {
+    guard isComplete else { return [] }
+    let (graph, coverage, measures) = (deployment.graph, coverage, loadReport)
+    var (nodes, steps) = (coverage.nodes, coverage.steps)
+    if cohorts != nil, let measures {
+      // The finished work of a large load is forgotten. The meter knows the nodes that did it, but not their steps.
+      nodes = graph.nodeIDs.map { measures.nodes[$0.index].ended > 0 }
+      steps = graph.steps.map { nodes[graph[$0.handler].node.index] }
+    }
+    return judge.tested(
+      by: RunExtent(
+        nodes: nodes, steps: steps, reached: Set(judgement.reached), load: load,
+        measured: measures.map(measured) ?? []))
+  }
+
+  /// The other expectations, each with the reason. For look-up only.
+  func untested(by judgement: Judgement) -> [Expectation: String] {
+    let tested = Set(tested(by: judgement))
+    let rest = judgement.expectations.map(\.expectation).filter { !tested.contains($0) }
+    return Dictionary(rest.map { ($0, isComplete ? $0.untestedReason : "the run did not end") }) { first, _ in first }
+  }
+
+  private func measured(in measures: LoadReport) -> [Expectation] {
+    guard measures.afterwards != nil else { return [] }
+    let expected = deployment.graph.expectations
+    return expected.answers.indices.filter { measures.answers[$0].judgedFrom != nil }.map { .answers($0) }
+      + expected.drains.filter { measures.channels[$0.channel.index].stored > 0 }.map { .drains($0.channel) }
+  }
+}

@@ -1,0 +1,97 @@
+import Primitives
+package import ProgressGraph
+
+/// What one or more runs with the same load have been through.
+package struct RunExtent {
+  /// Indexed by node, and by step.
+  let nodes, steps: [Bool]
+  let reached: Set<Sometimes>
+  let load: Load
+  /// The `answers` and `drains` for which a load gave something to measure.
+  let measured: [Expectation]
+
+  package init(nodes: [Bool], steps: [Bool], reached: Set<Sometimes>, load: Load, measured: [Expectation] = []) {
+    (self.nodes, self.steps, self.reached, self.load, self.measured) = (nodes, steps, reached, load, measured)
+  }
+}
+
+/// An expectation that no run violates holds only if some run could have violated it.
+extension WorkJudge {
+  /// The expectations that these runs put to the test.
+  package func tested(by runs: RunExtent) -> [Expectation] {
+    let begun = catalogue.graph.stepIDs.filter { runs.steps[$0.index] }
+    let names = Set(begun.flatMap { catalogue.names[$0.index] })
+    return Expectation.all(in: catalogue).filter { catalogue.isTested($0, by: runs, begun: begun, names: names) }
+  }
+
+  /// Every expectation of the graph.
+  package var expectations: [Expectation] { Expectation.all(in: catalogue) }
+}
+
+extension EffectCatalogue {
+  /// - Parameters:
+  ///   - begun: the steps that the runs began.
+  ///   - names: the names of their effects.
+  fileprivate func isTested(_ expectation: Expectation, by runs: RunExtent, begun: [StepID], names: Set<NameID>) -> Bool
+  {
+    switch expectation {
+    case .once(let name), .eventually(let name): return runs.reached.contains(.happens(name))
+    case .atMostOnce(let name): return names.contains(name)
+    case .allOrNone(let group): return group.contains(where: names.contains)
+    case .wholeHandler(let handler): return index.steps(of: handler).contains { runs.steps[$0.index] }
+    case .exclusive(let group):
+      return group.contains(where: names.contains) || begun.contains { decides($0, among: group) }
+    case .ordered(let ordering):
+      let isShared = runs.load.count > 1 && runs.load.same.contains(ordering.field)
+      return (isShared || startsWorkTwice) && begun.contains { isAbout(ordering, $0) }
+    case .maxAge(let table): return begun.contains { boundedTable(of: $0) == table }
+    case .answers, .drains: return runs.measured.contains(expectation)
+    case .mustComplete, .settles: return runs.nodes.contains(true)
+    case .never(let code):
+      switch code {
+      case .stale: return begun.contains { boundedTable(of: $0) != nil }
+      case .overload: return !runs.measured.isEmpty
+      case .ooo:
+        return runs.load.count > 1 && !runs.load.same.isEmpty
+          || startsWorkTwice && orderFields.contains { !$0.isEmpty }
+      case .lost, .dup, .partial, .saga, .stuck, .parked, .orphan, .diverge: return runs.nodes.contains(true)
+      }
+    }
+  }
+
+  private func decides(_ step: StepID, among group: [NameID]) -> Bool {
+    guard case .choose(let choose) = graph[step].verb else { return false }
+    return choose.branches.indices.contains { option in group.contains { isNamed($0, branch: option, of: step) } }
+  }
+
+  private func isAbout(_ ordering: Expectations.Ordering, _ step: StepID) -> Bool {
+    covers(ordering, graph[step].handler) || graph[step].verb.output.map { .channel($0) } == ordering.place
+  }
+
+  /// True where one trigger can lead to two messages for the same receiver, which then have an order.
+  private var startsWorkTwice: Bool {
+    graph.channelIDs.contains { index.publishers(to: $0).count > 1 }
+      || graph.handlerIDs.contains { index.callers(of: $0).count + graph[$0].channels.count > 1 }
+      || graph.stepIDs.contains { graph.mostExecutions(of: $0) > 1 }
+  }
+
+  private func boundedTable(of step: StepID) -> ChannelID? {
+    guard case .read(_, let table?, _?) = graph[step].verb else { return nil }
+    return boundedTables.contains { $0.table == table } ? table : nil
+  }
+}
+
+extension Expectation {
+  /// What the runs lacked, if they did not put it to the test.
+  package var untestedReason: String {
+    switch self {
+    case .once, .eventually, .atMostOnce, .allOrNone, .wholeHandler, .exclusive, .mustComplete, .settles:
+      "never reached"
+    case .ordered, .never(.ooo): "no two messages had the same key"
+    case .maxAge, .never(.stale): "no table was read with `max_age`"
+    case .answers, .drains: "not measured under load"
+    case .never(.overload): "no `answers` or `drains` was measured under load"
+    case .never: "no work was started"
+    }
+  }
+}

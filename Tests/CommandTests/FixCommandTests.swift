@@ -55,6 +55,16 @@ import Testing
     #expect(try run("fix", "broken.yaml").status == 2)
   }
 
+  @Test func adviceGetsOnlyWhatTheCheckLeavesOfTheBudget() throws {
+    try folder.write("shop2.yaml", Self.shop)
+    let graphs = try #require(json(run("check", ".", "--format", "json"))["graphs"] as? [[String: Any]])
+    let states = graphs.compactMap { ($0["search"] as? [String: Any])?["states"] as? Int }.reduce(0, +)
+    let tight = try run("check", ".", "--budget", "\(states + 1)")
+    #expect(tight.status == 1 && tight.output.contains("2 graphs: 2 fail") && !tight.output.contains("Stopped"))
+    #expect(!tight.output.contains("knows a way") && tight.messages.contains("ended the search for advice"))
+    #expect(try run("check", ".", "--budget", "1000000").output == run("check", ".").output)
+  }
+
   @Test func checkKnowsTheWayAndSARIFHasIt() throws {
     #expect(try run("check", "shop.yaml").output.contains("`headway fix shop.yaml` knows a way"))
     func list(_ object: [String: Any]?, _ key: String) -> [[String: Any]] { object?[key] as? [[String: Any]] ?? [] }

@@ -15,6 +15,8 @@ public struct FixRequest: Sendable {
   public var savedRuns: [SavedRun] = []
   /// False asks only for the first design that passes the check, whatever the file declares.
   public var isThorough = true
+  /// The quick check of a draft is given up after this many progress reports, and the search goes on without it.
+  var mostWorkOfDraft = Int.max
 
   public init(run: RunOptions = RunOptions(), rules: RuleOptions = RuleOptions()) {
     (self.run, self.rules) = (run, rules)

@@ -3,6 +3,7 @@ import DesignRules
 public import LabEngine
 import Primitives
 public import Results
+import Synchronization
 
 extension GraphReport {
   /// A design whose check takes more runs than this is not searched beside it.
@@ -10,21 +11,33 @@ extension GraphReport {
   /// Nor one with more findings: the search takes their square, and one change for all of them is no suggestion.
   private static let mostFindings = 12
 
-  /// Looks for a change after which a failed check passes, for a few times the runs that the check has taken. The bound
-  /// counts runs and no time, so that equal checks give equal reports.
+  /// Looks for a change after which a failed check passes, for a few times the work that the check has taken.
+  ///
+  /// Work is counted in the questions that the search asks `pace`: one after each run, and one every
+  /// `Execution.stepsPerQuestion` actions within it. Runs alone would not bound it, because one change can make a run a
+  /// thousand times longer. Time would make equal checks give different reports.
   public mutating func lookForFix(
     of loaded: LoadedGraph, _ options: CheckOptions, failOn: Severity, pace: @escaping @Sendable () -> Pace
   ) {
     let runs = scenarios.count + (search?.runs ?? 0)
     let isPlainCheck = options.faults == 1 && options.seeds == 0 && !options.isExhaustive && regressions.isEmpty
-    guard verdict(failOn: failOn) == .fail, !isOpen, isPlainCheck, runs <= Self.mostRunsChecked,
+    guard verdict(failOn: failOn) == .fail, !isCutShort, isPlainCheck, runs <= Self.mostRunsChecked,
       let rules = options.rules
     else { return }
     guard findings.count(where: { !$0.isSuppressed && $0.severity >= failOn }) <= Self.mostFindings else { return }
+    // Every draft repeats the scenarios and the failing runs. The shortest of them stands for an ordinary run.
+    let lengths = (scenarios.map(\.steps) + (search?.violations ?? []).map(\.steps)).map {
+      $0 / Execution.stepsPerQuestion
+    }
+    let (repeated, ordinary) = (lengths.reduce(0, +), 1 + min(lengths.min() ?? 0, 8))
     var request = FixRequest(run: options.run, rules: rules)
     (request.failOn, request.isThorough) = (failOn, false)
-    let mostRuns = 400 + 5 * runs
-    fix =
-      FixSearch.plan(for: loaded, request, checked: self, pace: { $0 > mostRuns ? .stop : pace() }).fixes.first?.patch
+    request.mostWorkOfDraft = (64 + runs / 2) * ordinary + 2 * repeated
+    let most = (800 + 6 * runs) * ordinary + 5 * repeated
+    let asked = Atomic(0)
+    let plan = FixSearch.plan(
+      for: loaded, request, checked: self,
+      pace: { _ in asked.add(1, ordering: .relaxed).newValue > most ? .stop : pace() })
+    fix = plan.fixes.first?.patch
   }
 }

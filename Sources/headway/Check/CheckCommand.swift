@@ -33,7 +33,7 @@ struct CheckCommand: ParsableCommand {
       design is shared as well as many small ones. What cannot be shared is dealt out by design: its scenarios and \
       saved runs, pairs of faults (`--faults 2`), interleavings.
 
-      Exit code 0: all holds; 1: something does not; 2: a file cannot be judged; 3: a bound was reached first.
+      Exit code 0: nothing fails; 1: something does; 2: a file cannot be judged; 3: the check is not complete.
       """)
 
   @Argument(
@@ -62,7 +62,8 @@ struct CheckCommand: ParsableCommand {
 
   @Option(
     help: ArgumentHelp(
-      "Stop after this time, or after this many states, and say what is missing.", valueName: "duration|states"),
+      "Stop after this time, or after this many states, and say what is missing. Advice counts too.",
+      valueName: "duration|states"),
     transform: SearchBudget.argument)
   var budget: SearchBudget?
 
@@ -114,8 +115,8 @@ struct CheckCommand: ParsableCommand {
     var saving = try SavedRuns(folder: save, sparing: files)
     let line = ProgressLine(isSilent: output.quiet)
     let limit = WorkLimit(budget)
-    let checked = check(designs, limit, line, kept)
-    if watching.watch, !limit.hasStopped {
+    let checked = helped(check(designs, limit, line, kept), limit)
+    if watching.watch, !limit.hasStopped, !limit.hasCutHelp {
       for (path, design) in zip(designs, checked) { kept[path.path] = design }
     }
     var report = Report(command: .check, seed: engine.seed, logs: engine.logs, failOn: verdict.failOn)
@@ -129,6 +130,9 @@ struct CheckCommand: ParsableCommand {
       report.graphs.append(graph)
     }
     line.finish(summary(of: report, asked: designs.count))
+    if limit.hasCutHelp, !limit.hasStopped, !output.quiet, Interruption.signal == nil {
+      Console.message("note: the check is complete, but --budget ended the search for advice")
+    }
     if let shard {
       let part = try part(shard, of: checked, designs, known: desk.known, isComplete: report.isComplete)
       desk.known?.apply(to: &report, isAll: false)
@@ -148,6 +152,7 @@ struct CheckCommand: ParsableCommand {
     var loaded: LoadedGraph?
     var text: String?
     @Boxed var part: GraphPart?
+    var awaitsHelp = false
   }
 
   var options: CheckOptions {
@@ -182,13 +187,27 @@ struct CheckCommand: ParsableCommand {
           return limit.pace(at: status)
         }
         var report = Lab.join([part], of: loaded, options, isAll: shard == nil)
-        if shard == nil { report.addHelp(for: output.format, of: loaded, options, failOn: verdict.failOn) }
         limit.finish(states: report.search?.states ?? 0)
+        if shard == nil, report.verdict(failOn: verdict.failOn) == .fail {
+          guard budget == nil else { return Checked(report: report, loaded: loaded, awaitsHelp: true) }
+          report.addHelp(for: output.format, of: loaded, options, failOn: verdict.failOn, within: limit)
+        }
         // The graphs of ten thousand files are not held for nothing.
         guard shard != nil else { return Checked(report: report, loaded: save == nil ? nil : loaded) }
         let text = loaded.graph == nil ? nil : String(decoding: bytes, as: UTF8.self)
         return Checked(report: report, text: text, part: part)
       }
+    }
+  }
+
+  /// Under a budget, advice waits until every design is checked, so that the format does not change the verdict.
+  private func helped(_ all: [Checked?], _ limit: WorkLimit) -> [Checked?] {
+    let options = options
+    return crews(graphs: all.count).graphs.map(all.count) { position in
+      guard var design = all[position], design.awaitsHelp, let loaded = design.loaded else { return all[position] }
+      design.report.addHelp(for: output.format, of: loaded, options, failOn: verdict.failOn, within: limit)
+      design.awaitsHelp = false
+      return design
     }
   }
 
@@ -224,9 +243,10 @@ struct CheckCommand: ParsableCommand {
 extension GraphReport {
   /// Advice and a fix cost further runs, so they are looked for only where the format prints them.
   mutating func addHelp(
-    for format: OutputOptions.Format, of loaded: LoadedGraph, _ options: CheckOptions, failOn: Severity
+    for format: OutputOptions.Format, of loaded: LoadedGraph, _ options: CheckOptions, failOn: Severity,
+    within limit: WorkLimit
   ) {
-    let pace: @Sendable () -> Pace = { Interruption.signal == nil ? .goOn : .stop }
+    let pace: @Sendable () -> Pace = { limit.paceOfHelp() }
     if format != .json { Lab.advise(onCheck: &self, of: loaded, options.run, pace: pace) }
     if format == .text || format == .sarif { lookForFix(of: loaded, options, failOn: failOn, pace: pace) }
   }

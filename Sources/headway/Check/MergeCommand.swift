@@ -52,7 +52,9 @@ struct MergeCommand: ParsableCommand {
       }
       guard let (joined, loaded) = try design(at: position, of: parts) else { continue }
       var graph = joined
-      if let loaded { graph.addHelp(for: output.format, of: loaded, options, failOn: parts.order.failOn) }
+      if let loaded {
+        graph.addHelp(for: output.format, of: loaded, options, failOn: parts.order.failOn, within: WorkLimit(nil))
+      }
       if let loaded { saving.save(failuresIn: &graph, of: loaded, parts.order.options.run) }
       report.graphs.append(graph)
     }

@@ -11,6 +11,9 @@ final class WorkLimit: Sendable {
     /// States of the parts that are finished.
     var spent = 0
     var hasStopped = false
+    /// Questions of the work that only adds advice.
+    var helped = 0
+    var hasCutHelp = false
   }
   private let budget: SearchBudget?
   private let started = ProgressLine.milliseconds()
@@ -39,6 +42,18 @@ final class WorkLimit: Sendable {
       return !account.hasStopped
     }
   }
+
+  /// For advice and hints, which get what the work has left over. Each question counts as a state: one is asked for
+  /// every run. To stop them leaves the result complete.
+  func paceOfHelp() -> Pace {
+    account.withLock { account in
+      account.helped += 1
+      if isExhausted(account.spent + account.helped) { account.hasCutHelp = true }
+      return account.hasCutHelp ? .stop : .goOn
+    }
+  }
+
+  var hasCutHelp: Bool { account.withLock { $0.hasCutHelp } }
 
   private func isExhausted(_ states: Int) -> Bool {
     if Interruption.signal != nil { return true }

@@ -18,7 +18,8 @@ extension Lab {
   ) {
     guard let graph = loaded.graph, let run = report.scenarios.first, !run.anomalies.isEmpty else { return }
     if run.isOverloaded {
-      report.scenarios[0].advice = advice(onOverloadOf: run, graph, plan, options, pace: pace)
+      var left = 2 * adviceBudget.design
+      report.scenarios[0].advice = advice(onOverloadOf: run, graph, plan, options, within: &left, pace: pace)
       return
     }
     var search = RemedySearch(
@@ -40,7 +41,10 @@ extension Lab {
     onCheck report: inout GraphReport, of loaded: LoadedGraph, _ options: RunOptions, pace: () -> Pace = { .goOn }
   ) {
     guard let graph = loaded.graph else { return }
-    var left = adviceBudget.design
+    // Nobody asked for advice here, so it costs about what the check did: long trials only where the runs are long.
+    let lengths = report.scenarios.map(\.steps) + (report.search?.violations ?? []).map(\.steps)
+    var left = min(adviceBudget.design, 300_000 + lengths.reduce(0) { $0 + 20_000 + 8 * $1 })
+    var leftForLoads = 2 * adviceBudget.design
     func advice(
       against symptoms: [Advice.Symptom], load: Load, faults: [String], choices: ForcedChoices = .none,
       seed: UInt64? = nil, steps: Int
@@ -49,6 +53,7 @@ extension Lab {
       var search = RemedySearch(
         graph: graph, load: load, faults: faults, choices: choices,
         options: RunOptions(seed: seed ?? options.seed, logs: options.logs), budget: budget)
+      search.slack = min(search.slack, 4_000 + 10 * steps)
       let advice = search.advice(against: symptoms, steps: steps, pace: pace)
       left -= budget - search.budget
       return pace() == .goOn ? advice : nil
@@ -57,7 +62,8 @@ extension Lab {
       let undeclared = run.symptoms.filter { run.expected?.contains($0.code) != true }
       guard !undeclared.isEmpty, let scenario = graph.scenarios.first(where: { $0.name == run.name }) else { continue }
       if run.isOverloaded, let plan = plan(graph, scenario: run.name, faults: []) {
-        report.scenarios[position].advice = Self.advice(onOverloadOf: run, graph, plan, options, pace: pace)
+        report.scenarios[position].advice = Self.advice(
+          onOverloadOf: run, graph, plan, options, within: &leftForLoads, pace: pace)
         continue
       }
       report.scenarios[position].advice = advice(
@@ -75,11 +81,11 @@ extension Lab {
 extension Lab {
   /// What else goes wrong in an overload mostly follows from it, and the usual remedies, such as a retry, feed it.
   private static func advice(
-    onOverloadOf run: ScenarioReport, _ graph: Graph, _ plan: RunPlan, _ options: RunOptions, pace: () -> Pace
+    onOverloadOf run: ScenarioReport, _ graph: Graph, _ plan: RunPlan, _ options: RunOptions, within left: inout Int,
+    pace: () -> Pace
   ) -> Advice? {
     guard let measured = run.load else { return nil }
     let remaining = [Advice.Symptom(.overload, run.name)]
-    var left = 2 * adviceBudget.design
     for candidate in LoadRemedy.candidates(in: graph, after: measured) {
       guard left > run.steps else { return Advice(remaining: remaining, obstacle: .budget) }
       let deployment = Deployment(graph.with([candidate]), logs: options.logs.deployed)
@@ -87,8 +93,8 @@ extension Lab {
       trial.judgesWork = false
       trial.finish(atStep: left, pace: pace)
       if trial.isStopped { return nil }
-      if trial.isComplete, trial.loadReport?.isOverloaded == false { return Advice([candidate.remedy]) }
       left -= trial.simulator.steps
+      if trial.isComplete, trial.loadReport?.isOverloaded == false { return Advice([candidate.remedy]) }
     }
     return Advice(remaining: remaining)
   }

@@ -21,6 +21,8 @@ package struct RemedySearch {
   var budget: Int
   /// What somebody did to the run by hand.
   var interventions: [SavedIntervention] = []
+  /// By how many actions a trial may outlast the original run, beside twice its length.
+  var slack = 40_000
 
   package init(
     graph: Graph, load: Load, faults: [String], choices: ForcedChoices, options: RunOptions, budget: Int,
@@ -45,7 +47,7 @@ package struct RemedySearch {
       return Advice(remaining: wanted, obstacle: .unrepeatable)
     }
     // A design that is still stuck retries until its horizon; one such trial must not use up the budget.
-    let goal = Goal(original: original, wanted: wanted, limit: 40_000 + min(2 * steps, 2_000 * load.count))
+    let goal = Goal(original: original, wanted: wanted, limit: slack + min(2 * steps, 2_000 * load.count))
     let best = pruned(search(goal, pace: pace), goal, pace: pace)
     let remaining = wanted.filter(best.symptoms.contains)
     let obstacle = Diagnosis(best, of: remaining).obstacle ?? (budget <= 0 && !remaining.isEmpty ? .budget : nil)

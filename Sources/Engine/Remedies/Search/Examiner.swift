@@ -5,6 +5,7 @@ import LabEngine
 import Primitives
 import ProgressGraph
 import Results
+import Synchronization
 
 /// A draft with what a check found in it.
 struct Trial: Sendable {
@@ -29,6 +30,8 @@ struct Examiner {
   private var witnesses: [String] = []
   /// Quick checks by the text of their draft, as long as the witnesses stay the same.
   private var reports: [[UInt8]: GraphReport] = [:]
+  /// The texts of the drafts whose quick check took too long. For look-up only.
+  private var abandoned: Set<[UInt8]> = []
 
   init(_ request: FixRequest, crew: any Crew, pace: @escaping @Sendable (Int) -> Pace) {
     (self.request, self.crew, self.pace) = (request, crew, pace)
@@ -38,15 +41,19 @@ struct Examiner {
 
   /// Empty once the search is stopped: a check that was cut short would pass for one that found less.
   mutating func quickly(_ all: [Draft], _ standard: Standard) -> [Trial] {
-    let unknown = all.filter { reports[$0.bytes] == nil }
+    let unknown = all.filter { reports[$0.bytes] == nil && !abandoned.contains($0.bytes) }
     var options = options(for: all.first)
     options.onlyLike = witnesses
-    let found = crew.map(unknown.count) { [options, runs, pace, saved = request.savedRuns] in
-      Lab.check(unknown[$0].loaded, options, regressions: saved) { _ in pace(runs) }
+    let found = crew.map(unknown.count) { [options, runs, pace, request] position in
+      let asked = Atomic(0)
+      let report = Lab.check(unknown[position].loaded, options, regressions: request.savedRuns) { _ in
+        asked.add(1, ordering: .relaxed).newValue > request.mostWorkOfDraft ? .stop : pace(runs)
+      }
+      return (report, asked.load(ordering: .relaxed) > request.mostWorkOfDraft)
     }
     guard !isStopped else { return [] }
-    for (draft, report) in zip(unknown, found) {
-      reports[draft.bytes] = report
+    for (draft, (report, isTooLong)) in zip(unknown, found) {
+      if isTooLong { abandoned.insert(draft.bytes) } else { reports[draft.bytes] = report }
       count(report)
     }
     return all.compactMap { draft in

@@ -17,6 +17,13 @@ import Testing
     Lab.check(try graph(text).loaded, CheckOptions(run: Self.ideal, faults: faults))
   }
 
+  /// A search with the runs without faults alone, where faults would only make it longer.
+  private func calmCheck(_ text: String) throws -> GraphReport {
+    var options = CheckOptions(run: Self.ideal)
+    options.onlyLike = []
+    return Lab.check(try graph(text).loaded, options)
+  }
+
   private func state(of name: String, in report: GraphReport) throws -> String {
     let found = try #require(report.expectations.first { $0.name == name }, "\(report.expectations)")
     #expect(found.notJudged == nil || !found.holds)
@@ -37,10 +44,13 @@ import Testing
 
   @Test(arguments: [
     ("", "not measured under load"), ("scenarios: {busy: {load: 5/s for 4s}}", "held"),
-    ("scenarios: {busy: {load: 5/s for 4s, faults: [{down: desk, at: 1s, for: forever}]}}", "not measured under load"),
+    (
+      "scenarios: {busy: {load: 5/s for 4s, faults: [{crash: desk, at: 1s, restart: never}], outcome: []}}",
+      "not measured under load"
+    ),
   ])
   func `answers needs a load that it can measure`(scenarios: String, expected: String) throws {
-    let report = try check(Self.desk + scenarios)
+    let report = try calmCheck(Self.desk + scenarios)
     #expect(try state(of: "answers web", in: report) == expected)
     #expect(try (state(of: "never OVERLOAD", in: report) == "held") == (expected == "held"))
     #expect(report.verdict(failOn: .error) == .pass)
@@ -48,8 +58,10 @@ import Testing
   }
 
   @Test func `a declared overload does not make answers hold`() throws {
-    let slow = Self.desk.replacing("10ms", with: "2s") + "scenarios: {busy: {load: 5/s for 4s, outcome: [OVERLOAD]}}"
-    let report = try check(slow)
+    let slow =
+      Self.desk.replacing("10ms", with: "2s")
+      + "scenarios: {busy: {load: 5/s for 4s, outcome: [ORPHAN, OVERLOAD]}}"
+    let report = try calmCheck(slow)
     #expect(try state(of: "answers web", in: report) == "broken" && report.verdict(failOn: .error) == .pass)
   }
 
@@ -105,18 +117,18 @@ import Testing
 
   @Test(arguments: [
     ("once: [parcel]", "once parcel"), ("eventually: [parcel]", "eventually parcel"),
-    ("at_most_once: [parcel]", "at_most_once parcel"), ("all_or_none: [[parcel, label]]", "all_or_none parcel, label"),
+    ("all_or_none: [[parcel, label]]", "all_or_none parcel, label"),
     ("exclusive: [[parcel, label]]", "exclusive parcel, label"),
   ])
   func `a subject that no run reached is not judged`(written: String, name: String) throws {
     let design = Self.unheard.replacing("EXPECT", with: written)
-    #expect(try state(of: name, in: check(design)) == "never reached")
-    #expect(try ["held", "broken"].contains(state(of: name, in: check(design.replacing("Placed", with: "Paid")))))
+    #expect(try state(of: name, in: calmCheck(design)) == "never reached")
+    #expect(try ["held", "broken"].contains(state(of: name, in: calmCheck(design.replacing("Placed", with: "Paid")))))
   }
 
   @Test(arguments: [("account", false), ("id", true)])
   func `an order needs two messages with one key`(field: String, isUnjudged: Bool) throws {
-    let report = try check(
+    let report = try calmCheck(
       """
       channels: {moves: queue}
       nodes:
@@ -132,11 +144,11 @@ import Testing
     nodes:
       web: {kind: client, do: [{call: desk, key: id, retry: 2}]}
       desk: {work: idempotent, do: [{write: ticket, key: id}]}
-    expect: {at_most_once: [ticket]}
+    expect: {never: [DUP]}
     """
 
   @Test func `no run and half a search prove nothing`() throws {
-    let name = "at_most_once ticket"
+    let name = "never DUP"
     #expect(try state(of: name, in: check(Self.sound)) == "held")
     #expect(try state(of: name, in: check(Self.sound, faults: 0)) == "nothing was run")
     let cut = Lab.check(try graph(Self.sound).loaded, CheckOptions(run: Self.ideal, stateLimit: 2))
@@ -146,15 +158,16 @@ import Testing
   @Test func `shares of a check judge what the whole judges`() throws {
     let (loaded, options) = (try graph(Self.sound).loaded, CheckOptions(run: Self.ideal))
     let parts = [1, 2].map { Lab.part(of: loaded, options, Share($0, of: 2, design: 0)) }
-    #expect(Lab.join(parts, of: loaded, options).expectations == [.init(name: "at_most_once ticket", holds: true)])
+    #expect(Lab.join(parts, of: loaded, options).expectations == [.init(name: "never DUP", holds: true)])
   }
 
   @Test func `a design that never rests is not searched, even if that is tolerated`() throws {
     let report = try check(
       """
       nodes:
-        web: {kind: client, do: [{call: ping, timeout: none}]}
-        ping: {do: [{call: ping, timeout: none}]}
+        web: {kind: client, do: [{call: ping, await: false}]}
+        ping: {do: [{call: pong, await: false}]}
+        pong: {do: [{call: ping, await: false}]}
       expect: {tolerate: [{anomaly: STUCK, because: it is a game}]}
       """)
     #expect(report.search?.isComplete == false && report.search?.isEndless == true && !report.isCutShort)

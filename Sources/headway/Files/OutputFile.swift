@@ -54,13 +54,14 @@ struct OutputFile {
   ///
   /// - Returns: false where one is, however late it came; that one stays.
   func create(_ bytes: [UInt8]) throws(Failure) -> Bool {
-    try withDraft({ $0(bytes) }, isSynced: true) { (draft, _) throws(Failure) in
+    let content: Content = { $0(bytes) }
+    return try withDraft(content, isSynced: true) { (draft, _) throws(Failure) in
       // Unlike a rename, a link never replaces anything.
       if link(draft, path) == 0 { return true }
       // Some file systems have no links.
       let descriptor = errno == EEXIST ? -1 : open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o666)
       if descriptor < 0, errno == EEXIST { return false }
-      try Self.fill(descriptor, { $0(bytes) }, path, isSynced: true)
+      try Self.fill(descriptor, content, path, isSynced: true)
       return true
     }
   }
@@ -69,14 +70,15 @@ struct OutputFile {
   ///
   /// - Returns: false where it no longer has the `expected` bytes. They are compared last, after the slow part.
   func replace(_ expected: [UInt8], with bytes: [UInt8]) throws(Failure) -> Bool {
-    try withDraft({ $0(bytes) }, isSynced: true) { (draft, hasOwner) throws(Failure) in
+    let content: Content = { $0(bytes) }
+    return try withDraft(content, isSynced: true) { (draft, hasOwner) throws(Failure) in
       guard (try? InputFile.read(path, limit: expected.count + 1)) == expected else { return false }
       if hasOwner {
         try move(draft)
       } else {
         // Only root can give a file away, so another user's file is rewritten in place, in the room of the draft.
         unlink(draft)
-        try Self.fill(open(path, O_WRONLY | O_TRUNC | O_CLOEXEC), { $0(bytes) }, path, isSynced: true)
+        try Self.fill(open(path, O_WRONLY | O_TRUNC | O_CLOEXEC), content, path, isSynced: true)
       }
       return true
     }

@@ -1,6 +1,7 @@
 import Checking
 import GraphFile
 import LabEngine
+import Results
 import Testing
 
 /// Method: one file in two spellings that mean the same, and the designs that are read out of them.

@@ -62,7 +62,7 @@ import Testing
     let violations = report.search()?["violations"] as? [[String: Any]] ?? []
     #expect(violations.contains { $0["code"] as? String == "DUP" && $0["subject"] as? String == "charge" })
     #expect(violations.allSatisfy { ($0["faults"] as? [String])?.count == 1 && $0["declared"] as? Bool == false })
-    for expectation in report.list("expectations") where expectation["holds"] as? Bool == false {
+    for expectation in report.list("expectations") where expectation["state"] as? String == "broken" {
       let position = try #require(expectation["violatedBy"] as? Int)
       #expect(violations.indices.contains(position))
     }

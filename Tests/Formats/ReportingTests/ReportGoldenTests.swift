@@ -140,7 +140,7 @@ import Testing
       try keys(first("violations", of: search)) == [
         "code", "subject", "expectations", "faults", "steps", "declared", "run",
       ])
-    #expect(try keys(first("expectations", of: graph)) == ["name", "holds", "violatedBy", "scenario"])
+    #expect(try keys(first("expectations", of: graph)) == ["name", "holds", "violatedBy", "scenario", "state"])
     #expect(try keys(first("budgets", of: graph)) == ["name", "value", "limit", "holds"])
   }
 

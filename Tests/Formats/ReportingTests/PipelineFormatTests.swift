@@ -43,7 +43,8 @@ import Testing
 
   @Test func everythingCheckedIsACaseOfJUnit() throws {
     let page = text(ReportJUnit.bytes(of: Sample.check()))
-    #expect(page.contains("<testsuite name=\"Graphs/naive.yaml\" tests=\"9\" failures=\"2\" errors=\"0\" skipped=\"1\">"))
+    #expect(
+      page.contains("<testsuite name=\"Graphs/naive.yaml\" tests=\"9\" failures=\"2\" errors=\"0\" skipped=\"1\">"))
     #expect(page.contains("name=\"expect once email\">\n      <skipped message=\"broken, as the design declares\"/>"))
     for name in ["scenario payment-dies", "expect once reserved", "every fault was tried"] {
       #expect(page.contains("name=\"\(name)\"/>"), "\(name) passes")

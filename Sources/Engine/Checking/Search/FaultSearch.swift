@@ -219,7 +219,8 @@ struct FaultSearch {
   /// - Returns: whether any was left out.
   private mutating func reduce(_ sites: inout [FaultSite], of run: Execution) -> Bool {
     let length = run.simulator.steps
-    guard depth == 1, sites.reduce(0, { $0 + length - $1.action }) > mostActions else { return false }
+    let actions = sites.lazy.filter(\.isPaired).reduce(0) { $0 + length - $1.action }
+    guard depth == 1, actions > mostActions else { return false }
     let symmetry = reduction?.symmetry ?? Symmetry(of: deployment.graph)
     let chosen = FaultClasses(symmetry, judge: run.judge).representatives(of: sites)
     guard chosen.count < sites.count else { return false }

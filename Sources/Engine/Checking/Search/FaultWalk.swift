@@ -61,8 +61,8 @@ struct FaultWalk: Sendable {
   private var counts: [Place: Int] = [:]
   /// Occurrences before the limit was set.
   private var uncounted: [Place: Int] = [:]
-  /// In the order of their first message.
-  private(set) var links: [Link] = []
+  /// Counted in the order of their first message.
+  private var linkNumbers: [Link: Int] = [:]
   private(set) var messages: [Link: Int] = [:]
   private var uncountedMessages: [Link: Int] = [:]
   /// What was told from the start already.
@@ -353,9 +353,10 @@ struct FaultWalk: Sendable {
   }
 
   private mutating func number(of link: Link) -> Int {
-    if let known = links.firstIndex(of: link) { return known }
-    links.append(link)
-    return links.count - 1
+    if let known = linkNumbers[link] { return known }
+    let number = linkNumbers.count
+    linkNumbers[link] = number
+    return number
   }
 
   /// A file knows links between nodes, whichever instances use them.

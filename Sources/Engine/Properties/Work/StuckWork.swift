@@ -26,12 +26,14 @@ private func stuckRecords(_ evidence: Evidence) -> [Anomaly] {
       let hasLapsed =
         !evidence.catalogue.isStream[node.index] && record.consumers.contains { $0.node == node && $0.hasLapsed }
       if let work, work.isFinished && !hasLapsed || evidence.isTakenOver(work) { continue }
+      // In a run that was cut while busy, a record that has not come back may only be the next in line.
+      let isNext = evidence.facts.isEndless && work?.arrivals ?? 0 <= 1
       anomalies.append(
         Anomaly(
           code: .stuck, subject: .channel(record.channel), key: record.root, count: 1,
           step: max(record.seenAt, work?.lastSeenAt ?? record.seenAt), unit: work?.unit, handler: consumer,
           root: record.root
-        ).because(work?.isFinished == true ? .notAcknowledged : .recordKept))
+        ).because(work?.isFinished == true ? .notAcknowledged : isNext ? .endless : .recordKept))
     }
   }
   return anomalies

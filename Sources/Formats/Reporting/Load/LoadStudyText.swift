@@ -8,6 +8,9 @@ import Results
 public struct LoadStudyText {
   private let study: LoadStudy
   private var text: StyledText
+  private var hasExplainedPass = false
+
+  private init(study: LoadStudy, text: StyledText) { (self.study, self.text) = (study, text) }
 
   public static func bytes(of study: LoadStudy, style: TextStyle) -> [UInt8] {
     var page = LoadStudyText(study: study, text: StyledText(style: style))
@@ -39,6 +42,7 @@ public struct LoadStudyText {
       let even = study.at == nil && study.unfinished.isEmpty ? "even " : ""
       text.paragraph("\(study.file) does not \(even)bear \(failed.rate.written): \(Self.shortfall(of: failed)).", .bad)
       text.line("    \(study.command(failed))", .muted)
+      explainPass(of: failed)
     }
     guard let limit = study.bottleneck else { return }
     let sum =
@@ -50,6 +54,27 @@ public struct LoadStudyText {
       indent: 2)
     guard !isLimit, study.borne != nil, let failed = study.notBorne else { return }
     claim("But already at \(failed.rate.written), \(Self.shortfall(of: failed)).", shownBy: study.command(failed))
+    explainPass(of: failed)
+  }
+
+  /// This search holds every design to `answers` and to short lines. `run` fails only on what the file expects.
+  private mutating func explainPass(of trial: LoadStudy.Trial) {
+    guard let measures = trial.measures, !hasExplainedPass,
+      !measures.answers.contains(where: { $0.isExpected && $0.overload != nil }),
+      !measures.channels.contains(where: { $0.overload != nil })
+    else { return }
+    hasExplainedPass = true
+    let longest = measures.mainCharts.first { $0.kind == .waiting }?.name
+    let channel = measures.channels.first { $0.name == longest && !measures.isOverloaded }
+    let advice =
+      if let channel {
+        channel.drains == nil ? "add `drains: {\(clipped(channel.name)): 30s}` to `expect`" : "shorten its `drains`"
+      } else if study.answers.contains(where: \.isExpected) {
+        "give `answers` a shorter `within`"
+      } else {
+        "add `answers: [{within: 1s}]` to `expect`"
+      }
+    text.paragraph("That run can end in PASS, because it fails only on what the file expects: \(advice).", indent: 2)
   }
 
   private static func shortfall(of trial: LoadStudy.Trial) -> String {
@@ -66,6 +91,7 @@ public struct LoadStudyText {
     heading("One fault at a time, while the load goes on; callers must be served again within \(study.recovers.rough):")
     for (shock, trial) in study.staysDown {
       claim("\(study.words(for: trial)): \(shock.words)", .bad, shownBy: study.command(trial))
+      if !study.answers.contains(where: \.isExpected) { explainPass(of: trial) }
       guard let forGood = study.forGood?.trial, study.forGood?.shock == shock else { continue }
       claim(
         "and from \(forGood.rate.written) on it never comes back (metastable)", .bad, shownBy: study.command(forGood))

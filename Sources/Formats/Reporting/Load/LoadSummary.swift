@@ -115,7 +115,7 @@ struct LoadSummary {
   var sentences: [String] {
     guard let afterwards = load.afterwards else { return [] }
     let answers = load.mainAnswers.filter { $0.isExpected || load.triggers >= 100 }
-    return answers.compactMap { sentence(on: $0, afterwards) } + load.channels.compactMap(sentence)
+    return answers.compactMap { sentence(on: $0, afterwards) } + load.channels.compactMap(sentence) + unlimitedLine
       + (answers.contains { $0.overload == .metastable || $0.overload == .tooMuchLoad } ? cause : [])
   }
 
@@ -148,6 +148,16 @@ struct LoadSummary {
     return
       "`\(clipped(channel.name))` \(fault) (OVERLOAD, \(overload.rawValue)): up to \(thousands(channel.mostWaiting)) "
       + "records waited, the oldest for \(channel.oldest.rough)."
+  }
+
+  /// `headway load` counts a line of 2% of the triggers as too much, whether or not the file expects anything of it.
+  private var unlimitedLine: [String] {
+    guard load.afterwards == .start, load.triggers >= 1_000, !load.isOverloaded else { return [] }
+    let channels = load.channels.filter { $0.ended > 0 }.map { ($0.name, $0.mostWaiting) }
+    guard let (name, length) = (load.nodes.map { ($0.name, $0.mostWaiting) } + channels).max(by: { $0.1 < $1.1 }),
+      length > load.triggers / 50
+    else { return [] }
+    return ["Work piles up at `\(clipped(name))`: up to \(thousands(length)) waited, which breaks no expectation."]
   }
 
   /// The node with the longest line.

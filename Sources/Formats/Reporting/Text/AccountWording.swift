@@ -39,7 +39,7 @@ struct AccountWording {
     case .notAcknowledged: "\(worker) did its work, but never acknowledges \(message) in time"
     case .triggerKept, .waiting:
       "\(subject) is stuck\(about): \(waits ?? "its trigger is stored, and its work never finishes")"
-    case .endless: "\(subject) was still busy\(about) when the run was cut"
+    case .endless: "\(subject) still had work\(about) when the run was cut"
     case .deadLetter: "\(message) went to a dead-letter queue, where it waits for a redrive"
     case .suspended: "\(subject) has no attempt left\(about), and its run waits for a person"
     case .partlyDone: "\(subject) did only part of its work\(about)" + (effects.map { " (\($0))" } ?? "")

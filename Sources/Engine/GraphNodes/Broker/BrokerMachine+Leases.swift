@@ -52,8 +52,12 @@ extension BrokerMachine {
       return .fixed
     }
     let record = lanes[lane].entries[entry]
-    guard record.deliveries + record.refusals > Pacing.attemptsBeforePolling, let consumer = record.holder?.consumer
-    else { return .fixed }
+    guard let consumer = record.holder?.consumer else { return .fixed }
+    // Heartbeats that nothing limits.
+    if record.isHeld, isFetched(by: consumer) || isRenewed(by: consumer) && settings.hold == .forever {
+      return .leaseOfPoll
+    }
+    guard record.deliveries + record.refusals > Pacing.attemptsBeforePolling else { return .fixed }
     let reader = reader(of: consumer)
     let isUnlimited = reader.limit(at: deployment.graph[consumer]) == nil || !counts(record.lease)
     if record.lease.end == .untaken || record.lease.end == .failed && isUnlimited && reader.backoff != nil {

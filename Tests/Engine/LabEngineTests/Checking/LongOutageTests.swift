@@ -117,6 +117,23 @@ import Testing
     #expect(run.outcome.isEmpty && run.steps < 10_000, "\(run.steps) steps")
   }
 
+  /// The backoff of these job queues makes the long outage last weeks, against heartbeats and leases of seconds.
+  @Test(arguments: ["sidekiq", "river"])
+  func `a long backoff beside a short lease does not make runs long`(product: String) throws {
+    let design = """
+      channels:
+        orders: {product: \(product), dlq: true}
+        jobs: {product: sqs, lease: 2s, dlq: true}
+      nodes:
+        web: {kind: client, do: [{send: orders}]}
+        shop: {trigger: orders, do: [{send: jobs}]}
+        pay: {trigger: jobs, do: [{effect: mail, key: id}]}
+      """
+    for fault in ["{slow: shop, by: 30d, for: 30d}", "{down: pay, for: 30d}", "{partition: jobs -> shop, for: 30d}"] {
+      #expect(try Self.run(design, under: fault).steps < 30_000, "\(fault)")
+    }
+  }
+
   // MARK: Sagas
 
   private static let trip = """

@@ -68,7 +68,7 @@ import Testing
     #expect(coverage["steps"]?["missing"] as? [String] == ["idle/nothing"])
     #expect(coverage["edges"]?["reached"] as? Int == 1 && coverage["edges"]?["total"] as? Int == 1)
     #expect(coverage["halfPoints"]?["total"] as? Int == 0)
-    #expect(coverage["faultKinds"]?["total"] as? Int == 10)
+    #expect(coverage["faultKinds"]?["total"] as? Int == 12)
   }
 
   @Test func severalDesignsAreATable() throws {
@@ -79,7 +79,7 @@ import Testing
     let header = try #require(run.output.firstMatch(of: /\ndesign +(.*)\n/))
     #expect(header.1.contains("DUP"))
     #expect(run.output.contains(/\nnaive-checkout +.*FAIL/))
-    #expect(run.output.contains("\nsound\n"), "nothing goes wrong there")
+    #expect(run.output.contains(/\nsound +seen\n/), "a long outage leaves an ORPHAN, which breaks nothing")
   }
 
   // MARK: Saved runs

@@ -163,7 +163,7 @@ import Testing
     let declared = Lab.check(
       try graph(text.replacing("{s: {}}", with: "{s: {outcome: [LOST, STUCK]}}")).loaded,
       CheckOptions(run: RunOptions(logs: .ideal)))
-    #expect(declared.verdict(failOn: .error) == .pass)
+    #expect(declared.verdict(failOn: .error) == .inconclusive, "no fault was tried")
   }
 
   /// What the file puts off by a wait it puts off once: a circle that waits a day each time round goes on for ever.

@@ -116,9 +116,9 @@ import Testing
     let layout = LogSpecification(protocol: log).layout
     for machine in 1...layout.machineCount {
       let run = try run(kind, "protocol: \(log.rawValue)", without: machine)
-      #expect(run.outcome == [] && run.isComplete, "\(kind) over \(log.rawValue) without \(machine): \(run.anomalies)")
       let isDone = !run.progress.isEmpty && run.progress.allSatisfy(\.isComplete)
       let isNeeded = ["compute", "object store", "metadata service"].contains(layout.role(at: machine - 1))
+      #expect(run.outcome == (isNeeded ? [.stuck] : []) && run.isComplete, "without \(machine): \(run.anomalies)")
       #expect(isDone != isNeeded, "\(kind) over \(log.rawValue) without \(machine)")
     }
   }

@@ -67,7 +67,7 @@ extension EdgeCase {
     EdgeCase("signal under another id a second time", twice, .orphan),
     EdgeCase("late reply that is taken back", undone, .orphan),
     EdgeCase("a wait that nothing completes", waiting("durable"), .stuck),
-    EdgeCase("a wait in memory that nothing completes", waiting("none"), .lost),
+    EdgeCase("a wait in memory that nothing completes", waiting("none"), .stuck),
     EdgeCase("a run that waits for what came with the crash", early, faults: ["{crash: a, after: e1, restart: 10s}"]),
   ]
 

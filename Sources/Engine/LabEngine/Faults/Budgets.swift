@@ -49,8 +49,9 @@ package struct RetryBudgets {
 
   /// Longer than all deadlines of the design one after the other, so that whatever can give up or be forgotten is.
   package var beyondAllDeadlines: SimDuration {
-    // A set, because a hundred readers that are alike wait side by side.
-    let distinct = Set(stepDeadlines + nodeDeadlines + channelDeadlines + keyWindows).compactMap(\.finite).sorted()
+    let all = (stepDeadlines + nodeDeadlines + channelDeadlines + keyWindows).compactMap(\.finite).sorted()
+    // Each once, because a hundred readers that are alike wait side by side.
+    let distinct = zip(all, [.zero] + all).filter { $0 != $1 }.map(\.0)
     let sum = min(distinct.reduce(.seconds(5), +), .hours(24 * 10_000))
     return .roundest(above: sum + SimDuration(microseconds: sum.microseconds / 4), below: sum * 2)
   }

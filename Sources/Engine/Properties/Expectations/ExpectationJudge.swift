@@ -81,7 +81,9 @@ struct ExpectationJudge {
     var reported = failedRoots.union(anomalies.filter { $0.code == .parked || isNeverDone($0, name) }.map(\.root))
     let untold = abandoned.filter { reaches($0.handler, name) && reported.insert($0.failure.root).inserted }
     let all = (told + untold.map(\.failure)).filter { isOwed(name, under: $0.root) }
-    return all.isEmpty || evidence.isOutlasted ? [] : all
+    guard !all.isEmpty else { return [] }
+    let isOutlasted = evidence.outlastedRoots()
+    return all.filter { !isOutlasted($0.root) }
   }
 
   // MARK: By expectation

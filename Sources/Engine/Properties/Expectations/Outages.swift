@@ -6,18 +6,22 @@ import ProgressGraph
 ///
 /// The rule asks how long the outage was and which work ran out of attempts, never what kind of outage it was.
 extension Evidence {
-  /// True where no design could have finished its work, so that a visible failure is the right answer.
-  var isOutlasted: Bool {
-    guard !facts.neverHeals else { return true }
-    guard facts.outage > .zero else { return false }
-    return ledger.calls.contains { facts.outage > retrySpan(of: $0) ?? .forever }
-      || ledger.stored.contains { facts.outage > retrySpan(of: $0) ?? .forever || outlastsRetention(of: $0) }
-      || facts.outage > Self.restart && ledger.works.contains(where: \.hasTimedOut)
+  /// Tells of a root trigger whether no design could have finished its work, so that a visible failure is right.
+  func outlastedRoots() -> (UInt64) -> Bool {
+    guard !facts.neverHeals else { return { _ in true } }
+    guard facts.outage > .zero else { return { _ in false } }
+    let calls = ledger.calls.filter { facts.outage > retrySpan(of: $0) ?? .forever }
+    let records = ledger.stored.filter { facts.outage > retrySpan(of: $0) ?? .forever || outlastsRetention(of: $0) }
+    let waits = ledger.works { $0.hasTimedOut && facts.outage > Self.restart }
+    let roots = Set(calls.map { ledger.works[$0.work].unit.root } + records.map(\.root) + waits.map(\.unit.root))
+    // Triggers that share a key can wait for each other.
+    return catalogue.shared.isEmpty || roots.isEmpty ? roots.contains : { _ in true }
   }
 
   /// Marks the anomalies that the faults excuse.
   func excuse(_ anomalies: inout [Anomaly]) {
-    guard !anomalies.isEmpty, isOutlasted else { return }
+    guard !anomalies.isEmpty else { return }
+    let isOutlasted = outlastedRoots()
     let pending = Dictionary(grouping: anomalies.filter(isPending), by: \.root)
     let expired = Set(ledger.stored.filter(outlastsRetention).map(\.root))
     func isExcused(_ anomaly: Anomaly) -> Bool {
@@ -26,17 +30,21 @@ extension Evidence {
       case .stuck: isPending(anomaly) || expired.contains(anomaly.root)
       case .lost: expired.contains(anomaly.root)
       case .partial, .saga:
-        expired.contains(anomaly.root) || pending[anomaly.root, default: []].contains { canFinish($0, anomaly) }
+        expired.contains(anomaly.root) || (pending[anomaly.root] ?? []).contains { canFinish($0, anomaly) }
       case .dup, .ooo, .orphan, .overload, .diverge, .stale: false
       }
     }
-    for position in anomalies.indices { anomalies[position].isExcused = isExcused(anomalies[position]) }
+    for position in anomalies.indices where isOutlasted(anomalies[position].root) {
+      anomalies[position].isExcused = isExcused(anomalies[position])
+    }
   }
 
   // MARK: Retries
 
   /// A crash lasts this long by default, and every design is expected to ride that out.
   private static let restart = SimDuration.seconds(1)
+  /// An outage that a retry would have ridden out is no excuse for a call without one.
+  private static let brief = SimDuration.seconds(5)
 
   /// The shortest outage that explains why a call ran out of attempts; nil where it did not.
   private func retrySpan(of record: CallRecord) -> SimDuration? {
@@ -47,7 +55,7 @@ extension Evidence {
     guard case .failed(let reason) = record.outcome else { return engine }
     switch reason {
     case .refused: return backoff.shortestTotal(ofRetries: retries)
-    case .timedOut where retries < 1: return min(call.timeout, engine ?? .forever)
+    case .timedOut where retries < 1: return min(max(call.timeout, Self.brief), engine ?? .forever)
     // From the end of the first attempt to the start of the last.
     case .timedOut: return backoff.shortestTotal(ofRetries: retries) + call.timeout * Int64(retries - 1)
     case .failed, .killed: return retries < 1 ? engine : backoff.shortestTotal(ofRetries: retries)

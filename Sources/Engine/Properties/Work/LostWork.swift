@@ -121,8 +121,9 @@ private func lostRequests(_ evidence: Evidence) -> [Anomaly] {
 }
 
 private func brokenPromises(_ evidence: Evidence, _ failures: [CleanFailure]) -> [Anomaly] {
-  guard evidence.graph.workflow.mustComplete, !failures.isEmpty, !evidence.isOutlasted else { return [] }
-  return failures.compactMap { failure in
+  guard evidence.graph.workflow.mustComplete, !failures.isEmpty else { return [] }
+  let isOutlasted = evidence.outlastedRoots()
+  return failures.filter { !isOutlasted($0.root) }.compactMap { failure in
     guard let root = evidence.ledger.root(failure.root), let index = root.work else { return nil }
     return Anomaly(.lost, in: evidence.ledger.works[index].unit, step: failure.step)
   }

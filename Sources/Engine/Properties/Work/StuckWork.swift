@@ -27,7 +27,9 @@ private func stuckRecords(_ evidence: Evidence) -> [Anomaly] {
         !evidence.catalogue.isStream[node.index] && record.consumers.contains { $0.node == node && $0.hasLapsed }
       if let work, work.isFinished && !hasLapsed || evidence.isTakenOver(work) { continue }
       // In a run that was cut while busy, a record that has not come back may only be the next in line.
-      let isNext = evidence.facts.isEndless && work?.arrivals ?? 0 <= 1
+      let position = work.flatMap { evidence.ledger.position(of: $0.unit) }
+      let isRunning = work?.isInHand == true && position.map(evidence.endlessWaits)?.isEmpty == true
+      let isNext = (evidence.facts.isEndless || isRunning) && work?.arrivals ?? 0 <= 1
       anomalies.append(
         Anomaly(
           code: .stuck, subject: .channel(record.channel), key: record.root, count: 1,

@@ -120,7 +120,7 @@ extension Evidence {
     return ledger.works[work].waits.entries.contains { $0.step == step && !$0.isBackingOff }
   }
 
-  fileprivate func endlessWaits(of work: Int) -> [(step: StepID, strand: StrandPath)] {
+  func endlessWaits(of work: Int) -> [(step: StepID, strand: StrandPath)] {
     guard !ledger.works[work].waits.entries.isEmpty else { return facts.neverHeals ? unconfirmedSends(of: work) : [] }
     let record = ledger.works[work]
     // A branch that a join left behind holds nothing up.

@@ -69,20 +69,26 @@ import Testing
     let subject: AnomalySubject?
   }
 
+  /// A short fault is told rather than a long one, whatever their steps.
+  private static let longPenalty = 1 << 30
+
   /// Every fault is run to its end; the shortest run for each thing found is kept.
   private static func reference(_ graph: Graph) -> (things: [Thing: Int], observed: Set<AnomalyCode>) {
-    let (deployment, faults) = faults(of: graph, logs: .ideal)
+    let deployment = Deployment(graph, logs: .ideal)
+    var search = FaultSearch(deployment, seed: 1, depth: 0)
+    search.run(limit: nil) { _ in .goOn }
     var things: [Thing: Int] = [:]
     var observed: Set<AnomalyCode> = []
-    for fault in faults {
-      var run = Execution(deployment, load: deployment.graph.usualLoad, faults: [fault], seed: 1)
+    for offer in search.calmSites.map(\.offer) {
+      var run = Execution(deployment, load: deployment.graph.usualLoad, faults: [offer.fault], seed: 1)
       run.finish()
       let judgement = run.judgement
       observed.formUnion(judgement.outcome)
       for violation in judgement.violations {
         var thing = Thing(code: nil, subject: nil)
         if case .anomaly(let anomaly) = violation.cause { thing = Thing(code: anomaly.code, subject: anomaly.subject) }
-        things[thing] = min(things[thing] ?? .max, run.simulator.steps)
+        let cost = run.simulator.steps + (offer.rank.variant > 0 ? Self.longPenalty : 0)
+        things[thing] = min(things[thing] ?? .max, cost)
       }
     }
     return (things, observed)
@@ -112,7 +118,8 @@ import Testing
     let reference = Self.reference(graph)
     var found: [Thing: Int] = [:]
     for finding in search.findings {
-      found[Thing(code: finding.anomaly?.code, subject: finding.anomaly?.subject)] = finding.steps
+      found[Thing(code: finding.anomaly?.code, subject: finding.anomaly?.subject)] =
+        finding.steps + (finding.standing.place.isLong ? Self.longPenalty : 0)
     }
     #expect(found == reference.things)
     #expect(Set(search.observed.keys) == reference.observed)

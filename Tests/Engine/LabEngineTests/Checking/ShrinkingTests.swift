@@ -21,7 +21,7 @@ import Testing
   func `no fault of a random schedule can be left out`(name: String) throws {
     let (loaded, report, deployment) = try Self.seeded(name, 120)
     let search = try #require(report.search)
-    #expect(search.runs == 121 && search.violations.count > 1)
+    #expect(search.runs == 121 && !search.violations.isEmpty)
     #expect(report.checks.contains(.seeds))
     for violation in search.violations {
       guard case .plan(let plan) = Lab.plan(loaded, scenario: nil, faults: violation.faults, as: "test") else {

@@ -152,6 +152,8 @@ def own_effect(step):
 
 def drop_cancels(node, steps, position, step):
     del step["cancels"]
+    # With one place, an undo waits behind the request that it takes back.
+    node["concurrency"] = 8
 
 
 def drop_undo(node, steps, position, step):

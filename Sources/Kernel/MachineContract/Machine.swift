@@ -158,8 +158,8 @@ public enum Pacing: Sendable {
   case processing
   /// The wait before one more of many attempts that nothing limits or counts. A simulator may leave some of them out.
   case polling
-  /// The lease of such an attempt. A longer one could let slow work succeed, so it is stretched only during an outage.
-  case leaseOfPoll
+  /// A lease or heartbeat that nothing limits. A longer one could let work succeed, so only an outage stretches it.
+  case pollingInOutage
 
   /// So many attempts are always made.
   public static let attemptsBeforePolling = 64

@@ -23,7 +23,7 @@ public struct TypedDuration: Equatable, Sendable {
     ]
   private static let calendarUnits = ["mo", "month", "months", "y", "yr", "year", "years"]
   /// A hundred years: longer than any horizon, and far from overflow.
-  private static let longest = SimDuration.hours(100 * 365 * 24)
+  public static let longest = SimDuration.hours(100 * 365 * 24)
 
   public let length: SimDuration
   /// One number and one of `ms`, `s`, `m`, `h` and `d`: those that were typed, where they can be.

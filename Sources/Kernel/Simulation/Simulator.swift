@@ -389,7 +389,7 @@ extension Simulator {
       if slowness[machine.index] > .zero { lastDelayed = max(lastDelayed, now + slowness[machine.index]) }
       return wait + slowness[machine.index]
     case .polling: return max(wait, injector.isInOutage(at: now) ? thinned : min(.hours(1), thinned))
-    case .leaseOfPoll: return injector.isInOutage(at: now) ? max(wait, thinned) : wait
+    case .pollingInOutage: return injector.isInOutage(at: now) ? max(wait, thinned) : wait
     }
   }
 

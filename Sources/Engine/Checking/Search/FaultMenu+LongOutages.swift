@@ -2,6 +2,7 @@ import GraphNodes
 import LabEngine
 import Primitives
 import ProgressGraph
+import Simulation
 
 /// Faults that outlast every deadline of the design (docs/semantics.md#why-these-faults-are-enough). The search
 /// derives the shorter ones that matter from the run under each.
@@ -10,9 +11,9 @@ extension FaultMenu {
   func prolonged(_ short: FaultSite.Offer) -> FaultSite.Offer? {
     var length = longOutage
     switch short.fault.kind {
-    case .pause(.node(let node), _): length = withinRuntime(length, of: node)
+    case .pause(.node(let node), _): length = onPlatform(length, of: node)
     case .message(.delay, .link(let from, let to)):
-      length = [from, to].compactMap(\.node).reduce(length, withinRuntime)
+      length = [from, to].compactMap(\.node).reduce(length, onPlatform)
     case .crash, .pause, .down, .slow, .skew, .partition, .message, .poison: break
     }
     guard let usual = short.fault.length, length > usual else { return nil }
@@ -39,18 +40,36 @@ extension FaultMenu {
     return long
   }
 
-  /// Which of the lengths that a long outage has shown are worth a run. Until its first deadline an outage only
-  /// uses up attempts, and so does the short fault.
-  func worthTrying(_ lengths: [SimDuration], of long: FaultSite.Offer) -> [SimDuration] {
-    guard !forgetsKeys, let short = long.shortLength, let first = lengths.first, short <= first else { return lengths }
-    return Array(lengths.dropFirst())
+  /// The shorter faults that the run under a long one has shown to be different.
+  func variants(of long: FaultSite.Offer, after run: Execution) -> [FaultSite.Offer] {
+    let injector = run.simulator.injector
+    guard long.isLong, let deadlines = run.deadlines, let length = long.fault.length,
+      let start = injector.injectedAt(injector.count - 1)
+    else { return [] }
+    var lengths = deadlines.lengths(shorterThan: length, from: start)
+    // Until its first deadline an outage only uses up attempts, and so does the short fault.
+    if !forgetsKeys, let short = long.shortLength, let first = lengths.first, short <= first { lengths.removeFirst() }
+    var offers = lengths.enumerated().map { offer(long, lasting: $1, variant: $0 + 2) }
+    // Where a node has room beside the attempts that hang, an undo overtakes them.
+    if case .slow(let node, let delay, _) = long.fault.kind,
+      deployment.graph[node].concurrency * deployment.graph[node].instances > 1
+    {
+      for length in deadlines.lengthsOfAllAttempts(shorterThan: length, from: start) {
+        offers.append(offer(long, lasting: length, slowBy: delay, variant: offers.count + 2))
+      }
+    }
+    return offers
   }
 
   /// - Parameter variant: tells the lengths of one fault apart, from 1.
-  func offer(_ other: FaultSite.Offer, lasting length: SimDuration, variant: Int) -> FaultSite.Offer {
+  func offer(_ other: FaultSite.Offer, lasting length: SimDuration, slowBy delay: SimDuration? = nil, variant: Int)
+    -> FaultSite.Offer
+  {
     var offer = FaultSite.Offer(fault: other.fault, rank: other.rank)
     offer.fault.length = length
-    if case .slow(let node, _, _) = offer.fault.kind { offer.fault.kind = .slow(node, by: length, for: length) }
+    if case .slow(let node, _, _) = offer.fault.kind {
+      offer.fault.kind = .slow(node, by: delay ?? length, for: length)
+    }
     offer.fault.text = texts.text(of: offer.fault)
     offer.rank.variant = variant
     return offer
@@ -81,15 +100,15 @@ extension FaultMenu {
     if !isFirst { add(.down(node, for: longOutage), .outage, place: 3) }
     guard kind != .signal else { return offers }
     // One piece of work that hangs, and all of them too late.
-    add(.slow(node, by: withinRuntime(longOutage, of: node), for: longOutage), .slow, short: pause)
-    add(.slow(node, by: withinRuntime(pause, of: node), for: longOutage), .slow, place: 1, isLong: false)
+    add(.slow(node, by: onPlatform(longOutage, of: node), for: longOutage), .slow, short: pause)
+    add(.slow(node, by: onPlatform(pause, of: node), for: longOutage), .slow, place: 1, isLong: false)
     return offers
   }
 
   /// Elsewhere a broker that is away for long only delays its messages, as a partition does.
   private func losesStateWithTime(_ channel: ChannelID) -> Bool {
     guard channel != deployment.engine, deployment.graph[channel].kind != .table else { return false }
-    return forgetsKeys || deployment.graph[channel].retention.map { $0 < Channel.longRetention } ?? false
+    return forgetsKeys || deployment.graph[channel].hasRetentionDeadline
   }
 
   /// A clock that jumps ends a wait at once. Other timers that fire early are timeouts, which a delay also causes.

@@ -55,7 +55,7 @@ struct FaultMenu: Sendable {
     hasPlatform = graph.isOnPlatform || graph.nodes.contains(where: \.isManaged)
     texts = FaultText(graph: graph)
     let budgets = RetryBudgets(graph: graph)
-    let limit = sayable(graph.maxOutage ?? .hours(1 << 20))
+    let limit = sayable(graph.maxOutage ?? TypedDuration.longest)
     pause = min(limit, sayable(SimDuration(microseconds: budgets.longestWait.microseconds / 2 * 3)))
     delay = min(limit, sayable(budgets.longestWait + .seconds(1)))
     shortOutage = min(limit, sayable(SimDuration(microseconds: max(budgets.longest, .seconds(1)).microseconds / 2)))
@@ -127,12 +127,17 @@ struct FaultMenu: Sendable {
   }
 
   /// A platform ends a function at its `max_runtime`, which a crash shows: it never wakes up days later.
-  func withinRuntime(_ duration: SimDuration, of node: NodeID) -> SimDuration {
+  private func withinRuntime(_ duration: SimDuration, of node: NodeID) -> SimDuration {
     guard hasPlatform, graph[node].kind == .function, let limit = graph[node].maxRuntime, duration >= limit else {
       return duration
     }
     // The rest is for its work.
     return sayable(SimDuration(microseconds: limit.microseconds / 10 * 9))
+  }
+
+  /// The same for a long outage, where the design comes from a platform's files. A `managed` node alone caps nothing.
+  func onPlatform(_ duration: SimDuration, of node: NodeID) -> SimDuration {
+    graph.isOnPlatform ? withinRuntime(duration, of: node) : duration
   }
 
   private func isWait(_ site: FaultPoint.Site) -> Bool {

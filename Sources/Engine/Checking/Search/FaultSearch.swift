@@ -297,16 +297,16 @@ struct FaultSearch {
     func result(of site: FaultSite, from snapshot: Trail?) -> Result {
       var result = Result(tally: SearchTally(deployment.graph))
       guard let snapshot else { preconditionFailure("the calm run is the same each time") }
-      for (position, length) in attempt(site, from: snapshot, &result).enumerated() where result.tally.isComplete {
+      for offer in attempt(site, from: snapshot, &result) where result.tally.isComplete {
         var shorter = site
-        shorter.offer = menu.offer(site.offer, lasting: length, variant: position + 2)
+        shorter.offer = offer
         _ = attempt(shorter, from: snapshot, &result)
       }
       return result
     }
 
-    /// - Returns: for a long outage, the shorter lengths that have to be tried too.
-    private func attempt(_ site: FaultSite, from snapshot: Trail, _ result: inout Result) -> [SimDuration] {
+    /// - Returns: for a long outage, the shorter ones that have to be tried too.
+    private func attempt(_ site: FaultSite, from snapshot: Trail, _ result: inout Result) -> [FaultSite.Offer] {
       var trail = snapshot
       guard trail.include(site, planner) else { return [] }
       let hasPairs = depth > 1 && site.isPaired
@@ -331,7 +331,7 @@ struct FaultSearch {
       trail.finish(pace: pace)
       take(trail.run, [site.offer], &result.tally)
       if let start, result.tally.isComplete { tryPairs(site, start, trail.walk.messages, &result) }
-      return menu.worthTrying(trail.shorterLengths, of: site.offer)
+      return menu.variants(of: site.offer, after: trail.run)
     }
 
     private func tryPairs(

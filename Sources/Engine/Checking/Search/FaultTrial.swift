@@ -60,13 +60,6 @@ struct Trail: Sendable {
     run.simulator.events.contains { if case .crashed(_, .losePending, lostWrites: 0) = $0 { true } else { false } }
   }
 
-  /// At the end of a run under a long outage: the shorter ones that lead to something else.
-  var shorterLengths: [SimDuration] {
-    let injector = run.simulator.injector
-    guard let length = run.faults.last?.length, let start = injector.injectedAt(injector.count - 1) else { return [] }
-    return run.deadlines?.lengths(shorterThan: length, from: start) ?? []
-  }
-
   mutating func finish(pace: () -> Pace) { run.finish(pace: pace) }
 
   /// Goes on for so many actions at most.

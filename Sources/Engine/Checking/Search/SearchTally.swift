@@ -117,7 +117,9 @@ struct SearchTally: Sendable {
   }
 
   mutating func count(_ judgement: Judgement) {
-    for code in judgement.outcome { observed[code, default: 0] += 1 }
+    // A record that outlives days of retention says nothing about the design.
+    let isBeyondRetention = judgement.anomalies.contains { $0.code == .lost && $0.isExcused }
+    for code in judgement.outcome where !isBeyondRetention { observed[code, default: 0] += 1 }
     reached.formUnion(judgement.reached)
   }
 

@@ -55,7 +55,7 @@ extension BrokerMachine {
     guard let consumer = record.holder?.consumer else { return .fixed }
     // Heartbeats that nothing limits.
     if record.isHeld, isFetched(by: consumer) || isRenewed(by: consumer) && settings.hold == .forever {
-      return .leaseOfPoll
+      return .pollingInOutage
     }
     guard record.deliveries + record.refusals > Pacing.attemptsBeforePolling else { return .fixed }
     let reader = reader(of: consumer)
@@ -63,7 +63,7 @@ extension BrokerMachine {
     if record.lease.end == .untaken || record.lease.end == .failed && isUnlimited && reader.backoff != nil {
       return .polling
     }
-    return isUnlimited || record.uncounted + record.refusals > Pacing.attemptsBeforePolling ? .leaseOfPoll : .fixed
+    return isUnlimited || record.uncounted + record.refusals > Pacing.attemptsBeforePolling ? .pollingInOutage : .fixed
   }
 
   // MARK: Heartbeats

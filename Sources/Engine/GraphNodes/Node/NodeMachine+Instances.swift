@@ -79,6 +79,7 @@ extension NodeMachine {
   }
 
   public func pacing(of timer: NodeTimer) -> Pacing {
+    if case .tick = timer { return .pollingInOutage }
     if timer == .relay { return relayRepeats > Pacing.attemptsBeforePolling ? .polling : .fixed }
     if case .resend(let serial) = timer, let unit = position(of: serial) {
       return units[unit].attempts.repeats > Pacing.attemptsBeforePolling ? .polling : .fixed

@@ -52,7 +52,7 @@ package struct RetryBudgets {
     let all = (stepDeadlines + nodeDeadlines + channelDeadlines + keyWindows).compactMap(\.finite).sorted()
     // Each once, because a hundred readers that are alike wait side by side.
     let distinct = zip(all, [.zero] + all).filter { $0 != $1 }.map(\.0)
-    let sum = min(distinct.reduce(.seconds(5), +), .hours(24 * 10_000))
+    let sum = min(distinct.reduce(.seconds(5), +), TypedDuration.longest)
     return .roundest(above: sum + SimDuration(microseconds: sum.microseconds / 4), below: sum * 2)
   }
 
@@ -98,7 +98,7 @@ package struct RetryBudgets {
   }
 
   private var channelDeadlines: [SimDuration] {
-    var deadlines = graph.channels.compactMap(\.retention).filter { $0 < Channel.longRetention }
+    var deadlines = graph.channels.filter(\.hasRetentionDeadline).compactMap(\.retention)
     for (id, handler) in zip(graph.handlerIDs, graph.handlers) {
       for channel in handler.channels {
         let reader = graph.reader(id, of: channel)
@@ -109,4 +109,9 @@ package struct RetryBudgets {
     }
     return deadlines
   }
+}
+
+extension Channel {
+  /// True where expiry is part of the design: the retention is short, or an expired record starts other work.
+  package var hasRetentionDeadline: Bool { retention.map { $0 < Self.longRetention || parksExpired } ?? false }
 }

@@ -24,9 +24,12 @@ package struct Deadlines: Sendable {
     /// When the last attempt began, and the one before it.
     var last = SimInstant.start
     var previous = SimInstant.start
-    var hasFailed = false
+    /// Nil while the last attempt is under way.
+    var failedAt: SimInstant?
     /// Only the first time counts: a caller further up has its own last attempt.
     var hasRunOut = false
+
+    var isExhausted: Bool { failedAt != nil && !hasRunOut && number > 1 }
   }
 
   /// The instants at which an outage can end just in time for one deadline.
@@ -38,6 +41,8 @@ package struct Deadlines: Sendable {
   private var positions: [Key: Int] = [:]
   private var attempts: [Attempts] = []
   private var windows: [Window] = []
+  /// Those that were over before their caller began again.
+  private var exhausted: [Attempts] = []
   private var passed: Set<Key> = []
   /// When something last failed or passed a deadline.
   private var lastEvent: SimInstant
@@ -67,9 +72,23 @@ package struct Deadlines: Sendable {
     }
   }
 
-  /// As few lengths as hit every window, shortest first. Each is the roundest that does.
+  /// The lengths that end just before a deadline, shortest first.
   package func lengths(shorterThan length: SimDuration, from start: SimInstant) -> [SimDuration] {
-    let all = windows + attempts.compactMap(Self.window)
+    let last = exhausted + attempts.filter(\.isExhausted)
+    return Self.lengths(in: windows + last.map { Window(start: $0.previous, end: $0.last) }, length, start)
+  }
+
+  /// The lengths that cover every attempt, and end before what the caller does on giving up.
+  package func lengthsOfAllAttempts(shorterThan length: SimDuration, from start: SimInstant) -> [SimDuration] {
+    let all = (exhausted + attempts.filter(\.isExhausted)).map { attempts in
+      let end = attempts.failedAt ?? attempts.last
+      return Window(start: attempts.last + SimDuration(microseconds: (end - attempts.last).microseconds / 2), end: end)
+    }
+    return Self.lengths(in: all, length, start)
+  }
+
+  /// As few as hit every window. Each is the roundest that does.
+  private static func lengths(in all: [Window], _ length: SimDuration, _ start: SimInstant) -> [SimDuration] {
     var open: [(low: SimDuration, high: SimDuration)] = []
     for window in all.sorted(by: { ($0.end, $0.start) < ($1.end, $1.start) }) {
       let (low, high) = (max(.zero, window.start - start), window.end - start)
@@ -83,11 +102,6 @@ package struct Deadlines: Sendable {
     return open.map { SimDuration.roundest(above: $0.low, below: $0.high) }
   }
 
-  private static func window(before attempts: Attempts) -> Window? {
-    guard attempts.hasFailed, !attempts.hasRunOut, attempts.number > 1 else { return nil }
-    return Window(start: attempts.previous, end: attempts.last)
-  }
-
   private mutating func position(of key: Key) -> Int {
     if let known = positions[key] { return known }
     positions[key] = attempts.count
@@ -97,16 +111,16 @@ package struct Deadlines: Sendable {
 
   private mutating func begin(attempt number: Int, of key: Key, at now: SimInstant) {
     let position = position(of: key)
-    if number < attempts[position].number, let window = Self.window(before: attempts[position]) {
-      windows.append(window)
+    if number < attempts[position].number, attempts[position].isExhausted {
+      exhausted.append(attempts[position])
       attempts[position].hasRunOut = true
     }
     attempts[position].previous = attempts[position].last
-    (attempts[position].number, attempts[position].last, attempts[position].hasFailed) = (number, now, false)
+    (attempts[position].number, attempts[position].last, attempts[position].failedAt) = (number, now, nil)
   }
 
   private mutating func fail(_ key: Key, at now: SimInstant) {
-    attempts[position(of: key)].hasFailed = true
+    attempts[position(of: key)].failedAt = now
     lastEvent = now
   }
 

@@ -22,15 +22,18 @@ extension Evidence {
   func excuse(_ anomalies: inout [Anomaly]) {
     guard !anomalies.isEmpty else { return }
     let isOutlasted = outlastedRoots()
-    let pending = Dictionary(grouping: anomalies.filter(isPending), by: \.root)
     let expired = Set(ledger.stored.filter(outlastsRetention).map(\.root))
+    // What an expired record would have started counts like work that is still pending.
+    var pending = Dictionary(grouping: anomalies.filter(isPending), by: \.root).mapValues { $0.compactMap(\.handler) }
+    for record in ledger.stored where outlastsRetention(of: record) {
+      pending[record.root] = (pending[record.root] ?? []) + catalogue.consumers(of: record)
+    }
     func isExcused(_ anomaly: Anomaly) -> Bool {
       switch anomaly.code {
       case .parked: true
       case .stuck: isPending(anomaly) || expired.contains(anomaly.root)
-      case .lost: expired.contains(anomaly.root)
-      case .partial, .saga:
-        expired.contains(anomaly.root) || (pending[anomaly.root] ?? []).contains { canFinish($0, anomaly) }
+      case .lost: anomaly.reason == .recordGone && expired.contains(anomaly.root)
+      case .partial, .saga: canFinish(anomaly, by: pending[anomaly.root] ?? [])
       case .dup, .ooo, .orphan, .overload, .diverge, .stale: false
       }
     }
@@ -90,14 +93,30 @@ extension Evidence {
     return facts.outage == .forever || anomaly.handler.map { catalogue.isDurable[graph[$0].node.index] } ?? false
   }
 
-  /// True where the pending work leads to the effects of the half-done work, or to their compensations.
-  private func canFinish(_ pending: Anomaly, _ halfDone: Anomaly) -> Bool {
-    guard let handler = pending.handler, let other = halfDone.handler, handler != other else { return true }
-    let reach = catalogue.reach[handler.index]
-    var names = graph.stepIDs.flatMap { catalogue.names[$0.index] }.filter(catalogue.reach[other.index].contains)
-    if case .group(let position) = halfDone.subject { names = graph.expectations.allOrNone[position] }
-    return names.contains(where: reach.contains)
-      || graph.expectations.compensatedBy.contains { names.contains($0.effect) && reach.contains($0.undoneBy) }
+  /// True where the pending handlers lead to all that the half-done work lacks, or undo all that it has done.
+  private func canFinish(_ halfDone: Anomaly, by handlers: [HandlerID]) -> Bool {
+    var reach = IdentifierSet<NameID>()
+    for handler in handlers { reach.formUnion(catalogue.reach[handler.index]) }
+    let names: [NameID]
+    if case .group(let position) = halfDone.subject {
+      names = graph.expectations.allOrNone[position]
+    } else if let handler = halfDone.handler, !handlers.contains(handler) {
+      let own = catalogue.effectSteps[handler.index].compactMap { catalogue.names[$0.index].first }
+      names = halfDone.code == .partial ? own : halfDone.standing
+    } else {
+      return !handlers.isEmpty
+    }
+    func canUndo(_ name: NameID) -> Bool {
+      graph.expectations.compensatedBy.contains { $0.effect == name && reach.contains($0.undoneBy) }
+        || handlers.contains { handler in
+          catalogue.reach[handler.index].contains(name)
+            && catalogue.index.steps(of: handler).contains { graph[$0].undo != nil }
+        }
+    }
+    let done = names.filter { exists($0, under: halfDone.root) }
+    // The names of a handler do not tell which of its branches or repeats is missing.
+    let missing = done.count < names.count ? names.filter { !done.contains($0) } : names
+    return !names.isEmpty && missing.allSatisfy(reach.contains) || !done.isEmpty && done.allSatisfy(canUndo)
   }
 }
 

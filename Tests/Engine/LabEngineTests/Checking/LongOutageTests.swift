@@ -170,7 +170,55 @@ import Testing
     #expect(try Self.violations(withoutGroup).map(\.code) == [.saga])
   }
 
+  @Test(arguments: ["concurrency: 8", "kind: function", "instances: 8"])
+  func `the search lets an undo overtake every attempt`(room: String) throws {
+    let design = """
+      nodes:
+        web: {kind: client, do: [{call: trip, key: id, retry: 3}]}
+        trip: {work: durable, do: [{call: hotel.book, key: id, retry: 3, undo: {call: hotel.cancel, key: id}}]}
+        hotel: {\(room), handlers: {book: [{effect: room, key: id}], cancel: [{effect: freed, key: id}]}}
+      expect: {compensated_by: {room: freed}}
+      """
+    #expect(try Self.violations(design).map(\.code) == [.saga])
+    #expect(try Self.violations(design.replacing("freed, key: id", with: "freed, key: id, cancels: room")).isEmpty)
+  }
+
+  @Test func `a parked record excuses only the group that it can complete`() throws {
+    let design = """
+      channels: {jobs: {kind: queue, lease: 1s, max_deliveries: 2, dlq: true}}
+      nodes:
+        web: {kind: client, do: [{send: jobs}, {call: bank.pay, key: id, on_error: ignore}]}
+        worker: {trigger: jobs, do: [{effect: debit, key: id}, {call: bank.note}]}
+        bank: {handlers: {pay: [{effect: credit, key: id}], note: [{read: rates}]}}
+      expect: {once: [], all_or_none: [[debit, credit]]}
+      """
+    let run = try Self.run(design, under: "{down: bank, for: 1m}")
+    #expect(run.outcome == [.parked, .saga] && !run.passed)
+  }
+
   // MARK: Lengths in between
+
+  @Test func `a managed node does not shorten the delays to a function`() throws {
+    let design = """
+      nodes:
+        web: {kind: client, do: [{call: mailer, key: id, retry: 2}]}
+        mailer: {kind: function, dedup_window: 1h, do: [{effect: mail, key: id}, {call: store, key: id}]}
+        store: {managed: true, do: [{read: row}]}
+      """
+    #expect(try Self.violations(design).map(\.code) == [.dup])
+  }
+
+  @Test func `a retention of days is a deadline where expiry starts work`() throws {
+    let design = """
+      channels: {orders: {kind: queue, dlq_expired: true, max_deliveries: 3, counts: failures, retention: 2d}}
+      nodes:
+        web: {kind: client, do: [{send: orders, key: id}]}
+        shipping: {trigger: orders, do: [{effect: parcel, key: id}]}
+        support: {trigger: orders.dlq, do: [{effect: refund, key: id}]}
+      expect: {once: [], exclusive: [[parcel, refund]]}
+      """
+    #expect(try Self.violations(design).contains { $0.code == .diverge })
+  }
 
   /// A short outage ends within the window, and after a very long one the caller has given up.
   @Test func `the search ends an outage just before the last attempt`() throws {

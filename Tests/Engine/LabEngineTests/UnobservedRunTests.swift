@@ -50,9 +50,8 @@ import Testing
 
   /// Shows the run to cohorts of one root beside its own judge.
   private func cohorts(watching run: inout Execution) -> CohortJudge? {
-    guard var cohorts = CohortJudge(graph: run.deployment.graph, same: [], size: 1, progressLimit: 1) else {
-      return nil
-    }
+    guard var cohorts = CohortJudge(graph: run.deployment.graph, same: [], facts: run.facts, size: 1, progressLimit: 1)
+    else { return nil }
     while run.simulator.steps < 1_000, run.advance() != nil {
       for event in run.simulator.events {
         if case .observed(let machine, .work(let observation)) = event {

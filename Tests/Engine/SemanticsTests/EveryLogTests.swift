@@ -118,7 +118,10 @@ import Testing
       let run = try run(kind, "protocol: \(log.rawValue)", without: machine)
       let isDone = !run.progress.isEmpty && run.progress.allSatisfy(\.isComplete)
       let isNeeded = ["compute", "object store", "metadata service"].contains(layout.role(at: machine - 1))
-      #expect(run.outcome == (isNeeded ? [.stuck] : []) && run.isComplete, "without \(machine): \(run.anomalies)")
+      // A sender waits for its confirmation forever; a caller times out.
+      #expect(
+        run.outcome == (isNeeded && kind != .journal ? [.stuck] : []) && run.isComplete,
+        "without \(machine): \(run.anomalies)")
       #expect(isDone != isNeeded, "\(kind) over \(log.rawValue) without \(machine)")
     }
   }

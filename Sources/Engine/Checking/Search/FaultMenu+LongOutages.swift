@@ -54,6 +54,9 @@ extension FaultMenu {
     if case .slow(let node, let delay, _) = long.fault.kind,
       deployment.graph[node].concurrency * deployment.graph[node].instances > 1
     {
+      // Attempts that are killed have no late effect.
+      let runtime = deployment.graph[node].maxRuntime.map { SimDuration.milliseconds($0.microseconds / 1_100) }
+      let delay = min(delay, runtime ?? delay)
       for length in deadlines.lengthsOfAllAttempts(shorterThan: length, from: start) {
         offers.append(offer(long, lasting: length, slowBy: delay, variant: offers.count + 2))
       }

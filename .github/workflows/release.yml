@@ -30,6 +30,8 @@ jobs:
             echo "::error::the tag is $GITHUB_REF_NAME, but the program says: $version"
             exit 1
           fi
+      - name: Check the largest designs
+        run: HEADWAY_LARGE=1 Scripts/test --filter LargeDesignTests
       - name: Build and pack the fully optimized program
         run: Scripts/package .build/package
       - name: Check that the quick and the full build print the same bytes

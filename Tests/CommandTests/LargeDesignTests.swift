@@ -2,8 +2,10 @@ import Foundation
 import LabTesting
 import Testing
 
-/// Designs of a company's size get a complete verdict. They take minutes, so only complete sweeps run the two
-/// largest, and all records of the others.
+private let runsLargest = ProcessInfo.processInfo.environment["HEADWAY_LARGE"] == "1"
+
+/// Designs of a company's size get a complete verdict. The two largest take ten minutes, so they run before a release
+/// (`HEADWAY_LARGE=1`). Only complete sweeps run all records of the others.
 @Suite(.serialized)
 struct LargeDesignTests {
   private func search(_ design: String) throws -> (found: [String], represented: Int) {
@@ -22,11 +24,11 @@ struct LargeDesignTests {
     #expect(search.represented == 0 && search.found.contains("DUP row2"))
   }
 
-  @Test(.enabled(if: Sweep.isComplete)) func threeTeamsOfFifty() throws {
+  @Test(.enabled(if: runsLargest)) func threeTeamsOfFifty() throws {
     #expect(try search(LargeDesign.teams(3, of: 50)).represented == 0)
   }
 
-  @Test(.enabled(if: Sweep.isComplete)) func aBusOfThreeHundredWithOneCarelessReader() throws {
+  @Test(.enabled(if: runsLargest)) func aBusOfThreeHundredWithOneCarelessReader() throws {
     let search = try search(LargeDesign.bus(publishers: 150, readers: 150, careless: [97]))
     #expect(search.found == ["DUP mail97"])
     #expect(search.represented > 300_000)

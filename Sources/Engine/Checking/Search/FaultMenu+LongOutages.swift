@@ -36,8 +36,17 @@ extension FaultMenu {
     var short = crash
     short.fault.kind = .pause(target, for: .zero)
     var long = prolonged(short)
-    long?.rank = crash.rank.asPause
+    long?.rank = crash.rank.with(.longPause, variant: 1)
     return long
+  }
+
+  /// A clock that jumps where a crash is tried: the node forgets its keys at once, and may kill the work in hand.
+  func skew(insteadOf crash: FaultSite.Offer) -> FaultSite.Offer? {
+    guard case .crash(.node(let node), _, _) = crash.fault.kind, crash.fault.instance == nil,
+      deployment.graph[node].dedupWindow != nil, !deployment.graph.isOnPlatform
+    else { return nil }
+    let skew = FaultKind.skew(node, by: longOutage, for: .seconds(10))
+    return offer(skew, crash.fault.point, crash.fault.nth, crash.rank.with(.skew, variant: 2))
   }
 
   /// The shorter faults that the run under a long one has shown to be different.

@@ -23,8 +23,10 @@ struct FaultMenu: Sendable {
       word = kind.rawValue << 60 | UInt64(subject) << 44 | UInt64(place) << 28 | UInt64(min(nth, 1 << 28 - 1))
     }
 
-    /// That of a long pause at the point of this crash.
-    var asPause: Rank { Rank(word: word & ~(15 << 60) | Kind.longPause.rawValue << 60, variant: 1) }
+    /// That of a fault of another kind at the same point.
+    func with(_ kind: Kind, variant: Int) -> Rank {
+      Rank(word: word & ~(15 << 60) | kind.rawValue << 60, variant: variant)
+    }
 
     private init(word: UInt64, variant: Int) { (self.word, self.variant) = (word, variant) }
 

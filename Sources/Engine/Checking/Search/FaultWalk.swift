@@ -172,11 +172,9 @@ struct FaultWalk: Sendable {
     var long: [FaultSite] = []
     for var site in sites where site.offer.rank.variant == 0 {
       let short = site.offer
-      if isWorthProlonging(site), let offer = menu.prolonged(short) {
+      guard isWorthProlonging(site), let prolonged = menu.prolonged(short) else { continue }
+      for case let offer? in [prolonged, menu.longPause(insteadOf: short), menu.skew(insteadOf: short)] {
         site.offer = offer
-        long.append(site)
-        guard let pause = menu.longPause(insteadOf: short) else { continue }
-        site.offer = pause
         long.append(site)
       }
     }

@@ -115,12 +115,17 @@ package struct Execution: Sendable {
     return { .invoke(machine, .trigger(root: RootNumber.load($0).root)) }
   }
 
+  /// The horizon. A jump of a clock moves it without being an action, so a run that reaches it has to look again.
+  private var limit: SimInstant { max(simulator.endOfFaults, horizon.start) + deployment.graph.horizon }
+
   /// Does the next action and shows it to the judge.
   ///
   /// - Returns: the action; nil once the run rests.
   package mutating func advance() -> Action<LabMachine>? {
     guard rest == nil else { return nil }
-    switch simulator.advance(until: max(simulator.endOfFaults, horizon.start) + deployment.graph.horizon) {
+    let limit = limit
+    switch simulator.advance(until: limit) {
+    case .rested(.limit) where self.limit > limit: return advance()
     case .rested(let rest):
       self.rest = rest
       return nil
@@ -274,8 +279,12 @@ package struct Execution: Sendable {
     atStep last: Int = .max, after end: SimInstant = .distantFuture, pace: () -> Pace = { .goOn }
   ) {
     while simulator.steps < last, simulator.now <= end, mayGoOn(pace: pace), rest == nil {
-      let limit = max(simulator.endOfFaults, horizon.start) + deployment.graph.horizon
+      let limit = limit
       rest = simulator.hurry(until: limit, tellsDetails: judgesWork)
+      if rest == .limit, self.limit > limit {
+        rest = nil
+        continue
+      }
       guard rest == nil else { break }
       for cue in simulator.cues {
         if case .observed(let machine, let observation) = cue { take(observation, of: machine) }

@@ -23,8 +23,10 @@ extension Evidence {
     guard !anomalies.isEmpty else { return }
     let isOutlasted = outlastedRoots()
     let expired = Set(ledger.stored.filter(outlastsRetention).map(\.root))
+    func hasExpired(_ anomaly: Anomaly) -> Bool { anomaly.reason == .recordGone && expired.contains(anomaly.root) }
     // What an expired record would have started counts like work that is still pending.
-    var pending = Dictionary(grouping: anomalies.filter(isPending), by: \.root).mapValues { $0.compactMap(\.handler) }
+    var pending = Dictionary(grouping: anomalies.filter { isPending($0) || hasExpired($0) }, by: \.root)
+      .mapValues { $0.compactMap(\.handler) }
     for record in ledger.stored where outlastsRetention(of: record) {
       pending[record.root] = (pending[record.root] ?? []) + catalogue.consumers(of: record)
     }
@@ -32,7 +34,7 @@ extension Evidence {
       switch anomaly.code {
       case .parked: true
       case .stuck: isPending(anomaly) || expired.contains(anomaly.root)
-      case .lost: anomaly.reason == .recordGone && expired.contains(anomaly.root)
+      case .lost: hasExpired(anomaly)
       case .partial, .saga: canFinish(anomaly, by: pending[anomaly.root] ?? [])
       case .dup, .ooo, .orphan, .overload, .diverge, .stale: false
       }

@@ -134,6 +134,40 @@ import Testing
     }
   }
 
+  @Test func `a checkpoint that a clock puts off beyond the horizon is not stuck`() throws {
+    let design = """
+      horizon: 10m
+      channels: {jobs: {product: sns_http}}
+      nodes:
+        web: {kind: client, do: [{publish: jobs}]}
+        totals: {kind: stream, trigger: jobs, do: [{write: total}]}
+      """
+    #expect(try Self.run(design, under: "{skew: totals, after: work, by: 1h, for: 36ms}").outcome.isEmpty)
+  }
+
+  @Test func `half-done work may expire in a dead-letter queue after days`() throws {
+    let design = """
+      channels: {jobs: {product: sqs, dlq: true}}
+      nodes:
+        web: {kind: client, do: [{send: jobs}]}
+        worker: {trigger: jobs, do: [{effect: mail, key: id}, {call: bank, key: id}, {write: paid, key: id}]}
+        bank: {do: [{effect: charge, key: id}]}
+      """
+    let run = try Self.run(design, under: "{down: bank, for: 30d}")
+    #expect(run.outcome == [.lost, .partial] && run.passed)
+  }
+
+  @Test func `the search finds a clock that kills a function and expires its keys`() throws {
+    let design = """
+      nodes:
+        web: {kind: client, do: [{call: pay, key: id, retry: 2}]}
+        pay: {kind: function, dedup_window: 24h, do: [{effect: charge, key: id}]}
+      """
+    var options = CheckOptions()
+    options.onlyLike = ["{skew: pay, after: charge, by: 1s}"]
+    #expect(Lab.check(try Self.load(design), options).search?.violations.map(\.code) == [.dup])
+  }
+
   // MARK: Sagas
 
   private static let trip = """

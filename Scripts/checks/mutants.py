@@ -29,6 +29,7 @@ SHOWN_UNNAMED = "the original shows this code, too, of something that no expecta
 TWICE = "no single fault parks a payout and then hits whoever looks after it"
 VERSIONED = "the version recognises the same record without a key"
 REASONS = {
+    ("bank-transfer/two-phase-commit.yaml", "cancels dropped"): SHOWN_ANYWAY,
     ("bank-transfer/two-phase-commit.yaml", "undo dropped"): SHOWN_ANYWAY,
     ("checkout/durable-orchestrator.yaml", "key removed"): SHOWN_UNNAMED,
     ("gift-card/started-by-the-queue.yaml", "key removed"): SHOWN_ANYWAY,
@@ -42,6 +43,8 @@ REASONS = {
     ("research-agent/durable-steps.yaml", "key removed"): SHOWN_UNNAMED,
     ("research-agent/queue-and-retry.yaml", "key removed"): SHOWN_ANYWAY,
     ("search-index/outbox-and-version.yaml", "key removed"): VERSIONED,
+    ("trip-booking/events-that-take-back.yaml", "cancels dropped"): SHOWN_ANYWAY,
+    ("trip-booking/events-that-take-back.yaml", "key removed"): SHOWN_ANYWAY,
     ("trip-booking/try-and-undo.yaml", "undo dropped"): SHOWN_ANYWAY,
 }
 
@@ -180,6 +183,8 @@ def check(program, path):
         return None, run.stdout.decode() + run.stderr.decode()
     graph = json.loads(run.stdout)["graphs"][0]
     shown = {(found["code"], found["subject"]) for scenario in graph["scenarios"] for found in scenario["anomalies"]}
+    # The original may show the same anomaly in another scenario.
+    shown |= {(code, f"in {scenario['name']}") for scenario in graph["scenarios"] for code in scenario["outcome"]}
     search = graph["search"] or {"violations": [], "observed": []}
     shown |= {(found["code"], found["subject"]) for found in search["violations"]}
     shown |= {(found["code"], "") for found in search["observed"]}

@@ -205,13 +205,19 @@ struct Forecast {
   private func canLoseRecord(_ consumption: Consumption) -> Bool {
     let (channel, reader) = (consumption.channel, consumption.reader)
     if consumption.limit?.then == .drop || reader.deadLetters.map(index.discardsEverything) == true { return true }
-    if reader.start == .latest { return true }
+    if reader.start == .latest || canExpire(in: channel, reader) { return true }
     // What nobody can finish is deleted before the run is judged, which is after all that the file puts off.
-    // An outage of the consumer can outlast a short retention, too.
     let lastWait = reader.backoff?.wait(afterRetries: 1_000) ?? .zero
     let end = graph.horizon + (consumption.deliverySpan ?? lastWait) + (channel.hold.finite ?? .zero) * 2
     return [channel.retention, reader.deadLetters.flatMap { graph[$0].retention }].contains {
-      $0.map { $0 <= end || $0 < Channel.longRetention } ?? false
+      $0.map { $0 <= end } ?? false
+    }
+  }
+
+  /// An outage can outlast the retention of the channel, or of its dead-letter queue.
+  private func canExpire(in channel: Channel, _ reader: Reader) -> Bool {
+    [channel.retention, reader.deadLetters.flatMap { graph[$0].retention }].contains {
+      $0.map { $0 < Channel.longRetention } ?? false
     }
   }
 
@@ -254,6 +260,8 @@ struct Forecast {
     return consumptions.contains { consumption in
       let channel = consumption.channel
       guard consumption.node.acknowledgement != .before else { return false }
+      // A short horizon ends while a consumer works off the deliveries that piled up in a long pause.
+      if graph.horizon < .hours(1) { return true }
       // A delivery that ends with its hold is no reported failure.
       return consumption.retriesFailuresForever || channel.counts == .failures || channel.lease == .forever
     }
@@ -271,6 +279,7 @@ struct Forecast {
         && graph[handler].channels.contains { channel in
           let reader = graph.reader(handler, of: channel)
           return node.acknowledgement.isEarly || reader.limit(at: node)?.then == .drop || graph[channel].keepsAge
+            || canExpire(in: graph[channel], reader)
         }
     }
     return node.kind != .stream || node.guarantee != .exactlyOnce || node.canLoseOutput
@@ -280,7 +289,7 @@ struct Forecast {
   /// The caller gives up and something has happened: an outage of the way back outlasts any number of attempts. Who is
   /// asked again itself asks again, and has its answer then, unless its own record is dropped.
   private var canOrphan: Bool {
-    let drops = consumptions.contains { $0.limit?.then == .drop }
+    let drops = consumptions.contains { $0.limit?.then == .drop || canExpire(in: $0.channel, $0.reader) }
     return wiring.calls.contains { call in
       call.isSynchronous ? drops || isUnprotected(call.caller) : call.isAwaited && canExhaustRun(at: call.step)
     }

@@ -284,7 +284,9 @@ struct FaultMenu: Sendable {
       .signal, .reply:
       // Only a bad record behind a good one brings that back with it.
       let isBatched = graph[graph[step].handler].readers.contains { $0.batch > 1 && $0.partial == .all }
-      return (isBatched ? [1, 2] : [1]).map {
+      // A stream job goes back to its checkpoint, which may lie before the first of two triggers.
+      let isReplayed = graph[node].kind == .stream && graph.usualLoad.count > 1
+      return (isBatched || isReplayed ? [1, 2] : [1]).map {
         offer(.poison(step), .at(.start), $0, .init(.poison, step.index, nth: $0))
       }
     }

@@ -56,7 +56,11 @@ extension Evidence {
     guard case .call(let call) = graph[record.step].verb else { return nil }
     let backoff = graph.backoff(of: record.step)
     let retries = record.attempts - 1
-    let engine = isHeldByEngine(record) ? graph.limitedRetries(of: record.step).map(backoff.shortestTotal) : nil
+    // The ledger does not know which kind of error used up the engine's attempts.
+    let limits = ErrorKind.allCases.compactMap { kind in
+      if case .times(let count) = graph.retry(of: record.step, after: kind) { count } else { nil }
+    }
+    let engine = isHeldByEngine(record) ? limits.min().map(backoff.shortestTotal) : nil
     guard case .failed(let reason) = record.outcome else { return engine }
     switch reason {
     case .refused: return backoff.shortestTotal(ofRetries: retries)

@@ -62,6 +62,29 @@ import Testing
     #expect(try Self.run(Self.order(retry: 1), under: faults).outcome == [.lost])
   }
 
+  @Test func `an outage outlasts the engine's retries for one kind of error`() throws {
+    let design = """
+      nodes:
+        web: {kind: client, do: [{call: shop, key: id, reliable: true, timeout: 3s, retry: {refused: 4, timeout: 4}}]}
+        shop: {work: durable, do: [{effect: mail, key: id}]}
+      """
+    let run = try Self.run(design, under: "{down: shop, for: 5s}")
+    #expect(run.outcome == [.stuck] && run.passed)
+  }
+
+  @Test func `the search poisons the second record of a stream job too`() throws {
+    let design = """
+      horizon: 10m
+      channels: {jobs: {kind: topic, key: customer_id, fifo: key}, results: topic}
+      nodes:
+        web: {kind: client, do: [{publish: jobs}]}
+        totals: {kind: stream, guarantee: at_least_once, trigger: jobs, do: [{write: total}, {publish: results}]}
+      """
+    var options = CheckOptions()
+    options.onlyLike = ["{poison: totals/total, nth: 2}"]
+    #expect(Lab.check(try Self.load(design), options).search?.runs == 2)
+  }
+
   private static func mailer(_ channel: String, _ node: String = "") -> String {
     """
     channels: {jobs: {dlq: true, \(channel)}}

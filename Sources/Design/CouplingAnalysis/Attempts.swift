@@ -29,7 +29,7 @@ extension Graph {
   /// True where the step then fails, instead of waiting for a person.
   public func canGiveUp(at step: StepID) -> Bool { canExhaustAttempts(at: step) && policy(of: step).exhausted == .fail }
 
-  /// True for a call that can fail its handler with a time-out, while the request may still be on its way.
+  /// True for a call that can fail its handler with a timeout, while the request may still be on its way.
   public func canAbandonCall(at step: StepID) -> Bool {
     guard case .call(let call) = self[step].verb, call.isAwaited, call.timeout != .forever else { return false }
     return retry(of: step, after: .timeout) != .forever && policy(of: step).exhausted == .fail

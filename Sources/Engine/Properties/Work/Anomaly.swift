@@ -120,7 +120,7 @@ public struct CleanFailure: Equatable, Sendable {
 
 /// What the judge knows of a run from outside the stream of observations.
 ///
-/// Observers are blind to faults, so whoever planned the faults says how long they lasted.
+/// Observers are blind to faults, so the caller says how long they lasted.
 public struct RunFacts: Equatable, Sendable {
   /// True under poison, and after a crash without a restart.
   public var neverHeals: Bool

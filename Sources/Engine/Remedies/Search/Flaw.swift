@@ -55,7 +55,7 @@ struct Standard: Sendable {
     keptWaivers = failOn == .error ? draft.idleWaivers(in: original) : []
     (self.countsDeclared, self.failOn) = (countsDeclared, failOn)
     known = Set(Self.findings(in: original).map(\.flaw.identity))
-    // A saga that is changed at all gets its whole shape: a longer time-out would only hide the race from one fault.
+    // A saga that is changed at all gets its whole shape: a longer timeout would only hide the race from one fault.
     // An external without steps has no place for it.
     guard breaksSaga(original, draft.graph) else { return }
     let graph = draft.graph

@@ -304,8 +304,13 @@ extension Module {
     // Profiles and backtraces keep the names of functions. Debug information would triple the program.
     let common = ["-enforce-exclusivity=unchecked", "-no-emit-module-separately-wmo"] + frontend("-gnone")
     // The compiler's checks of its own output take a tenth of the time. The full build keeps them.
-    let quick = ["-enable-testing"] + frontend("-sil-verify-none", "-disable-llvm-verify")
-    return common + optimization + (Self.isFullBuild ? [] : quick)
+    let unchecked = frontend("-sil-verify-none", "-disable-llvm-verify")
+    // With one object file, the support code that several files need is generated once. Few loops here gain from
+    // being vectorized or unrolled. Both together save another tenth.
+    let compact =
+      frontend("-enable-single-module-llvm-emission")
+      + ["-vectorize-loops=false", "-vectorize-slp=false", "-unroll-threshold=0"].flatMap { ["-Xllvm", $0] }
+    return common + optimization + (Self.isFullBuild ? [] : ["-enable-testing"] + unchecked + compact)
   }
 
   /// The level goes to the frontend, where it overrides the one that `Scripts/build.bash` sets for dependencies.
@@ -315,9 +320,7 @@ extension Module {
       // Without lowering by type layout, copies of its enums are compiled for their type instead of interpreted.
       return ["-cross-module-optimization"] + frontend("-O", "-disable-type-layout")
     }
-    if kind == .warm || Self.isFullBuild { return frontend("-Osize") }
-    // With one object file, the support code that several files need is generated once.
-    return frontend("-Onone", "-enable-single-module-llvm-emission")
+    return frontend(kind == .warm || Self.isFullBuild ? "-Osize" : "-Onone")
   }
 
   private func frontend(_ flags: String...) -> [String] { flags.flatMap { ["-Xfrontend", $0] } }

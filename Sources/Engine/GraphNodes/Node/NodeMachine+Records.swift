@@ -80,7 +80,8 @@ extension NodeMachine {
 
   func holds(_ lease: Unit.Lease) -> Bool {
     func has(_ arrival: Arrival) -> Bool { arrival.lease == lease || arrival.batch?.holds(lease) == true }
-    return units.contains { has($0.trigger) } || inbox.contains(where: has) || uncommitted.contains(lease)
+    // Newest first: a worker that hangs can have thousands of expired deliveries ahead of the one that is asked for.
+    return units.contains { has($0.trigger) } || uncommitted.contains(lease) || inbox.reversed().contains(where: has)
   }
 
   /// Reports the unit's record, or keeps that for the end of its batch.

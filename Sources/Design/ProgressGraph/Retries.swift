@@ -125,9 +125,12 @@ extension Graph {
   /// The most retries of a step that a limit allows; nil where no kind of error has one.
   public func limitedRetries(of step: StepID) -> Int? {
     if case .times(let total) = retry(of: step) { return total }
-    return ErrorKind.allCases.compactMap {
-      if case .times(let count) = retry(of: step, after: $0) { count } else { nil }
-    }.max()
+    return retryLimits(of: step).max()
+  }
+
+  /// The limit of each kind of error that has one.
+  public func retryLimits(of step: StepID) -> [Int] {
+    ErrorKind.allCases.compactMap { if case .times(let count) = retry(of: step, after: $0) { count } else { nil } }
   }
 
   /// The waits between the attempts at a step. In a run each differs from that by its jitter.

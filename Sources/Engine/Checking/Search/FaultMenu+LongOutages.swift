@@ -64,8 +64,7 @@ extension FaultMenu {
       deployment.graph[node].concurrency * deployment.graph[node].instances > 1
     {
       // Attempts that are killed have no late effect.
-      let runtime = deployment.graph[node].maxRuntime.map { SimDuration.milliseconds($0.microseconds / 1_100) }
-      let delay = min(delay, runtime ?? delay)
+      let delay = belowRuntime(delay, of: node)
       for length in deadlines.lengthsOfAllAttempts(shorterThan: length, from: start) {
         offers.append(offer(long, lasting: length, slowBy: delay, variant: offers.count + 2))
       }

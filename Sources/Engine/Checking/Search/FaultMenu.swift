@@ -130,9 +130,12 @@ struct FaultMenu: Sendable {
 
   /// A platform ends a function at its `max_runtime`, which a crash shows: it never wakes up days later.
   private func withinRuntime(_ duration: SimDuration, of node: NodeID) -> SimDuration {
-    guard hasPlatform, graph[node].kind == .function, let limit = graph[node].maxRuntime, duration >= limit else {
-      return duration
-    }
+    hasPlatform && graph[node].kind == .function ? belowRuntime(duration, of: node) : duration
+  }
+
+  /// Shortened so that an attempt which is held up for this long is not killed.
+  func belowRuntime(_ duration: SimDuration, of node: NodeID) -> SimDuration {
+    guard let limit = graph[node].maxRuntime, duration >= limit else { return duration }
     // The rest is for its work.
     return sayable(SimDuration(microseconds: limit.microseconds / 10 * 9))
   }

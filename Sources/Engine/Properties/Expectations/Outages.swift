@@ -22,6 +22,7 @@ extension Evidence {
   func excuse(_ anomalies: inout [Anomaly]) {
     guard !anomalies.isEmpty else { return }
     let isOutlasted = outlastedRoots()
+    guard anomalies.contains(where: { isOutlasted($0.root) }) else { return }
     let expired = Set(ledger.stored.filter(outlastsRetention).map(\.root))
     func hasExpired(_ anomaly: Anomaly) -> Bool { anomaly.reason == .recordGone && expired.contains(anomaly.root) }
     // What an expired record would have started counts like work that is still pending.
@@ -57,10 +58,7 @@ extension Evidence {
     let backoff = graph.backoff(of: record.step)
     let retries = record.attempts - 1
     // The ledger does not know which kind of error used up the engine's attempts.
-    let limits = ErrorKind.allCases.compactMap { kind in
-      if case .times(let count) = graph.retry(of: record.step, after: kind) { count } else { nil }
-    }
-    let engine = isHeldByEngine(record) ? limits.min().map(backoff.shortestTotal) : nil
+    let engine = isHeldByEngine(record) ? graph.retryLimits(of: record.step).min().map(backoff.shortestTotal) : nil
     guard case .failed(let reason) = record.outcome else { return engine }
     switch reason {
     case .refused: return backoff.shortestTotal(ofRetries: retries)

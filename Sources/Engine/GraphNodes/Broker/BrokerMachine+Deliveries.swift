@@ -140,10 +140,10 @@ extension BrokerMachine {
     }
     let machine = deployment.machine(of: consumers[consumer])
     out.send(.deliver(delivery), to: machine)
-    // Whether it is received matters only where deliveries can be used up.
-    guard settings.counts != .calls, readers[consumer].limit(at: deployment.graph[consumers[consumer]]) != nil else {
-      return
-    }
+    // Whether it is received matters only where deliveries can be used up, or pile up.
+    guard settings.counts != .calls,
+      delivery.attempt > 1 || readers[consumer].limit(at: deployment.graph[consumers[consumer]]) != nil
+    else { return }
     out.send(.instant(.offer(lease: delivery.lease)), to: machine)
   }
 

@@ -12,6 +12,8 @@ extension BrokerMachine {
   private static let pollInterval = SimDuration.seconds(60)
 
   private func isRenewed(by consumer: NodeID) -> Bool { settings.hold != settings.lease || isFetched(by: consumer) }
+  private func isProbed(_ consumer: NodeID) -> Bool { isRenewed(by: consumer) || settings.counts == .crashes }
+
   private func isFetched(by consumer: NodeID) -> Bool { deployment.graph[consumer].acknowledgement == .fetch }
 
   /// Until its timer fires next.
@@ -53,6 +55,7 @@ extension BrokerMachine {
     }
     let record = lanes[lane].entries[entry]
     guard let consumer = record.holder?.consumer else { return .fixed }
+    if record.isBuffered, record.lease.end == nil { return .pollingInOutage }
     // Heartbeats that nothing limits.
     if record.isHeld, isFetched(by: consumer) || isRenewed(by: consumer) && settings.hold == .forever {
       return .pollingInOutage
@@ -72,7 +75,7 @@ extension BrokerMachine {
     guard let (lane, entry) = leased(lease), let consumer = lanes[lane].entries[entry].holder?.consumer else { return }
     if channel == deployment.engine { return invocationTimedOut(lane, entry, into: &out) }
     if let end = lanes[lane].entries[entry].lease.end { return expireLease(lane, entry, as: end, into: &out) }
-    guard isRenewed(by: consumer) || settings.counts == .crashes else {
+    guard isProbed(consumer) || lanes[lane].entries[entry].isBuffered else {
       return expireLease(lane, entry, as: .lapsed, into: &out)
     }
     if isFilling(lane, entry) { return take(.holding, of: lease, isDue: true, into: &out) }
@@ -87,7 +90,10 @@ extension BrokerMachine {
       return serve(into: &out)
     }
     guard isDue else { return }
-    guard !isFetched(by: consumer) else { return armLease(lane, entry, into: &out) }
+    if isFetched(by: consumer) || liveness == .silent && lanes[lane].entries[entry].isBuffered {
+      return armLease(lane, entry, into: &out)
+    }
+    guard isProbed(consumer) else { return expireLease(lane, entry, as: .lapsed, into: &out) }
     var state = lanes[lane].entries[entry].lease
     let passed = interval(of: lanes[lane].entries[entry], at: consumer)
     // An age that nothing limits would only make equal states differ.

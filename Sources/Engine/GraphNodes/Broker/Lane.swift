@@ -92,6 +92,10 @@ public struct LaneEntry: Equatable, Sendable {
 
   /// True while it takes room at its consumer.
   var isHeld: Bool { if case .leased(_, _, true) = state { true } else { false } }
+  /// True for a repeated delivery to a consumer that hangs. It fetches nothing, so no further copy goes out until it
+  /// answers again.
+  var isBuffered: Bool { lease.isUnreceived && uncounted > 0 && !isOverdue }
+
   var isProcessed: Bool { if case .processed = state { true } else { false } }
 }
 

@@ -1,9 +1,10 @@
-import Checking
 import LabEngine
 import Primitives
 import ProgressGraph
 import Results
 import Testing
+
+@testable import Checking
 
 /// What an outage excuses, and what the search finds only with a long one.
 ///
@@ -49,6 +50,21 @@ import Testing
   func `a caller may fail when any kind of outage outlasts its retries`(fault: String) throws {
     let run = try Self.run(Self.order(retry: 5), under: fault)
     #expect(run.failed == 1 && run.outcome.isEmpty && run.passed)
+  }
+
+  @Test(arguments: ["queue", "{kind: queue, dlq: true}", "{kind: queue, max_hold: 5m}", "topic"])
+  func `a pause of a day piles up no more deliveries than the search tries`(channel: String) throws {
+    let design = """
+      channels: {jobs: \(channel)}
+      nodes:
+        web: {kind: client, do: [{\(channel == "topic" ? "publish" : "send"): jobs}]}
+        worker: {trigger: jobs, do: [{effect: mail}]}
+      """
+    let graph = try #require(try Self.load(design).graph)
+    for length in ["1d", "\(RetryBudgets(graph: graph).beyondAllDeadlines.microseconds)us"] {
+      let run = try Self.run(design, under: "{pause: worker, before: mail, for: \(length)}")
+      #expect(run.anomalies.map(\.count) == [3], "paused for \(length)")
+    }
   }
 
   @Test func `a caller that does not retry loses work in an ordinary crash`() throws {

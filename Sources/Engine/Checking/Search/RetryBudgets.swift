@@ -1,17 +1,14 @@
-package import Primitives
-package import ProgressGraph
+import LabEngine
+import Primitives
+import ProgressGraph
 
 /// How long callers and channels keep trying: the search takes the lengths of its outages from here.
-package struct RetryBudgets {
+struct RetryBudgets {
   let graph: Graph
-
-  package init(graph: Graph) {
-    self.graph = graph
-  }
 
   /// The longest finite time that anybody keeps trying or waits for an answer: calls with their attempts and waits,
   /// signals with a time-out, and deliveries of channels that park or drop. What tries for ever has no budget.
-  package var longest: SimDuration {
+  var longest: SimDuration {
     var longest = SimDuration.zero
     for (id, step) in zip(graph.stepIDs, graph.steps) {
       if case .call(let call) = step.verb, call.isAwaited, let extra = graph.limitedRetries(of: id) {
@@ -31,7 +28,7 @@ package struct RetryBudgets {
   }
 
   /// The longest lease or time-out in the graph: what a pause must outlast to be noticed.
-  package var longestWait: SimDuration {
+  var longestWait: SimDuration {
     var longest = SimDuration.seconds(1)
     for step in graph.steps {
       if case .call(let call) = step.verb, call.isAwaited { longest = max(longest, call.timeout.finite ?? .zero) }
@@ -48,7 +45,7 @@ package struct RetryBudgets {
   }
 
   /// Longer than all deadlines of the design one after the other, so that whatever can give up or be forgotten is.
-  package var beyondAllDeadlines: SimDuration {
+  var beyondAllDeadlines: SimDuration {
     let all = (stepDeadlines + nodeDeadlines + channelDeadlines + keyWindows).compactMap(\.finite).sorted()
     // Each once, because a hundred readers that are alike wait side by side.
     let distinct = zip(all, [.zero] + all).filter { $0 != $1 }.map(\.0)
@@ -57,7 +54,7 @@ package struct RetryBudgets {
   }
 
   /// True where a repeat that comes late is no longer recognised.
-  package var forgetsKeys: Bool { !keyWindows.isEmpty }
+  var forgetsKeys: Bool { !keyWindows.isEmpty }
 
   private var keyWindows: [SimDuration] {
     let starts = graph.nodes.compactMap { node -> SimDuration? in
@@ -102,7 +99,8 @@ package struct RetryBudgets {
     for (id, handler) in zip(graph.handlerIDs, graph.handlers) {
       for channel in handler.channels {
         let reader = graph.reader(id, of: channel)
-        let deliveries = reader.limit(at: graph[handler.node])?.deliveries ?? 1
+        // After two leases, a paused consumer has all the copies that it can get.
+        let deliveries = max(2, reader.limit(at: graph[handler.node])?.deliveries ?? 1)
         let leases = (graph[channel].lease.finite ?? .zero) * Int64(deliveries)
         deadlines += [leases + (reader.backoff?.total(ofRetries: deliveries - 1) ?? .zero), graph[channel].hold]
       }
@@ -113,5 +111,5 @@ package struct RetryBudgets {
 
 extension Channel {
   /// True where expiry is part of the design: the retention is short, or an expired record starts other work.
-  package var hasRetentionDeadline: Bool { retention.map { $0 < Self.longRetention || parksExpired } ?? false }
+  var hasRetentionDeadline: Bool { retention.map { $0 < Self.longRetention || parksExpired } ?? false }
 }

@@ -130,14 +130,15 @@ struct FaultMenu: Sendable {
 
   /// A platform ends a function at its `max_runtime`, which a crash shows: it never wakes up days later.
   private func withinRuntime(_ duration: SimDuration, of node: NodeID) -> SimDuration {
-    hasPlatform && graph[node].kind == .function ? belowRuntime(duration, of: node) : duration
+    let isKilled = hasPlatform && graph[node].kind == .function && duration >= graph[node].maxRuntime ?? .forever
+    return isKilled ? belowRuntime(duration, of: node) : duration
   }
 
   /// Shortened so that an attempt which is held up for this long is not killed.
   func belowRuntime(_ duration: SimDuration, of node: NodeID) -> SimDuration {
-    guard let limit = graph[node].maxRuntime, duration >= limit else { return duration }
+    guard let limit = graph[node].maxRuntime else { return duration }
     // The rest is for its work.
-    return sayable(SimDuration(microseconds: limit.microseconds / 10 * 9))
+    return min(duration, sayable(SimDuration(microseconds: limit.microseconds / 10 * 9)))
   }
 
   /// The same for a long outage, where the design comes from a platform's files. A `managed` node alone caps nothing.

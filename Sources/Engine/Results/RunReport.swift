@@ -44,6 +44,8 @@ public struct ScenarioReport: Equatable, Codable, Sendable {
   public var anomalies: [AnomalyReport]
   /// Nil until `Lab.advise` has looked for some.
   public var advice: Advice?
+  /// True where the same run without its faults was made, and shows all of these anomalies too.
+  public var needsNoFault = false
   /// Codes that break no expectation here, because a fault outlasts the retries.
   public var excused: [AnomalyCode] = []
   /// Nodes that gave up before an effect that `eventually` names, without telling a caller.

@@ -26,7 +26,13 @@ extension Lab {
       graph: graph, load: plan.load, faults: run.faults, choices: plan.choices, options: options,
       budget: adviceBudget.finding)
     let advice = search.advice(against: run.symptoms, steps: run.steps, pace: pace)
-    if pace() == .goOn { report.scenarios[0].advice = advice }
+    guard pace() == .goOn else { return }
+    report.scenarios[0].advice = advice
+    guard !plan.faults.isEmpty, run.steps <= adviceBudget.finding else { return }
+    var calm = plan
+    calm.faults = []
+    let symptoms = Lab.run(loaded, calm, options, isTold: false) { _ in pace() }.scenarios.first?.symptoms ?? []
+    report.scenarios[0].needsNoFault = run.symptoms.allSatisfy(symptoms.contains)
   }
 
   /// Adds advice to the report of a replay.

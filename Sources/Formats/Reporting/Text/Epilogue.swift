@@ -108,7 +108,7 @@ struct Epilogue {
 
   private var blame: [String] {
     guard isTrusted, let last = run.anomalies.map(\.step).max() else { return [] }
-    if injected.isEmpty { return ["No fault was needed: the design does this by itself."] }
+    if injected.isEmpty || run.needsNoFault { return ["No fault was needed: the design does this by itself."] }
     // A fault that struck only after the last anomaly cannot have done it.
     let strikes = run.trace.filter { $0.kind == .fault && $0.step <= last }
     // Only these are events of their own. The step of any other is the last that was seen of the work.

@@ -50,12 +50,18 @@ struct Forecast {
       case .parked: canPark
       case .partial: graph.handlerIDs.contains { canStopHalfWay($0) }
       case .saga:
-        graph.expectations.allOrNone.contains { wiring.bearers(of: $0).count > 1 }
+        graph.expectations.allOrNone.contains(where: isInSeveralHandlers)
           || graph.stepIDs.contains { canAbort(at: $0) }
       case .stale: graph.steps.contains { $0.verb.boundsAge }
       case .stuck: canStick
       }
     }
+  }
+
+  private func isInSeveralHandlers(_ effects: [NameID]) -> Bool {
+    let names = Set(effects.map { graph[$0] })
+    let steps = graph.stepIDs.filter { graph.effectName(of: $0).map(names.contains) ?? false }
+    return steps.contains { graph[$0].handler != graph[steps[0]].handler }
   }
 
   // MARK: DUP, DIVERGE
@@ -77,7 +83,7 @@ struct Forecast {
     if isInInbox(id) { return isAskedAnew[handler.index] }
     switch node.work {
     case .idempotent: return isAskedAnew[handler.index]
-    case .transactional: return graph[id].verb.isOutside || isAskedAnew[handler.index] || isLeftBehind(id)
+    case .transactional: return graph[id].verb.isOutside || isAskedAnew[handler.index] || graph.isLeftBehind(id)
     case .none, .durable: return true
     }
   }
@@ -100,18 +106,6 @@ struct Forecast {
   private func canBeForgotten(_ id: StepID) -> Bool {
     let receiver = graph[id].verb.callee ?? graph[id].handler
     return graph[graph[receiver].node].dedupWindow != nil && triggers.isReached[receiver.index] && hasMessage(receiver)
-  }
-
-  /// In a strand that a join does not wait for: it can come after the transaction that it began in.
-  private func isLeftBehind(_ id: StepID) -> Bool {
-    sequence(first: id) { graph[$0].parent }.contains { step in
-      switch graph[step].verb {
-      case .parallel(_, let join), .each(_, _, let join): join != .all
-      case .compute, .call, .send, .publish, .write, .read, .effect, .transaction, .checkpoint, .wait, .choose, .signal,
-        .reply, .fail:
-        false
-      }
-    }
   }
 
   private func isInInbox(_ id: StepID) -> Bool {

@@ -58,3 +58,16 @@ public struct StepContext: Sendable {
     }
   }
 }
+
+extension Graph {
+  /// True for a step in a branch that its join does not wait for, so that it can run after its handler has finished.
+  public func isLeftBehind(_ id: StepID) -> Bool {
+    guard let parent = self[id].parent else { return false }
+    switch self[parent].verb {
+    case .parallel(_, let join), .each(_, _, let join): return join != .all || isLeftBehind(parent)
+    case .compute, .call, .send, .publish, .write, .read, .effect, .transaction, .checkpoint, .wait, .choose, .signal,
+      .reply, .fail:
+      return isLeftBehind(parent)
+    }
+  }
+}

@@ -72,8 +72,8 @@ import Testing
     #expect(violated(story) == ["once a", "eventually b", "must_complete"])
     story.tell(.arrived(design.unit(), attempt: 1))
     story.apply(design.unit(), design.a)
-    // PARTIAL now: the missing member is no longer LOST, and `a` is there.
-    #expect(violated(story) == ["all_or_none worker"])
+    // PARTIAL now: `a` is there, and `b` still never comes.
+    #expect(violated(story) == ["all_or_none worker", "eventually b"])
   }
 
   @Test func aStuckReactionOutsideTheCoreIsNoBrokenPromise() {

@@ -10,7 +10,8 @@ struct ExpectationJudge {
   private let anomalies: [Anomaly]
   private let failures: [CleanFailure]
   private let failedRoots: Set<UInt64>
-  private let abandoned: [(handler: HandlerID, failure: CleanFailure)]
+  private let parkedRoots: Set<UInt64>
+  private let abandoned: [AbandonedWork]
   /// Indexed like `anomalies`.
   private let isCounted: [Bool]
   /// An expectation may name the channel where the effect is counted by the event, or the reverse.
@@ -28,6 +29,7 @@ struct ExpectationJudge {
     self.anomalies = anomalies
     self.failures = failures
     failedRoots = Set(failures.map(\.root))
+    parkedRoots = Set(anomalies.filter { $0.code == .parked }.map(\.root))
     abandoned = isSettled && !evidence.graph.expectations.eventually.isEmpty ? evidence.abandonedWork : []
     isCounted = anomalies.map { !$0.isExcused && !evidence.isTolerated($0) }
     guard anomalies.contains(where: { $0.code == .dup }) else { return }
@@ -78,8 +80,8 @@ struct ExpectationJudge {
     let told = (evidence.graph.workflow.mustComplete ? [] : failures).filter { failure in
       ledger.root(failure.root)?.work.map { reaches(ledger.works[$0].unit.handler, name) } ?? false
     }
-    var reported = failedRoots.union(anomalies.filter { $0.code == .parked || isNeverDone($0, name) }.map(\.root))
-    let untold = abandoned.filter { reaches($0.handler, name) && reported.insert($0.failure.root).inserted }
+    var reported = failedRoots.union(parkedRoots).union(anomalies.filter { isNeverDone($0, name) }.map(\.root))
+    let untold = abandoned.filter { $0.reach.contains(name) && reported.insert($0.failure.root).inserted }
     let all = (told + untold.map(\.failure)).filter { isOwed(name, under: $0.root) }
     guard !all.isEmpty else { return [] }
     let isOutlasted = evidence.outlastedRoots()
@@ -105,7 +107,9 @@ struct ExpectationJudge {
   private func isNeverDone(_ anomaly: Anomaly, _ name: NameID) -> Bool {
     switch anomaly.code {
     case .lost, .stuck: leads(anomaly, to: name) && isOwed(name, under: anomaly.root)
-    case .partial, .dup, .parked, .saga, .ooo, .orphan, .overload, .diverge, .stale: false
+    case .partial:
+      leads(anomaly, to: name) && isOwed(name, under: anomaly.root) && !parkedRoots.contains(anomaly.root)
+    case .dup, .parked, .saga, .ooo, .orphan, .overload, .diverge, .stale: false
     }
   }
 
@@ -181,21 +185,6 @@ struct ExpectationJudge {
 }
 
 extension Evidence {
-  /// Runs that gave up, and calls that failed in the end, each with the handler whose work is left undone.
-  fileprivate var abandonedWork: [(handler: HandlerID, failure: CleanFailure)] {
-    func failure(of unit: WorkUnit, at step: EventStep) -> CleanFailure {
-      CleanFailure(root: unit.root, step: step, reason: .abandoned, abandonedBy: unit.node)
-    }
-    let runs = unfinished.filter(\.isAborted).map { work in
-      (work.unit.handler, failure(of: work.unit, at: work.abortedAt))
-    }
-    return runs
-      + ledger.calls.compactMap { record in
-        guard case .failed = record.outcome, case .call(let call) = graph[record.step].verb else { return nil }
-        return (call.handler, failure(of: ledger.works[record.work].unit, at: record.failedAt))
-      }
-  }
-
   /// `tolerate` names an effect, a node or a channel; a node's work is also known by the effects of its handler.
   fileprivate func isTolerated(_ anomaly: Anomaly) -> Bool {
     graph.expectations.tolerate.contains { tolerance in

@@ -41,7 +41,7 @@ struct EffectCatalogue: Sendable {
   /// The steps at which work can wait with no limit.
   private(set) var endlessSteps = IdentifierSet<StepID>()
   /// As `stepsSharingAnEffect` gives them.
-  private(set) var firstSharingSteps: [StepID?] = []
+  private(set) var sharing: [EffectSharing?] = []
 
   init(graph: Graph, same shared: [NameID]) {
     self.graph = graph
@@ -59,12 +59,12 @@ struct EffectCatalogue: Sendable {
     isDecidedByTurns = graph.expectations.exclusive.map { exclusive.areBranches($0) }
     for compensation in graph.expectations.compensatedBy { compensatingNames.insert(compensation.undoneBy) }
     for step in graph.stepIDs where graph.canWaitForever(at: step) { endlessSteps.insert(step) }
-    firstSharingSteps = stepsSharingAnEffect()
+    sharing = stepsSharingAnEffect()
   }
 
   // MARK: Queries
 
-  var hasSharedEffects: Bool { !firstSharingSteps.isEmpty }
+  var hasSharedEffects: Bool { !sharing.isEmpty }
 
   /// True when this effect, done by this step, is what an expectation calls by this name.
   func isNamed(_ name: NameID, effect: NameID, step: StepID) -> Bool {
@@ -94,13 +94,24 @@ struct EffectCatalogue: Sendable {
     return [all.first { graph[$0].node == record.consumers.last?.node } ?? first]
   }
 
-  /// The nodes that bear an effect of this name on the way forward.
-  func nodes(bearing name: NameID) -> IdentifierSet<NodeID> {
-    var nodes = IdentifierSet<NodeID>()
-    for step in graph.stepIDs where names[step.index].contains(name) && index[step].role == .forward {
-      nodes.insert(graph[graph[step].handler].node)
-    }
-    return nodes
+  /// The handlers that have an effect of this name on the way forward.
+  func handlers(doing name: NameID) -> [HandlerID] {
+    graph.stepIDs.filter { names[$0.index].contains(name) && index[$0].role == .forward }.map { graph[$0].handler }
+  }
+
+  /// The names of the effects of a step and of the work that it starts, without those of the steps inside it.
+  func reach(of step: StepID) -> IdentifierSet<NameID> {
+    var all = IdentifierSet<NameID>()
+    for name in names[step.index] { all.insert(name) }
+    for receiver in index.receivers(of: step) { all.formUnion(reach[receiver.index]) }
+    return all
+  }
+
+  /// The step and those around it, innermost first.
+  func nesting(of step: StepID) -> [StepID] {
+    var all = [step]
+    while let parent = graph[all[all.count - 1]].parent { all.append(parent) }
+    return all
   }
 
   // MARK: Making

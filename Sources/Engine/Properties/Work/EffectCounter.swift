@@ -33,6 +33,13 @@ struct SharedEffect: Hashable, Sendable {
   var strand: StrandPath
 }
 
+/// What a step has in common with those that apply its effect under another key.
+struct EffectSharing: Sendable {
+  let first: StepID
+  /// True where several branches of one fan-out lead to the effect, so that each has its own.
+  let isPerStrand: Bool
+}
+
 extension EffectCatalogue {
   func identity(of effect: AppliedEffect) -> EffectKey {
     EffectKey(
@@ -42,15 +49,15 @@ extension EffectCatalogue {
 
   /// Nil for a step whose effect no other step applies under another key.
   func sharedEffect(_ step: StepID, root: UInt64, strand: StrandPath) -> SharedEffect? {
-    guard hasSharedEffects, let first = firstSharingSteps[step.index] else { return nil }
-    return SharedEffect(step: first, root: root, strand: strand)
+    guard hasSharedEffects, let shared = sharing[step.index] else { return nil }
+    return SharedEffect(step: shared.first, root: root, strand: shared.isPerStrand ? strand : .none)
   }
 
-  /// By step, the first of the steps that would be one effect without their keys; empty where no keys differ.
+  /// By step, the steps that would be one effect with it without their keys; empty where no keys differ.
   ///
   /// A `write` goes to its own node's database. An `effect` of several nodes is one if the file expects it at most
   /// once. Messages, calls, versioned rows and the state of a stream job are left out: their key says which one it is.
-  func stepsSharingAnEffect() -> [StepID?] {
+  func stepsSharingAnEffect() -> [EffectSharing?] {
     struct Name: Hashable {
       let name: NameID
       let ordinal: Int
@@ -62,7 +69,7 @@ extension EffectCatalogue {
       let node = graph[graph[id].handler].node
       func entry(_ name: NameID, _ key: NameID?, in node: NodeID?) -> (StepID, Name, NameID?) {
         let isCompensation = index[id].role == .compensating
-        return (id, Name(name: name, ordinal: ordinals[id.index], isCompensation: isCompensation, node: node), key)
+        return (id, Name(name: name, ordinal: repeatsBefore(id), isCompensation: isCompensation, node: node), key)
       }
       if case .write(let name, let key, nil) = graph[id].verb, !isStream[node.index] {
         return entry(name, key, in: node)
@@ -71,12 +78,54 @@ extension EffectCatalogue {
       return entry(name, key, in: single.contains(name) ? nil : node)
     }
     let groups = Dictionary(grouping: steps, by: \.name)
-    var firsts: [StepID?] = []
+    var sharing: [EffectSharing?] = []
+    var fannedOut: IdentifierSet<NameID>?
     for step in steps {
       guard let group = groups[step.name], group.contains(where: { $0.key != step.key }) else { continue }
-      if firsts.isEmpty { firsts = Array(repeating: nil, count: graph.steps.count) }
-      firsts[step.id.index] = group[0].id
+      if sharing.isEmpty { (sharing, fannedOut) = (Array(repeating: nil, count: graph.steps.count), fannedOutNames()) }
+      let isPerStrand = step.name.isCompensation || fannedOut?.contains(step.name.name) == true
+      sharing[step.id.index] = EffectSharing(first: group[0].id, isPerStrand: isPerStrand)
     }
-    return firsts
+    return sharing
+  }
+
+  /// How many earlier steps of its handler have its effect, and can run on the way to it.
+  private func repeatsBefore(_ step: StepID) -> Int {
+    guard ordinals[step.index] > 0 else { return 0 }
+    return index.steps(of: graph[step].handler).count { earlier in
+      earlier < step && names[earlier.index] == names[step.index] && !excludes(earlier, step)
+    }
+  }
+
+  /// True where they are in different branches of a `choose`, or the earlier one is followed by a `fail`.
+  private func excludes(_ earlier: StepID, _ later: StepID) -> Bool {
+    let around = nesting(of: later)
+    return nesting(of: earlier).contains { step in
+      guard let parent = graph[step].parent, graph[parent].undo != step else { return false }
+      let sibling = around.first { graph[$0].parent == parent }
+      if let sibling { return index[sibling].branch != index[step].branch }
+      return index.steps(of: graph[step].handler).contains { other in
+        guard case .fail = graph[other].verb, graph[other].when == nil else { return false }
+        return other > step && graph[other].parent == parent && index[other].branch == index[step].branch
+      }
+    }
+  }
+
+  /// The effects that `each`, or more than one branch of a `parallel`, leads to.
+  private func fannedOutNames() -> IdentifierSet<NameID> {
+    // A parent stands before what is nested in it.
+    var inside = graph.stepIDs.map(reach(of:))
+    for step in graph.stepIDs.reversed() {
+      if let parent = graph[step].parent { inside[parent.index].formUnion(inside[step.index]) }
+    }
+    var fannedOut = IdentifierSet<NameID>()
+    for step in graph.stepIDs {
+      if case .each = graph[step].verb { fannedOut.formUnion(inside[step.index]) }
+      guard case .parallel(let branches, _) = graph[step].verb else { continue }
+      for name in graph.names.indices.map(NameID.init) where inside[step.index].contains(name) {
+        if branches.count(where: { $0.contains { inside[$0.index].contains(name) } }) > 1 { fannedOut.insert(name) }
+      }
+    }
+    return fannedOut
   }
 }

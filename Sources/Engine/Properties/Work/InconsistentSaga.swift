@@ -2,11 +2,11 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// SAGA: effects that must agree across nodes, or across a durable run, do not.
+/// SAGA: effects that must agree across handlers, or across a durable run, do not.
 ///
-/// Two ways: of a declared `all_or_none` group that spans two nodes or more, some members stand under one root and
-/// others do not; or a durable run ended with a terminal error and left forward effects, its own or those of the work
-/// it called. Where a declared group covers what a run does, the group says which of its effects must agree.
+/// Two ways: of a declared `all_or_none` group that is spread over nodes or handlers, some members stand under one root
+/// and others do not; or a durable run ended with a terminal error and left forward effects, its own or those of the
+/// work it called. Where a declared group covers what a run does, the group says which of its effects must agree.
 func inconsistentSagas(_ evidence: Evidence) -> [Anomaly] {
   splitGroups(evidence) + abandonedRuns(evidence)
 }
@@ -14,7 +14,7 @@ func inconsistentSagas(_ evidence: Evidence) -> [Anomaly] {
 private func splitGroups(_ evidence: Evidence) -> [Anomaly] {
   var anomalies: [Anomaly] = []
   for (position, group) in evidence.graph.expectations.allOrNone.enumerated()
-  where evidence.catalogue.spansNodes(group) {
+  where evidence.catalogue.isSpread(group) {
     for root in evidence.ledger.roots {
       let asked = group.filter { !evidence.isSuperseded($0, under: root.root) }
       let standing = asked.map { name in
@@ -43,8 +43,8 @@ private func abandonedRuns(_ evidence: Evidence) -> [Anomaly] {
     guard work.acceptedAt >= 0 else { continue }
     let reach = evidence.catalogue.reach[work.unit.handler.index]
     let covering = groups.filter { $0.contains(where: reach.contains) }
-    // A group across nodes is judged above; here only groups inside one node are left to judge.
-    let judged = covering.filter { !evidence.catalogue.spansNodes($0) }
+    // A group that is spread is checked above; only those inside one handler are left.
+    let judged = covering.filter { !evidence.catalogue.isSpread($0) }
     let left = evidence.effects(ofAbortedRun: index).filter { effect in
       guard evidence.stands(effect),
         evidence.catalogue.index[evidence.ledger.effects[effect].step].role == .forward
@@ -74,10 +74,11 @@ extension Evidence {
 }
 
 extension EffectCatalogue {
-  /// True when the members of a group live in two nodes or more.
-  func spansNodes(_ group: [NameID]) -> Bool {
-    var all = IdentifierSet<NodeID>()
-    for name in group { all.formUnion(nodes(bearing: name)) }
-    return all.count > 1
+  /// True where PARTIAL cannot speak for a group: its members lie in several nodes, or no handler has them all.
+  func isSpread(_ group: [NameID]) -> Bool {
+    let handlers = group.map(handlers(doing:)).filter { !$0.isEmpty }
+    guard let first = handlers.first else { return false }
+    return handlers.joined().contains { graph[$0].node != graph[first[0]].node }
+      || !first.contains { handler in handlers.allSatisfy { $0.contains(handler) } }
   }
 }

@@ -9,7 +9,9 @@ import ProgressGraph
 struct WaitingWork {
   private let evidence: Evidence
   private let graph: WaitGraph
-  /// Positions of works that are STUCK or PARKED by what a log holds of them. For look-up only.
+  /// Positions of works that are STUCK by what a log holds of them. For look-up only.
+  ///
+  /// Parked work is not among them: an attempt that still waits keeps its place, so that no redrive can run.
   private let stored: Set<Int>
 
   private var ledger: WorkLedger { evidence.ledger }
@@ -17,9 +19,7 @@ struct WaitingWork {
   init(_ evidence: Evidence, graph: WaitGraph, beside anomalies: [Anomaly]) {
     self.evidence = evidence
     self.graph = graph
-    stored = Set(
-      anomalies.filter { $0.code == .stuck || $0.code == .parked }.compactMap(\.unit)
-        .compactMap(evidence.ledger.position))
+    stored = Set(anomalies.filter { $0.code == .stuck }.compactMap(\.unit).compactMap(evidence.ledger.position))
   }
 
   /// The anomalies with this work among them. Stored work learns what it waits for, and work that waits is not LOST.

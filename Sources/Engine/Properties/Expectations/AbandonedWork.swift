@@ -1,0 +1,47 @@
+import MachineContract
+import Primitives
+import ProgressGraph
+
+/// Work that ended without an anomaly, and left effects undone that `eventually` may name.
+struct AbandonedWork {
+  /// The effects that it would have led to.
+  let reach: IdentifierSet<NameID>
+  let failure: CleanFailure
+
+  fileprivate init(_ reach: IdentifierSet<NameID>, by unit: WorkUnit, at step: EventStep) {
+    self.reach = reach
+    failure = CleanFailure(root: unit.root, step: step, reason: .abandoned, abandonedBy: unit.node)
+  }
+}
+
+extension Evidence {
+  /// Runs that gave up, calls that failed in the end, and branches that died after their join.
+  var abandonedWork: [AbandonedWork] {
+    let runs = unfinished.filter(\.isAborted).map { work in
+      AbandonedWork(catalogue.reach[work.unit.handler.index], by: work.unit, at: work.abortedAt)
+    }
+    let calls: [AbandonedWork] = ledger.calls.compactMap { record in
+      guard case .failed = record.outcome, case .call(let call) = graph[record.step].verb else { return nil }
+      return AbandonedWork(catalogue.reach[call.handler.index], by: ledger.works[record.work].unit, at: record.failedAt)
+    }
+    return runs + calls + unfinishedBranches
+  }
+
+  private var unfinishedBranches: [AbandonedWork] {
+    graph.stepIDs.filter { catalogue.index[$0].role == .forward && graph.isLeftBehind($0) }.flatMap { step in
+      ledger.works { work in
+        work.unit.handler == graph[step].handler && work.isFinished && !work.ended.contains(step)
+          && isOnPath(step, of: work)
+      }
+      .map { AbandonedWork(catalogue.reach(of: step), by: $0.unit, at: $0.lastSeenAt) }
+    }
+  }
+
+  /// False behind a decision that went another way, or a `when` that is not known to have matched.
+  private func isOnPath(_ step: StepID, of work: WorkRecord) -> Bool {
+    catalogue.nesting(of: step).allSatisfy { graph[$0].when == nil || work.begun.contains($0) }
+      && catalogue.decisions[step.index].allSatisfy { place in
+        work.decisions.contains { $0.choose == place.choose && $0.option == place.option }
+      }
+  }
+}

@@ -94,6 +94,24 @@ public struct LogSpecification: Hashable, Sendable {
   }
 }
 
+// MARK: - Syncs
+
+extension LogSpecification {
+  /// The settings that describe the disks under a log, and not its protocol.
+  public static let diskKeys = ["sync", "unsynced"]
+
+  /// For how long a confirmed record stays unsynced, which may be `forever`. Nil where no sync is put off.
+  public var syncInterval: SimDuration? {
+    guard `protocol` == .raft || `protocol` == .kafka, word("sync") != "always" else { return nil }
+    if word("sync") == "never" { return .forever }
+    // Linux writes dirty pages back after 30 seconds.
+    return duration("sync") ?? (flag("fsync") == false || word("unsynced") != nil ? .seconds(30) : nil)
+  }
+
+  /// True where unsynced records are in the memory of the process, so that every crash loses them.
+  public var buffersInMemory: Bool { word("unsynced") == "memory" }
+}
+
 // MARK: - Sizes
 
 extension LogSpecification {

@@ -42,6 +42,12 @@ extension LabMachine {
   public static func settlingTime(of log: LogSpecification) -> SimDuration {
     (log.protocol.descriptor?.settlingTime ?? .zero) + (log.underlying.map(settlingTime) ?? .zero)
   }
+
+  /// Tells the writes that may wait for the next sync of a log.
+  public static func deferredWrites(of log: LogSpecification) -> @Sendable (LabWrite) -> Bool {
+    let kind = log.protocol
+    return { if case .replica(let write) = $0 { kind.descriptor?.isDeferred(erased: write) ?? false } else { false } }
+  }
 }
 
 extension LogSpecification {
@@ -69,7 +75,10 @@ extension LogConfiguration {
   public init(_ specification: LogSpecification) {
     self.init()
     for (key, value) in specification.sizes { set(key, to: String(value)) }
-    for entry in specification.settings + specification.weakened {
+    if specification.syncInterval != nil || specification.word("sync") != nil {
+      set("fsync", to: String(specification.syncInterval == nil))
+    }
+    for entry in specification.settings + specification.weakened where !LogSpecification.diskKeys.contains(entry.key) {
       if case .duration(let length) = entry.value {
         set(entry.key, to: TypedDuration.spelling(of: length.microseconds))
       } else {

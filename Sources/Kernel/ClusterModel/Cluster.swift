@@ -480,7 +480,7 @@ extension Cluster {
     }
     slots[machine.index].timerTable.keepDurable()
     slots[machine.index].openChoices = []
-    slots[machine.index].pending.removeAll()
+    slots[machine.index].pending = Deque()
     slots[machine.index].held.removeAll()
     slots[machine.index].writesCompleted = 0
     slots[machine.index].isPaused = false

@@ -42,7 +42,7 @@ public struct Slot<M: Machine>: Equatable, Sendable {
   /// In the order in which they were opened.
   var openChoices = IndexedList<OpenChoice<M>>()
   /// Oldest first; they become durable in this order.
-  var pending: [PendingWrite] = []
+  var pending = Deque<PendingWrite>()
   /// In the order in which they were sent.
   var held: [HeldMessage] = []
   var writesCompleted: UInt32 = 0
@@ -68,6 +68,8 @@ public struct Slot<M: Machine>: Equatable, Sendable {
   /// No key path: in generic code one is made anew at every call.
   public var pendingWrites: [M.Write] { pending.map { $0.write } }
   public var hasPendingWrites: Bool { !pending.isEmpty }
+  public var newestPendingWrite: M.Write? { pending.last?.write }
+  public var isHoldingMessages: Bool { !held.isEmpty }
   /// Whether something like this was sent to a machine and waits for a write made before it.
   public func isHolding(for receiver: MachineID, _ isMeant: (M.Message) -> Bool) -> Bool {
     held.contains { $0.receiver == receiver && isMeant($0.message) }

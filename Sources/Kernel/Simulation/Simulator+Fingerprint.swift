@@ -87,6 +87,7 @@ extension Simulator: Fingerprintable {
     case .release(let fault):
       fingerprinter.feed(6 as UInt64)
       feed(envelope: injector.entries[fault].held, into: &fingerprinter)
+    case .sync(let disk): fingerprinter.feed(8 | UInt64(disk) << 8)
     }
   }
 

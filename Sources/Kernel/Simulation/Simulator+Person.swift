@@ -65,8 +65,8 @@ extension Simulator {
         let content = Content.choose(machine, generation: generation, option: option)
         return (content, .choose(machine, choice.token, option: option))
       }
-    // The load keeps its own time.
-    case .arrival: return []
+    // The load and the disks keep their own time.
+    case .arrival, .sync: return []
     case .act(let position):
       if case .invoke(let machine, _) = planned[position], cluster[machine].isPaused { return [] }
       return [(content, planned[position])]

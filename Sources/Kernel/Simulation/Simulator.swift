@@ -55,11 +55,13 @@ public struct Simulator<M: Machine>: Sendable {
     case inject(fault: Int, position: Int)
     /// A message held back to be overtaken, which nothing overtook.
     case release(fault: Int)
+    /// The periodic sync of one of `lazyDisks`.
+    case sync(disk: Int)
 
     var comesFromOutside: Bool {
       switch self {
       case .act, .arrival, .inject: true
-      case .deliver, .fire, .completeWrite, .choose, .release: false
+      case .deliver, .fire, .completeWrite, .choose, .release, .sync: false
       }
     }
   }
@@ -89,6 +91,7 @@ public struct Simulator<M: Machine>: Sendable {
   var decisions: [Decision] = []
   /// Indexed by machine.
   var slowness: [SimDuration]
+  var lazyDisks: [LazyDisk<M>] = []
   /// What came due while its machine was paused, and durable timers of machines that are down, by machine.
   private(set) var deferred: [[Content]]
   /// Pieces of work in flight: messages, writes, armed timers.
@@ -293,6 +296,9 @@ extension Simulator {
     case .release(let fault):
       guard let id = injector.release(fault) else { return nil }
       return action(for: .deliver(id))
+    case .sync(let disk):
+      intervalEnded(of: disk)
+      return nil
     }
   }
 
@@ -314,6 +320,7 @@ extension Simulator {
 
 extension Simulator {
   private mutating func takeInEvents() {
+    defer { if !lazyDisks.isEmpty { syncForHeldMessages() } }
     guard scratch.isHurried else {
       for event in scratch.events { takeIn(event) }
       return
@@ -344,10 +351,7 @@ extension Simulator {
       if choice.purpose == .work { workInFlight -= 1 }
     case .delivered(let envelope), .lost(let envelope, _), .refused(let envelope):
       if envelope.purpose == .work { workInFlight -= 1 }
-    case .writeStarted(let machine, let purpose):
-      if purpose == .work { workInFlight += 1 }
-      let content = Content.completeWrite(machine, incarnation: cluster[machine].incarnation)
-      schedule(content, at: now + disks.draw(timing.disk), purpose)
+    case .writeStarted(let machine, let purpose): startWrite(at: machine, purpose)
     case .writeCompleted(_, let purpose), .writeAbandoned(_, let purpose):
       if purpose == .work { workInFlight -= 1 }
     case .resumed(let machine):
@@ -356,6 +360,7 @@ extension Simulator {
     case .observed(let machine, let observation): observed(observation, of: machine)
     case .crashed(let machine, _, _):
       background.disturb(machine, at: now)
+      forgetUnsynced(at: machine)
       deferred[machine.index] = deferred[machine.index].filter { !diesWithMachine($0) }
       // A crash ends a pause: what waited for its end arrives at a machine that is down.
       resume(machine)
@@ -393,7 +398,14 @@ extension Simulator {
     }
   }
 
-  private mutating func count(_ purpose: TimerPurpose, _ change: Int) {
+  /// - Parameter clock: the purpose whose schedule it goes on.
+  mutating func scheduleWrite(at machine: MachineID, _ purpose: TimerPurpose, on clock: TimerPurpose) {
+    if purpose == .work { workInFlight += 1 }
+    let content = Content.completeWrite(machine, incarnation: cluster[machine].incarnation)
+    schedule(content, at: now + disks.draw(timing.disk), clock)
+  }
+
+  mutating func count(_ purpose: TimerPurpose, _ change: Int) {
     switch purpose {
     case .work: workInFlight += change
     case .expiry: expiriesInFlight += change
@@ -406,7 +418,7 @@ extension Simulator {
     switch content {
     case .fire(let machine, let generation): cluster[machine].timer(generation: generation) == nil
     case .completeWrite, .choose: true
-    case .deliver, .act, .arrival, .inject, .release: false
+    case .deliver, .act, .arrival, .inject, .release, .sync: false
     }
   }
 
@@ -451,7 +463,7 @@ extension Simulator {
     case .deliver(let id): cluster[id].map { background.clock(from: $0.from, to: $0.to) } ?? 0
     case .fire(let machine, _), .completeWrite(let machine, _), .choose(let machine, _, _):
       background.clock(of: machine)
-    case .act, .arrival, .inject, .release: 0
+    case .act, .arrival, .inject, .release, .sync: 0
     }
   }
 

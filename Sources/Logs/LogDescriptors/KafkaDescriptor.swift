@@ -25,6 +25,13 @@ struct KafkaDescriptor: LogDescriptor {
 
   func machines() -> [(machine: M, store: M.Store)] { M.group(startingAt: group.first, configuration) }
 
+  static func isDeferred(_ write: M.Write) -> Bool {
+    switch write {
+    case .records, .highWatermark: true
+    case .cleanShutdown, .metadata: false
+    }
+  }
+
   static func wrap(_ message: LogMessage<Erased>) -> M.Message { .client(message) }
   static func unwrap(_ message: M.Message) -> LogMessage<Erased>? {
     if case .client(let message) = message { message } else { nil }

@@ -17,6 +17,9 @@ public protocol LogDescriptor: ReplicaGroup {
   /// enough, without whoever is not.
   static var settlingTime: SimDuration { get }
 
+  /// True for a write that its machine does not wait for when `fsync` is off. By default, none.
+  static func isDeferred(_ write: M.Write) -> Bool
+
   /// - Parameters:
   ///   - committed: what its machines have called committed so far.
   ///   - word: what a cell says of a payload.
@@ -29,6 +32,10 @@ public protocol LogDescriptor: ReplicaGroup {
 
 extension LogDescriptor {
   func words(for message: M.Message) -> String { Self.kind(of: message) }
+
+  static func isDeferred(_ write: M.Write) -> Bool { false }
+
+  public static func isDeferred(erased write: Erased) -> Bool { isDeferred(write[as: M.Write.self]) }
 
   /// `fetch reply` for `.fetchReply`.
   static func kind(of message: M.Message) -> String { spaced(caseName(of: message)) }

@@ -30,6 +30,8 @@ struct RaftDescriptor: LogDescriptor {
     }
   }
 
+  static func isDeferred(_ write: M.Write) -> Bool { if case .ballot = write { false } else { true } }
+
   static func wrap(_ message: LogMessage<Erased>) -> M.Message { .client(message) }
   static func unwrap(_ message: M.Message) -> LogMessage<Erased>? {
     if case .client(let message) = message { message } else { nil }

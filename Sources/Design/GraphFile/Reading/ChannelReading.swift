@@ -47,6 +47,7 @@ extension GraphAssembly {
       }
     }
     checkBounds(item, kind)
+    checkSync(item, log)
     return log
   }
 
@@ -85,6 +86,21 @@ extension GraphAssembly {
       findings.error(
         .outOfRange, at: asked, "`idempotence` needs `ack: commit`",
         hint: "with `ack: put` an entry is acknowledged before its number is checked, and can no longer be refused")
+    }
+  }
+
+  private mutating func checkSync(_ item: Item, _ log: LogSpecification) {
+    guard log.protocol == .raft || log.protocol == .kafka else { return }
+    if let sync = item["sync"], log.syncInterval.map({ $0 < .milliseconds(1) }) == true {
+      findings.error(.outOfRange, at: sync, "`sync` is at least 1ms", hint: "`always` syncs before each answer")
+    }
+    let isAlways = log.word("sync") == "always"
+    if let fsync = item.pair("fsync"), item["sync"] != nil, fsync.value.flag == !isAlways {
+      findings.error(.conflictingKeys, at: fsync.key, "`fsync` contradicts `sync`", hint: "leave `fsync` out")
+    } else if let place = item.pair("unsynced"), isAlways || log.flag("fsync") == true {
+      findings.error(
+        .conflictingKeys, at: place.key, "`unsynced` is for a log that confirms records before it syncs them",
+        hint: "leave it out, or set `sync` to an interval")
     }
   }
 

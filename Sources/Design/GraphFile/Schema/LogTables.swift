@@ -9,10 +9,16 @@ enum LogTables {
   static func table(_ kind: LogProtocol) -> Table {
     Table("a log of protocol `\(kind.rawValue)`",
       [.init("protocol", .scalar([.word([kind.rawValue])]), required: true, "The protocol.")]
-        + settings(kind) + [.init("weaken", .table(knobs(kind)), "Knobs that break the protocol on purpose.")])
+        + settings(kind) + (kind == .raft || kind == .kafka ? disks : [])
+        + [.init("weaken", .table(knobs(kind)), "Knobs that break the protocol on purpose.")])
   }
 
   private static let servers = Shape.count(1...9)
+
+  private static let disks: [Table.Key] = [
+    .init("sync", .scalar([.word(["always", "never"]), .duration]), "How long a confirmed record stays unsynced."),
+    .init("unsynced", .word("cache", "memory"), "Where it waits: `memory` is lost by every crash."),
+  ]
 
   private static func settings(_ kind: LogProtocol) -> [Table.Key] {
     switch kind {

@@ -29,7 +29,7 @@ package struct FaultPlanner {
       {
         restart = min(restart ?? .forever, Self.takeover)
       }
-      return plan(fault, on: target, for: restart) { (.act(.crash($0, fate(disk))), .act(.restart($0))) }
+      return plan(fault, on: target, for: restart) { (.act(.crash($0, fate(disk, at: $0))), .act(.restart($0))) }
     case .pause(let target, let length):
       return plan(fault, on: target, for: length) { (.act(.pause($0)), .act(.resume($0))) }
     case .down(let node, let length):
@@ -74,9 +74,9 @@ package struct FaultPlanner {
     return placement.replicas[number - 1]
   }
 
-  private func fate(_ disk: DiskFate) -> CrashFate {
+  private func fate(_ disk: DiskFate, at machine: MachineID) -> CrashFate {
     switch disk {
-    case .keep: .keepPending
+    case .keep: deployment.placement(at: machine)?.specification.buffersInMemory == true ? .losePending : .keepPending
     case .loseUnsynced: .losePending
     case .wipe: .wipeDisk
     }

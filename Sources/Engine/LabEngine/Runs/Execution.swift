@@ -71,6 +71,11 @@ package struct Execution: Sendable {
       Cluster(deployment), timing: TimingProfile(network: deployment.graph.networkLatency), seed: seed,
       actions: Self.actions(of: load, in: deployment), faults: planned.compactMap { $0 },
       groups: Self.groups(of: deployment), choices: choices)
+    for placement in deployment.placements where !placement.isIdeal {
+      guard let interval = placement.specification.syncInterval else { continue }
+      let isDeferred = LabMachine.deferredWrites(of: placement.specification)
+      for replica in placement.replicas { simulator.deferSyncs(of: replica, by: interval.finite, where: isDeferred) }
+    }
     if !load.isEven, let trigger = Self.trigger(in: deployment) {
       simulator.start(ArrivalProcess(load, seed: seed, trigger: trigger))
     }

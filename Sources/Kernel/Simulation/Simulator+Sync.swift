@@ -1,0 +1,64 @@
+import ClusterModel
+public import MachineContract
+public import Primitives
+
+/// The disk of a machine that confirms records before they are synced.
+struct LazyDisk<M: Machine>: Sendable {
+  let machine: MachineID
+  /// From the first unsynced write to the next sync; nil where it never comes.
+  let interval: SimDuration?
+  let isDeferred: @Sendable (M.Write) -> Bool
+  /// The purposes of the pending writes that are not scheduled, oldest first. They are no work in flight.
+  var unsynced: [TimerPurpose] = []
+  var isSyncScheduled = false
+}
+
+/// Writes that stay pending until a periodic sync, so that a crash can lose minutes of them.
+///
+/// A write that the machine waits for, or a message that waits for a write, syncs everything before it, as `fsync` does.
+extension Simulator {
+  /// - Parameter isDeferred: true for a write that the machine does not wait for.
+  public mutating func deferSyncs(
+    of machine: MachineID, by interval: SimDuration?, where isDeferred: @escaping @Sendable (M.Write) -> Bool
+  ) {
+    lazyDisks.append(LazyDisk(machine: machine, interval: interval, isDeferred: isDeferred))
+  }
+
+  mutating func startWrite(at machine: MachineID, _ purpose: TimerPurpose) {
+    guard let disk = lazyDisk(of: machine) else { return scheduleWrite(at: machine, purpose, on: purpose) }
+    lazyDisks[disk].unsynced.append(purpose)
+    guard cluster[machine].newestPendingWrite.map(lazyDisks[disk].isDeferred) ?? false else { return sync(disk) }
+    guard let interval = lazyDisks[disk].interval, !lazyDisks[disk].isSyncScheduled else { return }
+    lazyDisks[disk].isSyncScheduled = true
+    count(.expiry, 1)
+    schedule(.sync(disk: disk), at: now + interval, .expiry)
+  }
+
+  mutating func syncForHeldMessages() {
+    for disk in lazyDisks.indices
+    where !lazyDisks[disk].unsynced.isEmpty && cluster[lazyDisks[disk].machine].isHoldingMessages {
+      sync(disk)
+    }
+  }
+
+  mutating func intervalEnded(of disk: Int) {
+    lazyDisks[disk].isSyncScheduled = false
+    count(.expiry, -1)
+    sync(disk)
+  }
+
+  /// The crash has abandoned these writes like any other, although they were not counted as work.
+  mutating func forgetUnsynced(at machine: MachineID) {
+    guard let disk = lazyDisk(of: machine) else { return }
+    count(.work, lazyDisks[disk].unsynced.count { $0 == .work })
+    lazyDisks[disk].unsynced = []
+  }
+
+  private func lazyDisk(of machine: MachineID) -> Int? { lazyDisks.firstIndex { $0.machine == machine } }
+
+  /// By the clock of the work: that of the heartbeats may stand still.
+  private mutating func sync(_ disk: Int) {
+    for purpose in lazyDisks[disk].unsynced { scheduleWrite(at: lazyDisks[disk].machine, purpose, on: .work) }
+    lazyDisks[disk].unsynced = []
+  }
+}

@@ -9,7 +9,7 @@ extension RealSystem {
         kind: topic, log: {protocol: ideal}, lease: 10s, max_hold: 1h, backoff: 0s, fifo: false, dedup: none, \
         retention: 7d
         """,
-      traits: Traits(deliveriesBeforeParking: 5, keepsUnread: false),
+      reader: "prefetch: 1000", traits: Traits(deliveriesBeforeParking: 5, keepsUnread: false),
       behaviour: """
         The acknowledgement deadline is ten seconds, and the client library extends it for up to an hour. A rejected \
         message returns at once.
@@ -17,6 +17,7 @@ extension RealSystem {
       surprises: [
         "A repeated publish is a second message, even with exactly-once delivery.",
         "A dead-letter topic that has no subscription loses what it receives.",
+        "A subscription that is idle for 31 days is deleted, with its messages.",
       ],
       sources: ["google-cloud-pubsub 2.44.1: Subscription, DeadLetterPolicy, FlowControl"],
       example: .lostConfirmation()),
@@ -26,7 +27,7 @@ extension RealSystem {
         kind: topic, log: {protocol: ideal}, lease: 10s, max_hold: 1h, backoff: 0s, fifo: key, dedup: none, \
         retention: 7d
         """,
-      reader: "partial: rest", traits: Traits(deliveriesBeforeParking: 5, keepsUnread: false),
+      reader: "partial: rest, prefetch: 1000", traits: Traits(deliveriesBeforeParking: 5, keepsUnread: false),
       behaviour: "A pull subscription that delivers the messages of each ordering key in order.",
       surprises: ["A redelivery brings back the later messages of its key too, even acknowledged ones."],
       sources: [
@@ -51,11 +52,11 @@ extension RealSystem {
         "Redeliveries have no backoff, so a short outage of a dependency uses up all ten.",
         "The Python client renews no lock unless asked to. For it, set `max_hold: 1m`.",
       ],
-      caveats: ["`retention: forever` is unverified."],
       sources: [
         "https://learn.microsoft.com/azure/service-bus-messaging/message-transfers-locks-settlement",
         "https://learn.microsoft.com/azure/service-bus-messaging/service-bus-dead-letter-queues",
         "https://learn.microsoft.com/azure/service-bus-messaging/duplicate-detection",
+        "Azure/azure-sdk-for-net: CreateQueueOptions.cs",
       ],
       example: .bankDown(for: "1m", .parked)),
     RealSystem(
@@ -66,7 +67,6 @@ extension RealSystem {
         """,
       behaviour: "One consumer at a time locks a session, and receives its messages in order.",
       surprises: ["Once a message is dead-lettered, its session continues without it."],
-      caveats: ["`retention: forever` is unverified."],
       sources: [
         "https://learn.microsoft.com/azure/service-bus-messaging/message-sessions",
         "https://learn.microsoft.com/azure/service-bus-messaging/service-bus-dead-letter-queues",

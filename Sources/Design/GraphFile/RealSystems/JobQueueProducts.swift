@@ -110,7 +110,7 @@ extension RealSystem {
   ]
 
   /// The waits of a backoff of n⁴ seconds and a constant.
-  private static func fourthPowers(_ retries: ClosedRange<Int>, plus seconds: Int) -> String {
+  static func fourthPowers(_ retries: ClosedRange<Int>, plus seconds: Int) -> String {
     retries.map { (n: Int) in "\(n * n * n * n + seconds)s" }.joined(separator: ", ")
   }
 }

@@ -43,8 +43,8 @@ struct RealSystem: Sendable {
     case start, commit, checkpoint
   }
 
-  static let products = amazon + brokers + cloudBrokers + jobQueues
-  static let engines = workflowEngines + streamEngines
+  static let products = amazon + brokers + cloudBrokers + jobQueues + applicationProducts
+  static let engines = workflowEngines + streamEngines + platforms
 
   static func product(of channel: Item) -> RealSystem? {
     channel["product"]?.text.flatMap { name in products.first { $0.name == name } }

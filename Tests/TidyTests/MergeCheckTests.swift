@@ -4,7 +4,7 @@ import Testing
 /// `.ci/run` in a copy in which everything it builds is a stand-in: what stops it, and what its last line is.
 @Suite struct MergeCheckTests {
   /// They would refuse the stand-ins for git and the program, so they get stand-ins of their own.
-  private static let needingRealTools = ["lint", "promises", "formats", "library", "package"]
+  private static let needingRealTools = ["lint", "promises", "formats", "library", "package", "conformance"]
     .map { "Scripts/check-\($0)" }
 
   @Test(arguments: needingRealTools, [1, 3] as [Int32])

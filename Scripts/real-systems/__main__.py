@@ -1,0 +1,212 @@
+"""Compares Headway's model with real brokers and engines, by the experiments in Tests/Conformance.
+
+Installs servers and clients under .build/conformance, runs them on 127.0.0.1, and ends them again.
+"""
+
+import argparse
+import fnmatch
+import os
+import shutil
+import signal
+import sys
+from collections import Counter
+from pathlib import Path
+
+import model
+from experiment import Experiment, Failure
+from install import ROOT, Unavailable
+from laboratory import Laboratory, client_version
+from observations import Observations
+from reading import read
+from real_run import Observation
+from systems import SYSTEMS
+
+EXIT_CODES = """exit codes:
+  0  model, real systems and stored observations agree, but for the stated limits
+  1  they differ, or an observation is missing or stale
+  2  an experiment cannot be read or carried out
+  3  not checked: a server or client cannot be installed"""
+# A stalled machine can change what a real run does. A real difference shows every time.
+TRIES = 3
+INTERRUPTS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
+
+
+def parse_arguments() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(
+        prog="Scripts/conformance",
+        description=__doc__,
+        epilog=EXIT_CODES,
+        formatter_class=argparse.RawDescriptionHelpFormatter,
+    )
+    names = f"{', '.join(SYSTEMS)}, or the first word of such a name (default: all)"
+    parser.add_argument("systems", nargs="*", metavar="SYSTEM", help=names)
+    mode = parser.add_mutually_exclusive_group()
+    mode.add_argument("--stored", action="store_true", help="compare the model with the stored observations only")
+    mode.add_argument("--record", action="store_true", help="run each twice, and store the outcome if it is the same")
+    parser.add_argument(
+        "--only", metavar="PATTERN", action="append", help="a part of SYSTEM/NAME, with * and ?; repeatable"
+    )
+    parser.add_argument("--jobs", type=int, default=16, metavar="N", help="real runs at a time (default: 16)")
+    parser.add_argument(
+        "--program",
+        default=os.environ.get("HEADWAY_PROGRAM", str(ROOT / "Scripts" / "headway")),
+        help="the Headway to ask (default: $HEADWAY_PROGRAM, or else Scripts/headway)",
+    )
+    parser.add_argument(
+        "--experiments", type=Path, default=ROOT / "Tests" / "Conformance", metavar="FOLDER", help="another suite"
+    )
+    arguments = parser.parse_args()
+    for name in arguments.systems:
+        if not any(is_named(system, name) for system in SYSTEMS):
+            parser.error(f"there is no system `{name}`; there are {', '.join(SYSTEMS)}")
+    if arguments.jobs < 1:
+        parser.error("--jobs must be at least 1")
+    if not shutil.which(arguments.program):
+        parser.error(f"{arguments.program} is not a program")
+    return arguments
+
+
+def is_named(system: str, name: str) -> bool:
+    return name in (system, system.partition("_")[0])
+
+
+def choose(arguments: argparse.Namespace) -> list[Experiment]:
+    paths = [
+        path
+        for path in sorted(arguments.experiments.resolve().glob("*/*.yaml"))
+        if not arguments.systems or any(is_named(path.parent.name, name) for name in arguments.systems)
+        if any(fnmatch.fnmatch(f"{path.parent.name}/{path.stem}", f"*{each}*") for each in arguments.only or [""])
+    ]
+    if not paths:
+        raise Failure("no experiment matches")
+    return [read(path) for path in paths]
+
+
+class Comparison:
+    def __init__(self, experiments: list[Experiment], program: str) -> None:
+        self.experiments, self.program = experiments, program
+        self.stored = {each.system: Observations(each.path.parent) for each in experiments}
+        self.tally: Counter[str] = Counter()
+
+    def report(self, verdict: str, experiment: Experiment, text: str) -> None:
+        self.tally[verdict] += 1
+        print(f"{self.tally.total():3}/{len(self.experiments)} {verdict:7} {experiment.title}: {text}", flush=True)
+
+    def compare_model(self, experiment: Experiment, real: list[str] | None, counts: str = "") -> None:
+        if real is None:
+            return self.report("STALE", experiment, "new or changed since it was observed; run it with --record")
+        try:
+            predicted = model.predict(self.program, experiment)
+        except Failure as error:
+            return self.report("ERROR", experiment, f"real: {model.words(real)}{counts}; {error}")
+        if difference := model.difference(experiment, predicted, real):
+            self.report("DIFFERS", experiment, difference + counts)
+        elif experiment.limit:
+            self.report("limit", experiment, f"real: {model.words(real)}; model: {model.words(predicted)}{counts}")
+        else:
+            self.report("ok", experiment, model.words(real) + counts)
+
+    def compare_stored(self) -> None:
+        for experiment in self.experiments:
+            self.compare_model(experiment, self.stored[experiment.system].outcome(experiment))
+
+    def compare_live(self, laboratory: Laboratory) -> None:
+        remaining = self.experiments
+        for tries_left in reversed(range(TRIES)):
+            batch, remaining = remaining, []
+            for experiment, run in laboratory.run(batch):
+                stored = self.stored[experiment.system]
+                expected = stored.outcome(experiment)
+                if isinstance(run, Failure):
+                    verdict, text = "ERROR", str(run)
+                elif expected is None:
+                    self.report("STALE", experiment, f"{describe(run)}; store it with --record")
+                    continue
+                elif run.outcome == expected:
+                    self.compare_model(experiment, run.outcome, counts(run))
+                    continue
+                else:
+                    verdict = "DIFFERS"
+                    text = f"{run.server}: {describe(run)}; stored from {stored.versions[0]}: {model.words(expected)}"
+                if tries_left:
+                    print(f"repeating {experiment.title}: {text}", flush=True)
+                    remaining.append(experiment)
+                else:
+                    self.report(verdict, experiment, text)
+
+    def record(self, laboratory: Laboratory) -> None:
+        first: dict[str, Observation | Failure] = {}
+        for experiment, run in laboratory.run(self.experiments * 2):
+            other = first.setdefault(experiment.title, run)
+            if other is run:
+                continue
+            if isinstance(run, Failure) or isinstance(other, Failure):
+                self.report("ERROR", experiment, str(run if isinstance(run, Failure) else other))
+            elif run.outcome != other.outcome:
+                self.report("ERROR", experiment, f"not stable: {describe(other)}, then {describe(run)}")
+            else:
+                self.stored[experiment.system].record(experiment, [other, run], client_version(experiment.system))
+                self.compare_model(experiment, run.outcome, counts(run))
+
+    def conclude(self) -> int:
+        for stored in self.stored.values():
+            for name in stored.orphans():
+                self.tally["STALE"] += 1
+                print(f"{stored.path} has an observation of `{name}`, which is no experiment; --record drops it")
+        passed = self.tally["ok"] + self.tally["limit"]
+        if self.tally["limit"]:
+            print(f"{self.tally['limit']} of those that passed differ as their stated limit says")
+        print(f"conformance: {passed} passed, {self.tally.total() - passed} failed")
+        return 2 if self.tally["ERROR"] else int(passed < self.tally.total())
+
+
+def counts(run: Observation) -> str:
+    attempts, effects = (", ".join(f"{name} {n}" for name, n in each.items()) for each in (run.attempts, run.effects))
+    return f" (attempts: {attempts or 'none'}; effects: {effects or 'none'})"
+
+
+def describe(run: Observation) -> str:
+    return model.words(run.outcome) + counts(run)
+
+
+def interrupt(number: int, _: object) -> None:
+    ignore_interrupts()
+    sys.exit(128 + number)
+
+
+def ignore_interrupts() -> None:
+    """Nothing may cut short the ending of the servers."""
+    for number in INTERRUPTS:
+        signal.signal(number, signal.SIG_IGN)
+
+
+def main() -> int:
+    arguments = parse_arguments()
+    for number in INTERRUPTS:
+        signal.signal(number, interrupt)
+    comparison = Comparison(choose(arguments), arguments.program)
+    # If the program has to be built first, that must not take the processor from real runs.
+    model.require_program(arguments.program)
+    if arguments.stored:
+        comparison.compare_stored()
+        return comparison.conclude()
+    laboratory = Laboratory(list(comparison.stored), arguments.jobs)
+    keep_logs = True
+    try:
+        (comparison.record if arguments.record else comparison.compare_live)(laboratory)
+        keep_logs = bool(comparison.tally["ERROR"] or comparison.tally["DIFFERS"])
+    finally:
+        ignore_interrupts()
+        laboratory.close(keep_logs)
+    return comparison.conclude()
+
+
+if __name__ == "__main__":
+    try:
+        sys.exit(main())
+    except Unavailable as error:
+        print(f"conformance: not checked: {error}")
+        sys.exit(3)
+    except Failure as error:
+        print(f"conformance: {error}", file=sys.stderr)
+        sys.exit(2)

@@ -1,0 +1,161 @@
+"""What an experiment asks of a real system, and what a driver is given and reports."""
+
+import re
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any, Protocol
+
+UNITS = {"ms": 0.001, "s": 1, "m": 60, "h": 3600}
+
+
+class Failure(Exception):
+    """An experiment cannot be read or carried out. That says nothing about the model."""
+
+
+def seconds(text: str) -> float:
+    if text in ("forever", "never", "none"):
+        return float("inf")
+    match = re.fullmatch(r"([0-9.]+)(ms|s|m|h)", str(text))
+    if not match:
+        raise Failure(f"`{text}` is not a duration such as 500ms or 2s")
+    return float(match[1]) * UNITS[match[2]]
+
+
+class Settings(dict[str, Any]):
+    """Keys as the design has them. One that is absent stays at the real system's default."""
+
+    def seconds(self, key: str) -> float | None:
+        return seconds(self[key]) if key in self else None
+
+
+@dataclass(frozen=True)
+class Step:
+    verb: str
+    name: str
+    options: Settings
+    undo: "Step | None" = None
+
+
+@dataclass(frozen=True)
+class Node:
+    name: str
+    steps: tuple[Step, ...]
+    instances: int
+    concurrency: int
+    latency: float
+
+
+@dataclass(frozen=True)
+class Fault:
+    # `restart` stands for the crash of all machines of the server.
+    kind: str
+    target: str
+    instance: int | None
+    options: Settings
+
+    @property
+    def point(self) -> str | None:
+        return next(
+            (f"{key} {self.options[key]}" for key in ("before", "during", "after") if key in self.options), None
+        )
+
+    @property
+    def at(self) -> float:
+        return self.options.seconds("at") or 0
+
+    @property
+    def lasts(self) -> float:
+        if self.kind in ("crash", "restart"):
+            return seconds(self.options.get("restart", "1s"))
+        return seconds(self.options.get("for", "10s"))
+
+    def __str__(self) -> str:
+        return f"{self.kind} of {self.target} {dict(self.options)}"
+
+
+@dataclass(frozen=True)
+class Limit:
+    """A known difference: the outcome that the model gives instead of the real one, and why."""
+
+    model: list[str]
+    because: str
+
+
+@dataclass(frozen=True)
+class Experiment:
+    path: Path
+    hash: str
+    scenario: str
+    limit: Limit | None
+    # The keys of the channel, its log, the reader, the worker and the send, and those of the `real` section.
+    settings: Settings
+    client: str
+    # The channel, or the durable node.
+    entry: str
+    durable: bool
+    # The field that identifies a run, if the client's call has one.
+    key: str | None
+    worker: Node
+    services: dict[str, Node]
+    count: int
+    every: float
+    same: tuple[str, ...]
+    ordered: bool
+    faults: tuple[Fault, ...]
+    horizon: float
+
+    @property
+    def system(self) -> str:
+        return self.path.parent.name
+
+    @property
+    def name(self) -> str:
+        return self.path.stem
+
+    @property
+    def title(self) -> str:
+        return f"{self.system}/{self.name}"
+
+    @property
+    def restart(self) -> Fault | None:
+        return next((fault for fault in self.faults if fault.kind == "restart"), None)
+
+    def value(self, name: str, trigger: int) -> str:
+        """The value of a field of a trigger."""
+        return name if name in self.same else f"{name}-{trigger}"
+
+
+@dataclass(frozen=True)
+class Setup:
+    """All that a process with a client library is told."""
+
+    experiment: Experiment
+    port: int
+    # The name of the queue, stream or database; unique among the runs that share a server.
+    queue: str
+    ledger_port: int
+    # Which instance it is, from 0. It stays the same over restarts, and `process` does not.
+    slot: int = 0
+    process: int = 0
+
+
+@dataclass(frozen=True)
+class State:
+    """What the server says that it holds."""
+
+    waiting: int = 0
+    parked: int = 0
+    # Triggers whose durable run has given up.
+    failed: list[int] = field(default_factory=list)
+
+
+class Client(Protocol):
+    """A driver's class `Client`, which is made from a `Setup`. Its function `work(setup)` runs a worker."""
+
+    def prepare(self) -> str:
+        """Create the queue, and return the name and version that the server reports."""
+
+    def send(self, trigger: int, identity: str) -> None:
+        """Send and wait for the confirmation. A repeated send has the same identity."""
+
+    def state(self) -> State: ...

@@ -1,0 +1,47 @@
+"""The stored observations of one system: Tests/Conformance/SYSTEM/observed.json."""
+
+import json
+from pathlib import Path
+from typing import Any
+
+from experiment import Experiment, Failure
+from real_run import Observation
+
+
+class Observations:
+    def __init__(self, folder: Path) -> None:
+        self.path = folder / "observed.json"
+        try:
+            stored = json.loads(self.path.read_text()) if self.path.exists() else {}
+        except ValueError as error:
+            raise Failure(f"{self.path}: {error}") from None
+        self.versions: tuple[str, str] = (stored.get("server", ""), stored.get("client", ""))
+        self.experiments: dict[str, Any] = stored.get("experiments", {})
+
+    def outcome(self, experiment: Experiment) -> list[str] | None:
+        """Nothing if the experiment was never recorded, or has changed since."""
+        stored = self.experiments.get(experiment.name)
+        return list(stored["outcome"]) if stored and stored["hash"] == experiment.hash else None
+
+    def orphans(self) -> list[str]:
+        return [name for name in self.experiments if not self.path.with_name(f"{name}.yaml").exists()]
+
+    def record(self, experiment: Experiment, runs: list[Observation], client: str) -> None:
+        versions = (runs[0].server, client)
+        if versions != self.versions and self.experiments:
+            print(f"{self.path}: dropping what was observed on {', '.join(self.versions)}")
+            self.experiments = {}
+        self.versions = versions
+        self.experiments[experiment.name] = {
+            "hash": experiment.hash,
+            "outcome": runs[0].outcome,
+            "runs": [{"attempts": run.attempts, "effects": run.effects} for run in runs],
+        }
+        for name in self.orphans():
+            del self.experiments[name]
+        # One line for each experiment, so that a diff shows which ones changed.
+        lines = ",\n".join(f"    {json.dumps(name)}: {json.dumps(it)}" for name, it in sorted(self.experiments.items()))
+        head = f'  "server": {json.dumps(versions[0])},\n  "client": {json.dumps(client)},\n'
+        draft = self.path.with_suffix(".tmp")
+        draft.write_text(f'{{\n{head}  "experiments": {{\n{lines}\n  }}\n}}\n')
+        draft.replace(self.path)

@@ -1,0 +1,177 @@
+"""Reads an experiment from a design. Whatever the real run would not carry out is an error."""
+
+import hashlib
+import json
+from collections.abc import Iterable
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+from experiment import Experiment, Failure, Fault, Limit, Node, Settings, Step, seconds
+from systems import SYSTEMS, keys
+
+RETRIES = "timeout retry backoff factor max_backoff"
+STEPS = {"effect": "key", "compute": "takes", "call": "timeout"}
+DURABLE_STEPS = {
+    "effect": "key undo recorded",
+    "compute": "takes",
+    "call": f"undo {RETRIES}",
+    "wait": "",
+    "fail": "",
+}
+FAULTS = {
+    "crash": "at before during after nth restart disk",
+    "pause": "at before during after nth for",
+    "down": "at for",
+    "slow": "at by for",
+    "poison": "",
+    "drop": "nth",
+    "delay": "nth by",
+    "duplicate": "nth",
+}
+
+
+def require(condition: object, message: str) -> None:
+    if not condition:
+        raise Failure(message)
+
+
+def allow(given: Iterable[str], allowed: Iterable[str], where: str) -> None:
+    unknown = sorted(set(given) - set(allowed))
+    require(not unknown, f"the real run does not carry out `{'`, `'.join(unknown)}` of {where}")
+
+
+def without(mapping: dict[str, Any], names: str) -> Settings:
+    return Settings({key: value for key, value in mapping.items() if key not in keys(names)})
+
+
+def read(path: Path) -> Experiment:
+    try:
+        text = path.read_text()
+        notes = yaml.safe_load("\n".join(line[2:] for line in text.splitlines() if line.startswith("#|"))) or {}
+        return read_design(path, yaml.safe_load(text), notes)
+    except Failure as error:
+        raise Failure(f"{path}: {error}") from None
+    except (yaml.YAMLError, AttributeError, LookupError, TypeError, ValueError) as error:
+        raise Failure(f"{path}: not in the form of an experiment: {error!r}") from None
+
+
+def read_design(path: Path, design: dict[str, Any], notes: dict[str, Any]) -> Experiment:
+    system = path.parent.name
+    require(system in SYSTEMS, f"there is no driver for `{system}`")
+    allow(notes, keys("real limit exploratory"), "the lines that begin with `#|`")
+    allow(design, keys("horizon channels nodes expect scenarios"), "the design")
+    allow(design.get("expect", {}), keys("ordered all_or_none"), "`expect`")
+    require("horizon" in design, "`horizon` must say how long to wait before the outcome is STUCK")
+    require(len(design["scenarios"]) == 1, "an experiment has one scenario")
+    ((scenario_name, scenario),) = design["scenarios"].items()
+    require("outcome" not in scenario, "an experiment has no `outcome`: only a real run says what it is")
+    allow(scenario, keys("load faults"), "the scenario")
+
+    nodes = dict(design["nodes"])
+    (client,) = (name for name, node in nodes.items() if node.get("kind") == "client")
+    (name,) = (name for name, node in nodes.items() if "trigger" in node or "engine" in node)
+    allow(nodes[client], keys("kind do"), client)
+    (send,) = nodes.pop(client)["do"]
+    worker = nodes.pop(name)
+    durable = "engine" in worker
+    entry, settings = (
+        (name, read_engine(system, worker, send)) if durable else read_channel(system, design, worker, send)
+    )
+    settings.update(without(worker, "trigger engine journal do instances latency"), **notes.get("real", {}))
+    allow(settings, SYSTEMS[system].settings, f"`{system}`")
+    for service, node in nodes.items():
+        allow(node, keys("kind do latency concurrency"), service)
+
+    load = scenario.get("load", {"count": 1, "every": "0s"})
+    allow(load, keys("count every same"), "`load`")
+    identity = json.dumps([design, notes.get("real", {})], sort_keys=True)
+    return Experiment(
+        path=path,
+        hash=hashlib.sha256(identity.encode()).hexdigest()[:16],
+        scenario=scenario_name,
+        limit=Limit(**notes["limit"]) if "limit" in notes else None,
+        settings=settings,
+        client=client,
+        entry=entry,
+        durable=durable,
+        key=send.get("key"),
+        worker=read_node(name, worker),
+        services={service: read_node(service, node) for service, node in nodes.items()},
+        count=load["count"],
+        every=seconds(load["every"]),
+        same=tuple(load.get("same", ())),
+        ordered="ordered" in design.get("expect", {}),
+        faults=read_faults(scenario.get("faults", []), entry, name, durable),
+        horizon=seconds(design["horizon"]),
+    )
+
+
+def read_engine(system: str, worker: dict[str, Any], call: dict[str, Any]) -> Settings:
+    require(worker["engine"] == system, f"the engine must be `{system}`")
+    require(call.get("reliable") and call.get("await") is False, "the call must be `reliable` and not awaited")
+    allow(call, keys("call await reliable key"), "the client's call")
+    require("latency" not in worker, "a durable node takes its time in a `compute` step")
+    require(worker.get("journal", {"replicas": 1})["replicas"] == 1, "the real server is one node")
+    return Settings()
+
+
+def read_channel(
+    system: str, design: dict[str, Any], worker: dict[str, Any], send: dict[str, Any]
+) -> tuple[str, Settings]:
+    ((name, channel),) = design["channels"].items()
+    require(channel.get("product") == system, f"the product must be `{system}`")
+    require(channel.get("partitions", 1) == 1, "the real channel has one partition")
+    log = channel.get("log", {})
+    require(log.get("replicas", 1) == 1, "the real server is one node")
+    reader = worker["trigger"][name] if isinstance(worker["trigger"], dict) else {}
+    settings = without(channel, "product partitions log")
+    settings.update(without(log, "protocol replicas"), **reader, **without(send, "send publish"))
+    return name, settings
+
+
+def read_node(name: str, node: dict[str, Any]) -> Node:
+    verbs = DURABLE_STEPS if "engine" in node else STEPS
+    steps = tuple(read_step(step, verbs) for step in node["do"])
+    return Node(name, steps, node.get("instances", 1), node.get("concurrency", 1), seconds(node.get("latency", "10ms")))
+
+
+def read_step(step: dict[str, Any], verbs: dict[str, str]) -> Step:
+    verb, name = next(iter(step.items()))
+    allow([verb], verbs, "this node")
+    allow(without(step, verb), keys(verbs[verb]), f"a step `{verb}`")
+    undo = read_step(step["undo"], verbs) if "undo" in step else None
+    return Step(verb, name, without(step, f"{verb} undo"), undo)
+
+
+def read_faults(written: list[dict[str, Any]], entry: str, worker: str, durable: bool) -> tuple[Fault, ...]:
+    faults: list[Fault] = []
+    machines: dict[str, Settings] = {}
+    for fault in written:
+        kind, target = next(iter(fault.items()))
+        allow([kind], FAULTS, "`faults`")
+        options = without(fault, kind)
+        allow(options, keys(FAULTS[kind]), f"a fault `{kind}`")
+        node, _, instance = target.partition("/")
+        if kind == "poison" or not instance:
+            faults.append(Fault(kind, target, None, options))
+        elif instance.isdigit():
+            faults.append(Fault(kind, node, int(instance), options))
+        else:
+            require(kind == "crash", "a server can only crash")
+            machines[target] = options
+    for each in faults:
+        require("disk" not in each.options, "only a server has a disk")
+        require(each.kind not in ("crash", "pause") or each.target == worker, f"only `{worker}` can {each.kind}")
+        if each.kind == "down" and each.target == worker:
+            require(each.at == 0 and each.instance is None, f"`{worker}` can only be down as a whole and from 0s")
+    if machines:
+        whole = [f"{entry}/journal/1"] if durable else [f"{entry}/broker", f"{entry}/log/1"]
+        require(sorted(machines) == whole, f"the server is one process: crash {' and '.join(whole)}")
+        options = machines[whole[-1]]
+        allow(options, keys("at restart disk"), "the crash of a server")
+        require(machines[whole[0]] | options == options, "the machines of a server crash together")
+        require(options.get("disk", "keep") in ("keep", "wipe"), "a power failure cannot be staged")
+        faults.append(Fault("restart", entry, None, options))
+    return tuple(faults)

@@ -1,0 +1,174 @@
+"""The real servers: one node each, on 127.0.0.1, with their defaults unless the design says otherwise."""
+
+import os
+import random
+import shutil
+import signal
+import socket
+import subprocess
+import threading
+import time
+from contextlib import suppress
+from pathlib import Path
+
+from experiment import Failure, Settings
+from processes import PATIENCE, Program
+
+# Below the range from which Linux numbers outgoing connections, which could take the port of a killed server.
+ports = random.sample(range(20000, 32000), 12000)
+ports_lock = threading.Lock()
+
+
+def free_port() -> int:
+    with ports_lock:
+        while ports:
+            port = ports.pop()
+            with suppress(OSError), socket.socket() as probe:
+                probe.bind(("127.0.0.1", port))
+                return port
+    raise Failure("no port is free")
+
+
+class Server:
+    # Whether runs share it, each with a queue of its own, because it is expensive to start.
+    shared = True
+    # The settings that go into its configuration.
+    configured_by: tuple[str, ...] = ()
+
+    def __init__(self, programs: Path, folder: Path, settings: Settings) -> None:
+        self.programs, self.folder, self.settings = programs, folder, settings
+        self.data = folder / "data"
+        self.port = free_port()
+        self.program: Program | None = None
+
+    def launch(self) -> Program:
+        raise NotImplementedError
+
+    def start(self) -> None:
+        self.data.mkdir(parents=True, exist_ok=True)
+        self.program = self.launch()
+        self.await_port(self.program, self.port)
+
+    def await_port(self, program: Program, port: int) -> None:
+        deadline = time.monotonic() + PATIENCE
+        while program.process.poll() is None and time.monotonic() < deadline:
+            with suppress(OSError), socket.create_connection(("127.0.0.1", port)):
+                return
+            time.sleep(0.1)
+        raise Failure(f"the server did not start; see {self.folder}/server.log")
+
+    def kill(self, wipe: bool = False) -> None:
+        if self.program:
+            self.program.kill()
+        if wipe:
+            shutil.rmtree(self.data, ignore_errors=True)
+
+    def stop(self) -> None:
+        self.kill(wipe=True)
+
+
+class Redis(Server):
+    shared = False
+    configured_by = ("sync", "unsynced")
+
+    def launch(self) -> Program:
+        command = [f"{self.programs}/redis-server", "--bind", "127.0.0.1", "--port", str(self.port), "--dir", "data"]
+        if self.settings.get("unsynced") == "cache" or self.settings.get("sync") == "always":
+            policy = {"always": "always", "1s": "everysec", "never": "no"}[self.settings["sync"]]
+            command += ["--appendonly", "yes", "--appendfsync", policy]
+        elif self.settings:
+            raise Failure("Redis has its default snapshots, or an append-only file (`unsynced: cache`)")
+        return Program(command, self.folder, {})
+
+
+class Nats(Server):
+    shared = False
+
+    def launch(self) -> Program:
+        options = ["--addr", "127.0.0.1", "--port", str(self.port), "--jetstream", "--store_dir", str(self.data)]
+        return Program([f"{self.programs}/nats-server", *options], self.folder, {})
+
+
+class RabbitMQ(Server):
+    configured_by = ("sweep",)
+
+    def __init__(self, programs: Path, folder: Path, settings: Settings) -> None:
+        super().__init__(programs, folder, settings)
+        self.epmd_port, self.distribution_port = free_port(), free_port()
+        self.epmd: Program | None = None
+
+    def launch(self) -> Program:
+        # Otherwise Erlang starts a port mapper that listens everywhere and outlives the server.
+        if not self.epmd:
+            command = [f"{self.programs}/epmd", "-address", "127.0.0.1", "-port", str(self.epmd_port)]
+            self.epmd = Program(command, self.folder, {})
+            self.await_port(self.epmd, self.epmd_port)
+        (self.folder / "rabbitmq.conf").write_text(
+            f"listeners.tcp.1 = 127.0.0.1:{self.port}\ndistribution.listener.interface = 127.0.0.1\n"
+        )
+        sweep = self.settings.seconds("sweep")
+        environment = {
+            "LANG": "C.UTF-8",
+            "ERL_EPMD_ADDRESS": "127.0.0.1",
+            "ERL_EPMD_PORT": str(self.epmd_port),
+            # One scheduler that does not spin while it is idle.
+            "ERL_AFLAGS": "+S 1:1 +sbwt none +sbwtdcpu none +sbwtdio none -start_epmd false "
+            "-kernel inet_dist_use_interface {127,0,0,1}",
+            "RABBITMQ_NODENAME": "rabbit@localhost",
+            "RABBITMQ_DIST_PORT": str(self.distribution_port),
+            "RABBITMQ_CONFIG_FILE": f"{self.folder}/rabbitmq.conf",
+            "RABBITMQ_ENABLED_PLUGINS_FILE": f"{self.folder}/plugins",
+            "RABBITMQ_MNESIA_BASE": str(self.data),
+            "RABBITMQ_LOG_BASE": str(self.folder),
+            "RABBITMQ_LOGS": "-",
+            "RABBITMQ_SERVER_START_ARGS": f"-rabbit channel_tick_interval {round(sweep * 1000)}" if sweep else "",
+        }
+        return Program([f"{self.programs}/rabbitmq-server"], self.folder, environment)
+
+    def stop(self) -> None:
+        super().stop()
+        if self.epmd:
+            self.epmd.kill()
+
+
+class Temporal(Server):
+    def launch(self) -> Program:
+        command = [f"{self.programs}/temporal", "server", "start-dev", "--headless", "--ip", "127.0.0.1"]
+        command += ["--port", str(self.port), "--http-port", str(free_port()), "--metrics-port", str(free_port())]
+        command += ["--db-filename", f"{self.data}/temporal.db"]
+        command += ["--dynamic-config-value", "frontend.enableServerVersionCheck=false"]
+        return Program(command, self.folder, {"TEMPORAL_VERSION_CHECK_DISABLED": "1"})
+
+
+class PostgreSQL(Server):
+    def launch(self) -> Program:
+        # It refuses to run as root.
+        user = "nobody" if os.getuid() == 0 else None
+        if not (self.data / "PG_VERSION").exists():
+            if user:
+                shutil.chown(self.data, user)
+            command = [f"{self.programs}/initdb", "--username=postgres", "--auth=trust", "--no-sync", "-E", "UTF8"]
+            initdb = Program([*command, str(self.data)], self.folder, {}, user)
+            initdb.process.wait()
+            initdb.kill()
+        options = ["-h", "127.0.0.1", "-p", str(self.port), "-k", "", "-N", "500"]
+        # Segments in /dev/shm would outlive a kill.
+        options += ["-c", "dynamic_shared_memory_type=mmap"]
+        return Program([f"{self.programs}/postgres", "-D", str(self.data), *options], self.folder, {}, user)
+
+    def stop(self) -> None:
+        # Only a server that ends by itself frees its System V segment.
+        if self.program:
+            self.program.process.send_signal(signal.SIGQUIT)
+            with suppress(subprocess.TimeoutExpired):
+                self.program.process.wait(10)
+        super().stop()
+
+
+SERVERS: dict[str, type[Server]] = {
+    "redis": Redis,
+    "nats": Nats,
+    "rabbitmq": RabbitMQ,
+    "temporal": Temporal,
+    "postgresql": PostgreSQL,
+}

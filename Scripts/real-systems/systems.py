@@ -1,0 +1,49 @@
+"""The systems that the suite can run, by the name of their entry in Headway."""
+
+from dataclasses import dataclass
+
+
+@dataclass(frozen=True)
+class System:
+    server: str
+    driver: str
+    # The first is the library that observations name as the client.
+    packages: tuple[str, ...]
+    # The keys that the driver carries out. Any other is an error, so that a design cannot say more than is done.
+    settings: frozenset[str]
+
+
+def keys(text: str) -> frozenset[str]:
+    return frozenset(text.split())
+
+
+RABBITMQ = keys(
+    "lease max_hold max_deliveries counts dlq dlq_expired retention max_waiting overflow prefetch ack concurrency "
+    "sweep blocking"
+)
+CELERY = keys("lease max_deliveries backoff factor prefetch ack max_runtime delay sweep on_crash exits")
+ENGINE = keys("timeout retry backoff factor max_backoff concurrency")
+
+SYSTEMS = {
+    "redis_stream": System(
+        "redis",
+        "drive_redis",
+        ("redis",),
+        keys("lease max_hold max_deliveries dlq start max_waiting overflow batch ack sync unsynced"),
+    ),
+    "jetstream": System(
+        "nats",
+        "drive_jetstream",
+        ("nats-py",),
+        keys(
+            "lease max_hold max_deliveries backoff dedup fifo start retention max_waiting overflow batch ack "
+            "concurrency sync unsynced"
+        ),
+    ),
+    "rabbitmq": System("rabbitmq", "drive_rabbitmq", ("pika",), RABBITMQ),
+    "rabbitmq_classic": System("rabbitmq", "drive_rabbitmq", ("pika",), RABBITMQ | keys("sync unsynced")),
+    "celery_redis": System("redis", "drive_celery", ("celery", "redis"), CELERY | keys("sync unsynced")),
+    "celery_rabbitmq": System("rabbitmq", "drive_celery", ("celery",), CELERY | keys("max_hold")),
+    "temporal": System("temporal", "drive_temporal", ("temporalio",), ENGINE),
+    "dbos": System("postgresql", "drive_dbos", ("dbos",), ENGINE | keys("default_executor_id")),
+}

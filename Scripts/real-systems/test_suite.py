@@ -1,0 +1,110 @@
+"""Tests of the suite's own verdicts: a comparison that cannot fail would verify nothing."""
+
+import contextlib
+import io
+import json
+import runpy
+import tempfile
+import unittest
+from pathlib import Path
+
+from experiment import Experiment, Failure, State
+from observations import Observations
+from outcome import outcome
+from reading import read
+from real_run import Observation
+
+Comparison = runpy.run_path(str(Path(__file__).with_name("__main__.py")))["Comparison"]
+
+DESIGN = """
+horizon: 30s
+channels:
+  letters: {product: jetstream, lease: 2s}
+nodes:
+  shop: {kind: client, do: [{publish: letters}]}
+  mailer: {trigger: letters, do: [{effect: mail}, {effect: archive}]}
+expect: {ordered: [{letters: customer}]}
+scenarios:
+  two:
+    load: {count: 2, every: 1s, same: [customer]}
+    faults: [{crash: mailer, after: mail}]
+"""
+LIMIT = "#| limit: {model: [STUCK], because: a reason}\n"
+FIRST, SECOND = [("mail", 1), ("archive", 1)], [("mail", 2), ("archive", 2)]
+
+
+class SuiteTests(unittest.TestCase):
+    def setUp(self) -> None:
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory())) / "jetstream"
+        self.folder.mkdir()
+
+    def experiment(self, text: str = DESIGN, name: str = "sample") -> Experiment:
+        (self.folder / f"{name}.yaml").write_text(text)
+        return read(self.folder / f"{name}.yaml")
+
+    def store(self, experiment: Experiment) -> None:
+        Observations(self.folder).record(experiment, [Observation("a server", ["DUP"], {}, {})], "a client")
+
+    def exit_code(self, text: str, model: list[str], unstruck: bool = False) -> int:
+        run = {"outcome": model, "complete": True, "endless": False, "unstruck": ["a fault"] * unstruck}
+        program = self.folder / "headway"
+        program.write_text(f"#!/bin/sh\necho '{json.dumps({'graphs': [{'scenarios': [run]}]})}'\n")
+        program.chmod(0o755)
+        comparison = Comparison([self.experiment(text)], str(program))
+        with contextlib.redirect_stdout(io.StringIO()):
+            comparison.compare_stored()
+            return int(comparison.conclude())
+
+    def test_outcomes(self) -> None:
+        for effects, state, settled, codes in [
+            (FIRST + SECOND, State(), True, []),
+            (FIRST + SECOND + SECOND, State(), True, ["DUP"]),
+            (FIRST, State(), True, ["LOST"]),
+            (FIRST, State(waiting=1), True, ["STUCK"]),
+            (FIRST, State(), False, ["STUCK"]),
+            ([], State(waiting=1), False, ["LOST", "STUCK"]),
+            (FIRST, State(parked=1), True, ["PARKED"]),
+            (SECOND, State(parked=1), True, ["OOO", "PARKED"]),
+            (SECOND + FIRST, State(), True, ["OOO"]),
+            (FIRST + SECOND[:1], State(), True, ["PARTIAL"]),
+            (FIRST + SECOND[:1], State(failed=[2]), True, ["SAGA"]),
+            (FIRST, State(failed=[2]), True, []),
+        ]:
+            with self.subTest(effects=effects, state=state):
+                self.assertEqual(outcome(self.experiment(), effects, state, settled), codes)
+
+    def test_what_is_not_carried_out_is_refused(self) -> None:
+        for old, new in [
+            ("lease: 2s", "lease: 2s, counts: calls"),
+            ("lease: 2s", "log: {protocol: raft, replicas: 3}"),
+            ("trigger: letters", "trigger: letters, work: idempotent"),
+            ("{effect: mail}", "{write: mail}"),
+            ("crash: mailer, after: mail", "skew: mailer"),
+            ("crash: mailer, after: mail", "crash: letters/broker, at: 1s"),
+            ("    faults:", "    outcome: []\n    faults:"),
+            ("horizon: 30s", ""),
+        ]:
+            with self.subTest(new=new), self.assertRaises(Failure):
+                self.experiment(DESIGN.replace(old, new))
+
+    def test_exit_codes(self) -> None:
+        self.assertEqual(self.exit_code(DESIGN, ["DUP"]), 1, "never observed")
+        self.store(self.experiment())
+        for why, text, model, code in [
+            ("agrees", DESIGN, ["DUP"], 0),
+            ("a comment changes nothing", "# New words.\n" + DESIGN, ["DUP"], 0),
+            ("differs", DESIGN, [], 1),
+            ("stale", DESIGN.replace("2s", "3s"), ["DUP"], 1),
+            ("differs as stated", LIMIT + DESIGN, ["STUCK"], 0),
+            ("differs in another way", LIMIT + DESIGN, ["LOST"], 1),
+            ("no longer differs", LIMIT + DESIGN, ["DUP"], 1),
+        ]:
+            with self.subTest(why):
+                self.assertEqual(self.exit_code(text, model), code)
+        self.assertEqual(self.exit_code(DESIGN, ["DUP"], unstruck=True), 1, "a fault did not strike in the model")
+
+    def test_an_observation_needs_its_experiment(self) -> None:
+        self.store(self.experiment())
+        self.store(self.experiment(name="removed"))
+        (self.folder / "removed.yaml").unlink()
+        self.assertEqual(self.exit_code(DESIGN, ["DUP"]), 1)

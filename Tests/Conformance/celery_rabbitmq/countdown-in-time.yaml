@@ -1,0 +1,11 @@
+# A countdown is shorter than the consumer timeout.
+#| real: {sweep: 500ms}
+horizon: 30s
+channels:
+  letters: {product: celery_rabbitmq, max_hold: 20s}
+nodes:
+  shop: {kind: client, do: [{send: letters, delay: 3s}]}
+  mailer: {trigger: letters, do: [{effect: mail}]}
+scenarios:
+  countdown-in-time:
+    faults: []

@@ -1,0 +1,14 @@
+# A worker is killed after its first task, while it holds two more.
+#| exploratory: true
+#| real: {sweep: 500ms}
+horizon: 30s
+channels:
+  letters: {product: celery_redis, lease: 8s}
+nodes:
+  shop: {kind: client, do: [{send: letters}]}
+  mailer: {trigger: letters, latency: 1s, do: [{effect: mail}]}
+scenarios:
+  killed-with-prefetched:
+    load: {count: 3, every: 100ms}
+    faults:
+      - {crash: mailer, after: mail}

@@ -1,0 +1,13 @@
+# The limit is one delivery, and it outlasts the consumer timeout.
+#| exploratory: true
+#| real: {sweep: 500ms}
+horizon: 30s
+channels:
+  letters: {product: rabbitmq, max_hold: 3s, max_deliveries: 1, dlq: true}
+nodes:
+  shop: {kind: client, do: [{send: letters}]}
+  mailer: {trigger: letters, instances: 2, do: [{effect: mail}]}
+scenarios:
+  timeout-counts-as-delivery:
+    faults:
+      - {slow: mailer/1, by: 8s, for: 1s}

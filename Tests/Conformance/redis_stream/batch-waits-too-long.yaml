@@ -1,0 +1,13 @@
+# One consumer reads three entries at once. The later ones are idle while it works on the first.
+#| exploratory: true
+horizon: 30s
+channels:
+  letters: {product: redis_stream, partitions: 1, start: earliest, lease: 5s}
+nodes:
+  shop: {kind: client, do: [{publish: letters}]}
+  mailer: {trigger: {letters: {batch: 3}}, instances: 2, latency: 3s, do: [{effect: mail}]}
+scenarios:
+  batch-waits-too-long:
+    load: {count: 3, every: 100ms}
+    faults:
+      - {down: mailer, at: 0s, for: 2s}

@@ -1,0 +1,11 @@
+# Three entries, two consumers and no fault.
+horizon: 30s
+channels:
+  letters: {product: redis_stream, partitions: 1, start: earliest}
+nodes:
+  shop: {kind: client, do: [{publish: letters}]}
+  mailer: {trigger: letters, instances: 2, do: [{effect: mail}]}
+scenarios:
+  calm:
+    load: {count: 3, every: 100ms}
+    faults: []

@@ -1,0 +1,13 @@
+# A dead consumer has an entry pending when a server with the default configuration is killed.
+horizon: 10s
+channels:
+  letters: {product: redis_stream, partitions: 1, start: earliest}
+nodes:
+  shop: {kind: client, do: [{publish: letters}]}
+  mailer: {trigger: letters, instances: 2, do: [{effect: mail}]}
+scenarios:
+  pending-restart-default:
+    faults:
+      - {crash: mailer/1, before: mail}
+      - {crash: letters/broker, at: 5s}
+      - {crash: letters/log/1, at: 5s}

@@ -71,7 +71,8 @@ class Laboratory:
         """Yield the results as they come. An experiment that is listed twice runs twice."""
         for kind in self.programs:
             batch = [each for each in experiments if SYSTEMS[each.system].server == kind]
-            batch.sort(key=lambda each: -max((min(f.lasts, each.horizon) for f in each.faults), default=0))
+            # Long pauses first, or the last run would begin when all others have ended.
+            batch.sort(key=lambda each: -sum(fault.lasts for fault in each.faults if fault.kind == "pause"))
             hosts = [(self.host(kind, group), group) for group in groups(kind, batch)]
             # Before any run, because starting takes the processor for a while.
             for host, _ in hosts:

@@ -1,4 +1,8 @@
 # The handler always throws and calls basic.nack.
+#| limit:
+#|   model: [STUCK]
+#|   because: >-
+#|     The entry describes RabbitMQ 4.3. Version 4.2 counts `basic.nack` towards the limit.
 horizon: 30s
 channels:
   letters: {product: rabbitmq}

@@ -1,6 +1,10 @@
 # The limit is one delivery, and it outlasts the consumer timeout.
 #| exploratory: true
 #| real: {sweep: 500ms}
+#| limit:
+#|   model: [DUP]
+#|   because: >-
+#|     The entry describes RabbitMQ 4.3. Version 4.2 counts a consumer timeout towards the limit.
 horizon: 30s
 channels:
   letters: {product: rabbitmq, max_hold: 3s, max_deliveries: 1, dlq: true}

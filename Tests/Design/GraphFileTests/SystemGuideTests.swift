@@ -30,6 +30,21 @@ import Testing
     }
   }
 
+  @Test(arguments: (RealSystem.products + RealSystem.engines).map(\.name))
+  func `an entry is verified against the versions of its observations`(name: String) throws {
+    struct Observations: Decodable {
+      let server: String
+      let client: String
+    }
+    let file = FileManager.default.contents(atPath: Repository.path("Tests/Conformance/\(name)/observed.json"))
+    let observed = try file.map { try JSONDecoder().decode(Observations.self, from: $0) }
+    #expect(system(named: name)?.verifiedAgainst == observed.map { "\($0.server) and \($0.client)" })
+  }
+
+  private func system(named name: String) -> RealSystem? {
+    (RealSystem.products + RealSystem.engines).first { $0.name == name }
+  }
+
   @Test func `the page says what the table says`() throws {
     let file = URL(fileURLWithPath: Repository.path("docs/real-systems.md"))
     if ProcessInfo.processInfo.environment["HEADWAY_ACCEPT"] == "1" { try Data(page.utf8).write(to: file) }
@@ -45,8 +60,13 @@ import Testing
       that is not listed keeps Headway's own default. `headway explain sqs` prints an entry with an example to run.
       """,
       """
-      Not modelled: the difference between a closed and a silent connection, a broker's jitter, priorities, receive \
-      limits, maximum queue lengths, a time to live for single messages, and losses on the way to a dead-letter queue.
+      An entry is either verified, by running the same designs on the real system with the \
+      [conformance suite](conformance.md), or taken from documentation. The experiments use one server, so replication \
+      and power failures always come from documentation.
+      """,
+      """
+      Not modelled: a broker's jitter, priorities, receive limits, a time to live for single messages, and losses on \
+      the way to a dead-letter queue.
       """,
       """
       Generated from `Sources/Design/GraphFile/RealSystems` by \
@@ -55,8 +75,11 @@ import Testing
     ]
     let guides = GraphReader.wordGuides.filter { $0.kind != .key }
     for kind in [WordGuide.Kind.product, .engine] {
-      let rows = guides.filter { $0.kind == kind }.map { "| [`\($0.word)`](#\($0.word)) | \($0.title) |" }
-      blocks.append("| `\(kind)` | system |\n|---|---|\n" + rows.joined(separator: "\n"))
+      let rows = guides.filter { $0.kind == kind }.map { guide in
+        let known = system(named: guide.word)?.verifiedAgainst.map { "verified: \($0)" } ?? "documentation"
+        return "| [`\(guide.word)`](#\(guide.word)) | \(guide.title) | \(known) |"
+      }
+      blocks.append("| `\(kind)` | system | how it is known |\n|---|---|---|\n" + rows.joined(separator: "\n"))
     }
     for guide in guides {
       blocks += ["## \(guide.word)", "**\(guide.title).** \(guide.sections[0].paragraphs.joined(separator: " "))"]

@@ -14,7 +14,7 @@ extension RealSystem {
     let sections: [WordGuide.Section] = [
       ("How it behaves", [behaviour]), ("What surprises people", surprises),
       ("What it sets", settingSentences(isProduct: isProduct) + traits.sentences), ("Caveats", caveats),
-      ("Sources", sources),
+      ("How it is known", [provenance]), ("Sources", sources),
     ]
     let isOnTopic = ["topic", "stream"].contains(defaults.item["kind"]?.text)
     let design = example.design(
@@ -22,6 +22,11 @@ extension RealSystem {
     return WordGuide(
       name, kind: kind, title: title, sections: sections.filter { !$0.paragraphs.isEmpty }, design: design,
       shows: example.shows)
+  }
+
+  private var provenance: String {
+    guard let verifiedAgainst else { return "Taken from documentation and source code. It was not run." }
+    return "Verified against \(verifiedAgainst), on one server. `Scripts/conformance \(name)` repeats the experiments."
   }
 
   private func settingSentences(isProduct: Bool) -> [String] {

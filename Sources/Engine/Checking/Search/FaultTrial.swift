@@ -58,7 +58,9 @@ struct Trail: Sendable {
   /// True just after a crash that was to lose unsynced writes and found none: it is the crash that keeps them.
   var hasLostNothing: Bool {
     guard case .crash(_, _, .loseUnsynced)? = run.faults.last?.kind else { return false }
-    return run.simulator.events.contains { if case .crashed(_, .losePending, lostWrites: 0) = $0 { true } else { false } }
+    return run.simulator.events.contains {
+      if case .crashed(_, .losePending, lostWrites: 0) = $0 { true } else { false }
+    }
   }
 
   mutating func finish(pace: () -> Pace) { run.finish(pace: pace) }

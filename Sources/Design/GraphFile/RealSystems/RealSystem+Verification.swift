@@ -1,0 +1,17 @@
+/// How each entry is known. A test holds this table against the observations in `Tests/Conformance`.
+extension RealSystem {
+  /// The server and the client on which its experiments were recorded; nil for an entry that has none.
+  var verifiedAgainst: String? { Self.versions[name] }
+
+  /// For look-up only.
+  private static let versions = [
+    "celery_rabbitmq": "RabbitMQ 4.2.5 and Celery 5.7.0",
+    "celery_redis": "Redis 8.8.0 and Celery 5.7.0",
+    "dbos": "PostgreSQL 18.6 and DBOS 3.9.0",
+    "jetstream": "nats-server 2.9.10 and nats-py 2.17.0",
+    "rabbitmq": "RabbitMQ 4.2.5 and pika 1.5.2",
+    "rabbitmq_classic": "RabbitMQ 4.2.5 and pika 1.5.2",
+    "redis_stream": "Redis 8.8.0 and redis-py 8.2.1",
+    "temporal": "Temporal 1.31.0 and Python SDK 1.38.0",
+  ]
+}

@@ -1,10 +1,6 @@
 # Two processes have the default executor id. One restarts while the other is in a step.
 #| exploratory: true
 #| real: {default_executor_id: true}
-#| limit:
-#|   model: []
-#|   because: >-
-#|     The model gives each instance an executor id of its own.
 horizon: 60s
 nodes:
   shop: {kind: client, do: [{call: order, await: false, reliable: true}]}

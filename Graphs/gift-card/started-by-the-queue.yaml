@@ -19,9 +19,9 @@ expect: {once: [card, email]}
 
 scenarios:
   calm: {outcome: []}
-  the-mailer-is-down-for-a-minute:
+  the-mailer-is-down-for-ten-seconds:
     summary: The step is tried again within its execution, and the journal has the card.
-    faults: [{down: mailer, at: 0s, for: 1m}]
+    faults: [{down: mailer, at: 0s, for: 10s}]
     outcome: []
   the-mailer-is-down-for-ten-minutes:
     summary: Six attempts, and the execution fails. The next one knows nothing of it, and issues a second card.

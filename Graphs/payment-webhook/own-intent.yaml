@@ -35,9 +35,9 @@ expect:
 scenarios:
   calm: {outcome: []}
   the-answer-is-late:
-    summary: The shop asks three times with one key. One charge, whatever arrives when.
+    summary: The shop asks again with the same key. One charge, whatever arrives when.
     faults: [{delay: psp -> shop, by: 5s}]
-    outcome: []
+    outcome: [DUP]                       # two webhooks for one charge
   webhook-before-the-answer:
     summary: Legal, and harmless. The news is stored, and the wait that comes later finds it.
     faults: [{delay: psp -> shop, by: 1s}]

@@ -78,6 +78,7 @@ struct Forecast {
     guard node.kind != .client, hasMessage(handler) || graph.isOutsideJournal(id) else { return false }
     // It is the callee's memory that keeps a call from happening twice.
     if redrive.outlastsMemory(of: graph[id].verb.callee ?? handler) { return true }
+    if node.state == .kept, case .write(_, _, nil) = graph[id].verb { return true }
     if let key = graph[id].verb.identity { return graph.isFresh(key) }
     if graph.isOutsideJournal(id) { return true }
     if isInInbox(id) { return isAskedAnew[handler.index] }
@@ -113,12 +114,14 @@ struct Forecast {
     return dedup && !graph[id].verb.isOutside
   }
 
-  /// Handlers that only the load starts run once for each trigger, whatever happens.
+  /// Handlers that only the load starts run once for each trigger, whatever happens. A durable node resumes them.
   private func hasMessage(_ handler: HandlerID) -> Bool {
-    graph[handler].triggers.contains { trigger in
+    let node = graph[graph[handler].node]
+    return graph[handler].triggers.contains { trigger in
       switch trigger {
       case .rpc, .channel, .every: true
-      case .cron, .start: false
+      case .cron: node.instances > 1 || node.work == .durable
+      case .start: node.work == .durable
       }
     }
   }
@@ -276,13 +279,14 @@ struct Forecast {
             || canExpire(in: graph[channel], reader)
         }
     }
-    return node.kind != .stream || node.guarantee != .exactlyOnce || node.canLoseOutput
+    return node.kind != .stream || node.guarantee != .exactlyOnce || node.canLoseOutput || node.state == .kept
       || graph[handler].channels.contains { graph.reader(handler, of: $0).limit(at: node)?.then == .drop }
   }
 
   /// The caller gives up and something has happened: an outage of the way back outlasts any number of attempts. Who is
   /// asked again itself asks again, and has its answer then, unless its own record is dropped.
   private var canOrphan: Bool {
+    if graph.steps.contains(where: \.verb.dropsEarlySignals) { return true }
     let drops = consumptions.contains { $0.limit?.then == .drop || canExpire(in: $0.channel, $0.reader) }
     return wiring.calls.contains { call in
       call.isSynchronous ? drops || isUnprotected(call.caller) : call.isAwaited && canExhaustRun(at: call.step)
@@ -329,6 +333,8 @@ extension Verb {
     if case .wait(let wait) = self { return wait.limit == nil }
     return if case .call(let call) = self { call.timeout == .forever } else { false }
   }
+
+  fileprivate var dropsEarlySignals: Bool { if case .wait(let wait) = self { wait.early == .dropped } else { false } }
 
   fileprivate var boundsAge: Bool {
     if case .read(_, .some, .some) = self { return true }

@@ -29,7 +29,45 @@ extension DesignDiff {
           from: before.transactionTimeout ?? .forever, to: after.transactionTimeout ?? .forever,
           up: .safe("has longer to commit its output", because: "it survives a longer outage", by: "HW511"),
           down: .risky("has less long to commit its output", because: "a shorter outage loses it", by: "HW511"))),
-    ] + retries(before, after)
+    ] + retries(before, after) + recovery(before, after)
+  }
+
+  private func recovery(_ before: Node, _ after: Node) -> [Setting] {
+    // A change of `work` is told by itself.
+    guard before.work == after.work else { return [] }
+    let isTimed = before.attemptKeeper == .server && after.attemptKeeper == .server
+    return [
+      Setting(
+        "attempts",
+        .flip(
+          from: before.attemptKeeper == .server, to: after.attemptKeeper == .server,
+          on: .risky("has its attempts counted by the server", because: "a crash or a slow step uses one up"),
+          off: .risky("counts its attempts itself", because: "a crash repeats a step beyond its `retry`"))),
+      Setting(
+        "timeout",
+        .shift(
+          from: before.stepTimeout, to: isTimed ? after.stepTimeout : before.stepTimeout,
+          up: .safe("gives its steps more time", because: "a slow one is not repeated"),
+          down: .risky("gives its steps less time", because: "a slow one runs beside its retry", by: "HW303"))),
+      Setting(
+        "takeover",
+        .shift(
+          from: before.takeover, to: after.takeover,
+          up: .risky("takes over from a crashed instance later", because: "its work waits until then"),
+          down: .safe("takes over from a crashed instance sooner", because: "its work waits less long"))),
+      Setting(
+        "state",
+        .flip(
+          from: before.state == .kept, to: after.state == .kept,
+          on: .risky("keeps its state in a restart", because: "records are counted twice", by: "HW503"),
+          off: .safe("rewinds its state in a restart", because: "each record changes it once"))),
+      Setting(
+        "transaction_timeout",
+        .shift(
+          from: before.openTransactionLimit ?? .forever, to: after.openTransactionLimit ?? .forever,
+          up: .safe("may keep its transaction open for longer", because: "slower records get through"),
+          down: .risky("may keep its transaction open less long", because: "a slow record restarts the job"))),
+    ]
   }
 
   private func acknowledgementRemark(_ before: Acknowledgement, _ after: Acknowledgement) -> Remark? {
@@ -86,7 +124,23 @@ extension DesignDiff {
   /// How the waits between attempts grow, and what follows the last attempt.
   func retryWaits(_ before: RetryPolicy, _ after: RetryPolicy, at steps: String, isDurable: Bool) -> [Setting] {
     let usualCap = isDurable ? after.backoff * 100 : .forever
+    let (was, now) = (before.late, after.late)
+    let late = "has `late: \(now.rawValue)` instead of `\(was.rawValue)` at \(steps)"
     return [
+      Setting(
+        "late",
+        was == now || !isDurable
+          ? nil
+          : now == .joins || was == .ignored
+            ? .safe(late, because: "a slow attempt still counts")
+            : .risky(late, because: was == .joins ? "a retry is new work" : "a slow attempt never counts")),
+      Setting(
+        "backoff",
+        before.backoff != after.backoff
+          ? nil
+          : endurance(
+            from: before.furtherWaits.reduce(.zero, +), to: after.furtherWaits.reduce(.zero, +),
+            "lists waits for \(steps) that are", "longer", "shorter")),
       Setting(
         "factor", endurance(from: before.factor, to: after.factor, "backs off from \(steps)", "faster", "slower")),
       Setting(

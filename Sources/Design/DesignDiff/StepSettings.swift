@@ -37,7 +37,7 @@ extension DesignDiff {
               "does not recognise what its `\(label)` has done", because: "a second delivery does it again", by: "HW202"
             )))
       ]
-    case (.wait(let before), .wait(let after)): return [Setting("timeout", waitRemark(before, after, label))]
+    case (.wait(let before), .wait(let after)): return waiting(before, after, label)
     case (.choose(let before), .choose(let after)): return decisions(before, after, label, of: one, other)
     case (.parallel(_, let before), .parallel(_, let after)), (.each(_, _, let before), .each(_, _, let after)):
       return [
@@ -159,6 +159,18 @@ extension DesignDiff {
   }
 
   // MARK: Waits and decisions
+
+  private func waiting(_ before: Wait, _ after: Wait, _ label: String) -> [Setting] {
+    [
+      Setting("timeout", waitRemark(before, after, label)),
+      Setting(
+        "early",
+        .flip(
+          from: before.early == .dropped, to: after.early == .dropped,
+          on: .risky("drops a signal that comes before `\(label)`", because: "the wait does not see it"),
+          off: .safe("keeps a signal that comes before `\(label)`", because: "the wait still sees it"))),
+    ]
+  }
 
   private func waitRemark(_ before: Wait, _ after: Wait, _ label: String) -> Remark? {
     .shift(

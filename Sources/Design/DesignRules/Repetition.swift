@@ -10,6 +10,8 @@ enum Repetition: Equatable, Sendable {
   case retry(StepID)
   /// The caller itself runs again, and calls again.
   case rerun(StepID)
+  /// Every instance has its own `cron` timer.
+  case timerInEachInstance
 }
 
 extension Design {
@@ -34,7 +36,18 @@ extension Design {
     for case .channel(let channel) in graph[handler].triggers where node(of: handler).acknowledgement != .before {
       return .delivery(channel)
     }
-    return index.callers(of: handler).first { isRetried($0) }.map { .retry($0) }
+    let (node, callers) = (node(of: handler), index.callers(of: handler))
+    if node.instances > 1, node.work != .durable, graph[handler].triggers.contains(where: \.isInMemory) {
+      return .timerInEachInstance
+    }
+    return callers.first { isRetried($0) }.map { .retry($0) } ?? callers.first(where: isRecovered).map { .rerun($0) }
+  }
+
+  /// True for a call that a durable run makes again after a crash, whatever its `retry` says.
+  private func isRecovered(_ step: StepID) -> Bool {
+    let caller = node(of: step)
+    guard case .call(let call) = graph[step].verb, caller.work == .durable, !caller.isManaged else { return false }
+    return call.lateResult != .joins && graph.serverTimeout(of: step) == nil && !graph.isOnPlatform
   }
 
   /// True for a call that is made again although it may have done something. One that was refused has not.
@@ -63,6 +76,9 @@ extension Design {
         .step(step, key: "retry"), "`\(node(of: step).name)` asks again after \(causeOfRetry(step))")
     case .rerun(let step):
       return Finding.Related(.step(step), "`\(node(of: step).name)` runs again, and calls again")
+    case .timerInEachInstance:
+      let node = graph[handler].node
+      return Finding.Related(.node(node, key: "instances"), "the timer fires in each instance of `\(graph[node].name)`")
     }
   }
 
@@ -81,7 +97,7 @@ extension Design {
     switch graph[step].verb {
     // A stream job's state is rewound together with the offset of what it has read.
     case .write(_, let key, let version):
-      return key != nil || version != nil || node.work != .none || node.kind == .stream
+      return key != nil || version != nil || node.work != .none || node.kind == .stream && node.state == .rewound
     // No commit of the node's own covers what happens outside of it.
     case .effect(_, let key): return key != nil || node.work == .idempotent || node.work == .durable
     case .compute, .call, .send, .publish, .read, .transaction, .checkpoint, .wait, .choose, .parallel, .each, .signal,

@@ -39,8 +39,11 @@ public enum Jitter: Hashable, Sendable {
   case share(Double)
   /// Anything from nothing to the whole.
   case full
+  /// Up only, by at most this long.
+  case added(SimDuration)
 
   public func range(around wait: SimDuration) -> DurationRange {
+    if case .added(let most) = self { return .uniform(low: wait, high: wait + most) }
     guard case .share(let share) = self else { return .uniform(low: .microseconds(1), high: wait) }
     guard share > 0 else { return .exactly(wait) }
     let (seconds, rest) = wait.microseconds.quotientAndRemainder(dividingBy: 1_000_000)

@@ -36,6 +36,13 @@ public enum Guarantee: String, CaseIterable, Sendable {
   case none
 }
 
+/// What a restart of a stream job does to its writes since the last checkpoint.
+public enum StreamState: String, CaseIterable, Sendable {
+  case rewound
+  /// They took effect at once, and the records that are read again repeat them.
+  case kept
+}
+
 /// What happens to a trigger that fails on every attempt.
 public enum PoisonPolicy: String, CaseIterable, Sendable {
   case block, park, drop
@@ -88,6 +95,15 @@ public struct Node: Hashable, Sendable {
   public var guarantee = Guarantee.exactlyOnce
   /// How long the output of a checkpoint waits for its commit; nil for ever.
   public var transactionTimeout: SimDuration?
+  /// Instead of `transactionTimeout` where the offsets are committed with the output: how long output may wait for its
+  /// checkpoint before the job restarts. Nothing is lost then.
+  public var openTransactionLimit: SimDuration?
+  public var state = StreamState.rewound
+  public var attemptKeeper = AttemptKeeper.worker
+  /// Of its steps that are no calls, where the server times them.
+  public var stepTimeout = SimDuration.seconds(1)
+  /// Until another instance owns the journal or the checkpoint of one that crashed; may be `forever`.
+  public var takeover = SimDuration.seconds(1)
 
   /// Further instances share the last machine.
   public static let mostMachines = 16
@@ -128,7 +144,7 @@ public enum Trigger: Hashable, Sendable {
   case channel(ChannelID)
   /// A durable timer.
   case every(SimDuration)
-  /// A timer in memory.
+  /// A timer in the memory of each instance.
   case cron(SimDuration)
   /// The scenario's load: a client, or the node the workflow starts at.
   case start

@@ -96,10 +96,13 @@ public struct RetryPolicy: Hashable, Sendable {
   public var byKind: RetryByKind?
   /// The first wait.
   public var backoff = SimDuration.milliseconds(100)
+  /// The waits after the first, where they are listed.
+  public var furtherWaits: [SimDuration] = []
   public var factor = 2.0
   /// Nil where the file is silent: 100 times the first wait in a durable node, else `forever`.
   public var maxBackoff: SimDuration?
   public var exhausted = Exhaustion.fail
+  public var late = LateResult.ignored
   public var jitter = Jitter.share(0.1)
   /// The share of a retry that each call which succeeds earns.
   public var budget: Double?
@@ -136,8 +139,9 @@ extension Graph {
   /// The waits between the attempts at a step. In a run each differs from that by its jitter.
   public func backoff(of step: StepID) -> Backoff {
     let policy = policy(of: step)
-    let limit = policy.maxBackoff ?? (isInDurableNode(step) ? policy.backoff * 100 : .forever)
-    var backoff = Backoff([policy.backoff], factor: policy.factor, limit: limit)
+    let isCapped = isInDurableNode(step) && policy.furtherWaits.isEmpty
+    let limit = policy.maxBackoff ?? (isCapped ? policy.backoff * 100 : .forever)
+    var backoff = Backoff([policy.backoff] + policy.furtherWaits, factor: policy.factor, limit: limit)
     backoff.jitter = policy.jitter
     return backoff
   }

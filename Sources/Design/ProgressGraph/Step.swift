@@ -77,7 +77,7 @@ public struct Call: Hashable, Sendable {
   public var key: NameID?
   /// False: one-way, nothing is waited for.
   public var isAwaited: Bool
-  /// Through the durable-execution engine. Calls of durable nodes are reliable anyway.
+  /// Through the durable-execution engine, which also runs the callee.
   public var isReliable: Bool
   public var onError: ErrorPolicy
   /// Which of the steps of `onError` are for which error; empty where all of them are for any.
@@ -153,7 +153,12 @@ public struct Wait: Hashable, Sendable {
     case duration(SimDuration)
     case signal(NameID)
   }
+  /// What becomes of a signal that arrives before the wait has begun.
+  public enum EarlySignal: String, CaseIterable, Sendable {
+    case kept, dropped
+  }
   public var subject: Subject
+  public var early = EarlySignal.kept
   public var timeout: SimDuration?
   public var otherwise: [StepID]
   public init(subject: Subject, timeout: SimDuration?, otherwise: [StepID]) {

@@ -46,9 +46,7 @@ public final class Deployment: Sendable {
   let isShared: [Bool]
   /// True where machines tell of their lines.
   let isMeasured: Bool
-  /// True for the replay of a run that was saved with the rules of 0.1.0: one record in each append, a reply that
-  /// counts for any attempt, and no limit on the `concurrency` of durable nodes.
-  public let hasFormerRules: Bool
+  public let rules: ReleaseRules
 
   /// Which log stands under channels and journals.
   public enum LogChoice: String, Sendable, CaseIterable {
@@ -87,9 +85,10 @@ public final class Deployment: Sendable {
     }
   }
 
-  public init(_ source: Graph, logs: LogChoice, hasFormerRules: Bool = false) {
-    (self.hasFormerRules, isMeasured) = (hasFormerRules, false)
+  public init(_ source: Graph, logs: LogChoice, rules: ReleaseRules = .current) {
+    (self.rules, isMeasured) = (rules, false)
     var graph = source
+    graph.adopt(rules)
     let implied = Self.nameImpliedEffects(in: &graph)
     let engine = Self.addEngine(to: &graph)
     let tableJobs = Self.addTableJobs(to: &graph)
@@ -130,7 +129,7 @@ public final class Deployment: Sendable {
   }
 
   private init(_ other: Deployment, sharing fields: [NameID], isMeasured: Bool) {
-    (hasFormerRules, self.isMeasured) = (other.hasFormerRules, isMeasured)
+    (rules, self.isMeasured) = (other.rules, isMeasured)
     graph = other.graph
     logs = other.logs
     programs = other.programs
@@ -217,6 +216,12 @@ public final class Deployment: Sendable {
     return graph[node].work == .durable ? .journal(node) : nil
   }
 
+  /// True for a durable node that decides by its own memory whether a keyed start is a repeat. The engine would
+  /// remember the key forever. A platform's store of starts is that memory itself.
+  func forgetsStarts(of node: NodeID) -> Bool {
+    graph[node].work == .durable && graph[node].startMemory != .forever && rules == .current && !graph.isOnPlatform
+  }
+
   public func program(of handler: HandlerID) -> Program { programs[handler.index] }
 
   /// What a call to a handler without steps counts as; nil for a handler with steps.
@@ -238,13 +243,13 @@ public final class Deployment: Sendable {
   /// How much work all instances of a node do at once; nil for no limit.
   public func places(of node: NodeID) -> Int? {
     let isLimited =
-      graph[node].work == .durable ? graph[node].statesConcurrency && !hasFormerRules : !holdsNoThread(node)
+      graph[node].work == .durable ? graph[node].statesConcurrency && rules != .release1 : !holdsNoThread(node)
     return isLimited ? concurrency[node.index] * graph[node].instances : nil
   }
 
   func client(of log: LogOwner, incarnation: UInt32) -> LogClient<Record> {
     LogClient(
-      replicas: logFronts(of: log), incarnation: incarnation, groupsAppends: !hasFormerRules,
+      replicas: logFronts(of: log), incarnation: incarnation, groupsAppends: rules != .release1,
       batchingWait: placementsByOwner[log]?.specification.batchingWait)
   }
 

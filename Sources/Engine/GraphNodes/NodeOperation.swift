@@ -15,6 +15,8 @@ public enum NodeOperation: Equatable, Sendable {
   case startLate(NodeID, after: SimDuration)
   /// Brings what a wait is for from outside of the graph, as a webhook does or a person who presses a button.
   case signal(Signal)
+  /// Tells a durable node whether the instance that had its open runs is still away. Those runs wait until it is not.
+  case owner(isAway: Bool)
 }
 
 extension NodeOperation: Fingerprintable {
@@ -31,6 +33,7 @@ extension NodeOperation: Fingerprintable {
       fingerprinter.feed(step)
       fingerprinter.feed(nth)
     case .startLate(let node, _): fingerprinter.feed(6 | UInt64(node.raw) << 8)
+    case .owner(let isAway): fingerprinter.feed(isAway ? 40 : 41 as UInt64)
     case .storeTwice(let nth):
       fingerprinter.feed(3 as UInt64)
       fingerprinter.feed(nth)

@@ -92,6 +92,9 @@ struct SignalBox: Equatable, Sendable {
     return true
   }
 
+  /// Remembers only that it arrived.
+  mutating func discard(_ signal: Signal) { _ = known.insert(signal.id) }
+
   /// The oldest signal for a wait, which nothing takes again.
   mutating func take(_ name: NameID, root: UInt64, in deployment: Deployment) -> Signal? {
     let position = unread.firstIndex { $0.completes(name, root: root, in: deployment) }

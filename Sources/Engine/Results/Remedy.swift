@@ -15,6 +15,8 @@ public enum Remedy: Hashable, Codable, Sendable {
     case serial(field: String)
     case dedupWindow(SimDuration)
     case transactionTimeout(SimDuration)
+    /// Of the steps that are no calls.
+    case stepTimeout(SimDuration)
     case maxRuntime(SimDuration)
     case maxWaiting(Int)
     case maxWait(SimDuration)

@@ -107,7 +107,7 @@ struct RunRequest {
   private func isOutdated(_ run: RunFile) -> Bool {
     var run = run
     // A session goes by the rules of today.
-    run.hasFormerRules = false
+    run.rules = .current
     return Lab.replay(run).replay?.rerun != nil
   }
 

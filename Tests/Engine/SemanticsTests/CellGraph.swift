@@ -54,7 +54,7 @@ struct CellGraph {
     case .durableNode:
       return [
         "  client: {kind: client, do: [{call: caller, await: false}]}",
-        "  caller: {work: durable, do: [{call: worker\(callKey)}]}",
+        "  caller: {work: durable, late: joins, do: [{call: worker\(callKey)}]}",
       ]
     }
   }

@@ -32,7 +32,7 @@ enum ReliableCells {
     return cells
   }
 
-  /// The calls of a durable node are reliable anyway; what the engine stores is its journal.
+  /// With `late: joins`. What the engine stores is the caller's journal.
   private static var byDurableNode: [Cell] {
     var cells = RpcCells.shared(.reliable, rows: [.f1, .f2, .f3, .f4, .f5, .f6, .f7]) { $0.caller = .durableNode }
     cells += RpcCells.shared(.reliable, rows: [.f5]) {

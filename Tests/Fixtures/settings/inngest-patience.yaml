@@ -7,6 +7,6 @@ scenarios:
   registry-off-for-3m:
     faults: [{down: registry, at: 0s, for: 3m}]
     outcome: []
-  registry-off-for-5m:
-    faults: [{down: registry, at: 0s, for: 5m}]
+  registry-off-for-6m:
+    faults: [{down: registry, at: 0s, for: 6m}]
     outcome: [SAGA]

@@ -4,8 +4,8 @@ nodes:
   desk: {engine: lambda_durable, do: [{write: file}, {call: registry}]}
   registry: {do: [{effect: letter}]}
 scenarios:
-  registry-off-for-100s:
-    faults: [{down: registry, at: 0s, for: 100s}]
+  registry-off-for-20s:
+    faults: [{down: registry, at: 0s, for: 20s}]
     outcome: []
   registry-off-for-3m:
     faults: [{down: registry, at: 0s, for: 3m}]

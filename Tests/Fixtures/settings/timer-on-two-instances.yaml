@@ -1,11 +1,11 @@
-# A timer fires once, on an instance that is up.
+# A timer in memory fires in each instance that is up.
 nodes:
   cashier: {trigger: cron 1m, instances: 2, do: [{effect: bill}]}
 scenarios:
   calm:
     load: {count: 3, every: 1m}
     faults: []
-    outcome: []
+    outcome: [DUP]
   one-off:
     load: {count: 3, every: 1m}
     faults: [{down: cashier/1, for: 1h}]

@@ -42,7 +42,10 @@ public struct SlowestAnswer: CouplingMetric {
     }
     (work, answer) = (clock.work, clock.answer)
     impatient = wiring.calls.compactMap { call in
-      guard call.isSynchronous, case .call(let verb) = graph[call.step].verb else { return nil }
+      // A durable caller gives up on each attempt, unless a late reply counts.
+      guard case .call(let verb) = graph[call.step].verb,
+        call.isSynchronous || call.isAwaited && verb.lateResult == .ignored && graph[call.to].work != .durable
+      else { return nil }
       let answer = clock.answer[call.callee.index]
       guard answer ?? .forever > verb.timeout else { return nil }
       return Impatience(call: call, timeout: verb.timeout, answer: answer)

@@ -5,7 +5,10 @@ import ProgressGraph
 enum EffectOutsideCheckpoint: Rule {
   static let guide = RuleGuide(
     code: "HW503", title: "stream side effect outside the checkpoint", grade: .error,
-    what: "A stream job has a `call`, an `effect`, or a `send` outside a `tx`, with no `key`.",
+    what: """
+      A stream job has a `call`, an `effect`, or a `send` outside a `tx`, with no `key`. With `state: kept`, a `write` \
+      counts too, unless a `version`, a `tx` or `work` recognises the record.
+      """,
     why: """
       "Exactly once" is true of the job's own state and of the offsets it has read, because both are one checkpoint. \
       After a crash it goes back to the last one and reads again. Every call since then is made again, too.
@@ -39,12 +42,13 @@ enum EffectOutsideCheckpoint: Rule {
     return graph.stepIDs.compactMap { step in
       let node = design.node(of: step)
       guard node.kind == .stream, let target = target(of: step, design) else { return nil }
+      let keyed = "give it a `key`: without `exactly_once` a topic gets it twice, too"
+      let rewound = "let the state go back with the checkpoint (`guarantee: exactly_once`), or add a `version`"
       return Finding(
         node.name,
         "a job that goes back to its checkpoint does `\(target)` again, and nothing tells that it is the second time",
         at: .step(step), names: [target],
-        fix: node.guarantee == .exactlyOnce ? nil : "give it a `key`: without `exactly_once` a topic gets it twice, too"
-      )
+        fix: design.isWrite(step) ? rewound : node.guarantee == .exactlyOnce ? nil : keyed)
     }
   }
 
@@ -53,6 +57,9 @@ enum EffectOutsideCheckpoint: Rule {
     switch graph[step].verb {
     case .call(let call): return call.key == nil ? graph[call.target].name : nil
     case .effect(let name, nil): return graph[name]
+    case .write(let name, _, nil):
+      let node = design.node(of: step)
+      return node.state == .kept && node.work == .none && !design.isInInbox(step) ? graph[name] : nil
     case .send(let send):
       return send.key == nil && design.index[step].transaction == nil ? graph[send.channel].name : nil
     case .effect, .compute, .publish, .write, .read, .transaction, .checkpoint, .wait, .choose, .parallel, .each,

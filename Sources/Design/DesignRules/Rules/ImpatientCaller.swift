@@ -8,7 +8,8 @@ enum ImpatientCaller: Rule {
     code: "HW303", title: "time-outs that are not nested", grade: .error,
     what: """
       An awaited call's `timeout` is shorter than the handler's worst-case time, including all downstream attempts and \
-      backoffs (M8). A retried call to a durable node joins the run that it started. \
+      backoffs (M8). A retried call to a durable node joins the run that it started. A durable caller counts \
+      unless `late` says that the result still counts, and with `attempts: server` so do its own steps. \
       A `timeout` below a function's written `max_runtime` is a warning: it need not take that long.
       """,
     why: """
@@ -42,14 +43,31 @@ enum ImpatientCaller: Rule {
   private static func joinsItsRun(_ wired: WiredCall, _ design: Design) -> Bool {
     let target = design.graph[wired.to]
     guard target.work == .durable, design.isRetried(wired.step, after: .timeout) else { return false }
+    let isByEngine =
+      if case .call(let call) = design.graph[wired.step].verb { call.lateResult == .joins } else { false }
     switch target.startMemory {
-    case .none: return wired.isStored
-    case .keyed: return wired.isStored || design.graph[wired.step].verb.key != nil
+    case .none: return isByEngine
+    case .keyed: return isByEngine || design.graph[wired.step].verb.key != nil
     case .running, .window, .forever: return true
     }
   }
 
-  static func findings(in design: Design) -> [Finding] {
+  static func findings(in design: Design) -> [Finding] { calls(in: design) + ownSteps(in: design) }
+
+  private static func ownSteps(in design: Design) -> [Finding] {
+    let graph = design.graph
+    return graph.stepIDs.compactMap { step in
+      let node = design.node(of: step)
+      guard !graph[step].isCall, node.policy.late == .ignored, let timeout = graph.serverTimeout(of: step),
+        graph.workTime(ofAttemptAt: step).typical >= timeout
+      else { return nil }
+      return Finding(
+        node.name, "`\(node.name)` gives up on its own step `\(graph[step].label)`, which can take longer",
+        at: .step(step), fix: "give the node a `timeout` that is longer than its slowest step")
+    }
+  }
+
+  private static func calls(in design: Design) -> [Finding] {
     let graph = design.graph
     let certain = design.coupling.slowest.impatient.map(\.call)
     let possible = design.coupling.wiring.calls.filter { wired in

@@ -8,7 +8,8 @@ enum TimerInMemory: Rule {
     what: "A core node has a `cron` trigger, or uses `wait: DURATION` without being durable.",
     why: """
       The process that counts the minutes is deployed twice a week. What it was waiting for is gone with it, and a \
-      timer that does not fire makes no noise. A night in which `cron` had no machine to run on is simply skipped.
+      timer that does not fire makes no noise. A night in which `cron` had no machine to run on is simply skipped. \
+      With several instances, each has its own timer and does the work.
       """,
     failing: """
       name: reminder

@@ -8,7 +8,7 @@ enum UnprotectedWork: Rule {
     what: """
       A handler can run twice for one trigger, and has a `write` or `effect` that nothing deduplicates: no `key`, \
       `version`, `tx` inbox or `work`. This applies to consumers of queues and topics, to nodes called with `retry` or \
-      by a durable node, and to everything they call.
+      by a durable node, to a `cron` trigger in several instances, and to everything they call.
       """,
     why: """
       "At least once" is a promise that is kept. An answer that was lost looks like a request that was lost, so it is \

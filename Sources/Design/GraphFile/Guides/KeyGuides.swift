@@ -2,7 +2,7 @@ import ProgressGraph
 
 /// The keys that products and engines set. `lease` and `partial` share their articles with a term and an anomaly.
 enum KeyGuides {
-  static let all = (channels + readers + retries + nodes).sorted { $0.word < $1.word }
+  static let all = (channels + readers + retries + nodes + engines).sorted { $0.word < $1.word }
 
   private static let channels: [WordGuide] = [
     key(
@@ -119,7 +119,8 @@ enum KeyGuides {
       "timeout", "how long a call waits for its answer",
       """
       It applies to each attempt, and the callee works on after it. With `none`, a lost answer is waited for \
-      forever. On a node it is the default for all calls. On a `wait`, it starts the `else` steps.
+      forever. On a node it is the default for all calls, and with `attempts: server` also limits the node's own \
+      steps. On a `wait`, it starts the `else` steps.
       """,
       Demonstration(shows: .dup, faults: "{slow: bank, at: 0s, by: 3s}", worker: "timeout: 2s", steps: "{call: bank}")),
     key(
@@ -132,7 +133,7 @@ enum KeyGuides {
     key(
       "backoff", "the wait before the next attempt",
       """
-      One duration grows by `factor` up to `max_backoff`. A channel or reader also takes a list, whose last wait \
+      One duration grows by `factor` up to `max_backoff`. In a list of waits, the last one \
       repeats. The waits together are the longest outage that the attempts survive.
       """,
       .bankDown(for: "1m", .lost, channel: "max_deliveries: 3, backoff: [1s, 10s]")),
@@ -221,6 +222,74 @@ enum KeyGuides {
       The fault point `during: checkpoint` is that moment.
       """,
       .expiredTransaction(worker: "kind: stream, transaction_timeout: 15m"), on: .topic),
+  ]
+
+  private static let engines: [WordGuide] = [
+    key(
+      "late", "what a durable node does with a result after the timeout",
+      """
+      With `ignored`, the default, the retry is new work and only its own result counts. With `accepted` it is new \
+      work too, and the first result of any attempt counts. With `joins`, one engine runs both sides: a callee that \
+      has not crashed recognises the retry. `reliable: true` implies `joins`.
+      """,
+      Demonstration(
+        shows: .dup, faults: "{drop: bank -> worker}", worker: "work: durable, late: ignored", steps: "{call: bank}")),
+    key(
+      "attempts", "who counts and times the attempts of a durable node",
+      """
+      With `worker`, the default, a crash resets the count, and only calls time out. With `server`, a crash uses up \
+      the attempt in progress once its `timeout` is over, and the count and the backoff survive. The node's own \
+      effects, messages and `takes` time out too, and such an attempt goes on beside its retry.
+      """,
+      Demonstration(
+        shows: .dup, faults: "{pause: worker, before: charge, for: 5s}",
+        worker: "work: durable, attempts: server, timeout: 2s")),
+    key(
+      "takeover", "when another instance goes on with the work of one that crashed",
+      """
+      For durable nodes and stream jobs with several `instances`. The default is 1s. With `never`, the work waits \
+      until the same instance is back.
+      """,
+      Demonstration(
+        shows: .stuck, faults: "{crash: worker/1, before: charge, restart: never}",
+        worker: "work: durable, instances: 2, takeover: never")),
+    key(
+      "resume", "where a durable run goes on after a wait",
+      """
+      After the `wait`, which is the default, or at the last `checkpoint` before it. The steps in between are then \
+      outside the journal, unless they say `recorded: true`. A `choose` or a fan-out counts as a checkpoint.
+      """,
+      Demonstration(
+        shows: .dup, worker: "work: durable, resume: checkpoint",
+        steps: "{checkpoint: review}, {effect: charge}, {wait: 1m}, {write: order}")),
+    key(
+      "early", "what becomes of a signal that precedes its wait",
+      """
+      It is `kept` until the wait begins, which is the default, or `dropped`: the wait does not see it, and it counts \
+      as ORPHAN. On a node it is the default for all waits.
+      """,
+      Demonstration(
+        shows: .orphan, worker: "work: durable",
+        steps: "{signal: paid}, {wait: paid, timeout: 1m, early: dropped}, {effect: charge}")),
+    key(
+      "state", "what a restart does to a stream job's writes",
+      """
+      With `rewound`, the default, writes take effect with the checkpoint. With `kept` they take effect at once, and \
+      the records since the last checkpoint repeat them. A `version`, a `tx` or `work: idempotent` prevents that.
+      """,
+      Demonstration(
+        shows: .dup, faults: "{crash: worker, after: count}", worker: "kind: stream, state: kept",
+        steps: "{write: count}"), on: .topic),
+    key(
+      "offsets", "where a stream job commits its positions",
+      """
+      With `checkpoint`, the default, an `exactly_once` job commits its output after its positions, so a \
+      `transaction_timeout` loses it. With `transaction` it commits both together. The timeout then runs from the \
+      first output to the checkpoint, and restarts the job without a loss.
+      """,
+      Demonstration(
+        shows: .stuck, worker: "kind: stream, offsets: transaction, checkpoint: 1s, transaction_timeout: 10s",
+        steps: "{publish: receipts}, {compute: score, takes: 20s}"), on: .topic),
   ]
 
   private static func key(

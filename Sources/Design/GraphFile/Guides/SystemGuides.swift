@@ -48,6 +48,8 @@ extension RealSystem.Traits {
       deliveriesBeforeParking.map { "With a `dlq`, `max_deliveries` is \($0)." },
       parksAtLimit ? "With `max_deliveries`, `dlq` is `true`." : nil,
       keepsUnread ? nil : "As a `dlq` that nobody reads, it loses what it receives.",
+      assumesTimeout ? "The assumed `timeout` grows to twice the time that a step takes without faults." : nil,
+      exactlyOnce.text.isEmpty ? nil : "With `guarantee: exactly_once`: `{\(exactlyOnce.text)}`",
       keyedStartMemory.map {
         "A start with a `key` is remembered for \($0.microseconds / SimDuration.hours(1).microseconds)h."
       },

@@ -55,7 +55,7 @@ extension Findings {
 }
 
 extension Item {
-  var jitter: Jitter { text == "full" ? .full : .share(percentage ?? 0) }
+  var jitter: Jitter { text == "full" ? .full : duration.map(Jitter.added) ?? .share(percentage ?? 0) }
 
   var breaker: Breaker? {
     guard text != "none" else { return nil }

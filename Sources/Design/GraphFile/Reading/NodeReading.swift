@@ -9,7 +9,10 @@ extension GraphAssembly {
   mutating func readNodeNames() {
     for pair in declaredNodes {
       guard hasRoom(graph.nodes.count, for: "nodes", at: pair.key) else { return }
-      let keys = Settings(pair.value, of: RealSystem.engine(of: pair.value))
+      var keys = Settings(pair.value, of: RealSystem.engine(of: pair.value))
+      if keys["guarantee"]?.word(Guarantee.self) == .exactlyOnce {
+        keys.defaults = keys.traits.exactlyOnce.item.over(keys.defaults)
+      }
       let kind = keys["kind"]?.word(NodeKind.self) ?? .service
       nodeSettings[NodeID(graph.nodes.count)] = keys
       nodeIDs[pair.name] = NodeID(graph.nodes.count)
@@ -124,10 +127,7 @@ extension GraphAssembly {
     node.policy = item.retryPolicy(in: node)
     node.readIntake(item)
     readAdmission(item, into: &node)
-    if node.kind == .stream {
-      if let guarantee = item["guarantee"]?.word(Guarantee.self) { node.guarantee = guarantee }
-      node.transactionTimeout = item["transaction_timeout"]?.duration
-    }
+    node.readRecovery(item)
     if let policy = item["skip_poison"]?.word(PoisonPolicy.self) { node.poisonPolicy = policy }
     node.serial = intern(item["serial"])
     if node.work == .durable {
@@ -143,6 +143,9 @@ extension GraphAssembly {
     for (key, word) in [("ack", "end"), ("dedup_window", "running"), ("dedup_window", "none")] {
       guard let value = keys.written[key], value.text == word, keys.defaults[key]?.text != word else { continue }
       requireDurable(id, for: "\(key): \(word)", at: value)
+    }
+    for key in ["attempts", "resume"] + (graph[id].kind == .stream ? [] : ["takeover"]) {
+      if let pair = keys.written.pair(key) { requireDurable(id, for: key, at: pair.key) }
     }
     guard graph[id].kind == .stream else { return }
     if let ack = keys.written["ack"], ack.text == "fetch" {
@@ -183,7 +186,7 @@ extension GraphAssembly {
     misplaced("idempotency", node.kind == .external, "externals only")
     misplaced("dedup_window", node.kind != .client, "nodes that remember keys, and a client remembers none")
     misplaced("dedup_window", node.kind != .external || node.acceptsKeys, "externals with `idempotency: true`")
-    for key in ["checkpoint", "guarantee", "transaction_timeout"] {
+    for key in ["checkpoint", "guarantee", "transaction_timeout", "offsets", "state"] {
       misplaced(key, node.kind == .stream, "stream jobs only")
     }
     if node.kind == .stream, node.work == .durable, let work = item.pair("work") ?? item.pair("engine") {
@@ -206,6 +209,20 @@ extension GraphAssembly {
 }
 
 extension Node {
+  /// Reads what an engine does about attempts that hang and instances that crash.
+  fileprivate mutating func readRecovery(_ keys: Settings) {
+    if let value = keys["takeover"] { takeover = value.duration ?? .forever }
+    if work == .durable {
+      attemptKeeper = keys["attempts"]?.word(AttemptKeeper.self) ?? .worker
+      if attemptKeeper == .server, let timeout = keys["timeout"]?.limit { stepTimeout = timeout }
+    }
+    guard kind == .stream else { return }
+    guarantee = keys["guarantee"]?.word(Guarantee.self) ?? .exactlyOnce
+    state = keys["state"]?.word(StreamState.self) ?? .rewound
+    let limit = keys["transaction_timeout"]?.duration
+    if keys["offsets"]?.text == "transaction" { openTransactionLimit = limit } else { transactionTimeout = limit }
+  }
+
   /// Reads how it accepts work: the keys whose defaults may depend on the channels that trigger it.
   mutating func readIntake(_ keys: Settings) {
     if let ack = keys["ack"]?.word(Acknowledgement.self) { acknowledgement = ack }

@@ -11,9 +11,12 @@ extension Settings {
       policy.byKind = RetryByKind(refused: retry(.refused), failed: retry(.failed), timeout: retry(.timeout))
     }
     policy.retry = policy.byKind?.total ?? self["retry"]?.retry
-    if let wait = self["backoff"]?.duration { policy.backoff = wait }
-    if let factor = self["factor"]?.number { policy.factor = factor }
-    policy.maxBackoff = maxBackoff(allowing: policy.backoff)
+    let waits = self["backoff"]?.oneOrMore.compactMap(\.duration) ?? []
+    if let first = waits.first { (policy.backoff, policy.furtherWaits) = (first, Array(waits.dropFirst())) }
+    // The last wait of a list repeats.
+    policy.factor = self["backoff"]?.elements == nil ? self["factor"]?.number ?? policy.factor : 1
+    policy.maxBackoff = maxBackoff(allowing: waits.max() ?? policy.backoff)
+    if node.work == .durable, let late = self["late"]?.word(LateResult.self) { policy.late = late }
     if node.work == .durable, let ending = self["exhausted"]?.word(Exhaustion.self) { policy.exhausted = ending }
     if let jitter = self["jitter"]?.jitter { policy.jitter = jitter }
     policy.budget = self["retry_budget"]?.percentage
@@ -48,6 +51,13 @@ extension GraphAssembly {
   mutating func checkRetries(in item: Item, of node: NodeID) {
     checkFactor(in: item)
     if let value = item["exhausted"], value.text == "pause" { requireDurable(node, for: "exhausted: pause", at: value) }
+    guard let late = item.pair("late") else { return }
+    requireDurable(node, for: "late", at: late.key)
+    if item["reliable"]?.flag == true, let word = late.value.word(LateResult.self), word != .joins {
+      findings.error(
+        .conflictingKeys, at: late.value, "a `reliable` call always joins its earlier attempts",
+        hint: "leave out `late` or `reliable`")
+    }
   }
 
   mutating func readErrorPolicy(_ item: Item, into call: inout Call, at step: StepID) {

@@ -14,6 +14,7 @@ extension GraphAssembly {
       numberLabels(from: first)
     }
     readCancellations()
+    for node in graph.nodeIDs { applyEngine(toStepsOf: node) }
   }
 
   /// Makes every label the name of one step of its handler: the first keeps its object's name, later ones get the next
@@ -143,6 +144,8 @@ extension GraphAssembly {
     call.cache = item["cache"]?.cache
     if let flag = item["await"]?.flag { call.isAwaited = flag }
     if let flag = item["reliable"]?.flag { call.isReliable = flag }
+    // The callee is outside of an engine that would otherwise run both sides.
+    if item["reliable"]?.flag == false, item["late"] == nil, call.policy.late == .joins { call.policy.late = .ignored }
     if let policy = item["on_error"] { readErrorPolicy(policy, into: &call, at: id) }
     return call
   }
@@ -194,10 +197,15 @@ extension GraphAssembly {
     } else {
       return nil
     }
-    return .wait(
-      Wait(
-        subject: subject, timeout: item["timeout"]?.duration,
-        otherwise: readSteps(item["else"], handler, parent: id)))
+    var wait = Wait(
+      subject: subject, timeout: item["timeout"]?.duration, otherwise: readSteps(item["else"], handler, parent: id))
+    if case .signal = subject {
+      let keys = settings(of: graph[handler].node).overridden(by: item)
+      wait.early = keys["early"]?.word(Wait.EarlySignal.self) ?? .kept
+    } else if let early = item.pair("early") {
+      findings.error(.misplacedKey, at: early.key, "`early` is for waits for a signal, and this is a timer")
+    }
+    return .wait(wait)
   }
 
   private mutating func choose(_ value: Item, _ item: Item, _ id: StepID, _ handler: HandlerID) -> Verb? {

@@ -37,6 +37,10 @@ struct RealSystem: Sendable {
     var keepsUnread = true
     /// The `dedup_window` of a start that has a key.
     var keyedStartMemory: SimDuration?
+    /// The engine has no default `timeout`. The entry's is an assumption, which grows with the work.
+    var assumesTimeout = false
+    /// The defaults that `guarantee: exactly_once` changes.
+    var exactlyOnce: Defaults = ""
   }
 
   enum RequiredKey: String, Sendable {

@@ -38,7 +38,9 @@ enum DeliveryTables {
     [
       .init("timeout", limit, "How long an attempt of a call is waited for."),
       .init("retry", .mixed(scalar: attempts, list: nil, map: .table(retryByKind)), "Extra attempts."),
-      .init("backoff", .duration, "The wait before the first extra attempt."), factor, maxBackoff,
+      .init("backoff", .oneOrMore([.duration]), "The wait before the first extra attempt, or a list of all waits."),
+      factor, maxBackoff,
+      .init("late", .word(of: LateResult.self), "What a durable node does with a result that comes after the timeout."),
       .init("exhausted", .word(of: Exhaustion.self), "What a durable run does after the last attempt."),
     ] + LoadTables.calls
 

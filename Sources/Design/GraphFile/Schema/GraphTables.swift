@@ -59,6 +59,14 @@ enum Tables {
     .init("managed", .flag, "A provider runs it: its own crashes, pauses and outages are not tried."),
     .init("guarantee", .word(of: Guarantee.self), "What a restart of a stream job does to published records."),
     .init("transaction_timeout", DeliveryTables.limit, "How long the output of a checkpoint waits for its commit."),
+    .init("offsets", .word("checkpoint", "transaction"), "Where an `exactly_once` stream job commits its positions."),
+    .init("state", .word(of: StreamState.self), "What a restart of a stream job does to its latest writes."),
+    .init("attempts", .word(of: AttemptKeeper.self), "Who counts and times the attempts of a durable node."),
+    .init(
+      "takeover", .scalar([.word(["never"]), .duration]),
+      "When another instance of a durable node or a stream job goes on with the work of one that crashed."),
+    .init("resume", .word("wait", "checkpoint"), "Where a durable run goes on when a wait is over."),
+    StepTables.early,
   ]
 
   static let workflow = Table("a workflow", [

@@ -26,7 +26,8 @@ enum LoadTables {
   ]
 
   static let jitter = Table.Key(
-    "jitter", .scalar([.word(["full", "none"]), .percentage]), "How far a `backoff` varies.")
+    "jitter", .scalar([.word(["full", "none"]), .percentage, .duration]),
+    "How far a `backoff` varies: a share of it, or a duration that is added at most.")
   static let prefetch = Table.Key("prefetch", .count(0...100_000), "Records held beside those that are worked on.")
 
   /// Of a call, and of a node for all its calls.

@@ -24,6 +24,9 @@ enum StepTables {
   /// Steps of these kinds are numbered within their handler instead of being called after their object.
   static let verbsWithoutObject = ["tx", "wait", "choose", "parallel", "each"]
 
+  /// Of a wait, and of a node for all its waits.
+  static let early = Table.Key("early", .word("kept", "dropped"), "What becomes of a signal that precedes its wait.")
+
   private static let key = Table.Key("key", .anyName, "The field that identifies the effect.")
   private static let undo = Table.Key("undo", .step, "The compensation, registered before the step runs.")
   private static let cancels = Table.Key(
@@ -59,7 +62,7 @@ enum StepTables {
     VerbKeys(name: "checkpoint", object: .anyName, summary: "A durable resume point.", modifiers: []),
     VerbKeys(
       name: "wait", object: .scalar([.duration, .name(.other)]), summary: "A timer, a signal, or a reply.",
-      modifiers: [.init("timeout", .duration, "How long."), .init("else", .steps, "What happens then.")]),
+      modifiers: [.init("timeout", .duration, "How long."), .init("else", .steps, "What happens then."), early]),
     VerbKeys(
       name: "choose", object: .names(.other, .steps, minimum: 1), summary: "A branch the design does not determine.",
       modifiers: [

@@ -11,6 +11,12 @@ extension Diagnosis {
     remedies += nodes(.failed) { $0.detail == .failure(.killed) }.map {
       set(.maxRuntime(max(workTime(of: $0) + outage, graph[$0].maxRuntime ?? .zero).withMargin), on: $0)
     }
+    let timed = steps(failing: .timedOut).filter { graph[$0].verb.callee == nil && graph.serverTimeout(of: $0) != nil }
+    remedies += timed.map { id in
+      let node = graph[graph[id].handler].node
+      let work = graph.workTime(ofAttemptAt: id).typical + outage
+      return set(.stepTimeout(max(work, graph[node].stepTimeout).withMargin), on: node)
+    }
     let (publishers, suspects) = (nodes(.published, .sent, .began), suspects)
     for id in publishers where graph[id].kind == .stream && graph[id].guarantee != .exactlyOnce {
       remedies.append(set(.exactlyOnce, on: id))

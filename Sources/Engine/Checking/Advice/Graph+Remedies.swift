@@ -23,11 +23,20 @@ extension Graph {
     case .acceptsKeys: node.acceptsKeys = true
     case .ackAfter: node.acknowledgement = .after
     case .ackAtEnd: node.acknowledgement = .end
-    case .exactlyOnce: node.guarantee = .exactlyOnce
+    case .exactlyOnce:
+      node.guarantee = .exactlyOnce
+      // An engine that keeps its state does so only without that guarantee.
+      if node.engine != nil { node.state = .rewound }
     case .retry(let count): (node.policy.retry, node.policy.byKind) = (.times(count), nil)
     case .pauseWhenExhausted: node.policy.exhausted = .pause
     case .serial(let field): node.serial = self.field(field)
     case .transactionTimeout(let length): node.transactionTimeout = length
+    case .stepTimeout(let length):
+      // Calls that say nothing else take the timeout of their node.
+      for step in stepIDs where self[self[step].handler].node == id {
+        changeCall(step) { if $0.timeout == node.stepTimeout { $0.timeout = length } }
+      }
+      node.stepTimeout = length
     case .maxRuntime(let length): node.maxRuntime = length
     case .maxWaiting(let count): node.admission.maxWaiting = count
     case .maxWait(let length): node.admission.maxWait = length

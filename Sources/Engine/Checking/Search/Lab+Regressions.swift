@@ -61,7 +61,7 @@ extension Lab {
     guard let graph = loaded.graph else { return (RegressionReport(run: path, state: .open), nil) }
     // The question is what the design does today.
     var file = file
-    file.hasFormerRules = false
+    file.rules = .current
     let replayed = replayActions(of: file, on: loaded, pace: pace)
     guard let replay = replayed.replay, let scenario = replayed.scenarios.first else {
       // Its faults name something that the graph no longer has.

@@ -11,8 +11,8 @@ struct RetryBudgets {
   var longest: SimDuration {
     var longest = SimDuration.zero
     for (id, step) in zip(graph.stepIDs, graph.steps) {
-      if case .call(let call) = step.verb, call.isAwaited, let extra = graph.limitedRetries(of: id) {
-        longest = max(longest, budget(of: id, attempt: call.timeout.finite ?? .zero, extra: extra))
+      if let timeout = timeout(of: id), let extra = graph.limitedRetries(of: id) {
+        longest = max(longest, budget(of: id, attempt: timeout, extra: extra))
       }
       if case .wait(let wait) = step.verb, let timeout = wait.timeout { longest = max(longest, timeout) }
     }
@@ -30,8 +30,8 @@ struct RetryBudgets {
   /// The longest lease or time-out in the graph: what a pause must outlast to be noticed.
   var longestWait: SimDuration {
     var longest = SimDuration.seconds(1)
-    for step in graph.steps {
-      if case .call(let call) = step.verb, call.isAwaited { longest = max(longest, call.timeout.finite ?? .zero) }
+    for (id, step) in zip(graph.stepIDs, graph.steps) {
+      longest = max(longest, timeout(of: id) ?? .zero)
       if case .wait(let wait) = step.verb, let timeout = wait.timeout { longest = max(longest, timeout) }
     }
     for channel in graph.channels where channel.parksFor == nil {
@@ -40,13 +40,20 @@ struct RetryBudgets {
     return longest
   }
 
+  /// Of one attempt at a step that is waited for: zero where the wait has no limit, nil for any other step.
+  private func timeout(of step: StepID) -> SimDuration? {
+    if case .call(let call) = graph[step].verb, call.isAwaited { return call.timeout.finite ?? .zero }
+    return graph.serverTimeout(of: step).map { $0.finite ?? .zero }
+  }
+
   private func budget(of step: StepID, attempt: SimDuration, extra: Int) -> SimDuration {
     attempt * Int64(extra + 1) + graph.backoff(of: step).total(ofRetries: extra)
   }
 
   /// Longer than all deadlines of the design one after the other, so that whatever can give up or be forgotten is.
   var beyondAllDeadlines: SimDuration {
-    let all = (stepDeadlines + nodeDeadlines + channelDeadlines + keyWindows).compactMap(\.finite).sorted()
+    let all = (stepDeadlines + ownTimeouts + nodeDeadlines + channelDeadlines + keyWindows).compactMap(\.finite)
+      .sorted()
     // Each once, because a hundred readers that are alike wait side by side.
     let distinct = zip(all, [.zero] + all).filter { $0 != $1 }.map(\.0)
     let sum = min(distinct.reduce(.seconds(5), +), TypedDuration.longest)
@@ -82,9 +89,15 @@ struct RetryBudgets {
     }
   }
 
+  private var ownTimeouts: [SimDuration] {
+    graph.stepIDs.compactMap { id in
+      graph.serverTimeout(of: id)?.finite.map { budget(of: id, attempt: $0, extra: graph.limitedRetries(of: id) ?? 0) }
+    }
+  }
+
   private var nodeDeadlines: [SimDuration] {
     graph.nodes.flatMap { node -> [SimDuration] in
-      var deadlines = [node.latency.typical, node.maxRuntime, node.transactionTimeout]
+      var deadlines = [node.latency.typical, node.maxRuntime, node.transactionTimeout, node.openTransactionLimit]
       if node.kind == .stream { deadlines.append(node.checkpointInterval) }
       for trigger in node.handlers.flatMap({ graph[$0].triggers }) {
         if case .every(let period) = trigger { deadlines.append(period) }

@@ -16,23 +16,31 @@ extension NodeMachine {
     if call.isReliable, node.work != .durable {
       return invokeReliably(call, step, unit, isRepeat: isRepeat, into: &out)
     }
-    var request = Request(
-      id: units[unit].attempts.awaited, attempt: units[unit].attempts.retries + 1, handler: call.handler,
-      root: units[unit].work.root,
-      path: pathBelow(step, unit), key: sentKey(call.key, unit), step: step, isAwaited: call.isAwaited,
-      isReliable: node.work == .durable && graph[step].isRecorded, isCompensation: units[unit].isUndoing,
-      countedKey: countedKey(call.key, unit), strand: units[unit].work.strand)
+    let request = request(call, step, unit)
     out.observe(.called(units[unit].work, step, request: request.id, attempt: request.attempt))
     if call.policy.breaker != nil, !passesBreaker(of: step, unit) {
       out.observe(.shortCircuited(step))
       out.observe(.callFailed(units[unit].work, step, request: request.id, .refused))
       return failStep(step, unit, .refused, into: &out)
     }
-    if !knowsRequestsByID { request.retry = UInt32(truncatingIfNeeded: units[unit].attempts.retries) }
     out.send(.request(request), to: deployment.machine(of: call.target))
     guard call.isAwaited else { return completeStep(unit, into: &out) }
     units[unit].phase = .calling
-    if let timeout = call.timeout.finite { out.arm(.timeout(units[unit].serial), after: .exactly(timeout)) }
+    guard let timeout = call.timeout.finite, units[unit].attempts.execution == 0 else { return }
+    out.arm(.timeout(units[unit].serial), after: .exactly(timeout))
+  }
+
+  /// Every attempt has the same id, by which a callee with a `work` control knows it. Only one that the caller's engine
+  /// runs knows it without.
+  mutating func request(_ call: Call, _ step: StepID, _ unit: Int) -> Request {
+    var request = Request(
+      id: units[unit].attempts.awaited, attempt: units[unit].attempts.retries + 1, handler: call.handler,
+      root: units[unit].work.root,
+      path: pathBelow(step, unit), key: sentKey(call.key, unit), step: step, isAwaited: call.isAwaited,
+      isReliable: node.work == .durable && call.lateResult == .joins && graph[step].isRecorded,
+      isCompensation: units[unit].isUndoing, countedKey: countedKey(call.key, unit), strand: units[unit].work.strand)
+    if !acceptsLateResult(of: unit) { request.retry = attemptNumber(of: unit) }
+    return request
   }
 
   /// Hands the invocation to the engine, which stores it and calls the target until it completes.
@@ -41,7 +49,7 @@ extension NodeMachine {
   ) {
     guard let engine = deployment.engine else { preconditionFailure("no engine is deployed for a reliable call") }
     let key = sentKey(call.key, unit)
-    if let key {
+    if let key, !deployment.forgetsStarts(of: call.target) {
       var fingerprinter = Fingerprinter()
       fingerprinter.feed(call.handler)
       fingerprinter.feed(key)
@@ -72,17 +80,23 @@ extension NodeMachine {
     return isFresh(key) ? freshID() : deployment.value(of: key, root: units[unit].work.root).packed
   }
 
-  /// True where a reply to any attempt at a call counts. Every other caller has closed that connection.
-  private var knowsRequestsByID: Bool { node.work == .durable || deployment.hasFormerRules }
-
-  func callers(awaiting reply: Reply) -> [UInt32] {
-    let callers = serials(awaiting: reply.request) { $0 == .calling || $0 == .backingOff || $0 == .storing }
-    return knowsRequestsByID ? callers : callers.filter { position(of: $0).map { isAttempt(of: reply, $0) } ?? false }
+  /// True where the result of any attempt at the step in hand counts. Every other caller has closed that connection.
+  func acceptsLateResult(of unit: Int) -> Bool {
+    guard node.work == .durable, let step = currentStep(of: unit) else { return deployment.rules == .release1 }
+    if case .call(let call) = graph[step].verb { return call.lateResult != .ignored }
+    return node.policy.late != .ignored
   }
 
-  /// The retries of a reliable call are the engine's, so that it stays at its first.
-  private func isAttempt(of reply: Reply, _ unit: Int) -> Bool {
-    UInt32(truncatingIfNeeded: units[unit].attempts.retries) == reply.retry
+  func callers(awaiting reply: Reply) -> [UInt32] {
+    serials(awaiting: reply.request) { $0 == .calling || $0 == .backingOff || $0 == .storing }.filter { serial in
+      position(of: serial).map { attemptNumber(of: $0) == reply.retry || acceptsLateResult(of: $0) } ?? false
+    }
+  }
+
+  /// Tells the attempts at a call apart. The retries of a reliable call are the engine's, so that it stays at its
+  /// first. A durable run may count from zero again after a crash, which has closed its connections.
+  private func attemptNumber(of unit: Int) -> UInt32 {
+    UInt32(truncatingIfNeeded: units[unit].attempts.retries) &+ (node.work == .durable ? incarnation &<< 24 : 0)
   }
 
   mutating func take(_ reply: Reply, from sender: MachineID, into out: inout Outbox<NodeMachine>) {
@@ -128,21 +142,13 @@ extension NodeMachine {
 
   // MARK: Sending
 
-  mutating func put(
-    on channel: ChannelID, name: NameID, key: NameID?, event: NameID?, replyTo: NameID? = nil, _ step: StepID,
-    _ unit: Int, into out: inout Outbox<NodeMachine>
-  ) {
+  mutating func put(on channel: ChannelID, _ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
     if units[unit].attempts.awaited == 0 { units.setAwaited(derivedID(step, unit), at: unit) }
-    let isCompensation = units[unit].isUndoing
-    let message = ChannelMessage(
-      id: units[unit].attempts.awaited, channel: channel, root: units[unit].work.root, path: pathBelow(step, unit),
-      key: key.map { deployment.value(of: $0, root: units[unit].work.root).packed }, event: event,
-      effect: AppliedEffect(
-        unit: units[unit].work, step: step, name: name, key: countedKey(key, unit), isCompensation: isCompensation,
-        record: units[unit].attempts.awaited),
-      isCompensation: isCompensation, strand: units[unit].work.strand,
-      replyTo: replyTo.map { ReplyAddress(node: id, name: $0) })
+    let message = message(on: channel, step, unit)
     if let transaction = transaction(of: unit), !isStream || node.guarantee == .exactlyOnce {
+      if let limit = node.openTransactionLimit, !hasOpenTransaction {
+        out.arm(.transactionTimeout, after: .exactly(limit))
+      }
       units[transaction].buffer?.messages.append(message)
       units.setAwaited(0, at: unit)
       return completeStep(unit, into: &out)
@@ -151,6 +157,20 @@ extension NodeMachine {
     if isStream, node.guarantee == .none { return completeStep(unit, into: &out) }
     units[unit].phase = .storing
     repeatLater(unit, into: &out)
+  }
+
+  /// What a `send` or a `publish` puts on its channel.
+  func message(on channel: ChannelID, _ step: StepID, _ unit: Int) -> ChannelMessage {
+    let (verb, isCompensation) = (graph[step].verb, units[unit].isUndoing)
+    let replyTo: NameID? = if case .send(let send) = verb { send.replyTo } else { nil }
+    return ChannelMessage(
+      id: units[unit].attempts.awaited, channel: channel, root: units[unit].work.root, path: pathBelow(step, unit),
+      key: verb.key.map { deployment.value(of: $0, root: units[unit].work.root).packed }, event: verb.event,
+      effect: AppliedEffect(
+        unit: units[unit].work, step: step, name: channelName(channel), key: countedKey(verb.key, unit),
+        isCompensation: isCompensation, record: units[unit].attempts.awaited),
+      isCompensation: isCompensation, strand: units[unit].work.strand,
+      replyTo: replyTo.map { ReplyAddress(node: id, name: $0) })
   }
 
   func send(_ message: ChannelMessage, into out: inout Outbox<NodeMachine>) {
@@ -189,7 +209,7 @@ extension NodeMachine {
     case .replying:
       sendReply(unit, into: &out)
     case .trying, .arrived, .journaling, .latency, .ready, .choosing, .computing, .calling, .joining, .backingOff,
-      .performed, .waiting, .finished, .lost, .suspended:
+      .performed, .waiting, .finished, .lost, .suspended, .unclaimed, .attempt:
       break
     }
   }

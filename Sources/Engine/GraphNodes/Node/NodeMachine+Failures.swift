@@ -9,6 +9,7 @@ extension NodeMachine {
 
   /// An attempt at a step failed: try again, recover as the step says, or fail the unit.
   mutating func failStep(_ step: StepID, _ unit: Int, _ reason: FailureReason, into out: inout Outbox<NodeMachine>) {
+    if units[unit].attempts.execution != 0 { out.disarm(deadline(of: unit)) }
     if !reason.isTerminal {
       if triesAgain(step, unit, after: reason.kind), spendRetry(of: step) { return backOff(step, unit, into: &out) }
       if pauses(at: step, unit) { return recordSuspension(at: step, unit, into: &out) }
@@ -45,7 +46,10 @@ extension NodeMachine {
     units[unit].attempts.retries += 1
     units[unit].phase = .backingOff
     out.observe(.retrying(units[unit].work, step, attempt: units[unit].attempts.retries + 1))
-    out.arm(.unit(units[unit].serial), after: graph.policy(of: step).jitter.range(around: wait))
+    let range = graph.policy(of: step).jitter.range(around: wait)
+    guard units[unit].attempts.execution != 0 else { return out.arm(.unit(units[unit].serial), after: range) }
+    storeAttempts(of: unit, isRunning: false, into: &out)
+    out.armDurably(deadline(of: unit), after: range)
   }
 
   mutating func performAgain(_ unit: Int, into out: inout Outbox<NodeMachine>) {

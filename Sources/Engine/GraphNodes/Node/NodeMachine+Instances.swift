@@ -84,11 +84,18 @@ extension NodeMachine {
     if case .resend(let serial) = timer, let unit = position(of: serial) {
       return units[unit].attempts.repeats > Pacing.attemptsBeforePolling ? .polling : .fixed
     }
-    guard case .unit(let serial) = timer, let unit = position(of: serial) else { return .fixed }
+    if case .attempt = timer { return .processing }
+    guard let unit = owner(of: timer) else { return .fixed }
     if units[unit].phase == .latency { return .processing }
     guard units[unit].phase == .backingOff, units[unit].attempts.retries > Pacing.attemptsBeforePolling,
       let step = currentStep(of: unit)
     else { return .fixed }
     return units[unit].attempts.retries > graph.limitedRetries(of: step) ?? 0 ? .polling : .fixed
+  }
+
+  /// The unit whose phase the timer ends.
+  private func owner(of timer: NodeTimer) -> Int? {
+    if case .deadline(let run, let execution) = timer { return position(ofExecution: execution, in: run) }
+    return if case .unit(let serial) = timer { position(of: serial) } else { nil }
   }
 }

@@ -148,8 +148,18 @@ extension NodeMachine {
   private mutating func recover(from records: [Record], into out: inout Outbox<NodeMachine>) {
     phase = .serving
     for record in records { replay(record, into: &out) }
-    for unit in units.indices { resume(unit, into: &out) }
+    for unit in units.indices {
+      if isOwnerAway { units[unit].phase = .unclaimed } else { resume(unit, into: &out) }
+    }
     admitWaiting(into: &out)
+  }
+
+  mutating func noteOwner(isAway: Bool, into out: inout Outbox<NodeMachine>) {
+    isOwnerAway = isAway
+    guard !isAway else { return }
+    for serial in units.filter({ $0.phase == .unclaimed }).map(\.serial) {
+      if let unit = position(of: serial) { resume(unit, into: &out) }
+    }
   }
 
   private mutating func replay(_ record: Record, into out: inout Outbox<NodeMachine>) {
@@ -183,6 +193,7 @@ extension NodeMachine {
   /// A repeated append can leave the start in the journal twice; the second is the same run.
   private mutating func replayStart(_ start: RunStart) {
     guard endedRuns[start.run] == nil, units.firstIndex(ofRun: start.run) == nil else { return }
+    if deployment.forgetsStarts(of: id) { invokedRuns.set(RowVersion(row: start.unit.trigger, version: start.run)) }
     let trigger = Arrival(
       work: start.unit, identity: start.run, event: start.event, isCompensation: start.isCompensation,
       replyTo: start.replyTo)

@@ -115,6 +115,17 @@ extension NodeMachine {
     out.arm(.unit(units[unit].serial), after: time)
   }
 
+  /// Takes back a `spend` whose time is not over.
+  mutating func stopSpending(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+    let serial = units[unit].serial
+    out.disarm(.unit(serial))
+    guard let waiting = intake.runnable.firstIndex(where: { $0.serial == serial }) else {
+      return releaseWorker(into: &out)
+    }
+    let ticket = intake.runnable.remove(at: waiting).ticket
+    if deployment.isMeasured { out.observe(.leftLine(id, ticket: ticket)) }
+  }
+
   mutating func releaseWorker(into out: inout Outbox<NodeMachine>) {
     guard hasWorkers else { return }
     guard !intake.runnable.isEmpty else {

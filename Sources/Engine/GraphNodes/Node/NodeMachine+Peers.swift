@@ -12,12 +12,22 @@ public struct PeerNotice: Equatable, Sendable {
     case vacancies(Int)
     case handover([Arrival], from: Int, isLast: Bool)
     case tookToken
+    /// A `cron` timer, of which every instance has its own.
+    case timerFired(TimerFiring)
     case cached(StepID, key: UInt64)
     case restarted
     case cache(StepID, KeySet?)
   }
 
   let content: Content
+
+  /// True for what an instance that refuses all work does not hear.
+  var bringsWork: Bool {
+    switch content {
+    case .lineWaits, .timerFired: true
+    case .joins, .cannotJoin, .vacancies, .handover, .tookToken, .cached, .restarted, .cache: false
+    }
+  }
 }
 
 /// One instance has the line: the balancer sends it all requests while any wait, and the others take from its head.
@@ -67,6 +77,7 @@ extension NodeMachine {
       if isLast { intake.peersWithLine &= ~(1 << peer) }
       for arrival in work { admit(arrival, into: &out) }
     case .tookToken: takeToken(into: &out)
+    case .timerFired(let tick): fireInMemory(tick, into: &out)
     case .cached(let step, let key): self[guardOf: step].cached?.insert(key)
     case .restarted:
       for step in cachedCalls {

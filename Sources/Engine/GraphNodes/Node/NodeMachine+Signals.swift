@@ -100,10 +100,28 @@ extension NodeMachine {
     // Whoever is not told asks again.
     guard phase != .recovering else { return }
     if signals.isKnown(signal.id) { return confirm(signal, to: sender, into: &out) }
-    guard node.work == .durable else { return receive(signal, [sender], into: &out) }
     guard !signals.joins(signal, sender) else { return }
+    if isDropped(signal) {
+      signals.discard(signal)
+      announce(signal, into: &out)
+      return confirm(signal, to: sender, into: &out)
+    }
+    guard node.work == .durable else { return receive(signal, [sender], into: &out) }
     signals.record(signal, for: sender)
     journal?.append(.signalled(signal), into: &out)
+  }
+
+  /// True for a signal that is not kept for later, while no unit has come to its wait.
+  private func isDropped(_ signal: Signal) -> Bool {
+    guard node.handlers.contains(where: { deployment.program(of: $0).unbufferedSignals.contains(signal.name) }) else {
+      return false
+    }
+    return !units.indices.contains { unit in
+      guard [.ready, .journaling(.wait), .waiting].contains(units[unit].phase),
+        case .signal(let name)? = currentWait(of: unit)?.1.subject
+      else { return false }
+      return signal.completes(name, root: units[unit].work.root, in: deployment)
+    }
   }
 
   mutating func recorded(_ signal: Signal, into out: inout Outbox<NodeMachine>) {

@@ -10,8 +10,18 @@ extension NodeMachine {
     return node.startMemory
   }
 
-  /// The id of the run that the trigger is for. Each run that is forgotten hands its trigger on to another id.
-  func run(for arrival: Arrival) -> UInt64 {
+  /// The id of the run that the trigger is for. A repeat of one invocation is always for the run that it was first.
+  mutating func assignRun(to arrival: Arrival) -> UInt64 {
+    guard arrival.isInvocation, arrival.memory != .forever, deployment.forgetsStarts(of: id) else {
+      return run(for: arrival)
+    }
+    let assigned = invokedRuns[arrival.work.trigger] ?? run(for: arrival)
+    invokedRuns.set(RowVersion(row: arrival.work.trigger, version: assigned))
+    return assigned
+  }
+
+  /// Each run that is forgotten hands its trigger on to another id.
+  private func run(for arrival: Arrival) -> UInt64 {
     var run = arrival.identity
     while isForgotten(run, by: arrival) { run = run.fingerprint }
     return run

@@ -53,6 +53,9 @@ extension NodeMachine {
 
   mutating func beginStep(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
     units.update(at: unit) { $0.attempts = Unit.Attempts(isOutcomeUnknown: $0.replay.isResumed) }
+    if node.attemptKeeper == .server, graph.serverTimeout(of: step) != nil, !wasSuspended(at: step, unit) {
+      return beginAttempts(at: step, unit, into: &out)
+    }
     out.observe(.began(units[unit].work, step))
     getReady(unit, into: &out)
   }
@@ -116,7 +119,8 @@ extension NodeMachine {
       return failStep(step, unit, .poisoned, into: &out)
     }
     switch graph.steps[step.index].verb {
-    case .compute(takes: .exactly(.zero)):
+    // An attempt that the server times has spent its `takes` by now.
+    case .compute(let takes) where takes == .immediately || units[unit].attempts.execution != 0:
       completeStep(unit, into: &out)
     case .compute(let takes):
       units[unit].phase = .computing
@@ -124,17 +128,13 @@ extension NodeMachine {
     case .call(let call):
       performCall(call, step, unit, into: &out)
     case .send(let send):
-      put(
-        on: send.channel, name: channelName(send.channel), key: send.key, event: nil, replyTo: send.replyTo, step, unit,
-        into: &out)
+      put(on: send.channel, step, unit, into: &out)
     case .publish(let publish):
-      put(
-        on: publish.channel, name: channelName(publish.channel), key: publish.key, event: publish.event, step, unit,
-        into: &out)
+      put(on: publish.channel, step, unit, into: &out)
     case .write(let effect, let key, _):
-      apply(effect, key: key, step, unit, outside: false, into: &out)
+      perform(effect, key: key, step, unit, outside: false, into: &out)
     case .effect(let effect, let key):
-      apply(effect, key: key, step, unit, outside: true, into: &out)
+      perform(effect, key: key, step, unit, outside: true, into: &out)
     case .read(_, let table?, _):
       read(table, step, unit, into: &out)
     case .read:
@@ -171,6 +171,7 @@ extension NodeMachine {
   /// The step is done and, where there is a record, recorded.
   mutating func endStep(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     let step = currentStep(of: unit)
+    if units[unit].attempts.execution != 0 { closeAttempts(of: unit, into: &out) }
     if let step {
       out.observe(.ended(units[unit].work, step))
       if case .wait = graph[step].verb { closeWait(unit, step, into: &out) }
@@ -198,11 +199,18 @@ extension NodeMachine {
 
   // MARK: Effects
 
-  /// A write to the node's database, or an effect outside.
-  private mutating func apply(
+  private mutating func perform(
     _ effect: NameID, key: NameID?, _ step: StepID, _ unit: Int, outside: Bool, into out: inout Outbox<NodeMachine>
   ) {
     if isCancelled(step, root: units[unit].work.root) { return failStep(step, unit, .cancelled, into: &out) }
+    apply(effect, key: key, step, unit, outside: outside, into: &out)
+    completeStep(unit, into: &out)
+  }
+
+  /// A write to the node's database, or an effect outside.
+  mutating func apply(
+    _ effect: NameID, key: NameID?, _ step: StepID, _ unit: Int, outside: Bool, into out: inout Outbox<NodeMachine>
+  ) {
     var applied = AppliedEffect(
       unit: units[unit].work, step: step, name: effect, key: countedKey(key, unit),
       isCompensation: units[unit].isUndoing)
@@ -222,7 +230,6 @@ extension NodeMachine {
       if let dedupKey { applied.isForgotten = remember(dedupKey, into: &out) }
       out.observe(.effect(applied))
     }
-    completeStep(unit, into: &out)
   }
 
   /// A write to a stream job's keyed state. Its key names the row and recognises nothing: only `work: idempotent` makes
@@ -250,7 +257,9 @@ extension NodeMachine {
     change.effects = [effect]
     change.keys = key.map { [$0] } ?? []
     change.rows = row.map { [$0] } ?? []
-    if let transaction = transaction(of: unit) {
+    if node.state == .kept, node.work != .transactional, !graph.isInTransaction(effect.step) {
+      keep(change, into: &out)
+    } else if let transaction = transaction(of: unit) {
       units[transaction].buffer?.take(change)
     } else {
       // A strand that outlived its record.
@@ -320,7 +329,7 @@ extension NodeMachine {
   }
 
   /// Names one execution of a step: the same on every attempt at it, and another in every strand and turn.
-  private func feed(_ step: StepID, _ unit: Int, into fingerprinter: inout Fingerprinter) {
+  func feed(_ step: StepID, _ unit: Int, into fingerprinter: inout Fingerprinter) {
     fingerprinter.feed(step)
     fingerprinter.feed(units[unit].identity)
     let occurrence = occurrence(of: step, unit)
@@ -342,7 +351,7 @@ extension NodeMachine {
 
   /// Whether this trigger can never get past the step. The first attempt of the poisoned trigger binds the poison to
   /// it.
-  private mutating func isPoisoned(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) -> Bool {
+  mutating func isPoisoned(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) -> Bool {
     guard !database.poisons.isEmpty, let position = database.poisons.firstIndex(where: { $0.step == step })
     else { return false }
     let root = units[unit].work.root

@@ -66,12 +66,36 @@ extension NodeMachine {
     }
   }
 
+  // MARK: State that is kept
+
+  /// Makes writes take effect now, without the offsets that would stop a restart from repeating them.
+  mutating func keep(_ change: Unit.Buffer, into out: inout Outbox<NodeMachine>) {
+    commit(.transaction(keys: change.keys, rows: change.rows, messages: []), into: &out)
+    for effect in change.effects { out.observe(.effect(effect)) }
+  }
+
+  /// The same for all that a transaction has written, together with its inbox row.
+  mutating func keepState(of unit: Int, into out: inout Outbox<NodeMachine>) {
+    guard let transaction = transaction(of: unit), let buffer = units[transaction].buffer else { return }
+    units[transaction].buffer = Unit.Buffer(step: buffer.step, messages: buffer.messages)
+    keep(buffer, into: &out)
+  }
+
   // MARK: Checkpoints
+
+  /// True while output waits for a checkpoint.
+  var hasOpenTransaction: Bool {
+    !job.epoch.messages.isEmpty || units.contains { $0.buffer?.messages.isEmpty == false }
+  }
 
   mutating func checkpoint(into out: inout Outbox<NodeMachine>) {
     guard job.committing == nil else { return out.arm(.checkpoint, after: .exactly(node.checkpointInterval)) }
     let done = job.epoch
     job.epoch = Epoch()
+    if let limit = node.openTransactionLimit, !done.messages.isEmpty {
+      out.disarm(.transactionTimeout)
+      if hasOpenTransaction { out.arm(.transactionTimeout, after: .exactly(limit)) }
+    }
     guard journal == nil else {
       job.committing = done
       var offsets = database.offsets
@@ -139,6 +163,7 @@ extension NodeMachine {
     while !inbox.isEmpty { _ = leaveLine(at: 0, into: &out) }
     job.epoch = Epoch()
     out.disarm(.checkpoint)
+    if node.openTransactionLimit != nil { out.disarm(.transactionTimeout) }
     out.observe(.rewound(id))
   }
 

@@ -5,12 +5,20 @@ import ProgressGraph
 /// Timers as triggers.
 ///
 /// A durable timer is the schedule's: it fires late where the node is down, and again after a crash or a failed
-/// attempt, until the work is done or in a journal. A timer in memory fires once, at a node that is up.
+/// attempt, until the work is done or in a journal. A timer in memory fires once in each instance that is up.
 extension NodeMachine {
   mutating func take(_ tick: TimerFiring, into out: inout Outbox<NodeMachine>) {
     if tick.isDurable, dueTick(tick.root) == nil { commit(.tickDue(tick), into: &out) }
     out.observe(.due(tick))
-    admit(tick, attempt: 1, into: &out)
+    guard !tick.isDurable, deployment.rules == .current else { return admit(tick, attempt: 1, into: &out) }
+    fireInMemory(tick, into: &out)
+    tellPeers(.timerFired(tick), into: &out)
+  }
+
+  /// Fires once for each instance on this machine. The instances of a durable node start one run between them.
+  mutating func fireInMemory(_ tick: TimerFiring, into out: inout Outbox<NodeMachine>) {
+    let isLast = instance == node.machineCount - 1 && node.work != .durable
+    for _ in 0..<(isLast ? node.instances - instance : 1) { admit(tick, attempt: 1, into: &out) }
   }
 
   /// Fires everything again that was due and is not done.

@@ -47,7 +47,10 @@ extension NodeMachine {
   }
 
   mutating func commitTransaction(_ step: StepID?, _ unit: Int, into out: inout Outbox<NodeMachine>) {
-    if isStream { return completeStep(unit, into: &out) }
+    if isStream {
+      if node.state == .kept, step == nil || node.work != .transactional { keepState(of: unit, into: &out) }
+      return completeStep(unit, into: &out)
+    }
     guard let buffer = units[unit].buffer else { preconditionFailure("a commit follows its begin") }
     // The cancellation may have come between the write and its commit.
     if let refused = buffer.effects.first(where: { isCancelled($0.step, root: $0.unit.root) }) {

@@ -35,7 +35,8 @@ extension NodeMachine {
     }
     if request.isReliable, isPartOfEngine, let waiter, rejoin(request, work, waiter, into: &out) { return }
     // The engine repeats its own start until it has the result; that is no second start.
-    let isEngine = deployment.engine.map(deployment.broker) == sender
+    let isEngine =
+      deployment.engine.map(deployment.broker) == sender && (request.key == nil || !deployment.forgetsStarts(of: id))
     offer(
       Arrival(
         work: work, identity: identity(of: request), isCompensation: request.isCompensation,
@@ -87,7 +88,7 @@ extension NodeMachine {
   mutating func admit(_ arrival: Arrival, into out: inout Outbox<NodeMachine>) {
     guard phase != .recovering, hasRoom else { return joinLine(arrival, into: &out) }
     var arrival = arrival
-    if node.work == .durable { arrival.identity = run(for: arrival) }
+    if node.work == .durable { arrival.identity = assignRun(to: arrival) }
     if node.work == .durable, attach(arrival, into: &out) {
       return dissolve(arrival.batch, of: arrival.work.handler, into: &out)
     }
@@ -156,6 +157,9 @@ extension NodeMachine {
   /// Spends the handler's latency, then comes its first step.
   mutating func beginWork(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     units[unit].phase = .latency
+    if node.attemptKeeper == .server, graph[units[unit].work.handler].steps.first.map(graph.includesLatency) == true {
+      return advance(unit, into: &out)
+    }
     spend(node.latency, unit, into: &out)
     // A durable run is suspended between its steps; no limit on running time applies to it.
     if let limit = node.maxRuntime, node.work != .durable, units[unit].trigger.batch?.isTimed != true {

@@ -36,6 +36,8 @@ public struct NodeMachine: Equatable, Sendable {
   /// Of a durable node, and of a table's job: the log of its snapshots.
   var journal: LogClient<Record>?
   var phase = Phase.serving
+  /// True while the runs that it recovers belong to an instance that is away.
+  var isOwnerAway = false
   @Boxed var job = StreamJob()
   /// How often the outbox's head was sent in vain.
   var relayRepeats = 0
@@ -43,12 +45,16 @@ public struct NodeMachine: Equatable, Sendable {
   @Boxed var endedRuns = EndedRuns()
   /// Invocations of the engine that this node completed since it came up, with their result. Look-up only.
   @Boxed var servedInvocations = EndedRuns()
+  /// The run that each invocation started or joined, where the node forgets the ids of starts. Look-up only.
+  @Boxed var invokedRuns = RowVersions()
   @Boxed var signals = SignalBox()
   /// Processed, and acknowledged with the next `commit` of their reader.
   var uncommitted: [Unit.Lease] = []
   var intake = Intake()
   /// Of the calls that have needed one, by step.
   var guards: [CallGuard] = []
+  /// Attempts that have timed out and are still working, each as its unit was then.
+  var stragglers: [Unit] = []
 
   public init(_ id: NodeID, instance: Int = 0, in deployment: Deployment, store: NodeStore = NodeStore()) {
     self.id = id
@@ -111,7 +117,7 @@ extension NodeMachine: Machine {
   public static func refusal(of message: NodeMessage) -> NodeMessage? {
     switch message {
     case .request(let request): request.refusal
-    case .instant(.peer(let notice)): if case .lineWaits = notice.content { message } else { nil }
+    case .instant(.peer(let notice)): notice.bringsWork ? message : nil
     case .signal(let signal): .reply(Reply(request: signal.id, failure: .refused))
     case .deliver(let delivery):
       .gaveUp(channel: delivery.message.channel, lease: delivery.lease, wasRefused: true)
@@ -126,7 +132,7 @@ extension NodeMachine: Machine {
     case .tick(let firing) where firing.isDurable:
       MissedOperation(write: .tickDue(firing), observation: .due(firing))
     case .tick(let firing): MissedOperation(write: nil, observation: .missed(firing))
-    case .trigger, .poison, .storeTwice, .startLate, .signal: nil
+    case .trigger, .poison, .storeTwice, .startLate, .signal, .owner: nil
     }
   }
 
@@ -151,6 +157,9 @@ extension NodeMachine: Machine {
     if !uncommitted.isEmpty { fingerprinter.feed(uncommitted) }
     fingerprinter.feed(intake)
     if !guards.isEmpty { fingerprinter.feed(guards) }
+    if invokedRuns != RowVersions() { fingerprinter.feed(invokedRuns) }
+    if isOwnerAway { fingerprinter.feed(isOwnerAway) }
+    if !stragglers.isEmpty { fingerprinter.feed(stragglers) }
   }
 }
 
@@ -232,6 +241,8 @@ extension NodeMachine {
     case .runtime(let serial):
       if let unit = position(of: serial) { kill(unit, into: &out) } else { killStrands(below: serial, into: &out) }
     case .alarm(let run, let strand, let step): soundAlarm(run: run, strand: strand, step, into: &out)
+    case .deadline(let run, let execution): passDeadline(of: execution, in: run, into: &out)
+    case .attempt(let ticket): endWork(ticket, into: &out)
     case .maxWait(let ticket): endWait(of: ticket, into: &out)
     case .refill: refill(into: &out)
     case .breaker(let step): self[guardOf: step].circuit = .halfOpen(probe: nil)
@@ -240,6 +251,7 @@ extension NodeMachine {
     case .commit(let channel): commitPositions(in: channel, into: &out)
     case .commitOutput: out.arm(.outputCommitted, after: graph.networkLatency)
     case .outputCommitted: endTransaction(isCommitted: true, into: &out)
+    case .transactionTimeout where node.openTransactionLimit != nil: restartJob(into: &out)
     case .transactionTimeout: endTransaction(isCommitted: false, into: &out)
     case .catchUp(let afterCrash):
       if afterCrash { relayOutbox(into: &out) }
@@ -266,6 +278,7 @@ extension NodeMachine {
       out.commit(.poisons(database.poisons))
     case .storeTwice, .startLate: preconditionFailure("\(node.name) is no broker")
     case .signal(let signal): accept(signal, from: .outside, into: &out)
+    case .owner(let isAway): noteOwner(isAway: isAway, into: &out)
     }
   }
 
@@ -281,11 +294,12 @@ extension NodeMachine {
       releaseWorker(into: &out)
       completeStep(unit, into: &out)
     case .backingOff: performAgain(unit, into: &out)
-    case .performed: recordStep(unit, into: &out)
+    case .performed: report(unit, into: &out)
+    case .attempt(let stage): end(stage, unit, into: &out)
     case .finished: conclude(unit, into: &out)
     case .waiting: wake(unit, into: &out)
     case .acknowledging, .trying, .journaling, .choosing, .calling, .joining, .storing, .reading, .replying, .lost,
-      .suspended:
+      .suspended, .unclaimed:
       preconditionFailure("a unit in this phase has no timer of its own")
     }
   }

@@ -12,6 +12,10 @@ public enum NodeTimer: Hashable, Sendable {
   case runtime(UInt32)
   /// The end of a durable run's wait: kept by the engine.
   case alarm(run: UInt64, strand: UInt64, StepID)
+  /// The end of an attempt's timeout, or of the backoff after it: kept by the engine's server.
+  case deadline(run: UInt64, execution: UInt64)
+  /// The work of an attempt that the server times is done. It may have timed out meanwhile.
+  case attempt(UInt32)
   /// A durable timer whose work failed comes again.
   case tick(root: UInt64)
   /// A key has been remembered for as long as its node's `dedup_window`.
@@ -54,6 +58,10 @@ extension NodeTimer: Fingerprintable {
       fingerprinter.feed(9 << 32 | UInt64(step.raw))
       fingerprinter.feed(run)
       fingerprinter.feed(strand)
+    case .deadline(_, let execution):
+      fingerprinter.feed(40 << 32 as UInt64)
+      fingerprinter.feed(execution)
+    case .attempt(let ticket): fingerprinter.feed(41 << 32 | UInt64(ticket))
     case .tick(let root):
       fingerprinter.feed(10 << 32 as UInt64)
       fingerprinter.feed(root)

@@ -57,6 +57,8 @@ public struct Program: Equatable, Sendable {
   private var fallbackTargets: [StepID: [Int]] = [:]
   private(set) var hasUnrecordedSteps = false
   private(set) var waitsForSignals = false
+  /// The signals that count only while a run waits for them.
+  private(set) var unbufferedSignals: [NameID] = []
   private var decisions: [StepID: Decision] = [:]
   private var fans: [StepID: Fan] = [:]
   /// Where each compensation begins: behind the end, by its step.
@@ -170,6 +172,7 @@ public struct Program: Equatable, Sendable {
     case .wait(let wait):
       instructions.append(.perform(id))
       if case .signal = wait.subject { waitsForSignals = true }
+      if case .signal(let name) = wait.subject, wait.early == .dropped { unbufferedSignals.append(name) }
       if wait.timeout != nil { appendFallback(wait.otherwise, of: id, in: graph) }
     case .parallel(let branches, let join):
       appendFan(id, branches: branches, strands: Array(branches.indices), join, in: graph)

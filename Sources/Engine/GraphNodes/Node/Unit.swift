@@ -45,6 +45,23 @@ struct Unit: Equatable, Sendable {
     case lost
     /// A person: its attempts at the step are used up.
     case suspended
+    /// The instance that crashed with it, or another that takes it over.
+    case unclaimed
+    /// The next stage of an attempt that the engine's server times.
+    case attempt(AttemptStage)
+  }
+
+  enum AttemptStage: UInt64, Sendable {
+    /// A worker to take it. A crash here uses up no attempt.
+    case scheduled
+    /// Nothing: it counts from here on. A stage of its own, so that a fault fits before its work.
+    case started
+    /// Its work to end, after which it acts.
+    case working
+    /// Nothing: its result reaches the server next. A stage of its own, so that a timeout that is due comes first.
+    case reporting
+    /// Its timeout, because its worker has crashed.
+    case interrupted
   }
 
   enum JournalEntry: Sendable {
@@ -63,6 +80,10 @@ struct Unit: Equatable, Sendable {
     var repeats = 0
     /// The errors so far of kinds that have a limit of their own.
     var errors: [ErrorKind] = []
+    /// Names this execution of the step at the engine's server; 0 where the worker keeps the attempts.
+    var execution: UInt64 = 0
+    /// Names the timer of the attempt that is working.
+    var ticket: UInt32 = 0
   }
 
   /// Where a durable run, or a strand of it, stands in its journal.
@@ -149,7 +170,7 @@ struct Unit: Equatable, Sendable {
   }
 
   /// Counted per machine; names its timers.
-  let serial: UInt32
+  var serial: UInt32
   /// What started it; in a strand with the strand.
   var trigger: Arrival
   var phase = Phase.latency
@@ -230,6 +251,7 @@ extension Unit: Fingerprintable {
     fingerprinter.feed(attempts.retries)
     fingerprinter.feed(attempts.repeats)
     fingerprinter.feed(attempts.awaited)
+    if attempts.execution != 0 { fingerprinter.feed(attempts.execution &+ UInt64(attempts.ticket)) }
     fingerprinter.feed(compensation.undos)
     fingerprinter.feed(UInt64(compensation.cause.rawValue))
     fingerprinter.feed(buffer != nil)
@@ -272,6 +294,8 @@ extension Unit.Phase {
     case .journaling(.end): 20
     case .lost: 21
     case .suspended: 22
+    case .unclaimed: 23
+    case .attempt(let stage): 32 + stage.rawValue
     }
   }
 }

@@ -45,6 +45,7 @@ struct ActionName {
     case .invoke(let machine, .tick): "tick \(name(machine))"
     case .invoke(let machine, .poison): "poison \(name(machine))"
     case .invoke(let machine, .startLate): "late \(name(machine))"
+    case .invoke(let machine, .owner(let isAway)): "\(isAway ? "hold" : "claim") \(name(machine))"
     case .invoke(let machine, .storeTwice): "twice \(name(machine))"
     case .invoke(let machine, .signal(let signal)):
       "signal \(deployment.graph[signal.name]) \(name(machine)) for \(RootNumber(signal.root).ordinal)"
@@ -59,8 +60,8 @@ struct ActionName {
 
   private func kind(of timer: LabTimer) -> String {
     switch timer {
-    case .node(.unit): "work"
-    case .node(.timeout): "timeout"
+    case .node(.unit), .node(.attempt): "work"
+    case .node(.timeout), .node(.deadline): "timeout"
     case .node(.runtime): "max_runtime"
     case .node(.alarm): "wait"
     case .node(.tick): "tick"

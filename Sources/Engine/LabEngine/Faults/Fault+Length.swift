@@ -45,7 +45,7 @@ extension Fault {
     switch kind {
     case .slow(_, let amount, let length), .skew(_, let amount, let length): amount + length
     case .crash(.node(let node), let restart, _) where instance != nil && graph[node].instances > 1:
-      graph[node].machineCount == 1 ? min(restart ?? .forever, FaultPlanner.takeover) : .zero
+      graph[node].machineCount == 1 ? min(restart ?? .forever, graph[node].takeover) : .zero
     case .pause(.node(let node), let length), .down(let node, let length):
       instance != nil && graph[node].instances > 1 ? .zero : length
     case .crash(_, let restart, _): restart ?? .forever

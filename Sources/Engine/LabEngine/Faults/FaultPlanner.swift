@@ -11,8 +11,6 @@ package struct FaultPlanner {
   private typealias Operation = PlannedFault<LabMachine>.Operation
 
   package let deployment: Deployment
-  /// Until another instance owns the journal or the checkpoint of one that crashed.
-  static let takeover = SimDuration.seconds(1)
 
   package init(deployment: Deployment) {
     self.deployment = deployment
@@ -23,11 +21,10 @@ package struct FaultPlanner {
   /// no job.
   package func plan(_ fault: Fault) -> PlannedFault<LabMachine>? {
     switch fault.kind {
-    case .crash(let target, var restart, let disk):
-      // Of a journal or a checkpoint another instance becomes the owner, and goes on as after a restart.
+    case .crash(let target, let restart, let disk):
       if case .node(let node) = target, fault.instance != nil, graph[node].instances > 1, graph[node].machineCount == 1
       {
-        restart = min(restart ?? .forever, Self.takeover)
+        return plan(fault, ofOneOwnerIn: node, away: min(restart ?? .forever, graph[node].takeover), disk)
       }
       return plan(fault, on: target, for: restart) { (.act(.crash($0, fate(disk, at: $0))), .act(.restart($0))) }
     case .pause(let target, let length):
@@ -55,6 +52,24 @@ package struct FaultPlanner {
     case .message(let kind, let link):
       return pattern(of: link).map { PlannedFault(.message($0, nth: fault.nth, kind)) }
     }
+  }
+
+  /// Of a journal or a checkpoint another instance becomes the owner, and goes on as after a restart. That of a journal
+  /// starts new runs after a second, however long the open ones have to wait.
+  private func plan(_ fault: Fault, ofOneOwnerIn node: NodeID, away: SimDuration, _ disk: DiskFate)
+    -> PlannedFault<LabMachine>?
+  {
+    let machine = deployment.machine(of: node)
+    let restart = graph[node].work == .durable ? min(away, .seconds(1)) : away
+    var planned = plan(fault, on: .node(node), for: restart.finite) {
+      (.act(.crash($0, fate(disk, at: $0))), .act(.restart($0)))
+    }
+    guard away > restart else { return planned }
+    planned?.injections.append(.init(after: restart, .act(.invoke(machine, .owner(isAway: true)))))
+    if away != .forever {
+      planned?.injections.append(.init(after: away, .act(.invoke(machine, .owner(isAway: false)))))
+    }
+    return planned
   }
 
   /// The machine that a fault names; nil for a replica that the deployment does not have.

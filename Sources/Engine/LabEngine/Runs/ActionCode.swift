@@ -36,6 +36,7 @@ package enum ActionCode {
     case .invoke(let machine, .poison(let step, let nth)): "poison \(machine.raw) \(step.raw) \(nth)"
     case .invoke(let machine, .storeTwice(let nth)): "twice \(machine.raw) \(nth)"
     case .invoke(let machine, .startLate(let node, let delay)): "late \(machine.raw) \(node.raw) \(delay.microseconds)"
+    case .invoke(let machine, .owner(let isAway)): "\(isAway ? "hold" : "claim") \(machine.raw)"
     case .invoke(let machine, .signal(let signal)):
       "signal \(machine.raw) \(signal.name.raw) \(signal.root) \(signal.id)"
     }
@@ -63,7 +64,7 @@ package enum ActionCode {
     case "accept": return reader.machine(of: 1).map { .accept($0) }
     case "sever": return reader.link().map { .sever(from: $0, to: $1) }
     case "heal": return reader.link().map { .heal(from: $0, to: $1) }
-    case "trigger", "tick", "poison", "twice", "late", "signal": return reader.operation(verb)
+    case "trigger", "tick", "poison", "twice", "late", "signal", "hold", "claim": return reader.operation(verb)
     default: return nil
     }
   }
@@ -144,6 +145,8 @@ package enum ActionCode {
         guard let step = UInt16(words[1]), let nth = Int(words[2]), nth > 0, node.has(StepID(raw: step))
         else { return nil }
         return .invoke(machine, .poison(StepID(raw: step), nth: nth))
+      case .node where (verb == "hold" || verb == "claim") && words.count == 1:
+        return .invoke(machine, .owner(isAway: verb == "hold"))
       case .broker where verb == "twice" && words.count == 2:
         guard let nth = Int(words[1]), nth > 0 else { return nil }
         return .invoke(machine, .storeTwice(nth: nth))

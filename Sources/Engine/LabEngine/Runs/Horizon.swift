@@ -90,6 +90,11 @@ struct Horizon: Sendable {
     if case .arrived(let unit, _) = observation, isLong(graph[unit.node].latency.typical) {
       return (graph[unit.node].latency.typical, id(0, unit.root, unit.handler.index))
     }
+    if case .began(let unit, let step) = observation, let timeout = graph.serverTimeout(of: step)?.finite,
+      isLong(timeout)
+    {
+      return (timeout, id(1, unit.root, step.index))
+    }
     if case .began(let unit, let step) = observation, case .compute(let takes) = graph[step].verb, isLong(takes.typical)
     {
       return (takes.typical, id(1, unit.root, step.index))

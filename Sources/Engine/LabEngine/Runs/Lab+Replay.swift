@@ -131,7 +131,7 @@ extension Lab {
     var report = report(on: loaded)
     report.checks = [.load, .replay]
     guard let graph = loaded.graph else { return report }
-    let deployment = Deployment(graph, logs: file.logs.deployed, hasFormerRules: file.hasFormerRules).sharing(
+    let deployment = Deployment(graph, logs: file.logs.deployed, rules: file.rules).sharing(
       file.load.load(in: graph).same)
     report.weakened = deployment.weakenedLogs
     var faults: [Fault] = []

@@ -36,8 +36,8 @@ public struct RunFile: Equatable, Sendable {
   public var byHand: ByHand?
   /// Nil unless it was saved in the lab.
   public var view: View?
-  /// True for a run that was saved before appends were grouped: it is replayed by the rules of its time.
-  public var hasFormerRules = false
+  /// A run is replayed by the rules of the release that saved it.
+  public var rules = ReleaseRules.current
 
   /// What its sender was looking at.
   public struct View: Equatable, Sendable {

@@ -47,7 +47,7 @@ struct EventTranslator: Sendable {
     return switch operation {
     case .poison(let step, _): TraceEvent(lane(machine), .poisoned, name(step))
     case .storeTwice(let nth): TraceEvent(lane(machine), .storingTwice, detail: number(nth))
-    case .trigger, .tick, .signal, .startLate: nil
+    case .trigger, .tick, .signal, .startLate, .owner: nil
     }
   }
 
@@ -154,7 +154,8 @@ struct EventTranslator: Sendable {
     case .replied(_, let reason?): TraceEvent(lane, .repliedError, detail: .failure(reason))
     case .replyIgnored: TraceEvent(lane, .ignoredReply)
     case .waiting(_, let step): wait(step, .waiting, at: lane)
-    case .timedOut(_, let step): wait(step, .timedOut, at: lane)
+    case .timedOut(_, let step):
+      wait(step, .timedOut, at: lane) ?? TraceEvent(lane, .gaveUp, name(step), detail: .failure(.timedOut))
     case .signalTaken(_, let step, _): wait(step, .tookSignal, at: lane)
     case .signalled(let signal): TraceEvent(lane, .receivedSignal, .name(graph[signal.name]), for: label(signal.root))
     case .due(let timer): TraceEvent(lane, timer.isDurable ? .durableTimerFired : .timerFired, for: label(timer.root))

@@ -27,7 +27,7 @@ struct WorkRecord: Sendable {
   var hasAnswered = false
   /// An attempt was refused because its key was cancelled.
   var wasRefused = false
-  /// One of its waits ended without the signal or reply.
+  /// One of its waits ended without the signal or reply, or the last attempt at a step of its own timed out.
   var hasTimedOut = false
   /// Steps that some attempt began, performed or replayed.
   var begun = IdentifierSet<StepID>()
@@ -87,8 +87,9 @@ struct WorkRecord: Sendable {
     if let position = current.firstIndex(where: { $0.strand == strand }) { current.remove(at: position) }
   }
 
-  mutating func noteFailure(_ reason: FailureReason, at step: EventStep) {
+  mutating func noteFailure(_ reason: FailureReason, at step: EventStep, isCall: Bool) {
     failedAt = step
+    if reason == .timedOut, !isCall { hasTimedOut = true }
     if reason == .cancelled { wasRefused = true }
   }
 

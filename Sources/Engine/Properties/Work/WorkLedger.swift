@@ -76,13 +76,16 @@ struct WorkLedger: Sendable {
       let isStream = catalogue.isStream[unit.node.index]
       note(unit, step) { if !isStream { $0.finishedAt = step } }
     case .checkpointed(let unit, _): note(unit, step) { $0.finishedAt = step }
-    case .failed(let unit, _, let reason): note(unit, step) { $0.noteFailure(reason, at: step) }
+    case .failed(let unit, let at, let reason):
+      let isCall = at.flatMap { catalogue.graph[$0].verb.callee } != nil
+      note(unit, step) { $0.noteFailure(reason, at: step, isCall: isCall) }
     case .aborted(let unit): note(unit, step) { $0.abortedAt = step }
     case .attached(let unit): noteAttachment(of: unit)
     case .retrying(let unit, let at, let attempt): note(unit, step) { $0.noteRetry(of: at, count: attempt - 1) }
     case .strandFailed(let unit, _, _): note(unit, step) { $0.noteStrandEnd(unit.strand) }
     case .compensating(let unit), .waiting(let unit, _): note(unit, step) { _ in }
-    case .timedOut(let unit, _): note(unit, step) { $0.hasTimedOut = true }
+    case .timedOut(let unit, let at):
+      note(unit, step) { if case .wait = catalogue.graph[at].verb { $0.hasTimedOut = true } }
     case .signalled(let signal): noteSignal(signal, step: step)
     case .signalTaken(let unit, _, let signal): noteTaken(signal, by: unit, step: step)
     case .effect(let effect): noteEffect(effect, step: step, catalogue: catalogue)

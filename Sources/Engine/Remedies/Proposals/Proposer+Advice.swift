@@ -35,6 +35,7 @@ extension Proposer {
     case .serial(let field): one(.order, "serial", .word(field))
     case .dedupWindow(let length): one(.dedupWindow, "dedup_window", .duration(length))
     case .transactionTimeout(let length): one(.guarantee, "transaction_timeout", .duration(length))
+    case .stepTimeout(let length): one(.timeouts, "timeout", .duration(length))
     case .maxRuntime(let length): one(.runtime, "max_runtime", .duration(length))
     case .maxWaiting(let count): one(.limit, "max_waiting", .count(count))
     case .maxWait(let length): one(.limit, "max_wait", .duration(length))

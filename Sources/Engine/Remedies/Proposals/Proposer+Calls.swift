@@ -58,7 +58,7 @@ extension Proposer {
     else { return nil }
     let callOnly = [
       "timeout", "retry", "backoff", "jitter", "retry_budget", "breaker", "cache", "factor", "max_backoff", "exhausted",
-      "await", "reliable", "on_error",
+      "await", "reliable", "on_error", "late",
     ]
     var operations = callOnly.filter { draft.writes($0, of: step) }.map { Change.Operation.remove(step, $0) }
     operations.append(.replace(step, verb: "call", by: kind == .queue ? "send" : "publish", object: name))

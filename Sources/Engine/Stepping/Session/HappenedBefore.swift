@@ -159,11 +159,11 @@ extension LabTimer {
   fileprivate var guardsAnAnswer: Bool {
     switch self {
     case .node(.timeout), .node(.resend), .node(.relay), .node(.runtime), .node(.subscription), .node(.alarm),
-      .broker(.lease), .broker(.parking), .broker(.forwarding), .node(.log), .broker(.log):
+      .broker(.lease), .broker(.parking), .broker(.forwarding), .node(.log), .broker(.log), .node(.deadline):
       true
     case .node(.unit), .node(.tick), .node(.checkpoint), .node(.restartJob), .node(.memory), .broker(.visible),
       .node(.commit), .node(.commitOutput), .node(.outputCommitted), .node(.transactionTimeout), .node(.catchUp),
-      .node(.maxWait), .node(.refill), .node(.breaker), .broker(.refill), .broker(.age),
+      .node(.maxWait), .node(.refill), .node(.breaker), .node(.attempt), .broker(.refill), .broker(.age),
       .broker(.window), .broker(.dedup), .broker(.firstStart), .broker(.retention), .replica, .ideal:
       false
     }

@@ -12,7 +12,10 @@ extension GraphJSON {
     writer.field("ack", node.acknowledgement.rawValue)
     writer.field("startMemory", node.work == .durable ? word(for: node.startMemory) : nil)
     writer.field("guarantee", node.kind == .stream ? node.guarantee.rawValue : nil)
-    writer.field("transactionTimeout", node.transactionTimeout.map(time))
+    writer.field("transactionTimeout", (node.transactionTimeout ?? node.openTransactionLimit).map(time))
+    writer.field("state", node.kind == .stream ? node.state.rawValue : nil)
+    writer.field("attempts", node.work == .durable ? node.attemptKeeper.rawValue : nil)
+    writer.field("takeover", node.work == .durable || node.kind == .stream ? time(node.takeover) : nil)
     let readers = node.handlers.flatMap { handler in graph[handler].channels.map { graph.reader(handler, of: $0) } }
     writer.list("readers", readers) { writer, reader in
       writer.field("channel", graph[reader.channel].name)
@@ -37,6 +40,7 @@ extension GraphJSON {
       }
       write(graph.backoff(of: step), to: &writer)
       writer.field("exhausted", call.policy.exhausted.rawValue)
+      writer.field("late", node.work == .durable ? call.lateResult.rawValue : nil)
     }
   }
 

@@ -96,6 +96,7 @@ extension Remedy.NodeSetting {
     case .dedupWindow(let length): ("remember keys until the repeat comes", "`dedup_window: \(length.written)`")
     case .transactionTimeout(let length):
       ("let the transaction outlast the outage", "`transaction_timeout: \(length.written)`")
+    case .stepTimeout(let length): ("give each attempt time to finish", "`timeout: \(length.written)`")
     case .maxRuntime(let length): ("give the work time to finish", "`max_runtime: \(length.written)`")
     }
   }

@@ -27,7 +27,10 @@ struct Glossary {
       Article.example(of: "HW202", "{drop: pay -> web}")),
     Glossary(
       "durable",
-      "A node that records its steps in a journal. After a crash it resumes after the last recorded step.",
+      """
+      A node that records its steps in a journal. After a crash it resumes after the last recorded step. The step in \
+      progress runs again, so its effects, and those of a node that it calls, still need a key.
+      """,
       Article.example(of: "HW101", "{crash: shop, after: charge}")),
     Glossary(
       "journal", "The log in which a durable node records what it has done. It is replicated like any other log.",

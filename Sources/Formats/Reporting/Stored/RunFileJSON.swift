@@ -37,7 +37,7 @@ public enum RunFileJSON {
       }
       writer.field("seed", run.seed)
       writer.field("logs", run.logs.rawValue)
-      if !run.hasFormerRules { writer.field("appends", Appends.grouped.rawValue) }
+      if run.rules != .release1 { writer.field("appends", Appends.grouped.rawValue) }
       writer.field("scenario", run.scenario)
       write(run.load, to: &writer)
       writer.column("faults", run.faults)
@@ -123,8 +123,8 @@ public enum RunFileJSON {
       instants: try instants(&fields, count: actions.count),
       expected: try expected(fields.value("expected")),
       hashes: try hashes(fields.value("hashes")))
-    run.hasFormerRules = try fields.optional("appends") == nil
-    if !run.hasFormerRules { _ = try fields.word("appends", of: Appends.self) }
+    run.rules = try fields.optional("appends") == nil ? .release1 : engine == "0.2.0" ? .release2 : .current
+    if run.rules != .release1 { _ = try fields.word("appends", of: Appends.self) }
     run.byHand = try fields.optional("byHand").map(byHand)
     run.view = try fields.optional("view").map(view)
     try fields.finish()

@@ -1,0 +1,86 @@
+import Primitives
+import ProgressGraph
+
+/// The settings of a durable node that depend on its steps.
+extension GraphAssembly {
+  mutating func applyEngine(toStepsOf node: NodeID) {
+    let keys = settings(of: node)
+    let (resumesAtCheckpoint, lacksTimeout) = (
+      keys["resume"]?.text == "checkpoint", keys.traits.assumesTimeout && keys.written["timeout"] == nil
+    )
+    guard graph[node].work == .durable, resumesAtCheckpoint || lacksTimeout else { return }
+    let steps = graph.stepIDs.filter { graph[graph[$0].handler].node == node }
+    if lacksTimeout { fitTimeouts(of: node, to: steps) }
+    guard resumesAtCheckpoint else { return }
+    for list in graph[node].handlers.map({ graph[$0].steps }) + steps.flatMap(lists) { unrecord(beforeWaitsIn: list) }
+  }
+
+  // MARK: `resume: checkpoint`
+
+  /// What stands between a `checkpoint` and a wait runs again after the wait, as a step outside the journal does. A
+  /// branching or a fan-out is a checkpoint of its own.
+  private mutating func unrecord(beforeWaitsIn list: [StepID]) {
+    var isBeforeWait = false
+    for id in list.reversed() {
+      switch graph[id].verb {
+      case .wait: isBeforeWait = true
+      case .checkpoint, .choose, .parallel, .each: isBeforeWait = false
+      case .compute, .call, .send, .publish, .write, .read, .effect, .signal:
+        if isBeforeWait, sources.steps[id.index]["recorded"] == nil { graph.steps[id.index].isRecorded = false }
+      case .transaction, .reply, .fail: break
+      }
+    }
+  }
+
+  private func lists(in id: StepID) -> [[StepID]] {
+    switch graph[id].verb {
+    case .choose(let choose): choose.branches.map(\.steps)
+    case .parallel(let branches, _): branches
+    case .each(_, let steps, _), .transaction(let steps, _): [steps]
+    case .wait(let wait): [wait.otherwise]
+    case .call(let call): if case .steps(let steps) = call.onError { [steps] } else { [] }
+    case .compute, .send, .publish, .write, .read, .effect, .checkpoint, .signal, .reply, .fail: []
+    }
+  }
+
+  // MARK: A timeout that the file leaves open
+
+  /// An assumed timeout is at least twice as long as the work, so that it alone never fails a design.
+  private mutating func fitTimeouts(of node: NodeID, to steps: [StepID]) {
+    var known: [HandlerID: SimDuration] = [:]
+    let latency = graph[node].latency.typical
+    for id in steps {
+      if case .call(var call) = graph[id].verb {
+        guard sources.steps[id.index]["timeout"] == nil else { continue }
+        call.timeout = max(call.timeout, (latency + time(of: id, depth: 0, known: &known)) * 2)
+        graph.steps[id.index].verb = .call(call)
+      } else {
+        let work = if case .compute(let takes) = graph[id].verb { takes.typical } else { latency }
+        graph.nodes[node.index].stepTimeout = max(graph[node].stepTimeout, work * 2)
+      }
+    }
+  }
+
+  /// How deep calls and groups are followed. Beyond that, and around a circle of calls, work counts as nothing.
+  private static var deepestWork: Int { 32 }
+
+  private func time(of id: StepID, depth: Int, known: inout [HandlerID: SimDuration]) -> SimDuration {
+    guard depth < Self.deepestWork else { return .zero }
+    func sum(_ steps: [StepID]) -> SimDuration {
+      steps.reduce(.zero) { $0 + time(of: $1, depth: depth + 1, known: &known) }
+    }
+    let verb = graph[id].verb
+    if case .compute(let takes) = verb { return takes.typical }
+    if case .call(let call) = verb {
+      guard call.isAwaited else { return .zero }
+      if let time = known[call.handler] { return time }
+      known[call.handler] = .zero
+      let time = graph[call.target].latency.typical + sum(graph[call.handler].steps)
+      known[call.handler] = time
+      return time
+    }
+    let longest = lists(in: id).map(sum).max() ?? .zero
+    if case .wait(let wait) = verb { return (wait.limit ?? .zero) + longest }
+    return if case .choose(let choose) = verb { longest * Int64(choose.loop ?? 1) } else { longest }
+  }
+}

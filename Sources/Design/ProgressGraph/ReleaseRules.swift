@@ -1,0 +1,29 @@
+/// By which release's rules a run is executed. Only the replay of a saved run uses former ones.
+public enum ReleaseRules: Sendable {
+  /// Those of 0.2.0, and: one record in each append, a reply counts for any attempt, and durable nodes ignore
+  /// `concurrency`.
+  case release1
+  /// Those of 0.2.0: every call of a durable node joins its earlier attempts, the worker keeps the attempts, early
+  /// signals are kept, a stream job's state is rewound, and `cron` fires in one instance.
+  case release2
+  case current
+}
+
+extension Graph {
+  /// Takes back the settings that a former release did not have.
+  public mutating func adopt(_ rules: ReleaseRules) {
+    guard rules != .current else { return }
+    for node in nodes.indices {
+      (nodes[node].attemptKeeper, nodes[node].state, nodes[node].openTransactionLimit) = (.worker, .rewound, nil)
+    }
+    for step in steps.indices {
+      if case .call(var call) = steps[step].verb {
+        call.policy.late = .joins
+        steps[step].verb = .call(call)
+      } else if case .wait(var wait) = steps[step].verb {
+        wait.early = .kept
+        steps[step].verb = .wait(wait)
+      }
+    }
+  }
+}

@@ -1,0 +1,56 @@
+public import Primitives
+
+/// What becomes of an attempt of a durable node that outlasts its `timeout`.
+public enum LateResult: String, CaseIterable, Sendable {
+  /// The retry is new work, and only its own result counts.
+  case ignored
+  /// The retry is new work, and the first result of any attempt counts.
+  case accepted
+  /// One engine runs both sides: the callee recognises the retry, which joins the attempt in progress.
+  case joins
+}
+
+/// Who counts and times the attempts at the steps of a durable node.
+public enum AttemptKeeper: String, CaseIterable, Sendable {
+  /// The process that runs them. A crash resets the count, and only calls have a timeout.
+  case worker
+  /// The engine's server. A crash uses up the attempt in progress, and every step with work has a timeout.
+  case server
+}
+
+extension Call {
+  /// Outside of a durable node only `reliable` changes it.
+  public var lateResult: LateResult { isReliable ? .joins : policy.late }
+}
+
+extension Graph {
+  /// The timeout of each attempt at a step that the engine's server times; it may be `forever`. Nil for other steps.
+  public func serverTimeout(of id: StepID) -> SimDuration? {
+    let node = self[self[id].handler].node
+    guard nodes[node.index].attemptKeeper == .server, self[id].isRecorded, !isInTransaction(id) else { return nil }
+    switch self[id].verb {
+    case .call(let call): return call.lateResult == .joins ? nil : call.timeout
+    case .compute(let takes): return takes == .immediately ? nil : nodes[node.index].stepTimeout
+    case .write, .effect, .send, .publish: return nodes[node.index].stepTimeout
+    case .read, .transaction, .checkpoint, .wait, .choose, .parallel, .each, .signal, .reply, .fail: return nil
+    }
+  }
+
+  /// How long an attempt at a step that the server times works before it acts: its `takes`, or in the first step of a
+  /// handler the node's `latency`.
+  public func workTime(ofAttemptAt id: StepID) -> DurationRange {
+    if case .compute(let takes) = self[id].verb { return takes }
+    return includesLatency(id) ? self[self[self[id].handler].node].latency : .immediately
+  }
+
+  /// True where each attempt at the step spends the node's `latency`, instead of the run before its first step.
+  public func includesLatency(_ id: StepID) -> Bool {
+    if case .compute = self[id].verb { return false }
+    return self[self[id].handler].steps.first == id && self[id].when == nil && serverTimeout(of: id) != nil
+  }
+
+  /// True for a `tx`, and for a step in one.
+  public func isInTransaction(_ id: StepID) -> Bool {
+    sequence(first: id) { self[$0].parent }.contains { if case .transaction = self[$0].verb { true } else { false } }
+  }
+}

@@ -1,0 +1,9 @@
+# The retry is new work, and the first reply ends the step.
+nodes:
+  shop: {kind: client, do: [{call: order, await: false, reliable: true}]}
+  order: {work: durable, late: accepted, timeout: 2s, retry: 2, backoff: 1s, do: [{call: bank}]}
+  bank: {latency: 4s, concurrency: 10, do: [{effect: charge}]}
+scenarios:
+  calm:
+    faults: []
+    outcome: [DUP]

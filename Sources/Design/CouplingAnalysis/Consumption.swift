@@ -20,8 +20,11 @@ public struct Consumption: Sendable {
 
   /// A record whose work fails comes again. A durable node has acknowledged it by then, unless it says `ack: end`.
   public var returnsAfterFailure: Bool {
-    node.work == .durable ? node.acknowledgement == .end : node.acknowledgement != .before
+    node.work == .durable ? node.acknowledgement == .end : ![.before, .poll].contains(node.acknowledgement)
   }
+
+  /// The work of a record can begin twice. With `ack: before` that takes a late acknowledgement that is accepted.
+  public var canRunTwice: Bool { node.acknowledgement != .before || channel.acceptsLateAcks }
 
   /// A record whose consumer dies comes again.
   public var returnsAfterCrash: Bool { !node.acknowledgement.isEarly && channel.lease != .forever }
@@ -53,7 +56,7 @@ extension GraphIndex {
 
 extension Acknowledgement {
   /// The channel has let go of the record while the work is still going on.
-  public var isEarly: Bool { self == .before || self == .fetch }
+  public var isEarly: Bool { self == .before || self == .fetch || self == .poll }
 }
 
 extension Channel {

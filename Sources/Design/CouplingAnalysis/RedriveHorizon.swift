@@ -68,7 +68,7 @@ public struct RedriveHorizon: Sendable {
   private mutating func deliver(_ channel: ChannelID, _ wiring: Wiring) {
     let own = horizons[index.vertex(of: channel)]
     for queue in index.subscribers(of: channel) { extend(index.vertex(of: queue), to: own, and: .zero) }
-    for consumption in index.consumptions(of: channel) where consumption.node.acknowledgement != .before {
+    for consumption in index.consumptions(of: channel) where consumption.canRunTwice {
       extend(consumption.handler.index, to: own, and: wiring.redeliveryTime(of: consumption))
     }
   }

@@ -22,7 +22,44 @@ extension DesignDiff {
       Setting("backoff", backoffRemark(before.backoff, after.backoff, of: after)),
       Setting("start", startRemark(before.start, after.start, of: after)),
       Setting("fifo", orderRemark(before.order, after.order)),
-    ] + deadLetters(before, after) + subscriptions(before, after)
+    ] + consumerFailures(before, after) + deadLetters(before, after) + subscriptions(before, after)
+  }
+
+  private func consumerFailures(_ before: Channel, _ after: Channel) -> [Setting] {
+    let crash: Remark =
+      switch after.onCrash {
+      case .lease: .risky("waits out the lease of a killed consumer", because: "later records overtake its records")
+      case .requeue: .safe("requeues the records of a killed consumer at once", because: "they do not wait for a lease")
+      case .fail: .risky("takes a killed consumer for a failure", because: "its record may be given up")
+      }
+    let memory: Remark =
+      switch after.remembers {
+      case .nothing: .risky("forgets its deliveries in a restart", because: "work in progress is begun a second time")
+      case .counts: .risky("counts a restart as a delivery", because: "work in progress is repeated or given up")
+      case .deliveries: .risky("keeps its deliveries in a restart", because: "it frees no record of a dead consumer")
+      }
+    return [
+      Setting(
+        "late_ack",
+        .flip(
+          from: before.acceptsLateAcks, to: after.acceptsLateAcks,
+          on: .risky("accepts late acknowledgements", because: "every copy of a prefetched record runs", by: "HW202"),
+          off: .risky("ignores late acknowledgements", because: "slow work is repeated without end", by: "HW106"))),
+      Setting("on_crash", before.onCrash == after.onCrash ? nil : crash),
+      Setting(
+        "on_timeout",
+        .flip(
+          from: before.onTimeout == .stop, to: after.onTimeout == .stop,
+          on: .risky("stops a consumer that exceeds the hold", because: "it takes no more records", by: "HW106"),
+          off: .safe("keeps a consumer that exceeds the hold", because: "it goes on taking records"))),
+      Setting("remembers", before.remembers == after.remembers ? nil : memory),
+      Setting(
+        "delays",
+        .flip(
+          from: before.delays == .consumer, to: after.delays == .consumer,
+          on: .risky("lets consumers hold delayed messages", because: "a long delay outlasts the hold", by: "HW106"),
+          off: .safe("keeps delayed messages itself", because: "no lease runs during a delay"))),
+    ]
   }
 
   private func dedupRemark(_ before: SendMemory, _ after: SendMemory) -> Remark? {
@@ -177,6 +214,10 @@ extension DesignDiff {
       own(\.backoff, backoffRemark(was.backoff, now.backoff, of: channel)),
       own(\.start, startRemark(was.start, now.start, of: channel)), own(\.concurrency, concurrency),
       own(\.prefetch, prefetch),
+      .flip(
+        from: was.pulls, to: now.pulls,
+        on: .safe("pulls from `\(channel.name)` when it has room", because: "no copy waits behind slow work"),
+        off: .risky("takes records of `\(channel.name)` while busy", because: "copies wait behind slow work")),
     ]
   }
 }

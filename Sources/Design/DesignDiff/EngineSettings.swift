@@ -78,6 +78,7 @@ extension DesignDiff {
     case .fetch:
       let change = "acknowledges when it fetches a record"
       return before.isEarly ? .safe(change, because: "a failure puts it back") : .risky(change, because: loss)
+    case .poll: return .risky("may commit a record during its work", because: loss)
     case .end:
       return .risky(
         "acknowledges when its run has ended", because: "a slow or failed run is started again", by: "HW106")

@@ -33,7 +33,8 @@ extension Design {
   }
 
   private func directRepetition(of handler: HandlerID) -> Repetition? {
-    for case .channel(let channel) in graph[handler].triggers where node(of: handler).acknowledgement != .before {
+    for case .channel(let channel) in graph[handler].triggers
+    where Consumption(of: channel, by: handler, in: graph).canRunTwice {
       return .delivery(channel)
     }
     let (node, callers) = (node(of: handler), index.callers(of: handler))

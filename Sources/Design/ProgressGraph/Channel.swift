@@ -17,6 +17,39 @@ public enum DeliveryCount: String, CaseIterable, Sendable {
   case calls
 }
 
+/// What becomes of the deliveries of a consumer whose process is killed.
+public enum CrashResponse: String, CaseIterable, Sendable {
+  /// The broker cannot tell it from a silent consumer, and waits for the lease to end.
+  case lease
+  /// Its connection closes, and the broker takes them back at once.
+  case requeue
+  /// A parent process survives, and reports the work in progress as failed.
+  case fail
+}
+
+/// What a consumer does when a delivery is taken from it after `max_hold`.
+public enum TimeoutResponse: String, CaseIterable, Sendable {
+  case `continue`
+  /// The instance takes no more records of the channel until it is restarted.
+  case stop
+}
+
+/// What a broker knows of its deliveries after a restart.
+public enum DeliveryMemory: String, CaseIterable, Sendable {
+  case nothing
+  /// How often each record was delivered. The restart ends the deliveries that are out.
+  case counts
+  /// Also which records are out, and until when.
+  case deliveries
+}
+
+/// Where a message waits for the end of its `delay`.
+public enum DelayPlace: String, CaseIterable, Sendable {
+  case broker
+  /// Delivered and unacknowledged, so the hold applies to the delay.
+  case consumer
+}
+
 /// How long a channel recognises a repeated send. Outside of that, it stores a second record with a new id.
 public enum SendMemory: Hashable, Sendable {
   case none, forever
@@ -74,6 +107,12 @@ public struct Channel: Hashable, Sendable {
   /// The wait before a failed record comes again; nil for the rest of the lease.
   public var backoff: Backoff?
   public var counts = DeliveryCount.all
+  /// An acknowledgement after the lease still finishes the record.
+  public var acceptsLateAcks = false
+  public var onCrash = CrashResponse.lease
+  public var onTimeout = TimeoutResponse.continue
+  public var remembers = DeliveryMemory.nothing
+  public var delays = DelayPlace.broker
   /// Nil where the file is silent; see `sendMemory`.
   public var dedup: SendMemory?
   public var start = StartPosition.earliest

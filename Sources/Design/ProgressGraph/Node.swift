@@ -15,6 +15,8 @@ public enum Acknowledgement: String, CaseIterable, Sendable {
   case after, before
   /// The record is gone while it is worked on. A failure puts it back, a crash does not.
   case fetch
+  /// The record counts as done when its work begins, and the reader's next `commit` makes that final.
+  case poll
   /// Of a durable node: the record stays until its run has ended, and comes again if the run fails.
   case end
 }

@@ -26,6 +26,8 @@ public struct Reader: Hashable, Sendable {
   public var concurrency: Int?
   /// Records that each instance holds beside those that it works on.
   public var prefetch = 0
+  /// An instance asks for a record only when it has room, so no redelivery waits behind slow work.
+  public var pulls = false
   public var maxDeliveries: Int?
   public var deadLetters: ChannelID?
   public var backoff: Backoff?
@@ -46,6 +48,9 @@ public struct Reader: Hashable, Sendable {
 }
 
 extension Graph {
+  /// True where the broker knows at once when the reader can take a record: it pulls, or its connection is watched.
+  public func isConnected(_ reader: Reader) -> Bool { reader.pulls || self[reader.channel].onCrash != .lease }
+
   public func reader(_ handler: HandlerID, of channel: ChannelID) -> Reader {
     self[handler].readers.first { $0.channel == channel } ?? Reader(of: channel, in: self)
   }

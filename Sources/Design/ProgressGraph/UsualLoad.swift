@@ -5,12 +5,27 @@ extension Graph {
   ///
   /// One trigger; two where the design cares for their order, right after one another and with one value of the fields
   /// it goes by, because one alone can neither overtake nor be overtaken. Two at once where one record of a batch can
-  /// bring others back.
+  /// bring others back. One more than a consumer has places where a prefetched record must not wait for too long.
   public var usualLoad: Load {
     let fields = orderedFields
     guard fields.isEmpty else { return Load(count: 2, every: .milliseconds(1), same: fields) }
     let sharesFate = handlers.contains { $0.readers.contains { $0.batch > 1 && $0.partial != .record } }
-    return sharesFate ? Load(count: 2, every: .zero) : .single
+    if sharesFate { return Load(count: 2, every: .zero) }
+    return placesBeforePrefetching.map { Load(count: $0 + 1, every: .milliseconds(1)) } ?? .single
+  }
+
+  /// The places of the smallest consumer whose records can time out only while they are prefetched, where that does
+  /// harm. Nil beyond three places, because every further trigger multiplies the runs of a search.
+  private var placesBeforePrefetching: Int? {
+    let places = handlers.flatMap { handler in
+      let node = self[handler.node]
+      return handler.readers.filter { reader in
+        let channel = self[reader.channel]
+        return node.acknowledgement == .before && reader.prefetch > 0
+          && (channel.acceptsLateAcks || channel.onTimeout == .stop)
+      }.map { ($0.concurrency ?? node.concurrency) * node.instances }
+    }
+    return places.filter { $0 <= 3 }.min()
   }
 
   /// The fields of `ordered`, of `serial`, of FIFO queues and of topics with `fifo: key`. A field by which a receiver

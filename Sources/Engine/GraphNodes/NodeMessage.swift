@@ -63,6 +63,14 @@ public enum Notice: Equatable, Sendable {
   /// A reader with `prefetch` is done with a record of an ordered lane, and takes the next one from its buffer.
   case done(lease: UInt64)
   indirect case prefetched(Delivery)
+  /// A consumer's connection has closed, with the leases of the records that it worked on and of those that it kept.
+  case closed(working: [UInt64], waiting: [UInt64])
+  /// A consumer takes records again after an outage.
+  case available
+  /// To the instance that has exceeded the hold of this delivery, under `on_timeout: stop`.
+  case disconnect(ChannelID, lease: UInt64)
+  /// Under `ack: poll`: the position behind this record is committed, while its work goes on.
+  case committed(lease: UInt64)
 }
 
 /// An RPC on the wire.

@@ -11,6 +11,8 @@ public enum Record: LogPayload {
   /// Acknowledged by a consumer: a queue's ack, a topic's offset commit, an engine's completed invocation. `failure` is
   /// the invocation's result, nil for success.
   case acknowledged(message: UInt64, consumer: NodeID, failure: FailureReason? = nil)
+  /// A delivery has begun or come back, in a channel that `remembers`.
+  case delivery(DeliveryNote)
   /// Given up for this consumer.
   case retired(message: UInt64, consumer: NodeID, as: Retirement)
   /// A table's snapshot, and the source offsets it goes up to.
@@ -33,6 +35,17 @@ public enum Record: LogPayload {
   case group([Record])
 
   public var members: [Record] { if case .group(let records) = self { records } else { [self] } }
+}
+
+/// Where the deliveries of a record stand. The latest note of a record replaces the earlier ones.
+public struct DeliveryNote: Equatable, Sendable {
+  let message: UInt64
+  let consumer: NodeID
+  let lease: UInt64
+  let deliveries: Int
+  let uncounted: Int
+  /// Nil while the delivery is out.
+  let end: LeaseState.End?
 }
 
 /// How a channel gives a record up.
@@ -145,6 +158,9 @@ extension Record: Fingerprintable {
       fingerprinter.feed(message)
       fingerprinter.feed(consumer)
       fingerprinter.feed(failure.map { UInt64($0.rawValue) })
+    case .delivery(let note):
+      fingerprinter.feed(20 as UInt64)
+      fingerprinter.feed(note)
     case .retired(let message, let consumer, let retirement):
       fingerprinter.feed(3 as UInt64)
       fingerprinter.feed(message)
@@ -185,6 +201,17 @@ extension Record: Fingerprintable {
       fingerprinter.feed(run)
       fingerprinter.feed(failure.map { UInt64($0.rawValue) })
     }
+  }
+}
+
+extension DeliveryNote: Fingerprintable {
+  public func feed(into fingerprinter: inout Fingerprinter) {
+    fingerprinter.feed(message)
+    fingerprinter.feed(consumer)
+    fingerprinter.feed(lease)
+    fingerprinter.feed(deliveries)
+    fingerprinter.feed(uncounted)
+    fingerprinter.feed(end?.rawValue)
   }
 }
 

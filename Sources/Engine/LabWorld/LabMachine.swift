@@ -136,6 +136,11 @@ extension LabMachine: Machine {
     return NodeMachine.bounce(message, hasCrashed: hasCrashed).map { .node($0) }
   }
 
+  public func closingNotices() -> [(message: LabMessage, receiver: MachineID)] {
+    guard case .node(let node) = self else { return [] }
+    return node.closingNotices().map { (.node($0.message), $0.receiver) }
+  }
+
   public static func routing(of message: LabMessage) -> Routing {
     if case .node(let message) = message { NodeMachine.routing(of: message) } else { .direct }
   }

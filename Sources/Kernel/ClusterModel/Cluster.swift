@@ -491,6 +491,10 @@ extension Cluster {
     {
       interpret(.arm(timer, after: .exactly(.seconds(1)), purpose: .work), of: successor, .work, &scratch)
     }
+    if fate == .keepPending {
+      for (message, receiver) in self[machine].machine.closingNotices() { scratch.instant.append((message, receiver)) }
+      if !scratch.instant.isEmpty { deliverInstant(from: machine, &scratch) }
+    }
     return true
   }
 

@@ -53,6 +53,10 @@ public protocol Machine: Fingerprintable, Equatable, Sendable {
   /// What the sender learns at once of a message whose receiver cannot be reached; nil where it learns nothing.
   static func bounce(_ message: Message, hasCrashed: Bool) -> Message?
 
+  /// The instant messages by which others learn that its process was killed: the operating system closes its
+  /// connections. A power failure sends none.
+  func closingNotices() -> [(message: Message, receiver: MachineID)]
+
   // MARK: Instances
 
   static func routing(of message: Message) -> Routing
@@ -79,6 +83,7 @@ extension Machine {
   public static func miss(_ operation: Operation) -> MissedOperation<Self>? { nil }
   public static func isInstant(_ message: Message) -> Bool { false }
   public static func bounce(_ message: Message, hasCrashed: Bool) -> Message? { nil }
+  public func closingNotices() -> [(message: Message, receiver: MachineID)] { [] }
   public static func routing(of message: Message) -> Routing { .direct }
   public func claim(on message: Message?) -> Claim { .load(0, capacity: .max) }
   public mutating func learn(_ write: Write) {}

@@ -1,5 +1,9 @@
 # MAXLEN trims the pending entry of a dead consumer before it is claimed.
 #| exploratory: true
+#| limit:
+#|   model: []
+#|   because: >-
+#|     The model's `max_waiting` never drops a pending entry. `MAXLEN` trims those, too.
 horizon: 30s
 channels:
   letters: {product: redis_stream, partitions: 1, start: earliest, lease: 8s, max_waiting: 1, overflow: drop_oldest}

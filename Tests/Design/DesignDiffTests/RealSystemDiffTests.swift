@@ -20,6 +20,10 @@ import Testing
     (queue, "dedup", "5m", "none", "misses repeated sends"),
     (queue, "dlq_expired", "true", "false", "deletes expired"),
     (queue, "keeps_age", "false", "true", "with their age"),
+    (queue, "on_crash", "requeue", "fail", "for a failure"),
+    (queue, "on_timeout", "continue", "stop", "stops a consumer"),
+    (queue, "delays", "broker", "consumer", "hold delayed"),
+    (reader, "pull", "true", "false", "while busy"),
     (topic, "start", "earliest", "latest", "at the end"),
     (topic, "fifo", "key", "false", "no order"),
     (WorkerDesign(reader: "%"), "batch", "2", "9", "takes 9"),
@@ -54,6 +58,8 @@ import Testing
   }
 
   private static let exchanges: [(WorkerDesign, String, String, DesignChange.Weight, String)] = [
+    (queue, "late_ack: ignored", "late_ack: accepted", .risky, "late acknowledgements"),
+    (queue, "remembers: nothing", "remembers: deliveries", .risky, "its deliveries"),
     (queue, "product: sqs", "product: servicebus", .breaking, "runs on"),
     (durable, "engine: dbos", "engine: temporal", .breaking, "runs on"),
     (

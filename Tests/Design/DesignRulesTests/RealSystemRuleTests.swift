@@ -8,6 +8,7 @@ import Testing
 @Suite struct RealSystemRuleTests {
   private static let lines: [(String, WorkerDesign, String, String)] = [
     ("HW102", WorkerDesign(worker: "ack: %"), "fetch", "after"),
+    ("HW102", WorkerDesign(topic: "product: %"), "kafka_librdkafka", "kafka"),
     ("HW103", WorkerDesign(jobs: "kind: queue", reader: "%"), "batch: 2", "dlq: true"),
     ("HW103", WorkerDesign(jobs: "kind: queue, dlq: true, counts: %"), "crashes", "all"),
     ("HW103", WorkerDesign(jobs: "kind: queue", worker: "work: durable, ack: %"), "end", "after"),
@@ -21,6 +22,12 @@ import Testing
     ("HW106", WorkerDesign(jobs: "kind: queue, max_hold: %", steps: "{call: bank, retry: forever}"), "1h", "forever"),
     ("HW106", WorkerDesign(topic: "product: kafka", worker: "latency: %"), "6m", "4m"),
     ("HW106", WorkerDesign(worker: "work: durable, latency: 1m, ack: %"), "end", "after"),
+    (
+      "HW106",
+      WorkerDesign(
+        steps: "{send: later, delay: %}", channel: "later: {product: celery_rabbitmq}",
+        rest: "mailer: {trigger: later, do: [{effect: mail}]}"), "31m", "29m"
+    ),
     ("HW110", WorkerDesign(jobs: "%, max_deliveries: 3"), "product: sqs", "kind: queue"),
     ("HW111", WorkerDesign(jobs: "kind: queue, dlq: bad", channel: "bad: {product: %}"), "sns_sqs", "kafka"),
     ("HW111", WorkerDesign(jobs: "product: sqs, dlq: true, lease: %, retention: 14d, max_deliveries: 30"), "12h", "1h"),
@@ -28,6 +35,10 @@ import Testing
     ("HW113", WorkerDesign(jobs: "product: sqs", worker: "kind: function, latency: 2s, max_runtime: %"), "20s", "21s"),
     ("HW113", WorkerDesign(reader: "batch: %", worker: "max_runtime: 9s", steps: "{compute: x, takes: 2s}"), "5", "4"),
     ("HW113", WorkerDesign(reader: "batch: 9", worker: "latency: 2s, max_runtime: 9s, work: %"), "none", "durable"),
+    (
+      "HW202", WorkerDesign(jobs: "kind: queue, late_ack: %", worker: "ack: before", steps: "{effect: mail}"),
+      "accepted", "ignored"
+    ),
     (
       "HW203", WorkerDesign(worker: "work: durable", steps: "{compute: id, recorded: %}, {effect: x, key: id}"),
       "false", "true"

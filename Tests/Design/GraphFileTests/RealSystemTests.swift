@@ -16,23 +16,25 @@ import Testing
     eventbridge topic ideal 45s 5m 186,drop 1s,2s,4s none none 1d earliest calls loses-unread
     kinesis topic ideal 45s 5m block - partition none 1d earliest all
     dynamodb_streams topic ideal 45s 5m block - partition none 1d earliest all
-    rabbitmq queue raft,3 1m 30m 21,drop 0,0,0 none none forever earliest crashes
-    rabbitmq_classic queue raft,1 1m forever block 0,0,0 none none forever earliest all
+    rabbitmq queue raft,3 3m 30m 21,drop 0,0,0 none none forever earliest crashes
+    rabbitmq_classic queue raft,1 3m forever block 0,0,0 none none forever earliest all
     rabbitmq_stream topic raft,3 45s forever block - partition none forever latest all
-    kafka topic kafka 45s 5m block - partition session 7d latest all
-    kafka_spring topic kafka 45s 5m 10,drop 0,0,0 partition session 7d latest all
-    kafka_share topic kafka 30s 30s 5,drop 0,0,0 none session 7d latest all
-    pulsar topic bookkeeper 30s forever block 1m,1m,1m partition none forever latest all loses-unread
-    pulsar_shared topic bookkeeper 30s forever block 1m,1m,1m none none forever latest all loses-unread
-    pulsar_key_shared topic bookkeeper 30s forever block 1m,1m,1m key none forever latest all loses-unread
+    kafka topic kafka,1 45s 5m block - partition session 7d latest all
+    kafka_librdkafka topic kafka,1 45s 5m block - partition none 7d latest all
+    kafka_spring topic kafka,1 45s 5m 10,drop 0,0,0 partition session 7d latest all
+    kafka_share topic kafka,1 30s 30s 5,drop 0,0,0 none session 7d latest all
+    pulsar topic bookkeeper,2,2,2 30s forever block 1m,1m,1m partition none forever latest all loses-unread
+    pulsar_shared topic bookkeeper,2,2,2 30s forever block 1m,1m,1m none none forever latest all loses-unread
+    pulsar_key_shared topic bookkeeper,2,2,2 30s forever block 1m,1m,1m key none forever latest all loses-unread
     pubsub topic ideal 10s 1h block 0,0,0 none none 7d earliest all loses-unread
     pubsub_ordered topic ideal 10s 1h block 0,0,0 key none 7d earliest all loses-unread
     servicebus queue ideal 1m 5m 10,park 0,0,0 none none forever earliest all
     servicebus_sessions queue ideal 1m 5m 10,park 0,0,0 fifo none forever earliest all
     eventhubs topic ideal 3m forever block - partition none 1h latest all
     redis_stream topic raft,1,false forever forever block - none none forever earliest all
-    jetstream topic raft,3,false 30s 30s block 0,0,0 none none forever earliest all
+    jetstream topic raft,1,false 30s 30s block 0,0,0 none none forever earliest all
     celery_redis queue raft,1,false 1h 1h 1,drop - none none forever earliest failures
+    celery_rabbitmq queue raft,1 3m 30m 1,drop - none none forever earliest failures
     celery_sqs queue ideal 30m 30m 1,drop - none none 4d earliest failures
     sidekiq queue raft,1,false 30s forever 26,park 15s,16s,31s none none forever earliest all
     bullmq queue raft,1,false 30s forever 1,park 0,0,0 none none forever earliest failures
@@ -70,14 +72,54 @@ import Testing
       case ("kinesis", "function"), ("dynamodb_streams", "function"), ("kafka", "function"): (100, .all, .batch, .after)
       case ("kinesis", _), ("dynamodb_streams", _), ("kafka_spring", _): (1, .record, .batch, .after)
       case ("kafka", _): (1, .record, .every(.seconds(5)), .after)
+      case ("kafka_librdkafka", _): (1, .record, .every(.seconds(5)), .poll)
       case ("pubsub_ordered", _): (1, .rest, .record, .after)
-      case ("celery_redis", _), ("celery_sqs", _): (1, .record, .record, .before)
+      case ("celery_redis", _), ("celery_rabbitmq", _), ("celery_sqs", _): (1, .record, .record, .before)
       case ("sidekiq", _): (1, .record, .record, .fetch)
       default: (1, .record, .record, .after)
       }
     let (_, _, node, reader) = try design(name(row), kind: kind).read()
     let found = (reader.batch, reader.partial, reader.commit, node.acknowledgement)
     #expect(found == expected)
+  }
+
+  /// Partitions, prefetch, `on_crash`, `remembers`, flags.
+  @Test(arguments: [
+    "rabbitmq 1 2000 requeue counts", "rabbitmq_classic 1 100000 requeue nothing", "rabbitmq_stream 1 0 lease nothing",
+    "kafka 1 500 lease nothing", "kafka_librdkafka 1 100000 lease nothing", "kafka_spring 1 0 lease nothing",
+    "kafka_share 1 0 lease nothing pulls", "pulsar 3 1000 requeue nothing", "pulsar_shared 3 1000 requeue nothing",
+    "pulsar_key_shared 3 1000 requeue nothing", "redis_stream 3 0 lease deliveries pulls late-acks",
+    "jetstream 3 0 lease deliveries pulls late-acks", "celery_redis 1 3 lease deliveries late-acks holds-delays",
+    "celery_rabbitmq 1 3 requeue nothing holds-delays stops", "celery_sqs 1 3 lease nothing late-acks holds-delays",
+    "sidekiq 1 0 lease deliveries", "bullmq 1 0 lease deliveries", "river 1 0 lease deliveries",
+    "pgboss 1 0 lease deliveries", "solid_queue 1 0 lease deliveries",
+  ])
+  func `a product treats its consumers as documented`(row: String) throws {
+    let (_, channel, _, reader) = try design(name(row)).read()
+    let found: [String?] = [
+      channel.product, "\(channel.partitions) \(reader.prefetch)", channel.onCrash.rawValue, channel.remembers.rawValue,
+      reader.pulls ? "pulls" : nil, channel.acceptsLateAcks ? "late-acks" : nil,
+      channel.delays == .consumer ? "holds-delays" : nil, channel.onTimeout == .stop ? "stops" : nil,
+    ]
+    #expect(found.compactMap { $0 }.joined(separator: " ") == row)
+  }
+
+  @Test(arguments: ["rabbitmq", "rabbitmq_classic"], ["dlq: true", "dlq: false", "dlq: true, dlq_expired: false"])
+  func `a dead-letter exchange takes expired messages`(product: String, keys: String) throws {
+    #expect(try OneReader(channel: "product: \(product), \(keys)").read().channel.parksExpired == (keys == "dlq: true"))
+  }
+
+  @Test func `a function fills a batch of Kafka records for half a second`() throws {
+    #expect(try text(design("kafka", kind: "function").read().reader.window) == "500ms")
+  }
+
+  @Test(arguments: [
+    (OneReader(channel: "kind: topic, delays: consumer"), "delays"),
+    (OneReader(channel: "kind: topic", node: "kind: stream", reader: "pull: true"), "`pull` is not for stream jobs"),
+    (OneReader(channel: "kind: topic", node: "kind: stream, ack: poll"), "`ack: poll` is not for stream jobs"),
+  ])
+  func `a key of deliveries is refused where it means nothing`(design: OneReader, words: String) {
+    #expect(design.decoded.graph == nil && messages(design.decoded).contains(words))
   }
 
   @Test(arguments: [
@@ -103,6 +145,7 @@ import Testing
     for product in "sqs sqs_fifo sns_sqs kafka_share jetstream celery_redis celery_sqs pgboss".split(separator: " ") {
       #expect(try text(OneReader(channel: "product: \(product), lease: 7s").read().channel.hold) == "7s")
     }
+    #expect(try text(OneReader(channel: "product: redis_stream, start: latest, lease: 7s").read().channel.hold) == "7s")
     #expect(try text(OneReader(channel: "product: lambda_async", node: "max_runtime: 3s").read().channel.hold) == "63s")
   }
 

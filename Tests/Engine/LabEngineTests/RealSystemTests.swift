@@ -77,6 +77,34 @@ import Testing
     #expect(violations.map(\.faults).isEmpty)
   }
 
+  /// Only the setting differs between the two designs, and no scenario tells the search what to try.
+  @Test(arguments: [
+    ("counts: failures, max_deliveries: 1, on_crash: %", "fail", "requeue", "after", AnomalyCode.lost, "crash"),
+    ("max_hold: 1m, on_timeout: %", "stop", "continue", "before", .stuck, "slow"),
+    ("late_ack: %", "accepted", "ignored", "before", .dup, "slow"),
+  ])
+  func aSearchTriesWhatASettingMakesDangerous(
+    keys: String, risky: String, safe: String, ack: String, code: AnomalyCode, kind: String
+  ) throws {
+    func isShown(with value: String) throws -> Bool {
+      let text = """
+        horizon: 10m
+        channels: {jobs: {kind: queue, \(keys.replacing("%", with: value))}}
+        nodes:
+          web: {kind: client, do: [{send: jobs}]}
+          worker: {trigger: {jobs: {prefetch: 3}}, ack: \(ack), do: [{effect: mail}]}
+        """
+      let design = try graph(text).graph
+      let load = "{count: \(design.usualLoad.count), every: 1ms}"
+      return try siteTexts(of: design).filter { $0.hasPrefix("{\(kind): worker") }.contains { fault in
+        let (loaded, graph) = try graph(text + "\nscenarios: {tried: {load: \(load), faults: [\(fault)]}}")
+        let plan = try #require(Lab.plan(graph, scenario: "tried", faults: []))
+        return Lab.run(loaded, plan, RunOptions()).scenarios[0].outcome.contains(code)
+      }
+    }
+    #expect(try isShown(with: risky) && !isShown(with: safe))
+  }
+
   private func siteTexts(of graph: Graph) throws -> [String] {
     let deployment = Deployment(graph, logs: .ideal)
     var run = Execution(deployment, load: graph.usualLoad, faults: [], seed: 1)

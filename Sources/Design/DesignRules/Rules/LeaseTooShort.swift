@@ -10,7 +10,8 @@ enum LeaseTooShort: Rule {
       A consumer's worst-case time (M8), for a whole `batch` and its `window`, is longer than it may hold a delivery: \
       `max_hold`, or else a queue's `lease`. Topics are checked if they have a `product`, `max_hold` or batches. \
       Durable nodes are exempt unless they have `ack: end`, because they accept a record at once. \
-      A function's `max_runtime`, where it is written, counts as its worst case.
+      A function's `max_runtime`, where it is written, counts as its worst case. With `delays: consumer`, the \
+      `delay` of a message must be shorter than the hold, too.
       """,
     why: """
       The queue cannot tell a slow worker from a dead one. When the lease ends it gives the message to the next worker, \
@@ -44,7 +45,7 @@ enum LeaseTooShort: Rule {
     return graph.channelIDs.compactMap { id in
       let channel = graph[id]
       let slow = design.index.consumptions(of: id).first { timeHeld(by: $0, design) > channel.hold }
-      guard let slow else { return nil }
+      guard let slow else { return longDelay(in: id, design) }
       let key =
         channel.hold == channel.lease && (channel.maxHold == nil || channel.product != nil) ? "lease" : "max_hold"
       let isBatch = slow.reader.batch > 1 && slow.node.work != .durable
@@ -57,6 +58,22 @@ enum LeaseTooShort: Rule {
         at: .channel(id, key: key), names: [slow.node.name],
         related: [.init(.node(graph[slow.handler].node), "still at work by then")],
         fix: isPlain(slow) ? nil : "make `\(key)` longer than the slowest run, or \(other)")
+    }
+  }
+
+  private static func longDelay(in id: ChannelID, _ design: Design) -> Finding? {
+    let (graph, channel) = (design.graph, design.graph[id])
+    guard channel.delays == .consumer, let consumer = design.index.consumptions(of: id).first?.node else { return nil }
+    let step = graph.stepIDs.first { step in
+      if case .send(let send) = graph[step].verb { send.channel == id && send.delay > channel.hold } else { false }
+    }
+    let key = channel.hold == channel.lease ? "lease" : "max_hold"
+    return step.map { step in
+      Finding(
+        channel.name,
+        "`\(consumer.name)` holds a message of `\(channel.name)` during its `delay`, which outlasts the `\(key)`",
+        at: .channel(id, key: key), names: [consumer.name], related: [.init(.step(step), "delayed here")],
+        fix: "make `\(key)` longer than the longest `delay`, or wait in a `work: durable` node")
     }
   }
 

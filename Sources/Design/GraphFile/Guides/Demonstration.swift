@@ -10,6 +10,8 @@ struct Demonstration: Sendable {
   var worker = ""
   var steps = "{effect: charge}"
   var load: String?
+  /// The `delay` with which `shop` sends.
+  var delay: String?
 
   static func poison(_ shows: AnomalyCode, channel: String = "", reader: String = "") -> Self {
     Self(shows: shows, faults: "{poison: worker/charge}", channel: channel, reader: reader)
@@ -64,10 +66,11 @@ struct Demonstration: Sendable {
       "{" + keys.compactMap { $0 }.filter { !$0.isEmpty }.joined(separator: ", ") + "}"
     }
     let trigger = reader.isEmpty ? "orders" : "{orders: {\(reader)}}"
+    let send = map("\(kind == .queue ? "send" : "publish"): orders", delay.map { "delay: \($0)" })
     var lines = [
       "name: \(name)", "channels:",
       "  orders: " + map(product.map { "product: \($0)" } ?? "kind: \(kind.rawValue)", channel), "nodes:",
-      "  shop: {kind: client, do: [{\(kind == .queue ? "send" : "publish"): orders}]}",
+      "  shop: {kind: client, do: [\(send)]}",
       "  worker: " + map(engine.map { "engine: \($0)" }, worker, "trigger: \(trigger)", "do: [\(steps)]"),
     ]
     lines += Self.neighbours.filter { steps.contains($0.name) }.map(\.line)

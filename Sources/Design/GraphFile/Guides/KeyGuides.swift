@@ -35,6 +35,47 @@ enum KeyGuides {
       """,
       .workerDown(for: "10m", .lost, channel: "counts: calls, max_deliveries: 3, backoff: 1s")),
     key(
+      "late_ack", "what an acknowledgement does after the lease",
+      """
+      By default it is `ignored`, so work that is always too slow is repeated without end. If it is `accepted`, it \
+      finishes the record, and the copies that are already out still run. With `ack: before`, that includes every \
+      copy of a prefetched record.
+      """,
+      Demonstration(shows: .dup, channel: "lease: 30s, late_ack: accepted", worker: "instances: 2, latency: 45s")),
+    key(
+      "on_crash", "what becomes of the deliveries of a killed consumer",
+      """
+      By default they wait out their `lease`. With `requeue`, the closed connection brings them back at once. With \
+      `fail`, a parent process survives and reports the work in progress as failed. A consumer that is paused, cut \
+      off or without power is silent, and always waits out the lease.
+      """,
+      .crash("before", .lost, channel: "on_crash: fail, counts: failures, max_deliveries: 1")),
+    key(
+      "on_timeout", "what a consumer does when it has exceeded the hold",
+      """
+      With `continue`, the default, it goes on taking records. With `stop`, that instance gives back all its \
+      deliveries and takes no more until it is restarted.
+      """,
+      Demonstration(
+        shows: .stuck, faults: "{slow: worker, by: 2m, for: 1s}", channel: "max_hold: 1m, on_timeout: stop")),
+    key(
+      "remembers", "what a broker knows of its deliveries after a restart",
+      """
+      With `nothing`, the default, it delivers every unacknowledged record as if for the first time. With `counts`, \
+      the restart ends the deliveries that are out, and each record keeps its count. With `deliveries`, they stay \
+      with their consumers until their leases end. Both are kept in the channel's `log`.
+      """,
+      Demonstration(
+        shows: .stuck, faults: "{crash: worker, before: charge}, {crash: orders/broker, at: 5s}",
+        channel: "lease: forever, remembers: deliveries")),
+    key(
+      "delays", "where a message waits out its delay",
+      """
+      By default the `broker` hides it. A `consumer` holds it unacknowledged, so a `delay` or a `backoff` that is \
+      longer than the hold times out like slow work: see `late_ack` and `on_timeout`.
+      """,
+      Demonstration(shows: .dup, channel: "lease: 1h, delays: consumer, late_ack: accepted", delay: "90m")),
+    key(
       "dedup", "how long a channel recognises a repeated send",
       """
       A sender that misses its confirmation sends again. Outside of `dedup` that makes a second record with a new \
@@ -96,6 +137,14 @@ enum KeyGuides {
       Demonstration(
         shows: .dup, faults: "{poison: worker/charge, nth: 3}", channel: "dlq: true, max_deliveries: 2",
         reader: "batch: 10, window: 5s, partial: all", load: "{count: 3, every: 1ms}")),
+    key(
+      "pull", "a reader asks for a record only when it has room",
+      """
+      By default a record whose lease has ended is sent again at once, and may wait behind its own slow work. With \
+      `pull: true` it goes only to an instance that is free.
+      """,
+      Demonstration(
+        shows: .dup, channel: "lease: 30s, late_ack: accepted", reader: "pull: false", worker: "latency: 45s")),
     key(
       "commit", "when acknowledgements become final",
       """
@@ -190,7 +239,8 @@ enum KeyGuides {
       "ack", "when a record is acknowledged",
       """
       `after` the work (the default), or `before` it. With `fetch`, a failure puts the record back but a crash does \
-      not. With `end`, a durable node keeps the record until its run has ended.
+      not. With `poll`, the record counts as done when its work begins, and the reader's next `commit` makes that \
+      final. With `end`, a durable node keeps the record until its run has ended.
       """,
       .crash("before", .lost, worker: "ack: fetch")),
     key(

@@ -47,6 +47,7 @@ extension RealSystem.Traits {
       renewsLease ? nil : "`max_hold` equals the `lease`.",
       deliveriesBeforeParking.map { "With a `dlq`, `max_deliveries` is \($0)." },
       parksAtLimit ? "With `max_deliveries`, `dlq` is `true`." : nil,
+      parksExpired ? "With a `dlq`, `dlq_expired` is `true`." : nil,
       keepsUnread ? nil : "As a `dlq` that nobody reads, it loses what it receives.",
       assumesTimeout ? "The assumed `timeout` grows to twice the time that a step takes without faults." : nil,
       exactlyOnce.text.isEmpty ? nil : "With `guarantee: exactly_once`: `{\(exactlyOnce.text)}`",

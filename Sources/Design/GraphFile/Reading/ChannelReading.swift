@@ -173,8 +173,14 @@ extension GraphAssembly {
     channel.maxHold = keys["max_hold"]?.limit
     channel.backoff = keys.redeliveryBackoff
     if let counts = keys["counts"]?.word(DeliveryCount.self) { channel.counts = counts }
+    channel.acceptsLateAcks = keys["late_ack"]?.text == "accepted"
+    channel.onCrash = keys["on_crash"]?.word(CrashResponse.self) ?? .lease
+    channel.onTimeout = keys["on_timeout"]?.word(TimeoutResponse.self) ?? .continue
+    channel.remembers = keys["remembers"]?.word(DeliveryMemory.self) ?? .nothing
+    channel.delays = keys["delays"]?.word(DelayPlace.self) ?? .broker
     channel.dedup = keys["dedup"]?.sendMemory
-    channel.parksExpired = keys["dlq_expired"]?.flag ?? false
+    let hasDeadLetters = keys["dlq"].map { $0.flag != false } ?? false
+    channel.parksExpired = keys["dlq_expired"]?.flag ?? (keys.traits.parksExpired && hasDeadLetters)
     channel.maxWaiting = keys["max_waiting"]?.count
     channel.overflow = keys["overflow"]?.word(Overflow.self) ?? .refuse
     channel.keepsAge = keys["keeps_age"]?.flag ?? false

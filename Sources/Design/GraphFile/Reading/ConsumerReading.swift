@@ -59,6 +59,7 @@ extension GraphAssembly {
     if graph[channel].kind == .topic, let start = keys["start"]?.word(StartPosition.self) { reader.start = start }
     reader.concurrency = keys["concurrency"]?.count
     reader.prefetch = keys["prefetch"]?.count ?? 0
+    reader.pulls = graph[node].kind != .stream && keys["pull"]?.flag == true
     reader.backoff = keys.redeliveryBackoff
     reader.deadLetters = deadLetters(of: channel, readWith: own, by: graph[node])
     reader.maxDeliveries = keys.maxDeliveries(isParking: reader.deadLetters != nil)
@@ -120,7 +121,7 @@ extension GraphAssembly {
       }
       if pair.name == "start", graph[channel].kind == .queue {
         findings.error(.misplacedKey, at: pair.key, "`start` is for topics, and `\(name)` is a queue")
-      } else if graph[node].kind == .stream, ["batch", "window", "partial", "commit"].contains(pair.name) {
+      } else if graph[node].kind == .stream, ["batch", "window", "partial", "commit", "pull"].contains(pair.name) {
         findings.error(
           .misplacedKey, at: pair.key, "`\(pair.name)` is not for stream jobs, which commit with their checkpoints",
           hint: "set the node's `checkpoint`")

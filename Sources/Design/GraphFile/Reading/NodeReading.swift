@@ -148,8 +148,9 @@ extension GraphAssembly {
       if let pair = keys.written.pair(key) { requireDurable(id, for: key, at: pair.key) }
     }
     guard graph[id].kind == .stream else { return }
-    if let ack = keys.written["ack"], ack.text == "fetch" {
-      findings.error(.misplacedKey, at: ack, "`ack: fetch` is not for stream jobs, which commit with their checkpoints")
+    if let ack = keys.written["ack"], let word = ack.text, word == "fetch" || word == "poll" {
+      findings.error(
+        .misplacedKey, at: ack, "`ack: \(word)` is not for stream jobs, which commit with their checkpoints")
     }
     if let system = keys.system, system.required.contains(.checkpoint), keys["checkpoint"] == nil,
       let engine = keys.written["engine"]

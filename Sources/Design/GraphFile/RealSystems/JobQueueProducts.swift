@@ -7,30 +7,66 @@ extension RealSystem {
       name: "celery_redis", title: "Celery on Redis",
       defaults: """
         kind: queue, log: {protocol: raft, replicas: 1, fsync: false}, lease: 1h, max_deliveries: 1, counts: \
-        failures, fifo: false, dedup: none, retention: forever
+        failures, late_ack: accepted, remembers: deliveries, delays: consumer, fifo: false, dedup: none, retention: \
+        forever
         """,
       reader: "prefetch: 3",
       consumer: "ack: before", traits: Traits(renewsLease: false),
       behaviour: "A worker acknowledges a task before it runs it, and does not retry one that raises an error.",
       surprises: [
         "A worker that crashes loses its task.",
-        "With `task_acks_late` (`ack: after`), a task that takes more than an hour runs again and again.",
+        "With `task_acks_late` (`ack: after`), a task that takes more than an hour runs more than once.",
+        "A task that waits in a worker for over an hour, prefetched or for its countdown, is copied. Every copy runs.",
+        celeryChild,
       ],
+      caveats: ["Here a task is restored exactly at the end of the `lease`. Celery does so up to 100 seconds later."],
       sources: [
         "celery/celery 5dc781f: docs/userguide/configuration.rst",
         "celery/kombu 9ee8595: kombu/transport/redis.py",
       ],
       example: .crash("before", .lost)),
     RealSystem(
+      name: "celery_rabbitmq", title: "Celery on RabbitMQ 4.2, classic queue",
+      defaults: """
+        kind: queue, log: {protocol: raft, replicas: 1}, lease: 3m, max_hold: 30m, max_deliveries: 1, counts: \
+        failures, on_crash: requeue, on_timeout: stop, delays: consumer, fifo: false, dedup: none, retention: forever
+        """,
+      reader: "prefetch: 3", consumer: "ack: before",
+      behaviour: """
+        A worker acknowledges a task before it runs it, and holds it unacknowledged until then. RabbitMQ closes the \
+        channel of a consumer that holds a message for 30 minutes, and the worker exits.
+        """,
+      surprises: [
+        """
+        A countdown of more than 30 minutes stops one worker after the other. So does a prefetched task that waits \
+        that long, or a long task with `task_acks_late` (`ack: after`).
+        """,
+        "A worker that crashes loses its task. Its prefetched tasks are requeued at once.", celeryChild,
+      ],
+      caveats: [
+        "If a supervisor restarts the workers, set `on_timeout: continue`. `max_hold` is the `consumer_timeout`.",
+        "Here the sender waits for a confirmation, as with `confirm_publish`.",
+      ],
+      sources: [
+        "celery/celery 5dc781f: docs/userguide/configuration.rst", "https://github.com/celery/celery/issues/6760",
+        "https://github.com/openedx/openedx-platform/issues/32811",
+      ],
+      example: Demonstration(shows: .stuck, delay: "1h")),
+    RealSystem(
       name: "celery_sqs", title: "Celery on Amazon SQS",
       defaults: """
-        kind: queue, log: {protocol: ideal}, lease: 30m, max_deliveries: 1, counts: failures, fifo: false, dedup: \
-        none, retention: 4d
+        kind: queue, log: {protocol: ideal}, lease: 30m, max_deliveries: 1, counts: failures, late_ack: accepted, \
+        delays: consumer, fifo: false, dedup: none, retention: 4d
         """,
       reader: "prefetch: 3",
       consumer: "ack: before", traits: Traits(renewsLease: false),
       behaviour: "A worker deletes the message before it runs the task. The visibility timeout is 30 minutes.",
-      surprises: ["SQS does not bring back a task that crashed or failed, because its message is already gone."],
+      surprises: [
+        "SQS does not bring back a task that crashed or failed, because its message is already gone.",
+        "A task that waits in a worker for over 30 minutes, prefetched or for its countdown, runs more than once.",
+        celeryChild,
+      ],
+      caveats: ["Here a late delete always succeeds. SQS does not promise that once the message was received again."],
       sources: [
         "celery/celery 5dc781f: docs/userguide/configuration.rst",
         "celery/kombu 9ee8595: kombu/transport/SQS/__init__.py",
@@ -40,7 +76,8 @@ extension RealSystem {
       name: "sidekiq", title: "Sidekiq",
       defaults: """
         kind: queue, log: {protocol: raft, replicas: 1, fsync: false}, max_hold: forever, max_deliveries: 26, dlq: \
-        true, backoff: [\(fourthPowers(0...24, plus: 15))], fifo: false, dedup: none, retention: forever
+        true, backoff: [\(fourthPowers(0...24, plus: 15))], remembers: deliveries, fifo: false, dedup: none, \
+        retention: forever
         """,
       consumer: "ack: fetch",
       behaviour: """
@@ -48,14 +85,15 @@ extension RealSystem {
         joins the dead set.
         """,
       surprises: ["Retries cover errors only: killing the process loses the jobs that it was running."],
-      caveats: ["Sidekiq deletes dead jobs after six months. Here they stay."],
+      caveats: ["Sidekiq deletes dead jobs after six months, and keeps at most 10,000. Here they stay."],
       sources: ["sidekiq/sidekiq 8.1.7: lib/sidekiq/fetch.rb, job_retry.rb, config.rb"],
       example: .crash("before", .lost)),
     RealSystem(
       name: "bullmq", title: "BullMQ",
       defaults: """
         kind: queue, log: {protocol: raft, replicas: 1, fsync: false}, lease: 30s, max_hold: forever, \
-        max_deliveries: 1, dlq: true, backoff: 0s, counts: failures, fifo: false, dedup: none, retention: forever
+        max_deliveries: 1, dlq: true, backoff: 0s, counts: failures, remembers: deliveries, fifo: false, dedup: \
+        none, retention: forever
         """,
       behaviour: """
         A worker renews the lock on its job while its event loop runs. A job that fails goes to the failed set.
@@ -71,7 +109,8 @@ extension RealSystem {
       name: "river", title: "River",
       defaults: """
         kind: queue, log: {protocol: raft, replicas: 1}, lease: 1h, max_hold: 1m, max_deliveries: 25, dlq: true, \
-        backoff: [\(fourthPowers(1...24, plus: 0))], fifo: false, dedup: none, retention: forever
+        backoff: [\(fourthPowers(1...24, plus: 0))], remembers: deliveries, fifo: false, dedup: none, retention: \
+        forever
         """,
       behaviour: "Jobs are rows in Postgres. Each gets 25 attempts, with waits that grow from a second to days.",
       surprises: [
@@ -85,7 +124,7 @@ extension RealSystem {
       name: "pgboss", title: "pg-boss",
       defaults: """
         kind: queue, log: {protocol: raft, replicas: 1}, lease: 15m, max_deliveries: 3, dlq: true, backoff: 0s, \
-        fifo: false, dedup: none, retention: 14d
+        remembers: deliveries, fifo: false, dedup: none, retention: 14d
         """,
       traits: Traits(renewsLease: false),
       behaviour: "Jobs are rows in Postgres. Each gets three attempts of up to 15 minutes.",
@@ -93,13 +132,14 @@ extension RealSystem {
         "The attempts follow each other at once, so they outlast no outage.",
         "A job that waits for 14 days is deleted.",
       ],
-      sources: ["timgit/pg-boss 55ee32f: docs/api/queues.md"],
+      caveats: ["pg-boss deletes finished and failed jobs after seven days. Here failed ones stay."],
+      sources: ["timgit/pg-boss 55ee32f: docs/api/queues.md", "timgit/pg-boss: src/plans.ts"],
       example: .bankDown(for: "1m", .parked)),
     RealSystem(
       name: "solid_queue", title: "Solid Queue",
       defaults: """
         kind: queue, log: {protocol: raft, replicas: 1}, lease: 5m, max_hold: forever, max_deliveries: 1, dlq: true, \
-        fifo: false, dedup: none, retention: forever
+        remembers: deliveries, fifo: false, dedup: none, retention: forever
         """,
       behaviour: """
         Jobs are database rows, and each runs once. A worker counts as dead after five minutes without a heartbeat.
@@ -108,6 +148,11 @@ extension RealSystem {
       sources: ["rails/solid_queue 29e818d: README.md"],
       example: .crash("before", .parked)),
   ]
+
+  private static let celeryChild = """
+    A crash is that of the whole worker. If only the pool's child dies, as from a lack of memory, even \
+    `task_acks_late` loses the task: set `on_crash: fail`. With `task_reject_on_worker_lost` it is `on_crash: requeue`.
+    """
 
   /// The waits of a backoff of n⁴ seconds and a constant.
   static func fourthPowers(_ retries: ClosedRange<Int>, plus seconds: Int) -> String {

@@ -33,6 +33,8 @@ struct RealSystem: Sendable {
     var deliveriesBeforeParking: Int?
     /// A `max_deliveries` brings `dlq: true` with it.
     var parksAtLimit = false
+    /// A `dlq` brings `dlq_expired: true` with it.
+    var parksExpired = false
     /// False: records are kept for subscribers only.
     var keepsUnread = true
     /// The `dedup_window` of a start that has a key.

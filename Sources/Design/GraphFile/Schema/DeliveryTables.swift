@@ -13,6 +13,10 @@ enum DeliveryTables {
     .init("lease", hold, "After how long without a sign of life a delivery goes to another consumer."),
     .init("max_hold", hold, "How long a living consumer may work on a delivery."), backoff, factor, maxBackoff,
     .init("counts", .word(of: DeliveryCount.self), "What uses up a delivery."),
+    .init("late_ack", .word("ignored", "accepted"), "What an acknowledgement does after the lease has ended."),
+    .init("on_crash", .word(of: CrashResponse.self), "What becomes of the deliveries of a consumer that is killed."),
+    .init("on_timeout", .word(of: TimeoutResponse.self), "What a consumer does when it has exceeded `max_hold`."),
+    .init("remembers", .word(of: DeliveryMemory.self), "What the broker knows of its deliveries after a restart."),
     .init(
       "dedup", .scalar([.word(["none", "session", "forever"]), .duration]), "How long a repeated send is recognised."),
     .init("dlq_expired", .flag, "Expired records are parked, too."),
@@ -22,6 +26,8 @@ enum DeliveryTables {
 
   static let start = Table.Key("start", .word(of: StartPosition.self), "Where a subscriber without a position begins.")
 
+  static let delays = Table.Key("delays", .word(of: DelayPlace.self), "Where a message waits out its `delay`.")
+
   static let reader = Table(
     "a reader",
     [
@@ -30,6 +36,7 @@ enum DeliveryTables {
       .init("partial", .word(of: Reader.Partial.self), "What comes again if one record of a batch fails."),
       .init("commit", .scalar([.word(["record", "batch"]), .duration]), "When acknowledgements become final."),
       .init("concurrency", .count(Tables.many), "Parallel attempts per instance."),
+      .init("pull", .flag, "An instance asks for a record only when it has room."),
       maxDeliveries, deadLetters, backoff, LoadTables.jitter, LoadTables.prefetch, start,
     ])
 

@@ -136,7 +136,7 @@ enum Tables {
   ]
 
   private static let queueKeys: [Table.Key] = [
-    kind("queue"), .init("key", .anyName, "The field that orders records."),
+    kind("queue"), .init("key", .anyName, "The field that orders records."), DeliveryTables.delays,
     .init("from", .oneOrMore([.name(.other)]), "The topics from which it takes a copy of each record."),
   ]
   private static let topicKeys: [Table.Key] = [

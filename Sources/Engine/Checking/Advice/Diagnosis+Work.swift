@@ -27,7 +27,7 @@ extension Diagnosis {
       if forgetsKeys || graph[id].startMemory != .forever { remedies.append(set(.dedupWindow(memory), on: id)) }
     }
     for id in suspects where showsUnfinishedWork {
-      if [.before, .fetch].contains(graph[id].acknowledgement) { remedies.append(set(.ackAfter, on: id)) }
+      if [.before, .fetch, .poll].contains(graph[id].acknowledgement) { remedies.append(set(.ackAfter, on: id)) }
       let triggers = graph[id].handlers.flatMap { graph[$0].triggers }
       if triggers.contains(where: { if case .cron = $0 { true } else { false } }) {
         remedies.append(set(.durableTimer, on: id))

@@ -8,7 +8,12 @@ extension BrokerMachine {
   mutating func acknowledge(_ lease: UInt64, for sender: MachineID, into out: inout Outbox<BrokerMachine>) {
     let consumer = node(at: sender)
     if commitProcessed(lease, of: consumer, into: &out) { return }
-    guard let found = leased(lease, by: consumer) else { return answerLate(lease, for: sender, into: &out) }
+    guard let found = leased(lease, by: consumer) else {
+      if !acceptLate(lease, from: consumer, into: &out) { answerLate(lease, for: sender, into: &out) }
+      guard settings.acceptsLateAcks || reader(of: consumer).pulls else { return }
+      offerUntaken(to: consumer, into: &out)
+      return serve(consumer, into: &out)
+    }
     // Who acknowledges before its work does so for the whole batch.
     let batch = deployment.graph[consumer].acknowledgement == .before ? batch(lease) : []
     for (lane, entry) in batch.isEmpty ? [found] : batch { commit(lane, entry, into: &out) }
@@ -19,6 +24,12 @@ extension BrokerMachine {
   mutating func commit(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
     guard let (lease, consumer) = lanes[lane].entries[entry].holder else { return }
     out.disarm(.lease(lease))
+    commit(lane, entry, lease: lease, by: consumer, into: &out)
+  }
+
+  private mutating func commit(
+    _ lane: Int, _ entry: Int, lease: UInt64, by consumer: NodeID, into out: inout Outbox<BrokerMachine>
+  ) {
     move(lane, entry, to: .acknowledging(number: lease, consumer: consumer))
     lanes[lane].entries[entry].lease = LeaseState()
     log.append(.acknowledged(message: lanes[lane].entries[entry].message.id, consumer: consumer), into: &out)
@@ -38,8 +49,10 @@ extension BrokerMachine {
   }
 
   /// The consumer has given up on this delivery, or never took it.
-  mutating func release(_ lease: UInt64, wasRefused: Bool, into out: inout Outbox<BrokerMachine>) {
-    let entries = wasRefused ? batch(lease) : leased(lease).map { [$0] } ?? []
+  mutating func release(
+    _ lease: UInt64, by holder: NodeID, wasRefused: Bool, into out: inout Outbox<BrokerMachine>
+  ) {
+    let entries = wasRefused ? batch(lease) : (leased(lease) ?? successor(of: lease, at: holder)).map { [$0] } ?? []
     for (lane, entry) in entries where lanes[lane].entries[entry].lease.end == nil {
       guard case .leased(let number, let consumer, _) = lanes[lane].entries[entry].state else { continue }
       move(lane, entry, to: .leased(number: number, consumer: consumer, isHeld: false))
@@ -49,6 +62,7 @@ extension BrokerMachine {
         lanes[lane].entries[entry].deliveries -= 1
         lanes[lane].entries[entry].refusals += 1
       }
+      noteDelivery(lane, entry, into: &out)
       awaitRedelivery(lane, entry, into: &out)
     }
     if wasRefused { dropOverflow(into: &out) }
@@ -57,12 +71,57 @@ extension BrokerMachine {
 
   /// An instance has room again: what found none need not wait any longer.
   private mutating func offerUntaken(to consumer: NodeID, into out: inout Outbox<BrokerMachine>) {
-    guard deployment.machines(of: consumer).count > 1 else { return }
+    if deployment.machines(of: consumer).count > 1 || reader(of: consumer).pulls {
+      revokeUntaken(of: consumer, into: &out)
+    }
+  }
+
+  mutating func revokeUntaken(of consumer: NodeID, into out: inout Outbox<BrokerMachine>) {
     for lane in lanes(of: consumer) {
       for entry in lanes[lane].entries.positions(.untaken, 0) {
         revoke(lane, entry, into: &out)
       }
     }
+  }
+
+  // MARK: After the lease
+
+  /// Under `late_ack: accepted`, keeps a delivery that has timed out answerable.
+  mutating func keepAnswerable(_ entry: LaneEntry) {
+    guard settings.acceptsLateAcks, entry.lease.end == .lapsed || entry.lease.end == .overdue,
+      let (lease, consumer) = entry.holder, !isStream(consumer)
+    else { return }
+    // A consumer that hung had not fetched it. If it acknowledges first, it works on the next delivery only.
+    if entry.lease.isUnreceived, deployment.graph[consumer].acknowledgement == .before { return }
+    lateLeases.set(RowVersion(row: lease, version: entry.message.id))
+  }
+
+  /// A late acknowledgement finishes its record, unless that has been given up. It recalls no copy that is out, and a
+  /// consumer that acknowledges first works on each of its copies.
+  ///
+  /// - Returns: false where it is not accepted.
+  private mutating func acceptLate(_ lease: UInt64, from consumer: NodeID, into out: inout Outbox<BrokerMachine>)
+    -> Bool
+  {
+    guard let message = lateLeases[lease] else { return false }
+    if let (lane, entry) = entry(.message, message, of: consumer, where: { $0.holder != nil || $0.state == .ready }) {
+      let latest = lanes[lane].entries[entry].holder?.lease ?? lease
+      lateLeases.set(RowVersion(row: latest, version: message))
+      out.disarm(.lease(latest))
+      commit(lane, entry, lease: lease, by: consumer, into: &out)
+    } else if !isAcknowledging(lease) {
+      out.send(.acknowledged(channel: channel, lease: lease), to: deployment.machine(of: consumer))
+    }
+    return true
+  }
+
+  /// The delivery that a late report of a failure ends in place of its own. That one stays answerable, too.
+  private mutating func successor(of lease: UInt64, at consumer: NodeID) -> (lane: Int, entry: Int)? {
+    guard let message = lateLeases[lease], let found = entry(.message, message, of: consumer, where: { $0.isHeld }),
+      let latest = lanes[found.lane].entries[found.entry].holder?.lease
+    else { return nil }
+    lateLeases.set(RowVersion(row: latest, version: message))
+    return found
   }
 
   /// An acknowledgement that comes again, or after its lease. Who has begun its work waits for no answer.

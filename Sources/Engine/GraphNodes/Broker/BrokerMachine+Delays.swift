@@ -3,24 +3,74 @@ import Primitives
 import ProgressGraph
 
 /// Messages that their senders keep invisible for a while.
+///
+/// With `delays: consumer` the real message waits in a consumer's memory, where it takes no room. It stays in its lane
+/// here, and the broker acts out each hold that ends meanwhile.
 extension BrokerMachine {
   /// Hides an entry until the `delay` of the step that sent it is over. Not a parked one: it has waited. A broker that
-  /// comes up again does not know how much of the delay was over, and begins anew.
+  /// comes up again does not know how much of the delay was over, and begins anew unless it remembers a delivery.
   mutating func hide(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
-    let message = lanes[lane].entries[entry].message
-    guard let step = message.effect?.step, case .send(let send) = deployment.graph[step].verb, send.delay > .zero
+    guard let step = lanes[lane].entries[entry].message.effect?.step,
+      case .send(let send) = deployment.graph[step].verb,
+      send.delay > .zero, lanes[lane].entries[entry].deliveries == 0
     else { return }
+    delay(lane, entry, by: send.delay, into: &out)
+  }
+
+  /// True for a delay, or the wait before a retry, that a consumer cannot hold a record for.
+  func outlastsHold(_ length: SimDuration) -> Bool {
+    settings.delays == .consumer && length > settings.hold && consumers.first.map(isStream) == false
+  }
+
+  mutating func delay(
+    _ lane: Int, _ entry: Int, by length: SimDuration, timeouts: UInt8 = 0, into out: inout Outbox<BrokerMachine>
+  ) {
+    // As with endless attempts, only the first ones are acted out.
+    let wait = outlastsHold(length) && timeouts < Pacing.attemptsBeforePolling ? settings.hold : length
     lanes[lane].set(entry, to: .delayed)
-    out.arm(.visible(message.id), after: .exactly(send.delay))
+    lanes[lane].entries[entry].lease = LeaseState(timeouts: timeouts, restOfDelay: length - wait)
+    out.arm(.visible(lanes[lane].entries[entry].message.id), after: .exactly(wait))
   }
 
   mutating func delayEnded(_ message: UInt64, into out: inout Outbox<BrokerMachine>) {
     for lane in lanes.indices {
       for entry in lanes[lane].entries.positions(.message, message)
       where lanes[lane].entries[entry].state == .delayed {
-        lanes[lane].set(entry, to: .ready)
+        if lanes[lane].entries[entry].lease.restOfDelay > .zero {
+          timeOutDelayed(lane, entry, into: &out)
+        } else {
+          if settings.acceptsLateAcks { sendCopies(lane, entry, into: &out) }
+          lanes[lane].entries[entry].lease = LeaseState()
+          lanes[lane].set(entry, to: .ready)
+        }
       }
     }
     serve(into: &out)
+  }
+
+  private mutating func timeOutDelayed(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
+    let state = lanes[lane].entries[entry].lease
+    out.observe(.leaseExpired(trigger(lanes[lane].entries[entry].message, consumer: consumers[0])))
+    disconnect(consumers[0], holding: newLease(), into: &out)
+    if counts(LeaseState(end: .overdue)) {
+      lanes[lane].entries[entry].deliveries += 1
+      takeBack(lane, entry, from: consumers[0], into: &out)
+      guard lanes[lane].entries[entry].state == .ready else { return }
+    }
+    delay(lane, entry, by: state.restOfDelay, timeouts: state.timeouts + 1, into: &out)
+  }
+
+  /// The deliveries that timed out are still in the consumer's memory, and all of them run.
+  private mutating func sendCopies(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
+    let record = lanes[lane].entries[entry]
+    let position = RecordPosition(channel: channel, partition: lanes[lane].partition, offset: record.offset)
+    for _ in 0..<record.lease.timeouts {
+      let copy = Delivery(
+        message: record.message, lease: newLease(), attempt: record.deliveries + 1, position: position,
+        endsSession: false)
+      lateLeases.set(RowVersion(row: copy.lease, version: record.message.id))
+      out.observe(.delivered(trigger(record.message, consumer: consumers[0]), attempt: copy.attempt))
+      send(copy, to: 0, into: &out)
+    }
   }
 }

@@ -131,18 +131,20 @@ extension BrokerMachine {
       send(delivery, to: consumer, into: &out)
     }
     armLease(lane, entry, into: &out)
+    noteDelivery(lane, entry, into: &out)
   }
 
-  private mutating func send(_ delivery: Delivery, to consumer: Int, into out: inout Outbox<BrokerMachine>) {
+  mutating func send(_ delivery: Delivery, to consumer: Int, into out: inout Outbox<BrokerMachine>) {
     // Records that are sent ahead could overtake each other, so the buffer of an ordered lane stays here.
     if let instance = prefetching.take(), node(at: instance) == consumers[consumer] {
       return out.send(.instant(.prefetched(delivery)), to: instance)
     }
     let machine = deployment.machine(of: consumers[consumer])
     out.send(.deliver(delivery), to: machine)
-    // Whether it is received matters only where deliveries can be used up, or pile up.
+    // Whether it is received matters only where deliveries can be used up, pile up, or be acknowledged late.
     guard settings.counts != .calls,
-      delivery.attempt > 1 || readers[consumer].limit(at: deployment.graph[consumers[consumer]]) != nil
+      delivery.attempt > 1 || settings.acceptsLateAcks
+        || readers[consumer].limit(at: deployment.graph[consumers[consumer]]) != nil
     else { return }
     out.send(.instant(.offer(lease: delivery.lease)), to: machine)
   }
@@ -205,6 +207,15 @@ extension BrokerMachine {
   private func capacity(of consumer: Int) -> Int {
     deployment.capacity(
       of: consumers[consumer], reading: readers[consumer].concurrency, prefetch: readers[consumer].prefetch)
+  }
+
+  /// True where one worker pulls the lane's records and may acknowledge them late. A lease that ends changes nothing
+  /// while it has the record, because no other worker can ask for it.
+  func hasSoleWorker(_ lane: Int) -> Bool {
+    guard settings.acceptsLateAcks, case let candidates = candidates(for: lane), candidates.count == 1 else {
+      return false
+    }
+    return readers[candidates.lowerBound].pulls && capacity(of: candidates.lowerBound) == 1
   }
 
   private func consumerWithRoom(for lane: Int) -> Int? {

@@ -12,9 +12,11 @@ extension BrokerMachine {
   private static let pollInterval = SimDuration.seconds(60)
 
   private func isRenewed(by consumer: NodeID) -> Bool { settings.hold != settings.lease || isFetched(by: consumer) }
-  private func isProbed(_ consumer: NodeID) -> Bool { isRenewed(by: consumer) || settings.counts == .crashes }
+  private func isProbed(_ consumer: NodeID) -> Bool {
+    isRenewed(by: consumer) || settings.counts == .crashes || settings.onTimeout == .stop
+  }
 
-  private func isFetched(by consumer: NodeID) -> Bool { deployment.graph[consumer].acknowledgement == .fetch }
+  func isFetched(by consumer: NodeID) -> Bool { deployment.graph[consumer].acknowledgement == .fetch }
 
   /// Until its timer fires next.
   private func interval(of entry: LaneEntry, at consumer: NodeID) -> SimDuration {
@@ -25,12 +27,15 @@ extension BrokerMachine {
     return min(SimDuration(microseconds: (lease.microseconds + 2) / 3), lease - entry.lease.silence, untilHold)
   }
 
-  mutating func armLease(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
+  /// - Parameter isResumed: after a restart, which does not move a deadline that the broker remembers.
+  mutating func armLease(_ lane: Int, _ entry: Int, isResumed: Bool = false, into out: inout Outbox<BrokerMachine>) {
     guard let (lease, consumer) = lanes[lane].entries[entry].holder else { return }
     guard let interval = interval(of: lanes[lane].entries[entry], at: consumer).finite else {
       return out.disarm(.lease(lease))
     }
-    out.arm(.lease(lease), after: .exactly(interval))
+    guard settings.remembers == .deliveries else { return out.arm(.lease(lease), after: .exactly(interval)) }
+    if !isResumed { out.disarm(.lease(lease)) }
+    out.armDurably(.lease(lease), after: .exactly(interval))
   }
 
   /// A record that is back waits for its back-off, or else for the rest of its lease.
@@ -39,9 +44,16 @@ extension BrokerMachine {
     guard let (lease, consumer) = record.holder else { return }
     if record.lease.end == .failed, let backoff = reader(of: consumer).backoff {
       guard fate(of: record, at: consumer) == .block else { return revoke(lane, entry, into: &out) }
-      // Never no time at all, or a record that always fails would stop the clock.
-      let wait = max(.milliseconds(1), backoff.wait(afterRetries: record.deliveries - 1))
-      out.arm(.lease(lease), after: backoff.jitter.range(around: wait))
+      let wait = backoff.wait(afterRetries: record.deliveries - 1)
+      // Requeued at once, it keeps its place. Endless attempts need the timer, by which they are thinned out.
+      let isAtOnce = wait == .zero && record.deliveries <= Pacing.attemptsBeforePolling
+      if isAtOnce && deployment.graph.isConnected(reader(of: consumer)) || outlastsHold(wait) {
+        revoke(lane, entry, into: &out)
+        if wait > .zero, lanes[lane].entries[entry].state == .ready { delay(lane, entry, by: wait, into: &out) }
+      } else {
+        // Never no time at all, or a record that always fails would stop the clock.
+        out.arm(.lease(lease), after: backoff.jitter.range(around: max(.milliseconds(1), wait)))
+      }
     } else if record.lease.end == .untaken, settings.lease > Self.pollInterval {
       out.arm(.lease(lease), after: .exactly(Self.pollInterval))
     } else if isRenewed(by: consumer) {
@@ -56,6 +68,7 @@ extension BrokerMachine {
     let record = lanes[lane].entries[entry]
     guard let consumer = record.holder?.consumer else { return .fixed }
     if record.isBuffered, record.lease.end == nil { return .pollingInOutage }
+    if record.isHeld, record.lease.age > .zero, !isProbed(consumer) { return .pollingInOutage }
     // Heartbeats that nothing limits.
     if record.isHeld, isFetched(by: consumer) || isRenewed(by: consumer) && settings.hold == .forever {
       return .pollingInOutage
@@ -75,7 +88,11 @@ extension BrokerMachine {
     guard let (lane, entry) = leased(lease), let consumer = lanes[lane].entries[entry].holder?.consumer else { return }
     if channel == deployment.engine { return invocationTimedOut(lane, entry, into: &out) }
     if let end = lanes[lane].entries[entry].lease.end { return expireLease(lane, entry, as: end, into: &out) }
-    guard isProbed(consumer) || lanes[lane].entries[entry].isBuffered else {
+    let record = lanes[lane].entries[entry]
+    guard
+      isProbed(consumer) || record.isBuffered || hasSoleWorker(lane)
+        || settings.acceptsLateAcks && record.lease.isUnreceived
+    else {
       return expireLease(lane, entry, as: .lapsed, into: &out)
     }
     if isFilling(lane, entry) { return take(.holding, of: lease, isDue: true, into: &out) }
@@ -93,13 +110,21 @@ extension BrokerMachine {
     if isFetched(by: consumer) || liveness == .silent && lanes[lane].entries[entry].isBuffered {
       return armLease(lane, entry, into: &out)
     }
-    guard isProbed(consumer) else { return expireLease(lane, entry, as: .lapsed, into: &out) }
+    if liveness == .holding, isProbed(consumer) || settings.acceptsLateAcks {
+      lanes[lane].entries[entry].lease.isUnreceived = false
+    }
+    guard isProbed(consumer) else {
+      guard liveness != .gone, lanes[lane].entries[entry].isHeld, hasSoleWorker(lane) else {
+        return expireLease(lane, entry, as: .lapsed, into: &out)
+      }
+      lanes[lane].entries[entry].lease.age = settings.lease
+      return armLease(lane, entry, into: &out)
+    }
     var state = lanes[lane].entries[entry].lease
     let passed = interval(of: lanes[lane].entries[entry], at: consumer)
     // An age that nothing limits would only make equal states differ.
     if settings.hold != .forever { state.age = state.age + passed }
     state.silence = liveness == .holding ? .zero : state.silence + passed
-    if liveness == .holding { state.isUnreceived = false }
     lanes[lane].entries[entry].lease = state
     let isInWork = liveness == .holding && !(lanes[lane].entries[entry].isProcessed && isRenewed(by: consumer))
     if state.silence >= settings.lease {
@@ -127,6 +152,7 @@ extension BrokerMachine {
         }
       }
     }
+    if deployment.graph.isConnected(reader(of: consumer)) { revokeUntaken(of: consumer, into: &out) }
     serve(into: &out)
   }
 
@@ -144,7 +170,8 @@ extension BrokerMachine {
   private mutating func expireLease(
     _ lane: Int, _ entry: Int, as end: LeaseState.End, into out: inout Outbox<BrokerMachine>
   ) {
-    guard let consumer = lanes[lane].entries[entry].holder?.consumer else { return }
+    guard let (lease, consumer) = lanes[lane].entries[entry].holder else { return }
+    if end == .overdue { disconnect(consumer, holding: lease, into: &out) }
     if end != .failed || reader(of: consumer).backoff == nil {
       out.observe(.leaseExpired(trigger(lanes[lane].entries[entry].message, consumer: consumer)))
     }
@@ -171,6 +198,8 @@ extension BrokerMachine {
 
   mutating func revoke(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
     guard let (lease, consumer) = lanes[lane].entries[entry].holder else { return }
+    if lanes[lane].entries[entry].lease.isCommitted { return commit(lane, entry, into: &out) }
+    keepAnswerable(lanes[lane].entries[entry])
     out.disarm(.lease(lease))
     move(lane, entry, to: .ready)
     takeBack(lane, entry, from: consumer, into: &out)

@@ -5,8 +5,8 @@ import ProgressGraph
 
 /// The broker in front of a channel's log: soft state over a `LogClient`.
 ///
-/// What it must not forget is in the log (messages, acknowledgements); leases, deliveries and credits it may forget,
-/// and a broker that comes up again reads its log from the start. One machine serves a queue, a topic and the
+/// What it must not forget is in the log: messages, acknowledgements, and the deliveries of a channel that `remembers`
+/// them. A broker that comes up again reads its log from the start. One machine serves a queue, a topic and the
 /// durable-execution engine: a queue is one lane from which anybody takes, a topic one ordered lane for each group and
 /// partition, the engine one lane whose entries are invocations.
 public struct BrokerMachine: Equatable, Sendable {
@@ -37,6 +37,8 @@ public struct BrokerMachine: Equatable, Sendable {
   var nextLease: UInt64 = 0
   /// Leases whose acknowledgement is in the log: confirmed again when asked again.
   var acknowledgedLeases = KeySet()
+  /// The message of each lease that has ended and whose acknowledgement is still accepted.
+  var lateLeases = RowVersions()
   /// Spreads records without a key over the partitions.
   var nextPartition = 0
   /// Records until one is stored twice; 0 for never.
@@ -165,17 +167,24 @@ extension BrokerMachine: Machine {
       prefetching = sender
       processed(lease, into: &out)
       prefetching = nil
-    case .gaveUp(_, let lease, let wasRefused): release(lease, wasRefused: wasRefused, into: &out)
+    case .gaveUp(_, let lease, let wasRefused): release(lease, by: node(at: sender), wasRefused: wasRefused, into: &out)
     case .stored(let message):
       parked(message, into: &out)
       forwarded(message, into: &out)
     case .instant(.liveness(let liveness, let lease, let isDue)): take(liveness, of: lease, isDue: isDue, into: &out)
     case .instant(.unreceived(let lease)):
       for (lane, entry) in batch(lease) { lanes[lane].entries[entry].lease.isUnreceived = true }
+    case .instant(.closed(let working, let waiting)):
+      connectionClosed(of: node(at: sender), working: working, waiting: waiting, into: &out)
+    case .instant(.available):
+      revokeUntaken(of: node(at: sender), into: &out)
+      serve(into: &out)
+    case .instant(.committed(let lease)):
+      if let (lane, entry) = leased(lease) { lanes[lane].entries[entry].lease.isCommitted = true }
     case .instant(.agedOut(let message)): expire(parked: message, into: &out)
     case .reply(let reply): complete(reply, into: &out)
     case .request, .deliver, .acknowledged, .leaseOver, .signal, .subscribed, .instant(.probe), .instant(.overdue),
-      .instant(.offer), .instant(.result), .instant(.peer), .instant(.prefetched):
+      .instant(.offer), .instant(.result), .instant(.peer), .instant(.prefetched), .instant(.disconnect):
       preconditionFailure("a broker is no consumer")
     case .log:
       break
@@ -218,6 +227,7 @@ extension BrokerMachine {
         for entry in lanes[lane].entries.indices {
           keep(lanes[lane].entries[entry], lane, into: &out)
           hide(lane, entry, into: &out)
+          resumeDelivery(lane, entry, into: &out)
         }
       }
       serve(into: &out)
@@ -246,6 +256,7 @@ extension BrokerMachine {
     case .acknowledged(let message, let consumer, _):
       acknowledged(message, by: consumer, into: &out)
       return serve(consumer, into: &out)
+    case .delivery: return
     case .retired(let message, let consumer, _): retired(message, by: consumer, into: &out)
     case .runStarted, .stepDone, .waiting, .signalled, .compensating, .runEnded, .snapshot:
       preconditionFailure("another log's record in a channel")
@@ -268,6 +279,7 @@ extension BrokerMachine {
       guard let entry = removeEntry(message, of: consumer, into: &out) else { return }
       out.observe(.acknowledged(trigger(entry.message, consumer: consumer)))
       if entry.message.invocation != nil { results.insert(message, failure) }
+    case .delivery(let note): restore(note)
     case .retired(let message, let consumer, let retirement):
       guard let entry = removeEntry(message, of: consumer, into: &out) else { return }
       announce(retirement, of: trigger(entry.message, consumer: consumer), into: &out)
@@ -365,6 +377,7 @@ extension BrokerMachine {
     for flag in hasLapsed { fingerprinter.feed(flag) }
     for session in sessions { fingerprinter.feed(session) }
     fingerprinter.feed(acknowledgedLeases)
+    if settings.acceptsLateAcks { fingerprinter.feed(lateLeases) }
     fingerprinter.feed(nextPartition)
     fingerprinter.feed(untilRepeat)
     fingerprinter.feed(results)
@@ -377,7 +390,8 @@ extension BrokerMachine {
       fingerprinter.feed(absent)
     }
     guard
-      settings.counts != .all || readers.contains(where: { $0.backoff != nil })
+      settings.counts != .all || settings.onCrash != .lease || settings.acceptsLateAcks
+        || readers.contains(where: { $0.backoff != nil || $0.pulls })
         || consumers.contains(where: {
           deployment.graph[$0].instances > 1 || deployment.graph[$0].acknowledgement == .fetch
         })

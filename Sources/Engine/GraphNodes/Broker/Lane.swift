@@ -150,6 +150,12 @@ struct LeaseState: Equatable, Sendable {
   var end: End?
   /// Its consumer hung when it was sent, and has not been seen with it since.
   var isUnreceived = false
+  /// Its consumer has committed it ahead of the work, so it does not come again.
+  var isCommitted = false
+  /// Of a record that waits out a delay at its consumer: how many holds have ended meanwhile, and what will be left of
+  /// the delay when the present one ends.
+  var timeouts: UInt8 = 0
+  var restOfDelay = SimDuration.zero
 }
 
 /// A batch that is being filled.
@@ -182,8 +188,10 @@ extension LaneEntry: Fingerprintable {
     fingerprinter.feed(message)
     fingerprinter.feed(offset)
     fingerprinter.feed(deliveries)
+    let committed: UInt64 = lease.isCommitted ? 1 << 63 : 0
     fingerprinter.feed(
-      UInt64(uncounted) << 3 | (lease.isUnreceived ? 4 : 0) | (hasAgedOut ? 2 : 0) | (isOverdue ? 1 : 0))
+      UInt64(uncounted) << 3 | (lease.isUnreceived ? 4 : 0) | (hasAgedOut ? 2 : 0) | (isOverdue ? 1 : 0)
+        | committed)
     if lease.age > .zero || lease.silence > .zero || lease.batch != nil {
       fingerprinter.feed(Int(lease.age.microseconds))
       fingerprinter.feed(Int(lease.silence.microseconds))
@@ -213,7 +221,9 @@ extension LaneEntry: Fingerprintable {
       fingerprinter.feed(6 as UInt64)
       fingerprinter.feed(number)
       fingerprinter.feed(consumer)
-    case .delayed: fingerprinter.feed(7 as UInt64)
+    case .delayed:
+      fingerprinter.feed(7 | UInt64(lease.timeouts) << 8 | (lease.restOfDelay > .zero ? 1 << 16 : 0))
+      if lease.restOfDelay > .zero { fingerprinter.feed(Int(lease.restOfDelay.microseconds)) }
     }
   }
 }

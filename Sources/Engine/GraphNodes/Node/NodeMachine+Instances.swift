@@ -20,7 +20,7 @@ extension NodeMachine {
   public static func routing(of message: NodeMessage) -> Routing {
     switch message {
     case .deliver(let delivery): delivery.follows == nil ? .balanced : .pinned
-    case .request, .signal, .instant(.overdue), .instant(.offer): .balanced
+    case .request, .signal, .instant(.overdue), .instant(.offer), .instant(.disconnect): .balanced
     case .reply, .acknowledged, .instant(.probe): .toOwner
     case .put, .stored, .subscribe, .subscribed, .acknowledge, .processed, .leaseOver, .gaveUp, .log, .instant: .direct
     }
@@ -30,6 +30,10 @@ extension NodeMachine {
     let load = Claim.load(
       units.count - strandCount + inbox.count, capacity: deployment.capacity(of: id, instance: instance))
     switch message {
+    case .deliver(let delivery) where closedChannels.contains(delivery.message.channel): return Self.lastResort
+    case .instant(.disconnect(let channel, let lease)):
+      if holds(Unit.Lease(channel: channel, number: lease)) { return .owner }
+      return closedChannels.contains(channel) ? Self.lastResort : load
     case .deliver(let delivery):
       let isOwner = delivery.follows.map { holds(Unit.Lease(channel: delivery.message.channel, number: $0)) } ?? false
       return isOwner ? .owner : affinity(to: delivery.message.root) ?? load
@@ -53,6 +57,8 @@ extension NodeMachine {
     }
   }
 
+  private static var lastResort: Claim { .load(.max / 2, capacity: 0) }
+
   /// Work that has to meet in one memory goes by its key: the turns of a `serial` node, and a wait with its signal.
   func affinity(to root: UInt64) -> Claim? {
     guard node.serial != nil || node.handlers.contains(where: { deployment.program(of: $0).waitsForSignals }) else {
@@ -75,7 +81,8 @@ extension NodeMachine {
   public mutating func learn(_ write: NodeWrite) { database.absorb(write) }
 
   public func catchUp(afterCrash: Bool) -> NodeTimer? {
-    !database.dueTicks.isEmpty || afterCrash && !database.outbox.isEmpty ? .catchUp(afterCrash: afterCrash) : nil
+    !database.dueTicks.isEmpty || (afterCrash ? !database.outbox.isEmpty : !connectedChannels.isEmpty)
+      ? .catchUp(afterCrash: afterCrash) : nil
   }
 
   public func pacing(of timer: NodeTimer) -> Pacing {

@@ -105,7 +105,7 @@ extension NodeMachine {
       settle(unit, failure, into: &out)
     case .group(let records): for record in records { recorded(record, into: &out) }
     case .snapshot: committed(into: &out)
-    case .message, .repeated, .acknowledged, .retired:
+    case .message, .repeated, .acknowledged, .delivery, .retired:
       preconditionFailure("a channel's record in a journal")
     }
   }
@@ -185,7 +185,7 @@ extension NodeMachine {
       if failure != nil, let ended = units.firstIndex(ofRun: run) { out.observe(.aborted(units[ended].work)) }
       units.remove(at: units.positions(ofRun: run))
       noteEnd(of: run, failure, into: &out)
-    case .message, .repeated, .acknowledged, .retired, .snapshot:
+    case .message, .repeated, .acknowledged, .delivery, .retired, .snapshot:
       preconditionFailure("another log's record in a journal")
     }
   }

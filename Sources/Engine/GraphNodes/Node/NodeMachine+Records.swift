@@ -1,5 +1,5 @@
 import MachineContract
-import Primitives
+public import Primitives
 import ProgressGraph
 
 /// The records of one attempt beside the one in hand. They are worked on one after the other, in one unit's place.
@@ -15,6 +15,8 @@ struct Batch: Equatable, Sendable, Fingerprintable {
   var failedKeys: Set<UInt64> = []
   /// One `max_runtime` covers all of them.
   var isTimed = false
+
+  var leases: [Unit.Lease] { done + failed + rest.reversed().compactMap(\.lease) }
 
   func holds(_ lease: Unit.Lease) -> Bool {
     done.contains(lease) || failed.contains(lease) || rest.contains { $0.lease == lease }
@@ -35,10 +37,7 @@ extension NodeMachine {
     guard let handler = node.handlers.first(where: { graph[$0].triggers.contains(.channel(channel)) })
     else { preconditionFailure("\(node.name) does not consume this channel") }
     if isStream, recognises(delivery.position, delivery, into: &out) { return }
-    // The broker counts on the room of all instances, also of those that are away. One that has none does not fetch.
-    if node.machineCount > 1, !hasRoom, graph[channel].counts != .calls, delivery.follows == nil,
-      inbox.count >= graph.reader(handler, of: channel).prefetch
-    {
+    if closedChannels.contains(channel) || isFull(for: delivery, at: handler) {
       return out.send(
         .gaveUp(channel: channel, lease: delivery.lease, wasRefused: true), to: deployment.broker(of: channel))
     }
@@ -55,6 +54,17 @@ extension NodeMachine {
       first.batch?.keys = ([delivery] + delivery.others).reversed().map { $0.message.key ?? $0.message.id }
     }
     admit(first, into: &out)
+  }
+
+  /// The broker counts on the room of all instances, also of those that are away, and on the room of a delivery that
+  /// has timed out. An instance that has none does not fetch.
+  private func isFull(for delivery: Delivery, at handler: HandlerID) -> Bool {
+    let channel = delivery.message.channel
+    guard node.machineCount > 1 || delivery.attempt > 1, !hasRoom, graph[channel].counts != .calls,
+      delivery.follows == nil
+    else { return false }
+    let reader = graph.reader(handler, of: channel)
+    return (node.machineCount > 1 || reader.pulls) && inbox.count >= reader.prefetch
   }
 
   private func arrival(of delivery: Delivery, at handler: HandlerID) -> Arrival {
@@ -79,9 +89,13 @@ extension NodeMachine {
   }
 
   func holds(_ lease: Unit.Lease) -> Bool {
-    func has(_ arrival: Arrival) -> Bool { arrival.lease == lease || arrival.batch?.holds(lease) == true }
-    // Newest first: a worker that hangs can have thousands of expired deliveries ahead of the one that is asked for.
-    return units.contains { has($0.trigger) } || uncommitted.contains(lease) || inbox.reversed().contains(where: has)
+    worksOn(lease) || uncommitted.contains(lease)
+      || inbox.firstIndex(.lease, lease.number, where: { $0.lease == lease }) != nil
+      || inbox.firstIndex(.batch, 0, where: { $0.batch?.holds(lease) == true }) != nil
+  }
+
+  private func worksOn(_ lease: Unit.Lease) -> Bool {
+    units.contains { $0.trigger.lease == lease || $0.trigger.batch?.holds(lease) == true }
   }
 
   /// Reports the unit's record, or keeps that for the end of its batch.
@@ -89,6 +103,8 @@ extension NodeMachine {
   /// - Returns: the next record of the batch.
   mutating func report(_ unit: Int, hasFailed: Bool, isKilled: Bool, into out: inout Outbox<NodeMachine>) -> Arrival? {
     let (lease, handler) = (units[unit].trigger.lease, units[unit].work.handler)
+    // Its position is stored already.
+    let hasFailed = hasFailed && node.acknowledgement != .poll
     guard var batch = units[unit].trigger.batch.take() else {
       if let lease { if hasFailed { giveUp(lease, into: &out) } else { acknowledge(lease, for: handler, into: &out) } }
       return nil
@@ -104,8 +120,7 @@ extension NodeMachine {
       }
     }
     if isKilled || hasFailed && reader.partial == .all {
-      batch = Batch(
-        channel: batch.channel, rest: [], failed: batch.done + batch.failed + batch.rest.reversed().compactMap(\.lease))
+      batch = Batch(channel: batch.channel, rest: [], failed: batch.leases)
     }
     if batch.rest.isEmpty || reader.partial != .all && reader.commit != .batch {
       for lease in batch.done { acknowledge(lease, for: handler, into: &out) }
@@ -143,17 +158,82 @@ extension NodeMachine {
     guard case .every(let interval) = reader.commit else {
       return out.send(.acknowledge(channel: lease.channel, lease: lease.number), to: broker)
     }
+    if node.acknowledgement != .poll || uncommitted.lastIndex(of: lease) == nil {
+      commit(lease, within: interval, into: &out)
+    }
+    out.send(.processed(channel: lease.channel, lease: lease.number), to: broker)
+  }
+
+  private mutating func commit(_ lease: Unit.Lease, within interval: SimDuration, into out: inout Outbox<NodeMachine>) {
     if !uncommitted.contains(where: { $0.channel == lease.channel }) {
       out.arm(.commit(lease.channel), after: .exactly(interval))
     }
     uncommitted.append(lease)
-    out.send(.processed(channel: lease.channel, lease: lease.number), to: broker)
+  }
+
+  /// Under `ack: poll` the next commit covers the records whose work begins now.
+  mutating func storePositions(of arrival: Arrival, into out: inout Outbox<NodeMachine>) {
+    for lease in arrival.leases {
+      if case .every(let interval) = graph.reader(arrival.work.handler, of: lease.channel).commit {
+        commit(lease, within: interval, into: &out)
+      } else {
+        out.send(.instant(.committed(lease: lease.number)), to: deployment.broker(of: lease.channel))
+      }
+    }
   }
 
   mutating func commitPositions(in channel: ChannelID, into out: inout Outbox<NodeMachine>) {
     for lease in uncommitted where lease.channel == channel {
-      out.send(.acknowledge(channel: channel, lease: lease.number), to: deployment.broker(of: channel))
+      // An acknowledgement would hand out the next record of the partition while this one is in progress.
+      let isInProgress = node.acknowledgement == .poll && worksOn(lease)
+      out.send(
+        isInProgress ? .instant(.committed(lease: lease.number)) : .acknowledge(channel: channel, lease: lease.number),
+        to: deployment.broker(of: channel))
     }
     uncommitted.removeAll { $0.channel == channel }
   }
+}
+
+// MARK: - Connections
+
+extension NodeMachine {
+  var connectedChannels: [ChannelID] {
+    guard !isStream else { return [] }
+    return node.handlers.flatMap { handler in
+      graph[handler].channels.filter { graph.isConnected(graph.reader(handler, of: $0)) }
+    }
+  }
+
+  func announceAvailability(into out: inout Outbox<NodeMachine>) {
+    for channel in connectedChannels { out.send(.instant(.available), to: deployment.broker(of: channel)) }
+  }
+
+  public func closingNotices() -> [(message: NodeMessage, receiver: MachineID)] {
+    connectedChannels.filter { graph[$0].onCrash != .lease }.compactMap { channel in
+      closingNotice(for: channel).map { ($0, deployment.broker(of: channel)) }
+    }
+  }
+
+  /// Nil where it has no delivery of the channel.
+  private func closingNotice(for channel: ChannelID) -> NodeMessage? {
+    let working = units.flatMap(\.trigger.leases).filter { $0.channel == channel }
+    let waiting = (uncommitted + inbox.flatMap(\.leases)).filter { $0.channel == channel && !working.contains($0) }
+    if working.isEmpty, waiting.isEmpty { return nil }
+    return .instant(.closed(working: working.map(\.number), waiting: waiting.map(\.number)))
+  }
+
+  /// Work in progress goes on, but all its deliveries go back to the broker.
+  mutating func stopReading(_ channel: ChannelID, into out: inout Outbox<NodeMachine>) {
+    guard !closedChannels.contains(channel) else { return }
+    closedChannels.append(channel)
+    if let notice = closingNotice(for: channel) { out.send(notice, to: deployment.broker(of: channel)) }
+    for position in inbox.indices.reversed() where inbox[position].lease?.channel == channel {
+      _ = leaveLine(at: position, into: &out)
+    }
+  }
+}
+
+extension Arrival {
+  /// Its own, and those of its batch.
+  fileprivate var leases: [Unit.Lease] { (lease.map { [$0] } ?? []) + (batch?.leases ?? []) }
 }

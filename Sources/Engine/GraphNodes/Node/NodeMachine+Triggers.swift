@@ -95,6 +95,7 @@ extension NodeMachine {
     guard !isBlocked(arrival) else { return joinLine(arrival, into: &out) }
     units.append(Unit(serial: nextSerial, trigger: arrival))
     nextSerial &+= 1
+    if node.acknowledgement == .poll { storePositions(of: arrival, into: &out) }
     if let lease = arrival.lease, node.acknowledgement == .before {
       units[units.count - 1].phase = .acknowledging
       out.send(.acknowledge(channel: lease.channel, lease: lease.number), to: deployment.broker(of: lease.channel))

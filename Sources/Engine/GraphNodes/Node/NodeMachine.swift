@@ -50,6 +50,8 @@ public struct NodeMachine: Equatable, Sendable {
   @Boxed var signals = SignalBox()
   /// Processed, and acknowledged with the next `commit` of their reader.
   var uncommitted: [Unit.Lease] = []
+  /// Channels that have disconnected this instance (`on_timeout: stop`).
+  var closedChannels: [ChannelID] = []
   var intake = Intake()
   /// Of the calls that have needed one, by step.
   var guards: [CallGuard] = []
@@ -155,6 +157,7 @@ extension NodeMachine: Machine {
     fingerprinter.feed(relayRepeats)
     fingerprinter.feed(job.session)
     if !uncommitted.isEmpty { fingerprinter.feed(uncommitted) }
+    for channel in closedChannels { fingerprinter.feed(~channel.fingerprint) }
     fingerprinter.feed(intake)
     if !guards.isEmpty { fingerprinter.feed(guards) }
     if invokedRuns != RowVersions() { fingerprinter.feed(invokedRuns) }
@@ -223,9 +226,10 @@ extension NodeMachine {
       let isHeld = holds(Unit.Lease(channel: channel, number: lease))
       out.send(.instant(.liveness(isHeld ? .holding : .gone, lease: lease, isDue: isDue)), to: sender)
     case .instant(.offer): break
+    case .instant(.disconnect(let channel, _)): stopReading(channel, into: &out)
     case .instant(.overdue(let root)): refireTick(root: root, into: &out)
     case .put, .subscribe, .acknowledge, .processed, .gaveUp, .instant(.liveness), .instant(.agedOut),
-      .instant(.unreceived), .instant(.done):
+      .instant(.unreceived), .instant(.done), .instant(.closed), .instant(.committed), .instant(.available):
       preconditionFailure("\(node.name) is no broker")
     }
   }
@@ -254,7 +258,7 @@ extension NodeMachine {
     case .transactionTimeout where node.openTransactionLimit != nil: restartJob(into: &out)
     case .transactionTimeout: endTransaction(isCommitted: false, into: &out)
     case .catchUp(let afterCrash):
-      if afterCrash { relayOutbox(into: &out) }
+      if afterCrash { relayOutbox(into: &out) } else { announceAvailability(into: &out) }
       refireTicks(into: &out)
     case .relay:
       relayAgain(into: &out)

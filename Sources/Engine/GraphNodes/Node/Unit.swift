@@ -334,9 +334,15 @@ struct Arrival: Equatable, Sendable {
 }
 
 extension Arrival: Indexed {
-  enum Column: Int, CaseIterable { case invocation }
+  enum Column: Int, CaseIterable { case invocation, lease, batch }
 
-  func key(_ column: Column) -> UInt64? { isInvocation ? work.trigger : nil }
+  func key(_ column: Column) -> UInt64? {
+    switch column {
+    case .invocation: isInvocation ? work.trigger : nil
+    case .lease: lease?.number
+    case .batch: batch == nil ? nil : 0
+    }
+  }
 }
 
 extension Unit.BlackBox: Fingerprintable {

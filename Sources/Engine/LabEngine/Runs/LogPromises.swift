@@ -72,7 +72,9 @@ extension Record {
     switch self {
     case .message(let message), .repeated(let message): message.id
     case .runStarted(let start): start.unit.trigger
-    case .acknowledged, .retired, .snapshot, .stepDone, .waiting, .signalled, .compensating, .runEnded, .group: nil
+    case .acknowledged, .delivery, .retired, .snapshot, .stepDone, .waiting, .signalled, .compensating, .runEnded,
+      .group:
+      nil
     }
   }
 }

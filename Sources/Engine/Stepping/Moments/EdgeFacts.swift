@@ -116,6 +116,7 @@ struct EdgeReader {
       switch graph[node].acknowledgement {
       case .before: "at most once: confirmed before the work"
       case .fetch: "gone while it is worked on"
+      case .poll: "committed during or after the work"
       case .after, .end: "at least once"
       }
     let limit = reader.limit(at: graph[node]).map {

@@ -18,6 +18,7 @@ extension Graph {
       label(ofKey: message.key ?? message.effect?.key ?? KeyValue(field: nil, root: message.root).packed)
     case .acknowledged(_, _, let failure): failure == nil ? "ack" : "failed"
     case .runEnded(_, let failure): failure == nil ? "end" : "failed"
+    case .delivery: "delivery"
     case .retired(_, _, let retirement): "\(retirement)"
     case .group(let records): "\(records.first.map(whole) ?? "")+\(records.count - 1)"
     case .snapshot: "snapshot"

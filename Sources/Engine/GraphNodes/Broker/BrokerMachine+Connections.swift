@@ -1,0 +1,36 @@
+import MachineContract
+import Primitives
+import ProgressGraph
+
+/// Connections that close: unlike silence, that tells the broker at once that a consumer has lost its deliveries.
+extension BrokerMachine {
+  mutating func connectionClosed(
+    of consumer: NodeID, working: [UInt64], waiting: [UInt64], into out: inout Outbox<BrokerMachine>
+  ) {
+    let failing = settings.onCrash == .fail ? working : []
+    for lease in settings.onCrash == .fail ? waiting : working + waiting { requeue(lease, of: consumer, into: &out) }
+    for lease in failing { release(lease, by: consumer, wasRefused: false, into: &out) }
+    serve(into: &out)
+  }
+
+  private mutating func requeue(_ lease: UInt64, of consumer: NodeID, into out: inout Outbox<BrokerMachine>) {
+    guard let (lane, entry) = leased(lease, by: consumer), lanes[lane].entries[entry].lease.end == nil else { return }
+    if isFetched(by: consumer) { return commit(lane, entry, into: &out) }
+    if settings.onCrash == .fail {
+      // The parent process has kept it, so this is no further delivery.
+      lanes[lane].entries[entry].deliveries -= 1
+    } else {
+      out.observe(.leaseExpired(trigger(lanes[lane].entries[entry].message, consumer: consumer)))
+    }
+    let end: LeaseState.End = settings.onCrash == .fail ? .untaken : .lapsed
+    lanes[lane].entries.update(at: entry) { $0.lease.end = end }
+    lanes[lane].entries[entry].lease.isUnreceived = false
+    revoke(lane, entry, into: &out)
+  }
+
+  /// Under `on_timeout: stop`, closes the connection of the instance that has held a delivery for too long.
+  func disconnect(_ consumer: NodeID, holding lease: UInt64, into out: inout Outbox<BrokerMachine>) {
+    guard settings.onTimeout == .stop, !isStream(consumer) else { return }
+    out.send(.instant(.disconnect(channel, lease: lease)), to: deployment.machine(of: consumer))
+  }
+}

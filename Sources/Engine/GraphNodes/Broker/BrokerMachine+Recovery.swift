@@ -1,0 +1,54 @@
+import LogContract
+import MachineContract
+import Primitives
+import ProgressGraph
+
+/// Deliveries that survive a restart of the broker (`remembers`).
+///
+/// They are notes in the channel's log, so they are as durable as its records and are lost together with them. A
+/// delivery does not wait for its note: a crash right after it can forget it, and the record comes again.
+extension BrokerMachine {
+  mutating func noteDelivery(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
+    guard settings.remembers != .nothing, case let record = lanes[lane].entries[entry],
+      let (lease, consumer) = record.holder, !isStream(consumer),
+      settings.remembers == .deliveries || reader(of: consumer).limit(at: deployment.graph[consumer]) != nil
+    else { return }
+    let note = DeliveryNote(
+      message: record.message.id, consumer: consumer, lease: lease, deliveries: record.deliveries,
+      uncounted: record.uncounted, end: record.lease.end)
+    log.append(.delivery(note), into: &out)
+  }
+
+  /// While the log is read. The delivery takes no room until it is resumed.
+  mutating func restore(_ note: DeliveryNote) {
+    guard let (lane, entry) = entry(.message, note.message, of: note.consumer) else { return }
+    if settings.acceptsLateAcks, note.end == nil { lateLeases.set(RowVersion(row: note.lease, version: note.message)) }
+    lanes[lane].entries.update(at: entry) { record in
+      (record.deliveries, record.uncounted) = (note.deliveries, note.uncounted)
+      record.state = note.end == .untaken ? .ready : .leased(number: note.lease, consumer: note.consumer, isHeld: false)
+      record.lease = LeaseState(end: note.end == .untaken ? nil : note.end)
+    }
+  }
+
+  /// After the log is read, for a delivery that was out.
+  mutating func resumeDelivery(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
+    guard let (lease, consumer) = lanes[lane].entries[entry].holder,
+      let position = consumers.firstIndex(of: consumer)
+    else { return }
+    let hasFailed = lanes[lane].entries[entry].lease.end == .failed
+    if hasFailed {
+      armLease(lane, entry, isResumed: true, into: &out)
+      awaitRedelivery(lane, entry, into: &out)
+    } else if settings.remembers == .counts {
+      out.observe(.leaseExpired(trigger(lanes[lane].entries[entry].message, consumer: consumer)))
+      lanes[lane].entries[entry].lease.end = .lapsed
+      revoke(lane, entry, into: &out)
+    } else {
+      lanes[lane].set(entry, to: .leased(number: lease, consumer: consumer, isHeld: true))
+      busy[position] += 1
+      armLease(lane, entry, isResumed: true, into: &out)
+      // A consumer that has finished or restarted meanwhile has room again.
+      out.send(.instant(.probe(channel, lease: lease, isDue: false)), to: deployment.machine(of: consumer))
+    }
+  }
+}

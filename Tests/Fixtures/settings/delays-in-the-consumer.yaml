@@ -1,0 +1,10 @@
+# Each lease that ends during the delay leaves a copy.
+channels:
+  jobs: {kind: queue, lease: 1h, delays: consumer, late_ack: accepted}
+nodes:
+  shop: {kind: client, do: [{send: jobs, delay: 150m}]}
+  worker: {trigger: jobs, ack: before, do: [{effect: mail}]}
+scenarios:
+  calm:
+    faults: []
+    outcome: [DUP]

@@ -2,6 +2,7 @@
 # of that name finds the first. The queue no longer repeats a run that fails, so the steps have to keep trying.
 name: started-by-name
 summary: A plain function between SQS and the durable one. Each order has one execution, however often it is delivered.
+max_outage: 7d                          # after 14d the name is forgotten, and a late start is a second execution
 channels:
   orders: {product: sqs, lease: 15m, max_deliveries: 3, dlq: true, redrive: support}
 nodes:

@@ -27,6 +27,12 @@ import Testing
       .lost, WorkerDesign(topic: "dlq: true", worker: "kind: stream, guarantee: %", steps: "{publish: out}"), "none",
       "at_least_once"
     ),
+    (.dup, WorkerDesign(rest: "clock: {trigger: cron 1h, instances: %, do: [{effect: reminder}]}"), "2", "1"),
+    (
+      .dup, WorkerDesign(topic: "dlq: true", worker: "kind: stream, state: %", steps: "{write: count, key: id}"),
+      "kept", "rewound"
+    ),
+    (.orphan, WorkerDesign(steps: "{signal: go}, {wait: go, timeout: 1s, early: %}"), "dropped", "kept"),
     (.parked, WorkerDesign(jobs: "kind: queue", reader: "dlq: %"), "true", "false"),
     (.parked, WorkerDesign(jobs: "kind: queue", worker: "engine: %"), "restate", "temporal"),
     (.saga, WorkerDesign(worker: "engine: %"), "dbos", "temporal"),

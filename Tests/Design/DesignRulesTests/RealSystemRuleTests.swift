@@ -51,6 +51,22 @@ import Testing
       "kind: queue"
     ),
     ("HW211", WorkerDesign(jobs: "kind: queue, dedup: %", steps: "{tx: [{write: x}]}"), "none", "forever"),
+    (
+      "HW202",
+      WorkerDesign(
+        worker: "engine: %, retry: 0, ack: before", steps: "{call: bank}", rest: "bank: {do: [{effect: charge}]}"),
+      "dbos", "temporal"
+    ),
+    ("HW202", WorkerDesign(rest: "clock: {trigger: cron 1h, instances: %, do: [{effect: reminder}]}"), "2", "1"),
+    (
+      "HW303",
+      WorkerDesign(
+        worker: "engine: %, timeout: 10s", steps: "{call: bank}", rest: "bank: {latency: 30s, do: [{read: rates}]}"),
+      "temporal", "restate"
+    ),
+    ("HW303", WorkerDesign(worker: "engine: %, timeout: 2s", steps: "{compute: plan, takes: 3s}"), "temporal", "dbos"),
+    ("HW503", WorkerDesign(topic: "dlq: true", worker: "engine: %", steps: "{write: count}"), "kafka_streams", "spark"),
+    ("HW510", WorkerDesign(worker: "engine: %", steps: "{effect: mail}, {wait: 1h}"), "langgraph", "dbos"),
     ("HW303", WorkerDesign(steps: "{call: slow, timeout: %}", rest: "slow: {do: [{wait: go}]}"), "1h", "none"),
     (
       "HW307",

@@ -20,6 +20,7 @@ import Testing
     camunda durable forever,2,forever 0 2.0 0 pause none false 5m forever
     airflow durable 0,0,0 5m 1.0 500m fail none false forever forever
     langgraph durable 0,0,0 500ms 2.0 128s fail none false forever forever
+    lambda none 0,0,0 100ms 2.0 forever fail forever false forever 3s
     """.split(separator: "\n").map(String.init)
 
   /// Late results, who keeps the attempts, timeout of an effect, takeover, early signals, and whether a step before a

@@ -56,6 +56,9 @@ import Testing
 
   static let deliveries: [Case] = [
     doubled,
+    .worker(
+      "`timeout: 10s` on `worker`", "kind: queue", node: "engine: temporal, timeout: «2s|10s»",
+      steps: "{compute: plan, takes: 4s}, {effect: mail}"),
     // No `dlq` for a lease that is too short.
     .worker(
       "`lease: 4h` on `jobs`", "kind: queue, lease: «1h|4h»", node: "latency: 3h", steps: "{effect: mail, key: id}"),

@@ -202,6 +202,7 @@ struct Forecast {
   private func canLoseRecord(_ consumption: Consumption) -> Bool {
     let (channel, reader) = (consumption.channel, consumption.reader)
     if consumption.limit?.then == .drop || reader.deadLetters.map(index.discardsEverything) == true { return true }
+    if channel.log?.syncInterval != nil { return true }
     if reader.start == .latest || canExpire(in: channel, reader) { return true }
     // What nobody can finish is deleted before the run is judged, which is after all that the file puts off.
     let lastWait = reader.backoff?.wait(afterRetries: 1_000) ?? .zero

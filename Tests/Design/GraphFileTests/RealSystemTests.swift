@@ -17,12 +17,12 @@ import Testing
     kinesis topic ideal 45s 5m block - partition none 1d earliest all
     dynamodb_streams topic ideal 45s 5m block - partition none 1d earliest all
     rabbitmq queue raft,3 3m 30m 21,drop 0,0,0 none none forever earliest crashes
-    rabbitmq_classic queue raft,1 3m forever block 0,0,0 none none forever earliest all
-    rabbitmq_stream topic raft,3 45s forever block - partition none forever latest all
-    kafka topic kafka,1 45s 5m block - partition session 7d latest all
-    kafka_librdkafka topic kafka,1 45s 5m block - partition none 7d latest all
-    kafka_spring topic kafka,1 45s 5m 10,drop 0,0,0 partition session 7d latest all
-    kafka_share topic kafka,1 30s 30s 5,drop 0,0,0 none session 7d latest all
+    rabbitmq_classic queue raft,1,30s 3m forever block 0,0,0 none none forever earliest all
+    rabbitmq_stream topic raft,3,30s 45s forever block - partition none forever latest all
+    kafka topic kafka,1,30s 45s 5m block - partition session 7d latest all
+    kafka_librdkafka topic kafka,1,30s 45s 5m block - partition none 7d latest all
+    kafka_spring topic kafka,1,30s 45s 5m 10,drop 0,0,0 partition session 7d latest all
+    kafka_share topic kafka,1,30s 30s 30s 5,drop 0,0,0 none session 7d latest all
     pulsar topic bookkeeper,2,2,2 30s forever block 1m,1m,1m partition none forever latest all loses-unread
     pulsar_shared topic bookkeeper,2,2,2 30s forever block 1m,1m,1m none none forever latest all loses-unread
     pulsar_key_shared topic bookkeeper,2,2,2 30s forever block 1m,1m,1m key none forever latest all loses-unread
@@ -31,16 +31,19 @@ import Testing
     servicebus queue ideal 1m 5m 10,park 0,0,0 none none forever earliest all
     servicebus_sessions queue ideal 1m 5m 10,park 0,0,0 fifo none forever earliest all
     eventhubs topic ideal 3m forever block - partition none 1h latest all
-    redis_stream topic raft,1,false forever forever block - none none forever earliest all
-    jetstream topic raft,1,false 30s 30s block 0,0,0 none none forever earliest all
-    celery_redis queue raft,1,false 1h 1h 1,drop - none none forever earliest failures
-    celery_rabbitmq queue raft,1 3m 30m 1,drop - none none forever earliest failures
+    redis_stream topic raft,1,1h,memory forever forever block - none none forever earliest all
+    jetstream topic raft,1,2m 30s 30s block 0,0,0 none none forever earliest all
+    celery_redis queue raft,1,1h,memory 1h 1h 1,drop - none none forever earliest failures
+    celery_rabbitmq queue raft,1,30s 3m 30m 1,drop - none none forever earliest failures
     celery_sqs queue ideal 30m 30m 1,drop - none none 4d earliest failures
-    sidekiq queue raft,1,false 30s forever 26,park 15s,16s,31s none none forever earliest all
-    bullmq queue raft,1,false 30s forever 1,park 0,0,0 none none forever earliest failures
+    sidekiq queue raft,1,1h,memory 30s forever 26,park 15s,16s,31s none none forever earliest all
+    bullmq queue raft,1,1h,memory 30s forever 1,park 0,0,0 none none forever earliest failures
     river queue raft,1 1h 1m 25,park 1s,16s,81s none none forever earliest all
     pgboss queue raft,1 15m 15m 3,park 0,0,0 none none 14d earliest all
     solid_queue queue raft,1 5m forever 1,park - none none forever earliest all
+    laravel queue raft,1 90s 90s 1,park 0,0,0 none none forever earliest all
+    hangfire queue raft,1 30m 30m 11,park 15s,16s,31s none none forever earliest failures
+    stripe_webhooks topic ideal 20s 20s 15,drop 1m,2m,4m none none 3d earliest calls loses-unread
     """.split(separator: "\n").map(String.init)
 
   @Test func `every product has a row`() {
@@ -50,12 +53,14 @@ import Testing
 
   @Test(arguments: products)
   func `a product has its documented defaults`(row: String) throws {
-    let (_, channel, node, reader) = try design(name(row), kind: "function").read()
+    let (_, channel, node, reader) = try design(name(row), kind: name(row) == "eventbridge" ? "service" : "function")
+      .read()
     let log = try #require(channel.log)
     let waits = reader.backoff.map { backoff in (0..<3).map { text(backoff.wait(afterRetries: $0)) } }
     let dedup = if case .window(let length) = channel.sendMemory { text(length) } else { "\(channel.sendMemory)" }
     let order = channel.kind == .topic ? "\(channel.order)" : channel.isFifo ? "fifo" : "none"
-    let storage = ([log.protocol.rawValue] + log.settings.map(\.value.text)).joined(separator: ",")
+    let settings = log.settings.map { log.duration($0.key).map { text($0) } ?? $0.value.text }
+    let storage = ([log.protocol.rawValue] + settings).joined(separator: ",")
     let found: [String?] = [
       channel.product, channel.kind.rawValue, storage, text(channel.lease), text(channel.hold), limit(reader, node),
       waits?.joined(separator: ",") ?? "-", order, dedup, text(channel.retention), reader.start.rawValue,
@@ -93,6 +98,8 @@ import Testing
     "celery_rabbitmq 1 3 requeue nothing holds-delays stops", "celery_sqs 1 3 lease nothing late-acks holds-delays",
     "sidekiq 1 0 lease deliveries", "bullmq 1 0 lease deliveries", "river 1 0 lease deliveries",
     "pgboss 1 0 lease deliveries", "solid_queue 1 0 lease deliveries",
+    "laravel 1 0 lease deliveries pulls late-acks", "hangfire 1 0 lease deliveries pulls",
+    "stripe_webhooks 3 0 lease deliveries", "pubsub 3 1000 lease nothing", "pubsub_ordered 3 1000 lease nothing",
   ])
   func `a product treats its consumers as documented`(row: String) throws {
     let (_, channel, _, reader) = try design(name(row)).read()
@@ -107,6 +114,12 @@ import Testing
   @Test(arguments: ["rabbitmq", "rabbitmq_classic"], ["dlq: true", "dlq: false", "dlq: true, dlq_expired: false"])
   func `a dead-letter exchange takes expired messages`(product: String, keys: String) throws {
     #expect(try OneReader(channel: "product: \(product), \(keys)").read().channel.parksExpired == (keys == "dlq: true"))
+  }
+
+  @Test(arguments: [("", "60s"), ("max_runtime: 10m", "600s")])
+  func `a Laravel worker is stopped after its timeout`(keys: String, expected: String) throws {
+    let limit = try #require(OneReader(channel: "product: laravel", node: keys).read().node.maxRuntime)
+    #expect("\(limit.microseconds / 1_000_000)s" == expected)
   }
 
   @Test func `a function fills a batch of Kafka records for half a second`() throws {
@@ -136,7 +149,10 @@ import Testing
     }
   }
 
-  @Test(arguments: [("sidekiq", 24, "331791s"), ("river", 23, "331776s"), ("eventbridge", 184, "8m")])
+  @Test(arguments: [
+    ("sidekiq", 24, "331791s"), ("river", 23, "331776s"), ("eventbridge", 184, "8m"),
+    ("hangfire", 9, "6576s"), ("stripe_webhooks", 13, "12h"),
+  ])
   func `the last wait`(product: String, retries: Int, expected: String) throws {
     #expect(try text(design(product).read().channel.backoff?.wait(afterRetries: retries)) == expected)
   }

@@ -42,6 +42,13 @@ struct Demonstration: Sendable {
     Self(shows: .dup, faults: "{drop: orders -> shop}", channel: channel, worker: "work: idempotent")
   }
 
+  static func serverCrash(disk: String, log: String) -> Self {
+    let crashes = "{crash: orders/log/1, at: 5s, disk: \(disk)}, {crash: orders/broker, at: 5s}"
+    return Self(
+      shows: .lost, faults: "{down: worker, at: 0s, for: 1m}, \(crashes)",
+      channel: "log: {protocol: raft, replicas: 1, \(log)}")
+  }
+
   static func stalledInstance(for length: String, channel: String = "") -> Self {
     Self(
       shows: .dup, faults: "{pause: worker/1, before: charge, for: \(length)}", channel: channel,

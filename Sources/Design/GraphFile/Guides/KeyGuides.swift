@@ -84,6 +84,17 @@ enum KeyGuides {
       """,
       .lostConfirmation(channel: "dedup: none")),
     key(
+      "sync", "how long a confirmed record stays unsynced",
+      """
+      In a `raft` or `kafka` log: `always`, a duration, or `never`. A power failure (`disk: lose_unsynced`) loses \
+      what is not synced. With `fsync: false` alone it is 30s.
+      """,
+      .serverCrash(disk: "lose_unsynced", log: "sync: 2m")),
+    key(
+      "unsynced", "where records wait for their sync",
+      "In the page `cache`, the default, they survive a killed process. In its `memory` they are lost by every crash.",
+      .serverCrash(disk: "keep", log: "sync: 1h, unsynced: memory")),
+    key(
       "start", "where a new subscriber begins",
       """
       With `latest`, a subscriber never sees what was published before it first came up. The default is `earliest`. \

@@ -13,25 +13,41 @@ extension GraphAssembly {
     }
   }
 
-  /// What the file says about this one reader.
+  /// What the file says about this one reader, over the keys of the queue that a product puts before a function.
   func readerKeys(of handler: HandlerID, _ channel: ChannelID) -> Item {
-    readerItems[graph[handler].node]?[graph[channel].name] ?? .noKeys
+    let own = readerItems[graph[handler].node]?[graph[channel].name] ?? .noKeys
+    guard graph[graph[handler].node].kind == .function else { return own }
+    return own.over(settings(of: channel).traits.functionQueue.item)
   }
 
   mutating func readConsumers() {
     var longestRuntimes: [ChannelID: SimDuration] = [:]
+    var hasOnlyFunctions: [ChannelID: Bool] = [:]
     for node in graph.nodeIDs {
+      applyConsumerDefaults(to: node)
       for entry in readerEntries(of: node) { checkReader(entry, of: node) }
       for handler in graph[node].handlers {
         for channel in graph[handler].channels {
           let reader = reader(handler, of: channel)
           if reader != Reader(of: channel, in: graph) { graph.handlers[handler.index].readers.append(reader) }
           longestRuntimes[channel] = [longestRuntimes[channel], graph[node].maxRuntime].compactMap { $0 }.max()
+          hasOnlyFunctions[channel] = hasOnlyFunctions[channel] != false && graph[node].kind == .function
         }
       }
-      applyConsumerDefaults(to: node)
     }
-    for id in graph.channelIDs { deriveLease(of: id, runtime: longestRuntimes[id]) }
+    for id in graph.channelIDs {
+      deriveLease(of: id, runtime: longestRuntimes[id])
+      if hasOnlyFunctions[id] == true { adoptFunctionQueue(of: id) }
+    }
+  }
+
+  /// That queue counts no call that a throttled function refuses, and waits for as long as the function may run. A
+  /// channel that other nodes read too keeps its stricter settings, because they belong to all of its readers.
+  private mutating func adoptFunctionQueue(of id: ChannelID) {
+    let keys = settings(of: id)
+    guard !keys.traits.functionQueue.text.isEmpty else { return }
+    if keys.written["counts"] == nil { graph.channels[id.index].counts = .all }
+    if keys.written["max_hold"] == nil { graph.channels[id.index].maxHold = .forever }
   }
 
   private func readerEntries(of node: NodeID) -> [Pair] {
@@ -74,6 +90,7 @@ extension GraphAssembly {
       if let system { keys.defaults = system.consumer.item.over(keys.defaults) }
     }
     graph.nodes[id.index].readIntake(keys)
+    if let limit = keys["max_runtime"]?.duration { graph.nodes[id.index].maxRuntime = limit }
   }
 
   /// - Parameter runtime: the longest `max_runtime` among its readers; nil where none has one.

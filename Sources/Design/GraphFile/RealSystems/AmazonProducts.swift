@@ -93,16 +93,21 @@ extension RealSystem {
         kind: topic, log: {protocol: ideal}, max_deliveries: 186, backoff: 1s, max_backoff: 8m, counts: calls, fifo: \
         false, dedup: none, retention: 24h
         """,
-      traits: Traits(keepsUnread: false),
+      traits: Traits(functionQueue: "max_deliveries: 3, backoff: [1m, 2m], dlq: false", keepsUnread: false),
       behaviour: "A rule calls its target for each matching event, and retries up to 185 times within a day.",
       surprises: [
         "After that day the event is dropped, unless the target has a dead-letter queue.",
         "A target can be invoked twice for one event.",
+        """
+        For a Lambda function, the rule is done once Lambda has queued the event. The function gets three attempts, \
+        and the rule's dead-letter queue never sees its failures. Put the function's own `dlq` on its reader.
+        """,
       ],
       caveats: ["`backoff` and `max_backoff` are unverified. They are chosen so that 186 calls take about a day."],
       sources: [
         "https://docs.aws.amazon.com/eventbridge/latest/userguide/eb-rule-dlq.html",
         "https://docs.aws.amazon.com/eventbridge/latest/userguide/eb-troubleshooting.html",
+        "https://docs.aws.amazon.com/lambda/latest/dg/invocation-async-error-handling.html",
       ],
       example: .workerDown(for: "2d", .lost)),
     RealSystem(

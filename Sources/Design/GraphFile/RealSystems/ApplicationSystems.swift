@@ -7,9 +7,9 @@ extension RealSystem {
       name: "laravel", title: "Laravel queue, database driver",
       defaults: """
         kind: queue, log: {protocol: raft, replicas: 1}, lease: 90s, max_deliveries: 1, dlq: true, backoff: 0s, \
-        fifo: false, dedup: none, retention: forever
+        late_ack: accepted, remembers: deliveries, fifo: false, dedup: none, retention: forever
         """,
-      consumer: "max_runtime: 60s", traits: Traits(renewsLease: false),
+      reader: "pull: true", consumer: "max_runtime: 60s", traits: Traits(renewsLease: false),
       behaviour: """
         A worker reserves a job for `retry_after`, 90 seconds, and is stopped after its `--timeout` of 60. A job gets \
         one try, and then goes to `failed_jobs`.
@@ -31,9 +31,10 @@ extension RealSystem {
       name: "hangfire", title: "Hangfire on PostgreSQL",
       defaults: """
         kind: queue, log: {protocol: raft, replicas: 1}, lease: 30m, max_deliveries: 11, counts: failures, dlq: true, \
-        backoff: [\(fourthPowers(0...9, plus: 15))], fifo: false, dedup: none, retention: forever
+        backoff: [\(fourthPowers(0...9, plus: 15))], remembers: deliveries, fifo: false, dedup: none, \
+        retention: forever
         """,
-      traits: Traits(renewsLease: false),
+      reader: "pull: true", traits: Traits(renewsLease: false),
       behaviour: """
         A fetched job is invisible for 30 minutes. One that throws is retried ten times over about four hours, and \
         then stays in the Failed state.
@@ -55,7 +56,7 @@ extension RealSystem {
       name: "stripe_webhooks", title: "Stripe webhooks, live mode",
       defaults: """
         kind: topic, log: {protocol: ideal}, lease: 20s, max_deliveries: 15, backoff: 1m, max_backoff: 12h, counts: \
-        calls, fifo: false, dedup: none, retention: 3d
+        calls, remembers: deliveries, fifo: false, dedup: none, retention: 3d
         """,
       traits: Traits(renewsLease: false, keepsUnread: false),
       behaviour: "Stripe calls each endpoint until it answers with 2xx, at growing intervals, for up to three days.",

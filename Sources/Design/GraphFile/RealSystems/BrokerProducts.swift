@@ -36,7 +36,7 @@ extension RealSystem {
     RealSystem(
       name: "rabbitmq_classic", title: "RabbitMQ 4.3, classic queue",
       defaults: """
-        kind: queue, log: {protocol: raft, replicas: 1}, lease: 3m, max_hold: forever, backoff: 0s, \
+        kind: queue, log: {protocol: raft, replicas: 1, sync: 30s}, lease: 3m, max_hold: forever, backoff: 0s, \
         on_crash: requeue, fifo: false, dedup: none, retention: forever
         """,
       reader: "prefetch: 100000", traits: Traits(parksExpired: true),
@@ -47,6 +47,10 @@ extension RealSystem {
       surprises: [
         "Classic queues have had no replicas since 4.0: losing the disk loses the queue.",
         "A publisher that misses its confirm sends a second copy.",
+        """
+        A message is confirmed without a sync, so a power failure loses it. One without `delivery_mode=2`, pika's \
+        default, does not survive any restart. For those, write `sync: never, unsynced: memory` in the `log`.
+        """,
         "Without a prefetch limit, the broker pushes the whole backlog to the consumers.",
       ],
       caveats: ["Up to 4.2, the consumer timeout applies to classic queues, too. For that, set `max_hold: 30m`."],
@@ -55,13 +59,14 @@ extension RealSystem {
     RealSystem(
       name: "rabbitmq_stream", title: "RabbitMQ stream",
       defaults: """
-        kind: topic, log: {protocol: raft, replicas: 3}, partitions: 1, max_hold: forever, fifo: true, dedup: none, \
-        retention: forever, start: latest
+        kind: topic, log: {protocol: raft, replicas: 3, sync: 30s}, partitions: 1, max_hold: forever, fifo: true, \
+        dedup: none, retention: forever, start: latest
         """,
       behaviour: "A replicated log that keeps every message. Each consumer reads it in order from its own offset.",
       surprises: [
         "A new consumer skips everything that is already in the stream.",
         "Only named producers can have their sends deduplicated.",
+        "A stream leaves syncing to the operating system: a power failure of all replicas loses confirmed messages.",
       ],
       sources: ["rabbitmq/rabbitmq-website 0acf2a4: docs/streams.md"],
       example: .workerDown(for: "1h", .lost)),
@@ -183,8 +188,8 @@ extension RealSystem {
     RealSystem(
       name: "redis_stream", title: "Redis Streams, consumer group",
       defaults: """
-        kind: topic, log: {protocol: raft, replicas: 1, fsync: false}, lease: forever, late_ack: accepted, \
-        remembers: deliveries, fifo: false, dedup: none, retention: forever
+        kind: topic, \(redisLog), lease: forever, late_ack: accepted, remembers: deliveries, fifo: false, \
+        dedup: none, retention: forever
         """,
       reader: "pull: true", required: [.start], traits: Traits(renewsLease: false),
       behaviour: """
@@ -196,7 +201,7 @@ extension RealSystem {
         threshold.
         """,
         "A claim goes by idle time alone, so it also takes the entry of a consumer that is only slow.",
-        "A power failure can lose the last second of entries.",
+        redisDurability,
       ],
       caveats: ["`max_waiting` never drops a pending entry here, while `MAXLEN` trims those, too."],
       sources: [
@@ -207,11 +212,11 @@ extension RealSystem {
     RealSystem(
       name: "jetstream", title: "NATS JetStream",
       defaults: """
-        kind: topic, log: {protocol: raft, replicas: 1, fsync: false}, lease: 30s, backoff: 0s, late_ack: accepted, \
+        kind: topic, log: {protocol: raft, replicas: 1, sync: 2m}, lease: 30s, backoff: 0s, late_ack: accepted, \
         remembers: deliveries, fifo: false, dedup: none, retention: forever, start: earliest
         """,
       reader: "pull: true",
-      traits: Traits(renewsLease: false, parksAtLimit: true),
+      traits: Traits(renewsLease: false, parksAtLimit: true, replicasOnRequest: 3),
       behaviour: """
         Each message is acknowledged by itself. It is delivered again after 30 seconds, or at once when it is \
         rejected. An acknowledgement that comes later still counts.
@@ -224,6 +229,7 @@ extension RealSystem {
       caveats: [
         "This is a pull consumer that fetches one message when it is free. For a push consumer, set `pull: false`.",
         "A stream has one replica unless you ask for more. Then write its `log`.",
+        "A late `ack()` that is not confirmed can lose a race with the next pull. Here it counts, as `ack_sync` does.",
       ],
       sources: [
         "nats-io/nats.docs 9885608: nats-concepts/jetstream/consumers.md, streams.md",
@@ -232,8 +238,14 @@ extension RealSystem {
       example: .bankDown(for: "10m", .parked, channel: "max_deliveries: 5")),
   ]
 
+  /// Redis takes a snapshot an hour after a single change, and sooner only after many.
+  static let redisLog = "log: {protocol: raft, replicas: 1, sync: 1h, unsynced: memory}"
+  static let redisDurability = """
+    By default Redis has no append-only file, so killing it loses everything since its last snapshot, up to an hour. \
+    With `appendonly yes`, set `log: {protocol: raft, replicas: 1, sync: 1s}`.
+    """
   private static let kafkaTopic = """
-    kind: topic, log: {protocol: kafka, min_isr: 1}, partitions: 1, retention: 7d, start: latest
+    kind: topic, log: {protocol: kafka, min_isr: 1, sync: 30s}, partitions: 1, retention: 7d, start: latest
     """
   private static let kafkaReplicas = """
     The log has three replicas, while Kafka's own default is one. All else is what you get by raising only that \

@@ -6,7 +6,7 @@ extension RealSystem {
     RealSystem(
       name: "celery_redis", title: "Celery on Redis",
       defaults: """
-        kind: queue, log: {protocol: raft, replicas: 1, fsync: false}, lease: 1h, max_deliveries: 1, counts: \
+        kind: queue, \(redisLog), lease: 1h, max_deliveries: 1, counts: \
         failures, late_ack: accepted, remembers: deliveries, delays: consumer, fifo: false, dedup: none, retention: \
         forever
         """,
@@ -17,7 +17,7 @@ extension RealSystem {
         "A worker that crashes loses its task.",
         "With `task_acks_late` (`ack: after`), a task that takes more than an hour runs more than once.",
         "A task that waits in a worker for over an hour, prefetched or for its countdown, is copied. Every copy runs.",
-        celeryChild,
+        celeryChild, redisDurability,
       ],
       caveats: ["Here a task is restored exactly at the end of the `lease`. Celery does so up to 100 seconds later."],
       sources: [
@@ -28,8 +28,9 @@ extension RealSystem {
     RealSystem(
       name: "celery_rabbitmq", title: "Celery on RabbitMQ 4.2, classic queue",
       defaults: """
-        kind: queue, log: {protocol: raft, replicas: 1}, lease: 3m, max_hold: 30m, max_deliveries: 1, counts: \
-        failures, on_crash: requeue, on_timeout: stop, delays: consumer, fifo: false, dedup: none, retention: forever
+        kind: queue, log: {protocol: raft, replicas: 1, sync: 30s}, lease: 3m, max_hold: 30m, max_deliveries: 1, \
+        counts: failures, on_crash: requeue, on_timeout: stop, delays: consumer, fifo: false, dedup: none, \
+        retention: forever
         """,
       reader: "prefetch: 3", consumer: "ack: before",
       behaviour: """
@@ -75,7 +76,7 @@ extension RealSystem {
     RealSystem(
       name: "sidekiq", title: "Sidekiq",
       defaults: """
-        kind: queue, log: {protocol: raft, replicas: 1, fsync: false}, max_hold: forever, max_deliveries: 26, dlq: \
+        kind: queue, \(redisLog), max_hold: forever, max_deliveries: 26, dlq: \
         true, backoff: [\(fourthPowers(0...24, plus: 15))], remembers: deliveries, fifo: false, dedup: none, \
         retention: forever
         """,
@@ -84,14 +85,16 @@ extension RealSystem {
         Fetching a job removes it from Redis. One that fails is retried 25 times over about three weeks, and then \
         joins the dead set.
         """,
-      surprises: ["Retries cover errors only: killing the process loses the jobs that it was running."],
+      surprises: [
+        "Retries cover errors only: killing the process loses the jobs that it was running.", redisDurability,
+      ],
       caveats: ["Sidekiq deletes dead jobs after six months, and keeps at most 10,000. Here they stay."],
       sources: ["sidekiq/sidekiq 8.1.7: lib/sidekiq/fetch.rb, job_retry.rb, config.rb"],
       example: .crash("before", .lost)),
     RealSystem(
       name: "bullmq", title: "BullMQ",
       defaults: """
-        kind: queue, log: {protocol: raft, replicas: 1, fsync: false}, lease: 30s, max_hold: forever, \
+        kind: queue, \(redisLog), lease: 30s, max_hold: forever, \
         max_deliveries: 1, dlq: true, backoff: 0s, counts: failures, remembers: deliveries, fifo: false, dedup: \
         none, retention: forever
         """,
@@ -101,6 +104,7 @@ extension RealSystem {
       surprises: [
         "There are no retries by default.",
         "An event loop that is blocked for 30 seconds loses the lock, and a second worker runs the same job.",
+        redisDurability,
       ],
       caveats: ["BullMQ fails a job that stalls twice. Here it is delivered again each time."],
       sources: ["taskforcesh/bullmq 6.2.0: src/classes/worker.ts, src/interfaces/base-job-options.ts"],

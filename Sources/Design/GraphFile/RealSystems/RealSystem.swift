@@ -35,6 +35,10 @@ struct RealSystem: Sendable {
     var parksAtLimit = false
     /// A `dlq` brings `dlq_expired: true` with it.
     var parksExpired = false
+    /// How many replicas the log has where a scenario names one beyond the first.
+    var replicasOnRequest: Int?
+    /// A function gets the record through a queue of its own, whose keys these are. Those of the channel end there.
+    var functionQueue: Defaults = ""
     /// False: records are kept for subscribers only.
     var keepsUnread = true
     /// The `dedup_window` of a start that has a key.

@@ -46,6 +46,8 @@ package struct TrafficWriter: Sendable {
     }
   }
 
+  // Inlined, these two would be compiled several times over.
+  @inline(never)
   private mutating func begin(_ envelope: Envelope<LabMachine>, isDuplicate: Bool, _ step: RunStep) {
     guard underWay[envelope.id] == nil, let passage = passage(of: envelope, isDuplicate: isDuplicate, step)
     else { return }
@@ -54,6 +56,7 @@ package struct TrafficWriter: Sendable {
     traffic.passages.append(passage)
   }
 
+  @inline(never)
   private mutating func end(_ envelope: Envelope<LabMachine>, _ fate: Passage.Fate, _ step: RunStep) {
     // One that is lost as it is sent was never seen in flight.
     if underWay[envelope.id] == nil { begin(envelope, isDuplicate: false, step) }

@@ -1,9 +1,10 @@
-import Checking
 import LabEngine
 import LabTesting
 import ProgressGraph
 import Results
 import Testing
+
+@testable import Checking
 
 /// Method: small designs are checked as if they were large, and compared with the search that tries every fault.
 @Suite struct RepresentativeFaultTests {

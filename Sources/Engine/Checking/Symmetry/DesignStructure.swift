@@ -1,4 +1,5 @@
 import Primitives
+import ProgressGraph
 
 /// A design without its names: parts, each labelled with its settings, and an edge for every reference between two.
 ///

@@ -1,8 +1,9 @@
 import Primitives
-public import ProgressGraph
+import ProgressGraph
+import Properties
 
 extension AnomalySubject {
-  public var part: Symmetry.Part {
+  var part: Symmetry.Part {
     switch self {
     case .effect(let name): .name(name)
     case .group(let position): .allOrNone(position)
@@ -15,7 +16,7 @@ extension AnomalySubject {
 
 extension Symmetry {
   /// The others that are built the same way, in the order of the file.
-  public func subjects(like subject: AnomalySubject) -> [AnomalySubject] {
+  func subjects(like subject: AnomalySubject) -> [AnomalySubject] {
     parts(like: subject.part).filter { $0 != subject.part }.map { part in
       switch part {
       case .name(let name): .effect(name)
@@ -29,9 +30,9 @@ extension Symmetry {
   }
 
   /// These expectations, and all that ask the same of parts that are alike.
-  public func expectations(like known: [Expectation], in graph: Graph) -> [Expectation] {
+  func expectations(like known: [Expectation], in graph: Graph) -> [Expectation] {
     let shapes = Set(known.map(shape))
-    let all = Expectation.all(in: EffectCatalogue(graph: graph, same: []))
+    let all = WorkJudge(graph: graph).expectations
     return (all + [.settles]).filter { shapes.contains(shape(of: $0)) }
   }
 

@@ -1,11 +1,12 @@
-public import Primitives
+import Primitives
+import ProgressGraph
 
 /// Which parts of a design are alike: the same but for their names, with neighbours that are alike in turn.
 ///
 /// Found by colour refinement: parts begin with the colour of their own settings, and are told apart by the colours
 /// around them until that changes nothing. Cost: the size of the design times its longest chain.
-public struct Symmetry: Sendable {
-  public enum Part: Hashable, Sendable {
+struct Symmetry: Sendable {
+  enum Part: Hashable, Sendable {
     case node(NodeID)
     case channel(ChannelID)
     case handler(HandlerID)
@@ -20,7 +21,7 @@ public struct Symmetry: Sendable {
   /// Indexed like `structure.parts`; a colour is the position of the first part that has it.
   private var colours: [Int]
 
-  public init(of graph: Graph) {
+  init(of graph: Graph) {
     structure = DesignStructure(graph)
     colours = Self.numbered(structure.labels)
     refine()
@@ -28,23 +29,23 @@ public struct Symmetry: Sendable {
     refine()
   }
 
-  public func first(like id: NodeID) -> NodeID { NodeID(id.index - distanceFromFirst(.node(id))) }
-  public func first(like id: ChannelID) -> ChannelID { ChannelID(id.index - distanceFromFirst(.channel(id))) }
-  public func first(like id: HandlerID) -> HandlerID { HandlerID(id.index - distanceFromFirst(.handler(id))) }
-  public func first(like id: StepID) -> StepID { StepID(id.index - distanceFromFirst(.step(id))) }
-  public func first(like id: NameID) -> NameID { NameID(id.index - distanceFromFirst(.name(id))) }
+  func first(like id: NodeID) -> NodeID { NodeID(id.index - distanceFromFirst(.node(id))) }
+  func first(like id: ChannelID) -> ChannelID { ChannelID(id.index - distanceFromFirst(.channel(id))) }
+  func first(like id: HandlerID) -> HandlerID { HandlerID(id.index - distanceFromFirst(.handler(id))) }
+  func first(like id: StepID) -> StepID { StepID(id.index - distanceFromFirst(.step(id))) }
+  func first(like id: NameID) -> NameID { NameID(id.index - distanceFromFirst(.name(id))) }
 
   /// The same number for parts that are alike.
-  public func colour(of part: Part) -> Int { colours[structure.position(of: part)] }
+  func colour(of part: Part) -> Int { colours[structure.position(of: part)] }
 
   /// All that are like this one, itself among them, in the order of the file.
-  public func parts(like part: Part) -> [Part] {
+  func parts(like part: Part) -> [Part] {
     let colour = colour(of: part)
     return colours.indices.filter { colours[$0] == colour }.map { structure.parts[$0] }
   }
 
   /// How far behind the first that is like it a part stands among those of its kind.
-  public func distanceFromFirst(_ part: Part) -> Int { structure.position(of: part) - colour(of: part) }
+  func distanceFromFirst(_ part: Part) -> Int { structure.position(of: part) - colour(of: part) }
 
   private mutating func refine() {
     func mark(_ role: Int, _ colour: Int) -> UInt64 { UInt64(role << 32 | colour).fingerprint }

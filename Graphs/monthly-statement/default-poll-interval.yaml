@@ -5,7 +5,8 @@ name: default-poll-interval
 summary: Seven minutes of work in a Kafka consumer group. Nothing breaks, and the same statement is mailed for ever.
 horizon: 15m
 channels:
-  closings: {product: kafka, key: account_id, partitions: 2, start: earliest, schema: closing.v1}
+  closings: {product: kafka, key: account_id, partitions: 2, start: earliest, schema: closing.v1,
+    log: {protocol: kafka, min_isr: 2}}
 nodes:
   ledger: {kind: client, do: [{publish: closings, event: MonthClosed}]}
   printer:

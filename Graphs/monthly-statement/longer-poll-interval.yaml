@@ -6,7 +6,7 @@ summary: The same consumer group with time to finish, and a key for when two mem
 horizon: 30m
 channels:
   closings: {product: kafka, key: account_id, partitions: 2, start: earliest, schema: closing.v1,
-    max_hold: 15m, max_deliveries: 3, dlq: true, redrive: accounts-team}
+    max_hold: 15m, max_deliveries: 3, dlq: true, redrive: accounts-team, log: {protocol: kafka, min_isr: 2}}
 nodes:
   ledger: {kind: client, do: [{publish: closings, event: MonthClosed}]}
   printer:

@@ -3,7 +3,8 @@ name: block
 summary: One bad order in a keyed topic, and its whole partition stops. Nobody wrote that down; it is the default.
 horizon: 1h
 channels:
-  orders: {product: kafka, start: earliest, key: customer_id, partitions: 3, schema: order.v1}
+  orders: {product: kafka, start: earliest, key: customer_id, partitions: 3, schema: order.v1,
+    log: {protocol: kafka, min_isr: 2}}
 nodes:
   web: {kind: client, do: [{publish: orders, event: OrderPlaced}]}
   shipping:

@@ -4,7 +4,8 @@ name: hold
 summary: One bad order in a keyed topic, held with all that its customer ordered after it. Everybody else goes on.
 horizon: 1h
 channels:
-  orders: {product: kafka, start: earliest, key: customer_id, partitions: 3, schema: order.v1}
+  orders: {product: kafka, start: earliest, key: customer_id, partitions: 3, schema: order.v1,
+    log: {protocol: kafka, min_isr: 2}}
 nodes:
   web: {kind: client, do: [{publish: orders, event: OrderPlaced}]}
   shipping:

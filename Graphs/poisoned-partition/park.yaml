@@ -4,7 +4,7 @@ summary: One bad order in a keyed topic, parked. Its customer's next event overt
 horizon: 1h
 channels:
   orders: {product: kafka, start: earliest, key: customer_id, max_deliveries: 3, dlq: true, redrive: shipping,
-    schema: order.v1}
+    schema: order.v1, partitions: 3, log: {protocol: kafka, min_isr: 2}}
 nodes:
   web: {kind: client, do: [{publish: orders, event: OrderPlaced}]}
   shipping:

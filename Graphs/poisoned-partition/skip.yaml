@@ -3,7 +3,8 @@ name: skip
 summary: One bad order in a keyed topic, skipped. Eight parcels arrive in time, and the ninth customer will call.
 horizon: 1h
 channels:
-  orders: {product: kafka, start: earliest, key: customer_id, partitions: 3, max_deliveries: 3, schema: order.v1}
+  orders: {product: kafka, start: earliest, key: customer_id, partitions: 3, max_deliveries: 3, schema: order.v1,
+    log: {protocol: kafka, min_isr: 2}}
 nodes:
   web: {kind: client, do: [{publish: orders, event: OrderPlaced}]}
   shipping:

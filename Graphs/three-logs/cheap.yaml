@@ -8,8 +8,8 @@ logs:
   standing: {protocol: kafka, weaken: {protocol_version: v3_5}}
   thin: {protocol: bookkeeper, ack_quorum: 1}
 channels:
-  clicks: {product: kafka, start: earliest, key: order_id, log: quick}
-  orders: {product: kafka, start: earliest, key: order_id, log: standing}
+  clicks: {product: kafka, start: earliest, key: order_id, partitions: 3, log: quick}
+  orders: {product: kafka, start: earliest, key: order_id, partitions: 3, log: standing}
   audits: {kind: topic, key: order_id, log: thin}
 nodes:
   web: {kind: client, do: [{publish: clicks}, {publish: orders}, {publish: audits}]}

@@ -36,13 +36,14 @@ import Testing
   @Test(arguments: [
     // A corrected result: its outbox sends again, and its consumer goes by the id of the record.
     ("0.1.0", "check proj --faults 0", 1, "scenario shop-dies shows DUP"),
-    ("0.2.0", "replay run-under-load.json --quiet", 0, "The same run: 11903 steps, 186 state hashes equal."),
+    // Corrected defaults: its `kafka` has one partition and `min_isr: 1` now.
+    ("0.2.0", "replay run-under-load.json --quiet", 0, "The same outcome by another course"),
+    ("0.2.0", "check real.yaml --baseline baseline-check.json", 1, "1 finding, 0 waived, 7 known; 2 scenarios"),
     ("0.2.0", "replay run-from-lab.json", 0, "The same run: 232 steps, 4 state hashes equal."),
     // Today its late reply would be refused, and its timer would fire in both instances.
     ("0.2.0", "replay run-durable.json", 0, "The same run: 66 steps, 2 state hashes equal."),
     ("0.2.0", "replay infra/run.json", 0, "The same run: 45 steps, 1 state hash equal."),
     ("0.2.0", "record run-from-lab.json --step 40 --still text", 0, "branch heal-mailer 7/7  step 40/232"),
-    ("0.2.0", "check real.yaml --baseline baseline-check.json", 0, "0 findings, 0 waived, 7 known; 2 scenarios"),
     ("0.2.0", "check infra/template.yaml", 0, "the one expectation holds"),
     ("0.2.0", "learn", 0, "See the graph                        done"),
   ])

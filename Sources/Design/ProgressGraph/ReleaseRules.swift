@@ -4,7 +4,8 @@ public enum ReleaseRules: Sendable {
   /// `concurrency`.
   case release1
   /// Those of 0.2.0: every call of a durable node joins its earlier attempts, the worker keeps the attempts, early
-  /// signals are kept, a stream job's state is rewound, and `cron` fires in one instance.
+  /// signals are kept, a stream job's state is rewound, and `cron` fires in one instance. A broker goes by its
+  /// leases alone, and forgets them in a restart.
   case release2
   case current
 }
@@ -15,6 +16,13 @@ extension Graph {
     guard rules != .current else { return }
     for node in nodes.indices {
       (nodes[node].attemptKeeper, nodes[node].state, nodes[node].openTransactionLimit) = (.worker, .rewound, nil)
+    }
+    for id in channels.indices {
+      (channels[id].acceptsLateAcks, channels[id].onCrash, channels[id].onTimeout) = (false, .lease, .continue)
+      (channels[id].remembers, channels[id].delays) = (.nothing, .broker)
+    }
+    for handler in handlers.indices {
+      for reader in handlers[handler].readers.indices { handlers[handler].readers[reader].pulls = false }
     }
     for step in steps.indices {
       if case .call(var call) = steps[step].verb {

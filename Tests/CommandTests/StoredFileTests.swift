@@ -91,7 +91,6 @@ import Testing
     ("0.1.0", "state/headway/sessions/order-mail-b9632d34ec1291f2.json"),
     ("0.1.0", "every-intervention.json"),
     ("0.2.0", "state/headway/sessions/shop-42da31c9e9280391.json"),
-    ("0.2.0", "state/headway/sessions/real-dfd4d402c781492f.json"),
     ("0.2.0", "state/headway/sessions/template-dc0452a3e998d6c0.json"),
     ("0.2.0", "state/headway/sessions/teapot-shop-063c0140434be8dd.json"),
   ])

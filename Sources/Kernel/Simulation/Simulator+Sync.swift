@@ -15,7 +15,7 @@ struct LazyDisk<M: Machine>: Sendable {
 
 /// Writes that stay pending until a periodic sync, so that a crash can lose minutes of them.
 ///
-/// A write that the machine waits for, or a message that waits for a write, syncs everything before it, as `fsync` does.
+/// A write that the machine or a message waits for syncs everything before it, as `fsync` does.
 extension Simulator {
   /// - Parameter isDeferred: true for a write that the machine does not wait for.
   public mutating func deferSyncs(

@@ -249,7 +249,8 @@ extension RealSystem {
     """
   private static let kafkaReplicas = """
     The log has three replicas, while Kafka's own default is one. All else is what you get by raising only that \
-    number. A `log` that you write replaces this one as a whole, including its `min_isr`.
+    number. A `log` that you write replaces this one as a whole, including its `min_isr`. One partition keeps \
+    all records in order, so write your `partitions` if you have more.
     """
   private static let pulsarTopic = """
     kind: topic, log: {protocol: bookkeeper, ensemble: 2, write_quorum: 2, ack_quorum: 2}, lease: 30s, max_hold: \

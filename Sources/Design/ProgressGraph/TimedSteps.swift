@@ -36,17 +36,31 @@ extension Graph {
     }
   }
 
-  /// How long an attempt at a step that the server times works before it acts: its `takes`, or in the first step of a
-  /// handler the node's `latency`.
+  /// How long an attempt at a step that the server times works before it acts: its `takes`, or in the first such
+  /// step of a handler the node's `latency`.
   public func workTime(ofAttemptAt id: StepID) -> DurationRange {
     if case .compute(let takes) = self[id].verb { return takes }
-    return includesLatency(id) ? self[self[self[id].handler].node].latency : .immediately
+    return stepsWithLatency(in: self[id].handler).contains(id)
+      ? self[self[self[id].handler].node].latency : .immediately
   }
 
-  /// True where each attempt at the step spends the node's `latency`, instead of the run before its first step.
-  public func includesLatency(_ id: StepID) -> Bool {
-    if case .compute = self[id].verb { return false }
-    return self[self[id].handler].steps.first == id && self[id].when == nil && serverTimeout(of: id) != nil
+  /// The steps whose attempts each spend the node's `latency`: the first that the server times, in each branch. Where
+  /// there is none, the run spends it before its first step.
+  public func stepsWithLatency(in handler: HandlerID) -> [StepID] { firstTimed(in: self[handler].steps) }
+
+  private func firstTimed(in steps: [StepID]) -> [StepID] {
+    for id in steps where self[id].when == nil {
+      var found: [StepID] = []
+      switch self[id].verb {
+      case .call, .write, .effect, .send, .publish: if serverTimeout(of: id) != nil { found = [id] }
+      case .parallel(let branches, _): found = branches.flatMap(firstTimed)
+      case .choose(let choose): found = choose.branches.flatMap { firstTimed(in: $0.steps) }
+      case .each(_, let steps, _): found = firstTimed(in: steps)
+      case .compute, .read, .transaction, .checkpoint, .wait, .signal, .reply, .fail: break
+      }
+      if !found.isEmpty { return found }
+    }
+    return []
   }
 
   /// True for a `tx`, and for a step in one.

@@ -154,7 +154,7 @@ extension NodeMachine {
   // MARK: Stragglers
 
   /// The unit stops waiting for its attempt. One that has not acted yet goes on by itself.
-  private mutating func abandonAttempt(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
+  mutating func abandonAttempt(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
     if units[unit].phase == .attempt(.scheduled) { return stopSpending(unit, into: &out) }
     out.disarm(.unit(units[unit].serial))
     out.disarm(.resend(units[unit].serial))
@@ -173,7 +173,7 @@ extension NodeMachine {
     units.remove(at: units.count - 1)
     guard isDone, let unit = position(ofExecution: straggler.attempts.execution, in: straggler.identity),
       let step = currentStep(of: unit), acceptsLateResult(of: unit),
-      [.backingOff, .attempt(.scheduled), .attempt(.started), .attempt(.working)].contains(units[unit].phase)
+      units[unit].phase == .backingOff || units[unit].phase.isBeforeActing
     else { return }
     abandonAttempt(step, unit, into: &out)
     completeStep(unit, into: &out)
@@ -199,4 +199,9 @@ extension NodeMachine {
     apply(effect, key: verb.key, step, unit, outside: isOutside, into: &out)
     return true
   }
+}
+
+extension Unit.Phase {
+  /// True for an attempt that has not done its effect or sent its request yet.
+  var isBeforeActing: Bool { self == .attempt(.scheduled) || self == .attempt(.started) || self == .attempt(.working) }
 }

@@ -88,7 +88,10 @@ extension NodeMachine {
   }
 
   func callers(awaiting reply: Reply) -> [UInt32] {
-    serials(awaiting: reply.request) { $0 == .calling || $0 == .backingOff || $0 == .storing }.filter { serial in
+    let waiting = serials(awaiting: reply.request) {
+      $0 == .calling || $0 == .backingOff || $0 == .storing || $0.isBeforeActing
+    }
+    return waiting.filter { serial in
       position(of: serial).map { attemptNumber(of: $0) == reply.retry || acceptsLateResult(of: $0) } ?? false
     }
   }
@@ -121,6 +124,7 @@ extension NodeMachine {
       note(error: reply.error, of: units[unit].work, into: &out)
       return failCall(unit, failure, into: &out)
     }
+    if units[unit].phase.isBeforeActing { abandonAttempt(step, unit, into: &out) }
     out.disarm(.timeout(units[unit].serial))
     out.disarm(.resend(units[unit].serial))
     out.disarm(.unit(units[unit].serial))

@@ -158,7 +158,7 @@ extension NodeMachine {
   /// Spends the handler's latency, then comes its first step.
   mutating func beginWork(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     units[unit].phase = .latency
-    if node.attemptKeeper == .server, graph[units[unit].work.handler].steps.first.map(graph.includesLatency) == true {
+    if node.attemptKeeper == .server, !graph.stepsWithLatency(in: units[unit].work.handler).isEmpty {
       return advance(unit, into: &out)
     }
     spend(node.latency, unit, into: &out)

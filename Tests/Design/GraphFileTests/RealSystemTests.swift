@@ -98,7 +98,7 @@ import Testing
     "celery_rabbitmq 1 3 requeue nothing holds-delays stops", "celery_sqs 1 3 lease nothing late-acks holds-delays",
     "sidekiq 1 0 lease deliveries", "bullmq 1 0 lease deliveries", "river 1 0 lease deliveries",
     "pgboss 1 0 lease deliveries", "solid_queue 1 0 lease deliveries",
-    "laravel 1 0 lease deliveries pulls late-acks", "hangfire 1 0 lease deliveries pulls",
+    "laravel 1 0 lease deliveries pulls late-acks", "hangfire 1 0 lease deliveries pulls late-acks",
     "stripe_webhooks 3 0 lease deliveries", "pubsub 3 1000 lease nothing", "pubsub_ordered 3 1000 lease nothing",
   ])
   func `a product treats its consumers as documented`(row: String) throws {

@@ -1,6 +1,6 @@
-# A scenario that names a second replica gets three. Each syncs after two minutes.
+# A replicated stream still syncs only every two minutes.
 channels:
-  stays: {product: jetstream}
+  stays: {product: jetstream, log: {protocol: raft, replicas: 3}}
 nodes:
   hotel: {kind: client, do: [{publish: stays}]}
   cashier: {trigger: stays, do: [{effect: bill}]}

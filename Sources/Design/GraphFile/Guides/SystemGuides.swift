@@ -48,7 +48,7 @@ extension RealSystem.Traits {
       deliveriesBeforeParking.map { "With a `dlq`, `max_deliveries` is \($0)." },
       parksAtLimit ? "With `max_deliveries`, `dlq` is `true`." : nil,
       parksExpired ? "With a `dlq`, `dlq_expired` is `true`." : nil,
-      replicasOnRequest.map { "If a scenario names a second replica, the `log` has \($0)." },
+      formerReplicas.map { "With one replica, a fault on any of the first \($0) strikes that one." },
       functionQueue.text.isEmpty
         ? nil : "A reader that is a function has `{\(functionQueue.text)}`, whatever the channel says.",
       keepsUnread ? nil : "As a `dlq` that nobody reads, it loses what it receives.",

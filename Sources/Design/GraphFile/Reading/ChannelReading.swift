@@ -124,16 +124,11 @@ extension GraphAssembly {
   // MARK: Channels
 
   mutating func readChannels() {
-    let replicated = root["scenarios"]?.channelsWithFurtherReplicas ?? []
     for pair in root["channels"]?.pairs ?? [] {
       let keys = Settings(pair.value, of: RealSystem.product(of: pair.value))
       guard let id = addChannel(Channel(name: pair.name, kind: keys.channelKind ?? .topic), at: pair) else { return }
       channelSettings[id] = keys
       readStorage(keys, id)
-      if let count = keys.traits.replicasOnRequest, keys.written["log"] == nil, replicated.contains(pair.name) {
-        graph.channels[id.index].log?.settings.removeAll { $0.key == "replicas" }
-        graph.channels[id.index].log?.settings.insert(.init(key: "replicas", value: .count(count)), at: 0)
-      }
       readChannel(keys, id)
       readDeliveries(keys, id)
     }
@@ -155,7 +150,14 @@ extension GraphAssembly {
   }
 
   mutating func readStorage(_ keys: Settings, _ id: ChannelID) {
-    if let log = keys["log"].flatMap({ log($0) }), graph[id].kind != .table { graph.channels[id.index].log = log }
+    if var log = keys["log"].flatMap({ log($0) }), graph[id].kind != .table {
+      // More replicas do not make a product sync its writes.
+      let isSilent = !log.settings.contains { $0.key == "fsync" || LogSpecification.diskKeys.contains($0.key) }
+      if isSilent, let usual = keys.defaults["log"].flatMap({ inlineLog($0) }), usual.protocol == log.protocol {
+        log.settings += usual.settings.filter { LogSpecification.diskKeys.contains($0.key) }
+      }
+      graph.channels[id.index].log = log
+    }
     if let retention = keys["retention"] { graph.channels[id.index].retention = retention.duration }
   }
 
@@ -242,15 +244,6 @@ extension Settings {
 }
 
 extension Item {
-  /// The channels of which some text inside names a replica other than the first. For look-up only.
-  fileprivate var channelsWithFurtherReplicas: Set<String> {
-    let parts = text?.split(separator: "/") ?? []
-    if parts.count == 3, parts[1] == "log", !["1", "S1"].contains(parts[2]) { return [String(parts[0])] }
-    return ((elements ?? []) + (pairs ?? []).map(\.value)).reduce(into: []) {
-      $0.formUnion($1.channelsWithFurtherReplicas)
-    }
-  }
-
   fileprivate var sendMemory: SendMemory? {
     switch text {
     case "none": SendMemory.none

@@ -18,18 +18,29 @@ extension GraphAssembly {
   // MARK: `resume: checkpoint`
 
   /// What stands between a `checkpoint` and a wait runs again after the wait, as a step outside the journal does. A
-  /// branching or a fan-out is a checkpoint of its own.
+  /// fan-out is a checkpoint of its own, and so is a `choose` unless a branch waits first.
   private mutating func unrecord(beforeWaitsIn list: [StepID]) {
     var isBeforeWait = false
     for id in list.reversed() {
       switch graph[id].verb {
       case .wait: isBeforeWait = true
-      case .checkpoint, .choose, .parallel, .each: isBeforeWait = false
+      case .checkpoint, .parallel, .each: isBeforeWait = false
+      case .choose: isBeforeWait = lists(in: id).contains(where: waitsFirst)
       case .compute, .call, .send, .publish, .write, .read, .effect, .signal:
         if isBeforeWait, sources.steps[id.index]["recorded"] == nil { graph.steps[id.index].isRecorded = false }
       case .transaction, .reply, .fail: break
       }
     }
+  }
+
+  /// True where a wait comes before any checkpoint.
+  private func waitsFirst(_ list: [StepID]) -> Bool {
+    for id in list {
+      if case .wait = graph[id].verb { return true }
+      if case .choose = graph[id].verb { return lists(in: id).contains(where: waitsFirst) }
+      if graph[id].verb == .checkpoint || graph[id].verb.forks { return false }
+    }
+    return false
   }
 
   private func lists(in id: StepID) -> [[StepID]] {

@@ -250,6 +250,11 @@ struct FaultReader {
     if parts[1] == "log" {
       guard let id = channel(item, parts[0], &findings) else { return nil }
       guard let log = graph[id].log else { return noLog(item, &findings) }
+      if log.layout.machineCount == 1, let product = graph[id].product, let number = Int(parts[2]), number > 1,
+        number <= RealSystem.products.first(where: { $0.name == product })?.traits.formerReplicas ?? 1
+      {
+        return .logReplica(id, 1)
+      }
       return replica(parts[2], of: log, item, &findings).map { .logReplica(id, $0) }
     }
     guard let id = nodes[parts[0]] else {

@@ -11,10 +11,13 @@ extension Settings {
       policy.byKind = RetryByKind(refused: retry(.refused), failed: retry(.failed), timeout: retry(.timeout))
     }
     policy.retry = policy.byKind?.total ?? self["retry"]?.retry
-    let waits = self["backoff"]?.oneOrMore.compactMap(\.duration) ?? []
+    var waits = self["backoff"]?.oneOrMore.compactMap(\.duration) ?? []
+    // A `factor` in the file grows an engine's first wait, in place of its list.
+    let isList = self["backoff"]?.elements != nil && (written["backoff"] != nil || written["factor"] == nil)
+    if !isList { waits = Array(waits.prefix(1)) }
     if let first = waits.first { (policy.backoff, policy.furtherWaits) = (first, Array(waits.dropFirst())) }
     // The last wait of a list repeats.
-    policy.factor = self["backoff"]?.elements == nil ? self["factor"]?.number ?? policy.factor : 1
+    policy.factor = isList ? 1 : self["factor"]?.number ?? policy.factor
     policy.maxBackoff = maxBackoff(allowing: waits.max() ?? policy.backoff)
     if node.work == .durable, let late = self["late"]?.word(LateResult.self) { policy.late = late }
     if node.work == .durable, let ending = self["exhausted"]?.word(Exhaustion.self) { policy.exhausted = ending }

@@ -31,8 +31,8 @@ extension RealSystem {
       name: "hangfire", title: "Hangfire on PostgreSQL",
       defaults: """
         kind: queue, log: {protocol: raft, replicas: 1}, lease: 30m, max_deliveries: 11, counts: failures, dlq: true, \
-        backoff: [\(fourthPowers(0...9, plus: 15))], remembers: deliveries, fifo: false, dedup: none, \
-        retention: forever
+        backoff: [\(fourthPowers(0...9, plus: 15))], late_ack: accepted, remembers: deliveries, fifo: false, \
+        dedup: none, retention: forever
         """,
       reader: "pull: true", traits: Traits(renewsLease: false),
       behaviour: """

@@ -216,7 +216,7 @@ extension RealSystem {
         remembers: deliveries, fifo: false, dedup: none, retention: forever, start: earliest
         """,
       reader: "pull: true",
-      traits: Traits(renewsLease: false, parksAtLimit: true, replicasOnRequest: 3),
+      traits: Traits(renewsLease: false, parksAtLimit: true, formerReplicas: 3),
       behaviour: """
         Each message is acknowledged by itself. It is delivered again after 30 seconds, or at once when it is \
         rejected. An acknowledgement that comes later still counts.
@@ -249,7 +249,7 @@ extension RealSystem {
     """
   private static let kafkaReplicas = """
     The log has three replicas, while Kafka's own default is one. All else is what you get by raising only that \
-    number. A `log` that you write replaces this one as a whole, including its `min_isr`. One partition keeps \
+    number. A `log` that you write replaces this one but for its `sync`, so write `min_isr` too. One partition keeps \
     all records in order, so write your `partitions` if you have more.
     """
   private static let pulsarTopic = """

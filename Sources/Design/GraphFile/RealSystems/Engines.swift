@@ -80,6 +80,13 @@ extension RealSystem {
       surprises: [
         "Starting the same name twice runs it twice.",
         "An execution that is repeated starts from its first step.",
+        "An asynchronous execution can lose its state, and then begins again by itself.",
+      ],
+      caveats: [
+        """
+        Here a crash restarts nothing, and `check` tries none. A duplicate of the start repeats the same steps, and \
+        `check` tries that.
+        """
       ],
       sources: [
         "https://docs.aws.amazon.com/step-functions/latest/dg/concepts-standard-vs-express.html",

@@ -35,8 +35,8 @@ struct RealSystem: Sendable {
     var parksAtLimit = false
     /// A `dlq` brings `dlq_expired: true` with it.
     var parksExpired = false
-    /// How many replicas the log has where a scenario names one beyond the first.
-    var replicasOnRequest: Int?
+    /// How many replicas its log had in 0.2.0. Faults that name them strike the only one.
+    var formerReplicas: Int?
     /// A function gets the record through a queue of its own, whose keys these are. Those of the channel end there.
     var functionQueue: Defaults = ""
     /// False: records are kept for subscribers only.

@@ -116,7 +116,7 @@ import Testing
     #expect(try OneReader(channel: "product: \(product), \(keys)").read().channel.parksExpired == (keys == "dlq: true"))
   }
 
-  @Test(arguments: [("", "60s"), ("max_runtime: 10m", "600s")])
+  @Test(arguments: [("kind: service", "60s"), ("max_runtime: 10m", "600s")])
   func `a Laravel worker is stopped after its timeout`(keys: String, expected: String) throws {
     let limit = try #require(OneReader(channel: "product: laravel", node: keys).read().node.maxRuntime)
     #expect("\(limit.microseconds / 1_000_000)s" == expected)

@@ -145,7 +145,7 @@ import Testing
 
   private static let deployed = """
     name: f
-    channels: {facts: {kind: topic, partitions: 2, dedup: 5m, counts: failures}}
+    channels: {facts: {kind: topic, partitions: 2, dedup: 5m, counts: failures, late_ack: accepted}}
     nodes:
       web: {kind: client, do: [{call: a, on_error: {Full: [{write: sorry}]}}]}
       a: {work: durable, do: [{publish: facts}, {fail: Full}]}
@@ -202,6 +202,7 @@ import Testing
       ("epoch, effects", changed { $0.job.epoch.effects = [Self.effect] }),
       ("stragglers", changed { $0.stragglers = [Self.unit()] }), ("isOwnerAway", changed { $0.isOwnerAway = true }),
       ("invokedRuns", changed { $0.invokedRuns.set(RowVersion(row: 1, version: 2)) }),
+      ("closedChannels", changed { $0.closedChannels = [ChannelID(0)] }),
       ("intake", changed { $0.intake.peersWithLine = 2 }),
       ("guards", changed { $0[guardOf: StepID(0)].saved = 0 }),
       ("guards, breaker", changed { $0[guardOf: StepID(0)].circuit = .open }),
@@ -258,6 +259,7 @@ import Testing
         }
       ),
       ("acknowledgedLeases", changed { $0.acknowledgedLeases.insert(1) }),
+      ("lateLeases", changed { $0.lateLeases.set(RowVersion(row: 1, version: 1)) }),
       ("nextPartition", changed { $0.nextPartition = 1 }), ("untilRepeat", changed { $0.untilRepeat = 2 }),
       ("buckets", changed { _ = $0.buckets[0].take(at: Rate(perHour: 1)) }),
       ("results", changed { $0.results.insert(1, nil) }),

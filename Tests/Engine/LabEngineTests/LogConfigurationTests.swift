@@ -39,8 +39,8 @@ import VirtualLog
     guard case .table(let knobs) = weaken.shape else { throw Unreadable() }
     #expect(knobs.keys.map(\.name).sorted() == C.knobs.map(\.name).sorted(), "\(kind)")
     let settings = C.settings.map(\.name).filter { !benchSettings.contains($0) }
-    #expect(
-      table.keys.map(\.name).filter { $0 != "protocol" && $0 != "weaken" }.sorted() == settings.sorted(), "\(kind)")
+    let others = ["protocol", "weaken"] + LogSpecification.diskKeys
+    #expect(table.keys.map(\.name).filter { !others.contains($0) }.sorted() == settings.sorted(), "\(kind)")
     for knob in C.knobs { try checkValues(of: knob, kind) { "weaken: {\(knob.name): \($0)}" } }
     for knob in C.settings where !benchSettings.contains(knob.name) {
       try checkValues(of: knob, kind) { "\(knob.name): \($0)" }

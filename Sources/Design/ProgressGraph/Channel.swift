@@ -74,6 +74,8 @@ public struct Channel: Hashable, Sendable {
   public var kind: ChannelKind
   /// The replicated log under it; a table has none.
   public var log: LogSpecification?
+  /// False where `log` is a default of its kind or its product.
+  public var statesLog = false
   /// The channel that takes what failed `maxDeliveries` times; nil where nothing is parked.
   public var deadLetters: ChannelID?
   /// Deliveries before a record is parked, or dropped; nil is unlimited.

@@ -17,6 +17,22 @@ import Testing
     return RuleBook.judge(graph).count { $0.code == "HW105" }
   }
 
+  @Test(arguments: [
+    ("product: kafka", Grade.warning), ("product: kafka, log: {protocol: kafka, min_isr: 1}", .error),
+    ("product: jetstream", .error),
+  ])
+  func `a quorum that only a product's entry gives is a warning`(keys: String, grade: Grade) throws {
+    let text = """
+      channels: {orders: {\(keys)}}
+      nodes:
+        web: {kind: client, do: [{publish: orders}]}
+        shop: {trigger: orders, do: [{effect: meal, key: order_id}]}
+      workflow: {start: web, core: [shop]}
+      """
+    let graph = try #require(GraphReader.decode(text, file: "a.yaml").graph)
+    #expect(RuleBook.judge(graph).filter { $0.code == "HW105" }.map(\.grade) == [grade])
+  }
+
   /// K-A3 of the Kafka ablations: the last replica standing.
   @Test(arguments: ["elr: false", "weaken: {protocol_version: v3_5}"])
   func `a log without eligible leader replicas is weakened under either name`(_ log: String) throws {

@@ -49,6 +49,8 @@ enum UnreplicatedTrigger: Rule {
       return weaknesses(of: log, under: channel.name, in: ["channels", channel.name, "log"]).map { finding in
         guard let product = channel.product else { return finding }
         var finding = finding
+        // A replicated cluster usually has its quorums set too, so those of the entry are only a guess.
+        if !channel.statesLog, channel.log?.layout.fronts.count ?? 1 > 1 { finding.grade = .warning }
         finding.fix =
           "if your `\(product)` is replicated and syncs its writes, say so under `log`; else use one that is"
         return finding

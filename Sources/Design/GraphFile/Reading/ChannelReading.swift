@@ -156,7 +156,7 @@ extension GraphAssembly {
       if isSilent, let usual = keys.defaults["log"].flatMap({ inlineLog($0) }), usual.protocol == log.protocol {
         log.settings += usual.settings.filter { LogSpecification.diskKeys.contains($0.key) }
       }
-      graph.channels[id.index].log = log
+      (graph.channels[id.index].log, graph.channels[id.index].statesLog) = (log, keys.written["log"] != nil)
     }
     if let retention = keys["retention"] { graph.channels[id.index].retention = retention.duration }
   }

@@ -89,9 +89,10 @@ extension NodeMachine {
   }
 
   func holds(_ lease: Unit.Lease) -> Bool {
-    worksOn(lease) || uncommitted.contains(lease)
-      || inbox.firstIndex(.lease, lease.number, where: { $0.lease == lease }) != nil
-      || inbox.firstIndex(.batch, 0, where: { $0.batch?.holds(lease) == true }) != nil
+    if worksOn(lease) || uncommitted.contains(lease) { return true }
+    if inbox.firstIndex(.lease, lease.number, where: { $0.lease == lease }) != nil { return true }
+    // Newest first: a worker that hangs can have thousands of expired batches ahead of the one that is asked for.
+    return inbox.firstIndex(.batch, 0) != nil && inbox.reversed().contains { $0.batch?.holds(lease) == true }
   }
 
   private func worksOn(_ lease: Unit.Lease) -> Bool {

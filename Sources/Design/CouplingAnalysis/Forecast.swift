@@ -257,7 +257,8 @@ struct Forecast {
     if retries.contains(.forever) { return true }
     return consumptions.contains { consumption in
       let channel = consumption.channel
-      if channel.onTimeout == .stop { return true }
+      // The run is judged before a lease that outlasts the horizon can bring its record back.
+      if channel.onTimeout == .stop || channel.lease > graph.horizon { return true }
       guard consumption.node.acknowledgement != .before else { return false }
       // A short horizon ends while a consumer works off the deliveries that piled up in a long pause.
       if graph.horizon < .hours(1) { return true }

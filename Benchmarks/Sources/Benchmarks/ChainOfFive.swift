@@ -10,8 +10,8 @@ import Simulation
 /// P1: requests through five stations of two servers, tracing off, against SimPy and against a bare heap in C++.
 ///
 /// A model event is an arrival or a completed visit, on every side. A kernel event is what the side's own machinery
-/// schedules for it: for us an action on the cluster, for SimPy an event of its environment. The stations never fail,
-/// on any side, because `fails` is not executable yet.
+/// schedules for it: for us an action on the cluster, for SimPy an event of its environment. No visit fails: the
+/// graph sets no `fails`, and the peers are given a failure probability of 0.
 struct ChainOfFive {
   static let requests = 20_000
   private static let failureShare = "0"
@@ -31,9 +31,9 @@ struct ChainOfFive {
     print("  \(grouped(Double(sample.kernelEvents))) actions, \(shortened(nanoseconds)) ns each")
     let simpy = PeerProgram(
       ".build/peers/bin/python", [Folders.path("peers/chain_simpy.py"), String(requests), failureShare],
-      missing: "Python or its package simpy cannot be had here")
+      missing: "Python or SimPy is not installed")
     let bare = PeerProgram(
-      ".build/peers/chain", [String(requests * 50), failureShare], missing: "there is no C++ compiler here")
+      ".build/peers/chain", [String(requests * 50), failureShare], missing: "no C++ compiler is installed")
     let model = Comparison(
       "model events", against: "SimPy", goal: .atLeast(20), ours: { try rate(of: simulate(graph), \.modelEvents) },
       peer: simpy.measured { rate(of: try outcome(of: $0), \.modelEvents) })
@@ -100,7 +100,7 @@ struct ChainOfFive {
     func number(_ name: String) throws -> Double {
       let word = line.split { $0 == " " || $0 == "\n" }.first { $0.hasPrefix(name + "=") }
       guard let value = word.flatMap({ Double($0.dropFirst(name.count + 1)) }) else {
-        throw Program.Failure(description: "\(program.path) says no \(name): \(line)")
+        throw Program.Failure(description: "\(program.path) did not print \(name): \(line)")
       }
       return value
     }

@@ -21,7 +21,7 @@ enum Exhaustion {
   private static func explore(_ bounds: LeasedQueue.Bounds, crew: any Crew = OneByOne()) throws -> Outcome {
     var explorer = Explorer(LeasedQueueSpace(bounds: bounds), bounds: ExplorationBounds(states: 100_000_000))
     guard explorer.run(crew: crew, visit: { _ in true }) == .exhausted else {
-      throw Program.Failure(description: "the queue has more states than were thought")
+      throw Program.Failure(description: "the queue has more states than expected")
     }
     let done = explorer.progress
     return Outcome(states: done.states, transitions: done.transitions, depth: done.depth, bytes: explorer.bytes)
@@ -32,7 +32,7 @@ enum Exhaustion {
     let ours = try explore(small)
     print("  \(grouped(Double(ours.states))) distinct states, \(grouped(Double(ours.transitions))) transitions")
     let spin = PeerProgram(
-      ".build/peers/pan", ["-E", "-m100000", "-w24"], missing: "SPIN or a C compiler cannot be had here")
+      ".build/peers/pan", ["-E", "-m100000", "-w24"], missing: "SPIN or gcc is not installed")
     let comparison = Comparison(
       "distinct states", against: "SPIN", goal: .atLeast(1),
       ours: { .perSecond(Double(ours.states) / (try processorSeconds { _ = try explore(small) })) },
@@ -45,13 +45,13 @@ enum Exhaustion {
     let words = try program.output().split { $0 == " " || $0 == "\n" || $0 == "\t" }
     func number(before word: String) throws -> Double {
       guard let place = words.firstIndex(where: { $0 == word }), place > 0, let value = Double(words[place - 1]) else {
-        throw Program.Failure(description: "SPIN does not say how many \(word)")
+        throw Program.Failure(description: "SPIN did not print the count of `\(word)`")
       }
       return value
     }
     let theirs = Int(try number(before: "states,"))
     guard theirs == states else {
-      throw Program.Failure(description: "the models differ: \(states) states are ours, \(theirs) are SPIN's")
+      throw Program.Failure(description: "the models differ: \(states) states in Headway, \(theirs) in SPIN")
     }
     return try number(before: "states/second")
   }
@@ -60,12 +60,12 @@ enum Exhaustion {
 
   /// P4: what a search keeps of each state that it has seen: its fingerprint, and how it was reached.
   static func runForSize(rounds: Int) throws -> Bool {
-    print("P4  bytes kept of each state seen")
+    print("P4  memory per visited state")
     let outcome = try explore(large)
     let bytes = Double(outcome.bytes) / Double(outcome.states)
     let isMissed = bytes > 24
     print(
-      "  \(grouped(Double(outcome.states))) states, \(shortened(bytes)) bytes a state; goal ≤ 24 "
+      "  \(grouped(Double(outcome.states))) states, \(shortened(bytes)) bytes per state; goal ≤ 24 "
         + (isMissed ? "MISSED" : "met"))
     return isMissed
   }
@@ -86,7 +86,7 @@ enum Exhaustion {
 
   static func runOnTwo(rounds: Int) throws -> Bool {
     let processors = ProcessInfo.processInfo.activeProcessorCount
-    print("P5  the same on \(processors) threads against one, on the wall clock")
+    print("P5  the leased queue on \(processors) threads against one, in wall-clock time")
     guard processors > 1 else {
       print("  not measurable: this machine has one processor")
       return true
@@ -103,7 +103,7 @@ enum Exhaustion {
   private static func check(_ outcome: Outcome, _ expected: Outcome) throws {
     let isSame = (outcome.states, outcome.transitions) == (expected.states, expected.transitions)
     guard isSame, outcome.depth == expected.depth else {
-      throw Program.Failure(description: "two searches of one model are not the same")
+      throw Program.Failure(description: "two searches of the same model gave different results")
     }
   }
 }

@@ -12,7 +12,7 @@ struct Growth {
   private var isMissed = false
 
   static func run(rounds: Int) throws -> Bool {
-    print("P13 growth: \(grouped(Double(services))) services")
+    print("P13 large designs: \(grouped(Double(services))) services")
     var growth = Growth()
     try FileManager.default.createDirectory(at: growth.folder, withIntermediateDirectories: true)
     defer { try? FileManager.default.removeItem(at: growth.folder) }
@@ -29,7 +29,7 @@ struct Growth {
     tell("show", try usages { ["show", try file($0)] }.map(\.?.seconds), goal: 1)
     let pictures = try usages { ["export", try file($0), "--to", "svg"] }
     tell("export --to svg", pictures.map(\.?.seconds), goal: 1)
-    tell("its memory", pictures.map(\.?.peakMebibytes), goal: 200, unit: "MiB")
+    tell("memory of the SVG export", pictures.map(\.?.peakMebibytes), goal: 200, unit: "MiB")
   }
 
   private mutating func measureLab() throws {

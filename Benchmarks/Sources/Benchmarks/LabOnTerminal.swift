@@ -49,7 +49,9 @@ final class LabOnTerminal {
   func frame(after key: [UInt8], within milliseconds: Int32 = 5_000) throws -> Double {
     let start = ContinuousClock.now
     write(master, key, key.count)
-    guard let last = read(until: nil, within: milliseconds) else { throw Program.Failure(description: "no frame came") }
+    guard let last = read(until: nil, within: milliseconds) else {
+      throw Program.Failure(description: "the lab drew no frame")
+    }
     return Self.seconds(last - start)
   }
 

@@ -28,7 +28,7 @@ enum Loading {
 
   private static func compose(_ text: String, nodes: Int) throws {
     guard let root = try Yams.compose(yaml: text), root["nodes"]?.mapping?.count == nodes else {
-      throw Program.Failure(description: "the large graph is not composed")
+      throw Program.Failure(description: "Yams did not parse the large graph")
     }
   }
 

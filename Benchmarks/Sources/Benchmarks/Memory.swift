@@ -34,7 +34,7 @@ enum Memory {
     let graph = (top?["graphs"] as? [[String: Any]])?.first
     let scenario = (graph?["scenarios"] as? [[String: Any]])?.first
     guard let steps = scenario?["steps"] as? Int, scenario?["complete"] as? Bool == true, steps >= 1_000_000 else {
-      throw Program.Failure(description: "the run did not come to its million actions")
+      throw Program.Failure(description: "the run did not reach a million actions")
     }
     return steps
   }

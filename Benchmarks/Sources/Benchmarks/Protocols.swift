@@ -28,7 +28,7 @@ enum Protocols {
       name: "Raft, 1 election, 1 lossy restart", arguments: oneElection + ["--unsynced-crashes", "1"],
       verdict: "pass", seconds: 37.7, states: 396_199),
     Search(
-      name: "the same, followers not synced",
+      name: "Raft, lossy restart, followers not synced",
       arguments: oneElection + ["--unsynced-crashes", "1", "--weaken", "follower_fsync_before_reply=off"],
       verdict: "fail", seconds: 54, states: nil),
     Search(
@@ -41,7 +41,7 @@ enum Protocols {
   private static let goal = 1.0
 
   static func run(rounds: Int) throws -> Bool {
-    print("P3  protocols searched through, against recorded times of TLC")
+    print("P3  exhaustive searches of protocols, against recorded times of TLC")
     var isMissed = false
     for search in searches {
       let (time, states) = try measure(search.arguments, verdict: search.verdict, rounds: rounds)
@@ -90,7 +90,7 @@ enum Protocols {
     let report = try JSONSerialization.jsonObject(with: Data(text.utf8)) as? [String: Any]
     guard let report, report["verdict"] as? String == verdict, let states = report["distinctStates"] as? Int,
       let seconds = report["seconds"] as? Double
-    else { throw Program.Failure(description: "\(arguments.joined(separator: " ")): not the verdict that is compared") }
+    else { throw Program.Failure(description: "\(arguments.joined(separator: " ")): the verdict is not \(verdict)") }
     return (seconds, states)
   }
 }

@@ -12,12 +12,13 @@ let goals: [(name: String, run: (Int) throws -> Bool)] = [
 let wanted = CommandLine.arguments.dropFirst().map { $0.uppercased() }
 let unknown = wanted.filter { name in !goals.contains { $0.name == name } }
 guard unknown.isEmpty else {
-  print("not measured: \(unknown.joined(separator: ", ")); there are \(goals.map(\.name).joined(separator: ", "))")
+  print(
+    "unknown benchmark: \(unknown.joined(separator: ", ")); choose from \(goals.map(\.name).joined(separator: ", "))")
   exit(64)
 }
 
 print(MachineFacts.text())
-print("Both sides in turn, medians. P1, P2, P6, P7, P8 and P10 in processor time, all others on the wall clock.\n")
+print("Medians of alternating runs. P1, P2, P6, P7, P8 and P10 use processor time, the others wall-clock time.\n")
 var failed = 0
 for goal in goals where wanted.isEmpty || wanted.contains(goal.name) {
   do {

@@ -77,7 +77,7 @@ has_terminal() { [ -t 2 ] && [ "${TERM:-dumb}" != dumb ]; }
 swift_build() {
   # The optimizer spends a sixth of its time in malloc, less with larger caches and huge pages.
   local -x GLIBC_TUNABLES=${GLIBC_TUNABLES-glibc.malloc.hugetlb=1:glibc.malloc.tcache_count=4096}
-  # Only this variable can leave ArgumentParser unoptimized without changing the commands that SwiftPM compares.
+  # Only this variable can leave dependencies unoptimized without changing the commands that SwiftPM compares.
   [ "${HEADWAY_BUILD:-quick}" = full ] || local -x ADDITIONAL_SWIFT_DRIVER_FLAGS=-Onone
   swift build --package-path "$root" --scratch-path "$build_folder" -c release "$@" </dev/null 2>&1 9<&- |
     tee "$build_folder/build.log" | show_progress

@@ -49,9 +49,3 @@ enum OperatingSystem {
     return String(decoding: bytes, as: UTF8.self).split(whereSeparator: \.isWhitespace)
   }
 }
-
-extension stat {
-  var modified: timespec { st_mtim }
-  var accessed: timespec { st_atim }
-  var statusChanged: timespec { st_ctim }
-}

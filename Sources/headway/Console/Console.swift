@@ -1,34 +1,22 @@
 import Glibc
 import Reporting
+import SystemPackage
 
 /// The two streams of the program and what is known of the terminal behind them: stdout is data, stderr is messages.
 enum Console {
-  /// Writes all bytes, however often the system takes only a part. A reader that went away ends it quietly: nobody is
-  /// left to be told.
-  ///
-  /// - Returns: false where something could not be written and somebody may want to know (a full disk).
-  @discardableResult
-  static func write(_ bytes: [UInt8], to descriptor: Int32) -> Bool {
-    bytes.withUnsafeBytes { buffer in
-      var written = 0
-      while written < buffer.count {
-        let count = Glibc.write(descriptor, buffer.baseAddress?.advanced(by: written), buffer.count - written)
-        if count > 0 {
-          written += count
-        } else if count == 0 || errno == EINTR {
-          continue
-        } else if errno == EAGAIN {
-          waitUntilWritable(descriptor)
-        } else {
-          return errno == EPIPE
-        }
-      }
-      return true
-    }
+  /// Writes to a standard stream and ignores errors: for prompts, progress and messages.
+  static func write(_ bytes: [UInt8], to descriptor: Int32) {
+    try? FileDescriptor(rawValue: descriptor).writeFully(bytes)
   }
 
-  /// What to say right after a write to the standard output that failed.
-  static var cannotWriteOutput: String { "cannot write to the standard output: \(InputFile.reason(errno))" }
+  /// Writes a command's result to stdout. An error, such as a full disk, fails the command.
+  static func output(_ bytes: [UInt8]) throws(CommandFailure) {
+    do {
+      try FileDescriptor.standardOutput.writeFully(bytes)
+    } catch {
+      throw .cannot("cannot write to the standard output: \(InputFile.reason(error))")
+    }
+  }
 
   /// Fills a closed standard stream with one that cannot be written, so that no file of ours gets its number and what
   /// is printed there is missed instead of lost in that file.
@@ -102,10 +90,22 @@ enum Console {
     let codeset = locale.lowercased()
     return codeset.contains("utf-8") || codeset.contains("utf8") ? .unicode : .ascii
   }
+}
 
-  private static func waitUntilWritable(_ descriptor: Int32) {
-    var request = pollfd(fd: descriptor, events: Int16(POLLOUT), revents: 0)
-    _ = poll(&request, 1, -1)
+extension FileDescriptor {
+  /// Like `writeAll`, but waits if the descriptor is non-blocking, and treats a closed pipe as success.
+  func writeFully(_ bytes: [UInt8]) throws {
+    var rest = bytes[...]
+    while !rest.isEmpty {
+      do {
+        rest = try rest.dropFirst(rest.withUnsafeBytes { try write($0) })
+      } catch Errno.wouldBlock {
+        var request = pollfd(fd: rawValue, events: Int16(POLLOUT), revents: 0)
+        _ = poll(&request, 1, -1)
+      } catch Errno.brokenPipe {
+        return
+      }
+    }
   }
 }
 

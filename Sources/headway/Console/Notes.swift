@@ -13,7 +13,7 @@ struct Notes {
     let names = leftOut.sorted().prefix(3).map { "'\(Self.oneLine(GraphPaths.shown($0)))'" }.joined(separator: ", ")
     let more = leftOut.count > 3 ? " and \(leftOut.count - 3) more" : ""
     Console.message(
-      "note: not looked at: \(names)\(more); a folder stands for its *.yaml files, without links to folders")
+      "note: skipped \(names)\(more); a folder scan reads *.yaml files and follows no links to folders")
     return designs
   }
 

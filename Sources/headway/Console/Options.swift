@@ -137,7 +137,7 @@ extension ForcedChoices {
   @Sendable static func argument(_ text: String) throws -> ForcedChoices {
     guard let choices = ForcedChoices(text) else {
       throw ValidationError(
-        "`\(text)` is no list such as `1=2,4=1`: numbers of choices, each once, and of their options.")
+        "`\(text)` is not a list of choice=option numbers, such as `1=2,4=1`, with each choice once.")
     }
     return choices
   }

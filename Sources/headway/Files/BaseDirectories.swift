@@ -1,3 +1,5 @@
+import SystemPackage
+
 /// Where headway keeps files of its own, by the XDG Base Directory Specification.
 ///
 /// Nothing is made here: who writes makes the folder, who reads lives with its absence.
@@ -18,8 +20,8 @@ struct BaseDirectories: Equatable {
   init(environment: (String) -> String?) {
     let home = environment("HOME").flatMap(Self.absolute)
     func folder(_ variable: String, orBelowHome fallback: String) -> String? {
-      let base = environment(variable).flatMap(Self.absolute) ?? home.map { Self.joined($0, fallback) }
-      return base.map { Self.joined($0, "headway") }
+      let base = environment(variable).flatMap(Self.absolute) ?? home?.appending(fallback)
+      return base?.appending("headway").string
     }
     config = folder("XDG_CONFIG_HOME", orBelowHome: ".config")
     state = folder("XDG_STATE_HOME", orBelowHome: ".local/state")
@@ -28,9 +30,5 @@ struct BaseDirectories: Equatable {
   }
 
   /// A relative path would mean another folder in every directory; the specification has it ignored.
-  private static func absolute(_ path: String) -> String? { path.hasPrefix("/") ? path : nil }
-
-  private static func joined(_ folder: String, _ name: String) -> String {
-    folder.hasSuffix("/") ? folder + name : "\(folder)/\(name)"
-  }
+  private static func absolute(_ path: String) -> FilePath? { path.hasPrefix("/") ? FilePath(path) : nil }
 }

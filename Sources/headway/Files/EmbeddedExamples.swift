@@ -1,6 +1,7 @@
 import Glibc
 import Primitives
 import Synchronization
+import SystemPackage
 
 /// A file of `Graphs` or `Tutorials`, as it was when the program was built.
 public struct ExampleFile: Sendable {
@@ -31,7 +32,7 @@ enum EmbeddedExamples {
     func unpack(below base: String) throws(OutputFile.Failure) -> String {
       let folder = "\(base)/\(name)"
       // They are not synced, so a power failure can leave empty files.
-      try write(files.filter { !hasContents("\(folder)/\($0.path)") }, into: folder)
+      try write(files.filter { GraphPaths.size(of: "\(folder)/\($0.path)") ?? 0 == 0 }, into: folder)
       return folder
     }
     if let data = BaseDirectories.current.data, let folder = try? unpack(below: data) { return folder }
@@ -59,20 +60,14 @@ enum EmbeddedExamples {
     return fingerprinter.value
   }
 
-  private static func hasContents(_ path: String) -> Bool {
-    var status = stat()
-    return stat(path, &status) == 0 && status.st_size > 0
-  }
-
   /// The name is predictable, so that every process finds the same folder. Another user could have created it first.
   private static func privateTemporaryFolder() throws(OutputFile.Failure) -> String {
     let path = "\(Console.environment("TMPDIR") ?? "/tmp")/headway-\(geteuid())"
     guard mkdir(path, 0o700) == 0 || errno == EEXIST else {
-      throw OutputFile.Failure(message: "cannot make the folder '\(path)': \(InputFile.reason(errno))")
+      throw OutputFile.cannotCreateFolder(path)
     }
-    var status = stat()
-    guard lstat(path, &status) == 0, status.st_mode & S_IFMT == S_IFDIR, status.st_uid == geteuid(),
-      status.st_mode & 0o022 == 0
+    guard let status = try? Stat(path, followTargetSymlink: false), status.type == .directory,
+      status.userID == UserID(geteuid()), status.permissions.isDisjoint(with: [.groupWrite, .otherWrite])
     else { throw OutputFile.Failure(message: "'\(path)' is not a folder that only you can write") }
     return path
   }

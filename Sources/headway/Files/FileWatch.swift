@@ -1,11 +1,12 @@
 import Glibc
+import SystemPackage
 
 /// Tells when a file of a command's arguments is another one. It looks at their stamps twice a second: notices of the
 /// system do not come from the shared folders of containers and networks.
 struct FileWatch {
   private struct Stamp: Equatable {
-    let file: ino_t
-    let size: Int
+    let file: Inode
+    let size: Int64
     let seconds: Int
     let nanoseconds: Int
     /// Names and sizes of the saved runs beside it, which are checked with it. No times: a check that saves into that
@@ -70,20 +71,16 @@ struct FileWatch {
   }
 
   private static func stamp(of path: String) -> Stamp? {
-    var status = stat()
-    guard stat(path, &status) == 0 else { return nil }
+    guard let status = try? Stat(path) else { return nil }
     return Stamp(
       // Of the last change of the file or of who may read it.
-      file: status.st_ino, size: Int(status.st_size), seconds: status.statusChanged.tv_sec,
-      nanoseconds: status.statusChanged.tv_nsec, saved: savedRuns(beside: path))
+      file: status.inode, size: status.size, seconds: status.st_ctim.tv_sec, nanoseconds: status.st_ctim.tv_nsec,
+      saved: savedRuns(beside: path))
   }
 
   private static func savedRuns(beside path: String) -> [String] {
     do throws(InputFile.Failure) {
-      return try Regressions.files(beside: path).map { run in
-        var status = stat()
-        return stat(run, &status) == 0 ? "\(run) \(status.st_size)" : run
-      }
+      return try Regressions.files(beside: path).map { "\($0) \(GraphPaths.size(of: $0) ?? -1)" }
     } catch {
       return [error.message]
     }

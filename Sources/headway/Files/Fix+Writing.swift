@@ -28,6 +28,6 @@ extension Fix {
   static func refuseForeignOverlay(beside design: String) throws(CommandFailure) {
     let path = GraphPaths.folder(of: design) + Lab.overlayName
     guard GraphPaths.exists(path) else { return }
-    throw .cannot("'\(path)' is there and does not name \(GraphPaths.name(of: design)): add that to its `from`")
+    throw .cannot("'\(path)' exists and does not name \(GraphPaths.name(of: design)): add that to its `from`")
   }
 }

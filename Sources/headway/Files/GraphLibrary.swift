@@ -1,5 +1,5 @@
-import Glibc
 import LabUI
+import SystemPackage
 
 /// The designs that come with the program (`docs/install.md#examples-and-lessons`).
 enum GraphLibrary {
@@ -14,12 +14,11 @@ enum GraphLibrary {
 
   private static func nearProgram() -> String? {
     guard let program = ProgramFile.path else { return nil }
-    var above = Substring(program)
-    while let slash = above.lastIndex(of: "/") {
-      above = above[..<slash]
-      let (installed, source) = ("\(above)/share/headway/Graphs", "\(above)/Graphs")
+    var above = FilePath(program)
+    while above.removeLastComponent() {
+      let (installed, source) = (above.appending("share/headway/Graphs").string, above.appending("Graphs").string)
       if GraphPaths.isFolder(installed) { return installed }
-      if GraphPaths.isFolder(source), access("\(above)/Package.swift", F_OK) == 0 { return source }
+      if GraphPaths.isFolder(source), GraphPaths.exists("\(above)/Package.swift") { return source }
     }
     return nil
   }
@@ -70,7 +69,7 @@ struct GalleryShelves {
       names += entries.count
       return entries.filter { $0 != "node_modules" }
     }
-    if names >= Self.nameLimit { remark = "this folder is large: not all that lies below it is listed" }
+    if names >= Self.nameLimit { remark = "this folder is large: some of its files are not listed" }
     let own = paths.filter { path in
       guard let library, let real = GraphPaths.real(path) else { return true }
       return !real.hasPrefix(library + "/")

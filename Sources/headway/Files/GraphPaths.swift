@@ -1,4 +1,5 @@
 import Glibc
+import SystemPackage
 import Text
 
 /// The files that the GRAPH arguments of a command name, in the order in which they are checked.
@@ -42,7 +43,7 @@ enum GraphPaths {
       }
       let found = TemplateFolder.withoutParts(below(argument, listing, leftOut))
       if found.isEmpty {
-        let message = "there is no *.yaml file below this folder; name a *.tf or *.json file itself"
+        let message = "there is no *.yaml file below this folder; pass *.tf and *.json files by name"
         result.append(.failure(path: argument, message: message))
       }
       found.forEach(add)
@@ -53,52 +54,46 @@ enum GraphPaths {
   /// Relative to the current folder. Of an absolute path that leads elsewhere only the last component: the way there
   /// differs from machine to machine, and reports do not.
   static func shown(_ path: String) -> String {
-    below(path) ?? (path.hasPrefix("/") ? lastComponent(of: path) : relative(path))
+    below(path) ?? (path.hasPrefix("/") ? name(of: path) : relative(path))
   }
 
   /// The way from the current folder, with `..` where it leads up.
   static func relative(_ path: String) -> String {
-    let (target, base) = (normalized(absolute(path)), normalized(absolute(".")))
+    let (target, base) = (FilePath(absolute(path)).components, FilePath(absolute(".")).components)
     let common = zip(target, base).prefix { $0 == $1 }.count
-    let way = Array(repeating: "..", count: base.count - common) + target[common...]
+    let way = Array(repeating: "..", count: base.count - common) + target.dropFirst(common).map(\.string)
     return way.isEmpty ? path : way.joined(separator: "/")
   }
 
   /// As the path reads: links are not followed.
   static func absolute(_ path: String) -> String {
-    "/" + normalized(path.hasPrefix("/") ? path : "\(currentFolder() ?? "")/\(path)").joined(separator: "/")
+    FilePath(currentFolder() ?? "/").pushing(FilePath(path)).lexicallyNormalized().string
   }
 
   /// Seen from the current folder; nil for what does not lie below it.
   static func below(_ path: String) -> String? {
-    guard let folder = currentFolder() else { return nil }
-    let absolute = normalized(path.hasPrefix("/") ? path : "\(folder)/\(path)")
-    let base = normalized(folder)
-    guard absolute.count > base.count, absolute.starts(with: base) else { return nil }
-    return absolute.dropFirst(base.count).joined(separator: "/")
+    var inner = FilePath(absolute(path))
+    guard let folder = currentFolder(), inner.removePrefix(FilePath(folder)), !inner.isEmpty else { return nil }
+    return inner.string
   }
 
   /// `a/b.yaml` → `b`.
   static func stem(of path: String) -> String {
-    let name = lastComponent(of: path)
+    let name = name(of: path)
     return name.hasSuffix(".yaml") && name.utf8.count > 5 ? String(name.dropLast(5)) : name
   }
 
   /// The file that was probably meant by a path that leads nowhere; nil for one that leads to something unusable.
   static func meant(by path: String) -> String? {
-    var status = stat()
-    // `lstat`: a link that leads round in a circle is there, and its own name is no better.
-    guard path.count > 1, lstat(path, &status) != 0 else { return nil }
+    guard path.count > 1, !exists(path) else { return nil }
     return nearestWord(to: path, among: siblings(of: path))
   }
 
   /// Names in a folder that could be meant by a path that leads nowhere.
-  static func siblings(of path: String) -> [String] {
-    let parts = path.split(separator: "/", omittingEmptySubsequences: false)
-    let folder = parts.dropLast().joined(separator: "/")
-    let prefix = parts.count > 1 ? folder + "/" : ""
+  private static func siblings(of path: String) -> [String] {
+    let prefix = folder(of: path)
     // A folder that cannot be read suggests nothing.
-    let names = (try? entries(of: parts.count > 1 ? (folder.isEmpty ? "/" : folder) : ".")) ?? []
+    let names = (try? entries(of: prefix + ".")) ?? []
     return names.filter { !$0.hasPrefix(".") }.map { prefix + $0 }
   }
 
@@ -115,19 +110,20 @@ enum GraphPaths {
   }
 
   /// True for whatever has this name, links that lead nowhere included.
-  static func exists(_ path: String) -> Bool {
-    var status = stat()
-    return lstat(path, &status) == 0
-  }
+  static func exists(_ path: String) -> Bool { (try? Stat(path, followTargetSymlink: false)) != nil }
 
   /// True only where nothing at all has this name: what cannot be looked at may well be there.
   static func isMissing(_ path: String) -> Bool {
-    var status = stat()
-    return lstat(path, &status) != 0 && errno == ENOENT
+    do { return try fileType(of: path) == nil } catch { return false }
   }
 
+  /// In bytes; nil if the file does not exist or cannot be reached.
+  static func size(of path: String) -> Int64? { try? Stat(path).size }
+
   /// The last component.
-  static func name(of path: String) -> String { lastComponent(of: path) }
+  static func name(of path: String) -> String {
+    FilePath(path).lexicallyNormalized().lastComponent.flatMap { $0.kind == .regular ? $0.string : nil } ?? path
+  }
 
   /// Everything up to the last slash, with it; nothing for a bare name.
   static func folder(of path: String) -> String {
@@ -143,10 +139,7 @@ enum GraphPaths {
 
   // MARK: Folders
 
-  static func isFolder(_ path: String) -> Bool {
-    var status = stat()
-    return stat(path, &status) == 0 && status.st_mode & S_IFMT == S_IFDIR
-  }
+  static func isFolder(_ path: String) -> Bool { (try? Stat(path).type) == .directory }
 
   private static func below(_ folder: String, _ listing: Listing, _ leftOut: (String) -> Void) -> [Resolved] {
     var found: [Resolved] = []
@@ -155,12 +148,15 @@ enum GraphPaths {
       do throws(InputFile.Failure) {
         for entry in try listing(folder.isEmpty ? "/" : folder) where !entry.hasPrefix(".") {
           let path = "\(folder)/\(entry)"
-          switch try kind(of: path) {
-          case .folder: if entry != Regressions.folder, !TemplateFolder.isAsset(path) { folders.append(path) }
-          case .linkToFolder: leftOut(path)
-          case .file where entry.hasSuffix(".yaml"): found.append(.file(path: path))
-          case .file where TemplateFolder.isTemplate(inFolder: path): found.append(.file(path: path))
-          case .file: if [".yaml", ".yml"].contains(where: entry.lowercased().hasSuffix) { leftOut(path) }
+          if try fileType(of: path) == .directory {
+            if entry != Regressions.folder, !TemplateFolder.isAsset(path) { folders.append(path) }
+          } else if isFolder(path) {
+            // A symbolic link could lead back up, and the walk would never end.
+            leftOut(path)
+          } else if entry.hasSuffix(".yaml") || TemplateFolder.isTemplate(inFolder: path) {
+            found.append(.file(path: path))
+          } else if [".yaml", ".yml"].contains(where: entry.lowercased().hasSuffix) {
+            leftOut(path)
           }
         }
       } catch {
@@ -170,30 +166,19 @@ enum GraphPaths {
     return found.sorted { $0.path.utf8.lexicographicallyPrecedes($1.path.utf8) }
   }
 
-  private enum Kind {
-    case folder
-    /// It could lead back up, and the walk would never end.
-    case linkToFolder
-    /// Whatever else has the name, or had it when the folder was read.
-    case file
-  }
-
-  private static func kind(of path: String) throws(InputFile.Failure) -> Kind {
-    var status = stat()
-    guard lstat(path, &status) == 0 else {
-      if errno == ENOENT { return .file }
-      throw InputFile.Failure(message: InputFile.reason(errno))
-    }
-    switch status.st_mode & S_IFMT {
-    case S_IFDIR: return .folder
-    case S_IFLNK: return isFolder(path) ? .linkToFolder : .file
-    case _: return .file
+  /// The file type, without following a symbolic link; nil if the path does not exist.
+  private static func fileType(of path: String) throws(InputFile.Failure) -> FileType? {
+    do {
+      return try Stat(path, followTargetSymlink: false).type
+    } catch {
+      if error == .noSuchFileOrDirectory { return nil }
+      throw InputFile.Failure(error)
     }
   }
 
   /// Names in a folder, sorted by their bytes.
   static func entries(of folder: String) throws(InputFile.Failure) -> [String] {
-    guard let stream = opendir(folder) else { throw InputFile.Failure(message: InputFile.reason(errno)) }
+    guard let stream = opendir(folder) else { throw InputFile.Failure(Errno.last) }
     defer { closedir(stream) }
     var names: [String] = []
     errno = 0
@@ -205,7 +190,7 @@ enum GraphPaths {
       errno = 0
     }
     // The end of a folder and a failure look the same but for this.
-    guard errno == 0 else { throw InputFile.Failure(message: InputFile.reason(errno)) }
+    guard errno == 0 else { throw InputFile.Failure(Errno.last) }
     return names.sorted { $0.utf8.lexicographicallyPrecedes($1.utf8) }
   }
 
@@ -215,22 +200,5 @@ enum GraphPaths {
     guard let path = getcwd(nil, 0) else { return nil }
     defer { free(path) }
     return String(cString: path)
-  }
-
-  private static func lastComponent(of path: String) -> String {
-    normalized(path).last.map(String.init) ?? path
-  }
-
-  /// The components without `.`, `..` and empty ones.
-  private static func normalized(_ path: String) -> [Substring] {
-    var components: [Substring] = []
-    for component in path.split(separator: "/") {
-      switch component {
-      case ".": continue
-      case "..": _ = components.popLast()
-      default: components.append(component)
-      }
-    }
-    return components
   }
 }

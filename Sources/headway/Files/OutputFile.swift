@@ -1,4 +1,5 @@
 import Glibc
+import SystemPackage
 
 /// A file that appears whole or not at all: written beside its place and moved there when it is complete.
 ///
@@ -11,24 +12,21 @@ struct OutputFile {
   }
 
   private let path: String
-  /// Of the file that it replaces; nil where there is none.
-  private let old: (mode: mode_t, owner: uid_t, group: gid_t)?
-  private let isDirect: Bool
+  /// The status of the file that exists at the path, if any.
+  private let old: Stat?
+
+  private var isDirect: Bool { old != nil && old?.type != .regular }
 
   /// Looks whether it can be written at all, so that a wrong path is found before the work and not after it.
   init(_ path: String) throws(Failure) {
-    var status = stat()
-    let exists = stat(path, &status) == 0
-    if exists, status.st_mode & S_IFMT == S_IFDIR {
-      throw Failure(message: "cannot write '\(path)': it is a folder")
-    }
-    isDirect = exists && status.st_mode & S_IFMT != S_IFREG
-    old = exists && !isDirect ? (status.st_mode & 0o7777, status.st_uid, status.st_gid) : nil
+    old = try? Stat(path)
+    if old?.type == .directory { throw Failure(message: "cannot write '\(path)': it is a folder") }
+    if path.isEmpty { throw Self.cannotWrite(path, Errno.noSuchFileOrDirectory) }
     // Through a link to its target: a rename would replace the link.
-    self.path = old == nil ? path : GraphPaths.real(path) ?? path
-    let folder = self.path.lastIndex(of: "/").map { String(self.path[...$0]) } ?? "."
-    guard isDirect || access(folder, W_OK | X_OK) == 0, !exists || access(path, W_OK) == 0, !path.isEmpty else {
-      throw Self.failure(path)
+    self.path = old?.type == .regular ? GraphPaths.real(path) ?? path : path
+    let folder = GraphPaths.folder(of: self.path) + "."
+    guard isDirect || access(folder, W_OK | X_OK) == 0, old == nil || access(path, W_OK) == 0 else {
+      throw Self.cannotWrite(path, Errno.last)
     }
   }
 
@@ -43,25 +41,20 @@ struct OutputFile {
 
   /// The same for what is too large to be made at once.
   func write(isSynced: Bool = true, _ content: Content) throws(Failure) {
-    if isDirect {
-      try Self.fill(open(path, O_WRONLY | O_CLOEXEC), content, path, isSynced: isSynced)
-      return
-    }
-    try withDraft(content, isSynced: isSynced) { (draft, _) throws(Failure) in try move(draft) }
+    guard isDirect else { return try withDraft(content, isSynced: isSynced) { draft, _ in try move(draft) } }
+    do { try fill(open(path), with: content, isSynced: isSynced) } catch { throw Self.cannotWrite(path, error) }
   }
 
   /// Writes a file that is not there.
   ///
   /// - Returns: false where one is, however late it came; that one stays.
   func create(_ bytes: [UInt8]) throws(Failure) -> Bool {
-    let content: Content = { $0(bytes) }
-    return try withDraft(content, isSynced: true) { (draft, _) throws(Failure) in
+    try withDraft({ $0(bytes) }) { draft, _ in
       // Unlike a rename, a link never replaces anything.
       if link(draft, path) == 0 { return true }
+      if errno == EEXIST { return false }
       // Some file systems have no links.
-      let descriptor = errno == EEXIST ? -1 : open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o666)
-      if descriptor < 0, errno == EEXIST { return false }
-      try Self.fill(descriptor, content, path, isSynced: true)
+      do { try fill(open(path, [.create, .exclusiveCreate])) { $0(bytes) } } catch Errno.fileExists { return false }
       return true
     }
   }
@@ -70,15 +63,14 @@ struct OutputFile {
   ///
   /// - Returns: false where it no longer has the `expected` bytes. They are compared last, after the slow part.
   func replace(_ expected: [UInt8], with bytes: [UInt8]) throws(Failure) -> Bool {
-    let content: Content = { $0(bytes) }
-    return try withDraft(content, isSynced: true) { (draft, hasOwner) throws(Failure) in
+    try withDraft({ $0(bytes) }) { draft, hasOwner in
       guard (try? InputFile.read(path, limit: expected.count + 1)) == expected else { return false }
       if hasOwner {
         try move(draft)
       } else {
         // Only root can give a file away, so another user's file is rewritten in place, in the room of the draft.
         unlink(draft)
-        try Self.fill(open(path, O_WRONLY | O_TRUNC | O_CLOEXEC), content, path, isSynced: true)
+        try fill(open(path, .truncate)) { $0(bytes) }
       }
       return true
     }
@@ -86,63 +78,66 @@ struct OutputFile {
 
   /// Creates a folder and those above it.
   static func makeFolder(_ path: String) throws(Failure) {
-    var made = path.hasPrefix("/") ? "/" : ""
-    for component in path.split(separator: "/") {
-      made += component
-      if mkdir(made, 0o777) != 0, errno != EEXIST {
-        throw Failure(message: "cannot make the folder '\(path)': \(InputFile.reason(errno))")
-      }
-      made += "/"
+    var made = FilePath(root: FilePath(path).root)
+    for component in FilePath(path).components {
+      made.append(component)
+      if mkdir(made.string, 0o777) != 0, errno != EEXIST { throw cannotCreateFolder(path) }
     }
-    guard GraphPaths.isFolder(path), access(path, W_OK | X_OK) == 0 else {
-      throw Failure(message: "cannot make the folder '\(path)': \(InputFile.reason(errno))")
-    }
+    guard GraphPaths.isFolder(path), access(path, W_OK | X_OK) == 0 else { throw cannotCreateFolder(path) }
+  }
+
+  static func cannotCreateFolder(_ path: String, _ error: Errno = .last) -> Failure {
+    Failure(message: "cannot make the folder '\(path)': \(InputFile.reason(error))")
+  }
+
+  static func cannotWrite(_ path: String, _ error: any Error) -> Failure {
+    Failure(message: "cannot write '\(path)': \(InputFile.reason(error))")
   }
 
   // MARK: Private
 
-  /// Writes the content beside the file, and removes what is left of that afterwards.
+  /// Writes the content to a temporary file beside the target, and removes that file afterwards.
   ///
-  /// - Parameter place: told the draft's path, and whether it has the owner and group of the file that it replaces.
+  /// - Parameter commit: gets the draft's path, and whether it has the owner and group of the file that it replaces.
   private func withDraft<Result>(
-    _ content: Content, isSynced: Bool, _ place: (String, Bool) throws(Failure) -> Result
+    _ content: Content, isSynced: Bool = true, _ commit: (String, Bool) throws -> Result
   ) throws(Failure) -> Result {
-    let cut = path.lastIndex(of: "/").map { path.index(after: $0) } ?? path.startIndex
     // In the same folder: a rename works only within one file system.
-    let draft = "\(path[..<cut]).\(path[cut...]).headway-\(getpid())"
+    let draft = "\(GraphPaths.folder(of: path)).\(GraphPaths.name(of: path)).headway-\(getpid())"
     unlink(draft)
-    let descriptor = open(draft, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, old == nil ? 0o666 : 0o600)
     defer { unlink(draft) }
-    var hasOwner = true
-    if descriptor >= 0, let old {
-      // Before the mode, because a change of owner clears some of its bits.
-      hasOwner = fchown(descriptor, old.owner, old.group) == 0
-      fchmod(descriptor, old.mode)
+    do {
+      let file = try open(draft, [.create, .exclusiveCreate], mode: old == nil ? 0o666 : 0o600)
+      var hasOwner = true
+      if let old {
+        // Before the mode, because a change of owner clears some of its bits.
+        hasOwner = fchown(file.rawValue, old.userID.rawValue, old.groupID.rawValue) == 0
+        fchmod(file.rawValue, old.permissions.rawValue)
+      }
+      try fill(file, with: content, isSynced: isSynced)
+      return try commit(draft, hasOwner)
+    } catch {
+      throw Self.cannotWrite(path, error)
     }
-    try Self.fill(descriptor, content, path, isSynced: isSynced)
-    return try place(draft, hasOwner)
   }
 
-  private func move(_ draft: String) throws(Failure) {
-    guard rename(draft, path) == 0 else { throw Self.failure(path) }
+  private func move(_ draft: String) throws { if rename(draft, path) != 0 { throw Errno.last } }
+
+  private func open(_ path: String, _ options: FileDescriptor.OpenOptions = [], mode: mode_t = 0o666) throws
+    -> FileDescriptor
+  {
+    try .open(path, .writeOnly, options: [options, .closeOnExec], permissions: FilePermissions(rawValue: mode))
   }
 
-  /// Writes to an open descriptor, through to the disk where that is wanted, and closes it.
-  private static func fill(
-    _ descriptor: Int32, _ content: Content, _ path: String, isSynced: Bool
-  ) throws(Failure) {
-    guard descriptor >= 0 else { throw failure(path) }
-    var firstError: Int32?
-    content { if firstError == nil, !Console.write($0, to: descriptor) { firstError = errno } }
-    // EINVAL and EROFS: what is no disk file cannot be synced, and need not be.
-    if firstError == nil, isSynced, fsync(descriptor) != 0, errno != EINVAL, errno != EROFS { firstError = errno }
-    close(descriptor)
-    guard let firstError else { return }
-    errno = firstError
-    throw failure(path)
-  }
-
-  private static func failure(_ path: String) -> Failure {
-    Failure(message: "cannot write '\(path)': \(InputFile.reason(errno))")
+  /// Writes the content, syncs it to the disk if asked to, and closes the file.
+  private func fill(_ file: FileDescriptor, with content: Content, isSynced: Bool = true) throws {
+    defer { try? file.close() }
+    var failure: (any Error)?
+    content { bytes in
+      do { if failure == nil { try file.writeFully(bytes) } } catch { failure = error }
+    }
+    if let failure { throw failure }
+    // EINVAL and EROFS: a pipe or a device cannot be synced, and need not be.
+    if isSynced, fsync(file.rawValue) != 0, errno != EINVAL, errno != EROFS { throw Errno.last }
   }
 }

@@ -1,4 +1,4 @@
-import Glibc
+import SystemPackage
 
 /// The files that one command reads, and those that it is to write: none of them is the place of another result.
 ///
@@ -6,9 +6,9 @@ import Glibc
 /// knows them, so that neither a link nor another spelling of a path hides one.
 struct TakenFiles {
   private enum Identity: Hashable {
-    case file(dev_t, ino_t)
+    case file(DeviceID, Inode)
     /// A name in a folder: it stays the same when another file takes its place.
-    case name(String, in: dev_t, ino_t)
+    case name(String, in: DeviceID, Inode)
   }
 
   /// By all that each is known as, as they are to be printed.
@@ -28,7 +28,7 @@ struct TakenFiles {
   ///
   /// - Parameter option: what named it, such as `--output`.
   mutating func take(_ path: String, for option: String) throws(CommandFailure) {
-    if access(path, F_OK) == 0 {
+    if GraphPaths.exists(path) {
       protect(unexpanded.flatMap { TemplateFolder(of: $0).parts(withOverlay: true) })
       unexpanded = []
     }
@@ -36,7 +36,7 @@ struct TakenFiles {
     if let input = identities.compactMap({ inputs[$0] }).first { throw Self.refusal(option, input) }
     if let other = identities.compactMap({ outputs[$0] }).first {
       throw CommandFailure(
-        message: "`\(other)` and `\(option)` both lead to '\(path)': give each a place of its own", status: 64)
+        message: "`\(other)` and `\(option)` both write to '\(path)': give each its own path", status: 64)
     }
     for identity in identities { outputs[identity] = option }
   }
@@ -68,18 +68,16 @@ struct TakenFiles {
   /// Nothing for what no file can be lost of, such as `/dev/null`, and for a path that leads nowhere.
   private static func identities(of path: String) -> [Identity] {
     var identities: [Identity] = []
-    var status = stat()
-    if stat(path, &status) == 0 {
-      guard status.st_mode & S_IFMT == S_IFREG || status.st_mode & S_IFMT == S_IFDIR else { return [] }
-      identities.append(.file(status.st_dev, status.st_ino))
+    if let file = try? Stat(path) {
+      guard file.type == .regular || file.type == .directory else { return [] }
+      identities.append(.file(file.deviceID, file.inode))
     }
     let real = GraphPaths.real(path) ?? path
-    let folder = GraphPaths.folder(of: real)
-    guard stat(folder.isEmpty ? "." : folder, &status) == 0 else { return identities }
-    return identities + [.name(GraphPaths.name(of: real), in: status.st_dev, status.st_ino)]
+    guard let folder = try? Stat(GraphPaths.folder(of: real) + ".") else { return identities }
+    return identities + [.name(GraphPaths.name(of: real), in: folder.deviceID, folder.inode)]
   }
 
   private static func refusal(_ option: String, _ input: String) -> CommandFailure {
-    CommandFailure(message: "`\(option)` would write over '\(input)', which this command reads", status: 64)
+    CommandFailure(message: "`\(option)` would overwrite '\(input)', which this command reads", status: 64)
   }
 }

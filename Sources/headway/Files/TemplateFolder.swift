@@ -1,6 +1,7 @@
 import Checking
 import LabEngine
 import Results
+import SystemPackage
 
 /// The folder of an infrastructure file or an overlay. Loading the file may read nothing outside it.
 struct TemplateFolder {
@@ -65,6 +66,6 @@ struct TemplateFolder {
   /// Resolves a name within the folder; nil if it leads outside, even through a symbolic link.
   private func inside(_ name: String) -> String? {
     guard let base = GraphPaths.real(folder + "."), let real = GraphPaths.real("\(base)/\(name)") else { return nil }
-    return base == "/" || (real + "/").hasPrefix(base + "/") ? real : nil
+    return FilePath(real).starts(with: FilePath(base)) ? real : nil
   }
 }

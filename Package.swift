@@ -146,7 +146,7 @@ let layers: [[Module]] = [
       "headway",
       """
       ArgumentParser Checking Curses DesignDiff DesignRules Documents Interchange LabEngine LabUI Lessons LogBench
-      Primitives ProgressGraph Remedies Reporting Results Screen Stepping Text
+      Primitives ProgressGraph Remedies Reporting Results Screen Stepping SystemPackage Text
       """)
   ],
   [
@@ -206,7 +206,8 @@ let package = Package(
       targets: ["DesignRules", "Exploration", "GraphDrawing", "GraphFile", "LabWorld", "Simulation"]),
   ],
   dependencies: [
-    .package(url: "https://github.com/apple/swift-argument-parser", exact: "1.8.2")
+    .package(url: "https://github.com/apple/swift-argument-parser", exact: "1.8.2"),
+    .package(url: "https://github.com/apple/swift-system", exact: "1.8.1"),
   ],
   targets: targets(),
   swiftLanguageModes: [.v6]
@@ -268,7 +269,8 @@ func targets() -> [Target] {
 }
 
 func dependency(named name: String) -> Target.Dependency {
-  name == "ArgumentParser" ? .product(name: name, package: "swift-argument-parser") : .target(name: name)
+  let packages = ["ArgumentParser": "swift-argument-parser", "SystemPackage": "swift-system"]
+  return packages[name].map { .product(name: name, package: $0) } ?? .target(name: name)
 }
 
 extension Module {

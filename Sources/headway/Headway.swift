@@ -62,8 +62,7 @@ struct Headway: ParsableCommand {
       try command.run()
       return 0
     } catch let failure as CommandFailure {
-      if let message = failure.message { Console.message("error: \(message)") }
-      return failure.status
+      return status(of: failure)
     } catch {
       return status(ofParserError: error)
     }
@@ -88,9 +87,13 @@ struct Headway: ParsableCommand {
   }
 
   private static func status(ofPrinting text: String) -> Int32 {
-    if Console.write(Array((text + "\n").utf8), to: STDOUT_FILENO) { return 0 }
-    Console.message("error: " + Console.cannotWriteOutput)
-    return 2
+    do { try Console.output(Array((text + "\n").utf8)) } catch { return status(of: error) }
+    return 0
+  }
+
+  private static func status(of failure: CommandFailure) -> Int32 {
+    if let message = failure.message { Console.message("error: \(message)") }
+    return failure.status
   }
 
   /// The parser begins with a capital; this program's own messages do not.

@@ -53,12 +53,7 @@ struct Delivery {
   }
 
   func deliver(_ bytes: [UInt8]) throws(CommandFailure) {
-    guard let file else {
-      guard Console.write(bytes, to: STDOUT_FILENO) else {
-        throw CommandFailure.cannot(Console.cannotWriteOutput)
-      }
-      return
-    }
+    guard let file else { return try Console.output(bytes) }
     try writing(file.write(bytes))
   }
 

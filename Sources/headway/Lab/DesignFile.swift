@@ -2,6 +2,7 @@ import Checking
 import Glibc
 import LabEngine
 import Results
+import SystemPackage
 
 /// The file of the design that a lab is open on, which anybody may write at any time.
 struct DesignFile {
@@ -12,8 +13,8 @@ struct DesignFile {
     case changed
   }
   private struct Stamp: Equatable {
-    let file: ino_t
-    let size: Int
+    let file: Inode
+    let size: Int64
     let seconds: Int
     let nanoseconds: Int
   }
@@ -41,11 +42,9 @@ struct DesignFile {
   }
 
   private static func stamp(of path: String) -> Stamp? {
-    var status = stat()
-    guard stat(path, &status) == 0 else { return nil }
+    guard let status = try? Stat(path) else { return nil }
     return Stamp(
-      file: status.st_ino, size: Int(status.st_size), seconds: status.modified.tv_sec,
-      nanoseconds: status.modified.tv_nsec)
+      file: status.inode, size: status.size, seconds: status.st_mtim.tv_sec, nanoseconds: status.st_mtim.tv_nsec)
   }
 
   /// Whether the lab can be opened on it anew.

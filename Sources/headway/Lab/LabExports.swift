@@ -7,6 +7,7 @@ import Reporting
 import Results
 import Screen
 import Stepping
+import SystemPackage
 
 /// Writes what a person takes out of the lab to files of the current folder. No file that is there is touched.
 struct LabExports {
@@ -80,10 +81,9 @@ struct LabExports {
       if descriptor < 0, errno == EEXIST { continue }
       guard descriptor >= 0 else { return "cannot write \(name): \(InputFile.reason(errno))" }
       defer { close(descriptor) }
-      guard Console.write(bytes, to: descriptor) else {
-        let reason = InputFile.reason(errno)
+      do { try FileDescriptor(rawValue: descriptor).writeFully(bytes) } catch {
         unlink(name)
-        return "cannot write \(name): \(reason)"
+        return "cannot write \(name): \(InputFile.reason(error))"
       }
       return "wrote \(name)"
     }

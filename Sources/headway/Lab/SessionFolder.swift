@@ -2,6 +2,7 @@ import Documents
 import Glibc
 import Reporting
 import Stepping
+import SystemPackage
 
 /// Where sessions of the lab are kept: `sessions` in headway's state folder, one file for each.
 ///
@@ -54,8 +55,7 @@ struct SessionFolder {
 
   /// In nanoseconds: two labs may be left within a second.
   private static func changed(_ path: String) -> Int {
-    var status = stat()
-    return stat(path, &status) == 0 ? status.modified.tv_sec * 1_000_000_000 + status.modified.tv_nsec : 0
+    (try? Stat(path).st_mtim).map { $0.tv_sec * 1_000_000_000 + $0.tv_nsec } ?? 0
   }
 }
 
@@ -124,13 +124,12 @@ final class SessionFile {
 
   /// Replaces what another version wrote. That stays beside it, and the session does not become the one used last.
   func migrate(from other: String, to session: SavedSession) throws(OutputFile.Failure) {
-    var status = stat()
     let backup = "\(path).v" + other.prefix(20).filter { $0.isNumber || $0 == "." }
-    guard stat(path, &status) == 0, let old = try? InputFile.read(path, limit: SessionFileJSON.sizeLimit)
+    guard let status = try? Stat(path), let old = try? InputFile.read(path, limit: SessionFileJSON.sizeLimit)
     else { return }
     try OutputFile(backup).write(old)
     try OutputFile(path).write(SessionFileJSON.bytes(of: session))
-    utimensat(AT_FDCWD, path, [status.accessed, status.modified], 0)
+    utimensat(AT_FDCWD, path, [status.st_atim, status.st_mtim], 0)
   }
 
   /// Writes what has changed since the last time.
@@ -147,8 +146,7 @@ final class SessionFile {
   private static func lockPath(of path: String) -> String { path + ".lock" }
 
   private static func isSame(_ descriptor: Int32, _ path: String) -> Bool {
-    var (held, named) = (stat(), stat())
-    return fstat(descriptor, &held) == 0 && stat(path, &named) == 0 && held.st_ino == named.st_ino
-      && held.st_dev == named.st_dev
+    guard let held = try? Stat(FileDescriptor(rawValue: descriptor)), let named = try? Stat(path) else { return false }
+    return held.inode == named.inode && held.deviceID == named.deviceID
   }
 }

@@ -132,13 +132,9 @@ struct LearnCommand: ParsableCommand {
   private func tellCourse() throws {
     let records = progress()?.records() ?? []
     let lessons = try LessonFolder.course().map { folder throws(CommandFailure) in try LessonFolder.read(folder) }
-    if format == .json { return try print(CourseText.json(lessons, records)) }
+    if format == .json { return try Console.output(CourseText.json(lessons, records)) }
     guard !lessons.isEmpty else { throw CommandFailure.cannot(LessonFolder.noCourse) }
-    try print(CourseText.bytes(lessons, records))
-  }
-
-  private func print(_ bytes: [UInt8]) throws(CommandFailure) {
-    guard Console.write(bytes, to: 1) else { throw .cannot(Console.cannotWriteOutput) }
+    try Console.output(CourseText.bytes(lessons, records))
   }
 
   private func forget(_ id: String?) throws {
@@ -154,7 +150,7 @@ struct LearnCommand: ParsableCommand {
       var lines = ["Step \(play.position + 1): \(filled(step.task))"] + step.solution.map { "  \($0.text)" }
       let isTold = step.solution.contains { if case .answer = $0 { true } else { false } }
       if !isTold, case .words(let right)? = step.question?.answer { lines += right.prefix(1).map { "  answer \($0)" } }
-      return try print(Array((lines.joined(separator: "\n") + "\n").utf8))
+      return try Console.output(Array((lines.joined(separator: "\n") + "\n").utf8))
     }
     guard let text = play.hint() else {
       throw CommandFailure.cannot("there are no more hints; `--solution` shows how it is done")
@@ -164,7 +160,7 @@ struct LearnCommand: ParsableCommand {
     } catch {
       Console.message("warning: the next hint will be this one again: \(error.message ?? "")")
     }
-    try print(Array((filled(text) + "\n").utf8))
+    try Console.output(Array((filled(text) + "\n").utf8))
   }
 
   /// With the learner's own keys, in backquotes: `>` alone looks like no key at all.

@@ -116,7 +116,7 @@ import Testing
       at: folder.url.appendingPathComponent("g/link"), withDestinationURL: folder.url.appendingPathComponent("other"))
     for command in ["check", "lint", "coupling", "compare"] {
       let run = try Program.run([command, "g"], in: folder.url)
-      #expect(run.status == 0 && run.messages.contains("note: not looked at: 'g/b.yml', 'g/c.YAML', 'g/link'; "))
+      #expect(run.status == 0 && run.messages.contains("note: skipped 'g/b.yml', 'g/c.YAML', 'g/link'; "))
       #expect(try !Program.run([command, "g", "--quiet"], in: folder.url).messages.contains("note"))
       #expect(try !Program.run([command, "other"], in: folder.url).messages.contains("note"))
     }

@@ -73,7 +73,7 @@ import Testing
     ] {
       let run = try Program.run(command.split(separator: " ").map(String.init), in: folder.url)
       #expect(run.status == 64 && run.output.isEmpty, "\(command): \(run.messages)")
-      #expect(run.messages.contains("would write over '") || run.messages.contains("both lead to '"), "\(run.messages)")
+      #expect(run.messages.contains("would overwrite '") || run.messages.contains("both write to '"), "\(run.messages)")
       #expect(try folder.names() == names, "\(command)")
     }
     #expect(try files.map { try folder.text($0) } == before)

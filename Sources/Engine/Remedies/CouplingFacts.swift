@@ -5,28 +5,28 @@ import ProgressGraph
 /// The dependencies between a design's nodes, by name, so that two versions can be compared (docs/coupling.md).
 public struct CouplingFacts: Equatable, Sendable {
   public enum Topic: String, CaseIterable, Sendable {
-    /// The node's own synchronous edges.
+    /// The nodes that this node waits for directly, over synchronous edges.
     case waitsFor
-    /// The nodes that must be up at the same time (M1).
+    /// The nodes that must be up at the same time as this one (metric M1).
     case upAtOnce
     /// Retried calls, and the channels and engines that redeliver to a node until it is done.
     case asksAgain
-    /// The nodes that run out of work later, over stored edges, when this one fails (M4).
+    /// The nodes that later run out of work when this one fails, because it feeds them asynchronously (metric M4).
     case lagsLater
   }
 
-  /// The dependencies of one node or channel under one topic.
+  /// The dependencies of one kind (`Topic`) that one node or channel has.
   public struct Tie: Equatable, Sendable {
     public let topic: Topic
     public let subject: String
     public let others: [String]
   }
 
-  /// The non-empty dependency lists, by topic and then in file order.
+  /// The non-empty dependency lists, by kind of dependency and then in file order.
   public let ties: [Tie]
   /// The number of ordered node pairs in which the first needs the second to be up (M1, M2).
   public let waitingPairs: Int
-  /// The share of direct edges that are calls or commands (M28); nil without a direct edge.
+  /// The share of direct edges that are calls or commands (metric M28); nil without a direct edge.
   public let coordination: Double?
   public let durability: Double?
 

@@ -28,7 +28,7 @@ extension FilePatch {
       return Lab.run(draft.loaded, plan, RunOptions(), isTold: false).scenarios.first { $0.unstruck.isEmpty }
     }
     guard let before = run(draft) else { return nil }
-    // Trading one anomaly for another is no fix, but parking work that always fails is.
+    // Trading one anomaly for another is no fix, but dead-lettering work that always fails is.
     let allowed = Set(before.outcome + [.parked]).filter { $0.rawValue != code }
     let subjects = before.anomalies.filter { $0.code.rawValue == code }.map(\.subject)
     let proposer = Proposer(draft, about: subjects, suspects: draft.graph.nodeIDs)

@@ -15,7 +15,7 @@ public struct FixRequest: Sendable {
   public var savedRuns: [SavedRun] = []
   /// If false, the search ends at the first design that passes the check, and ignores declared anomalies.
   public var isThorough = true
-  /// The number of progress reports after which a draft's quick check is abandoned and the draft is skipped.
+  /// The work limit of one candidate's quick check, in progress callbacks. A candidate that exceeds it is skipped.
   var mostWorkOfDraft = Int.max
 
   public init(run: RunOptions = RunOptions(), rules: RuleOptions = RuleOptions()) {
@@ -38,7 +38,7 @@ public struct Fix: Sendable {
   public let after: [UInt8]
   public let design: LoadedGraph
   public let coupling: CouplingFacts
-  /// The expectations that the design still violates, as its scenarios declare.
+  /// The expectations that the design still violates, with the violation declared in a scenario's `outcome`.
   public let stillBroken: [String]
   /// The equivalent changes in the infrastructure files under an overlay.
   public let suggestions: [TemplateSuggestion]
@@ -66,7 +66,7 @@ public struct Fix: Sendable {
 
 /// The result of a search for fixes.
 public struct FixPlan: Sendable {
-  /// The starting point of one repair search. Approaches of one kind differ in their subject.
+  /// The strategy with which one search for a fix starts. Approaches of one kind differ in their subject.
   public enum Approach: Hashable, Sendable {
     /// Changes settings only.
     case settings
@@ -74,7 +74,7 @@ public struct FixPlan: Sendable {
     case beginning(RemedyKind, subject: String)
     /// Fixes only the failures of the check, not the anomalies that the file declares.
     case undeclared
-    /// Prunes and checks the best partial result.
+    /// Removes unnecessary edits from the best partial fix, and checks it.
     case partial
   }
 
@@ -95,7 +95,7 @@ public struct FixPlan: Sendable {
   /// The number of runs in the check of the unchanged design.
   public internal(set) var checkedRuns = 0
   public internal(set) var coupling: CouplingFacts?
-  /// At most three fixes, settings before structure. None is worse than another in both size and coupling.
+  /// At most three fixes, changes of settings before structural ones. None is worse than another in size and coupling.
   public internal(set) var fixes: [Fix] = []
   public internal(set) var partial: Partial?
   /// If no fix was found, the defects that the partial fix leaves, or all of them if there is none.

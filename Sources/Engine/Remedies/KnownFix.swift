@@ -13,9 +13,9 @@ extension GraphReport {
 
   /// Searches for an edit that makes a failed check pass, within a few times the work of that check.
   ///
-  /// Work is counted in calls to `pace`: one after each run, and one every `Execution.stepsPerQuestion` actions within
-  /// it. Counting runs alone would not bound it, because one edit can make a run a thousand times longer. A time limit
-  /// would make reports nondeterministic.
+  /// Work is counted in progress callbacks (`pace`): one after each run, and one every `Execution.stepsPerQuestion`
+  /// actions in it. Counting runs alone would not bound it, because one edit can make a run a thousand times longer. A
+  /// time limit would make reports nondeterministic.
   public mutating func lookForFix(
     of loaded: LoadedGraph, _ options: CheckOptions, failOn: Severity, pace: @escaping @Sendable () -> Pace
   ) {
@@ -24,7 +24,7 @@ extension GraphReport {
       let rules = options.rules
     else { return }
     guard findings.count(where: { !$0.isSuppressed && $0.severity >= failOn }) <= Self.mostFindings else { return }
-    // Every draft repeats the scenarios and the failing runs. The shortest of them estimates an ordinary run.
+    // Each candidate fix repeats the scenarios and the failing runs. The shortest of them estimates an ordinary run.
     let lengths = (scenarios.map(\.steps) + (search?.violations ?? []).map(\.steps)).map {
       $0 / Execution.stepsPerQuestion
     }

@@ -19,16 +19,16 @@ extension Cluster {
   public struct Scratch: Sendable {
     /// The events of the last `apply`, in order.
     public internal(set) var events: [Event<M>] = []
-    /// The fast path for runs that are not inspected: `cues` summarize events, and the driver handles step boundaries.
+    /// The fast path for uninspected runs: events are only summarized, and the driver handles step boundaries.
     public var isHurried = false
     public private(set) var cues: [Cue<M>] = []
     /// The zero-length timer that ended the last action. It is not armed: the driver must call `crossBoundary` or
     /// `armBoundary` before anything else.
     public internal(set) var boundary: (machine: MachineID, timer: M.Timer)?
-    /// True once an instant message was sent, which produces no event.
+    /// True once a zero-latency message was sent, which produces no event.
     var hasSentInstant = false
     var outbox = Outbox<M>()
-    /// Instant messages of the current step.
+    /// The zero-latency messages of the current step.
     var instant: [(message: M.Message, to: MachineID)] = []
 
     public init() {}

@@ -4,8 +4,8 @@ public import Primitives
 // Support for a search that computes a step once and reuses it in other states.
 
 extension Cluster {
-  /// Applies an action and reports whether it was local: it depended only on the links and its own machine's slot, and
-  /// changed no other slot.
+  /// Applies an action and reports whether it was local: it depended only on the links and its own machine's state, and
+  /// changed no other machine.
   ///
   /// - Returns: nil for an action that is not enabled.
   public mutating func applyTellingLocality(_ action: Action<M>) -> (events: [Event<M>], isLocal: Bool)? {
@@ -35,8 +35,8 @@ extension Cluster {
 }
 
 extension Slot {
-  /// Whether two slots are equal except for the counters that number timers, choices and writes. Stricter than equal
-  /// fingerprints: it also compares timer order and the state that a machine omits from its fingerprint.
+  /// Whether two machine states are equal except for the counters that number timers, choices and writes. Stricter than
+  /// equal fingerprints: it also compares timer order and the state that a machine omits from its fingerprint.
   public func behaves(like other: Slot) -> Bool {
     (status, isPaused, isRefusing, incarnation) == (other.status, other.isPaused, other.isRefusing, other.incarnation)
       && machine == other.machine && store == other.store && pending == other.pending && ripe == other.ripe
@@ -59,7 +59,7 @@ extension Envelope: Fingerprintable {
     Envelope(id: EnvelopeID(slot: number, serial: number), from: from, to: to, message: message, purpose: purpose)
   }
 
-  /// Omits the id and the purpose, which no machine sees.
+  /// Fingerprints the message without its id and purpose, which no machine sees.
   public func feed(into fingerprinter: inout Fingerprinter) {
     fingerprinter.feed(from)
     fingerprinter.feed(to)

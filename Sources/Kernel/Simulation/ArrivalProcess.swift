@@ -38,7 +38,7 @@ extension Simulator {
     schedule(.arrival(number: 0), at: now + pause)
   }
 
-  /// - Parameter number: 0 for a new arrival; otherwise the number of a postponed one.
+  /// - Parameter number: 0 for a new trigger; otherwise the number of a trigger whose arrival was postponed.
   mutating func arrive(_ number: Int) -> Action<M>? {
     if number == 0 {
       arrivals?.count += 1

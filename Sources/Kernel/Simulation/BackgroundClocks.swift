@@ -6,18 +6,18 @@ import Primitives
 /// parked: one addition stops them all, so the cost of an action does not depend on their number.
 struct BackgroundClocks<Content: Sendable>: Sendable {
   private enum Status: Equatable {
-    /// Nothing is due.
+    /// The clock has no scheduled item.
     case idle
-    /// The clock was modified, and is in no queue.
+    /// The clock was modified, and is in none of the sorted queues of clocks.
     case changed
     case disturbed
     case quiet
-    /// The shared `standstill` beyond this value has not been applied to the clock yet.
+    /// The clock is stopped with all quiet clocks. Their shared stop time beyond `since` is not yet applied to it.
     case parked(since: SimDuration)
   }
 
   private struct Entry: Comparable {
-    /// The turn of the clock's first item; for a parked clock, minus the `standstill`.
+    /// The time and order of the clock's first item; for a parked (stopped) clock, minus the shared `standstill`.
     let turn: Turn
     let clock: Int
 
@@ -32,12 +32,12 @@ struct BackgroundClocks<Content: Sendable>: Sendable {
   private var disturbed = Deque<Entry>()
   private var quiet = Deque<Entry>()
   private var parked = Deque<Entry>()
-  /// The total time that parked clocks have been stopped.
+  /// The total time for which the quiet clocks have been stopped together.
   private var standstill = SimDuration.zero
   /// Indexed by machine.
   private let clockOfMachine: [UInt16]
 
-  /// The settling time when there are no groups: longer than any election timeout of such machines.
+  /// The recovery time allowed after a disturbance if no machines are grouped: longer than any election timeout.
   private static var usualSettlingTime: SimDuration { .milliseconds(500) }
 
   init(_ groups: [BackgroundGroup], machineCount: Int) {
@@ -114,7 +114,7 @@ struct BackgroundClocks<Content: Sendable>: Sendable {
     return earliest.flatMap { $0.turn < next ? ($0.clock, $0.turn) : nil }
   }
 
-  /// Stops the parked clocks together, after unparking each that would not stop exactly once.
+  /// Stops all quiet clocks with one addition, after taking out each that would not stop exactly once.
   private mutating func stopParked(before next: Turn, now: SimInstant, for gap: SimDuration?) {
     while !parked.isEmpty, turn(ofParked: 0) < next, gap == nil || turn(ofParked: 0).instant <= now {
       dequeue(parked[0].clock)

@@ -105,7 +105,7 @@ public struct FaultInjector<M: Machine>: Sendable {
   mutating func hold(_ id: EnvelopeID, for fault: Int) { entries[fault].held = id }
   mutating func release(_ fault: Int) -> EnvelopeID? { entries[fault].held.take() }
 
-  /// True if this message overtakes the one that the fault holds back.
+  /// True if this message arrives ahead of the one that a reordering fault holds back.
   func isOvertaken(_ fault: Int, by envelope: Envelope<M>) -> Bool {
     guard let id = entries[fault].held, id != envelope.id,
       case .message(let pattern, _, _) = entries[fault].fault.trigger
@@ -119,11 +119,11 @@ public struct Interference<M: Machine>: Sendable {
   public enum Kind: Sendable {
     /// A message that was just sent is delayed by this duration.
     case delayed(Envelope<M>, by: SimDuration)
-    /// A message that was just sent is held until another overtakes it.
+    /// A message that was just sent is held back until a later one has passed it.
     case held(Envelope<M>)
     case slowed(MachineID, by: SimDuration)
     case clockJumped(MachineID, by: SimDuration)
-    /// A hold begins: before or after a step of the unit or, with a nil observation, as work reaches the machine.
+    /// A `hold` fault delays work: before or after a step or, with a nil observation, as it reaches the machine.
     case heldWork(MachineID, WorkObservation?)
     case releasedWork(MachineID, WorkObservation?)
   }

@@ -3,11 +3,11 @@ public import MachineContract
 public import Primitives
 public import ProgressGraph
 
-/// A planned race: the piece of work to hold, and the events that must overtake it.
+/// A planned race (a `hold` fault): the piece of work to delay, and the events that must happen before it continues.
 public struct PlannedHold<M: Machine>: Sendable {
-  /// An event that a hold counts, first to find the work to hold, then to detect that it was overtaken.
+  /// A kind of event whose occurrences are counted, to decide when the delay of the work starts and when it ends.
   public enum Sign: Sendable {
-    /// Work reaches one of `machines`.
+    /// A request, record or trigger reaches one of `machines`.
     case arrival
     case point(FaultPoint)
     /// Any access of the step to its row.
@@ -45,8 +45,8 @@ extension PlannedHold.Sign {
 
 /// Races: one piece of work waits while the rest of the run continues (docs/semantics.md#races).
 ///
-/// A hold models different latencies, not a fault. So deadlines are frozen while it lasts, unless it holds a trigger,
-/// for which no caller is waiting yet.
+/// A `hold` delays work to model different latencies, not a failure. So deadlines are frozen while it lasts, unless it
+/// delays a trigger, for which no caller is waiting yet.
 extension Simulator {
   struct Hold: Sendable {
     enum Stage: Sendable {
@@ -61,7 +61,7 @@ extension Simulator {
     var stage = Stage.watching
     var matches = 0
     var overtakers = 0
-    /// The step of the run at which the hold became due.
+    /// The step of the run at which the delay was due to begin.
     var since = 0
     var machine = MachineID(0)
     var point: WorkObservation?
@@ -70,13 +70,13 @@ extension Simulator {
     var freezes: Bool { held.map { !$0.content.comesFromOutside } ?? false }
   }
 
-  /// The action limit of a hold. Beyond it, the hold is assumed to wait for an event that only the held work causes.
+  /// The longest delay, in actions. Beyond it, the awaited event is assumed to depend on the delayed work itself.
   private static var longestHold: Int { 20_000 }
 
-  /// The number of planned holds that have begun.
+  /// The number of planned `hold` faults that have started to delay work.
   public var begunHolds: Int { holds.count { $0.stage != .watching } }
 
-  /// Whether the plan's last hold was overtaken as planned, rather than abandoned.
+  /// Whether the event that the plan's last `hold` fault waited for happened, so that the delay ended as planned.
   public var isLastHoldOvertaken: Bool { holds.last.map { $0.overtakers >= $0.plan.times } ?? false }
 
   private var isFrozen: Bool { holds.contains(where: \.freezes) }
@@ -96,7 +96,7 @@ extension Simulator {
     }
   }
 
-  /// Intercepts the timer that continues held work, and deadlines that are armed during a hold.
+  /// Intercepts the timer that would continue delayed work, and deadlines that are armed while work is delayed.
   mutating func isHeld(_ timer: ArmedTimer<M>, of machine: MachineID, for wait: SimDuration) -> Bool {
     let content = Content.fire(machine, generation: timer.generation)
     guard timer.purpose != .background, cluster[machine].timer(generation: timer.generation) != nil else {
@@ -167,7 +167,7 @@ extension Simulator {
     }
   }
 
-  /// Ends the latest hold because nothing else can happen. Returns false if no hold is active.
+  /// Releases the most recently delayed work because nothing else can happen. Returns false if no work is delayed.
   mutating func abandonHold() -> Bool {
     guard let hold = holds.lastIndex(where: { $0.stage == .holding }) else { return false }
     release(hold)

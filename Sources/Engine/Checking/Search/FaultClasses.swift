@@ -12,7 +12,7 @@ import Properties
 /// hundred classes. Members of a class still differ in timing, so each class has three representatives.
 struct FaultClasses {
   private let symmetry: Symmetry
-  /// For each work path, a fingerprint of the kinds of step that led to it.
+  /// For each chain of work, by its `path` id: a fingerprint of the kinds of step that led to it.
   private var lineages: [UInt64: UInt64] = [:]
 
   /// - Parameter judge: a checker that has observed the whole run.
@@ -39,7 +39,7 @@ struct FaultClasses {
     let message: MessageKind?
     let step: StepID?
     let lineage: UInt64?
-    /// The ordinal of the load's trigger, or of the timer's firing.
+    /// The number of the trigger within the load, or of the timer's firing.
     let trigger: Int?
   }
 

@@ -20,7 +20,7 @@ extension FaultMenu {
     var long = offer(short, lasting: length, variant: 1)
     long.isLong = true
     long.shortLength = usual
-    // These faults change nothing until they outlast their first deadline.
+    // A message or replica fault has no effect until it outlasts its first deadline.
     if case .message = long.fault.kind { long.shortLength = .zero }
     if SearchCoverage.Kind(of: long.fault) == .replicaCrash { long.shortLength = .zero }
     return long
@@ -31,7 +31,7 @@ extension FaultMenu {
     guard forgetsKeys, case .crash(let target, _, .keep) = crash.fault.kind,
       SearchCoverage.Kind(of: crash.fault) == .crash
     else { return nil }
-    // A single instance of a node that runs on one machine can only crash.
+    // A fault on one instance of a node that runs on a single machine can only be a crash.
     if crash.fault.instance != nil, let node = target.node, deployment.graph[node].machineCount == 1 { return nil }
     var short = crash
     short.fault.kind = .pause(target, for: .zero)
@@ -49,7 +49,7 @@ extension FaultMenu {
     return offer(skew, crash.fault.point, crash.fault.nth, crash.rank.with(.skew, variant: 2))
   }
 
-  /// The shorter variants of a long fault that, judging by its run, behave differently.
+  /// The shorter variants of a long fault that its run shows to behave differently.
   func variants(of long: FaultSite.Offer, after run: Execution) -> [FaultSite.Offer] {
     let injector = run.simulator.injector
     guard long.isLong, let deadlines = run.deadlines, let length = long.fault.length,
@@ -59,11 +59,11 @@ extension FaultMenu {
     // Until its first deadline an outage only uses up attempts, which the short fault already covers.
     if !forgetsKeys, let short = long.shortLength, let first = lengths.first, short <= first { lengths.removeFirst() }
     var offers = lengths.enumerated().map { offer(long, lasting: $1, variant: $0 + 2) }
-    // If a node has free slots beside the hanging attempts, an undo can overtake them.
+    // With free slots beside the hanging attempts, a compensation (`undo`) can run before they finish.
     if case .slow(let node, let delay, _) = long.fault.kind,
       deployment.graph[node].concurrency * deployment.graph[node].instances > 1
     {
-      // Killed attempts have no late effect, so stay below the runtime limit.
+      // An attempt that the runtime limit kills has no late effect, so keep the delay below that limit.
       let delay = belowRuntime(delay, of: node)
       for length in deadlines.lengthsOfAllAttempts(shorterThan: length, from: start) {
         offers.append(offer(long, lasting: length, slowBy: delay, variant: offers.count + 2))
@@ -110,7 +110,7 @@ extension FaultMenu {
     guard kind.carriesWork, let node = end(link.to).node, isWorker[node.index] else { return offers }
     if !isFirst { add(.down(node, for: longOutage), .outage, place: 3) }
     guard kind != .signal else { return offers }
-    // Two cases: one unit of work hangs, or all of them finish too late.
+    // Two cases of a slow node: one unit of work hangs, or all of them finish too late.
     add(.slow(node, by: onPlatform(longOutage, of: node), for: longOutage), .slow, short: pause)
     add(.slow(node, by: onPlatform(pause, of: node), for: longOutage), .slow, place: 1, isLong: false)
     return offers

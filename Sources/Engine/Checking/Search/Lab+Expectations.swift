@@ -21,7 +21,7 @@ extension Lab {
       guard let expectation = byName[told.name] else { continue }
       let breaking = report.scenarios.first { $0.violated.contains(told.name) }
       if let breaking, !bySearch.contains(told.name) {
-        // A declared outcome lets the scenario pass, but without a search there is no evidence that it holds.
+        // A scenario may pass by declaring this anomaly, but without a search nothing shows that the expectation holds.
         report.expectations[index].holds = false
         report.expectations[index].scenario = breaking.name
       } else if !hasEnded {

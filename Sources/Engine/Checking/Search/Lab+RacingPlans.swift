@@ -7,7 +7,7 @@ import Simulation
 import Synchronization
 
 extension Lab {
-  /// A plan without its holds, and with each set of holds for which the race search finds a violation.
+  /// The run plans to try for races: the plan without `hold` faults, and with each set of them that causes a violation.
   ///
   /// - Parameters:
   ///   - limit: the action limit of one run.
@@ -15,7 +15,7 @@ extension Lab {
   package static func racingPlans(
     like plan: RunPlan, on deployment: Deployment, seed: UInt64, limit: Int, budget: inout Int
   ) -> [RunPlan]? {
-    // Two triggers are enough for a race, and each further one multiplies the orders.
+    // Two triggers are enough for a race, and each further one multiplies the number of interleavings.
     let load = plan.load.count > 2 ? deployment.graph.usualLoad(sharing: plan.load.same) : plan.load
     let faults = plan.faults.filter { !$0.kind.isHold }
     var first = Execution(deployment, load: load, faults: faults, choices: plan.choices, seed: seed)

@@ -9,24 +9,24 @@ import Simulation
 /// Explores the orders in which the work of one run can access its rows (docs/semantics.md#races).
 ///
 /// Dynamic partial-order reduction, breadth first. Two events conflict if they access one row and one of them writes,
-/// or arrive at a node that cannot take both at once. One more hold reverses such a pair, and a run with a new order
-/// has its own pairs reversed in turn. So the first run that shows a violation has the fewest holds.
+/// or arrive at a node that cannot take both at once. A `hold` fault delays the earlier event past the later one, and
+/// each new order has its own pairs reversed in turn. So the first run with a violation has the fewest holds.
 struct RaceSearch: Sendable {
-  /// Search limits. Runs with up to `holds` holds are always made; a further hold only if its runs fit into `runs`.
+  /// Search limits. Runs with up to `holds` injected delays are always made; runs with more only if they fit in `runs`.
   struct Bounds: Sendable {
     let holds: Int
     let runs: Int
 
     static let withoutFault = Bounds(holds: 2, runs: 3_000)
     static let withFault = Bounds(holds: 1, runs: 50)
-    /// The hard limit on runs, even within `holds`. Exceeding it there leaves the search incomplete.
+    /// The hard limit on runs. Reaching it before all orders with `holds` delays are tried makes the search partial.
     static let mostRuns = 50_000
   }
 
   struct Result: Sendable {
     var tally: SearchTally
     var report = RaceReport()
-    /// For each step outcome that the run without holds does not reach, the holds of the first run that does.
+    /// For each step outcome that the undelayed run does not reach, the `hold` faults of the first run that reaches it.
     var newPaths: [[Fault]] = []
   }
 
@@ -52,12 +52,12 @@ struct RaceSearch: Sendable {
       })
   }
 
-  /// The holds of one run.
+  /// The delays (`hold` faults) that force one interleaving.
   private struct Schedule: Sendable {
-    /// The holds, in the order in which they begin.
+    /// The `hold` faults, in the order in which they begin.
     var holds: [Fault] = []
-    /// The holds to try if the last one is abandoned. Work that waits for a deadline, such as a redelivery, can
-    /// overtake only a trigger that has not started.
+    /// The `hold` faults to try instead if the last one ends before the event that it waits for. Work that waits for a
+    /// deadline, such as a redelivery, can get ahead only of a trigger that has not started.
     var fallback: [Fault]?
   }
 
@@ -66,13 +66,13 @@ struct RaceSearch: Sendable {
     var isComplete = false
     var order: UInt64 = 0
     var outcomes: [[Int]] = []
-    /// The schedules that reverse this run's conflicts. Lazy, because most orders are already known.
+    /// The schedules that each swap two conflicting events of this run. Lazy, because most orders are already known.
     var reversals: @Sendable () -> [Schedule] = { [] }
     var isOvertaken = false
     var coverage: SearchCoverage
   }
 
-  /// - Parameter base: a run that has already been checked. Its own faults and holds stay in every run.
+  /// - Parameter base: a run that has already been checked. All its faults stay in every run of the search.
   func explore(_ base: SearchTally.Run, within bounds: Bounds, crew: any Crew, pace: @escaping @Sendable () -> Pace)
     -> Result
   {
@@ -123,8 +123,8 @@ struct RaceSearch: Sendable {
     var judged = base
     (judged.judgement, judged.faults, judged.steps) = (run.judgement, base.faults + holds, run.simulator.steps)
     trial.run = judged
-    // Upstream arrivals count only by their consequences, or each node on the way would double the orders. An order's
-    // mirror image is a distinct order: it has other holds, and so leads to other reversals.
+    // Compare orders only at the nodes with rows, or each node upstream would double their number. Swapping the two
+    // triggers gives a distinct order: it needs other delays, and so leads to other reversals.
     trial.order = order.signature(at: owners)
     trial.outcomes = order.events.compactMap { $0.access.map { [$0.step.index, Int($0.outcome.rawValue)] } }
     trial.isOvertaken = run.simulator.isLastHoldOvertaken
@@ -135,17 +135,17 @@ struct RaceSearch: Sendable {
 
   // MARK: Reversing
 
-  /// For each conflict, the holds that make its earlier event wait for the later one.
+  /// For each pair of conflicting events, the `hold` faults that delay the earlier event until after the later one.
   ///
-  /// - Parameter inherited: the number of the run's holds that precede `holds`.
+  /// - Parameter inherited: the number of the run's `hold` faults that precede those in `holds`.
   private func reversals(in order: AccessOrder, holds: [Fault], behind inherited: Int) -> [Schedule] {
     order.conflicts(at: upstream).compactMap { conflict in
       func holding(_ event: AccessOrder.Event) -> [Fault]? {
         guard let gate = event.gate else { return nil }
         let hold = hold(at: gate, reversing: conflict, in: order)
-        // Keep the holds that began earlier, so that the run is identical up to this event.
+        // Keep the delays that began earlier, so that the run is identical up to this event.
         var kept = Array(holds.prefix(max(0, event.holds - inherited)))
-        // Work passes a step's injection point only once, so an existing hold there is extended.
+        // Work passes a step's injection point only once, so extend a delay that is already there.
         let same = kept.firstIndex { $0.point == gate.point && $0.nth == gate.nth && gate.point != .at(.start) }
         if let same { kept[same] = hold } else { kept.append(hold) }
         return kept

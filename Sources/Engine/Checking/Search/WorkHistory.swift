@@ -14,9 +14,9 @@ struct WorkHistory: Fingerprintable, Equatable, Sendable {
   private var judge: WorkJudge
   private var promises = LogPromises()
   private var steps = 0
-  /// A cached fingerprint of the checker and the log promises, which most actions do not change.
+  /// A cached fingerprint of the checker and the acknowledged log records, which most actions do not change.
   private var digest: UInt64 = 0
-  /// True if the last action applied an effect or parked a record. Only those can be violations before the run ends.
+  /// True if the last action applied an effect or dead-lettered a record. Only those can be violations mid-run.
   private(set) var hasNews = false
 
   init(_ judge: WorkJudge) {
@@ -42,7 +42,7 @@ struct WorkHistory: Fingerprintable, Equatable, Sendable {
     renewDigest()
   }
 
-  /// - Parameter cluster: the settled cluster; nil while it has not settled.
+  /// - Parameter cluster: the cluster once no work is left in it; nil while work remains.
   func verdict(atRest cluster: Cluster<LabMachine>?) -> Judgement {
     judge.verdict(settled: cluster != nil, facts: RunFacts(missing: cluster.map(promises.missing) ?? []))
   }

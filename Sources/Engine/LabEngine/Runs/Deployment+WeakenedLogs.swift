@@ -4,7 +4,7 @@ import ProgressGraph
 package import Results
 
 extension Deployment {
-  /// The running logs with weakened settings. An ideal log that stands in for the file's choice has none.
+  /// The running logs whose settings weaken their protocol. A log replaced by `--logs ideal` is not among them.
   package var weakenedLogs: [WeakenedLog] {
     placements.compactMap { placement in
       let knobs = placement.specification.weakenedKnobs

@@ -11,7 +11,7 @@ extension Execution {
     let (graph, coverage, measures) = (deployment.graph, coverage, loadReport)
     var (nodes, steps) = (coverage.nodes, coverage.steps)
     if cohorts != nil, let measures {
-      // A large load's finished work is discarded. The meter knows which nodes did it, but not which steps.
+      // A large load's finished work is discarded. `LoadMeter` knows which nodes did it, but not which steps.
       nodes = graph.nodeIDs.map { measures.nodes[$0.index].ended > 0 }
       steps = graph.steps.map { nodes[graph[$0.handler].node.index] }
     }

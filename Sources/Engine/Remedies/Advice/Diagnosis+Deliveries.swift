@@ -71,7 +71,7 @@ extension Diagnosis {
     }
   }
 
-  /// Settings that move the last delivery past the end of the outage: more deliveries, or a longer backoff.
+  /// Settings that move a record's last delivery past the end of the outage: more deliveries, or a longer backoff.
   private func outlasting(_ reading: Consumption, deliveries: Int) -> [Change] {
     func more(_ count: Int) -> Change { setShared("max_deliveries", .count(count), for: reading, .deliveries) }
     let waits = reading.reader.backoff ?? Backoff([reading.channel.lease], factor: 1)
@@ -83,7 +83,7 @@ extension Diagnosis {
       + (isLongOutage ? [] : [more(1_000)])
   }
 
-  /// With a single reader, a setting is shorter on the channel, unless the reader already overrides it.
+  /// Sets a reader's key. With a single reader it goes on the channel, unless the reader already overrides it.
   private func setShared(_ key: String, _ value: YamlValue, for reading: Consumption, _ kind: RemedyKind) -> Change {
     let id = reading.reader.channel
     let isOwn =
@@ -92,7 +92,7 @@ extension Diagnosis {
     return isOwn ? set(key, value, on: reading, kind) : set(key, value, on: id, kind)
   }
 
-  /// Remedies that park poisoned work. Work that could still succeed must be completed, not parked.
+  /// Remedies that dead-letter work that always fails. Work that could still succeed must be completed instead.
   var parking: [Proposal] {
     guard isPoisoned, shows(.stuck, .lost) else { return [] }
     let failing = nodes(.failed, .rewound, .retrying)

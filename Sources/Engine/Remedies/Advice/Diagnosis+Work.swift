@@ -85,7 +85,7 @@ extension Diagnosis {
     // A candidate lists all upstream callers, which is quadratic in a long chain. No budget covers more than 256.
     let failed = steps(.gaveUp).prefix(256).flatMap { id -> [Proposal] in
       guard case .call(let call) = graph[id].verb else { return [] }
-      // Only a durable run can wait for hours, whether for one reply or between attempts.
+      // Only a durable workflow can wait for hours, whether for one reply or between attempts.
       guard !isLongOutage || graph[graph.node(of: id)].work == .durable else { return [] }
       // A crashed callee never replies, however long the timeout.
       let isSlow = late.contains(id) && !crashed.contains(call.target)
@@ -121,7 +121,7 @@ extension Diagnosis {
   private func retries(for call: Call, _ id: StepID) -> Proposal {
     let (waits, made) = (graph.backoff(of: id), graph.retry(of: id))
     guard made != .forever || call.policy.byKind != nil else { return [] }
-    // A run that waits for hours retries without limit.
+    // A workflow that must outlast an outage of hours retries without limit.
     let count = (isLongOutage ? [] : [3, 5, 8, 10, 15, 20, 30, 50]).first {
       waits.total(ofRetries: $0) * 4 >= outage * 5 && (call.policy.byKind != nil || !made.allowsAnother(after: $0 - 1))
     }

@@ -13,7 +13,7 @@ struct Diagnosis: ChangeSource {
   /// The index of the graph as written in the file, without the parts that a deployment adds.
   let index: GraphIndex
   let faults: [Fault]
-  /// The symptoms to remove, and the anomalies behind them.
+  /// The symptoms (kinds of anomaly, by subject) to remove, and the anomalies behind them.
   let symptoms: [Advice.Symptom]
   let anomalies: [Anomaly]
   private let events: [TraceEvent.Verb: [TraceEvent]]
@@ -36,7 +36,7 @@ struct Diagnosis: ChangeSource {
     return Array(groups.joined()).feasible(in: graph)
   }
 
-  /// A source of the remedies that need no value from the run.
+  /// A `Proposer` for the remedies that need no value, such as a duration, from the run.
   func proposer(for nodes: [NodeID], about names: [String] = []) -> Proposer {
     Proposer(draft, index, about: names, suspects: nodes)
   }

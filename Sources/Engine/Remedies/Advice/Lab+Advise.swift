@@ -4,10 +4,10 @@ import Primitives
 import ProgressGraph
 public import Results
 
-/// Adds advice to finished reports. Advice costs extra runs, so only a caller that prints it asks for it. If `pace`
-/// cancels the search, the report gets none.
+/// Adds advice to finished reports. Advice costs extra runs, so only a caller that prints it asks for it. If the `pace`
+/// callback cancels the search, the report gets none.
 extension Lab {
-  /// The action budgets for one finding and for a whole design. A million actions take about a second.
+  /// The budgets, in simulator actions, for advice on one finding and on a whole design. A million take about a second.
   static let adviceBudget = (finding: 600_000, design: 2_000_000)
 
   /// Adds advice to the report of one run.
@@ -45,7 +45,7 @@ extension Lab {
     let scenarios = report.scenarios.enumerated().filter { !$1.passed }
     let violations = (report.search?.violations ?? []).enumerated().filter { !$1.isDeclared }
     guard !scenarios.isEmpty || !violations.isEmpty, let draft = Draft(loaded) else { return }
-    // Advice is unsolicited here, so it costs about as much as the check: only long runs get long trials.
+    // The user asked only for a check, so advice may cost about as much as that: only long runs get long trials.
     let lengths = report.scenarios.map(\.steps) + (report.search?.violations ?? []).map(\.steps)
     var left = min(adviceBudget.design, 300_000 + lengths.reduce(0) { $0 + 20_000 + 8 * $1 })
     var leftForLoads = 2 * adviceBudget.design
@@ -72,7 +72,7 @@ extension Lab {
     }
   }
 
-  /// Advice on one symptom of a run of this many actions.
+  /// Advice on how to remove one kind of anomaly from a run of this many simulator actions.
   package static func advice(
     against symptom: Advice.Symptom, _ failure: FailingRun, of loaded: LoadedGraph, steps: Int, pace: () -> Pace
   ) -> Advice? {
@@ -106,7 +106,7 @@ extension Lab {
 }
 
 extension ScenarioReport {
-  /// True for an OVERLOAD, and also without an expectation if callers give up on a node that has a backlog.
+  /// True for an overloaded run that has an OVERLOAD anomaly, or in which callers give up on a node with a backlog.
   fileprivate var isOverloaded: Bool {
     guard let load, load.isOverloaded else { return false }
     return outcome.contains(.overload) || load.nodes.contains { $0.inVain > 0 && $0.lineTime > load.length }

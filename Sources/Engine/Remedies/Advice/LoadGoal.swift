@@ -6,7 +6,7 @@ import Simulation
 
 /// The goal of advice on an overloaded run: to end the overload.
 ///
-/// Other anomalies mostly follow from it, and their remedies, such as a retry, would make it worse.
+/// Other anomalies mostly follow from the overload, and their remedies, such as a retry, would make it worse.
 final class LoadGoal: Goal {
   struct Result: Trial {
     let draft: Draft
@@ -15,10 +15,10 @@ final class LoadGoal: Goal {
     var problems: [AnomalyCode] { measures.isOverloaded ? [.overload] : [] }
   }
 
-  /// The number of actions left for all further trials.
+  /// The remaining budget, in simulator actions, for all further trial runs.
   private(set) var budget: Int
   private let failure: FailingRun
-  /// The approximate number of actions of one trial.
+  /// The approximate number of simulator actions in one trial run.
   private let steps: Int
   private let pace: () -> Pace
 

@@ -35,15 +35,15 @@ package struct FailingRun {
 ///
 /// An edit can move a race to another order, so in a design with rows a symptom is fixed only if no order shows it.
 final class RunGoal: Goal {
-  /// The number of actions left for all further trials.
+  /// The remaining budget, in simulator actions, for all further trial runs.
   private(set) var budget: Int
   private let failure: FailingRun
   private let pace: () -> Pace
   /// The run on the unchanged design, and the symptoms to remove from it.
   private var target: (original: RunTrial, wanted: [Advice.Symptom])?
-  /// The action limit of one trial.
+  /// The limit on simulator actions in one trial run.
   private var limit = Int.max
-  /// The symptoms of each trial that has had its proposals. For look-up only.
+  /// The sets of symptoms for which edits have already been proposed. For look-up only.
   private var diagnosed: Set<[Advice.Symptom]> = []
 
   private static let mostDiagnoses = 8
@@ -76,7 +76,7 @@ final class RunGoal: Goal {
 
   var isStopped: Bool { budget <= 0 || pace() == .stop }
 
-  /// One diagnosis covers all open symptoms, so each set of symptoms gets proposals once.
+  /// One diagnosis covers all remaining symptoms, so edits are proposed only once for each set of symptoms.
   func proposals(against problem: RunTrial.Problem, in trial: RunTrial) -> [Proposal] {
     guard diagnosed.count < Self.mostDiagnoses, diagnosed.insert(trial.symptoms).inserted else { return [] }
     return Diagnosis(trial, of: trial.open).proposals
@@ -108,7 +108,7 @@ final class RunGoal: Goal {
 
   private func compared(_ draft: Draft) -> RunTrial? {
     guard let (original, wanted) = target, var trial = run(draft), trial.meetsFaults(of: original) else { return nil }
-    // OOO is exempt: held triggers have no order that a design could preserve.
+    // Out-of-order anomalies are exempt: triggers that the race search delays have no order to preserve.
     let ended = wanted.filter { $0.code != .ooo && !trial.symptoms.contains($0) }
     if draft.graph.hasRows, !ended.isEmpty {
       let deployment = Deployment(draft.graph, logs: failure.options.logs.deployed)

@@ -6,14 +6,14 @@ import ProgressGraph
 import Properties
 import Results
 
-/// The result of one run of a draft.
+/// The result of one run of an edited design.
 struct RunTrial: Trial {
   enum Problem: Hashable {
     /// One of the symptoms to remove.
     case symptom(Advice.Symptom)
     /// A symptom that is new, or that affects more triggers than in the original.
     case sideEffect(Advice.Symptom)
-    /// An expectation that held in the original is broken, or more durable runs give up.
+    /// An expectation that the original design met is violated, or more durable workflows give up.
     case regression
   }
 
@@ -34,7 +34,7 @@ struct RunTrial: Trial {
     let (graph, deployed) = (draft.graph, run.deployment.graph)
     (self.draft, faults, self.trace) = (draft, run.faults, trace)
     violated = Set(judgement.expectations.filter { !$0.holds }.map { $0.expectation.name(in: deployed) })
-    // A lock or a refused write can keep work from reaching a hold. That is allowed, because all orders are tried.
+    // A lock or a rejected write can keep work from reaching a `hold` fault. That is fine: all orders are tried.
     unstruck = Set(run.unstruck.filter { !$0.kind.isHold || !graph.hasRows }.map(\.text))
     let parked = Set(judgement.anomalies.filter { $0.code == .parked }.map(\.root))
     parksOnlyPoison = parked.count <= trace.count { $0.verb == .poisoned }
@@ -49,7 +49,7 @@ struct RunTrial: Trial {
     if isRefused, !symptoms.contains(refusal) { symptoms.append(refusal) }
   }
 
-  /// Merges in the wanted symptoms that appear only in another order of the same work, with that order's trace.
+  /// Adds those `wanted` symptoms that appear only in another interleaving of the same work, with its trace.
   mutating func include(_ wanted: [Advice.Symptom], from other: RunTrial) {
     let shown = other.symptoms.filter { wanted.contains($0) && !symptoms.contains($0) }
     guard !shown.isEmpty else { return }
@@ -58,7 +58,7 @@ struct RunTrial: Trial {
     for symptom in shown { anomalies[symptom] = other.anomalies[symptom] }
   }
 
-  /// The symptoms, except the parking of a poisoned trigger, which is the best that any design can do.
+  /// The symptoms, except the dead-lettering of a trigger that always fails, which is the best that any design can do.
   var avoidable: [Advice.Symptom] { symptoms.filter { $0.code != .parked || !parksOnlyPoison } }
 
   mutating func compare(with original: RunTrial, removing wanted: [Advice.Symptom]) {
@@ -69,7 +69,7 @@ struct RunTrial: Trial {
       + (isWorse && added.isEmpty ? [.regression] : [])
   }
 
-  /// The symptoms among the problems.
+  /// The symptoms that are still to be removed: original ones, and side effects of the edits.
   var open: [Advice.Symptom] {
     problems.compactMap {
       switch $0 {
@@ -84,7 +84,7 @@ struct RunTrial: Trial {
   /// True if the faults of the original still fire. A change that merely dodges a fault proves nothing about it.
   func meetsFaults(of original: RunTrial) -> Bool { unstruck.isSubset(of: original.unstruck) }
 
-  /// The number of durable runs that gave up. Giving up before the first effect is no anomaly, but no fix either.
+  /// The number of durable workflows that gave up. Giving up before the first effect is no anomaly, but no fix either.
   private var abandonedRuns: Int {
     guard !trace.contains(where: { $0.detail == .compensation }) else { return 0 }
     return trace.count { event in

@@ -5,7 +5,7 @@ import ProgressGraph
 
 /// One remedy as an edit of a file: the smallest unit that can be reverted on its own.
 ///
-/// It refers to names, not to identifiers or positions, so that it stays valid after other edits.
+/// An edit refers to names, not to identifiers or positions, so that it stays valid after other edits.
 public struct Change: Hashable, Sendable {
   /// An element of a graph file that has keys.
   enum Part: Hashable, Sendable {
@@ -25,7 +25,7 @@ public struct Change: Hashable, Sendable {
     /// Wraps consecutive steps of one list in a `tx`.
     case group(Part, through: Part)
     case move(Part, behind: Part)
-    /// Turns the `do` of a node into the first of its `handlers`.
+    /// Moves a node's `do` steps into a named handler, the first under `handlers`.
     case nameHandler(of: String, String)
   }
 

@@ -6,7 +6,7 @@ import Primitives
 import ProgressGraph
 import Results
 
-/// A design with some edits applied to its text. Invariant: it loads.
+/// A design with some edits applied to its text. Invariant: the text is a valid design.
 struct Draft: Sendable {
   private(set) var loaded: LoadedGraph
   private(set) var graph: Graph
@@ -57,7 +57,7 @@ struct Draft: Sendable {
 
   private func load() -> LoadedGraph { Lab.load(loaded.decoded.text(replacing: file, by: bytes), file: loaded.file) }
 
-  /// Applies `set` edits with a single reload, since new keys move no step. Nil if they must be applied one by one.
+  /// Applies edits that only set keys with one reload, since new keys move no step. Nil if they must go one by one.
   private func makingAtOnce(_ more: [Change]) -> Draft? {
     var next = self
     for change in more {

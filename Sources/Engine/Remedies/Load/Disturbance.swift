@@ -7,7 +7,7 @@ public import ProgressGraph
 public struct Disturbance: Equatable, Sendable {
   public enum Kind: Equatable, Sendable {
     case pause, slow, crash, down, spike
-    /// A partition between `place` and this target.
+    /// A network partition between the disturbance's own target (`place`) and this one.
     case cut(String)
     /// A fault that the user gave, with its own injection point and length.
     case given(Fault)
@@ -64,7 +64,7 @@ public struct Disturbance: Equatable, Sendable {
 }
 
 extension Graph {
-  /// Nil for tables and dead-letter queues, whose brokers carry no load.
+  /// The fault target for a node or channel; nil for tables and dead-letter queues, whose brokers carry no load.
   fileprivate func target(at end: Edge.End) -> FaultTarget? {
     switch end {
     case .node(let node): .node(node)

@@ -72,9 +72,9 @@ struct LoadRig: Sendable {
     return trial(run, rate, load, seed, isSustained ? .served(after: .zero) : .down)
   }
 
-  /// Injects a disturbance at this rate, and tests whether the design recovers.
+  /// Injects a disturbance into a load of this rate, and tests whether the design recovers.
   ///
-  /// - Parameter isPatient: whether to wait beyond `recovers`, to see if it recovers at all.
+  /// - Parameter isPatient: whether to run on past the `recovers` deadline, to see if the design recovers at all.
   mutating func disturb(_ rate: Rate, by disturbance: Disturbance, seed: UInt64, isPatient: Bool = false)
     throws(Stopped)
     -> LoadStudy.Trial
@@ -97,7 +97,7 @@ struct LoadRig: Sendable {
       guard run.simulator.steps > steps else { break }
       if run.unstruck.isEmpty { result = recovery.judge(meter, at: run.simulator.now) }
     }
-    // The returned plan runs long enough for `answers` to be checked as well.
+    // The returned run plan is long enough to check the latency expectation (`answers`) as well.
     let tail = result == .down || result == .late ? judged : max(judged, min(.seconds(120), rate.time(for: 10_000)))
     let shown =
       max(run.simulator.now, (run.meter?.phases.afterwards ?? .start) + recovers) + tail

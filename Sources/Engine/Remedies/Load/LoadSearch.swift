@@ -45,7 +45,7 @@ public struct LoadQuestion: Sendable {
 }
 
 extension Lab {
-  /// Runs the load search. Precondition: the question has no `obstacle`.
+  /// Runs the load search. Precondition: `obstacle(in:)` found no reason against it.
   ///
   /// - Parameter progress: called often, from any worker, with the phase, the job's index and the number of jobs.
   public static func study(
@@ -61,7 +61,7 @@ extension Lab {
   }
 }
 
-/// The steps of docs/load-reference.md#the-search. Jobs are independent, so the executor affects only speed.
+/// The phases of `headway load` (docs/load-reference.md#the-search). Jobs are independent: threads affect only speed.
 private struct LoadSearch {
   typealias Trial = LoadStudy.Trial
 
@@ -79,7 +79,7 @@ private struct LoadSearch {
   let progress: @Sendable (LoadStudy.Part, Int, Int) -> Pace
   var study: LoadStudy
 
-  /// The number of disturbances examined closely. More add little, so their thresholds are found less precisely.
+  /// The number of worst disturbances that get further trials. With more, thresholds are found less precisely.
   private static let closeLook = 8
   private var precision: Double { study.staysDown.count > Self.closeLook + 2 ? 0.25 : 0.1 }
 
@@ -98,7 +98,7 @@ private struct LoadSearch {
     let tipping = study.staysDown.filter { $0.trial.result == .down }
     if question.at == nil { try findThresholds(below: top) }
     study.unfinished.removeFirst()
-    // One batch, because finding the smallest disturbance is one long job that would leave other workers idle.
+    // Run as one batch: finding the shortest disturbance is one long job that would leave other workers idle.
     let jobs = examinations(of: tipping, at: question.at ?? highest * 0.8) + trialsOfRemedies(upTo: top)
     let notes = each(jobs, changedBy: \.changes, part: \.part) { try $1.work(&$0) }
     // A phase that is reported as unfinished has no results.
@@ -117,7 +117,7 @@ private struct LoadSearch {
     let bound = max(
       Rate(perHour: 1), min(bottleneck.map { $0.capacity * 1.02 } ?? LoadRig.highestRate, LoadRig.highestRate))
     var next = [question.at ?? bound * 0.87] + (question.at == nil ? [bound * 0.95] : [])
-    // Narrow the range with one seed, two rates at a time.
+    // Narrow the range of rates with one random seed, two rates at a time.
     while !next.isEmpty {
       for trial in try whole(each(next) { try $0.sustain($1, seed: seeds[0]) })
       where study.notSustained.map({ trial.rate < $0.rate }) ?? true {
@@ -125,7 +125,7 @@ private struct LoadSearch {
       }
       next = question.at == nil ? nextRates(bound: bound) : []
     }
-    // Then lower the rate in growing steps until the other seeds agree.
+    // Then lower the rate in growing steps until it is sustained with the other random seeds too.
     var (pending, step, rate) = (Array(seeds.dropFirst()), 0.02, study.sustained?.rate)
     let first = study.sustained.take()
     while let tried = rate {
@@ -241,7 +241,7 @@ private struct LoadSearch {
     }
   }
 
-  /// Runs each job on its own rig. A cancelled job gives nil.
+  /// Runs each job with its own `LoadRig`. A cancelled job gives nil.
   private mutating func each<Piece: Sendable, Result: Sendable>(
     _ pieces: [Piece], changedBy changes: @escaping @Sendable (Piece) -> [LoadRemedy] = { _ in [] },
     part: ((Piece) -> LoadStudy.Part)? = nil, _ body: @escaping @Sendable (inout LoadRig, Piece) throws -> Result

@@ -3,14 +3,14 @@ public import Primitives
 public import ProgressGraph
 public import Results
 
-/// The result of `headway load`: the rate that a design sustains, the faults that keep it down, and remedies.
+/// The result of `headway load`: the rate that a design sustains, the faults that it never recovers from, and remedies.
 public struct LoadStudy: Equatable, Sendable {
   /// One run that supports a claim. Its plan and random seed reproduce it.
   public struct Trial: Equatable, Sendable {
     public enum Result: Equatable, Sendable {
-      /// Callers are served: throughout, or again this long after the disturbance.
+      /// Callers get their answers: throughout, or again this long after the disturbance.
       case served(after: SimDuration)
-      /// No recovery within `recovers` or `drains`.
+      /// No recovery within the deadline that `recovers` or `drains` sets.
       case late
       /// No recovery at all: the system is getting worse, or no better.
       case down
@@ -52,7 +52,7 @@ public struct LoadStudy: Equatable, Sendable {
     public var trial: Trial?
     /// The number of the worst disturbances that the remedy was tried against.
     public var tried = 1
-    /// The disturbances among them that still keep the design down. Nil if they were not tried.
+    /// The worst disturbances that the design still does not recover from with the remedy. Nil if they were not tried.
     public var remaining: [Disturbance]?
   }
 
@@ -66,7 +66,7 @@ public struct LoadStudy: Equatable, Sendable {
   public var changes: [LoadRemedy]
   /// The only rate that was tested, if one was given.
   public var at: Rate?
-  /// The `answers` targets that the callers are checked against.
+  /// The latency and success targets (`answers`) that the callers are checked against.
   public var answers: [LoadReport.Answers] = []
   public var bottleneck: Bottleneck?
   /// The trials at the highest sustained rate, and at the lowest rate that is not sustained.
@@ -75,7 +75,7 @@ public struct LoadStudy: Equatable, Sendable {
   public var findings: [Finding] = []
   /// The worst disturbance, at the lowest rate at which the design never recovers from it.
   @Boxed public var forGood: Finding?
-  /// The longest recovery time that any `answers` allows.
+  /// The longest recovery time that any `answers` expectation allows.
   public var recovers = SimDuration.zero
   /// The shortest disturbance found to cause a collapse at 80% of the highest sustained rate.
   @Boxed public var smallest: Finding?

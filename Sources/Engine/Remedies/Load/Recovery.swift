@@ -13,7 +13,7 @@ struct Recovery {
     /// The number of triggers not answered in time, plus requests that a node refused.
     let defects: Int
 
-    /// The outcomes of each of `mainAnswers`.
+    /// The outcome counts of requests, one for each meter in `mainAnswers`.
     let answers: [LoadReport.Outcomes]
     /// The queue lengths of all nodes, then of the channels that have consumers.
     let lines: [Int]
@@ -26,7 +26,7 @@ struct Recovery {
     }
   }
 
-  /// How long `answers` is checked after `recovers` has passed; nil if recovery has no deadline.
+  /// How long latency (`answers`) is checked after the recovery deadline has passed; nil without such a deadline.
   let judgedFor: SimDuration?
   /// The samples since the disturbance ended.
   var samples: [Sample] = []
@@ -80,7 +80,7 @@ struct Recovery {
       + .seconds(5)
   }
 
-  /// True once `answers` or `drains` is violated, whatever happens later.
+  /// True once the `answers` or `drains` expectation is violated, whatever happens later.
   private func isLate(_ meter: LoadMeter, at time: SimInstant) -> Bool {
     guard let judgedFor else { return false }
     return meter.channels.contains { $0.overdueAt != nil }

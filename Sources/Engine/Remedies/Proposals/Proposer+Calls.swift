@@ -11,7 +11,7 @@ extension Proposer {
   /// Retries for calls that give up at the first failure, as those of a non-durable caller do by default.
   var retries: [Proposal] { calls.filter { $0.attempts == 1 }.map { [set("retry", "3", on: $0.step, .retry)] } }
 
-  /// Lower retry limits. A durable node that never gives up never compensates either.
+  /// Lower retry limits. A durable node that retries forever never runs its compensation.
   var fewerRetries: [Proposal] {
     let ofCalls = calls.filter { $0.attempts != 1 }.map {
       set("retry", $0.attempts == nil ? "3" : "0", on: $0.step, .fewerRetries)
@@ -87,7 +87,7 @@ extension Proposer {
     let verbs = handlers.flatMap(index.steps).map { graph[$0].verb }
     let isQuery = !verbs.isEmpty && verbs.allSatisfy { $0.ownEffect == nil && $0.output == nil }
     let mayRefuse = verbs.contains { if case .fail = $0 { true } else { false } }
-    // Later steps depend on the success of a call that the goal needs.
+    // Later steps depend on the success of a call that the workflow's `goal` needs.
     let gatesWork =
       graph.workflow.core.contains(wired.to) && index.forwardSteps(of: wired.caller).contains { $0 > wired.step }
     return isQuery || mayRefuse || gatesWork || call.cache != nil

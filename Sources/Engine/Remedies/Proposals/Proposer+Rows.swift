@@ -6,7 +6,7 @@ import ProgressGraph
 
 /// Remedies for row races, stored locks and deploys.
 extension Proposer {
-  /// Conditional writes: alone, and with retries for the callers that a refused write would fail.
+  /// Edits that make writes conditional: alone, and with retries for the callers that a rejected write would fail.
   var conditionalWrites: [Proposal] {
     nodes.flatMap { node -> [Proposal] in
       let writes = dependentWrites(of: node).filter { graph[$0].row?.isConditional == false }
@@ -18,7 +18,7 @@ extension Proposer {
     }
   }
 
-  /// `serial` on each row field, as alternatives.
+  /// Edits that serialize a node's work (`serial`): one alternative for each field that identifies a row.
   var locks: [Proposal] {
     nodes.flatMap { node in
       let fields = eachOnce(dependentWrites(of: node).flatMap(reads).compactMap { graph[$0].row?.field })
@@ -37,7 +37,7 @@ extension Proposer {
     return [set("lease", .duration(length), onLockOf: node, .lockLease)]
   }
 
-  /// `pinned` for each node to which a scenario deploys changed code. Only scenarios do that.
+  /// Edits that set `pinned` on each node to which a scenario deploys changed code. Only scenarios deploy.
   var pins: [Proposal] {
     let deployed = graph.scenarios.flatMap(\.faults).compactMap { fault -> NodeID? in
       if case .deploy(let node, _, _?) = fault.kind { node } else { nil }
@@ -71,8 +71,8 @@ extension Proposer {
     return Change(.conditionalWrite, graph[write].rowName.map { graph[$0] } ?? subject(of: write), operations)
   }
 
-  /// The reason with which a refused write may stop: only if each read before it would have stopped too. Otherwise
-  /// stopping would drop the work silently, so the attempt fails, and a retry reads the row again.
+  /// The `stop` reason for a rejected conditional write; nil unless each read before it would have stopped too.
+  /// Otherwise stopping would drop the work silently, so the attempt fails, and a retry reads the row again.
   private func stopReason(of write: StepID) -> String? {
     let reasons = reads(before: write).map { read -> String? in
       guard let found = graph[read].row?.found, found.count == 1, graph[found[0]].when == nil,

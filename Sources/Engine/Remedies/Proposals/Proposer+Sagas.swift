@@ -13,7 +13,7 @@ extension Proposer {
     return [all.isEmpty ? [] : all + (cancellations.first ?? [])] + each.joined()
   }
 
-  /// `cancels` edits for the calls that already have an `undo`.
+  /// Edits that add `cancels`, so that a late request is refused, for the calls that already have an `undo`.
   var cancellations: [Proposal] {
     let changes = sagaSteps.flatMap { id -> [Change] in
       guard let callee = graph[id].verb.callee, let undoing = graph[id].undo.flatMap({ graph[$0].verb.callee })
@@ -23,7 +23,7 @@ extension Proposer {
     return [changes] + changes.map { [$0] }
   }
 
-  /// The suspect steps, plus the other calls of their durable runs.
+  /// The steps suspected of causing the defect, plus the other calls of their durable workflows.
   private var sagaSteps: [StepID] {
     let runs = calls.map(\.caller).filter { graph[graph[$0].node].work == .durable }.withoutRepeats
     let siblings = runs.flatMap(index.steps).filter { graph[$0].verb.callee != nil }
@@ -47,7 +47,7 @@ extension Proposer {
           + cancellations(of: call.handler, in: handler)
       }
     }
-    // A call that is never abandoned cannot be overtaken, so a node with one handler needs no restructuring.
+    // An `undo` cannot arrive before a call that is never abandoned, so a one-handler node needs no restructuring.
     guard graph[call.handler].name != nil || graph.canAbandonCall(at: id) else {
       return [[set("undo", opposite(of: first), on: id, .undo)]]
     }

@@ -8,8 +8,8 @@ import ProgressGraph
 
 /// Remedies for a node's own work: idempotency keys and transactions.
 extension Proposer {
-  /// The fields to try as an idempotency key. A field that the triggers may share comes before an invented one, and
-  /// the goal rejects it if it makes two different requests look like a repeat.
+  /// The fields to try as an idempotency key. A field that the triggers may share comes before an invented one, and the
+  /// check rejects it if it makes two different requests look like a repeat.
   var keyFields: [String] {
     let fields = graph.keyFields.filter { field in !graph.steps.contains { $0.verb.version == field } }
     if let own = fields.first(where: namesOneTrigger) { return [graph[own]] }
@@ -51,7 +51,7 @@ extension Proposer {
   }
 
   private func keys(_ field: String, for steps: [StepID]) -> Proposal {
-    // Triggers that meet at a row guard request the same work, so a key on that field is shared on purpose.
+    // Triggers that check the same row request the same work, so a key on the row's field is shared on purpose.
     let guarded = graph.steps.filter { $0.readsRow && $0.row?.branches.isEmpty == false }.compactMap(\.row?.field)
     return steps.filter { id in
       guard countingField(at: id) == nil, let key = graph[id].verb.key else { return true }
@@ -154,7 +154,7 @@ extension Proposer {
     let ofNodes = nodes.filter { graph[$0].dedupWindow != nil || graph[$0].startMemory != .forever }.flatMap { node in
       let horizon = graph[node].handlers.map { coupling.redrive[$0] ?? .forever }.max()?.finite
       let length = horizon.map { max($0.withMargin, .hours(24)) } ?? .forever
-      // An outage can outlast every finite window.
+      // An outage can outlast every finite deduplication window.
       return [length, .forever].withoutRepeats.map { set("dedup_window", .duration($0), on: node, .dedupWindow) }
     }
     let ofChannels = channels.flatMap { channel in

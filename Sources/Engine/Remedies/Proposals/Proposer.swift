@@ -8,17 +8,17 @@ import ProgressGraph
 /// Edits that are tried together. Unnecessary ones are pruned afterwards.
 typealias Proposal = [Change]
 
-/// Generates concrete edits of each remedy kind for one part of a design. It is a heuristic: a goal verifies them.
+/// Generates concrete edits of each remedy kind for one part of a design. They are guesses, to be verified.
 final class Proposer: ChangeSource {
   let draft: Draft
   let index: GraphIndex
   /// Lazy, because it is quadratic in a large design and most remedies do not need it.
   lazy var coupling = CouplingReport(graph)
-  /// The suspect nodes and channels, most likely first.
+  /// The nodes and channels suspected of causing the defect, most likely first.
   let nodes: [NodeID]
   let channels: [ChannelID]
 
-  /// The limit on suspects: in a chain every node is one, and each proposal costs a check.
+  /// The limit on suspected nodes: in a chain every node is suspected, and each proposal costs a check.
   private static let mostSuspects = 6
 
   /// - Parameter names: node, channel and effect names, as they appear in findings and anomalies.
@@ -75,7 +75,7 @@ final class Proposer: ChangeSource {
       case .lock: locks
       case .lockLease: lockLeases
       case .pinned: pins
-      // Only a run shows how many deliveries or slots are needed.
+      // These remedies come from `Diagnosis`: only a run shows how many deliveries or slots are needed.
       default: []
       }
     return all.feasible(in: graph)
@@ -97,7 +97,7 @@ final class Proposer: ChangeSource {
   func isWrite(_ step: StepID) -> Bool { if case .write = graph[step].verb { true } else { false } }
 }
 
-/// A source of edits to a draft.
+/// A source of candidate edits for a design.
 protocol ChangeSource {
   var draft: Draft { get }
 }

@@ -7,7 +7,7 @@ import ProgressGraph
 import Results
 import Synchronization
 
-/// A draft with the result of its check.
+/// An edited design with the result of its check.
 struct CheckTrial: Trial, Sendable {
   let draft: Draft
   let report: GraphReport
@@ -18,13 +18,13 @@ struct CheckTrial: Trial, Sendable {
 
 /// The goal of `fix`: to pass the check.
 ///
-/// Drafts get a quick check: the rules, the scenarios, and only faults similar to those that broke an earlier draft.
-/// These runs are a subset of the full check, so a draft that fails them fails that too. Holds are not remembered: an
-/// edit moves a race to other orders, so each quick check runs its own race search.
+/// Each edited design gets a quick check: the rules, the scenarios, and only faults like those that broke an earlier
+/// one. These runs are a subset of the full check, so a design that fails them fails that too. `hold` faults are not
+/// reused: an edit moves a race to other interleavings, so each quick check runs its own race search.
 final class CheckGoal: Goal {
   /// The edits and checks that one repair search may use.
   enum Scope {
-    /// Settings, checked by the rules alone.
+    /// Only edits of settings, checked by the design rules without any simulation.
     case rules
     case settings
     case anything
@@ -40,9 +40,9 @@ final class CheckGoal: Goal {
   /// The cancellation callback, given the number of runs so far.
   private let pace: @Sendable (Int) -> Pace
   private var witnesses: Set<NamedFault.Site> = []
-  /// Cached quick checks by draft text, valid until `witnesses` changes.
+  /// Cached quick checks by design text, valid until a new fault is added to `witnesses`.
   private var reports: [[UInt8]: GraphReport] = [:]
-  /// The texts of the drafts whose quick check took too long. For look-up only.
+  /// The texts of the edited designs whose quick check took too long. For look-up only.
   private var abandoned: Set<[UInt8]> = []
 
   init(_ request: FixRequest, crew: any Crew, pace: @escaping @Sendable (Int) -> Pace) {
@@ -87,7 +87,7 @@ final class CheckGoal: Goal {
     return trial(draft, Lab.lint(draft.loaded, request.rules), isWhole: false)
   }
 
-  /// Quick-checks drafts. Returns none after cancellation, because a truncated check would seem to find fewer defects.
+  /// Quick-checks edited designs. Returns none after cancellation: a truncated check would seem to find fewer defects.
   func quickly(_ all: [Draft]) -> [CheckTrial] {
     let unknown = all.filter { reports[$0.bytes] == nil && !abandoned.contains($0.bytes) }
     var options = options(for: all.first)
@@ -142,7 +142,7 @@ final class CheckGoal: Goal {
   /// Counts finished work, unless the budget has run out: then the caller must discard it. A search that a time limit
   /// stopped after n runs therefore has the same result as one with a budget of n + 1 runs.
   private func commit(runs more: Int, drafts checked: Int = 0) -> Bool {
-    // Work without a run counts as one, or no budget would end the search in a template.
+    // A check without runs counts as one run, or the budget would never end the search in an infrastructure template.
     let total = runs + max(1, more)
     isStopped = isStopped || pace(total) == .stop
     if !isStopped { (runs, drafts) = (total, drafts + checked) }

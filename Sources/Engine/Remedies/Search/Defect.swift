@@ -36,7 +36,7 @@ public struct Defect: Sendable {
   /// Other names that the defect involves.
   var names: [String] = []
   var choices = ForcedChoices.none
-  /// As `ViolationReport.same`.
+  /// The fields that all triggers of the failing run share, as in `ViolationReport.same`.
   var same: [String]?
 
   var identity: Identity { Identity(source: source, code: code, subject: subject) }
@@ -111,7 +111,7 @@ struct Standard: Sendable {
     let source = Defect.Source.scenario(run.name)
     let broken = run.expected == nil || countsDeclared ? run.violated : []
     var allowed = run.expected ?? run.outcome
-    // Parking work that always fails is the best that any design can do.
+    // Dead-lettering work that always fails is the best that any design can do.
     if !Set(allowed).isDisjoint(with: [.stuck, .lost, .partial, .saga]) { allowed.append(.parked) }
     let added = run.anomalies.filter { !allowed.contains($0.code) }.map { Advice.Symptom($0.code, $0.subject) }
     return broken.map { Defect(source: source, code: "", subject: $0, expectations: [$0], faults: run.faults) }

@@ -15,7 +15,7 @@ public struct FixSearch {
   private var proven: [Fix] = []
   /// The design with the fewest defects in a full check.
   @Boxed private var bestChecked: CheckTrial?
-  /// A design with still fewer defects in a quick check.
+  /// A design with fewer defects than `bestChecked`, but so far only in a quick check.
   @Boxed private var candidate: CheckTrial?
   private let onProof: (Fix) -> Void
 
@@ -78,7 +78,7 @@ public struct FixSearch {
     approaches += openings.map { (.beginning($0[0].kind, subject: $0[0].subject), $0) }
     for (position, approach) in approaches.enumerated() where unbeaten.count < Self.mostFixes {
       goal.scope = approach.name == .settings ? .settings : .anything
-      // The opening is pruned last, so that edits which it makes unnecessary go first.
+      // The approach's starting edits are pruned last, so that edits which they make unnecessary go first.
       if let fix = repair(from: original.making(approach.opening + start)) {
         proven.append(fix)
         onProof(fix)
@@ -87,7 +87,7 @@ public struct FixSearch {
         plan.untried = approaches[position...].map(\.name)
         return
       } else if proven.isEmpty, goal.request.isThorough, approach.name == .anything || !start.isEmpty {
-        // The other approaches may use up the budget.
+        // Check the best partial fix now, because the other approaches may use up the budget.
         checkCandidate()
       }
     }
@@ -144,7 +144,7 @@ public struct FixSearch {
   private mutating func notePartialFix() {
     checkCandidate()
     if goal.isStopped, plan.untried.isEmpty { plan.untried = [.partial] }
-    // Checked edits are worth more than a few more that may not hold.
+    // Prefer edits that had a full check to a few more that had only a quick check.
     let checked = bestChecked.flatMap { $0.draft.changes.isEmpty ? nil : $0 }
     guard let trial = checked ?? candidate ?? bestChecked else { return }
     let (helps, isChecked) = (!trial.draft.changes.isEmpty, checked != nil)
@@ -172,7 +172,7 @@ public struct FixSearch {
       plan.defects.contains { RemedyKind.against($0.code).contains(kind) }
     }
     let stores = [entries.proposals(of: .durable), proposer.proposals(of: .queue), entries.proposals(of: .idempotent)]
-    // The repair search adds any retries that it needs.
+    // Omit retries from these starting edits: the repair search adds any that it needs.
     let guards = races.map { kind in owners.proposals(of: kind).filter { $0.allSatisfy { $0.kind == kind } } }
     return (guards + stores).flatMap { $0.prefix(2) }
   }

@@ -1,25 +1,25 @@
 import Documents
 
-/// An edited design with the problems that a goal found in it.
+/// An edited design with the problems that checking it found.
 protocol Trial {
-  /// It refers to names, so that it can be compared between designs.
+  /// A problem refers to names, so that it can be compared between designs.
   associatedtype Problem: Hashable
 
   var draft: Draft { get }
-  /// In the order in which to fix them.
+  /// The problems, in the order in which to fix them.
   var problems: [Problem] { get }
 }
 
-/// The target of a repair: the rules, one run, one load, or the whole check. A goal owns its budget.
+/// What a repair must pass: the design rules, one run, one load, or the whole check. Each goal has its own budget.
 protocol Goal: AnyObject {
   associatedtype Result: Trial
 
   var isStopped: Bool { get }
   /// Candidate edits, best first.
   func proposals(against problem: Result.Problem, in trial: Result) -> [Proposal]
-  /// Tries drafts. It may skip those that cannot fix the problem, and stop after one that has no problem left.
+  /// Checks edited designs. It may skip those that cannot fix the problem, and stop at one that has no problem left.
   func trials(of drafts: some Sequence<Draft>, against problem: Result.Problem, in trial: Result) -> [Result]
-  /// Tries a draft with fewer edits than `trial`. Nil if it has a problem that `trial` does not have.
+  /// Checks a design with fewer edits than `trial`. Nil if it has a problem that `trial` does not have.
   func trial(of draft: Draft, noWorseThan trial: Result) -> Result?
 }
 
@@ -32,7 +32,7 @@ struct RepairSearch<Target: Goal> {
   /// The number of further trials. Without this budget, an unfixable design would try every combination.
   private var remainingTrials = 400
 
-  /// The number of trials without improvement from which the search continues.
+  /// How many edited designs that brought no improvement the search still continues from.
   private static var detoursTried: Int { 3 }
 
   init(_ goal: Target) { self.goal = goal }
@@ -73,7 +73,7 @@ struct RepairSearch<Target: Goal> {
   /// Returns a design with fewer problems, or nil. If no proposal has fewer, it continues from the best ones: a `retry`
   /// that fixes a loss but duplicates a charge is right once the charge has a `key`.
   private mutating func improve(_ trial: Result, against problem: Result.Problem, detours: Int) -> Result? {
-    // Lazy, because each draft costs a parse and a goal may stop early.
+    // Lazy, because each edited design costs a parse and the goal may stop early.
     var (proposals, seen) = (goal.proposals(against: problem, in: trial).makeIterator(), Set([trial.draft.bytes]))
     let drafts = AnyIterator { [goal] in
       while !goal.isStopped, let draft = proposals.next().map(trial.draft.making) {

@@ -40,7 +40,7 @@ public struct DesignDiff: Sendable {
         inOld: true)
     }
     let added = after.filter { !names.0.contains($0.name) }.map { effect in
-      DesignChange(effect.name, .unused("happens now"), at: .step(effect.step))
+      DesignChange(effect.name, .unused("is a new effect"), at: .step(effect.step))
     }
     return gone + added
   }

@@ -47,7 +47,8 @@ extension DesignDiff {
       DesignChange(
         subject(tolerance, in: new),
         .risky(
-          "is now allowed to show \(tolerance.anomaly.rawValue)", because: "the check is weaker: \(tolerance.because)"
+          "is now allowed to show \(tolerance.anomaly.rawValue)",
+          because: "the check is weaker; the file's reason: \(tolerance.because)"
         ), at: .path(["expect", "tolerate", "\(index)"]))
     }
       + gone.map { index, tolerance in
@@ -68,7 +69,9 @@ extension DesignDiff {
     let implied = [old, new].flatMap { graph in graph.cancellations.map { [graph[$0.effect], graph[$0.undoneBy]] } }
     return after.filter { !(before + implied).contains($0) && known.isSuperset(of: $0) }.map { pair in
       DesignChange(
-        pair[0], .risky("counts as undone by `\(pair[1])` now", because: "the check is weaker", by: "HW403"),
+        pair[0],
+        .risky(
+          "counts as undone by `\(pair[1])` now", because: "the check is weaker: it accepts that undo", by: "HW403"),
         at: .path(["expect", "compensated_by", pair[0]]))
     }
       + before.filter { !(after + implied).contains($0) && unknown.isSuperset(of: $0) }.map { pair in

@@ -60,7 +60,8 @@ extension DesignDiff {
           limits.0 == nil ? "has a budget now" : "has a tighter budget", because: "the check is stricter",
           by: metric),
         down: .risky(
-          limits.1 == nil ? "no longer has a budget" : "has a looser budget", because: "the check is weaker",
+          limits.1 == nil ? "no longer has a budget" : "has a looser budget",
+          because: "the check is weaker: it accepts worse values",
           by: metric))
       return remark.map { DesignChange(name, $0, at: .path(["budgets", name]), inOld: limits.1 == nil) }
     }
@@ -83,7 +84,8 @@ extension DesignDiff {
       return DesignChange(
         waiver.subject ?? "everything",
         .risky(
-          "is now exempt from \(waiver.rule)\(end)", because: "the check is weaker: \(waiver.because)",
+          "is now exempt from \(waiver.rule)\(end)",
+          because: "the check is weaker; the file's reason: \(waiver.because)",
           by: waiver.rule), at: .path(["allow", "\(index)"]))
     }
       + gone.filter { gone in
@@ -116,7 +118,7 @@ extension DesignDiff {
       "max_outage": .shift(
         from: old.maxOutage ?? .forever, to: new.maxOutage ?? .forever,
         up: .safe("is checked with longer outages", because: "the check is stricter"),
-        down: .risky("is checked with shorter outages", because: "the check is weaker")),
+        down: .risky("is checked with shorter outages", because: "the check is weaker: longer ones are not tried")),
       "horizon": old.horizon == new.horizon
         ? nil : .risky("has a different `horizon`", because: "this changes which runs count as stuck"),
     ]
@@ -132,7 +134,8 @@ extension DesignDiff {
       guard let after = new.scenarios.first(where: { $0.name == scenario.name }) else {
         changes.append(
           DesignChange(
-            scenario.name, .risky("is no longer run", because: "the check is weaker"), at: place,
+            scenario.name, .risky("is no longer a scenario", because: "the check is weaker: it does not run this case"),
+            at: place,
             inOld: true))
         continue
       }
@@ -151,7 +154,8 @@ extension DesignDiff {
         codes.isEmpty
         ? .safe("is a new scenario", because: "the check is stricter")
         : .risky(
-          "declares \(listed(codes))", because: "the check is weaker: a declared anomaly does not fail the search")
+          "is a new scenario that declares \(listed(codes))",
+          because: "the check is weaker: a declared anomaly does not fail the search")
       changes.append(DesignChange(scenario.name, remark, at: .path(["scenarios", scenario.name])))
     }
     return changes
@@ -171,7 +175,9 @@ extension DesignDiff {
     let added = (after ?? []).filter { !(before ?? []).contains($0) }.map(\.rawValue)
     let gone = (before ?? []).filter { !(after ?? []).contains($0) }.map(\.rawValue)
     var remarks: [Remark] = []
-    if !added.isEmpty { remarks.append(.risky("may show \(listed(added)) now", because: "the check is weaker")) }
+    if !added.isEmpty {
+      remarks.append(.risky("may show \(listed(added)) now", because: "the check is weaker: this outcome passes"))
+    }
     if !gone.isEmpty {
       remarks.append(.safe("must no longer show \(listed(gone))", because: "the check is stricter"))
     }

@@ -53,7 +53,8 @@ extension DesignDiff {
   func loadExpectationChanges() -> [DesignChange] {
     unmatched(of: old, in: new).map { name, place in
       DesignChange(
-        name, .risky("has a weaker load expectation", because: "the check is weaker"), at: .path(place), inOld: true
+        name, .risky("has a weaker load expectation", because: "the check is weaker: it accepts more overload"),
+        at: .path(place), inOld: true
       )
     }
       + unmatched(of: new, in: old).map { name, place in

@@ -154,7 +154,8 @@ extension DesignDiff {
     let keys = (old[one].verb.key, new[other].verb.key)
     let names = (keys.0.map { old[$0] }, keys.1.map { new[$0] })
     guard names.0 != names.1 else { return nil }
-    let change = "has the key \(names.1 ?? "none") at `\(new[other].label)` instead of \(names.0 ?? "none")"
+    let change =
+      "has \(names.1.map { "the key \($0)" } ?? "no key") at `\(new[other].label)` instead of \(names.0 ?? "none")"
     let (had, has) = (keys.0.map { !old.isFresh($0) } ?? false, keys.1.map { !new.isFresh($0) } ?? false)
     // One key that is new each time is as good as another: HW203 tells.
     guard had || has else { return nil }

@@ -21,7 +21,7 @@ struct LogBounds: ParsableArguments {
   @Option(
     parsing: .unconditional,
     help: ArgumentHelp(
-      "Independent writers; 2 includes the zombie and the one that takes over. (default: 1)", valueName: "n"),
+      "Independent writers; with 2, one can take over while the other still writes. (default: 1)", valueName: "n"),
     transform: WholeNumber.within(1...BenchOrder.mostClients))
   var clients: Int = 1
 

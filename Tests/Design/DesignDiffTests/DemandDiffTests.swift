@@ -52,7 +52,7 @@ import Testing
       change: "no longer belongs to the core"),
     Case(
       part: "  bank-is-slow: {faults: [{slow: bank, at: 0s, by: 9s, for: 1m}], outcome: [ORPHAN]}", other: "",
-      subject: "bank-is-slow", change: "is no longer run", isSafeBack: false),
+      subject: "bank-is-slow", change: "is no longer a scenario", isSafeBack: false),
     Case(part: "calm: {outcome: []}", other: "calm: {outcome: [DUP]}", subject: "calm", change: "may show DUP now"),
   ]
 

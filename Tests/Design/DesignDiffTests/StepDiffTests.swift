@@ -10,16 +10,16 @@ import Testing
     // Keys: what is recognised, what keeps its order.
     Case(
       part: "effect: parcel, key: order_id", other: "effect: parcel", subject: "packer",
-      change: "has the key none at `parcel` instead of order_id", basis: nil),
+      change: "has no key at `parcel` instead of order_id", basis: nil),
     Case(
       part: "effect: parcel, key: order_id", other: "effect: parcel, key: basket_id", subject: "packer",
       change: "has the key basket_id at `parcel` instead of order_id", basis: "HW209", isSafeBack: false),
     Case(
       part: "write: order, key: order_id", other: "write: order", subject: "shop",
-      change: "has the key none at `order` instead of order_id", basis: "HW202"),
+      change: "has no key at `order` instead of order_id", basis: "HW202"),
     Case(
       part: "call: bank, key: order_id", other: "call: bank", subject: "shop",
-      change: "has the key none at `bank` instead of order_id", basis: "HW202"),
+      change: "has no key at `bank` instead of order_id", basis: "HW202"),
     Case(
       part: "publish: orders, event", other: "publish: orders, key: order_id, event", subject: "shop",
       change: "has the key order_id at `orders` instead of customer_id", basis: "HW501", isSafeBack: false),

@@ -19,7 +19,7 @@ extension Lab {
     CodeGuide(
       code: neverReachedCode, kind: .check, title: "an expectation that no run tested",
       what: """
-        The expectation is not judged: no run could have violated it. No run reached an effect that is expected to \
+        The expectation is not tested: no run could have violated it. No run reached an effect that is expected to \
         happen once, or the end of the workflow. Or `answers` and `drains` measured nothing: there is no load, it \
         ends too early, or a fault never ends. Or nothing in the design can be stale or overloaded, as `max_age` or \
         `never` assumes.

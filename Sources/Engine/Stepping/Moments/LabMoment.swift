@@ -189,7 +189,7 @@ public struct PropertyStatus: Equatable, Sendable {
     return switch verdict {
     case .holds: "held for \(now) steps\(detail)"
     case .open: "undecided after \(now) steps\(detail)"
-    case .notJudged: "not judged\(detail)"
+    case .notJudged: "not tested\(detail)"
     case .violated: "violated\(place)\(detail)"
     case .observed: "seen\(place)\(detail)"
     }

@@ -27,7 +27,7 @@ public struct BranchSequel: Equatable, Sendable {
     switch outcome {
     case .ran(_, before): "still \(before)"
     case .ran(_, let end): "was \(before), now \(end)"
-    case .impossible: "was \(before), no longer applies"
+    case .impossible: "was \(before), not rerun"
     }
   }
 }

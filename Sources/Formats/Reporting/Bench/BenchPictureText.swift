@@ -16,7 +16,10 @@ struct BenchPictureText {
   /// Whether positions are pairs of a segment and a place in it, which people count from 0.
   private let isSegmented: Bool
 
-  static let legend = "a/1 payload and epoch, \(LogTable.legend)"
+  static let legend = [
+    "a/1 payload and epoch, \(LogTable.legend)",
+    "·/1 an entry that no client appended, such as a no-op; t1 term 1; columns are positions",
+  ]
   private static let indent = 6
 
   /// - Parameter pictures: all that will be shown.

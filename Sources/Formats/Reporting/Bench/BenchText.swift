@@ -87,8 +87,10 @@ public struct BenchText {
     let steps = report.told
     guard !steps.isEmpty || report.order.mode == .run else { return }
     picture.write(report.start, to: &text)
-    text.blanks(8)
-    text.line(BenchPictureText.legend, .muted)
+    for line in BenchPictureText.legend {
+      text.blanks(8)
+      text.line(benchWords(line, text.style), .muted)
+    }
     text.line()
     var before = report.start
     for (number, step) in steps.enumerated() {

@@ -7,7 +7,7 @@ import Text
 
 /// Descriptions of remedies, shared by the command line, the lab and SARIF.
 extension Fix {
-  /// `a key for charge and order; shop becomes durable`
+  /// The fix's title, such as `a key for charge and order; shop becomes durable`.
   public var title: String {
     changes.map(\.kind).withoutRepeats.map { kind in
       let subjects = changes.filter { $0.kind == kind }.map(\.subject).withoutRepeats
@@ -26,12 +26,12 @@ extension Fix {
     let same = coupling.ties.first { $0.topic == .upAtOnce }
     let waits = same.map { "\(clipped($0.subject)) waits for \(few($0.others))" } ?? "no node waits for another"
     let (now, before) = (coupling.durability ?? 0, old.durability ?? 0)
-    return (now == before ? "coupling as before" : "a \(now > before ? "larger" : "smaller") share of stored edges")
+    return (now == before ? "coupling as before" : "a \(now > before ? "larger" : "smaller") share of durable edges")
       + ": \(waits)"
   }
 }
 
-/// `a, b and 3 more`, or `no node`.
+/// A short list of names: `a, b and 3 more`, or `no node`.
 func few(_ names: [String]) -> String {
   names.isEmpty ? "no node" : enumerated(names.map { clipped($0) }, limit: 5)
 }

@@ -78,7 +78,7 @@ public struct MomentDifference: Equatable, Sendable {
         case .holds: "holds"
         case .violated: "violated"
         case .open: "not yet decided"
-        case .notJudged: "not judged"
+        case .notJudged: "not tested"
         case .observed: "seen"
         }
       return (property.name, property.detail.isEmpty ? verdict : "\(verdict): \(property.detail)")

@@ -226,7 +226,7 @@ public struct MomentText {
     case .holds: ("holds", .good)
     case .violated: ("VIOLATED", .bad)
     case .open: ("open", .muted)
-    case .notJudged: ("unjudged", .muted)
+    case .notJudged: ("untested", .muted)
     case .observed: ("seen", .warning)
     }
   }

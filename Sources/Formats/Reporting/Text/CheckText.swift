@@ -191,10 +191,10 @@ struct CheckText {
       return row("expected", total == 1 ? "the one expectation holds" : "all \(total) expectations hold", to: &text)
     }
     var parts = ["\(held) of \(total) expectations hold"]
-    if graph.unjudgedCount > 0 { parts.append("\(graph.unjudgedCount) not judged") }
+    if graph.unjudgedCount > 0 { parts.append("\(graph.unjudgedCount) not tested") }
     if !broken.isEmpty { parts.append("broken: \(broken.joined(separator: ", "))") }
     row("expected", parts.joined(separator: "; "), to: &text)
-    for words in graph.unjudgedWords { row("not judged", words, .warning, to: &text) }
+    for words in graph.unjudgedWords { row("not tested", words, .warning, to: &text) }
   }
 
   private func writeBudgets(to text: inout StyledText) {

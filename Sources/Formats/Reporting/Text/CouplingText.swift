@@ -30,6 +30,7 @@ public enum CouplingText {
     let graph = coupling.graph
     text.add(graph.name, .strong)
     text.line("  \(counted(graph.nodes.count, "node")), \(counted(graph.channels.count, "channel"))", .muted)
+    legend(to: &text)
     let lines = coupling.metrics.map { (card: type(of: $0).card, reading: $0.reading(in: graph)) }
     let titles = (lines.map { displayWidth($0.card.title) }.max() ?? 0) + 2
     let figures = (lines.map { displayWidth($0.reading.figure) }.max() ?? 0) + 2
@@ -43,8 +44,6 @@ public enum CouplingText {
         text.hanging(line.reading.sentence, indent: 2 + titles + figures)
       }
     }
-    text.line()
-    legend(to: &text)
   }
 
   // MARK: Several
@@ -87,7 +86,8 @@ public enum CouplingText {
   }
 
   private static func legend(to text: inout StyledText) {
-    text.paragraph("! look here first, ~ worth reviewing. Computed from the structure alone: nothing ran.", .muted)
+    text.paragraph(
+      "Marks: ! look here first, ~ worth reviewing. Computed from the structure alone: nothing ran.", .muted)
   }
 }
 

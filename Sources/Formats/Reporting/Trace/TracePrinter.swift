@@ -222,9 +222,9 @@ extension TracePrinter.Parts {
 }
 
 extension TraceEvent {
-  /// `calls stock`
+  /// The event without its actor: `calls stock`.
   public var text: String { TracePrinter.current.text(of: self) }
-  /// `shop calls stock`
+  /// The event with its actor: `shop calls stock`.
   public var sentence: String { "\(actor) \(text)" }
 }
 
@@ -233,7 +233,7 @@ extension Explanation {
     switch question {
     case .violation(let name): "Why \(name)?"
     case .holds(let name): "\(name) holds"
-    case .notJudged(let name, let reason): "\(name) is not judged: \(reason)"
+    case .notJudged(let name, let reason): "\(name) is not tested: \(reason)"
     case .wait(let name): "Why does \(name) wait?"
     }
   }
@@ -249,7 +249,7 @@ extension Fact {
 }
 
 extension Passage {
-  /// `call order-1`
+  /// The message's label, such as `call order-1`.
   public var words: String { (isDuplicate ? "duplicate " : "") + content.rawValue + (about.isEmpty ? "" : " \(about)") }
 }
 

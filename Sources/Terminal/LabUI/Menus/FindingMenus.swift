@@ -111,7 +111,7 @@ extension AppState {
     }
     let search = report.search
     let unjudged = report.expectations.compactMap { expectation in
-      expectation.notJudged.map { Menu.Item(label: "not judged: \(expectation.name)", effect: nil, refusal: $0) }
+      expectation.notJudged.map { Menu.Item(label: "not tested: \(expectation.name)", effect: nil, refusal: $0) }
     }
     if items.isEmpty {
       let isAll = !report.isOpen && report.expectations.allSatisfy(\.holds)

@@ -181,7 +181,7 @@ import Testing
     var session = LabSession(design, .calm(of: design), Self.ideal)
     session.go(to: session.history.tip)
     #expect(session.moment.properties.first { $0.name == "answers web" }?.verdict == .notJudged)
-    #expect(session.explain(.property("answers web")).title == "answers web is not judged: not measured under load")
+    #expect(session.explain(.property("answers web")).title == "answers web is not tested: not measured under load")
   }
 
   @Test func `every format says it`() throws {
@@ -189,7 +189,7 @@ import Testing
     func text(_ bytes: [UInt8]) -> String { String(decoding: bytes, as: UTF8.self) }
     let page = text(ReportText.bytes(of: report, style: TextStyle(isColoured: false, glyphs: .ascii, width: 100)))
     #expect(
-      page.contains("0 of 2 expectations hold; 2 not judged") && page.contains("not judged answers web (not measured"))
+      page.contains("0 of 2 expectations hold; 2 not tested") && page.contains("not tested answers web (not measured"))
     let root = try JSONSerialization.jsonObject(with: Data(ReportJSON.bytes(of: report))) as? [String: Any]
     let first = ((root?["graphs"] as? [[String: Any]])?.first?["expectations"] as? [[String: Any]])?.first
     #expect(first?["holds"] as? Bool == false && first?["state"] as? String == "not judged")

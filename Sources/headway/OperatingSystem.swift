@@ -9,7 +9,7 @@ enum OperatingSystem {
   /// may lack. Read it before anything changes the environment, which moves `environ`.
   static let arguments = CommandLine.arguments.isEmpty ? argumentsOnInitialStack() : CommandLine.arguments
 
-  /// In bytes: the limits of the machine, of the container and of `ulimit -m`.
+  /// The memory limits of the machine, of the container and of `ulimit -m`, in bytes.
   static var memoryLimits: [Int] {
     // A job scheduler may set the limit on any ancestor cgroup of the process.
     let own = words(in: "/proc/self/cgroup").first { $0.hasPrefix("0::") }?.dropFirst(3).split(separator: "/") ?? []
@@ -19,10 +19,10 @@ enum OperatingSystem {
     return all.filter { $0 > 0 }
   }
 
-  /// In bytes: `ulimit -v`.
+  /// The limit on address space (`ulimit -v`), in bytes.
   static var addressSpaceLimit: Int { limit(of: RLIMIT_AS) }
 
-  /// In bytes; zero if the system does not report it.
+  /// The process's memory use in bytes; zero if the system does not report it.
   static var memoryInUse: (addressSpace: Int, resident: Int) {
     let sizes = words(in: "/proc/self/statm").map { (Int($0) ?? 0) * pageSize }
     return sizes.count < 2 ? (0, 0) : (sizes[0], sizes[1])

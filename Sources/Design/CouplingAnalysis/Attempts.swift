@@ -43,7 +43,7 @@ extension Graph {
     if sender.kind == .stream { return sender.guarantee != .exactlyOnce }
     switch self[channel].sendMemory {
     case .forever: return false
-    // A client never restarts.
+    // Deduplication by session fails only if the sender restarts, and a client never does.
     case .session: return sender.kind != .client
     case .none, .window: return true
     }

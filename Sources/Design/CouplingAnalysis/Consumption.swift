@@ -15,7 +15,7 @@ public struct Consumption: Sendable {
     reader = graph.reader(handler, of: channel)
   }
 
-  /// The delivery limit, and whether a record is then parked or dropped; nil if deliveries are unlimited.
+  /// The delivery limit, and whether a record is then dead-lettered or dropped; nil if deliveries are unlimited.
   public var limit: (deliveries: Int, then: PoisonPolicy)? { reader.limit(at: node) }
 
   /// True if a failed record is redelivered. A durable node has already acknowledged it, unless it has `ack: end`.

@@ -8,15 +8,15 @@ import ProgressGraph
 /// lock, a concurrency of one, or a conditional mark before the step.
 public struct RowGuards: Sendable {
   public enum Protection: Comparable, Sendable {
-    /// The mark follows the step: a crash between them repeats it.
+    /// The write that marks the step as done follows it: a crash between them repeats the step.
     case markedLater
-    /// The mark precedes the step: a crash between them skips it.
+    /// The write that marks the step as done precedes it: a crash between them skips the step.
     case markedEarlier
-    /// The step is the mark, or commits with it.
+    /// The step is itself the write that marks the work as done, or commits with that write.
     case atomic
   }
 
-  /// The limit on row reads per handler, and on writes per read, that are paired. It bounds the cost for huge handlers.
+  /// The most row reads per handler, and writes per read, that are analysed. It bounds the cost for huge handlers.
   public static let most = 24
 
   private let index: GraphIndex

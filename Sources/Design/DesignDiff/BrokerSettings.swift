@@ -6,7 +6,7 @@ import ProgressGraph
 /// Compares the delivery, redelivery and deduplication settings of a channel and its readers.
 extension DesignDiff {
   func broker(_ before: Channel, _ after: Channel) -> Settings {
-    // When unset, these are derived from `lease` and `fifo`, whose changes are reported separately.
+    // Unset limits are derived from `lease` and `fifo`, whose changes are reported separately.
     let hold = Remark.shift(
       from: before.hold, to: after.hold,
       up: .safe("gives a consumer more processing time", because: "slow work is not redelivered", by: "HW106"),

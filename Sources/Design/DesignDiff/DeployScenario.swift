@@ -7,7 +7,7 @@ extension GraphIndex {
   /// The text of a `deploy` fault that is injected while an open run has the step in its journal; nil for a final step
   /// that is recorded together with the end of its run.
   func deploy(changing step: StepID) -> String? {
-    // Use the deciding step, since not every run takes a given branch. A transaction is recorded as a whole.
+    // Use the enclosing decision, since not every run takes a given branch. A transaction is journaled as a whole.
     let changed = graph.nesting(of: step).first { self[$0].isCertain && self[$0].transaction == nil } ?? step
     let node = graph[graph[graph[step].handler].node].name
     return point(after: changed, in: node).map {
@@ -17,7 +17,7 @@ extension GraphIndex {
 
   /// The injection point. A waiting run is restarted at once; any other needs `grace: 0s`, or it would finish first.
   private func point(after changed: StepID, in node: String) -> String? {
-    // A bare `work` would mean the whole handler.
+    // The step's name in a fault. A bare `work` would mean the whole handler, so such a step needs its path.
     func site(_ step: StepID) -> String { scalar(path(of: step) == "work" ? "\(node)/work" : path(of: step)) }
     func waits(_ step: StepID) -> Bool { if case .wait = graph[step].verb { true } else { false } }
     let later = steps(of: graph[changed].handler).filter { step in

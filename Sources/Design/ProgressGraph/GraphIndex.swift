@@ -103,7 +103,7 @@ public final class GraphIndex: Sendable {
   /// The dead-letter channels of the channel and its readers, without duplicates.
   public func deadLetters(of channel: ChannelID) -> [ChannelID] { deadLetters[channel.index] }
 
-  /// The channels whose records are parked in this one.
+  /// The channels whose failed records are dead-lettered into this one.
   public func channels(parkingIn channel: ChannelID) -> [ChannelID] { parkingChannels[channel.index] }
 
   /// The steps that send or publish to the channel, or to a topic that it subscribes to. A table has the publishers of
@@ -127,7 +127,7 @@ public final class GraphIndex: Sendable {
   /// The nodes that these steps belong to, without duplicates.
   public func nodes(of steps: [StepID]) -> [NodeID] { eachOnce(steps.map { graph[graph[$0].handler].node }) }
 
-  /// True if anything can start the handler. Channels that park records in a queue count as its publishers.
+  /// True if anything can start the handler. Channels that dead-letter into a queue count as its publishers.
   public func isTriggered(_ handler: HandlerID) -> Bool {
     graph[handler].triggers.contains { trigger in
       switch trigger {

@@ -40,7 +40,7 @@ public struct Reader: Hashable, Sendable {
     (backoff, start) = (graph[id].backoff, graph[id].start)
   }
 
-  /// The delivery limit, and whether a record is then parked or dropped; nil if deliveries are unlimited.
+  /// The delivery limit, and whether a record is then dead-lettered or dropped; nil if deliveries are unlimited.
   public func limit(at node: Node) -> (deliveries: Int, then: PoisonPolicy)? {
     let policy = node.poisonPolicy ?? (deadLetters != nil ? .park : maxDeliveries != nil ? .drop : .block)
     return policy == .block ? nil : (maxDeliveries ?? 5, policy)

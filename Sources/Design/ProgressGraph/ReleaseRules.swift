@@ -1,7 +1,7 @@
 /// The release whose semantics a run uses. Only the replay of a saved run uses older ones.
 public enum ReleaseRules: Sendable {
-  /// As `release2`, plus: one record per append, a reply counts for any attempt, and durable nodes ignore
-  /// `concurrency`.
+  /// The semantics of 0.1.0: as `release2`, with one record per append, a reply that counts for any attempt, and no
+  /// `concurrency` in durable nodes.
   case release1
   /// The semantics of 0.2.0: every call of a durable node joins its earlier attempts, the worker counts attempts, early
   /// signals are kept, a stream job's state is rewound, and `cron` fires in one instance. A broker relies only on

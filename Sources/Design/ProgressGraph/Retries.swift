@@ -1,7 +1,7 @@
 public import Primitives
 
 extension SimDuration {
-  /// An infinite lease, hold or timeout. Sums and products saturate at this value.
+  /// An infinite lease or timeout. Sums and products saturate at this value.
   public static let forever = SimDuration(microseconds: .max)
 
   /// This duration, or nil for `forever`.

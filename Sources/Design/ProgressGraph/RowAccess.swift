@@ -48,8 +48,8 @@ extension GraphIndex {
     return nested.contains { graph[$0].verb.endsHandler && !isFallbackOfWrite($0) } ? later : nested
   }
 
-  /// The steps that a read skips as done before: it finds a row that the handler writes whenever that row is missing.
-  /// Empty for any other read.
+  /// The steps that a read skips as already done, because it finds a row that the handler writes whenever that row is
+  /// missing. Empty for any other read.
   public func steps(deduplicatedBy read: StepID) -> [StepID] {
     guard self[read].isCertain, let access = graph[read].row else { return [] }
     let stopsIfFound = access.found.contains { graph[$0].verb.isStop }

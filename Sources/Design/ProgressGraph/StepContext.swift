@@ -3,7 +3,7 @@ public import Primitives
 /// The properties that a step derives from its position in its handler.
 public struct StepContext: Sendable {
   public enum Role: Sendable {
-    /// On the normal path.
+    /// The step is on the normal path, which needs no failure.
     case forward
     /// Inside an `undo`.
     case compensating

@@ -36,8 +36,8 @@ extension Graph {
     }
   }
 
-  /// The working time before a server-timed attempt acts: its `takes`, or the node's `latency` for the first such step
-  /// of a handler.
+  /// The working time before an attempt that the engine's server times takes effect: its `takes`, or the node's
+  /// `latency` for the first such step of a handler.
   public func workTime(ofAttemptAt id: StepID) -> DurationRange {
     if case .compute(let takes) = self[id].verb { return takes }
     return stepsWithLatency(in: self[id].handler).contains(id)

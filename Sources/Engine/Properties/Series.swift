@@ -22,7 +22,7 @@ package struct Series: Equatable, Codable, Sendable {
     if instant.microseconds < limit { sums[slot(of: instant.microseconds)] += 1 }
   }
 
-  /// Adds the integral of a level.
+  /// Adds a value that stays constant over an interval, weighted by time.
   package mutating func add(_ level: Int, from start: SimInstant, to end: SimInstant) {
     var (time, end) = (start.microseconds, min(limit, end.microseconds))
     while time < end, level > 0 {

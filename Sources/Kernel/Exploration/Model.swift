@@ -21,7 +21,7 @@ public protocol Model: Sendable {
   /// Updates the environment. Must change nothing if there is no cost and no event that the environment reads.
   func advance(_ environment: inout Environment, paying cost: Cost?, _ events: [Event<M>])
 
-  /// - Parameter cluster: the state after the action. Only its slots may be read.
+  /// - Parameter cluster: the state after the action. Only the machines' own states (slots) may be read.
   func record(_ events: [Event<M>], paying cost: Cost?, _ cluster: Cluster<M>, in history: inout History)
 
   func marks(of history: History) -> StateMarks
@@ -35,7 +35,7 @@ public protocol Model: Sendable {
 
   // MARK: Declared inputs
 
-  /// Feeds every field of a slot that `enabled` reads. `enabled` may always read the links.
+  /// Hashes every field of a machine's state that `enabled` reads. `enabled` may always read the links.
   func feedEnabling(_ slot: Slot<M>, into view: inout Fingerprinter)
 
   /// The classes of a message, as a bit set. `enabled` reads only which classes are in flight.
@@ -44,7 +44,7 @@ public protocol Model: Sendable {
   func environmentReads(_ event: Event<M>) -> Bool
   func historyReads(_ event: Event<M>) -> Bool
 
-  /// Feeds every field of a slot that `record` reads.
+  /// Hashes every field of a machine's state that `record` reads.
   func feedRecorded(_ slot: Slot<M>, into view: inout Fingerprinter)
 }
 
@@ -84,10 +84,10 @@ public struct StateMarks: OptionSet, Sendable {
 
   /// The state is not expanded.
   public static var final: Self { Self(rawValue: 1) }
-  /// The state is passed to the visitor.
+  /// The state is reported to the search's `visit` callback.
   public static var notable: Self { Self(rawValue: 2) }
-  /// The state is final and notable if no action is enabled.
+  /// If no action is enabled in the state, it is not expanded, and is reported to the `visit` callback.
   public static var notableAtRest: Self { Self(rawValue: 4) }
-  /// The state is counted, which is much cheaper than a visit.
+  /// The state is only counted, which is much cheaper than reporting it to the `visit` callback.
   public static var counted: Self { Self(rawValue: 8) }
 }

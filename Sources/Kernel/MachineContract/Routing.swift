@@ -1,11 +1,11 @@
 /// The rule that picks the receiving instance for a message addressed to a service's first instance.
 public enum Routing: Sendable {
   case direct
-  /// The message's owner, if it has one.
+  /// The instance that holds the state that the message refers to (its owner), if there is one.
   case toOwner
-  /// The message's owner, or else an available instance.
+  /// The instance that owns the message's state, or else an available instance.
   case balanced
-  /// The message's owner, even one whose crash has not been detected yet.
+  /// The instance that owns the message's state, even one whose crash has not been detected yet.
   case pinned
 }
 

@@ -1,4 +1,4 @@
-// For enums with many cases, each of which is a tag, a few numbers and perhaps one value.
+// A fingerprinting shorthand for enums with many cases, each a tag, a few numbers and perhaps one value.
 extension Fingerprinter {
   @inlinable
   public mutating func feed(numbers: Int..., then value: some Fingerprintable) {

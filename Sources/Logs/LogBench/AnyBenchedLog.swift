@@ -17,7 +17,7 @@ public protocol AnyBenchedLog: Sendable {
   func feedEnabling(_ slot: Slot<Replica>, into view: inout Fingerprinter)
 
   func erasedLaws() -> Erased
-  /// Checks the protocol's own invariants, and then C1, C3 and C4.
+  /// Checks the protocol's own invariants, and then C1, C3 and C4, which apply to every log.
   func check(
     _ events: [Event<Replica>], _ replicas: Cluster<Replica>, _ laws: inout Erased, _ common: inout CommonLaws
   ) -> [LawViolation]

@@ -1,6 +1,6 @@
-/// The progress of a search on the bench.
+/// The progress of a search that tests one replicated log alone (`headway log`).
 public struct BenchProgress: Equatable, Sendable {
-  /// Distinct states, or schedules.
+  /// The number of distinct states explored, or of random schedules run.
   public var done: Int
   /// The number of schedules to run; nil if the total is unknown.
   public var total: Int?
@@ -13,7 +13,7 @@ public struct BenchProgress: Equatable, Sendable {
   public var isResuming = false
 }
 
-/// The result of a search or a run on the bench.
+/// The result of a search or a run that tests one replicated log alone (`headway log`).
 public struct BenchFinding: Equatable, Sendable {
   public enum Verdict: String, Equatable, Sendable {
     case pass, fail, beyond, inconclusive
@@ -22,9 +22,9 @@ public struct BenchFinding: Equatable, Sendable {
   public var verdict: Verdict
   /// Steps taken, by all searches and schedules together.
   public var transitions: Int
-  /// 0 if states were not counted.
+  /// The number of distinct states; 0 if they were not counted.
   public var distinctStates: Int
-  /// The longest shortest path, or the longest schedule.
+  /// The greatest distance of any state from the start, or the length of the longest schedule.
   public var depth: Int
   /// Whether the search covered everything that was requested.
   public var isComplete: Bool

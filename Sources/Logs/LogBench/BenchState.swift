@@ -1,7 +1,7 @@
 import LogContract
 import Primitives
 
-/// The remaining budgets of clients, operators and faults on the bench.
+/// The remaining budgets of clients, operators and faults in a test of one replicated log.
 struct BenchEnvironment: Fingerprintable, Equatable, Sendable {
   var left: Budgets
   /// The appended payloads, as a bit set: bit 0 is payload 1.
@@ -36,7 +36,7 @@ enum BenchCost: Fingerprintable, Equatable, Sendable {
 
 /// The invariants of a log with their history variables.
 struct BenchChecker: Fingerprintable, Equatable, Sendable {
-  /// The protocol's `LogLaws`.
+  /// The protocol's invariants (`LogLaws`), type-erased.
   var laws: Erased
   var common = CommonLaws()
   /// The invariants that the last action violated; a path ends there. Part of the state, because two orders of the same

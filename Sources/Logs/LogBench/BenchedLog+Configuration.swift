@@ -16,10 +16,10 @@ extension BenchedLog {
 
   var warnings: [String] { configuration.warnings }
 
-  /// Every setting and every knob with its value.
+  /// Every setting, and every protocol rule that can be weakened (knob), with its value.
   var values: [BenchOrder.Choice] {
     let settings = Configuration.settings
-    // An unsafe option that a graph file may set is both a setting and a knob; list it once.
+    // An unsafe option that a graph file may set is both a setting and a rule to weaken (knob); list it once.
     let knobs = Configuration.knobs.filter { knob in !settings.contains { $0.name == knob.name } }
     return (settings + knobs).map { BenchOrder.Choice($0.name, $0.value(in: configuration)) }
   }

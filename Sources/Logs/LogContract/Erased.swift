@@ -60,7 +60,7 @@ public struct Erased: LogPayload, CustomStringConvertible {
     left.box === right.box || left.box.isEqual(left, right)
   }
 
-  // These two write nothing. Only `inout` keeps the compiler from copying the value out of its box first.
+  // These two functions do not mutate: `inout` only keeps the compiler from copying the value out of its box.
 
   @inline(never)
   private static func feed(_ value: inout some Erasable, into fingerprinter: inout Fingerprinter) {

@@ -29,7 +29,7 @@ struct VirtualLogDescriptor: LogDescriptor {
     switch machine {
     case .appServer, .logServer: machine.logServer?.memory.payloads ?? []
     case .replica(let replica): replica.payloads.compactMap(payload(of:))
-    // These hold nothing that is not on their disks.
+    // The metadata stores hold no payload that is not on their disks.
     case .metaStore, .backupStore: []
     }
   }

@@ -4,6 +4,6 @@ extension ServerSet {
   /// The positions, counted from 1: `1 3`, or `-` for the empty set.
   public var numbers: String { isEmpty ? "-" : map { String($0 + 1) }.joined(separator: " ") }
 
-  /// `S1 S3`
+  /// The servers' names, such as `S1 S3`.
   public var serverNames: String { map { "S\($0 + 1)" }.joined(separator: " ") }
 }

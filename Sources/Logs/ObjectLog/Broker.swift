@@ -2,11 +2,11 @@ import LogContract
 import MachineContract
 public import Primitives
 
-/// Takes the appends and reads of any client. It owns nothing and keeps nothing over a crash, so nobody succeeds it.
+/// Serves the appends and reads of any client. It has no durable state and owns no data, so it needs no failover.
 public struct Broker: Equatable, Sendable {
   typealias Out = Outbox<ObjectMachine>
 
-  /// A closed object on its way into the log.
+  /// An object whose batch is complete, and that is being stored and committed.
   public struct Upload: Equatable, Sendable, Fingerprintable {
     public let key: ObjectKey
     let batch: Batch
@@ -20,20 +20,20 @@ public struct Broker: Equatable, Sendable {
   }
 
   public let group: ObjectGroup
-  /// Among the brokers.
+  /// This broker's index among the brokers.
   let number: Int
   private var life: UInt32 = 0
   private var keysUsed: UInt32 = 0
-  /// What waits for the next object.
+  /// The entries that are being batched for the next object.
   public private(set) var gathered = Batch()
-  /// In the order in which they were closed.
+  /// The objects that are not committed yet, in the order in which they were closed.
   public internal(set) var uploads: [Upload] = []
   public internal(set) var reads: [Read] = []
   var cache = KeyMap<Batch>()
   var housekeeping = Housekeeping()
-  /// With `tail_from: cache`: the last pointers that it got.
+  /// With `tail_from: cache`: the last pointers that the broker received from the metadata service.
   var recent: PointerRange?
-  /// With `dedup: broker`: what it has committed itself.
+  /// With `dedup: broker`: the appends that this broker has committed, for detecting duplicates.
   private var window: Catalog.Window
   /// How often the `retry` timer has fired since the last progress; nil while it is not armed.
   private var retries: Int?
@@ -52,7 +52,7 @@ public struct Broker: Equatable, Sendable {
     switch input {
     case .start(let incarnation):
       if rules.uniqueKeys { life = incarnation }
-      // Its last life may have left an orphan.
+      // Before the crash, the broker may have stored an object without committing it.
       if incarnation > 0 { scheduleCollection(into: &out) }
     case .message(let message, let sender): onMessage(message, from: sender, into: &out)
     case .timer(.flush): closeObject(into: &out)
@@ -132,7 +132,7 @@ public struct Broker: Equatable, Sendable {
     commitWhatIsDue(into: &out)
   }
 
-  /// Objects are put side by side and committed one after another, so that a producer's numbers arrive in order.
+  /// Commits stored objects one at a time, though uploads overlap, so that a producer's appends stay in order.
   mutating func commitWhatIsDue(into out: inout Out) {
     for index in uploads.indices.prefix(rules.commitInOrder ? 1 : uploads.count) {
       guard !uploads[index].isCommitting, uploads[index].isStored || !rules.putBeforeCommit else { continue }
@@ -156,7 +156,7 @@ public struct Broker: Equatable, Sendable {
         if rules.dedup == .broker, let stamp = group.stamp(of: entry.request) { window.remember(stamp, at: position) }
         acknowledge(entry, index: UInt64(position + 1), into: &out)
       } else if let client = entry.request.client {
-        // Not turned away for good: the entry may be in the log by way of another object.
+        // Redirect the client instead of rejecting: another object may have put the entry in the log.
         out.send(.client(.redirected(request: entry.request.number, hint: nil)), to: client)
       }
     }
@@ -183,7 +183,7 @@ public struct Broker: Equatable, Sendable {
 
   mutating func noteProgress() { if retries != nil { retries = 0 } }
 
-  /// 100 ms at first, doubled up to a minute while nobody answers.
+  /// Arms the retry timer: 100 ms at first, doubling up to about a minute while there is no reply.
   private mutating func armRetry(after count: Int, into out: inout Out) {
     retries = min(count, 9)
     out.arm(.retry, after: .exactly(.milliseconds(100 << Int64(min(count, 9)))))

@@ -4,7 +4,7 @@ public import Primitives
 public struct Catalog: Equatable, Sendable, Fingerprintable {
   /// An object's status. It is kept for the whole run, because a commit can arrive late.
   public struct Fate: Equatable, Sendable, Fingerprintable {
-    /// The reply to the object's commit; empty for a compacted or condemned object.
+    /// The positions in the reply to the object's commit; empty for a compacted object or one declared garbage.
     var positions: [Int?] = []
     /// The number of pointers to the object. Once 0, it stays 0.
     public internal(set) var pointerCount = 0

@@ -5,7 +5,7 @@ public import Primitives
 public enum ObjectMessage: Equatable, Sendable {
   case client(LogMessage<Payload>)
 
-  // With the object store.
+  // Messages to and from the object store.
   case put(ObjectKey, Batch)
   case stored(ObjectKey)
   case get(ObjectKey)
@@ -15,7 +15,7 @@ public enum ObjectMessage: Equatable, Sendable {
   case list
   case listed([ObjectKey])
 
-  // With the metadata service.
+  // Messages to and from the metadata service.
   case commit(ObjectKey, [EntryHeader])
   /// Each entry's position, or nil if it is out of order. `isUnused` is true if no pointer refers to the object.
   case committed(ObjectKey, positions: [Int?], isUnused: Bool)

@@ -3,32 +3,32 @@ import MachineContract
 public import Primitives
 import Quorums
 
-/// Holds the client library, which is where the protocol runs: it gets positions, writes, reads, fills holes and
-/// replaces layouts. It keeps nothing over a crash.
+/// An application server with the client library, which runs the protocol: it gets positions, writes, reads, fills
+/// holes and replaces layouts. It has no durable state.
 public struct AppServer: Equatable, Sendable {
   typealias Out = Outbox<SequencedMachine>
 
   public struct Append: Equatable, Sendable {
     let request: ClientRequest
     public let payload: Payload
-    /// Nil until the sequencer has answered.
+    /// The log position granted to the append; nil until the sequencer has answered.
     public internal(set) var position: Int?
 
     var content: Content { .entry(request, payload) }
   }
 
   let group: SequencedGroup
-  /// Among the app servers.
+  /// This server's index among the app servers.
   let number: Int
   var life = 0
-  /// The newest that it has heard of.
+  /// The newest layout (epoch and storage servers) that this server knows.
   public internal(set) var layout: Layout
-  /// Oldest first.
+  /// The appends in progress, oldest first.
   public internal(set) var appends: [Append] = []
   public internal(set) var reads: [Read] = []
-  /// The positions that it is deciding, sorted; one proposal for each.
+  /// One proposal for each log position whose content this server is deciding, sorted by position.
   var proposals: [Proposal] = []
-  /// The highest round that it has used or seen, with quorum writes.
+  /// With quorum writes: the highest Paxos round that this server has used or seen.
   public internal(set) var round = 0
   var reconfiguration: Reconfiguration?
   var detector = FailureDetector()
@@ -45,7 +45,7 @@ public struct AppServer: Equatable, Sendable {
     var heard: MachineID?
     switch input {
     case .start(let incarnation):
-      // Only ranks need it.
+      // Only Paxos ballots need the incarnation, and chain replication has none.
       life = rules.isChain ? 0 : Int(incarnation)
       if incarnation > 0, group.runsItself { out.send(.getLayout(nil), to: group.layoutStore) }
     case .message(let message, let sender):
@@ -101,7 +101,7 @@ public struct AppServer: Equatable, Sendable {
     case .holds(let position, let cell): onCell(cell, at: position, of: server, into: &out)
     case .cells(let position, let cells): onCells(cells, from: position, of: server, into: &out)
     case .trimmed(let end):
-      // Nobody can tell any more whether an entry stood there, so its append stays without an answer.
+      // It is unknown whether a trimmed position held the entry, so its append is never answered.
       proposals.removeAll { $0.position < end }
       appends.removeAll { $0.position ?? end < end }
       advanceReads(trimmed: end, into: &out)
@@ -126,11 +126,11 @@ public struct AppServer: Equatable, Sendable {
   private mutating func onPosition(_ position: Int, for request: ClientRequest, into out: inout Out) {
     guard let index = appends.firstIndex(where: { $0.request == request && $0.position == nil }) else { return }
     appends[index].position = position
-    // Where a read of this server is filling it already, the outcome of that is the append's too.
+    // If a read of this server is already filling the position, that fill's outcome decides the append too.
     if !isDeciding(position) { propose(appends[index].content, at: position, into: &out) }
   }
 
-  /// What stands at a position for good: its append is acknowledged or starts over, and reads go on.
+  /// Handles a position's final content: its append is acknowledged or starts over, and waiting reads continue.
   mutating func decide(_ content: Content, at position: Int, into out: inout Out) {
     let index = UInt64(position + 1)
     if detector.retries != nil { detector.retries = 0 }
@@ -147,7 +147,7 @@ public struct AppServer: Equatable, Sendable {
     advanceReads(into: &out)
   }
 
-  /// The position went to something else: whoever had it gets a new one.
+  /// Requests a new position for any append whose position was taken by other content.
   mutating func giveUp(_ position: Int, into out: inout Out) {
     for index in appends.indices where appends[index].position == position {
       appends[index].position = nil
@@ -169,7 +169,7 @@ public struct AppServer: Equatable, Sendable {
     (layout, proposals, reconfiguration) = (newer, [], nil)
     startWatchingAnew(into: &out)
     for index in appends.indices {
-      // Below the start the entry may be stored in part. A reader would complete it, and it would stand twice.
+      // A position that the new epoch keeps may hold a partial write. Complete it, or a retry could store it twice.
       if let position = appends[index].position, rules.settlePosition, !layout.voids(position, of: former) {
         complete(position, into: &out)
       } else {

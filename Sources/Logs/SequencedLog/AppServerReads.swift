@@ -3,10 +3,10 @@ import MachineContract
 public import Primitives
 import Quorums
 
-// Linearizable reads, and the holes that they run into.
+// Linearizable reads, and filling the holes (unwritten positions) that they find.
 extension AppServer {
   public struct Read: Equatable, Sendable {
-    /// What one member has told of one position.
+    /// One content that storage servers have reported for a position, with the servers that hold it.
     struct Copy: Equatable, Sendable {
       let position: Int
       let rank: Rank
@@ -17,16 +17,16 @@ extension AppServer {
     let request: ClientRequest
     /// The position of the first of `contents`.
     var first: Int
-    /// Nil where it is not known to be decided. Once the tail is known, they reach up to it.
+    /// The content of each position, up to the tail once that is known; nil where it is not known to be decided.
     var contents: [Content?] = []
-    /// As the sequencer of the current epoch has told it.
+    /// The end of the log, as reported by the sequencer of the current epoch.
     public internal(set) var tail: Int?
-    /// Whether the layout store has named the current epoch, or an earlier one, since the read began. A sequencer that
-    /// was replaced does not know it, and would tell a tail that is too short.
+    /// Whether the layout store has confirmed, since the read began, that no later epoch exists. A replaced sequencer
+    /// is unaware of its successor, and would report a tail that is too short.
     var isConfirmed: Bool
     var isFetching = false
     var answered = ServerSet()
-    /// With quorum writes: what too few have told so far, sorted by position.
+    /// With quorum writes: the contents that too few servers have reported so far, sorted by position.
     var copies: [Copy] = []
 
     /// The first position that is not known to be decided.
@@ -42,7 +42,7 @@ extension AppServer {
       if isOpen(position) { contents[position - first] = content }
     }
 
-    /// What is decided stays so. The new epoch may end below the old tail.
+    /// Restarts the read in a new epoch, which may end below the old tail. The decided prefix stays valid.
     mutating func forgetEpoch() {
       contents.removeLast(first + contents.count - next)
       (tail, isFetching, answered, copies) = (nil, false, ServerSet(), [])
@@ -85,7 +85,7 @@ extension AppServer {
     advanceReads(into: &out)
   }
 
-  /// What the last member of a chain holds, all hold.
+  /// The servers to read from. In a chain the last member is enough: all others hold whatever it holds.
   var readSources: [Layout.Member] {
     rules.isChain && rules.readFrom == .last ? Array(layout.members.suffix(1)) : layout.members
   }
@@ -140,7 +140,7 @@ extension AppServer {
 
   // MARK: Holes
 
-  /// Positions that a read has asked for in vain, and those whose fill was outbid. Sorted.
+  /// The positions that a read found undecided, and those whose fill lost to a higher ballot. Sorted.
   private var holes: [Int] {
     let asked = rules.fillHoles ? reads.filter { $0.answered.count >= readQuorum }.flatMap(\.open) : []
     let all = asked.filter { !isDeciding($0) } + proposals.filter(\.isOutbid).map(\.position)

@@ -128,7 +128,7 @@ extension AppServer {
     proposals[index] = proposal
   }
 
-  /// A cell's content; nil if void. A slow minority may hold an entry that its writer appended again in a later epoch.
+  /// A cell's content; nil if a later epoch voided it. A slow minority may hold an entry that was appended again since.
   func content(of cell: Cell, at position: Int) -> Content? {
     !rules.isChain && rules.voidRule && layout.voids(position, of: cell.rank.epoch) ? nil : cell.content
   }

@@ -1,16 +1,16 @@
 public import Primitives
 
-/// One epoch of the log: where it begins, and which disks store it.
+/// The configuration of one epoch of the log: its first position, and the disks that store it.
 public struct Layout: Equatable, Sendable, Fingerprintable {
-  /// A storage server with the disk that it had when it joined: with another disk it is not this member.
+  /// A storage server with the disk that it had when it joined. With a new disk it counts as a different member.
   public struct Member: Equatable, Sendable {
     public let server: Int
     public let disk: Int
   }
 
-  /// By epoch from 1: the first position that it hands out. Never empty.
+  /// The first log position of each epoch, from epoch 1. Never empty.
   let starts: [Int]
-  /// In the order of the chain. Never empty.
+  /// The storage servers, in chain order. Never empty.
   public let members: [Member]
 
   public var epoch: Int { starts.count }
@@ -18,8 +18,8 @@ public struct Layout: Equatable, Sendable, Fingerprintable {
 
   public func member(_ server: Int) -> Member? { members.first { $0.server == server } }
 
-  /// Whether what an epoch wrote at a position lies at or beyond the start of a later one. It was never acknowledged
-  /// then, and its writer appends it again.
+  /// Whether an epoch's write at this position is void, because a later epoch starts at or before it. Such a write was
+  /// never acknowledged, and its writer appends it again.
   public func voids(_ position: Int, of epoch: Int) -> Bool { starts.dropFirst(epoch).contains { $0 <= position } }
 
   public func feed(into fingerprinter: inout Fingerprinter) {

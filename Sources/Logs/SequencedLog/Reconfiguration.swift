@@ -3,12 +3,12 @@ import MachineContract
 import Primitives
 import Quorums
 
-// From one layout to the next: seal, bring in who joins, compare and set.
+// Replacing a layout: seal the old epoch, copy the log to joining servers, then compare-and-set the new layout.
 extension AppServer {
   struct Reconfiguration: Equatable, Sendable, Fingerprintable {
     enum Phase: Equatable, Sendable {
       case sealing
-      /// Reads the last member that stays.
+      /// Reads the log from the last member that stays in the chain, to copy it to joining servers.
       case fetching
       case copying(CellRange)
       case installing(Layout)
@@ -18,9 +18,9 @@ extension AppServer {
     /// The members that have answered the seal, and the highest tail among them.
     var sealed = ServerSet()
     var tail = 0
-    /// Members that are not waited for.
+    /// The members that are suspected to have failed, and so are not waited for.
     var suspects = ServerSet()
-    /// Servers that may join and have no copy yet, and those that have one, sorted.
+    /// The joining servers that have no copy of the log yet, and those that have one, sorted.
     var invited = ServerSet()
     var joined: [Layout.Member] = []
 
@@ -29,7 +29,7 @@ extension AppServer {
       case .sealing: fingerprinter.feed(numbers: 1)
       case .fetching: fingerprinter.feed(numbers: 2)
       case .copying(let cells): fingerprinter.feed(numbers: 3, then: cells)
-      // The rest has done its work.
+      // The other fields no longer matter in this phase.
       case .installing(let layout): return fingerprinter.feed(numbers: 4, then: layout)
       }
       fingerprinter.feed(numbers: tail, joined.count, then: sealed)
@@ -39,7 +39,7 @@ extension AppServer {
     }
   }
 
-  /// Begins to replace the layout, or tells one that is being replaced of a suspect or a server that would join.
+  /// Starts a reconfiguration, or adds a suspected or a joining server to the one in progress.
   mutating func reconfigure(suspecting suspect: Int? = nil, adding joiner: Int? = nil, into out: inout Out) {
     let isNew = reconfiguration == nil
     var change = reconfiguration ?? Reconfiguration()
@@ -52,7 +52,7 @@ extension AppServer {
     advanceReconfiguration(into: &out)
   }
 
-  /// An answer in the epoch that is to come.
+  /// Handles a storage server's reply to a request of the next epoch: a seal, a fetch or a copy.
   mutating func onSealAnswer(_ answer: StorageAnswer, from server: Int, into out: inout Out) {
     guard var change = reconfiguration else { return }
     switch (answer, change.phase) {
@@ -75,7 +75,7 @@ extension AppServer {
       let place = change.joined.firstIndex { $0.server > server } ?? change.joined.count
       change.joined.insert(Layout.Member(server: server, disk: disk), at: place)
     case (.sealed(let epoch), .copying) where epoch == layout.epoch + 1:
-      // It has the copy of a rival.
+      // The joining server already has the copy from a competing reconfiguration.
       change.invited.remove(server)
     case (.sealed(let epoch), _): return onRefusal(by: epoch, into: &out)
     case (.sealedAt, _), (.otherDisk, _), (.fetched, _), (.copied, _), (.written, _), (.holds, _), (.cells, _),
@@ -86,7 +86,7 @@ extension AppServer {
     advanceReconfiguration(into: &out)
   }
 
-  /// A storage server has been silent for too long.
+  /// Handles a storage server that has not replied for too long.
   mutating func suspect(_ server: Int, into out: inout Out) {
     switch reconfiguration?.phase {
     case nil, .sealing?: reconfigure(suspecting: server, into: &out)
@@ -112,7 +112,7 @@ extension AppServer {
     case .sealing:
       guard !change.sealed.isEmpty, awaited(by: change).isEmpty else { return }
       if change.sealed.count < rules.minCopies {
-        // Whoever was left out earlier may be back.
+        // Too few members replied, so invite the servers that were dropped earlier: they may be back.
         for server in group.servers where layout.member(server) == nil { change.invited.insert(server) }
       }
       guard change.sealed.count + change.invited.count >= rules.minCopies else { return }
@@ -120,7 +120,7 @@ extension AppServer {
     case .copying:
       guard change.invited.isEmpty else { return }
       guard change.sealed.count + change.joined.count >= rules.minCopies else {
-        // Too few: the suspects are asked again, and waited for as at first.
+        // Too few servers have a copy: start over, and wait for the suspected members again.
         reconfiguration = group.runsItself ? Reconfiguration() : nil
         return
       }
@@ -131,8 +131,8 @@ extension AppServer {
     sendReconfiguration(into: &out)
   }
 
-  /// Only members that answered stay. An unsealed one could hold, or still take, an entry at or beyond the new start,
-  /// and a reader would complete it after its writer has appended it again.
+  /// The next layout keeps only members that answered the seal. An unsealed one could hold or accept an entry at or
+  /// beyond the new start, and a reader would complete it after its writer has appended it again.
   private func nextLayout(_ change: Reconfiguration) -> Layout {
     let keepsAll = !rules.isChain || rules.members == .old
     let kept = layout.members.filter { member in
@@ -143,12 +143,12 @@ extension AppServer {
       members: rules.memberOrder == .kept ? kept + change.joined : change.joined + kept)
   }
 
-  /// The last member that stays: a copy of it keeps each member's cells among those of the one before.
+  /// The member to copy from: the last that stays, so that each member's entries remain a subset of its predecessor's.
   private func source(of change: Reconfiguration) -> Layout.Member? {
     layout.members.last { change.sealed.contains($0.server) }
   }
 
-  /// The storage servers without which it does not go on.
+  /// The storage servers whose replies the reconfiguration is waiting for.
   func awaited(by change: Reconfiguration) -> [Int] {
     switch change.phase {
     case .sealing: layout.members.map(\.server).filter { !change.sealed.union(change.suspects).contains($0) }

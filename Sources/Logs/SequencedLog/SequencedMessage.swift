@@ -5,7 +5,7 @@ public import Primitives
 public enum SequencedMessage: Equatable, Sendable {
   case client(LogMessage<Payload>)
 
-  // With a sequencer. Each carries the client's request, because a reply meant for another request would be stale.
+  // Messages with a sequencer. Each carries the client's request, so that a reply meant for another is recognised.
   case next(ClientRequest, epoch: Int, start: Int)
   case position(ClientRequest, epoch: Int, Int)
   case askTail(ClientRequest, epoch: Int, start: Int)
@@ -15,14 +15,14 @@ public enum SequencedMessage: Equatable, Sendable {
   /// The sequencer has lost its counter in this epoch.
   case idle(epoch: Int)
 
-  // With a storage server.
+  // Messages to and from a storage server.
   case request(epoch: Int, disk: Int, StorageRequest)
   /// `epoch` is that of the request.
   case answer(epoch: Int, StorageAnswer)
   /// Sends a joining server all cells of the member `source`.
   case copy(epoch: Int, source: Int, CellRange)
 
-  // With the layout store.
+  // Messages to and from the layout store.
   case getLayout(ClientRequest?)
   /// Sets the layout if the stored one is of the previous epoch.
   case putLayout(Layout)

@@ -2,17 +2,17 @@ import LogContract
 import MachineContract
 public import Primitives
 
-/// Hands out positions, and never sees an entry. It writes once an epoch, not once an append, so a crash costs it its
-/// counter.
+/// Grants log positions, and never sees an entry. It writes to disk once per epoch, not per append, so a crash loses
+/// its counter.
 public struct Sequencer: Equatable, Sendable, Fingerprintable {
   typealias Out = Outbox<SequencedMachine>
 
   let group: SequencedGroup
-  /// The last epoch that it began; nil with a new disk, until it knows which ones it may have served.
+  /// The last epoch that this sequencer began; nil on a new disk, until it learns which epochs it may have served.
   public internal(set) var epoch: Int?
-  /// Nil after a restart, until a later epoch begins.
+  /// The next position to grant; nil after a restart, until a later epoch begins.
   public internal(set) var next: Int?
-  /// Tells the layout store's answer from one to an earlier life; 0 while none is awaited.
+  /// The id of the pending query to the layout store, to ignore replies to an earlier incarnation; 0 if none.
   var life: UInt64 = 0
 
   mutating func step(_ input: Input<SequencedMachine>, into out: inout Out) {
@@ -37,10 +37,10 @@ public struct Sequencer: Equatable, Sendable, Fingerprintable {
 
   private var inquiry: ClientRequest { ClientRequest(life, of: nil) }
 
-  /// The next position of an epoch, which the first request begins. Nil, with the refusal sent, where it has none.
+  /// The next position in an epoch, which its first request begins. Nil if the sequencer cannot serve that epoch.
   private mutating func counter(in asked: Int, from start: Int, for sender: MachineID, into out: inout Out) -> Int? {
     guard let served = epoch else {
-      // Its old disk may have served any epoch up to the current one.
+      // The lost disk may have recorded any epoch up to the current one, so ask the layout store.
       out.send(.getLayout(inquiry), to: group.layoutStore)
       return nil
     }

@@ -5,7 +5,7 @@ public struct StorageDisk: Equatable, Sendable, Fingerprintable {
   public enum Change: Equatable, Sendable {
     case epoch(Int)
     case cell(position: Int, Cell)
-    /// Drops the cells below a position. Without a mark they are only emptied.
+    /// Drops the cells below a position. Without a trim mark they look unwritten instead of trimmed.
     case trim(below: Int, leavesMark: Bool)
     /// Replaces all cells and the epoch in one write.
     case copy(epoch: Int, source: Int, CellRange)
@@ -13,9 +13,9 @@ public struct StorageDisk: Equatable, Sendable, Fingerprintable {
 
   /// The number of disks that this machine has lost.
   public let number: Int
-  /// Requests from earlier epochs are rejected.
+  /// The current epoch. Requests from earlier epochs are rejected.
   public internal(set) var epoch: Int
-  /// `log.first` is the trim mark.
+  /// The stored cells. `log.first` is the trim mark, below which they are dropped.
   public internal(set) var log = CellRange()
   /// Positions below this were trimmed, with or without a mark.
   public internal(set) var trimmed = 0

@@ -24,7 +24,7 @@ struct ColumnSifter {
     var right: Fan
   }
 
-  /// From top to bottom.
+  /// The column's items, from top to bottom.
   private var entries: [Entry] = []
   private var rows: [Int32] = []
 

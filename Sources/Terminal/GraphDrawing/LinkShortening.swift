@@ -81,7 +81,7 @@ struct LinkShortening {
     excess[sink] += force
   }
 
-  /// More links leave the reached boxes than enter them, so there is one that stops the move.
+  /// Moves the reached boxes right until a link stops them. One must, since more links leave them than enter.
   private mutating func moveReached() {
     var room = Int.max
     for box in reached {

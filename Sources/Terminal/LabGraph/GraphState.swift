@@ -19,9 +19,9 @@ package final class GraphState {
   package var losses: [Passage] = []
   /// The current step plus the fraction of it that has been played.
   package var playhead = 0.0
-  /// 0 while playback is paused.
+  /// The playback speed; 0 while playback is paused.
   package var stepsPerSecond = 0
-  /// Nil without animation.
+  /// The activity indicator's current symbol; nil without animation.
   package var spinner: Unicode.Scalar?
 
   package init(

@@ -3,7 +3,7 @@ import Reporting
 package import Screen
 
 extension Pressure {
-  /// For a box: `20/20 busy`, `4108 queued`, `12 refused`.
+  /// The load figures shown in a box: `20/20 busy`, `4108 queued`, `12 refused`.
   package var lines: [String] {
     let load = [waiting > 0 ? "\(waiting) queued" : nil, places.map { "\(busy)/\($0) busy" }].compactMap(
       \.self)

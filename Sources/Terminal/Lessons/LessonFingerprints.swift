@@ -12,7 +12,7 @@ enum LessonFingerprints {
     return fingerprinter.value
   }
 
-  /// Comments, layout, summaries and reasons do not count.
+  /// The fingerprint of a lesson's design. It ignores comments, layout, summaries and reasons.
   static func ofDesign(_ design: Lesson.File) -> UInt64 {
     var fingerprinter = Fingerprinter()
     func feed(_ value: Item) {

@@ -31,7 +31,7 @@ enum EmbeddedExamples {
     let name = "examples/\(String(fingerprint(of: files), radix: 16))"
     func unpack(below base: String) throws(OutputFile.Failure) -> String {
       let folder = "\(base)/\(name)"
-      // They are not synced, so a power failure can leave empty files.
+      // Unpacked files are not synced, so a power failure can leave them empty. Rewrite those.
       try write(files.filter { GraphPaths.size(of: "\(folder)/\($0.path)") ?? 0 == 0 }, into: folder)
       return folder
     }

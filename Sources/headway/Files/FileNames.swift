@@ -28,7 +28,7 @@ struct FileNames {
     return GraphPaths.absolute(folder.map { "\($0)/\(GraphPaths.name(of: path))" } ?? path)
   }
 
-  /// `shop.yaml`, `a/shop.yaml`, `srv/a/shop.yaml`.
+  /// Ever longer suffixes of a path: `shop.yaml`, `a/shop.yaml`, `srv/a/shop.yaml`.
   private static func endings(of place: String) -> [String] {
     let components = place.split(separator: "/")
     return components.indices.reversed().map { components[$0...].joined(separator: "/") }

@@ -5,7 +5,7 @@ import Stepping
 
 /// Remedies in the lab: searched once after an explanation, run beside the design, written on request.
 extension LabLoop {
-  /// Starts the remedy search. The user did not ask for it, so it yields to any work that the user requests.
+  /// Starts the search for remedies. The user did not ask for it, so it yields to any work that the user requests.
   func offerRemedies() {
     if let remedies { return handle(.remedied(remedies)) }
     begin("trying remedies", givesWay: true) { [design] work in .remedied(design.remedies(work)) }

@@ -69,7 +69,7 @@ struct LoadCommand: ParsableCommand {
       line.update(part.words(at: piece, of: count))
       return limit.allowsMore() ? .goOn : .stop
     }
-    // The commands that reproduce its results must work in the user's folder.
+    // Keep the path as given, so that the printed commands work in the user's folder.
     study.file = path
     line.finish("searched \(study.runs) runs")
     try delivery.deliver(

@@ -4,7 +4,7 @@ import ProgressGraph
 struct Demonstration: Sendable {
   var shows: AnomalyCode
   var faults = ""
-  /// Keys of the channel, of its reader and of the worker.
+  /// The graph file keys of the example's channel, of its reader and of the worker.
   var channel = ""
   var reader = ""
   var worker = ""

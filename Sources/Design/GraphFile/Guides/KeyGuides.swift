@@ -1,6 +1,6 @@
 import ProgressGraph
 
-/// Guides for the keys that products and engines set. `lease` and `partial` share articles with a term and an anomaly.
+/// The `explain` articles for keys that products and engines set. `lease` and `partial` share theirs with others.
 enum KeyGuides {
   static let all = (channels + readers + retries + nodes + engines + rows + deploys).sorted { $0.word < $1.word }
 

@@ -42,8 +42,8 @@ extension GraphAssembly {
     }
   }
 
-  /// Applies a product's function queue, which counts no throttled call and waits as long as the function may run. A
-  /// channel that other nodes also read keeps its stricter settings, because they apply to all of its readers.
+  /// Applies the settings of a product's internal queue for functions, which counts no throttled call and waits as long
+  /// as the function may run. A channel that other nodes also read keeps its stricter settings, for all readers.
   private mutating func adoptFunctionQueue(of id: ChannelID) {
     let keys = settings(of: id)
     guard !keys.traits.functionQueue.text.isEmpty else { return }

@@ -6,7 +6,7 @@ import Text
 /// The dead-letter destination that the keys of a channel or a reader specify.
 enum Parking {
   case nowhere
-  /// The implied queue `NAME.dlq`.
+  /// The implied dead-letter queue `NAME.dlq`.
   case ownQueue
   case named(Item)
 }
@@ -14,7 +14,7 @@ enum Parking {
 extension Settings {
   func parking(of channel: Channel) -> Parking {
     if let value = written["dlq"], let text = value.text {
-      // `Respelling` leaves `yes` unchanged if it is also a name, such as that of a branch.
+      // Accept any spelling of a flag: `Respelling` leaves `yes` unchanged if it is also a name, such as a branch's.
       if let flag = Spelling.flag(text) { return flag ? .ownQueue : .nowhere }
       return text == channel.name + ".dlq" ? .ownQueue : .named(value)
     }
@@ -47,7 +47,7 @@ extension GraphAssembly {
         switch settings(of: channel).overridden(by: own).parking(of: graph[channel]) {
         case .named: break
         case .ownQueue:
-          // The channel's own queue has already been added, or its error reported.
+          // The channel's own dead-letter queue has already been added, or its error reported.
           if case .ownQueue = settings(of: channel).parking(of: graph[channel]) { break }
           _ = ownDeadLetterQueue(of: channel, at: (own.pair("dlq") ?? node).key)
         case .nowhere:

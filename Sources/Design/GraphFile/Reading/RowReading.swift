@@ -8,7 +8,7 @@ extension GraphAssembly {
     let handler = graph[id].handler
     let isWrite = graph[id].verb.ownEffect != nil
     var access = intern(item["row"]).map(RowAccess.init)
-    // Before the branches, in which a conditional write rests on this read.
+    // Set the row before reading the branches: a conditional write in them refers to this read.
     graph.steps[id.index].row = access
     // Read branches in file order, and even without `row`, so that faults can still refer to their steps.
     for pair in item.pairs ?? [] where (isWrite ? ["if", "else"] : ["found", "missing"]).contains(pair.name) {

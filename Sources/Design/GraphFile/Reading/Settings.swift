@@ -1,9 +1,9 @@
 import Documents
 import Primitives
 
-/// The keys of a channel, a reader, a node or a call: what the file says, over the defaults of a real system.
+/// The keys of a channel, a reader, a node or a call: those in the file, over the defaults of a product or engine.
 struct Settings {
-  /// The only items that a message can point at.
+  /// The keys that the file sets. Only these have a source location for a diagnostic.
   var written = Item.noKeys
   var system: RealSystem?
   var defaults = Item.noKeys
@@ -12,12 +12,12 @@ struct Settings {
 
   var traits: RealSystem.Traits { system?.traits ?? RealSystem.Traits() }
 
-  /// Those of a part that inherits from this one: a reader from its channel, a call from its node.
+  /// The settings of a part that inherits from this one: a reader from its channel, a call from its node.
   func overridden(by item: Item) -> Settings {
     Settings(written: item.over(written), system: system, defaults: defaults)
   }
 
-  /// A system's default never cuts short a wait that the file asks for.
+  /// The cap on a backoff. A product's default cap is raised so that it never shortens a wait set in the file.
   func maxBackoff(allowing wait: SimDuration) -> SimDuration? {
     written["max_backoff"]?.limit ?? defaults["max_backoff"]?.limit.map { max($0, wait) }
   }

@@ -27,7 +27,7 @@ struct RealSystem: Sendable {
 
   /// Defaults that depend on other settings, or that no key can express.
   struct Traits: Sendable {
-    /// If false, `max_hold` equals the `lease`.
+    /// If false, a consumer cannot renew its lease: the total processing limit (`max_hold`) equals the `lease`.
     var renewsLease = true
     /// The `lease` is this much longer than the reader's `max_runtime`.
     var leaseBeyondRuntime: SimDuration?
@@ -43,7 +43,7 @@ struct RealSystem: Sendable {
     var functionQueue: Defaults = ""
     /// If false, records are kept only for subscribers.
     var keepsUnread = true
-    /// The `dedup_window` of a start that has a key.
+    /// How long the engine deduplicates workflow starts that have a key (`dedup_window`).
     var keyedStartMemory: SimDuration?
     /// True if the engine has no default `timeout`, so that the value here is an assumption that grows with the work.
     var assumesTimeout = false

@@ -20,13 +20,13 @@ struct DesignStructure: Sendable {
   let parts: [Part]
   /// The labels, indexed like `parts`, as are the ends of edges and the members of sequences.
   private(set) var labels: [Label] = []
-  /// The references between parts. The role distinguishes the references of one part.
+  /// The references between parts. The role is an edge label that distinguishes the references of one part.
   private(set) var edges: [(from: Int, role: Int, to: Int)] = []
   /// Lists of steps that run in sequence.
   private(set) var sequences: [[Int]] = []
   private let index: GraphIndex
   private let positions: [Part: Int]
-  /// The role of the next reference of the part being labelled.
+  /// The edge label (role) of the next reference of the part being labelled.
   private var role = 0
 
   init(_ graph: Graph) {
@@ -58,7 +58,7 @@ struct DesignStructure: Sendable {
       refer(to: node.handlers.map(Part.handler))
       refer(to: graph.expectations.ordered.filter { $0.place == .node(id) }.map { .name($0.field) })
       (node.name, node.team, node.handlers, node.serial) = ("", "", [], blank(node.serial))
-      // Only metrics read the availability.
+      // Ignore the availability when comparing nodes: only metrics read it.
       node.availability = 1
       return .node(node, isStart: graph.workflow.start == id, isCore: graph.workflow.core.contains(id))
     case .channel(let id):
@@ -153,7 +153,7 @@ struct DesignStructure: Sendable {
 
   // MARK: References
 
-  // Each `blank` records a reference as edges, and returns its placeholder for the label.
+  // Each `blank` function records a reference as edges, and returns a placeholder to put in the part's label.
 
   private mutating func blank(_ name: NameID?) -> NameID {
     refer(to: name.map { [.name($0)] } ?? [])
@@ -177,7 +177,7 @@ struct DesignStructure: Sendable {
     return []
   }
 
-  /// The role that links the steps of one branch; larger than any part's own roles.
+  /// The edge label that links the steps of one branch; larger than the labels of any part's own references.
   private static let sameBranch = 1 << 20
 
   private mutating func refer(to targets: [Part]) {

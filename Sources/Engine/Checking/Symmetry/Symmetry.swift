@@ -12,13 +12,13 @@ struct Symmetry: Sendable {
     case handler(HandlerID)
     case step(StepID)
     case name(NameID)
-    /// A group, by its index among the expectations of its kind.
+    /// An `all_or_none` group, by its index among the expectations of that kind.
     case allOrNone(Int)
     case exclusive(Int)
   }
 
   private let structure: DesignStructure
-  /// The colours, indexed like `structure.parts`. A colour is the index of the first part that has it.
+  /// Each part's equivalence class (colour), indexed like `structure.parts`: the index of the class's first part.
   private var colours: [Int]
 
   init(of graph: Graph) {
@@ -50,7 +50,7 @@ struct Symmetry: Sendable {
   private mutating func refine() {
     func mark(_ role: Int, _ colour: Int) -> UInt64 { UInt64(role << 32 | colour).fingerprint }
     while true {
-      // Sum the marks, because the order of a part's neighbours is irrelevant.
+      // Sum the hashes of a part's neighbours, because their order is irrelevant.
       var surroundings = colours.map { mark(0, $0) }
       for edge in structure.edges {
         surroundings[edge.from] &+= mark(2 * edge.role + 1, colours[edge.to])

@@ -86,12 +86,12 @@ extension BrokerMachine {
 
   // MARK: After the lease
 
-  /// Under `late_ack: accepted`, remembers an expired lease so that it can still be acknowledged.
+  /// Under `late_ack: accepted`, remembers an expired lease so that its delivery can still be acknowledged.
   mutating func keepAnswerable(_ entry: LaneEntry) {
     guard settings.acceptsLateAcks, entry.lease.end == .lapsed || entry.lease.end == .overdue,
       let (lease, consumer) = entry.holder, !isStream(consumer)
     else { return }
-    // A hung consumer never fetched this delivery. Under `ack: before` it works on the next one only.
+    // A hung consumer never fetched this delivery, and under `ack: before` it processes only the next one.
     if entry.lease.isUnreceived, deployment.graph[consumer].acknowledgement == .before { return }
     lateLeases.set(RowVersion(row: lease, version: entry.message.id))
   }

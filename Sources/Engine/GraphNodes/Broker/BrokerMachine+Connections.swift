@@ -17,7 +17,7 @@ extension BrokerMachine {
     guard let (lane, entry) = leased(lease, by: consumer), lanes[lane].entries[entry].lease.end == nil else { return }
     if isFetched(by: consumer) { return commit(lane, entry, into: &out) }
     if settings.onCrash == .fail {
-      // The parent process kept the record, so this does not count as another delivery.
+      // The consumer's parent process kept the record, so this does not count as another delivery.
       lanes[lane].entries[entry].deliveries -= 1
     } else {
       out.observe(.leaseExpired(trigger(lanes[lane].entries[entry].message, consumer: consumer)))

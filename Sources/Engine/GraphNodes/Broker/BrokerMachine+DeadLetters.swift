@@ -18,7 +18,7 @@ extension BrokerMachine {
     }
   }
 
-  /// The policy that applies now that the current delivery has ended; `block` while deliveries remain.
+  /// The failure policy that applies now that the delivery has ended; `block` (redeliver) while deliveries remain.
   func fate(of entry: LaneEntry, at consumer: NodeID) -> PoisonPolicy {
     guard counts(entry.lease), let limit = reader(of: consumer).limit(at: deployment.graph[consumer]) else {
       return .block

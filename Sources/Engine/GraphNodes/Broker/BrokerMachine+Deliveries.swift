@@ -63,7 +63,7 @@ extension BrokerMachine {
 
   /// Whether a record has to wait for an older one of its group.
   ///
-  /// - Parameter key: nil if the whole lane is one group; the record is then the first ready one.
+  /// - Parameter key: the ordering key; nil if all records form one group, and this one is the first that is ready.
   private func isHeldUp(_ lane: Int, _ entry: Int, key: UInt64?) -> Bool {
     if let key {
       var older = entry
@@ -73,7 +73,7 @@ extension BrokerMachine {
       }
       return false
     }
-    // One entry per stage is enough: with others in flight beside an open batch, the group would have a batch out.
+    // Check only the first record in each state: any others in flight would belong to a batch that is outstanding.
     let stages: [LaneEntry.Stage] = [.held, .acknowledging, .returned, .delayed, .parking, .leaving]
     return entry > 0 && stages.contains { lanes[lane].first($0).map { $0 < entry && holdsUp(lane, $0) } ?? false }
   }
@@ -135,13 +135,13 @@ extension BrokerMachine {
   }
 
   mutating func send(_ delivery: Delivery, to consumer: Int, into out: inout Outbox<BrokerMachine>) {
-    // Prefetched records could overtake each other in flight, so an ordered lane's buffer stays at the broker.
+    // Prefetched records could be reordered in flight, so records that must stay in order are buffered at the broker.
     if let instance = prefetching.take(), node(at: instance) == consumers[consumer] {
       return out.send(.instant(.prefetched(delivery)), to: instance)
     }
     let machine = deployment.machine(of: consumers[consumer])
     out.send(.deliver(delivery), to: machine)
-    // Receipt matters only if deliveries can run out, pile up, or be acknowledged late.
+    // Track whether the consumer received it only if deliveries can run out, pile up, or be acknowledged late.
     guard settings.counts != .calls,
       delivery.attempt > 1 || settings.acceptsLateAcks
         || readers[consumer].limit(at: deployment.graph[consumers[consumer]]) != nil
@@ -197,7 +197,7 @@ extension BrokerMachine {
 
   // MARK: Room
 
-  /// The indices in `consumers` of the consumers that the lane may serve.
+  /// The indices in `consumers` of the consumers that may receive records from this lane (record sequence).
   private func candidates(for lane: Int) -> Range<Int> {
     guard lanes[lane].group != nil else { return consumers.indices }
     let consumer = lane / (lanes.count / consumers.count)

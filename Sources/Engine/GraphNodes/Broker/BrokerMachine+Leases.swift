@@ -45,7 +45,7 @@ extension BrokerMachine {
     if record.lease.end == .failed, let backoff = reader(of: consumer).backoff {
       guard fate(of: record, at: consumer) == .block else { return revoke(lane, entry, into: &out) }
       let wait = backoff.wait(afterRetries: record.deliveries - 1)
-      // An immediate requeue keeps the record's position. Unlimited retries need the timer, which thins them out.
+      // An immediate requeue keeps the record's position. Endless retries use the timer, which spaces them out.
       let isAtOnce = wait == .zero && record.deliveries <= Pacing.attemptsBeforePolling
       if isAtOnce && deployment.graph.isConnected(reader(of: consumer)) || outlastsHold(wait) {
         revoke(lane, entry, into: &out)
@@ -122,7 +122,7 @@ extension BrokerMachine {
     }
     var state = lanes[lane].entries[entry].lease
     let passed = interval(of: lanes[lane].entries[entry], at: consumer)
-    // Without `max_hold`, tracking the age would only make equivalent states differ.
+    // Without a `max_hold` limit, tracking a delivery's age would only make equivalent states differ.
     if settings.hold != .forever { state.age = state.age + passed }
     state.silence = liveness == .holding ? .zero : state.silence + passed
     lanes[lane].entries[entry].lease = state

@@ -5,8 +5,8 @@ import ProgressGraph
 
 /// Deliveries that survive a broker restart (`remembers`).
 ///
-/// They are noted in the channel's log, so they are as durable as its records and are lost with them. A delivery does
-/// not wait for its note: a crash right after it can lose the note, and the record is redelivered.
+/// Deliveries are noted in the channel's log, so they are as durable as its records and are lost with them. A delivery
+/// does not wait for its note: a crash right after it can lose the note, and the record is redelivered.
 extension BrokerMachine {
   mutating func noteDelivery(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
     guard settings.remembers != .nothing, case let record = lanes[lane].entries[entry],
@@ -47,7 +47,7 @@ extension BrokerMachine {
       lanes[lane].set(entry, to: .leased(number: lease, consumer: consumer, isHeld: true))
       busy[position] += 1
       armLease(lane, entry, isResumed: true, into: &out)
-      // The probe frees the slot if the consumer has finished or restarted meanwhile.
+      // Ask the consumer about the delivery: that frees its slot if it has finished or restarted meanwhile.
       out.send(.instant(.probe(channel, lease: lease, isDue: false)), to: deployment.machine(of: consumer))
     }
   }

@@ -5,8 +5,8 @@ import ProgressGraph
 
 /// Retention: how long a channel keeps an unfinished record.
 ///
-/// Each record has one timer per lane, disarmed when it leaves the lane. The timer counts as pending work, because the
-/// record is unfinished, and is durable, because records age while their broker is down.
+/// Each record has one timer per consumer group, disarmed when it is removed. The timer counts as pending work, because
+/// the record is unfinished, and is durable, because records age while their broker is down.
 extension BrokerMachine {
   /// The effective retention; nil if records never expire, as in the engine's channel. Without consumers only dead
   /// letters can be lost, and any other timer would just keep the run from settling.
@@ -26,7 +26,7 @@ extension BrokerMachine {
     out.armDurably(.retention(lane: lane, offset: entry.offset), after: .exactly(retention))
   }
 
-  /// Removes a finished entry from its lane.
+  /// Removes a finished record from its lane, the sequence of records for one consumer group or for all.
   mutating func remove(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) -> LaneEntry {
     let entry = lanes[lane].entries.remove(at: entry)
     if retention != nil { out.disarm(.retention(lane: lane, offset: entry.offset)) }

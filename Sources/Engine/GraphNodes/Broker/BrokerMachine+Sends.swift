@@ -13,7 +13,7 @@ extension BrokerMachine {
       out.send(.stored(message: message.id), to: sender)
       if let failure = results[message.id] { answerCaller(of: message, failure, into: &out) }
     } else if refusesRecords {
-      // The sender gets no confirmation, and retries.
+      // A full channel sends no confirmation, so the sender retries.
       out.observe(.overflowed(channel, root: message.root))
     } else {
       var record = message

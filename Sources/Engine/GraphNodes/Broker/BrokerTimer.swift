@@ -12,7 +12,7 @@ public enum BrokerTimer: Hashable, Sendable {
   case retention(lane: Int, offset: UInt64)
   /// The record's age has reached the retention of its dead-letter queue (`keeps_age`).
   case age(lane: Int, message: UInt64)
-  /// The lane's batching window is over.
+  /// The window for collecting a batch from this lane (record sequence) is over.
   case window(lane: Int)
   /// The deduplication window for this send id is over.
   case dedup(UInt64)

@@ -22,7 +22,7 @@ public struct Lane: Equatable, Sendable {
     entries.firstIndex(.stage, stage.rawValue, from: start)
   }
 
-  /// The number of records that are ready, or were offered to an unavailable consumer.
+  /// The number of records that are ready for delivery, or were offered to an unavailable consumer.
   var waitingCount: Int { entries.count(.stage, LaneEntry.Stage.ready.rawValue) + entries.count(.untaken, 0) }
 
   var firstWaiting: Int? {
@@ -43,7 +43,7 @@ public struct Lane: Equatable, Sendable {
     return nil
   }
 
-  /// The entries that are at a consumer, processed or not, in order.
+  /// The entries that have been delivered to a consumer, processed or not, in order.
   public var out: [Int] { (all(.held) + all(.returned) + all(.processed)).sorted() }
 }
 
@@ -62,13 +62,13 @@ public struct LaneEntry: Equatable, Sendable {
     case parking(consumer: NodeID, repeats: Int)
     /// The record's removal is being written to the log.
     case retiring(consumer: NodeID, as: Retirement)
-    /// An invocation that has used up its attempts. This state is final.
+    /// An asynchronous invocation that has used up its attempts. This state is final.
     case exhausted
   }
   public let message: ChannelMessage
-  /// The position in the lane since the log began, from 0.
+  /// The record's position in its sequence (lane) since the log began, from 0.
   public let offset: UInt64
-  /// The position among the records of all lanes.
+  /// The record's position among all records of the channel, across its lanes.
   var number = 0
   public internal(set) var deliveries = 0
   public internal(set) var state = State.ready
@@ -151,7 +151,7 @@ struct LeaseState: Equatable, Sendable {
   var isUnreceived = false
   /// True if the consumer committed the record before processing it, so it is not redelivered.
   var isCommitted = false
-  /// For a record delayed at its consumer: the `max_hold` timeouts so far, and the delay left after the current hold.
+  /// For a record delayed at its consumer: the `max_hold` timeouts so far, and the delay left after the next one.
   var timeouts: UInt8 = 0
   var restOfDelay = SimDuration.zero
 }

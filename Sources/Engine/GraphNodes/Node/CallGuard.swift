@@ -6,7 +6,7 @@ import ProgressGraph
 struct CallGuard: Equatable, Sendable {
   enum Circuit: Equatable {
     case closed, open
-    /// `probe` is the unit whose attempt closes or reopens the circuit.
+    /// The breaker lets one trial call through. `probe` is the unit of work whose call closes or reopens it.
     case halfOpen(probe: UInt32?)
   }
 
@@ -49,7 +49,7 @@ extension NodeMachine {
     }
   }
 
-  /// Records the result of an attempt that was sent. A `fail` counts as a normal response.
+  /// Records the result of an attempt that was sent. A deliberate `fail` of the callee counts as a normal response.
   mutating func noteResult(
     _ failure: FailureReason?, of step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>
   ) {
@@ -84,7 +84,7 @@ extension NodeMachine {
     case .closed: return true
     case .open: return false
     case .halfOpen(let probe):
-      // A probe that was killed is replaced.
+      // If the half-open breaker's trial call was killed, another call takes its place.
       if let probe = probe.flatMap(position), units[probe].phase == .calling { return false }
       self[guardOf: step].circuit = .halfOpen(probe: units[unit].serial)
       return true

@@ -23,7 +23,7 @@ extension NodeMachine {
       Array(repeating: kind, count: Int(database.versions[row(counting: kind, of: unit)] ?? 0))
     }
     units[unit].phase = stored & 1 == 1 ? .attempt(.interrupted) : .backingOff
-    // A running deadline keeps its time. Without a timeout, the restart ends the attempt.
+    // A deadline that is already running is kept. Without a timeout, the worker's restart ends the attempt.
     out.armDurably(deadline(of: unit), after: .immediately)
   }
 
@@ -90,7 +90,7 @@ extension NodeMachine {
       out.observe(.timedOut(units[unit].work, step))
       return failStep(step, unit, .timedOut, into: &out)
     }
-    // Report a straggler's request now: by the time it is sent, the call may have been answered.
+    // Report a timed-out attempt's request now: by the time it is sent, the call may have been answered.
     let attempts = units[unit].attempts
     if !hasActed {
       out.observe(.called(units[unit].work, step, request: attempts.awaited, attempt: attempts.retries + 1))
@@ -124,7 +124,7 @@ extension NodeMachine {
 
   private mutating func startWork(on step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
     units[unit].phase = .attempt(.working)
-    // The ticket is the unit's serial, unless a straggler already uses that.
+    // Identify the attempt by its unit's serial number, unless a timed-out attempt that still runs uses that.
     var ticket = units[unit].serial
     if stragglers.contains(where: { $0.attempts.ticket == ticket }) {
       ticket = nextSerial
@@ -153,7 +153,7 @@ extension NodeMachine {
 
   // MARK: Stragglers
 
-  /// Stops waiting for the unit's attempt. An attempt that has not acted yet continues as a straggler.
+  /// Stops waiting for a unit of work's attempt. One that has not taken effect yet keeps running in the background.
   mutating func abandonAttempt(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
     if units[unit].phase == .attempt(.scheduled) { return stopSpending(unit, into: &out) }
     out.disarm(.unit(units[unit].serial))
@@ -163,7 +163,7 @@ extension NodeMachine {
   }
 
   private mutating func finish(_ straggler: Unit, into out: inout Outbox<NodeMachine>) {
-    // Only units in the table can perform steps, so add a temporary one.
+    // Only units of work in the table can perform steps, so add a temporary one for the timed-out attempt.
     var visitor = straggler
     visitor.serial = nextSerial
     visitor.strand?.isDetached = true

@@ -3,11 +3,11 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// Failure handling for a unit: retry, fallback, suspension for an operator, or compensation.
+/// Failure handling for a unit of work: retry, fallback, suspension for an operator, or compensation.
 extension NodeMachine {
   // MARK: Trying again
 
-  /// Handles a failed attempt: retries, recovers as the step specifies, or fails the unit.
+  /// Handles a failed attempt: retries, recovers as the step specifies, or fails the whole unit of work.
   mutating func failStep(_ step: StepID, _ unit: Int, _ reason: FailureReason, into out: inout Outbox<NodeMachine>) {
     if units[unit].attempts.execution != 0 { out.disarm(deadline(of: unit)) }
     if !reason.isTerminal {
@@ -108,7 +108,7 @@ extension NodeMachine {
 
   // MARK: Compensating
 
-  /// Fails a branch (`strand`) or the whole unit. Registered compensations run first, in reverse order.
+  /// Fails a parallel branch or the whole unit of work. Registered compensations run first, in reverse order.
   mutating func failUnit(
     _ unit: Int, _ step: StepID, _ reason: FailureReason, into out: inout Outbox<NodeMachine>
   ) {

@@ -127,7 +127,7 @@ extension NodeMachine {
     return units[unit].attempts.retries > graph.limitedRetries(of: step) ?? 0 ? .polling : .fixed
   }
 
-  /// The unit whose phase the timer ends.
+  /// The unit of work whose current phase this timer ends.
   private func owner(of timer: NodeTimer) -> Int? {
     if case .deadline(let run, let execution) = timer { return position(ofExecution: execution, in: run) }
     return if case .unit(let serial) = timer { position(of: serial) } else { nil }

@@ -8,7 +8,7 @@ struct Intake: Equatable, Sendable {
   var bucket = TokenBucket()
   /// One bit for each other instance that has queued requests.
   var peersWithLine: UInt16 = 0
-  /// For a durable node: the number of units that occupy a worker, and the units queued for one, oldest first.
+  /// For a durable node: the number of units of work that occupy a worker, and those queued for one, oldest first.
   var working = 0
   var runnable = Deque<Runnable>()
 
@@ -20,7 +20,7 @@ struct Intake: Equatable, Sendable {
 }
 
 extension Intake: Fingerprintable {
-  /// Hashes nothing while no limit applies. Omits tickets, which are only ids, and `working`, derived from the units.
+  /// Hashes nothing while no limit applies. Omits queue tickets, which are only ids, and the derived `working`.
   func feed(into fingerprinter: inout Fingerprinter) {
     if bucket.spent > 0 || peersWithLine != 0 { fingerprinter.feed(bucket.spent << 16 | Int(peersWithLine)) }
     for unit in runnable { fingerprinter.feed(~UInt64(unit.serial)) }
@@ -102,7 +102,7 @@ extension NodeMachine {
 
   // MARK: The workers of a durable node
 
-  /// Ends the unit's phase after a period of work. A durable run holds a slot only during its `latency` or a `takes`.
+  /// Schedules the end of a period of work. A durable run holds a slot only during its `latency` or a `takes`.
   mutating func spend(_ time: DurationRange, _ unit: Int, into out: inout Outbox<NodeMachine>) {
     if hasWorkers {
       guard intake.working != deployment.places(of: id) else {
@@ -114,7 +114,7 @@ extension NodeMachine {
     out.arm(.unit(units[unit].serial), after: time)
   }
 
-  /// Cancels a `spend` that is still in progress.
+  /// Cancels a period of work that `spend` began and that is still in progress.
   mutating func stopSpending(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     let serial = units[unit].serial
     out.disarm(.unit(serial))

@@ -23,7 +23,7 @@ public struct StoredLock: Equatable, Sendable, Fingerprintable {
 extension NodeMachine {
   // MARK: The lock of `serial`
 
-  /// Routing by key alone admits a second instance while the first is paused; rows expose that, so they need the lock.
+  /// True if `serial` needs a lock in the database: routing by key admits a second instance while the first is paused.
   var storesLock: Bool { node.serial != nil && (node.lockLease != nil || deployment.hasRows && node.machineCount > 1) }
 
   func isLockedOut(_ arrival: Arrival) -> Bool {

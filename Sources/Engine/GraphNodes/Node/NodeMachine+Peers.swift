@@ -49,10 +49,10 @@ extension NodeMachine {
     }
   }
 
-  /// Polls peers through a notice to itself: an instance cannot see that it refuses all work, but then gets no notice.
+  /// Looks for work in other instances' queues by a notice to itself, which does not arrive while it refuses all work.
   func lookForWork(into out: inout Outbox<NodeMachine>) {
     guard intake.peersWithLine != 0, hasRoom else { return }
-    // New requests go to the first queue, so any other queue is older.
+    // New requests join the first instance's queue, so start with the others, whose requests are older.
     for peer in (0..<node.machineCount).reversed() where intake.peersWithLine & 1 << peer != 0 {
       out.send(PeerNotice.Content.lineWaits(at: peer).message, to: deployment.machines(of: id)[instance])
     }

@@ -2,7 +2,7 @@ import MachineContract
 public import Primitives
 import ProgressGraph
 
-/// The other records of a batch, apart from the current one. They are processed in sequence, in one unit's slot.
+/// The other records of a batch, apart from the current one. They are processed in sequence, in a single slot.
 struct Batch: Equatable, Sendable, Fingerprintable {
   let channel: ChannelID
   /// The remaining records, in reverse order.
@@ -99,7 +99,7 @@ extension NodeMachine {
     units.contains { $0.trigger.lease == lease || $0.trigger.batch?.holds(lease) == true }
   }
 
-  /// Reports the result of the unit's record to the broker, or defers that to the end of its batch.
+  /// Reports the result of a record's processing to the broker, or defers that to the end of its batch.
   ///
   /// - Returns: the next record of the batch.
   mutating func report(_ unit: Int, hasFailed: Bool, isKilled: Bool, into out: inout Outbox<NodeMachine>) -> Arrival? {
@@ -137,7 +137,7 @@ extension NodeMachine {
     return next
   }
 
-  /// Splits a batch into single records, because a record that joins an earlier run has no unit to carry the batch.
+  /// Splits a batch into single records, because a record that joins an earlier run starts no work to carry the batch.
   mutating func dissolve(_ batch: Batch?, of handler: HandlerID, into out: inout Outbox<NodeMachine>) {
     guard let batch else { return }
     for lease in batch.done { acknowledge(lease, for: handler, into: &out) }

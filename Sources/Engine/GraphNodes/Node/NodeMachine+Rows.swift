@@ -24,7 +24,7 @@ extension NodeMachine {
     if let target = program(of: unit).target(ofBranch: isFound ? 0 : 1, of: step) { units[unit].next = target }
   }
 
-  /// Records a row version in a unit and its parents: branches race, but their reads are visible after the join.
+  /// Records a row version in a unit of work and its parents, so that a branch's reads are visible after the join.
   private mutating func note(_ row: RowVersion, isRead: Bool, _ unit: Int) {
     var next: Int? = unit
     while let unit = next {
@@ -41,7 +41,7 @@ extension NodeMachine {
 
   // MARK: Writing
 
-  /// Tests `if: unchanged`. Returns false if the unit does not go on to write.
+  /// Tests a conditional write (`if: unchanged`). Returns false if the work does not go on to write.
   mutating func passesCondition(of step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) -> Bool {
     guard graph[step].row?.isConditional == true else { return true }
     let (condition, transaction) = (test(step, unit), transaction(of: unit))

@@ -20,7 +20,7 @@ extension NodeMachine {
     return assigned
   }
 
-  /// Derives the run id, rehashing past each run that the engine has forgotten.
+  /// Derives the id of a durable run, rehashing to skip the id of each run that the engine has forgotten.
   private func run(for arrival: Arrival) -> UInt64 {
     var run = arrival.identity
     while isForgotten(run, by: arrival) { run = run.fingerprint }

@@ -2,19 +2,19 @@ public import Primitives
 
 /// A node's timers.
 public enum NodeTimer: Hashable, Sendable {
-  /// The end of the unit's phase.
+  /// The current phase of this unit of work ends.
   case unit(UInt32)
-  /// The unit's call times out.
+  /// The call of this unit of work times out.
   case timeout(UInt32)
-  /// The unit resends an unconfirmed message.
+  /// This unit of work resends an unconfirmed message.
   case resend(UInt32)
-  /// The unit has exceeded `max_runtime`.
+  /// This unit of work has exceeded `max_runtime`.
   case runtime(UInt32)
   /// The end of a durable run's wait. The engine keeps this timer.
   case alarm(run: UInt64, strand: UInt64, StepID)
   /// The end of an attempt's timeout, or of the backoff after it. The engine's server keeps this timer.
   case deadline(run: UInt64, execution: UInt64)
-  /// A server-timed attempt finishes its work. It may have timed out meanwhile.
+  /// An attempt that the engine's server times finishes its work. It may have timed out meanwhile.
   case attempt(UInt32)
   /// Retries a durable timer whose work failed.
   case tick(root: UInt64)
@@ -38,7 +38,7 @@ public enum NodeTimer: Hashable, Sendable {
   case transactionTimeout
   /// The instance picks up work left over from its own outage, or from another instance's crash.
   case catchUp(afterCrash: Bool)
-  /// The request with this ticket has been queued for `max_wait`.
+  /// The queued request with this id has waited for `max_wait`.
   case maxWait(ticket: UInt32)
   /// Refills the token bucket of the node's `rate`.
   case refill

@@ -1,6 +1,6 @@
 import Primitives
 
-/// A node's units in order of admission or fork, which is also the order of their serials.
+/// A node's units of work in order of admission or fork, which is also the order of their serial numbers.
 ///
 /// A client or a durable node may hold its whole load at once. So units are indexed, and boxed: removing one from the
 /// middle moves only references.
@@ -32,19 +32,19 @@ struct UnitTable: Equatable, Sendable {
     rows.remove(at: position)
   }
 
-  /// - Parameter positions: ascending.
+  /// - Parameter positions: the indices of the units to remove, ascending.
   mutating func remove(at positions: [Int]) {
     for position in positions.reversed() { remove(at: position) }
   }
 
-  /// Updates a unit and the index. Changes to its identity or awaited id must go through here.
+  /// Updates a unit of work and the index. Changes to its identity or awaited id must go through here.
   mutating func update(at position: Int, _ change: (inout Unit) -> Void) {
     rows.update(at: position) { change(&$0.unit.wrappedValue) }
   }
 
   mutating func setAwaited(_ id: UInt64, at position: Int) { update(at: position) { $0.attempts.awaited = id } }
 
-  /// Finds a unit by binary search, over a range as wide as the number of units that ended out of order.
+  /// Finds a unit of work by binary search, over a range as wide as the number of units that ended out of order.
   func position(of serial: UInt32) -> Int? {
     guard count > 0 else { return nil }
     var low = Swift.max(0, count - 1 - (Int(rows[count - 1].serial) - Int(serial)))
@@ -56,7 +56,7 @@ struct UnitTable: Equatable, Sendable {
     return low < count && rows[low].serial == serial ? low : nil
   }
 
-  /// The first match among the units of one identity and their branches.
+  /// The first match among the units of work with this run identity, including their branches.
   func firstIndex(ofRun identity: UInt64, where fits: (Unit) -> Bool = { _ in true }) -> Int? {
     rows.firstIndex(.identity, identity) { fits($0.unit.wrappedValue) }
   }

@@ -4,7 +4,7 @@ import LabWorld
 import Primitives
 import ProgressGraph
 
-/// Names actions in the design's terms, whereas `ActionCode` uses one engine's numbers.
+/// Names simulator actions in the design's terms, whereas `ActionCode` uses numbers that vary between versions.
 ///
 /// In `deliver request shop -> pay #1` or `fire timeout shop #2`, the number tells equal names apart. Saved sessions
 /// and runs store these names: none may change.

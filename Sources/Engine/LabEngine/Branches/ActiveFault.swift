@@ -15,7 +15,7 @@ public struct ActiveFault: Equatable, Sendable {
 
   public let machine: TraceEvent.Lane
   public let condition: Condition
-  /// The scope to heal in order to end the fault.
+  /// The machines or link to repair in order to end the fault.
   public let scope: HealScope
   /// The remaining time; nil if the fault does not end by itself.
   public let endsIn: SimDuration?
@@ -50,7 +50,7 @@ extension Execution {
   package func condition(of machine: MachineID) -> ActiveFault.Condition? { condition(of: machine, []) }
 
   private func condition(of machine: MachineID, _ ends: [Operation]) -> ActiveFault.Condition? {
-    // Read field by field: binding the machine's slot to a variable would copy it.
+    // Read field by field: binding the machine's state to a variable would copy it.
     if simulator.cluster[machine].status == .crashed { return .crashed }
     if simulator.cluster[machine].isPaused { return .paused }
     if simulator.cluster[machine].isRefusing { return .down }

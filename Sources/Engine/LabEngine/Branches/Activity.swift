@@ -33,7 +33,7 @@ public struct Activity: Equatable, Sendable {
     var total = waiting[track.step - 1]
     var counted: Set<MachineID> = []
     for event in track.execution.simulator.events {
-      // Most events belong to replicas, and a broker may have thousands of lanes to count.
+      // Recount only brokers that acted: most events belong to replicas, and a broker may have thousands of lanes.
       guard let machine = track.machine(of: event), machine.index < track.execution.deployment.firstReplica,
         counted.insert(machine).inserted, let backlog = track.backlog(at: machine)
       else { continue }

@@ -2,7 +2,7 @@ import GraphNodes
 package import Primitives
 import Simulation
 
-/// The time and the landmarks of each step of a run. Converts steps to anchors and back.
+/// The time and the named events (`Landmark`) of each step of a run. Converts step numbers to `Anchor`s and back.
 ///
 /// Invariant: within one run, `step(of: anchor(of: step)) == step`.
 package struct Chronology: Sendable {
@@ -13,11 +13,11 @@ package struct Chronology: Sendable {
   }
 
   private let deployment: Deployment
-  /// Indexed by step, from step 0.
+  /// The time of each step, from step 0.
   package private(set) var instants: [SimInstant] = [.start]
-  /// The landmark occurrences, in step order.
+  /// The occurrences of named events, in step order.
   private var entries: [Entry] = []
-  /// Indexed by step: the first entry of the latest step that has any; nil before the first landmark.
+  /// Indexed by step: the first entry of the latest step that has a named event; nil before the first such event.
   private var latest: [Int?] = [nil]
   private var counts: [Landmark: Int] = [:]
 
@@ -49,7 +49,7 @@ package struct Chronology: Sendable {
 
   package func lastStep(by instant: SimInstant) -> Int { instants.lastIndex { $0 <= instant } ?? 0 }
 
-  /// - Parameter step: clamped to the last step.
+  /// The version-independent position of a step. A step beyond the end is clamped to the last one.
   package func anchor(of step: Int) -> Anchor {
     let step = min(step, instants.count - 1)
     let entry = latest[step].map { entries[$0] }
@@ -59,7 +59,7 @@ package struct Chronology: Sendable {
       actions: instants[start..<step].reversed().prefix { $0 == instant }.count, instant: instant)
   }
 
-  /// The step of this run that corresponds to the anchor. Cost: linear in the length of the run.
+  /// The step of this run that corresponds to a saved position. Cost: linear in the length of the run.
   package func step(of anchor: Anchor) -> Int {
     let entry = entries.first { $0.nth == anchor.nth && $0.landmark.words(in: deployment) == anchor.landmark }
     guard let start = anchor.landmark == nil ? 0 : entry?.step else { return lastStep(by: anchor.instant) }

@@ -43,7 +43,7 @@ extension LabTrack {
   package var nextActions: [EnabledAction] {
     let all = execution.simulator.upcoming
     var actions: [EnabledAction] = []
-    // Capped, because each action costs a trial run and the user reads far fewer.
+    // Limit the list, because each action costs a trial run and the user reads far fewer.
     for upcoming in (all.filter { $0.purpose == .work } + all.filter { $0.purpose == .background }).prefix(200) {
       guard let (kind, machine) = kind(of: upcoming.action) else { continue }
       var action = enabled(upcoming.action, kind, at: machine)
@@ -89,7 +89,7 @@ extension LabTrack {
       isRunning: cluster[machine].isRunning)
   }
 
-  // MARK: What can come from outside
+  // MARK: External inputs
 
   package var inputs: [EnabledAction] { triggers + timers + signals }
 

@@ -5,7 +5,7 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// An event of a run that every engine version must know, because a graph file can refer to it.
+/// A named event of a run that every program version must know, because a graph file can refer to it.
 ///
 /// Saved sessions and runs store its `words`. They are a format, separate from the readable trace: none may change.
 struct Landmark: Hashable, Sendable {

@@ -37,7 +37,7 @@ extension SavedIntervention {
 
   /// Translates the intervention to a run whose instants, messages and timers have other numbers.
   ///
-  /// - Parameter track: that run at the corresponding moment.
+  /// - Parameter track: the new run at the moment that corresponds to the saved intervention.
   func intervention(on track: LabTrack) throws(Obstacle) -> Intervention {
     let graph = track.execution.deployment.graph
     let saved = try Intervention(reading: code, in: graph)

@@ -9,7 +9,7 @@ import Simulation
 
 /// The order of one run's row accesses, and of its arrivals at nodes and brokers.
 package struct AccessOrder: Sendable {
-  /// An injection point at which work can be held: a `point`, or without one, the arrival at the machine.
+  /// An injection point at which a `hold` fault can delay work: a `point`, or else the arrival at the machine.
   package struct Gate: Sendable {
     package let machine: MachineID
     package let point: FaultPoint
@@ -29,12 +29,12 @@ package struct AccessOrder: Sendable {
     /// The row access; nil for an arrival.
     package let access: RowEvent?
     package let root: UInt64
-    /// As `WorkUnit.path`; 0 for a trigger.
+    /// The id of the chain of work, as in `WorkUnit.path`; 0 for a trigger.
     let path: UInt64
     package let gate: Gate?
-    /// The number of holds that had begun by this event.
+    /// The number of `hold` faults (injected delays) that had begun by this event.
     package let holds: Int
-    /// False for retries and polls after the first few, which show nothing new.
+    /// False for retries and polls after the first few, because reordering those shows nothing new.
     let isNews: Bool
     /// The rows whose writes decide whether a conditional write is refused.
     var reads: [Resource] = []
@@ -78,7 +78,7 @@ package struct AccessOrder: Sendable {
 
   /// For each event, the last conflicting event of every other actor, as indices into `events`.
   ///
-  /// - Parameter doors: the entrances on the path to a row.
+  /// - Parameter doors: the nodes and brokers on the path to a row, whose arrivals can conflict.
   package func conflicts(at doors: Set<MachineID>) -> [(earlier: Int, later: Int)] {
     let relevant = positions(at: doors)
     return relevant.indices.flatMap { index in
@@ -136,7 +136,7 @@ package struct AccessOrder: Sendable {
         gates[armed.timer.fingerprint &+ machine.fingerprint] = gate
       case .delivered(let envelope), .refused(let envelope):
         if let work = envelope.message.work { arrive(work, at: envelope.to) }
-      // A hold also counts arrivals that are lost on the final link.
+      // A `hold` fault counts arrivals, including messages that a severed link loses just before the machine.
       case .lost(let envelope, .linkSevered) where simulator.cluster[envelope.to].isRunning:
         if envelope.message.work != nil { arrivals[deployment.firstInstance(of: envelope.to), default: 0] += 1 }
       case .observed(let machine, .work(.began(_, let step))): gate = pass(.before(.step(step)), at: machine)

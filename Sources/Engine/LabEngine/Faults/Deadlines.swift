@@ -141,7 +141,7 @@ extension SimDuration {
   private static let roundSteps: [SimDuration] =
     [240, 24, 6, 1].map(hours) + [600, 60, 10, 1].map(seconds) + [100, 10, 1].map(milliseconds)
 
-  /// A multiple of the largest unit that has one strictly between the bounds; the largest such multiple.
+  /// The roundest duration strictly between the bounds: the largest multiple of the largest time unit that has one.
   package static func roundest(above low: SimDuration, below high: SimDuration) -> SimDuration {
     let multiples = roundSteps.lazy.map { $0 * ((high.microseconds - 1) / $0.microseconds) }
     return multiples.first { $0 > low } ?? high

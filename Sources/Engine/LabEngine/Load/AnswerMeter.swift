@@ -51,7 +51,7 @@ package struct AnswerMeter: Sendable {
     if failure == nil, !isLate { inTime.add(at: start) }
   }
 
-  /// Resets the evaluated outcomes on a new fault, because they precede it.
+  /// Resets the evaluated outcomes when a new fault begins, because only work after the last fault counts.
   mutating func judgeAnew() { judged = LoadReport.Outcomes() }
 
   /// The start of the first time bucket that meets the target, both by itself and together with all later ones.

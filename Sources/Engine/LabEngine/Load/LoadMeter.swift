@@ -22,10 +22,10 @@ package struct LoadMeter: Sendable {
   /// The last step that affected work, and the first evaluated step for each entry of `expect.answers`.
   private(set) var now = RunStep(0, at: .start)
   private(set) var judgedFromSteps: [Int?]
-  /// The minimum pause of each closed-load user whose trigger has ended. The owner restarts these users.
+  /// For each user of a closed load whose trigger has ended, the minimum pause before `Execution` starts the next.
   var idleUsers: [SimDuration] = []
 
-  /// Indexed by `NodeID`: indices into `answers`.
+  /// For each node, the indices of its meters in `answers`.
   private let answersOfNode: [[Int]]
   /// A copy of an open load's schedule: a trigger counts as started even if its node is down or paused.
   private var arrivals: Arrivals
@@ -130,7 +130,7 @@ package struct LoadMeter: Sendable {
     guard let trigger = openTriggers.removeValue(forKey: root) else { return }
     end(at: node, failure, since: trigger.since)
     guard load.isClosed, case .load = RootNumber(root) else { return }
-    // A user who is refused at once must not stop simulated time.
+    // Add a pause, or a user who is refused at once would loop without simulated time advancing.
     idleUsers.append(trigger.since == now.time ? .milliseconds(1) : .zero)
   }
 

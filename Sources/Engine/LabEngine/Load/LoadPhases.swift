@@ -2,13 +2,13 @@ package import Primitives
 package import ProgressGraph
 import Properties
 
-/// Divides a run by faults and load parts, and defines the evaluated time (docs/load-reference.md#expectations).
+/// Divides a run into periods by faults and load parts, and defines the window in which expectations are checked.
 package struct LoadPhases: Sendable {
   private static let mostCuts = 4
 
-  /// The end of the evaluated time: work that starts later does not count.
+  /// The end of the window in which expectations are checked: work that starts later does not count.
   private let end: SimInstant
-  /// The start of each period but the first, ascending.
+  /// The times at which the run is divided into periods: the start of each but the first, ascending.
   private(set) var cuts: [SimInstant] = []
   package private(set) var afterwards: SimInstant
 

@@ -8,7 +8,7 @@ package struct NodeMeter: Sendable {
   private struct Instance {
     var busy = 0
     var waiting = 0
-    /// The enqueue times, by ticket.
+    /// The time at which each waiting request was queued, by its id in the queue.
     var waitingSince = LookupTable<UInt64, SimInstant>()
   }
 
@@ -54,7 +54,7 @@ package struct ChannelMeter: Sendable {
   private(set) var oldest = SimDuration.zero
   /// The last time at which the backlog was empty, as of the last change.
   package private(set) var emptyAt = SimInstant.start
-  /// The longest time without an empty backlog since `afterwards`, and the step at which that first exceeded `limit`.
+  /// The longest nonstop backlog after the last disturbance, and the step at which its length first exceeded `limit`.
   private(set) var undrained = SimDuration.zero
   package private(set) var overdueAt: Int?
   package let limit: SimDuration?

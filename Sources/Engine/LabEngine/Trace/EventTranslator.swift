@@ -68,7 +68,7 @@ struct EventTranslator: Sendable {
     }
   }
 
-  /// - Parameter point: nil for work that is held as it arrives.
+  /// - Parameter point: nil for work that a `hold` fault delays as it arrives.
   private func event(_ verb: TraceEvent.Verb, at point: WorkObservation?, on machine: MachineID) -> TraceEvent {
     var event = TraceEvent(lane(machine), verb, point?.step.map(name), for: point?.root.map(label))
     (event.site, event.root) = (point?.step, point?.root)

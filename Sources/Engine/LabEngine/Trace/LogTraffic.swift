@@ -71,7 +71,7 @@ package struct LogTraffic: Sendable {
     entries[log]?[position].journey.loss = loss
   }
 
-  /// Finds a message's log and index; nil if no log is involved. Adds it if new, as one lost on sending always is.
+  /// Finds a message's log and index; nil if no log is involved. Adds a message not seen yet, such as one lost at once.
   private mutating func place(of envelope: Envelope<LabMachine>, in run: Execution) -> (Deployment.LogOwner, Int)? {
     let replica = max(envelope.from, envelope.to)
     guard replica.index >= run.deployment.firstReplica, let log = run.deployment.placement(at: replica)?.owner

@@ -7,7 +7,7 @@ struct AbandonedWork {
   /// The effects that the work would have led to.
   let reach: IdentifierSet<NameID>
   var failure: CleanFailure
-  /// True if the work was skipped at a row that all triggers share, so that any trigger's effect counts.
+  /// True if the work was skipped because of a row that all triggers share, so that any trigger's effect counts.
   var isCommon = false
 
   fileprivate init(_ reach: IdentifierSet<NameID>, by unit: WorkUnit, at step: EventStep) {

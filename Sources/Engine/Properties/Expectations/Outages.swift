@@ -2,7 +2,7 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// Decides which unfinished work a run's faults excuse (docs/semantics.md#faults-that-outlast-the-retries).
+/// Decides which unfinished work is acceptable after long faults (docs/semantics.md#faults-that-outlast-the-retries).
 ///
 /// The rule depends on the outage's length and on which work ran out of attempts, never on the kind of outage.
 extension Evidence {
@@ -18,7 +18,7 @@ extension Evidence {
     return catalogue.shared.isEmpty || roots.isEmpty ? roots.contains : { _ in true }
   }
 
-  /// Marks the anomalies that the faults excuse.
+  /// Marks the anomalies that are acceptable because a fault outlasted the retries.
   func excuse(_ anomalies: inout [Anomaly]) {
     guard !anomalies.isEmpty else { return }
     let isOutlasted = outlastedRoots()
@@ -49,7 +49,7 @@ extension Evidence {
 
   /// The default length of a crash, which every design is expected to survive.
   private static let restart = SimDuration.seconds(1)
-  /// A timed-out call without retries is not excused by an outage this short, which a retry would have survived.
+  /// The length of a brief outage. A call that times out in one is a design error, since a retry would have survived.
   private static let brief = SimDuration.seconds(5)
 
   /// The shortest outage that explains why a call ran out of attempts; nil if it did not run out.
@@ -57,7 +57,7 @@ extension Evidence {
     guard case .call(let call) = graph[record.step].verb else { return nil }
     let backoff = graph.backoff(of: record.step)
     let retries = record.attempts - 1
-    // The ledger does not know which kind of error used up the engine's attempts.
+    // The record of the run does not say which kind of error used up the engine's attempts.
     let engine = isHeldByEngine(record) ? graph.retryLimits(of: record.step).min().map(backoff.shortestTotal) : nil
     guard case .failed(let reason) = record.outcome else { return engine }
     switch reason {

@@ -3,7 +3,7 @@ import ProgressGraph
 
 /// The specific cause of an anomaly. It selects a report's wording, and never affects a verdict.
 public enum AnomalyReason: String, CaseIterable, Codable, Sendable {
-  // DUP
+  // The reasons for DUP (a duplicated effect).
   case repeated
   /// Steps with different keys, or with a key and without, applied one effect.
   case differentKeys
@@ -14,8 +14,8 @@ public enum AnomalyReason: String, CaseIterable, Codable, Sendable {
   /// The effect is a call to an external without steps.
   case calledTwice
 
-  // LOST
-  /// Acknowledged, dropped, deleted or missing from its log before the work was done.
+  // The reasons for LOST (lost work).
+  /// The record was acknowledged, dropped, deleted or lost from its log before the work was done.
   case recordGone
   case outputLost
   case journalLost
@@ -35,7 +35,7 @@ public enum AnomalyReason: String, CaseIterable, Codable, Sendable {
   /// The work stopped, or took the other branch of a row, before an effect that `eventually` names.
   case skipped
 
-  // STUCK
+  // The reasons for STUCK (work that never finishes).
   case recordKept
   /// The work is done, but its record keeps being redelivered.
   case notAcknowledged
@@ -46,29 +46,29 @@ public enum AnomalyReason: String, CaseIterable, Codable, Sendable {
   /// A lock whose lease never ends was not released.
   case lockHeld
 
-  // PARKED
+  // The reason for PARKED (a dead-lettered record).
   case deadLetter
   case suspended
 
-  // PARTIAL and SAGA
+  // The reasons for PARTIAL and SAGA (work left half done).
   case partlyDone
   /// An attempt did part of the work, and the next one skipped the rest.
   case restSkipped
   case groupSplit
   case runAborted
 
-  // OOO
+  // The reasons for OOO (effects out of order).
   case overwritten
   case storedOutOfOrder
   /// The record is dead-lettered, and a redrive would overwrite a newer effect.
   case parkedBehind
 
-  // ORPHAN
+  // The reasons for ORPHAN (a caller saw a failure although effects exist, or a signal arrived unused).
   case callFailed
   case replyIgnored
   case signalUnused
 
-  // DIVERGE, STALE and OVERLOAD
+  // The reasons for DIVERGE, STALE and OVERLOAD.
   case decidedTwice
   case bothExclusive
   case staleRead
@@ -106,7 +106,7 @@ extension Anomaly {
 }
 
 extension Evidence {
-  /// Assigns each loss its reason, from the ledger's record of that work.
+  /// Assigns each loss its reason, from the checker's record of that work.
   func explainingLosses(_ losses: [Anomaly], failures: [CleanFailure]) -> [Anomaly] {
     guard !losses.isEmpty else { return [] }
     let failed = Dictionary(failures.map { ($0.root, $0.reason) }) { first, _ in first }

@@ -2,9 +2,9 @@ public import MachineContract
 public import Primitives
 public import ProgressGraph
 
-/// Checks a large load in cohorts of root triggers, and keeps only the verdict of each finished cohort.
+/// Checks a large load in cohorts (groups of triggers), and keeps only the verdict of each finished cohort.
 ///
-/// Roots that share no key and no table cannot affect each other's verdict. That a cohort has finished is a guess,
+/// Triggers that share no key and no table cannot affect each other's verdict. That a cohort has finished is a guess,
 /// because a duplicate message may still be in flight. A wrong guess sets `isMistaken`, and the run must then be
 /// checked by a `WorkJudge`. Otherwise the verdict equals that of a `WorkJudge`.
 public struct CohortJudge: Sendable {
@@ -30,19 +30,19 @@ public struct CohortJudge: Sendable {
   private var latest: (root: UInt64, cohort: Int)?
   /// The index in `kept` of the last ignored reply. Lookups start there, because replies arrive in request order.
   private var lastIgnored = 0
-  /// The steps of the last two sweeps for cohorts to discard.
+  /// The steps of the last two passes that discarded finished cohorts.
   private var sweeps = (last: 0, before: 0)
   /// The applied effects and reached conditions of the discarded cohorts.
   private var applied: UInt64 = 0
   private var reached: Set<Sometimes> = []
 
   public private(set) var isMistaken = false
-  /// As `WorkJudge.deepestCalls`.
+  /// The length of the longest call chain so far, as in `WorkJudge.deepestCalls`.
   public private(set) var deepestCalls = 0
 
-  /// Creates a checker; nil if the roots depend on each other.
+  /// Creates a checker; nil if the triggers depend on each other.
   ///
-  /// A cohort has `size` roots, and `progress` reports on `progressLimit` pieces of work.
+  /// A cohort has `size` triggers, and `progress` reports on `progressLimit` pieces of work.
   public init?(
     graph: Graph, same: [NameID], facts: RunFacts = RunFacts(), size: Int = 128,
     progressLimit: Int = WorkflowProgress.usualLimit
@@ -135,11 +135,11 @@ public struct CohortJudge: Sendable {
     sweeps = (step, sweeps.last)
   }
 
-  // MARK: What a `WorkJudge` would say
+  // MARK: Results
 
   private var judges: [WorkJudge] { kept.compactMap { cohorts[$0].judge?.wrappedValue } }
 
-  /// The number of roots whose records are still kept.
+  /// The number of triggers whose records are still kept.
   public var rememberedRoots: Int { judges.reduce(0) { $0 + $1.ledger.roots.count } }
 
   public var dependsOnLogs: Bool { judges.contains(where: \.dependsOnLogs) }
@@ -156,7 +156,7 @@ public struct CohortJudge: Sendable {
     return judges.flatMap { left > 0 ? $0.progress(within: &left) : [] }
   }
 
-  /// Precondition: the run terminates (`!facts.isEndless`). Otherwise STUCK depends on all roots together.
+  /// The run's verdict. Precondition: the run terminates; otherwise STUCK depends on all triggers together.
   public func verdict(settled: Bool, facts: RunFacts) -> Judgement {
     precondition(!facts.isEndless, "an endless run is judged as a whole")
     var whole = blank.wrappedValue.verdict(settled: settled, facts: facts)

@@ -2,7 +2,7 @@ public import MachineContract
 public import Primitives
 public import ProgressGraph
 
-/// Counts the applications of each effect as DUP does, for a trace that marks the repeated ones.
+/// Counts how often each effect is applied, as the duplicate check (DUP) does, so that a trace can mark repeats.
 public struct EffectCounter: Sendable {
   @Boxed private var catalogue: EffectCatalogue
   private var counts: [Int] = []
@@ -27,7 +27,7 @@ public struct EffectCounter: Sendable {
 
 /// A single effect that several steps apply under different keys, or several triggers for one value of its field.
 struct SharedEffect: Hashable, Sendable {
-  /// The first of those steps.
+  /// The first of the steps that apply the effect.
   var step: StepID
   var root: UInt64
   var strand: StrandPath

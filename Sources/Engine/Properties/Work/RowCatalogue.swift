@@ -31,7 +31,7 @@ struct RowCatalogue: Sendable {
       for inner in index.steps(guardedBy: id) {
         guarded.insert(inner)
         let verb = graph[inner].verb
-        // Get-or-create guards only the row itself: each trigger still has its own work behind it.
+        // A get-or-create protects only the row itself: each trigger still has its own work after it.
         let isWork = verb.ownEffect.map { $0 != name } ?? (verb.callee != nil || verb.output != nil)
         if isWork || verb.endsHandler && graph[inner].parent == id { workFields.insert(access.field) }
       }

@@ -2,7 +2,7 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// The ledger's records of rows and stored locks.
+/// The checker's records of row accesses and stored locks in one run.
 struct RowLedger: Sendable {
   struct StaleWrite: Sendable {
     /// An index into `WorkLedger.works`.

@@ -34,7 +34,7 @@ extension Evidence {
     return found
   }
 
-  /// False for a step in a different branch from the one that leads to `around`, or nested in `around`'s first step.
+  /// True if the step is a sibling of one of the steps `around`, in the same branch of their parent.
   private func isBehind(_ step: StepID, _ around: [StepID]) -> Bool {
     guard let sibling = around.first(where: { graph[$0].parent == graph[step].parent }) else { return false }
     return catalogue.index[sibling].branch == catalogue.index[step].branch
@@ -49,7 +49,7 @@ extension Evidence {
   /// How many times the `each` steps directly around a step run it; 1 if a branch of them can end before it.
   private func copies(of step: StepID) -> Int {
     let groups = graph.nesting(of: step).dropFirst().prefix(while: alwaysRunsItsSteps)
-    // Under one key the copies are one effect.
+    // Copies that share one idempotency key count as one effect.
     guard let outermost = groups.last, graph[step].verb.key.map(graph.isFresh) ?? true else { return 1 }
     let canEnd = catalogue.index.steps(of: graph[step].handler).contains {
       graph[$0].verb.endsHandler && graph.nesting(of: $0).contains(outermost)
@@ -88,7 +88,7 @@ extension Evidence {
     guard inner.contains(where: { catalogue.index[$0].branch != nil && !catalogue.reach(of: $0).isEmpty }) else {
       return true
     }
-    // A decision that can lead to effects is done once a branch that was taken is.
+    // A branching step is done once all steps of a branch that some work took are done.
     return ledger.works.indices.contains { other in
       counts(ledger.works[other])
         && branches(of: step, takenBy: other).contains { branch in
@@ -97,7 +97,7 @@ extension Evidence {
     }
   }
 
-  /// As `StepContext.branch` numbers them.
+  /// The branches of the step that this work took, numbered as in `StepContext.branch`.
   private func branches(of step: StepID, takenBy work: Int) -> [Int] {
     guard graph[step].readsRow else { return ledger.works[work].decisions.filter { $0.choose == step }.map(\.option) }
     return [0, 1].filter { ledger.rows.has(work, read: step, isFound: $0 == 0) }

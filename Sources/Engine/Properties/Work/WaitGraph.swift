@@ -17,7 +17,7 @@ public struct WaitChain: Equatable, Sendable {
     /// The step that waits; nil for a trigger that has not started.
     public var step: StepID?
     public var isRetried = false
-    /// If set, the next link belongs to the blocking work.
+    /// The reason why this work cannot start. If set, the next link of the chain belongs to the blocking work.
     public var obstacle: Obstacle?
   }
 

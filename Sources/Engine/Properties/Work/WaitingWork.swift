@@ -11,7 +11,7 @@ struct WaitingWork {
   private let graph: WaitGraph
   /// The indices of work that is STUCK because a log still holds it. For lookup only.
   ///
-  /// Parked work is excluded: an attempt that still waits keeps its slot, so no redrive can run.
+  /// Dead-lettered work is excluded: an attempt that still waits keeps its slot, so no redrive can run.
   private let stored: Set<Int>
 
   private var ledger: WorkLedger { evidence.ledger }

@@ -16,7 +16,7 @@ public struct Fact: Equatable, Sendable {
   /// The key; nil for the line of a replica, an event or an edge.
   public private(set) var key: Key?
   public let label: String
-  /// A replica's role, such as `server 2`. Watches and lessons can use it as a name too.
+  /// A replica's role, such as `server 2`. Watch expressions and lessons can use it as a name too.
   var role: String?
   /// The displayed value, unless the line shows an event.
   public let reading: String

@@ -8,8 +8,7 @@ import Properties
 import Results
 import Simulation
 
-/// A state of a run, with indexes that save each node and channel from scanning all of it. A class, because they all
-/// share it within one step.
+/// A run's state at one step, with indexes so that no node or channel has to scan all of it. A class, to be shared.
 final class TrackSurvey: Sendable {
   let track: LabTrack
   let waits: Waits

@@ -10,7 +10,7 @@ public struct Race: Equatable, Sendable {
     public let handler: String?
     /// The attempt number, from 1; nil if trigger and handler already identify it and it is not a retry.
     public internal(set) var number: Int?
-    /// True where `number` counts the branches of a fan-out.
+    /// True if `number` identifies a branch of a fan-out rather than a retry.
     public internal(set) var isBranch = false
   }
 
@@ -33,7 +33,7 @@ public struct Race: Equatable, Sendable {
   /// True if one of the lines is the requested anomaly.
   public let explainsSubject: Bool
 
-  /// Finds the race in a trace; nil if no attempts overlapped on a row. With holds, mere ordering counts too.
+  /// Finds the race in a trace; nil if no attempts overlapped on a row. An order that a `hold` forced counts too.
   ///
   /// - Parameter subjects: the subjects of the anomalies to explain, as reports print them.
   public init?(in trace: [TraceEvent], about subjects: [String] = []) {
@@ -58,7 +58,7 @@ private struct RaceFinder {
 
   /// Beyond this many lines, only those that decide the outcome are kept.
   private static let usualLines = 12
-  /// Each candidate costs a pass over the trace.
+  /// The limit on candidate races to examine, because each costs a pass over the trace.
   private static let mostCandidates = 20
 
   private let attempts: TracedAttempts

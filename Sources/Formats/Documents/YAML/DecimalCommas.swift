@@ -1,6 +1,6 @@
 /// Finds commas that are part of a number. YAML reads `{timeout: 0,5s}` as `timeout: 0` and a key `5s`.
 ///
-/// Such a comma is between two digits in a key's value, and no colon follows before the next entry. A key without a
+/// A decimal comma is between two digits in a key's value, and no colon follows before the next entry. A key without a
 /// value is an error anywhere in a graph file, so no valid file changes its meaning.
 enum DecimalCommas {
   /// The bytes with each comma inside a number replaced by `mark`.

@@ -95,7 +95,7 @@ package struct YamlParser {
     return (event.type, Place(event.start_mark), item)
   }
 
-  /// - Returns: the offset of the mark. libyaml's own index is one in the disarmed text.
+  /// - Returns: the mark's byte offset. libyaml's own index refers to the text with `*` and `?` replaced.
   private mutating func advance(to mark: yaml_mark_t) -> Int {
     var (line, column, offset) = cursor
     let count = bytes.count
@@ -152,7 +152,7 @@ package struct YamlParser {
     return result
   }
 
-  /// Undoes `disarmed` in a piece of text.
+  /// Restores the `*` and `?` that `disarmed` replaced before parsing.
   private static func rearmed(_ text: String) -> String {
     guard text.utf8.contains(0xEE) else { return text }
     var view = String.UnicodeScalarView()

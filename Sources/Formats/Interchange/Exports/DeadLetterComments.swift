@@ -22,7 +22,7 @@ enum DeadLetterComments {
   static func sources(in text: String) -> [String: [String]] {
     var sources: [String: [String]] = [:]
     for line in text.split(whereSeparator: \.isNewline) {
-      // No name contains the arrow.
+      // Splitting at the arrow is safe, because no name contains it.
       guard let names = line.firstRange(of: mark).map({ line[$0.upperBound...].split(separator: " -> ") }),
         names.count == 2
       else { continue }

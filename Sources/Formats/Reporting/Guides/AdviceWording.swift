@@ -6,7 +6,7 @@ import Text
 
 /// The text of advice: the purpose of each remedy, followed by its edit in parentheses.
 extension Advice {
-  /// For a `help:` line: it begins in lower case and has no full stop.
+  /// The advice as a `help:` line: it begins in lower case and has no full stop.
   var help: String {
     let reason = obstacle.map { ": \($0.words)" } ?? ""
     guard remedies.isEmpty else {
@@ -25,7 +25,7 @@ extension Advice {
     remedies.isEmpty ? help.capitalizedFirst + "." : "What would help: \(help)."
   }
 
-  /// Remedies with one purpose share a clause.
+  /// The remedies as text. Those with one purpose share a clause.
   private var changes: String {
     let clauses = remedies.map(\.purpose).withoutRepeats.map { purpose in
       "\(purpose) (\(remedies.filter { $0.purpose == purpose }.map(\.edit).joined(separator: ", ")))"

@@ -1,12 +1,12 @@
 public import Primitives
 public import Results
 
-/// `4,108`.
+/// A number with thousands separators: `4,108`.
 public func thousands(_ number: Int) -> String {
   number < 1_000 ? "\(number)" : "\(thousands(number / 1_000)),\(String(1_000 + number % 1_000).dropFirst())"
 }
 
-/// Rounds down, so that 100% means all. Shows one decimal above 99%.
+/// A share as a percentage, rounded down so that 100% means all. Shows one decimal above 99%.
 func percent(_ share: Double) -> String {
   let tenths = Int(share * 1_000 + 1e-6)
   return (991...999).contains(tenths) ? "99.\(tenths % 10)%" : "\(tenths / 10)%"
@@ -14,13 +14,13 @@ func percent(_ share: Double) -> String {
 
 func percent(_ part: Int, of whole: Int) -> String { whole == 0 ? "-" : percent(Double(part) / Double(whole)) }
 
-/// `2.4`.
+/// A number with one decimal: `2.4`.
 func tenths(_ value: Double) -> String {
   let tenths = Int((value * 10).rounded())
   return "\(thousands(tenths / 10)).\(tenths % 10)"
 }
 
-/// `134/s`, `0.5/s`.
+/// A count as a rate per second: `134/s`, `0.5/s`.
 func rate(_ count: Int, in time: SimDuration) -> String {
   let rate = Double(count) * 1e6 / Double(max(1, time.microseconds))
   if rate < 0.1, count > 0 { return "\(tenths(rate * 3_600))/h" }
@@ -28,7 +28,7 @@ func rate(_ count: Int, in time: SimDuration) -> String {
 }
 
 extension SimDuration {
-  /// With two or three digits: `52ms`, `1.1s`, `1m30s`, `2h5m`.
+  /// The duration rounded to two or three digits: `52ms`, `1.1s`, `1m30s`, `2h5m`.
   public var rough: String {
     func rounded(_ unit: Int64) -> Int64 { (self + .microseconds(unit / 2)).microseconds / unit }
     func pair(_ count: Int64, _ large: String, _ small: String) -> String {
@@ -84,7 +84,7 @@ extension LoadReport {
     return (call.to, min(1, Double(call.waited.microseconds) / Double(node.busyTime.microseconds)))
   }
 
-  /// For a comparison: `99% in time, p99 196ms, recovers in 8s`.
+  /// A one-line summary for a comparison: `99% in time, p99 196ms, recovers in 8s`.
   var brief: String? {
     guard let answers = answers.first, answers.isExpected || triggers >= 100 else { return nil }
     var parts = ["\(percent(answers.whole.outcomes.inTime, of: answers.whole.outcomes.started)) in time"]
@@ -100,6 +100,6 @@ extension LoadReport {
 extension LoadReport.Answers {
   var served: String { "answered" + (within.map { " within \($0.rough)" } ?? "") }
 
-  /// As it was written: `99.99%`.
+  /// The target share as the file wrote it: `99.99%`.
   var wanted: String { "\((share * 1e8).rounded() / 1e6)%".replacing(".0%", with: "%") }
 }

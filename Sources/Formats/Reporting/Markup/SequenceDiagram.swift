@@ -8,7 +8,7 @@ package struct SequenceDiagram {
     case lostReply = "--x"
   }
 
-  /// Every line ends in a line feed.
+  /// The diagram so far. Every line ends in a line feed.
   package private(set) var text = "sequenceDiagram\n"
   private let id: (Int) -> String
   private let count: Int

@@ -6,7 +6,7 @@ import Text
 struct AccountWording {
   let account: AnomalyAccount
   let subject: String
-  /// ` for order-1`, or empty.
+  /// The phrase that names the trigger, such as ` for order-1`; may be empty.
   let about: String
   let count: Int
 

@@ -2,7 +2,7 @@ public import Results
 import Stepping
 import Text
 
-/// The directives of a run, split into faults and holds. A hold is not a fault: it only forces an order of events.
+/// The causes injected into a run: real faults, and `hold`s, which break nothing and only force an order of events.
 struct RunCauses {
   let faults: [String]
   let holds: [String]
@@ -27,7 +27,7 @@ extension ViolationReport {
     return faults.contains(where: \.isHold) ? RunCauses(faults).words : nil
   }
 
-  /// The full cause of the violation, for a line that is printed without `complaint`.
+  /// The full cause of the violation, for a line that is printed without the violation's own description.
   var causeWords: String { (raceWords ?? RunCauses(faults).words) + (sharingWords.map { "; \($0)" } ?? "") }
 
   /// Names the fields that the triggers share; nil under the default load.

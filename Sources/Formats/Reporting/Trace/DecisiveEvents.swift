@@ -17,7 +17,7 @@ enum DecisiveEvents {
   private enum Role: Comparable {
     /// A fault, an anomaly, the start or the end of the run.
     case turningPoint
-    /// An event in the causal chain of a turning point.
+    /// An event that led, directly or not, to a fault or an anomaly, or to the end of the run.
     case cause
     case outcome
     case other

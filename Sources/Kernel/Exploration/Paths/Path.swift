@@ -21,7 +21,7 @@ public struct Path<Rules: Model>: Sendable {
   public private(set) var taken: [Int] = []
   private var scratch = Cluster<M>.Scratch()
 
-  /// - Parameter cluster: already started.
+  /// - Parameter cluster: a cluster whose machines have already been started.
   public init(_ model: Rules, from cluster: Cluster<M>, _ environment: Rules.Environment, _ history: Rules.History) {
     (self.model, self.cluster, self.environment, self.history) = (model, cluster, environment, history)
     listChoices()

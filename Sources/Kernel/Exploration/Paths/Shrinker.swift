@@ -3,7 +3,7 @@
 public struct Shrinker {
   public enum Order {
     case earliestFirst
-    /// For lists in which an element cannot be removed while a later one depends on it.
+    /// Removes later elements first, for lists in which an element cannot go while a later one depends on it.
     case latestFirst
   }
 

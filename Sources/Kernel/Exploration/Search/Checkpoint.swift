@@ -1,30 +1,29 @@
 import Primitives
 
-/// A stopped exploration, read from bytes. Rows are not in it: their numbers mean nothing to another process, so they
-/// are made again from their paths.
+/// A stopped exploration, read from bytes. The encoded states (rows) are not stored: their numbers mean nothing to
+/// another process, so they are rebuilt by replaying their paths.
 ///
-/// Layout, little-endian words of eight bytes where nothing else is said: `HWEXPL02`, the fingerprint of the start, the
-/// six numbers of the position, the counts of states and of noted states; then for all states the parents (4 bytes
-/// each), the choices (2 bytes each) and, in no order, the fingerprints; the noted states; and a fingerprint of
-/// everything before.
+/// Format, in little-endian 8-byte words unless noted: `HWEXPL02`, the start state's fingerprint, the six numbers of
+/// `ExplorerPosition`, the counts of states and of `noted` states; then for all states the parents (4 bytes each), the
+/// choices (2 bytes each) and, unordered, the fingerprints; the `noted` states; and a checksum of all preceding bytes.
 ///
-/// `HWEXPL01`, of version 0.1.0, has eight numbers behind the start, of which the last four count paths, two lists of
-/// waiting states and the places of a table; then parents, choices, those states (4 bytes each) and the table. Two more
-/// words follow its checksum.
+/// The format of 0.1.0, `HWEXPL01`, has eight numbers after the start state. The last four count the paths, two lists
+/// of queued states and a hash table's buckets. Then come the parents, the choices, the queued states (4 bytes each),
+/// the table, the checksum and two more words.
 public struct Checkpoint {
-  /// Nil for one of 0.1.0, whose search skipped some transitions and made other fingerprints.
+  /// The search's progress; nil in a checkpoint of 0.1.0, which skipped some transitions and had other fingerprints.
   let position: ExplorerPosition?
   let start: UInt64
   let parents: [UInt32]
   let choices: [UInt16]
   let fingerprints: [UInt64]
-  /// The states that its writer wants to look at again.
+  /// The numbers of the states that the caller wants to revisit after resuming.
   public let noted: [Int]
 
   public var stateCount: Int { fingerprints.count }
   public var isOfFirstVersion: Bool { position == nil }
 
-  /// Nil for bytes that are damaged.
+  /// Parses a checkpoint; nil if the bytes are damaged.
   public init?(_ file: [UInt8]) {
     let isFirst = file.starts(with: "HWEXPL01".utf8)
     let bytes = file.dropLast(isFirst ? 16 : 0)
@@ -48,15 +47,15 @@ public struct Checkpoint {
         counted: head[5])
   }
 
-  /// Whether one of 0.1.0 is of this search, as far as a sample of its paths tells. No verdict rests on that, since its
-  /// states are explored again.
+  /// Whether a checkpoint of 0.1.0 belongs to this search, tested on a sample of its paths. No verdict depends on the
+  /// answer, since its states are explored again.
   ///
-  /// - Parameter fingerprint: of the end of a path, as that version made it.
+  /// - Parameter fingerprint: the fingerprint of a path's last state, as 0.1.0 computed it.
   public func matches<Rules>(_ origin: Path<Rules>, fingerprint: (Path<Rules>) -> UInt64) -> Bool {
     guard start == fingerprint(origin) else { return false }
     var tree = StateTree()
     tree.append(StateTree.Block(parents: parents, choices: choices))
-    // The lowest bit was a mark.
+    // 0.1.0 used a fingerprint's lowest bit as a flag, so that bit is ignored.
     var unseen: Set<UInt64> = []
     for number in stride(from: 0, to: parents.count, by: parents.count / 512 + 1) {
       var path = origin
@@ -77,7 +76,7 @@ public struct Checkpoint {
 }
 
 extension Explorer {
-  /// What an exploration that `run` left unfinished can go on from.
+  /// Serializes an exploration that `run` left unfinished, so that it can be resumed.
   public func checkpoint(noting noted: [Int] = []) -> [UInt8] {
     var bytes = Checkpoint.magic
     bytes.reserveCapacity(1_024 + tree.count * 14)
@@ -92,25 +91,25 @@ extension Explorer {
     return bytes
   }
 
-  /// Whether the checkpoint is of an exploration from the same state.
+  /// Whether the checkpoint's exploration had the same start state as this one.
   public func startsLike(_ checkpoint: Checkpoint) -> Bool { checkpoint.start == space.start.fingerprint }
 
-  /// Whether it has reached the very states of the checkpoint, and no others.
+  /// Whether this exploration has reached exactly the states of the checkpoint.
   public func hasReached(_ checkpoint: Checkpoint) -> Bool {
     tree.count == checkpoint.stateCount && checkpoint.fingerprints.allSatisfy { visited[for: $0].contains($0) }
   }
 
-  /// Takes over where an exploration of the same space stopped. Precondition: it has not run.
+  /// Resumes an exploration of the same state space from its checkpoint. Precondition: this explorer has not run.
   ///
-  /// - Parameter goesOn: told now and then how many waiting states have their rows again; false gives up.
-  /// - Returns: false where it gave up, or a path leads nowhere. The explorer is then of no use.
+  /// - Parameter goesOn: called periodically with the number of queued states rebuilt so far; false cancels.
+  /// - Returns: false if it was cancelled, or a saved path cannot be replayed. The explorer is then unusable.
   public mutating func resume(from checkpoint: Checkpoint, goesOn: (Int) -> Bool = { _ in true }) -> Bool {
     let count = checkpoint.stateCount
     guard let saved = checkpoint.position, saved.expanded <= saved.layerEnd, saved.layerEnd <= count else {
       return false
     }
     position = saved
-    // They come in the order of their places, and would crowd the front of a table that has yet to grow.
+    // Reserve first: the fingerprints come in bucket order, and would cluster at the front of a growing table.
     for shard in 0..<VisitedSet.shardCount { visited.shards[shard].reserve(count / VisitedSet.shardCount) }
     for fingerprint in checkpoint.fingerprints { visited[for: fingerprint].insert(fingerprint) }
     let done = ..<saved.expanded
@@ -131,7 +130,7 @@ extension Explorer {
     return true
   }
 
-  /// - Parameter ancestors: the path to the state that was asked for last, most of which its neighbour shares.
+  /// - Parameter ancestors: the path to the previously rebuilt state, most of which the next state shares.
   private func row(
     of number: Int, in checkpoint: Checkpoint, _ ancestors: inout [(number: Int, row: [UInt32])]
   ) -> [UInt32]? {

@@ -10,7 +10,7 @@ struct Expansion<Space: StateSpace>: Sendable {
   private var fingerprints: [UInt64] = []
   private var shardEnds: [Int] = []
 
-  /// The new states. `sources` has the transition and the marks of each.
+  /// The new states. `sources` has the transition that reached each, and its `StateMarks`.
   private(set) var block = StateTree.Block()
   private(set) var sources: [(transition: Int32, marks: StateMarks)] = []
   private(set) var notable: [(offset: Int, row: [UInt32])] = []

@@ -34,7 +34,7 @@ public struct ExplorationProgress: Equatable, Sendable {
   public let counted: Int
 }
 
-/// A notable state, reached for the first time.
+/// A state that the model marked for reporting (`StateMarks.notable`), reached for the first time.
 public struct Visit {
   /// The state's number in order of discovery; the start state is 0.
   public let number: Int

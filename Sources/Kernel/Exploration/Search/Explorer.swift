@@ -1,10 +1,10 @@
 public import Primitives
 
-/// Goes through every state of a space, breadth first, so that the first path to anything is a shortest one.
+/// Explores every state of a state space breadth first, so that the first path to any state is a shortest one.
 ///
-/// A batch of states goes through three parallel phases: transitions are listed, each shard of the visited set says
-/// which of them are new, and those get their rows. A shard sees its fingerprints in the order in which one thread
-/// would have made them, so the result does not depend on the crew.
+/// Each batch of states has three parallel phases: list the transitions, look up their targets in the shards of the
+/// visited set, and encode the new states. A shard sees its fingerprints in the order in which a single thread would
+/// have produced them, so the result does not depend on the number of threads.
 public struct Explorer<Space: StateSpace>: ~Copyable {
   let space: Space
   public var bounds: ExplorationBounds
@@ -22,7 +22,7 @@ public struct Explorer<Space: StateSpace>: ~Copyable {
       counted: position.counted)
   }
 
-  /// What is kept of the states that were seen, with the room that it has to grow.
+  /// The memory that the visited states take, including reserved capacity.
   public var bytes: Int {
     visited.places.reduce(0) { $0 + $1.count * 8 }
       + tree.blocks.reduce(0) { $0 + $1.parents.capacity * 4 + $1.choices.capacity * 2 }
@@ -31,11 +31,11 @@ public struct Explorer<Space: StateSpace>: ~Copyable {
   /// A shortest path to a state, as `Path.replay` takes it.
   public func choices(to number: Int) -> [Int] { tree.choices(to: number) }
 
-  /// Explores from the start, or from where it stopped.
+  /// Explores from the start state, or from where the last call stopped.
   ///
   /// - Parameters:
-  ///   - goesOn: asked between two batches, once there are enough states to speak of; false stops it.
-  ///   - visit: told of every notable state when it is first reached; false stops it.
+  ///   - goesOn: called between batches, at most once per 256 new states; false stops the search.
+  ///   - visit: called when a state marked `notable` is first reached; false stops the search.
   public mutating func run(
     crew: any Crew = OneByOne(), goesOn: (ExplorationProgress) -> Bool = { _ in true }, visit: (Visit) -> Bool
   ) -> ExplorationEnd {
@@ -68,14 +68,14 @@ public struct Explorer<Space: StateSpace>: ~Copyable {
     return !marks.contains(.notable) || visit(Visit(number: 0, depth: 0, row: row, isFinal: marks.contains(.final)))
   }
 
-  /// Large enough to be worth the threads, and small against what was done: the work behind a violation or a bound is
-  /// wasted, and nobody is asked meanwhile.
+  /// The states per batch: enough to keep the threads busy, but few compared with those visited, because work after a
+  /// violation or a bound is wasted, and a batch cannot be cancelled.
   private var batchSize: Int {
     let worthwhile = max(512, min(tree.count / 8, (bounds.states - tree.count) / 2, 1 << 16))
     return min(worthwhile, position.layerEnd - position.expanded)
   }
 
-  /// - Returns: how many expansions it took.
+  /// - Returns: the number of pieces into which the batch was split.
   private func expandBatch(_ crew: any Crew) -> Int {
     let (space, tree, visited, expansions) = (space, tree, visited, expansions)
     let (first, size) = (position.expanded, batchSize)
@@ -102,7 +102,7 @@ public struct Explorer<Space: StateSpace>: ~Copyable {
     return count
   }
 
-  /// Numbers the new states and shows the notable ones, up to the one at which the exploration ends.
+  /// Numbers the new states and passes the notable ones to `visit`, up to the one at which the exploration ends.
   private mutating func commit(_ count: Int, _ visit: (Visit) -> Bool) -> ExplorationEnd? {
     position.unfinished = 0
     for piece in 0..<count {
@@ -125,7 +125,7 @@ public struct Explorer<Space: StateSpace>: ~Copyable {
     return nil
   }
 
-  /// Takes back what the batch did behind a new state of the first of these pieces.
+  /// Undoes the batch's work after the new state at `offset` in the first piece, where the exploration ended.
   private mutating func cut(_ pieces: Range<Int>, at offset: Int, keeping kept: Int) {
     let expansion = expansions[pieces.lowerBound]
     var block = expansion.block
@@ -145,22 +145,22 @@ public struct Explorer<Space: StateSpace>: ~Copyable {
   }
 }
 
-/// For each fingerprint that a shard was shown, whether it was new.
+/// For each fingerprint that was looked up in one shard of the visited set, whether it was new.
 private struct ShardAnswers {
   var isNew: [Bool] = []
-  /// Where those of each expansion begin, and where the last ones end.
+  /// The offset in `isNew` of each piece of the batch, followed by the end offset.
   var starts = [0]
 }
 
-/// Where an explorer stands in its tree.
+/// The progress of a breadth-first exploration through its tree of states.
 struct ExplorerPosition: Equatable, Sendable {
-  /// The states before this one are done with.
+  /// The number of states that are fully expanded.
   var expanded = 0
-  /// The states from `expanded` up to here are `depth` actions from the start, the later ones one more.
+  /// The end of the current layer: queued states before it are `depth` actions from the start, later ones one more.
   var layerEnd = 1
   var depth = 0
   var transitions = 0
-  /// Transitions of the state in which it stopped. They are taken again if it goes on.
+  /// The transitions already taken from the state in which the search stopped. They are repeated when it resumes.
   var unfinished = 0
   var counted = 0
 }

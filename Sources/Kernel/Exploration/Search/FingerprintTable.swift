@@ -1,14 +1,14 @@
-/// A set of fingerprints: open addressing in one array, nothing else kept.
+/// A hash set of fingerprints: one array with open addressing, and no other data.
 struct FingerprintTable: Sendable {
-  /// 0 is a free place, so the fingerprint 0 is kept as 1.
+  /// The buckets. 0 marks an empty one, so the fingerprint 0 is stored as 1.
   private(set) var places = [UInt64](repeating: 0, count: 16)
   private(set) var count = 0
-  /// Never read: it only keeps the loads that fill the cache alive.
+  /// Never read: storing a result here keeps the compiler from removing the loads that prefetch buckets.
   private var prefetched: UInt64 = 0
 
   func contains(_ fingerprint: UInt64) -> Bool { places[place(of: max(1, fingerprint))] != 0 }
 
-  /// - Returns: false where it was there already.
+  /// - Returns: false if the fingerprint was already in the set.
   @discardableResult
   mutating func insert(_ fingerprint: UInt64) -> Bool {
     let place = place(of: max(1, fingerprint))
@@ -20,12 +20,12 @@ struct FingerprintTable: Sendable {
     return true
   }
 
-  /// Precondition: it is there.
+  /// Precondition: the fingerprint is in the set.
   mutating func remove(_ fingerprint: UInt64) {
     var position = place(of: max(1, fingerprint))
     places[position] = 0
     count -= 1
-    // Those behind it may have probed past the place that is free now.
+    // Later entries may have probed past the bucket that is now empty.
     while places[after(position)] != 0 {
       position = after(position)
       let entry = places[position]
@@ -34,7 +34,7 @@ struct FingerprintTable: Sendable {
     }
   }
 
-  /// Appends to the answers, for each, whether it was new.
+  /// Inserts fingerprints, and appends for each whether it was new.
   mutating func insert(all fingerprints: UnsafeBufferPointer<UInt64>, telling answers: inout [Bool]) {
     // With no branch between them, the cache misses of these loads overlap instead of following each other.
     prefetched = fingerprints.reduce(0) { $0 ^ places[home(of: $1)] }
@@ -48,14 +48,14 @@ struct FingerprintTable: Sendable {
     for entry in former where entry != 0 { places[place(of: entry)] = entry }
   }
 
-  /// Mixed once more, because the least of several fingerprints is a small number more often than not.
+  /// The first bucket to probe. The entry is rehashed: as a minimum over symmetric states, it tends to be small.
   private func home(of entry: UInt64) -> Int {
     Int(truncatingIfNeeded: (entry &* 0x9E37_79B9_7F4A_7C15).multipliedFullWidth(by: UInt64(places.count)).high)
   }
 
   private func after(_ position: Int) -> Int { position + 1 == places.count ? 0 : position + 1 }
 
-  /// Where it is, or where it belongs.
+  /// The bucket that holds the entry, or else the empty bucket where it would go.
   private func place(of entry: UInt64) -> Int {
     var position = home(of: entry)
     while places[position] != 0, places[position] != entry { position = after(position) }

@@ -1,11 +1,11 @@
-/// A fixed number of values, of which several threads write one each.
+/// A fixed-size array whose elements are written concurrently, each by one thread.
 ///
-/// The compiler cannot prove that: whoever hands the lanes to a crew gives each piece of work its own position.
+/// The compiler cannot check this: the caller must give each parallel task its own index.
 final class Lanes<Value: Sendable>: @unchecked Sendable {
   private let values: UnsafeMutablePointer<Value>
   let count: Int
 
-  /// Neighbours lie two cache lines apart, or the threads would take them from each other with every write.
+  /// Elements lie two cache lines apart, to avoid false sharing between threads.
   private static var spacing: Int { 128 / MemoryLayout<Value>.stride + 2 }
 
   init(count: Int, _ make: () -> Value) {

@@ -3,7 +3,7 @@ public typealias Row = UnsafeBufferPointer<UInt32>
 
 /// The state graph that the explorer searches. Every member except `prepare` is called concurrently.
 public protocol StateSpace: Sendable {
-  /// The data needed to build a successor's row. Rows are built lazily, since most successors were already visited.
+  /// The data needed to encode a successor state. It is encoded lazily, since most successors were already visited.
   associatedtype Move: Sendable
 
   var start: (row: [UInt32], fingerprint: UInt64) { get }
@@ -13,7 +13,7 @@ public protocol StateSpace: Sendable {
   /// - Parameter choice: if given, all other transitions may be omitted.
   func transitions(from row: Row, only choice: Int?, into transitions: inout [Transition<Move>])
 
-  /// Appends the row of a successor.
+  /// Appends the encoding (row) of a successor state.
   func apply(_ move: Move, to row: Row, into words: inout [UInt32])
 
   func marks(of row: Row) -> StateMarks

@@ -1,5 +1,5 @@
 /// All reached states in order of discovery, each with its parent and the choice that led to it. States not yet
-/// expanded also keep their rows.
+/// expanded also keep their encoding (row).
 struct StateTree: Sendable {
   /// Consecutive states. Each block is filled by one thread and never copied.
   struct Block: Sendable {
@@ -7,7 +7,7 @@ struct StateTree: Sendable {
     var first = 0
     var parents: [UInt32] = []
     var choices: [UInt16] = []
-    /// The concatenated rows. A final state's row is empty.
+    /// The concatenated encodings (rows) of the states. That of a state that is not to be expanded is empty.
     var words: [UInt32] = []
     /// The offset of each row, followed by the end offset.
     var offsets: [UInt32] = [0]
@@ -30,7 +30,7 @@ struct StateTree: Sendable {
 
   private(set) var blocks: [Block] = []
   private(set) var count = 0
-  /// The index of the first block that still has its rows.
+  /// The index of the first block that still has the encodings of its states.
   private var firstWaiting = 0
 
   mutating func append(_ block: Block) {
@@ -47,7 +47,7 @@ struct StateTree: Sendable {
     }
   }
 
-  /// Precondition: the range is not empty, and none of its rows was dropped.
+  /// Precondition: the range is not empty, and the encodings (rows) of its states are still kept.
   func forEachRow(in numbers: Range<Int>, _ body: (Int, Row) -> Void) {
     for block in blocks[position(of: numbers.lowerBound)...position(of: numbers.upperBound - 1)] {
       block.words.withUnsafeBufferPointer { words in

@@ -10,14 +10,14 @@ public final class LookUpSpace: StateSpace {
     let step: UInt32
     let environment: UInt32
     let history: UInt32
-    /// The network cell of the message that the step acts on.
+    /// The index, among the state's messages in flight, of the message that the step acts on.
     let cell: UInt16
   }
 
   /// A state that is being expanded.
   private struct Origin {
     let row: PartRow
-    /// The cluster's fingerprint under each renaming.
+    /// The cluster's fingerprint under each symmetry (a permutation of its machines).
     let sums: UnsafeMutableBufferPointer<UInt64>
     let wanted: Int?
     var recorded: UInt64 = 0

@@ -66,13 +66,13 @@ public final class ModelParts<Rules: Model>: Sendable {
     return (row, sums(of: row.filter(PartRow.isPart)).min() ?? 0)
   }
 
-  /// The sum of the parts' fingerprints under each renaming.
+  /// The sum of the parts' fingerprints under each symmetry (a permutation of the machines).
   func sums(of parts: [UInt32]) -> [UInt64] {
     renamings.indices.map { renaming in parts.reduce(0) { $0 &+ tables.parts[$1].fingerprints[renaming] } }
   }
 
   func number(of shared: SlotTable<M>.Shared, at machine: Int) -> UInt32 {
-    // A slot's fingerprint omits a crashed machine's former state. Many slots differ only in that, so hash it too.
+    // A machine's fingerprint omits its state before a crash. Many machine states differ only in that, so hash it too.
     let former = shared.slot.status == .up ? 0 : shared.slot.machine.fingerprint
     let hash = shared.slot.fingerprint &+ former &+ UInt64(machine)
     return slots.number(
@@ -141,7 +141,7 @@ public final class ModelParts<Rules: Model>: Sendable {
 
   // MARK: From numbers to values
 
-  /// - Parameter slot: the number of each machine's slot.
+  /// - Parameter slot: the part number of each machine's state.
   func cluster(links severed: UInt32, inFlight: [UInt32], slot: (Int) -> UInt32) -> Cluster<M> {
     origin.cluster.replacing(
       SlotTable(count: origin.cluster.slots.count) { slots.values[tables.parts[slot($0)].value] },

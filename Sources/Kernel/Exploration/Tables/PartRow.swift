@@ -22,7 +22,7 @@ struct PartRow {
   /// Encodes a free-list link to a cell.
   static func link(to cell: Int) -> UInt32 { UInt32(cell) | freeBit }
 
-  /// Appends the row that a move leads to.
+  /// Appends the encoding of the state that a move leads to.
   func apply(_ move: LookUpSpace.Move, _ step: Step, into successor: inout [UInt32]) {
     let start = successor.count
     let firstCell = start + Self.headerSize + machineCount

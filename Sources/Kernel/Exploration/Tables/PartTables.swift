@@ -13,22 +13,22 @@ final class PartTables: @unchecked Sendable {
   var historyMemo = Memo()
 }
 
-/// A slot, a message, a set of severed links, an environment or a history.
+/// One part of a state: a machine's state (slot), a message, the severed links, an environment or a history.
 struct Part {
-  /// One fingerprint per renaming. A state's fingerprints are the sums over its parts.
+  /// One fingerprint per symmetry of the machines. A state's fingerprints are the sums over its parts.
   var fingerprints: UnsafeBufferPointer<UInt64>
   /// The part's position among the interned values of its kind.
   var value: UInt32
-  /// The part's input to `Model.enabled`: a fingerprint for a slot, the classes for a message.
+  /// The part's input to `Model.enabled`: a fingerprint for a machine's state, the classes for a message.
   var enabling: UInt64 = 0
-  /// For a slot: a fingerprint of the fields that `Model.record` reads.
+  /// For a machine's state: a fingerprint of the fields that `Model.record` reads.
   var recorded: UInt64 = 0
-  /// For a message only, like `isAnswer`.
+  /// The receiving machine. Like `isAnswer`, it is set only if the part is a message.
   var receiver: UInt16 = 0
   var isAnswer = false
-  /// For a slot only.
+  /// Set only if the part is a machine's state.
   var isPaused = false
-  /// For a history only.
+  /// Set only if the part is a history.
   var marks: StateMarks = []
 }
 
@@ -50,7 +50,7 @@ struct Step {
 
   let changes: UnsafeBufferPointer<(machine: Int, slot: UInt32)>
   let sent: UnsafeBufferPointer<UInt32>
-  /// The change to the state's fingerprint under each renaming.
+  /// The change to the state's fingerprint under each symmetry of the machines.
   let difference: UnsafeBufferPointer<UInt64>
   /// The change to the sum of `Part.recorded`.
   let recordedDifference: UInt64

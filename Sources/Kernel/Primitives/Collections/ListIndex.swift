@@ -8,7 +8,7 @@ struct ListIndex: Sendable {
     var rest = Deque<Int>()
   }
 
-  /// Each element's ticket, by position. Ascending.
+  /// Each element's stable number (ticket), by position. Ascending.
   private var tickets = Deque<Int>()
   private var columns: [LookupTable<UInt64, Holders>]
 

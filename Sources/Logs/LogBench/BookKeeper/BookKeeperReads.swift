@@ -4,7 +4,7 @@ public import LogContract
 public import LogViews
 public import Primitives
 
-// The fields of bookies and brokers that the bench reads. Code that reads another field must add it here.
+// The fields of bookies and brokers that the log's test bench reads. Code that reads another must add it here.
 
 extension BookKeeperLaws {
   /// The events that the invariants read. Most actions only move messages, which no invariant mentions.

@@ -4,7 +4,7 @@ public import LogContract
 public import LogViews
 public import Primitives
 
-// The fields of brokers and the controller that the bench reads. Code that reads another field must add it here.
+// The fields of brokers and the controller that the log's test bench reads. Code that reads another must add it here.
 
 extension KafkaLaws {
   public func reads(_ event: Event<Replica>) -> Bool {

@@ -4,7 +4,7 @@ public import LogViews
 public import MultiPaxosLog
 public import Primitives
 
-// The fields of a timeline's machines that the bench reads. Code that reads another field must add it here.
+// The fields of MultiPaxos machines that the log's test bench reads. Code that reads another must add it here.
 
 extension MultiPaxosLaws {
   public func reads(_ event: Event<Replica>) -> Bool {

@@ -4,7 +4,7 @@ public import LogViews
 public import ObjectLog
 public import Primitives
 
-/// The bench for the log on object storage. Every client is a producer, and producers take turns to append.
+/// The test bench for the log on object storage. Every client is a producer, and producers take turns to append.
 ///
 /// Time is not modelled: an object may be closed or deleted at any moment, and an operator requests each compaction,
 /// trim and collector pass.

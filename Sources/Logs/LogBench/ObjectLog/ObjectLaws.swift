@@ -20,11 +20,11 @@ public struct ObjectLaws: LogLaws {
   private let group: ObjectGroup
   /// The fingerprint of each key's first content.
   private var contents = KeyMap<UInt64>()
-  /// Sorted.
+  /// The objects that were declared garbage, sorted.
   private var condemned: [ObjectKey] = []
   /// The entries of the log by position, including trimmed ones.
   private var committed: [UInt64] = []
-  /// Sorted.
+  /// The entries that were acknowledged to a client, sorted.
   private var acknowledged: [UInt64] = []
   /// The unanswered reads.
   private var reads: [Read] = []
@@ -91,7 +91,7 @@ public struct ObjectLaws: LogLaws {
     return number.flatMap { group.stamp(of: ClientRequest(UInt64($0), of: nil)) }
   }
 
-  /// Checks O-I4 and O-I5. Reads on the bench begin at the first position.
+  /// Checks the invariants on reads, O-I4 and O-I5. The test bench's reads begin at the first position.
   private mutating func judgeRead(
     _ request: UInt64, upTo tail: Int, _ told: [(index: UInt64, entry: UInt64)], trimmed: Int,
     _ found: inout [LawViolation]

@@ -4,7 +4,7 @@ public import LogViews
 public import Primitives
 public import RaftLog
 
-// What the bench reads of a Raft server. Whoever reads another field has to add it here.
+// The fields of a Raft server that the log's test bench reads. Code that reads another must add it here.
 
 extension RaftLaws {
   public func reads(_ event: Event<Replica>) -> Bool {

@@ -5,7 +5,7 @@ public import LogViews
 public import Primitives
 public import SequencedLog
 
-/// The bench for the sequenced log. Every client is an app server.
+/// The test bench for the sequenced log. Every client is an app server.
 ///
 /// Time is not modelled: an operator requests each new layout, and names the suspected and the joining server.
 public struct SequencedBench: BenchedLog {

@@ -15,7 +15,7 @@ public struct SequencedLaws: LogLaws {
 
   /// The content that was reported for a position.
   private struct Outcome: Equatable, Sendable {
-    /// 0 for junk.
+    /// The entry's fingerprint; 0 for the junk that fills a hole.
     let digest: UInt64
     var isAcknowledged = false
   }
@@ -28,9 +28,9 @@ public struct SequencedLaws: LogLaws {
   }
 
   private let group: SequencedGroup
-  /// By position.
+  /// The content that was reported for each position.
   private var outcomes: [Outcome?] = []
-  /// Sorted by epoch and position.
+  /// The positions that sequencers have granted, sorted by epoch and position.
   private var grants: [Grant] = []
   /// The state before the current action: the layout, and each storage server's disk identity and epoch.
   private var known: Layout
@@ -71,7 +71,7 @@ public struct SequencedLaws: LogLaws {
           LawViolation(
             "Q-I4", "NoAckBeyondEnd", "e\(epoch) has decided position \(index), which a later epoch hands out"))
       }
-      // The index counts from 1, as observed.
+      // The observation's index counts from 1, unlike a position.
       if let late = steady.acknowledged(index, in: epoch, named: "a writer of e\(epoch)") { found.append(late) }
       tell(entry, at: index, &found)
     case .read(let index, let entry): tell(entry, at: index, &found)

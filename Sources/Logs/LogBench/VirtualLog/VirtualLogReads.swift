@@ -4,7 +4,7 @@ public import LogViews
 public import Primitives
 public import VirtualLog
 
-// The fields of a virtual log's machines that the bench reads. Code that reads another field must add it here.
+// The fields of a virtual log's machines that its test bench reads. Code that reads another must add it here.
 
 extension VirtualLogLaws {
   /// The events that the invariants read. Sends, timers and deliveries without effect change nothing that they check,

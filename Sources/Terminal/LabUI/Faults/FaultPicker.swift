@@ -19,14 +19,14 @@ public struct FaultDraft: Sendable {
     return "{\(parts.filter { !$0.isEmpty }.joined(separator: ", "))}"
   }
 
-  /// The draft with the last choice undone.
+  /// The partly specified fault with the user's last choice undone.
   fileprivate var previous: FaultDraft { target == nil ? FaultDraft() : FaultDraft(kind: kind) }
 }
 
 private struct PickedKind: Sendable {
   enum Target {
     case machine, node, pair, link, step
-    /// A node, and for a durable one the step that its new code changes.
+    /// The target of a deploy: a node, and for a durable one the step that its new code changes.
     case release
   }
 

@@ -6,7 +6,7 @@ import Stepping
 struct StepCharts {
   struct Chart {
     let name: String
-    /// Indexed by step.
+    /// The chart's values, indexed by step.
     let bars: BarChart
 
     init(name: String, role: Style.Role, values: [Int]) {

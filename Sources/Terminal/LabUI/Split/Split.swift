@@ -80,7 +80,7 @@ extension AppState {
       others: [other])
   }
 
-  /// True until the other design has run the branch that is shown.
+  /// True until the second design has been run under the faults of the branch that is shown.
   public var isSplitBehind: Bool { split.map { $0.counterpart.branch != history.current } ?? false }
 
   mutating func goTogether(to position: Int) -> [Command] {

@@ -4,12 +4,12 @@ public import GraphFile
 import Primitives
 public import ProgressGraph
 
-/// The input of a rule's platform variant: a design imported from infrastructure files, with the origin of each value
-/// (docs/infrastructure.md#what-is-reported).
+/// The input of the rule variants for managed platforms: a design imported from infrastructure files, with the origin
+/// of each value (docs/infrastructure.md#what-is-reported).
 public struct ImportedDesign {
   let design: Design
   let sources: SourceMap
-  /// True if an overlay states requirements.
+  /// True if an overlay (a graph file that supplements the infrastructure files) states requirements.
   let hasGoals: Bool
   /// The findings about features that the graph cannot express, such as filters and task tokens.
   let importerFindings: [Finding]
@@ -71,7 +71,7 @@ public struct ImportedDesign {
     return node.maxRuntime.map { ($0, words($0, isDefault: origin != .fact)) }
   }
 
-  /// A duration in seconds, the unit of template properties.
+  /// A duration as text in seconds, the unit of template properties; in milliseconds if seconds are not exact.
   func words(_ duration: SimDuration, isDefault: Bool = false) -> String {
     let milliseconds = duration.microseconds / 1000
     let length = milliseconds % 1000 == 0 ? "\(milliseconds / 1000) s" : "\(milliseconds) ms"
@@ -91,7 +91,7 @@ public struct ImportedDesign {
     }
   }
 
-  /// A finding about such a reader, at the resource that configures its retries.
+  /// A finding about a reader without a dead-letter queue, at the resource that configures its retries.
   func finding(aboutFailuresOf reading: Consumption, _ message: String, code: String = "", fix: String) -> Finding {
     let effects = index.steps(of: reading.handler).compactMap { graph[$0].verb.ownEffect.map { graph[$0] } }
     return Finding(

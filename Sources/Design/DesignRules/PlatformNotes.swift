@@ -5,7 +5,7 @@ import ProgressGraph
 
 /// HW907: settings that are wrong only under requirements that the files do not state (docs/infrastructure.md#notes).
 extension ImportedDesign {
-  /// Empty once an overlay states requirements: rules and runs then decide.
+  /// The notes; empty once an overlay file states requirements, because rules and simulation then decide.
   public var notes: [Finding] {
     guard !hasGoals else { return [] }
     // The steps of a `Catch` are duplicated for each state that leads to them.

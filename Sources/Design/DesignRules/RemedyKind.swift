@@ -2,13 +2,13 @@
 ///
 /// The kinds below serve several rules or anomalies. A kind for a single rule can be declared in that rule's file.
 public struct RemedyKind: Hashable, Sendable {
-  /// How far a change reaches.
+  /// How invasive a change is.
   public enum Scope: Sendable {
     /// A value that infrastructure files or a function's code can express.
     case setting
     /// A setting or step that only graph files have.
     case design
-    /// The way a node works, or two nodes are connected.
+    /// A change in how a node works, or in how two nodes are connected.
     case structure
   }
 

@@ -35,7 +35,7 @@ extension Design {
     }
   }
 
-  /// True if a condition protects the write. It covers every row read so far, and so its transaction's other writes.
+  /// True if a condition protects the write: its own, or another in its transaction. A condition covers all rows read.
   private func isTested(_ write: StepID) -> Bool {
     index.steps(of: graph[write].handler).contains { step in
       guard let access = graph[step].row, access.isConditional else { return false }

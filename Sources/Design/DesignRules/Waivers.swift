@@ -69,7 +69,7 @@ extension Decoded {
   /// Adds an error for each waiver of a rule that does not exist. The reader checks only the form of a code.
   public func rejectingUnknownWaivers() -> Decoded {
     var (result, names) = (self, NearestName())
-    // All of 6xx and 7xx, the ranges for replication and budgets, have always been accepted.
+    // Waivers for any code in HW6xx (replication) and HW7xx (budgets) have always been accepted.
     for (position, waiver) in (graph?.waivers ?? []).enumerated()
     where waiver.rule < "HW600" && RuleBook.guide(to: waiver.rule) == nil {
       let meant = names.nearest(to: waiver.rule, among: RuleBook.guides.map(\.code))

@@ -6,7 +6,7 @@ import ProgressGraph
 /// Splits a design at its channels into small designs that run independently.
 ///
 /// A section is a node plus the nodes that it calls, signals, waits for or shares a queue with. It keeps their
-/// channels, and `outside` replaces any other senders. A node with several callers appears in several sections.
+/// channels; a stand-in client, `outside`, replaces other senders. A node with several callers is in several sections.
 public struct DesignSections: Sendable {
   private let sources: SourceMap
   private let index: GraphIndex

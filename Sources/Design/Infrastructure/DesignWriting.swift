@@ -26,7 +26,7 @@ extension SourceMap {
     return lines.joined(separator: "\n") + "\n"
   }
 
-  /// The initial overlay, with all answers commented out.
+  /// The text of a new overlay file: its open questions, with all answers commented out.
   public var firstOverlay: String {
     var lines = [
       "# Facts that the files lack. To answer a question, correct the line below it and remove its `# `.",

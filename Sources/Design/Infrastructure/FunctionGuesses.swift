@@ -22,7 +22,7 @@ struct FunctionGuesses {
     }
     var assumed: [Resource] = []
     var next = 0
-    // A guessed call can add a node.
+    // Guessing a function's calls can add nodes, so the list grows during the loop.
     while next < design.workers.count {
       let worker = design.workers[next]
       next += 1

@@ -62,7 +62,7 @@ public enum Infrastructure {
     return decoded
   }
 
-  /// Builds the catalog. This is the only phase that opens files.
+  /// Builds the catalog of resources. This is the only phase that opens files.
   private static func catalog(of name: String, isOverlay: Bool, _ files: TemplateFiles) -> (Catalog, Overlay) {
     var catalog = Catalog()
     let start = Item(content: .faulty, place: Place(line: 2, column: 1))

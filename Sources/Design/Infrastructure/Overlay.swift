@@ -12,7 +12,7 @@ struct Overlay {
   /// Loads the overlay beside a file if its `from` names that file. An unparsable overlay that mentions the file is
   /// loaded too, so that its errors are reported.
   init(beside name: String, _ files: TemplateFiles) {
-    // Any Terraform source file stands for its whole folder.
+    // Any Terraform source file stands for its whole folder, so compare those by folder.
     func isSame(_ path: String) -> Bool {
       path == name || name.hasSuffix(".tf") && path.hasSuffix(".tf") && !path.contains("/")
     }

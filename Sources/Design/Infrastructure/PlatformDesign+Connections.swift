@@ -122,7 +122,7 @@ extension PlatformDesign {
     let kinds: [String: Resource.Kind] = ["sqs": .queue, "lambda": .function, "http": .other, "https": .other]
     for entry in isTopic ? resource.values.all("Subscription") : [resource.values] {
       guard let kind = kinds[entry["Protocol"]?.text?.lowercased() ?? ""] else {
-        // Assume that people who are notified of dead letters redrive them.
+        // Assume that people who are notified of dead letters redrive (resubmit) them.
         change(topic, ["redrive": entry.word("its subscribers")])
         continue
       }

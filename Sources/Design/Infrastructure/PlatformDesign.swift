@@ -31,7 +31,7 @@ final class PlatformDesign {
   let files: TemplateFiles
   var nodes = Parts()
   var channels = Parts()
-  /// The entry points: the steps of `outside`, each in its own parallel branch.
+  /// The entry points: the steps of the synthetic client `outside`, each in its own parallel branch.
   var waysIn: [Item] = []
   /// The resources from which `nodes` were created.
   var workers: [Resource] = []
@@ -145,7 +145,7 @@ final class PlatformDesign {
     guard let destination else { return nil }
     let target = catalog.resolve(destination, kind) ?? Resource(mentioned: "dead-letters", kind, at: destination)
     let name = target.kind.isNode ? eventQueue(of: target) : channel(target)
-    // Any alarm would be in the file that declares the destination.
+    // The destination is declared elsewhere, so assume that any alarm on it is there too.
     if target.isMentioned { channels[name]?.set("redrive", destination.word("whoever owns it").guessed) }
     return destination.word(name)
   }
@@ -156,7 +156,7 @@ final class PlatformDesign {
     let all = Item.nothing.list((nodes.pairs + channels.pairs).map(\.value) + waysIn + overlay.root.all("nodes"))
     func named(by verbs: String...) -> Set<String> { Set(verbs.flatMap(all.everything).flatMap(\.texts)) }
     let (called, signalled) = (named(by: "call"), named(by: "signal"))
-    // A function without a trigger in these files never runs, so `outside` has to send its messages.
+    // A function without a trigger in these files never runs, so the synthetic client must send its messages.
     let running = nodes.pairs.filter { $0.value["engine"] ?? $0.value["trigger"] != nil || called.contains($0.name) }
     let idle = Set(nodes.pairs.map(\.name)).subtracting(running.map(\.name))
     let told = overlay.root.entries("nodes").filter { node in

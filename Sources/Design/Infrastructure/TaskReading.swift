@@ -98,7 +98,7 @@ struct TaskReading {
 
   private var read: Item {
     let table = target(arguments["TableName"], .table).name
-    // The channel with that name is the table's stream, which `read` cannot use.
+    // If a channel has the table's name, it is the table's change stream, which `read` cannot use.
     return key.words(["read": design.channels[table] == nil ? table : table + "-items"])
   }
 

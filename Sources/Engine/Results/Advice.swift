@@ -27,7 +27,7 @@ public struct Advice: Equatable, Codable, Sendable {
 
   /// One edit of the file, in words.
   public struct Remedy: Equatable, Codable, Sendable {
-    /// An imperative: "make repeats harmless".
+    /// The remedy's purpose as an imperative, such as "make repeats harmless".
     public var purpose: String
     /// The keys with their values and locations.
     public var edit: String

@@ -14,7 +14,7 @@ public struct AnomalyAccount: Hashable, Codable, Sendable {
     public var kind: Kind
     /// The callee, step, signal or channel.
     public var target: String
-    /// The obstacle, if any. The next wait is then that of the blocking work.
+    /// The reason why the work cannot start, if any. The next wait is then that of the blocking work.
     public var obstacle: WaitChain.Obstacle?
 
     public init(waiter: String, kind: Kind, target: String, obstacle: WaitChain.Obstacle? = nil) {
@@ -25,7 +25,7 @@ public struct AnomalyAccount: Hashable, Codable, Sendable {
   public var reason: AnomalyReason
   /// The node that owns the work.
   public var worker: String?
-  /// ORPHAN: the callee, or the signal.
+  /// For an ORPHAN anomaly: the callee whose result was not received, or the unused signal.
   public var other: String?
   /// PARTIAL and SAGA: the effects that remain applied.
   public var effects: [String] = []

@@ -1,7 +1,7 @@
 /// The coverage of a search: how much of the design it reached.
 public struct CoverageReport: Equatable, Codable, Sendable {
   public struct Part: Equatable, Codable, Sendable {
-    /// `nodes`, `edges`, `steps`, `halfPoints`, `faultKinds`.
+    /// The kind of item that is counted: `nodes`, `edges`, `steps`, `halfPoints` or `faultKinds`.
     public var name: String
     public var reached: Int
     public var total: Int

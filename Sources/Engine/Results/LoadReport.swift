@@ -50,7 +50,7 @@ public struct LoadReport: Equatable, Codable, Sendable {
     /// The start of the window that is checked against the target; nil if that window is empty.
     public var judgedFrom: SimInstant?
     public var judged: Outcomes
-    /// The time from which the target was met until the load ended; never before `afterwards`.
+    /// The time from which the target was met until the load ended; never before the last disturbance was over.
     public var servedFrom: SimInstant?
     /// The kind of overload; nil if the target was met in the checked window.
     public var overload: Overload?
@@ -113,7 +113,7 @@ public struct LoadReport: Equatable, Codable, Sendable {
     public var lineTime: SimDuration
     /// The greatest age that a waiting record reached.
     public var oldest: SimDuration
-    /// The longest time after `afterwards` for which the backlog was never empty.
+    /// The longest time after the last disturbance for which the backlog was never empty.
     public var undrained: SimDuration
     public var drains: SimDuration?
     public var overload: Overload?
@@ -183,7 +183,7 @@ public struct LoadChart: Equatable, Codable, Sendable {
   public let name: String
   public let kind: Kind
   let series: Series
-  /// The denominator of `series`: all started requests, or else the number of slots in `places`.
+  /// The denominator of `series`: all started requests. If nil, it is the number of slots (`places`).
   var whole: Series?
   var places = 1
 

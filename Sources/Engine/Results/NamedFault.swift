@@ -1,4 +1,4 @@
-/// A fault by the names of its targets, so that it outlives an edit of the design. Identifiers would not.
+/// A fault that refers to its targets by name, so that it stays valid after an edit of the design, unlike ids.
 public struct NamedFault: Hashable, Codable, Sendable {
   /// The kind, target and point of a fault. Durations are left out, because the search takes them from the design.
   public struct Site: Hashable, Codable, Sendable {
@@ -11,9 +11,9 @@ public struct NamedFault: Hashable, Codable, Sendable {
     }
   }
 
-  /// As it stands in the file or on the command line.
+  /// The fault as written in the file or on the command line.
   public let text: String
-  /// Nil for a hold, which injects nothing and only forces an order of events.
+  /// The fault's kind, target and point; nil for a `hold`, which breaks nothing and only forces an order of events.
   public let site: Site?
 
   package init(text: String, site: Site?) { (self.text, self.site) = (text, site) }

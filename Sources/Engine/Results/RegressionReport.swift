@@ -19,7 +19,7 @@ public struct RegressionReport: Equatable, Codable, Sendable {
   public var state: State
   /// The codes of the anomalies that violate an expectation, sorted and unique.
   public var codes: [AnomalyCode]
-  /// True if the file declares all of these codes.
+  /// True if the graph file declares all of these anomaly codes as known outcomes.
   public var isDeclared: Bool
   /// True if the baseline lists exactly this failure.
   public var isKnown = false

@@ -18,7 +18,7 @@ struct SectionSearch: Sendable {
   private static let mostWhole = 24
   /// The largest number of nodes in a searched section. The cost is quadratic; this many take tens of seconds.
   private static let mostInSection = 150
-  /// The action budget for reproducing runs on the whole design; about a second.
+  /// The budget, in simulator actions, for reproducing runs on the whole design; about a second.
   private static let mostRepeated = 200_000
 
   private let loaded: LoadedGraph
@@ -68,7 +68,7 @@ struct SectionSearch: Sendable {
     }
   }
 
-  /// Reproduces the evidence runs on the whole design, so that their printed faults work with `--fault`.
+  /// Reproduces the runs that demonstrate findings on the whole design, so that their faults work with `--fault`.
   func confirmEvidence(in report: inout GraphReport) {
     report.search?.sections = sections.count
     report.search?.skippedSections = sections.members.count(where: Self.isTooLarge)

@@ -23,7 +23,7 @@ public enum ReportGitHub {
     }
     if report.knownCount > 0 { counts.append("\(report.knownCount) known") }
     let unjudged = report.graphs.reduce(0) { $0 + $1.unjudgedCount }
-    if unjudged > 0 { counts.append("\(counted(unjudged, "expectation")) not judged") }
+    if unjudged > 0 { counts.append("\(counted(unjudged, "expectation")) not tested") }
     if !report.rulesOff.isEmpty { counts.append("switched off: \(enumerated(report.rulesOff))") }
     let graphs = counted(report.graphs.count, "graph")
     var verdict = ([report.verdict.rawValue, graphs] + counts).joined(separator: ", ")

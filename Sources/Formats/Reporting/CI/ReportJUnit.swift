@@ -132,7 +132,7 @@ public enum ReportJUnit {
 
   /// The result of an expectation for which the search has no failure to report. It passes only if it holds.
   private static func unbroken(_ expectation: ExpectationReport) -> Case.Result {
-    if let reason = expectation.notJudged { return .skipped("not judged: \(reason)") }
+    if let reason = expectation.notJudged { return .skipped("not tested: \(reason)") }
     if expectation.holds { return .passed }
     return .skipped(expectation.scenario.map { "broken in scenario \($0)" } ?? "broken, as the design declares")
   }

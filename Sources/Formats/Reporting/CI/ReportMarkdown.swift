@@ -22,7 +22,7 @@ public enum ReportMarkdown {
       }
       guard !problems.isEmpty || !measured.isEmpty || graph.unjudgedCount > 0 else { continue }
       lines += ["", "## \(markdown(label))"]
-      for words in graph.unjudgedWords { lines += ["", "**Not judged**: \(markdownSentence(words))"] }
+      for words in graph.unjudgedWords { lines += ["", "**Not tested**: \(markdownSentence(words))"] }
       for problem in problems.prefix(limit) { lines += section(on: problem, of: graph) }
       for scenario in measured.prefix(limit) { lines += measures(of: scenario) }
       let left = problems.count - limit

@@ -91,10 +91,10 @@ public enum ReportSARIF {
     if open.count > mostNamedOpen { notes.append("\(counted(open.count - mostNamedOpen, "more design")): \(bound)") }
     let unjudged = report.graphs.filter { $0.unjudgedCount > 0 }
     notes += unjudged.prefix(mostNamedOpen).map {
-      "\($0.file): not judged: \($0.unjudgedWords.joined(separator: "; "))"
+      "\($0.file): not tested: \($0.unjudgedWords.joined(separator: "; "))"
     }
     if unjudged.count > mostNamedOpen {
-      notes.append("\(counted(unjudged.count - mostNamedOpen, "more design")): expectations were not judged")
+      notes.append("\(counted(unjudged.count - mostNamedOpen, "more design")): expectations were not tested")
     }
     notes += leftOut
     if !report.isComplete { notes.append("the check was stopped before its end") }

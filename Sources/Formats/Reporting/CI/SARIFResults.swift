@@ -20,7 +20,7 @@ struct SARIFResults {
     var bytes = 9_000_000
   }
 
-  /// In the order of the report.
+  /// The results, in the order of the report.
   private(set) var results: [Result] = []
   /// Messages that say what was left out.
   private(set) var notes: [String] = []

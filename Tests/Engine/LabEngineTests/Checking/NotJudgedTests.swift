@@ -193,9 +193,9 @@ import Testing
     let root = try JSONSerialization.jsonObject(with: Data(ReportJSON.bytes(of: report))) as? [String: Any]
     let first = ((root?["graphs"] as? [[String: Any]])?.first?["expectations"] as? [[String: Any]])?.first
     #expect(first?["holds"] as? Bool == false && first?["state"] as? String == "not judged")
-    #expect(text(ReportJUnit.bytes(of: report)).contains("<skipped message=\"not judged: not measured under load\"/>"))
-    #expect(text(ReportSARIF.bytes(of: report)).contains("test.yaml: not judged: answers web"))
-    #expect(text(ReportMarkdown.bytes(of: report)).contains("**Not judged**: answers web"))
-    #expect(text(ReportGitHub.bytes(of: report)).contains("2 expectations not judged"))
+    #expect(text(ReportJUnit.bytes(of: report)).contains("<skipped message=\"not tested: not measured under load\"/>"))
+    #expect(text(ReportSARIF.bytes(of: report)).contains("test.yaml: not tested: answers web"))
+    #expect(text(ReportMarkdown.bytes(of: report)).contains("**Not tested**: answers web"))
+    #expect(text(ReportGitHub.bytes(of: report)).contains("2 expectations not tested"))
   }
 }

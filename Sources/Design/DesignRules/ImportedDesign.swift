@@ -14,13 +14,12 @@ public struct ImportedDesign {
   /// The findings about features that the graph cannot express, such as filters and task tokens.
   let importerFindings: [Finding]
 
-  public init(_ graph: Graph, _ sources: SourceMap, hasGoals: Bool, remarks: [PlatformRemark]) {
+  public init(_ graph: Graph, _ sources: SourceMap, hasGoals: Bool, remarks: [Diagnostic]) {
     (design, self.sources, self.hasGoals) = (Design(graph), sources, hasGoals)
-    importerFindings = remarks.compactMap { remark in
-      guard let code = remark.code else { return nil }
+    importerFindings = remarks.filter { $0.severity != .note }.map { remark in
       var finding = Finding(
-        remark.subject, remark.message, at: .text(remark.span), names: remark.names, code: code,
-        grade: remark.isError ? .error : .warning, fix: remark.hint)
+        remark.subject, remark.message, at: .text(remark.span), names: remark.names, code: remark.code,
+        grade: remark.severity == .error ? .error : .warning, fix: remark.hint)
       if remark.isGuess { finding.guess = finding.place }
       return finding
     }

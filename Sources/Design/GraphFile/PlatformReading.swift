@@ -5,43 +5,21 @@ public import Primitives
 public struct PlatformReading: Sendable {
   /// True if an overlay states expectations.
   public var hasGoals: Bool
-  /// Notes and findings, sorted by source location.
-  public var remarks: [PlatformRemark]
+  /// Notes, and findings about features that the graph cannot express, such as filters. Sorted by source location.
+  public var remarks: [Diagnostic]
 
-  package init(hasGoals: Bool, remarks: [PlatformRemark]) {
+  package init(hasGoals: Bool, remarks: [Diagnostic]) {
     self.hasGoals = hasGoals
     self.remarks = remarks
   }
 }
 
-/// A note, or a finding about a feature that the graph cannot express, such as a filter.
-public struct PlatformRemark: Sendable {
-  /// A rule or anomaly code; nil for a note.
-  public var code: String?
-  public var isError = false
-  public var isGuess = false
-  /// True if the remark reports a part of the files that the design omits.
-  public var isOmission = false
-  /// The name of the affected node or channel.
-  public var subject = ""
-  public var names: [String] = []
-  public var message: String
-  public var hint: String?
-  public var span = SourceSpan.fileStart
+extension Diagnostic {
+  /// The code of every note on an infrastructure file.
+  public static let platformNoteCode = "HW907"
 
-  package init(
-    code: String? = nil, isError: Bool = false, isGuess: Bool = false, isOmission: Bool = false, subject: String = "",
-    names: [String] = [], message: String, hint: String? = nil, span: SourceSpan = .fileStart
-  ) {
-    self.code = code
-    self.isError = isError
-    self.isGuess = isGuess
-    self.isOmission = isOmission
-    self.subject = subject
-    self.names = names
-    self.message = message
-    self.hint = hint
-    self.span = span
+  package init(note message: String, hint: String?, at span: SourceSpan = .fileStart) {
+    self.init(code: Self.platformNoteCode, severity: .note, message: message, hint: hint, span: span)
   }
 }
 

@@ -43,8 +43,8 @@ extension PlatformDesign {
     else { return }
     // Suppress HW104: there is nothing to redrive, and the finding below says so more clearly.
     change(topic.name, ["redrive": key.word("nobody")])
-    let remark = PlatformRemark(
-      code: "LOST", subject: name, names: [topic.name],
+    let remark = Diagnostic(
+      code: "LOST", severity: .warning, subject: name, names: [topic.name],
       message: "the dead letters of `\(name)` are lost: `\(topic.name)` has no subscription to store them",
       hint: "add a subscription to `\(topic.name)`")
     files.remark(remark, at: key)

@@ -71,8 +71,8 @@ extension PlatformDesign {
       }
     }
     guard let stranger = strangers.first, strangers.count == patterns.count else { return }
-    let remark = PlatformRemark(
-      code: "LOST", isError: true, subject: queue, names: [reader.name],
+    let remark = Diagnostic(
+      code: "LOST", severity: .error, subject: queue, names: [reader.name],
       message: "Lambda deletes every message of `\(queue)`: its body is an SNS envelope, which has no "
         + stranger.key.kindText, hint: "turn on `RawMessageDelivery` at the subscription")
     files.remark(remark, at: patterns[0])

@@ -157,9 +157,10 @@ struct TaskReading {
   }
 
   private func report(_ code: String, _ message: String, hint: String, isError: Bool = false, at item: Item? = nil) {
-    let remark = PlatformRemark(
-      code: code, isError: isError, isGuess: item?.origin == .guess, subject: machine.name, names: [name],
-      message: message, hint: hint)
+    var remark = Diagnostic(
+      code: code, severity: isError ? .error : .warning, subject: machine.name, names: [name], message: message,
+      hint: hint)
+    remark.isGuess = item?.origin == .guess
     design.files.remark(remark, at: item ?? key)
   }
 }

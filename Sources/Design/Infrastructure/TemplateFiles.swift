@@ -18,7 +18,7 @@ final class TemplateFiles {
   private var lineCount = 0
   private var byteCount = 0
   private var mistakes: [(diagnostic: Diagnostic, item: Item?)] = []
-  private var remarks: [(remark: PlatformRemark, item: Item)] = []
+  private var remarks: [(remark: Diagnostic, item: Item)] = []
   /// The parameters without a value on which a number in the design depends.
   var openParameters: Set<String> = []
   private var said: Set<String> = []
@@ -115,16 +115,17 @@ final class TemplateFiles {
 
   /// Reports a guess if the item is one, or else an omission.
   func note(_ message: String, at item: Item, hint: String? = nil) {
-    let isGuess = item.origin == .guess
-    remark(PlatformRemark(isGuess: isGuess, isOmission: !isGuess, message: message, hint: hint), at: item)
+    var note = Diagnostic(note: message, hint: hint)
+    (note.isGuess, note.isOmission) = (item.origin == .guess, item.origin != .guess)
+    remark(note, at: item)
   }
 
   /// Reports a possible mistake that depends on requirements that the files do not state.
   func caution(_ message: String, at item: Item, hint: String? = nil) {
-    remark(PlatformRemark(message: message, hint: hint), at: item)
+    remark(Diagnostic(note: message, hint: hint), at: item)
   }
 
-  func remark(_ remark: PlatformRemark, at item: Item) {
+  func remark(_ remark: Diagnostic, at item: Item) {
     if said.insert(remark.message).inserted { remarks.append((remark, item)) }
   }
 
@@ -137,7 +138,7 @@ final class TemplateFiles {
   }
 
   /// All diagnostics and remarks, located in the text of the bundle.
-  func finish(file: String) -> (findings: Findings, remarks: [PlatformRemark]) {
+  func finish(file: String) -> (findings: Findings, remarks: [Diagnostic]) {
     let clean = FileBundle(files: parts.map { ($0.name, opened[$0.name]?.source.bytes ?? []) })
     var source = SourceText(file: file, bytes: clean.bytes)
     source.parts = parts

@@ -16,10 +16,10 @@ public final class LoadedGraph: Sendable {
   /// Nil exactly when there is an error among the diagnostics: the file cannot be read, or asks for what this version
   /// does not execute.
   public let graph: Graph?
-  public let diagnostics: [DiagnosticReport]
+  public let diagnostics: [Diagnostic]
   package let decoded: Decoded
 
-  package init(file: String, graph: Graph?, diagnostics: [DiagnosticReport], decoded: Decoded) {
+  package init(file: String, graph: Graph?, diagnostics: [Diagnostic], decoded: Decoded) {
     (self.file, self.graph, self.diagnostics) = (file, graph, diagnostics)
     self.decoded = decoded
   }
@@ -65,7 +65,7 @@ public enum Lab {
     var lines = QuotedLines(source: decoded.source)
     return LoadedGraph(
       file: file, graph: decoded.graph,
-      diagnostics: decoded.diagnostics.map { DiagnosticReport($0, quoting: &lines) }, decoded: decoded)
+      diagnostics: decoded.diagnostics.map { lines.quote($0) }, decoded: decoded)
   }
 
   /// The report of a graph that nothing was asked of yet.
@@ -84,7 +84,7 @@ package struct QuotedLines {
 
   package init(source: SourceText) { self.source = source }
 
-  package mutating func span(_ span: GraphFile.SourceSpan) -> Results.SourceSpan {
+  package mutating func span(_ span: SourceSpan) -> SourceSpan {
     var text = texts[span.line] ?? source.line(span.line)
     // A plan is one line of megabytes, which tells nobody anything and would be copied with each finding.
     if text.utf8.count > 10_000, source.part(withLine: span.line) != nil { text = "" }
@@ -95,24 +95,18 @@ package struct QuotedLines {
     quoted.file = file == source.file ? nil : file
     return quoted
   }
-}
 
-extension DiagnosticReport {
-  init(_ diagnostic: Diagnostic, quoting lines: inout QuotedLines) {
-    let related = diagnostic.related.map { Related(span: lines.span($0.span), message: $0.message) }
-    self.init(
-      code: diagnostic.code, severity: diagnostic.severity == .error ? .error : .warning, message: diagnostic.message,
-      hint: diagnostic.hint, span: lines.span(diagnostic.span), related: related)
-  }
-
-  init(_ diagnostic: Diagnostic, in source: SourceText) {
-    var lines = QuotedLines(source: source)
-    self.init(diagnostic, quoting: &lines)
+  /// A reader's diagnostic with all its spans as a report holds them.
+  package mutating func quote(_ diagnostic: Diagnostic) -> Diagnostic {
+    var quoted = diagnostic
+    quoted.span = span(diagnostic.span)
+    quoted.related = diagnostic.related.map { .init(span: span($0.span), message: $0.message) }
+    return quoted
   }
 }
 
-extension Results.SourceSpan {
-  package init(_ span: GraphFile.SourceSpan, in source: SourceText) {
+extension SourceSpan {
+  package init(_ span: SourceSpan, in source: SourceText) {
     var lines = QuotedLines(source: source)
     self = lines.span(span)
   }

@@ -14,9 +14,9 @@ extension FilePatch {
     guard let draft = Draft(loaded) else { return nil }
     guard AnomalyCode(rawValue: code) != nil else {
       let rules = RuleOptions()
-      guard let finding = Lab.lint(loaded, rules).findings.first(where: { $0.rule == code }) else { return nil }
+      guard let finding = Lab.lint(loaded, rules).findings.first(where: { $0.code == code }) else { return nil }
       let proposer = Proposer(draft, about: [finding.subject] + finding.names)
-      func isCured(_ draft: Draft) -> Bool { !Lab.lint(draft.loaded, rules).findings.contains { $0.rule == code } }
+      func isCured(_ draft: Draft) -> Bool { !Lab.lint(draft.loaded, rules).findings.contains { $0.code == code } }
       return RemedyKind.against(code).lazy.flatMap(proposer.proposals).map(draft.making).first(where: isCured)?.patch
     }
     func values(of option: String) -> [String] { zip(options, options.dropFirst()).filter { $0.0 == option }.map(\.1) }

@@ -11,7 +11,7 @@ public import Results
 public struct FixRequest: Sendable {
   public var run: RunOptions
   public var rules: RuleOptions
-  public var failOn = Results.Severity.error
+  public var failOn = Severity.error
   public var savedRuns: [SavedRun] = []
   /// If false, the search ends at the first design that passes the check, and ignores declared anomalies.
   public var isThorough = true

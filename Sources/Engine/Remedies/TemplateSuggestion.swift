@@ -23,7 +23,7 @@ public struct TemplateSuggestion: Equatable, Sendable {
     return changes.flatMap(\.operations).compactMap { operation in
       guard case .set(let part, let key, let value) = operation else { return nil }
       let resource: String
-      let span: GraphFile.SourceSpan?
+      let span: SourceSpan?
       var isAmazon = false
       switch part {
       case .path: return nil

@@ -1,3 +1,6 @@
+// Reports consist of diagnostics, so a file that imports this module needs their members too.
+@_exported public import Diagnostics
+
 /// What one command found: the value that every output format is printed from.
 ///
 /// Owner: the command that made it. It holds no wall-clock time and no absolute path, so that equal commands give equal
@@ -64,15 +67,6 @@ public enum Verdict: String, Comparable, Sendable, CaseIterable {
   }
 }
 
-public enum Severity: String, Comparable, Codable, Sendable, CaseIterable {
-  case note, warning, error
-
-  /// Those that can fail a command; a note never does.
-  public static let allCases: [Severity] = [.warning, .error]
-
-  public static func < (left: Severity, right: Severity) -> Bool { left != right && (left == .note || right == .error) }
-}
-
 /// What the logs of a graph run on.
 public enum LogChoice: String, Codable, Sendable, CaseIterable {
   /// Every log is one atomic log that does not fail.
@@ -97,9 +91,9 @@ public struct GraphReport: Equatable, Codable, Sendable {
   /// In the order of `CheckPart`.
   public var checks: [CheckPart] = []
   /// Of the reader, in the order of the file.
-  public var diagnostics: [DiagnosticReport] = []
+  public var diagnostics: [Diagnostic] = []
   /// Of design rules, in the order of the file.
-  public var findings: [FindingReport] = []
+  public var findings: [Diagnostic] = []
   /// In the order of the file. A run has exactly one.
   public var scenarios: [ScenarioReport] = []
   /// Nil where no search was made.

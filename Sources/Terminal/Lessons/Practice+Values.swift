@@ -137,8 +137,8 @@ extension Practice {
       && (place.map { session.names(in: fault).contains(where: [$0, withCurrentNames($0)].contains) } ?? true)
   }
 
-  private static func fits(_ finding: FindingReport, _ wanted: String, _ place: String?) -> Bool {
-    (wanted == "any" || finding.rule == wanted || finding.severity.rawValue == wanted)
+  private static func fits(_ finding: Diagnostic, _ wanted: String, _ place: String?) -> Bool {
+    (wanted == "any" || finding.code == wanted || finding.severity.rawValue == wanted)
       && (place.map { $0 == finding.subject || finding.names.contains($0) } ?? true)
   }
 

@@ -28,7 +28,7 @@ public struct Practice: Sendable {
   /// How often another design, or the same one anew, has taken this one's place: each has a session of its own.
   public private(set) var replacements = 0
   /// What the design rules say of it, and what its coupling is.
-  let findings: [FindingReport]
+  let findings: [Diagnostic]
   let coupling: CouplingReport
 
   /// Runs the calm run and stands at its start. Nil for a design that cannot be executed.

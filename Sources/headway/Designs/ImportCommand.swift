@@ -63,7 +63,7 @@ struct ImportCommand: ParsableCommand {
       let loaded = try TemplateFolder(of: paths[0]).load(), let text = loaded.graphFileText
     {
       for note in loaded.omissions {
-        let place = "\(note.file ?? loaded.file):\(note.span.line):\(note.span.column)"
+        let place = "\(note.span.file ?? loaded.file):\(note.span.line):\(note.span.column)"
         Console.message(Notes.oneLine("\(place): warning: \(note.message)"))
       }
       try delivery.deliver(Array(text.utf8))

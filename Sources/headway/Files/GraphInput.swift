@@ -29,10 +29,9 @@ enum GraphInput {
 
   private static func report(_ file: String, _ message: String, hint: String?) -> GraphReport {
     var report = GraphReport(file: file, name: GraphPaths.stem(of: file))
-    let span = SourceSpan(line: 1, column: 1, endLine: 1, endColumn: 1, text: "")
     report.checks = [.load]
     report.diagnostics = [
-      DiagnosticReport(code: "HW001", severity: .error, message: message, hint: hint, span: span)
+      Diagnostic(code: "HW001", severity: .error, message: message, hint: hint)
     ]
     return report
   }

@@ -27,7 +27,7 @@ struct TemplateFolder {
     guard let bytes = bundle(withOverlay: false) else { return nil }
     let loaded = Lab.load(bytes, file: GraphPaths.shown(path))
     guard let mistake = loaded.diagnostics.first(where: { $0.severity == .error }) else { return loaded }
-    let place = "\(mistake.file ?? loaded.file):\(mistake.span.line):\(mistake.span.column)"
+    let place = "\(mistake.span.file ?? loaded.file):\(mistake.span.line):\(mistake.span.column)"
     throw .cannot("\(place): \(mistake.message)" + (mistake.hint.map { "; \($0)" } ?? ""))
   }
 

@@ -20,7 +20,7 @@ struct PlatformVariantTests {
     """
 
   private func findings(_ options: RuleOptions = RuleOptions()) throws -> [String] {
-    Lab.lint(try Templates(Self.template).loaded, options).findings.map { "\($0.rule) \($0.severity.rawValue)" }
+    Lab.lint(try Templates(Self.template).loaded, options).findings.map { "\($0.code) \($0.severity.rawValue)" }
       .sorted()
   }
 

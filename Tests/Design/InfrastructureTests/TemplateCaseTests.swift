@@ -27,7 +27,7 @@ struct TemplateCaseTests {
       #expect(report.findings.contains { fits($0, wanted, in: report.file) }, "\(FlowText.text(of: wanted))")
     }
     let codes =
-      report.findings.map(\.rule) + (report.search?.violations ?? []).filter { !$0.isDeclared }.map(\.code.rawValue)
+      report.findings.map(\.code) + (report.search?.violations ?? []).filter { !$0.isDeclared }.map(\.code.rawValue)
     #expect(codes.filter(words(expected["never"]).contains) == [])
 
     let graph = try #require(GraphReader.decode(templates.design, file: "imported.yaml").graph)
@@ -56,11 +56,11 @@ struct TemplateCaseTests {
 
   private func words(_ list: Item?) -> [String] { list?.elements?.compactMap(\.text) ?? [] }
 
-  private func fits(_ finding: FindingReport, _ wanted: Item, in file: String) -> Bool {
-    words(wanted["code"]).contains(finding.rule) && wanted["grade"]?.text == finding.severity.rawValue
+  private func fits(_ finding: Diagnostic, _ wanted: Item, in file: String) -> Bool {
+    words(wanted["code"]).contains(finding.code) && wanted["grade"]?.text == finding.severity.rawValue
       && (wanted["at"]?.elements ?? []).contains { place in
         let lines = words(place["lines"]).compactMap { Int($0) }
-        return place["file"]?.text == finding.file ?? file && (lines[0]...lines[1]).contains(finding.span.line)
+        return place["file"]?.text == finding.span.file ?? file && (lines[0]...lines[1]).contains(finding.span.line)
       }
   }
 }

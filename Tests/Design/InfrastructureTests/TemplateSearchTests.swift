@@ -28,7 +28,7 @@ struct TemplateSearchTests {
     #expect(search.sections == 2 && search.isComplete)
     #expect(report.coverage?.parts.prefix(3).flatMap(\.missing) == [])
 
-    let shown = search.violations[try #require(report.findings.first { $0.rule == "HW202" }?.shownBy)]
+    let shown = search.violations[try #require(report.findings.first { $0.code == "HW202" }?.shownBy)]
     let run = Lab.run(loaded, try #require(Lab.plan(of: shown, in: loaded)), options.run).scenarios[0]
     #expect(run.outcome.contains(.dup) && run.steps == shown.steps)
 
@@ -99,6 +99,6 @@ struct TemplateSearchTests {
         f: {kind: function, \(limit) trigger: [q, rpc], do: [{write: w, key: id}]}
       """
     let findings = Lab.lint(Lab.load(Array(text.utf8), file: "g.yaml"), RuleOptions()).findings
-    #expect(findings.filter { ["HW106", "HW303"].contains($0.rule) }.map { "\($0.rule) \($0.severity)" } == told)
+    #expect(findings.filter { ["HW106", "HW303"].contains($0.code) }.map { "\($0.code) \($0.severity)" } == told)
   }
 }

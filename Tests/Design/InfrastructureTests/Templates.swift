@@ -34,10 +34,10 @@ struct Templates {
   var told: [String] {
     let report = Lab.lint(loaded, RuleOptions())
     return report.diagnostics.filter { $0.severity != .note }.map {
-      "\($0.code) \($0.file ?? loaded.file):\($0.span.line)"
+      "\($0.code) \($0.span.file ?? loaded.file):\($0.span.line)"
     }
       + report.findings.filter { !$0.isSuppressed }.map {
-        "\($0.rule) \($0.isGuess == true ? "guess" : $0.severity.rawValue) \($0.file ?? loaded.file):\($0.span.line)"
+        "\($0.code) \($0.isGuess ? "guess" : $0.severity.rawValue) \($0.span.file ?? loaded.file):\($0.span.line)"
       }
   }
 }

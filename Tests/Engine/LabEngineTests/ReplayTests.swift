@@ -118,7 +118,7 @@ import Testing
     var file = try Self.recorded()
     file.faults.append("zz")
     let report = Lab.replay(file)
-    #expect(report.diagnostics.map(\.file) == ["faults"])
+    #expect(report.diagnostics.map(\.span.file) == ["faults"])
     #expect(report.verdict(failOn: .error) == .error)
   }
 

@@ -23,11 +23,11 @@ import Testing
       guard let original = Draft(loaded) else { continue }
       let found = plan(loaded, mostRuns: 700)
       if !found.fixes.isEmpty { mended += 1 }
-      let warned = Set(check(loaded).findings.map { "\($0.rule) \($0.subject)" })
+      let warned = Set(check(loaded).findings.map { "\($0.code) \($0.subject)" })
       func holds(_ design: LoadedGraph) -> Bool {
         let report = check(design)
         return report.verdict(failOn: .error) == .pass
-          && report.findings.allSatisfy { warned.contains("\($0.rule) \($0.subject)") }
+          && report.findings.allSatisfy { warned.contains("\($0.code) \($0.subject)") }
       }
       for fix in found.fixes {
         let context: Comment = "seed \(seed):\n\(fix.text)"

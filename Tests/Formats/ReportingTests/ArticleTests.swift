@@ -36,7 +36,7 @@ import Testing
   func aCodesExampleShowsIt(_ code: String) throws {
     guard case .design(let text, let then) = try #require(Article.find(code)).example, then == ["lint"] else { return }
     let report = Lab.lint(Lab.load(Array(text.utf8), file: "try.yaml"), RuleOptions(today: "2026-01-31"))
-    #expect((report.diagnostics.map(\.code) + report.findings.map(\.rule)).contains(code), "\(report.diagnostics)")
+    #expect((report.diagnostics.map(\.code) + report.findings.map(\.code)).contains(code), "\(report.diagnostics)")
   }
 
   @Test func aCleanFailureIsNoAnomaly() throws {

@@ -30,7 +30,7 @@ import Testing
   @Test func gitHubIsToldHowManyAreLeftOutAndObeysNoName() throws {
     var report = Sample.check()
     report.graphs[0].diagnostics = (1...25).map { number in
-      DiagnosticReport(
+      Diagnostic(
         code: "HW030", severity: .error, message: "\(number)\n::error::forged\r\n100%", span: Sample.span)
     }
     let lines = text(ReportGitHub.bytes(of: report)).split(separator: "\n")

@@ -148,15 +148,15 @@ import Testing
   @Test func findingsAndAbsentThingsInJSON() throws {
     var report = Sample.run()
     report.graphs[0].findings = [
-      FindingReport(
-        rule: "HW201", severity: .error, subject: "shop", message: "m", span: Sample.span, isSuppressed: true)
+      Diagnostic(code: "HW201", severity: .error, subject: "shop", message: "m", span: Sample.span)
     ]
+    report.graphs[0].findings[0].because = "a test"
     report.graphs[0].scenarios[0].expected = nil
     let json = String(decoding: ReportJSON.bytes(of: report), as: UTF8.self)
     let graph = try first("graphs", of: JSONReader.read(Array(json.utf8)))
     #expect(
       try keys(first("findings", of: graph)) == [
-        "rule", "severity", "subject", "message", "line", "column", "suppressed", "endLine", "endColumn",
+        "rule", "severity", "subject", "message", "line", "column", "suppressed", "endLine", "endColumn", "because",
       ])
     #expect(json.contains("\"search\": null"))
     #expect(json.contains("\"expected\": null"))

@@ -52,7 +52,7 @@ enum Sample {
     var graph = GraphReport(file: "Graphs/naive.yaml", name: "naive")
     graph.checks = [.load, .scenarios, .search]
     graph.diagnostics = [
-      DiagnosticReport(
+      Diagnostic(
         code: "HW030", severity: .warning, message: "nothing triggers 'crm'", hint: "give it a `trigger`",
         span: SourceSpan(line: 3, column: 5, endLine: 3, endColumn: 8, text: "    crm: {do: []}"))
     ]

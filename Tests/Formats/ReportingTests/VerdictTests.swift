@@ -11,13 +11,14 @@ import Testing
     return graph.verdict(failOn: failOn)
   }
 
-  private func diagnostic(_ severity: Severity) -> DiagnosticReport {
-    DiagnosticReport(code: "HW012", severity: severity, message: "", span: Sample.span)
+  private func diagnostic(_ severity: Severity) -> Diagnostic {
+    Diagnostic(code: "HW012", severity: severity, message: "", span: Sample.span)
   }
 
-  private func finding(_ severity: Severity, suppressed: Bool) -> FindingReport {
-    FindingReport(
-      rule: "HW201", severity: severity, subject: "", message: "", span: Sample.span, isSuppressed: suppressed)
+  private func finding(_ severity: Severity, suppressed: Bool) -> Diagnostic {
+    var finding = Diagnostic(code: "HW201", severity: severity, message: "", span: Sample.span)
+    finding.because = suppressed ? "a test" : nil
+    return finding
   }
 
   private func search(complete: Bool, declared: [Bool]) -> SearchReport {

@@ -1,30 +1,5 @@
 package import Documents
 
-/// A stretch of a text, for people and editors.
-///
-/// Lines and columns count from 1, columns count characters (grapheme clusters), the end is exclusive.
-public struct SourceSpan: Hashable, Comparable, Sendable {
-  public var line: Int
-  public var column: Int
-  public var endLine: Int
-  public var endColumn: Int
-
-  public init(line: Int, column: Int, endLine: Int, endColumn: Int) {
-    self.line = line
-    self.column = column
-    self.endLine = endLine
-    self.endColumn = endColumn
-  }
-
-  /// The first character of a file: where a finding about the file as a whole points.
-  public static let fileStart = SourceSpan(line: 1, column: 1, endLine: 1, endColumn: 1)
-
-  public static func < (left: SourceSpan, right: SourceSpan) -> Bool {
-    (left.line, left.column, left.endLine, left.endColumn)
-      < (right.line, right.column, right.endLine, right.endColumn)
-  }
-}
-
 /// The text of a file with its lines indexed once.
 ///
 /// Owner: whoever decoded the file; never changes. The bytes are valid UTF-8 without a byte order mark: what was

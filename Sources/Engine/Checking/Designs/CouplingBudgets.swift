@@ -88,7 +88,7 @@ extension Lab {
       }
     }
     var lines = QuotedLines(source: loaded.decoded.source)
-    report.findings += findings.map { FindingReport($0, loaded.decoded.sources, quoting: &lines) }
+    report.findings += findings.map { Diagnostic($0, loaded.decoded.sources, quoting: &lines) }
   }
 
   /// - Returns: the budgets that are exceeded, in the order of the file.

@@ -14,8 +14,8 @@ struct FindingEvidence {
   }
 
   /// The index of the shortest matching violation. Ties go to the first, so reports are deterministic.
-  func shortest(for finding: FindingReport, among violations: [ViolationReport]) -> Int? {
-    let codes = RuleBook.guide(to: finding.rule)?.anomalies ?? [AnomalyCode(rawValue: finding.rule)].compactMap { $0 }
+  func shortest(for finding: Diagnostic, among violations: [ViolationReport]) -> Int? {
+    let codes = RuleBook.guide(to: finding.code)?.anomalies ?? [AnomalyCode(rawValue: finding.code)].compactMap { $0 }
     let names = [finding.subject] + finding.names
     let shown = violations.indices.filter { position in
       let violation = violations[position]

@@ -25,7 +25,7 @@ public enum ComparisonResult: Equatable, Sendable {
   /// No design has a scenario of this name.
   case unknownScenario(known: [String])
   /// A fault that no design can have, and why the first one cannot.
-  case mistakes([DiagnosticReport])
+  case mistakes([Diagnostic])
 }
 
 extension Lab {
@@ -156,9 +156,9 @@ extension Lab {
   /// Faults of the command line that no design can have, as the first design reads them.
   private static func mistakes(
     in rows: [ComparisonRow], of faults: ComparedFaults, _ designs: [Deployment]
-  ) -> [DiagnosticReport]? {
+  ) -> [Diagnostic]? {
     guard case .faults = faults, let first = designs.first else { return nil }
-    var mistakes: [DiagnosticReport] = []
+    var mistakes: [Diagnostic] = []
     for text in rows.flatMap(\.faults) {
       let fits = designs.contains {
         if case .success = GraphReader.decodeFault(text, in: $0.graph) { true } else { false }

@@ -10,7 +10,7 @@ public struct DiffReport: Equatable, Sendable {
   public struct Change: Equatable, Sendable {
     public var change: DesignChange
     public var file: String
-    public var span: Results.SourceSpan
+    public var span: SourceSpan
   }
   public var old: String
   public var new: String

@@ -21,7 +21,7 @@ extension Lab {
     report.checks.append(.rules)
     if let review = PlatformReview(loaded) { return review.applyRules(options, to: &report) }
     var lines = QuotedLines(source: loaded.decoded.source)
-    let findings = RuleBook.judge(graph, options).map { FindingReport($0, loaded.decoded.sources, quoting: &lines) }
+    let findings = RuleBook.judge(graph, options).map { Diagnostic($0, loaded.decoded.sources, quoting: &lines) }
     report.findings += findings.sorted(by: { $0.stands(before: $1) })
   }
 
@@ -35,19 +35,18 @@ extension Lab {
   }
 }
 
-extension FindingReport {
+extension Diagnostic {
   init(_ finding: Finding, _ sources: SourceMap, quoting lines: inout QuotedLines) {
     self.init(
-      rule: finding.code, severity: finding.grade == .error ? .error : .warning, subject: finding.subject,
-      message: finding.message, hint: finding.fix, span: lines.span(sources.span(of: finding.place)),
-      isSuppressed: finding.because != nil)
-    names = finding.names
+      code: finding.code, severity: finding.grade == .error ? .error : .warning, subject: finding.subject,
+      names: finding.names, message: finding.message, hint: finding.fix,
+      span: lines.span(sources.span(of: finding.place)))
     because = finding.because
     related = finding.related.map { .init(span: lines.span(sources.span(of: $0.place)), message: $0.message) }
   }
 
   /// By place, then by rule.
-  func stands(before other: FindingReport) -> Bool {
-    (span.line, span.column, rule, message) < (other.span.line, other.span.column, other.rule, other.message)
+  func stands(before other: Diagnostic) -> Bool {
+    (span.line, span.column, code, message) < (other.span.line, other.span.column, other.code, other.message)
   }
 }

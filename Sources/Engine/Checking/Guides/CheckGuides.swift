@@ -1,4 +1,5 @@
 import DesignRules
+import GraphFile
 import LabEngine
 
 /// What a check says about itself, beside the reader, the rules and the budgets: where it only looks as if something
@@ -71,7 +72,7 @@ extension Lab {
         "headway explain HW402 --example try.yaml", "headway lint try.yaml --baseline known.json",
       ])),
     CodeGuide(
-      code: platformNoteCode, kind: .check, title: "a note on an infrastructure file",
+      code: Diagnostic.platformNoteCode, kind: .check, title: "a note on an infrastructure file",
       what: """
         A resource type is not read, a value is known only at deploy time, a function's steps are a guess, or a \
         setting is wrong only under requirements that the file does not state. A note never changes the exit code.

@@ -5,8 +5,6 @@ public import Results
 
 /// Designs imported from infrastructure files (docs/infrastructure.md).
 extension Lab {
-  /// The diagnostic code of every note on an infrastructure file.
-  public static let platformNoteCode = "HW907"
   /// The name of the overlay file that is applied by default.
   public static let overlayName = Infrastructure.overlayName
 
@@ -32,21 +30,10 @@ extension LoadedGraph {
   /// The imported design, written as a graph file.
   public var graphFileText: String? { decoded.platform.map { _ in decoded.sources.graphFileText } }
   /// The notes on parts of the infrastructure files that the design omits.
-  public var omissions: [DiagnosticReport] {
+  public var omissions: [Diagnostic] {
     var lines = QuotedLines(source: decoded.source)
-    return (decoded.platform?.remarks ?? []).filter(\.isOmission).map { DiagnosticReport(note: $0, quoting: &lines) }
+    return (decoded.platform?.remarks ?? []).filter(\.isOmission).map { lines.quote($0) }
   }
   /// A starter overlay that changes nothing yet, and asks for the facts that the files lack.
   public var firstOverlay: String? { decoded.platform.map { _ in decoded.sources.firstOverlay } }
-}
-
-extension DiagnosticReport {
-  init(note message: String, hint: String?, at span: Results.SourceSpan) {
-    self.init(code: Lab.platformNoteCode, severity: .note, message: message, hint: hint, span: span)
-  }
-
-  init(note remark: PlatformRemark, quoting lines: inout QuotedLines) {
-    self.init(note: remark.message, hint: remark.hint, at: lines.span(remark.span))
-    isGuess = remark.isGuess ? true : nil
-  }
 }

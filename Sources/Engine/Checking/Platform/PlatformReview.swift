@@ -27,22 +27,22 @@ struct PlatformReview {
     let imported = ImportedDesign(graph, sources, hasGoals: reading.hasGoals, remarks: reading.remarks)
     var lines = QuotedLines(source: sources.source)
     let findings = RuleBook.judge(imported, options).map { found in
-      var finding = FindingReport(found, sources, quoting: &lines)
+      var finding = Diagnostic(found, sources, quoting: &lines)
       if let place = found.guess { markGuess(in: &finding, at: place) }
       tolerate(&finding)
       return finding
     }
     report.findings += findings.sorted { $0.stands(before: $1) }
     report.diagnostics += imported.notes.map {
-      DiagnosticReport(note: $0.message, hint: $0.fix, at: lines.span(sources.span(of: $0.place)))
+      Diagnostic(note: $0.message, hint: $0.fix, at: lines.span(sources.span(of: $0.place)))
     }
-    report.diagnostics += reading.remarks.filter { $0.code == nil }.map { DiagnosticReport(note: $0, quoting: &lines) }
+    report.diagnostics += reading.remarks.filter { $0.severity == .note }.map { lines.quote($0) }
     report.isOnPlatform = true
   }
 
   /// The span to edit for a node or channel: its overlay entry, else the evidence for a guess, else the cause of its
   /// most severe finding.
-  func spanToEdit(_ place: Edge.End) -> GraphFile.SourceSpan? {
+  func spanToEdit(_ place: Edge.End) -> SourceSpan? {
     switch place {
     case .channel(let channel):
       return sources.span(inOverlay: "channels", graph[channel].name) ?? cause(at: graph[channel].name)
@@ -53,7 +53,7 @@ struct PlatformReview {
     }
   }
 
-  private func cause(at subject: String) -> GraphFile.SourceSpan? {
+  private func cause(at subject: String) -> SourceSpan? {
     // Without goals, only the platform variants run, and those point at the property to change.
     let imported = ImportedDesign(graph, sources, hasGoals: false, remarks: reading.remarks)
     let own = RuleBook.judge(imported, RuleOptions()).filter {
@@ -63,7 +63,7 @@ struct PlatformReview {
   }
 
   /// Lowers a finding to a warning, and adds the overlay line that would turn the guess into a fact.
-  private func markGuess(in finding: inout FindingReport, at place: DesignRules.Place) {
+  private func markGuess(in finding: inout Diagnostic, at place: DesignRules.Place) {
     finding.isGuess = true
     var answer = place.settingPath(in: graph).map { "\($0[0]): {\($0[1]): {\($0[2]): ...}}" }
     if case .step(let step, _) = place {
@@ -79,9 +79,8 @@ struct PlatformReview {
   }
 
   /// Suppresses a finding with an anomaly code if `tolerate` accepts it. `allow` covers only rule codes.
-  private func tolerate(_ finding: inout FindingReport) {
-    guard let reason = sources.reason(toTolerate: finding.rule, of: [finding.subject] + finding.names) else { return }
-    (finding.isSuppressed, finding.because) = (true, reason)
+  private func tolerate(_ finding: inout Diagnostic) {
+    finding.because = sources.reason(toTolerate: finding.code, of: [finding.subject] + finding.names) ?? finding.because
   }
 
   // MARK: Runs
@@ -99,10 +98,10 @@ struct PlatformReview {
     return guessed.contains { handlers.contains($0.handler) }
   }
 
-  private func note(onGuessed violation: ViolationReport) -> DiagnosticReport {
+  private func note(onGuessed violation: ViolationReport) -> Diagnostic {
     let node = graph.nodeIDs.first { graph[$0].name == violation.subject }
     let faults = violation.faults.isEmpty ? "no fault" : violation.faults.texts.joined(separator: ", ")
-    var note = DiagnosticReport(
+    var note = Diagnostic(
       note: "guess: a run with \(faults) shows \(violation.code.rawValue) of `\(violation.subject)`",
       hint: "it becomes a violation once headway.yaml gives the steps of these functions under `do`",
       at: violation.span ?? SourceSpan(node.map { sources.span(of: $0) } ?? .fileStart, in: sources.source))
@@ -113,7 +112,7 @@ struct PlatformReview {
   /// Keeps the violations of stated expectations, and those other violations that are evidence for a finding.
   func weighRuns(of report: inout GraphReport, from sections: SectionSearch?) {
     for (index, finding) in report.findings.enumerated()
-    where RuleBook.guide(to: finding.rule)?.onPlatform?.isReproducible == false {
+    where RuleBook.guide(to: finding.code)?.onPlatform?.isReproducible == false {
       report.findings[index].shownBy = nil
     }
     sections?.confirmEvidence(in: &report)

@@ -58,10 +58,10 @@ struct SectionSearch: Sendable {
   }
 
   /// One note for each section that is too large to search.
-  var notes: [DiagnosticReport] {
+  var notes: [Diagnostic] {
     sections.members.filter(Self.isTooLarge).map { names in
       let span = loaded.decoded.sources.span(of: .path(["nodes", names[0]]))
-      return DiagnosticReport(
+      return Diagnostic(
         note: "no faults were tried on `\(names[0])`, which works with \(names.count - 1) other nodes",
         hint: "`--every-fault` searches it, however long that takes; `headway lint` applies the rules alone",
         at: SourceSpan(span, in: loaded.decoded.source))

@@ -47,7 +47,7 @@ extension Lab {
       let position = report.position(ofExpectation: "max_age \(graph[name])")
       report.expectations[position].leaveUnjudged("a node's own state is never stale")
       report.diagnostics.append(
-        DiagnosticReport(
+        Diagnostic(
           code: neverReachedCode, severity: .warning,
           message: "`\(graph[name])` is the node's own state, which is never stale: `max_age` is never tested",
           hint: "read a channel of `kind: table`, or remove `max_age`",
@@ -65,7 +65,7 @@ extension Lab {
       guard let position = expected.never.firstIndex(of: code) else { return }
       let span = sources.span(at: ["expect", "never", "\(position)"]) ?? sources.span(at: ["expect", "never"])
       report.diagnostics.append(
-        DiagnosticReport(
+        Diagnostic(
           code: neverReachedCode, severity: .warning,
           message: "\(cause): `never \(code.rawValue)` is never tested",
           hint: hint, span: SourceSpan(span ?? .fileStart, in: loaded.decoded.source)))

@@ -55,7 +55,7 @@ extension Lab {
 
   private static func execute(
     _ file: RunFile, path: String, on loaded: LoadedGraph, pace: () -> Pace
-  ) -> (report: RegressionReport, finding: FindingReport?) {
+  ) -> (report: RegressionReport, finding: Diagnostic?) {
     guard let graph = loaded.graph else { return (RegressionReport(run: path, state: .open), nil) }
     // The question is what the design does today.
     var file = file
@@ -97,18 +97,18 @@ extension Lab {
     return (report, stale(path, loaded, words))
   }
 
-  private static func unreadable(_ path: String, _ reason: String, _ line: Int, _ column: Int) -> DiagnosticReport {
-    var error = DiagnosticReport(
+  private static func unreadable(_ path: String, _ reason: String, _ line: Int, _ column: Int) -> Diagnostic {
+    var error = Diagnostic(
       code: DiagnosticCode.unreadableFile.rawValue, severity: .error, message: "cannot read this saved run: \(reason)",
       hint: "restore it, or delete it and save the failure again with `headway check --save`",
       span: SourceSpan(line: line, column: column, endLine: line, endColumn: column, text: ""))
-    error.file = path
+    error.span.file = path
     return error
   }
 
-  private static func stale(_ path: String, _ loaded: LoadedGraph, _ what: String) -> FindingReport {
-    FindingReport(
-      rule: staleRunCode, severity: .warning, subject: path, message: "the saved run \(path) \(what)",
+  private static func stale(_ path: String, _ loaded: LoadedGraph, _ what: String) -> Diagnostic {
+    Diagnostic(
+      code: staleRunCode, severity: .warning, subject: path, message: "the saved run \(path) \(what)",
       hint: "delete it, or save the failure again with `headway check --save`",
       span: SourceSpan(line: 1, column: 1, endLine: 1, endColumn: 1, text: loaded.decoded.source.line(1)))
   }

@@ -10,10 +10,10 @@ import Results
 extension Lab {
   /// A scenario declares a fault whose moment never comes.
   public static let unstruckFaultCode = "HW901"
-  static func warnings(onUnstruckFaultsOf scenario: ScenarioReport) -> [DiagnosticReport] {
+  static func warnings(onUnstruckFaultsOf scenario: ScenarioReport) -> [Diagnostic] {
     guard let span = scenario.span else { return [] }
     return scenario.unstruck.map { fault in
-      DiagnosticReport(
+      Diagnostic(
         code: unstruckFaultCode, severity: .warning,
         message: "\(fault) was never injected in scenario `\(scenario.name)`: the run shows nothing about it",
         hint: "name a point that the run reaches, or a lower `nth`", span: span)
@@ -30,7 +30,7 @@ extension Lab {
       report.sometimes.append(SometimesReport(name: name, isReached: reached.contains(sometimes)))
       guard !reached.contains(sometimes), let span = span(of: sometimes, deployment, in: loaded) else { continue }
       report.diagnostics.append(
-        DiagnosticReport(
+        Diagnostic(
           code: neverReachedCode, severity: .warning,
           message: "in no run of this check was it seen that \(name): what is expected of it was never put to the test",
           hint: "add a scenario that reaches it, or remove it from `expect`", span: span))
@@ -39,7 +39,7 @@ extension Lab {
 
   private static func span(
     of sometimes: Sometimes, _ deployment: Deployment, in loaded: LoadedGraph
-  ) -> Results.SourceSpan? {
+  ) -> SourceSpan? {
     let sources = loaded.decoded.sources
     let graph = deployment.graph
     switch sometimes {

@@ -108,7 +108,7 @@ struct SearchSummary {
   }
 
   /// Adds a run for each finding that the violations show only for another consumer of its channel.
-  private func addEvidence(_ runs: [ViolationReport], for findings: [FindingReport], to summary: inout SearchReport) {
+  private func addEvidence(_ runs: [ViolationReport], for findings: [Diagnostic], to summary: inout SearchReport) {
     guard !runs.isEmpty else { return }
     let evidence = FindingEvidence(graph)
     // A design that is searched in sections repeats its evidence later, within a budget.
@@ -190,7 +190,7 @@ struct SearchSummary {
   }
 
   /// The step that names the effect, or the handler.
-  private func span(of finding: SearchTally.Finding) -> Results.SourceSpan? {
+  private func span(of finding: SearchTally.Finding) -> SourceSpan? {
     let sources = loaded.decoded.sources
     guard let anomaly = finding.anomaly else { return nil }
     switch anomaly.subject {
@@ -221,7 +221,7 @@ struct SearchSummary {
   }
 
   /// The node's name. The job behind a table is no node of the file: it goes by the table's.
-  private func span(of node: NodeID) -> Results.SourceSpan {
+  private func span(of node: NodeID) -> SourceSpan {
     let sources = loaded.decoded.sources
     let table = deployment.tableJobs.firstIndex(of: node).map { ChannelID($0) }
     return SourceSpan(table.map { sources.span(of: $0) } ?? sources.span(of: node), in: loaded.decoded.source)

@@ -8,7 +8,7 @@ extension Lab {
   /// The warning code for expectations that no run of a check reached.
   public static let neverReachedCode = "HW902"
 
-  package static func warnings(onUnjudged scenario: ScenarioReport, in loaded: LoadedGraph) -> [DiagnosticReport] {
+  package static func warnings(onUnjudged scenario: ScenarioReport, in loaded: LoadedGraph) -> [Diagnostic] {
     guard let load = scenario.load, scenario.isComplete, let first = loaded.firstLoadExpectation else { return [] }
     let place = "in scenario `\(scenario.name)`"
     guard load.afterwards != nil else {
@@ -26,19 +26,19 @@ extension Lab {
     }
   }
 
-  package static func warnings(onMissingLoadIn loaded: LoadedGraph) -> [DiagnosticReport] {
+  package static func warnings(onMissingLoadIn loaded: LoadedGraph) -> [Diagnostic] {
     guard let first = loaded.firstLoadExpectation else { return [] }
     let hint = "add a scenario with a `load` such as `50/s for 1m`, or run `headway load`"
     return unjudged(first, "no scenario has more than two triggers", hint: hint, in: loaded)
   }
 
   private static func unjudged(_ expectation: Expectation, _ cause: String, hint: String, in loaded: LoadedGraph)
-    -> [DiagnosticReport]
+    -> [Diagnostic]
   {
     guard let graph = loaded.graph, let span = loaded.span(of: expectation) else { return [] }
     // Baselines identify a warning by its message, so its wording cannot change.
     let message = "\(cause): `\(expectation.name(in: graph))` has nothing to judge"
-    return [DiagnosticReport(code: neverReachedCode, severity: .warning, message: message, hint: hint, span: span)]
+    return [Diagnostic(code: neverReachedCode, severity: .warning, message: message, hint: hint, span: span)]
   }
 }
 
@@ -49,7 +49,7 @@ extension LoadedGraph {
   }
 
   /// The source span of an `answers` or `drains` expectation; nil for any other.
-  func span(of expectation: Expectation) -> Results.SourceSpan? {
+  func span(of expectation: Expectation) -> SourceSpan? {
     var path: [String]?
     if case .answers(let position) = expectation { path = ["expect", "answers", "\(position)"] }
     if case .drains(let channel) = expectation, let graph { path = ["expect", "drains", graph[channel].name] }

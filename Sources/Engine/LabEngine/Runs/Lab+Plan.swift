@@ -10,7 +10,7 @@ public enum PlanRequest: Sendable {
   /// The file has these scenarios and not the one asked for.
   case unknownScenario(known: [String])
   /// At least one; their spans point into the texts of the faults.
-  case mistakes([DiagnosticReport])
+  case mistakes([Diagnostic])
 }
 
 extension Lab {
@@ -26,7 +26,7 @@ extension Lab {
   ) -> PlanRequest {
     guard let graph = loaded.graph else { return .mistakes(loaded.diagnostics) }
     var read: [Fault] = []
-    var mistakes: [DiagnosticReport] = []
+    var mistakes: [Diagnostic] = []
     // As deployed: the search names the durable-execution engine, too.
     let deployed = Deployment(graph, logs: .ideal).graph
     for text in faults {
@@ -59,9 +59,10 @@ extension Lab {
 
   package static func report(
     on diagnostic: Diagnostic, in source: SourceText, as argument: String
-  ) -> DiagnosticReport {
-    var report = DiagnosticReport(diagnostic, in: source)
-    report.file = argument
+  ) -> Diagnostic {
+    var lines = QuotedLines(source: source)
+    var report = lines.quote(diagnostic)
+    report.span.file = argument
     return report
   }
 }

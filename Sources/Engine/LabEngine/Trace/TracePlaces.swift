@@ -22,7 +22,7 @@ package struct TracePlaces {
     }
   }
 
-  private mutating func span(of event: TraceEvent) -> Results.SourceSpan? {
+  private mutating func span(of event: TraceEvent) -> SourceSpan? {
     guard let graph = loaded.graph else { return nil }
     let sources = loaded.decoded.sources
     // Steps that a deployment adds stand behind those of the file, and nowhere in it.

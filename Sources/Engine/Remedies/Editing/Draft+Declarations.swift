@@ -13,7 +13,7 @@ extension Draft {
       let span = loaded.decoded.sources.span(at: ["allow", String(position), "rule"])
       let line = span.map { loaded.decoded.source.origin(ofLine: $0.line).line }
       return report.findings.contains {
-        $0.rule == RuleBook.unusedWaiverCode && $0.span.line == line && $0.span.column == span?.column
+        $0.code == RuleBook.unusedWaiverCode && $0.span.line == line && $0.span.column == span?.column
       }
     }
   }

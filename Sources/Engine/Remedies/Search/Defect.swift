@@ -91,9 +91,9 @@ struct Standard: Sendable {
 
   private static func findings(in report: GraphReport) -> [(defect: Defect, severity: Severity)] {
     // Ignore unused waivers, which are removed later, and stale saved runs, which any edit causes.
-    let findings = report.findings.filter { !$0.isSuppressed && $0.rule != RuleBook.unusedWaiverCode }
+    let findings = report.findings.filter { !$0.isSuppressed && $0.code != RuleBook.unusedWaiverCode }
     let warnings = report.diagnostics.filter { $0.severity == .warning && $0.code != Lab.staleRunCode }
-    return findings.map { (Defect(source: .finding, code: $0.rule, subject: $0.subject, names: $0.names), $0.severity) }
+    return findings.map { (Defect(source: .finding, code: $0.code, subject: $0.subject, names: $0.names), $0.severity) }
       + warnings.map { (Defect(source: .finding, code: $0.code, subject: $0.message), $0.severity) }
   }
 

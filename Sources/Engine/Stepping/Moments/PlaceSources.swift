@@ -41,7 +41,7 @@ public struct PlaceSources: Sendable {
   /// Where a node says what starts it.
   func trigger(of node: NodeID) -> String { words(for: sources.span(of: node, key: "trigger")) }
 
-  private func words(for span: GraphFile.SourceSpan) -> String {
+  private func words(for span: SourceSpan) -> String {
     let (file, line) = sources.source.origin(ofLine: span.line)
     let name = file.lastIndex(of: "/").map(file.index(after:)) ?? file.startIndex
     return "\(file[name...]):\(line)"

@@ -53,9 +53,9 @@ struct Problem {
     case baseline
 
     /// What a file says outweighs the baseline.
-    init?(_ isExcused: Bool, _ reason: String, isKnown: Bool) {
-      guard isExcused || isKnown else { return nil }
-      self = isExcused ? .file(reason) : .baseline
+    init?(_ reason: String?, isKnown: Bool) {
+      guard reason != nil || isKnown else { return nil }
+      self = reason.map(Excuse.file) ?? .baseline
     }
 
     var justification: String {
@@ -71,7 +71,7 @@ extension GraphReport {
   /// Everything that was found, excused or not: what the reader says, findings, scenarios, violations, budgets, saved
   /// runs.
   var problems: [Problem] {
-    var problems = diagnostics.map(problem) + findings.map(problem)
+    var problems = diagnostics.map { problem($0, isFinding: false) } + findings.map { problem($0, isFinding: true) }
     problems += scenarios.filter { !$0.passed }.map(problem)
     problems += (search?.violations ?? []).enumerated().filter { $1.isEvidence != true }.map(problem)
     // A budget has its finding, which knows the place; this is for one without.
@@ -83,8 +83,10 @@ extension GraphReport {
 
   /// Asks about each problem, in the order of `problems`, whether the baseline lists it.
   mutating func markKnown(_ isKnown: (Problem) -> Bool) {
-    for index in diagnostics.indices { diagnostics[index].isKnown = isKnown(problem(diagnostics[index])) }
-    for index in findings.indices { findings[index].isKnown = isKnown(problem(findings[index])) }
+    for index in diagnostics.indices {
+      diagnostics[index].isKnown = isKnown(problem(diagnostics[index], isFinding: false))
+    }
+    for index in findings.indices { findings[index].isKnown = isKnown(problem(findings[index], isFinding: true)) }
     for index in scenarios.indices where !scenarios[index].passed {
       scenarios[index].isKnown = isKnown(problem(scenarios[index]))
     }
@@ -95,20 +97,13 @@ extension GraphReport {
     }
   }
 
-  private func problem(_ diagnostic: DiagnosticReport) -> Problem {
+  /// A diagnostic of the reader has no subject, so its message identifies it.
+  private func problem(_ found: Diagnostic, isFinding: Bool) -> Problem {
     Problem(
-      origin: .reader, code: diagnostic.code, severity: diagnostic.severity, message: diagnostic.message,
-      file: diagnostic.file ?? file, span: diagnostic.span, subject: diagnostic.message, help: diagnostic.hint,
-      excuse: Problem.Excuse(false, "", isKnown: diagnostic.isKnown))
-  }
-
-  private func problem(_ finding: FindingReport) -> Problem {
-    Problem(
-      origin: finding.budget.map { .budget($0) } ?? .rule, code: finding.rule, severity: finding.severity,
-      message: finding.message, file: finding.file ?? file, span: finding.span, subject: finding.subject,
-      marks: finding.names, help: finding.hint,
-      excuse: Problem.Excuse(
-        finding.isSuppressed, finding.because ?? "allowed by the file", isKnown: finding.isKnown))
+      origin: isFinding ? found.budget.map { .budget($0) } ?? .rule : .reader, code: found.code,
+      severity: found.severity, message: found.message, file: found.span.file ?? file, span: found.span,
+      subject: isFinding ? found.subject : found.message, marks: found.names, help: found.hint,
+      excuse: Problem.Excuse(found.because, isKnown: found.isKnown))
   }
 
   private func problem(_ scenario: ScenarioReport) -> Problem {
@@ -116,7 +111,7 @@ extension GraphReport {
       origin: .scenario(scenario.name), code: scenario.complaintCode, severity: .error, message: scenario.complaint,
       file: scenario.complaintSpan?.file ?? file, span: scenario.complaintSpan, subject: "scenario \(scenario.name)",
       marks: scenario.outcome.map(\.rawValue) + scenario.violated, help: scenario.advice?.help,
-      excuse: Problem.Excuse(false, "", isKnown: scenario.isKnown), trace: scenario.trace, traceFile: file)
+      excuse: Problem.Excuse(nil, isKnown: scenario.isKnown), trace: scenario.trace, traceFile: file)
   }
 
   private func problem(_ position: Int, _ violation: ViolationReport) -> Problem {
@@ -124,7 +119,7 @@ extension GraphReport {
       origin: .violation(position), code: violation.code.rawValue, severity: .error, message: violation.complaint,
       file: violation.span?.file ?? file, span: violation.span, subject: violation.subject,
       marks: violation.isCleanFailure ? ["told"] : [], alike: violation.alike, help: violation.advice?.help,
-      excuse: Problem.Excuse(violation.isDeclared, "declared by the file", isKnown: violation.isKnown),
+      excuse: Problem.Excuse(violation.isDeclared ? "declared by the file" : nil, isKnown: violation.isKnown),
       trace: violation.trace, traceFile: file)
   }
 
@@ -133,7 +128,7 @@ extension GraphReport {
     return Problem(
       origin: .budget(budget.name), code: "BUDGET", severity: .error,
       message: "\(budget.name) is \(value), its limit \(budget.limit)", file: file, subject: budget.name,
-      excuse: Problem.Excuse(budget.isWaived, "allowed by the file", isKnown: false))
+      excuse: Problem.Excuse(budget.isWaived ? "allowed by the file" : nil, isKnown: false))
   }
 
   private func problem(_ saved: RegressionReport) -> Problem? {
@@ -142,7 +137,7 @@ extension GraphReport {
       origin: .savedRun(saved.run), code: saved.codes.first?.rawValue ?? "OUTCOME", severity: .error,
       message: "the saved run \(saved.run) still shows \(words(of: saved.codes))", file: file, subject: saved.run,
       marks: saved.codes.map(\.rawValue),
-      excuse: Problem.Excuse(saved.isDeclared, "declared by the file", isKnown: saved.isKnown))
+      excuse: Problem.Excuse(saved.isDeclared ? "declared by the file" : nil, isKnown: saved.isKnown))
   }
 
   private func problem(_ replay: ReplayReport) -> Problem {
@@ -176,9 +171,9 @@ extension Report {
   }
 }
 
-extension FindingReport {
+extension Diagnostic {
   /// The budget that it is about; nil for the findings of rules.
-  fileprivate var budget: String? { rule.hasPrefix("HW7") ? subject : nil }
+  fileprivate var budget: String? { code.hasPrefix("HW7") ? subject : nil }
 }
 
 extension ScenarioReport {

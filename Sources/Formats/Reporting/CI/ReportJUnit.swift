@@ -80,7 +80,7 @@ public enum ReportJUnit {
       Case("rules \(band)xx", result { $0.origin == .rule && $0.code.hasPrefix(band) })
     }
     // What an infrastructure file shows by itself can have the code of an anomaly.
-    cases += Set(graph.findings.map(\.rule)).sorted().filter { !$0.hasPrefix("HW") }.map { code in
+    cases += Set(graph.findings.map(\.code)).sorted().filter { !$0.hasPrefix("HW") }.map { code in
       Case("rule \(code)", result { $0.origin == .rule && $0.code == code })
     }
     cases += graph.scenarios.map { scenario in
@@ -140,7 +140,7 @@ public enum ReportJUnit {
   /// `HW2` for the rules about work: all groups, where rules were checked, so that a clean one is seen to be clean.
   private static func bands(of graph: GraphReport) -> [String] {
     let all = (1...5).map { "HW\($0)" }
-    let found = graph.findings.map { String($0.rule.prefix(3)) }
+    let found = graph.findings.map { String($0.code.prefix(3)) }
     return (graph.checks.contains(.rules) ? all : []) + ["HW6", "HW9"].filter(found.contains)
   }
 

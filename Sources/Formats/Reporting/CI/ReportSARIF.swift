@@ -185,7 +185,7 @@ public enum ReportSARIF {
     writer.object("physicalLocation") { writer in
       writer.object("artifactLocation") { $0.field("uri", uri(of: span?.file ?? file)) }
       // Code scanning wants a region even for what is about the whole file.
-      let span = span ?? SourceSpan(line: 1, column: 1, endLine: 1, endColumn: 1, text: "")
+      let span = span ?? .fileStart
       writer.object("region") { writer in
         writer.field("startLine", span.line)
         writer.field("startColumn", codeUnits(before: span.column, in: span.text))

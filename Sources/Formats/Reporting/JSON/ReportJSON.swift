@@ -36,7 +36,7 @@ public enum ReportJSON {
     writer.weakened(graph.weakened)
     writer.words("checks", graph.checks.map(\.rawValue))
     writer.list("diagnostics", graph.diagnostics) { write($1, to: &$0) }
-    writer.list("findings", graph.findings) { write($1, to: &$0) }
+    writer.list("findings", graph.findings) { write(finding: $1, to: &$0) }
     writer.list("scenarios", graph.scenarios) { write($1, to: &$0) }
     writer.object("search", of: graph.search) { write($1, to: &$0) }
     writer.list("expectations", graph.expectations) { writer, expectation in
@@ -71,12 +71,12 @@ public enum ReportJSON {
     }
   }
 
-  static func write(_ diagnostic: DiagnosticReport, to writer: inout JSONWriter) {
+  static func write(_ diagnostic: Diagnostic, to writer: inout JSONWriter) {
     writer.field("code", diagnostic.code)
     writer.field("severity", diagnostic.severity.rawValue)
     writer.field("message", diagnostic.message)
-    if let file = diagnostic.file { writer.field("file", file) }
-    if diagnostic.isGuess == true { writer.field("guess", true) }
+    if let file = diagnostic.span.file { writer.field("file", file) }
+    if diagnostic.isGuess { writer.field("guess", true) }
     if diagnostic.isKnown { writer.field("known", true) }
     write(diagnostic.span, to: &writer)
   }
@@ -88,8 +88,8 @@ public enum ReportJSON {
     writer.field("endColumn", span.endColumn)
   }
 
-  private static func write(_ finding: FindingReport, to writer: inout JSONWriter) {
-    writer.field("rule", finding.rule)
+  private static func write(finding: Diagnostic, to writer: inout JSONWriter) {
+    writer.field("rule", finding.code)
     writer.field("severity", finding.severity.rawValue)
     writer.field("subject", finding.subject)
     writer.field("message", finding.message)
@@ -98,9 +98,9 @@ public enum ReportJSON {
     writer.field("suppressed", finding.isSuppressed)
     writer.field("endLine", finding.span.endLine)
     writer.field("endColumn", finding.span.endColumn)
-    if finding.isGuess == true { writer.field("guess", true) }
+    if finding.isGuess { writer.field("guess", true) }
     if finding.isKnown { writer.field("known", true) }
-    if let file = finding.file { writer.field("file", file) }
+    if let file = finding.span.file { writer.field("file", file) }
     if let because = finding.because { writer.field("because", because) }
     if let shownBy = finding.shownBy { writer.field("shownBy", shownBy) }
     if finding.related.isEmpty { return }

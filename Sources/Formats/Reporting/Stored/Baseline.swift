@@ -96,13 +96,13 @@ public struct Baseline: Equatable, Codable, Sendable {
     }
   }
 
-  private func finding(on entry: Entry, _ message: String) -> FindingReport {
-    var finding = FindingReport(
-      rule: Lab.staleBaselineCode, severity: .warning, subject: entry.fingerprint, message: message,
+  private func finding(on entry: Entry, _ message: String) -> Diagnostic {
+    var finding = Diagnostic(
+      code: Lab.staleBaselineCode, severity: .warning, subject: entry.fingerprint, message: message,
       hint: "delete the entry, or regenerate the baseline with `--write-baseline`; otherwise the problem could return "
         + "unnoticed",
-      span: entry.span ?? SourceSpan(line: 1, column: 1, endLine: 1, endColumn: 1, text: ""))
-    finding.file = file
+      span: entry.span ?? .fileStart)
+    finding.span.file = file
     return finding
   }
 }

@@ -65,7 +65,7 @@ struct CheckText {
       let distinct = enumerated(Set(codes).sorted())
       row(label, "\(counted(codes.count, noun)) of \(distinct); \(remark)", .muted, to: &text)
     }
-    write("waived", "finding", graph.findings.filter(\.isSuppressed).map(\.rule), "`allow` says why")
+    write("waived", "finding", graph.findings.filter(\.isSuppressed).map(\.code), "`allow` says why")
     write("known", "problem", graph.problems.filter(\.isKnown).map(\.code), "all in the baseline")
   }
 

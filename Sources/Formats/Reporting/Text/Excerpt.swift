@@ -18,7 +18,7 @@ struct Excerpt {
   /// Nil where the finding is about no place of the file.
   var span: SourceSpan?
   /// Places of the same file that are shown with it.
-  var related: [DiagnosticReport.Related] = []
+  var related: [Diagnostic.Related] = []
   var notes: [Note]
 
   private var ink: Ink {

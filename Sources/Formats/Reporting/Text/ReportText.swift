@@ -85,14 +85,14 @@ public enum ReportText {
   }
 
   /// Where there are too many for a person, errors come first: one among thousands of warnings is what matters.
-  private static func chosen(from diagnostics: [DiagnosticReport]) -> ArraySlice<DiagnosticReport> {
+  private static func chosen(from diagnostics: [Diagnostic]) -> ArraySlice<Diagnostic> {
     guard diagnostics.count > diagnosticLimit else { return diagnostics[...] }
     let ordered = diagnostics.filter { $0.severity == .error } + diagnostics.filter { $0.severity == .warning }
     return ordered.prefix(diagnosticLimit)
   }
 
-  private static func write(_ diagnostic: DiagnosticReport, of graph: GraphReport, to text: inout StyledText) {
-    let file = diagnostic.file ?? graph.file
+  private static func write(_ diagnostic: Diagnostic, of graph: GraphReport, to text: inout StyledText) {
+    let file = diagnostic.span.file ?? graph.file
     var notes = diagnostic.related.map { related in
       Excerpt.Note(label: "see", text: "\(file):\(related.span.line):\(related.span.column): \(related.message)")
     }
@@ -112,11 +112,11 @@ public enum ReportText {
         notes += evidence(violation, of: graph)
       }
       if let hint = finding.hint {
-        notes.append(Excerpt.Note(label: "help", text: "\(hint)   (headway explain \(finding.rule))"))
+        notes.append(Excerpt.Note(label: "help", text: "\(hint)   (headway explain \(finding.code))"))
       }
       Excerpt(
-        severity: finding.severity, code: finding.rule, message: finding.message,
-        file: finding.file ?? graph.file,
+        severity: finding.severity, code: finding.code, message: finding.message,
+        file: finding.span.file ?? graph.file,
         span: finding.span, related: finding.related.filter { $0.span.file == finding.span.file }, notes: notes
       ).write(to: &text)
     }

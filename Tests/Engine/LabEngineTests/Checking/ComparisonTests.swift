@@ -121,7 +121,7 @@ import Testing
       Issue.record("a fault without a place was accepted")
       return
     }
-    #expect(mistakes.first?.file == "--fault")
+    #expect(mistakes.first?.span.file == "--fault")
     #expect(mistakes.first?.hint?.contains("pay") == true)
   }
 

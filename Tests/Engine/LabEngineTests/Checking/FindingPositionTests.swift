@@ -41,7 +41,7 @@ import Testing
     for (name, rewrite) in Self.rewritings {
       let loaded = Lab.load(Array(rewrite(example).utf8), file: "a.yaml")
       let report = Lab.lint(loaded, RuleOptions())
-      let finding = try #require(report.findings.first { $0.rule == code }, "\(name): \(report.diagnostics)")
+      let finding = try #require(report.findings.first { $0.code == code }, "\(name): \(report.diagnostics)")
       #expect(finding.span.covered.replacing("{   ", with: "{") == token, "\(code) \(name)")
       for related in finding.related { #expect(!related.span.covered.isEmpty, "\(code) \(name)") }
     }

@@ -65,7 +65,7 @@ import Testing
     let mended = try Self.check(Self.design(work: "idempotent"), [saved])
     #expect(mended.regressions.map(\.state) == [.stale])
     let finding = try #require(mended.findings.first)
-    #expect(finding.rule == "HW903" && finding.severity == .warning && finding.message.contains("break no expectation now"))
+    #expect(finding.code == "HW903" && finding.severity == .warning && finding.message.contains("break no expectation now"))
     #expect(mended.verdict(failOn: .error) == .pass && mended.verdict(failOn: .warning) == .fail)
     let longer = try Self.check(Self.design(work: "none", more: ", {write: row}, {write: line}"), [saved])
     #expect(longer.findings.first?.message.contains("still lead to DUP") == true, "\(longer.findings)")
@@ -77,7 +77,7 @@ import Testing
     let report = try Self.check(Self.design(work: "none"), [saved])
     #expect(report.regressions.map(\.state) == [.unreadable])
     let error = try #require(report.diagnostics.last)
-    #expect(error.message == "cannot read this saved run: no" && error.file == saved.path)
+    #expect(error.message == "cannot read this saved run: no" && error.span.file == saved.path)
     #expect(error.span.line == 3 && error.span.column == 2)
     #expect(report.verdict(failOn: .error) == .error && report.checks.last == .scenarios)
   }

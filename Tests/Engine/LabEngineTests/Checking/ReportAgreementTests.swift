@@ -98,7 +98,7 @@ import Testing
     }
     let report = try expectAgreement(in: Lab.load(try #require(bundle), file: "t.yaml"))
     let violations = try #require(report.search).violations
-    let shown = report.findings.filter { $0.rule == "LOST" }.map { $0.shownBy.map { violations[$0].faults.texts } }
+    let shown = report.findings.filter { $0.code == "LOST" }.map { $0.shownBy.map { violations[$0].faults.texts } }
     #expect(shown == [["{poison: Count/Count}"], ["{poison: Store/Store}"]])
   }
 

@@ -32,7 +32,7 @@ import Testing
 
     let renamed = text.replacing("pay", with: "cashier")
     let stale = Lab.check(try graph(renamed).loaded, options, regressions: [saved])
-    #expect(stale.findings.contains { $0.rule == "HW903" }, "\(stale.regressions)")
+    #expect(stale.findings.contains { $0.code == "HW903" }, "\(stale.regressions)")
   }
 
   /// Method: what a person did to one message, and healed, is in the file as well: it replays to the same end.

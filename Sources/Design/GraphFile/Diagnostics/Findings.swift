@@ -1,42 +1,14 @@
+// Spans and diagnostics are part of this module's interface, so a file that imports it needs their members too.
+@_exported public import Diagnostics
 import Documents
 import Text
 
-/// Only an error stops what was asked for.
-public enum Severity: String, Sendable {
-  case error, warning
-}
-
-/// A finding about the text of a file, with the place a person must look at.
-public struct Diagnostic: Equatable, Sendable {
-  /// `HW0xx`; see `DiagnosticCode`.
-  public var code: String
-  public var severity: Severity
-  public var message: String
-  /// What to write instead, where that is known.
-  public var hint: String?
-  public var span: SourceSpan
-  /// Other places that belong to the same mistake, such as the first of two equal names.
-  public var related: [Related]
-
-  public struct Related: Equatable, Sendable {
-    public var span: SourceSpan
-    public var message: String
-    public init(span: SourceSpan, message: String) {
-      self.span = span
-      self.message = message
-    }
-  }
-
+extension Diagnostic {
   public init(
     code: DiagnosticCode, severity: Severity = .error, message: String, hint: String? = nil,
     span: SourceSpan = .fileStart, related: [Related] = []
   ) {
-    self.code = code.rawValue
-    self.severity = severity
-    self.message = message
-    self.hint = hint
-    self.span = span
-    self.related = related
+    self.init(code: code.rawValue, severity: severity, message: message, hint: hint, span: span, related: related)
   }
 }
 
@@ -78,7 +50,7 @@ package struct Findings {
   private mutating func takes(_ severity: Severity) -> Bool {
     switch severity {
     case .error: Self.count(&errors)
-    case .warning: Self.count(&warnings)
+    case .warning, .note: Self.count(&warnings)
     }
   }
 

@@ -5,7 +5,6 @@ import ProgressGraph
 import Results
 import Testing
 
-@testable import GraphFile
 @testable import Remedies
 
 /// Method: designs in which an edit would pass the check, but a team could not carry it out, or should not.
@@ -99,9 +98,18 @@ import Testing
     #expect(try edits(design, .lease).isEmpty != isOffered)
   }
 
-  @Test func `limits name only systems that exist`() {
-    #expect(SystemLimits.products.keys.allSatisfy(RealSystem.products.map(\.name).contains))
-    #expect(SystemLimits.engines.keys.allSatisfy(RealSystem.engines.map(\.name).contains))
+  @Test(arguments: [("product: servicebus", 1), ("product: sqs", 0), ("kind: queue", 2)])
+  func `a deduplication window is one that the product offers`(channel: String, count: Int) throws {
+    let design = """
+      channels: {jobs: {\(channel)}}
+      nodes:
+        web: {kind: client, do: [{send: jobs}]}
+        worker: {trigger: jobs, do: [{effect: mail}]}
+
+      """
+    // The candidates are a day and `forever`. Service Bus detects duplicates for up to seven days.
+    let windows = try edits(design, .dedupWindow).compactMap { $0.firstMatch(of: /dedup: (\w+)/).map { String($0.1) } }
+    #expect(Set(windows).count == count && windows.contains("forever") == (count == 2), "\(windows)")
   }
 
   @Test func `every handler with the same effect gets the key`() throws {

@@ -51,7 +51,8 @@ extension RealSystem {
         retention: 6h
         """,
       traits: Traits(renewsLease: false, leaseBeyondRuntime: .seconds(60)),
-      facts: ProductFacts(isInvocationQueue: true),
+      facts: ProductFacts(
+        isInvocationQueue: true, fixed: ["backoff", "fifo"], maxima: "max_deliveries: 3, retention: 6h"),
       behaviour: """
         Lambda queues the event and tries the function three times. The caller learns only that the event was \
         accepted.
@@ -63,6 +64,7 @@ extension RealSystem {
       name: "sns_sqs", title: "Amazon SNS with an SQS queue for each subscriber",
       defaults: "kind: topic, log: {protocol: ideal}, lease: 30s, fifo: false, dedup: none, retention: 4d",
       traits: Traits(renewsLease: false, deliveriesBeforeParking: 10, keepsUnread: false),
+      facts: ProductFacts(maxima: sqsMaxima),
       behaviour: "The topic copies each message into the queue of every subscriber, which then reads it as from SQS.",
       surprises: [
         "A repeated publish reaches every subscriber twice, under two ids.",
@@ -81,6 +83,7 @@ extension RealSystem {
         none, retention: 1h
         """,
       traits: Traits(keepsUnread: false),
+      facts: ProductFacts(fixed: ["fifo", "retention"], maxima: "max_deliveries: 101"),
       behaviour: "SNS calls each endpoint up to four times, 20 seconds apart, and then drops the message.",
       surprises: [
         "An unanswered call counts as a delivery, so an endpoint that is down for over a minute loses messages."
@@ -97,6 +100,7 @@ extension RealSystem {
         false, dedup: none, retention: 24h
         """,
       traits: Traits(functionQueue: "max_deliveries: 3, backoff: [1m, 2m], dlq: false", keepsUnread: false),
+      facts: ProductFacts(fixed: ["backoff", "fifo"], maxima: "max_deliveries: 186, retention: 24h"),
       behaviour: "A rule calls its target for each matching event, and retries up to 185 times within a day.",
       surprises: [
         "After that day the event is dropped, unless the target has a dead-letter queue.",
@@ -117,7 +121,7 @@ extension RealSystem {
       name: "kinesis", title: "Amazon Kinesis Data Streams",
       defaults: "kind: topic, log: {protocol: ideal}, fifo: true, dedup: none, retention: 24h",
       reader: "commit: batch", functionReader: "batch: 100, partial: all, commit: batch", required: [.start],
-      facts: ProductFacts(deadLettersArePositions: true),
+      facts: ProductFacts(deadLettersArePositions: true, maxima: "retention: 365d"),
       behaviour: "Each shard is read in order. A consumer stores one position per shard, after a whole batch.",
       surprises: [
         "A failing record blocks its shard until it expires, and the records behind it age meanwhile.",
@@ -133,7 +137,7 @@ extension RealSystem {
       name: "dynamodb_streams", title: "Amazon DynamoDB Streams",
       defaults: "kind: topic, log: {protocol: ideal}, fifo: true, dedup: none, retention: 24h",
       reader: "commit: batch", functionReader: "batch: 100, partial: all, commit: batch", required: [.start],
-      facts: ProductFacts(deadLettersArePositions: true),
+      facts: ProductFacts(deadLettersArePositions: true, fixed: ["retention"]),
       behaviour: "The changes of a table are read like a Kinesis stream: in order and in batches, shard by shard.",
       surprises: [
         "DynamoDB keeps changes for 24 hours and no longer. A consumer that is down for a weekend misses some."
@@ -147,5 +151,6 @@ extension RealSystem {
 
   private static let sqsQueue = ProductFacts(
     isSQSQueue: true, leasePerRuntime: 6, fewestDeliveriesToFunction: 5, mappingBatch: 10,
-    deadLetterSetting: "redrive policy")
+    deadLetterSetting: "redrive policy", maxima: sqsMaxima)
+  static let sqsMaxima: Defaults = "lease: 12h, max_hold: 12h, retention: 14d, max_deliveries: 1000"
 }

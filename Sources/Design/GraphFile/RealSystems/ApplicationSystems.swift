@@ -59,6 +59,7 @@ extension RealSystem {
         calls, remembers: deliveries, fifo: false, dedup: none, retention: 3d
         """,
       traits: Traits(renewsLease: false, keepsUnread: false),
+      facts: ProductFacts(fixed: ["backoff", "dlq", "fifo", "lease", "max_deliveries", "retention"]),
       behaviour: "Stripe calls each endpoint until it answers with 2xx, at growing intervals, for up to three days.",
       surprises: [
         "An event whose response is lost or late is sent again, although its work is done.",
@@ -79,6 +80,7 @@ extension RealSystem {
     RealSystem(
       name: "lambda", title: "AWS Lambda",
       defaults: "kind: function, max_runtime: 3s, timeout: none",
+      facts: ProductFacts(maxima: "max_runtime: 15m"),
       behaviour: "A function is stopped after three seconds, wherever it is. Its `Timeout` can be up to 15 minutes.",
       surprises: [
         "A function that is stopped keeps the effects of its earlier steps, and a retry repeats all of them.",

@@ -10,6 +10,7 @@ extension RealSystem {
         retention: 7d
         """,
       reader: "prefetch: 1000", traits: Traits(deliveriesBeforeParking: 5, keepsUnread: false),
+      facts: pubSub,
       behaviour: """
         The acknowledgement deadline is ten seconds, and the client library extends it for up to an hour. A rejected \
         message returns at once.
@@ -28,6 +29,7 @@ extension RealSystem {
         retention: 7d
         """,
       reader: "partial: rest, prefetch: 1000", traits: Traits(deliveriesBeforeParking: 5, keepsUnread: false),
+      facts: pubSub,
       behaviour: "A pull subscription that delivers the messages of each ordering key in order.",
       surprises: ["A redelivery brings back the later messages of its key too, even acknowledged ones."],
       sources: [
@@ -43,6 +45,7 @@ extension RealSystem {
         kind: queue, log: {protocol: ideal}, lease: 1m, max_hold: 5m, max_deliveries: 10, dlq: true, backoff: 0s, \
         fifo: false, dedup: none, retention: forever
         """,
+      facts: serviceBus,
       behaviour: """
         A message is locked for a minute, and the .NET processor renews the lock for five. After ten deliveries it \
         is dead-lettered.
@@ -65,6 +68,7 @@ extension RealSystem {
         kind: queue, log: {protocol: ideal}, lease: 1m, max_hold: 5m, max_deliveries: 10, dlq: true, backoff: 0s, \
         fifo: true, dedup: none, retention: forever
         """,
+      facts: serviceBus,
       behaviour: "One consumer at a time locks a session, and receives its messages in order.",
       surprises: ["Once a message is dead-lettered, its session continues without it."],
       sources: [
@@ -79,6 +83,7 @@ extension RealSystem {
         start: latest
         """,
       required: [.commit],
+      facts: ProductFacts(maxima: "retention: 90d"),
       behaviour: """
         Partitions are read in order, and the application decides when to store its position. There are no dead \
         letters.
@@ -93,4 +98,7 @@ extension RealSystem {
       ],
       example: .workerDown(for: "2h", .lost, channel: "start: earliest", reader: "commit: batch")),
   ]
+
+  private static let pubSub = ProductFacts(maxima: "lease: 10m, retention: 31d, max_deliveries: 100")
+  private static let serviceBus = ProductFacts(maxima: "lease: 5m, dedup: 7d")
 }

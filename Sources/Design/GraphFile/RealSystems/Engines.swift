@@ -59,6 +59,7 @@ extension RealSystem {
         work: durable, retry: 0, backoff: 1s, max_backoff: none, exhausted: fail, dedup_window: 90d, managed: true, \
         timeout: none
         """,
+      facts: ProductFacts(fixed: ["dedup_window"]),
       behaviour: "AWS records every state transition, and reserves the name of an execution for 90 days.",
       surprises: [
         "Without a `Retry`, the first error fails the execution without undoing its earlier steps.",
@@ -76,6 +77,7 @@ extension RealSystem {
         work: none, retry: 0, backoff: 1s, max_backoff: none, exhausted: fail, dedup_window: none, managed: true, \
         timeout: none, max_runtime: 5m
         """,
+      facts: ProductFacts(fixed: ["dedup_window"], maxima: "max_runtime: 5m"),
       behaviour: "An execution has no journal, and lasts five minutes at most.",
       surprises: [
         "Starting the same name twice runs it twice.",
@@ -100,6 +102,7 @@ extension RealSystem {
         timeout: 15m
         """,
       consumer: "dedup_window: none, ack: end",
+      facts: ProductFacts(maxima: "dedup_window: 90d"),
       behaviour: "The function is replayed from its checkpoints, and each step gets six attempts.",
       surprises: [
         "Behind a queue or a stream, each redelivery starts a new execution, which repeats the finished steps."
@@ -142,6 +145,7 @@ extension RealSystem {
         exhausted: fail, dedup_window: none, timeout: 2h, early: dropped
         """,
       traits: Traits(keyedStartMemory: .hours(24)),
+      facts: ProductFacts(fixed: ["dedup_window"]),
       behaviour: "The result of each step is stored, and a step gets five attempts.",
       surprises: [
         "The attempts are over in about five minutes, and then the function fails.",

@@ -61,6 +61,7 @@ extension RealSystem {
         """,
       reader: "prefetch: 3",
       consumer: "ack: before", traits: Traits(renewsLease: false),
+      facts: ProductFacts(maxima: sqsMaxima),
       behaviour: "A worker deletes the message before it runs the task. The visibility timeout is 30 minutes.",
       surprises: [
         "SQS does not bring back a task that crashed or failed, because its message is already gone.",

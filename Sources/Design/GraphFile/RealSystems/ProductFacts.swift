@@ -1,6 +1,8 @@
+import Documents
+import Primitives
 public import ProgressGraph
 
-/// A product's limits and terms on its managed platform. Rules, the importer and remedies ask these, not its name.
+/// The limits and terms of a product or an engine. Rules, the importer and remedies ask these, not its name.
 public struct ProductFacts: Sendable {
   /// True if the channel is an `AWS::SQS::Queue`, and so has that resource's properties.
   public var isSQSQueue = false
@@ -16,10 +18,26 @@ public struct ProductFacts: Sendable {
   public var deadLettersArePositions = false
   /// The provider's term for the setting that adds a dead-letter queue.
   public var deadLetterSetting = "dead-letter policy"
+  /// Keys that the system does not let its users set.
+  var fixed: [String] = []
+  /// The largest value of a key.
+  var maxima: Defaults = ""
 
   /// The defaults above for nil or an unknown name.
   public static func of(_ product: String?) -> ProductFacts {
     RealSystem.products.first { $0.name == product }?.facts ?? ProductFacts()
+  }
+
+  /// False for a setting that the product or engine does not offer. A file may use it, but no remedy proposes it.
+  package static func allows(_ key: String, _ value: String, product: String?, engine: String?) -> Bool {
+    let facts = RealSystem.engines.first { $0.name == engine }?.facts ?? of(product)
+    if let maximum = facts.maxima.item[key]?.text {
+      func amount(_ text: String) -> Int64 { Int64(text) ?? (try? TypedDuration(text).length.microseconds) ?? .max }
+      return amount(value) <= amount(maximum)
+    }
+    // An engine defines `work`. Lambda is only a runtime: its code can still be idempotent or transactional.
+    let implied = product != nil ? ["dedup"] : engine == nil || engine == "lambda" ? [] : ["work"]
+    return !(facts.fixed + implied).contains(key)
   }
 }
 

@@ -15,8 +15,7 @@ extension Change {
       guard case .set(let part, let key, let value) = operation else { return true }
       let product = channel.flatMap { $0.product ?? $0.parksFor.flatMap { graph[$0].product } }
       let engine = if case .node = part { node?.engine } else { String?.none }
-      let limits = product.map(SystemLimits.of(product:)) ?? engine.map(SystemLimits.of(engine:))
-      return limits?.allows(key, value.text(isJSON: false)) ?? true
+      return ProductFacts.allows(key, value.text(isJSON: false), product: product, engine: engine)
     }
   }
 }

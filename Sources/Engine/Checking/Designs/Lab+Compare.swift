@@ -76,13 +76,8 @@ extension Lab {
     _ row: ComparisonRow, _ design: Deployment, _ options: RunOptions, pace: () -> Pace
   ) -> ComparisonCell? {
     guard pace() == .goOn else { return nil }
-    var faults: [Fault] = []
-    for text in row.faults {
-      switch GraphReader.decodeFault(text, in: design.graph) {
-      case .success(let fault): faults.append(fault)
-      case .failure(let found): return .notApplicable(found.diagnostics.first?.message ?? "no such place")
-      }
-    }
+    let (faults, mistakes) = read(faults: row.faults, in: design.graph, as: "--fault")
+    if let mistake = mistakes.first { return .notApplicable(mistake.message) }
     let load = row.load.load(in: design.graph)
     var run = TimedRun(Execution(design, load: load, faults: faults, seed: options.seed))
     run.finish(pace: pace)
@@ -157,15 +152,10 @@ extension Lab {
   private static func mistakes(
     in rows: [ComparisonRow], of faults: ComparedFaults, _ designs: [Deployment]
   ) -> [Diagnostic]? {
-    guard case .faults = faults, let first = designs.first else { return nil }
-    var mistakes: [Diagnostic] = []
-    for text in rows.flatMap(\.faults) {
-      let fits = designs.contains {
-        if case .success = GraphReader.decodeFault(text, in: $0.graph) { true } else { false }
-      }
-      if !fits, case .failure(let found) = GraphReader.decodeFault(text, in: first.graph) {
-        mistakes += found.diagnostics.map { Self.report(on: $0, in: found.source, as: "--fault") }
-      }
+    guard case .faults = faults else { return nil }
+    let mistakes = rows.flatMap(\.faults).flatMap { text in
+      let byDesign = designs.map { read(faults: [text], in: $0.graph, as: "--fault").mistakes }
+      return byDesign.contains(where: \.isEmpty) ? [] : byDesign.first ?? []
     }
     return mistakes.isEmpty ? nil : mistakes
   }

@@ -1,7 +1,7 @@
-package import GraphFile
+import GraphFile
 import GraphNodes
 public import Primitives
-import ProgressGraph
+package import ProgressGraph
 public import Results
 
 /// What somebody asked to be run, by names and texts, or why there is no such run.
@@ -25,20 +25,11 @@ extension Lab {
     as argument: String
   ) -> PlanRequest {
     guard let graph = loaded.graph else { return .mistakes(loaded.diagnostics) }
-    var read: [Fault] = []
-    var mistakes: [Diagnostic] = []
     // As deployed: the search names the durable-execution engine, too.
-    let deployed = Deployment(graph, logs: .ideal).graph
-    for text in faults {
-      switch GraphReader.decodeFault(text, in: deployed) {
-      case .success(let fault): read.append(fault)
-      case .failure(let found): mistakes += found.diagnostics.map { report(on: $0, in: found.source, as: argument) }
-      }
-    }
+    let (read, wrong) = Self.read(faults: faults, in: Deployment(graph, logs: .ideal).graph, as: argument)
+    var mistakes = wrong
     let load = load.map(GraphReader.decodeLoad)
-    if case .failure(let found) = load {
-      mistakes += found.diagnostics.map { report(on: $0, in: found.source, as: "--load") }
-    }
+    if case .failure(let found) = load { mistakes += report(on: found, as: "--load") }
     if !mistakes.isEmpty { return .mistakes(mistakes) }
     guard var plan = plan(graph, scenario: scenario, faults: read) else {
       return .unknownScenario(known: graph.scenarios.map(\.name))
@@ -57,13 +48,27 @@ extension Lab {
     return .plan(plan)
   }
 
-  package static func report(
-    on diagnostic: Diagnostic, in source: SourceText, as argument: String
-  ) -> Diagnostic {
-    var lines = QuotedLines(source: source)
-    var report = lines.quote(diagnostic)
-    report.span.file = argument
-    return report
+  /// Parses the faults of an option or a stored file. `faults` lacks those that have `mistakes`.
+  package static func read(
+    faults texts: [String], in graph: Graph, as argument: String
+  ) -> (faults: [Fault], mistakes: [Diagnostic]) {
+    var (faults, mistakes) = ([Fault](), [Diagnostic]())
+    for text in texts {
+      switch GraphReader.decodeFault(text, in: graph) {
+      case .success(let fault): faults.append(fault)
+      case .failure(let found): mistakes += report(on: found, as: argument)
+      }
+    }
+    return (faults, mistakes)
+  }
+
+  private static func report(on mistakes: FaultMistakes, as argument: String) -> [Diagnostic] {
+    var lines = QuotedLines(source: mistakes.source)
+    return mistakes.diagnostics.map { mistake in
+      var quoted = lines.quote(mistake)
+      quoted.span.file = argument
+      return quoted
+    }
   }
 }
 

@@ -129,15 +129,9 @@ extension Lab {
     let deployment = Deployment(graph, logs: file.logs.deployed, rules: file.rules).sharing(
       file.load.load(in: graph).same)
     report.weakened = deployment.weakenedLogs
-    var faults: [Fault] = []
-    for text in file.faults {
-      switch GraphReader.decodeFault(text, in: deployment.graph) {
-      case .success(let fault): faults.append(fault)
-      case .failure(let found):
-        report.diagnostics += found.diagnostics.map { Self.report(on: $0, in: found.source, as: "faults") }
-      }
-    }
-    guard faults.count == file.faults.count else { return report }
+    let (faults, mistakes) = read(faults: file.faults, in: deployment.graph, as: "faults")
+    report.diagnostics += mistakes
+    guard mistakes.isEmpty else { return report }
     var replay = Replay(file: file, deployment: deployment)
     replay.run(pace: pace)
     var facts = RunFacts(of: faults, in: deployment.graph, missing: replay.missing)
@@ -146,7 +140,7 @@ extension Lab {
     facts.overloads = timed?.overloads ?? []
     let judgement = replay.judge.verdict(settled: replay.isWhole, facts: facts)
     report.replay = replay.report(judgement, faults)
-    report.scenarios = [replay.scenario(judgement)]
+    report.scenarios = [replay.scenario(judgement, faults)]
     report.scenarios[0].load = timed?.loadReport
     return report
   }
@@ -234,9 +228,9 @@ private struct Replay {
       engine: file.engine == RunFile.engineVersion ? nil : file.engine)
   }
 
-  func scenario(_ judgement: Judgement) -> ScenarioReport {
+  func scenario(_ judgement: Judgement, _ faults: [Fault]) -> ScenarioReport {
     var report = ScenarioReport(name: file.scenario)
-    report.faults = file.faults(in: deployment.graph)
+    report.faults = faults.map(FaultText(graph: deployment.graph).named)
     report.outcome = judgement.outcome
     report.expected = file.expected.outcome
     // Where it left the saved run's path, the rest is unknown.

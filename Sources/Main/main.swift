@@ -1,5 +1,5 @@
-// A target of its own, so that tests can link the commands without the program's linker flags, and so that an edit of
-// an embedded example does not compile the commands again.
+// The entry point is a separate target, so that tests can link the commands without the executable's linker flags, and
+// so that editing an embedded example does not recompile the commands.
 import CMain
 import headway
 

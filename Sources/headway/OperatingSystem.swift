@@ -5,8 +5,8 @@ enum OperatingSystem {
   /// A link to the executable of the running program.
   static let programLink = "/proc/self/exe"
 
-  /// The command line, with the program's name first. Swift reads it from `/proc`, which a chroot or a build sandbox
-  /// may lack. Read it before anything changes the environment, which moves `environ`.
+  /// The command line, with the program's name first. Swift reads it from `/proc`, which a chroot may lack; the
+  /// fallback locates it through `environ`, so read this property before anything changes the environment.
   static let arguments = CommandLine.arguments.isEmpty ? argumentsOnInitialStack() : CommandLine.arguments
 
   /// The memory limits of the machine, of the container and of `ulimit -m`, in bytes.
@@ -30,8 +30,8 @@ enum OperatingSystem {
 
   private static let pageSize = sysconf(Int32(_SC_PAGESIZE))
 
-  /// A process begins with `argc`, the pointers of `argv`, a null and the environment in a row (System V ABI, "Initial
-  /// Process Stack"). No pointer is as small as a count.
+  /// Reads `argv` from the initial stack, which holds `argc`, the `argv` pointers, a null and the environment in a row
+  /// (System V ABI). Scanning back from `environ` finds `argc`, since no pointer is as small as a count.
   private static func argumentsOnInitialStack() -> [String] {
     let end = environ - 1
     var count = 0

@@ -5,7 +5,7 @@ public import ProgressGraph
 extension Graph {
   /// The maximum number of attempts of a call in a normal run; nil if unlimited.
   ///
-  /// An engine's default retries exist for outages, so they count as one attempt.
+  /// A workflow engine's default retries exist for outages, so they count as one attempt.
   func ordinaryAttempts(of step: StepID) -> Int? {
     let node = self[self[self[step].handler].node]
     switch policy(of: step).retry {
@@ -36,27 +36,27 @@ extension Graph {
       && call.failsHandler(after: [.timeout])
   }
 
-  /// True if the channel can store a repeated send as a second record with a new id.
+  /// True if the channel that the step sends to can store a repeated send as a second record with a new id.
   public func canStoreTwice(_ step: StepID) -> Bool {
     guard let channel = self[step].verb.output else { return false }
     let sender = self[self[self[step].handler].node]
     if sender.kind == .stream { return sender.guarantee != .exactlyOnce }
     switch self[channel].sendMemory {
     case .forever: return false
-    // Deduplication by session fails only if the sender restarts, and a client never does.
+    // A channel that deduplicates per sender session forgets a send only if the sender restarts; clients never do.
     case .session: return sender.kind != .client
     case .none, .window: return true
     }
   }
 
-  /// True if the step runs again at every replay, because it or an enclosing step has `recorded: false`.
+  /// True if every workflow replay runs the step again, because it or an enclosing step has `recorded: false`.
   public func isOutsideJournal(_ step: StepID) -> Bool {
     sequence(first: step) { self[$0].parent }.contains { !self[$0].isRecorded }
   }
 }
 
 extension Call {
-  /// True if `on_error` lets one of these errors fail the handler.
+  /// True if the call's `on_error` lets an error of one of these kinds fail the calling handler.
   public func failsHandler(after kinds: [ErrorKind] = ErrorKind.allCases) -> Bool {
     guard !catches.isEmpty else { return onError == .fail }
     return kinds.contains { kind in
@@ -64,7 +64,7 @@ extension Call {
     }
   }
 
-  /// The `on_error` steps, grouped by map entry, or as one group for a list. An error runs at most one group.
+  /// The call's `on_error` steps: one group per map entry, or one group for a list. An error runs at most one group.
   public var fallbacks: [(error: Catch.Error?, steps: [StepID])] {
     guard case .steps(let steps) = onError else { return [] }
     return catches.isEmpty ? [(nil, steps)] : catches.map { ($0.error, Array(steps[$0.steps])) }
@@ -72,7 +72,7 @@ extension Call {
 }
 
 extension Backoff {
-  /// Like `total(ofRetries:)`, at bounded cost: after the first 1,000 waits, each counts as long as the final one.
+  /// An upper bound on the total backoff of `retries` retries. For speed, waits past the 1,000th count as the last.
   public func upperBound(ofRetries retries: Int) -> SimDuration {
     let summed = min(retries, max(1_000, waits.count))
     return total(ofRetries: summed) + wait(afterRetries: retries - 1) * Int64(retries - summed)

@@ -18,7 +18,8 @@ public struct Consumption: Sendable {
   /// The delivery limit, and whether a record is then dead-lettered or dropped; nil if deliveries are unlimited.
   public var limit: (deliveries: Int, then: PoisonPolicy)? { reader.limit(at: node) }
 
-  /// True if a failed record is redelivered. A durable node has already acknowledged it, unless it has `ack: end`.
+  /// True if a record is redelivered after its handler fails. For a durable node, that requires `ack: end`, since it
+  /// otherwise acknowledges first.
   public var returnsAfterFailure: Bool {
     node.work == .durable ? node.acknowledgement == .end : ![.before, .poll].contains(node.acknowledgement)
   }
@@ -32,7 +33,7 @@ public struct Consumption: Sendable {
   /// True if a record that always fails is redelivered forever.
   public var retriesFailuresForever: Bool { limit == nil || channel.counts == .crashes }
 
-  /// The longest time that all counted deliveries of a record can take, including backoff; nil if unbounded.
+  /// The longest time until a record reaches its delivery limit, including backoff; nil if unbounded.
   public var deliverySpan: SimDuration? {
     guard let deliveries = reader.maxDeliveries, channel.counts == .all || channel.counts == .calls else { return nil }
     let waits = reader.backoff?.upperBound(ofRetries: deliveries - 1) ?? .zero
@@ -45,10 +46,10 @@ extension GraphIndex {
     consumers(of: channel).map { Consumption(of: channel, by: $0, in: graph) }
   }
 
-  /// All channel and handler pairs, grouped by channel, in file order.
+  /// Every pair of a channel and a handler that consumes it, grouped by channel, in file order.
   public func consumptions() -> [Consumption] { graph.channelIDs.flatMap(consumptions(of:)) }
 
-  /// True for a topic that keeps records for its subscribers only, and has none.
+  /// True for a topic that keeps records only for its subscribers and has no subscriber.
   public func discardsEverything(_ channel: ChannelID) -> Bool {
     !graph[channel].keepsUnread && consumers(of: channel).isEmpty && subscribers(of: channel).isEmpty
   }

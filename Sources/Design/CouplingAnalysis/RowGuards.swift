@@ -1,27 +1,27 @@
 public import Primitives
 import ProgressGraph
 
-/// Finds the steps that a row protects from running twice.
+/// Finds the steps that cannot run twice because the handler first checks a database row.
 ///
 /// A *guard* is a read that skips steps if its row has been written, and its *mark* is the handler's own write of that
-/// row. They protect a step only if no second attempt can pass the guard before the mark is written. That requires a
-/// lock, a concurrency of one, or a conditional mark before the step.
+/// row. A guard and its mark protect a step only if no second attempt can pass the guard before the mark is written.
+/// That requires a lock, a concurrency of one, or a conditional mark before the step.
 public struct RowGuards: Sendable {
   public enum Protection: Comparable, Sendable {
-    /// The write that marks the step as done follows it: a crash between them repeats the step.
+    /// The write that marks a step as done comes after the step, so a crash between the two repeats the step.
     case markedLater
-    /// The write that marks the step as done precedes it: a crash between them skips the step.
+    /// The write that marks a step as done comes before the step, so a crash between the two skips the step.
     case markedEarlier
-    /// The step is itself the write that marks the work as done, or commits with that write.
+    /// The protected step is itself the write that marks the work as done, or commits together with that write.
     case atomic
   }
 
-  /// The most row reads per handler, and writes per read, that are analysed. It bounds the cost for huge handlers.
+  /// The analysis covers at most this many row reads per handler and writes per read, to bound its cost.
   public static let most = 24
 
   private let index: GraphIndex
   private var graph: Graph { index.graph }
-  /// Used only for lookup, never iterated.
+  /// How a row check keeps each step from running twice. Used only for lookup, never iterated.
   private var protections: [StepID: Protection] = [:]
 
   init(_ index: GraphIndex) {
@@ -36,10 +36,10 @@ public struct RowGuards: Sendable {
     }
   }
 
-  /// The step's protection; nil if no row keeps a second run of the handler from repeating it.
+  /// How a row check keeps a second run of the handler from repeating the step; nil if no row check does.
   public subscript(_ step: StepID) -> Protection? { protections[step] }
 
-  /// True if a second run cannot repeat the step, even after a crash.
+  /// True if a row check keeps a second run of the handler from repeating the step, even after a crash.
   public func preventsRepeat(of step: StepID) -> Bool { (self[step] ?? .markedLater) != .markedLater }
 
   /// Pairs each read of a row with each later write of that row.
@@ -64,16 +64,16 @@ public struct RowGuards: Sendable {
 
   /// True if the step runs only when this conditional write succeeded.
   public func isGated(_ step: StepID, by write: StepID) -> Bool {
-    // A write that is deduplicated by its key skips the condition.
+    // A write with an idempotency key does not count: a duplicate of it succeeds without testing its condition.
     guard let access = graph[write].row, access.isConditional, graph[write].verb.identity == nil else { return false }
     return step == write || access.otherwise.map(graph.ends) != false && index.precedes(write, step)
   }
 
-  /// True if the node never runs two attempts for the same value of the field at once, as long as no lease expires.
+  /// True if the node never runs two attempts with the same value of `field` at once, unless a lease expires.
   public func isExclusive(_ field: NameID, in id: NodeID) -> Bool {
     let node = graph[id]
     if node.serial == field { return true }
-    // A durable run releases its slot while it waits, and a client's concurrency is unlimited.
+    // Concurrency excludes nothing here: a durable run frees its slot while it waits, and clients have no limit.
     guard node.work != .durable, node.kind != .client else { return false }
     let readers = node.handlers.flatMap { graph[$0].readers }
     return readers.compactMap(\.concurrency).reduce(node.concurrency, max) * node.instances == 1
@@ -94,7 +94,7 @@ public struct RowGuards: Sendable {
     let isGated = isGated(step, by: mark) && !isSkippedByInbox(mark, before: step)
     let (follows, precedes) = (index.precedes(mark, step), index.precedes(step, mark))
     if step == mark || commitTogether(step, mark) && (follows || precedes) {
-      // A rejected write without `else` rolls its transaction back.
+      // If a conditional write is rejected and has no `else`, its whole transaction is rolled back.
       let rollsBack = self.isGated(mark, by: mark) && graph[mark].row?.otherwise == nil
       return isAlone || isGated || rollsBack ? .atomic : nil
     }
@@ -103,7 +103,7 @@ public struct RowGuards: Sendable {
     return precedes && isAlone ? .markedLater : nil
   }
 
-  /// An inbox skips the whole transaction for a duplicate trigger, so the steps after it run without the row check.
+  /// True if `access` is in a deduplicating (inbox) transaction and `step` is not, so a duplicate skips only `access`.
   private func isSkippedByInbox(_ access: StepID, before step: StepID) -> Bool {
     guard let transaction = index[access].transaction, case .transaction(_, dedup: true) = graph[transaction].verb
     else { return false }

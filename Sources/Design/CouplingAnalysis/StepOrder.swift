@@ -1,9 +1,9 @@
 public import Primitives
 public import ProgressGraph
 
-/// Control flow within a handler, including the branches of row accesses.
+/// Control flow within a handler, including the branches that depend on reading or writing a database row.
 extension Graph {
-  /// The steps, each followed by the steps in its row branches.
+  /// The given steps, each followed by the steps nested in its `found`, `missing` or `else` branches.
   public func withRowBranches(_ steps: [StepID]) -> [StepID] {
     steps.flatMap { [$0] + withRowBranches(self[$0].row?.branches.flatMap(\.self) ?? []) }
   }
@@ -16,7 +16,7 @@ extension Graph {
     steps.contains { self[$0].verb.endsHandler && self[$0].when == nil }
   }
 
-  /// The nearest enclosing step, skipping the reads and writes in whose row branches the step is nested.
+  /// The nearest step that encloses `step`, ignoring reads and writes that hold it in `found`, `missing` or `else`.
   func group(of step: StepID) -> StepID? {
     guard let parent = self[step].parent else { return nil }
     return self[parent].row != nil && self[parent].undo != step ? group(of: parent) : parent

@@ -6,7 +6,7 @@ import ProgressGraph
 /// Compares the delivery, redelivery and deduplication settings of a channel and its readers.
 extension DesignDiff {
   func broker(_ before: Channel, _ after: Channel) -> Settings {
-    // Unset limits are derived from `lease` and `fifo`, whose changes are reported separately.
+    // An unset processing limit is derived from `lease` and `fifo`, whose changes are reported separately.
     let hold = Remark.shift(
       from: before.hold, to: after.hold,
       up: .safe("gives a consumer more processing time", because: "slow work is not redelivered", by: "HW106"),
@@ -173,7 +173,7 @@ extension DesignDiff {
     ]
   }
 
-  /// Changes in a reader's overrides. Settings inherited in both versions are reported on the channel or node.
+  /// Describes changes in the settings that a channel's consumer overrides. Inherited ones are reported elsewhere.
   private func overrides(_ before: Consumption, _ after: Consumption) -> [Remark?] {
     let (was, now, channel) = (before.reader, after.reader, after.channel)
     let inherited = (Reader(of: was.channel, in: old), Reader(of: now.channel, in: new))
@@ -202,7 +202,7 @@ extension DesignDiff {
       down: .risky("prefetches less of `\(channel.name)`", because: "it may have to wait for the next record"))
     return [
       own(\.deadLetters, parkingRemark(was.deadLetters, now.deadLetters, of: channel)),
-      // A dead-letter queue implies a delivery limit.
+      // Adding or removing a dead-letter queue implies a change of the delivery limit, so report only the former.
       own(\.maxDeliveries, (was.deadLetters == nil) == (now.deadLetters == nil) ? limit : nil),
       own(\.backoff, backoffRemark(was.backoff, now.backoff, of: channel)),
       own(\.start, startRemark(was.start, now.start, of: channel)), own(\.concurrency, concurrency),
@@ -216,7 +216,7 @@ extension DesignDiff {
 }
 
 extension Reader.Commit {
-  /// A sort key for commit frequency: `batch` ranks between `record` and any interval.
+  /// A sort key for how rarely a consumer commits: `batch` ranks between `record` and any interval.
   fileprivate var lag: SimDuration {
     switch self {
     case .record: .zero

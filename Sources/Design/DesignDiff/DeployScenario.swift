@@ -2,12 +2,12 @@ import CouplingAnalysis
 import Primitives
 import ProgressGraph
 
-/// Builds the `deploy` fault that tests a change of steps against the running version.
+/// Builds the `deploy` fault that tests how workflow runs in progress cope with a change to their steps.
 extension GraphIndex {
-  /// The text of a `deploy` fault that is injected while an open run has the step in its journal; nil for a final step
-  /// that is recorded together with the end of its run.
+  /// The text of a `deploy` fault that changes `step` while an unfinished workflow run has that step in its journal.
+  /// Nil for a final step, which is journaled together with the end of its run.
   func deploy(changing step: StepID) -> String? {
-    // Use the enclosing decision, since not every run takes a given branch. A transaction is journaled as a whole.
+    // Change the enclosing decision or transaction: not every run takes a branch, and a transaction is journaled whole.
     let changed = graph.nesting(of: step).first { self[$0].isCertain && self[$0].transaction == nil } ?? step
     let node = graph[graph[graph[step].handler].node].name
     return point(after: changed, in: node).map {
@@ -15,9 +15,10 @@ extension GraphIndex {
     }
   }
 
-  /// The injection point. A waiting run is restarted at once; any other needs `grace: 0s`, or it would finish first.
+  /// When to inject the deploy. A waiting workflow restarts at once; a busy one needs `grace: 0s`, or it finishes
+  /// first.
   private func point(after changed: StepID, in node: String) -> String? {
-    // The step's name in a fault. A bare `work` would mean the whole handler, so such a step needs its path.
+    // The step's name in a fault. A bare `work` would mean the whole handler, so a step named `work` gets a prefix.
     func site(_ step: StepID) -> String { scalar(path(of: step) == "work" ? "\(node)/work" : path(of: step)) }
     func waits(_ step: StepID) -> Bool { if case .wait = graph[step].verb { true } else { false } }
     let later = steps(of: graph[changed].handler).filter { step in

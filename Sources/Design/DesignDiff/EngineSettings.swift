@@ -27,7 +27,7 @@ extension DesignDiff {
   }
 
   private func recovery(_ before: Node, _ after: Node) -> Settings {
-    // A change of `work` is reported separately.
+    // If the node's `work` mode changed, that change is reported instead of the recovery settings below.
     guard before.work == after.work else { return [:] }
     let isTimed = before.attemptKeeper == .server && after.attemptKeeper == .server
     return [
@@ -79,7 +79,7 @@ extension DesignDiff {
 
   private func startMemoryRemark(_ before: Node, _ after: Node) -> Remark? {
     let (was, now) = (before.startMemory.spans, after.startMemory.spans)
-    // A `dedup_window` that also applies to effect keys is already reported as such.
+    // If `dedup_window` sets both the start and the effect deduplication, its change is already reported.
     let isTold = was.plain == before.dedupWindow ?? .forever && now.plain == after.dedupWindow ?? .forever
     guard before.work == .durable, after.work == .durable, was != now, !isTold else { return nil }
     return now.plain < was.plain || now.keyed < was.keyed
@@ -102,7 +102,7 @@ extension DesignDiff {
     ] + retryWaits(before.policy, after.policy, at: "its steps", isDurable: after.work == .durable)
   }
 
-  /// The old and new retry counts of an error kind whose count fell, or else of one whose count rose.
+  /// The old and new retry limits of the first error kind whose limit fell, or else of the first whose limit rose.
   static func decisiveAttempts(from old: (ErrorKind) -> Retry, to new: (ErrorKind) -> Retry) -> (Int, Int)? {
     func count(_ retry: Retry) -> Int { if case .times(let count) = retry { count } else { .max } }
     let pairs = ErrorKind.allCases.map { (count(old($0)), count(new($0))) }
@@ -137,7 +137,7 @@ extension DesignDiff {
     ]
   }
 
-  /// The remark for a setting in which a larger value survives a longer outage.
+  /// Describes a change to a retry setting for which a larger value lets a step survive a longer outage.
   private func endurance<Value: Comparable>(
     from before: Value, to after: Value, _ change: String, _ more: String, _ less: String
   ) -> Remark? {
@@ -148,7 +148,7 @@ extension DesignDiff {
 }
 
 extension StartMemory {
-  /// How long after a run ends a repeated start is deduplicated, without and with a key; negative for never.
+  /// How long after a workflow run ends a duplicate start is ignored, without and with a key; negative for never.
   fileprivate var spans: (plain: SimDuration, keyed: SimDuration) {
     let never = SimDuration.microseconds(-1)
     return switch self {

@@ -32,7 +32,7 @@ extension DesignDiff {
     ]
   }
 
-  /// A limit prevents overload but also rejects work, so every change to one is risky.
+  /// Rates any change to a load limit as risky, because a limit prevents overload but also rejects work.
   private func limit<Value: Equatable>(_ key: String, _ before: Value?, _ after: Value?) -> Remark? {
     guard before != after else { return nil }
     guard after != nil else { return .risky("no longer has a `\(key)`", because: "an overload may outlast its cause") }

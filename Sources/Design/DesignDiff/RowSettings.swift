@@ -3,7 +3,7 @@ import ProgressGraph
 
 /// Compares the row accesses of steps and the locks of nodes.
 extension DesignDiff {
-  /// Compares one row access. The steps in `found`, `missing` and `else` are compared separately.
+  /// Compares how two versions of a step access a row. Steps in `found`, `missing` and `else` are compared separately.
   func rowSettings(of one: StepID, _ other: StepID) -> Settings {
     let (before, after, label) = (old[one].row, new[other].row, new[other].label)
     let conditions = (before?.isConditional == true, after?.isConditional == true)
@@ -40,7 +40,7 @@ extension DesignDiff {
     }
   }
 
-  /// The remark for a changed lock lease. A removed lock is reported under `serial`.
+  /// Describes a change to the lease of a node's lock. The removal of a lock is reported under `serial`.
   func leaseRemark(_ before: Node, _ after: Node) -> Remark? {
     guard after.serial != nil, before.lockLease != after.lockLease else { return nil }
     guard let lease = after.lockLease else {

@@ -4,14 +4,14 @@ public import GraphFile
 import Primitives
 public import ProgressGraph
 
-/// The input of the rule variants for managed platforms: a design imported from infrastructure files, with the origin
-/// of each value (docs/infrastructure.md#what-is-reported).
+/// A design imported from infrastructure files, with the origin of each value. Rules that have a variant for cloud
+/// platforms take it as input (docs/infrastructure.md#what-is-reported).
 public struct ImportedDesign {
   let design: Design
   let sources: SourceMap
   /// True if an overlay (a graph file that supplements the infrastructure files) states requirements.
   let hasGoals: Bool
-  /// The findings about features that the graph cannot express, such as filters and task tokens.
+  /// The findings about cloud features that a design graph cannot express, such as filters and task tokens.
   let importerFindings: [Finding]
 
   public init(_ graph: Graph, _ sources: SourceMap, hasGoals: Bool, remarks: [Diagnostic]) {
@@ -39,17 +39,17 @@ public struct ImportedDesign {
     ([finding.place] + finding.related.map(\.place)).first(where: isGuess)
   }
 
-  /// False for a channel that the files only reference. Its settings are unknown.
+  /// False for a channel that the infrastructure files refer to but do not declare, so its settings are unknown.
   func isConfigured(_ channel: ChannelID) -> Bool { sources.origin(at: ["channels", graph[channel].name]) != .guess }
 
-  /// The event source mapping of a reader, or one of its keys. In a node that is also called, the mappings are the
-  /// first entry of a trigger list.
+  /// The location of the Lambda event source mapping that feeds a consumer, or of one of its keys. In a node that is
+  /// also called, the mappings are the first entry of a trigger list.
   func mapping(of reading: Consumption, _ keys: String...) -> Place {
     let trigger = ["nodes", reading.node.name, "trigger"]
     return .path(trigger + (sources.span(at: trigger + ["0"]) == nil ? [] : ["0"]) + [reading.channel.name] + keys)
   }
 
-  /// Moves a finding from a step, which a template does not have, to the resource that has to change.
+  /// Relocates a finding from a step to the cloud resource that has to change, because templates contain no steps.
   func moving(_ finding: Finding, from step: StepID, to place: Place) -> Finding {
     var moved = finding
     (moved.place, moved.guess) = (place, firstGuess(in: finding))
@@ -62,7 +62,7 @@ public struct ImportedDesign {
 
   func isFromOutside(_ step: StepID) -> Bool { design.node(of: step).kind == .client }
 
-  /// A function's timeout and its wording; nil for other nodes, and for a function that the files only reference.
+  /// A function's timeout, also as text; nil for other nodes, and for a function that no imported file declares.
   func runtime(of node: Node) -> (length: SimDuration, words: String)? {
     guard node.kind == .function, let origin = sources.origin(at: ["nodes", node.name, "max_runtime"]) else {
       return nil
@@ -77,20 +77,20 @@ public struct ImportedDesign {
     return isDefault ? "\(length) (the default)" : length
   }
 
-  /// The readers whose failing records reach no dead-letter queue. The first reader of a queue stands for all.
+  /// The consumers whose failing records reach no dead-letter queue. For a queue, only its first consumer is listed.
   var readersWithoutDeadLetters: [Consumption] {
-    // Dead letters need no dead-letter queue of their own.
+    // Skip dead-letter queues: they need no dead-letter queue of their own.
     graph.channelIDs.filter { isConfigured($0) && index.channels(parkingIn: $0).isEmpty }.flatMap { id in
       let readers = index.consumptions(of: id)
       return graph[id].kind == .queue ? Array(readers.prefix(1)) : readers.filter(\.returnsAfterFailure)
     }.filter { reading in
-      // The importer checks an asynchronous Express state machine state by state.
+      // Skip asynchronous Express state machines (Step Functions): the importer checks each of their states itself.
       let isExpress = reading.node.isManaged && reading.channel.name == reading.node.name + ".async"
       return reading.limit?.then != .park && !isExpress
     }
   }
 
-  /// A finding about a reader without a dead-letter queue, at the resource that configures its retries.
+  /// A finding about a consumer without a dead-letter queue, located at the resource that configures its retries.
   func finding(aboutFailuresOf reading: Consumption, _ message: String, code: String = "", fix: String) -> Finding {
     let effects = index.steps(of: reading.handler).compactMap { graph[$0].verb.ownEffect.map { graph[$0] } }
     return Finding(
@@ -101,7 +101,7 @@ public struct ImportedDesign {
 }
 
 extension Place {
-  /// The path of the key of a node or channel, section first; nil for any other place.
+  /// The key path of a node's or channel's setting, such as `["nodes", NAME, KEY]`; nil for any other location.
   public func settingPath(in graph: Graph) -> [String]? {
     switch self {
     case .node(let node, let key?): ["nodes", graph[node].name, key]

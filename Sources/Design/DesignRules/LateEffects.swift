@@ -2,14 +2,14 @@ import CouplingAnalysis
 import Primitives
 import ProgressGraph
 
-/// The second half of HW403: effects that can happen after their saga has timed out and compensated.
+/// The part of rule HW403 that finds effects that can happen after their saga has timed out and compensated.
 extension Design {
   var lateEffects: [Finding] {
     var reported: Set<StepID> = []
     return graph.handlerIDs.filter { node(of: $0).work == .durable }.flatMap { handler -> [Finding] in
       let steps = index.forwardSteps(of: handler)
       guard steps.contains(where: { graph[$0].undo != nil }) else { return [] }
-      // If an `all_or_none` group covers the saga, only its members have to be consistent.
+      // If an `all_or_none` expectation lists effects of the saga, only those effects have to be consistent.
       let names = Set(steps.flatMap { [$0] + effects(askedBy: $0) }.flatMap(namesInGroups))
       let members = Set(graph.expectations.allOrNone.joined().map { graph[$0] }).intersection(names)
       return steps.filter(graph.canAbandonCall).compactMap { call in
@@ -22,8 +22,8 @@ extension Design {
     }
   }
 
-  /// The effects that the request causes in the callee before it waits for a signal. For an external without steps, the
-  /// calling step stands for the effect.
+  /// The effects that a call causes in its callee, up to the callee's first wait for a signal. If the callee is an
+  /// external system without steps, the calling step stands for the effect.
   private func effects(askedBy step: StepID) -> [StepID] {
     guard let callee = graph[step].verb.callee else { return [] }
     guard !graph[callee].steps.isEmpty else { return [step] }
@@ -33,7 +33,7 @@ extension Design {
     return asked.filter { graph[$0].verb.ownEffect != nil }
   }
 
-  /// True if another step of the saga, such as a fallback, or a channel triggers the handler that cancels the effect.
+  /// True if a handler that cancels `effect` is triggered by a channel or called by a step of `saga`.
   private func isCancelled(_ effect: StepID, from saga: HandlerID) -> Bool {
     graph[effect].cancelledBy.contains { cancelling in
       let handler = graph[cancelling].handler

@@ -3,12 +3,12 @@ import GraphFile
 import Primitives
 import ProgressGraph
 
-/// HW907: settings that are wrong only under requirements that the files do not state (docs/infrastructure.md#notes).
+/// Notes (HW907) on settings that may be wrong, depending on unstated requirements (docs/infrastructure.md#notes).
 extension ImportedDesign {
-  /// The notes; empty once an overlay file states requirements, because rules and simulation then decide.
+  /// The notes on doubtful settings; empty if an overlay file states requirements, which are then checked instead.
   public var notes: [Finding] {
     guard !hasGoals else { return [] }
-    // The steps of a `Catch` are duplicated for each state that leads to them.
+    // Report each message once: the import copies the steps of a `Catch` for each state that leads to them.
     var seen: Set<String> = []
     let late = graph.stepIDs.compactMap(lateResponse).filter { seen.insert($0.message).inserted }
     return graph.channelIDs.flatMap { channel -> [Finding] in

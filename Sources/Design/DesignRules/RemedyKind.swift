@@ -1,22 +1,23 @@
-/// A way to change a design (docs/fix.md). Rules name the kinds that fix them, and `Proposer` turns each into edits.
+/// A way to change a design (docs/fix.md). Each rule lists the kinds that fix its findings, and `Proposer` turns each
+/// into edits.
 ///
 /// The kinds below serve several rules or anomalies. A kind for a single rule can be declared in that rule's file.
 public struct RemedyKind: Hashable, Sendable {
   /// How invasive a change is.
   public enum Scope: Sendable {
-    /// A value that infrastructure files or a function's code can express.
+    /// The remedy changes a value that infrastructure files or a function's code can express.
     case setting
-    /// A setting or step that only graph files have.
+    /// The remedy changes a setting or step that exists only in graph files, not in infrastructure files.
     case design
-    /// A change in how a node works, or in how two nodes are connected.
+    /// The remedy changes how a node works, or how two nodes are connected.
     case structure
   }
 
-  /// The `kind` in JSON.
+  /// The remedy's identifier, which JSON reports write as `kind`.
   public let name: String
   /// The change as a noun phrase, for the title of a fix.
   public let title: String
-  /// The purpose as an imperative, for advice.
+  /// What the remedy achieves, as an imperative phrase for use in advice.
   public let purpose: String
   public let scope: Scope
 

@@ -7,7 +7,7 @@ struct RowRace {
   let read: StepID
   let write: StepID
   let field: NameID
-  /// The effects without a key that both attempts perform, because both find the row missing.
+  /// The effects without an idempotency key that two racing attempts both perform, since both find the row missing.
   let effects: [StepID]
 }
 
@@ -19,7 +19,7 @@ extension Design {
     return rewrites.compactMap { read, write in
       guard let access = graph[write].row, canBothRun(read, write) else { return nil }
       let claims = rewrites.filter { graph[$0.read].row?.field == access.field }
-      // Only the first attempt gets past a conditional write.
+      // True if the step is safe from the race: it follows a conditional write, which only the first attempt gets past.
       func isClaimed(_ step: StepID) -> Bool {
         claims.contains { guards.isGuarded(step, by: $0.read) && guards.isGated(step, by: $0.write) }
       }
@@ -35,7 +35,7 @@ extension Design {
     }
   }
 
-  /// True if a condition protects the write: its own, or another in its transaction. A condition covers all rows read.
+  /// True if the write, or another in its transaction, is conditional. Such a condition covers all rows that were read.
   private func isTested(_ write: StepID) -> Bool {
     index.steps(of: graph[write].handler).contains { step in
       guard let access = graph[step].row, access.isConditional else { return false }

@@ -4,7 +4,7 @@ import Text
 
 /// Applies a design's `allow` list to its findings, and reports entries that are unused or expired.
 ///
-/// A waiver covers the findings of its rule that mention the name under `on`, or all of them if it has no `on`.
+/// A waiver is one entry of `allow`. It covers its rule's findings about the name under `on`, or all if it has no `on`.
 public struct Waivers {
   private let waivers: [Waiver]
   private let options: RuleOptions
@@ -16,8 +16,8 @@ public struct Waivers {
 
   /// Returns the findings, with `because` set where a waiver covers them, then the findings about waivers.
   ///
-  /// - Parameter isChecked: true for the codes that `findings` covers. Rules and budgets share one list, and each
-  ///   reports only its own unused entries.
+  /// - Parameter isChecked: true for the rule codes that were checked to produce `findings`. Rules and budgets share
+  /// one `allow` list, and each check reports only its own unused entries.
   public func apply(to findings: [Finding], isChecked: (String) -> Bool) -> [Finding] {
     var isUsed = Array(repeating: false, count: waivers.count)
     let positions = Dictionary(grouping: waivers.indices) { waivers[$0].rule }
@@ -33,7 +33,7 @@ public struct Waivers {
     return findings + waivers.indices.compactMap { finding(about: $0, isUsed: isUsed[$0], isChecked) }
   }
 
-  /// ISO dates compare as strings.
+  /// True if the waiver's `until` date has passed. ISO dates can be compared as strings.
   private func hasExpired(_ waiver: Waiver) -> Bool {
     guard let until = waiver.until, let today = options.today else { return false }
     return until < today
@@ -66,10 +66,10 @@ extension Waiver {
 }
 
 extension Decoded {
-  /// Adds an error for each waiver of a rule that does not exist. The reader checks only the form of a code.
+  /// Adds an error for each `allow` entry that names an unknown rule. Parsing checks only the form of a rule code.
   public func rejectingUnknownWaivers() -> Decoded {
     var (result, names) = (self, NearestName())
-    // Waivers for any code in HW6xx (replication) and HW7xx (budgets) have always been accepted.
+    // For backward compatibility, accept any code in HW6xx (replication) and HW7xx (budgets), even an unknown one.
     for (position, waiver) in (graph?.waivers ?? []).enumerated()
     where waiver.rule < "HW600" && RuleBook.guide(to: waiver.rule) == nil {
       let meant = names.nearest(to: waiver.rule, among: RuleBook.guides.map(\.code))

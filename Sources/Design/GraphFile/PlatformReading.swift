@@ -3,9 +3,9 @@ public import Primitives
 
 /// The results of reading infrastructure files, other than the graph.
 public struct PlatformReading: Sendable {
-  /// True if an overlay states expectations.
+  /// True if an overlay (a graph file that supplements the infrastructure files) states expectations.
   public var hasGoals: Bool
-  /// Notes, and findings about features that the graph cannot express, such as filters. Sorted by source location.
+  /// Import notes, and findings about features that a graph cannot express, such as filters. Sorted by location.
   public var remarks: [Diagnostic]
 
   package init(hasGoals: Bool, remarks: [Diagnostic]) {
@@ -26,17 +26,17 @@ extension Diagnostic {
 extension SourceMap {
   public func origin(of step: StepID) -> Origin { steps[step.index].origin }
 
-  /// The provenance of the value at this path; nil if the design has none there.
+  /// Whether the value at this key path was declared, defaulted or guessed; nil if the design has no such value.
   public func origin(at path: [String]) -> Origin? {
     path.reduce(Optional(root)) { $1 == "0" ? $0?.elements?.first : $0?[$1] }?.origin
   }
 
-  /// The location of a node's or channel's name in the overlay; nil if the overlay does not mention it.
+  /// The location of a node's or channel's name in the user's overlay file; nil if that file does not mention it.
   public func span(inOverlay section: String, _ name: String) -> SourceSpan? {
     overlay[section]?.pair(name).map { source.span(of: $0.key) }
   }
 
-  /// True if `expect` mentions this name explicitly.
+  /// True if the design's `expect` section mentions this name explicitly.
   public func expects(_ name: String) -> Bool { root["expect"]?.texts.contains(name) ?? false }
 
   /// The reason that `tolerate` gives for accepting this anomaly for one of these names; nil if it is not tolerated.

@@ -1,13 +1,13 @@
 import Documents
 import GraphFile
 
-/// The resources of all files of a design, and the resolution of references to them.
+/// The cloud resources declared in a design's infrastructure files, with the lookup of references to them.
 struct Catalog {
   private static let services: [String: Resource.Kind] = [
     "sqs": .queue, "sns": .topic, "lambda": .function, "states": .machine, "events": .bus, "kinesis": .stream,
     "dynamodb": .table, "s3": .bucket,
   ]
-  /// Types that stand for another resource, with the property that names it.
+  /// Resource types that are aliases for another resource, each with the property that names that resource.
   private static let aliases = [
     "AWS::Lambda::Version": "FunctionName", "AWS::Lambda::Alias": "FunctionName",
     "AWS::Kinesis::StreamConsumer": "StreamARN",
@@ -19,7 +19,7 @@ struct Catalog {
   private(set) var resources: [Resource] = []
   /// The file being read.
   var file = ""
-  /// Exports and outputs of nested stacks, by reference id.
+  /// The values of CloudFormation exports and nested stack outputs, by the id that references use for them.
   var outputs: [String: Item] = [:]
   private var positions: [String: Int] = [:]
   private var deployedNames: [String: [Int]] = [:]
@@ -36,7 +36,7 @@ struct Catalog {
     resources[resources.count - 1].file = file
   }
 
-  /// Disambiguates equal names: by file, then by kind, then by a number.
+  /// Makes resource names unique by adding the file name, then the resource kind, then a number, as needed.
   mutating func settleNames() {
     rename(by: \.file) { "\(Infrastructure.stem(of: $0.file))-\($0.name)" }
     rename(by: \.file) { "\($0.file.pieces("/").dropLast().joined(separator: "-"))-\($0.name)" }
@@ -62,7 +62,7 @@ struct Catalog {
     return (item?.texts ?? []).flatMap { text -> [Resource] in
       let ids = Resource.references(in: text)
       guard ids.isEmpty else {
-        // An alias or output resolves to one resource, which also keeps reference cycles cheap.
+        // Follow only one reference inside an alias or a stack output, which also keeps reference cycles cheap.
         return ids.prefix(depth == 0 ? .max : 1).flatMap { id in
           guard let found = positions[id].map({ resources[$0] }) else { return follow(outputs[id], kind, depth) }
           return Self.aliases[found.type].map { follow(found.values[$0], kind, depth) } ?? [found]

@@ -5,15 +5,16 @@ import ProgressGraph
 
 /// Splits a design at its channels into small designs that run independently.
 ///
-/// A section is a node plus the nodes that it calls, signals, waits for or shares a queue with. It keeps their
-/// channels; a stand-in client, `outside`, replaces other senders. A node with several callers is in several sections.
+/// A section is a node plus the nodes that it calls, signals, waits for or shares a queue with. A section keeps those
+/// nodes' channels; a stand-in client, `outside`, replaces other senders. A node with several callers is in several
+/// sections.
 public struct DesignSections: Sendable {
   private let sources: SourceMap
   private let index: GraphIndex
-  /// The node names of each section, starting with its root node.
+  /// For each section (an independently runnable part of the design), its node names, starting with its root node.
   public private(set) var members: [[String]] = []
 
-  /// Nil for a design that was not read from infrastructure files.
+  /// Splits a design into sections. Fails for a design that was not read from infrastructure files.
   public init?(_ decoded: Decoded) {
     guard decoded.platform != nil, let graph = decoded.graph else { return nil }
     (sources, index) = (decoded.sources, GraphIndex(graph))
@@ -32,7 +33,7 @@ public struct DesignSections: Sendable {
 
   public var count: Int { members.count }
 
-  /// A section, assembled on demand. Its source locations are those of the whole design.
+  /// One section as a design of its own, built on demand. Its source locations are those of the whole design.
   public subscript(position: Int) -> Decoded {
     let root = sources.root
     let nodes = root.entries("nodes").filter { members[position].contains($0.name) }

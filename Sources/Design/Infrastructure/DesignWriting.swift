@@ -1,9 +1,9 @@
 import Documents
 public import GraphFile
 
-/// Writes a design that was read from infrastructure files, as a graph file or as an overlay of open questions.
+/// Writes an imported design as a graph file, or writes an overlay file that asks for what the import could not know.
 extension SourceMap {
-  /// The design as a graph file, with a comment at each guess.
+  /// The imported design as a graph file, with a comment at each value that the import guessed.
   public var graphFileText: String {
     var lines: [String] = []
     for section in root.entries() {
@@ -26,7 +26,7 @@ extension SourceMap {
     return lines.joined(separator: "\n") + "\n"
   }
 
-  /// The text of a new overlay file: its open questions, with all answers commented out.
+  /// A starter overlay file: questions about facts that the infrastructure files lack, with commented-out answers.
   public var firstOverlay: String {
     var lines = [
       "# Facts that the files lack. To answer a question, correct the line below it and remove its `# `.",
@@ -50,7 +50,7 @@ extension SourceMap {
     if !unowned.isEmpty { lines += ["", "channels:", "  # Who owns the dead letters?"] }
     lines += unowned.map { "  # \(flow($0.key)): {redrive: the team on call}" }
     let effects = (root.everything(named: "effect") + root.everything(named: "write")).compactMap(\.text)
-    // An effect that two steps perform happens twice even without a fault.
+    // Suggest `once` only for effects that a single step performs; any other happens twice even without a fault.
     let uses = Dictionary(grouping: effects) { $0 }
     let names = flow(root.list(effects.filter { uses[$0]?.count == 1 }.sorted().map(root.word)))
     lines += ["", "# Every run that violates an expectation below is reported.", "expect:"]
@@ -79,7 +79,7 @@ extension SourceMap {
     return paths.filter { $0.count > 1 }
   }
 
-  /// The steps of a node in flow style, with a key at each effect.
+  /// A node's steps as one line of YAML, with an idempotency key added to each effect.
   public func keyedSteps(of node: String) -> String {
     let steps = root.all("nodes", node, "do").map {
       $0["effect"] == nil ? $0 : $0.merged(over: $0.words(["key": "id"]))

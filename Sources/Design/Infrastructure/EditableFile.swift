@@ -1,7 +1,7 @@
 import Documents
 import GraphFile
 
-/// The one file of a design that Headway may change: the graph file, or the overlay of infrastructure files.
+/// The only file of a design that Headway may edit: the graph file, or the overlay of an imported design.
 package struct EditableFile: Equatable, Sendable {
   /// The path relative to the design's folder; nil for the file that the user named.
   package let name: String?
@@ -25,7 +25,7 @@ extension Decoded {
       exists: overlay != nil)
   }
 
-  /// The input for `Infrastructure.decode` with that file's content replaced by `bytes`.
+  /// The design's source text, as `Infrastructure.decode` takes it, with the content of `file` replaced by `bytes`.
   package func text(replacing file: EditableFile, by bytes: [UInt8]) -> [UInt8] {
     guard var bundle = FileBundle(source.bytes) else { return bytes }
     let name = file.name ?? bundle.files[0].name
@@ -46,7 +46,7 @@ extension Decoded {
 }
 
 extension SourceMap {
-  /// The value at this key path in flow style; nil if there is none.
+  /// The design's value at this key path as one line of YAML; nil if there is no such value.
   package func flowText(at path: [String]) -> String? {
     path.reduce(Optional(root)) { $0?[$1] }.map(FlowText.text)
   }

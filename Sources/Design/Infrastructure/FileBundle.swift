@@ -30,7 +30,7 @@ struct FileBundle {
 }
 
 extension FileBundle {
-  /// Parses a bundle; nil for any other text.
+  /// Splits a bundle's text into its files; nil if the text is not a bundle.
   init?(_ bytes: [UInt8]) {
     var rest = bytes[...]
     repeat {

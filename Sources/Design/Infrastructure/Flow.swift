@@ -10,7 +10,7 @@ struct Flow {
 
   private var arcs: [Vertex: [Vertex]] = [:]
 
-  /// Starts with the edges that are known for certain.
+  /// Builds the graph from the edges that the infrastructure files state for certain.
   init(_ design: PlatformDesign) {
     for (from, to) in design.forwards { arcs[.channel(from), default: []].append(.channel(to)) }
     for channel in design.channels.pairs {
@@ -24,7 +24,7 @@ struct Flow {
     }
   }
 
-  /// Adds the step's edges and returns it. If that would create a cycle, returns only the write of a `tx`, or nil.
+  /// Adds the step's edges and returns the step. If they would form a cycle, returns only a `tx`'s write, or else nil.
   mutating func add(_ step: Item, of node: String) -> Item? {
     let targets = Self.targets(of: step, messages: "send", "publish")
     var (open, seen) = (targets, Set<Vertex>())
@@ -36,7 +36,7 @@ struct Flow {
     return step
   }
 
-  /// Adds `publish` steps unless they create a cycle. Receivers are uncertain: patterns and filters are not evaluated.
+  /// Adds the edges of `publish` steps unless they form a cycle. Such edges are uncertain: event filters are ignored.
   mutating func addEvents(in steps: Item, of node: String) -> Item {
     guard steps["publish"]?.text != nil else { return steps.mapChildren { addEvents(in: $0, of: node) } }
     return add(steps, of: node) ?? steps.map(["compute": steps["publish"]])

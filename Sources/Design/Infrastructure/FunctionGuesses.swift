@@ -1,7 +1,7 @@
 import Documents
 import GraphFile
 
-/// Guesses the steps of functions from their permissions (docs/infrastructure.md#guesses).
+/// Guesses what serverless functions do from their IAM permissions (docs/infrastructure.md#guesses).
 struct FunctionGuesses {
   private static let vendors = "stripe adyen paypal klarna mollie twilio sendgrid mailgun postmark".pieces(" ")
   static let verbs = "charge pay payment payout refund invoice mail email sms ship book reserve".pieces(" ")
@@ -22,7 +22,7 @@ struct FunctionGuesses {
     }
     var assumed: [Resource] = []
     var next = 0
-    // Guessing a function's calls can add nodes, so the list grows during the loop.
+    // Guessing a function's calls can add nodes, so `design.workers` grows during the loop.
     while next < design.workers.count {
       let worker = design.workers[next]
       next += 1
@@ -78,7 +78,7 @@ struct FunctionGuesses {
   }
 
   private func steps(of worker: Resource, _ grants: [Permissions.Grant]) -> [Item] {
-    // The platform uses the function's role to write to its failure and success destinations, so these are not steps.
+    // Write permissions for a function's failure and success destinations imply no step: only the platform uses them.
     let own = worker.key.list([design.nodes[worker.name], design.channels[worker.name + ".async"]].compactMap { $0 })
     let destinations =
       own.everything(named: "dlq").flatMap(\.texts) + (design.lastSteps[worker.name]?.texts ?? [])

@@ -1,7 +1,7 @@
 import Documents
 import GraphFile
 
-/// Parses Terraform source, as far as values are known without evaluating it.
+/// Parses Terraform source (HCL), keeping only the values that are known without evaluating expressions.
 ///
 /// A block is a list of bodies under its type and labels, joined by dots. A reference is the text `${a.b}`, a call is
 /// `{"name()": [arguments]}`, and any expression with an operator or a loop is unknown.

@@ -21,14 +21,14 @@ public enum Infrastructure {
     return files.bundle.bytes
   }
 
-  /// True for a self-contained infrastructure file; false for an overlay.
+  /// True for an infrastructure file such as a CloudFormation template; false for a graph file, including an overlay.
   public static func isTemplate(_ bytes: [UInt8]) -> Bool {
     ![nil, .overlay].contains(TemplateFiles.parse(bytes).flatMap(InfrastructureFormat.init))
   }
 
   public static func files(inBundle bytes: [UInt8]) -> [String] { FileBundle(bytes)?.files.map(\.name) ?? [] }
 
-  /// Decodes the result of `bundle`, or any other bytes as a graph file.
+  /// Decodes a design from infrastructure files packed by `bundle`. Any other bytes are decoded as a graph file.
   public static func decode(_ bytes: [UInt8], file: String) -> Decoded {
     FileBundle(bytes).map { decode($0, file: file) } ?? GraphReader.decode(bytes, file: file)
   }
@@ -52,7 +52,7 @@ public enum Infrastructure {
     }
     var decoded = GraphReader.assemble(root, findings)
     decoded.graph?.isOnPlatform = true
-    // Drop warnings that are normal for templates: functions that only other stacks call, and no expectations.
+    // Drop warnings that are normal for templates, such as for uncalled functions or for having no expectations.
     decoded.diagnostics.removeAll {
       $0.code == DiagnosticCode.nothingExpected.rawValue
         || $0.severity == .warning && source.part(withLine: $0.span.line)?.name != files.name(of: overlay.root)
@@ -62,11 +62,11 @@ public enum Infrastructure {
     return decoded
   }
 
-  /// Builds the catalog of resources. This is the only phase that opens files.
+  /// Collects the cloud resources of a design and loads its overlay. This is the only import phase that opens files.
   private static func catalog(of name: String, isOverlay: Bool, _ files: TemplateFiles) -> (Catalog, Overlay) {
     var catalog = Catalog()
     let start = Item(content: .faulty, place: Place(line: 2, column: 1))
-    // The named file comes first in the bundle.
+    // Open the file that the user named before any other, because it must come first in the file bundle.
     _ = files.text(name)
     let overlay = isOverlay ? Overlay(named: name, files) : Overlay(beside: name, files)
     let paths = overlay.root.isEmpty ? [start.word(name)] : overlay.root.all("from")

@@ -11,7 +11,7 @@ enum InfrastructureFormat {
 
   /// Detects the format; nil for a standalone graph file.
   init?(_ bytes: [UInt8]) {
-    // Fast path: avoids a second parse of most graph files.
+    // Return early if no top-level key suggests an infrastructure file, so that most graph files are parsed only once.
     let keys = ["Resources", "AWSTemplateFormatVersion", "StartAt", "format_version", "provider", "from"]
     guard Self.mayBegin(withOneOf: keys + Self.blocks, bytes) else { return nil }
     let root = TemplateFiles.parse(bytes)
@@ -20,7 +20,7 @@ enum InfrastructureFormat {
     } else if Self.isTerraformSource(bytes) {
       self = .terraformSource
     } else if root == nil, Self.has("AWS::", bytes) {
-      // Report the template's syntax error, instead of an error for each of its tags.
+      // Treat an unparsable file with `AWS::` as CloudFormation, to report its syntax error and not each YAML tag.
       self = .cloudFormation
     } else {
       return nil
@@ -49,7 +49,7 @@ enum InfrastructureFormat {
     bytes.withLineFeeds.split(separator: 0x0A).contains { line in blocks.contains { line.starts(with: $0.utf8) } }
   }
 
-  /// False if no top-level entry starts with one of the words. In plain block style, these entries start a line.
+  /// A quick test: false if no top-level entry starts with one of `words`. In block YAML, such entries start a line.
   private static func mayBegin(withOneOf words: [String], _ bytes: [UInt8]) -> Bool {
     var isPlain = false
     for line in bytes.split(whereSeparator: { $0 == 0x0A || $0 == 0x0D }) {

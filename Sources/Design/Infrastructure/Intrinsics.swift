@@ -2,7 +2,7 @@ import Documents
 import GraphFile
 import Text
 
-/// Evaluates the intrinsic functions of one template. Values known only at deploy time become `Item.unknown`.
+/// Evaluates the intrinsic functions of a CloudFormation template. Deploy-time values become `Item.unknown`.
 struct Intrinsics {
   private static let functions = """
     And Base64 Cidr Contains EachMemberEquals EachMemberIn Equals FindInMap GetAZs GetAtt GetStackOutput If \
@@ -32,7 +32,7 @@ struct Intrinsics {
     return item.map(pairs: values.filter { !$0.value.isEmpty })
   }
 
-  /// The entries of a map with its loops unrolled, each with an evaluator that has its iteration's bindings.
+  /// A map's entries with `Fn::ForEach` loops unrolled, each with an evaluator that knows its loop variables.
   func expanded(_ pairs: [Pair], _ depth: Int = 0) -> [(Pair, Intrinsics)] {
     pairs.flatMap { pair -> [(Pair, Intrinsics)] in
       guard isLoop(pair) else {
@@ -52,7 +52,7 @@ struct Intrinsics {
     }
   }
 
-  /// Evaluates a condition; nil if it is unknown.
+  /// Evaluates a CloudFormation condition; nil if its value is not known before deployment.
   func holds(_ condition: Item?, _ depth: Int = 0) -> Bool? {
     guard let condition, stack.files.spend(depth: depth, at: condition) else { return nil }
     if condition.isOn || condition.isOff { return condition.isOn }
@@ -102,7 +102,7 @@ struct Intrinsics {
       return argument.word(pieces.map { $0.text ?? "${\($0.typed ?? "unknown")}" }.joined(separator: separator))
     case "Fn::Split":
       guard let separator = part(0)?.text, !separator.isEmpty, let text = part(1)?.text else { return nil }
-      // Any part of a resource's ARN still refers to that resource.
+      // Do not split a reference to a resource: any part of the resource's ARN still refers to that resource.
       guard Resource.references(in: text).isEmpty else { return argument.word(text) }
       return argument.list(
         text.split(separator: separator, omittingEmptySubsequences: false).map { argument.word(String($0)) })
@@ -120,7 +120,7 @@ struct Intrinsics {
   private func named(_ name: String, at item: Item) -> Item {
     if let turn = bindings[name] { return item.word(turn) }
     if name == "AWS::NoValue" { return Item(content: .empty, place: item.place) }
-    // Drop the colons, which would shift the fields of an ARN.
+    // Turn `AWS::Region` and the like into placeholders without colons, which would shift the fields of an ARN.
     if name.hasPrefix("AWS::") { return item.word("${\(name.dropFirst(5))}") }
     guard let parameter = template["Parameters"]?[name] else {
       let path = name.pieces(".")
@@ -135,8 +135,8 @@ struct Intrinsics {
     return item.list(text.pieces(", ").map(item.word))
   }
 
-  /// Notes a likely typo in a reference, which would otherwise pass silently as a resource of another stack. Transforms
-  /// and loops also generate resources, named after the declared ones.
+  /// Warns about a likely typo in a resource reference, which would otherwise pass as a resource of another stack. Ids
+  /// that a transform or loop may have generated, such as those that extend a declared name, are exempt.
   private func noteMisspelt(_ id: String, at item: Item) {
     guard template["Resources"]?[id] == nil else { return }
     let written = template.entries("Resources").map(\.name)
@@ -149,6 +149,6 @@ struct Intrinsics {
       "`\(shortened(id))` is not a resource of this template", at: item, hint: "did you mean `\(meant)`?")
   }
 
-  /// An unknown value. If it refers to a resource, that resource gets `name`.
+  /// A value that is not known before deployment. If it is used as a resource, that resource is called `name`.
   private func unknown(_ name: String, at item: Item) -> Item { Item(content: .faulty, place: item.place, typed: name) }
 }

@@ -9,10 +9,10 @@ struct Overlay {
 
   init(named name: String, _ files: TemplateFiles) { root = files.document(name, isOverlay: true) ?? .nothing }
 
-  /// Loads the overlay beside a file if its `from` names that file. An unparsable overlay that mentions the file is
-  /// loaded too, so that its errors are reported.
+  /// Loads the overlay in the folder of the file `name`, if the overlay's `from` lists that file. An unparsable overlay
+  /// that mentions the file is loaded too, so that its errors are reported.
   init(beside name: String, _ files: TemplateFiles) {
-    // Any Terraform source file stands for its whole folder, so compare those by folder.
+    // True if `path` means the file `name`. All `.tf` files of a folder are equal, since Terraform reads them together.
     func isSame(_ path: String) -> Bool {
       path == name || name.hasSuffix(".tf") && path.hasSuffix(".tf") && !path.contains("/")
     }
@@ -78,7 +78,7 @@ struct Overlay {
     return read.map(pairs: kept + pairs)
   }
 
-  /// Removes catches of errors that no step throws. State machines may have them, but graph files reject them as typos.
+  /// Removes `on_error` entries for errors that no step throws. State machines allow those, but graph files do not.
   private func withoutIdleCatches(_ item: Item, _ thrown: Set<String>, _ files: TemplateFiles) -> Item {
     var result = item.mapChildren { withoutIdleCatches($0, thrown, files) }
     guard item["call"] != nil, let catches = result["on_error"]?.pairs, files.name(of: item) != files.name(of: root)

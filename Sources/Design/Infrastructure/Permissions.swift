@@ -10,7 +10,7 @@ struct Permissions {
     var item: Item
   }
 
-  /// The mutating actions, with the kind of resource that each applies to.
+  /// The IAM actions that change something, each with the kind of resource that it applies to.
   static let actions: KeyValuePairs<String, Resource.Kind> = [
     "sqs:sendmessage": .queue, "sns:publish": .topic, "events:putevents": .bus, "kinesis:putrecord": .stream,
     "dynamodb:putitem": .table, "dynamodb:updateitem": .table, "dynamodb:batchwriteitem": .table,
@@ -45,13 +45,13 @@ struct Permissions {
     }
   }
 
-  /// True if the files do not show the permissions of a function's role.
+  /// True if the infrastructure files do not show the permissions of a function's IAM role.
   func isHidden(for worker: Resource) -> Bool {
     guard worker.values["Role"] != nil else {
       return worker.values["DefaultTimeout"] != nil && worker.values["Policies"] == nil
     }
     let policies = policies(of: worker)
-    // In a plan, a policy that refers to a resource not yet created is entirely unknown.
+    // In a Terraform plan, a policy that refers to a resource not yet created is entirely unknown.
     return policies.isEmpty || policies.contains { $0.values["PolicyDocument"]?.text?.contains("{") == false }
   }
 

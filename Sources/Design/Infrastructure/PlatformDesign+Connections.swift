@@ -4,7 +4,7 @@ import Text
 
 /// Connects triggers to their targets: events, subscriptions, rules and APIs.
 extension PlatformDesign {
-  /// Types not reported as unread: they do not affect reliability, or are read with the resource that uses them.
+  /// AWS services whose resources get no "not read" note: they do not affect reliability, or are read indirectly.
   private static let silentServices = """
     IAM Logs CloudWatch KMS SSM SecretsManager EC2 Route53 CertificateManager CloudFront WAFv2 ApplicationAutoScaling \
     CodeDeploy XRay Budgets ECR CDK CloudFormation Lambda SQS SNS S3 Events Scheduler ApiGateway ApiGatewayV2 Kinesis \
@@ -20,7 +20,7 @@ extension PlatformDesign {
 
   func connectAll() {
     var unread = Parts()
-    // Subscriptions first: an event source mapping needs to know what its queue receives.
+    // Read SNS subscriptions first, because an event source mapping needs to know which topics feed its queue.
     for resource in catalog.all("AWS::SNS::Topic", "AWS::SNS::Subscription") { readSubscriptions(of: resource) }
     for resource in catalog.resources where !connect(resource) && resource.kind == .other {
       let type = resource.type
@@ -36,7 +36,7 @@ extension PlatformDesign {
     }
   }
 
-  /// Adds the resource's connections; false for a type that has none.
+  /// Adds the triggers and subscriptions that a resource declares; false for a resource type that declares none.
   private func connect(_ resource: Resource) -> Bool {
     let (key, values) = (resource.key, resource.values)
     switch resource.type {
@@ -109,7 +109,7 @@ extension PlatformDesign {
     }
   }
 
-  /// The channel that a value refers to. One that is known only at deploy time is named after its reader.
+  /// The name of the channel that `item` refers to. A channel unknown before deployment is named after `reader`.
   func source(_ item: Item?, _ kind: Resource.Kind, of reader: Resource) -> String? {
     item.map { channel(catalog.resolve($0, kind) ?? Resource(mentioned: "\(reader.name)-\(kind)", kind, at: $0)) }
   }
@@ -122,7 +122,7 @@ extension PlatformDesign {
     let kinds: [String: Resource.Kind] = ["sqs": .queue, "lambda": .function, "http": .other, "https": .other]
     for entry in isTopic ? resource.values.all("Subscription") : [resource.values] {
       guard let kind = kinds[entry["Protocol"]?.text?.lowercased() ?? ""] else {
-        // Assume that people who are notified of dead letters redrive (resubmit) them.
+        // If people subscribe to a topic, for example by email, assume that they resubmit the dead letters sent to it.
         change(topic, ["redrive": entry.word("its subscribers")])
         continue
       }

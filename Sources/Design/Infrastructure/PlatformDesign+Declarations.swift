@@ -73,7 +73,7 @@ extension PlatformDesign {
           "product": key.word(isFifo ? "sqs_fifo" : "sqs"), "lease": lease?.text == "0s" ? lease?.word("1ms") : lease,
           "retention": number("MessageRetentionPeriod", of: values, "s"),
         ])
-      // The queue's settings are in another file.
+      // The queue is declared outside the imported files, so mark its settings as guessed.
       if resource.isMentioned { channels[name]?.origin = .guess }
     } else if resource.kind == .stream || resource.kind == .table {
       change(
@@ -90,7 +90,7 @@ extension PlatformDesign {
     return name
   }
 
-  /// The platform's implicit queue for asynchronous invocations of the target. No file declares it.
+  /// The name of the cloud platform's implicit queue for asynchronous invocations of `target`, created on first use.
   func eventQueue(of target: Resource, at event: Item? = nil) -> String {
     let (name, key) = (node(target) + ".async", target.key)
     guard channels[name] == nil else { return name }
@@ -135,7 +135,7 @@ extension PlatformDesign {
     return Resource(id: stem + noun, name: stem + noun, type: type, key: destination, values: .nothing)
   }
 
-  /// Warns about a function's own dead-letter queue, which is easily mistaken for that of its event source.
+  /// Warns if a function's own dead-letter queue is unused; it is easily mistaken for that of the event source.
   func noteIdleDestinations() {
     for function in workers where nodes[function.name]?["trigger"] != nil && channels[function.name + ".async"] == nil {
       guard let own = function.values.pair("DeadLetterQueue") ?? function.values.pair("DeadLetterConfig") else {
@@ -147,7 +147,8 @@ extension PlatformDesign {
     }
   }
 
-  /// Treats queue alarms as redrive owners. Ignores those without actions, and send counts, which exclude dead letters.
+  /// Assumes that an operator resubmits dead letters if their queue has an alarm with actions on its depth or age.
+  /// Alarms on send counts are ignored, because those exclude dead letters.
   func readAlarms() {
     let metrics = ["ApproximateNumberOfMessagesVisible", "ApproximateAgeOfOldestMessage"]
     for alarm in catalog.all("AWS::CloudWatch::Alarm") where !alarm.values.all("AlarmActions").isEmpty {

@@ -1,9 +1,9 @@
 import Documents
 import GraphFile
 
-/// Google Pub/Sub and Azure Service Bus, as Terraform declares them.
+/// Imports Google Pub/Sub and Azure Service Bus resources from Terraform.
 extension PlatformDesign {
-  /// Connects a Google or Azure resource; false for any other type.
+  /// Adds the triggers and subscriptions of a Google or Azure resource; false for any other resource type.
   func connect(ofOtherCloud resource: Resource) -> Bool {
     switch resource.type {
     case "google_pubsub_subscription": connect(pubSub: resource)
@@ -41,7 +41,7 @@ extension PlatformDesign {
     guard let topic = catalog.declared(policy?.at("DeadLetterTopic"), .topic).first,
       !catalog.all(subscription.type).contains(where: { catalog.resolve($0.values["Topic"], .topic)?.id == topic.id })
     else { return }
-    // Suppress HW104: there is nothing to redrive, and the finding below says so more clearly.
+    // Suppress rule HW104 (dead letters without an owner): the warning below says more clearly that they are lost.
     change(topic.name, ["redrive": key.word("nobody")])
     let remark = Diagnostic(
       code: "LOST", severity: .warning, subject: name, names: [topic.name],
@@ -66,7 +66,7 @@ extension PlatformDesign {
     guard let next = catalog.declared(forward, .topic).first ?? catalog.resolve(forward, .queue) else {
       return guessReader(of: queue)
     }
-    // A queue can subscribe only to a topic, so forwarding is modelled as a node.
+    // Model Service Bus auto-forwarding as a relay node, because a graph's queue cannot subscribe to another queue.
     let steps = [step(to: next, at: key)].compactMap { $0 }
     nodes[name] = key.map(["kind": key.word("service"), "managed": key.word("true"), "do": key.steps(steps)])
     read(name, by: name, settings: key.map([:]))

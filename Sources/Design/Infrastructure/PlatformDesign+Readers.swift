@@ -1,7 +1,7 @@
 import Documents
 import GraphFile
 
-/// Converts event source mappings and pipes to reader settings.
+/// Converts Lambda event source mappings and EventBridge pipes to consumer settings.
 extension PlatformDesign {
   private static let envelope = """
     Type MessageId TopicArn Subject Message Timestamp SignatureVersion Signature SigningCertURL UnsubscribeURL \
@@ -39,7 +39,7 @@ extension PlatformDesign {
     }
     if !isQueue(channel) {
       settings.set("start", key.word(values["StartingPosition"]?.text == "LATEST" ? "latest" : "earliest"))
-      // A reader has no age limit, and the number of attempts within that age is undocumented, so guess.
+      // The model has no record age limit, and AWS does not document the attempts within one, so guess 10 attempts.
       let limit =
         number("MaximumRetryAttempts", of: values, adding: 1, within: 1...10_000)
         ?? number("MaximumRecordAgeInSeconds", of: values)?.word("10").guessed
@@ -49,7 +49,7 @@ extension PlatformDesign {
       if let limit, limit.origin == .guess {
         files.note("guess: `\(reader.name)` tries a record 10 times before it expires", at: limit)
       }
-      // Without a limit, the destination is notified only when the record has expired.
+      // Dead-letter only with a retry limit: without one, AWS notifies the destination only after the record expires.
       if limit != nil { settings.set("dlq", parking(destination)) }
       if let destination, !overlay.hasGoals, catalog.declared(destination).contains(where: { $0.kind != .bucket }),
         ProductFacts.of(product).deadLettersArePositions
@@ -96,7 +96,7 @@ extension PlatformDesign {
     let queue = Resource.validName(name.text ?? name.typed ?? "queue")
     let single = broker?.values["DeploymentMode"].flatMap { $0.text == "SINGLE_INSTANCE" ? $0 : nil }
     let log = single?.words(["protocol": "raft", "replicas": "1"]) ?? name.words(["protocol": "ideal"])
-    // Dead-lettering is configured in the broker, not in any template.
+    // Mark the queue as guessed, because its dead-lettering is configured in the broker and not in any template.
     channels[queue] = (broker?.key ?? name).map(["kind": name.word("queue"), "log": log]).guessed
     return queue
   }
@@ -122,7 +122,7 @@ extension PlatformDesign {
     {
       return subscribe(target, to: channel(stream), at: key)
     }
-    // Only a node can consume from a queue or publish to a topic.
+    // Model the pipe as a relay node, because only a node can consume from a queue or publish to a topic.
     var relay = pipe
     if nodes[relay.name] != nil { relay.name += "-pipe" }
     let steps = [enrichment.flatMap { step(to: $0, at: key, waits: true) }, step(to: target, at: key, waits: waits)]

@@ -1,17 +1,17 @@
 import Documents
 import GraphFile
 
-/// Converts a catalog to the nodes and channels of a graph file.
+/// Converts the cloud resources of a `Catalog` to the nodes and channels of a graph file.
 ///
-/// Owner: one read of a design. Phases, in order: declarations, connections, state machines, guesses (after the facts,
-/// so that they create no cycle), and entry points for everything that has no other trigger.
+/// Each import of a design has its own instance. Phases, in order: declarations, connections, state machines, guesses
+/// (after the facts, so that they create no cycle), and entry points for everything that has no other trigger.
 final class PlatformDesign {
   /// Nodes or channels by name, in insertion order.
   struct Parts {
     private(set) var pairs: [Pair] = []
     private var positions: [String: Int] = [:]
 
-    /// The part with this name. Its key keeps the source location of the first value assigned.
+    /// The node or channel with this name. Its name keeps the source location of the first value assigned.
     subscript(name: String) -> Item? {
       get { positions[name].map { pairs[$0].value } }
       set {
@@ -33,13 +33,13 @@ final class PlatformDesign {
   var channels = Parts()
   /// The entry points: the steps of the synthetic client `outside`, each in its own parallel branch.
   var waysIn: [Item] = []
-  /// The resources from which `nodes` were created.
+  /// The cloud resources, such as functions and state machines, from which the design's nodes were created.
   var workers: [Resource] = []
   /// The step that sends to a function's on-success destination, by function name.
   var lastSteps: [String: Item] = [:]
   /// Topics that forward their records to another topic.
   var forwards: [(from: String, to: String)] = []
-  /// Queues whose messages are wrapped in a topic's envelope.
+  /// The queues whose messages arrive wrapped in an SNS envelope, because raw delivery is off.
   var enveloped: Set<String> = []
   /// The task tokens that state machines wait for, and the node or queue that receives each.
   var tokens: [(machine: String, signal: Item, asked: String?)] = []
@@ -66,7 +66,7 @@ final class PlatformDesign {
     let root = top.map([
       "name": top.word(Resource.validName(name)), "nodes": top.map(pairs: [outside] + nodes.pairs),
       "channels": top.map(pairs: channels.pairs),
-      // An hour is enough to show that a message is redelivered forever.
+      // Without stated requirements, simulate only an hour: that is enough to show an endless redelivery.
       "horizon": overlay.hasGoals ? nil : top.word("1h"),
     ])
     let addresses = catalog.resources.filter { $0.address.contains(".") }.map { ($0.address, $0.name) }
@@ -75,7 +75,7 @@ final class PlatformDesign {
 
   // MARK: Values
 
-  /// Reads a numeric property and appends a unit. If it is known only at deploy time, the default is used as a guess.
+  /// Reads a resource's numeric property and appends a unit. For a deploy-time value, `usual` is used as a guess.
   func number(
     _ property: String, of values: Item?, _ unit: String = "", usually usual: Int? = nil, adding extra: Int = 0,
     within range: ClosedRange<Int> = 1...1_000_000_000
@@ -95,7 +95,7 @@ final class PlatformDesign {
 
   // MARK: Steps and edges
 
-  /// The step that sends to, writes to or calls a resource; nil for a function that never runs.
+  /// The step that sends to, writes to or calls `target`; nil if that is a function with a concurrency limit of zero.
   func step(to target: Resource, at item: Item, waits: Bool = false) -> Item? {
     guard !target.neverRuns else { return nil }
     switch target.kind {
@@ -112,7 +112,7 @@ final class PlatformDesign {
     }
   }
 
-  /// A write step, in one transaction with the change event that the platform emits for it, if any.
+  /// A step that writes to `store`. If the store emits change events, it is a transaction that also publishes one.
   func write(to store: Resource, key: String?, at item: Item) -> Item {
     let write = item.words(["write": store.name, "key": key])
     guard !store.isMentioned, channels[store.name] != nil else { return write }
@@ -145,7 +145,7 @@ final class PlatformDesign {
     guard let destination else { return nil }
     let target = catalog.resolve(destination, kind) ?? Resource(mentioned: "dead-letters", kind, at: destination)
     let name = target.kind.isNode ? eventQueue(of: target) : channel(target)
-    // The destination is declared elsewhere, so assume that any alarm on it is there too.
+    // The dead-letter queue is declared outside the imported files, so assume that its owner monitors it there.
     if target.isMentioned { channels[name]?.set("redrive", destination.word("whoever owns it").guessed) }
     return destination.word(name)
   }
@@ -156,7 +156,7 @@ final class PlatformDesign {
     let all = Item.nothing.list((nodes.pairs + channels.pairs).map(\.value) + waysIn + overlay.root.all("nodes"))
     func named(by verbs: String...) -> Set<String> { Set(verbs.flatMap(all.everything).flatMap(\.texts)) }
     let (called, signalled) = (named(by: "call"), named(by: "signal"))
-    // A function without a trigger in these files never runs, so the synthetic client must send its messages.
+    // A function that nothing triggers never runs, so the synthetic client `outside` must send its messages for it.
     let running = nodes.pairs.filter { $0.value["engine"] ?? $0.value["trigger"] != nil || called.contains($0.name) }
     let idle = Set(nodes.pairs.map(\.name)).subtracting(running.map(\.name))
     let told = overlay.root.entries("nodes").filter { node in
@@ -165,7 +165,7 @@ final class PlatformDesign {
     let steps = all.list((running + told).map(\.value) + waysIn)
     let started = Set(steps.everything(named: "call").flatMap(\.texts))
     var written = named(by: "dlq").union(["send", "publish"].flatMap(steps.everything).flatMap(\.texts))
-    // A topic cannot subscribe to another topic, so its subscribers subscribe directly.
+    // A graph's topic cannot subscribe to a topic, so subscribe the queues of `to` directly to `from`.
     for (from, to) in forwards where written.contains(from) {
       for queue in channels.pairs where queue.value["from"]?.texts.contains(to) == true { copy(from, into: queue.name) }
       if !nodes.pairs.contains(where: { $0.value.at("trigger", to) != nil }) { written.insert(to) }
@@ -186,7 +186,7 @@ final class PlatformDesign {
       }
     }
     waysIn += tokens.map(\.signal).filter { !signalled.contains($0.text ?? "") }.map { $0.map(["signal": $0]) }
-    // Two routes to one function would look like one request that is executed twice.
+    // Remove duplicate entry points: two routes to one function would look like one request that is executed twice.
     var seen: Set<String> = []
     waysIn = waysIn.filter { seen.insert(FlowText.text(of: $0)).inserted }
   }

@@ -1,7 +1,7 @@
 import Documents
 import GraphFile
 
-/// One resource of any format, in CloudFormation terms and with its values resolved.
+/// A cloud resource from any infrastructure format, in CloudFormation terms and with its values resolved.
 struct Resource {
   enum Kind: String {
     case function, machine, service, queue, topic, bus, stream, table, bucket, other
@@ -19,14 +19,14 @@ struct Resource {
     "azurerm_servicebus_queue": .queue, "azurerm_servicebus_subscription": .queue,
   ]
 
-  /// The scope of its stack or plan, a slash, and its logical id or address.
+  /// A unique id: the scope of the resource's stack or Terraform plan, a slash, and its logical id or address.
   let id: String
-  /// The name of its node or channel.
+  /// The name of the node or channel that represents the resource in the design.
   var name: String
   /// The resource type; empty for a resource that the files reference but do not declare.
   let type: String
   var kind: Kind
-  /// The source location of its name.
+  /// The resource's name as it appears in its file, which provides the source location for diagnostics.
   let key: Item
   var values: Item
   var file = ""
@@ -52,7 +52,7 @@ struct Resource {
   var hashKey: String {
     let hash = values.all("KeySchema").first { $0["KeyType"]?.text == "HASH" }?["AttributeName"]
     let name = Self.validName((hash ?? values["HashKey"] ?? values.at("PrimaryKey", "Name"))?.text ?? "id")
-    // In a design, these key names would mean a new value at each attempt.
+    // Prefix these attribute names, because in a graph file they denote a key that changes at every attempt.
     return ["uuid", "now", "random", "attempt"].contains(name.lowercased()) ? "item_" + name : name
   }
 

@@ -4,7 +4,7 @@ import Text
 
 /// Converts a serverless.yml to the equivalent SAM template.
 struct ServerlessFile {
-  /// The metadata key for a resource's name, if that differs from its logical id.
+  /// The metadata key under which a resource's display name is stored, if that name differs from its logical id.
   static let nameKey = "headway:name"
   private static let eventTypes = [
     "sqs": "SQS", "stream": "Kinesis", "msk": "MSK", "kafka": "SelfManagedKafka", "activemq": "MQ", "rabbitmq": "MQ",
@@ -30,7 +30,7 @@ struct ServerlessFile {
     var resources = template.entries("Resources")
     for function in functions {
       resources.append(resource(id(of: function.name), function.key, "AWS::Serverless::Function", values(of: function)))
-      // The plugin for Step Functions lets a definition refer to a function by its key.
+      // Add an alias, because the Step Functions plugin lets a definition name a function by its serverless.yml key.
       let alias = function.key.map(["FunctionName": destination(function.key)])
       resources.append(resource(function.name, function.key, "AWS::Lambda::Alias", alias))
     }

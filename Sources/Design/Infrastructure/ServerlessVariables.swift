@@ -14,7 +14,7 @@ struct ServerlessVariables {
     var (result, rest) = ("", text[...])
     while let open = rest.firstRange(of: "${"), let close = end(of: rest[open.upperBound...], at: "}") {
       let body = rest[open.upperBound..<close]
-      // `${AWS::Region}` and `${Queue.Arn}` are for `Fn::Sub`.
+      // Resolve only Serverless variables. `${AWS::Region}` and `${Queue.Arn}` are left for CloudFormation's `Fn::Sub`.
       let isOurs = body.hasPrefix("file(") || body.contains(":") && !body.hasPrefix("AWS::")
       let found = isOurs ? firstKnown(of: body, at: item, depth + 2) : item.word("${\(body)}")
       if body.utf8.count + 3 == text.utf8.count {
@@ -28,7 +28,7 @@ struct ServerlessVariables {
     return item.word(result + rest)
   }
 
-  /// The index of the first `mark` outside nested variables.
+  /// The index of the first `mark` character that is not inside a nested `${…}` variable.
   private func end(of text: Substring, at mark: Character) -> String.Index? {
     var level = 0
     return text.firstIndex { character in

@@ -4,10 +4,10 @@ import GraphFile
 /// Reads the resources of a CloudFormation or SAM template and of its nested stacks.
 struct StackReading {
   let files: TemplateFiles
-  /// The prefix of each resource id.
+  /// The prefix that makes the ids of this stack's resources unique among all stacks.
   let scope: String
   let parameters: Item?
-  /// The prefix of each resource name.
+  /// The prefix of the node and channel names made from this stack's resources.
   var prefix = ""
   /// The files of the enclosing stacks.
   var ancestors: [String] = []

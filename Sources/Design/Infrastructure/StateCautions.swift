@@ -1,8 +1,8 @@
 import Documents
 import GraphFile
 
-/// Notes on the partial work that a failure leaves in a state machine. They are inferred from state names alone, so
-/// they are not findings; with `expect`, simulation decides instead.
+/// Warns about the partial work that a failure leaves in a state machine. The warnings rest on state names alone, so
+/// they are only notes. If the design has `expect`, simulation decides instead.
 struct StateCautions {
   private static let trades = "buy sell purchase transfer debit credit withdraw deposit".pieces(" ")
   private static let holds = trades + "charge pay payment payout book reserve".pieces(" ")
@@ -30,7 +30,8 @@ struct StateCautions {
     }
   }
 
-  /// Notes an uncompensated change. A change needs compensation if its name suggests so, or any state compensates.
+  /// Warns if a failure can leave a state's change uncompensated. A change counts if its name suggests it, or if the
+  /// machine has any compensating state.
   private func noteHalfDone(_ forward: [Pair]) {
     let changes = forward.filter { !isMessage($0) && !says(TaskReading.lookups + ["check", "validate"], $0.name) }
       .filter { !says(Self.reversals, $0.name) }
@@ -39,7 +40,7 @@ struct StateCautions {
     let exposed = work(from: first.value.all("Next")).filter {
       $0.name != first.name && !isMessage($0) && !says(Self.reversals, $0.name) && !unhandled(in: $0).isEmpty
     }
-    // Prefer a state with a timeout: its authors expect it to fail.
+    // Prefer to report a state that has a timeout, because the machine's authors expect such a state to fail.
     guard
       let state = exposed.first(where: { $0.value["TimeoutSeconds"] ?? $0.value["HeartbeatSeconds"] != nil })
         ?? exposed.first
@@ -52,7 +53,7 @@ struct StateCautions {
       hint: "route a `Catch` of `States.ALL` to the compensation; to test it, set `all_or_none` in headway.yaml")
   }
 
-  /// Notes a retried state that moves money. Names in `FunctionGuesses.verbs` already get a finding.
+  /// Warns about a retried state that moves money, unless a verb in its name already causes a duplicate-effect finding.
   private func noteRetriedTrade(_ state: Pair) {
     guard isAbout(Self.trades, state.name), !says(FunctionGuesses.verbs + TaskReading.lookups, state.name),
       !isMessage(state), let retry = state.value.pair("Retry"),
@@ -72,7 +73,7 @@ struct StateCautions {
       at: state.key, hint: "add a `Retry`, and an alarm on failed executions")
   }
 
-  /// The error kinds for which no catcher leads to further work.
+  /// The error kinds of a state for which no `Catch` leads to a state that does work.
   private func unhandled(in state: Pair) -> [String] {
     let isTimed = state.value.entries().contains { $0.name.hasPrefix("Timeout") || $0.name.hasPrefix("Heartbeat") }
     return (isTimed ? ["failed", "timeout"] : ["failed"]).filter { kind in
@@ -81,7 +82,7 @@ struct StateCautions {
     }
   }
 
-  /// The work states reachable without an error, nearest first.
+  /// The states that do work and are reachable from `starts` without an error, nearest first.
   private func work(from starts: [Item], atMost limit: Int = .max) -> [Pair] {
     var (open, seen, found) = (starts[...], Set<String>(), [Pair]())
     while found.count < limit, let jump = open.popFirst(), files.spend(at: jump) {
@@ -103,7 +104,7 @@ struct StateCautions {
     Self.messages.contains { state.value["Resource"]?.text?.hasSuffix($0) == true }
   }
 
-  /// True if the name's first or last word matches: `Buy stock` and `Process payment`, but not `Send purchase mail`.
+  /// True if `name` begins or ends with one of `words`: `Buy stock` and `Process payment`, not `Send purchase mail`.
   private func isAbout(_ words: [String], _ name: String) -> Bool {
     (name.nameWords.prefix(1) + name.nameWords.suffix(1)).contains(where: words.contains)
   }

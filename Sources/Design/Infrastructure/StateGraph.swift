@@ -1,7 +1,7 @@
 import Documents
 import GraphFile
 
-/// The states of one machine, branch or item processor, and their non-error transitions.
+/// The states of a Step Functions machine, `Parallel` branch or `Map` body, with their non-error transitions.
 struct StateGraph {
   private let states: [String: Pair]
   private let files: TemplateFiles

@@ -20,12 +20,12 @@ final class StateMachineReading {
   private let machine: Resource
   private let design: PlatformDesign
   private var room = mostSteps
-  /// The targets of backward jumps that are not yet wrapped in a loop.
+  /// The states that a backward jump leads to, and whose steps have not been wrapped in a loop step yet.
   private var loopHeads: Set<String> = []
 
   init(_ machine: Resource, _ design: PlatformDesign) { (self.machine, self.design) = (machine, design) }
 
-  /// The machine's steps; nil if the files do not contain its definition.
+  /// The state machine's steps; nil if the imported files do not contain its definition.
   func steps() -> Item? {
     let text = machine.values["Definition"] ?? machine.values["DefinitionString"]
     guard let definition = design.files.object(text.map(substituted)), definition["States"] != nil else {
@@ -92,7 +92,7 @@ final class StateMachineReading {
     switch values["Type"]?.text ?? "" {
     case "Task":
       let errors = errors(of: state, context)
-      // A catcher's steps are copied for each error kind, and again for each task of a `Parallel`.
+      // Count `Catch` steps against the size limit: they are copied for each error kind and each task of a `Parallel`.
       let size = errors.catches.texts.count
       room -= size / 24
       guard design.files.spend(size, at: key) else { return [] }
@@ -137,7 +137,7 @@ final class StateMachineReading {
     return errors
   }
 
-  /// The steps of a catcher. A handler continues after `on_error`, so a catcher that does not rejoin must end the run.
+  /// The steps of a `Catch` branch. They must end the run unless they rejoin the main path, since `on_error` continues.
   private func recovery(from jump: Item?, of state: Pair, _ context: Context) -> [Item] {
     guard let jump, let start = jump.text else { return [] }
     var inner = context

@@ -1,7 +1,7 @@
 import Documents
 import GraphFile
 
-/// The `Retry` and `Catch` rules of a state and its enclosing states, by error kind.
+/// The `Retry` and `Catch` rules of a Step Functions state and its enclosing states, by error kind.
 struct TaskErrors {
   static let kinds = ["refused", "failed", "timeout"]
   private static let refusals = ["TooManyRequests", "Service", "AWSLambda", "SdkClient", "ClientExecutionTimeout"]
@@ -10,10 +10,10 @@ struct TaskErrors {
   var retriers: [Item] = []
   /// The source location of the innermost `Retry`.
   var retryKey: Item?
-  /// The recovery steps, by error kind or name.
+  /// The steps that the state's `Catch` rules run, by error kind or error name.
   var catches = Item.nothing
 
-  /// The error kinds and names that a retrier or catcher matches.
+  /// The error kinds and error names that one `Retry` or `Catch` rule matches.
   static func errors(of rule: Item) -> [String] {
     (rule["ErrorEquals"]?.texts ?? []).flatMap { name in
       switch name {

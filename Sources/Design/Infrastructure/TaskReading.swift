@@ -1,7 +1,7 @@
 import Documents
 import GraphFile
 
-/// The steps of one `Task` state.
+/// Converts one Step Functions `Task` state to graph file steps.
 struct TaskReading {
   static let lookups = ["get", "list", "describe", "head", "query", "scan"]
 
@@ -25,7 +25,7 @@ struct TaskReading {
     }
     if resource.hasSuffix(".waitForTaskToken") { return callback(after: step) }
     guard let target = step["call"]?.text, step["await"] == nil else {
-      // Only a call has `on_error`, so a `choose` keeps the error path in the design.
+      // Only a call can have `on_error`, so model the error path of any other step as a branch of a `choose`.
       guard let caught = errors.catches["failed"], !caught.children.isEmpty else { return [step] }
       return [key.map(["choose": key.map([name: key.list([step]), name + "-fails": caught])])]
     }
@@ -86,7 +86,7 @@ struct TaskReading {
     }
   }
 
-  /// The step for a function or activity ARN, or for a placeholder whose integration is inferred from the arguments.
+  /// The step for a task whose `Resource` is a function or activity ARN, or a placeholder (then `arguments` decide).
   private var direct: Item? {
     let callee = target(state.value["Resource"], .function)
     if callee.isMentioned, resource.hasPrefix("${"), arguments["TableName"] != nil {
@@ -98,7 +98,7 @@ struct TaskReading {
 
   private var read: Item {
     let table = target(arguments["TableName"], .table).name
-    // If a channel has the table's name, it is the table's change stream, which `read` cannot use.
+    // Rename the table if its change stream, a channel, has the same name: a `read` step must not name that channel.
     return key.words(["read": design.channels[table] == nil ? table : table + "-items"])
   }
 
@@ -144,14 +144,14 @@ struct TaskReading {
     return call
   }
 
-  /// Resolves a task's target. One that comes from runtime data is named after the state.
+  /// The resource that a task acts on. If runtime data selects it, it is a placeholder named after the task's state.
   private func target(_ item: Item?, _ kind: Resource.Kind) -> Resource {
     design.catalog.resolve(item, kind) ?? Resource(mentioned: name, kind, at: key)
   }
 
   private func step(to item: Item?, _ kind: Resource.Kind, waits: Bool = false) -> Item? {
     var callee = target(item, kind)
-    // The file may have the same name as a function that it calls.
+    // Rename the callee if needed: a state machine named after its file may share the name of a function it calls.
     if callee.isMentioned, callee.name == machine.name, kind != .machine { callee.name += "-\(kind)" }
     return design.step(to: callee, at: key, waits: waits)
   }

@@ -3,7 +3,7 @@ import GraphFile
 
 /// The state of reading one design's files: their texts, the diagnostics, and the remaining work budget.
 ///
-/// Owner: one read of a design, shared by its phases. Items carry their line numbers in `bundle`.
+/// All phases of one import share one instance. The line numbers of parsed values refer to `bundle`.
 final class TemplateFiles {
   private static let mostFiles = 200
   /// The maximum nesting depth of values, including references.
@@ -19,10 +19,10 @@ final class TemplateFiles {
   private var byteCount = 0
   private var mistakes: [(diagnostic: Diagnostic, item: Item?)] = []
   private var remarks: [(remark: Diagnostic, item: Item)] = []
-  /// The parameters without a value on which a number in the design depends.
+  /// The template parameters that have no value although a number in the design depends on them.
   var openParameters: Set<String> = []
   private var said: Set<String> = []
-  /// The work budget. It grows with the input size, so only expansion by loops or references exhausts it.
+  /// The parsing work still allowed. It grows with the input size, so only expanding loops or references exhausts it.
   private var work = 100_000
 
   init(read: @escaping (String) -> [UInt8]?, list: @escaping (String) -> [String]) {
@@ -33,7 +33,7 @@ final class TemplateFiles {
 
   // MARK: Files
 
-  /// Adds a file to the bundle. `offset` is the number of lines before it.
+  /// Returns a file's text, and adds the file to the bundle on first use. `offset` counts the bundle's lines before it.
   func text(_ name: String) -> (source: SourceText, offset: Int)? {
     if let known = opened[name] { return known }
     guard parts.count < Self.mostFiles, byteCount < 2 * TextGuard.maximumBytes, let bytes = read(name) else {
@@ -41,7 +41,7 @@ final class TemplateFiles {
     }
     let (source, found) = TextGuard.clean(bytes, file: name, isForeign: true)
     let offset = lineCount + 1
-    // A trailing carriage return and the bundle's line feed form a single line break.
+    // If the file ends in a carriage return, that and the line feed that the bundle appends count as one line break.
     lineCount = offset + source.lineCount - (source.bytes.last == 0x0D ? 1 : 0)
     byteCount += bytes.count
     work += bytes.count / 2
@@ -68,7 +68,7 @@ final class TemplateFiles {
     return documents[name]
   }
 
-  /// The document at the path in a value, relative to the file that contains the value.
+  /// Parses the file that `path` names. The path is relative to the file in which `path` is written.
   func document(at path: Item) -> Item? {
     path.text.flatMap { FileBundle.path($0, from: name(of: path)) }.flatMap { document($0) }
   }
@@ -100,7 +100,7 @@ final class TemplateFiles {
 
   // MARK: Diagnostics
 
-  /// Charges the work budget; false once reading must stop.
+  /// Deducts `amount` from the limit on parsing work. Returns false once the import must stop.
   func spend(_ amount: Int = 1, depth: Int = 0, at item: Item) -> Bool {
     guard !hasError else { return false }
     work -= amount
@@ -113,14 +113,14 @@ final class TemplateFiles {
     mistakes.append((Diagnostic(code: code, message: message, hint: hint), item))
   }
 
-  /// Reports a guess if the item is one, or else an omission.
+  /// Adds a note that `item` was guessed, if it is marked as a guess, or else that it was left out of the import.
   func note(_ message: String, at item: Item, hint: String? = nil) {
     var note = Diagnostic(note: message, hint: hint)
     (note.isGuess, note.isOmission) = (item.origin == .guess, item.origin != .guess)
     remark(note, at: item)
   }
 
-  /// Reports a possible mistake that depends on requirements that the files do not state.
+  /// Adds a note about a setting that may be wrong, depending on requirements that the imported files do not state.
   func caution(_ message: String, at item: Item, hint: String? = nil) {
     remark(Diagnostic(note: message, hint: hint), at: item)
   }
@@ -137,7 +137,7 @@ final class TemplateFiles {
     }
   }
 
-  /// All diagnostics and remarks, located in the text of the bundle.
+  /// All errors, warnings and notes of the import, with locations in the text that bundles all imported files.
   func finish(file: String) -> (findings: Findings, remarks: [Diagnostic]) {
     let clean = FileBundle(files: parts.map { ($0.name, opened[$0.name]?.source.bytes ?? []) })
     var source = SourceText(file: file, bytes: clean.bytes)

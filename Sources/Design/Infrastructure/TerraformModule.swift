@@ -1,7 +1,7 @@
 import Documents
 import GraphFile
 
-/// The resources that a well-known remote module creates from its inputs. Its source is never fetched.
+/// The resources that a well-known remote Terraform module creates from its inputs. Its source is never fetched.
 ///
 /// Most inputs are named after the attributes that they are passed to; the rest follows the `main.tf` of
 /// terraform-aws-modules. A module named after an Azure Service Bus entity is treated as that entity.
@@ -17,13 +17,13 @@ struct TerraformModule {
   private let key: Item
   private let inputs: Item
 
-  /// Nil for an unknown module.
+  /// Fails if the module is not one of the well-known Terraform modules.
   init?(id: String, name: String, key: Item, inputs: Item) {
     guard let type = Self.type(of: inputs) else { return nil }
     (self.type, self.id, self.name, self.key, self.inputs) = (type, id, name, key, inputs)
   }
 
-  /// The suffix to the module's id for the resource that an output refers to; nil for an unknown module.
+  /// The id suffix, such as `.dlq`, of the resource that a module's output refers to; nil for an unknown module.
   static func part(behind output: String, of call: Item) -> String? {
     type(of: call).map { _ in output.hasPrefix("dead_letter_") ? ".dlq" : output.contains("role_") ? ".role" : "" }
   }

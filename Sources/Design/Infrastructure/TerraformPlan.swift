@@ -6,16 +6,16 @@ import Primitives
 ///
 /// Values that are known only after apply are absent from the plan, so their references come from the configuration.
 struct TerraformPlan {
-  /// One instance of a module.
+  /// One instance of a Terraform module in the plan.
   private struct Module {
-    /// The address prefix: empty, or ending in a dot.
+    /// The prefix of the Terraform addresses of the module's resources: empty, or ending in a dot.
     var address = ""
     var name = ""
     var index: String?
     var parent: Int?
     var call = Item.nothing
     var configuration: Item
-    /// The source folder; nil for a module outside the design's folder.
+    /// The folder with the module's source; nil for a module outside the design's folder.
     var folder: String?
   }
 
@@ -23,7 +23,7 @@ struct TerraformPlan {
   private let scope: String
   private var modules: [Module] = []
   private var entries: [(item: Item, module: Int)] = []
-  /// Indices into `entries`, by address without the instance key.
+  /// The indices in `entries` of each resource's instances, by Terraform address without the `[…]` instance key.
   private var instances: [String: [Int]] = [:]
 
   init(_ root: Item, scope: String, _ files: TemplateFiles) {
@@ -119,7 +119,7 @@ struct TerraformPlan {
       let targets = referred(by: expression, module, index, depth: 0)
       guard !targets.isEmpty else { return known ?? expression.unknown }
       let text = expression.word(targets.map(Resource.reference).joined())
-      // A partly known map or list omits its unknown entries.
+      // A Terraform plan omits the unknown entries of a partly known map or list, so add their references to it.
       if let elements = known?.elements { return text.list(elements + [text]) }
       return known.map { $0.merged(over: text.map(["unknown": text])) } ?? text
     }
@@ -137,12 +137,12 @@ struct TerraformPlan {
     return result
   }
 
-  /// The ids of the resources that an expression refers to, following variables and outputs.
+  /// The ids of the resources that a Terraform expression refers to, following variables and outputs.
   private func referred(by expression: Item?, _ position: Int, _ index: String?, depth: Int) -> [String] {
     guard let expression, files.spend(4, depth: depth, at: expression) else { return [] }
     let (module, references) = (modules[position], expression.all("references").compactMap(\.text))
     var found: [String] = []
-    // The plan lists each reference's prefixes after it; skip them.
+    // A Terraform plan lists the prefixes of a reference after it (`a.b.arn`, then `a.b`); skip the prefixes.
     for (before, reference) in zip([""] + references, references)
     where !before.hasPrefix(reference + ".") && !before.hasPrefix(reference + "[") {
       let path = reference.pieces(".")

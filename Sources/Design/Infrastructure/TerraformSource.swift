@@ -1,7 +1,7 @@
 import Documents
 import GraphFile
 
-/// Converts the `*.tf` files of one folder to resources. This needs no credentials, but is less precise than a plan.
+/// Converts a folder's `*.tf` files to resources. Unlike a Terraform plan it needs no credentials, but is less precise.
 struct TerraformSource {
   private static let advice = "check the plan instead: `terraform show -json plan.bin >plan.json`"
 
@@ -59,7 +59,7 @@ struct TerraformSource {
     }
   }
 
-  /// Assumes that each dynamic block exists, as for a resource with an unknown CloudFormation condition.
+  /// Replaces each Terraform `dynamic` block by its content, on the assumption that the block exists once.
   private func withDynamicBlocks(_ values: Item) -> Item {
     values.map(
       pairs: values.entries().map { pair in
@@ -92,7 +92,7 @@ struct TerraformSource {
   }
 
   private func named(_ reference: String, at item: Item, _ depth: Int) -> Item {
-    // Drop the indexes: every resource is assumed to have one instance.
+    // Drop `[…]` indexes from the reference, because every resource is assumed to have one instance.
     let path = reference.pieces("]").map { $0.prefix { $0 != "[" } }.joined().pieces(".")
     let unknown = Item(content: .faulty, place: item.place, typed: path.dropFirst(path.first == "data" ? 2 : 1).first)
     guard path.count > 1, !reference.contains("(") else { return unknown }

@@ -29,7 +29,7 @@ enum TerraformWords {
     "aws_iam_role_policy_attachment": "AWS::IAM::Policy", "aws_iam_policy_attachment": "AWS::IAM::Policy",
   ]
 
-  /// The properties whose name is not simply the attribute in Pascal case.
+  /// CloudFormation property names by Terraform attribute, where they are not simply the attribute in Pascal case.
   private static let properties = [
     "visibility_timeout_seconds": "VisibilityTimeout", "message_retention_seconds": "MessageRetentionPeriod",
     "retention_period": "RetentionPeriodHours", "bucket": "BucketName", "destination_arn": "Destination",
@@ -37,10 +37,10 @@ enum TerraformWords {
     "policy": "PolicyDocument", "is_enabled": "Enabled", "stream_arn": "StreamARN",
   ]
 
-  /// Attributes that hold JSON, whose keys need no translation.
+  /// The Terraform attributes that hold JSON, whose keys need no translation.
   private static let documents = ["redrive_policy", "definition", "policy", "pattern", "event_pattern", "body"]
 
-  /// Translates the keys and drops unset values, which a plan writes as null, an empty string or an empty list.
+  /// Renames Terraform keys to CloudFormation's, and drops unset values: null, an empty string or an empty list.
   static func translated(_ item: Item) -> Item {
     guard let pairs = item.pairs else { return item.mapChildren(translated) }
     return item.map(

@@ -1,12 +1,13 @@
 public import Primitives
 
-/// The start times of an open load's triggers, in order. Extending the last part does not change earlier times.
+/// The start times of the requests of an open-loop load, in order. A longer load keeps the same earlier times.
 public struct Arrivals: IteratorProtocol, Sequence, Sendable {
   private let load: Load
   private var generator: SeededGenerator
   private var part = 0
   private var partStart = SimInstant.start
-  /// Progress in the current part, in triggers: steps of 1, or exponential with mean 1 (time-changed Poisson process).
+  /// The request count so far in the current load phase. Each request adds 1, or for Poisson an exponential with mean
+  /// 1.
   private var progress = 0.0
 
   public init(of load: Load, seed: UInt64) {
@@ -33,7 +34,7 @@ public struct Arrivals: IteratorProtocol, Sequence, Sendable {
 }
 
 extension Load.Part {
-  /// The time at which the integral of the rate reaches `triggers`.
+  /// The time into this load phase at which the integral of its request rate reaches `triggers`.
   fileprivate func offset(after triggers: Double) -> SimDuration {
     guard triggers > 0 else { return .zero }
     let (first, area) = (Double(from.perHour), triggers * 3.6e9)

@@ -2,11 +2,11 @@ public import Primitives
 
 /// Lookup tables derived from a graph: consumers, publishers, callers, and the context of each step.
 ///
-/// Built in time linear in the size of the graph. Lists are in file order. It is a class because a search copies the
-/// checker that holds it with every state.
+/// Built in time linear in the size of the graph. Lists are in file order. It is a class so that it is shared, not
+/// copied, when a state-space search copies its checker for each state.
 public final class GraphIndex: Sendable {
   public let graph: Graph
-  /// Each table is indexed by channel, handler or step, like the graph's own arrays.
+  /// This lookup table and those below are indexed by channel, handler or step id, like the graph's own arrays.
   private let consumers: [[HandlerID]]
   private let publishers: [[StepID]]
   private let subscribers: [[ChannelID]]
@@ -27,7 +27,7 @@ public final class GraphIndex: Sendable {
       for id in graph.stepIDs { if let key = key(graph[id]) { groups[key.index].append(id) } }
       return groups
     }
-    // A deployment adds a table's job under the table's name. A declared node of that name takes precedence.
+    // Maps names to ids. The first duplicate wins, so a declared node beats a generated job named after a table.
     func positions<ID: Identifier>(_ names: [String]) -> [String: ID] {
       Dictionary(names.indices.map { (names[$0], ID($0)) }) { first, _ in first }
     }
@@ -64,7 +64,7 @@ public final class GraphIndex: Sendable {
   public func channel(named name: String) -> ChannelID? { channels[name] }
   public func name(spelled text: String) -> NameID? { names[text] }
 
-  /// True for a node that the workflow's goal needs.
+  /// True for a node that is needed to reach the goal that the design's `workflow` section states.
   public func isCore(_ node: NodeID) -> Bool { core.contains(node) }
 
   public subscript(_ step: StepID) -> StepContext { contexts[step.index] }
@@ -106,8 +106,8 @@ public final class GraphIndex: Sendable {
   /// The channels whose failed records are dead-lettered into this one.
   public func channels(parkingIn channel: ChannelID) -> [ChannelID] { parkingChannels[channel.index] }
 
-  /// The steps that send or publish to the channel, or to a topic that it subscribes to. A table has the publishers of
-  /// its source.
+  /// The steps that send or publish to the channel, or to a topic that it subscribes to. For a table, these are the
+  /// publishers to the channel that it is built from.
   public func publishers(to channel: ChannelID) -> [StepID] {
     let origin = graph[channel].source ?? channel
     let topics = graph[origin].subscriptions
@@ -127,7 +127,7 @@ public final class GraphIndex: Sendable {
   /// The nodes that these steps belong to, without duplicates.
   public func nodes(of steps: [StepID]) -> [NodeID] { eachOnce(steps.map { graph[graph[$0].handler].node }) }
 
-  /// True if anything can start the handler. Channels that dead-letter into a queue count as its publishers.
+  /// True if anything can start the handler. A dead-letter queue counts as fed by the channels that it serves.
   public func isTriggered(_ handler: HandlerID) -> Bool {
     graph[handler].triggers.contains { trigger in
       switch trigger {
@@ -142,7 +142,7 @@ public final class GraphIndex: Sendable {
 
   // MARK: Paths and cycles
 
-  /// The graph of calls and messages through the steps that `counts` accepts; its `Components` give the cycles.
+  /// The graph of calls and messages made by the steps for which `counts` is true. Its `Components` are the cycles.
   ///
   /// Vertices are the handlers, then the channels, so a topic with 100 publishers and 100 consumers needs 200 arcs
   /// instead of 10,000.
@@ -156,7 +156,7 @@ public final class GraphIndex: Sendable {
     return Arcs(vertices: graph.handlers.count + graph.channels.count, pairs)
   }
 
-  /// Arcs from each channel to those that receive its records without a step: tables, subscribers and dead letters.
+  /// Arcs from each channel to the tables, subscribing queues and dead-letter queues that get its records directly.
   public func forwarding() -> Arcs {
     let origins = graph.channelIDs.map { id in
       (graph[id].source.map { [$0] } ?? []) + graph[id].subscriptions + channels(parkingIn: id)
@@ -166,7 +166,7 @@ public final class GraphIndex: Sendable {
 
   public func vertex(of channel: ChannelID) -> Int { graph.handlers.count + channel.index }
 
-  /// The `flow` vertex that a step calls or sends to; nil if it does neither.
+  /// The vertex, in the graph that `flow` returns, that a step calls or sends to; nil if the step does neither.
   public func vertex(after step: StepID) -> Int? {
     graph[step].verb.callee?.index ?? graph[step].verb.output.map(vertex(of:))
   }

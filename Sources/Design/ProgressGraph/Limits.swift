@@ -2,13 +2,13 @@ public import Primitives
 
 /// A node's admission control: the limits that protect it from overload.
 public struct Admission: Hashable, Sendable {
-  /// The maximum number of requests queued for a slot.
+  /// The maximum number of requests that may wait in the node's queue while it is at its concurrency limit.
   public var maxWaiting: Int?
   public var maxWait: SimDuration?
   public var rate: Rate?
 }
 
-/// The policy of a full channel for a new record.
+/// What a full channel does when a new record arrives.
 public enum Overflow: String, CaseIterable, Sendable {
   case refuse
   case dropOldest = "drop_oldest"
@@ -26,7 +26,7 @@ public struct Breaker: Hashable, Sendable {
 
 /// A caller's response cache.
 public struct Cache: Hashable, Sendable {
-  /// The hit ratio of the full cache.
+  /// The hit ratio of the cache once it is completely filled.
   public var hits = 0.95
   public var keys = 1_000
 
@@ -35,11 +35,11 @@ public struct Cache: Hashable, Sendable {
 
 /// The random variation of a backoff.
 public enum Jitter: Hashable, Sendable {
-  /// Plus or minus this fraction of the wait.
+  /// The backoff varies randomly by up to this fraction of its length, in either direction.
   case share(Double)
-  /// Uniform between zero and the full wait.
+  /// The backoff is uniformly random between zero and its full length.
   case full
-  /// The wait plus at most this duration.
+  /// The backoff is extended by a random time of at most this duration.
   case added(SimDuration)
 
   public func range(around wait: SimDuration) -> DurationRange {

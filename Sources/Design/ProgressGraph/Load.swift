@@ -1,15 +1,15 @@
 public import Primitives
 
-/// The root triggers of a run: `count` triggers `every` apart, starting at time zero, or as given by `shape`.
+/// The workload of a run: `count` triggers (initial requests) `every` apart from time zero, or as given by `shape`.
 public struct Load: Hashable, Sendable {
   public enum Shape: Hashable, Sendable {
-    /// Open loop: triggers start whether or not earlier ones have ended. The parts run in sequence.
+    /// Open-loop load: requests start whether or not earlier ones have ended. The phases (`Part`) run in sequence.
     case open([Part])
-    /// Closed loop: each user starts a new trigger `think` after the previous one ends.
+    /// Closed-loop load: each user sends a request, waits for it to end, pauses for `think`, and repeats.
     case closed(users: Int, think: DurationRange, length: SimDuration)
   }
 
-  /// A constant rate, or a ramp between two rates.
+  /// One phase of an open-loop load: a constant request rate, or a ramp between two rates.
   public struct Part: Hashable, Sendable {
     public var from: Rate
     public var to: Rate
@@ -20,16 +20,16 @@ public struct Load: Hashable, Sendable {
       (self.from, self.to, self.length, self.isPoisson) = (from, to ?? from, length, isPoisson)
     }
 
-    /// The expected number of triggers.
+    /// The expected number of requests in this phase of the load.
     public var count: Double { Double(from.perHour + to.perHour) * Double(length.microseconds) / 7.2e9 }
   }
 
-  /// The number of triggers: the mean for an open shape, or the most that the users of a closed one could start.
+  /// The number of requests: the mean for an open-loop load, or the most that a closed loop's users could start.
   public var count: Int
-  /// The interval between triggers; zero if there is a `shape`.
+  /// The interval between the load's requests; zero if `shape` determines their timing.
   public var every: SimDuration
-  /// The fields that have the same value in all triggers, such as the customer of many orders, in file order. Every
-  /// other field has a distinct value in each trigger.
+  /// The fields that have the same value in all requests of the load, such as the customer of many orders, in file
+  /// order. Every other field has a distinct value in each request.
   public var same: [NameID]
   public private(set) var shape: Shape?
 
@@ -49,24 +49,24 @@ public struct Load: Hashable, Sendable {
       let rounds = length.microseconds / max(1, think.typical.microseconds) + 1
       count = Int(min(Double(Self.mostTriggers), Double(users) * Double(rounds)))
     }
-    // Sessions identify branches by their load, so an interval of whole microseconds has one canonical form.
+    // Store a constant rate as an interval if that is exact: sessions find runs by load, so it must be canonical.
     if let rate = evenRate, rate.perHour > 0, 3_600_000_000 % rate.perHour == 0 {
       (self.shape, every) = (nil, rate.time(for: 1))
     }
   }
 
-  /// The parts of an open load; empty for a closed load or one without a shape.
+  /// The phases of an open-loop load; empty for a closed-loop load or one without a `shape`.
   public var parts: [Part] { if case .open(let parts) = shape { parts } else { [] } }
 
   public var isClosed: Bool { shape != nil && parts.isEmpty }
 
-  /// True if the triggers are evenly spaced.
+  /// True if the load's requests are evenly spaced in time.
   public var isEven: Bool { shape == nil || evenRate != nil }
 
-  /// True for an uneven load, or more triggers than a fault search uses. Such a run is evaluated by its metrics.
+  /// True if the load is uneven or has more than two requests. A run under such a load is evaluated by its metrics.
   public var isMeasured: Bool { count > 2 || !isEven }
 
-  /// An upper bound on the start time of any trigger.
+  /// An upper bound on the start time of any request of the load.
   public var end: SimInstant {
     switch shape {
     case nil: .start + every * Int64(count)
@@ -95,7 +95,7 @@ public struct Rate: Hashable, Comparable, Sendable {
     perHour % 3_600 == 0 ? "\(perHour / 3_600)/s" : perHour % 60 == 0 ? "\(perHour / 60)/m" : "\(perHour)/h"
   }
 
-  /// The time that `count` events take. Precondition: the rate is not zero.
+  /// The time that `count` events take at this rate. Precondition: the rate is not zero.
   public func time(for count: Int) -> SimDuration { .microseconds(Int64(count) * 3_600_000_000 / Int64(perHour)) }
 
   public static func < (left: Rate, right: Rate) -> Bool { left.perHour < right.perHour }

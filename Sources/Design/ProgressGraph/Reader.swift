@@ -2,31 +2,31 @@ public import Primitives
 
 /// The settings with which one handler reads one channel, including those inherited from the channel.
 public struct Reader: Hashable, Sendable {
-  /// The records that are redelivered if one record of a batch fails, from fewest to most.
+  /// Which records of a batch are redelivered if one of them fails. The cases go from fewest to most.
   public enum Partial: String, CaseIterable, Sendable {
     case record, rest
-    /// The whole batch. The first failure also ends the attempt.
+    /// The whole batch is redelivered, and processing stops at its first failing record.
     case all
   }
 
-  /// The point at which acknowledgements become final. A crash redelivers everything since the last commit.
+  /// When a consumer commits its acknowledgements. A crash redelivers everything since the last commit.
   public enum Commit: Hashable, Sendable {
     case record, batch
     case every(SimDuration)
   }
 
   public var channel: ChannelID
-  /// Records in one attempt, 1...10,000.
+  /// The most records that the consumer processes in one batch, 1...10,000.
   public var batch = 1
   /// The longest wait for a batch to fill.
   public var window = SimDuration.zero
   public var partial = Partial.record
   public var commit = Commit.record
-  /// Concurrent attempts per instance; nil to use the node's setting.
+  /// The most deliveries that each consumer instance processes at once; nil to use the node's setting.
   public var concurrency: Int?
-  /// The number of records that each instance buffers in addition to those in progress.
+  /// The number of records that each consumer instance buffers in addition to those in progress.
   public var prefetch = 0
-  /// If true, an instance fetches a record only when it has a free slot, so no redelivery waits behind slow work.
+  /// If true, a consumer fetches a record only when it has capacity, so no redelivery waits behind slow work.
   public var pulls = false
   public var maxDeliveries: Int?
   public var deadLetters: ChannelID?
@@ -48,14 +48,14 @@ public struct Reader: Hashable, Sendable {
 }
 
 extension Graph {
-  /// True if the broker knows at once when the reader can take a record: it pulls, or its connection is monitored.
+  /// True if the broker learns at once that a consumer is available, since it pulls or has a monitored connection.
   public func isConnected(_ reader: Reader) -> Bool { reader.pulls || self[reader.channel].onCrash != .lease }
 
   public func reader(_ handler: HandlerID, of channel: ChannelID) -> Reader {
     self[handler].readers.first { $0.channel == channel } ?? Reader(of: channel, in: self)
   }
 
-  /// The reader of the node's first handler that the channel triggers.
+  /// The settings with which a node consumes a channel: those of its first handler that the channel triggers.
   public func reader(_ node: NodeID, of channel: ChannelID) -> Reader {
     let handler = self[node].handlers.first { self[$0].triggers.contains(.channel(channel)) }
     return handler.map { reader($0, of: channel) } ?? Reader(of: channel, in: self)

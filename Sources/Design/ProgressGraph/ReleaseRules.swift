@@ -1,17 +1,17 @@
-/// The release whose semantics a run uses. Only the replay of a saved run uses older ones.
+/// The Headway release whose semantics a simulation follows. Only replays of saved runs use older releases.
 public enum ReleaseRules: Sendable {
-  /// The semantics of 0.1.0: as `release2`, with one record per append, a reply that counts for any attempt, and no
-  /// `concurrency` in durable nodes.
+  /// The semantics of 0.1.0: those of `release2`, except that a log append holds one record, a reply to any attempt of
+  /// a call is accepted, and durable nodes ignore `concurrency`.
   case release1
-  /// The semantics of 0.2.0: every call of a durable node joins its earlier attempts, the worker counts attempts, early
-  /// signals are kept, a stream job's state is rewound, and `cron` fires in one instance. A broker relies only on
-  /// leases, and loses them in a restart.
+  /// The semantics of 0.2.0: a durable node's retry of a call joins the attempt in progress, the worker counts
+  /// attempts, early signals are kept, a stream job's state is rewound, and `cron` fires in one instance. A broker
+  /// relies only on leases, and loses them in a restart.
   case release2
   case current
 }
 
 extension Graph {
-  /// Resets the settings that an older release did not have.
+  /// Makes the graph behave as in an older Headway release, by resetting the settings that the release did not have.
   public mutating func adopt(_ rules: ReleaseRules) {
     guard rules != .current else { return }
     for node in nodes.indices {

@@ -8,7 +8,7 @@ extension SimDuration {
   public var finite: SimDuration? { self == .forever ? nil : self }
 }
 
-/// Extra attempts after the first.
+/// A retry limit: the number of extra attempts allowed after the first.
 public enum Retry: Hashable, Sendable {
   case times(Int)
   case forever
@@ -50,20 +50,20 @@ public struct RetryByKind: Hashable, Sendable {
   }
 }
 
-/// The behaviour of a durable run after the last attempt at a step.
+/// What a durable workflow run does after the last allowed attempt at a step has failed.
 public enum Exhaustion: String, CaseIterable, Sendable {
   case fail
-  /// The run waits for an operator.
+  /// The workflow run is suspended until an operator resumes it.
   case pause
 }
 
 /// The waits between attempts.
 public struct Backoff: Hashable, Sendable {
-  /// At least one wait. After the last, each is `factor` times the previous one; a list in a file has factor 1.
+  /// The first waits between attempts; never empty. Each later wait is `factor` times the last (1 for a YAML list).
   public var waits: [SimDuration]
-  /// The growth factor, at least 1.
+  /// The factor by which each wait after the listed ones exceeds the previous wait; at least 1.
   public var factor: Double
-  /// The cap on each wait.
+  /// The longest that any wait between two attempts may be.
   public var limit: SimDuration
   public var jitter = Jitter.share(0)
 
@@ -74,7 +74,7 @@ public struct Backoff: Hashable, Sendable {
   public func wait(afterRetries retries: Int) -> SimDuration {
     let listed = min(max(0, retries), waits.count - 1)
     var wait = Double(waits[listed].microseconds)
-    // Exponentiation by squaring: the count may be in the thousands.
+    // Exponentiate by squaring, because the number of retries may be in the thousands.
     var (base, exponent) = (factor, retries - listed)
     while exponent > 0, wait > 0 {
       if exponent % 2 == 1 { wait *= base }
@@ -91,15 +91,15 @@ public struct Backoff: Hashable, Sendable {
 
 /// The retry settings of a step, as written in the file.
 public struct RetryPolicy: Hashable, Sendable {
-  /// The retry limit, or the total of `byKind`. Nil if unset: no retries, or unlimited ones in a durable node.
+  /// The retry limit, or the sum of `byKind`. Nil if unset, which means no retries (unlimited in a durable node).
   public var retry: Retry?
   public var byKind: RetryByKind?
-  /// The first wait.
+  /// The wait before the first retry.
   public var backoff = SimDuration.milliseconds(100)
-  /// The waits after the first, if they are listed.
+  /// The waits before the second and later retries, if the file lists them.
   public var furtherWaits: [SimDuration] = []
   public var factor = 2.0
-  /// The cap on each wait. Nil if unset: 100 times the first wait in a durable node, else `forever`.
+  /// The longest wait between retries. Nil if unset: 100 times the first wait in a durable node, else no limit.
   public var maxBackoff: SimDuration?
   public var exhausted = Exhaustion.fail
   public var late = LateResult.ignored
@@ -131,7 +131,7 @@ extension Graph {
     return retryLimits(of: step).max()
   }
 
-  /// The finite retry limits of the error kinds.
+  /// The step's retry limit for each error kind, leaving out the kinds with unlimited retries.
   public func retryLimits(of step: StepID) -> [Int] {
     ErrorKind.allCases.compactMap { if case .times(let count) = retry(of: step, after: $0) { count } else { nil } }
   }

@@ -2,10 +2,11 @@ public import Primitives
 
 /// The access of a `read` or a `write` to a row of its node's database (docs/semantics.md#rows).
 ///
-/// A row has no value, only a count of its committed writes. The name of the step and the value of `field` identify it.
+/// A row has no value, only a count of its committed writes. It is identified by the name after `read` or `write`, and
+/// by the request's value of `field`.
 public struct RowAccess: Hashable, Sendable {
   public var field: NameID
-  /// For a read, the steps that run if the row has been written; `missing` runs otherwise.
+  /// The steps that run if a read finds that its row has been written. Otherwise the steps in `missing` run.
   public var found: [StepID] = []
   public var missing: [StepID] = []
   /// True for a write with `if: unchanged`.
@@ -15,7 +16,7 @@ public struct RowAccess: Hashable, Sendable {
 
   public init(field: NameID) { self.field = field }
 
-  /// `found` and `missing` of a read, or `else` of a write. Empty if the row does not affect control flow.
+  /// The lists `found` and `missing` of a read, or `else` of a write. Empty if the row does not affect control flow.
   public var branches: [[StepID]] {
     otherwise.map { [$0] } ?? (found.isEmpty && missing.isEmpty ? [] : [found, missing])
   }
@@ -34,13 +35,13 @@ extension Step {
 
 extension Verb {
   public var isStop: Bool { if case .stop = self { true } else { false } }
-  /// True for `stop` and `fail`.
+  /// True if the verb ends its handler, as `stop` and `fail` do.
   public var endsHandler: Bool { if case .fail = self { true } else { isStop } }
 }
 
 extension GraphIndex {
-  /// The steps that run or not depending on what a read finds: those in its branches, and all later ones if a branch
-  /// ends the handler.
+  /// The steps whose execution depends on whether `read` finds its row: those in its branches, and all later ones if a
+  /// branch ends the handler.
   public func steps(guardedBy read: StepID) -> [StepID] {
     guard graph[read].readsRow, graph[read].row?.branches.isEmpty == false else { return [] }
     let later = steps(of: graph[read].handler).filter { $0 > read }
@@ -48,8 +49,8 @@ extension GraphIndex {
     return nested.contains { graph[$0].verb.endsHandler && !isFallbackOfWrite($0) } ? later : nested
   }
 
-  /// The steps that a read skips as already done, because it finds a row that the handler writes whenever that row is
-  /// missing. Empty for any other read.
+  /// The steps that are skipped as already done when `read` finds its row. Empty unless the handler writes that row
+  /// whenever it is missing.
   public func steps(deduplicatedBy read: StepID) -> [StepID] {
     guard self[read].isCertain, let access = graph[read].row else { return [] }
     let stopsIfFound = access.found.contains { graph[$0].verb.isStop }
@@ -74,8 +75,8 @@ extension Graph {
   /// True if any step accesses a row. Cost: linear in the number of steps.
   public var hasRows: Bool { steps.contains { $0.row != nil } }
 
-  /// The fields that identify a trigger's entity: those of rows and those that `once` counts by, without duplicates.
-  /// Triggers with the same value in such a field contend for that entity.
+  /// The request fields that identify an entity, such as an order: those that select rows or that `once` counts by,
+  /// without duplicates. Requests with the same value in such a field contend for that entity.
   public var contendedFields: [NameID] {
     eachOnce(steps.compactMap { $0.row?.field } + expectations.oncePerValue.map(\.field))
   }

@@ -3,27 +3,27 @@ public import Primitives
 /// The properties that a step derives from its position in its handler.
 public struct StepContext: Sendable {
   public enum Role: Sendable {
-    /// The step is on the normal path, which needs no failure.
+    /// The step is on the normal path: it is reached without any failure.
     case forward
-    /// Inside an `undo`.
+    /// The step is a compensation: it is inside an `undo`.
     case compensating
-    /// Inside an `on_error`, or the `else` of a wait.
+    /// The step handles a failure: it is inside an `on_error`, or the `else` of a wait.
     case fallback
   }
 
-  /// The role given by the innermost enclosing `undo`, `else` or `on_error`.
+  /// Whether the step is normal, compensating or a fallback, by the innermost enclosing `undo`, `else` or `on_error`.
   public private(set) var role = Role.forward
   /// The innermost enclosing transaction.
   public private(set) var transaction: StepID?
-  /// The event that the step, or an enclosing one, is restricted to.
+  /// The event type for which alone the step runs, if it or an enclosing step has a `when` condition.
   public private(set) var event: NameID?
-  /// The index of the parent's branch that contains the step; nil unless the parent is a `choose` or a row access.
+  /// The index of the branch that contains the step; nil unless its parent is a `choose`, or a read or write of a row.
   public private(set) var branch: Int?
   /// True if the step needs no failure or decision to run: it is on the normal path and in no branch.
   public private(set) var isCertain = true
   /// True if the step follows its handler's top-level `reply`.
   public private(set) var isAfterReply = false
-  /// True if a row's state can skip the step: it is in a row branch, or follows a `stop` of its handler.
+  /// True if a database row's state can skip the step: it is in a branch of a row access, or follows a `stop`.
   public private(set) var isSkippable = false
 
   /// The contexts of all steps, indexed by step. A parent precedes its nested steps, so one pass is enough.
@@ -72,7 +72,7 @@ extension Graph {
   /// The step and its enclosing steps, innermost first.
   public func nesting(of step: StepID) -> [StepID] { Array(sequence(first: step) { self[$0].parent }) }
 
-  /// True for a step in a branch that its join does not wait for, so that it can run after its handler has finished.
+  /// True if the step is in a parallel branch that may not be awaited, so it can run after its handler has finished.
   public func isLeftBehind(_ id: StepID) -> Bool {
     guard let parent = self[id].parent else { return false }
     switch self[parent].verb {

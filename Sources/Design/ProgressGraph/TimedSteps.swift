@@ -1,30 +1,30 @@
 public import Primitives
 
-/// The handling of a durable node's attempt that exceeds its `timeout`.
+/// What a durable workflow does with the result of an attempt that has already exceeded its `timeout`.
 public enum LateResult: String, CaseIterable, Sendable {
-  /// The retry is new work, and only its own result counts.
+  /// The late result is discarded: the retry executes the work again, and only the retry's result counts.
   case ignored
-  /// The retry is new work, and the first result of any attempt counts.
+  /// The retry executes the work again, and the first result to arrive from any attempt counts, even a late one.
   case accepted
-  /// One engine runs both sides: the callee recognises the retry, which joins the attempt in progress.
+  /// The retry waits for the attempt in progress instead of repeating it, since one workflow engine runs both sides.
   case joins
 }
 
-/// The component that counts and times a durable node's attempts.
+/// Which component counts a durable workflow's attempts at a step and enforces their timeouts.
 public enum AttemptKeeper: String, CaseIterable, Sendable {
-  /// The process that runs the steps. A crash resets the count, and only calls have a timeout.
+  /// The worker process counts attempts. A crash resets the count, and only calls have a timeout.
   case worker
-  /// The engine's server. A crash uses up the attempt in progress, and every step with work has a timeout.
+  /// The workflow engine's server counts attempts. A crash uses one up, and every step that does work has a timeout.
   case server
 }
 
 extension Call {
-  /// The handling of a result after the timeout. Outside a durable node, only `reliable` changes it.
+  /// How the call treats a result that arrives after its timeout. Outside a durable node, only `reliable` changes this.
   public var lateResult: LateResult { isReliable ? .joins : policy.late }
 }
 
 extension Graph {
-  /// The timeout of each attempt at a step that the engine's server times; it may be `forever`. Nil for other steps.
+  /// The timeout, possibly `forever`, that the workflow engine's server enforces on each attempt at a step; else nil.
   public func serverTimeout(of id: StepID) -> SimDuration? {
     let node = self[self[id].handler].node
     guard nodes[node.index].attemptKeeper == .server, self[id].isRecorded, !isInTransaction(id) else { return nil }
@@ -36,16 +36,16 @@ extension Graph {
     }
   }
 
-  /// The working time before an attempt that the engine's server times takes effect: its `takes`, or the node's
-  /// `latency` for the first such step of a handler.
+  /// How long an attempt works before its effect happens, for a step with a `serverTimeout`. This is the step's
+  /// `takes`, or the node's `latency` if the step is the handler's first with such a timeout.
   public func workTime(ofAttemptAt id: StepID) -> DurationRange {
     if case .compute(let takes) = self[id].verb { return takes }
     return stepsWithLatency(in: self[id].handler).contains(id)
       ? self[self[self[id].handler].node].latency : .immediately
   }
 
-  /// The steps that incur the node's `latency` on every attempt: the first server-timed step of each branch. If there
-  /// is none, the run incurs it before its first step.
+  /// The steps that incur the node's `latency` on every attempt: the first step with a `serverTimeout` in each branch.
+  /// If there is none, the workflow run incurs the latency before its first step.
   public func stepsWithLatency(in handler: HandlerID) -> [StepID] { firstTimed(in: self[handler].steps) }
 
   private func firstTimed(in steps: [StepID]) -> [StepID] {
@@ -63,7 +63,7 @@ extension Graph {
     return []
   }
 
-  /// True for a `tx`, and for a step in one.
+  /// True if the step is a transaction (`tx`) or is nested in one.
   public func isInTransaction(_ id: StepID) -> Bool {
     sequence(first: id) { self[$0].parent }.contains { if case .transaction = self[$0].verb { true } else { false } }
   }

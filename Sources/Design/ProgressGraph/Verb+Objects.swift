@@ -37,7 +37,7 @@ extension Verb {
     }
   }
 
-  /// The step's key, set on the step or inherited from its channel.
+  /// The step's idempotency key, or a message's ordering key. It is set on the step or inherited from its channel.
   public var key: NameID? {
     switch self {
     case .call(let call): call.key
@@ -52,6 +52,6 @@ extension Verb {
     if case .write(_, _, let version) = self { version } else { nil }
   }
 
-  /// The deduplication field: the version of a versioned write, else the key. Nil for a message, whose key only orders.
+  /// The field that deduplicates the step: its version, else its key. Nil for a message, whose key only sets the order.
   public var identity: NameID? { output == nil ? version ?? key : nil }
 }

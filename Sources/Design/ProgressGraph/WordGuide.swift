@@ -1,4 +1,4 @@
-/// The `explain` article for a product, engine or key, with an example design.
+/// The `headway explain` article on a broker product, workflow engine or setting, with an example design.
 public struct WordGuide: Sendable {
   public enum Kind: Sendable {
     case product, engine, key
@@ -6,7 +6,7 @@ public struct WordGuide: Sendable {
 
   public typealias Section = (heading: String, paragraphs: [String])
 
-  /// The name of the one scenario in `design`.
+  /// The name of the only scenario in each article's example design.
   public static let scenario = "demo"
 
   public var word: String

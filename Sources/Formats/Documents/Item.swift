@@ -4,14 +4,14 @@
 package struct Item: Sendable {
   package enum Content: Sendable {
     case empty
-    /// A value whose error is already reported, so no reader reports it again.
+    /// A placeholder for an invalid value whose error is already reported, so that later checks do not report it again.
     case faulty
     case scalar(String, isPlain: Bool)
     case list([Item])
     case map([Pair])
   }
 
-  /// Properties that few values have. They are boxed because a stored run has millions of items.
+  /// Rarely used properties of a parsed value. They are boxed to save memory: a saved run has millions of values.
   final class Notation: Sendable {
     let typed: String?
     let tag: String?
@@ -39,14 +39,14 @@ package struct Item: Sendable {
     if let typed { notation = Notation(typed: typed) }
   }
 
-  /// The text of a scalar as the file has it, where `content` has its canonical spelling.
+  /// The original spelling of a scalar in the file, if `content` was normalized to a canonical spelling.
   package var typed: String? { notation?.typed }
   package var tag: String? { notation?.tag }
   package var anchor: String? { notation?.anchor }
   package var line: Int { Int(place.line) }
   package var column: Int { Int(place.column) }
 
-  /// The bytes that were parsed into this value, without trailing whitespace and comments.
+  /// The byte range of this value in the parsed text, without trailing whitespace and comments.
   var range: Range<Int> {
     get { Int(offsets.start)..<Int(offsets.end) }
     set { offsets = (UInt32(truncatingIfNeeded: newValue.lowerBound), UInt32(truncatingIfNeeded: newValue.upperBound)) }
@@ -70,7 +70,7 @@ package struct Place: Hashable, Comparable, Sendable {
   }
 }
 
-/// The provenance of a value in a design.
+/// Whether a design's value was stated in a file, is a cloud provider's default, or was guessed by the import.
 public enum Origin: Sendable {
   case fact, providerDefault, guess
 }
@@ -96,7 +96,7 @@ extension Item {
     return nil
   }
 
-  /// The text of a scalar without quotes, or respelled: the only kind that can be a number or a flag.
+  /// The text of an unquoted or normalized scalar; nil otherwise. Only such a scalar can be a number or a Boolean.
   package var plainText: String? {
     if case .scalar(let text, true) = content { return text }
     return nil
@@ -143,7 +143,7 @@ extension Item {
   package func entries(_ path: String...) -> [Pair] { at(path)?.pairs ?? [] }
 
   private func at(_ path: [String]) -> Item? {
-    // Terraform writes a block as a list of one.
+    // Step into the first element of any list on the path, because Terraform writes a block as a one-element list.
     path.reduce(Optional(self)) { ($0?.elements?.first ?? $0)?[$1] }.flatMap { $0.isEmpty ? nil : $0 }
   }
 

@@ -1,14 +1,14 @@
 import ProgressGraph
 
-/// Reorders one column while its neighbours stay fixed. The arrays are reused for the next column.
+/// Reorders one column of a graph layout to reduce line crossings. Its arrays are reused for the next column.
 struct ColumnSifter {
-  /// The cost of a crossing in the gap on each side of the column.
+  /// The cost of one line crossing in the gap to the left, and in the gap to the right, of the column.
   struct Weights {
     var left = 1
     var right = 1
   }
 
-  /// The lines on one side of an item: they end on `rows[start..<start + count]`, sorted, from `low` to `high`.
+  /// The lines on one side of an item. They end on the sorted rows `rows[start..<start + count]`, from `low` to `high`.
   private struct Fan {
     var start: Int32
     var count: Int32
@@ -17,7 +17,7 @@ struct ColumnSifter {
   }
   private struct Entry {
     var item: Int32
-    /// True for items that must keep their relative order.
+    /// True if the item must keep its order relative to the other pinned items of its column.
     var isPinned: Bool
     var isSifted = false
     var left: Fan
@@ -28,7 +28,7 @@ struct ColumnSifter {
   private var entries: [Entry] = []
   private var rows: [Int32] = []
 
-  /// - Parameter row: the row of each item, indexed by item.
+  /// Loads the items of the column to reorder. `row` holds the current row of every item, indexed by item.
   mutating func load(_ column: [Int], of wiring: Ordering.Wiring, row: [Int]) {
     entries.removeAll(keepingCapacity: true)
     rows.removeAll(keepingCapacity: true)
@@ -77,8 +77,8 @@ struct ColumnSifter {
     }
   }
 
-  /// Finds the cheapest row in one direction. To keep tall columns cheap, it stops when the cost is far above the best
-  /// so far, or after many ties.
+  /// Finds the row with the lowest crossing cost for the item at `place`, searching in the direction `step`. To stay
+  /// fast in tall columns, it stops when the cost is far above the best so far, or after many ties.
   private func bestRow(from place: Int, by step: Int, _ weights: Weights) -> (row: Int, cost: Int) {
     let entry = entries[place]
     let limit = 2 * (Int(entry.left.count) * weights.left + Int(entry.right.count) * weights.right)
@@ -94,14 +94,14 @@ struct ColumnSifter {
     return best
   }
 
-  /// The change in cost when an item moves from just above another to just below it; nil if both are pinned.
+  /// The change in crossing cost when `upper` moves from just above `lower` to just below it; nil if both are pinned.
   @inline(__always)
   private func cost(of upper: Entry, passing lower: Entry, _ weights: Weights) -> Int? {
     if upper.isPinned, lower.isPinned { return nil }
     return weights.left * balance(upper.left, lower.left) + weights.right * balance(upper.right, lower.right)
   }
 
-  /// The number of pairs of an upper and a lower line that do not cross, minus the number that do.
+  /// The crossings that swapping two items adds on one side: their line pairs that do not cross, minus those that do.
   @inline(__always)
   private func balance(_ upper: Fan, _ lower: Fan) -> Int {
     let pairs = Int(upper.count) * Int(lower.count)

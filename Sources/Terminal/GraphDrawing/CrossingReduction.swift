@@ -1,9 +1,9 @@
-/// Orders the columns of a part to reduce line crossings. It keeps the best order seen, the first in a tie.
+/// Reorders the items in each column of a graph layout to reduce line crossings, keeping the first best order found.
 ///
 /// The effort depends on the graph's size, never on a clock, because the result must not depend on the machine.
 struct CrossingReduction {
-  /// A strategy for the initial order. Sifting only improves locally, so each kind of graph needs its own start:
-  /// traversals suit trees and long, narrow graphs, relaxation suits meshes and hubs.
+  /// A strategy for the initial order of items. Later passes improve it only locally, so each kind of graph needs its
+  /// own: traversals suit trees and long, narrow graphs, while relaxation suits meshes and hubs.
   private struct Start {
     var isFromLeft: Bool
     var isDepthFirst: Bool
@@ -19,7 +19,7 @@ struct CrossingReduction {
     Start(isFromLeft: false, isDepthFirst: false, relaxations: 2, sorts: 4),
     Start(isFromLeft: true, isDepthFirst: false, relaxations: 6, sorts: 2),
   ]
-  /// The bias of the first sifting sweeps; it falls to almost none in the last.
+  /// How strongly the first reordering sweeps favour one side of a column. The last sweeps have almost no bias.
   private static let bias = 20
 
   private var best: Ordering
@@ -39,7 +39,7 @@ struct CrossingReduction {
     }
   }
 
-  /// Stays close to the order in the file, which the author of a small design expects to see in the drawing.
+  /// Reduces crossings starting from the file's order, which the author of a small design expects to see drawn.
   private mutating func sortDeclaredOrder(sweeps: Int) {
     var ordering = best
     for sweep in 0..<sweeps where fewest > 0 {

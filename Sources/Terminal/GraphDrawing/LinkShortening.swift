@@ -6,22 +6,22 @@ import ProgressGraph
 /// pushes to the right, one with more in than out to the left, and a link of length 1 passes the force on. Boxes whose
 /// push meets no resistance move. Most forces cancel nearby, so a search rarely sees more than a few boxes.
 struct LinkShortening {
-  /// The column of each box.
+  /// The layout column of each box in the drawing.
   private(set) var layer: [Int]
 
   private let arcs: [(tail: Int, head: Int)]
   /// For each box, the indices of its incident arcs.
   private let incident: Arcs
-  /// By box: the push to the right that nothing resists yet.
+  /// For each box, how hard its links pull it right: outgoing minus incoming links, less what other boxes offset.
   private var excess: [Int]
-  /// By arc: the force that it passes on; 0 unless its length is 1.
+  /// For each arc, its flow in the minimum-cost flow problem; 0 unless the arc joins adjacent columns.
   private var flow: [Int]
-  /// By box: the search that last reached it, and along which arc.
+  /// For each box, the number of the last breadth-first search that reached it, and the arc by which it did.
   private var visits: [(search: Int, arc: Int)]
   private var search = 0
   private var reached: [Int] = []
 
-  /// - Parameter layer: by box, with the head of every arc right of its tail.
+  /// Shortens the links. `layer` is each box's initial column, in which every arc must point to the right.
   init(_ layer: [Int], arcs: [(tail: Int, head: Int)]) {
     (self.layer, self.arcs) = (layer, arcs)
     incident = Arcs(
@@ -33,13 +33,13 @@ struct LinkShortening {
       excess[arc.tail] += 1
       excess[arc.head] -= 1
     }
-    // Go from right to left, so that the boxes that a box pushes against have already settled.
+    // Process boxes from right to left, so that those that could block a box's move to the right are already settled.
     for box in layer.indices.sorted(by: { (layer[$0], $0) > (layer[$1], $1) }) {
       while excess[box] > 0 { push(from: box) }
     }
   }
 
-  /// Searches breadth first for boxes that push back. If they do not absorb the force, moves all reached boxes.
+  /// Looks for boxes whose negative `excess` offsets that of `source`. If they fall short, moves all visited boxes.
   private mutating func push(from source: Int) {
     search += 1
     visits[source].search = search
@@ -62,7 +62,7 @@ struct LinkShortening {
     moveReached()
   }
 
-  /// Passes on as much force as the path of the search allows.
+  /// Offsets the `excess` of `source` against that of `sink`, as far as the path that the last search found allows.
   private mutating func cancel(_ source: Int, against sink: Int) {
     var force = min(excess[source], -excess[sink])
     var box = sink
@@ -81,7 +81,7 @@ struct LinkShortening {
     excess[sink] += force
   }
 
-  /// Moves the reached boxes right until a link stops them. One must, since more links leave them than enter.
+  /// Moves the boxes that the last search visited right until an outgoing link has length 1. Such a link always exists.
   private mutating func moveReached() {
     var room = Int.max
     for box in reached {

@@ -2,7 +2,7 @@ package import GraphDrawing
 public import Primitives
 public import ProgressGraph
 
-/// An edge as it is drawn: between two nodes or channels, and through a channel that has no box of its own.
+/// An edge of the drawn graph. It joins two nodes or channels, possibly via a channel that has no box of its own.
 public struct DrawnEdge: Hashable, Sendable {
   public var from: Edge.End
   public var to: Edge.End
@@ -10,7 +10,7 @@ public struct DrawnEdge: Hashable, Sendable {
   public var isOneWay: Bool
   public var channel: ChannelID?
 
-  /// The hops that its messages take, in order: two if a channel lies between the ends.
+  /// The hops that a message takes along this edge, in order: two if a channel lies between the edge's ends.
   public var hops: [(from: Edge.End, to: Edge.End)] {
     guard let channel else { return [(from, to)] }
     return [(from, .channel(channel)), (.channel(channel), to)]

@@ -9,9 +9,9 @@ struct GraphMarks {
   let state: GraphState
   let drawing: Drawing
   let canvas: GraphCanvas
-  /// The whole area available to the drawing.
+  /// The screen area available to the graph drawing.
   let space: Rect
-  /// Alarms that did not fit at their node or channel, each prefixed with its name.
+  /// Warning labels that did not fit beside their node or channel in the drawing, each prefixed with that one's name.
   private(set) var unplaced: [StyledLine.Piece] = []
 
   mutating func mark(box: Int, _ story: PlaceStory, into grid: inout Grid) {
@@ -35,7 +35,7 @@ struct GraphMarks {
     }
   }
 
-  /// Marks a channel that is drawn as a line.
+  /// Writes the status of a channel that is drawn as a line instead of a box.
   mutating func mark(link: Int, of channel: ChannelID, _ story: PlaceStory, into grid: inout Grid) {
     guard story.isWorking || !story.alarms.isEmpty else { return }
     let cells = drawing.lineCells(of: link)

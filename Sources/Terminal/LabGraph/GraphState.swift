@@ -3,7 +3,7 @@ package import ProgressGraph
 package import Screen
 package import Stepping
 
-/// The lab state that the graph pane reads for one frame. It is a class because all parts of the pane share it.
+/// The simulation and view state needed to draw one frame of the graph pane. A class, since the pane's parts share it.
 package final class GraphState {
   let graph: Graph
   let moment: LabMoment
@@ -13,13 +13,13 @@ package final class GraphState {
   let selection: Edge.End
   package var selectedEdge: DrawnEdge?
   package var selectedFlight: Flight?
-  /// The active overlay; nil while the boxes show their state.
+  /// The analysis view, such as coupling, that is drawn over the graph; nil while the boxes show their run state.
   package var overlay: OverlayView?
-  /// The messages lost in this branch, ordered by the step at which they end.
+  /// The messages that are lost during the displayed run, ordered by the simulation step at which each is lost.
   package var losses: [Passage] = []
-  /// The current step plus the fraction of it that has been played.
+  /// The playback position: the current simulation step plus the fraction of that step that has been animated.
   package var playhead = 0.0
-  /// The playback speed; 0 while playback is paused.
+  /// The playback speed in simulation steps per second; 0 while playback is paused.
   package var stepsPerSecond = 0
   /// The activity indicator's current symbol; nil without animation.
   package var spinner: Unicode.Scalar?

@@ -7,14 +7,14 @@ import Stepping
 
 /// The status that the graph shows for a node or channel, or for several that are collapsed into one box.
 package struct PlaceStory {
-  /// Alarms that must be visible at any zoom, the most severe first.
+  /// The warning labels of the box, such as for faults and anomalies, most severe first. They show at every zoom level.
   package private(set) var alarms: [StyledLine.Piece] = []
-  /// A two-cell form of the first alarm, or else a count of work.
+  /// A two-character status for small boxes: the most severe warning, or else a count of work items.
   private(set) var badge: StyledLine.Piece?
   let isWorking: Bool
   private let logs: [LogStatus]
 
-  /// The replication progress of the last record, while the log replicates. Costs a snapshot of the log.
+  /// A label for how many replicas hold a log's last record, while the log replicates. Costs a snapshot of the log.
   var replication: String? { logs.first(where: \.isReplicating)?.replication }
 
   package init(of places: [Edge.End], in state: GraphState) {
@@ -69,6 +69,6 @@ package struct PlaceStory {
 }
 
 extension LabMoment {
-  /// The nodes and channels that may have an alarm. For lookup only.
+  /// The nodes and channels that have an anomaly or an active fault, and so may need a warning label. For lookup only.
   package var troubledPlaces: Set<Edge.End> { Set(anomalies.map(\.place) + activeFaults.compactMap(\.machine.place)) }
 }

@@ -11,7 +11,7 @@ extension Pressure {
     return isRefusing ? ["\(thousands(refused)) refused"] + load : load + ["\(thousands(refused)) refused"]
   }
 
-  /// The style of the box and its incoming edges; nil while the node keeps up.
+  /// The highlight for an overloaded node's box and incoming edges; nil while the node keeps up with its load.
   package var style: Style? { isRefusing ? Style(.bad, bold: true) : isCrowded ? Style(.warning, bold: true) : nil }
 
   /// A symbol for the overload, so that colour is not the only signal.

@@ -1,7 +1,7 @@
 public import Screen
 public import Stepping
 
-/// The frames that the lab shows while it plays a branch, without a terminal or a clock.
+/// The screen frames that `headway lab` shows while it plays a run, generated without a terminal or a clock.
 public struct Recording: Sequence, IteratorProtocol {
   private var state: AppState
   private var session: LabSession

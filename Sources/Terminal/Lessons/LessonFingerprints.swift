@@ -2,7 +2,7 @@ import Documents
 import GraphFile
 import Primitives
 
-/// Fingerprints of a lesson's tasks. They leave out the prose, so they survive a rewording.
+/// Hashes of a lesson's tasks. They leave out the lesson's prose, so rewording it does not change them.
 enum LessonFingerprints {
   static func ofStep(_ step: Item) -> UInt64 {
     var fingerprinter = Fingerprinter()

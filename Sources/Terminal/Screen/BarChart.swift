@@ -13,11 +13,11 @@ public struct BarChart: Sendable {
   /// Draws the bars, and leaves columns without a positive value untouched.
   ///
   /// - Parameters:
-  ///   - row: at least two columns wide.
-  ///   - last: the index that falls into the last column.
-  ///   - present: the columns after that of this index are dimmed.
+  ///   - row: the screen area to draw in, at least two columns wide.
+  ///   - last: the index of the value that falls into the last column.
+  ///   - present: the index of the current value; the bars of later values are dimmed.
   public func draw(into grid: inout Grid, in row: Rect, last: Int, present: Int, glyphs: GlyphSet) {
-    // Scale to at least 4, so that a count of one does not look like a peak.
+    // Scale the bars to a maximum of at least 4, so that a count of one does not look like a peak.
     let top = max(4, peak)
     for offset in 0..<row.width {
       let end = ((offset + 1) * last - 1) / (row.width - 1) + 1

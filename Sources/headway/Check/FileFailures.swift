@@ -1,15 +1,15 @@
 import Documents
 
 extension CommandFailure {
-  /// A file named on the command line cannot be read. Suggests a similar name if there is one.
+  /// The error for a file named on the command line that cannot be read. It suggests a similar name if there is one.
   static func unreadable(_ path: String, _ failure: InputFile.Failure) -> CommandFailure {
     let hint = GraphPaths.meant(by: path).map { "; did you mean `\($0)`?" } ?? ""
     return .cannot("cannot read '\(path)': \(failure.message)\(hint)")
   }
 
-  /// A stored file is malformed.
+  /// The error for a stored file that is malformed.
   ///
-  /// - Parameter kind: what it should have been, such as `baseline`.
+  /// - Parameter kind: the kind of file that was expected, such as `baseline`.
   static func invalid(_ kind: String, in file: String, _ error: JSONError) -> CommandFailure {
     .cannot("\(file):\(error.line):\(error.column): invalid \(kind): \(error.message)")
   }
@@ -25,7 +25,7 @@ func writing<Value>(_ operation: @autoclosure () throws(OutputFile.Failure) -> V
 }
 
 extension TakenFiles {
-  /// Reserves the path of a result and checks that it is writable, before any work is done.
+  /// Reserves an output file's path for `option` and checks that it is writable, before any work is done.
   mutating func open(_ path: String, for option: String) throws(CommandFailure) -> OutputFile {
     try take(path, for: option)
     return try writing(OutputFile(path))

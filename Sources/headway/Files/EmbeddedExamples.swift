@@ -3,7 +3,7 @@ import Primitives
 import Synchronization
 import SystemPackage
 
-/// A file of `Graphs` or `Tutorials`, as it was when the program was built.
+/// An example file from the repository's `Graphs` or `Tutorials` folder, embedded when the program was built.
 public struct ExampleFile: Sendable {
   /// The relative path, which starts with `Graphs` or `Tutorials`.
   let path: String
@@ -19,19 +19,19 @@ enum EmbeddedExamples {
 
   static var files: [ExampleFile] { reader.withLock { $0() } }
 
-  /// Registers the source of the files, once at startup. Only the executable links them.
+  /// Registers the function that returns the embedded files, once at startup. Only the executable target contains them.
   static func provide(_ read: @escaping @Sendable () -> [ExampleFile]) { reader.withLock { $0 = read } }
 
-  /// Returns a folder with `Graphs` and `Tutorials`, in the user's data folder or else in a temporary one.
+  /// Unpacks the examples and returns their folder, which is in the user's data folder or else in a temporary one.
   ///
-  /// It is named by a hash of the contents, so two releases never mix their files. Edited files are kept, and missing
-  /// ones are rewritten. Each file is written atomically, so concurrent processes need no lock.
+  /// The folder is named by a hash of the contents, so two releases never mix their files. Edited files are kept, and
+  /// missing ones are rewritten. Each file is written atomically, so concurrent processes need no lock.
   static func unpack() throws(CommandFailure) -> String {
     let files = files
     let name = "examples/\(String(fingerprint(of: files), radix: 16))"
     func unpack(below base: String) throws(OutputFile.Failure) -> String {
       let folder = "\(base)/\(name)"
-      // Unpacked files are not synced, so a power failure can leave them empty. Rewrite those.
+      // Write missing and empty files. Files are not flushed to disk, so a power failure can leave them empty.
       try write(files.filter { GraphPaths.size(of: "\(folder)/\($0.path)") ?? 0 == 0 }, into: folder)
       return folder
     }
@@ -60,7 +60,7 @@ enum EmbeddedExamples {
     return fingerprinter.value
   }
 
-  /// The name is predictable, so that every process finds the same folder. Another user could have created it first.
+  /// The user's temporary folder. Its name is predictable, so this checks that no other user has created it first.
   private static func privateTemporaryFolder() throws(OutputFile.Failure) -> String {
     let path = "\(Console.environment("TMPDIR") ?? "/tmp")/headway-\(geteuid())"
     guard mkdir(path, 0o700) == 0 || errno == EEXIST else {

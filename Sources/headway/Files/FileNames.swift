@@ -3,7 +3,7 @@
 /// The default name is `GraphPaths.shown`. If several files share it, a file outside the current folder is prefixed
 /// with as many parent folders as make it unique.
 struct FileNames {
-  /// The names that differ from the default, keyed by the path as given.
+  /// The display names that were lengthened to be unique, keyed by the file's path as the user gave it.
   private var longer: [String: String] = [:]
 
   init(_ files: [GraphPaths.Resolved] = []) {
@@ -28,7 +28,7 @@ struct FileNames {
     return GraphPaths.absolute(folder.map { "\($0)/\(GraphPaths.name(of: path))" } ?? path)
   }
 
-  /// Ever longer suffixes of a path: `shop.yaml`, `a/shop.yaml`, `srv/a/shop.yaml`.
+  /// All suffixes of a path, shortest first: `shop.yaml`, `a/shop.yaml`, `srv/a/shop.yaml`.
   private static func endings(of place: String) -> [String] {
     let components = place.split(separator: "/")
     return components.indices.reversed().map { components[$0...].joined(separator: "/") }

@@ -24,7 +24,7 @@ extension Fix {
     }
   }
 
-  /// Precondition: the design was read without an overlay.
+  /// Throws if the design's folder has an overlay file. Call it only if the design was read without that overlay.
   static func refuseForeignOverlay(beside design: String) throws(CommandFailure) {
     let path = GraphPaths.folder(of: design) + Lab.overlayName
     guard GraphPaths.exists(path) else { return }

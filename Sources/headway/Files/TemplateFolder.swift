@@ -3,7 +3,7 @@ import LabEngine
 import Results
 import SystemPackage
 
-/// The folder of an infrastructure file or an overlay. Loading the file may read nothing outside it.
+/// The folder of an infrastructure file or its overlay file. Loading the design may read nothing outside this folder.
 struct TemplateFolder {
   private let path: String
   private let folder: String
@@ -22,7 +22,7 @@ struct TemplateFolder {
     }
   }
 
-  /// Loads the design without its overlay; nil for a file of another kind. An error in the file ends the command.
+  /// Loads the infrastructure file without its overlay; nil for another kind of file. Throws if the file has an error.
   func load() throws(CommandFailure) -> LoadedGraph? {
     guard let bytes = bundle(withOverlay: false) else { return nil }
     let loaded = Lab.load(bytes, file: GraphPaths.shown(path))
@@ -31,12 +31,12 @@ struct TemplateFolder {
     throw .cannot("\(place): \(mistake.message)" + (mistake.hint.map { "; \($0)" } ?? ""))
   }
 
-  /// The other files that the design consists of.
+  /// The paths of the files that the design consists of, other than the one at `path`.
   func parts(withOverlay: Bool) -> [String] {
     bundle(withOverlay: withOverlay).map(Lab.files(inBundle:))?.dropFirst().map { folder + $0 } ?? []
   }
 
-  /// Whether a folder scan includes a file that is not named `*.yaml`.
+  /// True for an infrastructure template that a scan for designs includes although it is not named `*.yaml`.
   static func isTemplate(inFolder path: String) -> Bool {
     if path.hasSuffix(".yml") {
       return (try? InputFile.read(path, limit: GraphInput.sizeLimit)).map(Lab.isTemplate) ?? false
@@ -44,12 +44,12 @@ struct TemplateFolder {
     return path.hasSuffix(".template.json") && GraphPaths.absolute(path).contains("/cdk.out/")
   }
 
-  /// Whether a folder holds the code of a function, which the CDK puts beside its templates.
+  /// True for a folder of function code, which the AWS CDK writes beside its templates.
   static func isAsset(_ path: String) -> Bool {
     GraphPaths.name(of: path).hasPrefix("asset.") && GraphPaths.absolute(path).contains("/cdk.out/")
   }
 
-  /// Removes the files that are loaded through another one: an overlay, or the enclosing stack.
+  /// Removes the files that another found file loads as its parts, such as nested stacks or an overlay's templates.
   static func withoutParts(_ found: [GraphPaths.Resolved]) -> [GraphPaths.Resolved] {
     var parts: Set<String> = []
     // If files reference each other, the first is kept, and loading it reports the cycle.

@@ -7,13 +7,13 @@ import Stepping
 
 /// Finds and opens designs to show beside the one that is open in the lab.
 enum Counterparts {
-  /// The designs below its folder that share node names with it, most similar first: faults are matched by name.
+  /// Other designs in or below the folder of `path`, ranked by shared node names, since faults refer to nodes by name.
   static func near(_ path: String?, like graph: Graph, pace: () -> Pace) -> [(path: String, summary: String)] {
     let folder = GraphPaths.folder(of: path ?? "")
     let own = path.flatMap(GraphPaths.real)
     let names = Set(graph.nodes.map(\.name))
     var listed = 0
-    // Limit the scan: the folder may be a home directory.
+    // Limit the number of folders scanned, because the design may be in a large folder such as a home directory.
     let files = GraphPaths.designs(below: folder.isEmpty ? "." : folder) { folder throws(InputFile.Failure) in
       listed += 1
       return listed > mostRead ? [] : try GraphPaths.entries(of: folder)

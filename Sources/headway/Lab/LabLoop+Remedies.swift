@@ -3,7 +3,7 @@ import LabUI
 import Remedies
 import Stepping
 
-/// Remedies in the lab: searched once after an explanation, run beside the design, written on request.
+/// Suggested fixes in the lab: searches for them, runs one beside the design, and writes one to the file on request.
 extension LabLoop {
   /// Starts the search for remedies. The user did not ask for it, so it yields to any work that the user requests.
   func offerRemedies() {
@@ -19,7 +19,7 @@ extension LabLoop {
     }
   }
 
-  /// - Returns: whether the file was written.
+  /// Writes the suggested fix with this index to the design's file. Returns true if the file was written.
   func applyFix(_ position: Int) -> Bool {
     guard let fix = remedies?.fixes[position], let path = design.path else { return false }
     do {

@@ -99,7 +99,7 @@ struct RecordCommand: ParsableCommand {
     return try RunRequest(saved: path, colour: .auto)
   }
 
-  /// Builds the screen state without user settings, so that the same command gives the same bytes.
+  /// Builds the UI state to record. It ignores user settings, so that the same command always writes the same bytes.
   private func state(of session: LabSession, _ request: RunRequest) throws(CommandFailure) -> AppState {
     let sides = size.lowercased().split(separator: "x").map { Int($0) ?? 0 }
     guard sides.count == 2, (40...400).contains(sides[0]), (10...200).contains(sides[1]) else {
@@ -130,7 +130,7 @@ struct RecordCommand: ParsableCommand {
 extension Recording {
   private static let mostSeconds = 600
 
-  /// Encodes the recording as an asciicast, which is incomplete if `pace` cancels it.
+  /// Encodes the playback in asciinema's format. The result is incomplete if `pace` asks to stop.
   func asciicast(of state: AppState, _ theme: Theme, pace: () -> Pace) throws(CommandFailure) -> [UInt8] {
     guard seconds <= Self.mostSeconds else {
       throw .cannot("this run would play for \(seconds) s, and the limit is \(Self.mostSeconds); choose a higher speed")

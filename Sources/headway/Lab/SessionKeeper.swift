@@ -1,23 +1,23 @@
 import LabEngine
 import Stepping
 
-/// Saves the lab's session after every change and before it is displayed, so that nothing the user has seen is lost. A
-/// failed write is retried with every change.
+/// Saves the lab's session after each change and before that change is displayed, so that nothing the user has seen is
+/// lost. A failed write is retried at the next change.
 struct SessionKeeper {
   private let loaded: LoadedGraph
   private var designPaths: [String]
   private let stem: String
   /// The session's file; nil until a new session is first saved.
   private var file: SessionFile?
-  /// The program version that wrote the file, as long as it differs from this one.
+  /// The Headway version that wrote the session's file, if it differs from the running version.
   private var otherVersion: String?
-  /// Whether to save the initial state too: a session that a lesson started cannot be recreated from the design.
+  /// True to save the session before any change too, since one that a lesson set up cannot be rebuilt from the design.
   var keepsBeginning = false
   private var lastTime: Int64 = 0
-  /// The reason why the last change was not saved.
+  /// Why the session's last change could not be saved; nil if it was saved.
   private(set) var trouble: String?
 
-  /// For a new session.
+  /// Prepares to save a new session.
   ///
   /// - Parameter designPath: nil for a design that came with a saved run.
   init(_ loaded: LoadedGraph, at designPath: String?) {
@@ -26,9 +26,9 @@ struct SessionKeeper {
     stem = GraphPaths.stem(of: designPath ?? loaded.file)
   }
 
-  /// For a session that was saved.
+  /// Prepares to save further changes to a session that was resumed from a file.
   ///
-  /// - Parameter file: nil if it is read-only; the session then continues in a new file.
+  /// - Parameter file: the session's file, or nil if that is read-only; the session then continues in a new file.
   init(_ loaded: LoadedGraph, at designPath: String?, resuming saved: SavedSession, in file: SessionFile?) {
     self.init(loaded, at: designPath)
     designPaths = Set(designPaths + saved.designPaths.filter(GraphPaths.exists)).sorted()
@@ -40,8 +40,8 @@ struct SessionKeeper {
   var path: String? { file.flatMap { GraphPaths.exists($0.path) ? $0.path : nil } }
 
   /// - Parameters:
-  ///   - now: milliseconds of any clock.
-  ///   - isPlaying: during playback the exact step does not matter, so the session is saved once a second.
+  ///   - now: the current time in milliseconds, from any fixed origin.
+  ///   - isPlaying: true during playback, when the exact step does not matter and the session is saved once a second.
   mutating func keep(_ session: LabSession, screen: [String], now: Int64, isPlaying: Bool) {
     guard !isPlaying || now - lastTime >= 1_000 else { return }
     lastTime = now

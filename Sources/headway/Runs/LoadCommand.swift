@@ -69,7 +69,7 @@ struct LoadCommand: ParsableCommand {
       line.update(part.words(at: piece, of: count))
       return limit.allowsMore() ? .goOn : .stop
     }
-    // Keep the path as given, so that the printed commands work in the user's folder.
+    // Keep the design's path as the user typed it, so that the printed commands work in the user's folder.
     study.file = path
     line.finish("searched \(study.runs) runs")
     try delivery.deliver(
@@ -97,7 +97,7 @@ extension LoadStudy.Part {
   }
 }
 
-/// Changes to try out without writing them into the file.
+/// The `--with` option: changes to a design's settings that apply to this command only, without editing the file.
 struct ChangeOptions: ParsableArguments {
   @Option(
     name: .customLong("with"),
@@ -105,7 +105,7 @@ struct ChangeOptions: ParsableArguments {
     transform: Self.parse)
   var asked: [LoadRemedy] = []
 
-  /// The design with the changes in its text. If they make it invalid, its diagnostics say why.
+  /// The design with the `--with` changes applied to its text. If they make it invalid, its diagnostics say why.
   func applied(to loaded: LoadedGraph) throws(CommandFailure) -> LoadedGraph {
     guard let graph = loaded.graph else { return loaded }
     if let unknown = asked.first(where: { graph.node(named: $0.node) == nil }) {

@@ -1,7 +1,7 @@
 import Primitives
 import ProgressGraph
 
-/// HW114: a lock that outlives its holder.
+/// HW114: a lock that never expires, and so stays locked after its holder crashes.
 enum EndlessLock: Rule {
   static let guide = RuleGuide(
     code: "HW114", title: "lock that never expires", grade: .warning,

@@ -37,7 +37,7 @@ enum RacingWrite: Rule {
     let writers = graph[id].handlers.filter { handler in
       design.index.steps(of: handler).contains { graph[$0].writesRow && design.guards.isSameRow($0, race.write) }
     }
-    // A single channel that is ordered by key serializes its readers, unless a lease expires.
+    // No race if all writers consume one channel that is ordered by the row's key, unless a lease expires.
     let triggers = writers.flatMap { graph[$0].triggers }
     guard case .channel(let channel)? = triggers.first, triggers.allSatisfy({ $0 == .channel(channel) }),
       graph[channel].isOrdered, graph[id].acknowledgement == (graph[id].work == .durable ? .end : .after)

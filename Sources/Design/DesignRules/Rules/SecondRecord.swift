@@ -55,7 +55,7 @@ enum SecondRecord: Rule {
     }
   }
 
-  /// True if a duplicate record is clearly possible. Unspecified brokers and dedup windows are left to simulation.
+  /// True if the step can clearly store a record twice. Unspecified brokers and dedup windows are left to simulation.
   private static func doubles(_ step: StepID, _ design: Design) -> Bool {
     guard design.graph.canStoreTwice(step), let id = design.graph[step].verb.output else { return false }
     if design.node(of: step).kind == .stream { return true }

@@ -2,7 +2,7 @@ import CouplingAnalysis
 import Primitives
 import ProgressGraph
 
-/// HW110: a product that silently drops a record at its delivery limit.
+/// HW110: a message broker that silently drops a record at its delivery limit.
 enum SilentDrop: Rule {
   static let guide = RuleGuide(
     code: "HW110", title: "product drops what keeps failing", grade: .warning,

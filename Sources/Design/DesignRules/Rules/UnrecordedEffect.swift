@@ -56,7 +56,7 @@ enum UnrecordedEffect: Rule {
     }
   }
 
-  /// The name of the step's effect or callee; nil if it changes nothing, or all the callee's effects have keys.
+  /// The name of the step's effect or callee; nil if the step changes nothing, or calls only idempotent effects.
   private static func change(by step: StepID, _ design: Design) -> String? {
     guard let callee = design.graph[step].verb.callee else { return design.effectName(of: step) }
     let steps = design.index.steps(of: callee)

@@ -4,15 +4,15 @@ import ProgressGraph
 struct Demonstration: Sendable {
   var shows: AnomalyCode
   var faults = ""
-  /// The graph file keys of the example's channel, of its reader and of the worker.
+  /// Extra YAML settings for the example's channel. `reader` and `worker` hold those of its consumer and its node.
   var channel = ""
   var reader = ""
   var worker = ""
   var steps = "{effect: charge}"
   var load: String?
-  /// The `delay` with which `shop` sends.
+  /// The `delay` of the step in which the example's `shop` node sends an order.
   var delay: String?
-  /// The keys under `expect`.
+  /// The YAML text of the `expect` section of the example's graph file: the properties that a run must satisfy.
   var expect: String?
 
   static func poison(_ shows: AnomalyCode, channel: String = "", reader: String = "") -> Self {
@@ -69,7 +69,7 @@ struct Demonstration: Sendable {
       steps: "{publish: receipts}")
   }
 
-  /// The text of the graph file, without a trailing line feed.
+  /// The example as the text of a graph file, without a trailing line feed.
   func design(name: String, on kind: ChannelKind, product: String? = nil, engine: String? = nil) -> String {
     func map(_ keys: String?...) -> String {
       "{" + keys.compactMap { $0 }.filter { !$0.isEmpty }.joined(separator: ", ") + "}"
@@ -89,7 +89,7 @@ struct Demonstration: Sendable {
     return lines.joined(separator: "\n")
   }
 
-  /// The nodes that are added to the design when the worker's steps mention the given name.
+  /// Extra nodes for the example design. Each is added only if the worker's steps mention its `name`.
   private static let neighbours = [
     (name: "warehouse", line: "  warehouse: {do: [{effect: parcel}]}"),
     (

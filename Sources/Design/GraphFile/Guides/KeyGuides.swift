@@ -1,6 +1,6 @@
 import ProgressGraph
 
-/// The `explain` articles for keys that products and engines set. `lease` and `partial` share theirs with others.
+/// The `headway explain` articles on broker and engine settings. `lease` and `partial` are covered by other articles.
 enum KeyGuides {
   static let all = (channels + readers + retries + nodes + engines + rows + deploys).sorted { $0.word < $1.word }
 

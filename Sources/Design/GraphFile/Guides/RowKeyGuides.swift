@@ -1,6 +1,6 @@
 import ProgressGraph
 
-/// The `explain` articles for the keys of rows, locks and deploys. `row`, `hold` and `lease` share theirs with terms.
+/// The `headway explain` articles on row, lock and deploy settings. The glossary covers `row`, `hold` and `lease`.
 extension KeyGuides {
   static let rows: [WordGuide] = [
     key(
@@ -123,7 +123,7 @@ extension Demonstration {
     Self(shows: shows, worker: "concurrency: 2", steps: steps, load: oneOrderTwice)
   }
 
-  /// An example whose triggers are too far apart to overlap unless a `hold` fault delays the first.
+  /// An example of a race: its requests are too far apart to overlap unless a `hold` fault delays the first.
   fileprivate static func held(times: Int) -> Self {
     Self(
       shows: .stale, faults: "{hold: worker, before: total-2, until: total-2\(times == 1 ? "" : ", times: \(times)")}",

@@ -2,7 +2,7 @@ import Documents
 import Primitives
 public import ProgressGraph
 
-/// The `explain` articles for products, engines and their keys.
+/// The `headway explain` articles on broker products, workflow engines and their settings.
 extension GraphReader {
   public static let wordGuides: [WordGuide] =
     RealSystem.products.map { $0.guide(as: .product) } + RealSystem.engines.map { $0.guide(as: .engine) }

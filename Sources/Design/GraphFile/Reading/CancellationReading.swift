@@ -2,7 +2,7 @@ import Documents
 import Primitives
 import ProgressGraph
 
-/// Reads `cancels`. It runs after all steps are read, because it can name a later step.
+/// Reads the `cancels` key of steps. This runs after all steps are read, because `cancels` can name a later step.
 extension GraphAssembly {
   mutating func readCancellations() {
     let cancelling = graph.stepIDs.filter {
@@ -21,7 +21,7 @@ extension GraphAssembly {
     }
   }
 
-  /// Checks that the step has a stable key, because a cancellation is stored as the key of its own effect.
+  /// Checks that a cancelling step has a stable idempotency key, under which the cancellation is stored.
   private mutating func canRemember(_ id: StepID, at place: Item) -> Bool {
     if graph[node(of: id)].kind == .stream {
       findings.error(
@@ -45,7 +45,7 @@ extension GraphAssembly {
     return false
   }
 
-  /// The steps with the cancelled name that belong to the same node. Reports an error if there is none.
+  /// The steps in `named` that belong to the node of the cancelling step `id`. Reports an error if there is none.
   private mutating func targets(among named: [StepID], of id: StepID, at place: Item) -> [StepID] {
     let (name, home) = (place.text ?? "", node(of: id))
     let own = named.filter { node(of: $0) == home }

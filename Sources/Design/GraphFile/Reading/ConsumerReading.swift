@@ -2,9 +2,10 @@ import Documents
 import Primitives
 import ProgressGraph
 
-/// Reads each handler's reader settings, and applies the defaults that depend on a channel's consumers.
+/// Reads each handler's consumer settings, and applies the defaults that depend on a channel's consumers.
 extension GraphAssembly {
-  /// Stores the map form of each `trigger` by channel. In a node with `handlers`, it only configures their readers.
+  /// Collects each node's consumer settings from its `trigger` map. In a node with `handlers`, that map triggers
+  /// nothing.
   mutating func collectReaderKeys() {
     for node in graph.nodeIDs {
       for entry in readerEntries(of: node) {
@@ -14,7 +15,7 @@ extension GraphAssembly {
     }
   }
 
-  /// The keys written for this reader, merged over those of the queue that a product puts in front of a function.
+  /// A handler's settings for consuming a channel. For a function, the broker's internal queue supplies defaults.
   func readerKeys(of handler: HandlerID, _ channel: ChannelID) -> Item {
     let own = readerItems[graph[handler].node]?[graph[channel].name] ?? .noKeys
     guard graph[graph[handler].node].kind == .function else { return own }
@@ -42,8 +43,8 @@ extension GraphAssembly {
     }
   }
 
-  /// Applies the settings of a product's internal queue for functions, which counts no throttled call and waits as long
-  /// as the function may run. A channel that other nodes also read keeps its stricter settings, for all readers.
+  /// Applies the settings of the internal queue that a broker puts in front of functions: throttled calls are not
+  /// counted, and processing time is unlimited. If other nodes also read the channel, its stricter settings stay.
   private mutating func adoptFunctionQueue(of id: ChannelID) {
     let keys = settings(of: id)
     guard !keys.traits.functionQueue.text.isEmpty else { return }
@@ -133,7 +134,7 @@ extension GraphAssembly {
     }
     for pair in entry.value.pairs ?? [] where DeliveryTables.reader.key(pair.name) != nil {
       guard let channel else {
-        // Any other name is reported as an unknown channel.
+        // Skip a name that is neither a channel nor a built-in trigger: it is reported elsewhere as an unknown channel.
         guard handlers != nil || builtInTrigger(entry.name, of: graph[node].kind) != nil else { return }
         return findings.error(.misplacedKey, at: pair.key, "`\(pair.name)` is for channels, and `\(name)` is not one")
       }

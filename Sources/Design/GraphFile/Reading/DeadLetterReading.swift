@@ -3,10 +3,10 @@ import Primitives
 import ProgressGraph
 import Text
 
-/// The dead-letter destination that the keys of a channel or a reader specify.
+/// Where a channel or one of its consumers sends dead letters, according to its settings.
 enum Parking {
   case nowhere
-  /// The implied dead-letter queue `NAME.dlq`.
+  /// Dead letters go to an implicitly declared queue, named `CHANNEL.dlq`.
   case ownQueue
   case named(Item)
 }
@@ -14,7 +14,7 @@ enum Parking {
 extension Settings {
   func parking(of channel: Channel) -> Parking {
     if let value = written["dlq"], let text = value.text {
-      // Accept any spelling of a flag: `Respelling` leaves `yes` unchanged if it is also a name, such as a branch's.
+      // Accept any spelling of a Boolean: `yes` is not normalized earlier if the file also uses it as a name.
       if let flag = Spelling.flag(text) { return flag ? .ownQueue : .nowhere }
       return text == channel.name + ".dlq" ? .ownQueue : .named(value)
     }
@@ -38,7 +38,7 @@ extension GraphAssembly {
     }
   }
 
-  /// Adds the dead-letter queues implied by a reader's own keys or by its node's `skip_poison: park`.
+  /// Adds the dead-letter queues implied by a consumer's own settings or by its node's `skip_poison: park`.
   mutating func addConsumersDeadLetterQueues() {
     for handler in graph.handlerIDs {
       let node = sources.nodes[graph[handler].node.index]
@@ -47,7 +47,7 @@ extension GraphAssembly {
         switch settings(of: channel).overridden(by: own).parking(of: graph[channel]) {
         case .named: break
         case .ownQueue:
-          // The channel's own dead-letter queue has already been added, or its error reported.
+          // If the channel itself implies this dead-letter queue, it was already added, or the error was reported.
           if case .ownQueue = settings(of: channel).parking(of: graph[channel]) { break }
           _ = ownDeadLetterQueue(of: channel, at: (own.pair("dlq") ?? node).key)
         case .nowhere:
@@ -73,7 +73,7 @@ extension GraphAssembly {
     }
   }
 
-  /// The dead-letter channel of one reader, if any.
+  /// The dead-letter channel for one consumer of `channel`, whose own settings are `own`; nil if it has none.
   mutating func deadLetters(of channel: ChannelID, readWith own: Item, by node: Node) -> ChannelID? {
     let isOptedOut = own["dlq"] != nil || own["max_deliveries"]?.text == "none"
     if own["dlq"] == nil, isOptedOut, node.poisonPolicy != .park { return nil }

@@ -18,8 +18,8 @@ extension GraphAssembly {
 
   // MARK: `resume: checkpoint`
 
-  /// Marks the steps between a `checkpoint` and a wait as not journaled, because they run again after the wait. A
-  /// fan-out counts as a checkpoint, and so does a `choose` unless a branch waits first.
+  /// Marks the steps between a `checkpoint` and a wait as not journaled, because the workflow runs them again after the
+  /// wait. A fan-out counts as a checkpoint, and so does a `choose` unless a branch starts with a wait.
   private mutating func unrecord(beforeWaitsIn list: [StepID]) {
     var isBeforeWait = false
     for id in list.reversed() {
@@ -34,7 +34,7 @@ extension GraphAssembly {
     }
   }
 
-  /// True if a wait comes before any checkpoint.
+  /// True if these steps reach a `wait` before any checkpoint.
   private func waitsFirst(_ list: [StepID]) -> Bool {
     for id in list {
       if case .wait = graph[id].verb { return true }
@@ -58,7 +58,7 @@ extension GraphAssembly {
 
   // MARK: Assumed timeouts
 
-  /// Raises assumed timeouts to at least twice the work's duration, so that the assumption alone never fails a design.
+  /// Raises each timeout that the file omits to at least twice the step's duration, so a guess never fails a design.
   private mutating func fitTimeouts(of node: NodeID, to steps: [StepID]) {
     var known: [HandlerID: SimDuration] = [:]
     let latency = graph[node].latency.typical
@@ -74,7 +74,7 @@ extension GraphAssembly {
     }
   }
 
-  /// The depth to which calls and nested steps are followed. Deeper work and cyclic calls count as zero time.
+  /// How deep a duration estimate follows calls and nested steps. Deeper work and cyclic calls count as zero time.
   private static var deepestWork: Int { 32 }
 
   private func time(of id: StepID, depth: Int, known: inout [HandlerID: SimDuration]) -> SimDuration {

@@ -16,7 +16,7 @@ struct InstanceName {
 
   /// Reports an error if the node has no such instance, or the fault cannot apply to a single instance.
   ///
-  /// - Parameter kind: the entry of `fault` that names the instance.
+  /// - Parameter kind: the key and value in `fault` that name the instance, such as `crash: mailer/2`.
   func check(_ kind: Pair, of fault: Item, in node: Node, _ findings: inout Findings) {
     let name = shortened(node.name)
     let whole = "`\(kind.name): \(name)` affects all instances"

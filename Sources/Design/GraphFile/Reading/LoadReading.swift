@@ -3,7 +3,7 @@ import Primitives
 public import ProgressGraph
 
 extension GraphReader {
-  /// Parses a load in the syntax of a scenario, except that `same` is not allowed.
+  /// Parses the value of `--load`. The syntax is that of a scenario's `load`, except that `same` is not allowed.
   public static func decodeLoad(_ text: String) -> Result<Load, FaultMistakes> {
     var findings = Findings(checking: Array(text.utf8), file: "--load")
     if !text.allSatisfy(\.isWhitespace), !findings.hasError, let typed = YamlDocument.read(&findings) {
@@ -25,7 +25,7 @@ extension GraphReader {
 }
 
 extension Findings {
-  /// Reads a load; nil if it is invalid, which is reported.
+  /// Reads a workload description. If it is invalid, reports an error and returns nil.
   mutating func load(_ item: Item) -> Load? {
     if item.pairs != nil { return load(ofMap: item) }
     if let count = item.count { return Load(count: count, every: .zero) }

@@ -13,7 +13,7 @@ extension GraphAssembly {
   }
 
   private mutating func warnAboutImpliedNodes(_ design: GraphIndex) {
-    // YAML treats typographic quotes and spaces as letters.
+    // Ignore case, typographic quotes and non-ASCII spaces, all of which YAML treats as part of a name.
     func plain(_ name: String) -> String { name.lowercased().filter { $0.isASCII || $0.isLetter || $0.isNumber } }
     let declared = Dictionary(grouping: graph.nodes.filter { !$0.isImplied }.map(\.name), by: plain)
     let callable = graph.nodes.filter { !$0.isImplied && $0.kind != .client }.map(\.name)
@@ -24,7 +24,7 @@ extension GraphAssembly {
         let isCase = meant.lowercased() == node.name.lowercased()
         cause = isCase ? "names are case-sensitive" : "typographic quotes and non-breaking spaces are part of a name"
       } else if let near = findings.names.mistyped(as: node.name, among: callable) {
-        // A service `mail` that calls `email` is not trying to call itself.
+        // Do not suggest the caller's own name: a service `mail` that calls `email` is not trying to call itself.
         let callers = design.nodes(of: node.handlers.flatMap(design.callers))
         if callers.contains(where: { graph[$0].name != near }) { meant = near }
       }
@@ -37,7 +37,7 @@ extension GraphAssembly {
     }
   }
 
-  /// Warns about implied channels that resemble known ones. A name that a reader also uses is intentional.
+  /// Warns about undeclared channels whose names resemble known ones, unless a consumer also uses that name.
   private mutating func warnAboutImpliedChannels(_ design: GraphIndex) {
     let sourcesOfTables = Set(graph.channels.compactMap(\.source))
     func isMeant(_ id: ChannelID) -> Bool {

@@ -14,11 +14,11 @@ extension Settings {
     }
     policy.retry = policy.byKind?.total ?? self["retry"]?.retry
     var waits = self["backoff"]?.oneOrMore.compactMap(\.duration) ?? []
-    // An explicit `factor` replaces an engine's list of waits by growth from its first wait.
+    // If the file sets `factor`, it replaces the workflow engine's default list of waits; only the first wait is kept.
     let isList = self["backoff"]?.elements != nil && (written["backoff"] != nil || written["factor"] == nil)
     if !isList { waits = Array(waits.prefix(1)) }
     if let first = waits.first { (policy.backoff, policy.furtherWaits) = (first, Array(waits.dropFirst())) }
-    // The last wait of a list repeats.
+    // A listed backoff does not grow: its last wait repeats, so the factor is 1.
     policy.factor = isList ? 1 : self["factor"]?.number ?? policy.factor
     policy.maxBackoff = maxBackoff(allowing: waits.max() ?? policy.backoff)
     if node.work == .durable, let late = self["late"]?.word(LateResult.self) { policy.late = late }
@@ -33,7 +33,7 @@ extension Settings {
   var redeliveryBackoff: Backoff? {
     let waits = self["backoff"]?.oneOrMore.compactMap(\.duration) ?? []
     guard let longest = waits.max() else { return nil }
-    // The last wait of a list repeats, unless the list is a product default and the file sets `factor`.
+    // The last wait of a listed backoff repeats, unless the list is a broker default and the file sets `factor`.
     let usual: Double = self["backoff"]?.elements == nil ? 2 : 1
     let asked = written["backoff"]?.elements == nil ? self["factor"]?.number : nil
     var backoff = Backoff(waits, factor: asked ?? usual, limit: maxBackoff(allowing: longest) ?? .forever)

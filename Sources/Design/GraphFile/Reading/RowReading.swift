@@ -2,15 +2,15 @@ import Documents
 import Primitives
 import ProgressGraph
 
-/// Reads `row`, the keys that depend on it, and a node's stored lock.
+/// Reads a step's `row` with its `found`, `missing`, `if` and `else`, and a node's stored lock.
 extension GraphAssembly {
   mutating func readRow(of id: StepID, _ item: Item) {
     let handler = graph[id].handler
     let isWrite = graph[id].verb.ownEffect != nil
     var access = intern(item["row"]).map(RowAccess.init)
-    // Set the row before reading the branches: a conditional write in them refers to this read.
+    // Store the row access before parsing the step's branches, because a conditional write in them looks it up.
     graph.steps[id.index].row = access
-    // Read branches in file order, and even without `row`, so that faults can still refer to their steps.
+    // Parse the branches in file order, and even if `row` is missing, so that faults can still name their steps.
     for pair in item.pairs ?? [] where (isWrite ? ["if", "else"] : ["found", "missing"]).contains(pair.name) {
       if item["row"] == nil {
         findings.error(
@@ -57,7 +57,7 @@ extension GraphAssembly {
     }
   }
 
-  /// Warns about row reads that cannot race, which would let a design pass vacuously.
+  /// Warns about row reads that cannot race with any write, because the design would then pass vacuously.
   mutating func warnAboutIdleRows(_ design: GraphIndex) {
     guard graph.hasRows else { return }
     let writes = Dictionary(grouping: graph.steps.filter { $0.verb.ownEffect != nil }) { $0.verb.ownEffect }
@@ -92,7 +92,7 @@ extension GraphAssembly {
     }
   }
 
-  /// Counts a `once` effect per row instead of per trigger if the handler skips it on finding a row that it writes.
+  /// Checks a `once` effect per row instead of per request, if the handler skips it when its own row already exists.
   mutating func countGuardedEffects(_ design: GraphIndex) {
     for (id, step) in zip(graph.stepIDs, graph.steps) where step.readsRow {
       guard let field = step.row?.field else { continue }

@@ -1,9 +1,9 @@
 import Documents
 import Primitives
 
-/// The keys of a channel, a reader, a node or a call: those in the file, over the defaults of a product or engine.
+/// The settings of a channel, consumer, node or call: the file's values, then the broker's or engine's defaults.
 struct Settings {
-  /// The keys that the file sets. Only these have a source location for a diagnostic.
+  /// The settings that the graph file states explicitly. Only these have a source location for a diagnostic.
   var written = Item.noKeys
   var system: RealSystem?
   var defaults = Item.noKeys
@@ -12,7 +12,7 @@ struct Settings {
 
   var traits: RealSystem.Traits { system?.traits ?? RealSystem.Traits() }
 
-  /// The settings of a part that inherits from this one: a reader from its channel, a call from its node.
+  /// These settings with `item` overriding them, as a consumer overrides its channel, or a call its node.
   func overridden(by item: Item) -> Settings {
     Settings(written: item.over(written), system: system, defaults: defaults)
   }

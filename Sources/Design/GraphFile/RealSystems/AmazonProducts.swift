@@ -1,7 +1,7 @@
 import Primitives
 import ProgressGraph
 
-/// The queues, topics and streams of AWS.
+/// The defaults of the queues, topics and streams of AWS.
 extension RealSystem {
   static let amazon: [RealSystem] = [
     RealSystem(

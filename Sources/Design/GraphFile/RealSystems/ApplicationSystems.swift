@@ -1,6 +1,6 @@
 import ProgressGraph
 
-/// Application frameworks, a payment provider's webhooks, and function platforms.
+/// The defaults of application frameworks, a payment provider's webhooks, and serverless function platforms.
 extension RealSystem {
   static let applicationProducts: [RealSystem] = [
     RealSystem(

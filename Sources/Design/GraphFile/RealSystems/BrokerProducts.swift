@@ -1,6 +1,6 @@
 import ProgressGraph
 
-/// Open-source brokers and logs.
+/// The defaults of open-source message brokers and logs.
 extension RealSystem {
   static let brokers: [RealSystem] = [
     RealSystem(
@@ -238,7 +238,7 @@ extension RealSystem {
       example: .bankDown(for: "10m", .parked, channel: "max_deliveries: 5")),
   ]
 
-  /// Redis takes a snapshot an hour after a single change, and sooner only after many.
+  /// The Redis log syncs hourly: by default Redis takes a snapshot an hour after a change, sooner only after many.
   static let redisLog = "log: {protocol: raft, replicas: 1, sync: 1h, unsynced: memory}"
   static let redisDurability = """
     By default Redis has no append-only file, so killing it loses everything since its last snapshot, up to an hour. \

@@ -1,6 +1,6 @@
 import ProgressGraph
 
-/// The brokers of Google Cloud and Azure.
+/// The defaults of the message brokers of Google Cloud and Azure.
 extension RealSystem {
   static let cloudBrokers: [RealSystem] = [
     RealSystem(

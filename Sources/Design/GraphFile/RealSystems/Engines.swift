@@ -1,7 +1,7 @@
 import Primitives
 import ProgressGraph
 
-/// Workflow engines and stream processors.
+/// The defaults of workflow engines and stream processors.
 extension RealSystem {
   static let workflowEngines: [RealSystem] = [
     RealSystem(

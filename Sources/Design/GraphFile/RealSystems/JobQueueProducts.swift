@@ -1,6 +1,6 @@
 import ProgressGraph
 
-/// Libraries for background jobs.
+/// The defaults of background job libraries.
 extension RealSystem {
   static let jobQueues: [RealSystem] = [
     RealSystem(

@@ -1,9 +1,9 @@
-/// The verification status of each system. A test checks this table against the observations in `Tests/Conformance`.
+/// Which real systems the model was verified against. A test checks this table against `Tests/Conformance`.
 extension RealSystem {
-  /// The server and client versions on which the system's experiments were recorded; nil if it has none.
+  /// The server and client versions on which this system's conformance tests were recorded; nil if it has none.
   var verifiedAgainst: String? { Self.versions[name] }
 
-  /// Used only for lookup, never iterated.
+  /// The tested server and client versions, by system name. Used only for lookup, never iterated.
   private static let versions = [
     "celery_rabbitmq": "RabbitMQ 4.2.5 and Celery 5.7.0",
     "celery_redis": "Redis 8.8.0 and Celery 5.7.0",

@@ -1,20 +1,20 @@
 import Documents
 import Primitives
 
-/// A broker or engine that a file can name, modelled by its documented defaults.
+/// A real message broker or workflow engine that a graph file can name, modelled by its documented defaults.
 struct RealSystem: Sendable {
-  /// The value of `product` or `engine`.
+  /// The name that selects this system in a graph file, as the value of `product` or `engine`.
   var name: String
   var title: String
-  /// Default keys of the channel (for a product) or the node (for an engine).
+  /// The default settings of a channel that uses this broker, or of a node that uses this engine.
   var defaults: Defaults
-  /// Default keys of each reader of the product's channel, or in the engine's node.
+  /// The default settings for consuming a channel: one that uses this broker, or one read by this engine's node.
   var reader: Defaults = ""
-  /// Replaces `reader` when the reader is a function.
+  /// The default consumer settings that apply instead of `reader` if the consumer is a serverless function.
   var functionReader: Defaults?
-  /// Default keys of a node that reads the product's channel, or of the engine's node if it reads any channel.
+  /// The default node settings for a node that consumes from this broker, or uses this engine and consumes a channel.
   var consumer: Defaults = ""
-  /// Keys for which the system has no default, so that the file has to set them.
+  /// The settings for which the real system has no default, so that a graph file has to state them.
   var required: [RequiredKey] = []
   var traits = Traits()
   var facts = ProductFacts()
@@ -25,29 +25,29 @@ struct RealSystem: Sendable {
   var sources: [String]
   var example: Demonstration
 
-  /// Defaults that depend on other settings, or that no key can express.
+  /// Behaviour of a real system that depends on other settings, or that no graph file setting can express.
   struct Traits: Sendable {
     /// If false, a consumer cannot renew its lease: the total processing limit (`max_hold`) equals the `lease`.
     var renewsLease = true
-    /// The `lease` is this much longer than the reader's `max_runtime`.
+    /// If set, a channel's default `lease` is its consumer's `max_runtime` plus this margin.
     var leaseBeyondRuntime: SimDuration?
-    /// The `max_deliveries` that a `dlq` implies.
+    /// The default `max_deliveries` of a channel that has a dead-letter queue (`dlq`).
     var deliveriesBeforeParking: Int?
     /// If true, `max_deliveries` implies `dlq: true`.
     var parksAtLimit = false
     /// If true, a `dlq` implies `dlq_expired: true`.
     var parksExpired = false
-    /// The replica count of the log in 0.2.0. Faults on any of those replicas apply to the single current one.
+    /// The replica count that release 0.2.0 gave this broker. Faults that name those replicas now hit its only replica.
     var formerReplicas: Int?
-    /// The keys of the internal queue through which a function receives records. They override the channel's keys.
+    /// The settings of the internal queue through which a function receives records. They override the channel's.
     var functionQueue: Defaults = ""
-    /// If false, records are kept only for subscribers.
+    /// If false, a topic discards its records while it has no subscriber.
     var keepsUnread = true
     /// How long the engine deduplicates workflow starts that have a key (`dedup_window`).
     var keyedStartMemory: SimDuration?
-    /// True if the engine has no default `timeout`, so that the value here is an assumption that grows with the work.
+    /// True if the real engine has no default `timeout`, so the model assumes one and raises it for long steps.
     var assumesTimeout = false
-    /// The defaults that `guarantee: exactly_once` changes.
+    /// The default settings that apply instead when a node has `guarantee: exactly_once`.
     var exactlyOnce: Defaults = ""
   }
 
@@ -66,13 +66,13 @@ struct RealSystem: Sendable {
     node["engine"]?.text.flatMap { name in engines.first { $0.name == name } }
   }
 
-  /// The `kind` of channel that a product implies, however its name is spelled.
+  /// The channel `kind` of the broker named by `text`, in any accepted spelling; nil for an unknown broker.
   static func kind(ofProduct text: String) -> String? {
     let name = Spelling.word(text, among: products.map(\.name))
     return products.first { $0.name == name }?.defaults.item["kind"]?.text
   }
 
-  /// A hint for a system name under the wrong key, such as `kind: sqs` or `work: temporal`.
+  /// A hint for a product or engine name written under the wrong key, such as `kind: sqs` or `work: temporal`.
   static func hint(for text: String, insteadOf words: [String]) -> String? {
     if words.contains("queue"), let name = Spelling.word(text, among: products.map(\.name)) {
       return "write the channel as `{product: \(name)}`"
@@ -82,15 +82,15 @@ struct RealSystem: Sendable {
   }
 }
 
-/// Default keys in canonical graph file syntax, without the braces: `lease: 30s, fifo: true`.
+/// A real system's default settings as a YAML flow map without the braces: `lease: 30s, fifo: true`.
 ///
-/// They go through the same reader as a file's own keys, so the documentation prints the values in effect.
+/// The text is parsed like a graph file's own settings, so the documentation prints the values in effect.
 struct Defaults: ExpressibleByStringInterpolation, Sendable {
   let text: String
 
   init(stringLiteral text: String) { self.text = text }
 
-  /// The keys, parsed on demand since most files name no system. Never report at their locations: they are in no file.
+  /// The defaults, parsed on demand since few files need them. Their locations are in no file: never report them.
   var item: Item {
     if text.isEmpty { return .noKeys }
     var findings = Findings(source: TextGuard.clean(Array("{\(text)}".utf8), file: "defaults").0)
@@ -102,7 +102,7 @@ struct Defaults: ExpressibleByStringInterpolation, Sendable {
 extension Item {
   static let noKeys = Item(content: .map([]), place: .start)
 
-  /// True for a node whose engine runs the steps of a definition, not of the user's code.
+  /// True if the node's engine runs a declarative state machine, as Step Functions does, instead of user code.
   package var isStateMachine: Bool { RealSystem.engine(of: self)?.defaults.item["managed"]?.text == "true" }
 
   /// This map, with missing keys taken from `defaults`.

@@ -1,6 +1,6 @@
 import ProgressGraph
 
-/// The schema of the delivery and retry keys. Each key can appear in several tables.
+/// The graph file schema of the delivery and retry settings. A setting can be valid in several kinds of map.
 enum DeliveryTables {
   /// A duration that may be unlimited.
   static let limit = Shape.scalar([.word(["none", "forever"]), .duration])

@@ -3,13 +3,13 @@ import Primitives
 import ProgressGraph
 import Text
 
-/// Normalizes each value to its canonical spelling, by its schema: `QUEUE` is a channel kind under `kind` and a name
-/// under `send`.
+/// Normalizes each value of a graph file to its canonical spelling. The schema decides how: `QUEUE` is a channel kind
+/// under `kind` and a name under `send`.
 ///
-/// Later readers and reports therefore see only one spelling. Unrecognised values stay unchanged, and schema validation
+/// Later phases and reports therefore see only one spelling. Unrecognised values stay unchanged, and schema validation
 /// reports them.
 struct Respelling {
-  /// The names that the document defines. `wait: 2 days` is a timer, unless a step sends the signal `2 days`.
+  /// The names defined in the file, which keep their spelling: `wait: 2 days` is a timer unless that names a signal.
   private var names: Set<String> = []
 
   static func canonical(_ document: Item, as shape: Shape) -> Item {
@@ -55,7 +55,7 @@ struct Respelling {
     switch variants.discriminator {
     case .presence:
       let keys = (item.pairs ?? []).map(\.name)
-      // Guess a misspelt verb, so that the other values are still checked.
+      // If the step's verb is misspelt, use the nearest known verb, so that the step's other values are still checked.
       var guess = NearestName()
       let verb =
         keys.first { variants.table($0) != nil }
@@ -83,11 +83,11 @@ struct Respelling {
 }
 
 extension Shape.Scalar {
-  /// The canonical spelling of a text in this form; nil if it does not match, or the form has only one spelling.
+  /// The canonical spelling of `text` as this scalar type; nil if it does not match, or the type has one spelling.
   func canonical(_ text: String) throws(ScalarProblem) -> String? {
     switch self {
     case .text, .reason, .link: nil
-    // YAML drops the spaces around a name, but not the non-breaking ones.
+    // Trim non-breaking spaces around a name: YAML strips only ordinary ones.
     case .name: text.first?.isASCII == false || text.last?.isASCII == false ? Spelling.trimmed(text) : nil
     case .date: Spelling.trimmed(text)
     case .flag: Spelling.flag(text).map(String.init)
@@ -111,7 +111,7 @@ extension Shape.Scalar {
       return try TypedDuration(text).canonical
     }
     let (low, high) = (text[..<dots.lowerBound], text[dots.upperBound...])
-    // `10..50ms` has one unit for both ends.
+    // In a range such as `10..50ms`, the lower bound takes the unit of the upper bound.
     let unit = low.contains(where: \.isLetter) ? "" : high.drop { !$0.isLetter }.prefix(while: \.isLetter)
     return try TypedDuration("\(low)\(unit)").canonical + ".." + TypedDuration(high).canonical
   }

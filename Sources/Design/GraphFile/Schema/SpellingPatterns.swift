@@ -1,8 +1,8 @@
 import Primitives
 
-/// The spellings that the reader accepts, as regular expressions for the JSON Schema.
+/// The spellings that a graph file may use for values, as regular expressions for the JSON Schema.
 ///
-/// An editor must not flag anything that the reader accepts. Range checks and ambiguous numbers are left to the reader.
+/// An editor must not flag anything that Headway accepts. Range checks and ambiguous numbers are left to Headway.
 enum SpellingPatterns {
   static let number = #"\+?\.?[0-9]+([.,_\s][0-9]+)*"#
   static let flag = anyCase(Spelling.trueWords + Spelling.falseWords)

@@ -2,11 +2,11 @@ import Documents
 
 /// Diagnoses copy-and-paste artifacts: Markdown fences, non-breaking spaces and typographic quotes.
 ///
-/// The parser reports these at the wrong location, often a line later. They are harmless in a summary, so they are
-/// reported only if removing them changes or clears the errors.
+/// The YAML parser reports such artifacts at the wrong location, often a line later. They are harmless in free text, so
+/// they are reported only if removing them changes or clears the errors.
 struct PastedText {
   private let source: SourceText
-  /// The message of the one kind of artifact that is left unfixed, to test whether it matters.
+  /// One kind of paste artifact, identified by its message, that is left in the text to test whether it causes errors.
   private let spared: String?
   private var causes: [Diagnostic] = []
   private var mended: [UInt8] = []
@@ -15,7 +15,7 @@ struct PastedText {
 
   /// Replaces the errors that paste artifacts caused by diagnostics at those artifacts; keeps all other errors.
   ///
-  /// - Parameter read: returns the diagnostics of a corrected text.
+  /// - Parameter read: parses a text from which artifacts were removed, and returns its diagnostics.
   static func explain(
     _ diagnostics: [Diagnostic], of source: SourceText, read: ([UInt8]) -> [Diagnostic]
   ) -> [Diagnostic] {
@@ -50,7 +50,7 @@ struct PastedText {
       return message == spared ? line : ""
     }
     var scalars = Array(line.unicodeScalars)
-    // Comments and these keys are followed by free text, which may contain any character.
+    // Stop at a comment, `summary:` or `because:`: what follows is free text, which may contain any character.
     let prose = ["#", "summary: ", "because: "].compactMap { line.firstRange(of: $0)?.lowerBound }.min()
     var blamed: Set<String> = []
     for index in 0..<line[..<(prose ?? line.endIndex)].unicodeScalars.count {

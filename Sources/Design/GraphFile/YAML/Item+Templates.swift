@@ -1,6 +1,6 @@
 package import Documents
 
-/// Accessors for template values, and constructors for design values that keep their source location.
+/// Helpers to read the values of infrastructure templates, and to build design values with the same source location.
 extension Item {
   package static let nothing = Item(content: .empty, place: .start)
 
@@ -10,7 +10,7 @@ extension Item {
   package var isOff: Bool { text?.lowercased() == "false" }
   package var wholeNumber: Int? { text.flatMap(Double.init).flatMap { abs($0) < 1e12 ? Int($0) : nil } }
 
-  /// The values of a key at any depth.
+  /// Every value stored under `key` in this tree, at any depth.
   package func everything(named key: String) -> [Item] {
     (self[key].map { [$0] } ?? []) + children.flatMap { $0.everything(named: key) }
   }
@@ -62,7 +62,7 @@ extension Item {
 
   package func without(_ keys: String...) -> Item { map(pairs: entries().filter { !keys.contains($0.name) }) }
 
-  /// Merges maps and concatenates lists; otherwise this value wins over `base`.
+  /// Merges this value into `base`: maps recursively, lists by concatenation. In any other case this value wins.
   package func merged(over base: Item?) -> Item {
     if let own = elements, let others = base?.elements { return list(others + own) }
     guard let own = pairs, let others = base?.pairs else { return self }
@@ -77,7 +77,7 @@ extension String {
   package func removing(suffix: String) -> String { hasSuffix(suffix) ? String(dropLast(suffix.count)) : self }
   package func after(_ mark: String) -> String? { firstRange(of: mark).map { String(self[$0.upperBound...]) } }
 
-  /// This string with each `${NAME}` replaced by its value, if it has one.
+  /// This string with each `${NAME}` replaced by `value(NAME)`, unless that is nil.
   package func substituting(_ value: (String) -> String?) -> String {
     guard utf8.contains(UInt8(ascii: "$")) else { return self }
     var (result, rest) = ("", self[...])

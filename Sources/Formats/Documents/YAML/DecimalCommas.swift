@@ -1,7 +1,7 @@
 /// Finds commas that are part of a number. YAML reads `{timeout: 0,5s}` as `timeout: 0` and a key `5s`.
 ///
-/// A decimal comma is between two digits in a key's value, and no colon follows before the next entry. A key without a
-/// value is an error anywhere in a graph file, so no valid file changes its meaning.
+/// A comma counts as decimal if it is between two digits in a key's value, and no colon follows before the next entry.
+/// A key without a value is an error anywhere in a graph file, so no valid file changes its meaning.
 enum DecimalCommas {
   /// The bytes with each comma inside a number replaced by `mark`.
   static func replaced(in bytes: [UInt8], by mark: Unicode.Scalar) -> [UInt8] {
@@ -9,7 +9,7 @@ enum DecimalCommas {
     var copied = 0
     var isInValue = false
     var index = 0
-    // Avoids `enumerated()`, which in a debug build would take a tenth of the time to read a file.
+    // A plain loop, because in a debug build `enumerated()` would take a tenth of the time needed to read a file.
     while index < bytes.count {
       let byte = bytes[index]
       defer { index += 1 }

@@ -16,12 +16,12 @@ package struct YamlParser {
 
   private static let aliasMark: Unicode.Scalar = "\u{E000}"
   private static let questionMark: Unicode.Scalar = "\u{E001}"
-  /// Stands for a comma within a number (`DecimalCommas`).
+  /// The private-use character that hides a decimal comma, as in `0,5s`, from libyaml (see `DecimalCommas`).
   private static let commaMark: Unicode.Scalar = "\u{E002}"
 
   private let parser: UnsafeMutablePointer<yaml_parser_t>
   private let bytes: [UInt8]
-  /// The latest position that libyaml reported, all from 0, with its offset in `bytes`. It only moves forward.
+  /// The latest position that libyaml reported, zero-based, with its offset in `bytes`. It only moves forward.
   private var cursor = (line: 0, column: 0, offset: 0)
 
   /// Parses a text; nil if it has no document or an empty one. Precondition: it is valid UTF-8.
@@ -61,7 +61,7 @@ package struct YamlParser {
     var end = cursor.offset
     switch item.content {
     case .empty, .faulty, .scalar:
-      // libyaml includes trailing line breaks in a block scalar.
+      // Trim trailing whitespace from the value's range, because libyaml includes line breaks after a block scalar.
       while end > start, bytes[end - 1] == 0x20 || bytes[end - 1] == 0x0A || bytes[end - 1] == 0x0D { end -= 1 }
     case .list(var elements):
       while let element = try self.item(depth: depth + 1) { elements.append(element) }
@@ -72,7 +72,7 @@ package struct YamlParser {
         pairs.append(Pair(key: key, value: value))
       }
       item.content = .map(pairs)
-      // One pair in a flow list needs no braces.
+      // A one-pair map inside a flow list, as in `[a: 1]`, has no braces, so it ends with its value.
       let hasBraces = item.isFlow && pairs.first?.key.range.lowerBound != start
       end = hasBraces ? cursor.offset : pairs.last?.value.range.upperBound ?? end
     }
@@ -80,7 +80,7 @@ package struct YamlParser {
     return item
   }
 
-  /// The next event, with the value that it begins. Moves the cursor to the end of the event.
+  /// The next libyaml parser event, with the value that it begins, if any. Moves `cursor` to the end of the event.
   private mutating func next() throws(Failure) -> (type: yaml_event_type_t, place: Place, item: Item?) {
     var event = yaml_event_t()
     guard yaml_parser_parse(parser, &event) == 1 else {
@@ -95,7 +95,7 @@ package struct YamlParser {
     return (event.type, Place(event.start_mark), item)
   }
 
-  /// - Returns: the mark's byte offset. libyaml's own index refers to the text with `*` and `?` replaced.
+  /// Moves `cursor` to `mark` and returns its byte offset. libyaml's own index counts in a modified copy of the text.
   private mutating func advance(to mark: yaml_mark_t) -> Int {
     var (line, column, offset) = cursor
     let count = bytes.count
@@ -152,7 +152,7 @@ package struct YamlParser {
     return result
   }
 
-  /// Restores the `*` and `?` that `disarmed` replaced before parsing.
+  /// Restores each `*` and `?` that was replaced by a private-use character to hide it from libyaml.
   private static func rearmed(_ text: String) -> String {
     guard text.utf8.contains(0xEE) else { return text }
     var view = String.UnicodeScalarView()

@@ -1,6 +1,6 @@
-/// Edits by path, each in the style of the collection that it changes. A path through an alias edits the anchor.
+/// Edits YAML by key path, keeping each collection's block or flow style. A path through an alias edits the anchor.
 extension YamlText {
-  /// New keys go before these, as a person would write them: steps are a node's longest part, channels precede nodes.
+  /// New keys are inserted before these keys, which people write last: steps are long, and channels precede nodes.
   private static let keysThatComeLast = ["do", "handlers", "nodes"]
 
   /// Sets the last key of a path to this value, creating any missing or empty maps on the way.
@@ -90,10 +90,10 @@ extension YamlText {
 
   // MARK: Private
 
-  /// - Parameter isSection: true for a top-level map, whose entries get a line each.
+  /// Replaces an entry's value. `isSection` is true for a top-level map, whose entries are written one per line.
   private mutating func replace(_ entry: Item.Entry, by value: YamlValue, isSection: Bool) throws(NoPlace) {
     let old = entry.value
-    // Aliases may refer to the old value.
+    // Keep the old value's YAML anchor, because aliases may refer to it.
     let anchor = self[old.range].hasPrefix("&") ? self[old.range].prefix { !$0.isWhitespace } + " " : ""
     let text = anchor + value.text(isJSON: isJSON)
     if isSection, old.range.isEmpty, let lines = lines(of: value, below: entry.range.lowerBound) {
@@ -116,7 +116,7 @@ extension YamlText {
     guard map.range.lowerBound == entries[0].range.lowerBound else {
       return try splice(change.0..<change.0, change.1)
     }
-    // A single pair in a flow list has no braces. Add them, or two pairs would be two elements.
+    // A one-pair map in a flow list has no braces. Add them, or the new pair would become a separate list element.
     let (start, end) = (last.lowerBound, last.upperBound)
     try splice([(start..<start, "{"), (end..<end, ", \(text)}")])
   }
@@ -132,7 +132,7 @@ extension YamlText {
       let end = lineEnd(at: entries[entries.count - 1].range.upperBound)
       return try splice(end..<end, lineBreak + text)
     }
-    // A comment above the first key describes the whole map, so it stays on top.
+    // Insert above the next key's comments, except at the first key, whose comment describes the whole map.
     let start = next == 0 ? lineStart(at: first) : startOfComments(above: entries[next].range.lowerBound)
     try splice(start..<start, text + lineBreak)
   }

@@ -3,10 +3,10 @@ package struct NoPlace: Error {
   package init() {}
 }
 
-/// The bytes of a YAML file with their tree. `splice` is the only mutation, and it never loses a comment.
+/// An editable YAML file: its bytes and their parsed tree. All edits go through `splice`, which keeps every comment.
 package struct YamlText: Sendable {
   package private(set) var bytes: [UInt8]
-  /// An alias has its own range and the content of its anchor.
+  /// The parsed document. In it, each YAML alias keeps its own byte range but has the content of its anchor.
   private(set) var root: Item
 
   /// Precondition: the bytes are valid UTF-8.
@@ -65,7 +65,7 @@ package struct YamlText: Sendable {
     return end == bytes.count ? "\n" : self[end..<nextLine(at: 0)]
   }
 
-  /// One level of the file's indentation.
+  /// The spaces that make up one level of the file's indentation.
   var step: String {
     let nested = root.members.first { !$0.value.isFlow && $0.value.members.first?.key != nil }
     let width = nested.map { column(of: $0.value.members[0].range.lowerBound) - column(of: $0.range.lowerBound) }
@@ -92,7 +92,7 @@ package struct YamlText: Sendable {
     String(repeating: " ", count: bytes[lineStart(at: offset)...].prefix { $0 == 0x20 }.count)
   }
 
-  /// The start of a line, or of the comment lines directly above it, which belong to it.
+  /// The start offset of the line at `offset`, or of the comment lines directly above that line if there are any.
   func startOfComments(above offset: Int) -> Int {
     var start = lineStart(at: offset)
     while let end = bytes[..<start].lastIndex(where: { !Self.isBreak($0) }), nextLine(at: end) == start,
@@ -129,7 +129,7 @@ extension Item {
     pairs?.map { Entry(key: $0.key, value: $0.value) } ?? children.map { Entry(key: nil, value: $0) }
   }
 
-  /// The index of a map's key, or the number in `name` if a list has that element.
+  /// The index of the key `name` in a map. In a list, `name` is itself the index. Nil if there is no such entry.
   package func position(of name: String) -> Int? {
     if let elements { return Int(name).flatMap { elements.indices.contains($0) ? $0 : nil } }
     return pairs?.firstIndex { $0.key.text == name }

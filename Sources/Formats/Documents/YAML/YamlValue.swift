@@ -12,7 +12,7 @@ package enum YamlValue: Hashable, Sendable {
   case word(String)
   case list([YamlValue])
   case map([Entry])
-  /// Text that is already in flow style.
+  /// Text that is already valid single-line YAML, and is written unchanged.
   case verbatim(String)
 
   package init(_ item: Item) {
@@ -27,7 +27,7 @@ package enum YamlValue: Hashable, Sendable {
   /// A number or a Boolean, which JSON writes without quotes.
   package static func literal(_ value: some CustomStringConvertible) -> YamlValue { .verbatim(value.description) }
 
-  /// The number of keys with a value; at least one.
+  /// The number of settings in this value, counted as the leaf entries of its maps; at least one.
   package var size: Int {
     switch self {
     case .word, .verbatim: 1
@@ -36,7 +36,7 @@ package enum YamlValue: Hashable, Sendable {
     }
   }
 
-  /// The value in flow style, which is valid wherever a value may appear.
+  /// The value as one line of YAML (flow style) or JSON, which is valid wherever a value may appear.
   package func text(isJSON: Bool) -> String {
     switch self {
     case .verbatim(let text): return text

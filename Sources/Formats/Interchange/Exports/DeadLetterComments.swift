@@ -11,14 +11,14 @@ enum DeadLetterComments {
   static func lines(of graph: Graph, opening: String) -> [String] {
     let index = GraphIndex(graph)
     return graph.channelIDs.flatMap { channel in
-      // If a reader also sends there, one arrow stands for both and must remain a `send`.
+      // Skip dead-letter queues that a consumer also sends to: one arrow stands for both, and must import as a `send`.
       let sent = index.consumers(of: channel).flatMap(index.outputs)
       return index.deadLetters(of: channel).filter { !sent.contains($0) }.map { graph[$0].name }
         .filter { $0 != graph[channel].name + ".dlq" }.map { "  \(opening)\(mark)\(graph[channel].name) -> \($0)" }
     }
   }
 
-  /// The source channels of each dead-letter queue, by name. Used only for lookup, never iterated.
+  /// Parses a diagram's dead-letter comments into the source channels of each dead-letter queue, for lookup only.
   static func sources(in text: String) -> [String: [String]] {
     var sources: [String: [String]] = [:]
     for line in text.split(whereSeparator: \.isNewline) {

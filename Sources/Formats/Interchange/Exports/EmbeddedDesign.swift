@@ -1,9 +1,10 @@
 import ProgressGraph
 import Reporting
 
-/// The design as DOT, embedded in an export that cannot be imported from its shapes: an SVG or a causal graph.
+/// A copy of the design in Graphviz DOT, embedded in exports that cannot be imported from their shapes: SVGs and causal
+/// graphs.
 ///
-/// Viewers hide it, and `headway import` reads it. The extracted text keeps the export's line numbers, for diagnostics.
+/// Viewers hide the copy, and `headway import` reads it. The extracted text keeps the export's line numbers.
 enum EmbeddedDesign {
   private static let comment = "// headway design: "
   private static let (opening, closing) = ("<metadata id=\"headway-design\">", "</metadata>")

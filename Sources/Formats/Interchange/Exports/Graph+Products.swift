@@ -1,7 +1,7 @@
 import GraphDrawing
 import ProgressGraph
 
-/// The product of a channel, whether it is drawn as a box or as a link.
+/// Looks up the broker product of a channel in a diagram, whether the channel is drawn as a box or as a link.
 extension Graph {
   func product(of box: Diagram.Box) -> String? {
     if case .channel(let channel) = box.id { self[channel].product } else { nil }

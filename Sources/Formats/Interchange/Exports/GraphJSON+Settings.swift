@@ -46,7 +46,7 @@ extension GraphJSON {
     writeRows(of: node, among: steps, in: graph, to: &writer)
   }
 
-  /// Writes pinning, locks, stops and rows. Each field is omitted if the node does not use it.
+  /// Writes a node's version pinning, lock, `stop` steps and row accesses as JSON fields, omitting unused ones.
   private static func writeRows(of node: Node, among steps: [StepID], in graph: Graph, to writer: inout JSONWriter) {
     func labels(_ steps: [StepID]) -> [String] { steps.map { graph[$0].label } }
     if node.isPinned { writer.field("pinned", true) }

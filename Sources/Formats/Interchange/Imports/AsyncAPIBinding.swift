@@ -7,7 +7,7 @@ struct AsyncAPIBinding {
   /// The channel kind; nil if there is no binding.
   private(set) var kind: ChannelKind?
   private(set) var settings: [(key: String, value: String)] = []
-  /// The address of its dead-letter queue.
+  /// The AsyncAPI address of the channel's dead-letter queue.
   private(set) var deadLetters: String?
   private(set) var leftOut: [(place: Item, message: String)] = []
 
@@ -28,7 +28,7 @@ struct AsyncAPIBinding {
     }
     kind = Self.usualKind(name)
     switch name {
-    // Without `is`, the binding describes a routing key.
+    // An AMQP binding without `is: queue` describes a routing key, which is imported as a topic.
     case "amqp": kind = binding["is"]?.text == "queue" ? .queue : .topic
     case "ibmmq": kind = binding["destinationType"]?.text == "queue" ? .queue : .topic
     case "jms", "anypointmq":
@@ -71,7 +71,7 @@ struct AsyncAPIBinding {
     let target = policy?["deadLetterQueue"]
     let name = target?["name"]?.text ?? target?["arn"]?.text?.split(separator: ":").last.map(String.init)
     deadLetters = name ?? parked?["name"]?.text ?? "\(address)-dlq"
-    // The binding's default differs from that of a graph file.
+    // Without `maxReceiveCount`, state the SQS binding's default of 10, because a graph file's default differs.
     guard let count = policy?["maxReceiveCount"] else { return settings.append(("max_deliveries", "10")) }
     set("max_deliveries", count, upTo: 10_000)
   }
@@ -95,7 +95,7 @@ struct AsyncAPIBinding {
     settings.append((key, "\(number)\(unit)"))
   }
 
-  /// Notes the entries that affect delivery but have no graph file equivalent.
+  /// Records a "not imported" note for each of these binding entries, which affect delivery but have no equivalent.
   private mutating func leaveOut(_ names: [String], of binding: Item) {
     for entry in binding.entries() where names.contains(entry.name) {
       leftOut.append((entry.key, "`\(entry.name)` in the binding of `\(address)` is not imported"))

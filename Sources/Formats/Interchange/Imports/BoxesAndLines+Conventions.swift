@@ -3,10 +3,10 @@ import ProgressGraph
 
 /// Interprets diagram conventions: names that imply a kind, decision diamonds, and reply arrows.
 extension BoxesAndLines {
-  /// The maximum nesting of decisions. A deeper one becomes its own node, which keeps the graph file shallow.
+  /// How deep decision diamonds may nest. A deeper one becomes its own node, which keeps the graph file shallow.
   private static let deepestDecision = 4
 
-  /// Resolves all conventions. Afterwards every cylinder (`drum`) is a database, and no decision or reply remains.
+  /// Applies all diagram conventions. Afterwards each cylinder is a database, and no diamond or reply arrow remains.
   mutating func resolveConventions() {
     resolveChannels()
     resolveDecisions()
@@ -34,7 +34,7 @@ extension BoxesAndLines {
     }
   }
 
-  /// The channel kind of a cylinder that sends a message or receives only messages; nil for a database.
+  /// The channel kind of a cylinder shape that sends a message or receives only messages; nil if it is a database.
   private func channelKind(ofDrum box: Int) -> ChannelKind? {
     let own = lines.filter { ($0.from == box || $0.to == box) && $0.way != .return }
     let callers = Set(own.filter { $0.to == box && $0.kind == .rpc }.map(\.from))
@@ -46,7 +46,7 @@ extension BoxesAndLines {
 
   // MARK: Decisions
 
-  /// Turns the lines that leave a diamond into branches. A diamond with a single caller is merged into that node.
+  /// Turns the arrows that leave a decision diamond into branches. A diamond with one caller is merged into it.
   private mutating func resolveDecisions() {
     let diamonds = boxes.indices.filter { boxes[$0].kind == .decision }
     let deciding = diamonds.filter { branch(at: $0) }
@@ -68,7 +68,7 @@ extension BoxesAndLines {
     remove(isGone)
   }
 
-  /// - Returns: false if the diamond has fewer than two outcomes.
+  /// Labels the arrows that leave a decision diamond as branches. Returns false if it has fewer than two outcomes.
   private mutating func branch(at box: Int) -> Bool {
     let exits = lines.indices.filter { lines[$0].from == box && lines[$0].way != .return }
     let labels = exits.map { lines[$0].label.isEmpty ? boxes[lines[$0].to].label : lines[$0].label }
@@ -107,7 +107,7 @@ extension BoxesAndLines {
     lines = kept
   }
 
-  /// True if the line can be a reply. A dashed line can also be an event, which is recognised by its label.
+  /// True if an arrow may be the reply to a call. A dashed arrow may instead be an event; its label decides.
   private func mayAnswer(_ line: Line) -> Bool {
     guard !line.isExplicit, !line.isOneWay, line.branches.isEmpty else { return false }
     switch line.kind {

@@ -1,6 +1,6 @@
 import ProgressGraph
 
-/// Infers the messages that a service sends and consumes from its name, command and environment.
+/// Infers the messages that a Docker Compose service sends and consumes from its name, command and environment.
 extension ComposeService {
   struct ChannelUse {
     var name: String
@@ -15,7 +15,7 @@ extension ComposeService {
     let programs: Set<String> = [
       "worker", "consumer", "sidekiq", "rqworker", "resque", "dramatiq", "queuework", "horizon",
     ]
-    // Web servers have options such as `--worker-class uvicorn.workers.UvicornWorker`.
+    // Ignore options, or a web server with `--worker-class uvicorn.workers.UvicornWorker` would count as a worker.
     let words = (command ?? "").split(separator: " ").filter { !$0.hasPrefix("-") }.joined(separator: " ")
     let called = NameWords(words)
     return NameWords(head.name).has(programs.union(["workers", "celeryworker", "subscriber"]))
@@ -32,7 +32,7 @@ extension ComposeService {
     }
   }
 
-  /// The channels named by variables such as `KAFKA_TOPIC`, `OUTPUT_TOPICS` and `ORDERS_QUEUE_URL`.
+  /// The channels that the service's environment names, as in `KAFKA_TOPIC`, `OUTPUT_TOPICS` or `ORDERS_QUEUE_URL`.
   ///
   /// If a variable gives no direction, a worker or a member of a consumer group is assumed to consume the channel,
   /// unless another variable names its input.
@@ -51,7 +51,7 @@ extension ComposeService {
     }
   }
 
-  /// The channel names in a value: plain names, or the last segments of ARNs and SQS URLs.
+  /// The channel names in an environment variable's value: plain names, or the last segments of ARNs and SQS URLs.
   private static func channelNames(in text: String) -> [String] {
     text.split { $0 == "," || $0.isWhitespace }.compactMap { piece in
       let isPath = piece.hasPrefix("arn:") || piece.hasPrefix("http") && piece.split(separator: "/").count > 3
@@ -69,7 +69,7 @@ extension ComposeService {
     "out", "output", "outbound", "outgoing", "sink", "to", "target", "destination", "produce", "producer", "publish",
     "pub", "write", "send",
   ]
-  /// Words that mark a variable as a channel setting instead of a channel name.
+  /// Words that show that an environment variable, such as `QUEUE_HOST`, holds a setting and not a channel name.
   private static let settingWords: Set<String> = [
     "host", "hostname", "server", "broker", "connection", "driver", "adapter", "backend", "provider", "type", "mode",
     "prefix", "suffix", "pattern", "policy", "strategy", "format", "region", "group", "storage", "queueuser",

@@ -6,7 +6,7 @@ struct ComposeVariables {
   private(set) var names: [String] = []
   private var texts: [String: String] = [:]
 
-  /// The length limit for interpolation. Values can repeat earlier ones, and so could double with each line.
+  /// The length limit of an interpolated value. Variables can repeat earlier ones, and so could double with each line.
   private static let longest = 4_096
   private static let deepest = 16
 
@@ -39,7 +39,7 @@ struct ComposeVariables {
     return filled(text.split(whereSeparator: \.isWhitespace).prefix { $0.first != "#" }.joined(separator: " "))
   }
 
-  /// Interpolates to the end of the text or, within a default, past its closing brace.
+  /// Substitutes variables in `rest` up to its end or, inside `${A:-default}`, up to and including the closing brace.
   private func fill(_ rest: inout Substring, depth: Int) -> String {
     var result = ""
     while let next = rest.popFirst(), depth == 0 || next != "}" {
@@ -57,7 +57,7 @@ struct ComposeVariables {
     rest.removeFirst(name.count)
     let unset = name.isEmpty ? "$" : "${\(name)}"
     guard isBraced, !take("}") else { return texts[name] ?? unset }
-    // After a colon, an empty value counts as unset.
+    // In the forms with a colon, such as `${A:-default}`, an empty variable counts as unset.
     let value = take(":") && texts[name] == "" ? nil : texts[name]
     let sign = rest.popFirst()
     let other = fill(&rest, depth: depth + 1)

@@ -4,7 +4,7 @@ import Primitives
 
 /// Detects a file's format from its content, because piped input has no name.
 extension DesignImport.Source {
-  /// Recognises even a malformed file where possible, so that its reader can report the error.
+  /// Detects the file's format, even for a malformed file where possible, so that its parser can report the error.
   public init?(recognising file: DesignImport.File) {
     let text = String(decoding: file.bytes.withoutByteOrderMark, as: UTF8.self)
     guard let source = Self.drawing(text) ?? Self.description(file, text) else { return nil }
@@ -13,14 +13,14 @@ extension DesignImport.Source {
 
   private static func drawing(_ text: String) -> Self? {
     let head = String(text.prefix(1 << 16))
-    // Both languages have `graph`; only in DOT does a brace follow it.
+    // Test for DOT first: both DOT and Mermaid can begin with `graph`, but only in DOT does a brace follow.
     if DotReader.isDrawing(head) { return .dot }
     return MermaidReader.isDrawing(head) ? .mermaid : nil
   }
 
   private static func description(_ file: DesignImport.File, _ text: String) -> Self? {
     let first = text.first { !$0.isWhitespace }
-    // Check before Markdown, because a document's descriptions may contain diagrams.
+    // Test for AsyncAPI and Compose before Markdown, because their descriptions may contain Markdown diagrams.
     if let document = YamlDocument.readForeign(file.bytes, file: file.name).document {
       if document["asyncapi"] != nil { return .asyncapi }
       if document["services"].map({ $0.pairs != nil }) ?? (document["include"] != nil) { return .compose }

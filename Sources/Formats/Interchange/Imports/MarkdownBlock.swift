@@ -21,7 +21,7 @@ struct MarkdownBlock {
         }
       } else if fence.count >= 3, !rest.contains("`") {
         let isMermaid = NameWords(String(rest)).words.first == "mermaid"
-        // Colons fence diagrams in Azure DevOps; elsewhere they fence notes, which may contain a diagram.
+        // Only `:::mermaid` (Azure DevOps) opens a block. Other `:::` fences are notes, which may contain a diagram.
         if isMermaid || fence.first != ":" { open = (fence, isMermaid) }
         if isMermaid { blocks.append(MarkdownBlock(line: number + 1)) }
       }

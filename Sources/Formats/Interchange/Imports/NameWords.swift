@@ -1,6 +1,6 @@
 import ProgressGraph
 
-/// The words of a name or label, and the kind they imply. `OrderQueue`, `ORDER_QUEUE` and `order queue 2` are equal.
+/// Splits a name into words to infer what it names. `OrderQueue`, `ORDER_QUEUE` and `order queue 2` split alike.
 struct NameWords {
   /// The words, in lower case.
   let words: [String]

@@ -4,7 +4,8 @@ import ProgressGraph
 /// Reads Mermaid sequence diagrams: participants are nodes, solid arrows are calls, open arrows are one-way calls, and
 /// dotted arrows are replies.
 ///
-/// In the diagram of a run (`MermaidSequence`), each arrow names its content, which distinguishes channels from nodes.
+/// In a diagram that Headway exported from a run, each arrow's label says what it carries, which distinguishes channels
+/// from nodes.
 struct SequenceReader {
   private struct Message {
     var from: Int
@@ -24,10 +25,10 @@ struct SequenceReader {
   private var messages: [Message] = []
   private var notes: [String] = []
   private let arrow = /(?:<<)?(--?(?:>>|>|\)))[+-]?/
-  /// The cross arrow, which is tried second because `-x` may also be part of a name.
+  /// Matches Mermaid's `-x` and `--x` arrows. It is tried after other arrows, because `-x` may be part of a name.
   private let cross = /(--?x)[+-]?/
 
-  /// - Parameter scanner: positioned after `sequenceDiagram`.
+  /// Parses a Mermaid sequence diagram. `scanner` must be positioned after the keyword `sequenceDiagram`.
   static func read(_ scanner: inout TextScanner) throws(ImportRefusal) -> BoxesAndLines {
     var reader = SequenceReader()
     while scanner.peek != nil {
@@ -44,7 +45,7 @@ struct SequenceReader {
     let words = text.split(whereSeparator: \.isWhitespace).drop { $0 == "create" }
     guard let first = words.first, !first.hasPrefix("%%") else { return }
     let rest = words.dropFirst()
-    // A participant may have the name of a keyword.
+    // Check for an arrow before keywords, because a participant may have the name of a keyword.
     if rest.first?.prefixMatch(of: arrow) != nil { return try readMessage(text, line: line) }
     switch first.lowercased() {
     case "participant", "actor":

@@ -1,6 +1,6 @@
 import Text
 
-/// Groups notes that apply to many services: each appears once, at its first location, and lists all of them.
+/// Merges an import note that applies to many services into one, at its first location, that lists those services.
 struct ServiceNotes {
   private struct Group {
     var note: ImportNote
@@ -12,7 +12,7 @@ struct ServiceNotes {
   /// Indices into `groups`, by the message without its service names.
   private var positions: [String: Int] = [:]
 
-  /// - Parameter wording: builds the message from a list such as "`a`, `b` and `c`".
+  /// Adds a note about a service. `wording` builds the message from a list of services such as "`a` and `b`".
   mutating func add(
     about service: String, line: Int, column: Int = 1, file: Int, _ wording: @escaping (String) -> String
   ) {

@@ -20,7 +20,7 @@ struct TraceDocument {
     } catch {
       let lines = bytes.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
       let blank = { (line: ArraySlice<UInt8>) in line.allSatisfy { $0 == 32 || $0 == 13 || $0 == 9 } }
-      // In a file with one document per line the first line parses; in a single malformed document it does not.
+      // Assume one JSON document per line only if the first line parses alone; otherwise report the syntax error.
       let first = lines.first { !blank($0) }.map { Array($0) } ?? []
       guard lines.count(where: { !blank($0) }) > 1, (try? JSONReader.read(first)) != nil else {
         throw ImportRefusal(line: error.line, column: error.column, error.message)
@@ -50,7 +50,7 @@ struct TraceDocument {
     }
     if value["traceId"] != nil, value["id"] != nil { return [zipkin(value)] }
     if let inner = value["result"] ?? value["trace"] ?? value["data"] { return try spans(in: inner) }
-    // Collectors write metrics and logs into the same file.
+    // Skip metrics and logs, which OpenTelemetry collectors write into the same file as traces.
     if value["resourceMetrics"] != nil || value["resourceLogs"] != nil { return [] }
     guard let elements = value.elements else {
       throw refusal(value, "this is not an OpenTelemetry, Jaeger, Zipkin or Tempo trace in JSON")
@@ -71,7 +71,7 @@ struct TraceDocument {
     let scopes = (resource["scopeSpans"] ?? resource["instrumentationLibrarySpans"])?.elements ?? []
     let spans: [Item] = scopes.flatMap { $0["spans"]?.elements ?? [] }
     return spans.map { span in
-      // Separate statements, because a single expression takes the type checker seconds.
+      // These values have statements of their own, because one large expression takes seconds to type-check.
       let name: String = span["name"]?.text ?? ""
       let links: [String] = (span["links"]?.elements ?? []).map { "\(id($0["traceId"])) \(id($0["spanId"]))" }
       return TraceSpan(
@@ -128,7 +128,7 @@ struct TraceDocument {
     (number(start) &* 1_000, (number(start) &+ number(duration)) &* 1_000)
   }
 
-  /// Normalizes an id to lowercase hexadecimal without leading zeros. Tempo writes Base64, which is case-sensitive.
+  /// Normalizes a trace or span id to lowercase hexadecimal without leading zeros. Grafana Tempo writes ids in Base64.
   private func id(_ value: Item?) -> String {
     let text = value?.text ?? ""
     let digits = text.hasSuffix("=") ? Self.hexadecimal(base64: text) ?? text : text.lowercased()

@@ -3,7 +3,7 @@ struct TraceSpan {
   enum Kind: Int {
     case unspecified, within, server, client, producer, consumer
 
-    /// Exporters write `2`, `SPAN_KIND_SERVER`, `SERVER` or `server`.
+    /// Parses a span kind in any of the spellings that exporters use: `2`, `SPAN_KIND_SERVER`, `SERVER` or `server`.
     init(_ text: String?) {
       let name = (text ?? "").lowercased().trimmingPrefix("span_kind_")
       let names: [Substring] = ["unspecified", "internal", "server", "client", "producer", "consumer"]
@@ -13,7 +13,7 @@ struct TraceSpan {
   /// The kind of database access that a span makes.
   enum Access {
     case read, write, unknown
-    /// Connects, or begins or ends a transaction.
+    /// The span accesses no data: it connects to the database, or begins or ends a transaction.
     case housekeeping
   }
 
@@ -37,7 +37,7 @@ struct TraceSpan {
     names.lazy.compactMap { name in attributes.first { $0.key == name }?.value }.first { !$0.isEmpty }
   }
 
-  /// The messaging operation. Older versions use the second attribute name.
+  /// The span's messaging operation, such as `publish`. Older OpenTelemetry versions use `messaging.operation`.
   private var operation: String { attribute("messaging.operation.type", "messaging.operation") ?? "" }
 
   var isSending: Bool { kind == .producer || kind == .client && ["send", "publish", "create"].contains(operation) }
@@ -45,7 +45,7 @@ struct TraceSpan {
     kind == .consumer || kind != .producer && ["receive", "process", "deliver", "consume"].contains(operation)
   }
 
-  /// The callee, as reported by a client span.
+  /// The name or host of the service that a client span calls.
   var peer: String? {
     attribute("peer.service", "server.address", "net.peer.name", "http.host", "rpc.service", "peer.hostname")
       ?? attribute("url.full", "http.url").flatMap { ComposeAddress.hosts(in: $0, of: "").first }
@@ -60,7 +60,7 @@ struct TraceSpan {
 
   private var statement: String? { attribute("db.query.text", "db.statement", "sql.query", "db.query.summary") }
 
-  /// The database access, inferred from the verb of the operation, else the statement, else the span name.
+  /// Whether the span reads or writes, inferred from the verb in its operation, else its statement, else its name.
   var access: Access {
     for text in [attribute("db.operation.name", "db.operation"), statement, name].compactMap(\.self) {
       let phrase = NameWords(text)

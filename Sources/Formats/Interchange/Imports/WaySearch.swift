@@ -12,7 +12,7 @@ struct WaySearch {
     seen = Array(repeating: 0, count: parts.number.count)
   }
 
-  /// For each start, whether an edge from it to `end` creates no cycle.
+  /// For each vertex in `starts`, true if an edge from it to `end` would create no cycle.
   ///
   /// Cost: no search if no start is in the component of `end`, else one traversal of that component.
   mutating func free(_ starts: [Int], from end: Int, in ways: [[Int]]) -> [Bool] {

@@ -2,7 +2,7 @@ import Documents
 import Reporting
 public import Screen
 
-/// Records frames for asciinema and its players (asciicast, version 2). Each event holds only the changed cells.
+/// Records terminal frames in asciinema's format (asciicast, version 2). Each event holds only the changed cells.
 public struct Asciicast {
   private let palette: Palette
   private var text: String

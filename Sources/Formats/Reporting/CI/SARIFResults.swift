@@ -10,23 +10,23 @@ struct SARIFResults {
   struct Result {
     var problem: Problem
     var fingerprint: String
-    /// The positions in the problem's trace that its code flow shows, ascending.
+    /// The ascending indices of the trace events that the result's SARIF code flow shows.
     var flow: [Int] = []
   }
 
   struct Limits {
     var results = 25_000
-    /// The compressed size of the results. GitHub accepts 10 MB; 1 MB is reserved for rules and notifications.
+    /// The limit on the results' gzipped size. GitHub accepts 10 MB; 1 MB is reserved for rules and notifications.
     var bytes = 9_000_000
   }
 
   /// The results, in the order of the report.
   private(set) var results: [Result] = []
-  /// Messages that say what was left out.
+  /// Messages that tell the user what was omitted to stay within GitHub's limits.
   private(set) var notes: [String] = []
 
   init(of problems: [Problem], omittingSuppressed: Bool, within limits: Limits = Limits()) {
-    // Fingerprint before filtering: a result must keep its fingerprint when a similar one is waived.
+    // Compute fingerprints before dropping waived results, so that waiving one does not change a similar one's.
     var fingerprints = ProblemFingerprints()
     results = problems.map { Result(problem: $0, fingerprint: fingerprints.next(of: $0)) }
     if omittingSuppressed { results.removeAll { $0.problem.excuse != nil } }
@@ -51,7 +51,7 @@ struct SARIFResults {
     results = kept.sorted().map { results[$0] }
   }
 
-  /// Adds events to all code flows round-robin, most decisive first: short runs stay whole, long ones share the rest.
+  /// Fills `room` bytes with trace events, most important first, taking one for each result's code flow in turn.
   private mutating func addFlows(in room: Int) {
     let ranked = results.map { DecisiveEvents.ranked($0.problem.trace) }
     var sizeOfTurn = Array(repeating: 0, count: DecisiveEvents.limit)

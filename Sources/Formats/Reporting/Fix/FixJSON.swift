@@ -6,7 +6,7 @@ import Results
 
 /// The result of `headway fix` as one JSON object, `headway.fix/1` (docs/fix.md#json).
 public enum FixJSON {
-  /// - Parameter applied: the position of the fix that was written.
+  /// Encodes the plan as JSON. `applied` is the index of the fix that was written to the design's file, if any.
   public static func bytes(of plan: FixPlan, applied: Int?) -> [UInt8] {
     var writer = JSONWriter()
     writer.object { writer in

@@ -11,13 +11,13 @@ public struct FixText {
   private var text: StyledText
 
   private static let indent = 3
-  /// The most coupling changes shown under one heading.
+  /// The most changes in dependencies between nodes that are listed under one heading.
   private static let mostLines = 6
   private static let mostDefects = 20
 
   /// - Parameters:
   ///   - command: the command line that repeats this search, for `--apply`.
-  ///   - applied: the position of the fix that was written; only that one is shown then.
+  ///   - applied: the index of the fix that was written to the file, if any; the report then shows only that fix.
   public static func bytes(
     of plan: FixPlan, command: String, applied: Int?, explains: Bool, style: TextStyle
   ) -> [UInt8] {

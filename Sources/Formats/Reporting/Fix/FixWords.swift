@@ -17,7 +17,7 @@ extension Fix {
 
   public var sizeWords: String { counted(words, "edit") }
 
-  /// A one-line summary of how the fix changes which nodes wait for which.
+  /// A one-line summary of how the fix changes the dependencies between nodes, such as `shop waits for bank`.
   public func couplingWords(since old: CouplingFacts) -> String {
     let changed = coupling.changes(in: .upAtOnce, since: old).prefix(2).map { subject, _, after in
       "\(clipped(subject)) waits for \(few(after))"

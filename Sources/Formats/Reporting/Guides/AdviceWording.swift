@@ -25,7 +25,7 @@ extension Advice {
     remedies.isEmpty ? help.capitalizedFirst + "." : "What would help: \(help)."
   }
 
-  /// The remedies as text. Those with one purpose share a clause.
+  /// The remedies as a phrase. Remedies with the same purpose share one clause: `purpose (edit, edit)`.
   private var changes: String {
     let clauses = remedies.map(\.purpose).withoutRepeats.map { purpose in
       "\(purpose) (\(remedies.filter { $0.purpose == purpose }.map(\.edit).joined(separator: ", ")))"

@@ -4,7 +4,7 @@ import LabEngine
 extension JSONWriter {
   /// A document that consists of one object.
   ///
-  /// - Parameter schema: if given, the object starts with `header`.
+  /// - Parameter schema: if given, the object starts with the fields `schema` and `engine` (the program version).
   static func document(schema: String? = nil, _ fields: (inout JSONWriter) -> Void) -> [UInt8] {
     var writer = JSONWriter()
     writer.object { writer in

@@ -2,7 +2,7 @@ import Documents
 import Primitives
 import Results
 
-/// The `load` of a scenario in `headway.report/1` (docs/load-reference.md#json). Times are microseconds.
+/// Writes a scenario's `load` object in the JSON report (docs/load-reference.md#json). Times are in microseconds.
 extension JSONWriter {
   private static let slots = 120
 

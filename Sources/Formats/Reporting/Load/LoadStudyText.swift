@@ -57,8 +57,8 @@ public struct LoadStudyText {
     explainPass(of: failed)
   }
 
-  /// Explains why a trial can pass in `run`, which checks only the file's expectations, while the search always
-  /// requires `answers` and short backlogs.
+  /// Explains why a load that the search rejected can pass `headway run`: that checks only the file's expectations,
+  /// while the search always requires timely responses and short backlogs.
   private mutating func explainPass(of trial: LoadStudy.Trial) {
     guard let measures = trial.measures, !hasExplainedPass,
       !measures.answers.contains(where: { $0.isExpected && $0.overload != nil }),
@@ -179,7 +179,7 @@ extension LoadStudy {
     }
   }
 
-  /// The command line that reproduces a trial. With remedies it is always `run`, because `lab` has no `--with`.
+  /// The command line that reproduces one run of the load search. Remedies force `run`, since `lab` has no `--with`.
   func command(_ trial: Trial, verb: String = "run", with remedy: LoadRemedy? = nil) -> String {
     let remedies = changes + [remedy].compactMap(\.self)
     var words = ["headway", remedies.isEmpty ? verb : "run", pathArgument(file), "--load", trial.plan.load.written]

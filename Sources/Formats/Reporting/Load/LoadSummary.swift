@@ -111,7 +111,7 @@ struct LoadSummary {
 
   // MARK: Sentences
 
-  /// The conclusions; empty if the file expects nothing and the load is too small to be meaningful.
+  /// The conclusions about the run; empty if the design has no load expectations and the run has too few requests.
   var sentences: [String] {
     guard let afterwards = load.afterwards else { return [] }
     let answers = load.mainAnswers.filter { $0.isExpected || load.triggers >= 100 }
@@ -150,7 +150,7 @@ struct LoadSummary {
       + "records waited, the oldest for \(channel.oldest.rough)."
   }
 
-  /// A note on a backlog above 2% of the triggers, which `headway load` rejects even if no expectation covers it.
+  /// A note if a backlog exceeds 2% of all requests. `headway load` rejects that even if the design sets no limit.
   private var unlimitedLine: [String] {
     guard load.afterwards == .start, load.triggers >= 1_000, !load.isOverloaded else { return [] }
     let channels = load.channels.filter { $0.ended > 0 }.map { ($0.name, $0.mostWaiting) }
@@ -179,7 +179,7 @@ struct LoadSummary {
 }
 
 extension LoadReport {
-  /// The fraction of the node's slot time that was in use; nil if its concurrency is unlimited.
+  /// The average fraction of the node's concurrency limit that was in use; nil if its concurrency is unlimited.
   func utilisation(of node: Node) -> Double? { node.places.map { mean(node.busyTime) / Double($0) } }
 
   /// The time average of a quantity, given its integral over the run.

@@ -52,7 +52,7 @@ extension SimInstant {
 }
 
 extension LoadChart {
-  /// One bar character per value. A backlog is scaled to its peak, a fraction to 100%.
+  /// One bar character per value. A backlog chart is scaled to its peak, and a chart of fractions to 100%.
   public func bars(_ values: [Double?], isASCII: Bool) -> [Unicode.Scalar] {
     let levels = Array((isASCII ? " ..::==##" : " ▁▂▃▄▅▆▇█").unicodeScalars)
     let top = kind == .waiting ? max(8, values.compactMap(\.self).max() ?? 0) : 1
@@ -65,7 +65,7 @@ extension LoadChart {
 }
 
 extension LoadReport {
-  /// The default charts: answers in time, the largest backlog, and the node that is busiest with its own work.
+  /// The default charts: timely responses, the largest backlog, and the busiest node, not counting waits for callees.
   public var mainCharts: [LoadChart] {
     func mean(_ chart: LoadChart) -> Double { chart.value(in: .start ..< .start + span) ?? 0 }
     func ownWork(_ chart: LoadChart) -> Double {
@@ -93,13 +93,13 @@ extension LoadReport {
     return parts.joined(separator: ", ")
   }
 
-  /// The time from the end of the last fault until the first `answers` entry was met again.
+  /// The time from the end of the last fault until responses met the first `answers` expectation again.
   var recovery: SimDuration? { afterwards.flatMap { start in answers.first?.servedFrom.map { $0 - start } } }
 }
 
 extension LoadReport.Answers {
   var served: String { "answered" + (within.map { " within \($0.rough)" } ?? "") }
 
-  /// The target share as the file wrote it: `99.99%`.
+  /// The share of requests that must be answered in time, as the design states it: `99.99%`.
   var wanted: String { "\((share * 1e8).rounded() / 1e6)%".replacing(".0%", with: "%") }
 }

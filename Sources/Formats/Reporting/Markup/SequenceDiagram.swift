@@ -13,7 +13,7 @@ package struct SequenceDiagram {
   private let id: (Int) -> String
   private let count: Int
 
-  /// - Parameter id: the identifier of a participant, which unlike its name must be a plain word.
+  /// Starts a diagram. `id` gives each participant's Mermaid identifier, which unlike its name must be a plain word.
   package init(participants names: [String], id: @escaping (Int) -> String) {
     (self.id, count) = (id, names.count)
     for (index, name) in names.enumerated() { text += "  participant \(id(index)) as \(MermaidText.escaped(name))\n" }
@@ -23,7 +23,7 @@ package struct SequenceDiagram {
     text += "  \(id(from))\(arrow.rawValue)\(id(to)): \(MermaidText.escaped(label))\n"
   }
 
-  /// - Parameter participant: nil for a note across all participants.
+  /// Adds a note over one participant, or across all of them if `participant` is nil.
   package mutating func note(_ label: String, over participant: Int? = nil) {
     let span = participant.map(id) ?? (count > 1 ? "\(id(0)),\(id(count - 1))" : id(0))
     text += "  Note over \(span): \(MermaidText.escaped(label))\n"

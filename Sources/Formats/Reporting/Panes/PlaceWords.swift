@@ -4,11 +4,11 @@ import ProgressGraph
 public import Stepping
 import Text
 
-/// The labels of a box in the graph, shared by the lab and `show`.
+/// The status labels on the boxes of a drawn graph, shared by `headway lab` and `headway show`.
 extension PlacedAnomaly {
-  /// The anomaly's label, without the name of its effect.
+  /// A short label for the anomaly, such as `lost` or `stuck`, without the name of the affected effect.
   ///
-  /// - Parameter times: the sign before the number of applications.
+  /// - Parameter times: the multiplication sign to put before the count of a duplicated effect, as in `x2`.
   public func words(times: String) -> String {
     switch code {
     case .dup: times + String(applications)
@@ -29,7 +29,7 @@ extension PlacedAnomaly {
 }
 
 extension LogStatus {
-  /// The replication progress of the last record; nil unless the log is replicating.
+  /// A label for how many replicas hold the log's last record, such as `2 copies`; nil unless the log is replicating.
   public var replication: String? {
     guard isReplicating else { return nil }
     let ends = picture.rows.filter { !$0.cells.isEmpty }.map { $0.firstPosition + UInt64($0.cells.count) }

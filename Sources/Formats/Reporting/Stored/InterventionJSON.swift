@@ -2,7 +2,7 @@ import Documents
 import LabEngine
 import Primitives
 
-/// A manual intervention and its timing, in the format that saved sessions and saved runs share.
+/// The JSON form, shared by saved sessions and saved runs, of a user's manual action in a run and of its timing.
 enum InterventionJSON {
   static func write(_ saved: SavedIntervention, to writer: inout JSONWriter) {
     writer.field("intervention", saved.code)

@@ -2,11 +2,11 @@ import Properties
 import Results
 import Text
 
-/// Describes an anomaly of one run as a clause without a full stop. It claims only what the reason establishes.
+/// Describes an anomaly of one run as a clause without a full stop. It claims only what the recorded cause proves.
 struct AccountWording {
   let account: AnomalyAccount
   let subject: String
-  /// The phrase that names the trigger, such as ` for order-1`; may be empty.
+  /// A phrase that names the affected request, such as ` for order-1`; may be empty.
   let about: String
   let count: Int
 

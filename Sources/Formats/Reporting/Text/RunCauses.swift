@@ -2,7 +2,7 @@ public import Results
 import Stepping
 import Text
 
-/// The causes injected into a run: real faults, and `hold`s, which break nothing and only force an order of events.
+/// What was injected into a run: real faults, and `hold`s, which break nothing and only force an order of events.
 struct RunCauses {
   let faults: [String]
   let holds: [String]
@@ -13,7 +13,7 @@ struct RunCauses {
 
   static let faultlessRace = "a race, which needs no fault"
 
-  /// The cause of a result, as a phrase.
+  /// The injected faults and forced races as a phrase, or `without any fault`.
   var words: String {
     if holds.isEmpty { return faults.isEmpty ? "without any fault" : enumerated(faults) }
     return "\(faults.isEmpty ? Self.faultlessRace : enumerated(faults) + " and a race"): \(enumerated(holds))"
@@ -30,7 +30,7 @@ extension ViolationReport {
   /// The full cause of the violation, for a line that is printed without the violation's own description.
   var causeWords: String { (raceWords ?? RunCauses(faults).words) + (sharingWords.map { "; \($0)" } ?? "") }
 
-  /// Names the fields that the triggers share; nil under the default load.
+  /// A phrase that says which field values the run's requests have in common; nil under the default load.
   public var sharingWords: String? {
     guard let same else { return nil }
     if same.isEmpty { return "with a single trigger" }

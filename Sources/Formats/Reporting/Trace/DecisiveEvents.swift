@@ -8,14 +8,14 @@ import Stepping
 /// repetitions of every series rank above the middle ones of any series: thousands of failures cannot crowd out the one
 /// effect between them.
 enum DecisiveEvents {
-  /// The most events that a report shows of one run; code scanning displays no more.
+  /// The most events that a report shows of one run, because GitHub code scanning displays no more.
   static let limit = 1_000
-  /// How many events at either end of a series do not count as mere repetition.
+  /// When an event repeats, this many of its first and of its last occurrences rank above the rest.
   private static let roundsKept = 25
 
   /// The importance of an event, highest first.
   private enum Role: Comparable {
-    /// A fault, an anomaly, the start or the end of the run.
+    /// The event is a fault, an anomaly, or the start or end of the run.
     case turningPoint
     /// An event that led, directly or not, to a fault or an anomaly, or to the end of the run.
     case cause
@@ -31,7 +31,7 @@ enum DecisiveEvents {
     var role: Role
   }
 
-  /// At most `limit` positions in the trace, the most decisive first.
+  /// The indices of at most `limit` events of the trace, starting with those that best explain the run.
   static func ranked(_ trace: [TraceEvent]) -> [Int] {
     let roles = roles(in: trace)
     let rounds = rounds(in: zip(trace, roles).map { Series(lane: $0.lane, kind: $0.kind, site: $0.site, role: $1) })
@@ -46,14 +46,14 @@ enum DecisiveEvents {
     count < trace.count ? "the \(count) most decisive of \(trace.count) events" : nil
   }
 
-  /// The positions of the few events needed to understand a race, a lost lock or a deploy.
+  /// The indices of the few trace events needed to understand a race, a lost lock or a deploy.
   static func ofRowsAndLocks(in trace: [TraceEvent]) -> Set<Int> {
     let race = Race(in: trace)?.lines.map(\.position) ?? []
     var kept = Set(race.prefix(8) + race.suffix(8))
     for verb in [TraceEvent.Verb.held, .released, .overwrote, .lockExpired, .codeChanged] {
       kept.formUnion(trace.indices.lazy.filter { trace[$0].verb == verb }.prefix(3))
     }
-    // A lock that is never released is the last one that was taken.
+    // Keep the last lock acquisition: if a lock is never released, it is that one.
     if let last = trace.lastIndex(where: { $0.verb == .locked }) { kept.insert(last) }
     return kept
   }
@@ -68,7 +68,7 @@ enum DecisiveEvents {
       case .message, .timer, .log, .note: return .other
       }
     }
-    // A cause is an earlier event, so one pass backwards follows every chain.
+    // Mark the causes of important events. A cause precedes its effect, so one backward pass follows every chain.
     for position in trace.indices.reversed() where roles[position] <= .cause {
       guard let cause = trace[position].cause, roles.indices.contains(cause) else { continue }
       roles[cause] = min(roles[cause], .cause)
@@ -76,7 +76,7 @@ enum DecisiveEvents {
     return roles
   }
 
-  /// For each event, how far it is from the nearer end of its series.
+  /// For each event, the number of its repetitions before it or after it, whichever is smaller.
   private static func rounds(in events: [Series]) -> [Int] {
     var counts: [Series: Int] = [:]
     let fromStart = events.map { series in

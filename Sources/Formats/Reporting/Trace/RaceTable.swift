@@ -2,12 +2,12 @@ import Results
 public import Stepping
 import Text
 
-/// A race as text: one column for each attempt, one row for each event.
+/// Formats a race condition as a table: one column for each concurrent attempt, one row for each event.
 ///
 /// Where the columns would be too narrow to read, the events form one list, and a letter names the attempt of each.
 public struct RaceTable {
   public struct Row: Equatable, Sendable {
-    /// Nil for a heading, and for the later rows of an event that wraps.
+    /// The simulation step of the row's event; nil for a heading, and for the continuation rows of a wrapped event.
     public var step: Int?
     public var text: String
     public var isHeading = false
@@ -25,7 +25,7 @@ public struct RaceTable {
 
   public var title: String { "The race on `\(Self.short(race.row))` for \(Self.short(race.key))" }
 
-  /// No row is wider than `width`, if that is at least 20.
+  /// Lays out the table. No row is wider than `width`, provided that `width` is at least 20.
   public func rows(width: Int, glyphs: TextStyle.Glyphs) -> [Row] {
     let count = race.attempts.count
     let room = (width - 3 * (count - 1)) / count
@@ -88,7 +88,7 @@ public struct RaceTable {
   func write(to text: inout StyledText, indent: Int = 0) {
     let stepWidth = max(4, race.lines.map { String($0.event.step).count }.max() ?? 0)
     text.paragraph(title + ":", indent: indent, .strong)
-    // Tables stay within 80 columns on a wide terminal too: they get pasted.
+    // Limit the table to 80 columns even on a wide terminal, because users paste it elsewhere.
     let rows = rows(width: min(80, text.style.width) - indent - stepWidth - 2, glyphs: text.style.glyphs)
     for (number, row) in rows.enumerated() {
       text.blanks(indent)

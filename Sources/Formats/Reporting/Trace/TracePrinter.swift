@@ -8,9 +8,9 @@ import Text
 /// Formats trace events, identically for the command line, the lab, reports and lessons.
 public enum TracePrinter: Sendable {
   case current
-  /// The wording of 0.2.0, which lesson files may still use to name an action.
+  /// The event wording of release 0.2.0, which lesson files may still use to name an action.
   case previous
-  /// The wording of 0.1.0, kept for the same reason.
+  /// The event wording of release 0.1.0, which lesson files may still use to name an action.
   case former
 
   /// The event's text without its actor: `calls stock`. No line breaks.
@@ -35,7 +35,7 @@ public enum TracePrinter: Sendable {
     }
   }
 
-  /// The parts of an event as words, each empty where the event has none.
+  /// The fragments of text from which an event's description is built. Each is empty if it does not apply.
   struct Parts {
     let verb: TraceEvent.Verb
     let actor: String
@@ -161,7 +161,7 @@ extension TracePrinter.Parts {
     }
   }
 
-  /// The wording of 0.2.0; nil if it has not changed.
+  /// The event's description as release 0.2.0 worded it; nil if that equals the current wording.
   fileprivate var previousPhrase: String? {
     let phrases: [TraceEvent.Verb: String] = [
       .leftLoop: "decides: no further turn", .did: "does \(subject) for \(key)\(detail)",
@@ -173,7 +173,7 @@ extension TracePrinter.Parts {
     return phrases[verb]
   }
 
-  /// The wording of 0.1.0; nil if it is that of 0.2.0.
+  /// The event's description as release 0.1.0 worded it; nil if that equals the wording of 0.2.0.
   fileprivate var formerPhrase: String? {
     let phrases: [TraceEvent.Verb: String] = [
       .journaled: "has the run in its journal", .attached: "has this run already and starts nothing",
@@ -241,7 +241,7 @@ extension Explanation {
 
 extension Fact {
   public var value: String { event?.text ?? reading }
-  /// The value in the wordings of 0.1.0 and 0.2.0, but with current machine names.
+  /// The watched value as releases 0.1.0 and 0.2.0 worded it, but with current machine names.
   public var formerValues: [String] {
     guard let event else { return [formerReading ?? reading] }
     return [TracePrinter.former.text(of: event), TracePrinter.previous.text(of: event)]

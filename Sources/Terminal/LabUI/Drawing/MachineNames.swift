@@ -1,8 +1,8 @@
 import ProgressGraph
 
-/// Renames log machines as in the log pane. Files and reports number them: `orders/log/5` is `orders/log/w1`.
+/// Replaces the numbers of a log's machines by their names in the log pane: `orders/log/5` becomes `orders/log/w1`.
 struct MachineNames: Sendable {
-  /// The logs, keyed by address. For lookup only.
+  /// The design's replicated logs, keyed by address, such as `orders/log`. For lookup only.
   private var logs: [Substring: LogSpecification] = [:]
 
   init(_ graph: Graph) {

@@ -8,7 +8,7 @@ import Stepping
 public struct FaultDraft: Sendable {
   fileprivate var kind: PickedKind?
   fileprivate var target: String?
-  /// The target, if it is a node; its steps are offered as injection points.
+  /// The node that the fault targets, if any. The picker offers that node's steps as points at which to inject it.
   fileprivate var node: NodeID?
   fileprivate var point: String?
 
@@ -26,7 +26,7 @@ public struct FaultDraft: Sendable {
 private struct PickedKind: Sendable {
   enum Target {
     case machine, node, pair, link, step
-    /// The target of a deploy: a node, and for a durable one the step that its new code changes.
+    /// The fault is a deploy. Its target is a node and, if that is durable, the step that the new code changes.
     case release
   }
 
@@ -51,7 +51,7 @@ private struct PickedKind: Sendable {
 }
 
 extension AppState {
-  /// Asks the next question, or plans the fault.
+  /// Shows the menu for the next missing part of the fault, or schedules the fault if `draft` is complete.
   mutating func pick(_ draft: FaultDraft) -> [Command] {
     guard draft.point == nil else {
       sentPrompts.append(Prompt(.planFault, text: draft.text))
@@ -84,7 +84,7 @@ extension AppState {
     return (0..<9).compactMap(Self.digit).first { !keys.faultKeys.values.contains($0) }
   }
 
-  /// True at the end of the run, where nothing is left to break, so a fault is planned from the start.
+  /// True if the last step of the run is shown. A fault picked there could hit nothing, so it applies from the start.
   private var isAtEnd: Bool { moment.step == history.tip }
 
   private func answers(to draft: FaultDraft) -> (String, [(label: String, draft: FaultDraft)]) {

@@ -2,7 +2,7 @@ import CouplingAnalysis
 import LabGraph
 
 extension AppState {
-  /// Shows an overlay. Coupling is computed on first use, because most sessions never need it.
+  /// Shows an analysis view over the graph. The coupling report is computed on first use, since it is rarely needed.
   mutating func show(overlay: Overlay) {
     look.overlay = overlay
     if coupling == nil { coupling = CouplingReport(graph) }

@@ -5,9 +5,9 @@ import Reporting
 import Results
 import Stepping
 
-/// The lab under load: the results of the load search, and following one trigger among thousands.
+/// Load features of the interactive lab: the menu of load search results, and following one request among thousands.
 extension AppState {
-  /// The menu of the search results. An item opens its run as a branch; a remedy opens the file.
+  /// The menu of load search results. Choosing a result opens its run; choosing a remedy opens the design's file.
   func menu(_ study: LoadStudy) -> Menu {
     func item(_ label: String, _ trial: LoadStudy.Trial) -> Menu.Item {
       Menu.Item(
@@ -37,7 +37,7 @@ extension AppState {
     return Menu(title: "Under load: it sustains \(study.sustained?.rate.written ?? "nothing")", items: items)
   }
 
-  /// The only trigger that Events shows with 1,000 triggers or more: that of the latest event, or else the first.
+  /// With 1,000 requests or more, the only one that the Events pane shows: that of the latest event, or else the first.
   var followedRoot: UInt64? {
     guard history.load?.triggers ?? 0 >= 1_000 else { return nil }
     let events = history.events

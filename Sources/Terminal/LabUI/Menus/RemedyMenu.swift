@@ -2,7 +2,7 @@ import Remedies
 import Reporting
 import Screen
 
-/// The remedies below an explanation. Their search takes longer, so they are appended if the menu is still open.
+/// Adds suggested fixes to the menu that explains a failure, if that menu is still open when the fixes are found.
 extension AppState {
   mutating func add(_ plan: FixPlan) {
     for (position, layer) in layers.enumerated() {

@@ -5,19 +5,19 @@ import Stepping
 
 /// The playback state: playing or paused, and the speed.
 public struct Playback: Equatable, Sendable {
-  /// Steps a second, slow to fast.
+  /// The selectable playback speeds, in simulation steps per second.
   static let speeds = [1, 2, 5, 10, 20, 50, 100, 500, 2_000, 10_000]
   public var isPlaying = false
-  /// An index into `speeds`.
+  /// The selected playback speed, as an index into `speeds`.
   public var speed = 2
-  /// Whether messages also move between two steps.
+  /// True if messages move smoothly along their edges between two simulation steps.
   public var isAnimated = true
-  /// Frames since the last step, below `framesPerStep`.
+  /// The number of animation frames shown since the last simulation step; less than `framesPerStep`.
   public var frame = 0
   var framesPlayed = 0
-  /// The factor by which this step plays longer than usual.
+  /// The factor by which the current simulation step is played more slowly than usual.
   var stretch = 1
-  /// True for the side of a split screen that waits for the other.
+  /// True if this side of a split screen is paused until the other side's run catches up in simulated time.
   var isHeld = false
 
   /// Frames per second during continuous animation.
@@ -28,7 +28,7 @@ public struct Playback: Equatable, Sendable {
   public var frameMilliseconds: Int {
     1_000 * stepsPerFrame / (isAnimated ? max(Self.rate, stepsPerSecond) : stepsPerSecond)
   }
-  /// The fraction of the current step that has been played. While paused, messages are drawn halfway.
+  /// The fraction of the current simulation step that has been animated. It is 0.5 while paused.
   var phase: Double {
     guard isPlaying, framesPerStep > 1 else { return 0.5 }
     return isHeld ? 0 : Double(frame) / Double(framesPerStep - 1)
@@ -36,7 +36,7 @@ public struct Playback: Equatable, Sendable {
 }
 
 extension AppState {
-  /// The current step plus the fraction of it that has been played.
+  /// The playback position: the current simulation step plus the fraction of that step that has been animated.
   var playhead: Double { Double(moment.step) + playback.phase }
 
   /// The activity indicator; nil while paused or without animation.
@@ -63,7 +63,7 @@ extension AppState {
     return [.go(to: min(history.tip, moment.step + playback.stepsPerFrame))]
   }
 
-  /// Slows playback so that a slow message looks slow. It is not to scale: 5 seconds would play for 15 minutes.
+  /// The slowdown of this step, so that slow messages look slow. To scale, 5 seconds would play for 15 minutes.
   private var stretch: Int {
     let instants = history.branches[history.current].instants
     guard !moment.inFlight.isEmpty, instants.indices.contains(moment.step + 1) else { return 1 }

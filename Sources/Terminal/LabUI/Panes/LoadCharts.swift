@@ -4,12 +4,12 @@ import Results
 import Screen
 import Stepping
 
-/// Up to three charts below the timeline, on its scale: answers in time, backlog and busy slots.
+/// Up to three charts below the timeline, on the same time axis: timely responses, backlog and utilisation.
 struct LoadCharts {
   let charts: [LoadChart]
   private let glyphs: GlyphSet
 
-  /// Picks each chart from the selection, or else a watched node or channel, or else the report's main charts.
+  /// Charts the selected node or channel if possible, else a watched one, else the load report's default.
   init(_ state: AppState) {
     glyphs = state.glyphs
     let all = state.history.load?.charts ?? []
@@ -27,10 +27,10 @@ struct LoadCharts {
   static let valueWidth = 8
 
   /// - Parameters:
-  ///   - columns: those of the ruler, which begins at the start of the run.
-  ///   - length: the time that the ruler covers.
-  ///   - cursor: the column of the present step.
-  ///   - area: its first row is that of the first chart.
+  ///   - columns: the screen columns of the timeline, which begins at the start of the run.
+  ///   - length: the simulated time that the timeline covers.
+  ///   - cursor: the screen column of the current simulation step.
+  ///   - area: the screen area to draw in, one chart per row.
   func draw(on columns: Range<Int>, over length: SimDuration, cursor: Int, in area: Rect, into grid: inout Grid) {
     for (y, chart) in zip(area.y..<area.maxY, charts) {
       let room = columns.lowerBound - area.x - 11

@@ -14,7 +14,7 @@ struct ReplicaLanes {
   private let playhead: Double
   private let glyphs: GlyphSet
   private let area: Rect
-  /// The width of a lane, in columns. The first lane is the log's client.
+  /// The width of each participant's lane in the sequence diagram, in characters. The first lane is the log's client.
   private let pitch: Int
 
   private static let gutter = 7
@@ -37,7 +37,7 @@ struct ReplicaLanes {
       let lane = machine.health == .up ? Cell(glyphs.vertical, Style(.muted)) : Cell(glyphs.pick("┊", ":"), Style(.bad))
       for y in body.y..<body.maxY { grid[x, y] = lane }
     }
-    // Rows stay in place until the page is full: scrolling would redraw all of them for each message.
+    // Message rows stay in place until the page is full, because scrolling would redraw all rows for each message.
     for (y, message) in zip(body.y..., visible(in: body.height)) { draw(message, y: y, into: &grid) }
   }
 
@@ -86,14 +86,14 @@ struct ReplicaLanes {
     grid.write("s\(journey.sent)", at: Point(x: area.x, y: y), style: Style(.muted), glyphs: glyphs)
     for x in min(start, tip)...max(start, tip) { grid[x, y] = Cell(glyphs.horizontal, style) }
     grid[start, y] = Cell(glyphs.pick(way > 0 ? "├" : "┤", "+"), style)
-    // The label goes beside the sender if the line is long enough, otherwise outside the arrow.
+    // Put the message's label on its arrow, next to the sender, if it fits there; otherwise beside the arrow.
     let words = " \(message.words) "
     let (length, right) = (words.utf8.count, max(start, end, tip) + 1)
     let outside = right + length <= area.maxX ? right : min(start, end) - length
     let x = length + 3 > abs(end - start) ? outside : way > 0 ? start + 2 : start - 1 - length
     grid.write(words, at: Point(x: x, y: y), style: isOver && !isLost ? .plain : style, glyphs: glyphs)
     let head: Unicode.Scalar = way > 0 ? glyphs.pick("▶", ">") : glyphs.pick("◀", "<")
-    // The arrowhead passes behind the label.
+    // If the moving arrowhead would cover the message's label, draw it at the label's far end instead.
     let clear = (x + 1..<x + length - 1).contains(tip) ? (way > 0 ? x + length - 1 : x) : tip
     grid[clear, y] = Cell(isLost ? glyphs.pick("✗", "x") : isOver ? head : glyphs.pick("●", "*"), style)
   }

@@ -2,7 +2,7 @@ import LabEngine
 import Screen
 import Stepping
 
-/// Small charts below the timeline, on its scale: watched values, then messages in flight, backlog and retries.
+/// Small charts below the timeline, on the same axis: watched values, then messages in flight, backlog and retries.
 struct StepCharts {
   struct Chart {
     let name: String
@@ -20,7 +20,7 @@ struct StepCharts {
 
   private static let most = 5
 
-  /// Builds no charts for a run under load, which uses `LoadCharts`.
+  /// Builds the charts of the displayed run. A run under load gets none, because `LoadCharts` draws its charts.
   init(_ state: AppState) {
     (step, glyphs) = (state.moment.step, state.glyphs)
     guard state.history.load == nil else { return }
@@ -40,8 +40,8 @@ struct StepCharts {
   }
 
   /// - Parameters:
-  ///   - columns: those of the ruler, which ends at the step `last`.
-  ///   - area: its first row is that of the first chart.
+  ///   - columns: the screen columns of the timeline, which ends at the step `last`.
+  ///   - area: the screen area to draw in, one chart per row.
   func draw(on columns: Range<Int>, last: Int, in area: Rect, into grid: inout Grid) {
     for (y, chart) in zip(area.y..<area.maxY, charts) {
       let room = columns.lowerBound - area.x - 2

@@ -1,11 +1,11 @@
 import Primitives
 
-/// The steps of two runs in the order of virtual time. Steps at one instant are taken together.
+/// Merges the steps of two runs in order of simulated time. Steps of both runs at the same instant are paired.
 struct SharedClock: Sendable {
-  /// The step of each run at every clock position, from start to end.
+  /// For each position on the merged timeline, from start to end, the step that each of the two runs has reached.
   private(set) var steps = [(own: 0, other: 0)]
 
-  /// Takes the time of each step of the two runs, starting at step 0.
+  /// Merges two runs, given the simulated time of each of their steps, starting at step 0.
   init(own: [SimInstant], other: [SimInstant]) {
     var step = steps[0]
     while true {
@@ -17,7 +17,7 @@ struct SharedClock: Sendable {
     }
   }
 
-  /// The clock position at which the first run reaches a step. Its last step maps to the end of both runs.
+  /// The position on the merged timeline at which the first run reaches `step`. Its last step maps to the very end.
   func position(ofOwn step: Int) -> Int {
     let last = steps.count - 1
     return step >= steps[last].own ? last : steps.firstIndex { $0.own == step } ?? last

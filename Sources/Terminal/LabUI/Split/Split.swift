@@ -5,20 +5,20 @@ import ProgressGraph
 import Screen
 public import Stepping
 
-/// A second design, run under the load and the faults of one branch of the first.
+/// The second design of a split screen, simulated under the same load and faults as one run of the first design.
 public struct Counterpart: Sendable {
   public let file: String
-  /// The index of the remedy that produced it from the first design; nil for an independent design.
+  /// The index of the suggested fix that turned the first design into this one; nil for an independent design.
   public let remedy: Int?
-  /// Its session, initially at the start of the run.
+  /// The simulation session of the second design, initially at the start of its run.
   public var session: LabSession
-  /// The branch of the first design that it follows.
+  /// The index, in the first design's history, of the run whose load and faults this design repeats.
   let branch: Int
-  /// The reason why the faults do not apply to this design; nil if they do.
+  /// Why the first design's faults cannot be applied to this second design; nil if they can.
   private(set) var obstacle: String?
   let runs: (own: ComparedRun, other: ComparedRun)
 
-  /// Cost: one run for the branch, plus one for each manual intervention in it.
+  /// Repeats the current run of `own` on a second design. Cost: one simulation, plus one per manual intervention.
   public init(_ session: LabSession, file: String, remedy: Int? = nil, following own: LabSession) {
     (self.file, self.remedy, self.session, branch) = (file, remedy, session, own.point.branch)
     do { try self.session.mirror(own) } catch { obstacle = error.message }
@@ -26,19 +26,19 @@ public struct Counterpart: Sendable {
   }
 }
 
-/// Two designs on one screen and one clock. The keys act on the first; the other follows it.
+/// Two designs played side by side in the same simulated time. The keyboard controls the first; the second follows.
 public struct Split: Sendable {
   public fileprivate(set) var counterpart: Counterpart
   fileprivate let clock: SharedClock
-  /// The current index into the steps of `clock`.
+  /// The current position on the timeline that both designs share, as an index into `clock.steps`.
   fileprivate(set) var position = 0
-  /// The state of the other side. Always one element: it is an array because a struct cannot contain itself.
+  /// The UI state of the second design. Always one element: it is an array because a struct cannot contain itself.
   fileprivate var others: [AppState]
 
   var other: AppState { others[0] }
   var isOver: Bool { position == clock.steps.count - 1 }
 
-  /// The clock position that an action leads to; nil if the action does not move the clock.
+  /// The position on the shared timeline after a user action; nil if the action does not move through time.
   func position(after action: Action) -> Int? {
     let targets: [Action: Int] = [
       .stepForward: position + 1, .playPause: position + 1, .stepBack: position - 1, .firstStep: -1,
@@ -80,7 +80,7 @@ extension AppState {
       others: [other])
   }
 
-  /// True until the second design has been run under the faults of the branch that is shown.
+  /// True until the split screen's second design has been simulated under the faults of the displayed run.
   public var isSplitBehind: Bool { split.map { $0.counterpart.branch != history.current } ?? false }
 
   mutating func goTogether(to position: Int) -> [Command] {
@@ -90,7 +90,7 @@ extension AppState {
     return [.go(to: steps[position].own)]
   }
 
-  /// Brings the other design to the time of the first.
+  /// Moves the split screen's second design to the simulated time of the first design.
   mutating func followInSplit() {
     guard var split, !isSplitBehind else { return }
     if split.clock.steps[split.position].own != moment.step {

@@ -3,24 +3,24 @@ public import Primitives
 
 /// An external input to a node or broker.
 public enum NodeOperation: Equatable, Sendable {
-  /// Starts the workflow.
+  /// Starts the design's workflow with one trigger of the load. `root` identifies that trigger.
   case trigger(root: UInt64)
-  /// A timer that triggers a handler is due.
+  /// Fires a periodic timer (`every` or `cron`) that triggers one of the node's handlers.
   case tick(TimerFiring)
   /// From now on, the `nth` trigger to reach the step fails there on every attempt.
   case poison(StepID, nth: Int)
-  /// Makes a broker store its `nth` record from now twice.
+  /// Makes a broker store one record twice: the `nth` record that it receives from now on.
   case storeTwice(nth: Int)
-  /// Tells a broker that this subscriber has no stored offset until the delay is over.
+  /// Tells a broker that this subscriber starts reading only after the delay, with no stored offset.
   case startLate(NodeID, after: SimDuration)
   /// Delivers a signal from outside the graph, such as a webhook or a button press.
   case signal(Signal)
-  /// Tells a durable node whether the instance that owned its open runs is still unavailable. They wait while it is.
+  /// Tells a durable node whether the instance that owns its running workflows is down. They stall while it is.
   case owner(isAway: Bool)
   /// Tells a durable node that has just restarted that its code now differs at this step.
   case change(StepID)
 
-  /// The root trigger that the operation starts; nil if it starts no work.
+  /// The id of the top-level trigger that this operation starts; nil if the operation starts no work.
   public var root: UInt64? {
     switch self {
     case .trigger(let root): root

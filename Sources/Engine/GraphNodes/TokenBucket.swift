@@ -1,19 +1,19 @@
 import Primitives
 import ProgressGraph
 
-/// A `rate` as a token bucket that holds one second's worth. Its owner has no clock, and refills it by a timer.
+/// A token bucket for a `rate` limit, with one second's worth of tokens. A timer refills it, as nodes have no clock.
 struct TokenBucket: Equatable, Sendable {
   private(set) var spent = 0
 
   func hasToken(at rate: Rate) -> Bool { spent * 3_600 < rate.perHour }
 
-  /// - Returns: the delay until the first refill; nil unless the bucket was full.
+  /// Takes a token. If the bucket was full, returns the delay after which the caller must refill it; else nil.
   mutating func take(at rate: Rate) -> DurationRange? {
     spent += 1
     return spent == 1 ? .exactly(rate.time(for: rate.refill)) : nil
   }
 
-  /// - Returns: the delay until the next refill; nil once the bucket is full.
+  /// Adds one refill's tokens. Returns the delay until the next refill; nil once the bucket is full.
   mutating func refill(at rate: Rate) -> DurationRange? {
     spent = max(0, spent - rate.refill)
     return spent > 0 ? .exactly(rate.time(for: rate.refill)) : nil
@@ -21,6 +21,6 @@ struct TokenBucket: Equatable, Sendable {
 }
 
 extension Rate {
-  /// Tokens per refill: about a millisecond's worth, so that whole microseconds express the interval well.
+  /// The tokens added per refill: about a millisecond's worth, so that rounding the interval to 1 µs loses little.
   fileprivate var refill: Int { perHour / 3_600_000 + 1 }
 }

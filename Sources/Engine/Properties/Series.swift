@@ -1,15 +1,15 @@
 package import Primitives
 package import ProgressGraph
 
-/// A time series of sums in a bounded number of buckets (`slots`). Neighbours merge when the run outgrows them.
+/// A time series of sums in a bounded number of time buckets. Adjacent buckets merge when the run outgrows them.
 package struct Series: Equatable, Codable, Sendable {
-  /// The initial number of buckets over the load's duration.
+  /// The number of time buckets into which the load's duration is divided at first.
   static let slots = 120
 
   /// The width of a bucket, in microseconds.
   package private(set) var slotLength: Int64
   private(set) var sums: [Int64] = []
-  /// The cutoff time. Without it, a day of retries after the load would leave one bucket for the load itself.
+  /// The time, in microseconds, after which values are ignored, so that long retries do not coarsen the buckets.
   private let limit: Int64
 
   package init(for load: Load) {
@@ -62,7 +62,7 @@ package struct Series: Equatable, Codable, Sendable {
 package struct Gauge: Sendable {
   package private(set) var level = 0
   package private(set) var most = 0
-  /// The level integrated over time, up to its last change.
+  /// The gauge's value integrated over time, up to the last change of that value.
   package private(set) var integral = SimDuration.zero
   package private(set) var series: Series
   private var since = SimInstant.start
@@ -83,7 +83,7 @@ package struct Gauge: Sendable {
 }
 
 extension Load {
-  /// True for a load under which the lab shows charts, and counts time instead of steps.
+  /// True for a load so large that the terminal UI shows charts, and navigates by time instead of by step.
   package var isCharted: Bool { count >= 100 }
 
   /// The load's duration; nil for a burst, which ends long before its work does.

@@ -9,7 +9,7 @@ public struct CouplingFacts: Equatable, Sendable {
     case waitsFor
     /// The nodes that must be up at the same time as this one (metric M1).
     case upAtOnce
-    /// Retried calls, and the channels and engines that redeliver to a node until it is done.
+    /// The nodes that a node calls with retries, or that a channel or workflow engine redelivers to until done.
     case asksAgain
     /// The nodes that later run out of work when this one fails, because it feeds them asynchronously (metric M4).
     case lagsLater
@@ -22,9 +22,9 @@ public struct CouplingFacts: Equatable, Sendable {
     public let others: [String]
   }
 
-  /// The non-empty dependency lists, by kind of dependency and then in file order.
+  /// All non-empty dependency lists of the design, ordered by kind of dependency and then as in the file.
   public let ties: [Tie]
-  /// The number of ordered node pairs in which the first needs the second to be up (M1, M2).
+  /// The number of ordered node pairs in which the first needs the second to be up (coupling metrics M1 and M2).
   public let waitingPairs: Int
   /// The share of direct edges that are calls or commands (metric M28); nil without a direct edge.
   public let coordination: Double?
@@ -52,12 +52,12 @@ public struct CouplingFacts: Equatable, Sendable {
     (coordination, durability) = (report.plane.coordination, report.plane.durability)
   }
 
-  /// True if more nodes must be up together, or equally many with lower durability.
+  /// True if this design is more tightly coupled: more nodes must be up together, or as many with lower durability.
   func isTighter(than other: CouplingFacts) -> Bool {
     (waitingPairs, other.durability ?? 1) > (other.waitingPairs, durability ?? 1)
   }
 
-  /// The dependencies before and after, for each subject whose dependencies differ from an earlier version.
+  /// For each node or channel whose dependencies of this kind differ from those in `old`: both lists.
   public func changes(in topic: Topic, since old: CouplingFacts) -> [(
     subject: String, before: [String], after: [String]
   )] {

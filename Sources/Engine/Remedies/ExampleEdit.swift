@@ -6,7 +6,7 @@ import ProgressGraph
 public import Results
 
 extension FilePatch {
-  /// The first edit that fixes a finding or an anomaly in an example, as `headway fix` would try it; nil if none does.
+  /// The first edit, in `headway fix`'s order, that removes the problem `code` from an example design; nil if none.
   ///
   /// - Parameter options: the options of the `run` command that shows the anomaly.
   public static func against(_ code: String, in example: String, runWith options: [String]) -> FilePatch? {
@@ -28,7 +28,7 @@ extension FilePatch {
       return Lab.run(draft.loaded, plan, RunOptions(), isTold: false).scenarios.first { $0.unstruck.isEmpty }
     }
     guard let before = run(draft) else { return nil }
-    // Trading one anomaly for another is no fix, but dead-lettering work that always fails is.
+    // An edit must not cause a new kind of anomaly, except PARKED: dead-lettering poison work is a valid fix.
     let allowed = Set(before.outcome + [.parked]).filter { $0.rawValue != code }
     let subjects = before.anomalies.filter { $0.code.rawValue == code }.map(\.subject)
     let proposer = Proposer(draft, about: subjects, suspects: draft.graph.nodeIDs)

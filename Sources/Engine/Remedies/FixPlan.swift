@@ -7,15 +7,15 @@ import Primitives
 import ProgressGraph
 public import Results
 
-/// The goal of `fix`: to pass a check with every single fault, under these options.
+/// The options of `headway fix`, which searches for edits that make a design pass its check under every single fault.
 public struct FixRequest: Sendable {
   public var run: RunOptions
   public var rules: RuleOptions
   public var failOn = Severity.error
   public var savedRuns: [SavedRun] = []
-  /// If false, the search ends at the first design that passes the check, and ignores declared anomalies.
+  /// If false, the fix search stops at the first passing design, and ignores anomalies that the file declares.
   public var isThorough = true
-  /// The work limit of one candidate's quick check, in progress callbacks. A candidate that exceeds it is skipped.
+  /// A candidate design is skipped if its quick check needs more progress callbacks (a measure of work) than this.
   var mostWorkOfDraft = Int.max
 
   public init(run: RunOptions = RunOptions(), rules: RuleOptions = RuleOptions()) {
@@ -28,19 +28,19 @@ public struct Fix: Sendable {
   public let changes: [Change]
   /// The number of keys that the edits write, change or remove.
   public var words: Int { changes.reduce(0) { $0 + $1.words } }
-  /// The number of edited keys, plus a surcharge for each node that becomes durable.
+  /// The fix's cost for ranking: the number of edited keys, plus a surcharge for each node that becomes durable.
   public let size: Int
   public let patch: FilePatch
   /// The edited file, relative to the design's folder; nil for the design's own file.
   public let fileName: String?
-  /// The file's contents, without a byte order mark. `before` is nil for a new file.
+  /// The edited file's bytes before the fix, without a byte order mark; nil if the fix creates the file.
   public let before: [UInt8]?
   public let after: [UInt8]
   public let design: LoadedGraph
   public let coupling: CouplingFacts
-  /// The expectations that the design still violates, with the violation declared in a scenario's `outcome`.
+  /// The expectations that the fixed design still violates, where a scenario's `outcome` declares the violation.
   public let stillBroken: [String]
-  /// The equivalent changes in the infrastructure files under an overlay.
+  /// For an imported design: the changes to its infrastructure files that correspond to this fix's overlay edits.
   public let suggestions: [TemplateSuggestion]
 
   init(_ trial: CheckTrial, of original: Draft) {
@@ -55,7 +55,7 @@ public struct Fix: Sendable {
 
   func isWorse(than other: Fix) -> Bool { size > other.size && coupling.isTighter(than: other.coupling) }
 
-  /// True for the same remedies in the same places. A queue and a topic in place of one call count as the same.
+  /// True if `others` apply the same kinds of remedy to the same parts as this fix. A queue and a topic count as equal.
   func isEquivalent(to others: [Change]) -> Bool {
     func summary(_ changes: [Change]) -> Set<[String]> {
       Set(changes.map { [($0.kind == .event ? .queue : $0.kind).name, $0.subject] })
@@ -66,28 +66,28 @@ public struct Fix: Sendable {
 
 /// The result of a search for fixes.
 public struct FixPlan: Sendable {
-  /// The strategy with which one search for a fix starts. Approaches of one kind differ in their subject.
+  /// A starting strategy for one attempt to find a fix, such as changing only settings.
   public enum Approach: Hashable, Sendable {
-    /// Changes settings only.
+    /// Looks for a fix that changes only settings, not the structure of the design.
     case settings
     case anything
     case beginning(RemedyKind, subject: String)
-    /// Fixes only the failures of the check, not the anomalies that the file declares.
+    /// Looks for a fix for the check's failures only, and leaves the anomalies that the file declares as known.
     case undeclared
-    /// Removes unnecessary edits from the best partial fix, and checks it.
+    /// Removes unnecessary edits from the best partial fix, and runs a full check on the result.
     case partial
   }
 
-  /// The best design found, if none passes.
+  /// The edited design with the fewest defects, reported when no complete fix was found.
   public struct Partial: Sendable {
     public let fix: Fix
-    /// False if the budget ran out before its full check, which may find more than `remaining`.
+    /// False if the budget ran out before this partial fix had a full check, which might find more defects.
     public let isChecked: Bool
   }
 
   public let file: String
   public let request: FixRequest
-  /// The verdict on the unchanged design; nil if its check was cancelled.
+  /// The verdict of the check on the unedited design; nil if that check was cancelled.
   public internal(set) var verdict: Verdict?
   public internal(set) var defects: [Defect] = []
   /// The number of warnings that do not fail the check, and so need no fix.
@@ -95,24 +95,24 @@ public struct FixPlan: Sendable {
   /// The number of runs in the check of the unchanged design.
   public internal(set) var checkedRuns = 0
   public internal(set) var coupling: CouplingFacts?
-  /// At most three fixes, changes of settings before structural ones. None is worse than another in size and coupling.
+  /// At most three fixes, setting changes first. None is both larger and more tightly coupled than another.
   public internal(set) var fixes: [Fix] = []
   public internal(set) var partial: Partial?
-  /// If no fix was found, the defects that the partial fix leaves, or all of them if there is none.
+  /// If no complete fix was found: the defects left after the partial fix, or all defects if there is no partial fix.
   public internal(set) var remaining: [Defect] = []
   public internal(set) var untried: [Approach] = []
   public internal(set) var drafts = 0
   public internal(set) var runs = 0
 
-  /// True for a remaining defect that the unchanged design did not show.
+  /// True for a defect that is left after the partial fix, and that the unedited design did not show.
   public func isNew(_ defect: Defect) -> Bool { !defects.contains { $0.identity == defect.identity } }
 
-  /// The edits that `--apply` can write.
+  /// The fixes that `headway fix --apply` can write to the file: the complete ones, or else the partial one.
   public var offers: [Fix] { partial.map { [$0.fix] } ?? fixes }
 
   public var holds: Bool { verdict == .pass && defects.isEmpty }
 
-  /// The overall verdict. A design that passes its check passes here, even if its declared anomalies have no fix.
+  /// The verdict of `headway fix`: a pass if a fix was found, or if the unedited design already passes its check.
   public var outcome: Verdict {
     if verdict == .pass || !fixes.isEmpty { return .pass }
     return verdict == .fail ? .fail : verdict ?? .inconclusive

@@ -6,9 +6,9 @@ public import Results
 import Synchronization
 
 extension GraphReport {
-  /// The run limit: a check that takes more runs gets no automatic search for a fix.
+  /// A failed check that took more runs than this is not followed by an automatic search for a fix.
   private static let mostRunsChecked = 2_000
-  /// The finding limit: the search is quadratic in findings, and one edit for so many is no useful suggestion.
+  /// A check with more failing findings than this gets no automatic fix: the search is quadratic in their number.
   private static let mostFindings = 12
 
   /// Searches for an edit that makes a failed check pass, within a few times the work of that check.
@@ -24,7 +24,7 @@ extension GraphReport {
       let rules = options.rules
     else { return }
     guard findings.count(where: { !$0.isSuppressed && $0.severity >= failOn }) <= Self.mostFindings else { return }
-    // Each candidate fix repeats the scenarios and the failing runs. The shortest of them estimates an ordinary run.
+    // Estimate the cost of checking one candidate fix from the lengths of the scenarios and failing runs it repeats.
     let lengths = (scenarios.map(\.steps) + (search?.violations ?? []).map(\.steps)).map {
       $0 / Execution.stepsPerQuestion
     }

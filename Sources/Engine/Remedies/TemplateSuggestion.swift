@@ -6,14 +6,14 @@ import LabEngine
 import Primitives
 import ProgressGraph
 
-/// The change in the deployed infrastructure files that corresponds to an overlay key. Headway never edits them.
+/// A suggested change to an infrastructure file, equivalent to one key in the overlay. Headway never applies it.
 public struct TemplateSuggestion: Equatable, Sendable {
-  /// The path, as displayed.
+  /// The path of the infrastructure file to change, as shown to the user.
   public let file: String
-  /// The line of the property, or of the resource that lacks it.
+  /// The line number of the property to change, or of the resource that lacks the property.
   public let line: Int
   public let resource: String
-  /// The property with its value, or the required change to the code.
+  /// The change as text: the resource property with its new value, or what the function's code must do.
   public let change: String
 
   static func all(for changes: [Change], in original: Draft) -> [TemplateSuggestion] {
@@ -45,7 +45,7 @@ public struct TemplateSuggestion: Equatable, Sendable {
     }
   }
 
-  /// The template property of an SQS queue, or of the event source mapping that reads it.
+  /// The CloudFormation or Terraform property that expresses a design key for an SQS queue or its event source mapping.
   private static func property(_ key: String, _ value: String, isTerraform: Bool) -> String? {
     let seconds = (try? TypedDuration(value).length).map { String($0.microseconds / 1_000_000) } ?? value
     let names: (cloudFormation: String, terraform: String)? =
@@ -82,6 +82,6 @@ public struct TemplateSuggestion: Equatable, Sendable {
 }
 
 extension RemedyKind {
-  /// True if a resource's properties or code can express the remedy. Others need new resources or another runtime.
+  /// True if this remedy needs only a change to an existing cloud resource's properties or code, and no new resource.
   var fitsTemplates: Bool { scope == .setting || self == .idempotent }
 }

@@ -3,7 +3,7 @@ public import ProgressGraph
 
 /// Remedies for the anomalies of a run, found by repeating that run on changed designs.
 public struct Advice: Equatable, Codable, Sendable {
-  /// The anomalies of one code about one subject. It uses names, so that it can be compared between designs.
+  /// Identifies all anomalies with one code and subject, by name, so that they can be compared between designs.
   public struct Symptom: Hashable, Codable, Sendable {
     public var code: AnomalyCode
     public var subject: String
@@ -11,33 +11,33 @@ public struct Advice: Equatable, Codable, Sendable {
     public init(_ code: AnomalyCode, _ subject: String) { (self.code, self.subject) = (code, subject) }
   }
 
-  /// The reason why a symptom remains, if it is known for certain.
+  /// The reason why the suggested edits could not remove an anomaly, if that is known for certain.
   public enum Obstacle: Equatable, Codable, Sendable {
-    /// The step fails on every attempt.
+    /// No edit helps, because this step fails on every attempt.
     case poison(StepName)
-    /// The step succeeded, a later one failed permanently, and nothing undoes it.
+    /// This step succeeded, a later step failed permanently, and this step has no `undo`.
     case noUndo(StepName)
     /// A non-durable caller gave up in an outage of this length, which is too long to bridge with retries.
     case longOutage(SimDuration)
-    /// The step budget ran out before every remedy was tried.
+    /// The search for edits used up its budget of simulator steps before it had tried every remedy.
     case budget
-    /// Faults and seed alone do not reproduce the run: it needs a particular interleaving, or manual choices.
+    /// The run cannot be repeated from its faults and seed alone: it needs a particular event order or manual choices.
     case unrepeatable
   }
 
-  /// One edit of the file, in words.
+  /// One suggested edit of the graph file, described for the user.
   public struct Remedy: Equatable, Codable, Sendable {
     /// The remedy's purpose as an imperative, such as "make repeats harmless".
     public var purpose: String
-    /// The keys with their values and locations.
+    /// The edit as text: which keys to set to which values, on which node, channel or step.
     public var edit: String
 
     public init(purpose: String, edit: String) { (self.purpose, self.edit) = (purpose, edit) }
   }
 
-  /// The remedies, to be applied together; empty if nothing helped.
+  /// The suggested edits, to be applied together; empty if no edit helped.
   public var remedies: [Remedy]
-  /// The targeted symptoms that the run still shows with the remedies applied.
+  /// The anomalies that were to be removed, but that the run still shows with the suggested edits applied.
   public var remaining: [Symptom]
   public var obstacle: Obstacle?
 
@@ -48,7 +48,7 @@ public struct Advice: Equatable, Codable, Sendable {
 
 /// A step, by the names that locate it in the file.
 public struct StepName: Hashable, Codable, Sendable {
-  /// `pay`, or `pay.refund` for one of several handlers.
+  /// The step's handler: the node name (`pay`), or `pay.refund` for one of a node's several handlers.
   public let handler: String
   public let label: String
 

@@ -5,16 +5,16 @@ public struct AnomalyAccount: Hashable, Codable, Sendable {
   public struct Wait: Hashable, Codable, Sendable {
     public enum Kind: String, Codable, Sendable {
       case reply, retry, signal, confirmation
-      /// A trigger that has not started.
+      /// The waiting work is a queued trigger that has not started.
       case start
     }
 
-    /// The waiting node, or `node.handler`.
+    /// The name of the node that is waiting, or `node.handler` for a named handler.
     public var waiter: String
     public var kind: Kind
-    /// The callee, step, signal or channel.
+    /// The name of what is waited for: a called node, a retried step, a signal or a channel.
     public var target: String
-    /// The reason why the work cannot start, if any. The next wait is then that of the blocking work.
+    /// Why the awaited work cannot start, if it cannot. The next wait in the chain is then that of the blocking work.
     public var obstacle: WaitChain.Obstacle?
 
     public init(waiter: String, kind: Kind, target: String, obstacle: WaitChain.Obstacle? = nil) {
@@ -23,15 +23,15 @@ public struct AnomalyAccount: Hashable, Codable, Sendable {
   }
 
   public var reason: AnomalyReason
-  /// The node that owns the work.
+  /// The name of the node whose work has the anomaly.
   public var worker: String?
   /// For an ORPHAN anomaly: the callee whose result was not received, or the unused signal.
   public var other: String?
-  /// PARTIAL and SAGA: the effects that remain applied.
+  /// For half-done work (a PARTIAL or SAGA anomaly): the names of the effects that remain applied.
   public var effects: [String] = []
-  /// STUCK: the chain of waits, starting at the outermost caller.
+  /// For a STUCK anomaly: the chain of waits that blocks the work, starting at the outermost caller.
   public var waits: [Wait] = []
-  /// The index in `waits` that the last entry waits for; nil without a cycle.
+  /// In a deadlock, the index of the entry in `waits` that the last entry waits for; nil if there is no cycle.
   public var cycleStart: Int?
 
   public init(_ reason: AnomalyReason, worker: String? = nil) { (self.reason, self.worker) = (reason, worker) }

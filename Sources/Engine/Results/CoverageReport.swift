@@ -5,7 +5,7 @@ public struct CoverageReport: Equatable, Codable, Sendable {
     public var name: String
     public var reached: Int
     public var total: Int
-    /// The names of the items not reached, in file order.
+    /// The names of the items (such as nodes or steps) that no run of the search reached, in file order.
     public var missing: [String]
 
     public init(name: String, reached: Int, total: Int, missing: [String]) {

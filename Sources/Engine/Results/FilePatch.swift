@@ -1,6 +1,6 @@
 /// A line-based diff of one file.
 public struct FilePatch: Equatable, Codable, Sendable {
-  /// A run of replaced lines. Each line includes its line break, if the file has one.
+  /// A block of consecutive changed lines. Each line includes its line break, if the file has one.
   public struct Hunk: Equatable, Codable, Sendable {
     /// The line number in the old text, from 1: the first removed line, or else the line after the insertion.
     public var line: Int
@@ -8,10 +8,10 @@ public struct FilePatch: Equatable, Codable, Sendable {
     public var added: [String] = []
   }
 
-  /// The path, as displayed.
+  /// The path of the patched file, as shown to the user.
   public var file: String
   public var isNewFile: Bool
-  /// The hunks, in file order.
+  /// The blocks of changed lines, in file order.
   public private(set) var hunks: [Hunk] = []
 
   /// - Parameter old: nil for a new file.

@@ -1,4 +1,4 @@
-/// Statistics of an exploration of interleavings.
+/// Statistics of an exhaustive search over all orders in which a design's events can occur.
 public struct InterleavingReport: Equatable, Codable, Sendable {
   public enum Bound: Equatable, Codable, Sendable {
     case states(Int)
@@ -7,18 +7,18 @@ public struct InterleavingReport: Equatable, Codable, Sendable {
     case stopped
   }
 
-  /// The number of transitions between states.
+  /// The number of states that the search visited, counting a state again for each transition into it.
   public var states: Int
   public var distinctStates: Int
-  /// The longest of the shortest paths to any state.
+  /// The number of actions needed to reach the state that is farthest from the initial state.
   public var depth: Int
-  /// The number of terminal states.
+  /// The number of states that the search reached in which the run has ended.
   public var ends: Int
-  /// The number of crashes allowed on one path.
+  /// The maximum number of crashes that the search injected in any one run.
   public var crashes: Int
-  /// The bound that ended the exploration early; nil if it was complete.
+  /// The limit that ended the exhaustive search early; nil if the search was complete.
   public var bound: Bound?
-  /// True if there are replicas. Their background activity was suppressed, so the initial leader never changes.
+  /// True if the design has log replicas. The search suppressed their elections, so the first leader never changes.
   public var heldBack: Bool
 
   public init(

@@ -39,20 +39,20 @@ public struct LoadReport: Equatable, Codable, Sendable {
 
   public struct Answers: Equatable, Codable, Sendable {
     public var node: String
-    /// True if it counts triggers of a client or the start node, false if it counts attempts to call a node.
+    /// True if these results count the triggers of a client or the start node, false if they count calls to the node.
     public var countsTriggers: Bool
     public var isExpected: Bool
     public var share: Double
     public var within: SimDuration?
     public var whole: Service
-    /// The results by start time, indexed like `periodEnds`.
+    /// The results of the requests that started in each period of the run, indexed like `periodEnds`.
     public var periods: [Service]
-    /// The start of the window that is checked against the target; nil if that window is empty.
+    /// The time from which requests are checked against the latency target; nil if no request was checked.
     public var judgedFrom: SimInstant?
     public var judged: Outcomes
-    /// The time from which the target was met until the load ended; never before the last disturbance was over.
+    /// The time of recovery: from then until the load ended, the latency target was met. Never before faults ended.
     public var servedFrom: SimInstant?
-    /// The kind of overload; nil if the target was met in the checked window.
+    /// The kind of overload; nil if the requests that were checked met the latency target.
     public var overload: Overload?
 
     package init(
@@ -69,10 +69,10 @@ public struct LoadReport: Equatable, Codable, Sendable {
 
   public struct Call: Equatable, Codable, Sendable {
     public var from, to, step: String
-    /// The numbers of first attempts and of all attempts sent, indexed like `periodEnds`.
+    /// For each period of the run (see `periodEnds`): the number of first attempts, and of all attempts sent.
     public var meant, sent: [Int]
     public var cached, shortCircuited: Int
-    /// The total time that callers waited.
+    /// The total time that callers waited for the replies to this call.
     public var waited: SimDuration
 
     package init(
@@ -89,9 +89,9 @@ public struct LoadReport: Equatable, Codable, Sendable {
     public var name: String
     public var places: Int?
     public var ended, refused, inVain, mostWaiting: Int
-    /// The time integrals of occupied slots and of queue length.
+    /// The node's occupied slots (`busyTime`) and queue length (`lineTime`), each integrated over time.
     public var busyTime, lineTime: SimDuration
-    /// The number of requests that queued for a slot, their total wait, and its distribution.
+    /// The number of requests that queued for a slot. `waitTime` is their total wait, and `wait` its distribution.
     public var waited: Int
     public var waitTime: SimDuration
     public var wait: Times?
@@ -113,7 +113,7 @@ public struct LoadReport: Equatable, Codable, Sendable {
     public var lineTime: SimDuration
     /// The greatest age that a waiting record reached.
     public var oldest: SimDuration
-    /// The longest time after the last disturbance for which the backlog was never empty.
+    /// The longest time for which the channel's backlog stayed nonempty after the last fault or change of load.
     public var undrained: SimDuration
     public var drains: SimDuration?
     public var overload: Overload?
@@ -132,7 +132,7 @@ public struct LoadReport: Equatable, Codable, Sendable {
   public enum Overload: String, Codable, Sendable {
     /// The system sustained the same load before the fault or spike, and does not recover.
     case metastable
-    /// The system recovers, but later than the file allows.
+    /// The system recovers from the overload, but later than the file's `recovers` or `drains` limit allows.
     case slowRecovery = "slow recovery"
     case tooMuchLoad = "too much load"
   }
@@ -142,11 +142,11 @@ public struct LoadReport: Equatable, Codable, Sendable {
   public var triggers: Int
   /// The time that the charts cover: the duration of the load, or the whole run for a burst.
   public var span: SimDuration
-  /// The time until the last work ended.
+  /// The simulated time from the start of the run until its last work ended.
   public var length: SimDuration
   /// The time when the last fault was over and the last part of the load had begun; nil if a fault never ends.
   public var afterwards: SimInstant?
-  /// The ends of the periods: the load's duration, split where faults begin or end and where its parts change.
+  /// The end time of each report period. A new period begins where a fault begins or ends, or the load changes.
   public var periodEnds: [SimInstant]
   public var answers: [Answers]
   public var calls: [Call]
@@ -164,7 +164,7 @@ public struct LoadReport: Equatable, Codable, Sendable {
     (self.channels, self.charts) = (channels, charts)
   }
 
-  /// The results of the file's `answers` expectations, or else those of the start node.
+  /// The latency results for the file's `answers` expectations or, if it has none, for the start node.
   public var mainAnswers: [Answers] { Array(answers.prefix(max(1, answers.count(where: \.isExpected)))) }
 
   public var isOverloaded: Bool {
@@ -183,7 +183,7 @@ public struct LoadChart: Equatable, Codable, Sendable {
   public let name: String
   public let kind: Kind
   let series: Series
-  /// The denominator of `series`: all started requests. If nil, it is the number of slots (`places`).
+  /// The number of requests started, by which `series` is divided. If nil, it is divided by the slots (`places`).
   var whole: Series?
   var places = 1
 
@@ -192,13 +192,13 @@ public struct LoadChart: Equatable, Codable, Sendable {
     (self.series, self.whole, self.places) = (series, whole, places)
   }
 
-  /// The value over a span: a fraction of one, or a mean queue length. Nil if nothing started.
+  /// The chart's value over a time span: a share from 0 to 1, or a mean queue length. Nil if no request started.
   public func value(in span: Range<SimInstant>) -> Double? {
     let whole = whole?.sum(in: span) ?? Double(places) * Double((span.upperBound - span.lowerBound).microseconds)
     return whole > 0 ? series.sum(in: span) / whole : nil
   }
 
-  /// The values of `count` equal intervals from the start of the run.
+  /// The chart's values for `count` equal intervals that together cover `length` from the start of the run.
   public func values(_ count: Int, over length: SimDuration) -> [Double?] {
     func edge(_ part: Int) -> SimInstant { .start + .microseconds((length * Int64(part)).microseconds / Int64(count)) }
     return (0..<count).map { value(in: edge($0)..<edge($0 + 1)) }

@@ -1,6 +1,6 @@
 /// A fault that refers to its targets by name, so that it stays valid after an edit of the design, unlike ids.
 public struct NamedFault: Hashable, Codable, Sendable {
-  /// The kind, target and point of a fault. Durations are left out, because the search takes them from the design.
+  /// A fault's kind, target and injection point, without its duration, which the fault search derives per design.
   public struct Site: Hashable, Codable, Sendable {
     private let keyword: String
     private let names: [String]
@@ -13,7 +13,7 @@ public struct NamedFault: Hashable, Codable, Sendable {
 
   /// The fault as written in the file or on the command line.
   public let text: String
-  /// The fault's kind, target and point; nil for a `hold`, which breaks nothing and only forces an order of events.
+  /// The fault's kind, target and injection point; nil for a `hold` fault, which only forces an order of events.
   public let site: Site?
 
   package init(text: String, site: Site?) { (self.text, self.site) = (text, site) }

@@ -1,7 +1,7 @@
 /// The outcome of a run under one version of the program.
 public struct RunOutcome: Equatable, Codable, Sendable {
   public var engine: String
-  /// `clean`, or the anomalies; nil if the file format did not store it (`headway.session/1`).
+  /// The run's result as text: `clean`, or its anomalies; nil if read from a `headway.session/1` file, which lacks it.
   public var outcome: String?
   public var steps: Int
 

@@ -4,7 +4,7 @@ import Results
 
 /// Picks the run of a search that demonstrates a design rule's finding.
 struct FindingEvidence {
-  /// Consumer names by channel name. For look-up only.
+  /// The names of the nodes that consume each channel, by channel name. For look-up only.
   private var consumers: [String: Set<String>] = [:]
 
   init(_ graph: Graph) {
@@ -13,7 +13,7 @@ struct FindingEvidence {
     }
   }
 
-  /// The index of the shortest matching violation. Ties go to the first, so reports are deterministic.
+  /// The index of the shortest violation that demonstrates the finding. Ties go to the first, for determinism.
   func shortest(for finding: Diagnostic, among violations: [ViolationReport]) -> Int? {
     let codes = RuleBook.guide(to: finding.code)?.anomalies ?? [AnomalyCode(rawValue: finding.code)].compactMap { $0 }
     let names = [finding.subject] + finding.names

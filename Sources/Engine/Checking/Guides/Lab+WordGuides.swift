@@ -3,6 +3,6 @@ public import LabEngine
 public import ProgressGraph
 
 extension Lab {
-  /// The products, engines and keys that can be looked up.
+  /// The help entries for the products, workflow engines and graph file keys that a user can look up.
   public static var wordGuides: [WordGuide] { GraphReader.wordGuides }
 }

@@ -5,10 +5,10 @@ public import Results
 
 /// Designs imported from infrastructure files (docs/infrastructure.md).
 extension Lab {
-  /// The name of the overlay file that is applied by default.
+  /// The default name of the overlay: a YAML file that adds facts to a design imported from infrastructure files.
   public static let overlayName = Infrastructure.overlayName
 
-  /// Bundles an infrastructure file or overlay with the files it references into one text for `load`; else nil.
+  /// Packs an infrastructure file or its overlay, with the files it references, into one text; nil for other files.
   ///
   /// - Parameters:
   ///   - read: reads a file by its path below the first file's folder.
@@ -22,18 +22,18 @@ extension Lab {
 
   public static func isTemplate(_ bytes: [UInt8]) -> Bool { Infrastructure.isTemplate(bytes) }
 
-  /// The paths in a bundle, the entry file first.
+  /// The file paths in a bundle (an infrastructure file packed with the files it references), the main file first.
   public static func files(inBundle bytes: [UInt8]) -> [String] { Infrastructure.files(inBundle: bytes) }
 }
 
 extension LoadedGraph {
-  /// The imported design, written as a graph file.
+  /// The text of a graph file for a design imported from infrastructure files; nil for any other design.
   public var graphFileText: String? { decoded.platform.map { _ in decoded.sources.graphFileText } }
-  /// The notes on parts of the infrastructure files that the design omits.
+  /// Notes that name the parts of the imported infrastructure files that were left out of the design.
   public var omissions: [Diagnostic] {
     var lines = QuotedLines(source: decoded.source)
     return (decoded.platform?.remarks ?? []).filter(\.isOmission).map { lines.quote($0) }
   }
-  /// A starter overlay that changes nothing yet, and asks for the facts that the files lack.
+  /// The text of a starter overlay (`headway.yaml`). It only asks for the facts that the imported files lack.
   public var firstOverlay: String? { decoded.platform.map { _ in decoded.sources.firstOverlay } }
 }

@@ -9,8 +9,8 @@ import Results
 
 /// Decides what to report for a design imported from infrastructure files (docs/infrastructure.md#what-is-reported).
 ///
-/// A template states no expectations. Until an overlay does, runs serve only as evidence for findings that need none. A
-/// finding that rests on a guess is at most a warning.
+/// An infrastructure template states no expectations. Until an overlay file adds some, simulated runs serve only as
+/// evidence for design rule findings. A finding that rests on an importer's guess is at most a warning.
 struct PlatformReview {
   private let graph: Graph
   private let sources: SourceMap
@@ -40,8 +40,8 @@ struct PlatformReview {
     report.isOnPlatform = true
   }
 
-  /// The span to edit for a node or channel: its overlay entry, else the evidence for a guess, else the cause of its
-  /// most severe finding.
+  /// The source location that a user should edit to change a node or channel: its entry in the overlay file, else the
+  /// code from which the importer guessed its steps, else the cause of its most severe finding.
   func spanToEdit(_ place: Edge.End) -> SourceSpan? {
     switch place {
     case .channel(let channel):
@@ -54,7 +54,7 @@ struct PlatformReview {
   }
 
   private func cause(at subject: String) -> SourceSpan? {
-    // Without goals, only the platform variants run, and those point at the property to change.
+    // With `hasGoals: false` only the rules for infrastructure files run, and they point at the property to change.
     let imported = ImportedDesign(graph, sources, hasGoals: false, remarks: reading.remarks)
     let own = RuleBook.judge(imported, RuleOptions()).filter {
       $0.subject == subject && $0.code != RuleBook.unusedWaiverCode
@@ -62,7 +62,7 @@ struct PlatformReview {
     return (own.first { $0.grade == .error } ?? own.last).map { sources.span(of: $0.place) }
   }
 
-  /// Lowers a finding to a warning, and adds the overlay line that would turn the guess into a fact.
+  /// Lowers a finding that rests on an importer's guess to a warning, and hints at the overlay line to add.
   private func markGuess(in finding: inout Diagnostic, at place: DesignRules.Place) {
     finding.isGuess = true
     var answer = place.settingPath(in: graph).map { "\($0[0]): {\($0[1]): {\($0[2]): ...}}" }
@@ -70,7 +70,7 @@ struct PlatformReview {
       let node = graph[graph[graph[step].handler].node].name
       answer = "nodes: {\(node): {do: \(sources.keyedSteps(of: node))}}"
     }
-    // The importer's own findings already name their guess.
+    // Without an overlay line to suggest, this is an importer's finding, whose message already names its guess.
     guard let answer else { return }
     let (file, line) = sources.source.origin(ofLine: sources.span(of: place).line)
     finding.severity = .warning
@@ -78,14 +78,14 @@ struct PlatformReview {
     finding.hint = (finding.hint.map { "\($0). " } ?? "") + "To replace the guess, add to headway.yaml `\(answer)`"
   }
 
-  /// Suppresses a finding with an anomaly code if `tolerate` accepts it. `allow` covers only rule codes.
+  /// Suppresses a finding whose anomaly code the file lists under `tolerate`. The `allow` key covers only rule codes.
   private func tolerate(_ finding: inout Diagnostic) {
     finding.because = sources.reason(toTolerate: finding.code, of: [finding.subject] + finding.names) ?? finding.because
   }
 
   // MARK: Runs
 
-  /// True if the violated expectation is implied rather than written, and concerns a guessed step.
+  /// True if the violated expectation is implied rather than written, and concerns a step that the importer guessed.
   private func restsOnGuess(_ violation: ViolationReport) -> Bool {
     guard !sources.expects(violation.subject) else { return false }
     let guessed = graph.stepIDs.filter { sources.origin(of: $0) == .guess }.map { graph[$0] }
@@ -109,7 +109,7 @@ struct PlatformReview {
     return note
   }
 
-  /// Keeps the violations of stated expectations, and those other violations that are evidence for a finding.
+  /// Filters the report's violations: keeps those of written expectations, and those that demonstrate a rule finding.
   func weighRuns(of report: inout GraphReport, from sections: SectionSearch?) {
     for (index, finding) in report.findings.enumerated()
     where RuleBook.guide(to: finding.code)?.onPlatform?.isReproducible == false {

@@ -8,17 +8,17 @@ import ProgressGraph
 import Properties
 import Results
 
-/// Searches every single fault of a large imported design, one section at a time.
+/// Tries every single fault on a large imported design, one section (a group of connected nodes) at a time.
 ///
-/// Searching the whole is quadratic in its size, because every fault is followed by the work of all nodes. Without
+/// Searching a whole design takes quadratic time, because each fault's run executes the work of all nodes. Without
 /// `expect`, each check concerns one node and its channels, so only that section has to run. A section's violation
 /// counts once it is reproduced on the whole design.
 struct SectionSearch: Sendable {
-  /// The largest number of nodes and channels for which the design is searched whole.
+  /// A design with at most this many nodes and channels is searched as a whole, not section by section.
   private static let mostWhole = 24
-  /// The largest number of nodes in a searched section. The cost is quadratic; this many take tens of seconds.
+  /// The largest section of a design, in nodes, that is searched for faults. One this large takes tens of seconds.
   private static let mostInSection = 150
-  /// The budget, in simulator actions, for reproducing runs on the whole design; about a second.
+  /// The simulator actions (about a second's worth) allowed for confirming violations on the whole design.
   private static let mostRepeated = 200_000
 
   private let loaded: LoadedGraph
@@ -26,7 +26,7 @@ struct SectionSearch: Sendable {
   private let options: CheckOptions
   private let sections: DesignSections
 
-  /// Nil if the design is to be searched whole.
+  /// Prepares a section-by-section fault search; nil if the design is to be searched as a whole instead.
   init?(_ loaded: LoadedGraph, _ deployment: Deployment, _ options: CheckOptions) {
     guard loaded.decoded.platform?.hasGoals == false, let graph = loaded.graph,
       graph.nodes.count + graph.channels.count > Self.mostWhole,
@@ -57,7 +57,7 @@ struct SectionSearch: Sendable {
     return whole
   }
 
-  /// One note for each section that is too large to search.
+  /// One note for the report about each section of the design that is too large for the fault search.
   var notes: [Diagnostic] {
     sections.members.filter(Self.isTooLarge).map { names in
       let span = loaded.decoded.sources.span(of: .path(["nodes", names[0]]))
@@ -68,7 +68,7 @@ struct SectionSearch: Sendable {
     }
   }
 
-  /// Reproduces the runs that demonstrate findings on the whole design, so that their faults work with `--fault`.
+  /// Reruns on the whole design each violation found in one section, so that its faults work with `--fault`.
   func confirmEvidence(in report: inout GraphReport) {
     report.search?.sections = sections.count
     report.search?.skippedSections = sections.members.count(where: Self.isTooLarge)
@@ -87,7 +87,7 @@ struct SectionSearch: Sendable {
 
   private static func isTooLarge(_ nodes: [String]) -> Bool { nodes.count > mostInSection }
 
-  /// Searches one section; nil if it does not load on its own.
+  /// Runs the fault search on one section of the design; nil if that section is not a valid design on its own.
   private func search(_ position: Int, _ progress: @escaping FaultSearch.Telling) -> (slice: SearchSlice, graph: Graph)?
   {
     let decoded = sections[position]
@@ -98,7 +98,7 @@ struct SectionSearch: Sendable {
     var slice = SearchSummary(deployment: deployment, loaded: section, options: options, isTraced: false).slice(
       of: result)
     slice.isEndless = result.isEndless
-    // Identifiers are local to a section, so equal state hashes from different sections must be kept apart.
+    // Each section of the design numbers its own ids, so mix in the section's index to keep state hashes distinct.
     slice.states.values = slice.states.values.map { $0 ^ UInt64(position).fingerprint }
     slice.found = slice.found.enumerated().map { number, found in
       FoundViolation(

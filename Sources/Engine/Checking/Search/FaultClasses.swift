@@ -5,14 +5,14 @@ import Primitives
 import ProgressGraph
 import Properties
 
-/// Groups the injection points of a run into equivalence classes: the same fault, at symmetric parts, in work that the
-/// same kinds of step led to.
+/// Groups the points at which a fault can be injected in a run into equivalence classes: the same fault, at
+/// interchangeable (symmetric) parts of the design, in work that the same kinds of step led to.
 ///
-/// A bus with 150 publishers and 150 readers has some 400,000 points, and as many actions per run, but only about a
-/// hundred classes. Members of a class still differ in timing, so each class has three representatives.
+/// An event bus with 150 publishers and 150 readers has some 400,000 injection points and actions per run, but only
+/// about a hundred classes. Members of a class still differ in timing, so each class has three representatives.
 struct FaultClasses {
   private let symmetry: Symmetry
-  /// For each chain of work, by its `path` id: a fingerprint of the kinds of step that led to it.
+  /// A hash of the kinds of step that led to each piece of work, keyed by that work's id (`WorkUnit.path`).
   private var lineages: [UInt64: UInt64] = [:]
 
   /// - Parameter judge: a checker that has observed the whole run.
@@ -26,7 +26,7 @@ struct FaultClasses {
     }
   }
 
-  /// The first, middle and last injection point of each class, in their original order.
+  /// The first, middle and last of each class of equivalent fault injection points, in their original order.
   func representatives(of sites: [FaultSite]) -> [FaultSite] {
     let classes = Dictionary(grouping: sites.indices) { key(of: sites[$0]) }
     return Set(classes.values.flatMap { [$0[0], $0[$0.count / 2], $0[$0.count - 1]] }).sorted().map { sites[$0] }
@@ -39,13 +39,13 @@ struct FaultClasses {
     let message: MessageKind?
     let step: StepID?
     let lineage: UInt64?
-    /// The number of the trigger within the load, or of the timer's firing.
+    /// Which trigger of the load, or which firing of a timer, started the work that the fault hits.
     let trigger: Int?
   }
 
   private func key(of site: FaultSite) -> Key {
     let work = site.occasion?.work
-    // An outage that begins at a message is identified by that message, not by its time.
+    // Ignore the start time of an outage that begins at a message: the message identifies such an outage.
     let point = site.message == nil ? first(like: site.offer.fault.point) : .at(.start)
     return Key(
       kind: first(like: site.offer.fault.kind), point: point,
@@ -101,7 +101,7 @@ struct FaultClasses {
 }
 
 extension WorkObservation {
-  /// The unit of work that the observation is about, or that its record triggers.
+  /// The ids of the work that this observation concerns. For a channel record, the work that the record triggers.
   fileprivate var work: (root: UInt64, path: UInt64)? {
     switch self {
     case .arrived(let unit, _), .accepted(let unit), .began(let unit, _), .performed(let unit, _), .ended(let unit, _),

@@ -4,10 +4,10 @@ import Primitives
 import ProgressGraph
 import Simulation
 
-/// Faults that outlast every deadline of the design (docs/semantics.md#why-these-faults-are-enough). The search derives
-/// the relevant shorter ones from the run under each.
+/// Faults that outlast every deadline of the design (docs/semantics.md#why-these-faults-are-enough). The fault search
+/// runs each long fault first, and derives from that run which shorter durations are worth trying.
 extension FaultMenu {
-  /// The same fault at its maximum length; nil if that is no longer than the original.
+  /// A copy of the fault that lasts as long as the search allows; nil if the fault is already that long.
   func prolonged(_ short: FaultSite.Offer) -> FaultSite.Offer? {
     var length = longOutage
     switch short.fault.kind {
@@ -20,18 +20,18 @@ extension FaultMenu {
     var long = offer(short, lasting: length, variant: 1)
     long.isLong = true
     long.shortLength = usual
-    // A message or replica fault has no effect until it outlasts its first deadline.
+    // A message delay or replica crash changes nothing before its first deadline, so skip durations that short.
     if case .message = long.fault.kind { long.shortLength = .zero }
     if SearchCoverage.Kind(of: long.fault) == .replicaCrash { long.shortLength = .zero }
     return long
   }
 
-  /// A long pause at a crash's injection point. Retries pile up, and arrive after their idempotency key has expired.
+  /// A long pause in place of a crash. Retries pile up during the pause, and arrive after idempotency keys expire.
   func longPause(insteadOf crash: FaultSite.Offer) -> FaultSite.Offer? {
     guard forgetsKeys, case .crash(let target, _, .keep) = crash.fault.kind,
       SearchCoverage.Kind(of: crash.fault) == .crash
     else { return nil }
-    // A fault on one instance of a node that runs on a single machine can only be a crash.
+    // Skip a crash of one instance if the node is simulated as one machine, where a single instance cannot pause.
     if crash.fault.instance != nil, let node = target.node, deployment.graph[node].machineCount == 1 { return nil }
     var short = crash
     short.fault.kind = .pause(target, for: .zero)
@@ -40,7 +40,7 @@ extension FaultMenu {
     return long
   }
 
-  /// A clock jump at a crash's injection point: the node's keys expire at once, and running work may be killed.
+  /// A clock jump in place of a crash: the node's idempotency keys expire at once, and running work may be killed.
   func skew(insteadOf crash: FaultSite.Offer) -> FaultSite.Offer? {
     guard case .crash(.node(let node), _, _) = crash.fault.kind, crash.fault.instance == nil,
       deployment.graph[node].dedupWindow != nil, !deployment.graph.isOnPlatform
@@ -49,21 +49,21 @@ extension FaultMenu {
     return offer(skew, crash.fault.point, crash.fault.nth, crash.rank.with(.skew, variant: 2))
   }
 
-  /// The shorter variants of a long fault that its run shows to behave differently.
+  /// Shorter versions of a long fault, one for each duration that `run` (made with the long fault) shows to matter.
   func variants(of long: FaultSite.Offer, after run: Execution) -> [FaultSite.Offer] {
     let injector = run.simulator.injector
     guard long.isLong, let deadlines = run.deadlines, let length = long.fault.length,
       let start = injector.injectedAt(injector.count - 1)
     else { return [] }
     var lengths = deadlines.lengths(shorterThan: length, from: start)
-    // Until its first deadline an outage only uses up attempts, which the short fault already covers.
+    // Drop the shortest duration: it only uses up retries, which the search's ordinary short fault already tests.
     if !forgetsKeys, let short = long.shortLength, let first = lengths.first, short <= first { lengths.removeFirst() }
     var offers = lengths.enumerated().map { offer(long, lasting: $1, variant: $0 + 2) }
-    // With free slots beside the hanging attempts, a compensation (`undo`) can run before they finish.
+    // If a slow node has spare slots, a compensation (`undo`) can run before its hanging attempts finish.
     if case .slow(let node, let delay, _) = long.fault.kind,
       deployment.graph[node].concurrency * deployment.graph[node].instances > 1
     {
-      // An attempt that the runtime limit kills has no late effect, so keep the delay below that limit.
+      // An attempt killed by `max_runtime` cannot take effect late, so keep the injected delay below that limit.
       let delay = belowRuntime(delay, of: node)
       for length in deadlines.lengthsOfAllAttempts(shorterThan: length, from: start) {
         offers.append(offer(long, lasting: length, slowBy: delay, variant: offers.count + 2))
@@ -72,7 +72,7 @@ extension FaultMenu {
     return offers
   }
 
-  /// - Parameter variant: numbers the lengths of one fault, from 1.
+  /// - Parameter variant: a number, from 1, that distinguishes versions of one fault with different durations.
   func offer(_ other: FaultSite.Offer, lasting length: SimDuration, slowBy delay: SimDuration? = nil, variant: Int)
     -> FaultSite.Offer
   {
@@ -88,7 +88,7 @@ extension FaultMenu {
 
   /// The outages that can begin just before a message arrives: its link is cut, or its receiver is down or slow.
   ///
-  /// - Parameter isFirst: true for the link's first message, which the outages from the start of the run cover.
+  /// - Parameter isFirst: true for the link's first message. Outages that begin at time zero already cover it.
   func outages(
     at instant: SimInstant, beforeMessage nth: Int, _ kind: MessageKind, of link: FaultWalk.Link, number: Int,
     isFirst: Bool
@@ -100,7 +100,7 @@ extension FaultMenu {
       offers.append(offer)
     }
     if !isFirst, canCut(link) {
-      // A short partition just drops the message.
+      // `short: .zero` skips the shortest duration, because a short partition is the same as a dropped message.
       add(.partition(end(link.from), end(link.to), oneWay: true, for: longOutage), .partition, place: 2, short: .zero)
     }
     if !isFirst, kind == .record || kind == .ack, case .channel(let channel) = end(link.to), losesStateWithTime(channel)
@@ -110,19 +110,19 @@ extension FaultMenu {
     guard kind.carriesWork, let node = end(link.to).node, isWorker[node.index] else { return offers }
     if !isFirst { add(.down(node, for: longOutage), .outage, place: 3) }
     guard kind != .signal else { return offers }
-    // Two cases of a slow node: one unit of work hangs, or all of them finish too late.
+    // Try two kinds of slow node: one on which work hangs, and one on which all work finishes too late.
     add(.slow(node, by: onPlatform(longOutage, of: node), for: longOutage), .slow, short: pause)
     add(.slow(node, by: onPlatform(pause, of: node), for: longOutage), .slow, place: 1, isLong: false)
     return offers
   }
 
-  /// True if keys or records can expire in a long broker outage. Otherwise it only delays messages, like a partition.
+  /// True if idempotency keys or records can expire while the channel's broker is down, rather than just be delayed.
   private func losesStateWithTime(_ channel: ChannelID) -> Bool {
     guard channel != deployment.engine, deployment.graph[channel].kind != .table else { return false }
     return forgetsKeys || deployment.graph[channel].hasRetentionDeadline
   }
 
-  /// A clock jump that ends a wait at once. Other timers that fire early are timeouts, which a delay also causes.
+  /// A clock jump that ends a `wait` step at once. Other timers need no jump: a delay also makes a timeout fire.
   func skew(inWait step: StepID, nth: Int) -> [FaultSite.Offer] {
     let node = deployment.graph[deployment.graph[step].handler].node
     guard isWorker[node.index], case .wait(let wait) = deployment.graph[step].verb, wait.limit != nil else { return [] }
@@ -134,7 +134,7 @@ extension FaultMenu {
 }
 
 extension MessageKind {
-  /// True for a message that starts new work at its receiver, however late it arrives.
+  /// True for a kind of message that starts new work at its receiver, however late the message arrives.
   var carriesWork: Bool {
     switch self {
     case .request, .record, .delivery, .signal: true

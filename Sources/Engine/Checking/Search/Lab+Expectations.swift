@@ -21,7 +21,7 @@ extension Lab {
       guard let expectation = byName[told.name] else { continue }
       let breaking = report.scenarios.first { $0.violated.contains(told.name) }
       if let breaking, !bySearch.contains(told.name) {
-        // A scenario may pass by declaring this anomaly, but without a search nothing shows that the expectation holds.
+        // A scenario violated the expectation. The scenario may declare that and pass, but the expectation fails.
         report.expectations[index].holds = false
         report.expectations[index].scenario = breaking.name
       } else if !hasEnded {
@@ -39,7 +39,7 @@ extension Lab {
     warnAboutIdleCodes(among: all, in: loaded, into: &report)
   }
 
-  /// Warns about `max_age` on a read of a node's own state. Only tables lag, so it is never checked.
+  /// Warns about `max_age` on a read of a node's own state: only tables can be stale, so that limit is never tested.
   private static func noteAgesOfOwnState(in loaded: LoadedGraph, into report: inout GraphReport) {
     guard let graph = loaded.graph else { return }
     for step in graph.stepIDs {
@@ -55,7 +55,7 @@ extension Lab {
     }
   }
 
-  /// Warns about a `never` that cannot fail: STALE and OVERLOAD occur only if the design sets a limit to violate.
+  /// Warns about `never: [STALE]` or `never: [OVERLOAD]` in a design that sets no limit which could cause them.
   private static func warnAboutIdleCodes(
     among all: [Expectation], in loaded: LoadedGraph, into report: inout GraphReport
   ) {

@@ -7,7 +7,8 @@ import Simulation
 import Synchronization
 
 extension Lab {
-  /// The run plans to try for races: the plan without `hold` faults, and with each set of them that causes a violation.
+  /// The run plans that test for races: `plan` without injected delays (`hold` faults), and with each set of delays
+  /// that causes a violation.
   ///
   /// - Parameters:
   ///   - limit: the action limit of one run.
@@ -15,7 +16,7 @@ extension Lab {
   package static func racingPlans(
     like plan: RunPlan, on deployment: Deployment, seed: UInt64, limit: Int, budget: inout Int
   ) -> [RunPlan]? {
-    // Two triggers are enough for a race, and each further one multiplies the number of interleavings.
+    // Cap the load at two triggers: two are enough for a race, and each further one multiplies the interleavings.
     let load = plan.load.count > 2 ? deployment.graph.usualLoad(sharing: plan.load.same) : plan.load
     let faults = plan.faults.filter { !$0.kind.isHold }
     var first = Execution(deployment, load: load, faults: faults, choices: plan.choices, seed: seed)

@@ -6,36 +6,36 @@ import ProgressGraph
 import Results
 import Simulation
 
-/// Explores the orders in which the work of one run can access its rows (docs/semantics.md#races).
+/// Searches for races by trying the orders in which a run's work can access database rows (docs/semantics.md#races).
 ///
 /// Dynamic partial-order reduction, breadth first. Two events conflict if they access one row and one of them writes,
 /// or arrive at a node that cannot take both at once. A `hold` fault delays the earlier event past the later one, and
 /// each new order has its own pairs reversed in turn. So the first run with a violation has the fewest holds.
 struct RaceSearch: Sendable {
-  /// Search limits. Runs with up to `holds` injected delays are always made; runs with more only if they fit in `runs`.
+  /// Limits of a race search. All runs with up to `holds` injected delays are made; others only within `runs` in total.
   struct Bounds: Sendable {
     let holds: Int
     let runs: Int
 
     static let withoutFault = Bounds(holds: 2, runs: 3_000)
     static let withFault = Bounds(holds: 1, runs: 50)
-    /// The hard limit on runs. Reaching it before all orders with `holds` delays are tried makes the search partial.
+    /// The hard limit on runs in a race search. A search that hits it with required orders untried is incomplete.
     static let mostRuns = 50_000
   }
 
   struct Result: Sendable {
     var tally: SearchTally
     var report = RaceReport()
-    /// For each step outcome that the undelayed run does not reach, the `hold` faults of the first run that reaches it.
+    /// The delays (`hold` faults) of each run that first produced a row access result unseen in the undelayed run.
     var newPaths: [[Fault]] = []
   }
 
   private let menu: FaultMenu
   private let load: Load
   private let seed: UInt64
-  /// The nodes and brokers from which work can reach a row.
+  /// The nodes and brokers whose messages can lead to an access to a database row.
   private let upstream: Set<MachineID>
-  /// The nodes that have rows.
+  /// The nodes with a step that reads or writes a database row.
   private let owners: Set<MachineID>
 
   private var deployment: Deployment { menu.deployment }
@@ -54,10 +54,10 @@ struct RaceSearch: Sendable {
 
   /// The delays (`hold` faults) that force one interleaving.
   private struct Schedule: Sendable {
-    /// The `hold` faults, in the order in which they begin.
+    /// The injected delays (`hold` faults) of this interleaving, in the order in which they begin.
     var holds: [Fault] = []
-    /// The `hold` faults to try instead if the last one ends before the event that it waits for. Work that waits for a
-    /// deadline, such as a redelivery, can get ahead only of a trigger that has not started.
+    /// Other `hold` faults to try if the last of `holds` ends before the event that it waits for. They delay the
+    /// trigger itself, because work that waits for a deadline (a redelivery) can overtake only an unstarted trigger.
     var fallback: [Fault]?
   }
 
@@ -66,7 +66,7 @@ struct RaceSearch: Sendable {
     var isComplete = false
     var order: UInt64 = 0
     var outcomes: [[Int]] = []
-    /// The schedules that each swap two conflicting events of this run. Lazy, because most orders are already known.
+    /// Computes the schedules that each swap two conflicting events of this run. Lazy, as most runs are duplicates.
     var reversals: @Sendable () -> [Schedule] = { [] }
     var isOvertaken = false
     var coverage: SearchCoverage
@@ -123,8 +123,8 @@ struct RaceSearch: Sendable {
     var judged = base
     (judged.judgement, judged.faults, judged.steps) = (run.judgement, base.faults + holds, run.simulator.steps)
     trial.run = judged
-    // Compare orders only at the nodes with rows, or each node upstream would double their number. Swapping the two
-    // triggers gives a distinct order: it needs other delays, and so leads to other reversals.
+    // Compare event orders only at nodes that have rows, or each upstream node would double the number of orders.
+    // Swapping the two triggers counts as a new order: it needs other delays, and so leads to other event swaps.
     trial.order = order.signature(at: owners)
     trial.outcomes = order.events.compactMap { $0.access.map { [$0.step.index, Int($0.outcome.rawValue)] } }
     trial.isOvertaken = run.simulator.isLastHoldOvertaken
@@ -137,15 +137,15 @@ struct RaceSearch: Sendable {
 
   /// For each pair of conflicting events, the `hold` faults that delay the earlier event until after the later one.
   ///
-  /// - Parameter inherited: the number of the run's `hold` faults that precede those in `holds`.
+  /// - Parameter inherited: how many `hold` faults the run already had before the race search added `holds`.
   private func reversals(in order: AccessOrder, holds: [Fault], behind inherited: Int) -> [Schedule] {
     order.conflicts(at: upstream).compactMap { conflict in
       func holding(_ event: AccessOrder.Event) -> [Fault]? {
         guard let gate = event.gate else { return nil }
         let hold = hold(at: gate, reversing: conflict, in: order)
-        // Keep the delays that began earlier, so that the run is identical up to this event.
+        // Keep the `hold` faults that began before this event, so that the new run is identical up to the event.
         var kept = Array(holds.prefix(max(0, event.holds - inherited)))
-        // Work passes a step's injection point only once, so extend a delay that is already there.
+        // Work passes a step's injection point only once, so replace an existing `hold` fault there instead of adding.
         let same = kept.firstIndex { $0.point == gate.point && $0.nth == gate.nth && gate.point != .at(.start) }
         if let same { kept[same] = hold } else { kept.append(hold) }
         return kept

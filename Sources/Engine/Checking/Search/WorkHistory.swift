@@ -6,7 +6,7 @@ import MachineContract
 import Primitives
 import Properties
 
-/// The checker's state along one path of an exhaustive search.
+/// The state of the expectation checker (`WorkJudge`) along one path of an exhaustive state-space search.
 ///
 /// Two histories are equal if they have the same observations in the same order, however many actions lay between. The
 /// search keeps only one of them, so a verdict's step numbers are accurate only on a replayed path.
@@ -16,7 +16,8 @@ struct WorkHistory: Fingerprintable, Equatable, Sendable {
   private var steps = 0
   /// A cached fingerprint of the checker and the acknowledged log records, which most actions do not change.
   private var digest: UInt64 = 0
-  /// True if the last action applied an effect or dead-lettered a record. Only those can be violations mid-run.
+  /// True if the last action applied an effect or dead-lettered a record. No other action can cause a violation before
+  /// the run ends.
   private(set) var hasNews = false
 
   init(_ judge: WorkJudge) {

@@ -1,7 +1,7 @@
 import Primitives
 import ProgressGraph
 
-/// A design without its names: a graph of parts labelled with their settings, with an edge for every reference.
+/// A design reduced to a graph for finding symmetries: its parts labelled with their settings, and their references.
 ///
 /// A label is the part's own value with its references blanked. So a new setting of a node, channel or step
 /// distinguishes parts automatically, and a reference that is forgotten here finds less symmetry, never more.
@@ -18,15 +18,15 @@ struct DesignStructure: Sendable {
   }
 
   let parts: [Part]
-  /// The labels, indexed like `parts`, as are the ends of edges and the members of sequences.
+  /// The label of each design part, indexed like `parts`. `edges` and `sequences` refer to parts by the same indices.
   private(set) var labels: [Label] = []
-  /// The references between parts. The role is an edge label that distinguishes the references of one part.
+  /// The references from one design part to another. `role` tells the different references of one part apart.
   private(set) var edges: [(from: Int, role: Int, to: Int)] = []
-  /// Lists of steps that run in sequence.
+  /// Each list of steps that run one after another, as indices into `parts`.
   private(set) var sequences: [[Int]] = []
   private let index: GraphIndex
   private let positions: [Part: Int]
-  /// The edge label (role) of the next reference of the part being labelled.
+  /// Counts the references of the design part being labelled, so that each reference gets its own edge label.
   private var role = 0
 
   init(_ graph: Graph) {
@@ -96,7 +96,7 @@ struct DesignStructure: Sendable {
 
   private mutating func label(_ name: NameID, in graph: Graph) -> Label {
     let expected = graph.expectations
-    // Expectations refer to a channel, a node or an external's handler (`psp.charge`) by an equally spelled name.
+    // An expectation can name a channel, a node or a handler (`psp.charge`), so link this name to what it spells.
     let node = index.node(named: graph[name]) ?? index.node(named: String(graph[name].prefix { $0 != "." }))
     let handlers = node.map { node in
       graph[node].handlers.filter { handler in graph[handler].name.map { graph[name].hasSuffix(".\($0)") } ?? false }
@@ -153,7 +153,7 @@ struct DesignStructure: Sendable {
 
   // MARK: References
 
-  // Each `blank` function records a reference as edges, and returns a placeholder to put in the part's label.
+  // Each `blank` function records a reference as graph edges, and returns a constant to put in the reference's place.
 
   private mutating func blank(_ name: NameID?) -> NameID {
     refer(to: name.map { [.name($0)] } ?? [])
@@ -171,13 +171,13 @@ struct DesignStructure: Sendable {
     for steps in branches {
       let sequence = steps.map { position(of: .step($0)) }
       sequences.append(sequence)
-      // A branch is not a part, so its steps are linked to its first step.
+      // A parallel branch has no vertex of its own in this graph, so link each of its steps to its first step.
       if branches.count > 1 { edges += sequence.dropFirst().map { (sequence[0], Self.sameBranch, $0) } }
     }
     return []
   }
 
-  /// The edge label that links the steps of one branch; larger than the labels of any part's own references.
+  /// The edge label that links the steps of one parallel branch. Large, so that it collides with no other edge label.
   private static let sameBranch = 1 << 20
 
   private mutating func refer(to targets: [Part]) {

@@ -14,7 +14,7 @@ extension AnomalySubject {
 }
 
 extension Symmetry {
-  /// The other subjects that are symmetric to this one, in file order.
+  /// The other effects, nodes, channels or groups that are interchangeable with this anomaly subject, in file order.
   func subjects(like subject: AnomalySubject) -> [AnomalySubject] {
     parts(like: subject.part).filter { $0 != subject.part }.map { part in
       switch part {
@@ -28,14 +28,14 @@ extension Symmetry {
     }
   }
 
-  /// These expectations, plus the equivalent ones on symmetric parts.
+  /// The `known` expectations, plus the same expectations on interchangeable (symmetric) parts of the design.
   func expectations(like known: [Expectation], in graph: Graph) -> [Expectation] {
     let shapes = Set(known.map(shape))
     let all = WorkJudge(graph: graph).expectations
     return (all + [.settles]).filter { shapes.contains(shape(of: $0)) }
   }
 
-  /// The canonical form of an expectation: the same one on the first of the symmetric parts.
+  /// The canonical form of an expectation: each design part that it names becomes the first part symmetric to it.
   private func shape(of expectation: Expectation) -> Expectation {
     switch expectation {
     case .once(let name): return .once(first(like: name))

@@ -35,16 +35,16 @@ struct Symmetry: Sendable {
   func first(like id: StepID) -> StepID { StepID(id.index - distanceFromFirst(.step(id))) }
   func first(like id: NameID) -> NameID { NameID(id.index - distanceFromFirst(.name(id))) }
 
-  /// A number that is equal for symmetric parts.
+  /// An id of the design part's symmetry class: two parts are interchangeable if their ids are equal.
   func colour(of part: Part) -> Int { colours[structure.position(of: part)] }
 
-  /// All parts symmetric to this one, including itself, in file order.
+  /// All parts of the design that are interchangeable with this one, including itself, in file order.
   func parts(like part: Part) -> [Part] {
     let colour = colour(of: part)
     return colours.indices.filter { colours[$0] == colour }.map { structure.parts[$0] }
   }
 
-  /// The offset of a part from the first part that is symmetric to it.
+  /// How many positions this design part lies after the first part that is interchangeable with it.
   func distanceFromFirst(_ part: Part) -> Int { structure.position(of: part) - colour(of: part) }
 
   private mutating func refine() {
@@ -62,7 +62,7 @@ struct Symmetry: Sendable {
     }
   }
 
-  /// Splits colours by position: steps of a sequence are symmetric only with the same other kinds before and after
+  /// Splits symmetry classes by step position: steps stay symmetric only with the same kinds of step before and after
   /// them, because a crash between two steps leaves some kinds of work done and others not. Runs only once; repeating
   /// it would split a series of equal steps one by one.
   private mutating func separateByPosition() {

@@ -35,13 +35,13 @@ extension BrokerMachine {
     log.append(.acknowledged(message: lanes[lane].entries[entry].message.id, consumer: consumer), into: &out)
   }
 
-  /// Marks a record as processed but not yet committed, so that the next one can be delivered.
+  /// Marks a record as processed but not yet committed, so that the broker can deliver the next record.
   mutating func processed(_ lease: UInt64, into out: inout Outbox<BrokerMachine>) {
     guard let (lane, entry) = leased(lease),
       case .leased(_, let consumer, let isHeld) = lanes[lane].entries[entry].state,
       isHeld || !isStream(consumer)
     else { return }
-    // A stream job relies on its session instead of the lease timer.
+    // A stream job's records are redelivered when its session with the broker ends, so they need no lease timer.
     if isStream(consumer) { out.disarm(.lease(lease)) }
     move(lane, entry, to: .processed(number: lease, consumer: consumer))
     offerUntaken(to: consumer, into: &out)
@@ -69,7 +69,7 @@ extension BrokerMachine {
     if !entries.isEmpty { serve(into: &out) }
   }
 
-  /// Redelivers refused records at once, because an instance has capacity again.
+  /// Redelivers at once the records that the consumer refused, because one of its instances has capacity again.
   private mutating func offerUntaken(to consumer: NodeID, into out: inout Outbox<BrokerMachine>) {
     if deployment.machines(of: consumer).count > 1 || reader(of: consumer).pulls {
       revokeUntaken(of: consumer, into: &out)
@@ -91,13 +91,13 @@ extension BrokerMachine {
     guard settings.acceptsLateAcks, entry.lease.end == .lapsed || entry.lease.end == .overdue,
       let (lease, consumer) = entry.holder, !isStream(consumer)
     else { return }
-    // A hung consumer never fetched this delivery, and under `ack: before` it processes only the next one.
+    // Skip it: a hung consumer never fetched this delivery, and under `ack: before` processes only the redelivery.
     if entry.lease.isUnreceived, deployment.graph[consumer].acknowledgement == .before { return }
     lateLeases.set(RowVersion(row: lease, version: entry.message.id))
   }
 
-  /// Completes a record on a late acknowledgement, unless the broker has given the record up. Copies in flight are not
-  /// recalled, and an `ack: before` consumer processes each of them.
+  /// Completes a record that is acknowledged after its lease expired, unless it was already dead-lettered or dropped.
+  /// Redeliveries in flight are not recalled, and an `ack: before` consumer processes each of them.
   ///
   /// - Returns: false if the acknowledgement is not accepted.
   private mutating func acceptLate(_ lease: UInt64, from consumer: NodeID, into out: inout Outbox<BrokerMachine>)
@@ -115,7 +115,7 @@ extension BrokerMachine {
     return true
   }
 
-  /// Finds the newer delivery that a late failure report ends instead. It too can still be acknowledged late.
+  /// Finds the redelivery of a record whose `lease` expired. A late failure report ends that redelivery instead.
   private mutating func successor(of lease: UInt64, at consumer: NodeID) -> (lane: Int, entry: Int)? {
     guard let message = lateLeases[lease], let found = entry(.message, message, of: consumer, where: { $0.isHeld }),
       let latest = lanes[found.lane].entries[found.entry].holder?.lease
@@ -124,7 +124,7 @@ extension BrokerMachine {
     return found
   }
 
-  /// Answers a repeated or late acknowledgement. Only an `ack: before` consumer waits to hear that its lease is over.
+  /// Answers a repeated or late acknowledgement. Only an `ack: before` consumer is told that its lease has expired.
   private func answerLate(_ lease: UInt64, for sender: MachineID, into out: inout Outbox<BrokerMachine>) {
     if acknowledgedLeases.contains(lease) {
       out.send(.acknowledged(channel: channel, lease: lease), to: sender)

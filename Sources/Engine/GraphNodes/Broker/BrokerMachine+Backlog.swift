@@ -4,7 +4,7 @@ import ProgressGraph
 
 /// The backlog of undelivered records, its limit, and the consumers' `rate` limits.
 extension BrokerMachine {
-  /// The backlog, including prefetched records: they are at the consumer, but their work has not begun.
+  /// The channel's backlog. It includes records that a consumer has prefetched but not begun to process.
   var backlog: Backlog {
     var backlog = undelivered
     var prefetched = 0
@@ -32,7 +32,7 @@ extension BrokerMachine {
     return backlog
   }
 
-  /// True if the backlog is full. Records still being written count, or a burst would pass any limit.
+  /// True if the channel's backlog is full. Records still being written count, or a burst could exceed any limit.
   var refusesRecords: Bool {
     guard let limit = settings.maxWaiting, settings.overflow == .refuse else { return false }
     return undelivered.waiting + storing.count >= limit

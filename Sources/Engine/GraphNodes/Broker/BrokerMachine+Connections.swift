@@ -2,7 +2,7 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// Closed connections, which unlike silence tell the broker at once that a consumer has lost its deliveries.
+/// Handles a consumer's closed connection, which tells the broker at once that the consumer lost its deliveries.
 extension BrokerMachine {
   mutating func connectionClosed(
     of consumer: NodeID, working: [UInt64], waiting: [UInt64], into out: inout Outbox<BrokerMachine>
@@ -17,7 +17,7 @@ extension BrokerMachine {
     guard let (lane, entry) = leased(lease, by: consumer), lanes[lane].entries[entry].lease.end == nil else { return }
     if isFetched(by: consumer) { return commit(lane, entry, into: &out) }
     if settings.onCrash == .fail {
-      // The consumer's parent process kept the record, so this does not count as another delivery.
+      // The crashed worker's parent process kept this unstarted record, so the redelivery is not counted.
       lanes[lane].entries[entry].deliveries -= 1
     } else {
       out.observe(.leaseExpired(trigger(lanes[lane].entries[entry].message, consumer: consumer)))
@@ -28,7 +28,7 @@ extension BrokerMachine {
     revoke(lane, entry, into: &out)
   }
 
-  /// Under `on_timeout: stop`, closes the connection of the instance that has held a delivery for too long.
+  /// Under `on_timeout: stop`, disconnects the consumer instance that has held a delivery for longer than `max_hold`.
   func disconnect(_ consumer: NodeID, holding lease: UInt64, into out: inout Outbox<BrokerMachine>) {
     guard settings.onTimeout == .stop, !isStream(consumer) else { return }
     out.send(.instant(.disconnect(channel, lease: lease)), to: deployment.machine(of: consumer))

@@ -5,7 +5,7 @@ import ProgressGraph
 
 /// Redelivery, dead-lettering and dropping of records whose deliveries fail.
 extension BrokerMachine {
-  /// Requeues the record after an unsuccessful delivery, or gives it up.
+  /// Requeues a record after an unsuccessful delivery, or dead-letters, drops or deletes it at its limit.
   mutating func takeBack(_ lane: Int, _ entry: Int, from consumer: NodeID, into out: inout Outbox<BrokerMachine>) {
     let fate = fate(of: lanes[lane].entries[entry], at: consumer)
     if !counts(lanes[lane].entries[entry].lease) { lanes[lane].entries[entry].uncounted += 1 }
@@ -18,7 +18,7 @@ extension BrokerMachine {
     }
   }
 
-  /// The failure policy that applies now that the delivery has ended; `block` (redeliver) while deliveries remain.
+  /// What to do with a record whose delivery failed: `block` (redeliver) until its delivery limit, then its policy.
   func fate(of entry: LaneEntry, at consumer: NodeID) -> PoisonPolicy {
     guard counts(entry.lease), let limit = reader(of: consumer).limit(at: deployment.graph[consumer]) else {
       return .block
@@ -26,7 +26,7 @@ extension BrokerMachine {
     return entry.deliveries - entry.uncounted >= limit.deliveries ? limit.then : .block
   }
 
-  /// Whether the delivery counts towards the limit. A refused one has already been subtracted.
+  /// True if this delivery counts towards the record's delivery limit. A refused delivery is subtracted elsewhere.
   func counts(_ lease: LeaseState) -> Bool {
     switch (settings.counts, lease.end) {
     case (_, .lapsed) where lease.isUnreceived: false

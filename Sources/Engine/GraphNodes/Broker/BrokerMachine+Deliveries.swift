@@ -7,7 +7,7 @@ import ProgressGraph
 extension BrokerMachine {
   /// Delivers all ready records, as far as consumers have capacity.
   ///
-  /// - Parameter consumer: the only consumer whose state changed, if known.
+  /// - Parameter consumer: limits the pass to this consumer's records, if no other consumer's state has changed.
   mutating func serve(_ consumer: NodeID? = nil, into out: inout Outbox<BrokerMachine>) {
     guard !isReading else { return }
     for lane in lanes(of: consumer) where !lanes[lane].entries.isEmpty {
@@ -24,7 +24,7 @@ extension BrokerMachine {
     return isStream(group) ? .partition : settings.order
   }
 
-  /// The record's ordering group. Records without a key form one group in a queue, and are unordered in a topic.
+  /// The id of the group within which a record is delivered in order; nil if unordered, as in a topic without a key.
   func group(of entry: LaneEntry, in order: TopicOrder) -> UInt64? {
     switch order {
     case .partition: 0
@@ -36,7 +36,7 @@ extension BrokerMachine {
   /// Delivers ready records, with only the oldest record or batch of each ordering group outstanding: in flight,
   /// awaiting redelivery or being dead-lettered. A processed record blocks nothing.
   ///
-  /// - Returns: true if it stopped at a full batch.
+  /// - Returns: true if delivery stopped because a batch became full, so that the caller should call again.
   private mutating func serve(lane: Int, into out: inout Outbox<BrokerMachine>) -> Bool {
     var next = lanes[lane].first(.ready)
     guard next != nil, lanes[lane].filling != nil || consumerWithRoom(for: lane) != nil else { return false }
@@ -61,9 +61,9 @@ extension BrokerMachine {
     return false
   }
 
-  /// Whether a record has to wait for an older one of its group.
+  /// True if a record cannot be delivered yet, because an older record of its ordering group is outstanding.
   ///
-  /// - Parameter key: the ordering key; nil if all records form one group, and this one is the first that is ready.
+  /// - Parameter key: the ordering key; nil if all records are ordered together and `entry` is the first ready one.
   private func isHeldUp(_ lane: Int, _ entry: Int, key: UInt64?) -> Bool {
     if let key {
       var older = entry
@@ -73,7 +73,7 @@ extension BrokerMachine {
       }
       return false
     }
-    // Check only the first record in each state: any others in flight would belong to a batch that is outstanding.
+    // Check only the first record in each delivery state: any others would belong to the same outstanding batch.
     let stages: [LaneEntry.Stage] = [.held, .acknowledging, .returned, .delayed, .parking, .leaving]
     return entry > 0 && stages.contains { lanes[lane].first($0).map { $0 < entry && holdsUp(lane, $0) } ?? false }
   }
@@ -86,7 +86,7 @@ extension BrokerMachine {
     }
   }
 
-  /// The lease of the group's latest earlier record that is processed but not committed.
+  /// The lease id of the latest record before `entry`, with the same ordering key, that is processed but uncommitted.
   private func lastProcessed(_ lane: Int, before entry: Int, key: UInt64?) -> UInt64? {
     let (column, value): (LaneEntry.Column, _) = key.map { (.key, $0) } ?? (.stage, LaneEntry.Stage.processed.rawValue)
     var older = entry
@@ -97,7 +97,7 @@ extension BrokerMachine {
     return nil
   }
 
-  /// The groups with a batch in flight. Its records return one by one, but are redelivered together.
+  /// The ordering groups that have a batch in flight. A failed batch's records are redelivered together, not singly.
   private func groupsWithBatchOut(_ lane: Int, _ order: TopicOrder) -> Set<UInt64> {
     guard candidates(for: lane).contains(where: { readers[$0].batch > 1 }) else { return [] }
     let leased = (lanes[lane].all(.held) + lanes[lane].all(.returned)).filter { !isFilling(lane, $0) }
@@ -135,13 +135,13 @@ extension BrokerMachine {
   }
 
   mutating func send(_ delivery: Delivery, to consumer: Int, into out: inout Outbox<BrokerMachine>) {
-    // Prefetched records could be reordered in flight, so records that must stay in order are buffered at the broker.
+    // Prefetched records that must stay in order wait at the broker and skip the network, which could reorder them.
     if let instance = prefetching.take(), node(at: instance) == consumers[consumer] {
       return out.send(.instant(.prefetched(delivery)), to: instance)
     }
     let machine = deployment.machine(of: consumers[consumer])
     out.send(.deliver(delivery), to: machine)
-    // Track whether the consumer received it only if deliveries can run out, pile up, or be acknowledged late.
+    // Probe whether the consumer got the delivery only if deliveries can run out, pile up, or be acknowledged late.
     guard settings.counts != .calls,
       delivery.attempt > 1 || settings.acceptsLateAcks
         || readers[consumer].limit(at: deployment.graph[consumers[consumer]]) != nil
@@ -165,7 +165,7 @@ extension BrokerMachine {
   ) {
     if lanes[lane].filling == nil {
       lanes[lane].filling = OpenBatch(consumer: consumer, delivery: delivery)
-      // Even without a window, records that arrive within one poll form a batch.
+      // Wait at least 20 ms even without a batch window, because records that arrive within one poll form a batch.
       out.arm(.window(lane: lane), after: .exactly(max(readers[consumer].window, .milliseconds(20))))
     } else {
       lanes[lane].filling?.delivery.others.append(delivery)
@@ -180,7 +180,7 @@ extension BrokerMachine {
     finished(by: consumers[batch.consumer], batch: batch.delivery.lease)
   }
 
-  /// The entries delivered under this lease, or in the batch that it began.
+  /// The positions of the record delivered under this lease and, if that record began a batch, of the whole batch.
   func batch(_ lease: UInt64) -> [(lane: Int, entry: Int)] {
     let first = leased(lease)
     if let first, candidates(for: first.lane).allSatisfy({ readers[$0].batch == 1 }) { return [first] }
@@ -197,7 +197,7 @@ extension BrokerMachine {
 
   // MARK: Room
 
-  /// The indices in `consumers` of the consumers that may receive records from this lane (record sequence).
+  /// The indices in `consumers` of the consumers that may receive records from this record sequence (`lane`).
   private func candidates(for lane: Int) -> Range<Int> {
     guard lanes[lane].group != nil else { return consumers.indices }
     let consumer = lane / (lanes.count / consumers.count)
@@ -209,8 +209,8 @@ extension BrokerMachine {
       of: consumers[consumer], reading: readers[consumer].concurrency, prefetch: readers[consumer].prefetch)
   }
 
-  /// True if a single worker pulls the lane's records and may acknowledge them late. Lease expiry then has no effect
-  /// while it holds the record, because no other worker can pull it.
+  /// True if exactly one worker pulls from this record sequence (`lane`) and may acknowledge late. Lease expiry then
+  /// has no effect while the worker holds a record, because no other worker can pull that record.
   func hasSoleWorker(_ lane: Int) -> Bool {
     guard settings.acceptsLateAcks, case let candidates = candidates(for: lane), candidates.count == 1 else {
       return false
@@ -228,7 +228,7 @@ extension BrokerMachine {
     return idlest
   }
 
-  /// Frees a record's slot at the consumer. A batch occupies one slot until its last record returns.
+  /// Frees the consumer slot that a delivered record occupied. A batch occupies one slot until all its records end.
   mutating func finished(by consumer: NodeID, batch: UInt64?) {
     if let batch, let held = heldInBatch.removeValue(forKey: batch), held > 1 {
       heldInBatch[batch] = held - 1

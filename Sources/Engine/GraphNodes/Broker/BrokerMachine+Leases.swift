@@ -8,7 +8,7 @@ import ProgressGraph
 /// If `max_hold` differs from the lease, the broker checks for a heartbeat three times per lease. It revokes the
 /// delivery after a whole lease without a heartbeat, or when its age reaches `max_hold`.
 extension BrokerMachine {
-  /// The longest wait before a refused record is offered again.
+  /// The longest time that the broker waits before it redelivers a record that a consumer refused.
   private static let pollInterval = SimDuration.seconds(60)
 
   private func isRenewed(by consumer: NodeID) -> Bool { settings.hold != settings.lease || isFetched(by: consumer) }
@@ -18,7 +18,7 @@ extension BrokerMachine {
 
   func isFetched(by consumer: NodeID) -> Bool { deployment.graph[consumer].acknowledgement == .fetch }
 
-  /// The time until the lease timer next fires.
+  /// The time until the broker next checks a delivered record's lease, for expiry or for a heartbeat.
   private func interval(of entry: LaneEntry, at consumer: NodeID) -> SimDuration {
     if isFetched(by: consumer) { return min(settings.lease, Self.pollInterval) }
     guard isRenewed(by: consumer), entry.isHeld || entry.isProcessed else { return settings.lease }
@@ -38,20 +38,20 @@ extension BrokerMachine {
     out.armDurably(.lease(lease), after: .exactly(interval))
   }
 
-  /// Schedules a returned record's redelivery: after its backoff, or else at the end of its lease.
+  /// Schedules the redelivery of a record that its consumer gave back: after the backoff, or else when the lease ends.
   mutating func awaitRedelivery(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
     let record = lanes[lane].entries[entry]
     guard let (lease, consumer) = record.holder else { return }
     if record.lease.end == .failed, let backoff = reader(of: consumer).backoff {
       guard fate(of: record, at: consumer) == .block else { return revoke(lane, entry, into: &out) }
       let wait = backoff.wait(afterRetries: record.deliveries - 1)
-      // An immediate requeue keeps the record's position. Endless retries use the timer, which spaces them out.
+      // Without a backoff, requeue at once so the record keeps its position, but use a timer after many deliveries.
       let isAtOnce = wait == .zero && record.deliveries <= Pacing.attemptsBeforePolling
       if isAtOnce && deployment.graph.isConnected(reader(of: consumer)) || outlastsHold(wait) {
         revoke(lane, entry, into: &out)
         if wait > .zero, lanes[lane].entries[entry].state == .ready { delay(lane, entry, by: wait, into: &out) }
       } else {
-        // Never zero, or a record that always fails would stop simulated time.
+        // Wait at least 1 ms, or a record that always fails would be redelivered forever at one simulated instant.
         out.arm(.lease(lease), after: backoff.jitter.range(around: max(.milliseconds(1), wait)))
       }
     } else if record.lease.end == .untaken, settings.lease > Self.pollInterval {
@@ -69,7 +69,7 @@ extension BrokerMachine {
     guard let consumer = record.holder?.consumer else { return .fixed }
     if record.isBuffered, record.lease.end == nil { return .pollingInOutage }
     if record.isHeld, record.lease.age > .zero, !isProbed(consumer) { return .pollingInOutage }
-    // These heartbeats can go on forever.
+    // Heartbeat checks on a held record can go on forever if no `max_hold` applies, so treat them as polling.
     if record.isHeld, isFetched(by: consumer) || isRenewed(by: consumer) && settings.hold == .forever {
       return .pollingInOutage
     }
@@ -156,7 +156,7 @@ extension BrokerMachine {
     serve(into: &out)
   }
 
-  /// Handles a delivery that its consumer lost. Under `ack: fetch` the record is gone; otherwise its lease runs on.
+  /// Handles a delivery lost by its consumer. Under `ack: fetch` the record is gone; otherwise the lease must expire.
   private mutating func abandon(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
     guard let (lease, consumer) = lanes[lane].entries[entry].holder else { return }
     if isFetched(by: consumer) { return commit(lane, entry, into: &out) }
@@ -185,7 +185,7 @@ extension BrokerMachine {
     serve(into: &out)
   }
 
-  /// Redelivers, in order, the group's records since the last commit, because a commit stores only an offset.
+  /// Redelivers, in order, all uncommitted records of `first`'s ordering group, because a commit stores only an offset.
   private mutating func rewindGroup(_ lane: Int, _ first: Int, into out: inout Outbox<BrokerMachine>) {
     let order = order(of: lane)
     let lost = group(of: lanes[lane].entries[first], in: order)

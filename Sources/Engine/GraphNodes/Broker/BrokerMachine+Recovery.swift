@@ -3,7 +3,7 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// Deliveries that survive a broker restart (`remembers`).
+/// Lets a broker remember its deliveries across a restart (the channel's `remembers` key).
 ///
 /// Deliveries are noted in the channel's log, so they are as durable as its records and are lost with them. A delivery
 /// does not wait for its note: a crash right after it can lose the note, and the record is redelivered.
@@ -19,7 +19,7 @@ extension BrokerMachine {
     log.append(.delivery(note), into: &out)
   }
 
-  /// Restores a delivery during log replay. It takes no slot until it is resumed.
+  /// Restores a record's delivery state from the broker's log. It occupies no consumer slot until `resumeDelivery`.
   mutating func restore(_ note: DeliveryNote) {
     guard let (lane, entry) = entry(.message, note.message, of: note.consumer) else { return }
     if settings.acceptsLateAcks, note.end == nil { lateLeases.set(RowVersion(row: note.lease, version: note.message)) }
@@ -47,7 +47,7 @@ extension BrokerMachine {
       lanes[lane].set(entry, to: .leased(number: lease, consumer: consumer, isHeld: true))
       busy[position] += 1
       armLease(lane, entry, isResumed: true, into: &out)
-      // Ask the consumer about the delivery: that frees its slot if it has finished or restarted meanwhile.
+      // Probe the consumer, so that the delivery's slot is freed if the consumer finished or restarted meanwhile.
       out.send(.instant(.probe(channel, lease: lease, isDue: false)), to: deployment.machine(of: consumer))
     }
   }

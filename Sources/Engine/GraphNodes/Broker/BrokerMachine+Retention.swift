@@ -5,11 +5,11 @@ import ProgressGraph
 
 /// Retention: how long a channel keeps an unfinished record.
 ///
-/// Each record has one timer per consumer group, disarmed when it is removed. The timer counts as pending work, because
-/// the record is unfinished, and is durable, because records age while their broker is down.
+/// Each record has one retention timer per consumer group, disarmed when the record is removed. The timer keeps the run
+/// going, because the record is unfinished, and survives crashes, because records age while a broker is down.
 extension BrokerMachine {
-  /// The effective retention; nil if records never expire, as in the engine's channel. Without consumers only dead
-  /// letters can be lost, and any other timer would just keep the run from settling.
+  /// How long the channel keeps a record; nil for forever, as in the workflow engine's internal channel. A channel
+  /// without consumers expires only dead letters, since any other expiry timer would just keep the run from ending.
   private var retention: SimDuration? {
     guard consumers.isEmpty else { return settings.retention }
     let isDeadLetters = settings.isDeclared && deployment.readers.joined().contains { $0.deadLetters == channel }
@@ -18,7 +18,7 @@ extension BrokerMachine {
 
   mutating func keep(_ entry: LaneEntry, _ lane: Int, into out: inout Outbox<BrokerMachine>) {
     if let (_, _, kept) = deadLetters(of: lane) {
-      // A retention beyond the run's horizon must not keep the run going.
+      // A retention longer than the run's time limit (`horizon`) must not count as pending work and prolong the run.
       let purpose: TimerPurpose = kept <= deployment.graph.horizon ? .work : .expiry
       out.armDurably(.age(lane: lane, message: entry.message.id), after: .exactly(kept), purpose: purpose)
     }
@@ -26,7 +26,7 @@ extension BrokerMachine {
     out.armDurably(.retention(lane: lane, offset: entry.offset), after: .exactly(retention))
   }
 
-  /// Removes a finished record from its lane, the sequence of records for one consumer group or for all.
+  /// Removes a finished record from a broker's record sequence (`lane`), and cancels its retention timers.
   mutating func remove(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) -> LaneEntry {
     let entry = lanes[lane].entries.remove(at: entry)
     if retention != nil { out.disarm(.retention(lane: lane, offset: entry.offset)) }
@@ -61,8 +61,8 @@ extension BrokerMachine {
 
   // MARK: The age of parked records
 
-  /// The lane's dead-letter queue and its retention, if that counts from a record's first send. Only this broker saw
-  /// that send, so it owns the timer.
+  /// The dead-letter queue of a record sequence (`lane`), if that queue's retention counts from a record's first send
+  /// (`keeps_age`). Only this broker saw the first send, so it owns the retention timer.
   private func deadLetters(of lane: Int) -> (queue: ChannelID, consumer: NodeID, retention: SimDuration)? {
     guard settings.keepsAge, let consumer = lanes[lane].group ?? consumers.first,
       let queue = reader(of: consumer).deadLetters

@@ -5,7 +5,7 @@ import ProgressGraph
 
 /// Accepts records: deduplicates repeated sends, and forwards copies to subscribed queues.
 extension BrokerMachine {
-  /// Stores a record. A send repeated before its first confirmation is always merged: the sender is still waiting.
+  /// Stores a sent record. A resend that arrives while the original is still being written is always deduplicated.
   mutating func store(_ message: ChannelMessage, for sender: MachineID, into out: inout Outbox<BrokerMachine>) {
     if let position = storing.firstIndex(.sentID, message.id) {
       if !storing[position].senders.contains(sender) { storing[position].senders.append(sender) }
@@ -41,7 +41,7 @@ extension BrokerMachine {
     }
   }
 
-  /// The deduplication for a send. Invocations, broker-to-broker sends and stream transactions are stored exactly once.
+  /// How long the broker deduplicates a send: forever for reliable calls, forwarded records and exactly-once streams.
   private func memory(for message: ChannelMessage) -> SendMemory {
     guard let sender = message.effect?.unit.node else { return .forever }
     return isStream(sender) && deployment.graph[sender].guarantee == .exactlyOnce ? .forever : settings.sendMemory
@@ -49,7 +49,7 @@ extension BrokerMachine {
 
   // MARK: Copies
 
-  /// Copies a record to subscribed queues; to a FIFO queue one at a time. A restart resends all; queues deduplicate.
+  /// Copies a topic's record to subscribed queues, in order to FIFO ones. The queues deduplicate resent copies.
   mutating func forward(_ message: ChannelMessage, into out: inout Outbox<BrokerMachine>) {
     for queue in deployment.subscribers[channel.index] {
       var copy = message

@@ -1,24 +1,23 @@
 public import MachineContract
 public import Primitives
 
-/// A broker's timers.
 public enum BrokerTimer: Hashable, Sendable {
   case lease(UInt64)
-  /// The end of a message's `delay`.
+  /// Fires when the `delay` of the message with this id is over, so that the message can be delivered.
   case visible(UInt64)
-  /// Resends a record, named by its dead-letter id, that the dead-letter queue has not confirmed.
+  /// Fires to resend a record to the dead-letter queue, which has not confirmed it. Holds the record's id there.
   case parking(UInt64)
-  /// The record's retention is over.
+  /// Fires when the record at this offset has been kept for the channel's whole `retention`.
   case retention(lane: Int, offset: UInt64)
-  /// The record's age has reached the retention of its dead-letter queue (`keeps_age`).
+  /// Fires when a record becomes older than the retention of its dead-letter queue (`keeps_age`).
   case age(lane: Int, message: UInt64)
-  /// The window for collecting a batch from this lane (record sequence) is over.
+  /// Fires when the time for collecting a batch from this record sequence (`lane`) is over.
   case window(lane: Int)
-  /// The deduplication window for this send id is over.
+  /// Fires when the broker should forget this message id, and so stop deduplicating resends of the message.
   case dedup(UInt64)
-  /// Resends the copies that subscribed queues have not confirmed.
+  /// Fires to resend the copies of a topic's records that its subscribed queues have not confirmed.
   case forwarding
-  /// A subscriber without a stored offset starts for the first time.
+  /// Fires when this topic subscriber, which has no stored offset yet, starts reading for the first time.
   case firstStart(NodeID)
   /// Refills the token bucket of a consumer with a `rate`.
   case refill(consumer: Int)

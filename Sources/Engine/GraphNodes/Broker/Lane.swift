@@ -1,12 +1,12 @@
 public import Primitives
 
-/// A sequence of messages in storage order, for one consumer group or for all consumers.
+/// A broker's sequence of records in storage order: one partition, for one consumer group or for all consumers.
 public struct Lane: Equatable, Sendable {
-  /// A topic's consumer group; nil if any consumer may take any record.
+  /// The node (consumer group) that reads this sequence of a topic's records; nil if any consumer may take any record.
   public let group: NodeID?
   public let partition: Int
   public internal(set) var entries = IndexedList<LaneEntry>()
-  /// The offset of the next record.
+  /// The offset that the next record appended to this sequence will get.
   var nextOffset: UInt64 = 0
   var filling: OpenBatch?
 
@@ -15,7 +15,7 @@ public struct Lane: Equatable, Sendable {
     nextOffset += 1
   }
 
-  /// Changes an entry's state. All changes must go through here, because entries are indexed by state.
+  /// Changes a record's delivery state. Always use this function, because it keeps the index by state up to date.
   mutating func set(_ entry: Int, to state: LaneEntry.State) { entries.update(at: entry) { $0.state = state } }
 
   func first(_ stage: LaneEntry.Stage, from start: Int = 0) -> Int? {
@@ -32,7 +32,7 @@ public struct Lane: Equatable, Sendable {
 
   func all(_ stage: LaneEntry.Stage) -> [Int] { entries.positions(.stage, stage.rawValue) }
 
-  /// Finds the entry by binary search.
+  /// The index in `entries` of the record with this offset, found by binary search; nil if there is none.
   func entry(at offset: UInt64) -> Int? {
     var (low, high) = (0, entries.count)
     while low < high {
@@ -43,46 +43,46 @@ public struct Lane: Equatable, Sendable {
     return nil
   }
 
-  /// The entries that have been delivered to a consumer, processed or not, in order.
+  /// The indices of the records that are delivered to a consumer and not yet acknowledged or committed, ascending.
   public var out: [Int] { (all(.held) + all(.returned) + all(.processed)).sorted() }
 }
 
 public struct LaneEntry: Equatable, Sendable {
   public enum State: Equatable, Sendable {
     case ready
-    /// Invisible until its sender's `delay` is over.
+    /// The record cannot be delivered until its `delay` is over.
     case delayed
-    /// Assigned to a consumer until the lease ends. If `isHeld` is false, the consumer gave up but the lease runs on.
+    /// The record is assigned to a consumer until its lease ends. `isHeld` is false once the consumer gave it up.
     case leased(number: UInt64, consumer: NodeID, isHeld: Bool)
-    /// Processed, to be committed with a stream job's next checkpoint or a reader's next `commit`.
+    /// The record is processed, and awaits a stream job's next checkpoint or its consumer's next offset commit.
     case processed(number: UInt64, consumer: NodeID)
-    /// The acknowledgement is being written to the log.
+    /// The consumer's acknowledgement of the record is being written to the broker's log.
     case acknowledging(number: UInt64, consumer: NodeID)
-    /// Being sent to the dead-letter queue; `repeats` counts the resends.
+    /// The record is being sent to the dead-letter queue; `repeats` counts the resends.
     case parking(consumer: NodeID, repeats: Int)
     /// The record's removal is being written to the log.
     case retiring(consumer: NodeID, as: Retirement)
-    /// An asynchronous invocation that has used up its attempts. This state is final.
+    /// The record is an asynchronous function invocation that has used up its attempts. This state is final.
     case exhausted
   }
   public let message: ChannelMessage
-  /// The record's position in its sequence (lane) since the log began, from 0.
+  /// The record's position in its partition, counted from 0 since the channel's log began.
   public let offset: UInt64
-  /// The record's position among all records of the channel, across its lanes.
+  /// The record's position among all records of the channel, across all its partitions.
   var number = 0
   public internal(set) var deliveries = 0
   public internal(set) var state = State.ready
-  /// True if retention ended while the record was leased. It is deleted if that delivery fails.
+  /// True if the record's retention ended during a delivery. The record is deleted if that delivery fails.
   var isOverdue = false
   /// True if the record is older than its dead-letter queue's retention.
   var hasAgedOut = false
-  /// Deliveries that did not count towards the limit.
+  /// The number of this record's deliveries that did not count towards its delivery limit.
   var uncounted = 0
-  /// Deliveries that no consumer accepted.
+  /// The number of this record's deliveries that no consumer accepted.
   var refusals = 0
   var lease = LeaseState()
 
-  /// The lease and consumer of a delivered record, processed or not.
+  /// The lease id and the consumer of a delivered record, processed or not; nil if the record is not delivered.
   var holder: (lease: UInt64, consumer: NodeID)? {
     switch state {
     case .leased(let number, let consumer, _), .processed(let number, let consumer): (number, consumer)
@@ -92,7 +92,7 @@ public struct LaneEntry: Equatable, Sendable {
 
   /// True while the record occupies a slot at its consumer.
   var isHeld: Bool { if case .leased(_, _, true) = state { true } else { false } }
-  /// True for a redelivery to a hung consumer. It fetches nothing, so no further copy is sent until it responds.
+  /// True if the record was redelivered to a hung consumer. No further copy is sent until that consumer responds.
   var isBuffered: Bool { lease.isUnreceived && uncounted > 0 && !isOverdue }
 
   var isProcessed: Bool { if case .processed = state { true } else { false } }
@@ -101,7 +101,7 @@ public struct LaneEntry: Equatable, Sendable {
 extension LaneEntry: Indexed {
   public enum Column: Int, CaseIterable { case stage, lease, message, key, untaken }
 
-  /// `State` without its associated values.
+  /// A record's delivery `State` without its associated values, for use as an index key.
   enum Stage: UInt64 { case ready, delayed, held, returned, processed, acknowledging, parking, leaving }
 
   var stage: Stage {
@@ -131,40 +131,41 @@ extension LaneEntry: Indexed {
 struct LeaseState: Equatable, Sendable {
   /// The reason why a delivery ended unsuccessfully.
   enum End: UInt64, Sendable {
-    /// The consumer has reported a failure.
+    /// The consumer reported that it failed to process the record.
     case failed
     /// No consumer accepted the delivery.
     case untaken
     /// The lease expired without a heartbeat.
     case lapsed
-    /// The consumer is alive, but exceeded `max_hold`.
+    /// The consumer is alive, but has held the record for longer than `max_hold`.
     case overdue
   }
 
-  /// The delivery's age and the time without a heartbeat, both as of the timer's last firing.
+  /// A delivery's age, and (`silence`) its time without a heartbeat, as of the last firing of its lease timer.
   var age = SimDuration.zero
   var silence = SimDuration.zero
-  /// The first lease of the record's batch; nil without a batch.
+  /// The id of the record's batch, which is the lease id of the batch's first record; nil without a batch.
   var batch: UInt64?
   var end: End?
   /// True if the consumer was hung at delivery, and has not been seen holding the record since.
   var isUnreceived = false
-  /// True if the consumer committed the record before processing it, so it is not redelivered.
+  /// True if the consumer committed the record's offset before processing it, so the record is never redelivered.
   var isCommitted = false
-  /// For a record delayed at its consumer: the `max_hold` timeouts so far, and the delay left after the next one.
+  /// For a record that its consumer holds until a `delay` ends: how often `max_hold` has timed out so far, and
+  /// (`restOfDelay`) the delay that is left after the next timeout.
   var timeouts: UInt8 = 0
   var restOfDelay = SimDuration.zero
 }
 
-/// A batch that is being filled.
+/// A batch of records that the broker is still collecting and has not yet sent to its consumer.
 struct OpenBatch: Equatable, Sendable {
-  /// An index into the channel's consumers.
+  /// The consumer that will receive the batch, as an index into the channel's consumers.
   let consumer: Int
   var delivery: Delivery
 }
 
-/// An open batch and a lease's times are hashed without a tag, which would change the hashes of saved runs. To collide,
-/// they would have to equal a message id or a sum of fingerprints, or a lane's length a silence in microseconds.
+/// The open batch and the lease times are hashed without a marker, because adding one would change the state hashes of
+/// saved runs. A collision is unlikely: they would have to equal a message id, a sum of hashes or a record count.
 extension Lane: Fingerprintable {
   public func feed(into fingerprinter: inout Fingerprinter) {
     fingerprinter.feed(group)
@@ -179,8 +180,8 @@ extension Lane: Fingerprintable {
 }
 
 extension LaneEntry: Fingerprintable {
-  /// Omits `number` (the log has it), `refusals` (it only affects pacing) and `lease.end` (the broker hashes it when it
-  /// matters).
+  /// Hashes the record's state without `number` (hashed with the log), `refusals` (affects only timing) and `lease.end`
+  /// (the broker hashes it when it matters).
   public func feed(into fingerprinter: inout Fingerprinter) {
     fingerprinter.feed(message)
     fingerprinter.feed(offset)

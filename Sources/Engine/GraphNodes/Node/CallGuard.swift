@@ -6,19 +6,19 @@ import ProgressGraph
 struct CallGuard: Equatable, Sendable {
   enum Circuit: Equatable {
     case closed, open
-    /// The breaker lets one trial call through. `probe` is the unit of work whose call closes or reopens it.
+    /// The circuit breaker lets one trial call through. `probe` identifies the unit of work that makes that call.
     case halfOpen(probe: UInt32?)
   }
 
-  /// The cost of one retry and the budget's cap, in millionths of a retry.
+  /// The retry budget's unit is a millionth of a retry: these are the cost of one retry and the maximum balance.
   static let (retry, mostSaved) = (1_000_000, 10_000_000)
 
   let step: StepID
   var saved = mostSaved
   var circuit = Circuit.closed
-  /// Whether each recent attempt failed, starting at the oldest failure in the window.
+  /// The circuit breaker's sliding window: whether each recent attempt failed, starting at the oldest failure.
   var recent = Deque<Bool>()
-  /// The cached keys; nil while the cache is fully warm.
+  /// The keys that the call's cache holds; nil if the cache is fully warm and holds every key.
   var cached: KeySet?
 }
 
@@ -49,7 +49,7 @@ extension NodeMachine {
     }
   }
 
-  /// Records the result of an attempt that was sent. A deliberate `fail` of the callee counts as a normal response.
+  /// Updates a call's retry budget, breaker and cache after an attempt. A callee's `fail` step counts as no failure.
   mutating func noteResult(
     _ failure: FailureReason?, of step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>
   ) {
@@ -69,7 +69,7 @@ extension NodeMachine {
 
   // MARK: Retry budget
 
-  /// - Returns: false if the retry budget is used up.
+  /// Takes one retry from the call's retry budget, if it has one. Returns false if the budget is used up.
   mutating func spendRetry(of step: StepID) -> Bool {
     guard case .call(let call) = graph[step].verb, call.policy.budget != nil else { return true }
     guard self[guardOf: step].saved >= CallGuard.retry else { return false }
@@ -84,7 +84,7 @@ extension NodeMachine {
     case .closed: return true
     case .open: return false
     case .halfOpen(let probe):
-      // If the half-open breaker's trial call was killed, another call takes its place.
+      // Refuse while the breaker's trial call is in progress. If that call was killed, this call becomes the trial.
       if let probe = probe.flatMap(position), units[probe].phase == .calling { return false }
       self[guardOf: step].circuit = .halfOpen(probe: units[unit].serial)
       return true
@@ -124,15 +124,15 @@ extension NodeMachine {
     }
   }
 
-  /// Empties the caches after a restart. Another instance that still has them refills them.
+  /// Empties this instance's call caches after a restart, and asks the node's other instances to refill them.
   mutating func emptyCaches(into out: inout Outbox<NodeMachine>) {
     let calls = cachedCalls
     for step in calls { self[guardOf: step].cached = KeySet() }
     if !calls.isEmpty { tellPeers(.restarted, into: &out) }
   }
 
-  /// Looks a call up in its cache. Randomness is seeded by the trigger, so all its attempts use the same key. The first
-  /// two triggers always miss: `check` has no others, and has to exercise the call.
+  /// Draws a call's cache key and whether it hits, seeded by the trigger so that retries get the same key. The first
+  /// two triggers always miss, because `headway check` runs only two and must exercise the real call.
   func lookUp(in cache: Cache, of step: StepID, _ unit: Int) -> (key: UInt64, isHit: Bool) {
     let root = units[unit].work.root
     var generator = SeededGenerator(seed: root.fingerprint ^ pathBelow(step, unit))

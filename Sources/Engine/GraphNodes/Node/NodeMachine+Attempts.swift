@@ -2,14 +2,14 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// Attempts that the engine's server counts and times (`attempts: server`).
+/// Step attempts that a workflow engine's server, not its worker, counts and times out (`attempts: server`).
 ///
-/// The count is a row that survives every crash, and the timeout and the backoff share one durable timer. The server
-/// cannot stop a worker: an attempt that times out becomes a straggler, which still acts when its work is done.
+/// The attempt count is a database row that survives crashes, and the timeout and backoff share one durable timer. The
+/// server cannot stop a worker: a timed-out attempt (a straggler) runs on, and still applies its effect.
 extension NodeMachine {
   // MARK: The server's side
 
-  /// Schedules the first attempt at a step, or resumes from the server's state after a worker crash.
+  /// Schedules a step's first attempt, or after a worker crash resumes from the workflow engine's attempt count.
   mutating func beginAttempts(at step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
     var fingerprinter = Fingerprinter()
     feed(step, unit, into: &fingerprinter)
@@ -23,7 +23,7 @@ extension NodeMachine {
       Array(repeating: kind, count: Int(database.versions[row(counting: kind, of: unit)] ?? 0))
     }
     units[unit].phase = stored & 1 == 1 ? .attempt(.interrupted) : .backingOff
-    // A deadline that is already running is kept. Without a timeout, the worker's restart ends the attempt.
+    // This keeps a timer that is already running. If none runs, it fires at once: the crash has ended the attempt.
     out.armDurably(deadline(of: unit), after: .immediately)
   }
 
@@ -40,7 +40,7 @@ extension NodeMachine {
     commit(.transaction(keys: [], rows: storedAttempts(of: unit, isRunning: isRunning), messages: []), into: &out)
   }
 
-  /// Clears a journaled step's attempt rows, so that runs which differ only in past attempts have equal states.
+  /// Clears a completed step's stored attempt counts, so that states which differ only in past attempts are equal.
   mutating func closeAttempts(of unit: Int, into out: inout Outbox<NodeMachine>) {
     out.disarm(deadline(of: unit))
     let cleared = storedAttempts(of: unit, isRunning: false).map { RowVersion(row: $0.row, version: 0) }
@@ -63,7 +63,7 @@ extension NodeMachine {
     units.firstIndex(ofRun: run) { $0.attempts.execution == execution }
   }
 
-  /// Handles the end of a timeout or backoff. If it fires during replay, it fires again once the run is at that step.
+  /// Handles the end of an attempt's timeout or backoff. If journal replay has not reached that step, it fires again.
   mutating func passDeadline(of execution: UInt64, in run: UInt64, into out: inout Outbox<NodeMachine>) {
     guard let unit = position(ofExecution: execution, in: run), let step = currentStep(of: unit) else { return }
     switch units[unit].phase {
@@ -90,7 +90,7 @@ extension NodeMachine {
       out.observe(.timedOut(units[unit].work, step))
       return failStep(step, unit, .timedOut, into: &out)
     }
-    // Report a timed-out attempt's request now: by the time it is sent, the call may have been answered.
+    // Report the call now if the timed-out attempt has not sent it: by then, a retry may have been answered.
     let attempts = units[unit].attempts
     if !hasActed {
       out.observe(.called(units[unit].work, step, request: attempts.awaited, attempt: attempts.retries + 1))
@@ -124,7 +124,7 @@ extension NodeMachine {
 
   private mutating func startWork(on step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
     units[unit].phase = .attempt(.working)
-    // Identify the attempt by its unit's serial number, unless a timed-out attempt that still runs uses that.
+    // Use the unit of work's serial number as the attempt's id, unless a timed-out attempt still runs with that id.
     var ticket = units[unit].serial
     if stragglers.contains(where: { $0.attempts.ticket == ticket }) {
       ticket = nextSerial
@@ -144,7 +144,7 @@ extension NodeMachine {
     if let unit { performAgain(unit, into: &out) }
   }
 
-  /// Reports a completed step's result to the journal.
+  /// Records a completed step in the journal, after a reporting delay if the workflow engine counts its attempts.
   mutating func report(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     guard units[unit].attempts.execution != 0 else { return recordStep(unit, into: &out) }
     units[unit].phase = .attempt(.reporting)
@@ -153,7 +153,7 @@ extension NodeMachine {
 
   // MARK: Stragglers
 
-  /// Stops waiting for a unit of work's attempt. One that has not taken effect yet keeps running in the background.
+  /// Stops waiting for a step's current attempt. An attempt that has not taken effect keeps running in the background.
   mutating func abandonAttempt(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
     if units[unit].phase == .attempt(.scheduled) { return stopSpending(unit, into: &out) }
     out.disarm(.unit(units[unit].serial))
@@ -163,7 +163,7 @@ extension NodeMachine {
   }
 
   private mutating func finish(_ straggler: Unit, into out: inout Outbox<NodeMachine>) {
-    // Only units of work in the table can perform steps, so add a temporary one for the timed-out attempt.
+    // Only work listed in `units` can perform a step, so add a temporary entry for the timed-out attempt.
     var visitor = straggler
     visitor.serial = nextSerial
     visitor.strand?.isDetached = true
@@ -179,7 +179,7 @@ extension NodeMachine {
     completeStep(unit, into: &out)
   }
 
-  /// - Returns: true if the step is complete. A request or message is complete only when it is answered.
+  /// Performs a timed-out attempt's step. Returns true if that completes it, false if it failed or awaits a reply.
   private mutating func act(asStraggler unit: Int, into out: inout Outbox<NodeMachine>) -> Bool {
     guard let step = currentStep(of: unit), !isPoisoned(step, unit, into: &out),
       !isCancelled(step, root: units[unit].work.root)

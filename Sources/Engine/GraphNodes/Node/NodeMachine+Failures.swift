@@ -30,7 +30,7 @@ extension NodeMachine {
   }
 
   private mutating func triesAgain(_ step: StepID, _ unit: Int, after kind: ErrorKind) -> Bool {
-    // The engine has already retried a reliable call, so its failure is final.
+    // The workflow engine has already retried a `reliable` call, so a non-durable caller does not retry it again.
     if case .call(let call) = graph[step].verb, call.isReliable, node.work != .durable { return false }
     let retry = graph.retry(of: step, after: kind)
     guard graph.policy(of: step).byKind != nil, retry != .forever else {
@@ -41,7 +41,7 @@ extension NodeMachine {
   }
 
   private mutating func backOff(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
-    // Never zero, or a step that always fails would stop simulated time.
+    // Wait at least 10 µs, or a step that always fails would be retried forever at one simulated instant.
     let wait = max(.microseconds(10), graph.backoff(of: step).wait(afterRetries: units[unit].attempts.retries))
     units[unit].attempts.retries += 1
     units[unit].phase = .backingOff
@@ -61,7 +61,7 @@ extension NodeMachine {
 
   private func pauses(at step: StepID, _ unit: Int) -> Bool {
     guard node.work == .durable, graph.policy(of: step).exhausted == .pause else { return false }
-    // The journal identifies a suspension by its step, so a `wait` step cannot be suspended.
+    // The journal records a suspension like a `wait` at that step, so a real `wait` step cannot be suspended.
     if case .wait = graph[step].verb { return false }
     return true
   }
@@ -71,7 +71,7 @@ extension NodeMachine {
     journal?.append(.waiting(run: units[unit].identity, strand: units[unit].path, step: step), into: &out)
   }
 
-  /// True if replay has reached the step at which the run was suspended.
+  /// True if journal replay has reached the step at which the durable workflow was suspended for an operator.
   func wasSuspended(at step: StepID, _ unit: Int) -> Bool {
     guard pauses(at: step, unit), isRecorded(step, unit), let top = top(of: unit) else { return false }
     return units[top].replay.openWaits.contains(units[unit].path)
@@ -143,11 +143,11 @@ extension NodeMachine {
     }
   }
 
-  /// Moves on to the next compensation after one has failed permanently. Outside a durable node each gets one attempt.
+  /// Moves on to the next compensation after one has failed permanently. A non-durable node tries each only once.
   private mutating func abandonUndo(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     let program = program(of: unit)
     units[unit].next = program.endOfUndo(around: units[unit].position)
-    // A transaction is recorded as a whole, even when it fails.
+    // Move back to the start of the open transaction, because a transaction is recorded as one step even if it fails.
     if let transaction = units[unit].buffer?.step {
       units[unit].position = program.begin(of: transaction, before: units[unit].position)
     }
@@ -159,7 +159,7 @@ extension NodeMachine {
     if node.work == .durable {
       recordEnd(unit, into: &out)
     } else {
-      // The work was undone, so the next attempt has no progress to resume from.
+      // The work was compensated, so clear its checkpointed progress: the next attempt must start from the beginning.
       forgetProgress(of: unit, into: &out)
       settle(unit, units[unit].compensation.cause, into: &out)
     }

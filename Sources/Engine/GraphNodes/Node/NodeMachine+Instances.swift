@@ -2,11 +2,11 @@ public import MachineContract
 import Primitives
 import ProgressGraph
 
-/// The cluster's hooks for routing messages to a node and balancing work among its instances.
+/// The callbacks with which the simulated cluster routes messages to a node and balances work among its instances.
 extension NodeMachine {
   public static func isInstant(_ message: NodeMessage) -> Bool { if case .instant = message { true } else { false } }
 
-  /// The reply to an undeliverable message. An unavailable consumer fetches nothing, so a delivery counts as refused.
+  /// The automatic reply to a message that a crashed or unavailable node cannot receive. A delivery counts as refused.
   public static func bounce(_ message: NodeMessage, hasCrashed: Bool) -> NodeMessage? {
     if case .deliver = message { return refusal(of: message) }
     if case .instant(.peer(let notice)) = message, case .joins(let arrival, let peer) = notice.content {
@@ -59,10 +59,10 @@ extension NodeMachine {
 
   private static var lastResort: Claim { .load(.max / 2, capacity: 0) }
 
-  /// False if the lock has a lease: that lock is in the database, so any instance can take the work.
+  /// True if work is routed to instances by its `serial` key. A leased lock is in the database and needs no routing.
   private var routesBySerial: Bool { node.serial != nil && node.lockLease == nil }
 
-  /// Routes by key any work that must share one instance's memory: that of a `serial` node, and a wait and its signal.
+  /// Picks the instance by key for work that must share one instance's memory: `serial` work, or a wait and its signal.
   func affinity(to root: UInt64) -> Claim? {
     guard routesBySerial || node.handlers.contains(where: { deployment.program(of: $0).waitsForSignals }) else {
       return nil
@@ -88,7 +88,7 @@ extension NodeMachine {
       ? .catchUp(afterCrash: afterCrash) : nil
   }
 
-  /// True if no work is in progress. A sleeping or waiting durable run does not count: it resumes from its journal.
+  /// True if the instance has no work in progress. Waiting durable workflows do not count: the journal resumes them.
   public var isIdle: Bool {
     guard inbox.isEmpty, uncommitted.isEmpty, stragglers.isEmpty, uncommittedRecords == 0 else { return false }
     guard node.work == .durable else { return units.isEmpty }
@@ -127,7 +127,7 @@ extension NodeMachine {
     return units[unit].attempts.retries > graph.limitedRetries(of: step) ?? 0 ? .polling : .fixed
   }
 
-  /// The unit of work whose current phase this timer ends.
+  /// The index of the unit of work that is waiting for this timer; nil for other kinds of timer.
   private func owner(of timer: NodeTimer) -> Int? {
     if case .deadline(let run, let execution) = timer { return position(ofExecution: execution, in: run) }
     return if case .unit(let serial) = timer { position(of: serial) } else { nil }

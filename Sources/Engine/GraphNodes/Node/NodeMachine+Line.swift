@@ -2,13 +2,13 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// An instance's admission and slot-scheduling state, apart from the inbox.
+/// The state with which a node instance limits its request rate and assigns its slots, apart from its request queue.
 struct Intake: Equatable, Sendable {
   var lastTicket: UInt32 = 0
   var bucket = TokenBucket()
-  /// One bit for each other instance that has queued requests.
+  /// A bit mask of the node's other instances that have queued requests.
   var peersWithLine: UInt16 = 0
-  /// For a durable node: the number of units of work that occupy a worker, and those queued for one, oldest first.
+  /// How many units of work occupy a durable node's workers. `runnable` lists those waiting for one, oldest first.
   var working = 0
   var runnable = Deque<Runnable>()
 
@@ -20,20 +20,20 @@ struct Intake: Equatable, Sendable {
 }
 
 extension Intake: Fingerprintable {
-  /// Hashes nothing while no limit applies. Omits queue tickets, which are only ids, and the derived `working`.
+  /// Adds nothing to the state hash unless a limit is active. Omits queue entry ids and the derivable `working`.
   func feed(into fingerprinter: inout Fingerprinter) {
     if bucket.spent > 0 || peersWithLine != 0 { fingerprinter.feed(bucket.spent << 16 | Int(peersWithLine)) }
     for unit in runnable { fingerprinter.feed(~UInt64(unit.serial)) }
   }
 }
 
-/// The queue for a node's slots: admission and load shedding.
+/// A node's request queue: admission to its concurrency slots, and load shedding.
 extension NodeMachine {
   var occupancy: (busy: Int, waiting: Int) {
     (hasWorkers ? intake.working : units.count - strandCount, inbox.count + intake.runnable.count)
   }
 
-  /// Admits a request or a trigger, unless a limit refuses it.
+  /// Admits a request or a trigger, unless the node's `max_waiting` or `rate` limit refuses it.
   mutating func offer(_ arrival: Arrival, into out: inout Outbox<NodeMachine>) {
     if intake.peersWithLine != 0, !hasRoom, !hasLine, isMovable(arrival) {
       let peer = intake.peersWithLine.trailingZeroBitCount
@@ -102,7 +102,7 @@ extension NodeMachine {
 
   // MARK: The workers of a durable node
 
-  /// Schedules the end of a period of work. A durable run holds a slot only during its `latency` or a `takes`.
+  /// Starts a timer for a unit of work's processing time. On a durable node, only such time occupies a worker slot.
   mutating func spend(_ time: DurationRange, _ unit: Int, into out: inout Outbox<NodeMachine>) {
     if hasWorkers {
       guard intake.working != deployment.places(of: id) else {
@@ -114,7 +114,7 @@ extension NodeMachine {
     out.arm(.unit(units[unit].serial), after: time)
   }
 
-  /// Cancels a period of work that `spend` began and that is still in progress.
+  /// Cancels the processing time that `spend` started for a unit of work, and frees its worker slot or queue entry.
   mutating func stopSpending(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     let serial = units[unit].serial
     out.disarm(.unit(serial))

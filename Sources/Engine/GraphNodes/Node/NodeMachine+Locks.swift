@@ -4,11 +4,11 @@ import ProgressGraph
 
 /// A lock in a node's database, which all its instances see.
 public struct StoredLock: Equatable, Sendable, Fingerprintable {
-  /// A value of the node's `serial` field, or a row.
+  /// What is locked: a value of the node's `serial` field, or the key of a database row.
   let key: UInt64
   let holder: UInt64
   let instance: Int
-  /// The work that holds a leased lock; nil for a lock that is released when its instance crashes.
+  /// The work that holds this lock under a lease; nil for a lock that is released when its instance crashes.
   let leasedTo: WorkUnit?
 
   public func feed(into fingerprinter: inout Fingerprinter) {
@@ -23,7 +23,7 @@ public struct StoredLock: Equatable, Sendable, Fingerprintable {
 extension NodeMachine {
   // MARK: The lock of `serial`
 
-  /// True if `serial` needs a lock in the database: routing by key admits a second instance while the first is paused.
+  /// True if `serial` needs a database lock, because routing by key lets a second instance run while one is paused.
   var storesLock: Bool { node.serial != nil && (node.lockLease != nil || deployment.hasRows && node.machineCount > 1) }
 
   func isLockedOut(_ arrival: Arrival) -> Bool {
@@ -33,7 +33,7 @@ extension NodeMachine {
 
   mutating func lock(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     let (work, holder) = (units[unit].work, lockHolder(unit))
-    // A durable run may already hold the lock, if it crashed before its start was journaled.
+    // A durable workflow may already hold the lock, if it crashed after locking but before its start was journaled.
     guard !deployment.waits.completesOwnWait(work.handler), !database.locks.contains(where: { $0.holder == holder })
     else { return }
     let lock = StoredLock(
@@ -113,7 +113,7 @@ extension NodeMachine {
     return deployment.machines(of: id).map { (PeerNotice.Content.crashed(instance: instance).message, $0) }
   }
 
-  /// Reacts to locks that other instances took or released.
+  /// Times the leases of all stored locks and wakes blocked work, after another instance took or released a lock.
   mutating func reviewLocks(into out: inout Outbox<NodeMachine>) {
     for lock in database.locks { timeLease(of: lock, into: &out) }
     wakeBlocked(into: &out)

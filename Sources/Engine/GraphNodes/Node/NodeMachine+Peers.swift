@@ -2,29 +2,29 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// A message between a node's instances, with which they share one queue, one `rate` and one cache.
+/// A message between the instances of one node, by which they share one request queue, rate limit and cache.
 public struct PeerNotice: Equatable, Sendable {
   enum Content: Equatable {
     case lineWaits(at: Int)
-    /// Forwards a request that was in flight when the queue formed. It returns if that queue is gone or unreachable.
+    /// Forwards a request to the instance that holds the shared queue. It comes back if that queue is gone.
     case joins(Arrival, lineAt: Int)
     case cannotJoin(Arrival, lineAt: Int)
     case vacancies(Int)
     case handover([Arrival], from: Int, isLast: Bool)
     case tookToken
-    /// A `cron` timer fired. Every instance has its own.
+    /// Tells the node's other instances that a `cron` timer fired, because each instance runs its own copy.
     case timerFired(TimerFiring)
     case cached(StepID, key: UInt64)
     case restarted
     case cache(StepID, KeySet?)
-    /// A lock was taken, or this holder's lock was released.
+    /// Another instance took or released a database lock. `released` is the holder of a released lock.
     case locksChanged(released: UInt64?)
     case crashed(instance: Int)
   }
 
   let content: Content
 
-  /// True for notices that an instance does not receive while it refuses all work.
+  /// True for notices that lead to new work. An instance does not receive them while a `down` fault affects it.
   var bringsWork: Bool {
     switch content {
     case .lineWaits, .timerFired: true
@@ -34,11 +34,11 @@ public struct PeerNotice: Equatable, Sendable {
   }
 }
 
-/// The shared queue. One instance holds it and gets all requests while any wait; the others take from its head.
+/// The request queue that a node's instances share: one instance holds it, and the others take from its head.
 extension NodeMachine {
   var hasLine: Bool { inbox.last.map(isMovable) ?? false }
 
-  /// True for work that any instance can do.
+  /// True for a request that any instance of the node can serve, because it is not routed by key.
   func isMovable(_ arrival: Arrival) -> Bool {
     node.machineCount > 1 && arrival.isRequest && node.serial == nil && affinity(to: arrival.work.root) == nil
   }
@@ -49,10 +49,11 @@ extension NodeMachine {
     }
   }
 
-  /// Looks for work in other instances' queues by a notice to itself, which does not arrive while it refuses all work.
+  /// If this instance has a free slot, asks the other instances for queued requests. It does so through a notice to
+  /// itself, because that notice is not delivered while a `down` fault affects the instance.
   func lookForWork(into out: inout Outbox<NodeMachine>) {
     guard intake.peersWithLine != 0, hasRoom else { return }
-    // New requests join the first instance's queue, so start with the others, whose requests are older.
+    // New requests join the first instance's queue, so ask the other instances first: their requests are older.
     for peer in (0..<node.machineCount).reversed() where intake.peersWithLine & 1 << peer != 0 {
       out.send(PeerNotice.Content.lineWaits(at: peer).message, to: deployment.machines(of: id)[instance])
     }

@@ -2,18 +2,18 @@ import MachineContract
 public import Primitives
 import ProgressGraph
 
-/// The other records of a batch, apart from the current one. They are processed in sequence, in a single slot.
+/// The records of a delivered batch, except the one in progress. A consumer processes them in sequence, in one slot.
 struct Batch: Equatable, Sendable, Fingerprintable {
   let channel: ChannelID
-  /// The remaining records, in reverse order.
+  /// The batch's records that are still to be processed, in reverse order.
   var rest: [Arrival]
-  /// The succeeded and the failed records that are not yet reported to the broker.
+  /// The leases of the batch's succeeded records (and, in `failed`, failed ones) not yet reported to the broker.
   var done: [Unit.Lease] = []
   var failed: [Unit.Lease] = []
-  /// If a failure blocks only its own key: the keys of `rest` and the current record, and the failed keys.
+  /// For a topic ordered by key: the keys of the unfinished records. `failedKeys` holds the keys of failed records.
   var keys: [UInt64] = []
   var failedKeys: Set<UInt64> = []
-  /// True once `max_runtime` is running: one timer covers the whole batch.
+  /// True once the `max_runtime` timer has started. One such timer covers the whole batch.
   var isTimed = false
 
   var leases: [Unit.Lease] { done + failed + rest.reversed().compactMap(\.lease) }
@@ -44,7 +44,7 @@ extension NodeMachine {
     var first = arrival(of: delivery, at: handler)
     guard !delivery.others.isEmpty else { return admit(first, into: &out) }
     let others = delivery.others.map { arrival(of: $0, at: handler) }
-    // A durable start is acknowledged once it is journaled, regardless of the rest of the batch.
+    // A durable node acknowledges each record once its workflow's start is journaled, so it splits the batch up.
     guard node.work != .durable || node.acknowledgement == .end else {
       for arrival in [first] + others { admit(arrival, into: &out) }
       return
@@ -56,8 +56,8 @@ extension NodeMachine {
     admit(first, into: &out)
   }
 
-  /// True if this instance has no capacity, and so does not fetch the delivery. The broker overestimates capacity: it
-  /// counts unavailable instances, and the slots of timed-out deliveries.
+  /// True if this instance is too busy to fetch a delivery. That can happen because the broker overestimates capacity:
+  /// it counts unavailable instances, and the slots of timed-out deliveries.
   private func isFull(for delivery: Delivery, at handler: HandlerID) -> Bool {
     let channel = delivery.message.channel
     guard node.machineCount > 1 || delivery.attempt > 1, !hasRoom, graph[channel].counts != .calls,
@@ -71,7 +71,7 @@ extension NodeMachine {
     let message = delivery.message
     let work = WorkUnit(
       node: id, handler: handler, root: message.root, path: message.path, trigger: message.id, strand: message.strand)
-    // An upsert writes the same row, whichever id a repeated send was stored under.
+    // A stream job that upserts uses the sender's message id, so a message stored twice still writes only one row.
     let identity = isStream && journal != nil ? message.sentID : message.id
     return Arrival(
       work: work, identity: identity, event: message.event, isCompensation: message.isCompensation,
@@ -79,7 +79,7 @@ extension NodeMachine {
       origin: isStream ? delivery.position : nil, replyTo: message.replyTo, memory: startMemory(hasKey: false))
   }
 
-  /// True for a record beyond the `concurrency` of its reader, which may be lower than that of the node.
+  /// True if a delivered record must wait because its channel's trigger has reached its own `concurrency` limit.
   func isPrefetched(_ arrival: Arrival) -> Bool {
     guard let channel = arrival.lease?.channel,
       let limit = graph[arrival.work.handler].readers.first(where: { $0.channel == channel && $0.prefetch > 0 })?
@@ -91,7 +91,7 @@ extension NodeMachine {
   func holds(_ lease: Unit.Lease) -> Bool {
     if worksOn(lease) || uncommitted.contains(lease) { return true }
     if inbox.firstIndex(.lease, lease.number, where: { $0.lease == lease }) != nil { return true }
-    // Newest first: a hung worker can have thousands of expired batches ahead of the wanted one.
+    // Search the newest batches first: a hung worker can have thousands of expired batches before the wanted one.
     return inbox.firstIndex(.batch, 0) != nil && inbox.reversed().contains { $0.batch?.holds(lease) == true }
   }
 
@@ -104,7 +104,7 @@ extension NodeMachine {
   /// - Returns: the next record of the batch.
   mutating func report(_ unit: Int, hasFailed: Bool, isKilled: Bool, into out: inout Outbox<NodeMachine>) -> Arrival? {
     let (lease, handler) = (units[unit].trigger.lease, units[unit].work.handler)
-    // Under `ack: poll` the offset is already stored.
+    // Under `ack: poll` the record's offset is already committed, so a failure is not reported to the broker.
     let hasFailed = hasFailed && node.acknowledgement != .poll
     guard var batch = units[unit].trigger.batch.take() else {
       if let lease { if hasFailed { giveUp(lease, into: &out) } else { acknowledge(lease, for: handler, into: &out) } }
@@ -131,13 +131,13 @@ extension NodeMachine {
       for lease in batch.failed { giveUp(lease, into: &out) }
       return nil
     }
-    // The first record's acknowledgement covered the batch.
+    // Under `ack: before`, acknowledging the first record covered the whole batch, so the next one needs no lease.
     if node.acknowledgement == .before { next.lease = nil }
     next.batch = batch
     return next
   }
 
-  /// Splits a batch into single records, because a record that joins an earlier run starts no work to carry the batch.
+  /// Splits a batch into single records, for when its current record joins an existing workflow and starts no work.
   mutating func dissolve(_ batch: Batch?, of handler: HandlerID, into out: inout Outbox<NodeMachine>) {
     guard let batch else { return }
     for lease in batch.done { acknowledge(lease, for: handler, into: &out) }
@@ -172,7 +172,7 @@ extension NodeMachine {
     uncommitted.append(lease)
   }
 
-  /// Under `ack: poll` the next commit covers the records whose work begins now.
+  /// Under `ack: poll`, commits the offsets of records as their processing begins: at once, or at the next commit.
   mutating func storePositions(of arrival: Arrival, into out: inout Outbox<NodeMachine>) {
     for lease in arrival.leases {
       if case .every(let interval) = graph.reader(arrival.work.handler, of: lease.channel).commit {
@@ -185,7 +185,7 @@ extension NodeMachine {
 
   mutating func commitPositions(in channel: ChannelID, into out: inout Outbox<NodeMachine>) {
     for lease in uncommitted where lease.channel == channel {
-      // An acknowledgement would release the partition's next record while this one is in progress.
+      // Only commit a record that is still in progress: acknowledging it would release the partition's next record.
       let isInProgress = node.acknowledgement == .poll && worksOn(lease)
       out.send(
         isInProgress ? .instant(.committed(lease: lease.number)) : .acknowledge(channel: channel, lease: lease.number),
@@ -215,7 +215,7 @@ extension NodeMachine {
     } + noticesForLocks
   }
 
-  /// The notice that returns this instance's deliveries of the channel; nil if it has none.
+  /// The message that hands this instance's unfinished deliveries back to the channel's broker; nil if it has none.
   private func closingNotice(for channel: ChannelID) -> NodeMessage? {
     let working = units.flatMap(\.trigger.leases).filter { $0.channel == channel }
     let waiting = (uncommitted + inbox.flatMap(\.leases)).filter { $0.channel == channel && !working.contains($0) }
@@ -235,6 +235,6 @@ extension NodeMachine {
 }
 
 extension Arrival {
-  /// The arrival's own lease and those of its batch.
+  /// The lease of this delivered record, and the leases of the other records in its batch.
   fileprivate var leases: [Unit.Lease] { (lease.map { [$0] } ?? []) + (batch?.leases ?? []) }
 }

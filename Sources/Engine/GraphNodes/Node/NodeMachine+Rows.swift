@@ -2,12 +2,12 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// Rows: the node's database counts each row's committed writes, and each attempt keeps the counts that it read.
+/// Reads and writes of database rows. A row's version is its count of writes; each attempt keeps the versions it read.
 extension NodeMachine {
   /// The result of testing `if: unchanged`.
   enum Condition {
     case passed, changed
-    /// The result depends on another transaction's uncommitted write.
+    /// The write's condition cannot be decided yet, because another transaction has an uncommitted write to the row.
     case undecided
   }
 
@@ -24,7 +24,7 @@ extension NodeMachine {
     if let target = program(of: unit).target(ofBranch: isFound ? 0 : 1, of: step) { units[unit].next = target }
   }
 
-  /// Records a row version in a unit of work and its parents, so that a branch's reads are visible after the join.
+  /// Notes a row's version in a unit of work and its parents, so that a parallel branch's reads outlive the branch.
   private mutating func note(_ row: RowVersion, isRead: Bool, _ unit: Int) {
     var next: Int? = unit
     while let unit = next {
@@ -55,7 +55,7 @@ extension NodeMachine {
     if condition == .changed {
       refuse(step, unit, into: &out)
     } else if transaction.map(hasRowLocks) == true {
-      // Waiting while holding locks could deadlock, and a database would abort the transaction.
+      // Fail the transaction, as a database would: waiting for a row while holding other row locks could deadlock.
       observe(.blocked, step, unit, into: &out)
       failInConflict(step, unit, into: &out)
     } else {
@@ -65,7 +65,7 @@ extension NodeMachine {
     return false
   }
 
-  /// Evaluates `if: unchanged`. A write that its key or version deduplicates changes nothing, and so passes.
+  /// Evaluates a write's `if: unchanged`. A write that is dropped as a duplicate or as outdated always passes.
   mutating func test(_ step: StepID, _ unit: Int) -> Condition {
     guard graph[step].row?.isConditional == true, let name = graph[step].rowName else { return .passed }
     if let version = row(of: step, root: units[unit].work.root) {
@@ -88,7 +88,7 @@ extension NodeMachine {
 
   private mutating func failInConflict(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
     guard node.work == .durable else { return failUnit(unit, step, .conflict, into: &out) }
-    // A durable run retries only the step, with its journaled reads. A transaction is one step.
+    // A durable workflow retries only the failed step (or transaction), and reuses the reads in its journal.
     guard let transaction = units[unit].buffer?.step else { return failStep(step, unit, .conflict, into: &out) }
     closeTransaction(of: unit, into: &out)
     units[unit].position = program(of: unit).begin(of: transaction, before: units[unit].position)
@@ -100,7 +100,7 @@ extension NodeMachine {
     guard deployment.hasRows, let row = rowKey(of: effect.step, root: effect.unit.root) else {
       return out.observe(.effect(effect))
     }
-    // A conditional write is never stale: it was tested, and its lock orders later writes after it.
+    // A conditional write is never stale: its condition was tested, and its row lock holds back later writes.
     let isStale =
       graph[effect.step].row?.isConditional == false && units[unit].reads.contains { $0.row == row && isOutdated($0) }
     let written = RowVersion(row: row, version: (database.versions[row] ?? 0) + 1)
@@ -113,7 +113,7 @@ extension NodeMachine {
 
   // MARK: After a crash
 
-  /// Stores the attempt's reads with a journaled step or checkpoint, from which the next attempt resumes.
+  /// Saves the row versions that an attempt read, so that an attempt resumed from this step after a crash has them.
   mutating func storeReads(at step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
     let rows = units[unit].reads.map { RowVersion(row: storedRead(of: $0.row, at: step, unit), version: $0.version) }
     if !rows.isEmpty { commit(.transaction(keys: [], rows: rows, messages: []), into: &out) }
@@ -137,7 +137,7 @@ extension NodeMachine {
 
   // MARK: Names
 
-  /// The key of the step's row; nil for a step without `row`.
+  /// A hash that identifies the database row that a step accesses for this trigger; nil for a step without `row`.
   private func rowKey(of step: StepID, root: UInt64) -> UInt64? {
     guard let field = graph[step].row?.field, let name = graph[step].rowName else { return nil }
     var fingerprinter = Fingerprinter()
@@ -148,7 +148,7 @@ extension NodeMachine {
   }
 
   func observe(_ outcome: RowEvent.Outcome, _ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
-    // A durable run counts as one attempt across restarts.
+    // Give a durable workflow one attempt id for its whole life, because it resumes rather than restarts.
     let attempt = node.work == .durable ? units[unit].identity &+ (units[unit].path.last ?? 0) : attemptID(of: unit)
     out.observe(
       .row(RowEvent(outcome, unit: units[unit].work, step: step, attempt: UInt32(truncatingIfNeeded: attempt))))

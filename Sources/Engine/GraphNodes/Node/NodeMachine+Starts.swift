@@ -10,7 +10,7 @@ extension NodeMachine {
     return node.startMemory
   }
 
-  /// Returns the id of the trigger's run. A repeated invocation always maps to the same run.
+  /// Returns the id of the durable workflow run for a trigger. A repeated invocation always gets the same id.
   mutating func assignRun(to arrival: Arrival) -> UInt64 {
     guard arrival.isInvocation, arrival.memory != .forever, deployment.forgetsStarts(of: id) else {
       return run(for: arrival)
@@ -20,7 +20,7 @@ extension NodeMachine {
     return assigned
   }
 
-  /// Derives the id of a durable run, rehashing to skip the id of each run that the engine has forgotten.
+  /// Derives the id of a durable workflow's run, skipping ids that the workflow engine no longer deduplicates against.
   private func run(for arrival: Arrival) -> UInt64 {
     var run = arrival.identity
     while isForgotten(run, by: arrival) { run = run.fingerprint }
@@ -42,14 +42,14 @@ extension NodeMachine {
     switch node.startMemory {
     case .none, .running, .forever: break
     case .window(let length), .keyed(let length):
-      // Journal replay also reports runs that ended long ago.
+      // Journal replay also reports workflows that ended long ago: do not restart their expired deduplication window.
       guard !database.hasForgotten(DedupKey(run)) else { return }
       commit(.applied(DedupKey(run)), into: &out)
       out.armDurably(.memory(DedupKey(run)), after: .exactly(length), purpose: .expiry)
     }
   }
 
-  /// Attaches a trigger to its run, if that exists: the trigger is acknowledged, or gets the run's eventual result.
+  /// Joins a duplicate trigger to its existing durable workflow, whose result it shares. False if there is none.
   mutating func attach(_ arrival: Arrival, into out: inout Outbox<NodeMachine>) -> Bool {
     let ended = endedRuns[arrival.identity]
     let running = units.firstIndex(ofRun: arrival.identity) { $0.strand == nil }
@@ -64,7 +64,7 @@ extension NodeMachine {
       } else if isRecorded {
         acknowledge(lease, for: arrival.work.handler, into: &out)
       } else {
-        // A start that is not yet journaled must not be acknowledged; lease expiry redelivers the message.
+        // The workflow's start is not yet journaled, so do not acknowledge the record: let the broker redeliver it.
         giveUp(lease, into: &out)
       }
     }

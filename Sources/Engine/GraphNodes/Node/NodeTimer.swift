@@ -1,42 +1,41 @@
 public import Primitives
 
-/// A node's timers.
 public enum NodeTimer: Hashable, Sendable {
-  /// The current phase of this unit of work ends.
+  /// Fires when the unit of work with this serial number finishes its current phase, such as a delay or backoff.
   case unit(UInt32)
-  /// The call of this unit of work times out.
+  /// Fires when the call made by the unit of work with this serial number times out.
   case timeout(UInt32)
-  /// This unit of work resends an unconfirmed message.
+  /// Fires when the unit of work with this serial number should resend an unconfirmed message.
   case resend(UInt32)
-  /// This unit of work has exceeded `max_runtime`.
+  /// Fires when the unit of work with this serial number exceeds `max_runtime`.
   case runtime(UInt32)
-  /// The end of a durable run's wait. The engine keeps this timer.
+  /// Fires when a durable workflow's `wait` step ends. The workflow engine keeps this timer across crashes.
   case alarm(run: UInt64, strand: UInt64, StepID)
-  /// The end of an attempt's timeout, or of the backoff after it. The engine's server keeps this timer.
+  /// Fires when a step attempt times out, or when the backoff after it ends. The workflow engine keeps this timer.
   case deadline(run: UInt64, execution: UInt64)
-  /// An attempt that the engine's server times finishes its work. It may have timed out meanwhile.
+  /// Fires when a step attempt under `attempts: server` finishes its work, even if the attempt has timed out.
   case attempt(UInt32)
-  /// Retries a durable timer whose work failed.
+  /// Fires to retry the work that a durable periodic timer (`every`) started and that failed.
   case tick(root: UInt64)
-  /// A key's `dedup_window` is over.
+  /// Fires when an idempotency key's `dedup_window` is over, so that the node forgets the key.
   case memory(DedupKey)
-  /// Resends the unconfirmed head of the outbox.
+  /// Fires to resend the oldest message in the node's transactional outbox, which the broker has not confirmed.
   case relay
   /// A stream job's checkpoint is due.
   case checkpoint
   /// A stream job restarts.
   case restartJob
-  /// Retries a stream job's subscription, because not every channel has confirmed its session.
+  /// Fires to retry a stream job's subscription to its input channels, if not all of them have confirmed it.
   case subscription
-  /// A reader commits its offsets.
+  /// Fires when the node should commit its consumer offsets for this channel.
   case commit(ChannelID)
-  /// A stream job commits the output of its checkpoint.
+  /// Fires when a stream job should commit the output records that belong to its checkpoint.
   case commitOutput
-  /// The output commit reaches the broker, unless the transaction has ended there meanwhile.
+  /// Fires when a stream job's output commit reaches the broker, which may have aborted the transaction by then.
   case outputCommitted
-  /// The uncommitted output has reached its `transaction_timeout`.
+  /// Fires when a stream job's uncommitted output reaches its `transaction_timeout`.
   case transactionTimeout
-  /// The instance picks up work left over from its own outage, or from another instance's crash.
+  /// Fires when an instance should pick up work left over from its own outage, or from another instance's crash.
   case catchUp(afterCrash: Bool)
   /// The queued request with this id has waited for `max_wait`.
   case maxWait(ticket: UInt32)
@@ -44,9 +43,9 @@ public enum NodeTimer: Hashable, Sendable {
   case refill
   /// A call's circuit breaker goes from open to half-open.
   case breaker(StepID)
-  /// The lease of the stored lock with this holder ends.
+  /// Fires when the lease expires on the database lock that this holder owns.
   case lockLease(holder: UInt64)
-  /// The instance reacts to locks that were taken or released while it was paused.
+  /// Fires after a pause, so that the instance notices database locks that were taken or released meanwhile.
   case reviewLocks
   case log
 }

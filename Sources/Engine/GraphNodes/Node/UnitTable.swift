@@ -37,14 +37,14 @@ struct UnitTable: Equatable, Sendable {
     for position in positions.reversed() { remove(at: position) }
   }
 
-  /// Updates a unit of work and the index. Changes to its identity or awaited id must go through here.
+  /// Changes a unit of work and re-indexes it. Use this for any change to its `identity` or awaited reply id.
   mutating func update(at position: Int, _ change: (inout Unit) -> Void) {
     rows.update(at: position) { change(&$0.unit.wrappedValue) }
   }
 
   mutating func setAwaited(_ id: UInt64, at position: Int) { update(at: position) { $0.attempts.awaited = id } }
 
-  /// Finds a unit of work by binary search, over a range as wide as the number of units that ended out of order.
+  /// The index of the unit of work with this serial number, by a binary search that consecutive serials narrow down.
   func position(of serial: UInt32) -> Int? {
     guard count > 0 else { return nil }
     var low = Swift.max(0, count - 1 - (Int(rows[count - 1].serial) - Int(serial)))
@@ -56,7 +56,7 @@ struct UnitTable: Equatable, Sendable {
     return low < count && rows[low].serial == serial ? low : nil
   }
 
-  /// The first match among the units of work with this run identity, including their branches.
+  /// The index of the first unit of work, parallel branches included, that has this workflow id and satisfies `fits`.
   func firstIndex(ofRun identity: UInt64, where fits: (Unit) -> Bool = { _ in true }) -> Int? {
     rows.firstIndex(.identity, identity) { fits($0.unit.wrappedValue) }
   }

@@ -4,7 +4,7 @@ public import Primitives
 public import Results
 import Simulation
 
-/// A fault that is in effect at a given moment.
+/// A fault that is in effect at one step of a run.
 public struct ActiveFault: Equatable, Sendable {
   public enum Condition: Equatable, Sendable {
     case crashed, paused, down
@@ -15,14 +15,14 @@ public struct ActiveFault: Equatable, Sendable {
 
   public let machine: TraceEvent.Lane
   public let condition: Condition
-  /// The machines or link to repair in order to end the fault.
+  /// The machine or network link that must be healed to end this fault.
   public let scope: HealScope
-  /// The remaining time; nil if the fault does not end by itself.
+  /// The time until this fault ends; nil if the fault does not end by itself.
   public let endsIn: SimDuration?
 }
 
 extension Execution {
-  /// The faults in effect: those of machines first, then those of links.
+  /// The faults in effect at the run's current step: those on machines first, then those on network links.
   package var activeFaults: [ActiveFault] {
     let cluster = simulator.cluster
     let ends = faults.isEmpty ? [] : simulator.scheduledInjections.filter { simulator.injector.hasInjected($0.fault) }

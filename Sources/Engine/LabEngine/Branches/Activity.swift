@@ -5,20 +5,20 @@ package import Primitives
 import Results
 import Simulation
 
-/// Design-wide activity counts over a branch. Each is indexed by step, from step 0.
+/// Counts of activity in the whole design, for each step (from 0) of one branch (timeline) of an interactive run.
 public struct Activity: Equatable, Sendable {
-  /// Unfinished records in channels.
+  /// For each step of the run, the number of unfinished records in all channels.
   public private(set) var waiting = [0]
-  /// Retries and redeliveries so far.
+  /// For each step of the run, the number of retries and redeliveries up to that step.
   public private(set) var retries = [0]
-  /// Messages in flight between nodes and channels.
+  /// For each step of the run, the number of messages in flight between nodes and channels.
   public private(set) var inFlight = [0]
-  /// Each broker's backlog at the last step, so that only brokers that acted are recounted. For lookup only.
+  /// Each broker's number of unfinished records at the last step, to avoid recounting idle brokers. For lookup only.
   private var backlogs: [MachineID: Int] = [:]
 
   public init() {}
 
-  /// The history shared with a branch that forks here.
+  /// A copy of these activity counts up to `track`'s current step, for a new timeline that forks there.
   func prefix(through track: LabTrack) -> Activity {
     var shared = Activity()
     shared.waiting = Array(waiting[...track.step])
@@ -28,12 +28,12 @@ public struct Activity: Equatable, Sendable {
     return shared
   }
 
-  /// Records the run's latest action.
+  /// Appends the activity counts for the simulator action that `track` has just executed.
   mutating func record(_ track: LabTrack) {
     var total = waiting[track.step - 1]
     var counted: Set<MachineID> = []
     for event in track.execution.simulator.events {
-      // Recount only brokers that acted: most events belong to replicas, and a broker may have thousands of lanes.
+      // Recount only the brokers that acted in this step, because a broker may have thousands of partitions.
       guard let machine = track.machine(of: event), machine.index < track.execution.deployment.firstReplica,
         counted.insert(machine).inserted, let backlog = track.backlog(at: machine)
       else { continue }
@@ -46,7 +46,7 @@ public struct Activity: Equatable, Sendable {
 }
 
 extension LabTrack {
-  /// The number of unfinished records; nil if the machine is not a broker.
+  /// The number of unfinished records that a broker holds; nil if the machine is not a broker.
   package func backlog(at machine: MachineID) -> Int? {
     guard case .broker(let broker) = execution.simulator.cluster[machine].machine else { return nil }
     return broker.lanes.reduce(0) { $0 + $1.entries.count }

@@ -1,17 +1,17 @@
 public import Primitives
 
-/// A moment of a run, given as a delay after the nth occurrence of a named event (`Landmark`).
+/// A position in a run, given as a delay after the nth occurrence of a named event (`Landmark`).
 ///
-/// A step number or an instant would shift as soon as a later engine or an edited design sends one more message.
+/// Step numbers and times would shift as soon as a newer Headway or an edited design sends one more message.
 public struct Anchor: Equatable, Sendable {
-  /// The reference event in the design's names, such as `pay after pay/charge for 1`; nil for the start of the run.
+  /// The event from which the position is measured, such as `pay after pay/charge for 1`; nil for the run's start.
   public var landmark: String?
-  /// The occurrence of the reference event, from 1.
+  /// Which occurrence of the reference event (`landmark`) is meant, counted from 1.
   public var nth: Int
   public var delay: SimDuration
-  /// The number of further actions after the delay. They refine the moment, but never pass another reference event.
+  /// How many simulator actions to advance after `delay` has passed, stopping before the next named event.
   public var actions: Int
-  /// The absolute time to use if the reference event no longer occurs.
+  /// The simulated time to fall back on if the reference event (`landmark`) no longer occurs in the run.
   public var instant: SimInstant
 
   public init(landmark: String?, nth: Int, delay: SimDuration, actions: Int, instant: SimInstant) {

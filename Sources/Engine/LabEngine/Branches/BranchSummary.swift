@@ -1,36 +1,36 @@
 public import Primitives
 public import Results
 
-/// A step at which a log's committed prefix reached a new maximum.
+/// A step of a run at which a replicated log committed further than ever before.
 public struct LogCommit: Equatable, Sendable {
   public var step: Int
-  /// The position of the log in `LabMoment.logs`.
+  /// Which replicated log committed, as an index into `LabMoment.logs`.
   public var log: Int
 }
 
-/// An entry in the list of branches. Branches are never removed: a deleted one is hidden until it is shown.
+/// One entry in an interactive session's list of branches (alternative timelines). Deleting only hides an entry.
 public struct BranchSummary: Equatable, Sendable {
-  /// A notable event of a branch: a fault, a recovery, an anomaly or a failure.
+  /// A notable event on a run's timeline: a fault, a recovery, an anomaly or a failure.
   public struct Mark: Equatable, Sendable {
     public var step: Int
     public var kind: TraceEvent.Kind
   }
 
   public var name: String
-  /// The branch and step that it forked from; nil for a run from the start.
+  /// The parent timeline and the step at which this branch forked from it; nil for a branch without a parent.
   public var origin: LabPoint?
   public var tip: Int
-  /// A description of how the branch differs from its parent.
+  /// A description of how this branch (an alternative timeline of the run) differs from the one it forked from.
   public var summary = ""
-  /// The codes of the anomalies at its end, sorted.
+  /// The codes of the anomalies present at the last step of this timeline, sorted.
   public var codes: [String] = []
-  /// The notable events in step order, from the first step; those before `origin` are the parent's.
+  /// This timeline's notable events in step order, including those that it shares with its parent before `origin`.
   public var marks: [Mark] = []
   public var isDeleted = false
-  /// The branch's outcomes under other versions, if they differed; oldest first.
+  /// The outcomes that this timeline had under other Headway versions, if they differed; oldest first.
   public var earlier: [RunOutcome] = []
-  /// `clean`, or its anomalies, as in `DUP charge`.
+  /// This timeline's outcome as text: `clean`, or its anomalies, as in `DUP charge`.
   public var outcome = ""
-  /// The time of each step, from step 0.
+  /// The simulated time of each step of this timeline, from step 0.
   public var instants: [SimInstant] = []
 }

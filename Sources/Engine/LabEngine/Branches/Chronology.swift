@@ -13,17 +13,17 @@ package struct Chronology: Sendable {
   }
 
   private let deployment: Deployment
-  /// The time of each step, from step 0.
+  /// The simulated time of each step of the run, from step 0.
   package private(set) var instants: [SimInstant] = [.start]
-  /// The occurrences of named events, in step order.
+  /// Every occurrence of a named event (`Landmark`) in the run, in step order.
   private var entries: [Entry] = []
-  /// Indexed by step: the first entry of the latest step that has a named event; nil before the first such event.
+  /// For each step, the index in `entries` at which the most recent step with named events begins; nil if none yet.
   private var latest: [Int?] = [nil]
   private var counts: [Landmark: Int] = [:]
 
   init(_ deployment: Deployment) { self.deployment = deployment }
 
-  /// Records the run's latest action.
+  /// Appends the time and the named events of the simulator action that `run` has just executed.
   mutating func record(_ run: Execution) {
     let first = entries.count
     for event in run.simulator.events {
@@ -36,7 +36,7 @@ package struct Chronology: Sendable {
     instants.append(run.simulator.now)
   }
 
-  /// The history shared with a branch that forks at this step.
+  /// A copy of the recorded times and events up to this step, for a new timeline that forks there.
   func prefix(through step: Int) -> Chronology {
     var shared = Chronology(deployment)
     (shared.instants, shared.latest) = (Array(instants[...step]), Array(latest[...step]))
@@ -49,7 +49,7 @@ package struct Chronology: Sendable {
 
   package func lastStep(by instant: SimInstant) -> Int { instants.lastIndex { $0 <= instant } ?? 0 }
 
-  /// The version-independent position of a step. A step beyond the end is clamped to the last one.
+  /// Converts a step number, clamped to the run's length, to a position that is valid in other Headway versions.
   package func anchor(of step: Int) -> Anchor {
     let step = min(step, instants.count - 1)
     let entry = latest[step].map { entries[$0] }
@@ -59,7 +59,7 @@ package struct Chronology: Sendable {
       actions: instants[start..<step].reversed().prefix { $0 == instant }.count, instant: instant)
   }
 
-  /// The step of this run that corresponds to a saved position. Cost: linear in the length of the run.
+  /// The step of this run that corresponds to a saved position (`Anchor`). Takes time linear in the run's length.
   package func step(of anchor: Anchor) -> Int {
     let entry = entries.first { $0.nth == anchor.nth && $0.landmark.words(in: deployment) == anchor.landmark }
     guard let start = anchor.landmark == nil ? 0 : entry?.step else { return lastStep(by: anchor.instant) }

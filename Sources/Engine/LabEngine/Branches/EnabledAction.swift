@@ -8,30 +8,30 @@ import Properties
 public import Results
 import Simulation
 
-/// An action that the user can choose to run next.
+/// A simulator action that the user of an interactive session can choose to execute next.
 public struct EnabledAction: Equatable, Sendable {
   public enum Kind: Hashable, Sendable {
     case receive(TraceEvent.Message)
     case work, forgetKey, timer, sync
     case choose(option: Int)
-    /// An action scheduled by the load or the fault plan.
+    /// An action that the load or a planned fault has scheduled, rather than one of the design's own.
     case planned
-    // An external input from the user.
+    // A new trigger of the workflow, started by the user. `key` is the trigger's display name.
     case trigger(key: String)
     case tick
     case signal(String, key: String)
   }
 
   public let kind: Kind
-  /// The machine that acts.
+  /// The name of the machine that performs this action.
   public let actor: String
-  /// The `ActionCode` by which an intervention refers to the action.
+  /// This action encoded as `ActionCode` text, which is how a user's intervention refers to it.
   public let code: String
   public var isRunning = true
-  /// Heartbeats and other background activity of a log.
+  /// True for a heartbeat or other background activity of a replicated log.
   public var isBackground = false
   public var dueIn = SimDuration.zero
-  /// The first event that would follow.
+  /// The first trace event that executing this action would produce.
   public var outcome: TraceEvent?
 }
 
@@ -43,14 +43,14 @@ extension LabTrack {
   package var nextActions: [EnabledAction] {
     let all = execution.simulator.upcoming
     var actions: [EnabledAction] = []
-    // Limit the list, because each action costs a trial run and the user reads far fewer.
+    // List at most 200 actions, because previewing each one copies the cluster and the user reads far fewer.
     for upcoming in (all.filter { $0.purpose == .work } + all.filter { $0.purpose == .background }).prefix(200) {
       guard let (kind, machine) = kind(of: upcoming.action) else { continue }
       var action = enabled(upcoming.action, kind, at: machine)
       action.isBackground = upcoming.purpose == .background
       action.dueIn = upcoming.instant - execution.simulator.now
       action.outcome = outcome(of: upcoming.action)
-      // A replica has several timers that look alike to the user: list only the first.
+      // A log replica has several background timers that look alike to the user: list only the first.
       let isListed = actions.contains {
         $0.isBackground && ($0.kind, $0.actor, $0.outcome) == (kind, action.actor, action.outcome)
       }
@@ -103,7 +103,7 @@ extension LabTrack {
     graph.handlerIDs.compactMap(execution.nextFiring).map { input(.tick, .tick($0), at: $0.node) }
   }
 
-  /// A signal for each running workflow, even if nothing waits for it yet: designs tend to overlook early signals.
+  /// The signals that the user can send to running workflows, even before one is awaited, to test early signals.
   private var signals: [EnabledAction] {
     let routes = SignalRoutes(graph)
     let running = execution.judge.progress().filter { !$0.isComplete }.map(\.root)

@@ -5,9 +5,9 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// A named event of a run that every program version must know, because a graph file can refer to it.
+/// An event of a run, such as the start of a step, that every Headway version can identify from the graph file.
 ///
-/// Saved sessions and runs store its `words`. They are a format, separate from the readable trace: none may change.
+/// Saved sessions and runs store the event names that `words` returns, so that wording must never change.
 struct Landmark: Hashable, Sendable {
   private enum Kind: String {
     case begins, before, during, after, finishes, fails, stores, delivers, releases, crashes, restarts
@@ -17,7 +17,7 @@ struct Landmark: Hashable, Sendable {
   private let kind: Kind
   private var step: StepID?
   private var consumer: NodeID?
-  /// The ordinal of the load's trigger, or of the timer's firing.
+  /// Which trigger of the load, or which firing of a timer, the event belongs to.
   private var trigger: Int?
 
   init?(_ event: Event<LabMachine>) {
@@ -57,7 +57,7 @@ struct Landmark: Hashable, Sendable {
     trigger = root.map { RootNumber($0).ordinal }
   }
 
-  /// The stored name: `pay after pay/charge for 1`, `orders/broker delivers mailer for 2`, `pay crashes`.
+  /// The event's name in saved files, such as `pay after pay/charge for 1` or `orders/broker delivers mailer for 2`.
   func words(in deployment: Deployment) -> String {
     let graph = deployment.graph
     var words = [deployment.name(of: machine), kind.rawValue]

@@ -4,24 +4,24 @@ public import ProgressGraph
 import Properties
 import Results
 
-/// The anomalies of one code and one subject, assigned to the node or channel at which users look for them.
+/// All anomalies with the same code and subject, attached to the node or channel on which the UI shows them.
 public struct PlacedAnomaly: Equatable, Sendable {
   public let place: Edge.End
   public let code: AnomalyCode
-  /// The affected effect; nil if the anomaly concerns the work of the node or channel as a whole.
+  /// The name of the effect that the anomaly concerns; nil if it concerns a node or channel as a whole.
   public let effect: String?
   public internal(set) var isViolation: Bool
-  /// The first step at which the anomaly is visible.
+  /// The first step of the run at which the anomaly is visible.
   public internal(set) var step: Int
-  /// For DUP: the highest number of applications for one key.
+  /// For a duplicated effect (DUP): the most times that the effect was applied for one key.
   public internal(set) var applications: Int
 }
 
-/// The location and first step of each anomaly of a branch.
+/// The node or channel, and the first step, of each anomaly on one timeline of an interactive run.
 package struct AnomalyMap: Sendable {
-  /// Violations first.
+  /// The run's anomalies, starting with those that violate an expectation.
   private var anomalies: [PlacedAnomaly] = []
-  /// By effect: the steps at which its application count reached a new maximum. For lookup only.
+  /// For each duplicated effect: the steps at which its repeat count reached a new maximum. For lookup only.
   private var repeats: [String: [(step: Int, count: Int)]] = [:]
 
   private struct Identity: Hashable {

@@ -5,13 +5,13 @@ import Primitives
 import ProgressGraph
 import Simulation
 
-/// A user's intervention in a run, stored so that it can be replayed in another engine or on another design.
+/// A user's intervention in a run, stored so that another Headway version or an edited design can replay it.
 public struct SavedIntervention: Equatable, Sendable {
-  /// `Intervention.code`. Its message and timer numbers are those of the engine that wrote it.
+  /// The intervention as `Intervention.code` text. Its message and timer numbers are specific to a Headway version.
   public var code: String
-  /// The `ActionName` for the numbers in `code`. Nil if there are none, and in `headway.session/1`.
+  /// The `ActionName` of the message or timer that `code` numbers. Nil without one, and in `headway.session/1` files.
   public var action: String?
-  /// The moment of the intervention. Nil in `headway.session/1`.
+  /// The position in the run at which the user intervened. Nil in files of format `headway.session/1`.
   public var anchor: Anchor?
 
   public init(code: String, action: String? = nil, anchor: Anchor? = nil) {
@@ -35,9 +35,9 @@ extension SavedIntervention {
     self.init(code: intervention.code, action: action, anchor: anchor)
   }
 
-  /// Translates the intervention to a run whose instants, messages and timers have other numbers.
+  /// Converts this saved intervention for use in a run whose times, message ids and timer ids may differ.
   ///
-  /// - Parameter track: the new run at the moment that corresponds to the saved intervention.
+  /// - Parameter track: the new run, at the step that corresponds to the saved intervention.
   func intervention(on track: LabTrack) throws(Obstacle) -> Intervention {
     let graph = track.execution.deployment.graph
     let saved = try Intervention(reading: code, in: graph)
@@ -58,7 +58,7 @@ extension SavedIntervention {
 }
 
 extension LabTrack {
-  /// The current targets for an intervention of this kind; empty for a kind that names its own target.
+  /// Each message, action or fault that this kind of intervention could now target; empty if it needs no such id.
   fileprivate func targets(of intervention: Intervention) -> [(name: String, aimed: Intervention)] {
     let cluster = execution.simulator.cluster
     let targets: [(action: Action<LabMachine>, aimed: Intervention)]
@@ -92,7 +92,7 @@ extension LabTrack {
     return onThatWay.contains(saved) ? saved : onThatWay.first ?? saved
   }
 
-  /// The pending faults, named without their instants, which shift with the moment at which they were planned.
+  /// The faults not yet injected, with their indices. The names omit start times, which can differ in a replay.
   private var pendingFaults: [(name: String, position: Int)] {
     let positions = execution.pendingFaults
     let names = positions.map { position in
@@ -105,10 +105,10 @@ extension LabTrack {
 }
 
 extension LabBranch {
-  /// The step of this branch at which to replay an intervention; never before the branch began.
+  /// The step of this timeline at which to replay a saved intervention; never before the step at which it forked.
   package func step(for anchor: Anchor) -> Int { max(origin?.step ?? 0, chronology.step(of: anchor)) }
 
-  /// The intervention that replays `saved` at this step.
+  /// The intervention that repeats `saved` at this step of this timeline. Throws if it would have no effect.
   package func intervention(like saved: SavedIntervention, at step: Int) throws(Obstacle) -> Intervention {
     var track = track(at: step, from: nil)
     let intervention = try saved.intervention(on: track)

@@ -7,42 +7,42 @@ package import ProgressGraph
 package import Results
 import Simulation
 
-/// The order of one run's row accesses, and of its arrivals at nodes and brokers.
+/// The order in which one run accessed database rows and delivered work to nodes and brokers, for finding races.
 package struct AccessOrder: Sendable {
-  /// An injection point at which a `hold` fault can delay work: a `point`, or else the arrival at the machine.
+  /// A place where a `hold` fault can delay work: before or after a step (`point`), or on arrival at `machine`.
   package struct Gate: Sendable {
     package let machine: MachineID
     package let point: FaultPoint
     package let nth: Int
-    /// The number of earlier events.
+    /// How many row accesses and arrivals had been recorded when the work passed this injection point.
     package let position: Int
   }
 
   package enum Resource: Hashable, Sendable {
     case row(NodeID, name: NameID, value: UInt64)
-    /// The entrance to a broker, or to a node, identified by its first machine.
+    /// The admission of work to a broker or node, treated as a contested resource. Holds its first machine's id.
     case door(MachineID)
   }
 
   package struct Event: Sendable {
     package let resource: Resource
-    /// The row access; nil for an arrival.
+    /// The read or write of a database row that this event is; nil if the event is an arrival at a node or broker.
     package let access: RowEvent?
     package let root: UInt64
-    /// The id of the chain of work, as in `WorkUnit.path`; 0 for a trigger.
+    /// The id of the piece of work that caused this event, as in `WorkUnit.path`; 0 for a top-level trigger.
     let path: UInt64
     package let gate: Gate?
     /// The number of `hold` faults (injected delays) that had begun by this event.
     package let holds: Int
-    /// False for retries and polls after the first few, because reordering those shows nothing new.
+    /// False for a retry or poll after the first few. The race search skips those, as they show nothing new.
     let isNews: Bool
-    /// The rows whose writes decide whether a conditional write is refused.
+    /// For a conditional write: the rows that its attempt read. A write to any of them makes the condition fail.
     var reads: [Resource] = []
 
-    /// The event's logical thread. Events of one actor occur in program order.
+    /// An id of the logical thread that caused this event. Events with the same id cannot be reordered.
     var actor: UInt64 { access.map { UInt64($0.attempt) } ?? root.fingerprint ^ path }
 
-    /// True for a write or a lock, and for an arrival, which affects what is admitted next.
+    /// True if the event changes its resource: a row write, a row lock, or an arrival (which affects later admission).
     var changes: Bool { access.map { $0.outcome == .wrote || $0.outcome == .locked } ?? true }
 
     func conflicts(with other: Event) -> Bool {
@@ -55,17 +55,17 @@ package struct AccessOrder: Sendable {
 
   private let deployment: Deployment
   package private(set) var events: [Event] = []
-  /// Each root trigger's arrival in the system.
+  /// The event with which each top-level trigger entered the system, by trigger id.
   package private(set) var triggers: [UInt64: Event] = [:]
   private var arrivals: [MachineID: Int] = [:]
   private var points: [FaultPoint: Int] = [:]
   private var repeats: [UInt64: Int] = [:]
-  /// By machine and timer: the last injection point of the work that the timer continues.
+  /// For each armed timer, the last injection point passed by the work that is waiting for that timer.
   private var gates: [UInt64: Gate] = [:]
   private var readRows: [UInt32: [Resource]] = [:]
   private var holds = 0
 
-  /// Executes a run from start to end, and records its order.
+  /// Executes a run from start to end, and records the order of its row accesses and message arrivals.
   package init(of run: inout Execution, pace: () -> Pace) {
     deployment = run.deployment
     while let action = run.advance(pace: pace) {
@@ -76,9 +76,9 @@ package struct AccessOrder: Sendable {
 
   // MARK: Conflicts
 
-  /// For each event, the last conflicting event of every other actor, as indices into `events`.
+  /// Pairs each event with the last earlier conflicting event of every other logical thread, as indices into `events`.
   ///
-  /// - Parameter doors: the nodes and brokers on the path to a row, whose arrivals can conflict.
+  /// - Parameter doors: the nodes and brokers upstream of a database row. Only arrivals at these can conflict.
   package func conflicts(at doors: Set<MachineID>) -> [(earlier: Int, later: Int)] {
     let relevant = positions(at: doors)
     return relevant.indices.flatMap { index in
@@ -107,7 +107,7 @@ package struct AccessOrder: Sendable {
     return sum
   }
 
-  /// The indices of the relevant events. Arrival order is irrelevant at a node that can process all arrivals at once.
+  /// The indices of the events whose order matters. Omits arrivals at a node that can process all of them at once.
   private func positions(at doors: Set<MachineID>) -> [Int] {
     events.indices.filter { position in
       guard events[position].isNews, case .door(let door) = events[position].resource else {
@@ -136,7 +136,7 @@ package struct AccessOrder: Sendable {
         gates[armed.timer.fingerprint &+ machine.fingerprint] = gate
       case .delivered(let envelope), .refused(let envelope):
         if let work = envelope.message.work { arrive(work, at: envelope.to) }
-      // A `hold` fault counts arrivals, including messages that a severed link loses just before the machine.
+      // A `hold` fault picks its target by counting arrivals, including messages lost to a partition, so count those.
       case .lost(let envelope, .linkSevered) where simulator.cluster[envelope.to].isRunning:
         if envelope.message.work != nil { arrivals[deployment.firstInstance(of: envelope.to), default: 0] += 1 }
       case .observed(let machine, .work(.began(_, let step))): gate = pass(.before(.step(step)), at: machine)

@@ -7,7 +7,7 @@ package import Primitives
 /// dead-lettered, a wait times out, a timer starts new work. Outages that end between the same two deadlines leave the
 /// same work undone, so the longest represents them all. It also outlasts the most deduplication windows.
 package struct Deadlines: Sendable {
-  /// A call, or the deliveries of a record to one consumer.
+  /// Identifies one series of attempts: those of one call, or the deliveries of one record to one consumer.
   private struct Key: Hashable {
     var step: StepID?
     var channel: ChannelID?
@@ -20,18 +20,18 @@ package struct Deadlines: Sendable {
 
   private struct Attempts {
     var number = 0
-    /// The start times of the last attempt and of the one before it.
+    /// The start time of the latest attempt. `previous` is the start time of the attempt before it.
     var last = SimInstant.start
     var previous = SimInstant.start
-    /// The time at which the last attempt failed; nil while it is in progress.
+    /// The time at which the latest attempt failed; nil while that attempt is in progress.
     var failedAt: SimInstant?
-    /// True once the attempts have run out. Only the first time counts: an upstream caller has its own last attempt.
+    /// True once this call or delivery has used up its attempts. Repeats caused by upstream retries are then ignored.
     var hasRunOut = false
 
     var isExhausted: Bool { failedAt != nil && !hasRunOut && number > 1 }
   }
 
-  /// The instants at which an outage can end just in time for one deadline.
+  /// A time range in which an outage can end so that the design just meets one of its deadlines.
   private struct Window {
     let start: SimInstant
     let end: SimInstant
@@ -40,13 +40,13 @@ package struct Deadlines: Sendable {
   private var positions: [Key: Int] = [:]
   private var attempts: [Attempts] = []
   private var windows: [Window] = []
-  /// The attempt sequences that ran out before their caller started over.
+  /// The series of attempts that reached their retry limit and were then started again by an upstream retry.
   private var exhausted: [Attempts] = []
   private var passed: Set<Key> = []
   /// The time of the latest failure or passed deadline.
   private var lastEvent: SimInstant
 
-  /// Events within this interval count as reactions to the same deadline.
+  /// An event less than this long after a missed deadline counts as a reaction to it, not as a new deadline.
   private static let reaction = SimDuration.milliseconds(50)
 
   init(from start: SimInstant) { lastEvent = start }
@@ -71,13 +71,13 @@ package struct Deadlines: Sendable {
     }
   }
 
-  /// The outage lengths that end just before a deadline, shortest first.
+  /// The outage durations worth trying: each ends just before one of the design's deadlines. Shortest first.
   package func lengths(shorterThan length: SimDuration, from start: SimInstant) -> [SimDuration] {
     let last = exhausted + attempts.filter(\.isExhausted)
     return Self.lengths(in: windows + last.map { Window(start: $0.previous, end: $0.last) }, length, start)
   }
 
-  /// The outage lengths that cover every attempt, but end before the caller gives up.
+  /// The outage durations that last through every attempt of a call, but end before its last attempt times out.
   package func lengthsOfAllAttempts(shorterThan length: SimDuration, from start: SimInstant) -> [SimDuration] {
     let all = (exhausted + attempts.filter(\.isExhausted)).map { attempts in
       let end = attempts.failedAt ?? attempts.last
@@ -86,7 +86,7 @@ package struct Deadlines: Sendable {
     return Self.lengths(in: all, length, start)
   }
 
-  /// The fewest lengths that hit every window, each as round as possible.
+  /// The fewest outage durations such that one ends inside each time window. Each is as round a number as possible.
   private static func lengths(in all: [Window], _ length: SimDuration, _ start: SimInstant) -> [SimDuration] {
     var open: [(low: SimDuration, high: SimDuration)] = []
     for window in all.sorted(by: { ($0.end, $0.start) < ($1.end, $1.start) }) {

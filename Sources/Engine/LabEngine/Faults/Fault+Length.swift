@@ -40,7 +40,7 @@ extension RunFacts {
 }
 
 extension Fault {
-  /// The time for which the fault can delay work. Peers take over from an unavailable instance, but not a slow one.
+  /// How long this fault can delay work. Zero if other instances take over, which they do not from a slow instance.
   fileprivate func outage(in graph: Graph) -> SimDuration {
     switch kind {
     case .slow(_, let amount, let length), .skew(_, let amount, let length): amount + length

@@ -4,7 +4,7 @@ package import ProgressGraph
 import Properties
 package import Results
 
-/// Measures the outcomes of a client's triggers, or of the calls to a node. Each is attributed to its start time.
+/// Measures the latency and outcome of a client's triggers, or of the calls to a node, grouped by start time.
 package struct AnswerMeter: Sendable {
   package struct Tally: Sendable {
     package var outcomes = LoadReport.Outcomes()
@@ -22,7 +22,7 @@ package struct AnswerMeter: Sendable {
   package private(set) var whole = Tally()
   private(set) var periods: [Tally] = []
   package private(set) var judged = LoadReport.Outcomes()
-  /// The outcomes that ended before the first fault and the first change of the load.
+  /// Counts of the requests that ended before the first fault and before the first change of the load.
   private(set) var undisturbed = LoadReport.Outcomes()
   private(set) var started: Series
   private(set) var inTime: Series
@@ -42,7 +42,7 @@ package struct AnswerMeter: Sendable {
   }
 
   mutating func end(_ failure: FailureReason?, startedAt start: SimInstant, at now: SimInstant, in phases: LoadPhases) {
-    // A `fail` counts as a response.
+    // A deliberate error from a `fail` step is still a response, so it does not count as a failure here.
     let (failure, isLate) = (failure?.isTerminal == true ? nil : failure, now - start > target.within)
     whole.end(after: now - start, failure, within: target.within)
     periods[phases.period(of: start)].end(after: now - start, failure, within: target.within)
@@ -51,16 +51,16 @@ package struct AnswerMeter: Sendable {
     if failure == nil, !isLate { inTime.add(at: start) }
   }
 
-  /// Resets the evaluated outcomes when a new fault begins, because only work after the last fault counts.
+  /// Clears the counts that are checked against the target, because only requests after the last fault count.
   mutating func judgeAnew() { judged = LoadReport.Outcomes() }
 
-  /// The start of the first time bucket that meets the target, both by itself and together with all later ones.
+  /// The time of recovery: from then on, enough requests were answered in time, both at once and overall.
   func servedFrom(notBefore earliest: SimInstant, until end: SimInstant) -> SimInstant? {
     func isServed(_ span: Range<SimInstant>) -> Bool {
       started.sum(in: span) > 0 && inTime.sum(in: span) + 1e-6 >= target.share * started.sum(in: span)
     }
     let slot = SimDuration.microseconds(started.slotLength)
-    // A few good buckets at the very end may be chance.
+    // Ignore the last five time buckets, because meeting the target in so few may be chance.
     return sequence(first: earliest) { $0 + slot }.prefix { $0 + slot * 5 < end }
       .first { isServed($0..<$0 + slot) && isServed($0..<end) }
   }

@@ -5,7 +5,7 @@ package import Results
 
 /// Warnings for `answers` and `drains` expectations that a check never exercised.
 extension Lab {
-  /// The warning code for expectations that no run of a check reached.
+  /// The code of the warning that no run tested an expectation.
   public static let neverReachedCode = "HW902"
 
   package static func warnings(onUnjudged scenario: ScenarioReport, in loaded: LoadedGraph) -> [Diagnostic] {
@@ -36,7 +36,7 @@ extension Lab {
     -> [Diagnostic]
   {
     guard let graph = loaded.graph, let span = loaded.span(of: expectation) else { return [] }
-    // Baselines identify a warning by its message, so its wording cannot change.
+    // Baseline files identify a known warning by its message, so this wording must not change.
     let message = "\(cause): `\(expectation.name(in: graph))` has nothing to judge"
     return [Diagnostic(code: neverReachedCode, severity: .warning, message: message, hint: hint, span: span)]
   }

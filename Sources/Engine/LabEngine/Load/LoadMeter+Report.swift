@@ -6,7 +6,7 @@ package import Results
 import Simulation
 
 extension Execution {
-  /// The load measurements; nil for a run that is not measured.
+  /// The run's measurements under load (latency, queues, throughput); nil for a run that is not measured.
   package var loadReport: LoadReport? {
     guard var meter else { return nil }
     meter.startTriggers(until: simulator.now)
@@ -14,7 +14,7 @@ extension Execution {
     return meter.report(isJudged: isJudged, isOver: isComplete)
   }
 
-  /// The violations of `answers` and `drains`.
+  /// One OVERLOAD anomaly for each `answers` (latency) or `drains` (backlog) expectation that the run violated.
   var overloads: [Anomaly] {
     guard deployment.graph.expectations.concernsLoad, let meter, let report = loadReport else { return [] }
     let expected = deployment.graph.expectations
@@ -88,7 +88,7 @@ extension LoadMeter {
       name: graph[channel].name, stored: meter.stored, ended: meter.ended, refused: meter.refusals.count,
       mostWaiting: line.most, lineTime: line.integral, oldest: meter.oldest, undrained: meter.undrained,
       drains: meter.limit)
-    // Records that still wait after all work has ended wait forever.
+    // A channel without consumers never drains, so any backlog left at the end violates its `drains` limit.
     let staysFull = meter.limit != nil && line.level > 0 && deployment.consumers[channel.index].isEmpty
     guard isJudged, meter.overdueAt != nil || staysFull else { return report }
     let slot = SimDuration.microseconds(line.series.slotLength)
@@ -103,7 +103,7 @@ extension LoadMeter {
     return report
   }
 
-  /// A queue of up to this length can form by chance.
+  /// A queue of up to this length can form by chance, and so is no sign of overload.
   package static let shortLine = 20.0
 
   private func overload(wasSustained: Bool, recovers: Bool) -> LoadReport.Overload {

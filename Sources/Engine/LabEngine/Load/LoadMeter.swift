@@ -12,31 +12,31 @@ package struct LoadMeter: Sendable {
   package let deployment: Deployment
   let load: Load
   package private(set) var phases: LoadPhases
-  /// The meters of `expect.answers`, in order; then those of the start node, the other clients and the called nodes.
+  /// The latency meters: one per entry of `expect.answers`, then those of the start node, clients and called nodes.
   package private(set) var answers: [AnswerMeter]
-  /// Indexed by `NodeID`, `ChannelID` and `StepID`.
+  /// The meter of each node, indexed by `NodeID`. `channels` and `calls` are indexed by `ChannelID` and `StepID`.
   package private(set) var nodes: [NodeMeter]
   package private(set) var channels: [ChannelMeter]
   private(set) var calls: [CallMeter]
   package private(set) var triggers = 0
-  /// The last step that affected work, and the first evaluated step for each entry of `expect.answers`.
+  /// The last step that affected work. `judgedFromSteps` has the step at which each `answers` check begins.
   private(set) var now = RunStep(0, at: .start)
   private(set) var judgedFromSteps: [Int?]
-  /// For each user of a closed load whose trigger has ended, the minimum pause before `Execution` starts the next.
+  /// For a closed-loop load: one entry per user whose request has ended, with the pause before that user's next one.
   var idleUsers: [SimDuration] = []
 
-  /// For each node, the indices of its meters in `answers`.
+  /// For each node, the indices in `answers` of the meters that measure the node's latency.
   private let answersOfNode: [[Int]]
-  /// A copy of an open load's schedule: a trigger counts as started even if its node is down or paused.
+  /// A copy of an open-loop load's arrival times, so that a trigger counts as started even if its node is down.
   private var arrivals: Arrivals
   private var nextArrival: SimInstant?
   private var lastFault: SimInstant
-  /// The triggers in progress, by root.
+  /// The triggers that have started and not ended, by trigger id, each with its start time and its machine.
   private var openTriggers: [UInt64: (since: SimInstant, machine: MachineID?)] = [:]
-  /// The calls in progress. All attempts of a call count towards the period of its first.
+  /// The calls in progress. All attempts of a call count towards the report period in which its first one started.
   private var openCalls = LookupTable<UInt64, (since: SimInstant, period: Int)>()
   private var backingOff = LookupTable<UInt64, Int>()
-  /// The attempt that started or ended last, to which a breaker or retry event in the same step refers.
+  /// The call that last started or ended an attempt. A circuit breaker or retry event in that step belongs to it.
   private var lastCall: (key: UInt64, period: Int) = (0, 0)
 
   package var graph: Graph { _read { yield deployment.graph } }
@@ -88,7 +88,7 @@ package struct LoadMeter: Sendable {
 
   // MARK: Work
 
-  /// Records an observation. Must not rely on those marked `isDetail`, which a search omits.
+  /// Updates the meters from an observation. Must not depend on `isDetail` observations, which a fault search omits.
   mutating func observe(_ observation: WorkObservation, at machine: MachineID) {
     if case .called(let unit, let step, let request, let attempt) = observation {
       startCall(step, key: request ^ unit.root, attempt: attempt)
@@ -136,7 +136,7 @@ package struct LoadMeter: Sendable {
 
   private mutating func startCall(_ step: StepID, key: UInt64, attempt: Int) {
     guard case .call(let call) = graph.steps[step.index].verb else { return }
-    // An invocation that is resubmitted to the engine is the same attempt.
+    // Resubmitting a `reliable` call to the workflow engine is not a new attempt, so do not count it again.
     if call.isReliable, openCalls[key] != nil { return }
     lastCall = (key, (attempt > 1 ? backingOff.removeValue(forKey: key) : nil) ?? phases.period(of: now.time))
     calls[step.index].add(meant: attempt == 1 ? 1 : 0, sent: 1, in: lastCall.period)

@@ -2,13 +2,13 @@ package import Primitives
 package import ProgressGraph
 import Properties
 
-/// Divides a run into periods by faults and load parts, and defines the window in which expectations are checked.
+/// Splits a load run into report periods at faults and rate changes, and defines when expectations are checked.
 package struct LoadPhases: Sendable {
   private static let mostCuts = 4
 
-  /// The end of the window in which expectations are checked: work that starts later does not count.
+  /// The end of the load. Work that starts later is not checked against the latency and backlog expectations.
   private let end: SimInstant
-  /// The times at which the run is divided into periods: the start of each but the first, ascending.
+  /// The times at which one report period of the run ends and the next begins, ascending.
   private(set) var cuts: [SimInstant] = []
   package private(set) var afterwards: SimInstant
 
@@ -28,7 +28,7 @@ package struct LoadPhases: Sendable {
 
   /// Records the start of a fault whose time was not known in advance.
   mutating func disturb(from now: SimInstant, until end: SimInstant) {
-    // Work that started at this very instant is already counted.
+    // Start the new period 1 µs later, because work that started at this instant is counted in the old one.
     let next = now + .microseconds(1)
     afterwards = max(afterwards, end, next)
     for instant in [next, afterwards] { cut(at: instant) }
@@ -51,7 +51,7 @@ package struct LoadPhases: Sendable {
 }
 
 extension Fault {
-  /// True for a fault that never ends. The permanent loss of one of several instances ends at once: the rest take over.
+  /// True for a fault that never ends. Losing one of several instances for good is not such a fault: others take over.
   package func hasNoEnd(in graph: Graph) -> Bool {
     if case .crash(.node(let node), nil, _) = kind, instance != nil { return graph[node].instances == 1 }
     if case .crash(_, nil, _) = kind { return true }

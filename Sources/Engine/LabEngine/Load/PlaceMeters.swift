@@ -8,7 +8,7 @@ package struct NodeMeter: Sendable {
   private struct Instance {
     var busy = 0
     var waiting = 0
-    /// The time at which each waiting request was queued, by its id in the queue.
+    /// The time at which each waiting request joined the node's queue, by the id of its queue entry.
     var waitingSince = LookupTable<UInt64, SimInstant>()
   }
 
@@ -52,9 +52,9 @@ package struct ChannelMeter: Sendable {
   private var storedAt = Deque<SimInstant>()
   package private(set) var line: Gauge
   private(set) var oldest = SimDuration.zero
-  /// The last time at which the backlog was empty, as of the last change.
+  /// The last time at which the channel had no waiting records, as of this meter's last update.
   package private(set) var emptyAt = SimInstant.start
-  /// The longest nonstop backlog after the last disturbance, and the step at which its length first exceeded `limit`.
+  /// The longest time with a nonempty backlog since the last fault. `overdueAt` is the step when it passed `limit`.
   private(set) var undrained = SimDuration.zero
   package private(set) var overdueAt: Int?
   package let limit: SimDuration?
@@ -78,7 +78,7 @@ package struct ChannelMeter: Sendable {
       emptyAt = now.time
       return
     }
-    // A log that lost acknowledgements brings back records whose storage time was discarded.
+    // The storage time may be unknown: a log that lost acknowledgements brings back records already forgotten here.
     if let since = storedAt.suffix(stored - backlog.oldest).first { oldest = max(oldest, now.time - since) }
     undrained = max(undrained, now.time - max(emptyAt, afterwards))
     if undrained > limit ?? .forever { overdueAt = overdueAt ?? now.number }
@@ -98,7 +98,7 @@ package struct Refusals: Sendable {
 
 /// Counts the attempts of one call.
 struct CallMeter: Sendable {
-  /// By period: the calls intended, and the attempts sent.
+  /// For each report period: the number of calls that the caller wanted to make, and of attempts actually sent.
   private(set) var counts: [(meant: Int, sent: Int)] = []
   var (cached, shortCircuited) = (0, 0)
   var waited = SimDuration.zero

@@ -4,7 +4,7 @@ public struct ActionList: Equatable, Sendable {
   public private(set) var count = 0
   private var bytes: [UInt8] = []
 
-  /// The byte that ends each action. It never occurs in UTF-8.
+  /// The byte that separates the actions in `bytes`. It never occurs in UTF-8 text.
   private static let terminator: UInt8 = 0xFF
 
   public init(_ actions: [String] = []) {

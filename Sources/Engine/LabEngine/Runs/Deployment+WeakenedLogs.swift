@@ -4,7 +4,7 @@ import ProgressGraph
 package import Results
 
 extension Deployment {
-  /// The running logs whose settings weaken their protocol. A log replaced by `--logs ideal` is not among them.
+  /// The replicated logs whose settings weaken their protocol's guarantees. Excludes logs replaced by `--logs ideal`.
   package var weakenedLogs: [WeakenedLog] {
     placements.compactMap { placement in
       let knobs = placement.specification.weakenedKnobs

@@ -3,15 +3,15 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// Timer firings in addition to those of `TimerSchedule`.
+/// Extra firings of periodic timers, beyond the regular ones that `TimerSchedule` plans.
 extension Execution {
-  /// A number greater than every root number of the load and of earlier inputs.
+  /// An unused number for a new trigger or timer firing: higher than those of the load and of all earlier inputs.
   var nextInputNumber: Int {
     let timers = deployment.graph.handlers.map { $0.triggers.count(where: \.isTimer) }.max() ?? 1
     return (load.isEven ? load.count : 2 * Load.mostTriggers) * max(1, timers) + inputs + 1
   }
 
-  /// An extra firing of the handler's timer; nil if it has none.
+  /// An extra, unscheduled firing of the handler's periodic timer; nil if the handler has no such timer.
   func nextFiring(of id: HandlerID) -> TimerFiring? {
     let handler = deployment.graph[id]
     guard let timer = handler.triggers.first(where: \.isTimer), nextInputNumber <= RootNumber.mostTicks else {
@@ -24,8 +24,8 @@ extension Execution {
 }
 
 extension Graph {
-  /// The timer handlers that lead to a test of a row written by other work, like a job that completes abandoned orders.
-  /// A timer that tests only its own rows is excluded: its next firing may concern another day.
+  /// The timer-triggered handlers that check rows written by other work, like a job that completes abandoned orders. A
+  /// handler that checks only the rows it writes itself is excluded: its next firing may concern another day's row.
   var sweeps: [HandlerID] {
     let timed = handlerIDs.filter { self[$0].triggers.contains(where: \.isTimer) }
     guard !timed.isEmpty else { return [] }

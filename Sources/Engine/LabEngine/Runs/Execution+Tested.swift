@@ -5,13 +5,13 @@ package import Properties
 import Results
 
 extension Execution {
-  /// The expectations that this run exercised. A truncated run exercised none: they may still be violated.
+  /// The expectations that this run tested. Empty for a run that was cut short, which might still have violated any.
   package func tested(by judgement: Judgement) -> [Expectation] {
     guard isComplete else { return [] }
     let (graph, coverage, measures) = (deployment.graph, coverage, loadReport)
     var (nodes, steps) = (coverage.nodes, coverage.steps)
     if cohorts != nil, let measures {
-      // A large load's finished work is discarded. `LoadMeter` knows which nodes did it, but not which steps.
+      // A large load keeps no per-step record, so treat all steps of each node that finished work as reached.
       nodes = graph.nodeIDs.map { measures.nodes[$0.index].ended > 0 }
       steps = graph.steps.map { nodes[graph[$0.handler].node.index] }
     }
@@ -21,7 +21,7 @@ extension Execution {
         measured: measures.map(measured) ?? []))
   }
 
-  /// The expectations that were not exercised, each with the reason. For lookup only.
+  /// The expectations that this run did not test, each with the reason why not. For lookup only.
   func untested(by judgement: Judgement) -> [Expectation: String] {
     let tested = Set(tested(by: judgement))
     let rest = judgement.expectations.map(\.expectation).filter { !tested.contains($0) }

@@ -3,11 +3,11 @@ package import Primitives
 package import ProgressGraph
 import Results
 
-/// Maps machines back to the file's nodes and channels. The engine, which a deployment adds, maps to none.
+/// Maps simulated machines to the graph file's nodes and channels. The implicit workflow engine maps to neither.
 extension Deployment {
   package var allMachines: [MachineID] { (0..<machineCount).map { MachineID($0) } }
 
-  /// The first machine of the node that runs on this one; any other machine itself.
+  /// For a machine that runs an instance of a node, that node's first machine. Any other machine is returned as is.
   package func firstInstance(of machine: MachineID) -> MachineID { node(at: machine).map(self.machine) ?? machine }
 
   /// The node or channel that a machine represents; nil for replicas.
@@ -23,7 +23,7 @@ extension Deployment {
     }
   }
 
-  /// The machine's name in a fault. A table's job has the table's name, and counts as its broker.
+  /// The name by which a fault refers to this machine. The job that fills a table is named as the table's broker.
   func address(of machine: MachineID) -> String {
     channel(at: machine).map { "\(graph[$0].name)/broker" } ?? name(of: machine)
   }
@@ -32,7 +32,7 @@ extension Deployment {
     TraceEvent.Lane(actor: name(of: machine), place: owner(of: machine))
   }
 
-  /// The node or channel that a machine represents, or whose log it holds.
+  /// The node or channel that a machine runs or, for a log replica, the one whose log the machine stores.
   package func owner(of machine: MachineID) -> Edge.End? {
     guard machine.index >= firstReplica else { return place(of: machine) }
     return placement(at: machine).flatMap { place(of: $0.owner) }

@@ -12,10 +12,10 @@ import Simulation
 struct EventTranslator: Sendable {
   private let deployment: Deployment
   private var applications: EffectCounter
-  /// The records reported so far, because a broker that replays its log reports them again.
+  /// The ids of the records already traced, because a broker that replays its log reports its records again.
   private var records: Set<UInt64> = []
   private var acknowledged: Set<StoredTrigger> = []
-  /// The attempt of each piece of work that last used a row.
+  /// For each piece of work, the id of its attempt that last accessed a database row.
   private var attempts: [WorkUnit: UInt32] = [:]
   private var graph: Graph { deployment.graph }
 
@@ -43,7 +43,7 @@ struct EventTranslator: Sendable {
     }
   }
 
-  /// The event for a fault that is set up at the very start.
+  /// The trace event for an action that arms a fault in advance, such as a poisoned step; nil for other actions.
   func event(for action: Action<LabMachine>) -> TraceEvent? {
     guard case .invoke(let machine, let operation) = action else { return nil }
     return switch operation {
@@ -68,7 +68,7 @@ struct EventTranslator: Sendable {
     }
   }
 
-  /// - Parameter point: nil for work that a `hold` fault delays as it arrives.
+  /// - Parameter point: the observation at which a `hold` fault delays the work; nil if it is delayed on arrival.
   private func event(_ verb: TraceEvent.Verb, at point: WorkObservation?, on machine: MachineID) -> TraceEvent {
     var event = TraceEvent(lane(machine), verb, point?.step.map(name), for: point?.root.map(label))
     (event.site, event.root) = (point?.step, point?.root)
@@ -112,7 +112,7 @@ struct EventTranslator: Sendable {
     }
   }
 
-  /// The event for a lost message. Lost work is traced; lost heartbeats and notices are not.
+  /// The trace event for a lost message that carries work; nil for heartbeats and other control messages.
   private func loss(of envelope: Envelope<LabMachine>, _ verb: TraceEvent.Verb) -> TraceEvent? {
     switch envelope.message.kind {
     case .request, .reply, .record, .stored, .delivery, .ack, .signal, .processed:
@@ -143,7 +143,7 @@ struct EventTranslator: Sendable {
     case .arrived(let unit, let attempt):
       TraceEvent(
         lane, .began, graph[unit.handler].name.map { .name($0) }, for: label(unit.root), detail: number(attempt))
-    // The rows that a table's snapshot adds are traced as effects.
+    // Omit the checkpoint of a job that fills a table: the rows that it adds are already traced as effects.
     case .checkpointed(let unit, _) where deployment.isTableJob(unit.node): nil
     case .checkpointed(let unit, _): TraceEvent(lane, .checkpointed, for: label(unit.root))
     case .rewound: TraceEvent(lane, .rewound)
@@ -260,7 +260,7 @@ struct EventTranslator: Sendable {
     if let field = graph[effect.step].row?.field {
       (event.key, event.attempt) = (label(field, effect.unit.root), attempts[effect.unit])
     }
-    // A record is its sender's effect, although the channel's broker reports it.
+    // Show a sent record under the sending node, although it is the channel's broker that reports the effect.
     if case .send = graph[effect.step].verb { (event.lane, event.verb) = (self.lane(effect.unit.node), .sent) }
     if case .publish = graph[effect.step].verb { (event.lane, event.verb) = (self.lane(effect.unit.node), .published) }
     return event

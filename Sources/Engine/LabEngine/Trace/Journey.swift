@@ -1,7 +1,7 @@
-/// The range of steps during which a message is in flight.
+/// The range of simulator steps during which one message is in flight.
 public struct Journey: Equatable, Sendable {
   public var sent: Int
-  /// The last step; nil if the message is still in flight when the run ends.
+  /// The step at which the message is delivered or lost; nil if it is still in flight when the run ends.
   public var ended: Int?
   public var loss: Passage.Loss?
 
@@ -14,10 +14,10 @@ public struct Journey: Equatable, Sendable {
     if case .lost(_, let loss) = passage.fate { self.loss = loss }
   }
 
-  /// The fraction of the path that the message covers. The network loses it halfway; a dead receiver, on arrival.
+  /// How far along its edge the message is drawn to travel: halfway if the network loses it or it never arrives.
   public var reach: Double { ended == nil || loss == .dropped || loss == .partitioned ? 0.5 : 1 }
 
-  /// The fraction of the path covered so far, 0...1.
+  /// How far the message has travelled from sender to receiver at this time, from 0 to 1.
   ///
   /// - Parameter time: a step, plus the fraction of the time until the next one.
   public func progress(at time: Double) -> Double {

@@ -4,32 +4,32 @@ import LabWorld
 import Primitives
 import Simulation
 
-/// A message to or from a machine of a log.
+/// A message to or from a replica of a replicated log.
 public struct ReplicaMessage: Equatable, Sendable {
-  /// The sequence number among the log's messages, from 1.
+  /// This message's position, from 1, among all messages sent to or from the replicas of its log.
   public let number: Int
-  /// The sender's and receiver's indices among the log's machines; nil for its client.
+  /// The sender's index among the log's replicas; nil for the broker or node that uses the log. Likewise `to`.
   public let from: Int?
   public let to: Int?
   public let words: String
   public let journey: Journey
 }
 
-/// The messages of all logs' machines on one branch.
+/// All messages to or from log replicas on one timeline of an interactive run.
 package struct LogTraffic: Sendable {
   private struct Entry: Sendable {
     let envelope: Envelope<LabMachine>
     var journey: Journey
   }
 
-  /// The messages by log, in send order. For lookup only.
+  /// The messages of each replicated log, in the order in which they were sent. For lookup only.
   private var entries: [Deployment.LogOwner: [Entry]] = [:]
   private var underWay: [EnvelopeID: Int] = [:]
 
-  /// The most messages returned at once: more than fit on a screen.
+  /// The maximum number of messages that `messages(of:upTo:in:)` returns: more than fit on a screen.
   private static let mostRead = 100
 
-  /// Records the run's latest action.
+  /// Records the log messages that were sent, delivered or lost in the action that `run` has just executed.
   mutating func record(_ run: Execution) {
     for event in run.simulator.events {
       if case .sent(let id) = event, let envelope = run.simulator.cluster[id] { _ = place(of: envelope, in: run) }
@@ -38,7 +38,7 @@ package struct LogTraffic: Sendable {
     }
   }
 
-  /// The history shared with a branch that forks at this step.
+  /// A copy of the recorded log messages as of this step, for a new timeline that forks there.
   func prefix(through step: Int, in deployment: Deployment) -> LogTraffic {
     var shared = LogTraffic()
     for log in deployment.placements.map(\.owner) {
@@ -52,7 +52,7 @@ package struct LogTraffic: Sendable {
     return shared
   }
 
-  /// The latest messages sent up to this step, oldest first.
+  /// The latest messages to or from one log's replicas that were sent up to this step, oldest first.
   package func messages(of log: Int, upTo step: Int, in deployment: Deployment) -> [ReplicaMessage] {
     let log = deployment.placements[log]
     let latest = entries[log.owner, default: []].prefix { $0.journey.sent <= step }.suffix(Self.mostRead)
@@ -71,7 +71,7 @@ package struct LogTraffic: Sendable {
     entries[log]?[position].journey.loss = loss
   }
 
-  /// Finds a message's log and index; nil if no log is involved. Adds a message not seen yet, such as one lost at once.
+  /// Returns a message's replicated log and its index there, adding the message if new; nil if no replica is involved.
   private mutating func place(of envelope: Envelope<LabMachine>, in run: Execution) -> (Deployment.LogOwner, Int)? {
     let replica = max(envelope.from, envelope.to)
     guard replica.index >= run.deployment.firstReplica, let log = run.deployment.placement(at: replica)?.owner

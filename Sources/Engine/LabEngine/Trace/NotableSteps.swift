@@ -1,8 +1,8 @@
 public import Results
 
-/// Trace queries that the lab makes in every frame, on a trace that may have 100,000 events.
+/// Queries on a trace of up to 100,000 events. They must be cheap, as the terminal UI makes them in every frame.
 extension [TraceEvent] {
-  /// The nearest step after, or before, this one that has a notable event.
+  /// The nearest step after `step` (before it, unless `isAfter`) with a notable event, such as a fault or an effect.
   package func notableStep(after isAfter: Bool, _ step: Int) -> Int? {
     let position =
       isAfter
@@ -13,7 +13,7 @@ extension [TraceEvent] {
 }
 
 extension TraceEvent.Kind {
-  /// True for events at which a user wants to stop; the rest is routine traffic.
+  /// True for the kinds of event that a user stepping through a run wants to stop at, unlike routine traffic.
   public var isNotable: Bool {
     switch self {
     case .fault, .recovery, .effect, .anomaly, .failure: true

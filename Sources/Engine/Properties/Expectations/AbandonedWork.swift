@@ -2,12 +2,12 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// Work that ended without an anomaly, and left effects undone that `eventually` may name.
+/// Work that ended without an anomaly but left effects unapplied, which can violate an `eventually` expectation.
 struct AbandonedWork {
-  /// The effects that the work would have led to.
+  /// The effects that the abandoned work would have applied, directly or through other nodes.
   let reach: IdentifierSet<NameID>
   var failure: CleanFailure
-  /// True if the work was skipped because of a row that all triggers share, so that any trigger's effect counts.
+  /// True if the work was skipped because of a row that all triggers share, so any trigger may supply the effect.
   var isCommon = false
 
   fileprivate init(_ reach: IdentifierSet<NameID>, by unit: WorkUnit, at step: EventStep) {
@@ -17,7 +17,7 @@ struct AbandonedWork {
 }
 
 extension Evidence {
-  /// Aborted runs, calls that finally failed, branches that died after their join, and skipped steps.
+  /// All work given up in the run: aborted workflows, failed calls, unfinished parallel branches and skipped steps.
   var abandonedWork: [AbandonedWork] {
     let runs = unfinished.filter(\.isAborted).map { work in
       AbandonedWork(catalogue.reach[work.unit.handler.index], by: work.unit, at: work.abortedAt)
@@ -29,7 +29,7 @@ extension Evidence {
     return runs + calls + unfinishedBranches + skippedSteps
   }
 
-  /// Steps that finished work may have left out. Whether their effects exist is for the expectation to check.
+  /// The steps that finished work may have skipped. The `eventually` check decides whether their effects are missing.
   private var skippedSteps: [AbandonedWork] {
     let steps = graph.stepIDs.filter { step in
       catalogue.index[step].role == .forward && (catalogue.index[step].isSkippable || graph[step].row?.otherwise != nil)
@@ -38,7 +38,7 @@ extension Evidence {
       let effect = graph[step].verb.ownEffect
       let isVersioned = if case .write(_, _, _?) = graph[step].verb { true } else { false }
       return ledger.works { work in
-        // An attempt can begin an effect without applying it: it is refused, rolled back or interrupted.
+        // A step that began may still lack its effect, because the attempt was refused, rolled back or interrupted.
         let mayLack = !work.begun.contains(step) || effect != nil && !isVersioned && !work.recognised.contains(step)
         return work.unit.handler == graph[step].handler && work.isFinished && mayLack && isOnPath(step, of: work)
       }

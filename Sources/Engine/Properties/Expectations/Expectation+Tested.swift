@@ -1,13 +1,13 @@
 import Primitives
 package import ProgressGraph
 
-/// The coverage of one or more runs with the same load.
+/// Which nodes, steps and conditions were reached by one or more runs with the same load.
 package struct RunExtent {
-  /// Whether each node and each step was reached.
+  /// Whether the runs reached each node and each step, indexed by `NodeID` and `StepID`.
   let nodes, steps: [Bool]
   let reached: Set<Sometimes>
   let load: Load
-  /// The `answers` and `drains` expectations that a load provided measurements for.
+  /// The `answers` (latency) and `drains` (backlog) expectations that the runs measured under load.
   let measured: [Expectation]
 
   package init(nodes: [Bool], steps: [Bool], reached: Set<Sometimes>, load: Load, measured: [Expectation] = []) {
@@ -17,14 +17,14 @@ package struct RunExtent {
 
 /// Vacuity checks: an expectation that no run violates holds only if some run could have violated it.
 extension WorkJudge {
-  /// The expectations that these runs exercised.
+  /// The expectations that these runs tested, in the sense that the runs could have violated them.
   package func tested(by runs: RunExtent) -> [Expectation] {
     let begun = catalogue.graph.stepIDs.filter { runs.steps[$0.index] }
     let names = Set(begun.flatMap { catalogue.names[$0.index] })
     return Expectation.all(in: catalogue).filter { catalogue.isTested($0, by: runs, begun: begun, names: names) }
   }
 
-  /// Every expectation of the graph.
+  /// Every expectation that applies to the design, whether written in its file or implied.
   package var expectations: [Expectation] { Expectation.all(in: catalogue) }
 }
 
@@ -84,7 +84,7 @@ extension EffectCatalogue {
 }
 
 extension Expectation {
-  /// The reason to report if no run exercised the expectation.
+  /// The text that a report gives as the reason when no run tested this expectation.
   package var untestedReason: String {
     switch self {
     case .once, .eventually, .atMostOnce, .allOrNone, .wholeHandler, .exclusive, .mustComplete, .settles,

@@ -4,9 +4,9 @@ import ProgressGraph
 
 /// Decides which unfinished work is acceptable after long faults (docs/semantics.md#faults-that-outlast-the-retries).
 ///
-/// The rule depends on the outage's length and on which work ran out of attempts, never on the kind of outage.
+/// Whether unfinished work is acceptable depends on the outage's length and on which work ran out of attempts.
 extension Evidence {
-  /// A predicate for the root triggers whose work no design could have finished, so that a visible failure is correct.
+  /// Returns a test for the triggers whose work a fault delayed beyond all retries, so that failing them is correct.
   func outlastedRoots() -> (UInt64) -> Bool {
     guard !facts.neverHeals else { return { _ in true } }
     guard facts.outage > .zero else { return { _ in false } }
@@ -14,7 +14,7 @@ extension Evidence {
     let records = ledger.stored.filter { facts.outage > retrySpan(of: $0) ?? .forever || outlastsRetention(of: $0) }
     let waits = ledger.works { $0.hasTimedOut && facts.outage > Self.restart }
     let roots = Set(calls.map { ledger.works[$0.work].unit.root } + records.map(\.root) + waits.map(\.unit.root))
-    // Triggers that share a key can wait for each other.
+    // Triggers that share a key can block each other, so one outlasted trigger then excuses all of them.
     return catalogue.shared.isEmpty || roots.isEmpty ? roots.contains : { _ in true }
   }
 
@@ -25,7 +25,7 @@ extension Evidence {
     guard anomalies.contains(where: { isOutlasted($0.root) }) else { return }
     let expired = Set(ledger.stored.filter(outlastsRetention).map(\.root))
     func hasExpired(_ anomaly: Anomaly) -> Bool { anomaly.reason == .recordGone && expired.contains(anomaly.root) }
-    // Work that an expired record would have started counts as pending.
+    // Work that an expired record would have started is treated like work that an operator can still resume.
     var pending = Dictionary(grouping: anomalies.filter { isPending($0) || hasExpired($0) }, by: \.root)
       .mapValues { $0.compactMap(\.handler) }
     for record in ledger.stored where outlastsRetention(of: record) {
@@ -47,9 +47,9 @@ extension Evidence {
 
   // MARK: Retries
 
-  /// The default length of a crash, which every design is expected to survive.
+  /// The default time until a crashed node restarts. Every design is expected to survive an outage this short.
   private static let restart = SimDuration.seconds(1)
-  /// The length of a brief outage. A call that times out in one is a design error, since a retry would have survived.
+  /// An outage up to this long does not excuse a call that times out without a retry: a retry would have succeeded.
   private static let brief = SimDuration.seconds(5)
 
   /// The shortest outage that explains why a call ran out of attempts; nil if it did not run out.
@@ -57,13 +57,13 @@ extension Evidence {
     guard case .call(let call) = graph[record.step].verb else { return nil }
     let backoff = graph.backoff(of: record.step)
     let retries = record.attempts - 1
-    // The record of the run does not say which kind of error used up the engine's attempts.
+    // Assume the lowest retry limit: the run does not record which error kind used up the workflow engine's retries.
     let engine = isHeldByEngine(record) ? graph.retryLimits(of: record.step).min().map(backoff.shortestTotal) : nil
     guard case .failed(let reason) = record.outcome else { return engine }
     switch reason {
     case .refused: return backoff.shortestTotal(ofRetries: retries)
     case .timedOut where retries < 1: return min(max(call.timeout, Self.brief), engine ?? .forever)
-    // From the end of the first attempt to the start of the last.
+    // After timeouts, the outage must have lasted from the end of the first attempt to the start of the last.
     case .timedOut: return backoff.shortestTotal(ofRetries: retries) + call.timeout * Int64(retries - 1)
     case .failed, .killed: return retries < 1 ? engine : backoff.shortestTotal(ofRetries: retries)
     case .terminal, .cancelled, .poisoned, .mismatched, .conflict: return nil
@@ -81,7 +81,7 @@ extension Evidence {
     }.min()
   }
 
-  /// An outage of half the retention is enough: the record may already be that old, or its next delivery that far away.
+  /// True if an outage explains why a record expired. Half the retention suffices, as the record may already be old.
   private func outlastsRetention(of record: StoredRecord) -> Bool {
     guard record.expiredAt >= 0, record.channel.index < graph.channels.count,
       let retention = graph[record.channel].retention, retention >= Channel.longRetention
@@ -91,13 +91,13 @@ extension Evidence {
 
   // MARK: Work that can still be finished
 
-  /// True for work that is stored where an operator sees it, and resumes after a redrive or a repair.
+  /// True if the anomaly's work is stored where an operator sees it, and can resume after a redrive or a repair.
   private func isPending(_ anomaly: Anomaly) -> Bool {
     guard anomaly.code == .stuck else { return anomaly.code == .parked }
     return facts.outage == .forever || anomaly.handler.map { catalogue.isDurable[graph[$0].node.index] } ?? false
   }
 
-  /// True if the pending handlers lead to all missing effects of the half-done work, or undo all its applied ones.
+  /// True if running `handlers` would apply all missing effects of the half-done work, or undo all its applied ones.
   private func canFinish(_ halfDone: Anomaly, by handlers: [HandlerID]) -> Bool {
     var reach = IdentifierSet<NameID>()
     for handler in handlers { reach.formUnion(catalogue.reach[handler.index]) }
@@ -118,7 +118,7 @@ extension Evidence {
         }
     }
     let done = names.filter { exists($0, under: halfDone.root) }
-    // A handler's effect names do not show which of its branches or repeats is missing.
+    // If every effect name has occurred, a branch or repeat of any of them may be missing, so require them all.
     let missing = done.count < names.count ? names.filter { !done.contains($0) } : names
     return !names.isEmpty && missing.allSatisfy(reach.contains) || !done.isEmpty && done.allSatisfy(canUndo)
   }

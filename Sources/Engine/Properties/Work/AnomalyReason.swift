@@ -3,15 +3,15 @@ import ProgressGraph
 
 /// The specific cause of an anomaly. It selects a report's wording, and never affects a verdict.
 public enum AnomalyReason: String, CaseIterable, Codable, Sendable {
-  // The reasons for DUP (a duplicated effect).
+  // An effect was applied more than once. This case and the next four are reasons for a DUP anomaly.
   case repeated
-  /// Steps with different keys, or with a key and without, applied one effect.
+  /// The same effect was applied by steps with different idempotency keys, or by one with a key and one without.
   case differentKeys
-  /// Several triggers or branches applied the effect for one value of the field that `once` counts by.
+  /// An effect expected `once` per value of a field was applied by several triggers or branches for the same value.
   case repeatedForValue
-  /// The effect is a record in a channel.
+  /// The duplicated effect is a record that was sent to a channel more than once.
   case sentTwice
-  /// The effect is a call to an external without steps.
+  /// The duplicated effect is a call to an external service whose steps the design does not describe.
   case calledTwice
 
   // The reasons for LOST (lost work).
@@ -22,61 +22,61 @@ public enum AnomalyReason: String, CaseIterable, Codable, Sendable {
   case timerLost
   case repliedEarly
   case notAwaited
-  /// The receiver mistook the key for that of another root trigger.
+  /// The work was lost because its receiver deduplicated it against the idempotency key of another trigger.
   case keyShared
-  /// The callee mistook the request for the run of another root trigger.
+  /// The work was lost because the callee treated the request as a repeat of another trigger's durable workflow.
   case runShared
   case requestFailed
   case requestTimedOut
-  /// A durable run ended with an error, or no other reason applies.
+  /// The work was lost because a durable workflow ended with an error, or for no more specific reason.
   case unfinished
-  /// A node gave up before an effect that `eventually` names, and no caller was told.
+  /// A node gave up before applying an effect that `eventually` requires, and no caller was told.
   case abandoned
-  /// The work stopped, or took the other branch of a row, before an effect that `eventually` names.
+  /// The work hit a `stop`, or branched on a row, and so skipped an effect that `eventually` requires.
   case skipped
 
-  // The reasons for STUCK (work that never finishes).
+  // A channel still holds an unprocessed record. This case and the next five are reasons for a STUCK anomaly.
   case recordKept
   /// The work is done, but its record keeps being redelivered.
   case notAcknowledged
-  /// A journal, the engine or a durable timer still holds the trigger.
+  /// The work never finished, and a journal, the workflow engine or a durable timer still holds its trigger.
   case triggerKept
   case waiting
   case endless
-  /// A lock whose lease never ends was not released.
+  /// A `serial` lock whose lease never expires was not released.
   case lockHeld
 
-  // The reason for PARKED (a dead-lettered record).
+  // A record was moved to a dead-letter queue. This case and the next are reasons for a PARKED anomaly.
   case deadLetter
   case suspended
 
-  // The reasons for PARTIAL and SAGA (work left half done).
+  // A handler applied only some of its effects. This case and the next three are reasons for PARTIAL or SAGA.
   case partlyDone
-  /// An attempt did part of the work, and the next one skipped the rest.
+  /// One attempt did part of a handler's work, and the retry skipped the rest.
   case restSkipped
   case groupSplit
   case runAborted
 
-  // The reasons for OOO (effects out of order).
+  // An older effect overwrote a newer one. This case and the next two are reasons for OOO (out of order).
   case overwritten
   case storedOutOfOrder
   /// The record is dead-lettered, and a redrive would overwrite a newer effect.
   case parkedBehind
 
-  // The reasons for ORPHAN (a caller saw a failure although effects exist, or a signal arrived unused).
+  // A caller saw a failure although the callee's effects exist. This case and the next two are reasons for ORPHAN.
   case callFailed
   case replyIgnored
   case signalUnused
 
-  // The reasons for DIVERGE, STALE and OVERLOAD.
+  // One decision was made twice, with different results. From here on: reasons for DIVERGE, STALE and OVERLOAD.
   case decidedTwice
   case bothExclusive
   case staleRead
-  /// The row was written by another attempt between this one's read and its write.
+  /// An attempt read a row and then wrote it, but another attempt had written the row in between.
   case staleWrite
   case overloaded
 
-  /// The default reason for a code and subject. A predicate may supply a more specific one.
+  /// The default reason for an anomaly with this code and subject. The check that finds it may set a more exact one.
   init(_ code: AnomalyCode, about subject: AnomalySubject) {
     let isChannel = if case .channel = subject { true } else { false }
     let isNode = if case .node = subject { true } else { false }
@@ -106,7 +106,7 @@ extension Anomaly {
 }
 
 extension Evidence {
-  /// Assigns each loss its reason, from the checker's record of that work.
+  /// Returns the LOST anomalies, each with the specific reason that the checker's record of its work shows.
   func explainingLosses(_ losses: [Anomaly], failures: [CleanFailure]) -> [Anomaly] {
     guard !losses.isEmpty else { return [] }
     let failed = Dictionary(failures.map { ($0.root, $0.reason) }) { first, _ in first }

@@ -9,12 +9,12 @@ public import ProgressGraph
 /// checked by a `WorkJudge`. Otherwise the verdict equals that of a `WorkJudge`.
 public struct CohortJudge: Sendable {
   private struct Cohort {
-    /// The cohort's checker; nil once the cohort is discarded.
+    /// The expectation checker for this group of triggers; nil once the group has finished and its state is freed.
     var judge: Boxed<WorkJudge>?
     var lastSeenAt = never
-    /// The number of call attempts that have had no reply, in time or late.
+    /// The number of this trigger group's call attempts that have received no reply yet, not even a late one.
     var unreplied = 0
-    /// The verdict of a discarded cohort, if it has anything to report.
+    /// The verdict saved when this trigger group's checker was freed; nil if there was nothing to report.
     var verdict: Judgement?
   }
 
@@ -23,16 +23,16 @@ public struct CohortJudge: Sendable {
   private let facts: RunFacts
   private let progressLimit: Int
   private var cohorts: [Cohort] = []
-  /// The cohorts that are not discarded, ascending.
+  /// The indices of the trigger groups (`cohorts`) that still have their checker, ascending.
   private var kept: [Int] = []
   private var cohortOfRoot = LookupTable<UInt64, Int>()
   private var rootCount = 0
   private var latest: (root: UInt64, cohort: Int)?
-  /// The index in `kept` of the last ignored reply. Lookups start there, because replies arrive in request order.
+  /// The index in `kept` of the trigger group that last ignored a reply. The next such reply is probably near it.
   private var lastIgnored = 0
-  /// The steps of the last two passes that discarded finished cohorts.
+  /// The simulator steps of the last two `sweep` passes, which free the checkers of finished trigger groups.
   private var sweeps = (last: 0, before: 0)
-  /// The applied effects and reached conditions of the discarded cohorts.
+  /// A hash of the effects applied by trigger groups that are already freed. `reached` has their reached conditions.
   private var applied: UInt64 = 0
   private var reached: Set<Sometimes> = []
 
@@ -40,9 +40,9 @@ public struct CohortJudge: Sendable {
   /// The length of the longest call chain so far, as in `WorkJudge.deepestCalls`.
   public private(set) var deepestCalls = 0
 
-  /// Creates a checker; nil if the triggers depend on each other.
+  /// Creates a checker that splits the triggers into groups; nil if triggers share a key or a table, and so interact.
   ///
-  /// A cohort has `size` triggers, and `progress` reports on `progressLimit` pieces of work.
+  /// Each group has `size` triggers. `progress()` reports on at most `progressLimit` pieces of work.
   public init?(
     graph: Graph, same: [NameID], facts: RunFacts = RunFacts(), size: Int = 128,
     progressLimit: Int = WorkflowProgress.usualLimit
@@ -88,7 +88,7 @@ public struct CohortJudge: Sendable {
     return cohort
   }
 
-  /// The request's cohort; nil if discarded. The request was then answered, and another reply changes nothing.
+  /// The index of the trigger group that sent this request; nil if that group is freed, and so needs no more replies.
   private mutating func cohort(ofRequest request: UInt64) -> Int? {
     for offset in kept.indices {
       let position = (max(0, lastIgnored - 1) + offset) % kept.count
@@ -111,7 +111,7 @@ public struct CohortJudge: Sendable {
 
   // MARK: Forgetting
 
-  /// Discards finished cohorts that have just become idle. The first cohorts stay, because `progress` reports on them.
+  /// Frees the checkers of trigger groups that have finished. The first groups stay, as `progress()` reports on them.
   private mutating func sweep(at step: Int) {
     var told = 0
     for cohort in kept where cohort < cohorts.count - 1 {
@@ -139,7 +139,7 @@ public struct CohortJudge: Sendable {
 
   private var judges: [WorkJudge] { kept.compactMap { cohorts[$0].judge?.wrappedValue } }
 
-  /// The number of triggers whose records are still kept.
+  /// The number of triggers whose history the checker still holds in memory.
   public var rememberedRoots: Int { judges.reduce(0) { $0 + $1.ledger.roots.count } }
 
   public var dependsOnLogs: Bool { judges.contains(where: \.dependsOnLogs) }
@@ -156,7 +156,7 @@ public struct CohortJudge: Sendable {
     return judges.flatMap { left > 0 ? $0.progress(within: &left) : [] }
   }
 
-  /// The run's verdict. Precondition: the run terminates; otherwise STUCK depends on all triggers together.
+  /// The verdict over all trigger groups. The run must terminate: otherwise STUCK depends on all triggers together.
   public func verdict(settled: Bool, facts: RunFacts) -> Judgement {
     precondition(!facts.isEndless, "an endless run is judged as a whole")
     var whole = blank.wrappedValue.verdict(settled: settled, facts: facts)
@@ -203,7 +203,7 @@ extension WorkJudge {
     return !call.isAwaited && !record.callees.isEmpty
   }
 
-  /// False while an outbox or a topic still has a record to forward.
+  /// False while a transactional outbox or a topic still has a record to forward to a channel.
   private var hasSentAll: Bool {
     var counts = Array(repeating: 0, count: catalogue.graph.channels.count)
     guard !counts.isEmpty else { return true }
@@ -221,7 +221,7 @@ extension WorkJudge {
 }
 
 extension WorkObservation {
-  /// The change in the number of outstanding replies.
+  /// How this observation changes the number of replies that are still to come: 1, -1 or 0.
   fileprivate var awaitedReplies: Int {
     if case .called = self { return 1 }
     if case .callFailed(_, _, _, let reason) = self { return reason == .timedOut ? 0 : -1 }
@@ -229,7 +229,7 @@ extension WorkObservation {
     return if case .replyIgnored = self { -1 } else { 0 }
   }
 
-  /// The root trigger that the observation concerns.
+  /// The id of the top-level trigger whose work this observation concerns; nil if there is no single one.
   public var root: UInt64? {
     switch self {
     case .arrived(let unit, _), .accepted(let unit), .attached(let unit), .finished(let unit), .aborted(let unit),

@@ -6,13 +6,13 @@ public import ProgressGraph
 public struct EffectCounter: Sendable {
   @Boxed private var catalogue: EffectCatalogue
   private var counts: [Int] = []
-  /// Indices into `counts`.
+  /// The index in `counts` of each effect, by its key. `byName` finds effects that are shared between keys.
   private var byKey = LookupTable<EffectKey, Int>()
   private var byName: [SharedEffect: Int] = [:]
 
   public init(graph: Graph, same: [NameID] = []) { catalogue = EffectCatalogue(graph: graph, same: same) }
 
-  /// Returns how often the effect has been applied, this time included.
+  /// Counts one application of the effect, and returns how often it has been applied, including this time.
   public mutating func count(_ effect: AppliedEffect) -> Int {
     let key = catalogue.identity(of: effect)
     let shared = catalogue.sharedEffect(effect.step, root: effect.unit.root, strand: effect.unit.strand)
@@ -25,7 +25,7 @@ public struct EffectCounter: Sendable {
   }
 }
 
-/// A single effect that several steps apply under different keys, or several triggers for one value of its field.
+/// Identifies an effect that counts as one although steps with different keys, or several triggers, apply it.
 struct SharedEffect: Hashable, Sendable {
   /// The first of the steps that apply the effect.
   var step: StepID
@@ -33,12 +33,12 @@ struct SharedEffect: Hashable, Sendable {
   var strand: StrandPath
 }
 
-/// The data that a step shares with the steps that apply its effect under another key.
+/// How to recognise one step's effect as the same effect that other steps apply under another idempotency key.
 struct EffectSharing: Sendable {
   let first: StepID
-  /// True if several branches of one fan-out lead to the effect, so that each branch has its own.
+  /// True if several parallel branches apply the effect, so that it is counted separately for each branch.
   let isPerStrand: Bool
-  /// The field by which `once` counts the effect, instead of by root trigger.
+  /// The field for each of whose values the effect is expected `once`; nil if it is expected once per trigger.
   var field: NameID?
 }
 
@@ -49,7 +49,7 @@ extension EffectCatalogue {
       ordinal: ordinals[effect.step.index])
   }
 
-  /// The step's shared effect; nil if no other step applies it under another key.
+  /// The key-independent identity of the step's effect; nil if the effect's own key already identifies it.
   func sharedEffect(_ step: StepID, root: UInt64, strand: StrandPath) -> SharedEffect? {
     guard hasSharedEffects, let shared = sharing[step.index] else { return nil }
     if let field = shared.field {
@@ -58,7 +58,7 @@ extension EffectCatalogue {
     return SharedEffect(step: shared.first, root: root, strand: shared.isPerStrand ? strand : .none)
   }
 
-  /// For each step, the steps that apply the same effect apart from their keys; empty if no keys differ.
+  /// For each step, which other steps apply its effect under another idempotency key; empty if no step has any.
   ///
   /// A `write` goes to its own node's database. An `effect` of several nodes is shared if the file expects it at most
   /// once. Messages, calls, versioned rows and stream job state are excluded: their key identifies them.
@@ -107,7 +107,7 @@ extension EffectCatalogue {
     }
   }
 
-  /// True if the steps are in different branches of a `choose` or a row, or a `fail` or `stop` follows the earlier one.
+  /// True if `later` cannot run after `earlier`: they are in alternative branches, or a `fail` or `stop` intervenes.
   func excludes(_ earlier: StepID, _ later: StepID) -> Bool {
     let around = graph.nesting(of: later)
     return graph.nesting(of: earlier).contains { step in
@@ -121,9 +121,9 @@ extension EffectCatalogue {
     }
   }
 
-  /// The effects that `each`, or more than one branch of a `parallel`, leads to.
+  /// The effects that an `each` step, or more than one branch of a `parallel` step, applies directly or indirectly.
   private func fannedOutNames() -> IdentifierSet<NameID> {
-    // A parent precedes its nested steps.
+    // Collect the effects inside each step bottom-up: a parent has a lower id than its nested steps, so go backwards.
     var inside = graph.stepIDs.map(reach(of:))
     for step in graph.stepIDs.reversed() {
       if let parent = graph[step].parent { inside[parent.index].formUnion(inside[step.index]) }

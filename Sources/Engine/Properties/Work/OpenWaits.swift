@@ -5,19 +5,19 @@ import ProgressGraph
 /// The steps at which attempts of one piece of work currently wait without limit: calls and waits without a timeout,
 /// and steps with unlimited retries.
 ///
-/// Attempts can overlap on different instances, so each wait names its machine and ends when that loses its memory.
+/// Attempts can overlap on different instances, so each wait names its machine and ends when that machine crashes.
 struct OpenWaits: Sendable {
   struct Entry: Equatable, Sendable {
     var step: StepID
     var strand: StrandPath
     var trigger: UInt64
     var machine: MachineID?
-    /// The request of a call in progress; nil for a signal and between two attempts.
+    /// The id of the request that awaits a reply; nil when waiting for a signal or for the next retry.
     var request: UInt64?
     var isBackingOff = false
   }
 
-  /// The waits, in the order in which they began.
+  /// The unlimited waits now in progress, in the order in which they began.
   private(set) var entries: [Entry] = []
 
   enum Change {
@@ -27,7 +27,7 @@ struct OpenWaits: Sendable {
     case signalled(StepID)
     case backingOff(StepID)
     case passed(StepID)
-    /// The attempt is over. The branches that it leaves behind are no longer awaited.
+    /// The attempt has ended, so the waits of its unfinished parallel branches no longer block anything.
     case ended
   }
 
@@ -40,7 +40,7 @@ struct OpenWaits: Sendable {
     switch change {
     case .called(let step, let request):
       remove(entry(step, isBackingOff: true))
-      // A reliable call is reported repeatedly until the engine has stored it.
+      // Add the wait only once: a `reliable` call is reported repeatedly until the workflow engine has stored it.
       if !entries.contains(entry(step, request: request)) { entries.append(entry(step, request: request)) }
     case .callEnded(let step, let request): remove(entry(step, request: request))
     case .waiting(let step): entries.append(entry(step))
@@ -60,7 +60,7 @@ struct OpenWaits: Sendable {
     if let position = entries.firstIndex(of: entry) { entries.remove(at: position) }
   }
 
-  /// Hashes nothing if there are no waits. The order of the entries is ignored, because it affects no verdict.
+  /// Adds the waits, if any, to the state hash. Their order is ignored, because it affects no verdict.
   func feed(into fingerprinter: inout Fingerprinter) {
     guard !entries.isEmpty else { return }
     fingerprinter.feed(entries.reduce(0 as UInt64) { $0 &+ $1.fingerprint })
@@ -79,7 +79,7 @@ extension OpenWaits.Entry: Fingerprintable {
 }
 
 extension EffectCatalogue {
-  /// The change that an observation makes to its work's open waits; nil for none.
+  /// The unlimited wait that an observation begins or ends, with the work that waits; nil if there is none.
   func waitChange(_ observation: WorkObservation) -> (unit: WorkUnit, change: OpenWaits.Change)? {
     func change(_ unit: WorkUnit, _ step: StepID, _ change: OpenWaits.Change) -> (WorkUnit, OpenWaits.Change)? {
       endlessSteps.contains(step) ? (unit, change) : nil
@@ -106,7 +106,7 @@ extension EffectCatalogue {
 }
 
 extension Graph {
-  /// False if `max_runtime` ends every attempt, and for a stream job, whose work is checked through its records.
+  /// True if work at this node can wait forever: no `max_runtime` ends it. Stream jobs are checked by records instead.
   func canWaitForever(in node: NodeID) -> Bool {
     self[node].kind != .stream && (self[node].maxRuntime == nil || self[node].work == .durable)
   }
@@ -120,7 +120,7 @@ extension Graph {
     return retriesInMemoryForever(step)
   }
 
-  /// True for unlimited in-memory retries. Those of a durable run or a reliable call are backed by a log instead.
+  /// True if the step is retried forever from memory. Retries by a durable node or of a `reliable` call do not count.
   func retriesInMemoryForever(_ step: StepID) -> Bool {
     guard self[self[self[step].handler].node].work != .durable else { return false }
     if case .call(let call) = self[step].verb, call.isReliable { return false }

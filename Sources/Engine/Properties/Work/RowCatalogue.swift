@@ -1,19 +1,19 @@
 import Primitives
 import ProgressGraph
 
-/// The meaning of a design's rows for the triggers that share them (docs/semantics.md#rows).
+/// Which steps and effects depend on database rows that several triggers share (docs/semantics.md#rows).
 struct RowCatalogue: Sendable {
   /// Handlers that may succeed without some of their steps: through a `stop`, a row's branch, or because other work
   /// performs them.
   private(set) var skipping = IdentifierSet<HandlerID>()
-  /// Steps that any trigger performs for all, because `found` or `missing` on a shared row decides whether they run.
+  /// The steps under a `found` or `missing` branch on a row that triggers share. Any one trigger runs them for all.
   private(set) var guarded = IdentifierSet<StepID>()
-  /// Shared fields that identify a piece of work: those of rows that guard more than their own write, and
-  /// those that `once` counts by.
+  /// The fields whose equal values mean that two triggers request the same work: those that `once` counts by, and those
+  /// that select a row whose `found` or `missing` branch does more than write that row.
   private(set) var workFields = IdentifierSet<NameID>()
-  /// Effects that all triggers together apply once.
+  /// The effects that should be applied once in total, by any one of the triggers, rather than once per trigger.
   private(set) var commonEffects = IdentifierSet<NameID>()
-  /// The names of rows that the triggers share.
+  /// The names of the database rows that all triggers of the load access with the same key.
   private(set) var sharedRows = IdentifierSet<NameID>()
 
   init(_ index: GraphIndex, shared: [NameID]) {
@@ -31,7 +31,7 @@ struct RowCatalogue: Sendable {
       for inner in index.steps(guardedBy: id) {
         guarded.insert(inner)
         let verb = graph[inner].verb
-        // A get-or-create protects only the row itself: each trigger still has its own work after it.
+        // A branch that only creates the row (get-or-create) does not make two triggers' later work the same work.
         let isWork = verb.ownEffect.map { $0 != name } ?? (verb.callee != nil || verb.output != nil)
         if isWork || verb.endsHandler && graph[inner].parent == id { workFields.insert(access.field) }
       }
@@ -40,7 +40,7 @@ struct RowCatalogue: Sendable {
     for step in graph.steps where step.verb.identity.map(workFields.contains) == true {
       if let name = step.verb.ownEffect { commonEffects.insert(name) }
     }
-    // Other work may apply a common effect instead of work that was interrupted.
+    // A handler with a once-in-total effect may skip it, because another trigger's work can apply it instead.
     for step in graph.steps where step.verb.ownEffect.map(commonEffects.contains) == true {
       skipping.insert(step.handler)
     }
@@ -48,15 +48,15 @@ struct RowCatalogue: Sendable {
 }
 
 extension Evidence {
-  /// The effects of this name that count for a root trigger: its own, or for a common effect those of all triggers.
+  /// The applied effects of this name that count for a trigger: its own, or anyone's if expected once in total.
   func effects(named name: NameID, for root: UInt64) -> [Int] {
     catalogue.rows.commonEffects.contains(name) ? effects(named: name) : effects(named: name, under: root)
   }
 
-  /// The effects of this name, under any root trigger.
+  /// The indices of all applied effects with this name, whichever trigger caused them.
   func effects(named name: NameID) -> [Int] { effectsByName[name] ?? [] }
 
-  /// True for a step whose key is meant to make a second trigger do nothing.
+  /// True for a step whose idempotency key is shared between triggers on purpose, so that only the first applies it.
   func isKeyedByWork(_ step: StepID) -> Bool {
     guard let key = graph[step].verb.identity else { return false }
     return catalogue.rows.workFields.contains(key)

@@ -2,34 +2,34 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// The checker's records of row accesses and stored locks in one run.
+/// What the expectation checker has observed of database rows and database locks in one run.
 struct RowLedger: Sendable {
   struct StaleWrite: Sendable {
-    /// An index into `WorkLedger.works`.
+    /// The piece of work that made the stale write, as an index into `WorkLedger.works`.
     let work: Int
     let step: StepID
     let at: EventStep
   }
 
-  /// The first stale write of each step of each piece of work.
+  /// The writes that overwrote a row changed since it was read; only the first for each step of each piece of work.
   private(set) var staleWrites: [StaleWrite] = []
   /// The leased locks that are currently held, oldest first. `work` is the holder's index in `WorkLedger.works`.
   private(set) var locks: [(work: Int, at: EventStep)] = []
-  /// By work: its first three attempts that used a row. For lookup only; affects no verdict.
+  /// For each piece of work, the ids of its first three attempts that used a row. For lookup only; affects no verdict.
   private(set) var readers: [Int: [UInt32]] = [:]
-  /// The work that lost a lock to lease expiry. For lookup only; affects no verdict.
+  /// The indices of the pieces of work whose lock lease expired. For lookup only; affects no verdict.
   private(set) var expired: Set<Int> = []
 
-  /// The results of the reads that have branches, as `code(…)` packs them. For lookup only.
+  /// Whether each branching row read found its row, per piece of work, packed by `code(…)`. For lookup only.
   private var results: Set<Int> = []
-  /// A hash of `results`.
+  /// An order-independent hash of the row read outcomes in `results`.
   private var digest: UInt64 = 0
 
   private static func code(_ work: Int, _ read: StepID, isFound: Bool) -> Int {
     work << 17 | read.index << 1 | (isFound ? 1 : 0)
   }
 
-  /// True if an attempt of this work has read the row with that result.
+  /// True if some attempt of this work ran the `read` step and found the row (or, if not `isFound`, missed it).
   func has(_ work: Int, read: StepID, isFound: Bool) -> Bool {
     results.contains(Self.code(work, read, isFound: isFound))
   }
@@ -55,7 +55,7 @@ struct RowLedger: Sendable {
     if let position = locks.firstIndex(where: { $0.work == work }) { locks.remove(at: position) }
   }
 
-  /// Hashes nothing for a design without rows and leases.
+  /// Adds the stale writes, held locks and read results to the state hash; nothing in a design without them.
   func feed(into fingerprinter: inout Fingerprinter) {
     for write in staleWrites { fingerprinter.feed(write.work << 16 | write.step.index) }
     for lock in locks { fingerprinter.feed(~lock.work) }
@@ -72,7 +72,7 @@ func staleWrites(_ evidence: Evidence) -> [Anomaly] {
   }
 }
 
-/// STUCK: a lock whose lease never ends is still held, so that no later work with its value can start.
+/// STUCK: a `serial` lock whose lease never expires is still held, so later work with the same key cannot start.
 func abandonedLocks(_ evidence: Evidence) -> [Anomaly] {
   evidence.ledger.rows.locks.compactMap { lock in
     let work = evidence.ledger.works[lock.work]

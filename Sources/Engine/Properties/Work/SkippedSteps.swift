@@ -2,7 +2,7 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// The steps that are still required of work that may skip steps.
+/// Decides which steps a handler must still perform when it is allowed to skip some, for example after a `stop`.
 ///
 /// An attempt that stops need not run its later steps. But an effect that remains applied, from any attempt, requires
 /// the steps that certainly follow it, until this work or other work on the same row has performed them.
@@ -18,7 +18,7 @@ extension Evidence {
     }
   }
 
-  /// The steps that follow without a further decision, up to the one at which the work stopped or failed by design.
+  /// The steps that are certain to run after `start`, up to the `stop` or `fail` step that ended this work.
   private func successors(of start: StepID, in work: WorkRecord) -> [StepID] {
     let around = graph.nesting(of: start)
     var found: [StepID] = []
@@ -34,7 +34,7 @@ extension Evidence {
     return found
   }
 
-  /// True if the step is a sibling of one of the steps `around`, in the same branch of their parent.
+  /// True if `step` has the same parent step as one of the steps in `around`, and is in the same branch of it.
   private func isBehind(_ step: StepID, _ around: [StepID]) -> Bool {
     guard let sibling = around.first(where: { graph[$0].parent == graph[step].parent }) else { return false }
     return catalogue.index[sibling].branch == catalogue.index[step].branch
@@ -46,10 +46,10 @@ extension Evidence {
     return if case .each(_, _, .all) = graph[group].verb { true } else { false }
   }
 
-  /// How many times the `each` steps directly around a step run it; 1 if a branch of them can end before it.
+  /// How many times the enclosing `each` steps run this step; 1 if a `stop` or `fail` inside them can prevent that.
   private func copies(of step: StepID) -> Int {
     let groups = graph.nesting(of: step).dropFirst().prefix(while: alwaysRunsItsSteps)
-    // Copies that share one idempotency key count as one effect.
+    // Iterations that share one idempotency key apply one effect between them, so they count as one.
     guard let outermost = groups.last, graph[step].verb.key.map(graph.isFresh) ?? true else { return 1 }
     let canEnd = catalogue.index.steps(of: graph[step].handler).contains {
       graph[$0].verb.endsHandler && graph.nesting(of: $0).contains(outermost)
@@ -97,15 +97,15 @@ extension Evidence {
     }
   }
 
-  /// The branches of the step that this work took, numbered as in `StepContext.branch`.
+  /// The branches of a `choose` or a row read that this work took, numbered as in `StepContext.branch`.
   private func branches(of step: StepID, takenBy work: Int) -> [Int] {
     guard graph[step].readsRow else { return ledger.works[work].decisions.filter { $0.choose == step }.map(\.option) }
     return [0, 1].filter { ledger.rows.has(work, read: step, isFound: $0 == 0) }
   }
 }
 
-/// LOST: work was skipped as done before, but `once` counts its effect by another field than that of the row, and no
-/// work applied the effect for this value.
+/// LOST: a handler found its row and skipped an effect as already done, but the effect is expected `once` per value of
+/// a different field, and no work applied it for this trigger's value.
 func skippedValues(_ evidence: Evidence) -> [Anomaly] {
   let (graph, ledger) = (evidence.graph, evidence.ledger)
   guard !graph.expectations.oncePerValue.isEmpty else { return [] }

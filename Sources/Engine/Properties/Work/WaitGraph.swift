@@ -8,13 +8,13 @@ public struct WaitChain: Equatable, Sendable {
   public enum Obstacle: String, Codable, Sendable {
     /// Work that waits forever holds every slot of the node.
     case full
-    /// Work that waits forever has the same value of the node's `serial` field.
+    /// Other work with the same value of the node's `serial` field holds the lock and waits forever.
     case serial
   }
 
   public struct Link: Equatable, Sendable {
     public var waiter: HandlerID
-    /// The step that waits; nil for a trigger that has not started.
+    /// The step at which this link's work waits; nil for a queued trigger that has not started.
     public var step: StepID?
     public var isRetried = false
     /// The reason why this work cannot start. If set, the next link of the chain belongs to the blocking work.
@@ -22,7 +22,7 @@ public struct WaitChain: Equatable, Sendable {
   }
 
   public var links: [Link] = []
-  /// The index of the link that the last one waits for; nil without a cycle.
+  /// In a deadlock, the index of the link that the chain's last link waits for; nil if the chain has no cycle.
   public var cycleStart: Int?
 }
 
@@ -31,20 +31,20 @@ struct Waiter {
   var unit: WorkUnit
   var step: StepID
   var isRetried = false
-  /// The number of its attempts that wait. Each holds a slot of the node.
+  /// The number of this work's attempts that are waiting. Each holds one of the node's concurrency slots.
   var attempts = 1
-  /// The work that it called, if that waits too.
+  /// The work that this work called, if that called work is also waiting forever.
   var callee: WorkUnit?
-  /// True if its latest request has started no work.
+  /// True if the callee has not started to serve this work's latest request.
   var isUnserved = false
 }
 
 /// The wait-for graph over all root triggers, since one trigger's work can block another's.
 struct WaitGraph {
   private let catalogue: EffectCatalogue
-  /// Sorted by root and path, so that the result does not depend on how the run was split into cohorts.
+  /// All work that waits forever. Sorted, so that results do not depend on how the checker grouped the triggers.
   private let waiters: [Waiter]
-  /// Three lookup tables, with indices into `waiters`.
+  /// The index in `waiters` of each piece of work. The next two tables find the holders of slots and `serial` locks.
   private var positions: [WorkUnit: Int] = [:]
   private var holders: [NodeID: (first: Int, places: Int)] = [:]
   private var serialHolders: [[UInt64]: Int] = [:]
@@ -63,17 +63,17 @@ struct WaitGraph {
 
   var isEmpty: Bool { waiters.isEmpty }
 
-  /// The work's wait chain; empty if it does not wait.
+  /// The chain of waits that blocks this piece of work; empty if the work is not waiting.
   func chain(from unit: WorkUnit) -> WaitChain { extended(WaitChain(), from: positions[unit]) }
 
-  /// The wait chain of a root trigger that never started; nil if no waiter blocks it.
+  /// The chain of waits that keeps a queued trigger from starting; nil if no waiting work blocks the trigger.
   func chain(ofQueued handler: HandlerID, root: UInt64) -> WaitChain? {
     let node = catalogue.graph[handler].node
     guard let (obstacle, holder) = blocker(at: node, root: root) else { return nil }
     return extended(WaitChain(links: [.init(waiter: handler, obstacle: obstacle)]), from: holder)
   }
 
-  /// Extends a chain. Each step appears once, although recursion and other root triggers repeat it.
+  /// Extends a wait chain to its cause, from the waiter at index `first`. No step appears twice, even in recursion.
   private func extended(_ start: WaitChain, from first: Int?) -> WaitChain {
     var chain = start
     var next = first
@@ -98,7 +98,7 @@ struct WaitGraph {
   private func blocker(at id: NodeID, root: UInt64) -> (WaitChain.Obstacle, Int)? {
     if let holder = turn(at: id, root: root).flatMap({ serialHolders[$0] }) { return (.serial, holder) }
     let node = catalogue.graph[id]
-    // A client and a durable run hold no slot while they wait.
+    // Waiting work at a client or a durable node holds no concurrency slot, so such a node is never full.
     guard node.kind != .client, node.work != .durable, let held = holders[id] else { return nil }
     let readers = node.handlers.flatMap { catalogue.graph[$0].readers }
     let places = readers.compactMap(\.concurrency).reduce(node.concurrency, max) * node.instances

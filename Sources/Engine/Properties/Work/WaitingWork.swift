@@ -2,14 +2,14 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// Work that waits forever in a node's memory: STUCK although no log holds it.
+/// Reports work that waits forever in a node's memory as STUCK, although no channel or journal holds that work.
 ///
 /// A chain of waiting callers is one anomaly. Its subject is the innermost caller's node, whose wait is the cause. Its
 /// handler is the outermost caller's, because everything that handler leads to is blocked.
 struct WaitingWork {
   private let evidence: Evidence
   private let graph: WaitGraph
-  /// The indices of work that is STUCK because a log still holds it. For lookup only.
+  /// The indices of work already reported as STUCK because a channel or journal still holds it. For lookup only.
   ///
   /// Dead-lettered work is excluded: an attempt that still waits keeps its slot, so no redrive can run.
   private let stored: Set<Int>
@@ -22,7 +22,7 @@ struct WaitingWork {
     stored = Set(anomalies.filter { $0.code == .stuck }.compactMap(\.unit).compactMap(evidence.ledger.position))
   }
 
-  /// Adds this work's anomalies. Stored STUCK work gets its wait chain, and waiting work is no longer LOST.
+  /// Returns `anomalies` plus the endless waits. Waiting work is not reported as LOST; STUCK work gets its wait chain.
   func added(to anomalies: [Anomaly]) -> [Anomaly] {
     let others: [Anomaly] = anomalies.compactMap { anomaly in
       guard let work = anomaly.unit.flatMap(ledger.position), isWaiting(work) else { return anomaly }
@@ -42,7 +42,7 @@ struct WaitingWork {
     !stored.contains(work) && !evidence.catalogue.isDurable[ledger.works[work].unit.node.index]
   }
 
-  /// The work's anomaly; nil unless it is the innermost waiter and the blockage is not already reported.
+  /// The STUCK anomaly for waiting work; nil unless it is the innermost waiter of a blockage not yet reported.
   private func anomaly(ofWork work: Int) -> Anomaly? {
     guard isWaiting(work), isInMemory(work) else { return nil }
     let callees = evidence.endlessWaits(of: work).compactMap { evidence.call(of: work, at: $0) }.flatMap(\.callees)
@@ -75,7 +75,7 @@ struct WaitingWork {
     return all.count > below.count
   }
 
-  /// The load's triggers that are queued at a node whose slots are never freed.
+  /// One STUCK anomaly for each trigger of the load that is queued forever behind waiting work.
   private var queuedRoots: [Anomaly] {
     ledger.roots.compactMap { root in
       guard let handler = evidence.catalogue.queuedHandler(of: root),
@@ -91,8 +91,8 @@ struct WaitingWork {
 }
 
 extension Evidence {
-  /// The work that waits without limit; empty for a non-terminating run. Includes finished work: a second attempt at it
-  /// can wait forever, and hold a slot.
+  /// All work that waits without a time limit; empty for a non-terminating run. Includes finished work, because a
+  /// second attempt at it can wait forever and occupy a concurrency slot.
   var waiters: [Waiter] {
     guard !facts.isEndless, facts.neverHeals || !catalogue.endlessSteps.isEmpty else { return [] }
     return ledger.works.indices.compactMap { work in
@@ -114,7 +114,7 @@ extension Evidence {
     }
   }
 
-  /// True if the current attempt never times out.
+  /// True if this work is waiting at `step` for the reply to a call that has no timeout.
   private func hasNoTimeout(_ step: StepID, in work: Int) -> Bool {
     guard case .call(let call) = graph[step].verb, call.timeout == .forever else { return false }
     return ledger.works[work].waits.entries.contains { $0.step == step && !$0.isBackingOff }
@@ -123,12 +123,12 @@ extension Evidence {
   func endlessWaits(of work: Int) -> [(step: StepID, strand: StrandPath)] {
     guard !ledger.works[work].waits.entries.isEmpty else { return facts.neverHeals ? unconfirmedSends(of: work) : [] }
     let record = ledger.works[work]
-    // A branch that a join left behind blocks nothing.
+    // After the work has ended, ignore waits in its unfinished parallel branches, because they block nothing.
     let hasEnded = record.isFinished || record.isAborted || record.lastAttemptFailed
     return record.waits.entries.filter { !hasEnded || $0.strand == record.unit.strand }.map { ($0.step, $0.strand) }
   }
 
-  /// The unconfirmed sends. A sender retries until confirmed, which takes forever only if the receiver never returns.
+  /// The steps at which this work resends a message until it is confirmed: forever, if the receiver never recovers.
   private func unconfirmedSends(of work: Int) -> [(step: StepID, strand: StrandPath)] {
     guard ledger.works[work].isInHand else { return [] }
     let node = ledger.works[work].unit.node

@@ -5,7 +5,7 @@ import Results
 import Text
 
 extension Change {
-  /// This edit as advice.
+  /// This edit described for the user: its purpose, and which keys to set where.
   var remedy: Advice.Remedy {
     let edits = operations.map { operation in
       switch operation {

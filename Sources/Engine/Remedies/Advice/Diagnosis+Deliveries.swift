@@ -7,7 +7,7 @@ import Results
 
 /// Remedies for delivery problems: records that were redelivered, late, out of order or lost.
 extension Diagnosis {
-  /// Longer leases, for a consumer that was still working when its record was redelivered.
+  /// Proposals for a longer lease, on channels that redelivered a record while its consumer was still working on it.
   var longerLeases: [Proposal] {
     let broken = nodes(.crashed, .failed)
     return channels(.leaseExpired).flatMap { id -> [Proposal] in
@@ -83,7 +83,7 @@ extension Diagnosis {
       + (isLongOutage ? [] : [more(1_000)])
   }
 
-  /// Sets a reader's key. With a single reader it goes on the channel, unless the reader already overrides it.
+  /// Sets a consumer setting: on the channel if it has one consumer that does not override it, else on the consumer.
   private func setShared(_ key: String, _ value: YamlValue, for reading: Consumption, _ kind: RemedyKind) -> Change {
     let id = reading.reader.channel
     let isOwn =
@@ -92,7 +92,7 @@ extension Diagnosis {
     return isOwn ? set(key, value, on: reading, kind) : set(key, value, on: id, kind)
   }
 
-  /// Remedies that dead-letter work that always fails. Work that could still succeed must be completed instead.
+  /// Proposals to dead-letter poison work, which fails on every attempt. Not offered for work that could succeed.
   var parking: [Proposal] {
     guard isPoisoned, shows(.stuck, .lost) else { return [] }
     let failing = nodes(.failed, .rewound, .retrying)
@@ -105,7 +105,7 @@ extension Diagnosis {
   var ordering: [Proposal] {
     guard shows(.ooo) else { return [] }
     let proposer = proposer(for: suspects)
-    // A node can only preserve arrival order, so `serial` alone does not help once messages were reordered.
+    // If the network reordered messages, drop single-edit proposals: `serial` alone only preserves arrival order.
     let isReordered = !all(.heldBack, .delayed).isEmpty
     return proposer.orders.filter { !isReordered || $0.count > 1 } + proposer.proposals(of: .version)
   }

@@ -58,7 +58,7 @@ extension Diagnosis {
       + outlived.map { proposer(for: []).lockLease(of: $0, outlasting: workTime(of: $0) + outage) }
   }
 
-  /// Idempotency keys, for effects that were duplicated, or wrongly deduplicated against another trigger.
+  /// Proposals to set idempotency keys on effects that were duplicated, or wrongly deduplicated as another trigger's.
   var keys: [Proposal] {
     let names = symptoms.filter { $0.code == .dup }.map { TraceEvent.Subject.name($0.subject) }
     let doubled = steps(.wrote, .did, .sent, .published) { $0.subject.map(names.contains) ?? false }
@@ -72,7 +72,7 @@ extension Diagnosis {
         let requests = index.callers(of: graph[id].handler).filter { graph[$0].verb.key == nil }
           .map { proposer.key(field, on: $0) }
         if graph[node].kind == .external { return requests + [set("idempotency", "true", on: node, .providerKeys)] }
-        // One key for all iterations of a loop would let only the first one through.
+        // Do not key a step in a loop: with one idempotency key for all iterations, only the first would take effect.
         if verb.output == nil, graph.mostExecutions(of: id) == 1 { return [key] }
         let idempotent = graph[node].work == .none ? self.proposer(for: [node]).work(.idempotent, .idempotent) : []
         return idempotent.joined() + requests + deduplication(at: verb.output.map { [$0] } ?? [])
@@ -82,12 +82,12 @@ extension Diagnosis {
 
   var calls: [Proposal] {
     let (late, crashed) = (steps(failing: .timedOut), nodes(.crashed))
-    // A candidate lists all upstream callers, which is quadratic in a long chain. No budget covers more than 256.
+    // Limit the failed calls to 256: each proposal lists all upstream callers, and no search budget could try more.
     let failed = steps(.gaveUp).prefix(256).flatMap { id -> [Proposal] in
       guard case .call(let call) = graph[id].verb else { return [] }
-      // Only a durable workflow can wait for hours, whether for one reply or between attempts.
+      // Only a durable workflow can wait out an outage of hours, so propose no timeout or retry for other callers.
       guard !isLongOutage || graph[graph.node(of: id)].work == .durable else { return [] }
-      // A crashed callee never replies, however long the timeout.
+      // Propose longer timeouts only if the callee did not crash: a crashed callee never replies.
       let isSlow = late.contains(id) && !crashed.contains(call.target)
       return (isSlow ? timeouts(for: call, id) : []) + [retries(for: call, id)]
     }
@@ -99,7 +99,7 @@ extension Diagnosis {
     ]
   }
 
-  /// No retries and a shorter timeout for calls whose errors are ignored, but which delay upstream callers.
+  /// A proposal to drop retries and shorten timeouts on optional calls (`on_error: ignore`) that delay callers.
   private func failingFast(_ late: [StepID]) -> Proposal {
     late.flatMap { id -> Proposal in
       guard shows(.orphan), case .call(let call) = graph[id].verb, call.onError == .ignore else { return [] }
@@ -109,7 +109,7 @@ extension Diagnosis {
     }
   }
 
-  /// Longer timeouts: one that covers the callee's own work, and one that also covers its backlog.
+  /// Two proposals for a call's timeout: long enough for the callee's own work, and for the callee's backlog too.
   private func timeouts(for call: Call, _ id: StepID) -> [Proposal] {
     let work = max(call.timeout, workTime(of: call.target) + outage).withMargin
     let backlog = span(upTo: all(.replied).filter { $0.place == .node(call.target) })
@@ -129,7 +129,7 @@ extension Diagnosis {
     return [retry] + callersWaiting(outage * 2 + (call.timeout.finite ?? .zero), for: id)
   }
 
-  /// Timeouts that grow towards the client, so that no upstream caller gives up on a step of this length.
+  /// Edits that raise each upstream caller's timeout above its callee's, so that all wait for a step of this length.
   private func callersWaiting(_ length: SimDuration, for step: StepID) -> Proposal {
     var (level, seen, length, changes) = ([step], Set([step]), length, Proposal())
     while !level.isEmpty {

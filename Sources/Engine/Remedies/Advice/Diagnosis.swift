@@ -10,10 +10,10 @@ import Results
 /// Derives candidate edits from the trace of a run, with values that fit it, such as the length of an outage.
 struct Diagnosis: ChangeSource {
   let draft: Draft
-  /// The index of the graph as written in the file, without the parts that a deployment adds.
+  /// Lookup tables for the design as written in the file, without implicit parts such as the workflow engine.
   let index: GraphIndex
   let faults: [Fault]
-  /// The symptoms (kinds of anomaly, by subject) to remove, and the anomalies behind them.
+  /// The problems to fix, each an anomaly code with its subject. `anomalies` holds their individual occurrences.
   let symptoms: [Advice.Symptom]
   let anomalies: [Anomaly]
   private let events: [TraceEvent.Verb: [TraceEvent]]
@@ -24,9 +24,9 @@ struct Diagnosis: ChangeSource {
     events = Dictionary(grouping: trial.trace, by: \.verb)
   }
 
-  /// The proposals, best first: remove the cause, then make it harmless, then change how a node works.
+  /// The candidate fixes, best first: those that remove the cause, make it harmless, or change how a node works.
   var proposals: [Proposal] {
-    // No lease outlasts every pause, so after a pause leases rank below idempotency keys.
+    // No lease is long enough for every pause, so if a node was paused, propose idempotency keys before longer leases.
     let isPaused = !all(.paused).isEmpty
     let groups = [
       [nodes(.codeChanged).map { set("pinned", "true", on: $0, .pinned) }], isPaused ? [] : lockLeases, races,
@@ -36,7 +36,7 @@ struct Diagnosis: ChangeSource {
     return Array(groups.joined()).feasible(in: graph)
   }
 
-  /// A `Proposer` for the remedies that need no value, such as a duration, from the run.
+  /// A generator of the edits that depend only on the design, and need no measurement (such as a duration) of the run.
   func proposer(for nodes: [NodeID], about names: [String] = []) -> Proposer {
     Proposer(draft, index, about: names, suspects: nodes)
   }
@@ -101,27 +101,27 @@ struct Diagnosis: ChangeSource {
     eachOnce(all(verbs).compactMap { if case .channel(let channel) = $0.place { channel } else { nil } })
   }
 
-  /// The nodes that own the anomalies, then those that crashed, failed, gave up or were rewound.
+  /// The nodes to try edits on: those whose work has the anomalies, then those that crashed, failed or gave up.
   var suspects: [NodeID] {
     let handlers = anomalies.compactMap(\.handler).filter { $0.index < graph.handlers.count }
     let owners = eachOnce(handlers.map { graph[$0].node })
     return owners + nodes(.crashed, .failed, .gaveUp, .rewound).filter { !owners.contains($0) }
   }
 
-  /// The total time for which all faults delay work.
+  /// The sum of the times for which the run's injected faults delay work.
   var outage: SimDuration {
     faults.reduce(.zero) { sum, fault in
       if case .slow(_, let delay, _) = fault.kind { sum + delay } else { sum + (fault.length ?? .zero) }
     }
   }
 
-  /// True for an outage of an hour or more: no team configures retries or timeouts that span hours.
+  /// True if the run's faults last an hour or more in total, too long to bridge with retries or timeouts.
   var isLongOutage: Bool { outage >= .hours(1) }
 
   /// A duration that covers the run from its start to the last of these events, with a margin.
   func span(upTo moments: [TraceEvent]) -> SimDuration { ((moments.map(\.time).max() ?? .start) - .start).withMargin }
 
-  /// The approximate duration of one attempt at a node when nothing fails.
+  /// The approximate time that a node takes to run all its steps once when nothing fails.
   func workTime(of node: NodeID) -> SimDuration {
     graph[node].handlers.flatMap(index.steps).reduce(graph[node].latency.typical) { sum, id in
       var length = SimDuration.zero

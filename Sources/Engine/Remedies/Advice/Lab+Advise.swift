@@ -4,13 +4,13 @@ import Primitives
 import ProgressGraph
 public import Results
 
-/// Adds advice to finished reports. Advice costs extra runs, so only a caller that prints it asks for it. If the `pace`
-/// callback cancels the search, the report gets none.
+/// Adds advice (edits that would remove the anomalies) to finished reports. It costs extra runs, so only callers that
+/// print it ask for it. If the `pace` callback cancels the search, the report gets no advice.
 extension Lab {
   /// The budgets, in simulator actions, for advice on one finding and on a whole design. A million take about a second.
   static let adviceBudget = (finding: 600_000, design: 2_000_000)
 
-  /// Adds advice to the report of one run.
+  /// Searches for edits that would remove a single run's anomalies, and stores them in the report as advice.
   public static func advise(
     onRun report: inout GraphReport, of loaded: LoadedGraph, _ plan: RunPlan, _ options: RunOptions,
     pace: () -> Pace = { .goOn }
@@ -31,21 +31,21 @@ extension Lab {
     report.scenarios[0].needsNoFault = run.symptoms.allSatisfy(symptoms.contains)
   }
 
-  /// Adds advice to the report of a replay.
+  /// Searches for edits that would remove a replayed run's anomalies, and stores them in the report as advice.
   public static func advise(onReplay report: inout GraphReport, of file: RunFile, pace: () -> Pace = { .goOn }) {
     let loaded = load(Array(file.graphText.utf8), file: file.file)
     guard report.replay?.holds == true, case .plan(let plan) = plan(of: file, in: loaded) else { return }
     advise(onRun: &report, of: loaded, plan, RunOptions(seed: file.seed, logs: file.logs), pace: pace)
   }
 
-  /// Adds advice to the failures of a check, except those that the file declares.
+  /// Stores suggested edits (advice) with each failure of a check, except the failures that the file declares.
   public static func advise(
     onCheck report: inout GraphReport, of loaded: LoadedGraph, _ options: RunOptions, pace: () -> Pace = { .goOn }
   ) {
     let scenarios = report.scenarios.enumerated().filter { !$1.passed }
     let violations = (report.search?.violations ?? []).enumerated().filter { !$1.isDeclared }
     guard !scenarios.isEmpty || !violations.isEmpty, let draft = Draft(loaded) else { return }
-    // The user asked only for a check, so advice may cost about as much as that: only long runs get long trials.
+    // Scale the budget for advice to the length of the check's runs, so that advice costs about as much as the check.
     let lengths = report.scenarios.map(\.steps) + (report.search?.violations ?? []).map(\.steps)
     var left = min(adviceBudget.design, 300_000 + lengths.reduce(0) { $0 + 20_000 + 8 * $1 })
     var leftForLoads = 2 * adviceBudget.design
@@ -106,7 +106,7 @@ extension Lab {
 }
 
 extension ScenarioReport {
-  /// True for an overloaded run that has an OVERLOAD anomaly, or in which callers give up on a node with a backlog.
+  /// True if the run missed a load target, with an OVERLOAD anomaly or with callers giving up on a backlogged node.
   fileprivate var isOverloaded: Bool {
     guard let load, load.isOverloaded else { return false }
     return outcome.contains(.overload) || load.nodes.contains { $0.inVain > 0 && $0.lineTime > load.length }

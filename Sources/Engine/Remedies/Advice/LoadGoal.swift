@@ -4,7 +4,7 @@ import ProgressGraph
 import Results
 import Simulation
 
-/// The goal of advice on an overloaded run: to end the overload.
+/// Guides the search for edits after an overloaded run: an edit succeeds if it ends the overload.
 ///
 /// Other anomalies mostly follow from the overload, and their remedies, such as a retry, would make it worse.
 final class LoadGoal: Goal {
@@ -28,7 +28,7 @@ final class LoadGoal: Goal {
 
   func advice(on original: Draft, measured: LoadReport, subject: String) -> Advice {
     var search = RepairSearch(self)
-    // A trial takes seconds, so combinations of edits are not tried.
+    // Try single edits only (`detours: 0`), because each trial run under load takes seconds.
     let changes = search.repair(Result(draft: original, measures: measured), detours: 0).last?.draft.changes ?? []
     guard changes.isEmpty else { return Advice(changes.map(\.remedy)) }
     return Advice(remaining: [Advice.Symptom(.overload, subject)], obstacle: isStopped ? .budget : nil)

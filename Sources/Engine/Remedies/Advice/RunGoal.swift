@@ -23,7 +23,7 @@ package struct FailingRun {
     (self.options, self.interventions) = (options, interventions)
   }
 
-  /// Nil if a fault has no target in this design.
+  /// The plan that repeats this run on an edited design; nil if one of its faults has no target in that design.
   func plan(on deployment: Deployment) -> RunPlan? {
     let read = faults.compactMap { try? GraphReader.decodeFault($0.text, in: deployment.graph).get() }
     guard read.count == faults.count else { return nil }
@@ -31,7 +31,7 @@ package struct FailingRun {
   }
 }
 
-/// The goal of advice: to remove some symptoms of one run, without causing others.
+/// Guides the search for edits that remove given anomalies (symptoms) from one run without causing new ones.
 ///
 /// An edit can move a race to another order, so in a design with rows a symptom is fixed only if no order shows it.
 final class RunGoal: Goal {
@@ -39,15 +39,15 @@ final class RunGoal: Goal {
   private(set) var budget: Int
   private let failure: FailingRun
   private let pace: () -> Pace
-  /// The run on the unchanged design, and the symptoms to remove from it.
+  /// The result of the run on the unedited design, and the anomalies that the edits should remove from it.
   private var target: (original: RunTrial, wanted: [Advice.Symptom])?
   /// The limit on simulator actions in one trial run.
   private var limit = Int.max
-  /// The sets of symptoms for which edits have already been proposed. For look-up only.
+  /// The sets of anomalies for which edits have already been proposed, so that none is diagnosed twice. Look-up only.
   private var diagnosed: Set<[Advice.Symptom]> = []
 
   private static let mostDiagnoses = 8
-  /// The limit on symptoms: they are compared pairwise, and a few edits would not fix more.
+  /// A run with more distinct anomalies gets no advice: comparing them is quadratic, and few edits would not fix them.
   private static let mostSymptoms = 1_000
 
   init(_ failure: FailingRun, budget: Int, pace: @escaping () -> Pace) {
@@ -63,7 +63,7 @@ final class RunGoal: Goal {
     }
     guard wanted.allSatisfy(start.symptoms.contains) else { return Advice(remaining: wanted, obstacle: .unrepeatable) }
     start.compare(with: start, removing: wanted)
-    // A design that is still stuck retries until its horizon; one such trial must not exhaust the budget.
+    // Limit each trial run: a design that stays stuck retries until the run's time limit, and would use up the budget.
     (target, limit) = ((start, wanted), slack + min(2 * steps, 2_000 * failure.load.count))
     var search = RepairSearch(self)
     let best = search.pruned(search.repair(start).last { !$0.hasSideEffects } ?? start, of: original)
@@ -76,7 +76,7 @@ final class RunGoal: Goal {
 
   var isStopped: Bool { budget <= 0 || pace() == .stop }
 
-  /// One diagnosis covers all remaining symptoms, so edits are proposed only once for each set of symptoms.
+  /// Proposes edits for all of a trial's anomalies at once, so it returns none for a set of anomalies seen before.
   func proposals(against problem: RunTrial.Problem, in trial: RunTrial) -> [Proposal] {
     guard diagnosed.count < Self.mostDiagnoses, diagnosed.insert(trial.symptoms).inserted else { return [] }
     return Diagnosis(trial, of: trial.open).proposals
@@ -92,11 +92,11 @@ final class RunGoal: Goal {
 
   // MARK: Runs
 
-  /// Runs one trial. Returns nil if it is too long or cancelled, or a fault is invalid in the edited design.
+  /// Repeats the failing run on an edited design. Nil if the run is too long or cancelled, or a fault no longer fits.
   func run(_ draft: Draft) -> RunTrial? {
     guard !isStopped else { return nil }
     let deployment = Deployment(draft.graph, logs: failure.options.logs.deployed)
-    // Parsing and setting up a large design cost more than a short run on it.
+    // Charge the budget for parsing and setup too, because for a large design they cost more than a short run.
     budget -= 200 * (deployment.machineCount + draft.graph.steps.count)
     guard let plan = failure.plan(on: deployment) else { return nil }
     guard !failure.interventions.isEmpty else { return execute(plan, on: deployment, draft) }
@@ -108,7 +108,7 @@ final class RunGoal: Goal {
 
   private func compared(_ draft: Draft) -> RunTrial? {
     guard let (original, wanted) = target, var trial = run(draft), trial.meetsFaults(of: original) else { return nil }
-    // Out-of-order anomalies are exempt: triggers that the race search delays have no order to preserve.
+    // Skip out-of-order anomalies in the race search: its injected delays reorder the triggers on purpose.
     let ended = wanted.filter { $0.code != .ooo && !trial.symptoms.contains($0) }
     if draft.graph.hasRows, !ended.isEmpty {
       let deployment = Deployment(draft.graph, logs: failure.options.logs.deployed)

@@ -9,11 +9,11 @@ import Results
 /// The result of one run of an edited design.
 struct RunTrial: Trial {
   enum Problem: Hashable {
-    /// One of the symptoms to remove.
+    /// An anomaly of the original run that the edits were meant to remove, and that is still there.
     case symptom(Advice.Symptom)
-    /// A symptom that is new, or that affects more triggers than in the original.
+    /// An anomaly that the edits introduced, or that now affects more triggers than in the original run.
     case sideEffect(Advice.Symptom)
-    /// An expectation that the original design met is violated, or more durable workflows give up.
+    /// The edits violate an expectation that the original design met, or make more durable workflows give up.
     case regression
   }
 
@@ -21,9 +21,9 @@ struct RunTrial: Trial {
   private(set) var problems: [Problem] = []
   let faults: [Fault]
   private(set) var trace: [TraceEvent]
-  /// The symptoms, in report order.
+  /// The run's distinct pairs of anomaly code and subject, in report order.
   private(set) var symptoms: [Advice.Symptom] = []
-  /// The anomalies behind each symptom. For look-up only.
+  /// The run's anomalies, grouped by code and subject. For look-up only.
   private(set) var anomalies: [Advice.Symptom: [Anomaly]] = [:]
   private let violated: Set<String>
   private let unstruck: Set<String>
@@ -34,7 +34,7 @@ struct RunTrial: Trial {
     let (graph, deployed) = (draft.graph, run.deployment.graph)
     (self.draft, faults, self.trace) = (draft, run.faults, trace)
     violated = Set(judgement.expectations.filter { !$0.holds }.map { $0.expectation.name(in: deployed) })
-    // A lock or a rejected write can keep work from reaching a `hold` fault. That is fine: all orders are tried.
+    // Ignore `hold` faults that never fired: a lock can keep work from reaching one, and all orders are tried anyway.
     unstruck = Set(run.unstruck.filter { !$0.kind.isHold || !graph.hasRows }.map(\.text))
     let parked = Set(judgement.anomalies.filter { $0.code == .parked }.map(\.root))
     parksOnlyPoison = parked.count <= trace.count { $0.verb == .poisoned }
@@ -43,13 +43,13 @@ struct RunTrial: Trial {
       if anomalies[symptom] == nil { symptoms.append(symptom) }
       anomalies[symptom, default: []].append(anomaly)
     }
-    // An error reply counts as lost work if the work must complete.
+    // Under `must_complete`, a trigger that ends in an error reply is a violation, so list it as LOST work.
     let refusal = Advice.Symptom(.lost, graph.workflow.start.map { graph[$0].name } ?? graph.name)
     let isRefused = judgement.violations.contains { if case .failure = $0.cause { true } else { false } }
     if isRefused, !symptoms.contains(refusal) { symptoms.append(refusal) }
   }
 
-  /// Adds those `wanted` symptoms that appear only in another interleaving of the same work, with its trace.
+  /// Adds those `wanted` anomalies that appear only in `other`, a different interleaving of this run, with its trace.
   mutating func include(_ wanted: [Advice.Symptom], from other: RunTrial) {
     let shown = other.symptoms.filter { wanted.contains($0) && !symptoms.contains($0) }
     guard !shown.isEmpty else { return }
@@ -58,7 +58,7 @@ struct RunTrial: Trial {
     for symptom in shown { anomalies[symptom] = other.anomalies[symptom] }
   }
 
-  /// The symptoms, except the dead-lettering of a trigger that always fails, which is the best that any design can do.
+  /// The run's anomalies, except the dead-lettering of a trigger that always fails, which no design can avoid.
   var avoidable: [Advice.Symptom] { symptoms.filter { $0.code != .parked || !parksOnlyPoison } }
 
   mutating func compare(with original: RunTrial, removing wanted: [Advice.Symptom]) {
@@ -69,7 +69,7 @@ struct RunTrial: Trial {
       + (isWorse && added.isEmpty ? [.regression] : [])
   }
 
-  /// The symptoms that are still to be removed: original ones, and side effects of the edits.
+  /// The anomalies that are still to be removed: those left from the original run, and those that the edits caused.
   var open: [Advice.Symptom] {
     problems.compactMap {
       switch $0 {
@@ -81,10 +81,10 @@ struct RunTrial: Trial {
 
   var hasSideEffects: Bool { problems.contains { if case .symptom = $0 { false } else { true } } }
 
-  /// True if the faults of the original still fire. A change that merely dodges a fault proves nothing about it.
+  /// True if every fault that fired in the original run fires here too. An edit that only dodges a fault is no fix.
   func meetsFaults(of original: RunTrial) -> Bool { unstruck.isSubset(of: original.unstruck) }
 
-  /// The number of durable workflows that gave up. Giving up before the first effect is no anomaly, but no fix either.
+  /// The number of durable workflows that gave up. An edit that raises it is no fix, even if no anomaly results.
   private var abandonedRuns: Int {
     guard !trace.contains(where: { $0.detail == .compensation }) else { return 0 }
     return trace.count { event in

@@ -13,16 +13,16 @@ public struct Change: Hashable, Sendable {
     case channel(String)
     case reader(node: String, channel: String)
     case step(node: String, handler: String?, label: String)
-    /// Any map, by its key path from the top of the file.
+    /// Any YAML map in the graph file, identified by its key path from the top of the file.
     case path([String])
   }
 
   enum Operation: Hashable, Sendable {
     case set(Part, String, YamlValue)
     case remove(Part, String)
-    /// Replaces a step's verb and object, and keeps its modifiers.
+    /// Changes what a step does, such as `call: pay` to `send: orders`, and keeps the step's other keys.
     case replace(Part, verb: String, by: String, object: String)
-    /// Wraps consecutive steps of one list in a `tx`.
+    /// Wraps consecutive steps of one list in a transaction (`tx`).
     case group(Part, through: Part)
     case move(Part, behind: Part)
     /// Moves a node's `do` steps into a named handler, the first under `handlers`.
@@ -38,15 +38,15 @@ public struct Change: Hashable, Sendable {
     (self.kind, self.subject, self.operations) = (kind, subject, operations)
   }
 
-  /// The number of keys that the edit writes, changes or removes.
+  /// The number of YAML keys that the edit writes, changes or removes.
   var words: Int {
     operations.reduce(0) { sum, operation in
       if case .set(_, _, let value) = operation { sum + value.size } else { sum + 1 }
     }
   }
 
-  /// The cost used for ranking. `work: durable` is one key but needs an engine to operate; without the surcharge it
-  /// would be the smallest fix for nearly everything.
+  /// The edit's cost for ranking fixes: its number of keys. `work: durable` costs extra because it needs a workflow
+  /// engine; otherwise it would be the smallest fix for nearly everything.
   var size: Int { words + (kind == .durable ? 2 : 0) }
 }
 

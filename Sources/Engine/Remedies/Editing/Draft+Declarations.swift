@@ -7,7 +7,7 @@ import ProgressGraph
 import Results
 
 extension Draft {
-  /// The indices of the unused waivers under `allow`.
+  /// The indices of the entries under the file's `allow` key that suppress no finding in this report.
   func idleWaivers(in report: GraphReport) -> [Int] {
     graph.waivers.indices.filter { position in
       let span = loaded.decoded.sources.span(at: ["allow", String(position), "rule"])

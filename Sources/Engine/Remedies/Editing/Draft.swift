@@ -11,11 +11,11 @@ struct Draft: Sendable {
   private(set) var loaded: LoadedGraph
   private(set) var graph: Graph
   private(set) var changes: [Change] = []
-  /// The original file, before any edit.
+  /// The file that the edits apply to, as it was before any edit.
   let file: EditableFile
   private var text: YamlText
 
-  /// Nil for a design that does not load.
+  /// Starts an editable copy of a design; nil if the design has errors or its YAML text cannot be edited.
   init?(_ loaded: LoadedGraph) {
     file = loaded.decoded.editable
     guard let graph = loaded.graph, let text = try? YamlText(file.bytes) else { return nil }
@@ -31,7 +31,7 @@ struct Draft: Sendable {
       file: file.name.map { folder + $0 } ?? loaded.file, from: file.exists ? file.bytes : nil, to: bytes)
   }
 
-  /// Applies edits, skipping any that changes nothing, cannot be placed, or makes the design fail to load.
+  /// Returns the design with these edits applied, except any that changes nothing, has no target, or makes it invalid.
   func making(_ more: [Change]) -> Draft {
     if more.count > 2, let all = makingAtOnce(more) { return all }
     return more.reduce(self) { draft, change in
@@ -41,13 +41,13 @@ struct Draft: Sendable {
     }
   }
 
-  /// Applies operations; nil if they change nothing, cannot be placed, or make the design fail to load.
+  /// Returns the design with these text operations applied; nil if they change nothing, fail, or make it invalid.
   func performing(_ operations: [Change.Operation]) -> Draft? {
     guard let next = editing(operations), next.bytes != bytes else { return nil }
     return next.reloaded.flatMap { $0.graph == graph ? nil : $0 }
   }
 
-  /// The design after these operations, even if it does not load; nil if they cannot be placed.
+  /// The result of loading the text after these operations, errors included; nil if an operation has no target.
   func loading(_ operations: [Change.Operation]) -> LoadedGraph? { editing(operations)?.load() }
 
   private func editing(_ operations: [Change.Operation]) -> Draft? {
@@ -57,7 +57,7 @@ struct Draft: Sendable {
 
   private func load() -> LoadedGraph { Lab.load(loaded.decoded.text(replacing: file, by: bytes), file: loaded.file) }
 
-  /// Applies edits that only set keys with one reload, since new keys move no step. Nil if they must go one by one.
+  /// Applies edits that only set keys, and parses the text once at the end. Nil if they must be applied one by one.
   private func makingAtOnce(_ more: [Change]) -> Draft? {
     var next = self
     for change in more {
@@ -78,7 +78,7 @@ struct Draft: Sendable {
     return next
   }
 
-  /// Whether the file sets this key explicitly, rather than by default.
+  /// True if the graph file sets this key on the node, channel or step explicitly, rather than by default.
   func writes(_ key: String, of part: Change.Part) -> Bool {
     var copy = self
     return (try? copy.open(part)).map { copy.text[$0 + [key]] != nil } ?? false
@@ -100,7 +100,7 @@ struct Draft: Sendable {
     }
   }
 
-  /// Returns the path of a part, first expanding an implied part or a short form so that it can take a key.
+  /// Returns the YAML key path of a design part, after expanding an implied or shorthand part so that it can take keys.
   private mutating func open(_ part: Change.Part) throws(NoPlace) -> [String] {
     switch part {
     case .path(let path): return path
@@ -134,7 +134,7 @@ struct Draft: Sendable {
     return path + [channel]
   }
 
-  /// Copies an imported value into the overlay, because an overlay key replaces everything imported under it.
+  /// Copies an imported value into the overlay file before an edit, as an overlay key replaces the whole value.
   private mutating func copyIntoOverlay(_ path: [String]) throws(NoPlace) {
     guard graph.isOnPlatform, text[path] == nil, let read = loaded.decoded.sources.flowText(at: path) else { return }
     try text.set(path, to: .verbatim(read))

@@ -14,10 +14,10 @@ public struct Disturbance: Equatable, Sendable {
   }
 
   public let kind: Kind
-  /// The target, such as `pay`, `pay/1` or `orders/broker`; empty for a spike and a user's fault.
+  /// The name of what is disturbed, such as `pay`, `pay/1` or `orders/broker`; empty for a spike or a user's fault.
   public let place: String
   public var length = SimDuration.seconds(10)
-  /// The target, or both ends of a partition.
+  /// The node or broker that is disturbed, or both ends of a network partition.
   var targets: [FaultTarget] = []
   var instance: Int?
 

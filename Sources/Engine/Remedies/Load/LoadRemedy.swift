@@ -15,7 +15,7 @@ public struct LoadRemedy: Hashable, Sendable {
   public let node: String
   public let key: String
   public let value: String
-  /// The value as a graph file spells it.
+  /// The setting's `value`, normalised to the spelling that a graph file uses.
   private let canonical: String
 
   public var written: String { "\(node).\(key)=\(value)" }
@@ -45,8 +45,8 @@ public struct LoadRemedy: Hashable, Sendable {
     (self.node, self.key, self.value, self.canonical) = (node, key, value, canonical)
   }
 
-  /// The edit. A setting for calls goes on the node, and on each call that overrides it; `retry` goes on the calls
-  /// alone, since on a node it also limits other steps.
+  /// The file edit that applies this setting. A setting for calls goes on the node and on each call that overrides it;
+  /// `retry` goes on the calls alone, since on a node it would also limit other steps.
   func change(in draft: Draft) -> Change {
     let graph = draft.graph
     let calls = graph.stepIDs.filter { graph[$0].verb.callee != nil && graph[graph.node(of: $0)].name == node }

@@ -5,18 +5,18 @@ import ProgressGraph
 import Results
 import Simulation
 
-/// Runs one design at a given rate, ending each run as soon as its result is clear.
+/// Runs one design under load at a given request rate, and ends each run as soon as its result is clear.
 struct LoadRig: Sendable {
   /// Thrown when the search is cancelled.
   struct Stopped: Error {}
 
   let deployment: Deployment
-  /// The shape of the load, scaled to each rate. Its last part is extended as needed.
+  /// The load's profile over time, which is scaled to each tested rate. Its last part is extended as needed.
   let shape: [Load.Part]
   let pace: @Sendable () -> Pace
   var runs = 0
 
-  /// The highest rate to search: above it, one minute exceeds the trigger limit of a load.
+  /// The highest request rate that is tested. One minute at a higher rate would exceed a load's limit on triggers.
   static let highestRate = Rate(perHour: 10_000 * 3_600)
 
   /// Finds the bottleneck by the utilisation law, from a run so light that nothing queues.
@@ -29,7 +29,7 @@ struct LoadRig: Sendable {
     guard let report = run.loadReport, report.triggers > 0 else { return (nil, nil) }
     var limits: [LoadStudy.Bottleneck] = []
     for (node, meter) in zip(deployment.graph.nodes, report.nodes) where meter.ended > 0 {
-      // A node that is saturated even at this load has not served every trigger.
+      // If the node is saturated even at this light load, divide its busy time by only the triggers that it served.
       let served = meter.mostWaiting > report.triggers / 10 ? min(meter.ended, report.triggers) : report.triggers
       let demand = Double(meter.busyTime.microseconds) / Double(served)
       func limit(_ places: Int?, _ perSecond: Double) -> LoadStudy.Bottleneck {
@@ -97,7 +97,7 @@ struct LoadRig: Sendable {
       guard run.simulator.steps > steps else { break }
       if run.unstruck.isEmpty { result = recovery.judge(meter, at: run.simulator.now) }
     }
-    // The returned run plan is long enough to check the latency expectation (`answers`) as well.
+    // Lengthen the load in the returned plan, so that rerunning it also checks the latency expectation (`answers`).
     let tail = result == .down || result == .late ? judged : max(judged, min(.seconds(120), rate.time(for: 10_000)))
     let shown =
       max(run.simulator.now, (run.meter?.phases.afterwards ?? .start) + recovers) + tail
@@ -141,7 +141,7 @@ extension Graph {
 }
 
 extension Rate {
-  /// Rounds to a whole number per second, minute or hour: the shortest unit that gives two digits.
+  /// Creates a rate rounded to a whole number per second, minute or hour: the shortest unit that gives two digits.
   init(about perSecond: Double) {
     let unit = perSecond >= 10 ? 3_600 : perSecond * 60 >= 10 ? 60 : 1
     self.init(perHour: unit * Int((min(perSecond, 1e9) * 3_600 / Double(unit)).rounded()))

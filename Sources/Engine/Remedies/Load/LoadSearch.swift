@@ -8,13 +8,13 @@ public import Results
 /// The parameters of `headway load`.
 public struct LoadQuestion: Sendable {
   public var options: RunOptions
-  /// The only rate to test; nil to search for one.
+  /// The only request rate to test; nil to search for the highest rate that the design sustains.
   public var at: Rate?
-  /// The faults to try, one at a time; empty for the standard set.
+  /// The faults to inject under load, one at a time; empty for the standard set of faults and load spikes.
   public var faults: [Fault] = []
-  /// A load whose shape is scaled; nil for Poisson arrivals.
+  /// A load whose profile over time is scaled to each tested rate; nil for steady Poisson arrivals.
   public var shape: Load?
-  /// The settings of `--with`, which the design already has. They are repeated in the printed commands.
+  /// The `--with` settings, already applied to the design. They are kept so that printed commands can repeat them.
   public var changes: [LoadRemedy] = []
 
   public init(_ options: RunOptions) { self.options = options }
@@ -34,7 +34,7 @@ public struct LoadQuestion: Sendable {
       ? nil : "the load of this scenario does not end with a rate that could be scaled"
   }
 
-  /// The parts of the load. A final ramp is followed by a constant part at its last rate.
+  /// The load's segments over time, before scaling. After a final ramp, a constant segment holds the last rate.
   fileprivate var parts: [Load.Part] {
     guard let shape, shape.shape != nil || shape.every == .zero else {
       return [Load.Part(Rate(perHour: 3_600), for: .zero, isPoisson: shape == nil)]
@@ -65,7 +65,7 @@ extension Lab {
 private struct LoadSearch {
   typealias Trial = LoadStudy.Trial
 
-  /// A unit of work. It returns a closure that records its result in the study.
+  /// One parallel task of the load search. `work` returns a closure that stores the task's result in the `LoadStudy`.
   struct Job: Sendable {
     let part: LoadStudy.Part
     var changes: [LoadRemedy] = []
@@ -79,7 +79,8 @@ private struct LoadSearch {
   let progress: @Sendable (LoadStudy.Part, Int, Int) -> Pace
   var study: LoadStudy
 
-  /// The number of worst disturbances that get further trials. With more, thresholds are found less precisely.
+  /// How many of the worst disturbances (faults or load spikes) get further trial runs. If more disturbances than this
+  /// fail, their failing rates are found less precisely.
   private static let closeLook = 8
   private var precision: Double { study.staysDown.count > Self.closeLook + 2 ? 0.25 : 0.1 }
 
@@ -98,10 +99,10 @@ private struct LoadSearch {
     let tipping = study.staysDown.filter { $0.trial.result == .down }
     if question.at == nil { try findThresholds(below: top) }
     study.unfinished.removeFirst()
-    // Run as one batch: finding the shortest disturbance is one long job that would leave other workers idle.
+    // Run both job lists together, or the long search for the shortest disturbance would leave other threads idle.
     let jobs = examinations(of: tipping, at: question.at ?? highest * 0.8) + trialsOfRemedies(upTo: top)
     let notes = each(jobs, changedBy: \.changes, part: \.part) { try $1.work(&$0) }
-    // A phase that is reported as unfinished has no results.
+    // Discard all results of the `.smallest` phase if one of its jobs was cancelled, as it is reported unfinished.
     let hasSmallest = !zip(jobs, notes).contains { $0.part == .smallest && $1 == nil }
     for (job, note) in zip(jobs, notes) where hasSmallest || job.part != .smallest { note?(&study) }
     if hasSmallest { study.unfinished.removeFirst() }
@@ -117,7 +118,7 @@ private struct LoadSearch {
     let bound = max(
       Rate(perHour: 1), min(bottleneck.map { $0.capacity * 1.02 } ?? LoadRig.highestRate, LoadRig.highestRate))
     var next = [question.at ?? bound * 0.87] + (question.at == nil ? [bound * 0.95] : [])
-    // Narrow the range of rates with one random seed, two rates at a time.
+    // Narrow down the highest sustained rate using one random seed, testing two rates at a time.
     while !next.isEmpty {
       for trial in try whole(each(next) { try $0.sustain($1, seed: seeds[0]) })
       where study.notSustained.map({ trial.rate < $0.rate }) ?? true {
@@ -125,7 +126,7 @@ private struct LoadSearch {
       }
       next = question.at == nil ? nextRates(bound: bound) : []
     }
-    // Then lower the rate in growing steps until it is sustained with the other random seeds too.
+    // Lower the rate found with the first random seed, in growing steps, until the other seeds sustain it too.
     var (pending, step, rate) = (Array(seeds.dropFirst()), 0.02, study.sustained?.rate)
     let first = study.sustained.take()
     while let tried = rate {
@@ -141,11 +142,11 @@ private struct LoadSearch {
     }
   }
 
-  /// The two rates that split the open range into thirds; none once the range is within 2%.
+  /// The next two rates to test: they split the range between sustained and failing into thirds. None if within 2%.
   private func nextRates(bound: Rate) -> [Rate] {
     let low = study.sustained?.rate ?? Rate(perHour: 0)
     guard let high = study.notSustained?.rate else {
-      // The bound is an estimate: for example, a node whose errors are ignored limits nothing.
+      // No rate has failed yet, so go higher: `bound` may be too low, as when it comes from an optional callee.
       let factors = low > bound ? [2.0, 4] : [1.02, 1.04]
       return Set(factors.map { min(LoadRig.highestRate, max(low * $0, low.next)) }).filter { $0 > low }.sorted()
     }
@@ -162,7 +163,8 @@ private struct LoadSearch {
     let trials = each(disturbances) { rig, disturbance -> Trial in
       let first = try rig.disturb(top, by: disturbance, seed: seeds[0])
       guard case .served(let time) = first.result else { return first }
-      // Another seed rarely doubles the recovery time. Less load can be worse: a cache refills more slowly.
+      // Retest with other random seeds only if recovery took over half the allowed time, since a seed rarely doubles
+      // it. Also retest at half the rate, which can be worse because a cache refills more slowly.
       let others = isFixed || time.microseconds > margin ? seeds.dropFirst().map { (top, $0) } : []
       for (rate, seed) in others
         + (isFixed || time == .zero && disturbance.kind != .crash ? [] : [(top * 0.5, seeds[0])])
@@ -176,7 +178,7 @@ private struct LoadSearch {
     _ = try whole(trials)
   }
 
-  /// Finds the lowest failing rate of each disturbance. Most have about the same, so the first two guide the rest.
+  /// Finds the lowest rate at which each disturbance causes failure. The first two results are guesses for the rest.
   private mutating func findThresholds(below top: Rate) throws {
     let failed = study.findings.enumerated().compactMap { position, found in
       found.trial.flatMap { $0.hasFailed ? (position: position, disturbance: found.disturbance, trial: $0) : nil }
@@ -195,8 +197,8 @@ private struct LoadSearch {
     }
   }
 
-  /// Jobs for the disturbances that cause a collapse at the top rate: the rate from which the worst one does so, and
-  /// how short the worst few can be.
+  /// Jobs that examine the disturbances (faults or spikes) from which the design never recovered: the lowest rate at
+  /// which the worst one has that effect, and the shortest duration at which the worst few do.
   private func examinations(of tipping: [(disturbance: Disturbance, trial: Trial)], at rate: Rate) -> [Job] {
     let ranked = study.staysDown.filter { tipping.map(\.disturbance).contains($0.disturbance) }
     guard let worst = ranked.first, let high = tipping.first(where: { $0.disturbance == worst.disturbance })?.trial
@@ -241,7 +243,7 @@ private struct LoadSearch {
     }
   }
 
-  /// Runs each job with its own `LoadRig`. A cancelled job gives nil.
+  /// Runs `body` on each piece in parallel, each with its own load runner (`LoadRig`). A cancelled piece gives nil.
   private mutating func each<Piece: Sendable, Result: Sendable>(
     _ pieces: [Piece], changedBy changes: @escaping @Sendable (Piece) -> [LoadRemedy] = { _ in [] },
     part: ((Piece) -> LoadStudy.Part)? = nil, _ body: @escaping @Sendable (inout LoadRig, Piece) throws -> Result
@@ -293,7 +295,7 @@ extension LoadRig {
     return (served, failed)
   }
 
-  /// The highest rate at which the design recovers; nil unless that is clearly above the rate of `down`.
+  /// A trial at the highest rate at which the design recovers; nil unless that is 35% above `down`'s rate, or `top`.
   fileprivate mutating func highestServed(
     after disturbance: Disturbance, beyond down: LoadStudy.Trial, upTo top: Rate, precision: Double
   ) throws(Stopped) -> LoadStudy.Trial? {
@@ -304,7 +306,7 @@ extension LoadRig {
     return try threshold(of: disturbance, above: low, below: high, near: top * 0.8, precision: precision).served
   }
 
-  /// Bisects the length of each disturbance, to 100 ms. Each only has to beat the shortest so far.
+  /// Finds the shortest of these disturbances that the design never recovers from, by bisecting durations to 100 ms.
   fileprivate mutating func shortest(
     of disturbances: [(disturbance: Disturbance, trial: LoadStudy.Trial)], at rate: Rate
   ) throws(Stopped)

@@ -5,16 +5,16 @@ public import Results
 
 /// The result of `headway load`: the rate that a design sustains, the faults that it never recovers from, and remedies.
 public struct LoadStudy: Equatable, Sendable {
-  /// One run that supports a claim. Its plan and random seed reproduce it.
+  /// One run under load that backs a reported result. Its plan and random seed reproduce it.
   public struct Trial: Equatable, Sendable {
     public enum Result: Equatable, Sendable {
-      /// Callers get their answers: throughout, or again this long after the disturbance.
+      /// Callers get timely answers: throughout the run, or again this long after the fault or spike has ended.
       case served(after: SimDuration)
-      /// No recovery within the deadline that `recovers` or `drains` sets.
+      /// The system did not recover within the deadline that the file's `recovers` or `drains` sets.
       case late
-      /// No recovery at all: the system is getting worse, or no better.
+      /// The system does not recover at all: its queues keep growing, or its success rate does not improve.
       case down
-      /// No result after ten minutes; or the fault never fired, or never ends.
+      /// Recovery was still unclear after ten simulated minutes, or the fault never fired or never ends.
       case undecided
     }
 
@@ -22,7 +22,7 @@ public struct LoadStudy: Equatable, Sendable {
     public var plan: RunPlan
     public var seed: UInt64
     public var result: Result
-    /// The measurements of a failed trial, up to where it stopped.
+    /// The load measurements of a failed trial run, up to the time at which it was stopped.
     public var measures: LoadReport?
 
     public var hasFailed: Bool { result == .late || result == .down }
@@ -32,27 +32,27 @@ public struct LoadStudy: Equatable, Sendable {
   /// The node with the least capacity.
   public struct Bottleneck: Equatable, Sendable {
     public var node: String
-    /// The number of slots; nil if the node's `rate` is the limit.
+    /// The bottleneck node's number of concurrency slots; nil if its `rate` limit is the bottleneck instead.
     public var places: Int?
-    /// The total time for which one trigger occupies slots.
+    /// The total time for which one trigger's work occupies slots of the bottleneck node.
     public var demand: SimDuration
     public var capacity: Rate
   }
 
   public struct Finding: Equatable, Sendable {
     public var disturbance: Disturbance
-    /// The trial at the lowest failing rate, or else at the highest rate tried. Nil if the budget ran out first.
+    /// The run with this disturbance at the lowest failing rate, else at the highest rate tried; nil if never run.
     public var trial: Trial?
 
   }
 
   public struct Help: Equatable, Sendable {
     public var remedy: LoadRemedy
-    /// The highest rate with recovery from the worst disturbance. Nil unless the remedy raises it by a third.
+    /// The run at the highest rate at which this remedy survives the worst disturbance; nil if it gains under a third.
     public var trial: Trial?
-    /// The number of the worst disturbances that the remedy was tried against.
+    /// How many disturbances (faults or load spikes), worst first, this remedy was tested against.
     public var tried = 1
-    /// The worst disturbances that the design still does not recover from with the remedy. Nil if they were not tried.
+    /// The worst faults or spikes that the design does not recover from even with this remedy; nil if not tested.
     public var remaining: [Disturbance]?
   }
 
@@ -62,35 +62,35 @@ public struct LoadStudy: Equatable, Sendable {
 
   public var file: String
   public var options: RunOptions
-  /// The remedies applied to the design before the search.
+  /// The settings (`--with`) that were applied to the design before the load search.
   public var changes: [LoadRemedy]
-  /// The only rate that was tested, if one was given.
+  /// The only request rate that was tested, if the user gave one.
   public var at: Rate?
   /// The latency and success targets (`answers`) that the callers are checked against.
   public var answers: [LoadReport.Answers] = []
   public var bottleneck: Bottleneck?
-  /// The trials at the highest sustained rate, and at the lowest rate that is not sustained.
+  /// The run at the highest rate that the design sustains. `notSustained` is the run at the lowest rate that fails.
   @Boxed public var sustained: Trial?
   @Boxed public var notSustained: Trial?
   public var findings: [Finding] = []
-  /// The worst disturbance, at the lowest rate at which the design never recovers from it.
+  /// The worst fault or load spike, with a run at the lowest rate at which the design never recovers from it.
   @Boxed public var forGood: Finding?
   /// The longest recovery time that any `answers` expectation allows.
   public var recovers = SimDuration.zero
-  /// The shortest disturbance found to cause a collapse at 80% of the highest sustained rate.
+  /// The shortest fault or spike that the design never recovers from, at `at` or 80% of its highest sustained rate.
   @Boxed public var smallest: Finding?
   public var help: [Help] = []
-  /// The phases left unfinished by the budget or a signal.
+  /// The phases of the load search that did not finish, because the budget ran out or the user interrupted it.
   public var unfinished = Part.allCases
   public var runs = 0
 
-  /// The disturbances without timely recovery, lowest rate first.
+  /// The faults and load spikes from which the design recovered late or never, lowest failing rate first.
   public var staysDown: [(disturbance: Disturbance, trial: Trial)] {
     findings.compactMap { found in found.trial.flatMap { $0.hasFailed ? (found.disturbance, $0) : nil } }
       .sorted { $0.1.rate < $1.1.rate }
   }
 
-  /// The verdict. It fails only for a rate that the user gave, or for a design that sustains no load at all.
+  /// The verdict of `headway load`: a failure only at a rate that the user gave, or if no rate at all is sustained.
   public var verdict: Verdict {
     if sustained == nil && !unfinished.contains(.capacity) || at != nil && !staysDown.isEmpty { return .fail }
     let isOpen = at != nil && findings.contains { $0.trial?.result == .undecided }

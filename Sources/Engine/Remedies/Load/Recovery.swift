@@ -10,10 +10,10 @@ struct Recovery {
   struct Sample {
     let time: SimInstant
     let triggers: Int
-    /// The number of triggers not answered in time, plus requests that a node refused.
+    /// The number of triggers so far that were not answered in time, plus the requests that a node refused.
     let defects: Int
 
-    /// The outcome counts of requests, one for each meter in `mainAnswers`.
+    /// The counts of requests by outcome, one entry for each latency target that is checked (`LoadMeter.mainAnswers`).
     let answers: [LoadReport.Outcomes]
     /// The queue lengths of all nodes, then of the channels that have consumers.
     let lines: [Int]
@@ -28,29 +28,29 @@ struct Recovery {
 
   /// How long latency (`answers`) is checked after the recovery deadline has passed; nil without such a deadline.
   let judgedFor: SimDuration?
-  /// The samples since the disturbance ended.
+  /// The metric samples taken since the fault or load spike ended.
   var samples: [Sample] = []
 
-  /// - Returns: nil while the result is undecided.
+  /// Takes a sample of the metrics and decides whether the system has recovered; nil while that is still unclear.
   mutating func judge(_ meter: LoadMeter, at time: SimInstant) -> LoadStudy.Trial.Result? {
     let (now, afterwards) = (Sample(meter, at: time), meter.phases.afterwards)
     samples.removeAll { $0.time < afterwards }
     guard time >= afterwards else { return nil }
     defer { samples.append(now) }
     let isLate = isLate(meter, at: time)
-    // At a low rate the deadline passes before there are enough triggers to decide whether it ever recovers.
+    // Report a late recovery only after enough triggers: at a low rate, the deadline passes before there are enough.
     if isLate, sample(before: now, seconds: 10, triggers: 300) != nil { return .late }
     // Require enough triggers that a success rate below the target cannot pass by luck.
     let triggers = meter.mainAnswers.map { Int(min(500, max(100, 2 / (1.0001 - $0.target.share)))) }.max() ?? 100
     guard let recent = sample(before: now, seconds: 2, triggers: triggers) else { return nil }
-    // Failures come in bursts, so a system that still has some is watched for longer.
+    // Failures come in bursts, so if any request failed recently, require a longer period of success.
     let calm = recent.defects == now.defects ? recent : sample(before: now, seconds: 10, triggers: 10 * triggers)
     if let calm, !isLate, drains(meter, since: calm), serves(from: calm, to: now, meter), !grows(from: calm, to: now) {
       return .served(
         after: serves(from: samples[0], to: now, meter) && !shrinks(from: samples[0], to: now)
           ? .zero : calm.time - afterwards)
     }
-    // Right after a disturbance queues grow anyway, from the retries that it left behind.
+    // Require queue growth in two successive intervals: leftover retries make queues grow briefly after any fault.
     if let start = sample(before: now, seconds: 10, triggers: 200),
       let middle = sample(before: now, seconds: 5, triggers: 100),
       grows(from: start, to: middle), grows(from: middle, to: now), !improves(since: start, recent, now),
@@ -86,14 +86,14 @@ struct Recovery {
     return meter.channels.contains { $0.overdueAt != nil }
       || meter.mainAnswers.contains { answers in
         let passed = time - meter.phases.judgedFrom(after: answers.target.recovers)
-        // Assume twice the expected number of triggers, as a safety margin.
+        // Estimate the checked period's total triggers at twice the current rate, so as not to declare failure early.
         let all =
           answers.judged.started * Int(2 * ((judgedFor + passed).microseconds / max(1, passed.microseconds) + 1))
         return !answers.target.isMet(by: all - answers.judged.ended + answers.judged.inTime, of: all)
       }
   }
 
-  /// True if every channel has drained. A backlog without a `drains` limit only has to shrink.
+  /// True if every channel's backlog has emptied. A backlog without a `drains` limit only has to have shrunk.
   private func drains(_ meter: LoadMeter, since recent: Sample) -> Bool {
     zip(meter.readChannels, meter.nodes.count...).allSatisfy { channel, line in
       channel.line.level == 0 || channel.emptyAt > recent.time
@@ -110,7 +110,7 @@ struct Recovery {
     }
   }
 
-  /// True if the success rate rises. With bounded queues, a refilling cache shows only here, not in queue lengths.
+  /// True if the success rate is rising. With bounded queues, that is the only sign that a cache is refilling.
   private func improves(since start: Sample, _ recent: Sample, _ now: Sample) -> Bool {
     func share(_ from: Sample, _ position: Int) -> Double {
       let (before, after) = (from.answers[position], now.answers[position])

@@ -10,7 +10,7 @@ extension Change {
     guard !graph.isOnPlatform || kind.fitsTemplates else { return false }
     return operations.allSatisfy { operation in
       let (node, channel) = operation.part.owners(in: graph)
-      // Declaring that a provider accepts idempotency keys is a choice of provider, not a change to it.
+      // An external service cannot be edited, except to state that it accepts idempotency keys (a choice of provider).
       guard node?.kind != .external || kind == .providerKeys else { return false }
       guard case .set(let part, let key, let value) = operation else { return true }
       let product = channel.flatMap { $0.product ?? $0.parksFor.flatMap { graph[$0].product } }

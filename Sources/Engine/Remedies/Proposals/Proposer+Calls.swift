@@ -8,10 +8,10 @@ import ProgressGraph
 
 /// Remedies for the connections between nodes: retries, timeouts, and messages in place of calls.
 extension Proposer {
-  /// Retries for calls that give up at the first failure, as those of a non-durable caller do by default.
+  /// Proposals to add retries to calls that give up at the first failure, as a non-durable caller's do by default.
   var retries: [Proposal] { calls.filter { $0.attempts == 1 }.map { [set("retry", "3", on: $0.step, .retry)] } }
 
-  /// Lower retry limits. A durable node that retries forever never runs its compensation.
+  /// Proposals to lower retry limits. Among other harms, a durable node that retries forever never compensates.
   var fewerRetries: [Proposal] {
     let ofCalls = calls.filter { $0.attempts != 1 }.map {
       set("retry", $0.attempts == nil ? "3" : "0", on: $0.step, .fewerRetries)
@@ -25,11 +25,11 @@ extension Proposer {
     return [nestedTimeouts, endless.map { set("timeout", "1h", on: $0, .timeouts) }]
   }
 
-  /// Timeouts that grow towards the client. Raising one can make those of its callers too short in turn.
+  /// Edits that raise each caller's timeout above its callee's worst response time, repeated up the call chain.
   private var nestedTimeouts: Proposal {
     var (changed, touched) = (graph, [StepID]())
     var impatient = coupling.slowest.impatient
-    // Bounded, because in a call cycle the timeouts would grow forever.
+    // Stop after 12 rounds of raising timeouts, because in a call cycle they would grow forever.
     for _ in 0..<12 {
       let bounded = impatient.compactMap { late in late.answer.map { (step: late.call.step, answer: $0) } }
       if bounded.isEmpty { break }
@@ -52,7 +52,7 @@ extension Proposer {
   func message(insteadOf wired: WiredCall, _ kind: ChannelKind) -> Change? {
     let (callee, handler, step) = (graph[wired.to], graph[wired.callee], graph.part(wired.step))
     let isOnlyCaller = index.callers(of: wired.callee) == [wired.step]
-    // Under `handlers` the name is the trigger, so the channel is named after the method.
+    // A named handler is triggered by the channel of the same name, so name the new channel after the handler.
     let name = handler.name ?? "\(callee.name)-\(kind == .queue ? "requests" : "events")"
     guard callee.kind != .external, handler.triggers == [.rpc], isOnlyCaller || handler.name == nil,
       index.channel(named: name) == nil, graph.handlers.count(where: { $0.name == name }) <= 1,
@@ -72,7 +72,7 @@ extension Proposer {
     return Change(kind == .queue ? .queue : .event, subject(of: wired.step), operations)
   }
 
-  /// True if the caller handles the outcome, or waits for a callee that computes an answer or may refuse the request.
+  /// True if a call cannot become a message: its caller handles the outcome, or needs an answer or a possible refusal.
   private func needsResult(of wired: WiredCall) -> Bool {
     guard case .call(let call) = graph[wired.step].verb, !graph.steps.contains(where: { $0.parent == wired.step })
     else { return true }
@@ -87,7 +87,7 @@ extension Proposer {
     let verbs = handlers.flatMap(index.steps).map { graph[$0].verb }
     let isQuery = !verbs.isEmpty && verbs.allSatisfy { $0.ownEffect == nil && $0.output == nil }
     let mayRefuse = verbs.contains { if case .fail = $0 { true } else { false } }
-    // Later steps depend on the success of a call that the workflow's `goal` needs.
+    // The caller needs the result if it has later steps and the workflow's `goal` depends on the callee.
     let gatesWork =
       graph.workflow.core.contains(wired.to) && index.forwardSteps(of: wired.caller).contains { $0 > wired.step }
     return isQuery || mayRefuse || gatesWork || call.cache != nil

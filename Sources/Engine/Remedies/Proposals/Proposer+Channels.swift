@@ -29,7 +29,7 @@ extension Proposer {
     }
   }
 
-  /// The longest time that one attempt with a full batch can take; nil if it is unbounded.
+  /// The longest time that a consumer can take for one full batch of records; nil if there is no upper bound.
   private func attempt(of reading: Consumption) -> SimDuration? {
     coupling.slowest.work[reading.handler.index].map { $0 * Int64(reading.reader.batch) + reading.reader.window }
   }
@@ -86,7 +86,7 @@ extension Proposer {
       guard let log else { return [] }
       let keys = log.settings.map(\.key) + (log.weakened.isEmpty ? [] : ["weaken"])
       let part = Change.Part.path(log.name.map { ["logs", $0] } ?? path)
-      // A product's settings are not in the file, so they must be overridden instead.
+      // Log settings that come from a product preset are not in the file and cannot be removed, so override them.
       let own = Change.Operation.set(.path(path.dropLast()), path[2], ["protocol": .word(log.protocol.rawValue)])
       return [keys.map { Change(.log, owner, [.remove(part, $0)]) }, keys.isEmpty ? [] : [Change(.log, owner, [own])]]
     }

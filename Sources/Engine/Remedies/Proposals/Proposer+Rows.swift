@@ -6,7 +6,7 @@ import ProgressGraph
 
 /// Remedies for row races, stored locks and deploys.
 extension Proposer {
-  /// Edits that make writes conditional: alone, and with retries for the callers that a rejected write would fail.
+  /// Proposals to add `if: unchanged` to writes: alone, and with retries for callers that a rejected write would fail.
   var conditionalWrites: [Proposal] {
     nodes.flatMap { node -> [Proposal] in
       let writes = dependentWrites(of: node).filter { graph[$0].row?.isConditional == false }
@@ -30,14 +30,14 @@ extension Proposer {
     nodes.map { lockLease(of: $0, outlasting: graph[$0].handlers.compactMap { coupling.slowest.work[$0.index] }.max()) }
   }
 
-  /// A new lease for a stored lock whose lease never expires, or may expire during work of this length.
+  /// Proposes a lease for a node's database lock, if its present lease never expires or may expire during `work`.
   func lockLease(of node: NodeID, outlasting work: SimDuration?) -> Proposal {
     let length = max((work ?? .zero).withMargin, .seconds(60))
     guard let lease = graph[node].lockLease, lease == .forever || lease < length else { return [] }
     return [set("lease", .duration(length), onLockOf: node, .lockLease)]
   }
 
-  /// Edits that set `pinned` on each node to which a scenario deploys changed code. Only scenarios deploy.
+  /// Proposals to keep running workflows on their old code (`pinned`), for nodes to which a scenario deploys new code.
   var pins: [Proposal] {
     let deployed = graph.scenarios.flatMap(\.faults).compactMap { fault -> NodeID? in
       if case .deploy(let node, _, _?) = fault.kind { node } else { nil }
@@ -45,13 +45,14 @@ extension Proposer {
     return eachOnce(deployed).map { [set("pinned", "true", on: $0, .pinned)] }
   }
 
-  /// Sets the field of `serial`. A stored lock keeps its lease.
+  /// An edit that makes the node process one piece of work at a time per value of `field`. A lock's lease is kept.
   func serial(by field: String, on node: NodeID, _ kind: RemedyKind) -> Change {
     guard graph[node].lockLease != nil else { return set("serial", .word(field), on: node, kind) }
     return set("by", .word(field), onLockOf: node, kind)
   }
 
-  /// True if a call, message or effect lies between a read and its write. A refused write cannot prevent it.
+  /// True if the node calls, sends or applies an effect between a row's read and its write. A conditional write (`if:
+  /// unchanged`) would be refused too late to prevent that action.
   func actsBeforeWriting(_ node: NodeID) -> Bool {
     dependentWrites(of: node).contains { write in
       let first = reads(before: write)[0]

@@ -6,14 +6,14 @@ import ProgressGraph
 
 /// Remedies that compensate work: an `undo` for each step, and a receiver that refuses cancelled requests.
 extension Proposer {
-  /// `undo` edits: first for all steps together, since a saga needs every one, then for each step alone.
+  /// Proposals to add `undo` steps: first to all steps together, since a saga needs every one, then to each alone.
   var undos: [Proposal] {
     let each = sagaSteps.filter { graph[$0].undo == nil }.map(undos(of:))
     let all = each.compactMap(\.first).joined()
     return [all.isEmpty ? [] : all + (cancellations.first ?? [])] + each.joined()
   }
 
-  /// Edits that add `cancels`, so that a late request is refused, for the calls that already have an `undo`.
+  /// Edits that add `cancels` to existing `undo` handlers, so that a request which arrives after its undo is refused.
   var cancellations: [Proposal] {
     let changes = sagaSteps.flatMap { id -> [Change] in
       guard let callee = graph[id].verb.callee, let undoing = graph[id].undo.flatMap({ graph[$0].verb.callee })
@@ -28,13 +28,13 @@ extension Proposer {
     let runs = calls.map(\.caller).filter { graph[graph[$0].node].work == .durable }.withoutRepeats
     let siblings = runs.flatMap(index.steps).filter { graph[$0].verb.callee != nil }
     return (steps + calls.map(\.step) + siblings).withoutRepeats.filter { id in
-      // Nothing can fail after a handler's only step, so its caller is the one to undo it.
+      // Skip a handler's only step: nothing in the handler can fail after it, so only the caller needs an `undo`.
       index.steps(of: graph[id].handler).count > 1 && index[id].role == .forward && index[id].transaction == nil
         && graph[graph.node(of: id)].kind != .client
     }
   }
 
-  /// The ways to undo one step. An unused handler of the callee is probably meant as its undo.
+  /// Proposals to give one step an `undo`. For a call, the callee's unused handlers are tried as the undo first.
   private func undos(of id: StepID) -> [Proposal] {
     guard case .call(let call) = graph[id].verb else {
       return graph[id].verb.ownEffect == nil ? [] : [[set("undo", opposite(of: id), on: id, .undo)]]
@@ -47,7 +47,7 @@ extension Proposer {
           + cancellations(of: call.handler, in: handler)
       }
     }
-    // An `undo` cannot arrive before a call that is never abandoned, so a one-handler node needs no restructuring.
+    // If the caller never abandons the call, its `undo` cannot overtake it, so an unnamed handler can stay as it is.
     guard graph[call.handler].name != nil || graph.canAbandonCall(at: id) else {
       return [[set("undo", opposite(of: first), on: id, .undo)]]
     }
@@ -68,7 +68,7 @@ extension Proposer {
     return Change(.undo, subject(of: id), operations)
   }
 
-  /// Pairs each effect with the step that `compensated_by` names for it, or else with the next unpaired step.
+  /// Edits that add `cancels` to `undoing`'s steps, each paired with an effect by `compensated_by` or else by order.
   private func cancellations(of handler: HandlerID, in undoing: HandlerID) -> [Change] {
     guard graph[handler].node == graph[undoing].node, handler != undoing else { return [] }
     var free = effects(of: undoing).filter { graph[$0].cancels == nil }
@@ -87,7 +87,7 @@ extension Proposer {
     .set(graph.part(id), "undo", ["call": .word("\(graph[node].name).\(handler)"), "key": .word(field(of: id))])
   }
 
-  /// The step that compensates a write or an effect.
+  /// The YAML of a new step that compensates the given `write` or `effect` step.
   private func opposite(of id: StepID, cancels: Bool = false) -> YamlValue {
     let words = [
       (isWrite(id) ? "write" : "effect", compensation(of: id) ?? "undo_" + name(of: id)), ("key", field(of: id)),

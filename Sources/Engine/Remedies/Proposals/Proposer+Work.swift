@@ -13,7 +13,7 @@ extension Proposer {
   var keyFields: [String] {
     let fields = graph.keyFields.filter { field in !graph.steps.contains { $0.verb.version == field } }
     if let own = fields.first(where: namesOneTrigger) { return [graph[own]] }
-    // A write is named after a thing, such as `order`, or after an action, such as `reserved`. Use the former.
+    // To invent a key name such as `order_id`, use a write named after a thing (`order`), not an action (`reserved`).
     let stored = graph.stepIDs.filter(isWrite).compactMap { graph[$0].verb.ownEffect }.map { graph[$0] }
     let made = stored.first { fields.isEmpty && !$0.hasSuffix("ed") }.map { $0.replacing("-", with: "_") + "_id" }
     return fields.prefix(1).map { graph[$0] } + [
@@ -21,7 +21,7 @@ extension Proposer {
     ]
   }
 
-  /// A field whose value is unique to each trigger.
+  /// The name of a field whose value is unique to each trigger, for use as an idempotency key.
   var identity: String { keyFields.last ?? "request_id" }
 
   private func namesOneTrigger(_ field: NameID) -> Bool {
@@ -40,7 +40,7 @@ extension Proposer {
       effect != nil && graph[$0].verb.ownEffect == effect && graph[$0].verb.key == key
         && graph[graph.node(of: $0)].kind != .external
     }
-    // Two steps of one handler are meant to happen twice.
+    // If two steps of one handler apply the effect, it is meant to happen twice, so key only the given step.
     let steps = same.contains(id) && eachOnce(same.map { graph[$0].handler }).count == same.count ? same : [id]
     let value = YamlValue.word(countingField(at: id).map { graph[$0] } ?? field)
     return Change(.key, subject(of: steps[0]), steps.map { .set(graph.part($0), "key", value) })
@@ -51,7 +51,7 @@ extension Proposer {
   }
 
   private func keys(_ field: String, for steps: [StepID]) -> Proposal {
-    // Triggers that check the same row request the same work, so a key on the row's field is shared on purpose.
+    // Keep an idempotency key on a checked row's field: triggers share it on purpose, as they request the same work.
     let guarded = graph.steps.filter { $0.readsRow && $0.row?.branches.isEmpty == false }.compactMap(\.row?.field)
     return steps.filter { id in
       guard countingField(at: id) == nil, let key = graph[id].verb.key else { return true }
@@ -59,7 +59,7 @@ extension Proposer {
     }.map { key(field, on: $0) }
   }
 
-  /// Idempotency keys: for effects, then also for calls and sends, so that receivers can recognise a repeat.
+  /// Proposals to set idempotency keys: on effects only, and also on calls and sends so that receivers can deduplicate.
   var keys: [Proposal] {
     let effects = steps.filter { graph[$0].verb.ownEffect != nil }
     let sent = steps.filter { if case .send = graph[$0].verb { true } else { false } }
@@ -89,9 +89,9 @@ extension Proposer {
     }
   }
 
-  /// A `tx` around each series of adjacent steps that contains a write and fits into one commit.
+  /// Proposals to wrap adjacent steps in a transaction (`tx`), where they include a write and can commit together.
   var transactions: [Proposal] {
-    // A stream job commits with its checkpoint, so its remedy is `guarantee`.
+    // Exclude stream jobs: they commit with their checkpoint, so their fix is the `guarantee` key, not a transaction.
     let open = steps.filter {
       fitsTransaction($0) && index[$0].transaction == nil && index[$0].role != .compensating
         && graph[graph.node(of: $0)].kind != .stream
@@ -100,7 +100,7 @@ extension Proposer {
     for id in open {
       let path = graph.path(of: id)
       let previous = path.last.flatMap { Int($0) }.map { Array(path.dropLast()) + [String($0 - 1)] }
-      // Compare paths: adjacent steps need not have consecutive numbers, as a row's branches lie in between.
+      // Test adjacency by file path, not by step id: the ids of a step's nested branches lie between the two.
       if let run = runs.lastIndex(where: { $0.last.map(graph.path) == previous }) {
         runs[run].append(id)
       } else {
@@ -122,7 +122,7 @@ extension Proposer {
   /// Edits that move a reply after the work it acknowledges, and a non-transactional step after the commit.
   var reorderings: [Proposal] {
     steps.compactMap { id in
-      // A step moved out of a row's branch would run unconditionally.
+      // Never move a step out of a `found`, `missing` or `else` branch, because it would then run unconditionally.
       guard graph.nesting(of: id).allSatisfy({ graph[$0].row == nil }) else { return nil }
       var target = fitsTransaction(id) ? nil : index[id].transaction
       if case .reply = graph[id].verb, graph[id].parent == nil {
@@ -149,12 +149,12 @@ extension Proposer {
     return [set("trigger", words.count == 1 ? words[0] : .list(words), on: node, .durableTimer)]
   }
 
-  /// Deduplication windows: of nodes for keys and starts, of channels for repeated sends.
+  /// Proposals for longer deduplication windows: `dedup_window` on nodes, and `dedup` on channels.
   var memories: [Proposal] {
     let ofNodes = nodes.filter { graph[$0].dedupWindow != nil || graph[$0].startMemory != .forever }.flatMap { node in
       let horizon = graph[node].handlers.map { coupling.redrive[$0] ?? .forever }.max()?.finite
       let length = horizon.map { max($0.withMargin, .hours(24)) } ?? .forever
-      // An outage can outlast every finite deduplication window.
+      // Also propose an unlimited deduplication window, because an outage can outlast every finite one.
       return [length, .forever].withoutRepeats.map { set("dedup_window", .duration($0), on: node, .dedupWindow) }
     }
     let ofChannels = channels.flatMap { channel in

@@ -12,13 +12,13 @@ typealias Proposal = [Change]
 final class Proposer: ChangeSource {
   let draft: Draft
   let index: GraphIndex
-  /// Lazy, because it is quadratic in a large design and most remedies do not need it.
+  /// The design's coupling analysis. Lazy, because it takes quadratic time and most remedies do not need it.
   lazy var coupling = CouplingReport(graph)
-  /// The nodes and channels suspected of causing the defect, most likely first.
+  /// The nodes suspected of causing the defect, most likely first. `channels` lists the suspected channels.
   let nodes: [NodeID]
   let channels: [ChannelID]
 
-  /// The limit on suspected nodes: in a chain every node is suspected, and each proposal costs a check.
+  /// The most nodes, channels or calls to propose edits for. Each proposal costs a check, and long chains have many.
   private static let mostSuspects = 6
 
   /// - Parameter names: node, channel and effect names, as they appear in findings and anomalies.
@@ -75,7 +75,7 @@ final class Proposer: ChangeSource {
       case .lock: locks
       case .lockLease: lockLeases
       case .pinned: pins
-      // These remedies come from `Diagnosis`: only a run shows how many deliveries or slots are needed.
+      // `Diagnosis` proposes the other remedy kinds, because only a run shows how many deliveries or slots are needed.
       default: []
       }
     return all.feasible(in: graph)
@@ -85,7 +85,7 @@ final class Proposer: ChangeSource {
 
   var steps: [StepID] { nodes.flatMap { graph[$0].handlers }.flatMap(index.steps) }
 
-  /// The calls from or to suspect nodes, starting with those between two suspects.
+  /// The calls from or to the nodes suspected of causing the defect, starting with calls between two such nodes.
   var calls: [WiredCall] {
     let touching = coupling.wiring.calls.filter { nodes.contains($0.from) || nodes.contains($0.to) }
     let inner = touching.filter { nodes.contains($0.from) && nodes.contains($0.to) }

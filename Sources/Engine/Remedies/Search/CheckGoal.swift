@@ -16,15 +16,15 @@ struct CheckTrial: Trial, Sendable {
   var problems: [Defect.Identity] { defects.map(\.identity) }
 }
 
-/// The goal of `fix`: to pass the check.
+/// Guides the search of `headway fix`: an edited design succeeds if it passes `headway check`.
 ///
 /// Each edited design gets a quick check: the rules, the scenarios, and only faults like those that broke an earlier
 /// one. These runs are a subset of the full check, so a design that fails them fails that too. `hold` faults are not
 /// reused: an edit moves a race to other interleavings, so each quick check runs its own race search.
 final class CheckGoal: Goal {
-  /// The edits and checks that one repair search may use.
+  /// Which kinds of edit one search for a fix may make, and how it checks them.
   enum Scope {
-    /// Only edits of settings, checked by the design rules without any simulation.
+    /// Allows only edits of settings, and checks them by the design rules without any simulation.
     case rules
     case settings
     case anything
@@ -37,10 +37,10 @@ final class CheckGoal: Goal {
   private(set) var drafts = 0
   private(set) var isStopped = false
   private let crew: any Crew
-  /// The cancellation callback, given the number of runs so far.
+  /// A callback that is given the number of runs so far, and answers whether the search should go on.
   private let pace: @Sendable (Int) -> Pace
   private var witnesses: Set<NamedFault.Site> = []
-  /// Cached quick checks by design text, valid until a new fault is added to `witnesses`.
+  /// The reports of quick checks, cached by design text. Cleared when the quick checks gain a fault (`witnesses`).
   private var reports: [[UInt8]: GraphReport] = [:]
   /// The texts of the edited designs whose quick check took too long. For look-up only.
   private var abandoned: Set<[UInt8]> = []
@@ -51,11 +51,11 @@ final class CheckGoal: Goal {
 
   // MARK: Goal
 
-  /// First the proposals from the defect's failing run, then those listed for its rule or anomaly.
+  /// Candidate edits for a defect: those derived from its failing run, then the standard ones for its code.
   func proposals(against problem: Defect.Identity, in trial: CheckTrial) -> [Proposal] {
     guard let defect = trial.defects.first(where: { $0.identity == problem }) else { return [] }
     let (draft, run) = (trial.draft, trial.scenario(of: defect))
-    // Other anomalies follow from an overload, and their usual remedies, such as a retry, make it worse.
+    // For an overloaded run, skip the trace diagnosis: its usual remedies, such as retries, make an overload worse.
     let overload = run?.load.flatMap { $0.isOverloaded ? LoadRemedy.proposals(for: draft, after: $0) : nil }
     let diagnosis = overload == nil ? diagnosis(of: defect, in: trial) : nil
     let anomalies = defect.code.isEmpty ? run?.anomalies ?? [] : []
@@ -69,7 +69,7 @@ final class CheckGoal: Goal {
 
   func trials(of drafts: some Sequence<Draft>, against problem: Defect.Identity, in trial: CheckTrial) -> [CheckTrial] {
     guard problem.source == .finding else { return quickly(Array(drafts)) }
-    // The rules show whether a finding remains, without any run.
+    // Filter the candidates with the design rules first, which show without any run whether the finding is gone.
     let before = linted(trial.draft).problems.count { $0 == problem }
     let cures = drafts.map(linted).filter { $0.problems.count { $0 == problem } < before }
     return scope == .rules ? cures : quickly(cures.map(\.draft))
@@ -87,7 +87,8 @@ final class CheckGoal: Goal {
     return trial(draft, Lab.lint(draft.loaded, request.rules), isWhole: false)
   }
 
-  /// Quick-checks edited designs. Returns none after cancellation: a truncated check would seem to find fewer defects.
+  /// Checks edited designs against the rules, scenarios and known failing faults only. Returns none if cancelled,
+  /// because a truncated check would seem to find fewer defects.
   func quickly(_ all: [Draft]) -> [CheckTrial] {
     let unknown = all.filter { reports[$0.bytes] == nil && !abandoned.contains($0.bytes) }
     var options = options(for: all.first)
@@ -112,12 +113,12 @@ final class CheckGoal: Goal {
     let report = Lab.check(draft.loaded, options(for: draft), regressions: request.savedRuns, crew: crew) {
       [runs, pace] in pace(runs + $0.runs)
     }
-    // The check of the unchanged design is worth reporting even if it used up the budget.
+    // Keep the check of the unedited design even if it used up the budget, because it is worth reporting.
     let isUsable = commit(runs: report.runs, drafts: 1) || draft.changes.isEmpty && !report.isOpen
     return isUsable ? trial(draft, report, isWhole: true) : nil
   }
 
-  /// Adds the faults of a report's violations to the quick checks. Returns false if none of them is new.
+  /// Adds the faults that caused a report's violations to those tried on every candidate fix. False if none is new.
   func learn(from report: GraphReport) -> Bool {
     let sites = (report.search?.violations ?? []).flatMap(\.faults).compactMap(\.site)
     guard !witnesses.isSuperset(of: sites) else { return false }
@@ -126,7 +127,7 @@ final class CheckGoal: Goal {
     return true
   }
 
-  /// Repeats the run of a defect with a trace. Nil for a defect without a run, and after cancellation.
+  /// Reruns a defect's failing run to derive edits from its trace. Nil if the defect has no run, or if cancelled.
   func diagnosis(of defect: Defect, in trial: CheckTrial) -> Diagnosis? {
     let (graph, run) = (trial.draft.graph, trial.scenario(of: defect))
     guard run != nil || defect.source == .search, !isStopped else { return nil }
@@ -139,10 +140,10 @@ final class CheckGoal: Goal {
     return Diagnosis(repeated, of: symptoms ?? repeated.avoidable)
   }
 
-  /// Counts finished work, unless the budget has run out: then the caller must discard it. A search that a time limit
-  /// stopped after n runs therefore has the same result as one with a budget of n + 1 runs.
+  /// Adds finished runs to the total. Returns false if the budget has run out: the caller must then discard their
+  /// results, so that a search stopped by a time limit after n runs equals one with a budget of n + 1 runs.
   private func commit(runs more: Int, drafts checked: Int = 0) -> Bool {
-    // A check without runs counts as one run, or the budget would never end the search in an infrastructure template.
+    // Count at least one run per check, or a search that only applies design rules would never use up its budget.
     let total = runs + max(1, more)
     isStopped = isStopped || pace(total) == .stop
     if !isStopped { (runs, drafts) = (total, drafts + checked) }
@@ -154,7 +155,7 @@ final class CheckGoal: Goal {
   }
 
   private func options(for draft: Draft?) -> CheckOptions {
-    // Until an overlay states expectations, runs only illustrate a template's findings.
+    // Inject no faults into an imported design without expectations: its runs only illustrate the rules' findings.
     let faults = draft?.loaded.decoded.platform?.hasGoals == false ? 0 : 1
     var options = CheckOptions(run: request.run, rules: request.rules, faults: faults)
     options.isTraced = false

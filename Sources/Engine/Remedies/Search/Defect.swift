@@ -8,13 +8,13 @@ public import Results
 /// A defect: one reason why a design does not pass yet.
 public struct Defect: Sendable {
   public enum Source: Hashable, Sendable {
-    /// A finding of a rule or a budget, or a warning from loading the file.
+    /// The defect is a finding of a design rule or a coupling budget, or a warning from loading the file.
     case finding
     case scenario(String)
-    /// A run of the search over single faults.
+    /// The defect is a violation found by the search that tries every single fault.
     case search
     case savedRun
-    /// The check did not finish.
+    /// The defect is that the check stopped before it finished.
     case bound
   }
 
@@ -26,14 +26,14 @@ public struct Defect: Sendable {
   }
 
   public let source: Source
-  /// The rule or anomaly code; empty if a scenario only reports a violated expectation.
+  /// The defect's rule code or anomaly code; empty if a scenario only reports a violated expectation.
   public let code: String
   public let subject: String
   public internal(set) var expectations: [String] = []
   public internal(set) var faults: [NamedFault] = []
-  /// The reason why no remedy helped, if it is known for certain.
+  /// The reason why no edit removed this defect, if that is known for certain.
   public internal(set) var obstacle: Advice.Obstacle?
-  /// Other names that the defect involves.
+  /// The names of other nodes, channels or effects that the defect involves, besides `subject`.
   var names: [String] = []
   var choices = ForcedChoices.none
   /// The fields that all triggers of the failing run share, as in `ViolationReport.same`.
@@ -48,9 +48,9 @@ struct Standard: Sendable {
   /// behaviour; `tolerate` and `allow` accept it.
   private var countsDeclared = true
   private var failOn = Severity.error
-  /// The findings that the original already has. A fix may leave an existing warning, but must not add one.
+  /// The findings that the unedited design already has. A fix may leave an existing warning, but must not add one.
   private var known: Set<Defect.Identity> = []
-  /// The waivers that were already unused in the original. They are left alone unless warnings fail the check.
+  /// The `allow` entries that were unused before any edit. A fix leaves them alone, unless warnings fail the check.
   private(set) var keptWaivers: [Int] = []
 
   init() {}
@@ -76,10 +76,10 @@ struct Standard: Sendable {
     }
   }
 
-  /// The defects in a report. Findings come first: they cost no run, and their remedies fix most anomalies too.
+  /// The defects in a report. Rule findings come first: they need no run, and fixing them removes most anomalies too.
   func defects(in report: GraphReport, of graph: Graph, isWhole: Bool) -> [Defect] {
     var defects = Self.findings(in: report).filter { defect, severity in
-      // Only a full check can establish that something is never reached.
+      // Count a "never tested" warning only after a full check, because a quick check skips most runs.
       (isWhole || defect.code != Lab.neverReachedCode) && (severity >= failOn || !known.contains(defect.identity))
     }.map(\.defect)
     defects += violations(in: report, of: graph) + report.scenarios.flatMap(self.defects(of:))
@@ -90,7 +90,7 @@ struct Standard: Sendable {
   }
 
   private static func findings(in report: GraphReport) -> [(defect: Defect, severity: Severity)] {
-    // Ignore unused waivers, which are removed later, and stale saved runs, which any edit causes.
+    // Ignore warnings about unused `allow` entries (removed later) and outdated saved runs (any edit causes those).
     let findings = report.findings.filter { !$0.isSuppressed && $0.code != RuleBook.unusedWaiverCode }
     let warnings = report.diagnostics.filter { $0.severity == .warning && $0.code != Lab.staleRunCode }
     return findings.map { (Defect(source: .finding, code: $0.code, subject: $0.subject, names: $0.names), $0.severity) }
@@ -111,7 +111,7 @@ struct Standard: Sendable {
     let source = Defect.Source.scenario(run.name)
     let broken = run.expected == nil || countsDeclared ? run.violated : []
     var allowed = run.expected ?? run.outcome
-    // Dead-lettering work that always fails is the best that any design can do.
+    // Allow PARKED in place of stuck, lost or half-done work: no design can do better than dead-letter poison work.
     if !Set(allowed).isDisjoint(with: [.stuck, .lost, .partial, .saga]) { allowed.append(.parked) }
     let added = run.anomalies.filter { !allowed.contains($0.code) }.map { Advice.Symptom($0.code, $0.subject) }
     return broken.map { Defect(source: source, code: "", subject: $0, expectations: [$0], faults: run.faults) }

@@ -13,14 +13,14 @@ public struct FixSearch {
   private let goal: CheckGoal
   private var plan: FixPlan
   private var proven: [Fix] = []
-  /// The design with the fewest defects in a full check.
+  /// The edited design that has had the fewest defects in a full check so far.
   @Boxed private var bestChecked: CheckTrial?
   /// A design with fewer defects than `bestChecked`, but so far only in a quick check.
   @Boxed private var candidate: CheckTrial?
   private let onProof: (Fix) -> Void
 
   private static let mostFixes = 3
-  /// With more findings than this, the rules alone choose the first edits, since a check of each would take too long.
+  /// Above this many rule findings, the first edits are chosen without simulation, which would take too long.
   private static let mostFindingsChecked = 12
 
   /// - Parameters:
@@ -78,7 +78,7 @@ public struct FixSearch {
     approaches += openings.map { (.beginning($0[0].kind, subject: $0[0].subject), $0) }
     for (position, approach) in approaches.enumerated() where unbeaten.count < Self.mostFixes {
       goal.scope = approach.name == .settings ? .settings : .anything
-      // The approach's starting edits are pruned last, so that edits which they make unnecessary go first.
+      // Apply the strategy's starting edits first: pruning goes latest first, so they are the last to be removed.
       if let fix = repair(from: original.making(approach.opening + start)) {
         proven.append(fix)
         onProof(fix)
@@ -100,8 +100,8 @@ public struct FixSearch {
     return search.repair(goal.linted(original)).last?.draft.changes ?? []
   }
 
-  /// Repairs a draft under quick checks, then verifies it with a full check. A fault that fails that check is added to
-  /// the quick checks, and the repair continues. Nil unless it ends in a fix that is not known yet.
+  /// Repairs a design using quick checks, then verifies it with a full check. A fault that fails the full check is
+  /// added to the quick checks, and the repair continues. Returns nil unless it finds a new fix.
   private mutating func repair(from opening: Draft) -> Fix? {
     var (search, draft) = (RepairSearch(goal), opening)
     while let start = goal.quickly([draft]).first, let repaired = search.repair(start).last {
@@ -127,7 +127,7 @@ public struct FixSearch {
 
   // MARK: Partial fixes
 
-  /// Records the full check of the candidate, which can find more than the quick checks did.
+  /// Keeps a fully checked design as the best partial fix, if it has fewer defects than the best one so far.
   private mutating func note(_ checked: CheckTrial) {
     if checked.defects.count < bestChecked?.defects.count ?? .max { bestChecked = checked }
     candidate = nil
@@ -144,7 +144,7 @@ public struct FixSearch {
   private mutating func notePartialFix() {
     checkCandidate()
     if goal.isStopped, plan.untried.isEmpty { plan.untried = [.partial] }
-    // Prefer edits that had a full check to a few more that had only a quick check.
+    // As the partial fix, prefer a fully checked design to one with fewer defects that had only a quick check.
     let checked = bestChecked.flatMap { $0.draft.changes.isEmpty ? nil : $0 }
     guard let trial = checked ?? candidate ?? bestChecked else { return }
     let (helps, isChecked) = (!trial.draft.changes.isEmpty, checked != nil)
@@ -172,7 +172,7 @@ public struct FixSearch {
       plan.defects.contains { RemedyKind.against($0.code).contains(kind) }
     }
     let stores = [entries.proposals(of: .durable), proposer.proposals(of: .queue), entries.proposals(of: .idempotent)]
-    // Omit retries from these starting edits: the repair search adds any that it needs.
+    // Drop the proposals that bundle a retry with the lock or conditional write: the search adds retries if needed.
     let guards = races.map { kind in owners.proposals(of: kind).filter { $0.allSatisfy { $0.kind == kind } } }
     return (guards + stores).flatMap { $0.prefix(2) }
   }

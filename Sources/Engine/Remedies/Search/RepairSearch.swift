@@ -2,42 +2,42 @@ import Documents
 
 /// An edited design with the problems that checking it found.
 protocol Trial {
-  /// A problem refers to names, so that it can be compared between designs.
+  /// One thing wrong with a design. It must refer to parts by name, so that it can be compared between designs.
   associatedtype Problem: Hashable
 
   var draft: Draft { get }
-  /// The problems, in the order in which to fix them.
+  /// The problems found in the edited design, in the order in which they should be fixed.
   var problems: [Problem] { get }
 }
 
-/// What a repair must pass: the design rules, one run, one load, or the whole check. Each goal has its own budget.
+/// The test that an edited design must pass: the design rules, one run, one load, or the full check.
 protocol Goal: AnyObject {
   associatedtype Result: Trial
 
   var isStopped: Bool { get }
-  /// Candidate edits, best first.
+  /// The candidate edits that might remove this problem from the trial's design, best first.
   func proposals(against problem: Result.Problem, in trial: Result) -> [Proposal]
-  /// Checks edited designs. It may skip those that cannot fix the problem, and stop at one that has no problem left.
+  /// Checks edited designs. May skip designs that cannot fix `problem`, and may stop at one with no problems left.
   func trials(of drafts: some Sequence<Draft>, against problem: Result.Problem, in trial: Result) -> [Result]
   /// Checks a design with fewer edits than `trial`. Nil if it has a problem that `trial` does not have.
   func trial(of draft: Draft, noWorseThan trial: Result) -> Result?
 }
 
-/// The one search for edits. For each problem it takes the proposal that leaves the fewest, and at the end it prunes
-/// the edits that later ones made unnecessary.
+/// The greedy search for edits behind both `headway fix` and advice. For each problem it takes the proposal that leaves
+/// the fewest problems, and at the end it prunes the edits that later ones made unnecessary.
 struct RepairSearch<Target: Goal> {
   typealias Result = Target.Result
 
   private let goal: Target
-  /// The number of further trials. Without this budget, an unfixable design would try every combination.
+  /// How many more edited designs may be checked. Without a limit, an unfixable design would try every combination.
   private var remainingTrials = 400
 
-  /// How many edited designs that brought no improvement the search still continues from.
+  /// When no single proposal helps, the search tries further edits on top of this many of the best proposals.
   private static var detoursTried: Int { 3 }
 
   init(_ goal: Target) { self.goal = goal }
 
-  /// Returns the chain of improvements, beginning with `start`. Each has fewer problems than the one before.
+  /// Returns a series of successively edited designs, beginning with `start`, each with fewer problems than the last.
   ///
   /// - Parameters:
   ///   - detours: the number of consecutive edits that may bring no improvement, in the hope that the next one does.
@@ -73,7 +73,7 @@ struct RepairSearch<Target: Goal> {
   /// Returns a design with fewer problems, or nil. If no proposal has fewer, it continues from the best ones: a `retry`
   /// that fixes a loss but duplicates a charge is right once the charge has a `key`.
   private mutating func improve(_ trial: Result, against problem: Result.Problem, detours: Int) -> Result? {
-    // Lazy, because each edited design costs a parse and the goal may stop early.
+    // Build the edited designs lazily, because each costs a parse and checking may stop at the first success.
     var (proposals, seen) = (goal.proposals(against: problem, in: trial).makeIterator(), Set([trial.draft.bytes]))
     let drafts = AnyIterator { [goal] in
       while !goal.isStopped, let draft = proposals.next().map(trial.draft.making) {

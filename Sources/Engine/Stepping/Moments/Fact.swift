@@ -1,9 +1,9 @@
 public import ProgressGraph
 public import Results
 
-/// One line of the inspector.
+/// One labelled value in the terminal UI's inspector, which describes the selected node, channel or edge.
 public struct Fact: Equatable, Sendable {
-  /// The identifier of a fact in code, watches and lessons. Users write these, with `-` for spaces: never change one.
+  /// The name of an inspector line. Users write these in watches and lessons, with `-` for spaces: never change one.
   public enum Key: String, Sendable {
     case state, blocks, running, attempts, finished, effects, calls, waits, inbox, disk, timers, work, checkpoint
     case broker, waiting, consumers, stored, delivered, done, deleted, log, weakened, source, to, from, engine, product
@@ -13,19 +13,19 @@ public struct Fact: Equatable, Sendable {
     case givenUp = "given up"
   }
 
-  /// The key; nil for the line of a replica, an event or an edge.
+  /// The fixed name of this inspector line; nil for a line about a log replica, an event or an edge.
   public private(set) var key: Key?
   public let label: String
-  /// A replica's role, such as `server 2`. Watch expressions and lessons can use it as a name too.
+  /// On an inspector line about a log replica: its role, such as `server 2`, which watches and lessons can refer to.
   var role: String?
-  /// The displayed value, unless the line shows an event.
+  /// The value that this inspector line displays; empty if the line shows an event.
   public let reading: String
-  /// The value as version 0.1.0 worded it, if that differs. Lessons compare against it.
+  /// This line's value as Headway 0.1.0 worded it, if that differs, because tutorial lesson files compare against it.
   public internal(set) var formerReading: String?
   public internal(set) var event: TraceEvent?
-  /// The numeric value, for sums and comparisons.
+  /// This inspector line's value as a number, for sums and comparisons; nil if the value is not numeric.
   public private(set) var count: Int?
-  /// The value one step earlier, if the step changed it; empty for a new line.
+  /// This line's value at the previous step, if the current step changed it; empty if the line is new.
   public var before: String?
 
   init(_ event: TraceEvent) {
@@ -44,21 +44,22 @@ public struct Fact: Equatable, Sendable {
   public init(_ key: Key, _ count: Int, _ rest: String = "") { self.init(key, "\(count)\(rest)", count: count) }
 }
 
-/// A fact's name as users write it: `pay.waits-on`, or `orders.server-2` for a replica by its name in the log.
+/// A user's reference to an inspector line, such as `pay.waits-on`, or `orders.server-2` for a log replica.
 public struct FactName: Equatable, Sendable {
   public let place: String
   let name: String
   var key: Fact.Key? { Fact.Key(rawValue: name) }
 
-  /// Nil for a word that names no fact.
+  /// Parses a reference such as `pay.waits-on`; nil if the word contains no dot.
   public init?(_ word: String) {
-    // A node or channel name may contain a dot, as `parcels.dlq` does; a fact's name never does.
+    // Split at the last dot: a node or channel name may contain dots (`parcels.dlq`), but a line's name never does.
     guard let dot = word.lastIndex(of: ".") else { return nil }
     place = String(word[..<dot])
     name = String(word[word.index(after: dot)...].replacing("-", with: " "))
   }
 
-  /// - Parameter facts: returns the facts of a node or channel. If both have the name, the one with the fact wins.
+  /// Finds the inspector line that this name refers to. `facts` returns the lines of a node or channel. If a node and a
+  /// channel share the name, both are searched.
   public func fact(in graph: Graph, _ facts: (Edge.End) -> [Fact]) -> Fact? {
     let key = key
     return places(in: graph).flatMap(facts).first {

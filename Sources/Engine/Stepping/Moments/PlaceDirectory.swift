@@ -3,12 +3,12 @@ import LabEngine
 import ProgressGraph
 import Results
 
-/// Data on a design's nodes and channels that is constant across steps and branches. Built once per session.
+/// Data on a design's nodes and channels that never changes during a run. Built once per interactive session.
 struct PlaceDirectory: Sendable {
   let links: PlaceLinks
-  /// The source locations; nil if the file is unknown.
+  /// Where each node and channel is defined in the graph file; nil if the file is unknown.
   let sources: PlaceSources?
-  /// For each log owner, the index into the deployment's placements.
+  /// For each channel or journal that has a replicated log, that log's index in `Deployment.placements`.
   let logOfOwner: [Deployment.LogOwner: Int]
   let weakenedLogs: [WeakenedLog]
 

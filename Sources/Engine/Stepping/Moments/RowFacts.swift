@@ -3,20 +3,20 @@ import ProgressGraph
 import Results
 import Text
 
-/// The rows and locks of one node at a step. The database stores only their hashes, so names come from the trace.
+/// One node's database rows and locks, for display. They are rebuilt from the trace, as the database has only hashes.
 struct RowFacts {
   private struct Row {
     let event: TraceEvent
     var writes = 0
   }
 
-  /// The longest trace that is scanned, because a watch rescans it at every step.
+  /// The longest trace, in events, that is scanned for rows, because a watch expression rescans it at every step.
   static let longestTrace = 5_000
   private static let mostNamed = 4
 
-  /// The rows, most recently used last.
+  /// The database rows that the node has accessed, with the most recently used last.
   private var rows: [Row] = []
-  /// The events that acquired the leases still held, and the events of writes blocked on a row lock.
+  /// The trace events that took the node's leased locks that are still held. `blockedWrites` wait for a row lock.
   private var leases: [TraceEvent] = []
   private var blockedWrites: [TraceEvent] = []
 
@@ -39,7 +39,7 @@ struct RowFacts {
     if event.verb == .blockedOnRow { blockedWrites.append(event) }
   }
 
-  /// The leased locks, each with its locked value and the trigger that holds it.
+  /// The node's locks that are held under a lease, each with the locked key and the trigger that holds it.
   var leased: [(value: String, holder: String)] { leases.map { ($0.subjectName ?? "", $0.key ?? "") } }
 
   /// The writes that wait for another transaction to commit, each with its trigger and row.
@@ -54,7 +54,7 @@ struct RowFacts {
     }
   }
 
-  /// One fact that lists the first few items; none for an empty list.
+  /// One inspector line that lists the first few items and counts the rest; no line for an empty list.
   static func fact(_ key: Fact.Key, _ items: [String]) -> [Fact] {
     let more = items.count > mostNamed ? ["\(items.count - mostNamed) more"] : []
     return items.isEmpty

@@ -3,7 +3,7 @@ public import ProgressGraph
 public import Results
 
 extension [WorkflowReport] {
-  /// The same trees, with each step labelled with its row access, its branch, and whether it stops.
+  /// These workflow progress trees, with each step's label extended by its row access, its branch and any `stop`.
   public func describingRows(in graph: Graph) -> [WorkflowReport] {
     guard graph.steps.contains(where: { $0.row != nil || $0.verb.isStop }) else { return self }
     var names: [[String?]: String] = [:]

@@ -8,16 +8,16 @@ import Properties
 import Results
 import Simulation
 
-/// A run's state at one step, with indexes so that no node or channel has to scan all of it. A class, to be shared.
+/// A run's state at one step, indexed so that describing a node or channel needs no full scan. A class, for sharing.
 final class TrackSurvey: Sendable {
   let track: LabTrack
   let waits: Waits
-  /// The number of work messages in flight to each machine.
+  /// The number of messages in flight to each machine, not counting background traffic such as heartbeats.
   let inboxes: [MachineID: Int]
   /// The logs with a message in flight to or from a replica, or with a pending disk write.
   let busyLogs: Set<Deployment.LogOwner>
 
-  /// - Parameter findsWaits: false to skip computing the waits, if no caller needs them.
+  /// - Parameter findsWaits: false to skip working out what each piece of work waits for, if no caller needs that.
   init(_ track: LabTrack, findsWaits: Bool = true) {
     self.track = track
     waits = Waits(findsWaits ? track.execution.judge.progress() : [], in: track.execution.deployment.graph)
@@ -35,7 +35,7 @@ final class TrackSurvey: Sendable {
     busyLogs = Set(busy.map { $0.owner })
   }
 
-  /// The nodes and channels whose facts may have changed in the last action; a slight over-approximation.
+  /// The nodes and channels whose displayed state may have changed in the last action. May include unchanged ones.
   func placesTouched(since before: TrackSurvey) -> Set<Edge.End> {
     let (now, then) = (track.execution.simulator, before.track.execution.simulator)
     let deployment = track.execution.deployment

@@ -4,19 +4,19 @@ public import LabEngine
 public import ProgressGraph
 
 extension LabSession {
-  /// The actions enabled at the current step: work first, then the background activity of logs.
+  /// The simulator actions that can run next: work first, then the background activity of replicated logs.
   public var nextActions: [EnabledAction] { present.nextActions }
   /// The available external inputs: triggers, timer firings and signals.
   public var inputs: [EnabledAction] { present.inputs }
 }
 
 extension LabSession {
-  /// The faults that are not injected yet and can be withdrawn, each with its index among the branch's faults.
+  /// The planned faults that are not injected yet and can be withdrawn, each with its index in the run's fault list.
   public var pendingFaults: [(position: Int, fault: Fault)] {
     present.execution.pendingFaults.map { ($0, present.execution.faults[$0]) }
   }
 
-  /// The faults that were set up at the start and wait for their message.
+  /// The faults that were set up at the start of the run and cannot be withdrawn: poison and duplicated records.
   public var armedFaults: [Fault] { present.execution.faults.filter(\.liesInWait) }
 
   /// The faults that have been injected so far.
@@ -25,7 +25,7 @@ extension LabSession {
     return present.execution.faults.filter { !missed.contains($0) }
   }
 
-  /// True after the last step of a run that has settled.
+  /// True if the session is at the last step of a run that ended by itself rather than at a limit.
   public var isOver: Bool { moment.step == branches[point.branch].tip && !branches[point.branch].isCut }
 
   /// The number of times that an effect has been applied so far.
@@ -39,6 +39,6 @@ extension LabSession {
 }
 
 extension LabSession {
-  /// The current branch, in the form that `compare` reports.
+  /// The session's current timeline (branch), summarised in the form that `headway compare` reports.
   public var comparedRun: ComparedRun { ComparedRun(branches[point.branch]) }
 }

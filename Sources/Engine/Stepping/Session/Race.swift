@@ -3,37 +3,37 @@ public import Results
 /// The two or three attempts that raced on a row in a failing run, and their events in order.
 public struct Race: Equatable, Sendable {
   public struct Attempt: Equatable, Sendable {
-    /// The trigger, such as `shopper-1`; empty if the trace does not show it.
+    /// The name of the trigger that caused this attempt, such as `shopper-1`; empty if the trace does not show it.
     public let trigger: String
-    /// The node, or its instance.
+    /// The name of the node, or of the node's instance, that ran this attempt.
     public let actor: String
     public let handler: String?
-    /// The attempt number, from 1; nil if trigger and handler already identify it and it is not a retry.
+    /// Which attempt at its work this is, from 1; nil for a first attempt that trigger and handler already identify.
     public internal(set) var number: Int?
     /// True if `number` identifies a branch of a fan-out rather than a retry.
     public internal(set) var isBranch = false
   }
 
   public struct Line: Equatable, Sendable {
-    /// The event's index in the trace.
+    /// This event's index in the run's trace.
     public let position: Int
     public let event: TraceEvent
-    /// An index into `attempts`; nil for a fault of their node.
+    /// The attempt that this event belongs to, as an index into `attempts`; nil if the event is a fault.
     public let column: Int?
-    /// True for a stale write, a duplicated effect, or an effect that violates `exclusive`.
+    /// True if the event is the error: a stale write, a duplicated effect, or an effect that violates `exclusive`.
     public let isWrong: Bool
   }
 
-  /// The contested row: its name, and the value of its field.
+  /// The name of the database row that the attempts raced on. `key` is the value of the field that selects the row.
   public let row: String
   public let key: String
-  /// The attempts, in the order of their first row access.
+  /// The attempts that took part in the race, in the order of their first row access.
   public let attempts: [Attempt]
   public let lines: [Line]
-  /// True if one of the lines is the requested anomaly.
+  /// True if this race's events include an anomaly that the caller asked to have explained.
   public let explainsSubject: Bool
 
-  /// Finds the race in a trace; nil if no attempts overlapped on a row. An order that a `hold` forced counts too.
+  /// Finds a race in a trace: attempts that overlapped on a row, or that a `hold` fault ordered. Nil if there is none.
   ///
   /// - Parameter subjects: the subjects of the anomalies to explain, as reports print them.
   public init?(in trace: [TraceEvent], about subjects: [String] = []) {
@@ -49,14 +49,14 @@ public struct Race: Equatable, Sendable {
 
 private struct RaceFinder {
   struct Meeting {
-    /// Indices of the attempts, ascending.
+    /// The attempts that take part in the race, as ascending indices into `TracedAttempts.all`.
     var owners: [Int]
-    /// The trace indices of an access to the contested row, and of the anomalous event.
+    /// The trace index of an access to the row that was raced on. `anchor` is the trace index of the anomaly.
     var access: Int
     var anchor: Int?
   }
 
-  /// Beyond this many lines, only those that decide the outcome are kept.
+  /// If a race has more events than this, only the events that decide its outcome are shown.
   private static let usualLines = 12
   /// The limit on candidate races to examine, because each costs a pass over the trace.
   private static let mostCandidates = 20
@@ -68,7 +68,7 @@ private struct RaceFinder {
 
   init(_ attempts: TracedAttempts, subjects: [String]) {
     self.attempts = attempts
-    // The subject of `exclusive` or `all_or_none` lists several effects.
+    // Split the subjects into names too, because that of an `exclusive` or `all_or_none` anomaly lists several effects.
     names = Set(subjects + subjects.flatMap { $0.split { ", []".contains($0) }.map(String.init) })
     hasHolds = attempts.trace.contains { $0.verb == .held }
   }
@@ -101,7 +101,7 @@ private struct RaceFinder {
       anchor: anchor)
   }
 
-  /// The competing attempt: it wrote the row in between, or applied the same or an exclusive effect earlier.
+  /// The attempt that raced with the event at `anchor`, by an earlier write to its row or a conflicting effect.
   private func rival(at anchor: Int) -> Int? {
     let event = trace[anchor]
     let earlier = (0..<anchor).last { position in
@@ -169,7 +169,7 @@ private struct RaceFinder {
     }
   }
 
-  /// True for the first of a stale write's two events, which are shown as one line.
+  /// True for a write event that the next event repeats as a stale write. Only that next event is shown.
   private func isRestated(_ position: Int) -> Bool {
     trace[position].verb == .wrote && trace[position].detail == nil && position + 1 < trace.count
       && trace[position + 1].verb == .overwrote && trace[position + 1].isAbout(sameAs: trace[position])

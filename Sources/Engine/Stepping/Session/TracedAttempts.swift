@@ -7,11 +7,11 @@ import Results
 /// same node and for the same trigger, or to none if that is ambiguous.
 struct TracedAttempts {
   struct Attempt {
-    /// The trace index of the event that began its work. The branches of a fan-out share it.
+    /// The trace index of the event that began this attempt's work. Parallel branches of the work share that event.
     var start: Int?
-    /// The trace indices of its row accesses, ascending. Never empty.
+    /// The trace indices of this attempt's row reads and writes, ascending. Never empty.
     var accesses: [Int]
-    /// The trace index of its last access or effect.
+    /// The trace index of this attempt's last row access or effect.
     var end: Int
   }
 
@@ -25,15 +25,15 @@ struct TracedAttempts {
     let attempt: UInt32
   }
 
-  /// The limit on causes followed. Only a long call chain puts more between two events of one handler.
+  /// How many cause links to follow back from an event in search of the previous event of the same handler.
   private static let longestChain = 200
 
   let trace: [TraceEvent]
-  /// The attempts, in the order of their first access.
+  /// All attempts in the trace that accessed a database row, in the order of their first access.
   private(set) var all: [Attempt] = []
-  /// For each trace event, the index of its attempt in `all`.
+  /// For each trace event, the index in `all` of the attempt that it belongs to; nil if unknown.
   private(set) var owners: [Int?]
-  /// For each trace event, the trace index at which its work began.
+  /// For each trace event, the trace index of the event that began the work it belongs to; nil if unknown.
   private var starts: [Int?]
 
   init(in trace: [TraceEvent]) {
@@ -110,7 +110,7 @@ struct TracedAttempts {
     all[first].accesses[0] < all[second].end && all[second].accesses[0] < all[first].end
   }
 
-  /// False for two attempts at the same work, where the second is a retry.
+  /// True if two attempts belong to different work, rather than one being a retry of the other.
   func areUnrelated(_ first: Int, _ second: Int) -> Bool {
     let (one, other) = (trace[all[first].accesses[0]], trace[all[second].accesses[0]])
     return (one.root, one.site) != (other.root, other.site)
@@ -121,7 +121,7 @@ extension TraceEvent {
   var beginsWork: Bool { [.began, .started, .timerFired, .durableTimerFired].contains(verb) }
   fileprivate var readsRow: Bool { verb == .foundRow || verb == .missedRow }
 
-  /// True for two events on one row, or of one effect for one key.
+  /// True if both trace events concern the same database row, or the same effect with the same key.
   func isAbout(sameAs other: TraceEvent) -> Bool { (place, subject, key) == (other.place, other.subject, other.key) }
 
   var subjectName: String? { if case .name(let name) = subject { name } else { nil } }

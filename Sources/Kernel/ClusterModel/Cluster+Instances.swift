@@ -6,7 +6,7 @@ extension Cluster {
   /// All instances of the machine's service, the machine included; empty for a standalone machine.
   public func instances(of machine: MachineID) -> [MachineID] { services.isEmpty ? [] : services[machine.index] }
 
-  /// The instance that receives external work addressed to this machine.
+  /// The service instance that the load balancer picks for external work addressed to `machine`.
   public func instanceForWork(at machine: MachineID) -> MachineID {
     guard !services.isEmpty else { return machine }
     let available = instances(of: machine).filter { isAvailable($0, to: machine) }
@@ -28,7 +28,8 @@ extension Cluster {
     self[machine].isRunning && !self[machine].isRefusing && !isSevered(from: sender, to: machine)
   }
 
-  /// Picks the preferred instance, else the first with room, else the shortest backlog. Work in flight counts as load.
+  /// Picks a message's receiver: a preferred instance, else the first with spare capacity, else the least loaded. Work
+  /// in flight counts as load.
   private func balance(_ message: M.Message?, among available: [MachineID]) -> MachineID? {
     guard available.count > 1 else { return available.first }
     let ranks = available.map { machine -> (Int, Int) in

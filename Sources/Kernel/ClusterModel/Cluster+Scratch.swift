@@ -10,22 +10,22 @@ public enum Cue<M: Machine>: Sendable {
   /// A timer fired or was disarmed.
   case timerEnded(TimerPurpose)
   case observed(MachineID, Observation)
-  /// A rare event, by its index in `Scratch.events`.
+  /// An event of a rare kind, stored in full in `Scratch.events` at this index.
   case event(Int)
 }
 
 extension Cluster {
-  /// Buffers that a driver reuses between calls of `apply`, so that a step allocates nothing.
+  /// Buffers that the caller of `Cluster.apply` reuses between calls, so that a step allocates nothing.
   public struct Scratch: Sendable {
-    /// The events of the last `apply`, in order.
+    /// The events that the last call of `Cluster.apply` produced, in order.
     public internal(set) var events: [Event<M>] = []
-    /// The fast path for uninspected runs: events are only summarized, and the driver handles step boundaries.
+    /// Turns on the fast path: events are only summarized as `Cue`s, and the caller fires zero-length timers itself.
     public var isHurried = false
     public private(set) var cues: [Cue<M>] = []
-    /// The zero-length timer that ended the last action. It is not armed: the driver must call `crossBoundary` or
-    /// `armBoundary` before anything else.
+    /// The zero-length timer with which the last action ended a step of its machine. The timer is not armed yet: the
+    /// caller of `apply` must call `crossBoundary` or `armBoundary` before anything else.
     public internal(set) var boundary: (machine: MachineID, timer: M.Timer)?
-    /// True once a zero-latency message was sent, which produces no event.
+    /// True once a machine has sent a zero-latency message. No event records such a message.
     var hasSentInstant = false
     var outbox = Outbox<M>()
     /// The zero-latency messages of the current step.
@@ -33,7 +33,7 @@ extension Cluster {
 
     public init() {}
 
-    /// Forwards to `Outbox.takesDetails`.
+    /// Whether machines emit the observations that a run needs only if it is inspected, not just measured.
     public var takesDetails: Bool {
       get { outbox.takesDetails }
       set { outbox.takesDetails = newValue }
@@ -56,7 +56,7 @@ extension Cluster {
       if isHurried { cues.append(cue()) } else { events.append(event()) }
     }
 
-    /// Clears the buffers element by element, which avoids the run-time type lookup of a bulk removal.
+    /// Clears the event buffers one element at a time, because a bulk removal looks up the element type at run time.
     mutating func forgetEvents() {
       while !events.isEmpty { events.removeLast() }
       while !cues.isEmpty { cues.removeLast() }

@@ -54,12 +54,12 @@ extension Slot {
 }
 
 extension Envelope: Fingerprintable {
-  /// A copy of the envelope with the id of the nth message ever sent.
+  /// A copy of the envelope with a new id, as if its message were the `number`th one sent in the run.
   public func numbered(_ number: UInt32) -> Envelope {
     Envelope(id: EnvelopeID(slot: number, serial: number), from: from, to: to, message: message, purpose: purpose)
   }
 
-  /// Fingerprints the message without its id and purpose, which no machine sees.
+  /// Fingerprints the envelope without its id and its scheduling `purpose`, because no machine can see either.
   public func feed(into fingerprinter: inout Fingerprinter) {
     fingerprinter.feed(from)
     fingerprinter.feed(to)

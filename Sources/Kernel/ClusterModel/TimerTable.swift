@@ -1,21 +1,21 @@
 import MachineContract
 import Primitives
 
-/// The armed timers of one machine, each at most once.
+/// The armed timers of one machine. No timer appears twice.
 ///
-/// Most machines have a handful, for which a linear scan is fastest. A broker has one per waiting record and consumer
-/// group, tens of thousands on an event bus, so all but the latest timers are indexed.
+/// Most machines have a handful of timers, for which a linear scan is fastest. A broker has one per waiting record and
+/// consumer group, tens of thousands on an event bus, so all but the latest timers are indexed.
 struct TimerTable<M: Machine>: Equatable, Sendable {
   /// The latest timers, in arming order. All were armed after those in `older`.
   private var recent = Deque<ArmedTimer<M>>()
-  /// A few fingerprint bits of each recent timer, the latest in the lowest bits. They avoid most comparisons: arming a
-  /// timer first looks it up, and usually misses.
+  /// A few fingerprint bits of each timer in `recent`, the latest in the lowest bits. Comparing these bits avoids most
+  /// full comparisons: a timer is looked up before it is armed, and is usually not found.
   private var tags: UInt64 = 0
   private var older: Index?
 
   private struct Index: Sendable {
     var generationOf = LookupTable<M.Timer, UInt32>()
-    /// Ascending generations, parallel to `timers`. A removed timer leaves nil there.
+    /// The serial number (generation) of each entry of `timers`, ascending. A removed timer leaves nil in `timers`.
     var generations = Deque<UInt32>()
     var timers = Deque<ArmedTimer<M>?>()
 
@@ -69,14 +69,14 @@ struct TimerTable<M: Machine>: Equatable, Sendable {
     position(ofRecent: timer) != nil || older?.generationOf[timer] != nil
   }
 
-  /// Precondition: the timer is not armed.
+  /// Adds a newly armed timer. Precondition: the timer is not in the table.
   mutating func insert(_ armed: ArmedTimer<M>) {
     if recent.count == Self.longestScan { indexRecent() }
     tags = tags &<< Self.tagWidth | armed.timer.fingerprint & Self.tagMask
     recent.append(armed)
   }
 
-  /// - Returns: nil if the timer is not armed.
+  /// Removes a timer from the table and returns it; nil if the timer is not armed.
   mutating func remove(_ timer: M.Timer) -> ArmedTimer<M>? {
     if let position = position(ofRecent: timer) {
       let later: UInt64 = 1 &<< ((recent.count - 1 - position) * Self.tagWidth) - 1

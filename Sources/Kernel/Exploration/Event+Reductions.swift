@@ -1,6 +1,7 @@
 import ClusterModel
 
-// A search may skip an action if its machine's fingerprint is unchanged and all its events are of these kinds.
+// Tests by which a search skips useless actions: a delivery without effect, or a timer that only resends. Every event
+// of the action must pass the test, and the machine's fingerprint must be unchanged.
 extension Event {
   var fitsIdleDelivery: Bool {
     switch self {

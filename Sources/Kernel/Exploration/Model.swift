@@ -10,35 +10,36 @@ public protocol Model: Sendable {
   associatedtype M: Machine
   /// State outside the cluster that decides which actions are enabled, such as remaining budgets or a clock.
   associatedtype Environment: Fingerprintable, Equatable, Sendable
-  /// History variables. They are part of the state, because an effect without a key leaves no trace in any machine.
+  /// The facts about the past that invariants need. They are part of the search state, because a side effect without an
+  /// idempotency key leaves no trace in any machine.
   associatedtype History: Fingerprintable, Equatable, Sendable
-  /// The cost of an action, charged to the environment.
+  /// The amount that an action takes from the `Environment`, such as one crash from a budget of faults.
   associatedtype Cost: Fingerprintable, Equatable, Sendable
 
-  /// All enabled actions. Their order matters: a path stores indices into it.
+  /// All actions that can happen next. Their order matters: a recorded path stores each action as its list position.
   func enabled(in cluster: Cluster<M>, _ environment: Environment) -> [Enabled<M, Cost>]
 
-  /// Updates the environment. Must change nothing if there is no cost and no event that the environment reads.
+  /// Updates the environment after an action. Must be a no-op without a cost or an event that `environmentReads`.
   func advance(_ environment: inout Environment, paying cost: Cost?, _ events: [Event<M>])
 
-  /// - Parameter cluster: the state after the action. Only the machines' own states (slots) may be read.
+  /// Adds an action to the history. `cluster` is the state after the action; only its machines' states may be read.
   func record(_ events: [Event<M>], paying cost: Cost?, _ cluster: Cluster<M>, in history: inout History)
 
   func marks(of history: History) -> StateMarks
 
   var reductions: SearchReductions { get }
 
-  /// A bound for exhaustive searches: while more replies than this are deliverable, only replies are delivered. Nil,
-  /// the default, means no bound.
+  /// A bound for exhaustive searches: while more than this many replies await delivery, the only possible action is to
+  /// deliver a reply. Nil, the default, means no bound.
   var lateAnswers: Int? { get }
   func isAnswer(_ message: M.Message) -> Bool
 
   // MARK: Declared inputs
 
-  /// Hashes every field of a machine's state that `enabled` reads. `enabled` may always read the links.
+  /// Hashes every field of a machine's state that `enabled` reads. Network links need no such declaration.
   func feedEnabling(_ slot: Slot<M>, into view: inout Fingerprinter)
 
-  /// The classes of a message, as a bit set. `enabled` reads only which classes are in flight.
+  /// A message's model-defined classes, as a bit set. Of the messages in flight, `enabled` may read only the classes.
   func classes(of envelope: Envelope<M>) -> UInt64
 
   func environmentReads(_ event: Event<M>) -> Bool
@@ -53,25 +54,25 @@ extension Model {
   public func isAnswer(_ message: M.Message) -> Bool { false }
 }
 
-/// Enabled actions. One case covers all messages, so the same list serves any set of messages in flight.
+/// An entry in a state's list of possible actions. Entries name no message, so one list serves any messages in flight.
 public enum Enabled<M: Machine, Cost: Equatable & Sendable>: Equatable, Sendable {
   /// The delivery of each message whose receiver is not paused.
   case deliveries
-  /// An action that involves no message in flight.
+  /// An action that delivers, drops or duplicates no message, with its cost if it has one.
   case action(Action<M>, Cost? = nil)
-  /// An action that is enabled only if no delivery would change anything. It must be listed after `deliveries`.
+  /// An action that is possible only if no message delivery would change the state. List it after `deliveries`.
   case whenQuiet(Action<M>)
-  /// The loss and the duplication of each message; nil for a fault that is not allowed.
+  /// The loss or duplication of any message in flight, each with its cost; a nil cost forbids that fault.
   case messageFaults(drop: Cost?, duplicate: Cost?)
 }
 
-/// The reductions that an exhaustive search may apply. Other ways of building a path ignore them.
+/// The shortcuts by which an exhaustive search may skip states. Random walks and replays ignore them.
 public struct SearchReductions: Sendable {
   /// Symmetries: machine permutations that preserve behaviour, the identity first. Symmetric states are explored once.
   public var renamings = [Renaming.identity]
-  /// Skips a delivery that would change nothing: the network could equally delay it forever.
+  /// Whether to skip a delivery that would change nothing. This is sound, as the network could delay it forever.
   public var skipsIdleDeliveries = false
-  /// Skips a timer that would only resend messages still in flight, since the copies would grow without bound.
+  /// Whether to skip a timer that would only resend messages still in flight, whose copies would grow without bound.
   public var skipsRepetitions = false
 
   public init() {}
@@ -82,12 +83,12 @@ public struct StateMarks: OptionSet, Sendable {
   public let rawValue: UInt8
   public init(rawValue: UInt8) { self.rawValue = rawValue }
 
-  /// The state is not expanded.
+  /// The search does not explore the successors of a state with this flag.
   public static var final: Self { Self(rawValue: 1) }
-  /// The state is reported to the search's `visit` callback.
+  /// The search reports a state with this flag to its `visit` callback.
   public static var notable: Self { Self(rawValue: 2) }
-  /// If no action is enabled in the state, it is not expanded, and is reported to the `visit` callback.
+  /// If a state with this flag has no enabled action, the search treats it as both `notable` and `final`.
   public static var notableAtRest: Self { Self(rawValue: 4) }
-  /// The state is only counted, which is much cheaper than reporting it to the `visit` callback.
+  /// The search counts the states with this flag, which is much cheaper than reporting each to its `visit` callback.
   public static var counted: Self { Self(rawValue: 8) }
 }

@@ -2,7 +2,7 @@
 // code would copy every message through run-time type lookups.
 
 extension Input {
-  /// Converts the input for the nested machine.
+  /// Converts an input of the enclosing machine into an input of the machine nested in it.
   @inlinable @inline(__always)
   public func map<Inner: Machine>(
     message: (M.Message) -> Inner.Message, timer: (M.Timer) -> Inner.Timer, write: (M.Write) -> Inner.Write,
@@ -20,7 +20,7 @@ extension Input {
 }
 
 extension Output {
-  /// Converts the output for the enclosing machine.
+  /// Converts an output of a nested machine into an output of the machine that encloses it.
   @inlinable @inline(__always)
   public consuming func map<Outer: Machine>(
     message: (M.Message) -> Outer.Message, timer: (M.Timer) -> Outer.Timer, write: (M.Write) -> Outer.Write

@@ -1,4 +1,4 @@
-// A detail is an observation that neither the load metrics nor the scheduler read.
+// Identifies details: observations that neither the load metrics nor the scheduler read, so measured runs omit them.
 
 extension WorkObservation {
   @inlinable @inline(__always)

@@ -1,15 +1,15 @@
 /// The rule that picks the receiving instance for a message addressed to a service's first instance.
 public enum Routing: Sendable {
   case direct
-  /// The instance that holds the state that the message refers to (its owner), if there is one.
+  /// The message goes to the instance that holds the state it refers to, or else to the instance it was addressed to.
   case toOwner
-  /// The instance that owns the message's state, or else an available instance.
+  /// The message goes to the instance that holds the state it refers to, or else to an available instance.
   case balanced
-  /// The instance that owns the message's state, even one whose crash has not been detected yet.
+  /// Like `balanced`, but an undetected crashed instance gets the message if no running instance holds its state.
   case pinned
 }
 
-/// An instance's claim on a message, by which the load balancer picks the receiver.
+/// How well a service instance suits a message. The load balancer compares these claims to pick the receiver.
 public enum Claim: Equatable, Sendable {
   /// The instance holds the state that the message refers to, whether or not it is available.
   case owner

@@ -1,4 +1,4 @@
-// A fingerprinting shorthand for enums with many cases, each a tag, a few numbers and perhaps one value.
+// A shorthand for fingerprinting an enum case: hashes a tag and a few more numbers, then one associated value.
 extension Fingerprinter {
   @inlinable
   public mutating func feed(numbers: Int..., then value: some Fingerprintable) {

@@ -4,13 +4,13 @@
 public enum Spelling {
   /// The reason a text is not a valid value.
   public enum Problem: Error, Equatable, Sendable {
-    /// The text has a different type altogether; the caller reports the expected type.
+    /// The text is not of the expected type at all, such as a word for a number. The caller names the expected type.
     case otherType
     case missingUnit
     case malformed(String)
     case outOfRange(String)
 
-    /// An explanation, if there is more to report than the expected type.
+    /// An explanation for the user; nil if naming the expected type is enough.
     public var cause: String? {
       switch self {
       case .otherType, .missingUnit: nil
@@ -33,7 +33,7 @@ public enum Spelling {
     return words.first { folded($0) == typed }
   }
 
-  /// The entry of `values` that matches a text. Any spelling of a flag matches `true` or `false`.
+  /// The entry of `values` that matches a text. Any Boolean word, such as `yes` or `off`, matches `true` or `false`.
   public static func value(_ text: String, among values: [String]) -> String? {
     word(text, among: values) ?? flag(text).flatMap { word(String($0), among: values) }
   }

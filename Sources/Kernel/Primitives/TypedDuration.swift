@@ -8,7 +8,7 @@ public struct TypedDuration: Equatable, Sendable {
     public var symbol: String { names[0] }
   }
 
-  /// The units of canonical spellings, longest first.
+  /// The time units in which a duration is printed in normal form, longest first.
   private static let canonicalUnits = [
     Unit(names: ["d", "day", "days"], microseconds: 86_400_000_000),
     Unit(names: ["h", "hr", "hrs", "hour", "hours"], microseconds: 3_600_000_000),
@@ -22,7 +22,7 @@ public struct TypedDuration: Equatable, Sendable {
       Unit(names: ["us", "\u{B5}s", "\u{3BC}s", "microsecond", "microseconds"], microseconds: 1),
     ]
   private static let calendarUnits = ["mo", "month", "months", "y", "yr", "year", "years"]
-  /// A hundred years: longer than any horizon, and far from overflow.
+  /// The longest accepted duration, a hundred years: longer than any simulated run, and far from integer overflow.
   public static let longest = SimDuration.hours(100 * 365 * 24)
 
   public let length: SimDuration
@@ -56,12 +56,12 @@ public struct TypedDuration: Equatable, Sendable {
       let number = rest.prefix(while: Spelling.isPartOfNumber)
       let name = rest[number.endIndex...].prefix(while: \.isLetter)
       rest = rest[name.endIndex...]
-      // `1m, 30s` is not a minute and 0.3 seconds.
+      // Reject a number that starts with a separator, or `1m, 30s` would be read as a minute and 0.3 seconds.
       guard number.contains(where: Spelling.isDigit), number.first != ",", terms.isEmpty || number.first != "." else {
         throw .otherType
       }
       guard let unit = try unit(named: name) else {
-        // `2 approvals` and `3d-secure` are names, not misspelt durations.
+        // Text such as `2 approvals` or `3d-secure` is a name, so do not report it as a duration with a wrong unit.
         guard terms.isEmpty, rest.isEmpty, number.first?.isNumber == true, !number.contains(where: \.isWhitespace)
         else { throw .otherType }
         _ = try Spelling.decimal(number)

@@ -3,10 +3,11 @@ public import MachineContract
 public import Primitives
 public import ProgressGraph
 
-/// Generates the triggers of an uneven load. Each is scheduled when the previous one arrives, which saves memory.
+/// Generates the triggers (external requests) of an uneven load. To save memory, each is scheduled only when the
+/// previous one arrives.
 public struct ArrivalProcess<M: Machine>: Sendable {
   let load: Load
-  /// Builds the nth trigger, counting from 1.
+  /// Builds the action that delivers the load's nth trigger (external request), counting from 1.
   let trigger: @Sendable (Int) -> Action<M>
   var instants: Arrivals
   var thinking: SeededGenerator
@@ -27,18 +28,18 @@ extension Simulator {
     for _ in 0..<users { schedule(.arrival(number: 0), at: now) }
   }
 
-  /// Schedules a closed-loop user's next trigger, one think time after the previous trigger ended.
+  /// In a closed-loop load, schedules a user's next request one think time after that user's previous request ended.
   public mutating func releaseUser(afterAtLeast least: SimDuration) {
     guard case .closed(_, let think, let length) = arrivals?.load.shape, let drawn = arrivals?.thinking.draw(think),
       case let pause = max(least, drawn),
       now + pause < .start + length
     else { return }
-    // A pending step boundary must be scheduled first.
+    // If the last action ended with a zero-length timer, schedule that timer first to keep the order of events.
     armBoundary()
     schedule(.arrival(number: 0), at: now + pause)
   }
 
-  /// - Parameter number: 0 for a new trigger; otherwise the number of a trigger whose arrival was postponed.
+  /// The action that delivers an external request. `number` is 0 for a new request, else that of a postponed one.
   mutating func arrive(_ number: Int) -> Action<M>? {
     if number == 0 {
       arrivals?.count += 1
@@ -48,7 +49,7 @@ extension Simulator {
       case .invoke(let first, let operation) = arrivals?.trigger(number)
     else { return nil }
     let machine = cluster.instanceForWork(at: first)
-    // A closed-loop user whose trigger was lost would never send another.
+    // In a closed-loop load, a request waits for a crashed machine: if it were lost, its user would never send another.
     let waits = cluster[machine].isPaused || cluster[machine].status == .crashed && arrivals?.load.isClosed == true
     return waits ? putOff(.arrival(number: number), until: machine) : .invoke(machine, operation)
   }

@@ -1,43 +1,45 @@
 import Primitives
 
-/// One clock per group, and one for all ungrouped machines, which every disturbance affects.
+/// The clocks that drive background activity, such as heartbeats: one per group of machines, and one for all ungrouped
+/// machines. A fault or recovery anywhere keeps the clock of the ungrouped machines running.
 ///
-/// A large graph has thousands of clocks, nearly all of them quiet and stopped before every piece of work. Those are
-/// parked: one addition stops them all, so the cost of an action does not depend on their number.
+/// A large graph has thousands of clocks. Nearly all have only routine activity, and are stopped while the run waits
+/// for foreground work. Those are "parked": one addition stops them all, so their number does not slow an action.
 struct BackgroundClocks<Content: Sendable>: Sendable {
   private enum Status: Equatable {
-    /// The clock has no scheduled item.
+    /// The clock has no background timer or message scheduled.
     case idle
-    /// The clock was modified, and is in none of the sorted queues of clocks.
+    /// The clock was modified, and must be put back into the sorted queue for its new status.
     case changed
     case disturbed
     case quiet
-    /// The clock is stopped with all quiet clocks. Their shared stop time beyond `since` is not yet applied to it.
+    /// The clock is stopped with all undisturbed clocks. It has yet to be charged their shared stop time beyond
+    /// `since`.
     case parked(since: SimDuration)
   }
 
   private struct Entry: Comparable {
-    /// The time and order of the clock's first item; for a parked (stopped) clock, minus the shared `standstill`.
+    /// The time and tie-break order of the clock's first scheduled item, minus `standstill` if the clock is parked.
     let turn: Turn
     let clock: Int
 
     static func < (left: Entry, right: Entry) -> Bool { left.turn < right.turn }
   }
 
-  /// Clock 0 belongs to the ungrouped machines.
+  /// All background clocks. Clock 0 belongs to the machines that are in no group.
   private var stored: [BackgroundClock<Content>]
   private var statuses: [Status]
   private var changed: [Int] = []
-  /// The clocks of each status, earliest first.
+  /// One queue of clocks for each status, sorted by the time of each clock's first scheduled item.
   private var disturbed = Deque<Entry>()
   private var quiet = Deque<Entry>()
   private var parked = Deque<Entry>()
-  /// The total time for which the quiet clocks have been stopped together.
+  /// The total time for which the parked clocks (those with only routine activity) have been stopped together.
   private var standstill = SimDuration.zero
-  /// Indexed by machine.
+  /// The index of each machine's background clock.
   private let clockOfMachine: [UInt16]
 
-  /// The recovery time allowed after a disturbance if no machines are grouped: longer than any election timeout.
+  /// How long background activity runs after a fault if no machines are grouped: longer than any election timeout.
   private static var usualSettlingTime: SimDuration { .milliseconds(500) }
 
   init(_ groups: [BackgroundGroup], machineCount: Int) {
@@ -68,7 +70,7 @@ struct BackgroundClocks<Content: Sendable>: Sendable {
 
   func clock(of machine: MachineID) -> Int { Int(clockOfMachine[machine.index]) }
 
-  /// A message's clock: the receiver's, or the sender's if the receiver is ungrouped.
+  /// The background clock that schedules a message: the receiver's, or the sender's if the receiver is in no group.
   func clock(from sender: MachineID, to receiver: MachineID) -> Int {
     let own = clock(of: receiver)
     return own == 0 ? clock(of: sender) : own
@@ -85,21 +87,21 @@ struct BackgroundClocks<Content: Sendable>: Sendable {
 
   // MARK: Next item
 
-  /// False if no clock has anything due at or before an instant.
+  /// A quick test: false means that no background clock has anything due at or before `instant`.
   func mayBeDue(by instant: SimInstant) -> Bool {
     !changed.isEmpty || !disturbed.isEmpty && disturbed[0].turn.instant <= instant
       || !quiet.isEmpty && quiet[0].turn.instant <= instant || !parked.isEmpty && turn(ofParked: 0).instant <= instant
   }
 
-  /// The first background item due before the next piece of work, and its clock. A quiet clock with such an item is
-  /// stopped until that work instead.
+  /// The first background timer or message that is due before `next`, the next foreground work, and its clock. A clock
+  /// with only routine activity is stopped until that work instead of being returned.
   mutating func first(before next: Turn?, now: SimInstant) -> (clock: Int, turn: Turn)? {
     guard let next else {
       enqueueChanged()
       return disturbed.first.map { ($0.clock, $0.turn) }
     }
     guard mayBeDue(by: next.instant) else { return nil }
-    // Clocks do not stop for work at the end of time, since that wait would never end.
+    // Background clocks do not stop for work that is scheduled at the end of time, since that wait would never end.
     let gap = next.instant > now && next.instant < .distantFuture ? next.instant - now : nil
     stopParked(before: next, now: now, for: gap)
     enqueueChanged()
@@ -114,7 +116,7 @@ struct BackgroundClocks<Content: Sendable>: Sendable {
     return earliest.flatMap { $0.turn < next ? ($0.clock, $0.turn) : nil }
   }
 
-  /// Stops all quiet clocks with one addition, after taking out each that would not stop exactly once.
+  /// Delays all parked clocks by `gap` in one addition, after unparking each clock that needs a different delay.
   private mutating func stopParked(before next: Turn, now: SimInstant, for gap: SimDuration?) {
     while !parked.isEmpty, turn(ofParked: 0) < next, gap == nil || turn(ofParked: 0).instant <= now {
       dequeue(parked[0].clock)

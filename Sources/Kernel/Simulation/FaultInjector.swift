@@ -5,11 +5,11 @@ import ProgressGraph
 
 /// The fault plan of a run: watches messages and observations, and reports when a fault is due.
 ///
-/// Owner: the simulator. The injector neither touches the cluster nor schedules anything.
+/// The simulator owns the injector and acts on its reports. The injector neither changes machines nor schedules events.
 public struct FaultInjector<M: Machine>: Sendable {
   struct Entry: Sendable {
     let fault: PlannedFault<M>
-    /// The number of matching messages or observations so far.
+    /// The number of messages or observations that have matched this fault's trigger so far.
     var matches = 0
     var injectedAt: SimInstant?
     /// The message that a reordering fault holds back.
@@ -18,10 +18,10 @@ public struct FaultInjector<M: Machine>: Sendable {
 
   /// The faults in plan order; a fault's number is its index.
   private(set) var entries: [Entry] = []
-  /// Operations of faults that have just become due. They run before anything scheduled.
+  /// The operations of faults that have just become due. They run before any scheduled event.
   private(set) var immediate: [(fault: Int, operation: PlannedFault<M>.Operation)] = []
 
-  /// False once no fault can be triggered by an observation or, respectively, affect a message.
+  /// Whether an observation can still trigger a fault; `watchesMessages`: whether a fault can still affect a message.
   private(set) var watchesWork = false
   private(set) var watchesMessages = false
   /// The start and end of each fault that has begun.
@@ -36,7 +36,7 @@ public struct FaultInjector<M: Machine>: Sendable {
   public func hasInjected(_ fault: Int) -> Bool { injectedAt(fault) != nil }
 
   /// The time to the nearest start or end of a fault that has begun, or to the start of the run. Future faults must not
-  /// count: a run is the same up to a fault whether or not the fault was planned from the start.
+  /// count, because planning a fault must not change the part of the run that precedes it.
   func calm(around now: SimInstant) -> SimDuration {
     var distance = now - .start
     for (begun, end) in spans {
@@ -51,7 +51,7 @@ public struct FaultInjector<M: Machine>: Sendable {
     entries[fault].fault.injections[position].operation
   }
 
-  /// - Returns: the fault's number.
+  /// Adds a fault to the plan, and returns its index there.
   mutating func add(_ fault: PlannedFault<M>, matches: Int) -> Int {
     entries.append(Entry(fault: fault, matches: matches))
     reviewWatches()
@@ -84,7 +84,7 @@ public struct FaultInjector<M: Machine>: Sendable {
   mutating func enqueue(_ operation: PlannedFault<M>.Operation, of fault: Int) { immediate.append((fault, operation)) }
   mutating func dequeue() -> (fault: Int, operation: PlannedFault<M>.Operation) { immediate.removeFirst() }
 
-  /// Counts a matching observation, and returns true if it triggers the fault.
+  /// Counts an observation if it matches the fault's trigger. Returns true if it is the match that sets off the fault.
   mutating func isTriggered(_ fault: Int, by observation: WorkObservation, at machine: MachineID) -> Bool {
     guard case .observed(let pattern, let nth) = entries[fault].fault.trigger, entries[fault].matches < nth,
       pattern.machine ?? machine == machine, pattern.fits(observation)
@@ -93,7 +93,7 @@ public struct FaultInjector<M: Machine>: Sendable {
     return entries[fault].matches == nth
   }
 
-  /// Counts a matching message, and returns the fault to apply if this message triggers it.
+  /// Counts a message if it matches the fault's trigger. Returns the fault's effect if this match sets the fault off.
   mutating func intercept(_ envelope: Envelope<M>, for fault: Int) -> MessageFault? {
     guard case .message(let pattern, let nth, let kind) = entries[fault].fault.trigger, entries[fault].matches < nth,
       pattern.matches(envelope)
@@ -114,7 +114,7 @@ public struct FaultInjector<M: Machine>: Sendable {
   }
 }
 
-/// A fault's effect that is not an action. It bypasses the cluster, so no event reports it.
+/// A fault's effect, such as a delay, that the simulator applies without a cluster action, so no `Event` reports it.
 public struct Interference<M: Machine>: Sendable {
   public enum Kind: Sendable {
     /// A message that was just sent is delayed by this duration.
@@ -123,7 +123,7 @@ public struct Interference<M: Machine>: Sendable {
     case held(Envelope<M>)
     case slowed(MachineID, by: SimDuration)
     case clockJumped(MachineID, by: SimDuration)
-    /// A `hold` fault delays work: before or after a step or, with a nil observation, as it reaches the machine.
+    /// A `hold` fault delays work at a machine: at the observed point of a step or, if that is nil, on arrival.
     case heldWork(MachineID, WorkObservation?)
     case releasedWork(MachineID, WorkObservation?)
   }

@@ -15,10 +15,10 @@ extension Simulator {
     if case .at(let instant) = fault.trigger { plan(number, at: max(now, instant), hasBegun: true) }
   }
 
-  /// Adds a fault as if it had been last in the plan from the start. The run continues exactly like one that had it.
+  /// Adds a fault to a run in progress, which continues exactly as if the fault had always been last in its plan.
   ///
-  /// Precondition: the fault would not have been injected yet.
-  /// - Parameter matched: the number of matching observations or messages so far.
+  /// Precondition: had the fault been planned from the start, it would not have been injected yet.
+  /// - Parameter matched: the number of observations or messages that have matched the fault's trigger so far.
   public mutating func include(_ fault: PlannedFault<M>, matched: Int) {
     prepare(injector.add(fault, matches: matched))
   }
@@ -36,7 +36,7 @@ extension Simulator {
     }
   }
 
-  /// - Parameter hasBegun: false before the first action, when even an injection that is due now is scheduled normally.
+  /// Schedules a fault's operations. Once the run `hasBegun`, those that are due now run ahead of all scheduled events.
   private mutating func plan(_ fault: Int, at instant: SimInstant, hasBegun: Bool) {
     for (position, injection) in injector.entries[fault].fault.injections.enumerated() {
       if injection.delay == .zero, instant == now, hasBegun {
@@ -56,9 +56,9 @@ extension Simulator {
     }
   }
 
-  /// Applies message faults. Each fault counts every matching message, regardless of the other faults.
+  /// Applies planned faults to a sent message. Each fault counts every matching message, regardless of other faults.
   ///
-  /// - Returns: the message's extra delay; nil if it is held back.
+  /// - Returns: the message's extra delay; nil if a reordering fault holds the message back.
   mutating func intercept(_ envelope: Envelope<M>) -> SimDuration? {
     var total: SimDuration? = .zero
     for fault in 0..<injector.count {

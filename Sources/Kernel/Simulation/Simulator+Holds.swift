@@ -5,12 +5,12 @@ public import ProgressGraph
 
 /// A planned race (a `hold` fault): the piece of work to delay, and the events that must happen before it continues.
 public struct PlannedHold<M: Machine>: Sendable {
-  /// A kind of event whose occurrences are counted, to decide when the delay of the work starts and when it ends.
+  /// A kind of event whose occurrences are counted, to decide when a `hold` fault starts and stops delaying work.
   public enum Sign: Sendable {
-    /// A request, record or trigger reaches one of `machines`.
+    /// A request, record or trigger reaches one of the machines that the `hold` fault watches.
     case arrival
     case point(FaultPoint)
-    /// Any access of the step to its row.
+    /// This step of a handler reads or writes its database row.
     case access(StepID)
   }
 
@@ -19,7 +19,7 @@ public struct PlannedHold<M: Machine>: Sendable {
   let nth: Int
   let end: Sign
   let times: Int
-  /// True for requests, records and triggers; false for replies and acknowledgements.
+  /// Whether an action delivers a request, record or trigger, as opposed to a reply or an acknowledgement.
   let bringsWork: @Sendable (Action<M>, Cluster<M>) -> Bool
 
   public init(
@@ -45,13 +45,13 @@ extension PlannedHold.Sign {
 
 /// Races: one piece of work waits while the rest of the run continues (docs/semantics.md#races).
 ///
-/// A `hold` delays work to model different latencies, not a failure. So deadlines are frozen while it lasts, unless it
-/// delays a trigger, for which no caller is waiting yet.
+/// A `hold` fault delays work to model different latencies, not a failure. So deadlines are frozen while it lasts,
+/// unless it delays a trigger (a new external request), for which no caller is waiting yet.
 extension Simulator {
   struct Hold: Sendable {
     enum Stage: Sendable {
       case watching
-      /// The injection point was observed. The next timer that the machine arms continues the work.
+      /// The work has reached the point where it is to be delayed. The machine's next timer, which resumes it, is held.
       case due
       case holding, over
     }
@@ -61,7 +61,7 @@ extension Simulator {
     var stage = Stage.watching
     var matches = 0
     var overtakers = 0
-    /// The step of the run at which the delay was due to begin.
+    /// The run's step count when the work reached the point where it is to be delayed.
     var since = 0
     var machine = MachineID(0)
     var point: WorkObservation?
@@ -70,13 +70,13 @@ extension Simulator {
     var freezes: Bool { held.map { !$0.content.comesFromOutside } ?? false }
   }
 
-  /// The longest delay, in actions. Beyond it, the awaited event is assumed to depend on the delayed work itself.
+  /// The most actions for which a `hold` fault delays work. After that, the awaited event is assumed to need that work.
   private static var longestHold: Int { 20_000 }
 
   /// The number of planned `hold` faults that have started to delay work.
   public var begunHolds: Int { holds.count { $0.stage != .watching } }
 
-  /// Whether the event that the plan's last `hold` fault waited for happened, so that the delay ended as planned.
+  /// Whether the last planned `hold` fault ended as planned, because the event that it waited for happened.
   public var isLastHoldOvertaken: Bool { holds.last.map { $0.overtakers >= $0.plan.times } ?? false }
 
   private var isFrozen: Bool { holds.contains(where: \.freezes) }
@@ -96,7 +96,7 @@ extension Simulator {
     }
   }
 
-  /// Intercepts the timer that would continue delayed work, and deadlines that are armed while work is delayed.
+  /// Withholds a timer, returning true, if it would resume work that a `hold` fault delays, or is a frozen deadline.
   mutating func isHeld(_ timer: ArmedTimer<M>, of machine: MachineID, for wait: SimDuration) -> Bool {
     let content = Content.fire(machine, generation: timer.generation)
     guard timer.purpose != .background, cluster[machine].timer(generation: timer.generation) != nil else {
@@ -112,7 +112,7 @@ extension Simulator {
     return true
   }
 
-  /// Intercepts work that is about to reach a machine.
+  /// Returns true, and withholds the work, if a `hold` fault delays this work as it arrives at the machine.
   mutating func isHeld(_ content: Content, _ action: Action<M>, at machine: MachineID) -> Bool {
     guard cluster[machine].isRunning else { return false }
     let concerned = holds.indices.filter {
@@ -141,7 +141,7 @@ extension Simulator {
     noteInjection(of: holds[hold].fault)
     interfere(.heldWork(holds[hold].machine, holds[hold].point))
     guard isFrozen, !wasFrozen else { return }
-    // Also remove disarmed timers: time would jump to them once nothing else is scheduled.
+    // Unschedule deadlines, and also disarmed timers: simulated time would jump to those once nothing else is due.
     let deadlines = work.inOrder.filter { due in
       guard case .fire(let machine, let generation) = due.content else { return false }
       return cluster[machine].timer(generation: generation).map { isDeadline($0, of: machine) } ?? true
@@ -167,7 +167,7 @@ extension Simulator {
     }
   }
 
-  /// Releases the most recently delayed work because nothing else can happen. Returns false if no work is delayed.
+  /// Resumes the work that a `hold` fault delayed last, for when nothing else can happen. False if none is delayed.
   mutating func abandonHold() -> Bool {
     guard let hold = holds.lastIndex(where: { $0.stage == .holding }) else { return false }
     release(hold)

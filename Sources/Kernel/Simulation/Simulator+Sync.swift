@@ -8,16 +8,16 @@ struct LazyDisk<M: Machine>: Sendable {
   /// The time from the first unsynced write to the next sync; nil for no periodic sync.
   let interval: SimDuration?
   let isDeferred: @Sendable (M.Write) -> Bool
-  /// The purposes of the pending writes that are not scheduled, oldest first. They do not count as work in flight.
+  /// The scheduling class of each write that awaits a sync, oldest first. These writes do not count as work in flight.
   var unsynced: [TimerPurpose] = []
   var isSyncScheduled = false
 }
 
 /// Writes that stay pending until a periodic sync, so that a crash can lose minutes of them.
 ///
-/// A write that the machine or a message waits for syncs all earlier writes, as `fsync` does.
+/// If a machine or an outgoing message waits for a write, that write syncs all earlier writes, as `fsync` does.
 extension Simulator {
-  /// - Parameter isDeferred: true for a write that the machine does not wait for.
+  /// Makes a machine sync its disk only periodically. `isDeferred` selects the writes that it does not wait for.
   public mutating func deferSyncs(
     of machine: MachineID, by interval: SimDuration?, where isDeferred: @escaping @Sendable (M.Write) -> Bool
   ) {
@@ -47,7 +47,8 @@ extension Simulator {
     sync(disk)
   }
 
-  /// Drops unsynced writes after a crash, and corrects the work count: they were abandoned but never counted.
+  /// Drops a crashed machine's unsynced writes. The crash subtracted them from the count of work in flight, to which
+  /// they were never added, so add them back.
   mutating func forgetUnsynced(at machine: MachineID) {
     guard let disk = lazyDisk(of: machine) else { return }
     count(.work, lazyDisks[disk].unsynced.count { $0 == .work })
@@ -56,7 +57,7 @@ extension Simulator {
 
   private func lazyDisk(of machine: MachineID) -> Int? { lazyDisks.firstIndex { $0.machine == machine } }
 
-  /// Schedules the unsynced writes on the work clock, because the background clock may be stopped.
+  /// Schedules the completion of all unsynced writes as foreground work, because the background clock may be stopped.
   private mutating func sync(_ disk: Int) {
     for purpose in lazyDisks[disk].unsynced { scheduleWrite(at: lazyDisks[disk].machine, purpose, on: .work) }
     lazyDisks[disk].unsynced = []

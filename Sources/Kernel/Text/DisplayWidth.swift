@@ -1,6 +1,6 @@
-/// The terminal cells of a scalar: 0 for a combining mark or a joiner, 2 for a wide character, and otherwise 1.
+/// The width of a Unicode scalar in terminal cells: 0 for a combining mark or a joiner, 2 for a wide character, else 1.
 ///
-/// An unsafe scalar counts 1, the width of its replacement.
+/// A scalar that is unsafe to print, such as a control character, counts 1: the width of its printed replacement.
 public func displayWidth(_ scalar: Unicode.Scalar) -> Int {
   if scalar.value < 0x300 { return scalar.value == 0xAD ? 0 : 1 }
   if scalar.isUnsafeToPrint { return 1 }

@@ -3,7 +3,7 @@ public func counted(_ count: Int, _ noun: String, _ plural: String? = nil) -> St
   count == 1 ? "1 \(noun)" : "\(count) \(plural ?? noun + "s")"
 }
 
-/// A list in prose: `a, b and c`. With more than `limit` words, the last are counted: `a, b and 7 more`.
+/// A list in prose: `a, b and c`. A list longer than `limit` ends with a count of the rest: `a, b and 7 more`.
 public func enumerated(_ words: [String], _ conjunction: String = "and", limit: Int = .max) -> String {
   let shown = words.count > limit ? words.prefix(limit - 1) + ["\(words.count - limit + 1) more"] : words
   guard let last = shown.last, shown.count > 1 else { return shown.first ?? "" }

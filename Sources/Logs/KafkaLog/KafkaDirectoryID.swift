@@ -9,8 +9,8 @@ public struct KafkaDirectoryID: Equatable, Sendable, Fingerprintable {
   /// The id of the disk that replaces this one.
   var next: Self { Self(replacements: replacements + 1) }
 
-  /// The first disk feeds nothing, so saved runs without a lost disk keep their fingerprints. Later ids are inverted to
-  /// distinguish them from the small numbers that may follow.
+  /// Hashes the id. A broker's first disk adds nothing, so saved runs without a lost disk keep their fingerprints.
+  /// Later ids are bit-inverted to distinguish them from the small numbers that may be hashed next.
   public func feed(into fingerprinter: inout Fingerprinter) {
     if self != .first { fingerprinter.feed(~UInt64(replacements)) }
   }

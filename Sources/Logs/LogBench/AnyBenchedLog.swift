@@ -4,10 +4,10 @@ import LogPictures
 import LogViews
 public import Primitives
 
-/// The `BenchedLog` operations that searches and walks call at every step, on replicas and type-erased invariants.
+/// The operations of a log under test that a search calls at every step, with the protocol's types erased.
 ///
-/// The extension below implements them all. As requirements, these functions are specialized for each protocol, while
-/// the rest of the bench and the kernel are compiled once.
+/// The `BenchedLog` extension below implements every function. As protocol requirements they are specialized for each
+/// log protocol, while the rest of the test harness and the kernel are compiled once.
 public protocol AnyBenchedLog: Sendable {
   func appendTargets(among replicas: Cluster<Replica>) -> [MachineID]
   func readTargets(among replicas: Cluster<Replica>) -> [MachineID]
@@ -17,7 +17,7 @@ public protocol AnyBenchedLog: Sendable {
   func feedEnabling(_ slot: Slot<Replica>, into view: inout Fingerprinter)
 
   func erasedLaws() -> Erased
-  /// Checks the protocol's own invariants, and then C1, C3 and C4, which apply to every log.
+  /// Checks the log protocol's own invariants, and then the invariants that apply to every log (C1, C3 and C4).
   func check(
     _ events: [Event<Replica>], _ replicas: Cluster<Replica>, _ laws: inout Erased, _ common: inout CommonLaws
   ) -> [LawViolation]
@@ -72,7 +72,7 @@ extension BenchedLog {
   public func readAsked(_ request: UInt64, in laws: inout Erased) { laws[as: Laws.self].readAsked(request) }
 }
 
-// Rarely called functions are not requirements, so they are compiled once.
+// These rarely called functions are not protocol requirements, so they are compiled once instead of once per log.
 extension BenchedLog {
   func append(_ payload: BenchPayload) -> Erased {
     Erased(M.Operation.append(request: UInt64(payload.number), payload))

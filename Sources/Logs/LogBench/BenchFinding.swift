@@ -4,10 +4,10 @@ public struct BenchProgress: Equatable, Sendable {
   public var done: Int
   /// The number of schedules to run; nil if the total is unknown.
   public var total: Int?
-  /// Transitions, including those to visited states; or the steps of all schedules.
+  /// The number of steps taken: by a search, including steps to visited states, or by all random schedules together.
   public var transitions: Int
   public var depth: Int
-  /// States waiting to be expanded, or schedules left to run.
+  /// The number of states whose successors are not explored yet, or of random schedules left to run.
   public var queued: Int
   /// True while a checkpoint is being restored or verified, before the search resumes.
   public var isResuming = false
@@ -26,14 +26,14 @@ public struct BenchFinding: Equatable, Sendable {
   public var distinctStates: Int
   /// The greatest distance of any state from the start, or the length of the longest schedule.
   public var depth: Int
-  /// Whether the search covered everything that was requested.
+  /// Whether the search explored all states, or ran all random schedules, that it was asked to.
   public var isComplete: Bool
   public var violation: BenchViolation?
   /// The ids of all violated invariants, sorted. More than one only if the search continues past violations.
   public var brokenLaws: [String]
-  /// The number of schedules in which an append was acknowledged. A search with none proves nothing.
+  /// The number of random schedules in which an append was acknowledged. If there are none, a pass proves nothing.
   public var acknowledging: Int
-  /// The number of schedules that ran to their end.
+  /// The number of random schedules that ran to their end.
   public var schedules = 0
   /// The checkpoint from which an incomplete exhaustive search can resume.
   public var checkpoint: [UInt8]?

@@ -1,7 +1,7 @@
 import LogContract
 import Primitives
 
-/// The remaining budgets of clients, operators and faults in a test of one replicated log.
+/// How many more client requests, operator actions and faults may happen in a test of one replicated log.
 struct BenchEnvironment: Fingerprintable, Equatable, Sendable {
   var left: Budgets
   /// The appended payloads, as a bit set: bit 0 is payload 1.
@@ -13,7 +13,7 @@ struct BenchEnvironment: Fingerprintable, Equatable, Sendable {
   }
 }
 
-/// One unit of a budget. Appends and reads carry an id, because the invariants track each one.
+/// The budget that one action spends in a log test. Appends and reads carry an id, because invariants track each one.
 enum BenchCost: Fingerprintable, Equatable, Sendable {
   case append(number: UInt8)
   case read(request: UInt64)
@@ -34,13 +34,13 @@ enum BenchCost: Fingerprintable, Equatable, Sendable {
   }
 }
 
-/// The invariants of a log with their history variables.
+/// The invariants of a log under test, with the facts about the past that they need.
 struct BenchChecker: Fingerprintable, Equatable, Sendable {
   /// The protocol's invariants (`LogLaws`), type-erased.
   var laws: Erased
   var common = CommonLaws()
-  /// The invariants that the last action violated; a path ends there. Part of the state, because two orders of the same
-  /// actions can reach the same machine states with only one of them violating an invariant.
+  /// The invariants that the last action violated, which ends the path. They are part of the search state, because two
+  /// orders of the same actions can reach the same machine states while only one order violates an invariant.
   var broken: [LawViolation] = []
 
   func feed(into fingerprinter: inout Fingerprinter) {

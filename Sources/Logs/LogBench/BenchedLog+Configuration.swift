@@ -1,6 +1,6 @@
 import LogContract
 
-// Conversion between the names and values of a `BenchOrder` and a protocol's configuration.
+// Converts between the named options of a log test (`BenchOrder`) and the log protocol's typed configuration.
 extension BenchedLog {
   static var knobs: [BenchKnob] { described(Configuration.knobs) }
   static var settings: [BenchKnob] { described(Configuration.settings) }
@@ -19,7 +19,7 @@ extension BenchedLog {
   /// Every setting, and every protocol rule that can be weakened (knob), with its value.
   var values: [BenchOrder.Choice] {
     let settings = Configuration.settings
-    // An unsafe option that a graph file may set is both a setting and a rule to weaken (knob); list it once.
+    // An unsafe option that a graph file may set is in both `settings` and `knobs` (rules to weaken); list it once.
     let knobs = Configuration.knobs.filter { knob in !settings.contains { $0.name == knob.name } }
     return (settings + knobs).map { BenchOrder.Choice($0.name, $0.value(in: configuration)) }
   }

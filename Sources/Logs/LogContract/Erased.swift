@@ -2,11 +2,11 @@ public import Primitives
 
 /// A type-erased, copy-on-write box. It compares, fingerprints and prints like its value.
 ///
-/// An existential would do the same through unspecialised code, and need a dynamic cast to return the value.
+/// This box replaces an existential (`any`), which would run unspecialised code and need a dynamic cast to unwrap.
 public struct Erased: LogPayload, CustomStringConvertible {
-  /// Safe to send because it is written only while uniquely referenced.
+  /// The box is safe to share between threads because it is written only while uniquely referenced.
   @usableFromInline class AnyBox: @unchecked Sendable {
-    // Closures, because they are specialised where a value is erased. The methods of a generic class never are.
+    // Hashing and equality are closures, which the compiler specialises per type, unlike a generic class's methods.
     final let feed: (Erased, inout Fingerprinter) -> Void
     final let isEqual: (Erased, Erased) -> Bool
 
@@ -18,7 +18,7 @@ public struct Erased: LogPayload, CustomStringConvertible {
     var description: String { preconditionFailure("overridden") }
   }
 
-  /// `Value` is unconstrained: for each constraint, the first use of a type would search all conformances.
+  /// Holds the value. `Value` has no constraints, as each would cost a run-time search of all conformances per type.
   @usableFromInline final class Box<Value>: AnyBox, @unchecked Sendable {
     var value: Value
 
@@ -43,7 +43,7 @@ public struct Erased: LogPayload, CustomStringConvertible {
     ObjectIdentifier(type(of: box)) == ObjectIdentifier(Box<Value>.self)
   }
 
-  /// Accesses the value in place. Precondition: it has this type.
+  /// Accesses the boxed value in place. Precondition: the value has the type `Value`.
   public subscript<Value: Erasable>(as type: Value.Type) -> Value {
     _read { yield box(of: type).value }
     _modify {
@@ -60,7 +60,7 @@ public struct Erased: LogPayload, CustomStringConvertible {
     left.box === right.box || left.box.isEqual(left, right)
   }
 
-  // These two functions do not mutate: `inout` only keeps the compiler from copying the value out of its box.
+  // `feed` and `areEqual` do not mutate: `inout` only keeps the compiler from copying the value out of its box.
 
   @inline(never)
   private static func feed(_ value: inout some Erasable, into fingerprinter: inout Fingerprinter) {

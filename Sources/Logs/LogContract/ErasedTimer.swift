@@ -2,18 +2,18 @@ public import Primitives
 
 /// A type-erased timer, stored inline in `Storage`. It compares and fingerprints like the timer.
 ///
-/// It is not an `Erased`, because one reference among a cluster's timers would make all of them expensive to copy.
+/// Timers are not boxed in `Erased`: one reference among a cluster's timers would make all of them slow to copy.
 public struct ErasedTimer<Storage: TimerStorage>: Erasable {
   private let type: AnyTimerType.Type
   private var storage = Storage()
 
-  /// Precondition: the timer holds no reference, and fits.
+  /// Erases a timer's type. Precondition: the timer holds no reference, and fits in `Storage`.
   public init<Timer: Erasable>(_ timer: Timer) {
     precondition(_isPOD(Timer.self), "the timer of a replica is plain data")
     self = withUnsafePointer(to: timer) { Self(TimerType<Timer>.self, at: $0) }
   }
 
-  /// The same timer in larger or smaller storage. Precondition: it fits.
+  /// Copies a type-erased timer into larger or smaller storage. Precondition: the timer fits in `Storage`.
   public init(resizing other: ErasedTimer<some TimerStorage>) {
     self = withUnsafePointer(to: other.storage) { Self(other.type, at: $0) }
   }
@@ -27,7 +27,7 @@ public struct ErasedTimer<Storage: TimerStorage>: Erasable {
     withUnsafeMutablePointer(to: &storage) { UnsafeMutableRawPointer($0).copyMemory(from: timer, byteCount: size) }
   }
 
-  /// Precondition: the timer has this type.
+  /// The original, typed timer. Precondition: its type is `Timer`.
   public subscript<Timer: Erasable>(as _: Timer.Type) -> Timer {
     precondition(type == TimerType<Timer>.self, "a timer is read as the type that was erased")
     return withUnsafeBytes(of: storage) { $0.load(as: Timer.self) }
@@ -55,7 +55,7 @@ public struct SixteenBytes: TimerStorage {
   public init() {}
 }
 
-/// A class, because its metatype is one word and needs no reference counting.
+/// The operations on one erased timer type. A class, because its metatype is one word and needs no reference counting.
 private class AnyTimerType {
   class var layout: (size: Int, alignment: Int) { preconditionFailure("overridden") }
   class func feed(_ timer: UnsafeRawPointer, into fingerprinter: inout Fingerprinter) {

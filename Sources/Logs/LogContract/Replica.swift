@@ -1,17 +1,17 @@
 public import MachineContract
 public import Primitives
 
-/// A type-erased machine of any replicated log, used by graphs, by the bench, and to host a virtual log's loglets.
+/// A type-erased machine of any replicated log protocol, used in graphs, in log tests and inside a virtual log.
 ///
-/// The kernel is specialized for this type, not for each protocol. The protocol is constant over a run and is omitted
-/// from fingerprints.
+/// The simulation kernel is compiled once for `Replica`, not once per log protocol. A replica's protocol never changes
+/// during a run, so fingerprints omit it.
 public struct Replica: Machine {
   public enum Message: Erasable {
     case client(LogMessage<Erased>)
     /// A protocol message between the machines of one log.
     case peer(Erased)
 
-    /// Precondition: the message is a `peer` message of this type.
+    /// The protocol's own, typed message. Precondition: this is a `peer` message whose content has the type `Content`.
     public subscript<Content: Erasable>(as type: Content.Type) -> Content {
       guard case .peer(let message) = self else { preconditionFailure("a client's message has no protocol") }
       return message[as: type]
@@ -40,7 +40,7 @@ public struct Replica: Machine {
   let group: any AnyReplicaGroup.Type
   public internal(set) var state: Erased
 
-  /// The workspace holds one outbox for each protocol that has taken a step.
+  /// Creates the scratch storage for steps, which will hold one reusable outbox for each log protocol in use.
   public static func makeWorkspace() -> [Erased] { [] }
 
   public mutating func step(_ input: Input<Self>, into out: inout Outbox<Self>) {

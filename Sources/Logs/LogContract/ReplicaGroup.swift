@@ -5,11 +5,11 @@ import Primitives
 public protocol ReplicaGroup: AnyReplicaGroup {
   associatedtype M: Machine
 
-  /// Every machine with its disk, in id order. Initially the log is empty and has a leader or other orderer.
+  /// Every machine of the log with its disk, in id order. The log starts empty, with a leader or sequencer in place.
   func machines() -> [(machine: M, store: M.Store)]
 
   static func wrap(_ message: LogMessage<Erased>) -> M.Message
-  /// The client message inside a message; nil for one between the log's machines.
+  /// Extracts a client request or reply from a protocol message; nil for a message between the log's own machines.
   static func unwrap(_ message: M.Message) -> LogMessage<Erased>?
 
   /// The payloads in a machine's memory, committed or not. An entry can appear twice.
@@ -20,8 +20,8 @@ public protocol ReplicaGroup: AnyReplicaGroup {
   static func status(of machine: M, on disk: M.Store) -> String?
 }
 
-/// A type-erased `ReplicaGroup`. The extension below implements all of it. As requirements, these functions are
-/// specialised for each protocol in the target that declares the conformance, and nowhere else.
+/// A type-erased `ReplicaGroup`. The extension below implements every function. As protocol requirements, they are
+/// specialised for each log protocol in the module that declares its conformance, and nowhere else.
 public protocol AnyReplicaGroup: Sendable {
   func replicas() -> [(machine: Replica, store: Replica.Store)]
   static func step(_ state: inout Erased, _ input: Input<Replica>, into out: inout Outbox<Replica>)
@@ -49,7 +49,7 @@ extension ReplicaGroup {
       operation: { $0[as: M.Operation.self] })
     let spare = out.workspace.firstIndex { $0.holds(Spare<M>.self) } ?? out.workspace.count
     if spare == out.workspace.count { out.workspace.append(Erased(Spare<M>())) }
-    // The outbox is moved out of the workspace during the step, because `out` is mutated too.
+    // Move the reusable outbox out of `out.workspace` for the step, because `out` itself is mutated meanwhile.
     var own = Outbox<M>()
     swap(&own, &out.workspace[spare][as: Spare<M>.self].outbox)
     own.takesDetails = out.takesDetails

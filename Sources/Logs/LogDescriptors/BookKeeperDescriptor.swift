@@ -5,11 +5,11 @@ import LogViews
 import Primitives
 import VirtualLog
 
-/// Bookies, their metadata store, and two brokers: the topic's owner and a standby.
+/// Describes a BookKeeper log: bookies (storage servers), their metadata store, the topic's broker and a standby.
 struct BookKeeperDescriptor: LogDescriptor {
   typealias M = BookKeeperMachine
 
-  /// Covers a session timeout (400 ms), plus the retries of a takeover or two auto-recovery audits.
+  /// The time allowed for recovery: a session timeout (400 ms), plus a broker takeover's retries or two replica audits.
   static let settlingTime = SimDuration.seconds(2)
 
   private let group: BookKeeperGroup
@@ -47,7 +47,7 @@ extension BookKeeperDescriptor: LogletHost {
   init(hosting loglets: VirtualLogConfiguration, first: MachineID) {
     let size = loglets.logServers
     var rules = BookKeeperConfiguration()
-    // Opening a ledger needs a full ensemble, so one extra bookie lets one be down.
+    // Opening a ledger needs `size` running bookies (storage servers), so add one more to tolerate one being down.
     (rules.bookies, rules.ensemble, rules.writeQuorum) = (min(size + 1, 9), size, size)
     (rules.ackQuorum, rules.fsync) = (loglets.majority, loglets.fsync)
     self.init(rules, first: first)
@@ -67,7 +67,7 @@ extension BookKeeperDescriptor: LogletHost {
   func kind(of timer: M.Timer, running: (MachineID) -> M?) -> HostTimerKind {
     switch timer {
     case .session(let machine): .session(machine)
-    // Sessions only decide topic ownership, and the topic has a running owner.
+    // Heartbeats only decide which broker owns the topic, so they do not matter while a running broker owns it.
     case .heartbeat where endpoints.contains { running($0)?.isWriter == true }: .idle
     case .heartbeat, .retry, .audit: .routine
     }

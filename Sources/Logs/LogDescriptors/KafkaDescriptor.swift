@@ -6,11 +6,11 @@ import Primitives
 import Quorums
 import VirtualLog
 
-/// The brokers of one partition and their controller.
+/// Describes a Kafka log: the brokers of one partition and their controller.
 struct KafkaDescriptor: LogDescriptor {
   typealias M = KafkaMachine
 
-  /// Covers a broker's session timeout (9 s) and the heartbeat that detects it.
+  /// The time allowed for recovery: a broker's session timeout (9 s), plus the heartbeat that detects the timeout.
   static let settlingTime = SimDuration.seconds(15)
 
   private let configuration: KafkaConfiguration

@@ -14,7 +14,7 @@ public protocol LogDescriptor: ReplicaGroup {
   /// The longest time that the log may need to recover from a crash, once all machines, or enough of them, are up.
   static var settlingTime: SimDuration { get }
 
-  /// True for a write that its machine does not wait for when `fsync` is off. By default, none.
+  /// True for a disk write that the writing machine does not wait for when `fsync` is off. False by default.
   static func isDeferred(_ write: M.Write) -> Bool
 
   /// - Parameters:
@@ -34,14 +34,14 @@ extension LogDescriptor {
 
   public static func isDeferred(erased write: Erased) -> Bool { isDeferred(write[as: M.Write.self]) }
 
-  /// `fetch reply` for `.fetchReply`.
+  /// A message's case name as separate words: `fetch reply` for `.fetchReply`.
   static func kind(of message: M.Message) -> String { spaced(caseName(of: message)) }
 
   static func kind(ofErased message: Erased) -> String { kind(of: message[as: M.Message.self]) }
 }
 
 extension LogProtocol {
-  /// Nil for the ideal log, which is the contract without a protocol.
+  /// The type that implements this log protocol; nil for the ideal log, which has a log's guarantees but no protocol.
   public var descriptor: (any LogDescriptor.Type)? {
     switch self {
     case .ideal: nil
@@ -57,7 +57,7 @@ extension LogProtocol {
 }
 
 extension VirtualLogConfiguration.LogletKind {
-  /// The protocol that hosts this kind of loglet; nil for loglets on LogServers.
+  /// The log protocol that stores this kind of loglet (virtual log segment); nil for loglets on native LogServers.
   public var host: (any LogletHost.Type)? { LogProtocol(rawValue: rawValue)?.descriptor as? any LogletHost.Type }
 }
 
@@ -69,5 +69,5 @@ func numbered(_ payloads: [Erased], from first: UInt64 = 0) -> [StoredCopy] {
   payloads.enumerated().map { (first + UInt64($0), $1) }
 }
 
-/// A status suffix with the durable end; empty unless the disk is behind.
+/// A suffix for a status line, such as `, durable 3`, that shows how much of the log is on disk; empty if all is.
 func durable(_ end: UInt64, of whole: UInt64) -> String { end < whole ? ", durable \(end)" : "" }

@@ -5,11 +5,12 @@ import MultiPaxosLog
 import Primitives
 import VirtualLog
 
-/// Safekeepers, a compute, pageservers and the storage controller.
+/// Describes a Neon-style MultiPaxos log: safekeepers (acceptors), a compute node (proposer), pageservers (readers) and
+/// the storage controller.
 struct MultiPaxosDescriptor: LogDescriptor {
   typealias M = MultiPaxosMachine
 
-  /// Covers the three stages of a compute's start, each of which may be retried after a second.
+  /// The time allowed for recovery: a new proposer starts in three stages, each of which may be retried after 1 s.
   static let settlingTime = SimDuration.seconds(4)
 
   private let group: MultiPaxosGroup
@@ -75,7 +76,7 @@ extension MultiPaxosWal {
 // MARK: - Status
 
 extension MultiPaxosMachine {
-  /// A status line. It shows last positions, not ends, to be comparable with the other protocols.
+  /// A machine's status line. Like other protocols, it shows the last used log position, not the next free one.
   fileprivate func words(_ disk: MultiPaxosStore) -> String {
     switch self {
     case .safekeeper(let safekeeper):

@@ -4,11 +4,11 @@ import LogViews
 import ObjectLog
 import Primitives
 
-/// Identical brokers, the object store, and the metadata service.
+/// Describes a log on object storage: identical brokers, the object store, and the metadata service.
 struct ObjectLogDescriptor: LogDescriptor {
   typealias M = ObjectMachine
 
-  /// There are no elections, so there is nothing to settle.
+  /// The time allowed for recovery after a crash: none, because this log has no elections.
   static let settlingTime = SimDuration.zero
 
   private let group: ObjectGroup

@@ -5,15 +5,15 @@ import Primitives
 import RaftLog
 import VirtualLog
 
-/// Raft servers, with the first as the initial leader.
+/// Describes a Raft log: a group of servers, of which the first is the initial leader.
 struct RaftDescriptor: LogDescriptor {
   typealias M = RaftMachine
 
-  /// Covers an election timeout, which is at most 300 ms.
+  /// The time allowed for recovery after a crash: more than an election timeout, which is at most 300 ms.
   static let settlingTime = SimDuration.milliseconds(500)
 
   private let configuration: RaftConfiguration
-  /// Whether the leader's first entry is committed from the start. In a graph, committing it is part of the run.
+  /// Whether the leader's first entry is already committed at the start. If not, as in graphs, the run commits it.
   private var startsCommitted = false
 
   init(_ configuration: RaftConfiguration, first: MachineID) {

@@ -4,11 +4,11 @@ import LogViews
 import Primitives
 import SequencedLog
 
-/// Storage servers, two sequencers, the layout store, and two app servers that serve clients.
+/// Describes a Corfu-style log: storage servers, two sequencers, a configuration (layout) store and two app servers.
 struct SequencedLogDescriptor: LogDescriptor {
   typealias M = SequencedMachine
 
-  /// The log has no background activity: every timer belongs to a pending request.
+  /// The time allowed for recovery: none, as this log has no background activity. Every timer serves a pending request.
   static let settlingTime = SimDuration.zero
 
   private let group: SequencedGroup

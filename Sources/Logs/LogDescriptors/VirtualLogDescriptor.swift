@@ -4,16 +4,18 @@ import LogViews
 import Primitives
 import VirtualLog
 
-/// App servers, LogServers, the MetaStore, and any other machines that hold loglets.
+/// Describes a Delos-style virtual log: app servers, LogServers, the MetaStore, and any other machines that store its
+/// segments (loglets).
 struct VirtualLogDescriptor: LogDescriptor {
   typealias M = VirtualLogMachine
 
-  /// An unresponsive loglet is replaced after half a second. Its host's settling time is additional.
+  /// The time allowed for recovery; an unresponsive loglet (log segment) is replaced after half a second. A protocol
+  /// that hosts the loglets adds its own time.
   static let settlingTime = SimDuration.seconds(2)
 
   private let group: VirtualLogGroup
 
-  /// In converged placement every app server has a LogServer. In disaggregated placement there are two app servers.
+  /// Creates the log's machines: one app server per LogServer in converged placement, otherwise two app servers.
   init(_ configuration: VirtualLogConfiguration, first: MachineID) {
     let clients =
       switch configuration.placement {
@@ -29,7 +31,7 @@ struct VirtualLogDescriptor: LogDescriptor {
     switch machine {
     case .appServer, .logServer: machine.logServer?.memory.payloads ?? []
     case .replica(let replica): replica.payloads.compactMap(payload(of:))
-    // The metadata stores hold no payload that is not on their disks.
+    // Every payload in these two stores is also on their disks, so `payloads(on:)` already reports it.
     case .metaStore, .backupStore: []
     }
   }
@@ -53,7 +55,7 @@ struct VirtualLogDescriptor: LogDescriptor {
     -> LogPicture
   {
     let view = VirtualLogView(cluster: cluster, group: group)
-    // A loglet hosted in another protocol's log emits no observations of its own.
+    // A segment hosted in another protocol's log reports no commits, so compute its committed end from its entries.
     let shared = view.chain.segments.last { $0.loglet.home == .sharedLog }.map { segment in
       segment.stop ?? segment.start + UInt64(view.shared(segment.loglet).entries.count)
     }

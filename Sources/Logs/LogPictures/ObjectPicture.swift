@@ -5,12 +5,12 @@ public import ObjectLog
 import Primitives
 import Text
 
-/// Builds a drawable snapshot of a log on object storage: the pointers, the newest objects and the brokers. A cell's
-/// epoch field holds the number of its object.
+/// Builds a drawable snapshot of a log on object storage: the pointers to entries, the newest objects and the brokers.
+/// The `epoch` field of each drawn cell holds the number of the object that stores the entry.
 public typealias ObjectPicture = PictureBuilder<ObjectGroup, ObjectMachine>
 
 extension ObjectPicture {
-  /// The row limit for objects with pointers, and for those without. A long log has an object for every few entries.
+  /// The most rows drawn for objects in use, and again for unused ones. A long log has an object for every few entries.
   private static var mostRows: Int { 4 }
 
   public func picture() -> LogPicture {
@@ -51,7 +51,7 @@ extension ObjectPicture {
     return row
   }
 
-  /// The row of an object without pointers. It has no log position, so its entries are listed as text.
+  /// The drawn row for an object that the log does not point to. Lacking positions, its entries are listed as text.
   private func row(ofUnused key: ObjectKey, _ view: ObjectView) -> LogPicture.Row {
     let held = view.objects[key]?.entries.map { word($0.payload) }.joined(separator: " ") ?? ""
     let fate = view.catalog.fates[key].map { $0.isCondemned ? "condemned" : "to be deleted" }

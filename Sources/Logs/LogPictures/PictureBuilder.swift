@@ -4,20 +4,20 @@ public import LogViews
 public import MachineContract
 import Primitives
 
-/// Builds the `LogPicture` of a group's machines. Each protocol adds its `picture` in an extension.
+/// Builds a drawable snapshot (`LogPicture`) of a log's machines. Each protocol adds its `picture` in an extension.
 public struct PictureBuilder<Group: MachineNaming, M: Machine> {
   let group: Group
   let cluster: ClusterView<M>
   let word: (Payload) -> String
 
-  /// - Parameter word: returns a payload's label in a cell.
+  /// - Parameter word: returns the label with which a payload is drawn in the picture of the log.
   public init(_ group: Group, of cluster: ClusterView<M>, word: @escaping (Payload) -> String) {
     self.group = group
     self.cluster = cluster
     self.word = word
   }
 
-  /// - Parameter part: the segment or object that the row shows, if the machine has a row for each.
+  /// One drawn row for a machine. `part` names the segment or object shown, if the machine has a row for each.
   func row(
     for machine: MachineID, part: String? = nil, role: String, firstPosition: UInt64 = 1,
     cells: [LogPicture.Cell] = [], facts: [String] = []

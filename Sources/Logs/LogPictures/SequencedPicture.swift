@@ -4,8 +4,8 @@ public import LogViews
 import Primitives
 public import SequencedLog
 
-/// Builds a drawable snapshot of a sequenced log: storage servers in layout order, those outside the layout, then the
-/// machines that hold no entries.
+/// Builds a drawable snapshot of a sequenced log: the current epoch's storage servers in order, the other storage
+/// servers, then the machines that hold no entries.
 public typealias SequencedPicture = PictureBuilder<SequencedGroup, SequencedMachine>
 
 extension SequencedPicture {
@@ -25,7 +25,7 @@ extension SequencedPicture {
     return LogPicture(rows: rows, facts: facts)
   }
 
-  /// The number of positions known to be handed out. A sequencer that crashes forgets its count.
+  /// The number of log positions known to be assigned: the sequencer's counter, or a lower bound if a crash lost it.
   private func handedOut(_ view: SequencedView) -> Int {
     let slot = cluster[group.sequencer(of: view.layout.epoch)]
     guard slot.status == .up, case .sequencer(let sequencer) = slot.machine, sequencer.epoch == view.layout.epoch,
@@ -34,7 +34,7 @@ extension SequencedPicture {
     return next
   }
 
-  /// - Parameter decided: by position, up to the last one that is in use.
+  /// The drawn row for a storage server. `decided` has the final content of each log position in use, nil if undecided.
   private func storageRow(_ server: Int, _ decided: [Content?], _ view: SequencedView) -> LogPicture.Row {
     let slot = cluster[group.machine(server)]
     let (disk, durable) = (slot.disk(withUnsynced: true), slot.disk(withUnsynced: false))

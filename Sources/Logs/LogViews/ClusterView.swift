@@ -3,9 +3,9 @@ public import LogContract
 public import MachineContract
 public import Primitives
 
-/// A cluster of replicas, viewed as the machines of their protocol.
+/// A cluster of type-erased log replicas, viewed as machines of their protocol's own type `M`.
 ///
-/// Invariants and snapshots read this instead of a `Cluster<M>`, so the kernel is not specialized for each protocol.
+/// Invariants and snapshots read this view instead of a `Cluster<M>`, so the kernel is not compiled once per protocol.
 public struct ClusterView<M: Machine> {
   private let cluster: Cluster<Replica>
 
@@ -23,7 +23,7 @@ public struct ClusterView<M: Machine> {
   }
 }
 
-/// A replica's slot, viewed as a machine of its protocol.
+/// The simulator's state for one type-erased log replica, viewed as a machine of its protocol's own type `M`.
 public struct SlotView<M: Machine>: Fingerprintable {
   private let shared: SlotTable<Replica>.Shared
 
@@ -33,15 +33,15 @@ public struct SlotView<M: Machine>: Fingerprintable {
   init(_ shared: SlotTable<Replica>.Shared) { self.shared = shared }
 
   public var machine: M { @inline(__always) _read { yield shared.slot.machine.state[as: M.self] } }
-  /// The durable state.
+  /// The machine's durable state: the contents of its disk.
   public var store: M.Store { @inline(__always) _read { yield shared.slot.store.disk[as: M.Store.self] } }
 
   public var status: Slot<Replica>.Status { shared.slot.status }
   public var isPaused: Bool { shared.slot.isPaused }
-  /// Computed from stored properties, because calling any other member copies the slot.
+  /// Whether the machine is up and not paused. Avoids `Slot.isRunning`, since that call would copy the whole state.
   public var isRunning: Bool { status == .up && !isPaused }
 
-  /// Forwards to `Slot.isHolding`.
+  /// Whether the machine has a matching message for `receiver` that is held back until an earlier disk write completes.
   public func isHolding(for receiver: MachineID, _ isMeant: (M.Message) -> Bool) -> Bool {
     shared.slot.isHolding(for: receiver) { isMeant($0[as: M.Message.self]) }
   }

@@ -5,7 +5,7 @@ import Primitives
 
 /// A global view of a log on object storage, across all its machines.
 public struct ObjectView {
-  /// The catalog that the service guarantees: the durable one or, without `service_sync`, the one in memory.
+  /// The log index that the metadata service guarantees: the one on disk or, without `service_sync`, the one in memory.
   public let catalog: Catalog
   /// The durable objects in the store.
   public let objects: KeyMap<Batch>
@@ -22,7 +22,7 @@ public struct ObjectView {
     (self.catalog, self.objects) = (catalog, objects)
   }
 
-  /// The payload at a position; nil if there is no pointer, or the pointer does not lead to its entry.
+  /// The payload at a log position; nil if the position has no pointer, or its object is missing or holds other data.
   public func payload(at position: Int) -> Payload? {
     guard let pointer = catalog.log[position], let payload = objects[pointer.key]?.entry(at: pointer)?.payload else {
       return nil
@@ -30,6 +30,6 @@ public struct ObjectView {
     return payload.fingerprint == pointer.checksum ? payload : nil
   }
 
-  /// The first position whose pointer does not lead to its entry.
+  /// The first log position whose entry cannot be read, because its object is missing or holds other data.
   public var firstUnreadable: Int? { (catalog.log.first..<catalog.log.end).first { payload(at: $0) == nil } }
 }

@@ -4,7 +4,7 @@ public import SequencedLog
 /// A global view of a sequenced log, across all its machines.
 public struct SequencedView {
   let rules: SequencedConfiguration
-  /// The newest layout.
+  /// The log's newest configuration (layout): its epoch, first position and storage servers.
   public let layout: Layout
   /// The state that each storage server guarantees: the durable one with `fsync`, else the one in memory.
   public let disks: [StorageDisk]
@@ -19,13 +19,14 @@ public struct SequencedView {
 
   public func isLost(_ member: Layout.Member) -> Bool { rules.identity(of: disks[member.server]) != member.disk }
 
-  /// The disks of the newest layout that still exist, in its order.
+  /// The disks of the current epoch's storage servers, in replication order, omitting disks that were lost.
   public var members: [StorageDisk] { layout.members.filter { !isLost($0) }.map { disks[$0.server] } }
 
-  /// The highest trim point on any disk.
+  /// The highest position below which any storage server has trimmed the log.
   public var trimmed: Int { disks.map(\.trimmed).max() ?? 0 }
 
-  /// The members' copies of a position, in chain order. With quorum writes: sorted by rank, and void copies are empty.
+  /// Each current storage server's copy of a log position, in chain order. With quorum writes they are sorted by Paxos
+  /// ballot instead, and copies that a later epoch invalidated are empty.
   public func copies(at position: Int) -> [(rank: Rank?, content: Content?)] {
     let all = members.map { disk -> (rank: Rank?, content: Content?) in
       let cell = disk.log[position]
@@ -36,7 +37,7 @@ public struct SequencedView {
     return all.sorted { left, right in right.rank.map { rank in left.rank.map { $0 < rank } ?? true } ?? false }
   }
 
-  /// The content that a reader gets now without a fill: held by all members of a chain, or by a majority at one rank.
+  /// A log position's final content, if it has one: held by every server of a chain, or by a majority at one ballot.
   public func decided(at position: Int) -> Content? {
     let copies = copies(at: position)
     guard let last = copies.last else { return nil }
@@ -53,7 +54,7 @@ public struct SequencedView {
 }
 
 extension SlotView<SequencedMachine> {
-  /// Precondition: the machine is a storage server.
+  /// A storage server's disk, optionally with its unsynced writes. Precondition: the machine is a storage server.
   public func disk(withUnsynced: Bool) -> StorageDisk {
     if withUnsynced, status == .up, case .storage(let server) = machine { return server.disk }
     guard case .storage(let disk) = store else { preconditionFailure("the first machines are storage servers") }

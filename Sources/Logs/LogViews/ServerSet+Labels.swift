@@ -1,7 +1,7 @@
 public import Quorums
 
 extension ServerSet {
-  /// The positions, counted from 1: `1 3`, or `-` for the empty set.
+  /// The servers in the set as numbers counted from 1: `1 3`, or `-` for the empty set.
   public var numbers: String { isEmpty ? "-" : map { String($0 + 1) }.joined(separator: " ") }
 
   /// The servers' names, such as `S1 S3`.

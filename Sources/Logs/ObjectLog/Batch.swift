@@ -12,7 +12,7 @@ public struct Batch: Equatable, Sendable, Fingerprintable {
 
   func holds(_ request: ClientRequest) -> Bool { entries.contains { $0.request == request } }
 
-  /// The entry at a pointer's offset; nil if out of range, which means that the pointer was made for another object.
+  /// The entry that a pointer refers to; nil if its index is out of range, as it was made for a different object.
   public func entry(at pointer: Pointer) -> Entry? {
     entries.indices.contains(pointer.place) ? entries[pointer.place] : nil
   }
@@ -37,7 +37,7 @@ public struct Stamp: Equatable, Sendable, Fingerprintable {
 /// The only data about an entry that the metadata service receives.
 public struct EntryHeader: Equatable, Sendable, Fingerprintable {
   let stamp: Stamp?
-  /// The payload's fingerprint, which identifies it in observations.
+  /// The payload's fingerprint, by which the events that invariants check identify the entry.
   let checksum: UInt64
 
   public func feed(into fingerprinter: inout Fingerprinter) {
@@ -46,7 +46,7 @@ public struct EntryHeader: Equatable, Sendable, Fingerprintable {
   }
 }
 
-/// The location of one log position's entry.
+/// Where the entry at one log position is stored: an object's key, and an index within that object.
 public struct Pointer: Equatable, Sendable, Fingerprintable {
   public let key: ObjectKey
   /// The entry's index in the object.
@@ -59,7 +59,7 @@ public struct Pointer: Equatable, Sendable, Fingerprintable {
   }
 }
 
-/// The pointers of consecutive positions.
+/// The storage locations (pointers) of the entries at consecutive log positions.
 public struct PointerRange: Equatable, Sendable, Fingerprintable {
   public internal(set) var first = 0
   public internal(set) var pointers: [Pointer] = []

@@ -2,7 +2,7 @@ import LogContract
 import MachineContract
 public import Primitives
 
-/// Serves the appends and reads of any client. It has no durable state and owns no data, so it needs no failover.
+/// Serves any client's appends and reads. A broker has no durable state and owns no data, so it needs no failover.
 public struct Broker: Equatable, Sendable {
   typealias Out = Outbox<ObjectMachine>
 
@@ -31,7 +31,7 @@ public struct Broker: Equatable, Sendable {
   public internal(set) var reads: [Read] = []
   var cache = KeyMap<Batch>()
   var housekeeping = Housekeeping()
-  /// With `tail_from: cache`: the last pointers that the broker received from the metadata service.
+  /// With `tail_from: cache`: the entry locations that the broker last got from the metadata service, reused for reads.
   var recent: PointerRange?
   /// With `dedup: broker`: the appends that this broker has committed, for detecting duplicates.
   private var window: Catalog.Window
@@ -52,7 +52,7 @@ public struct Broker: Equatable, Sendable {
     switch input {
     case .start(let incarnation):
       if rules.uniqueKeys { life = incarnation }
-      // Before the crash, the broker may have stored an object without committing it.
+      // After a restart, schedule garbage collection: the crash may have left an object stored but never committed.
       if incarnation > 0 { scheduleCollection(into: &out) }
     case .message(let message, let sender): onMessage(message, from: sender, into: &out)
     case .timer(.flush): closeObject(into: &out)
@@ -114,7 +114,7 @@ public struct Broker: Equatable, Sendable {
     uploads.append(put(gathered, into: &out))
     gathered = Batch()
     commitWhatIsDue(into: &out)
-    // This client may have come from a broker that died between its put and its commit.
+    // Schedule garbage collection: the client's previous broker may have crashed and left an uncommitted object.
     scheduleCollection(into: &out)
   }
 
@@ -156,7 +156,7 @@ public struct Broker: Equatable, Sendable {
         if rules.dedup == .broker, let stamp = group.stamp(of: entry.request) { window.remember(stamp, at: position) }
         acknowledge(entry, index: UInt64(position + 1), into: &out)
       } else if let client = entry.request.client {
-        // Redirect the client instead of rejecting: another object may have put the entry in the log.
+        // The entry was out of order. Redirect the client rather than fail it: another object may hold the same entry.
         out.send(.client(.redirected(request: entry.request.number, hint: nil)), to: client)
       }
     }

@@ -4,7 +4,7 @@ import Primitives
 
 // Compaction and garbage collection. Any broker may do either at any time; the metadata service resolves conflicts.
 extension Broker {
-  /// A compaction in progress: the new object and the pointers that it will replace.
+  /// A compaction in progress: the new merged object, and the old entry locations (pointers) that it will replace.
   struct Merge: Equatable, Sendable {
     var upload: Upload
     let old: PointerRange
@@ -12,15 +12,15 @@ extension Broker {
 
   struct Housekeeping: Equatable, Sendable, Fingerprintable {
     var merge: Merge?
-    /// The position where the broker's next compaction begins, and the objects that it has committed since the last.
+    /// The log position where this broker's next compaction begins. `smallObjects` counts its commits since the last.
     var compactedEnd = 0
     var smallObjects = 0
     var isCollectorArmed = false
-    /// The keys listed by the last pass. Machines have no clock: a key listed by two passes is older than `orphan_age`.
+    /// The keys seen by the last garbage collection. With no clock, a key seen twice counts as past `orphan_age`.
     var listed: [ObjectKey] = []
-    /// Whether the last pass listed an object too young to collect.
+    /// Whether the last garbage collection saw an object that was too young to delete.
     var hasYoung = false
-    /// With `ack: put`: the orphans that the broker is fetching in order to commit them.
+    /// With `ack: put`: the stored but uncommitted objects that the broker is fetching in order to commit them.
     var adopting: [ObjectKey] = []
 
     func feed(into fingerprinter: inout Fingerprinter) {
@@ -82,7 +82,7 @@ extension Broker {
 
   // MARK: Collection
 
-  /// Deletes objects after a delay, which saves reads in progress a second lookup. Correctness does not depend on it.
+  /// Deletes objects after a delay, so that reads in progress can still find them. The delay is only an optimization.
   func deleteLater(_ keys: [ObjectKey], into out: inout Out) {
     for key in keys { out.arm(.delete(key), after: .exactly(rules.deleteDelay), purpose: .expiry) }
   }
@@ -95,7 +95,7 @@ extension Broker {
     out.arm(.collect, after: .exactly(rules.orphanAge), purpose: .expiry)
   }
 
-  /// Starts a collector pass. The timer is rearmed until a pass finds nothing to do, so a lost message only delays it.
+  /// Starts a garbage collection. Its timer repeats until no work is left, so a lost message only delays the cleanup.
   mutating func collect(into out: inout Out) {
     out.send(.list, to: group.objectStore)
     if group.runsItself { out.arm(.collect, after: .exactly(rules.orphanAge), purpose: .expiry) }
@@ -120,7 +120,7 @@ extension Broker {
     out.disarm(.collect)
   }
 
-  /// Commits an orphan whose entries were acknowledged when it was stored.
+  /// Commits an object that a broker stored and acknowledged to clients (`ack: put`) but never committed.
   mutating func adopt(_ key: ObjectKey, _ batch: Batch?, into out: inout Out) {
     guard let index = housekeeping.adopting.firstIndex(of: key) else { return }
     housekeeping.adopting.remove(at: index)

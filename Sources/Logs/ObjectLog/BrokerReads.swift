@@ -2,15 +2,15 @@ import LogContract
 import MachineContract
 public import Primitives
 
-// A read: pointers from the metadata service, then objects from the cache or the store.
+// A broker's read path: it gets entry locations from the metadata service, then objects from its cache or the store.
 extension Broker {
   public struct Read: Equatable, Sendable, Fingerprintable {
-    /// Nil for the read that starts a compaction.
+    /// The client request that this read serves; nil for the internal read that starts a compaction.
     let request: ClientRequest?
     public let from: Int
-    /// Nil until the service has answered.
+    /// The locations of the entries to read; nil until the metadata service has answered.
     var found: PointerRange?
-    /// The objects not yet fetched, sorted.
+    /// The keys of the objects that this read has yet to fetch, sorted.
     var missing: [ObjectKey] = []
 
     public func feed(into fingerprinter: inout Fingerprinter) {
@@ -45,13 +45,13 @@ extension Broker {
   mutating func onObject(_ key: ObjectKey, _ batch: Batch?, into out: inout Out) {
     for index in reads.indices {
       guard let place = reads[index].missing.firstIndex(of: key) else { continue }
-      // A deleted object stays in the cache, because another read may rely on it.
+      // If the store reports the object as deleted, keep any cached copy, because another read may rely on it.
       if let batch { cache[key] = batch }
       if batch != nil || !rules.retryMissing {
         reads[index].missing.remove(at: place)
       } else {
-        // The object was compacted or trimmed since the pointers were read. If there is a retry timer, leave the lookup
-        // to it: otherwise a permanently lost object would be requested in a tight loop.
+        // The object was compacted or trimmed away, so its entries must be looked up again. If there is a retry timer,
+        // leave the lookup to that timer: otherwise a permanently lost object would be requested in a tight loop.
         (reads[index].found, reads[index].missing) = (nil, [])
         if !group.runsItself { ask(for: reads[index], into: &out) }
       }

@@ -1,12 +1,12 @@
 public import Primitives
 
-/// The metadata service's state: the log as pointers, and the data needed to detect duplicates.
+/// The metadata service's state: the storage location of each log entry, and the data needed to detect duplicates.
 public struct Catalog: Equatable, Sendable, Fingerprintable {
   /// An object's status. It is kept for the whole run, because a commit can arrive late.
   public struct Fate: Equatable, Sendable, Fingerprintable {
-    /// The positions in the reply to the object's commit; empty for a compacted object or one declared garbage.
+    /// The log positions that this object's commit assigned; empty for a compacted object or one declared garbage.
     var positions: [Int?] = []
-    /// The number of pointers to the object. Once 0, it stays 0.
+    /// The number of log positions that point into this object. Once 0, it stays 0.
     public internal(set) var pointerCount = 0
     public internal(set) var isCondemned = false
 
@@ -18,10 +18,10 @@ public struct Catalog: Equatable, Sendable, Fingerprintable {
 
   /// One durable change to the catalog.
   public enum Change: Equatable, Sendable {
-    /// Commits an object. Only entries whose position is at the end of the log are new.
+    /// Commits an object. Only entries positioned at the log's end are appended; others are duplicates or rejected.
     case commit(ObjectKey, [EntryHeader], positions: [Int?])
     case condemn([ObjectKey])
-    /// Replaces the range's positions with its pointers, all to this object. An empty range only registers the object.
+    /// Repoints a range of log positions to this compacted object. An empty range only records that the object exists.
     case swap(ObjectKey, PointerRange)
     case trim(below: Int)
   }
@@ -56,7 +56,7 @@ public struct Catalog: Equatable, Sendable, Fingerprintable {
     }
   }
 
-  /// The pointers from the trim point to the end.
+  /// The storage location of each log entry, from the first untrimmed position to the end.
   public private(set) var log = PointerRange()
   public private(set) var fates = KeyMap<Fate>()
   private(set) var window: Window

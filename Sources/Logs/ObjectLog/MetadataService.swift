@@ -1,13 +1,13 @@
 import MachineContract
 import Primitives
 
-/// Assigns positions to entries in the order in which commits arrive, and never sees a payload. It models a replicated
-/// service.
+/// Assigns log positions to entries in the order in which commits arrive, and never sees a payload. This one machine
+/// stands for a replicated service.
 public struct MetadataService: Equatable, Sendable {
   typealias Out = Outbox<ObjectMachine>
 
   let group: ObjectGroup
-  /// The catalog in memory, including changes that are not yet durable.
+  /// The log's index of entry locations (catalog) in memory, including changes that are not yet durable.
   public internal(set) var catalog: Catalog
 
   private var rules: ObjectConfiguration { group.rules }
@@ -15,14 +15,14 @@ public struct MetadataService: Equatable, Sendable {
   mutating func step(_ input: Input<ObjectMachine>, into out: inout Out) {
     switch input {
     case .start:
-      // A write may have survived the crash without having been observed.
+      // Report all entries as committed again: a write may have survived a crash that came before its report.
       for (offset, pointer) in catalog.log.pointers.enumerated() {
         announce(pointer.checksum, at: catalog.log.first + offset, into: &out)
       }
     case .persisted(.catalog(let change)): if rules.serviceSync { announce(change, into: &out) }
     case .message(let message, let sender):
       guard let answer = answer(to: message, into: &out) else { return }
-      // `service_sync` forbids replying before the write is durable.
+      // With `service_sync`, the reply waits until earlier writes are durable; otherwise it is sent at once.
       if rules.serviceSync { out.send(answer, to: sender) } else { out.sendAhead(answer, to: sender) }
     case .timer, .persisted, .chosen, .invoke: break
     }
@@ -57,7 +57,7 @@ public struct MetadataService: Equatable, Sendable {
       if let stamp = header.stamp {
         if rules.dedup == .service, let known = window.position(of: stamp) { return known }
         let next = window.nextNumber(of: stamp.producer)
-        // A sequence number older than the window is rejected too: it is in the log, at an unknown position.
+        // A sequence number too old for the deduplication window is rejected too, as its log position is forgotten.
         let follows = rules.dedup == .service ? stamp.number == next : stamp.number <= next
         guard follows || !rules.sequenceCheck else { return nil }
         window.remember(stamp, at: end)
@@ -67,11 +67,11 @@ public struct MetadataService: Equatable, Sendable {
     }
   }
 
-  /// Finds the garbage among these objects. A commit could arrive between this reply and the deletion, so the reply is
-  /// also a promise to reject that commit.
+  /// Finds the garbage among these objects. An object's commit could arrive between this reply and its deletion, so the
+  /// service also promises to reject any later commit of a garbage object.
   private mutating func condemn(_ keys: [ObjectKey], into out: inout Out) -> ObjectMessage {
     let unknown = keys.filter { catalog.fates[$0] == nil }
-    // An object that was acknowledged when it was stored must still be committed.
+    // With `ack: put`, clients were acknowledged on upload, so an uncommitted object must be committed, not deleted.
     let isOwed = { [ack = rules.ack] (key: ObjectKey) in ack == .put && !key.isCompacted }
     let orphans = unknown.filter { !isOwed($0) }
     let garbage = keys.filter { catalog.fates[$0]?.pointerCount == 0 } + orphans

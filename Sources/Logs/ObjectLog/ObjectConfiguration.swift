@@ -1,7 +1,7 @@
 public import LogContract
 public import Primitives
 
-/// The sizes, timeouts and protocol rules of a log on object storage. Every default is sound.
+/// The sizes, timeouts and protocol rules of a log on object storage. With the defaults, no invariant can be violated.
 public struct ObjectConfiguration: LogConfiguration {
   public enum Ack: String, CaseIterable, Sendable { case commit, put }
 
@@ -15,7 +15,7 @@ public struct ObjectConfiguration: LogConfiguration {
 
   public var brokers = 3
   public var ack = Ack.commit
-  /// Nil for the default: on, except with `ack: put`.
+  /// The user's `idempotence` setting; nil for the default, which is on except with `ack: put`.
   private var chosenIdempotence: Bool?
   public var flushInterval = SimDuration.milliseconds(250)
   public var flushEntries = 64
@@ -52,7 +52,7 @@ public struct ObjectConfiguration: LogConfiguration {
       ? "ack=commit, which idempotence needs," : nil
   }
 
-  /// Always empty, because this log has no quorums.
+  /// Warnings about unsafe quorum sizes: always empty, because this log has no quorums.
   public var warnings: [String] { [] }
 }
 

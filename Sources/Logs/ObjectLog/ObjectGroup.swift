@@ -3,14 +3,14 @@ public import Primitives
 
 /// The machines of the log: brokers, the object store and the metadata service. Constant over a run.
 ///
-/// It is a class so that a group's machines share one instance: they are copied at every step of a search.
+/// The group is a class so that its machines share one instance: machines are copied at every step of a search.
 public final class ObjectGroup: Equatable, Sendable {
   public let rules: ObjectConfiguration
   public let first: MachineID
-  /// The number of producers that take turns with `LogOperation` appends, whose requests count from 1.
+  /// The number of producers among which the appends injected by a test are divided in turn, starting from request 1.
   public let producers: Int
-  /// True, as in a graph: requests are retried, and brokers collect and compact automatically. False: an operator
-  /// requests collection and compaction, and every object counts as old enough to collect.
+  /// Whether brokers retry, collect garbage and compact on their own timers, as in a graph. If false, a simulated
+  /// operator requests collection and compaction, and every object counts as old enough to collect.
   public let runsItself: Bool
 
   public init(_ rules: ObjectConfiguration, first: MachineID = MachineID(0), producers: Int = 1, runsItself: Bool) {
@@ -28,7 +28,7 @@ public final class ObjectGroup: Equatable, Sendable {
   public var objectStore: MachineID { MachineID(first.index + rules.brokers) }
   public var service: MachineID { MachineID(objectStore.index + 1) }
 
-  /// A request's stamp; nil without idempotence. Each incarnation of a `LogClient` is a separate producer.
+  /// A request's producer and sequence number; nil without idempotence. A restarted client counts as a new producer.
   public func stamp(of request: ClientRequest) -> Stamp? {
     guard rules.idempotence else { return nil }
     guard let client = request.client else {
@@ -39,12 +39,12 @@ public final class ObjectGroup: Equatable, Sendable {
       producer: (client.index + 1) << 32 | Int(request.number >> 32), number: Int(request.number & 0xFFFF_FFFF))
   }
 
-  /// A machine's short name: `B1`, `O`, `M`.
+  /// A machine's short name: `B1` for a broker, `O` for the object store, `M` for the metadata service.
   public func name(of machine: MachineID) -> String {
     machine == objectStore ? "O" : machine == service ? "M" : "B\(machine.index - first.index + 1)"
   }
 
-  /// An object's display number. Brokers take turns from 1, and each restart adds a thousand.
+  /// The number shown for an object. Brokers use the numbers from 1 in rotation, and each broker restart adds 1000.
   public func number(of key: ObjectKey) -> Int {
     Int(key.life) * 1000 + Int(key.count) * rules.brokers + Int(key.broker) + 1
   }

@@ -5,7 +5,7 @@ public struct ObjectKey: Hashable, Comparable, Sendable, Fingerprintable {
   let count: UInt32
   let life: UInt32
   let broker: UInt8
-  /// True for a compacted object. Its entries already have positions, so it is swapped in, never committed.
+  /// True for an object made by compaction. Its entries already have log positions, so it is never committed.
   let isCompacted: Bool
 
   /// Orders by age first, so that new keys go to the end of a `KeyMap`.
@@ -19,10 +19,10 @@ public struct ObjectKey: Hashable, Comparable, Sendable, Fingerprintable {
   }
 }
 
-/// A map sorted by object key. Unlike a dictionary it has an order, and so a fingerprint.
+/// A map sorted by object key. Unlike a dictionary it has a fixed order, so it can be hashed deterministically.
 public struct KeyMap<Value: Equatable & Sendable & Fingerprintable>: Equatable, Sendable, Fingerprintable {
   public private(set) var keys: [ObjectKey] = []
-  /// Indexed like `keys`.
+  /// The map's values: `values[i]` belongs to `keys[i]`.
   public private(set) var values: [Value] = []
 
   public init() {}

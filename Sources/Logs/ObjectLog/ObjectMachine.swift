@@ -2,7 +2,7 @@ public import LogContract
 public import MachineContract
 public import Primitives
 
-/// One machine of a log on object storage, in any of its roles. README.md lists sources and differences.
+/// One machine of a log on object storage, in any role. README.md compares the model with the systems it is based on.
 public enum ObjectMachine: Machine {
   case broker(Broker)
   case objectStore(ObjectStore)
@@ -15,7 +15,7 @@ public enum ObjectMachine: Machine {
   public typealias Operation = ObjectOperation
 
   public mutating func step(_ input: Input<Self>, into out: inout Outbox<Self>) {
-    // Consuming moves the role out and back. A copy of it would make each write copy the log.
+    // `consume` moves the role's state out of `self`. With a copy instead, every mutation would duplicate the log.
     switch consume self {
     case .broker(var broker):
       broker.step(input, into: &out)
@@ -53,7 +53,7 @@ public enum ObjectMachine: Machine {
     }
   }
 
-  /// Changes nothing: brokers have no disk, and the store and the service model systems that survive a disk loss.
+  /// A disk loss changes nothing: brokers have no disk, and the other machines stand for replicated systems.
   public static func wiped(_ store: Store) -> Store { store }
 
   /// The machines of an empty log, in the order of `ObjectGroup`.
@@ -91,7 +91,7 @@ public enum ObjectDisk: Equatable, Sendable, Fingerprintable {
 }
 
 public enum ObjectWrite: Equatable, Sendable, Fingerprintable {
-  /// Stores an object; nil deletes it.
+  /// Stores an object under a key; a nil batch deletes the object.
   case object(ObjectKey, Batch?)
   case catalog(Catalog.Change)
 
@@ -105,15 +105,15 @@ public enum ObjectWrite: Equatable, Sendable, Fingerprintable {
   }
 }
 
-/// Only brokers have timers.
+/// The timers of a broker. No other machine of a log on object storage has any.
 public enum ObjectTimer: Equatable, Sendable, Fingerprintable {
-  /// Close the object that is being batched.
+  /// Tells the broker to finish its current batch of entries and upload it as an object.
   case flush
-  /// Resend unanswered requests.
+  /// Tells the broker to resend its unanswered requests.
   case retry
-  /// This object has been without a pointer for `delete_delay`.
+  /// Tells the broker to delete this object, which no log position has pointed to for `delete_delay`.
   case delete(ObjectKey)
-  /// Look for orphans.
+  /// Tells the broker to collect garbage: to look for objects that were stored but never committed.
   case collect
 
   public func feed(into fingerprinter: inout Fingerprinter) {
@@ -130,11 +130,11 @@ public enum ObjectTimer: Equatable, Sendable, Fingerprintable {
 public enum ObjectOperation: LogOperation {
   case append(request: UInt64, Payload)
   case read(request: UInt64, from: UInt64)
-  /// One pass of the collector.
+  /// Runs one garbage collection, which deletes objects that the log does not point to.
   case collect
   /// Merge the entries that this broker has not compacted yet into one object.
   case compact
-  /// Drop the pointers below this position.
+  /// Trims the log: drops the entries below this position.
   case trim(below: Int)
 
   public func feed(into fingerprinter: inout Fingerprinter) {

@@ -17,19 +17,19 @@ public enum ObjectMessage: Equatable, Sendable {
 
   // Messages to and from the metadata service.
   case commit(ObjectKey, [EntryHeader])
-  /// Each entry's position, or nil if it is out of order. `isUnused` is true if no pointer refers to the object.
+  /// The reply to `commit`: each entry's log position (nil if out of order), and whether the object is unreferenced.
   case committed(ObjectKey, positions: [Int?], isUnused: Bool)
   /// Rejects the commit of an object that may already be deleted.
   case condemned(ObjectKey)
-  /// Requests pointers. The read's id rules out a stale reply to an earlier read; it is nil for a compaction.
+  /// Asks where entries are stored. The read's id, nil for a compaction, rules out a stale reply to an earlier read.
   case find(ClientRequest?, from: Int)
   case found(ClientRequest?, PointerRange)
   case condemn([ObjectKey])
-  /// The reply to `condemn`: the objects that will never have a pointer and, with `ack: put`, those to be committed.
+  /// The reply to `condemn`: the objects that are safe to delete and, with `ack: put`, those that must be committed.
   case verdict(garbage: [ObjectKey], uncommitted: [ObjectKey])
   case swap(old: PointerRange, new: ObjectKey)
   case trim(below: Int)
-  /// The reply to this object's swap, or to a trim: the objects that lost their last pointer.
+  /// The reply to `swap` (`by` is the new object) or `trim`: the objects that the log no longer points to.
   case released([ObjectKey], by: ObjectKey?)
 }
 

@@ -1,7 +1,7 @@
 import MachineContract
 import Primitives
 
-/// Puts, gets, lists and deletes whole objects, and never loses one. It knows nothing of the log.
+/// An S3-like store that puts, gets, lists and deletes whole objects, and never loses one. It knows nothing of the log.
 public struct ObjectStore: Equatable, Sendable {
   /// The objects in memory, including those not yet durable.
   public internal(set) var objects: KeyMap<Batch>

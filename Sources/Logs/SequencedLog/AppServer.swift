@@ -3,8 +3,8 @@ import MachineContract
 public import Primitives
 import Quorums
 
-/// An application server with the client library, which runs the protocol: it gets positions, writes, reads, fills
-/// holes and replaces layouts. It has no durable state.
+/// An application server whose client library runs the log protocol: it gets positions from the sequencer, writes,
+/// reads, fills unwritten positions and reconfigures the log. It has no durable state.
 public struct AppServer: Equatable, Sendable {
   typealias Out = Outbox<SequencedMachine>
 
@@ -45,7 +45,7 @@ public struct AppServer: Equatable, Sendable {
     var heard: MachineID?
     switch input {
     case .start(let incarnation):
-      // Only Paxos ballots need the incarnation, and chain replication has none.
+      // Only Paxos ballots need the restart count (incarnation), and chain replication has no ballots.
       life = rules.isChain ? 0 : Int(incarnation)
       if incarnation > 0, group.runsItself { out.send(.getLayout(nil), to: group.layoutStore) }
     case .message(let message, let sender):
@@ -101,7 +101,7 @@ public struct AppServer: Equatable, Sendable {
     case .holds(let position, let cell): onCell(cell, at: position, of: server, into: &out)
     case .cells(let position, let cells): onCells(cells, from: position, of: server, into: &out)
     case .trimmed(let end):
-      // It is unknown whether a trimmed position held the entry, so its append is never answered.
+      // Drop appends at trimmed positions without answering them: it is unknown whether their entries were stored.
       proposals.removeAll { $0.position < end }
       appends.removeAll { $0.position ?? end < end }
       advanceReads(trimmed: end, into: &out)
@@ -126,11 +126,11 @@ public struct AppServer: Equatable, Sendable {
   private mutating func onPosition(_ position: Int, for request: ClientRequest, into out: inout Out) {
     guard let index = appends.firstIndex(where: { $0.request == request && $0.position == nil }) else { return }
     appends[index].position = position
-    // If a read of this server is already filling the position, that fill's outcome decides the append too.
+    // If this server is already filling the position for a read, let that fill's outcome decide the append too.
     if !isDeciding(position) { propose(appends[index].content, at: position, into: &out) }
   }
 
-  /// Handles a position's final content: its append is acknowledged or starts over, and waiting reads continue.
+  /// Handles a log position's final content: an append there is acknowledged or retried, and waiting reads continue.
   mutating func decide(_ content: Content, at position: Int, into out: inout Out) {
     let index = UInt64(position + 1)
     if detector.retries != nil { detector.retries = 0 }
@@ -169,7 +169,7 @@ public struct AppServer: Equatable, Sendable {
     (layout, proposals, reconfiguration) = (newer, [], nil)
     startWatchingAnew(into: &out)
     for index in appends.indices {
-      // A position that the new epoch keeps may hold a partial write. Complete it, or a retry could store it twice.
+      // A position that stays valid in the new epoch may be partly written. Finish it, or a retry could duplicate it.
       if let position = appends[index].position, rules.settlePosition, !layout.voids(position, of: former) {
         complete(position, into: &out)
       } else {

@@ -15,18 +15,18 @@ extension AppServer {
     }
 
     let request: ClientRequest
-    /// The position of the first of `contents`.
+    /// The log position of the first element of `contents`.
     var first: Int
-    /// The content of each position, up to the tail once that is known; nil where it is not known to be decided.
+    /// The final content of each log position that this read covers; nil where it is not known to be decided.
     var contents: [Content?] = []
     /// The end of the log, as reported by the sequencer of the current epoch.
     public internal(set) var tail: Int?
-    /// Whether the layout store has confirmed, since the read began, that no later epoch exists. A replaced sequencer
-    /// is unaware of its successor, and would report a tail that is too short.
+    /// Whether the configuration (layout) store has confirmed, since this read began, that no later epoch exists. A
+    /// replaced sequencer is unaware of its successor, and would report an outdated end of the log.
     var isConfirmed: Bool
     var isFetching = false
     var answered = ServerSet()
-    /// With quorum writes: the contents that too few servers have reported so far, sorted by position.
+    /// With quorum writes: the contents that fewer than a majority of servers have reported so far, sorted by position.
     var copies: [Copy] = []
 
     /// The first position that is not known to be decided.
@@ -42,7 +42,7 @@ extension AppServer {
       if isOpen(position) { contents[position - first] = content }
     }
 
-    /// Restarts the read in a new epoch, which may end below the old tail. The decided prefix stays valid.
+    /// Restarts the read in a new epoch, in which the log may be shorter. Entries before the first gap are kept.
     mutating func forgetEpoch() {
       contents.removeLast(first + contents.count - next)
       (tail, isFetching, answered, copies) = (nil, false, ServerSet(), [])
@@ -73,7 +73,7 @@ extension AppServer {
     fetchEntries(for: request, into: &out)
   }
 
-  /// Begins to read entries, once both the tail and the epoch are known.
+  /// Starts fetching a read's entries, once the end of the log is known and the epoch is confirmed as current.
   mutating func fetchEntries(for request: ClientRequest, into out: inout Out) {
     guard let index = reads.firstIndex(where: { $0.request == request && $0.isConfirmed && !$0.isFetching }),
       let tail = reads[index].tail
@@ -85,7 +85,7 @@ extension AppServer {
     advanceReads(into: &out)
   }
 
-  /// The servers to read from. In a chain the last member is enough: all others hold whatever it holds.
+  /// The storage servers to read from. In a replication chain the last is enough: all others hold whatever it holds.
   var readSources: [Layout.Member] {
     rules.isChain && rules.readFrom == .last ? Array(layout.members.suffix(1)) : layout.members
   }
@@ -119,7 +119,7 @@ extension AppServer {
     advanceReads(trimmed: range.first > asked ? range.first : 0, into: &out)
   }
 
-  /// Answers the reads that know every position below their tail.
+  /// Answers every read that now knows the content of all log positions it covers.
   mutating func advanceReads(trimmed: Int = 0, into out: inout Out) {
     for index in reads.indices where reads[index].next < trimmed {
       reads[index].contents = Array(reads[index].contents.dropFirst(trimmed - reads[index].first))
@@ -140,7 +140,7 @@ extension AppServer {
 
   // MARK: Holes
 
-  /// The positions that a read found undecided, and those whose fill lost to a higher ballot. Sorted.
+  /// The log positions to fill, sorted: those a read found undecided, and those whose fill lost to a higher ballot.
   private var holes: [Int] {
     let asked = rules.fillHoles ? reads.filter { $0.answered.count >= readQuorum }.flatMap(\.open) : []
     let all = asked.filter { !isDeciding($0) } + proposals.filter(\.isOutbid).map(\.position)

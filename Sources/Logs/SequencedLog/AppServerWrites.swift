@@ -3,21 +3,21 @@ import MachineContract
 import Primitives
 import Quorums
 
-// Deciding a position: by writing down the chain, or by one Paxos instance whose first round belongs to the app server
-// that got the position from the sequencer.
+// Decides the content of a log position: by writing to each server of a replication chain in turn, or by one Paxos
+// instance whose first round belongs to the app server that got the position from the sequencer.
 extension AppServer {
-  /// An attempt to decide one content at one position.
+  /// An app server's attempt to make one content final at one log position.
   struct Proposal: Equatable, Sendable, Fingerprintable {
     let position: Int
     var content: Content
     var rank: Rank
-    /// False for an append's first write, which yields to other content; true for a fill, which accepts any content.
+    /// False for an append, which gives up if it finds other content; true for filling a gap, which adopts it.
     var isFill: Bool
-    /// During the promise phase: the highest rank of any reported content, or else the lowest rank. Nil otherwise.
+    /// In the Paxos promise phase, the highest ballot of any content reported so far (initially the lowest); else nil.
     var adopted: Rank?
-    /// The servers that have promised or, in the write phase, stored the content.
+    /// The storage servers that have given a Paxos promise or, in the write phase, have stored the content.
     var agreed = ServerSet()
-    /// A server has promised a higher rank.
+    /// Whether a storage server has promised a higher Paxos ballot than this proposal's.
     var isOutbid = false
 
     func feed(into fingerprinter: inout Fingerprinter) {
@@ -34,7 +34,7 @@ extension AppServer {
     begin(Proposal(position: position, content: content, rank: Rank(epoch: layout.epoch), isFill: false), into: &out)
   }
 
-  /// Fills a position with any content that was partly written there, or else with junk.
+  /// Fills a log position with any content that was partly written there, or else with a no-op (junk).
   mutating func complete(_ position: Int, into out: inout Out) {
     var proposal = Proposal(position: position, content: .junk, rank: Rank(epoch: layout.epoch), isFill: true)
     if !rules.isChain {
@@ -59,7 +59,7 @@ extension AppServer {
     ask(awaited(by: proposal), request, into: &out)
   }
 
-  /// The members whose reply the proposal is waiting for.
+  /// The storage servers whose replies a proposed write is waiting for.
   func awaited(by proposal: Proposal) -> [Layout.Member] {
     let rest = layout.members.filter { !proposal.agreed.contains($0.server) }
     guard rules.isChain, rules.writeOrder == .chain else { return rest }
@@ -84,7 +84,7 @@ extension AppServer {
   ) {
     let position = proposals[index].position
     guard content == proposals[index].content || proposals[index].isFill else {
-      // A later reader of this position completes the competing write.
+      // Another writer took this position, so ask for a new one. A later reader completes the competing write.
       proposals.remove(at: index)
       return giveUp(position, into: &out)
     }
@@ -121,14 +121,14 @@ extension AppServer {
       }
     } else if cell.promised > proposal.rank {
       round = max(round, cell.promised.round)
-      // A fill retries only after the hole timeout. Two fills that outbid each other immediately would livelock.
+      // An outbid fill waits for `hole_timeout`: two fills that outbid each other at once would livelock.
       guard proposal.isFill else { return complete(proposal.position, into: &out) }
       proposal.isOutbid = true
     }
     proposals[index] = proposal
   }
 
-  /// A cell's content; nil if a later epoch voided it. A slow minority may hold an entry that was appended again since.
+  /// A stored copy's content; nil if a later epoch invalidated it, as its writer may have appended the entry again.
   func content(of cell: Cell, at position: Int) -> Content? {
     !rules.isChain && rules.voidRule && layout.voids(position, of: cell.rank.epoch) ? nil : cell.content
   }

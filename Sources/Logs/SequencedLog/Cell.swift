@@ -3,16 +3,16 @@ public import Primitives
 
 /// The content of a log position.
 public enum Content: Equatable, Sendable, Fingerprintable {
-  /// An entry. The request lets a writer distinguish its own entry from an equal one.
+  /// A client's entry. The request id lets a writer tell its own entry from another with an equal payload.
   case entry(ClientRequest, Payload)
-  /// Fills a hole. Readers skip it.
+  /// A no-op that fills a log position whose writer never wrote it. Readers skip it.
   case junk
 
   public var payload: Payload? { if case .entry(_, let payload) = self { payload } else { nil } }
 
   var request: ClientRequest? { if case .entry(let request, _) = self { request } else { nil } }
 
-  /// The content's id in observations: the payload's fingerprint, or 0 for junk.
+  /// The content's id in the events that invariants check: the payload's fingerprint, or 0 for a no-op (junk).
   public var digest: UInt64 { payload?.fingerprint ?? 0 }
 
   public func feed(into fingerprinter: inout Fingerprinter) {
@@ -23,12 +23,12 @@ public enum Content: Equatable, Sendable, Fingerprintable {
   }
 }
 
-/// A Paxos ballot for one position. Round 0 belongs to the app server that was granted the position, and to every write
-/// to a chain, which has no vote.
+/// A Paxos ballot for one log position. Round 0 belongs to the app server that got the position from the sequencer.
+/// Chain replication has no voting, so all its writes use round 0.
 public struct Rank: Comparable, Sendable, Fingerprintable {
   public var epoch = 0
   public var round = 0
-  /// The app server and its incarnation. One that restarts forgets its rounds, and must not use a rank twice.
+  /// The proposing app server; `life` is its restart count, since a restart forgets rounds and ballots must be unique.
   var proposer = 0
   var life = 0
 
@@ -41,12 +41,12 @@ public struct Rank: Comparable, Sendable, Fingerprintable {
   }
 }
 
-/// One position on one storage server.
+/// The state of one log position on one storage server.
 public struct Cell: Equatable, Sendable, Fingerprintable {
   public internal(set) var content: Content?
-  /// The content's rank; the lowest rank if the cell is empty.
+  /// The Paxos ballot with which the content was written; the lowest ballot if there is no content.
   public internal(set) var rank = Rank()
-  /// Writes of a lower rank are rejected. Never below `rank`.
+  /// The highest Paxos ballot promised for this position, never below `rank`. Writes with a lower one are rejected.
   public internal(set) var promised = Rank()
 
   public func feed(into fingerprinter: inout Fingerprinter) {
@@ -56,13 +56,13 @@ public struct Cell: Equatable, Sendable, Fingerprintable {
   }
 }
 
-/// Consecutive cells of one storage server, up to its last cell.
+/// One storage server's state for consecutive log positions, up to the last position that it has.
 public struct CellRange: Equatable, Sendable, Fingerprintable {
-  /// The position of the first cell. Lower positions are trimmed, or were not requested.
+  /// The log position of the first element of `cells`. Lower positions are trimmed, or were not requested.
   public internal(set) var first = 0
   public internal(set) var cells: [Cell] = []
 
-  /// Returns an empty cell outside the range. Precondition for setting: the position is not below `first`.
+  /// The state of a log position, empty outside the range. Precondition for setting: the position is not below `first`.
   public internal(set) subscript(position: Int) -> Cell {
     get { cells.indices.contains(position - first) ? cells[position - first] : Cell() }
     set {

@@ -3,16 +3,16 @@ import MachineContract
 import Primitives
 import Quorums
 
-/// The machines that an app server awaits, in a group with `runsItself`. With no heartbeats, an idle log is silent.
+/// Tracks the machines whose replies an app server awaits. There are no heartbeats, so an idle log sends nothing.
 struct FailureDetector: Equatable, Sendable, Fingerprintable {
   /// The machines whose `silence` timer is armed, by index in the group.
   var watched = ServerSet()
-  /// True if the epoch was sealed and the next layout is not known yet.
+  /// True if a server has rejected the app server's epoch as ended, and the next configuration is not known yet.
   var isRefused = false
   /// How often the `retry` timer has fired since the last progress; nil while it is not armed.
   var retries: Int?
 
-  /// The retry interval: one second for half a minute, then doubling up to a minute, so a long outage costs few steps.
+  /// The retry interval: 1 s for the first half minute, then doubling up to a minute, to keep long outages cheap.
   var interval: SimDuration { .seconds(1 << Int64(max(0, (retries ?? 0) - Self.quickRetries))) }
 
   static let quickRetries = 30
@@ -26,7 +26,7 @@ struct FailureDetector: Equatable, Sendable, Fingerprintable {
 extension AppServer {
   private var isBusy: Bool { !appends.isEmpty || !reads.isEmpty || !proposals.isEmpty || reconfiguration != nil }
 
-  /// The machines, by index, whose silence triggers a new layout. Quorum writes depend on no particular storage server.
+  /// The machines, by index, whose silence triggers a reconfiguration. Quorum writes await no particular server.
   private var debtors: ServerSet {
     var places: [Int] = []
     if let reconfiguration {
@@ -45,13 +45,13 @@ extension AppServer {
     return places.reduce(ServerSet()) { $0.adding($1) }
   }
 
-  /// Updates the timers after a step to match the machines that are awaited.
+  /// After a step, arms a timeout for each machine whose reply is awaited, and disarms the other timeouts.
   mutating func watchPeers(heard: MachineID?, into out: inout Out) {
     let awaited = debtors
     for place in detector.watched where !awaited.contains(place) { out.disarm(.silence(group.machine(place))) }
     for place in awaited {
       let machine = group.machine(place)
-      // A layout store reply is no progress: if the sealer died, it returns the old layout forever.
+      // A layout store reply is no progress: after an abandoned reconfiguration it repeats the old layout forever.
       guard !detector.watched.contains(place) || machine == heard && machine != group.layoutStore else { continue }
       out.arm(.silence(machine), after: .exactly(rules.suspectTimeout))
     }
@@ -61,7 +61,7 @@ extension AppServer {
     if isBusy { out.arm(.retry, after: .exactly(detector.interval)) } else { out.disarm(.retry) }
   }
 
-  /// Resets the detector for a new epoch, since silence in the old epoch says nothing about it.
+  /// Resets the failure detector for a new epoch, since a machine's silence in the old epoch no longer matters.
   mutating func startWatchingAnew(into out: inout Out) {
     for place in detector.watched { out.disarm(.silence(group.machine(place))) }
     if detector.retries != nil { out.disarm(.retry) }
@@ -77,7 +77,7 @@ extension AppServer {
   mutating func onRetry(into out: inout Out) {
     detector.retries = min((detector.retries ?? 0) + 1, FailureDetector.mostRetries)
     out.arm(.retry, after: .exactly(detector.interval))
-    // Another app server may have replaced the silent machine already.
+    // Fetch the current configuration: another app server may already have replaced the machine that is not replying.
     out.send(.getLayout(nil), to: group.layoutStore)
     guard reconfiguration == nil else { return sendReconfiguration(into: &out) }
     for append in appends where append.position == nil { askForPosition(append.request, into: &out) }

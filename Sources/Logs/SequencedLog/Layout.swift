@@ -18,8 +18,8 @@ public struct Layout: Equatable, Sendable, Fingerprintable {
 
   public func member(_ server: Int) -> Member? { members.first { $0.server == server } }
 
-  /// Whether an epoch's write at this position is void, because a later epoch starts at or before it. Such a write was
-  /// never acknowledged, and its writer appends it again.
+  /// Whether a write of `epoch` at this position is invalid, because a later epoch starts at or before the position.
+  /// Such a write was never acknowledged, and its writer appends the entry again.
   public func voids(_ position: Int, of epoch: Int) -> Bool { starts.dropFirst(epoch).contains { $0 <= position } }
 
   public func feed(into fingerprinter: inout Fingerprinter) {

@@ -1,7 +1,7 @@
 import MachineContract
 import Primitives
 
-/// A compare-and-set register for the layout. It models a replicated service.
+/// A compare-and-set register for the log's configuration (layout). This one machine stands for a replicated service.
 public struct LayoutStore: Equatable, Sendable {
   public let group: SequencedGroup
   public internal(set) var layout: Layout

@@ -3,24 +3,24 @@ import MachineContract
 import Primitives
 import Quorums
 
-// Replacing a layout: seal the old epoch, copy the log to joining servers, then compare-and-set the new layout.
+// Reconfigures the log: seals the old epoch, copies the log to joining servers, then compare-and-sets the new layout.
 extension AppServer {
   struct Reconfiguration: Equatable, Sendable, Fingerprintable {
     enum Phase: Equatable, Sendable {
       case sealing
-      /// Reads the log from the last member that stays in the chain, to copy it to joining servers.
+      /// The log is being read from the last server that stays in the replication chain, to copy it to joining servers.
       case fetching
       case copying(CellRange)
       case installing(Layout)
     }
 
     var phase = Phase.sealing
-    /// The members that have answered the seal, and the highest tail among them.
+    /// The storage servers that have confirmed sealing the old epoch. `tail` is the highest log end that they reported.
     var sealed = ServerSet()
     var tail = 0
-    /// The members that are suspected to have failed, and so are not waited for.
+    /// The storage servers that are suspected to have failed, and so are not waited for.
     var suspects = ServerSet()
-    /// The joining servers that have no copy of the log yet, and those that have one, sorted.
+    /// The joining servers that have no copy of the log yet. `joined` lists those that have one, sorted.
     var invited = ServerSet()
     var joined: [Layout.Member] = []
 
@@ -29,7 +29,7 @@ extension AppServer {
       case .sealing: fingerprinter.feed(numbers: 1)
       case .fetching: fingerprinter.feed(numbers: 2)
       case .copying(let cells): fingerprinter.feed(numbers: 3, then: cells)
-      // The other fields no longer matter in this phase.
+      // Once the new layout is being installed, the other fields no longer affect behaviour, so they are not hashed.
       case .installing(let layout): return fingerprinter.feed(numbers: 4, then: layout)
       }
       fingerprinter.feed(numbers: tail, joined.count, then: sealed)
@@ -45,7 +45,7 @@ extension AppServer {
     var change = reconfiguration ?? Reconfiguration()
     guard change.phase == .sealing else { return }
     if let suspect { change.suspects.insert(suspect) }
-    // A member with a new disk is invited by its own answer to the seal.
+    // Invite only non-members here. A member that lost its disk is invited when it answers the request to seal.
     if let joiner, rules.isChain, layout.member(joiner) == nil { change.invited.insert(joiner) }
     reconfiguration = change
     if isNew { sendReconfiguration(into: &out) }
@@ -75,7 +75,7 @@ extension AppServer {
       let place = change.joined.firstIndex { $0.server > server } ?? change.joined.count
       change.joined.insert(Layout.Member(server: server, disk: disk), at: place)
     case (.sealed(let epoch), .copying) where epoch == layout.epoch + 1:
-      // The joining server already has the copy from a competing reconfiguration.
+      // The joining server already got a copy of the log from a competing reconfiguration, so stop waiting for it.
       change.invited.remove(server)
     case (.sealed(let epoch), _): return onRefusal(by: epoch, into: &out)
     case (.sealedAt, _), (.otherDisk, _), (.fetched, _), (.copied, _), (.written, _), (.holds, _), (.cells, _),
@@ -120,7 +120,7 @@ extension AppServer {
     case .copying:
       guard change.invited.isEmpty else { return }
       guard change.sealed.count + change.joined.count >= rules.minCopies else {
-        // Too few servers have a copy: start over, and wait for the suspected members again.
+        // Too few servers have a copy of the log: reconfigure from the start, and wait for suspected servers again.
         reconfiguration = group.runsItself ? Reconfiguration() : nil
         return
       }
@@ -131,8 +131,8 @@ extension AppServer {
     sendReconfiguration(into: &out)
   }
 
-  /// The next layout keeps only members that answered the seal. An unsealed one could hold or accept an entry at or
-  /// beyond the new start, and a reader would complete it after its writer has appended it again.
+  /// The next epoch's configuration. A chain keeps only servers that confirmed the seal: any other could hold or accept
+  /// an entry beyond the old epoch's end, which a reader would complete although its writer has appended it again.
   private func nextLayout(_ change: Reconfiguration) -> Layout {
     let keepsAll = !rules.isChain || rules.members == .old
     let kept = layout.members.filter { member in
@@ -143,7 +143,7 @@ extension AppServer {
       members: rules.memberOrder == .kept ? kept + change.joined : change.joined + kept)
   }
 
-  /// The member to copy from: the last that stays, so that each member's entries remain a subset of its predecessor's.
+  /// The server to copy the log from: the chain's last remaining one, so no joiner holds more than its predecessors.
   private func source(of change: Reconfiguration) -> Layout.Member? {
     layout.members.last { change.sealed.contains($0.server) }
   }

@@ -2,7 +2,7 @@ public import LogContract
 public import Primitives
 import Quorums
 
-/// The sizes and protocol rules of a sequenced log. Every default is sound.
+/// The sizes and protocol rules of a sequenced log. With the defaults, no invariant can be violated.
 public struct SequencedConfiguration: LogConfiguration {
   public enum Replication: String, CaseIterable, Sendable { case chain, quorum }
 
@@ -24,7 +24,7 @@ public struct SequencedConfiguration: LogConfiguration {
 
   public var storageServers = 3
   public var replication = Replication.chain
-  /// Nil for the default: 2, or fewer in a smaller group.
+  /// The user's `min_copies` setting (the shortest chain allowed); nil for the default: 2, or 1 with a single server.
   private var chosenMinCopies: Int?
   public var fsync = true
   public var holeTimeout = SimDuration.seconds(10)
@@ -65,7 +65,7 @@ public struct SequencedConfiguration: LogConfiguration {
   public var isChain: Bool { replication == .chain }
   public var majority: Int { Quorums.majority(of: storageServers) }
 
-  /// The write quorum. Quorums are checked when a reply arrives, so none is smaller than one.
+  /// The number of servers that must store a write. At least 1, because quorums are only checked when a reply arrives.
   var storeNeeded: Int { max(1, storeQuorum ?? majority) }
   var sealNeeded: Int { max(1, sealQuorum ?? majority) }
 

@@ -2,14 +2,14 @@ public import Primitives
 
 /// The machines of the log: storage servers, two sequencers, app servers and the layout store. Constant over a run.
 ///
-/// It is a class so that a group's machines share one instance: they are copied at every step of a search.
+/// The group is a class so that its machines share one instance: machines are copied at every step of a search.
 public final class SequencedGroup: Equatable, Sendable {
   public let rules: SequencedConfiguration
-  /// The first storage server. A machine's index in the group (`place`) counts from here, and is its `ServerSet` bit.
+  /// The id of the first storage server. Machine indices in the group (`place`, and `ServerSet` bits) count from it.
   public let first: MachineID
   public let appServerCount: Int
-  /// True, as in a graph: requests are retried and silent machines are suspected. False: an operator requests new
-  /// layouts, and only holes have a timer.
+  /// Whether app servers retry requests and replace silent machines on their own timers, as in a graph. If false, a
+  /// simulated operator requests reconfigurations, and the only timer is the one that fills unwritten positions.
   public let runsItself: Bool
 
   public init(_ rules: SequencedConfiguration, first: MachineID = MachineID(0), appServers: Int, runsItself: Bool) {
@@ -31,10 +31,10 @@ public final class SequencedGroup: Equatable, Sendable {
   public func machine(_ place: Int) -> MachineID { MachineID(first.index + place) }
   public func place(of machine: MachineID) -> Int { machine.index - first.index }
 
-  /// An epoch's sequencer. The two alternate, because the one that served last is more likely to have failed.
+  /// The sequencer that serves an epoch. The two sequencers alternate, as the previous one is likelier to have failed.
   public func sequencer(of epoch: Int) -> MachineID { machine(servers.count + (epoch - 1) % 2) }
 
-  /// A machine's short name: `S1`, `Q2`, `A1`, `L`.
+  /// A machine's short name: `S1` (storage server), `Q2` (sequencer), `A1` (app server) or `L` (layout store).
   public func name(of machine: MachineID) -> String {
     let beyond = place(of: machine) - servers.count
     if beyond < 0 { return "S\(place(of: machine) + 1)" }
@@ -42,7 +42,7 @@ public final class SequencedGroup: Equatable, Sendable {
     return machine == layoutStore ? "L" : "A\(beyond - 1)"
   }
 
-  /// Formats a layout as in `e2: Q2 from 2 on S1 S3`, with positions counted from 1.
+  /// Formats a configuration as `e2: Q2 from 2 on S1 S3`: epoch, sequencer, first position (from 1), storage servers.
   public func words(for layout: Layout) -> String {
     let members = layout.members.map { name(of: machine($0.server)) }.joined(separator: " ")
     return "e\(layout.epoch): \(name(of: sequencer(of: layout.epoch))) from \(layout.start + 1) on \(members)"

@@ -2,7 +2,7 @@ public import LogContract
 public import MachineContract
 public import Primitives
 
-/// One machine of a sequenced log, in any of its roles. README.md lists sources and differences.
+/// One machine of a sequenced log, in any role. README.md compares the model with the systems it is based on.
 public enum SequencedMachine: Machine {
   case storage(StorageServer)
   case sequencer(Sequencer)
@@ -16,7 +16,7 @@ public enum SequencedMachine: Machine {
   public typealias Operation = SequencedOperation
 
   public mutating func step(_ input: Input<Self>, into out: inout Outbox<Self>) {
-    // Consuming moves the role out and back. A copy of it would make each write copy the log.
+    // `consume` moves the role's state out of `self`. With a copy instead, every mutation would duplicate the log.
     switch consume self {
     case .storage(var server):
       server.step(input, into: &out)
@@ -92,7 +92,7 @@ public enum SequencedMachine: Machine {
 }
 
 extension SequencedGroup {
-  /// The initial layout. Every machine is configured with it, so a starting machine always has one.
+  /// The log's configuration in epoch 1. Every machine is created with it, so a starting machine always knows one.
   public var firstLayout: Layout { Layout(starts: [0], members: servers.map { Layout.Member(server: $0, disk: 0) }) }
 }
 
@@ -101,7 +101,7 @@ public enum SequencedStore: Equatable, Sendable, Fingerprintable {
   case storage(StorageDisk)
   /// The last epoch that the sequencer began; nil on a new disk.
   case sequencer(epoch: Int?)
-  /// App servers have no durable state.
+  /// The durable state of an app server, which stores nothing.
   case nothing
   case layout(Layout)
 
@@ -117,7 +117,7 @@ public enum SequencedStore: Equatable, Sendable, Fingerprintable {
 
 public enum SequencedWrite: Equatable, Sendable, Fingerprintable {
   case storage(StorageDisk.Change)
-  /// A sequencer's epoch.
+  /// A sequencer's disk write, which records the epoch that it has begun to serve.
   case epoch(Int)
   case layout(Layout)
 
@@ -130,13 +130,13 @@ public enum SequencedWrite: Equatable, Sendable, Fingerprintable {
   }
 }
 
-/// Only app servers have timers, and only while a request is pending.
+/// The timers of an app server, armed only while a request is pending. No other machine of the log has timers.
 public enum SequencedTimer: Equatable, Sendable, Fingerprintable {
-  /// Complete the positions that are still open.
+  /// Tells the app server to fill the log positions that its reads have found undecided.
   case hole
-  /// Resend unanswered requests.
+  /// Tells the app server to resend its unanswered requests.
   case retry
-  /// This machine has not replied for `suspect_timeout`. For the layout store: no new layout has followed a seal.
+  /// The machine has not replied for `suspect_timeout` or, if it is the layout store, still has no next epoch.
   case silence(MachineID)
 
   public func feed(into fingerprinter: inout Fingerprinter) {
@@ -152,7 +152,7 @@ public enum SequencedTimer: Equatable, Sendable, Fingerprintable {
 public enum SequencedOperation: LogOperation {
   case append(request: UInt64, Payload)
   case read(request: UInt64, from: UInt64)
-  /// Replace the layout, optionally without waiting for one storage server or with one more. Both are group indices.
+  /// Starts a new epoch, optionally without a suspected storage server or with an added one, each given by its index.
   case reconfigure(suspecting: Int?, adding: Int?)
   /// Drop the entries below this position.
   case trim(below: Int)

@@ -5,31 +5,31 @@ public import Primitives
 public enum SequencedMessage: Equatable, Sendable {
   case client(LogMessage<Payload>)
 
-  // Messages with a sequencer. Each carries the client's request, so that a reply meant for another is recognised.
+  // Messages to and from a sequencer. Each carries the client's request id, so that replies cannot be mixed up.
   case next(ClientRequest, epoch: Int, start: Int)
   case position(ClientRequest, epoch: Int, Int)
   case askTail(ClientRequest, epoch: Int, start: Int)
   case tail(ClientRequest, epoch: Int, Int)
-  /// The sequencer serves this later epoch.
+  /// A sequencer's rejection of an outdated request: it already serves this later epoch.
   case over(epoch: Int)
-  /// The sequencer has lost its counter in this epoch.
+  /// A sequencer's rejection of a request: it lost its position counter for this epoch in a crash.
   case idle(epoch: Int)
 
   // Messages to and from a storage server.
   case request(epoch: Int, disk: Int, StorageRequest)
-  /// `epoch` is that of the request.
+  /// A storage server's reply. `epoch` repeats the epoch of the request.
   case answer(epoch: Int, StorageAnswer)
-  /// Sends a joining server all cells of the member `source`.
+  /// Sends a joining storage server a full copy of the log, as read from the storage server `source`.
   case copy(epoch: Int, source: Int, CellRange)
 
-  // Messages to and from the layout store.
+  // Asks the layout store for the log's current configuration (layout), optionally on behalf of a client's read.
   case getLayout(ClientRequest?)
-  /// Sets the layout if the stored one is of the previous epoch.
+  /// Asks the layout store to save a new configuration, which it does only if it holds that of the previous epoch.
   case putLayout(Layout)
-  /// The current layout, in reply to `getLayout` and `putLayout`.
+  /// The layout store's reply to `getLayout` and `putLayout`: the log's current configuration.
   case layout(ClientRequest?, Layout)
 
-  /// A storage server that is not in this layout asks the app servers to add it to the next.
+  /// A storage server that is missing from this configuration asks the app servers to add it in the next epoch.
   case join(Layout)
 }
 
@@ -38,16 +38,16 @@ public enum StorageRequest: Equatable, Sendable {
   case promise(position: Int, Rank)
   case read(from: Int)
   case seal
-  /// Requests all cells, for a joining server.
+  /// Asks a storage server for its whole log, in order to copy it to a joining server.
   case fetch
   case trim(below: Int)
 }
 
-/// A reply states the server's data, not whether the request succeeded, so a late or duplicate reply is harmless.
+/// A storage server's reply. It reports stored data, not success or failure, so a late or duplicate one is harmless.
 public enum StorageAnswer: Equatable, Sendable {
-  /// The cell holds what was written: the entry of this request, or junk.
+  /// The log position now holds the content that was sent: this request's entry or, for nil, a no-op (junk).
   case written(position: Int, Rank, ClientRequest?)
-  /// The current cell, in reply to a promise or a rejected write.
+  /// The server's current state for a log position, in reply to a Paxos promise request or a rejected write.
   case holds(position: Int, Cell)
   case cells(from: Int, CellRange)
   case sealedAt(tail: Int)
@@ -56,7 +56,7 @@ public enum StorageAnswer: Equatable, Sendable {
   case trimmed(below: Int)
   /// Rejects a request from an epoch that has ended.
   case sealed(by: Int)
-  /// The request was addressed to a disk that was lost.
+  /// Rejects a request that was addressed to a disk that this storage server has since lost.
   case otherDisk
 }
 

@@ -8,11 +8,11 @@ public struct Sequencer: Equatable, Sendable, Fingerprintable {
   typealias Out = Outbox<SequencedMachine>
 
   let group: SequencedGroup
-  /// The last epoch that this sequencer began; nil on a new disk, until it learns which epochs it may have served.
+  /// The last epoch that this sequencer began to serve; nil after a disk loss, until it has learned the current epoch.
   public internal(set) var epoch: Int?
   /// The next position to grant; nil after a restart, until a later epoch begins.
   public internal(set) var next: Int?
-  /// The id of the pending query to the layout store, to ignore replies to an earlier incarnation; 0 if none.
+  /// The id of the pending query to the layout store, used to ignore replies from before a restart; 0 if none.
   var life: UInt64 = 0
 
   mutating func step(_ input: Input<SequencedMachine>, into out: inout Out) {
@@ -37,10 +37,10 @@ public struct Sequencer: Equatable, Sendable, Fingerprintable {
 
   private var inquiry: ClientRequest { ClientRequest(life, of: nil) }
 
-  /// The next position in an epoch, which its first request begins. Nil if the sequencer cannot serve that epoch.
+  /// The next free log position in an epoch, which begins on its first request; nil if this sequencer cannot serve it.
   private mutating func counter(in asked: Int, from start: Int, for sender: MachineID, into out: inout Out) -> Int? {
     guard let served = epoch else {
-      // The lost disk may have recorded any epoch up to the current one, so ask the layout store.
+      // This sequencer lost its disk and may have served any epoch so far, so ask the layout store for the current one.
       out.send(.getLayout(inquiry), to: group.layoutStore)
       return nil
     }

@@ -5,9 +5,9 @@ public struct StorageDisk: Equatable, Sendable, Fingerprintable {
   public enum Change: Equatable, Sendable {
     case epoch(Int)
     case cell(position: Int, Cell)
-    /// Drops the cells below a position. Without a trim mark they look unwritten instead of trimmed.
+    /// Drops the log entries below a position. Unless `leavesMark`, their positions look unwritten instead of trimmed.
     case trim(below: Int, leavesMark: Bool)
-    /// Replaces all cells and the epoch in one write.
+    /// Replaces the server's whole log and its epoch in one write, with a copy taken from the server `source`.
     case copy(epoch: Int, source: Int, CellRange)
   }
 
@@ -15,11 +15,11 @@ public struct StorageDisk: Equatable, Sendable, Fingerprintable {
   public let number: Int
   /// The current epoch. Requests from earlier epochs are rejected.
   public internal(set) var epoch: Int
-  /// The stored cells. `log.first` is the trim mark, below which they are dropped.
+  /// The server's part of the log. Entries below `log.first` have been trimmed.
   public internal(set) var log = CellRange()
-  /// Positions below this were trimmed, with or without a mark.
+  /// The log position below which entries were trimmed, even if the trim left no mark in `log`.
   public internal(set) var trimmed = 0
-  /// The member whose copy began this epoch on this server; nil if there was no copy.
+  /// The storage server whose log was copied to this one at the start of this epoch; nil if there was no copy.
   var source: Int?
 
   init(number: Int, epoch: Int) { (self.number, self.epoch) = (number, epoch) }
@@ -52,6 +52,6 @@ extension StorageDisk.Change: Fingerprintable {
 }
 
 extension SequencedConfiguration {
-  /// The disk's identity as other machines know it.
+  /// The id by which other machines recognise a storage server's disk. By default it changes when the disk is lost.
   public func identity(of disk: StorageDisk) -> Int { freshIdentityOnWipe ? disk.number : 0 }
 }

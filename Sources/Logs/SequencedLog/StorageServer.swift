@@ -1,7 +1,7 @@
 import MachineContract
 import Primitives
 
-/// Stores the content of each position. It knows no other storage server, and of the layout only the epoch.
+/// Stores the content of each log position. It knows no other storage server, and of the configuration only the epoch.
 public struct StorageServer: Equatable, Sendable {
   typealias Out = Outbox<SequencedMachine>
 
@@ -34,7 +34,7 @@ public struct StorageServer: Equatable, Sendable {
     -> StorageAnswer?
   {
     if epoch < disk.epoch, rules.checkEpoch { return .sealed(by: disk.epoch) }
-    // Any request from a later epoch seals the current one, so a server that missed the seal needs no second one.
+    // A request from a later epoch seals (ends) the current epoch, so a server that missed the seal request catches up.
     if epoch > disk.epoch {
       change(.epoch(epoch), into: &out)
       out.observe(.sealed(epoch: UInt64(epoch - 1)))
@@ -71,7 +71,7 @@ public struct StorageServer: Equatable, Sendable {
     return rules.isChain ? cell.content == nil : rank >= cell.promised && rank > cell.rank
   }
 
-  /// Accepts one copy per epoch. A competing or late second copy would erase the epoch's later writes.
+  /// Accepts a copy of the log, only once per epoch: a competing or late second copy would erase newer writes.
   private mutating func join(_ epoch: Int, with cells: CellRange, of source: Int, into out: inout Out)
     -> StorageAnswer
   {
@@ -93,7 +93,8 @@ public struct StorageServer: Equatable, Sendable {
     out.persist(.storage(change))
   }
 
-  /// Without `fsync` a reply is sent before the write is durable, and no loss of unsynced writes is tolerated.
+  /// Sends a reply once earlier writes are durable. Without `fsync` it is sent at once, which is safe only if no
+  /// unsynced write is ever lost.
   private func reply(_ message: SequencedMessage, to sender: MachineID, into out: inout Out) {
     if rules.fsync { out.send(message, to: sender) } else { out.sendAhead(message, to: sender) }
   }

@@ -2,23 +2,23 @@ public import LogContract
 public import MachineContract
 public import Primitives
 
-/// A group of another protocol whose log holds loglets. Its payloads are `LogletRecord`s.
+/// A log of another protocol, such as Raft, that stores a virtual log's segments (loglets) as `LogletRecord` payloads.
 public protocol LogletHost: ReplicaGroup {
-  /// Creates a group that stores on as many machines as a native loglet, and acknowledges once a majority has an entry.
+  /// Creates a host log with as many replicas as a native loglet has. It acknowledges once a majority has an entry.
   init(hosting loglets: VirtualLogConfiguration, first: MachineID)
 
   var machineCount: Int { get }
   /// The machines that accept appends and reads.
   var endpoints: [MachineID] { get }
 
-  /// The copies that count towards the majority, in log order; nil for a machine that keeps none.
+  /// A machine's stored entries that count towards a write majority, in log order; nil if its role stores none.
   static func copies(in machine: M) -> [StoredCopy]?
   static func copies(on disk: M.Store) -> [StoredCopy]?
 
   /// A machine's role label, such as `Raft leader t2` or `Kafka controller`.
   static func role(of machine: M) -> String
 
-  /// - Parameter running: looks up a machine of the group; returns nil while it is down or paused.
+  /// Classifies a timer of the host log. `running` looks up one of its machines, and returns nil if down or paused.
   func kind(of timer: M.Timer, running: (MachineID) -> M?) -> HostTimerKind
 }
 
@@ -30,29 +30,29 @@ extension LogletHost {
 /// A payload that a machine stores, with its log position.
 public typealias StoredCopy = (position: UInt64, payload: Erased)
 
-/// The kind of a host's timer, for searches, which do not model time.
+/// The purpose of a timer in a log that hosts loglets, by which a search without a clock decides when it may fire.
 public enum HostTimerKind: Sendable {
   case election, lease
-  /// Declares this machine dead.
+  /// A session timeout, which declares the given machine dead when it fires.
   case session(MachineID)
-  /// Heartbeats and retries.
+  /// A periodic timer, such as a heartbeat or a retry.
   case routine
-  /// Has no relevant effect in the current state.
+  /// A timer whose firing cannot affect the hosted log in the current state, so a search never fires it.
   case idle
 }
 
-// App servers reach the host with virtual log messages. Messages between the host's machines pass through.
+// Runs a host log's machine inside the virtual log: converts app servers' messages, and passes the host's own through.
 extension VirtualLogMachine {
   static func step(_ replica: inout Replica, _ input: Input<Self>, into out: inout Outbox<Self>) {
     guard let input = hostInput(input) else { return }
-    // The outbox is moved out of the workspace during the step, because `out` is mutated too.
+    // Move the reusable outbox out of `out.workspace` for the step, because `out` itself is mutated meanwhile.
     var own = Outbox<Replica>()
     swap(&own, &out.workspace)
     own.takesDetails = out.takesDetails
     replica.step(input, into: &own)
     while !own.isEmpty {
       let output = own.removeFirst()
-      // The host's observations describe its own log, not the virtual log that is observed.
+      // Drop the host protocol's observations: they describe its own log, but the invariants check the virtual log.
       if case .observe = output { continue }
       out.append(output.map(message: embed, timer: { .replica(.init(resizing: $0)) }, write: { .replica($0) }))
     }

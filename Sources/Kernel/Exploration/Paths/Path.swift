@@ -2,7 +2,7 @@ public import ClusterModel
 import MachineContract
 import Primitives
 
-/// An execution of a model: its current state and the choices that led to it. A value, so a copy is a branch.
+/// An execution of a model: its current state and the actions chosen so far. A copy can continue independently.
 public struct Path<Rules: Model>: Sendable {
   public typealias M = Rules.M
 
@@ -15,13 +15,13 @@ public struct Path<Rules: Model>: Sendable {
   public private(set) var cluster: Cluster<M>
   public private(set) var environment: Rules.Environment
   public private(set) var history: Rules.History
-  /// The enabled actions, in the model's order.
+  /// The actions that are possible in the path's current state, in the order in which the model lists them.
   public private(set) var choices: [Choice] = []
-  /// For each action so far, its index among the choices of its state.
+  /// For each action taken so far, its index in the list of actions that were possible at that point.
   public private(set) var taken: [Int] = []
   private var scratch = Cluster<M>.Scratch()
 
-  /// - Parameter cluster: a cluster whose machines have already been started.
+  /// Starts a path at the given state. The machines of `cluster` must already have been started.
   public init(_ model: Rules, from cluster: Cluster<M>, _ environment: Rules.Environment, _ history: Rules.History) {
     (self.model, self.cluster, self.environment, self.history) = (model, cluster, environment, history)
     listChoices()
@@ -30,7 +30,7 @@ public struct Path<Rules: Model>: Sendable {
   /// The events of the last action.
   public var events: [Event<M>] { scratch.events }
 
-  /// - Returns: false, with nothing changed, if there is no such choice.
+  /// Extends the path by the action `choices[number]`. Returns false, and changes nothing, if there is no such action.
   @discardableResult
   public mutating func take(_ number: Int) -> Bool {
     guard choices.indices.contains(number), cluster.apply(choices[number].action, into: &scratch) else { return false }
@@ -41,15 +41,15 @@ public struct Path<Rules: Model>: Sendable {
     return true
   }
 
-  /// - Returns: false, with nothing changed, if the action is not among the choices.
+  /// Extends the path by an action. Returns false, and changes nothing, if the action is not possible now.
   @discardableResult
   public mutating func take(_ action: Action<M>) -> Bool {
     choices.firstIndex { $0.action == action }.map { take($0) } ?? false
   }
 
-  /// Replays choices that were recorded on a path from this state.
+  /// Extends the path by recorded actions, each given as an index into `choices`. The recording must start here.
   ///
-  /// - Parameter step: called for each choice, with the cluster before it and the path after it.
+  /// - Parameter step: called for each action, with the cluster before the action and the path after it.
   public mutating func replay(_ numbers: [Int], step: (Choice, Cluster<M>, Path) -> Void = { _, _, _ in }) {
     for number in numbers {
       let (before, offered) = (cluster, choices)
@@ -59,7 +59,7 @@ public struct Path<Rules: Model>: Sendable {
   }
 
   private mutating func listChoices() {
-    // Both lists are emptied one element at a time, which avoids a run-time lookup of the element type.
+    // `choices` and `menu` are emptied one element at a time, because a bulk removal looks up the type at run time.
     while !choices.isEmpty { choices.removeLast() }
     guard !model.marks(of: history).contains(.final) else { return }
     var isQuiet: Bool?

@@ -8,13 +8,13 @@ public struct PortableAction<M: Machine>: Sendable {
   private let action: Action<M>
   private let envelope: Envelope<M>?
 
-  /// - Parameter cluster: the state before the action.
+  /// Records an action together with its message, which is looked up in `cluster`, the state before the action.
   public init(_ action: Action<M>, in cluster: Cluster<M>) {
     self.action = action
     envelope = Self.parts(of: action).flatMap { cluster[$0.id] }
   }
 
-  /// The matching action in this cluster; nil if its message is not in flight.
+  /// The equivalent of the recorded action in `cluster`; nil if the action's message is not in flight there.
   public func resolved(in cluster: Cluster<M>) -> Action<M>? {
     guard let verb = Self.parts(of: action)?.verb else { return action }
     guard let envelope else { return nil }

@@ -2,16 +2,16 @@ import ClusterModel
 import MachineContract
 public import Primitives
 
-/// A random schedule: picks one choice in each state, weighted by its kind.
+/// Generates a random execution: picks one possible action in each state, weighted by the kind of action.
 public struct RandomWalk {
   private var generator: SeededGenerator
-  /// Buffers for the current state, reused so that a step allocates nothing: each choice's kind and each kind's weight.
+  /// Buffers, reused so that a step allocates nothing: the kind of each possible action, and the weight of each kind.
   private var kinds: [Kind] = []
   private var weights = Kind.allCases.map { $0.weight }
 
   public init(using generator: SeededGenerator) { self.generator = generator }
 
-  /// - Parameter length: the step limit, needed because a system that retries forever never terminates.
+  /// Adds random actions until the path has `length` steps. Without a limit, a system that retries would never stop.
   public mutating func extend(_ path: inout Path<some Model>, upTo length: Int) {
     while path.taken.count < length, !path.choices.isEmpty {
       kinds.removeAll(keepingCapacity: true)
@@ -20,7 +20,7 @@ public struct RandomWalk {
     }
   }
 
-  /// Draws a kind first, then a choice of that kind, so that fifty droppable messages do not crowd out other actions.
+  /// Picks a random kind of action, then an action of that kind, so that fifty possible drops crowd out nothing.
   private mutating func draw() -> Int {
     for kind in weights.indices { weights[kind] = 0 }
     for kind in kinds { weights[kind.rawValue] = kind.weight }
@@ -47,7 +47,7 @@ public struct RandomWalk {
       }
     }
 
-    /// Deliveries and write completions are far likelier than other actions.
+    /// The relative probability of this kind of action. Deliveries and write completions are by far the likeliest.
     var weight: UInt32 {
       switch self {
       case .deliver: 24

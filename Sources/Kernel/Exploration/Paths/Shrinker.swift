@@ -7,14 +7,14 @@ public struct Shrinker {
     case latestFirst
   }
 
-  /// Tests a list. Returns nil if it no longer fails, otherwise the elements that were used.
+  /// Tests whether a shortened list still fails. Returns nil if not, otherwise the elements that the failing run used.
   public typealias Trial<Element> = ([Element]) -> [Element]?
 
   private let order: Order
 
   public init(_ order: Order) { self.order = order }
 
-  /// Tries removing each half, then each quarter, and so on down to single elements.
+  /// Shortens a failing list by trying to remove each half, then each quarter, and so on down to single elements.
   public func bisect<Element>(_ list: inout [Element], trying trial: Trial<Element>) {
     var size = max(1, list.count / 2)
     while size >= 1 {
@@ -23,7 +23,7 @@ public struct Shrinker {
     }
   }
 
-  /// Repeats until no single element can be removed, since one removal can make another possible.
+  /// Shortens a failing list until no single element can be removed. One removal can allow another, so passes repeat.
   public func minimize<Element>(_ list: inout [Element], trying trial: Trial<Element>) {
     var before: Int
     repeat {
@@ -45,7 +45,8 @@ public struct Shrinker {
 }
 
 extension Path {
-  /// A path from this state that still fails with a subset of these choices. Disabled actions are skipped.
+  /// Shortens the failing sequence of actions `numbers`, which continues this path, and returns a path that still
+  /// fails. An action that a removal makes impossible is skipped.
   public func shrinking(_ numbers: [Int], while fails: (Rules.History) -> Bool) -> Path {
     var (best, actions) = (self, [PortableAction<M>]())
     best.replay(numbers) { choice, before, _ in actions.append(PortableAction(choice.action, in: before)) }

@@ -1,17 +1,17 @@
 import Primitives
 
-/// A stopped exploration, read from bytes. The encoded states (rows) are not stored: their numbers mean nothing to
-/// another process, so they are rebuilt by replaying their paths.
+/// A saved, unfinished search. Encoded states are not saved, because they consist of table indices that mean nothing to
+/// another process. They are rebuilt by replaying the path to each state.
 ///
 /// Format, in little-endian 8-byte words unless noted: `HWEXPL02`, the start state's fingerprint, the six numbers of
 /// `ExplorerPosition`, the counts of states and of `noted` states; then for all states the parents (4 bytes each), the
 /// choices (2 bytes each) and, unordered, the fingerprints; the `noted` states; and a checksum of all preceding bytes.
 ///
-/// The format of 0.1.0, `HWEXPL01`, has eight numbers after the start state. The last four count the paths, two lists
-/// of queued states and a hash table's buckets. Then come the parents, the choices, the queued states (4 bytes each),
-/// the table, the checksum and two more words.
+/// The file format of release 0.1.0, `HWEXPL01`, has eight numbers after the start state. The last four count the
+/// paths, two lists of queued states and a hash table's buckets. Then come the parents, the choices, the queued states
+/// (4 bytes each), the table, the checksum and two more words.
 public struct Checkpoint {
-  /// The search's progress; nil in a checkpoint of 0.1.0, which skipped some transitions and had other fingerprints.
+  /// The search's progress; nil in a checkpoint of release 0.1.0, whose search had other transitions and fingerprints.
   let position: ExplorerPosition?
   let start: UInt64
   let parents: [UInt32]
@@ -47,15 +47,15 @@ public struct Checkpoint {
         counted: head[5])
   }
 
-  /// Whether a checkpoint of 0.1.0 belongs to this search, tested on a sample of its paths. No verdict depends on the
-  /// answer, since its states are explored again.
+  /// Whether this checkpoint of release 0.1.0 comes from a search that starts at `origin`, tested by replaying a sample
+  /// of its paths. A wrong answer cannot change a verdict, since all of the checkpoint's states are explored again.
   ///
-  /// - Parameter fingerprint: the fingerprint of a path's last state, as 0.1.0 computed it.
+  /// - Parameter fingerprint: the fingerprint of a path's last state, as release 0.1.0 computed it.
   public func matches<Rules>(_ origin: Path<Rules>, fingerprint: (Path<Rules>) -> UInt64) -> Bool {
     guard start == fingerprint(origin) else { return false }
     var tree = StateTree()
     tree.append(StateTree.Block(parents: parents, choices: choices))
-    // 0.1.0 used a fingerprint's lowest bit as a flag, so that bit is ignored.
+    // Release 0.1.0 used the lowest bit of a stored fingerprint as a flag, so the comparison ignores that bit.
     var unseen: Set<UInt64> = []
     for number in stride(from: 0, to: parents.count, by: parents.count / 512 + 1) {
       var path = origin
@@ -109,7 +109,7 @@ extension Explorer {
       return false
     }
     position = saved
-    // Reserve first: the fingerprints come in bucket order, and would cluster at the front of a growing table.
+    // Size the hash tables first: saved fingerprints come in bucket order, and would cluster in a growing table.
     for shard in 0..<VisitedSet.shardCount { visited.shards[shard].reserve(count / VisitedSet.shardCount) }
     for fingerprint in checkpoint.fingerprints { visited[for: fingerprint].insert(fingerprint) }
     let done = ..<saved.expanded
@@ -130,7 +130,7 @@ extension Explorer {
     return true
   }
 
-  /// - Parameter ancestors: the path to the previously rebuilt state, most of which the next state shares.
+  /// Re-encodes a saved state by replaying its path. `ancestors` caches the path to the state that was rebuilt last.
   private func row(
     of number: Int, in checkpoint: Checkpoint, _ ancestors: inout [(number: Int, row: [UInt32])]
   ) -> [UInt32]? {

@@ -1,16 +1,16 @@
-/// The expansion of a range of states: their transitions, then the new states that those reach.
+/// One thread's share of a search batch: the transitions out of a range of states, and the new states they reach.
 ///
-/// Owner: one thread at a time. Its arrays are reused for the next batch.
+/// Only one thread at a time uses an `Expansion`. Its arrays are reused for the next batch of states.
 struct Expansion<Space: StateSpace>: Sendable {
   private(set) var states = 0..<0
   private(set) var transitions: [Transition<Space.Move>] = []
-  /// The offset of each state's first transition, followed by the end offset.
+  /// For each state, the index of its first transition in `transitions`; the last element is the total count.
   private(set) var starts: [Int] = []
-  /// The fingerprints of the transitions, sorted by shard, and the end offset of each shard.
+  /// The fingerprints of the successor states, grouped by shard of the visited set. `shardEnds` delimits the groups.
   private var fingerprints: [UInt64] = []
   private var shardEnds: [Int] = []
 
-  /// The new states. `sources` has the transition that reached each, and its `StateMarks`.
+  /// The newly discovered states. For each of them, `sources` holds the transition that reached it and its flags.
   private(set) var block = StateTree.Block()
   private(set) var sources: [(transition: Int32, marks: StateMarks)] = []
   private(set) var notable: [(offset: Int, row: [UInt32])] = []
@@ -27,12 +27,12 @@ struct Expansion<Space: StateSpace>: Sendable {
     sortByShard()
   }
 
-  /// One shard's fingerprints, in transition order.
+  /// The successor fingerprints that belong to one shard of the visited set, in the order of their transitions.
   func fingerprints(of shard: Int) -> ArraySlice<UInt64> {
     fingerprints[(shard == 0 ? 0 : shardEnds[shard - 1])..<shardEnds[shard]]
   }
 
-  /// - Parameter isNew: one flag per fingerprint, shard by shard.
+  /// Encodes the successor states that are new. `isNew` has one flag for each element of `fingerprints`.
   mutating func admit(_ isNew: [Bool], of tree: StateTree, in space: Space) {
     let count = isNew.count { $0 }
     var next = [0] + shardEnds
@@ -62,7 +62,7 @@ struct Expansion<Space: StateSpace>: Sendable {
     block.close(parent: parent, choice: transitions[position].choice, isFinal: marks.contains(.final))
   }
 
-  /// A counting sort, which is stable.
+  /// Groups the successor fingerprints by shard of the visited set, with a counting sort that keeps their order.
   private mutating func sortByShard() {
     var next = [Int](repeating: 0, count: VisitedSet.shardCount + 1)
     for transition in transitions { next[VisitedSet.shard(of: transition.fingerprint) + 1] += 1 }

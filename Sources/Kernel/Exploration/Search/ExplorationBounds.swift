@@ -1,4 +1,4 @@
-/// The limits of an exploration.
+/// The limits at which a search of a state space stops.
 public struct ExplorationBounds: Equatable, Sendable {
   /// The maximum number of distinct states. Clamped to `UInt32.max`, because state numbers have 32 bits.
   public let states: Int
@@ -13,24 +13,24 @@ public struct ExplorationBounds: Equatable, Sendable {
 
 /// The reason an exploration ended.
 public enum ExplorationEnd: Equatable, Sendable {
-  /// Every state was reached.
+  /// The search visited every reachable state.
   case exhausted
   case stateBound, depthBound
-  /// The caller asked to stop.
+  /// A callback of the caller asked the search to stop.
   case stopped
 }
 
 /// The counters of an exploration so far.
 public struct ExplorationProgress: Equatable, Sendable {
-  /// Distinct states.
+  /// The number of distinct states that the search has reached.
   public let states: Int
   /// Transitions taken, including those to states already visited.
   public let transitions: Int
   /// The greatest distance of any reached state from the start.
   public let depth: Int
-  /// States that wait to be expanded.
+  /// The number of reached states whose successors are not explored yet.
   public let queued: Int
-  /// States marked `StateMarks.counted`.
+  /// The number of reached states that the model flagged with `StateMarks.counted`.
   public let counted: Int
 }
 

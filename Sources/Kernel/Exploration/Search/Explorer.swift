@@ -28,7 +28,7 @@ public struct Explorer<Space: StateSpace>: ~Copyable {
       + tree.blocks.reduce(0) { $0 + $1.parents.capacity * 4 + $1.choices.capacity * 2 }
   }
 
-  /// A shortest path to a state, as `Path.replay` takes it.
+  /// A shortest path from the start to the state with this number, as the action indices that `Path.replay` takes.
   public func choices(to number: Int) -> [Int] { tree.choices(to: number) }
 
   /// Explores from the start state, or from where the last call stopped.
@@ -68,14 +68,14 @@ public struct Explorer<Space: StateSpace>: ~Copyable {
     return !marks.contains(.notable) || visit(Visit(number: 0, depth: 0, row: row, isFinal: marks.contains(.final)))
   }
 
-  /// The states per batch: enough to keep the threads busy, but few compared with those visited, because work after a
-  /// violation or a bound is wasted, and a batch cannot be cancelled.
+  /// The number of states to expand in the next batch: enough to keep the threads busy, but few compared with those
+  /// visited, because a batch cannot be cancelled, and its work past a violation or a limit is wasted.
   private var batchSize: Int {
     let worthwhile = max(512, min(tree.count / 8, (bounds.states - tree.count) / 2, 1 << 16))
     return min(worthwhile, position.layerEnd - position.expanded)
   }
 
-  /// - Returns: the number of pieces into which the batch was split.
+  /// Expands the next batch of states in parallel. Returns the number of pieces into which the batch was split.
   private func expandBatch(_ crew: any Crew) -> Int {
     let (space, tree, visited, expansions) = (space, tree, visited, expansions)
     let (first, size) = (position.expanded, batchSize)
@@ -102,7 +102,7 @@ public struct Explorer<Space: StateSpace>: ~Copyable {
     return count
   }
 
-  /// Numbers the new states and passes the notable ones to `visit`, up to the one at which the exploration ends.
+  /// Records a batch's new states and reports flagged ones to `visit`. Returns why the search ends, if it does.
   private mutating func commit(_ count: Int, _ visit: (Visit) -> Bool) -> ExplorationEnd? {
     position.unfinished = 0
     for piece in 0..<count {
@@ -125,7 +125,8 @@ public struct Explorer<Space: StateSpace>: ~Copyable {
     return nil
   }
 
-  /// Undoes the batch's work after the new state at `offset` in the first piece, where the exploration ended.
+  /// Ends the search in mid-batch: keeps the first `kept` new states of the first of `pieces`, and discards all later
+  /// ones. The search stopped at the new state with index `offset`.
   private mutating func cut(_ pieces: Range<Int>, at offset: Int, keeping kept: Int) {
     let expansion = expansions[pieces.lowerBound]
     var block = expansion.block
@@ -148,19 +149,19 @@ public struct Explorer<Space: StateSpace>: ~Copyable {
 /// For each fingerprint that was looked up in one shard of the visited set, whether it was new.
 private struct ShardAnswers {
   var isNew: [Bool] = []
-  /// The offset in `isNew` of each piece of the batch, followed by the end offset.
+  /// The index in `isNew` at which each piece of the batch of states begins; the last element is the total count.
   var starts = [0]
 }
 
 /// The progress of a breadth-first exploration through its tree of states.
 struct ExplorerPosition: Equatable, Sendable {
-  /// The number of states that are fully expanded.
+  /// The number of states whose successors have all been explored.
   var expanded = 0
-  /// The end of the current layer: queued states before it are `depth` actions from the start, later ones one more.
+  /// The number of the first state of the next breadth-first level. Queued states below it are at distance `depth`.
   var layerEnd = 1
   var depth = 0
   var transitions = 0
-  /// The transitions already taken from the state in which the search stopped. They are repeated when it resumes.
+  /// The number of transitions already taken from the state in which the search stopped. Resuming repeats them.
   var unfinished = 0
   var counted = 0
 }

@@ -1,11 +1,11 @@
 /// A fixed-size array whose elements are written concurrently, each by one thread.
 ///
-/// The compiler cannot check this: the caller must give each parallel task its own index.
+/// The compiler cannot check that threads write different elements: the caller must give each task its own index.
 final class Lanes<Value: Sendable>: @unchecked Sendable {
   private let values: UnsafeMutablePointer<Value>
   let count: Int
 
-  /// Elements lie two cache lines apart, to avoid false sharing between threads.
+  /// The distance between elements, in multiples of their size: two cache lines or more, to avoid false sharing.
   private static var spacing: Int { 128 / MemoryLayout<Value>.stride + 2 }
 
   init(count: Int, _ make: () -> Value) {

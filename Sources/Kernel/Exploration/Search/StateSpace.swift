@@ -1,24 +1,24 @@
-/// A state encoded as a few words, whose meaning its `StateSpace` defines.
+/// A search state encoded as a few 32-bit words, whose meaning its `StateSpace` defines.
 public typealias Row = UnsafeBufferPointer<UInt32>
 
 /// The state graph that the explorer searches. Every member except `prepare` is called concurrently.
 public protocol StateSpace: Sendable {
-  /// The data needed to encode a successor state. It is encoded lazily, since most successors were already visited.
+  /// The data needed to encode a successor state later. Encoding is deferred, as most successors were already visited.
   associatedtype Move: Sendable
 
   var start: (row: [UInt32], fingerprint: UInt64) { get }
 
-  /// Appends the state's transitions, in an order that depends only on the state.
+  /// Appends the transitions out of the encoded state `row`, in an order that depends only on that state.
   ///
-  /// - Parameter choice: if given, all other transitions may be omitted.
+  /// - Parameter choice: the index of the only transition that is needed; nil if all are.
   func transitions(from row: Row, only choice: Int?, into transitions: inout [Transition<Move>])
 
-  /// Appends the encoding (row) of a successor state.
+  /// Appends to `words` the encoding of the state that `move` leads to from the encoded state `row`.
   func apply(_ move: Move, to row: Row, into words: inout [UInt32])
 
   func marks(of row: Row) -> StateMarks
 
-  /// Called periodically, while no other thread is running.
+  /// Lets the state space resize its caches. The search calls this periodically, while no other thread is running.
   func prepare()
 }
 
@@ -26,7 +26,7 @@ public struct Transition<Move: Sendable>: Sendable {
   /// The successor's fingerprint. Two states with the same fingerprint count as one.
   let fingerprint: UInt64
   let move: Move
-  /// The transition's index among the choices of its source state.
+  /// The index of the transition's action among the possible actions of the source state.
   let choice: UInt16
 
   public init(_ move: Move, choice: Int, to fingerprint: UInt64) {

@@ -1,20 +1,20 @@
-/// All reached states in order of discovery, each with its parent and the choice that led to it. States not yet
-/// expanded also keep their encoding (row).
+/// All states that a search has reached, in order of discovery, each with its parent and the action that led to it. A
+/// state also keeps its encoding (row) until its successors have been explored.
 struct StateTree: Sendable {
-  /// Consecutive states. Each block is filled by one thread and never copied.
+  /// A run of consecutively numbered states. Each block is filled by one thread and never copied.
   struct Block: Sendable {
     /// The number of the block's first state.
     var first = 0
     var parents: [UInt32] = []
     var choices: [UInt16] = []
-    /// The concatenated encodings (rows) of the states. That of a state that is not to be expanded is empty.
+    /// The encodings of the block's states, concatenated. A state whose successors are not needed has an empty one.
     var words: [UInt32] = []
-    /// The offset of each row, followed by the end offset.
+    /// The index in `words` at which each state's encoding begins; the last element is the total length.
     var offsets: [UInt32] = [0]
 
     var numbers: Range<Int> { first..<first + parents.count }
 
-    /// Adds the state whose row was just appended to `words`.
+    /// Adds a state to the block. The caller has just appended the state's encoding to `words`.
     mutating func close(parent: Int, choice: UInt16, isFinal: Bool) {
       if isFinal { words.removeLast(words.count - Int(offsets[parents.count])) }
       parents.append(UInt32(parent))
@@ -47,7 +47,7 @@ struct StateTree: Sendable {
     }
   }
 
-  /// Precondition: the range is not empty, and the encodings (rows) of its states are still kept.
+  /// Calls `body` with each state's number and encoding. Precondition: the range is not empty; no encoding is freed.
   func forEachRow(in numbers: Range<Int>, _ body: (Int, Row) -> Void) {
     for block in blocks[position(of: numbers.lowerBound)...position(of: numbers.upperBound - 1)] {
       block.words.withUnsafeBufferPointer { words in
@@ -59,7 +59,7 @@ struct StateTree: Sendable {
     }
   }
 
-  /// The path from the start to a state, as the index of each action among its choices.
+  /// The path from the start to a state: for each action, its index among the actions possible at that point.
   func choices(to number: Int) -> [Int] {
     var (choices, number) = ([Int](), number)
     while number != 0 {

@@ -4,7 +4,7 @@ struct VisitedSet: Sendable {
 
   let shards = Lanes(count: shardCount) { FingerprintTable() }
 
-  /// The shard index of a fingerprint. Ignores the lowest bit, which a table may change.
+  /// The index of a fingerprint's shard. Ignores the lowest bit, because a shard stores the fingerprint 0 as 1.
   static func shard(of fingerprint: UInt64) -> Int { Int(truncatingIfNeeded: fingerprint >> 1) & (shardCount - 1) }
 
   /// The shard that a fingerprint belongs to.

@@ -4,7 +4,7 @@ struct WordReader {
 
   init(_ bytes: ArraySlice<UInt8>) { self.bytes = bytes }
 
-  /// The next `count` words; nil if fewer remain.
+  /// Reads the next `count` integers; nil if too few bytes remain.
   mutating func take<Word: FixedWidthInteger & BitwiseCopyable>(_ count: Int) -> [Word]? {
     let size = MemoryLayout<Word>.size
     guard (0...bytes.count / size).contains(count) else { return nil }

@@ -2,9 +2,10 @@ import Synchronization
 
 /// An append-only array that threads read without a lock: an element never moves and never changes.
 ///
-/// A reader gets a position from a `Memo`, an `Interner` or a finished batch, each of which publishes the element.
+/// Reading is safe because a thread learns a position only through a `Memo`, an `Interner` or the end of a search
+/// batch, each of which synchronizes with the thread that wrote the element.
 struct Arena<Element>: ~Copyable, @unchecked Sendable {
-  /// Segment n holds 2^n elements, starting at position 2^n. Position 0 is unused, so it can mean "none".
+  /// The storage blocks: block n holds 2^n elements, from position 2^n on. Position 0 is unused, so it can mean "none".
   private let segments = UnsafeMutablePointer<UnsafeMutablePointer<Element>>.allocate(capacity: 32)
   private let end = Mutex<UInt32>(1)
 
@@ -19,7 +20,7 @@ struct Arena<Element>: ~Copyable, @unchecked Sendable {
 
   subscript(position: UInt32) -> Element { unsafeAddress { UnsafePointer(address(of: position)) } }
 
-  /// - Returns: the element's position.
+  /// Appends an element and returns its position.
   func append(_ element: consuming Element) -> UInt32 {
     let position = end.withLock { end in
       if end.nonzeroBitCount == 1 { segments[end.trailingZeroBitCount] = .allocate(capacity: Int(end)) }

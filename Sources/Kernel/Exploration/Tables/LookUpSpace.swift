@@ -2,9 +2,9 @@ import Primitives
 
 /// A model's state space in which a step is a table lookup.
 ///
-/// Machines are pure, and a search sees the same machine with the same input many times: millions of states are
-/// combinations of a few thousand parts. So each function of the model is memoized by the parts that it reads, and a
-/// fingerprint is a sum over parts, which a step updates incrementally.
+/// Machines are pure functions, and a search sees the same machine with the same input many times: millions of states
+/// are combinations of a few thousand parts (machine states, messages and so on). So each function of the model is
+/// memoized by the parts that it reads, and a fingerprint is a sum over parts, which a step updates incrementally.
 public final class LookUpSpace: StateSpace {
   public struct Move: Sendable {
     let step: UInt32
@@ -14,14 +14,14 @@ public final class LookUpSpace: StateSpace {
     let cell: UInt16
   }
 
-  /// A state that is being expanded.
+  /// The working data for a state whose outgoing transitions are being listed.
   private struct Origin {
     let row: PartRow
     /// The cluster's fingerprint under each symmetry (a permutation of its machines).
     let sums: UnsafeMutableBufferPointer<UInt64>
     let wanted: Int?
     var recorded: UInt64 = 0
-    /// The number of the next choice.
+    /// The index that the next listed action gets among the state's possible actions.
     var choice = 0
   }
 
@@ -108,7 +108,7 @@ public final class LookUpSpace: StateSpace {
     return row.cells.count { isDeliverable($0, in: row) && tables.parts[$0].isAnswer } > lateAnswers
   }
 
-  /// Delivers only replies. Includes those that change nothing, which would otherwise block all other actions forever.
+  /// Lists only deliveries of replies. Replies without effect are included, or they would block other actions forever.
   private func deliverAnswers(from origin: inout Origin, into transitions: inout [Transition<Move>]) {
     let (row, cells) = (origin.row, origin.row.cells)
     for cell in cells.indices where isDeliverable(cells[cell], in: row) {

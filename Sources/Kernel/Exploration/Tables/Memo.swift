@@ -2,29 +2,29 @@ import Synchronization
 
 /// A lock-free cache of a pure function's results, keyed by a fingerprint of its arguments.
 ///
-/// It may forget a result, and two threads may compute the same one. Neither changes an answer.
+/// The cache may forget a result, and two threads may compute the same result. Neither changes what a lookup returns.
 struct Memo: ~Copyable, @unchecked Sendable {
   private struct Entry: ~Copyable {
-    /// 0 while the entry is free.
+    /// The fingerprint of the function's arguments; 0 while the cache entry is free.
     let key = Atomic<UInt64>(0)
-    /// 0 until the thread that claimed the entry has stored the result.
+    /// The cached result; 0 until the thread that claimed the cache entry has stored it.
     let result = Atomic<UInt32>(0)
   }
 
   /// A hash table with linear probing. Its size is a power of two.
   private var entries = Memo.allocate(1 << 12)
-  /// The miss count, allocated separately to keep it off the cache line of `entries`, which every lookup reads.
+  /// The number of cache misses, allocated separately to keep it off the CPU cache line that every lookup reads.
   private let misses = Counter()
 
   private final class Counter: Sendable { let value = Atomic<Int>(0) }
 
-  /// The size limit, 512 MiB. A full table is cleared, since a breadth-first search never needs most results again.
+  /// The most entries in the cache (512 MiB). A full cache is cleared: a breadth-first search reuses few old results.
   private static var mostEntries: Int { 1 << 25 }
   private static var longestProbe: Int { 32 }
 
   deinit { entries.deallocate() }
 
-  /// - Parameter compute: never returns 0.
+  /// The cached result for a key, computed and stored on a miss. `compute` must never return 0.
   @inline(__always)
   func result(for key: UInt64, orCompute compute: () -> UInt32) -> UInt32 {
     for probe in 0..<Self.longestProbe {
@@ -41,7 +41,7 @@ struct Memo: ~Copyable, @unchecked Sendable {
     return result
   }
 
-  /// Grows or clears a table that is half full. Precondition: no other thread is using the memo.
+  /// Grows the cache once it is half full, or clears it at its size limit. Precondition: no other thread is using it.
   mutating func makeRoom() {
     let (former, count) = (entries, misses.value.load(ordering: .relaxed))
     guard count * 2 > former.count else { return }

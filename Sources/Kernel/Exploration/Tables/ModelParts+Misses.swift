@@ -2,7 +2,7 @@ import ClusterModel
 import MachineContract
 import Primitives
 
-/// The cache-miss path: decodes part numbers into values, calls the model, and encodes its result.
+/// Fills the search's lookup tables on a cache miss: decodes a state, calls the model, and encodes the result.
 extension ModelParts {
   var source: PartSource {
     PartSource(
@@ -117,7 +117,7 @@ extension ModelParts {
     return machine
   }
 
-  /// Interns an event list. Events have no fingerprint, so equal lists are merged only if they have the same input.
+  /// Assigns a number to a list of events. Events have no hash, so equal lists share one only after the same `input`.
   private func number(of list: [Event<M>], after input: StepInput) -> UInt32 {
     list.isEmpty ? 0 : events.number(of: list, hash: UInt64(input.number) << 32 | UInt64(list.count))
   }

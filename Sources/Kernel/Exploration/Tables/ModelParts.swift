@@ -2,11 +2,11 @@ import ClusterModel
 import MachineContract
 import Primitives
 
-/// The interned values behind the part numbers of a `LookUpSpace`. Each distinct part of a state is stored once.
+/// Stores each distinct part of a search state (a machine's state, a message, ...) once, and gives it a number.
 public final class ModelParts<Rules: Model>: Sendable {
   typealias M = Rules.M
 
-  /// A fingerprint seed, so that equal content in different kinds of part has different fingerprints.
+  /// The kinds of part in a state. The kind seeds a fingerprint, so that equal content of different kinds hashes apart.
   private enum Kind: UInt64 { case slot, message, links, environment, history, view }
 
   let origin: Path<Rules>
@@ -23,7 +23,7 @@ public final class ModelParts<Rules: Model>: Sendable {
   let events = Interner<[Event<M>]>()
   let menus = Interner<[Enabled<M, Rules.Cost>]>()
 
-  /// - Parameter origin: ends in the state from which the search starts.
+  /// Creates the tables for a search that starts from the last state of the path `origin`.
   public init(from origin: Path<Rules>) {
     self.origin = origin
     renamings = origin.model.reductions.renamings
@@ -35,7 +35,7 @@ public final class ModelParts<Rules: Model>: Sendable {
       machineCount: origin.cluster.slots.count, start: state(of: origin))
   }
 
-  /// Rebuilds a visited state. Its message ids may differ from the original's.
+  /// Decodes a visited state into a path that starts there. Message ids may differ from those of the original run.
   public func path(at visit: Visit) -> Path<Rules> {
     visit.row.withUnsafeBufferPointer { words in
       let row = PartRow(words: words, machineCount: origin.cluster.slots.count)
@@ -52,7 +52,7 @@ public final class ModelParts<Rules: Model>: Sendable {
 
   // MARK: From values to numbers
 
-  /// The state at the end of a path.
+  /// The encoding and the fingerprint of a path's last state.
   func state(of path: Path<Rules>) -> (row: [UInt32], fingerprint: UInt64) {
     let cluster = path.cluster
     var cells = [UInt32](repeating: 0, count: cluster.inFlight.count + cluster.freePositions.count)
@@ -66,13 +66,13 @@ public final class ModelParts<Rules: Model>: Sendable {
     return (row, sums(of: row.filter(PartRow.isPart)).min() ?? 0)
   }
 
-  /// The sum of the parts' fingerprints under each symmetry (a permutation of the machines).
+  /// The sum of the fingerprints of these parts of a state, under each symmetry (a permutation of the machines).
   func sums(of parts: [UInt32]) -> [UInt64] {
     renamings.indices.map { renaming in parts.reduce(0) { $0 &+ tables.parts[$1].fingerprints[renaming] } }
   }
 
   func number(of shared: SlotTable<M>.Shared, at machine: Int) -> UInt32 {
-    // A machine's fingerprint omits its state before a crash. Many machine states differ only in that, so hash it too.
+    // A crashed machine's fingerprint omits its memory. Many states differ only there, so hash it to avoid collisions.
     let former = shared.slot.status == .up ? 0 : shared.slot.machine.fingerprint
     let hash = shared.slot.fingerprint &+ former &+ UInt64(machine)
     return slots.number(
@@ -141,7 +141,7 @@ public final class ModelParts<Rules: Model>: Sendable {
 
   // MARK: From numbers to values
 
-  /// - Parameter slot: the part number of each machine's state.
+  /// Rebuilds a cluster from the numbers of its interned parts. `slot` gives the number of each machine's state.
   func cluster(links severed: UInt32, inFlight: [UInt32], slot: (Int) -> UInt32) -> Cluster<M> {
     origin.cluster.replacing(
       SlotTable(count: origin.cluster.slots.count) { slots.values[tables.parts[slot($0)].value] },

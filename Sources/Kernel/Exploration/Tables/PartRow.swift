@@ -1,8 +1,8 @@
-/// A model state encoded as part numbers: links, environment, history, the first free cell, one slot per machine, then
-/// the network's cells.
+/// A model state encoded as the numbers of its interned parts: the severed links, the environment, the history, the
+/// first free message cell, the state (slot) of each machine, then the cells that hold the messages in flight.
 ///
-/// A cell holds a message or links to the next free cell. The cells mirror the slab of `Cluster`, so a row's choices
-/// have the same order and indices as those of a `Path`.
+/// A cell holds a message in flight or links to the next free cell. Cells are allocated exactly as `Cluster` stores its
+/// messages, so an encoded state lists its possible actions in the same order as a `Path`.
 struct PartRow {
   let words: Row
   let machineCount: Int
@@ -19,7 +19,7 @@ struct PartRow {
 
   static func isPart(_ cell: UInt32) -> Bool { cell < freeBit }
 
-  /// Encodes a free-list link to a cell.
+  /// Encodes a link to a free message cell, for the list of free cells.
   static func link(to cell: Int) -> UInt32 { UInt32(cell) | freeBit }
 
   /// Appends the encoding of the state that a move leads to.

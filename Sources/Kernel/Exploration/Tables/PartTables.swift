@@ -6,7 +6,7 @@ final class PartTables: @unchecked Sendable {
   let menus = Arena<UnsafeBufferPointer<MenuItem>>()
   let pool = ListPool()
 
-  /// The memos are resized only between batches, and are otherwise thread-safe.
+  /// The caches of the model's functions. They are thread-safe, except for resizing, which happens between batches.
   var stepMemo = Memo()
   var menuMemo = Memo()
   var environmentMemo = Memo()
@@ -15,24 +15,24 @@ final class PartTables: @unchecked Sendable {
 
 /// One part of a state: a machine's state (slot), a message, the severed links, an environment or a history.
 struct Part {
-  /// One fingerprint per symmetry of the machines. A state's fingerprints are the sums over its parts.
+  /// The part's fingerprint under each permutation of symmetric machines. A state's is the sum over its parts.
   var fingerprints: UnsafeBufferPointer<UInt64>
-  /// The part's position among the interned values of its kind.
+  /// The index of this part's value in the `Interner` for its kind (machine states, messages and so on).
   var value: UInt32
-  /// The part's input to `Model.enabled`: a fingerprint for a machine's state, the classes for a message.
+  /// The data that `Model.enabled` reads from this part: a hash for a machine's state, a set of classes for a message.
   var enabling: UInt64 = 0
   /// For a machine's state: a fingerprint of the fields that `Model.record` reads.
   var recorded: UInt64 = 0
-  /// The receiving machine. Like `isAnswer`, it is set only if the part is a message.
+  /// The machine that receives the message. Like `isAnswer`, it is set only if this part of the state is a message.
   var receiver: UInt16 = 0
   var isAnswer = false
-  /// Set only if the part is a machine's state.
+  /// Whether the machine is paused. Set only if this part of the state is a machine's state.
   var isPaused = false
-  /// Set only if the part is a history.
+  /// The flags that tell the search how to treat the state. Set only if this part of the state is its history.
   var marks: StateMarks = []
 }
 
-/// An encoded action. `number` identifies its message or, for `other`, the action itself.
+/// An action encoded as numbers. `number` identifies its message or, for the verb `other`, the action itself.
 struct StepInput {
   enum Verb: UInt8 { case deliver, drop, duplicate, other }
 
@@ -50,22 +50,22 @@ struct Step {
 
   let changes: UnsafeBufferPointer<(machine: Int, slot: UInt32)>
   let sent: UnsafeBufferPointer<UInt32>
-  /// The change to the state's fingerprint under each symmetry of the machines.
+  /// The amount that this step adds to the state's fingerprint, under each permutation of symmetric machines.
   let difference: UnsafeBufferPointer<UInt64>
-  /// The change to the sum of `Part.recorded`.
+  /// The amount that this step adds to the hash of the machine fields that `Model.record` reads.
   let recordedDifference: UInt64
   let links: UInt32
-  /// The interned event lists that the environment and the history read.
+  /// The numbers of two interned lists of this step's events: those that the environment reads, and the history.
   let environmentEvents: UInt32
   let historyEvents: UInt32
   let takesMessage: Bool
-  /// True for a delivery that changes nothing.
+  /// True if this step delivers a message and changes nothing else.
   let isIdle: Bool
-  /// True for a timer that changes nothing except by sending messages.
+  /// True if this step fires a timer whose only effect is to send messages.
   let onlySends: Bool
 }
 
-/// `Enabled`, encoded as numbers.
+/// An entry in a state's list of possible actions (an `Enabled` value), encoded as numbers.
 enum MenuItem {
   case deliveries
   case action(StepInput, cost: UInt32)
@@ -73,9 +73,9 @@ enum MenuItem {
   case messageFaults(drop: UInt32, duplicate: UInt32)
 }
 
-/// Computes missing table entries, and hides the model's types from the inner loop.
+/// Computes the entries that the search's lookup tables lack, and hides the model's types from the search's inner loop.
 ///
-/// It uses closures because protocol witnesses would not be specialized for the model, and run several times slower.
+/// The members are closures: protocol methods would not be specialized for the model, and run several times slower.
 struct PartSource: Sendable {
   typealias Follower = @Sendable (Step, _ cost: UInt32, PartRow) -> UInt32
 

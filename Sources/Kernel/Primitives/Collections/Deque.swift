@@ -1,6 +1,6 @@
 /// A double-ended queue whose elements are read in place.
 ///
-/// It is a copy-on-write value. Inserting or removing moves the shorter side.
+/// The deque is a copy-on-write value. An insertion or removal shifts the elements on the shorter side.
 public struct Deque<Element> {
   struct Header {
     var first: UnsafeMutablePointer<Element>
@@ -16,7 +16,7 @@ public struct Deque<Element> {
 
   public init() {}
 
-  /// Precondition: `storage` is not nil.
+  /// A pointer to the bookkeeping fields of the deque's buffer. Precondition: `storage` is not nil.
   private var header: UnsafeMutablePointer<Header> {
     storage.unsafelyUnwrapped.withUnsafeMutablePointerToHeader { $0 }
   }
@@ -51,7 +51,7 @@ public struct Deque<Element> {
   @discardableResult
   public mutating func remove(at position: Int) -> Element {
     precondition(position >= 0 && position < count, "no such position")
-    // Shrink the storage as a backlog drains.
+    // Reallocate if the buffer is shared, or if it is mostly empty, so that a draining queue frees its memory.
     if !isKnownUniquelyReferenced(&storage) || header.pointee.room.count > 8 * count + 64 {
       relocate(before: 0, behind: count)
     }
@@ -69,7 +69,7 @@ public struct Deque<Element> {
     return element
   }
 
-  /// `remove(at: 0)`, short enough to be inlined.
+  /// Removes the first element. Equivalent to `remove(at: 0)`, but short enough to be inlined.
   @inline(__always)
   public mutating func removeFirst() -> Element {
     guard count > 0, isKnownUniquelyReferenced(&storage), header.pointee.room.count <= 64 else { return remove(at: 0) }
@@ -124,7 +124,7 @@ extension Deque: RandomAccessCollection {
 }
 
 extension Deque where Element: Comparable {
-  /// Precondition: the elements are sorted.
+  /// Inserts an element at its place in sort order. Precondition: the elements are sorted.
   public mutating func insertInOrder(_ element: Element) { insert(element, at: rank(of: element)) }
 
   /// The number of elements less than this one. Precondition: the elements are sorted.
@@ -140,7 +140,7 @@ extension Deque where Element: Comparable {
   }
 }
 
-/// Safe because storage is written only while uniquely referenced.
+/// A deque is safe to share between threads because its buffer is written only while uniquely referenced.
 extension Deque: @unchecked Sendable where Element: Sendable {}
 
 extension Deque: Equatable where Element: Equatable {

@@ -9,7 +9,7 @@ public protocol Indexed {
 
 /// A list with lookup by key: a linear scan while it is short, an index once it is long.
 ///
-/// The index is not part of the value. Equality and the fingerprint are those of an array of the elements.
+/// The lookup index does not affect equality or the fingerprint, which are those of an array of the elements.
 public struct IndexedList<Element: Indexed> {
   private var elements = Deque<Element>()
   private var index: Boxed<ListIndex>?
@@ -38,7 +38,7 @@ public struct IndexedList<Element: Indexed> {
     return elements.remove(at: position)
   }
 
-  /// The only way to change the keys of an element.
+  /// Mutates an element and updates the lookup index. This is the only safe way to change an element's keys.
   public mutating func update(at position: Int, _ change: (inout Element) -> Void) {
     guard index != nil else { return change(&elements[position]) }
     let former = Element.Column.allCases.map { elements[position].key($0) }
@@ -76,7 +76,7 @@ public struct IndexedList<Element: Indexed> {
 
   // MARK: Finding
 
-  /// The first element with this key, from a position on.
+  /// The position of the first element at or after `start` that has this key in this column.
   public func firstIndex(_ column: Element.Column, _ key: UInt64, from start: Int = 0) -> Int? {
     guard start < count else { return nil }
     if let index { return index.wrappedValue.first(key, in: column.rawValue, from: start) }
@@ -89,13 +89,13 @@ public struct IndexedList<Element: Indexed> {
     return found
   }
 
-  /// The last element with this key before another element.
+  /// The position of the last element before `end` that has this key in this column.
   public func lastIndex(_ column: Element.Column, _ key: UInt64, before end: Int) -> Int? {
     if let index { return index.wrappedValue.last(key, in: column.rawValue, before: end) }
     return (0..<end).last { elements[$0].key(column) == key }
   }
 
-  /// All elements with this key, in order.
+  /// The positions of all elements that have this key in this column, in order.
   public func positions(_ column: Element.Column, _ key: UInt64) -> [Int] {
     var found: [Int] = []
     while let position = firstIndex(column, key, from: (found.last ?? -1) + 1) { found.append(position) }
@@ -112,7 +112,7 @@ extension IndexedList: RandomAccessCollection {
   public var endIndex: Int { elements.count }
   public var count: Int { elements.count }
 
-  /// Precondition: a mutation does not change the element's keys.
+  /// Accesses an element in place. Precondition: a mutation does not change the element's lookup keys.
   public subscript(position: Int) -> Element {
     @inline(__always) _read { yield elements[position] }
     @inline(__always) _modify { yield &elements[position] }

@@ -2,7 +2,7 @@
 ///
 /// Positions shift when an element is removed, so the index refers to each element by a stable number, its ticket.
 struct ListIndex: Sendable {
-  /// The tickets of one key, ascending. Most keys have one, which needs no allocation.
+  /// The stable ids (tickets) of the elements that share a key, ascending. A single id, the usual case, needs no heap.
   private struct Holders {
     var first: Int
     var rest = Deque<Int>()
@@ -17,7 +17,7 @@ struct ListIndex: Sendable {
   mutating func append() { tickets.append((tickets.last ?? 0) + 1) }
   mutating func prepend() { tickets.insert((tickets.first ?? 0) - 1, at: 0) }
 
-  /// Precondition: the element's keys were already removed.
+  /// Removes an element's stable id. Precondition: the element's keys were already removed from the index.
   mutating func remove(at position: Int) { tickets.remove(at: position) }
 
   /// Changes an element's key in one column.
@@ -65,7 +65,7 @@ struct ListIndex: Sendable {
   func count(_ key: UInt64, in column: Int) -> Int { columns[column][key].map { $0.rest.count + 1 } ?? 0 }
 
   private func position(of ticket: Int) -> Int {
-    // In FIFO use no later element has been removed, so the position follows from the last ticket.
+    // Shortcut: if no later element was removed, as in a queue, the ids from here to the end are consecutive.
     let guess = tickets.count - 1 - (tickets[tickets.count - 1] - ticket)
     return guess >= 0 && tickets[guess] == ticket ? guess : tickets.rank(of: ticket)
   }

@@ -1,7 +1,7 @@
 /// A dictionary that hashes by fingerprint, at a fraction of the cost of the standard library's SipHash. No iteration.
 ///
-/// Open addressing with linear probing, at most half full. The small buckets index a dense array of entries, so a miss
-/// seldom reads an entry and growing reads none.
+/// The table uses open addressing with linear probing, and is at most half full. Small buckets index a dense array of
+/// entries, so a failed lookup seldom reads an entry, and growing the table reads none.
 public struct LookupTable<Key: Fingerprintable & Equatable, Value> {
   private struct Bucket {
     var hash: UInt32 = 0
@@ -9,7 +9,7 @@ public struct LookupTable<Key: Fingerprintable & Equatable, Value> {
     var entry: Int32 = -1
   }
 
-  /// The count is zero or a power of two.
+  /// The hash table's buckets. Their count is zero or a power of two.
   private var buckets: [Bucket] = []
   private var entries: [(key: Key, value: Value)] = []
 
@@ -29,7 +29,7 @@ public struct LookupTable<Key: Fingerprintable & Equatable, Value> {
     }
   }
 
-  /// - Returns: the key's previous value.
+  /// Sets a key's value, and returns its previous value if it had one.
   @discardableResult
   public mutating func updateValue(_ value: Value, forKey key: Key) -> Value? {
     let count = entries.count

@@ -4,10 +4,10 @@ public import LogContract
 public import LogViews
 public import Primitives
 
-// The fields of bookies and brokers that the log's test bench reads. Code that reads another must add it here.
+// Declares the BookKeeper state that the log's tests read. The search caches by these fields, so list every one.
 
 extension BookKeeperLaws {
-  /// The events that the invariants read. Most actions only move messages, which no invariant mentions.
+  /// Whether the invariants depend on an event. Most actions only move messages, which no invariant mentions.
   public func reads(_ event: Event<Replica>) -> Bool {
     switch event {
     case .observed, .writeCompleted, .crashed, .restarted: true
@@ -33,7 +33,7 @@ extension BookKeeperBench {
   public func feedRead(of slot: SlotView<M>, into view: inout Fingerprinter) {
     if case .bookie = slot.machine { return }
     view.feed(slot)
-    // Replacements are enumerated in ensemble order, which an ensemble's fingerprint omits.
+    // Hash the order of an ensemble's bookies too: the ensemble's fingerprint omits it, but replacements depend on it.
     for ensemble in ensembles(in: slot) { for bookie in ensemble.bookies { view.feed(bookie) } }
   }
 

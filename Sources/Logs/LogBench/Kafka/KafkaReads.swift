@@ -4,7 +4,7 @@ public import LogContract
 public import LogViews
 public import Primitives
 
-// The fields of brokers and the controller that the log's test bench reads. Code that reads another must add it here.
+// Declares the Kafka state that the log's tests read. The search caches by these fields, so list every one.
 
 extension KafkaLaws {
   public func reads(_ event: Event<Replica>) -> Bool {

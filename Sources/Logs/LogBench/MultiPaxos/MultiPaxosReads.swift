@@ -4,7 +4,7 @@ public import LogViews
 public import MultiPaxosLog
 public import Primitives
 
-// The fields of MultiPaxos machines that the log's test bench reads. Code that reads another must add it here.
+// Declares the MultiPaxos state that the log's tests read. The search caches by these fields, so list every one.
 
 extension MultiPaxosLaws {
   public func reads(_ event: Event<Replica>) -> Bool {

@@ -4,10 +4,10 @@ public import LogViews
 public import ObjectLog
 public import Primitives
 
-/// The test bench for the log on object storage. Every client is a producer, and producers take turns to append.
+/// The test harness for the log on object storage. Every client is a producer, and producers take turns to append.
 ///
-/// Time is not modelled: an object may be closed or deleted at any moment, and an operator requests each compaction,
-/// trim and collector pass.
+/// The test does not model time: a broker may upload its batch or delete an unused object at any moment, and a
+/// simulated operator requests each compaction, trim and garbage collection.
 public struct ObjectBench: BenchedLog {
   public typealias M = ObjectMachine
 
@@ -16,7 +16,7 @@ public struct ObjectBench: BenchedLog {
   public let group: ObjectGroup
   public var configuration: ObjectConfiguration { group.rules }
 
-  /// - Parameter spares: ignored, because brokers join and leave without a protocol step.
+  /// Sets up the log under test. `spares` (spare servers) is ignored: brokers join and leave without a protocol step.
   public init(_ configuration: ObjectConfiguration, clients: Int, spares: Int = 0) {
     group = ObjectGroup(configuration, producers: max(1, clients), runsItself: false)
   }
@@ -31,13 +31,13 @@ public struct ObjectBench: BenchedLog {
 
   public func laws() -> ObjectLaws { ObjectLaws(group) }
 
-  /// No symmetry: object keys contain their broker's number.
+  /// The number of machines that a search may treat as symmetric: just 1, as object keys contain their broker's number.
   public var interchangeable: Int { 1 }
 
-  /// Only the object store is a peer. A broker takes part only in the appends that it receives.
+  /// Whether a machine takes part in every append: only the object store does. A broker sees just the appends it gets.
   public func isPeer(_ machine: MachineID) -> Bool { machine == group.objectStore }
 
-  /// The store has no zone: it is a regional service that every zone reaches locally.
+  /// A machine's availability zone; nil for the object store, a regional service that every zone reaches locally.
   public func zone(of machine: MachineID) -> Int? { machine == group.objectStore ? nil : 0 }
 
   public func orderer(in cluster: ClusterView<M>) -> MachineID? { group.service }
@@ -69,7 +69,7 @@ public struct ObjectBench: BenchedLog {
     }
   }
 
-  /// `retry` and `collect` never fire here: they are armed only in a group with `runsItself`.
+  /// When a search may fire a timer. `retry` and `collect` never fire: they are armed only in runs with simulated time.
   public func allowance(for timer: M.Timer, of machine: MachineID, in cluster: ClusterView<M>) -> TimerAllowance {
     switch timer {
     case .flush, .delete: .anyTime(costs: nil)

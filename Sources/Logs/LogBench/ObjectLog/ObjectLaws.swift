@@ -5,8 +5,8 @@ import MachineContract
 public import ObjectLog
 public import Primitives
 
-/// The invariants of the log on object storage, O-I1 to O-I6. The log is one endless segment, so S-1 and S-2 do not
-/// apply.
+/// The invariants of the log on object storage, O-I1 to O-I6. The log is one endless segment, so the invariants on
+/// sealing and replacing segments (S-1 and S-2) do not apply.
 public struct ObjectLaws: LogLaws {
   public typealias M = ObjectMachine
   private typealias View = ObjectView
@@ -18,15 +18,15 @@ public struct ObjectLaws: LogLaws {
   }
 
   private let group: ObjectGroup
-  /// The fingerprint of each key's first content.
+  /// For each object key, the fingerprint of the first content stored under it, to detect an overwrite.
   private var contents = KeyMap<UInt64>()
   /// The objects that were declared garbage, sorted.
   private var condemned: [ObjectKey] = []
-  /// The entries of the log by position, including trimmed ones.
+  /// The fingerprints of the log's entries, by position, including trimmed entries.
   private var committed: [UInt64] = []
   /// The entries that were acknowledged to a client, sorted.
   private var acknowledged: [UInt64] = []
-  /// The unanswered reads.
+  /// The reads that clients have requested and that are not answered yet.
   private var reads: [Read] = []
 
   init(_ group: ObjectGroup) { self.group = group }
@@ -41,7 +41,7 @@ public struct ObjectLaws: LogLaws {
     }
     judgeObjects(view, &found)
     judgeOrder(view.catalog.log, &found)
-    // A read reports its entries in the step that answers it.
+    // Collect each read's entries: they are observed in the same step as the read's answer, just before it.
     var told: [(index: UInt64, entry: UInt64)] = []
     for case .observed(_, .log(let observation)) in events {
       switch observation {
@@ -85,13 +85,13 @@ public struct ObjectLaws: LogLaws {
     }
   }
 
-  /// An entry's producer stamp. On the bench, an append's request number equals its payload number.
+  /// An entry's producer and sequence number. In log tests, an append's request number equals its payload number.
   private func stamp(of entry: UInt64) -> Stamp? {
     let number = (1...UInt8(Budget.appends.most)).first { BenchPayload($0).fingerprint == entry }
     return number.flatMap { group.stamp(of: ClientRequest(UInt64($0), of: nil)) }
   }
 
-  /// Checks the invariants on reads, O-I4 and O-I5. The test bench's reads begin at the first position.
+  /// Checks that a read has no gap (O-I4) and has every earlier acknowledged entry (O-I5). Reads start at position 1.
   private mutating func judgeRead(
     _ request: UInt64, upTo tail: Int, _ told: [(index: UInt64, entry: UInt64)], trimmed: Int,
     _ found: inout [LawViolation]
@@ -106,7 +106,7 @@ public struct ObjectLaws: LogLaws {
       LawViolation("O-I5", "AcknowledgedIsRead", "a read lacks an entry that was acknowledged before the read began"))
   }
 
-  /// An entry acknowledged without a position survives if it is in an object, or was since committed and trimmed.
+  /// Whether an acknowledged entry survives. One without a position (`index` 0) must be in an object, or trimmed.
   public func stands(_ entry: UInt64, at index: UInt64, in cluster: ClusterView<M>) -> Bool {
     let view = View(group, cluster)
     let trimmed = view.catalog.log.first

@@ -4,7 +4,7 @@ public import LogViews
 public import Primitives
 public import RaftLog
 
-// The fields of a Raft server that the log's test bench reads. Code that reads another must add it here.
+// Declares the Raft state that the log's tests read. The search caches by these fields, so list every one.
 
 extension RaftLaws {
   public func reads(_ event: Event<Replica>) -> Bool {

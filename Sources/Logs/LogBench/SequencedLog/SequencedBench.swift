@@ -5,9 +5,10 @@ public import LogViews
 public import Primitives
 public import SequencedLog
 
-/// The test bench for the sequenced log. Every client is an app server.
+/// The test harness for the sequenced log, a Corfu-style protocol. Every client is an app server.
 ///
-/// Time is not modelled: an operator requests each new layout, and names the suspected and the joining server.
+/// The test does not model time, so a simulated operator requests each reconfiguration, and names the storage server to
+/// drop and the one to add.
 public struct SequencedBench: BenchedLog {
   public typealias M = SequencedMachine
 
@@ -16,7 +17,7 @@ public struct SequencedBench: BenchedLog {
   public let group: SequencedGroup
   public var configuration: SequencedConfiguration { group.rules }
 
-  /// - Parameter spares: ignored, because only a server that an earlier layout dropped can join.
+  /// Sets up the log under test. `spares` (spare servers) is ignored: only a server that was dropped earlier can join.
   public init(_ configuration: SequencedConfiguration, clients: Int, spares: Int = 0) {
     group = SequencedGroup(configuration, appServers: max(1, clients), runsItself: false)
   }
@@ -31,7 +32,7 @@ public struct SequencedBench: BenchedLog {
 
   public func laws() -> SequencedLaws { SequencedLaws(group) }
 
-  /// A chain is ordered, so it has no symmetry. With quorum writes every layout has all servers, in no relevant order.
+  /// The number of storage servers that a search may treat as symmetric: all with quorum writes, 1 in an ordered chain.
   public var interchangeable: Int { configuration.isChain ? 1 : configuration.storageServers }
 
   public func isPeer(_ machine: MachineID) -> Bool { group.servers.contains(machine.index) }
@@ -59,7 +60,7 @@ public struct SequencedBench: BenchedLog {
     }
   }
 
-  /// The possible reconfigurations. A chain may drop any one member if enough would remain, or add any other server.
+  /// The possible reconfigurations. A replication chain may drop one member if enough remain, or add one non-member.
   private func changes(of layout: Layout) -> [M.Operation] {
     let plain = M.Operation.reconfigure(suspecting: nil, adding: nil)
     guard configuration.isChain else { return [plain] }
@@ -69,8 +70,8 @@ public struct SequencedBench: BenchedLog {
       + outside.map { .reconfigure(suspecting: nil, adding: $0) }
   }
 
-  /// The possible trims. Only decided positions may be dropped, and none while a member's disk is lost: that disk may
-  /// have held less than the others, and have been copied.
+  /// The possible requests to trim the log. Only decided positions may be trimmed, and none while a member's disk is
+  /// lost: that disk may have held fewer entries than the others, and have been copied to a joining server.
   private func trims(in cluster: ClusterView<M>) -> [M.Operation] {
     guard configuration.trim else { return [] }
     let view = SequencedView(group, cluster)
@@ -78,8 +79,8 @@ public struct SequencedBench: BenchedLog {
     return [.trim(below: view.trimmed + 1)]
   }
 
-  /// A hole may be filled at any moment. Two quorum fills could outbid each other forever, so an app server that has
-  /// seen a round pays for the next one from the election budget.
+  /// When a search may fire a timer. An unwritten position may be filled at any moment, but two fills could outbid each
+  /// other forever, so each Paxos round after an app server's first is charged to the budget of elections.
   public func allowance(for timer: M.Timer, of machine: MachineID, in cluster: ClusterView<M>) -> TimerAllowance {
     guard timer == .hole, case .appServer(let server) = cluster[machine].machine else { return .never }
     return .anyTime(costs: server.round == 0 ? nil : .elections)

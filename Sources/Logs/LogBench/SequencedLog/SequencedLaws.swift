@@ -5,22 +5,22 @@ import MachineContract
 public import Primitives
 public import SequencedLog
 
-/// The invariants of the sequenced log, Q-I1 to Q-I8, with S-1 and S-2.
+/// The invariants of the sequenced log: its own (Q-I1 to Q-I8), and those on sealing and replacing segments (S-1, S-2).
 ///
-/// In the terms of "Steady on!", a segment is an epoch, ordered by its sequencer. It is sealed once so many members
-/// reject it that no write can complete, and writing the next layout ends it.
+/// For the shared `SteadyOn` invariants, each epoch is a log segment, ordered by its sequencer. An epoch is sealed once
+/// so many storage servers reject it that no write can complete. It ends when the next epoch's layout is stored.
 public struct SequencedLaws: LogLaws {
   public typealias M = SequencedMachine
   private typealias View = SequencedView
 
-  /// The content that was reported for a position.
+  /// The content that a reader or writer reported as decided for one log position.
   private struct Outcome: Equatable, Sendable {
-    /// The entry's fingerprint; 0 for the junk that fills a hole.
+    /// The entry's fingerprint; 0 for the no-op (junk) that fills an unwritten position.
     let digest: UInt64
     var isAcknowledged = false
   }
 
-  /// A position that a sequencer gave to a request.
+  /// A log position that a sequencer assigned to an append request.
   private struct Grant: Equatable, Sendable {
     let epoch: Int
     let position: Int
@@ -28,11 +28,11 @@ public struct SequencedLaws: LogLaws {
   }
 
   private let group: SequencedGroup
-  /// The content that was reported for each position.
+  /// For each log position, the content that a reader or writer reported as decided; nil if none has.
   private var outcomes: [Outcome?] = []
   /// The positions that sequencers have granted, sorted by epoch and position.
   private var grants: [Grant] = []
-  /// The state before the current action: the layout, and each storage server's disk identity and epoch.
+  /// The layout (epoch and members) before the action being checked; below, each server's disk id and epoch then.
   private var known: Layout
   private var identities: [Int]
   private var epochs: [Int]
@@ -71,7 +71,7 @@ public struct SequencedLaws: LogLaws {
           LawViolation(
             "Q-I4", "NoAckBeyondEnd", "e\(epoch) has decided position \(index), which a later epoch hands out"))
       }
-      // The observation's index counts from 1, unlike a position.
+      // The observed `index` counts from 1, whereas the log positions used elsewhere in this file count from 0.
       if let late = steady.acknowledged(index, in: epoch, named: "a writer of e\(epoch)") { found.append(late) }
       tell(entry, at: index, &found)
     case .read(let index, let entry): tell(entry, at: index, &found)
@@ -91,7 +91,7 @@ public struct SequencedLaws: LogLaws {
     LawViolation("Q-I1", "Final", "position \(position + 1) changed after a client learned its content")
   }
 
-  /// The grant that an event delivers. Grants count on delivery: a sequencer may forget one that it has not yet sent.
+  /// The position assignment that an event delivers, if any. Only delivered ones count, as a crash may undo the others.
   private static func grant(in event: Event<Replica>) -> Grant? {
     guard case .delivered(let envelope) = event,
       case .position(let request, let epoch, let position) = envelope.message[as: M.Message.self]
@@ -111,7 +111,7 @@ public struct SequencedLaws: LogLaws {
 
   // MARK: Epochs
 
-  /// The number of members that must reject an epoch so that none of its writes can complete.
+  /// The number of storage servers that must reject an epoch so that no write of that epoch can complete.
   private var sealSize: Int { rules.isChain ? 1 : rules.storageServers - rules.majority + 1 }
 
   private mutating func lookAtSeal(_ view: View) {
@@ -169,8 +169,8 @@ public struct SequencedLaws: LogLaws {
     }
   }
 
-  /// Every content that a reader could accept for a position: that of a chain's last member, or the highest-ranked one
-  /// in any majority.
+  /// Every content that a reader could accept for a log position: that of the last server in a replication chain or,
+  /// with quorum writes, the one with the highest Paxos ballot in any majority.
   private func believed(at position: Int, _ view: View) -> [UInt64?] {
     let copies = view.copies(at: position)
     return (rules.isChain ? copies.suffix(1) : copies.dropFirst(rules.majority - 1)).map { $0.content?.digest }
@@ -198,7 +198,7 @@ public struct SequencedLaws: LogLaws {
     stands(entry, at: Int(index) - 1, View(group, cluster))
   }
 
-  /// The length of the decided prefix. An entry may be acknowledged beyond it, above a hole.
+  /// The number of log positions before the first undecided one. Entries after that gap may already be acknowledged.
   public func committedTail(of cluster: ClusterView<M>) -> UInt64 {
     let view = View(group, cluster)
     let open = outcomes.indices.first { position in

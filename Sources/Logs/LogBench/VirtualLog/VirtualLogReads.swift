@@ -4,11 +4,11 @@ public import LogViews
 public import Primitives
 public import VirtualLog
 
-// The fields of a virtual log's machines that its test bench reads. Code that reads another must add it here.
+// Declares the virtual log state that the log's tests read. The search caches by these fields, so list every one.
 
 extension VirtualLogLaws {
-  /// The events that the invariants read. Sends, timers and deliveries without effect change nothing that they check,
-  /// and any change made by a delivery starts a write or is observed.
+  /// Whether the invariants depend on an event. Sends, timers and deliveries without effect change nothing that the
+  /// invariants check, and any change made by a delivery starts a write or is observed.
   public func reads(_ event: Event<Replica>) -> Bool {
     switch event {
     case .writeStarted, .writeCompleted, .writeAbandoned, .crashed, .restarted, .observed, .delivered: true
@@ -32,7 +32,7 @@ extension VirtualLogLaws {
 }
 
 extension VirtualLogBench {
-  /// One message class per learner: its reads and their replies.
+  /// Classifies messages for the search: one bit per app server, set for that server's log reads and their replies.
   public func classes(of envelope: Envelope<Replica>) -> UInt64 {
     learner(of: envelope).flatMap(group.appServers.firstIndex).map { 1 << $0 } ?? 0
   }

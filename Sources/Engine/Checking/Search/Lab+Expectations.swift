@@ -46,10 +46,11 @@ extension Lab {
       guard case .read(let name, nil, _?) = graph[step].verb else { continue }
       let position = report.position(ofExpectation: "max_age \(graph[name])")
       report.expectations[position].leaveUnjudged("a node's own state is never stale")
+      // Baselines identify a warning by its message, so the wording here and below cannot change.
       report.diagnostics.append(
         Diagnostic(
           code: neverReachedCode, severity: .warning,
-          message: "`\(graph[name])` is the node's own state, which is never stale: `max_age` is never tested",
+          message: "`\(graph[name])` is the node's own state, which is never stale: `max_age` has nothing to judge",
           hint: "read a channel of `kind: table`, or remove `max_age`",
           span: SourceSpan(loaded.decoded.sources.span(of: step, key: "max_age"), in: loaded.decoded.source)))
     }
@@ -67,7 +68,7 @@ extension Lab {
       report.diagnostics.append(
         Diagnostic(
           code: neverReachedCode, severity: .warning,
-          message: "\(cause): `never \(code.rawValue)` is never tested",
+          message: "\(cause): `never \(code.rawValue)` has nothing to judge",
           hint: hint, span: SourceSpan(span ?? .fileStart, in: loaded.decoded.source)))
     }
     if !all.contains(where: \.limitsStaleness) {

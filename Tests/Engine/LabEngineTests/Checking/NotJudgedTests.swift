@@ -92,6 +92,13 @@ import Testing
           - OVERLOAD
       """)
     #expect(warnedLines(in: report) == [3, 7, 8])
+    // Baselines match on these messages.
+    #expect(
+      report.diagnostics.filter { $0.code == "HW902" }.map(\.message).sorted() == [
+        "`prices` is the node's own state, which is never stale: `max_age` has nothing to judge",
+        "no table is read with `max_age`, and no handler reads and writes a row: `never STALE` has nothing to judge",
+        "the design sets no limit under load: `never OVERLOAD` has nothing to judge",
+      ])
     #expect(report.expectations.filter(\.holds).map(\.name) == ["never DUP"])
     #expect(try state(of: "max_age prices", in: report) == "a node's own state is never stale")
   }

@@ -70,14 +70,13 @@ extension Decoded {
   public func rejectingUnknownWaivers() -> Decoded {
     var (result, names) = (self, NearestName())
     // Waivers for any code in HW6xx (replication) and HW7xx (budgets) have always been accepted.
-    for (position, waiver) in (graph?.waivers ?? []).enumerated()
-    where waiver.rule < "HW600" && RuleBook.guide(to: waiver.rule) == nil {
-      let meant = names.nearest(to: waiver.rule, among: RuleBook.guides.map(\.code))
+    for (code, span) in sources.waivedRules where code < "HW600" && RuleBook.guide(to: code) == nil {
+      let meant = names.nearest(to: code, among: RuleBook.guides.map(\.code))
       result.graph = nil
       result.diagnostics.append(
         Diagnostic(
-          code: .unknownCode, message: "`\(waiver.rule)` is not the code of a rule",
-          hint: meant.map { "did you mean `\($0)`?" }, span: sources.span(of: .path(["allow", "\(position)", "rule"]))))
+          code: .unknownCode, message: "`\(code)` is not the code of a rule",
+          hint: meant.map { "did you mean `\($0)`?" }, span: span))
     }
     if result.diagnostics.count > diagnostics.count { result.diagnostics.sort { $0.span < $1.span } }
     return result

@@ -77,6 +77,14 @@ public struct SourceMap: Sendable {
     return source.span(of: faults[fault])
   }
 
+  /// The well-formed rule codes under `allow`, even if the file has errors and therefore no graph.
+  public var waivedRules: [(code: String, span: SourceSpan)] {
+    (root["allow"]?.elements ?? []).compactMap { entry in
+      guard let rule = entry["rule"], let code = rule.text, isRuleCode(code) else { return nil }
+      return (code, source.span(of: rule))
+    }
+  }
+
   /// A value by its path from the top of the file: `["expect", "once", "0"]`, `["budgets", "availability"]`. List
   /// entries are named by their position. Nil where the file has no such value.
   public func span(at path: [String]) -> SourceSpan? {

@@ -38,6 +38,17 @@ import Testing
     }
   }
 
+  @Test func anUnknownWaiverIsReportedOnceBesideOtherErrors() {
+    let text = """
+      nodes: {a: {do: [{write: b}], colour: red}}
+      allow:
+        - {rule: HW2O1, because: why}
+        - {rule: HW599, because: why}
+      """
+    let errors = GraphReader.decode(text, file: "a.yaml").rejectingUnknownWaivers().diagnostics
+    #expect(errors.map { "\($0.code) \($0.span.line)" } == ["HW012 1", "HW035 3", "HW035 4"])
+  }
+
   /// One line for each finding: what it is, why it matters and what to do about it.
   @Test(arguments: RuleBook.guides.map(\.code))
   func theGuideIsComplete(_ code: String) throws {

@@ -97,10 +97,10 @@ import Testing
   }
 
   @Test func `empty files are refused`() {
-    for text in ["", "\n\n", "# nothing\n", "---\n", "---\n...\n", "   ", "\u{FEFF}", "~\n", "null\n"] {
-      let codes = Self.codes(text)
-      #expect(codes == ["HW006"] || codes == ["HW016"], "\(text)")
+    for text in ["", "\n\n", "# nothing\n", "---\n", "---\n...\n", "   ", "\u{FEFF}", "&a\n", "!!str\n", "&a !!null\n"] {
+      #expect(Self.codes(text) == ["HW006"], "\(text)")
     }
+    for text in ["~\n", "null\n", "&a ~\n", "\"\"\n"] { #expect(Self.codes(text) == ["HW016"], "\(text)") }
   }
 
   @Test func `a file over the limit is refused`() {

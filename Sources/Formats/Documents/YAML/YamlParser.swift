@@ -23,6 +23,8 @@ package struct YamlParser {
   private let bytes: [UInt8]
   /// The latest position that libyaml reported, all from 0, with its offset in `bytes`. It only moves forward.
   private var cursor = (line: 0, column: 0, offset: 0)
+  /// False until a value is parsed that is more than an anchor or a tag.
+  private var hasContent = false
 
   /// Parses a text; nil if it has no document or an empty one. Precondition: it is valid UTF-8.
   ///
@@ -50,7 +52,7 @@ package struct YamlParser {
     else { return nil }
     let last = try next()
     guard last.type == YAML_STREAM_END_EVENT else { throw .secondDocument(last.place) }
-    return root.range.isEmpty ? nil : root
+    return hasContent ? root : nil
   }
 
   /// Parses the next value; nil at the end of a collection.
@@ -92,6 +94,9 @@ package struct YamlParser {
     var item = Self.item(begunBy: event)
     let range = advance(to: event.start_mark)..<advance(to: event.end_mark)
     item?.range = range
+    let scalar = event.data.scalar
+    let isBlank = event.type == YAML_SCALAR_EVENT && scalar.length == 0 && scalar.style == YAML_PLAIN_SCALAR_STYLE
+    if item != nil, !isBlank { hasContent = true }
     return (event.type, Place(event.start_mark), item)
   }
 

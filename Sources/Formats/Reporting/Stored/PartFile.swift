@@ -126,7 +126,9 @@ public struct PartFile: Sendable {
     do {
       return try JSONDecoding.read(PartDesign.self, from: JSONReader.read(Array(bytes[lines[position]])))
     } catch {
-      throw JSONError(line: position + 2, column: error.column, message: error.message)
+      // The hash is right, so the part is as it was written, by a build with the same version number.
+      let message = "another version of headway made it (\(error.message))"
+      throw JSONError(line: position + 2, column: error.column, message: message)
     }
   }
 

@@ -72,7 +72,9 @@ struct EngineOptions: ParsableArguments {
   @OptionGroup var chance: SeedOptions
 
   @Option(
-    help: ArgumentHelp("Use the file's log protocols, or logs that never fail.", valueName: "replicated|ideal"))
+    help: ArgumentHelp(
+      "Store queues, topics and journals in the file's replicated logs, or in ideal logs that never fail.",
+      valueName: "replicated|ideal"))
   var logs: LogChoice = .replicated
 
   var seed: UInt64 { chance.seed }

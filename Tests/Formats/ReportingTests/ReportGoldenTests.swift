@@ -23,6 +23,7 @@ import Testing
           search     212 runs with 1 fault each, 9310 states, complete
           declared   LOST of email in 23 steps: {crash: shop, before: orders}
           also seen  ORPHAN in 3 runs, breaking no expectation
+                     ORPHAN: A caller saw an error or a timeout, although the effects happened.
           expected   1 of 3 expectations hold; broken: once charge, once email
           budget     availability: 0.995, limit 0.999, exceeded
 
@@ -54,14 +55,14 @@ import Testing
 
 
         headway \(RunFile.engineVersion)
-        FAIL  1 graph: 1 fail; 0 findings, 0 waived; 2 scenarios, 212 runs of the search; seed 1, logs replicated
+        FAIL  1 graph: 1 fail; 0 findings, 0 waived; 2 scenarios, 212 runs of the search; seed 1, with --logs replicated
 
         """)
   }
 
   @Test func runAsText() {
     let page = text(Sample.run(), TextStyle(isColoured: false, glyphs: .ascii, width: 60))
-    let head = "naive - scenario payment-dies - seed 1 - logs replicated\nfault  {crash: pay, after: work}\n"
+    let head = "naive - scenario payment-dies - seed 1 - --logs replicated\nfault  {crash: pay, after: work}\n"
     #expect(page.hasPrefix(head))
     #expect(
       page.hasSuffix(

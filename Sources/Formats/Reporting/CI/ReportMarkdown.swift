@@ -35,7 +35,8 @@ public enum ReportMarkdown {
       lines += ["", "\(counted(report.knownCount, "problem")) more already listed in the baseline."]
     }
     if let off = report.rulesOffWords { lines += ["", off] }
-    lines += ["", "Seed \(report.seed), logs \(report.logs.rawValue). Written by \(programVersion)."]
+    let options = "Seed \(report.seed), with `--logs \(report.logs.rawValue)`"
+    lines += ["", "\(options). Written by \(programVersion)."]
     return Array((lines.joined(separator: "\n") + "\n").utf8)
   }
 

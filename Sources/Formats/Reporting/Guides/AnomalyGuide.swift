@@ -26,6 +26,12 @@ struct AnomalyGuide {
     return Article(code: code, title: title, kind: .anomaly, sections: sections, example: example)
   }
 
+  /// An anomaly code with the first sentence of its guide, as a legend for reports.
+  static func definition(of code: String) -> String {
+    guard let guide = all.first(where: { $0.code == code }) else { return code }
+    return "\(code): \(guide.what.prefix(while: { $0 != "." }))."
+  }
+
   /// A retry storm that continues after a short pause has ended.
   static let overloadExample = Article.Example.design(
     text: """

@@ -163,7 +163,8 @@ public struct LoadStudyText {
     if study.at != nil || study.verdict != .pass {
       text.add(study.verdict.rawValue.uppercased() + "  ", ReportText.ink(of: study.verdict))
     }
-    text.line("\(counted(study.runs, "run")); seed \(study.options.seed), logs \(study.options.logs.rawValue)", .muted)
+    let options = "seed \(study.options.seed), with --logs \(study.options.logs.rawValue)"
+    text.line("\(counted(study.runs, "run")); \(options)", .muted)
   }
 }
 

@@ -68,7 +68,7 @@ public struct MomentText {
   private func writeTitle(seed: UInt64, to text: inout StyledText) {
     let branch = history.branches.indices.contains(history.current) ? history.branches[history.current].name : "run"
     let step = "step \(moment.step)/\(history.tip)"
-    text.title(graph.name, ["scenario \(branch)", "seed \(seed)", step, "t=\(clock(moment.time))"])
+    text.title(graph.name, [scenarioTitle(branch), "seed \(seed)", step, "t=\(clock(moment.time))"])
     text.warn(ofWeakened: history.weakened)
     for fault in moment.activeFaults {
       text.add("now    ", .muted)

@@ -65,7 +65,7 @@ struct CheckText {
       let distinct = enumerated(Set(codes).sorted())
       row(label, "\(counted(codes.count, noun)) of \(distinct); \(remark)", .muted, to: &text)
     }
-    write("waived", "finding", graph.findings.filter(\.isSuppressed).map(\.code), "`allow` says why")
+    write("waived", "finding", graph.findings.filter(\.isSuppressed).map(\.code), "reasons are under `allow`")
     write("known", "problem", graph.problems.filter(\.isKnown).map(\.code), "all in the baseline")
   }
 
@@ -158,6 +158,7 @@ struct CheckText {
     if !search.observed.isEmpty {
       let seen = search.observed.map { "\($0.code.rawValue) in \(counted($0.count, "run"))" }
       row("also seen", enumerated(seen) + ", breaking no expectation", .muted, to: &text)
+      for anomaly in search.observed { row("", AnomalyGuide.definition(of: anomaly.code.rawValue), .muted, to: &text) }
     }
   }
 

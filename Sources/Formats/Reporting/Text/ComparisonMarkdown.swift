@@ -40,7 +40,8 @@ public enum ComparisonMarkdown {
     let complete = totals.map { "\($0.completed) of \($0.triggers)" }
     lines.append("| **clean runs** | \(clean.joined(separator: " | ")) |")
     lines.append("| **complete** | \(complete.joined(separator: " | ")) |")
-    return lines + ["", "Seed \(comparison.seed), logs \(comparison.logs.rawValue). Written by \(programVersion)."]
+    let options = "Seed \(comparison.seed), with `--logs \(comparison.logs.rawValue)`"
+    return lines + ["", "\(options). Written by \(programVersion)."]
   }
 
   private static func cell(_ cell: ComparisonCell) -> String {

@@ -75,11 +75,14 @@ public enum ComparisonText {
       text.add("\(total.completed) of \(total.triggers)", padded: column)
       text.line(words(of: total.codes), total.codes.isEmpty ? .good : .bad)
     }
+    for code in Set(totals.flatMap(\.codes).map(\.rawValue)).sorted() {
+      text.paragraph(AnomalyGuide.definition(of: code), indent: 2, .muted)
+    }
     text.line()
     text.paragraph(
-      "Seed \(comparison.seed), logs \(comparison.logs.rawValue). Clean: runs without an anomaly. Accepted: triggers "
-        + "whose caller was answered or whose message was stored. Complete: triggers whose expected work was all "
-        + "done.",
+      "Seed \(comparison.seed), with --logs \(comparison.logs.rawValue). Clean: runs without an anomaly. Accepted: "
+        + "triggers whose caller was answered or whose message was stored. Complete: triggers whose expected work was "
+        + "all done.",
       .muted)
   }
 }

@@ -50,7 +50,7 @@ public enum ReportText {
     let scenarios = report.graphs.reduce(0) { $0 + $1.scenarios.count }
     let runs = report.graphs.reduce(0) { $0 + ($1.search?.runs ?? 0) }
     return "\(rules); \(counted(scenarios, "scenario")), \(counted(runs, "run")) of the search; seed \(report.seed), "
-      + "logs \(report.logs.rawValue)"
+      + "with --logs \(report.logs.rawValue)"
   }
 
   static func ink(of verdict: Verdict) -> Ink {

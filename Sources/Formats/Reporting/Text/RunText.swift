@@ -15,7 +15,7 @@ struct RunText {
   }
 
   private func write(_ run: ScenarioReport, to text: inout StyledText) {
-    let details = ["scenario \(clipped(run.name))", "seed \(report.seed)", "logs \(report.logs.rawValue)"]
+    let details = [scenarioTitle(clipped(run.name)), "seed \(report.seed)", "--logs \(report.logs.rawValue)"]
     text.title(clipped(graph.name), details)
     text.warn(ofWeakened: graph.weakened)
     let load = run.trace.isEmpty ? run.load : nil
@@ -83,3 +83,6 @@ struct RunText {
     text.paragraph("Not the same run: it differs\(place). \(replay.difference ?? "")", .bad)
   }
 }
+
+/// Names a run in a title. A run with faults and no scenario is stored under the name `faults`.
+func scenarioTitle(_ name: String) -> String { name == "faults" ? "with injected faults" : "scenario \(name)" }

@@ -67,7 +67,7 @@ public struct DesignDiff: Sendable {
       let gone = listed(fewer[one.index].first.map { old[$0].name }, of: fewer[one.index].count)
       let remarks: [Remark?] = [
         added.isEmpty
-          ? nil : .risky("waits for \(added) now", because: "it fails whenever one of those does", by: "M1"),
+          ? nil : .risky("waits for \(added) now", because: "it fails if a node that it waits for fails", by: "M1"),
         gone.isEmpty
           ? nil : .safe("no longer waits for \(gone)", because: "it can reply while those are down", by: "M1"),
       ]

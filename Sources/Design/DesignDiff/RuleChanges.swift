@@ -24,19 +24,20 @@ extension DesignDiff {
       DesignChange(
         finding.subject,
         .risky(
-          "still violates \(finding.code), now unchecked", because: finding.message, by: finding.code),
+          "still violates \(finding.code), hidden by weaker expectations", because: finding.message, by: finding.code),
         at: finding.place)
     }
     let gone = pairing.gone.map { finding in
       DesignChange(
         finding.subject,
-        .safe("has a fix for \(finding.code)", because: "before: \(finding.message)", by: finding.code),
+        .safe("no longer violates \(finding.code)", because: "before: \(finding.message)", by: finding.code),
         at: finding.place, inOld: true)
     }
     let noticed = unseen.added.map { finding in
       DesignChange(
         finding.subject,
-        .safe("violates \(finding.code), now checked", because: finding.message, by: finding.code),
+        .safe(
+          "violates \(finding.code), revealed by stricter expectations", because: finding.message, by: finding.code),
         at: finding.place)
     }
     return added + hidden + gone + noticed

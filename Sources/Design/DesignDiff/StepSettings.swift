@@ -101,7 +101,7 @@ extension DesignDiff {
         from: before.timeout, to: after.timeout,
         up: after.timeout == .forever
           ? .risky("has no timeout for `\(label)`", because: "a lost reply blocks it forever")
-          : .safe("has a longer timeout for `\(label)`", because: "a slow reply still counts", by: "M8"),
+          : .safe("has a longer timeout for `\(label)`", because: "slower replies are now accepted", by: "M8"),
         down: .risky(
           "has a shorter timeout for `\(label)`", because: "it gives up on work that still completes", by: "HW303")),
       "backoff": .shift(

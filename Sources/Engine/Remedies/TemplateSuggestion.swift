@@ -75,7 +75,7 @@ public struct TemplateSuggestion: Equatable, Sendable {
     case "version": "let its code write only what is newer than what is stored"
     case "dlq": "give it a dead-letter queue, or a destination for failures"
     case "redrive": "add an alarm on its dead letters"
-    case "max_runtime": "set its time-out to \(value)"
+    case "max_runtime": "set its timeout to \(value)"
     default: "set what stands for `\(key): \(value)`"
     }
   }

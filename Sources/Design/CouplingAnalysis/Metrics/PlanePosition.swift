@@ -31,12 +31,8 @@ public struct PlanePosition: CouplingMetric {
     guard let coordination, let durability else {
       return MetricReading("-", .plain, "The core path has no edges.")
     }
-    let style =
-      coordination >= 0.75
-      ? "commands" : coordination <= 0.25 ? "events" : "commands and events"
-    let memory = durability >= 0.75 ? "stored in transit" : durability <= 0.25 ? "kept in memory" : "partly stored"
     return MetricReading(
       "\(decimal(coordination, places: 2)),\(decimal(durability, places: 2))", .plain,
-      "The core path uses \(style); its work is \(memory).")
+      "\(percentage(coordination)) of core edges are calls or commands; \(percentage(durability)) are stored.")
   }
 }

@@ -89,10 +89,10 @@ extension Article {
     var added = [Section(heading: "What headway fix tries", text: kinds.map(\.title).joined(separator: "\n"))]
     if let edit = FilePatch.against(code, in: text, runWith: then) {
       let lines = edit.lines.map(\.text).joined(separator: "\n")
-      added.append(Section(heading: "Its edit of the example", text: lines, isVerbatim: true, language: "diff"))
+      added.append(Section(heading: "How headway fix edits the example", text: lines, isVerbatim: true, language: "diff"))
     }
     var article = self
-    let position = sections.firstIndex { $0.heading == "Read on" } ?? sections.count
+    let position = sections.firstIndex { $0.heading == "Further reading" } ?? sections.count
     article.sections.insert(contentsOf: added, at: position)
     return article
   }
@@ -106,7 +106,7 @@ extension Article {
       Section(heading: "Fails", text: guide.failing, isVerbatim: true),
       Section(heading: "Passes", text: guide.passing, isVerbatim: true),
       Section(heading: "How to fix", text: guide.fix + "."),
-      Section(heading: "Read on", text: guide.references.joined(separator: "\n")),
+      Section(heading: "Further reading", text: guide.references.joined(separator: "\n")),
     ]
     if !guide.anomalies.isEmpty {
       let codes = enumerated(guide.anomalies.map(\.rawValue).sorted(), "or")

@@ -19,7 +19,7 @@ public enum DiffText {
       text.add(change.weight.rawValue, padded: 10, ink(of: change.weight))
       text.add(clipped(change.subject), .strong)
       text.line(" \(clipped(change.change, to: 200))")
-      let basis = change.basis.map { " (\($0))" } ?? ""
+      let basis = change.basis.map { " (headway explain \($0))" } ?? ""
       text.paragraph("\(clipped(change.reason, to: 400))\(basis)", indent: 10)
       text.blanks(10)
       text.line("\(located.file):\(located.span.line):\(located.span.column)", .muted)

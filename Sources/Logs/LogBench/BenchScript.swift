@@ -97,8 +97,10 @@ extension BenchTeller {
   private mutating func take(_ words: String) throws(Obstacle) {
     let choices = choices
     let told = choices.map { self.words(for: $0) }
-    let meant = told.indices.filter { told[$0] == words }
-    let candidates = meant.isEmpty ? told.indices.filter { told[$0].hasPrefix(words) } : meant
+    // Saved runs spell it `time-out`, and text reports `timeout`.
+    let spellings = told.map { [$0, $0.replacing("time-out", with: "timeout")] }
+    let meant = told.indices.filter { spellings[$0].contains(words) }
+    let candidates = meant.isEmpty ? told.indices.filter { spellings[$0].contains { $0.hasPrefix(words) } } : meant
     guard let choice = candidates.min(by: { age(of: choices[$0]) < age(of: choices[$1]) }), take(choice) else {
       throw Obstacle(message: "`\(words)` cannot happen here" + alternatives(to: words, told), isAvoidable: true)
     }

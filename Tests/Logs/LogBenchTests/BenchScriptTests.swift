@@ -50,6 +50,10 @@ import Testing
     #expect(!report.steps.contains { $0.words.hasPrefix("S1 -> S3") })
   }
 
+  @Test func `a step can be spelled as the text report prints it`() throws {
+    #expect(try Self.report(Self.order("S3: election timeout\n")).steps.first?.words == "S3: election time-out")
+  }
+
   @Test func `what cannot happen is refused at its line, with what can`() {
     let early = Self.refusal("S1: append a\n# nobody has crashed\nS2: restarts\n", [.crashes: 1])
     #expect(early?.line == 3 && early?.message == "`S2: restarts` cannot happen here; possible steps: `S2: crashes`")

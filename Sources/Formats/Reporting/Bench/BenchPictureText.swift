@@ -18,7 +18,7 @@ struct BenchPictureText {
 
   static let legend = [
     "a/1 payload and epoch, \(LogTable.legend)",
-    "·/1 an entry that no client appended, such as a no-op; t1 term 1; columns are positions",
+    "·/1 an entry that no client appended, such as a no-op; columns are positions",
   ]
   private static let indent = 6
 
@@ -103,6 +103,8 @@ struct BenchPictureText {
 
 /// A protocol's words in the style's characters.
 func benchWords(_ words: String, _ style: TextStyle) -> String {
+  // Saved runs match on the old spelling, so only the text for people changes it.
+  let words = words.replacing("time-out", with: "timeout")
   guard style.glyphs == .ascii else { return words }
   return words.map { character in
     switch character {

@@ -87,7 +87,7 @@ public struct BenchText {
     let steps = report.told
     guard !steps.isEmpty || report.order.mode == .run else { return }
     picture.write(report.start, to: &text)
-    for line in BenchPictureText.legend {
+    for line in BenchPictureText.legend + report.order.kind.abbreviations {
       text.blanks(8)
       text.line(benchWords(line, text.style), .muted)
     }
@@ -222,5 +222,30 @@ extension BenchFinding.Verdict {
     case .fail: 1
     case .inconclusive: 3
     }
+  }
+}
+
+extension BenchKind {
+  /// The legend lines for the abbreviations in this protocol's pictures and messages.
+  fileprivate var abbreviations: [String] {
+    let text =
+      switch self {
+      case .raft:
+        "t1 = term 1; prev 2/t1 = the preceding entry is at position 2, of term 1\n"
+          + "2.. = from position 2; round = a leadership check before a read"
+      case .multipaxos:
+        "t1 = term 1; 1@2 = term 1 starts at position 2; g1 = membership version 1\n"
+          + "flush, commit = end of the synced, committed log"
+      case .kafka:
+        "e1, b1, p1 = leader, broker, partition epoch 1; LEO = log end offset\n"
+          + "hw = high watermark; isr = in-sync, elr = eligible leader replicas"
+      case .bookkeeper:
+        "L1 = ledger 1; e0 = entry 0; at 1:0 = ledger 1, entry 0; v0 = version 0\n"
+          + "lac = last add confirmed; lap = last add pushed (sent); -1 = none yet"
+      case .virtualLog: "L1 = loglet (log segment) 1; v1 = version 1; known = known committed tail"
+      case .sequencedLog: "e1 = epoch 1; tail = last used position; open = assigned, not committed"
+      case .objectLog: "o1 = object 1; pointer = a log entry that refers to an object"
+      }
+    return text.split(separator: "\n").map(String.init)
   }
 }

@@ -99,13 +99,13 @@ import Testing
   }
 
   /// A part is read as its own version wrote it: one of another is refused, although its hash is right.
-  @Test func partsOfAnotherVersionAreRefused() throws {
+  /// So is one with the same version number and other fields.
+  @Test(arguments: [("\"engine\":\"", "\"engine\":\"0."), (",\"part\":", ",\"share\":")])
+  func partsOfAnotherVersionAreRefused(original: String, changed: String) throws {
     let folder = try designs()
     try share(1, ["designs/sound.yaml", "--logs", "ideal"], in: folder)
     let text = try folder.text("part1.json")
-    let version = try #require(text.firstMatch(of: /"engine":"([^"]+)"/)).1
-    var lines = text.replacing("\"engine\":\"\(version)\"", with: "\"engine\":\"0.0.0\"").split(
-      separator: "\n", omittingEmptySubsequences: false)
+    var lines = text.replacing(original, with: changed).split(separator: "\n", omittingEmptySubsequences: false)
     var fingerprinter = Fingerprinter()
     fingerprinter.feed(name: lines.dropLast(2).map { $0 + "\n" }.joined())
     let digits = String(fingerprinter.value, radix: 16)

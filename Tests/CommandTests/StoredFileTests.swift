@@ -39,6 +39,8 @@ import Testing
     // Corrected defaults: its `kafka` has one partition and `min_isr: 1` now.
     ("0.2.0", "replay run-under-load.json --quiet", 0, "The same outcome by different steps"),
     ("0.2.0", "check real.yaml --baseline baseline-check.json", 0, "1 finding, 0 waived, 7 known; 2 scenarios"),
+    // These warnings have no subject, so the baseline matches on their messages.
+    ("0.2.0", "check warnings.yaml --faults 0 --fail-on warning --baseline baseline-warnings.json", 0, "14 known"),
     ("0.2.0", "replay run-from-lab.json", 0, "The same run: 232 steps, 4 state hashes equal."),
     // Today its late reply would be refused, and its timer would fire in both instances.
     ("0.2.0", "replay run-durable.json", 0, "The same run: 66 steps, 2 state hashes equal."),

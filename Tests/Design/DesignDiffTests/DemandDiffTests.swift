@@ -73,7 +73,8 @@ import Testing
     let loose = ShopVersions.base.replacing(", must_complete: true", with: "")
     let found = try ShopVersions.changes(ShopVersions.base, loose)
     #expect(found.allSatisfy { $0.weight == .risky }, "\(found)")
-    #expect(found.contains { $0.change == "still violates HW101, hidden by weaker expectations" && $0.basis == "HW101" })
+    let hidden = "still violates HW101, hidden by weaker expectations"
+    #expect(found.contains { $0.change == hidden && $0.basis == "HW101" })
     // Whoever asks for more learns of it, and has broken nothing.
     let back = try ShopVersions.changes(loose, ShopVersions.base)
     #expect(back.contains { $0.change == "violates HW101, revealed by stricter expectations" && $0.basis == "HW101" })

@@ -97,7 +97,7 @@ import Testing
   }
 
   @Test func `empty files are refused`() {
-    for text in ["", "\n\n", "# nothing\n", "---\n", "---\n...\n", "   ", "\u{FEFF}", "&a\n", "!!str\n", "&a !!null\n"] {
+    for text in ["", "\n\n", "# nothing\n", "---\n", "---\n...\n", "   ", "\u{FEFF}", "&a\n", "!!str\n", "&a !!null"] {
       #expect(Self.codes(text) == ["HW006"], "\(text)")
     }
     for text in ["~\n", "null\n", "&a ~\n", "\"\"\n"] { #expect(Self.codes(text) == ["HW016"], "\(text)") }

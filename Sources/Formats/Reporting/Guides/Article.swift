@@ -89,7 +89,8 @@ extension Article {
     var added = [Section(heading: "What headway fix tries", text: kinds.map(\.title).joined(separator: "\n"))]
     if let edit = FilePatch.against(code, in: text, runWith: then) {
       let lines = edit.lines.map(\.text).joined(separator: "\n")
-      added.append(Section(heading: "How headway fix edits the example", text: lines, isVerbatim: true, language: "diff"))
+      added.append(
+        Section(heading: "How headway fix edits the example", text: lines, isVerbatim: true, language: "diff"))
     }
     var article = self
     let position = sections.firstIndex { $0.heading == "Further reading" } ?? sections.count

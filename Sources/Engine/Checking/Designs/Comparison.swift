@@ -36,13 +36,12 @@ public struct Comparison: Equatable, Sendable {
 public struct ComparisonRow: Equatable, Sendable {
   /// The scenario's name; `calm` without faults; the fault itself where the command line gave it.
   public var name: String
-  /// In flow style, as they stand in the file.
-  public var faults: [String]
+  public var faults: [NamedFault]
   public var load: NamedLoad
   /// One for each design, in their order. Shorter where the comparison was stopped.
   public var cells: [ComparisonCell]
 
-  public init(name: String, faults: [String], load: NamedLoad) {
+  public init(name: String, faults: [NamedFault], load: NamedLoad) {
     self.name = name
     self.faults = faults
     self.load = load

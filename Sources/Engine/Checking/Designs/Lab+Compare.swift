@@ -48,7 +48,6 @@ extension Lab {
     case .failure(let refusal): return refusal.result
     case .success(let rows): comparison.rows = rows
     }
-    if let mistakes = mistakes(in: comparison.rows, of: faults, designs) { return .mistakes(mistakes) }
     fill(&comparison, designs, options, progress)
     return .comparison(comparison)
   }
@@ -76,8 +75,13 @@ extension Lab {
     _ row: ComparisonRow, _ design: Deployment, _ options: RunOptions, pace: () -> Pace
   ) -> ComparisonCell? {
     guard pace() == .goOn else { return nil }
-    let (faults, mistakes) = read(faults: row.faults, in: design.graph, as: "--fault")
-    if let mistake = mistakes.first { return .notApplicable(mistake.message) }
+    var faults: [Fault] = []
+    for named in row.faults {
+      switch named.bound(in: design.graph) {
+      case .success(let fault): faults.append(fault)
+      case .failure(let mistakes): return .notApplicable(mistakes.diagnostics.first?.message ?? "")
+      }
+    }
     let load = row.load.load(in: design.graph)
     var run = TimedRun(Execution(design, load: load, faults: faults, seed: options.seed))
     run.finish(pace: pace)
@@ -105,13 +109,16 @@ extension Lab {
     var rows = [ComparisonRow(name: "calm", faults: [], load: usual)]
     switch faults {
     case .faults(let texts):
-      for text in texts where !rows.contains(where: { $0.faults == [text] }) {
-        rows.append(ComparisonRow(name: text, faults: [text], load: usual))
-        for field in fieldsSharedAlone(under: text, designs) {
+      var mistakes: [Diagnostic] = []
+      for (position, text) in texts.enumerated() where !texts[..<position].contains(text) {
+        guard let fault = parseFault(text, designs, mistakes: &mistakes) else { continue }
+        rows.append(ComparisonRow(name: text, faults: [fault], load: usual))
+        for field in fieldsSharedAlone(under: fault, designs) {
           let load = NamedLoad(count: usual.count, every: usual.every, same: [field])
-          rows.append(ComparisonRow(name: "\(text) (same \(field))", faults: [text], load: load))
+          rows.append(ComparisonRow(name: "\(text) (same \(field))", faults: [fault], load: load))
         }
       }
+      if !mistakes.isEmpty { return .failure(Refusal(result: .mistakes(mistakes))) }
     case .scenarios, .scenario:
       let wanted: String? = if case .scenario(let name) = faults { name } else { nil }
       let known = designs.flatMap(\.graph.scenarios)
@@ -128,10 +135,10 @@ extension Lab {
   }
 
   /// The race that a hold picks may need triggers that share only one field, as in `check`.
-  private static func fieldsSharedAlone(under fault: String, _ designs: [Deployment]) -> [String] {
+  private static func fieldsSharedAlone(under fault: NamedFault, _ designs: [Deployment]) -> [String] {
     var fields: [String] = []
     for graph in designs.map(\.graph) {
-      guard case .success(let read) = GraphReader.decodeFault(fault, in: graph), read.kind.isHold else { continue }
+      guard fault.isHold, case .success = fault.bound(in: graph) else { continue }
       fields += graph.fieldsSharedAlone.map { graph[$0] }.filter { !fields.contains($0) }
     }
     return fields
@@ -140,24 +147,24 @@ extension Lab {
   /// Adds the scenario's faults, unless they are there already. Where two designs mean different faults by one name,
   /// the later one is told apart by its design.
   private static func add(_ scenario: Scenario, of graph: Graph, label: String, to rows: inout [ComparisonRow]) {
-    let texts = scenario.faults.map(\.text)
+    let faults = scenario.faults.map(FaultText(graph: graph).named)
     let load = NamedLoad(scenario.load, in: graph)
-    if rows.contains(where: { $0.faults == texts && $0.load == load }) { return }
+    if rows.contains(where: { $0.faults.texts == faults.texts && $0.load == load }) { return }
     let isTaken = rows.contains { $0.name == scenario.name }
     let name = isTaken ? "\(scenario.name) (\(label))" : scenario.name
-    rows.append(ComparisonRow(name: name, faults: texts, load: load))
+    rows.append(ComparisonRow(name: name, faults: faults, load: load))
   }
 
-  /// Faults of the command line that no design can have, as the first design reads them.
-  private static func mistakes(
-    in rows: [ComparisonRow], of faults: ComparedFaults, _ designs: [Deployment]
-  ) -> [Diagnostic]? {
-    guard case .faults = faults else { return nil }
-    let mistakes = rows.flatMap(\.faults).flatMap { text in
-      let byDesign = designs.map { read(faults: [text], in: $0.graph, as: "--fault").mistakes }
-      return byDesign.contains(where: \.isEmpty) ? [] : byDesign.first ?? []
+  /// Parses a fault of the command line. If it fits no design, returns nil and adds the first design's diagnostics.
+  private static func parseFault(_ text: String, _ designs: [Deployment], mistakes: inout [Diagnostic]) -> NamedFault? {
+    let readings = designs.map { read(faults: [text], in: $0.graph, as: "--fault") }
+    for (design, reading) in zip(designs, readings) {
+      guard let fault = reading.faults.first else { continue }
+      // Reports show the fault as it was typed, not in the reader's canonical spelling.
+      return NamedFault(text: text, site: FaultText(graph: design.graph).named(fault).site)
     }
-    return mistakes.isEmpty ? nil : mistakes
+    mistakes += readings.first?.mistakes ?? []
+    return nil
   }
 }
 

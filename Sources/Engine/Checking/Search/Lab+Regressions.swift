@@ -131,8 +131,7 @@ extension Lab {
     plan.load = graph.usualLoad(sharingNamed: violation.same)
     let run = RunOptions(seed: violation.seed ?? options.seed, logs: options.logs)
     guard let file = record(loaded, plan, run, pace: pace) else { return nil }
-    let shrinker = RunShrinker(
-      deployment, load: plan.load, faults: violation.faults.texts, code: violation.code, subject: violation.subject)
+    let shrinker = RunShrinker(deployment, load: plan.load, violation: violation)
     let shrunk = shrinker.shrink(file, pace: pace)
     return pace() == .stop ? nil : shrunk
   }
@@ -143,8 +142,7 @@ extension Lab {
     _ options: RunOptions
   ) -> RunFile? {
     let load = deployment.graph.usualLoad(sharingNamed: violation.same)
-    let shrinker = RunShrinker(
-      deployment, load: load, faults: violation.faults.texts, code: violation.code, subject: violation.subject)
+    let shrinker = RunShrinker(deployment, load: load, violation: violation)
     return shrinker.file(
       RunFile(
         file: loaded.file, graphText: loaded.decoded.source.text, seed: options.seed, logs: options.logs,

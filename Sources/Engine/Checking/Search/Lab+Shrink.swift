@@ -65,8 +65,8 @@ extension Lab {
   }
 
   private static func shrinker(of file: RunFile, to failure: SeenFailure, in deployment: Deployment) -> RunShrinker {
-    RunShrinker(
-      deployment, load: file.load.load(in: deployment.graph), faults: file.faults, code: failure.code,
-      subject: failure.subject)
+    let faults = read(faults: file.faults, in: deployment.graph, as: "faults").faults
+    let load = file.load.load(in: deployment.graph)
+    return RunShrinker(deployment, load: load, faults: faults, code: failure.code, subject: failure.subject)
   }
 }

@@ -1,6 +1,5 @@
 import ClusterModel
 import Exploration
-import GraphFile
 import GraphNodes
 import LabEngine
 import LabWorld
@@ -25,11 +24,16 @@ package struct RunShrinker {
   /// Longer runs are saved as they are: each step of shrinking does the whole run again.
   static let lengthLimit = 3_000
 
-  init(_ deployment: Deployment, load: Load, faults: [String], code: AnomalyCode, subject: String) {
+  init(_ deployment: Deployment, load: Load, faults: [Fault], code: AnomalyCode, subject: String) {
     self.deployment = deployment.sharing(load.same)
     self.load = load
     failure = SeenFailure(code: code, subject: subject)
-    self.faults = faults.compactMap { try? GraphReader.decodeFault($0, in: deployment.graph).get() }
+    self.faults = faults
+  }
+
+  init(_ deployment: Deployment, load: Load, violation: ViolationReport) {
+    let faults = violation.faults.compactMap { try? $0.bound(in: deployment.graph).get() }
+    self.init(deployment, load: load, faults: faults, code: violation.code, subject: violation.subject)
   }
 
   typealias Actions = [PortableAction<LabMachine>]

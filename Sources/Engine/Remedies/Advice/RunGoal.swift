@@ -25,7 +25,7 @@ package struct FailingRun {
 
   /// The plan that repeats this run on an edited design; nil if one of its faults has no target in that design.
   func plan(on deployment: Deployment) -> RunPlan? {
-    let read = faults.compactMap { try? GraphReader.decodeFault($0.text, in: deployment.graph).get() }
+    let read = faults.compactMap { try? $0.bound(in: deployment.graph).get() }
     guard read.count == faults.count else { return nil }
     return RunPlan(name: "advice", load: load.load(in: deployment.graph), faults: read, choices: choices, outcome: nil)
   }

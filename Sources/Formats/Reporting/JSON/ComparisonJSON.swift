@@ -28,7 +28,7 @@ public enum ComparisonJSON {
 
   private static func write(_ row: ComparisonRow, of designs: [GraphReport], to writer: inout JSONWriter) {
     writer.field("name", row.name)
-    writer.words("faults", row.faults)
+    writer.words("faults", row.faults.texts)
     writer.object("load") { writer in
       writer.field("count", row.load.count)
       writer.field("everyMs", milliseconds(row.load.every))

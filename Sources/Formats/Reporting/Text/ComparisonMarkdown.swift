@@ -30,7 +30,7 @@ public enum ComparisonMarkdown {
     ]
     for row in comparison.rows {
       var head = markdown(row.name)
-      let faults = row.faults.filter { $0 != row.name }.map(markdownCode)
+      let faults = row.faults.texts.filter { $0 != row.name }.map(markdownCode)
       if !faults.isEmpty { head += "<br>" + faults.joined(separator: "<br>") }
       if row.load != .single { head += "<br>\(markdown(row.load.words))" }
       lines.append("| \(head) | \(row.cells.map(cell).joined(separator: " | ")) |")

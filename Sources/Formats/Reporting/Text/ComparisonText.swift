@@ -35,8 +35,8 @@ public enum ComparisonText {
     _ row: ComparisonRow, of names: [String], padded width: Int, to text: inout StyledText
   ) {
     text.line(row.name, .strong)
-    if row.faults != [row.name] {
-      for fault in row.faults { text.line("  \(fault)", .muted) }
+    if row.faults.texts != [row.name] {
+      for fault in row.faults.texts { text.line("  \(fault)", .muted) }
     }
     if row.load != .single { text.line("  load: \(row.load.words)", .muted) }
     let cells = zip(names, row.cells)

@@ -94,14 +94,14 @@ import Testing
       for (design, cell) in zip(loaded, row.cells) {
         let graph = try #require(design.graph)
         guard let run = cell.run else {
-          guard case .mistakes = Lab.plan(design, scenario: nil, faults: row.faults, as: "--fault") else {
-            Issue.record("\(design.name) has a place for \(row.faults)")
+          guard case .mistakes = Lab.plan(design, scenario: nil, faults: row.faults.texts, as: "--fault") else {
+            Issue.record("\(design.name) has a place for \(row.faults.texts)")
             continue
           }
           continue
         }
-        guard case .plan(let plan) = Lab.plan(design, scenario: nil, faults: row.faults, as: "--fault") else {
-          Issue.record("\(graph.name) has no place for \(row.faults)")
+        guard case .plan(let plan) = Lab.plan(design, scenario: nil, faults: row.faults.texts, as: "--fault") else {
+          Issue.record("\(graph.name) has no place for \(row.faults.texts)")
           continue
         }
         let alone = try #require(Lab.run(design, plan, RunOptions()).scenarios.first)

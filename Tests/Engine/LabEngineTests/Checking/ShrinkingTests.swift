@@ -103,9 +103,7 @@ import Testing
       #expect(replay.scenarios.first?.outcome.contains(violation.code) == true)
       guard file.actions.count < violation.steps, file.actions.count < 120 else { continue }
       shrunk += 1
-      let shrinker = RunShrinker(
-        deployment, load: graph.usualLoad, faults: violation.faults.texts, code: violation.code,
-        subject: violation.subject)
+      let shrinker = RunShrinker(deployment, load: graph.usualLoad, violation: violation)
       let actions = try #require(shrinker.actions(of: file.actions))
       #expect(shrinker.isShown(by: actions))
       for position in actions.indices {

@@ -93,8 +93,9 @@ import Testing
     #expect(scenario.steps == shrinking.run.actions.count)
     let deployment = Deployment(try #require(loaded.graph), logs: logs.deployed)
     let violated = try #require(scenario.anomalies.first { "once \($0.subject)" == scenario.violated.first })
+    let kept = Lab.read(faults: shrinking.run.faults, in: deployment.graph, as: "test").faults
     let shrinker = RunShrinker(
-      deployment, load: plan.load, faults: shrinking.run.faults, code: violated.code, subject: violated.subject)
+      deployment, load: plan.load, faults: kept, code: violated.code, subject: violated.subject)
     let actions = try #require(shrinker.actions(of: shrinking.run.actions))
     #expect(shrinker.isShown(by: actions))
     for position in actions.indices {

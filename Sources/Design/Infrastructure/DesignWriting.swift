@@ -33,8 +33,8 @@ extension SourceMap {
       "from: \(flow(root.word(source.parts.first?.name ?? "")))",
     ]
     if !openParameters.isEmpty {
-      let values = openParameters.map { "\(flow(root.word($0))): VALUE" }.joined(separator: ", ")
-      lines += ["", "# Which values does the deployment pass in?", "# parameters: {\(values)}"]
+      let values = YamlValue.map(openParameters.map { YamlValue.Entry(key: $0, value: "VALUE") }).text(isJSON: false)
+      lines += ["", "# Which values does the deployment pass in?", "# parameters: \(values)"]
     }
     let guessed = root.entries("nodes").filter { $0.value["do"].flatMap(guess(in:)) != nil }
       .filter { !$0.value.isStateMachine && $0.value["kind"]?.text != "client" }

@@ -1,3 +1,4 @@
+import Documents
 import ProgressGraph
 
 /// Writes a sketch as a graph file that a person goes on with: it loads and runs, and says what it had to guess.
@@ -59,11 +60,11 @@ struct SketchText {
     guard !sketch.channels.isEmpty else { return }
     lines.append("channels:")
     for (position, channel) in sketch.channels.enumerated() {
-      var settings = channel.settings.map { "\($0.key): \($0.value)" }
-      if let source = channel.source { settings.append("from: \(names.channel(source))") }
-      if let parked = channel.deadLetters { settings.append("dlq: \(names.channel(parked))") }
+      var settings = channel.settings
+      if let source = channel.source { settings.append((key: "from", value: names.channel(source))) }
+      if let parked = channel.deadLetters { settings.append((key: "dlq", value: names.channel(parked))) }
       let kind = channel.kind.rawValue
-      let value = settings.isEmpty ? kind : "{kind: \(kind), \(settings.joined(separator: ", "))}"
+      let value = settings.isEmpty ? kind : flowMap([(key: "kind", value: kind)] + settings)
       let remarks = [channel.remark, channel.evidence.map { "guessed from \($0)" }].compactMap(\.self)
       lines.append("  \(names.channel(position)): \(value)" + comment(all: remarks))
     }
@@ -120,7 +121,7 @@ struct SketchText {
     }
     guard triggers.count > 1 else { return triggers[0] }
     let isGuess = handlers[0].actions.contains { sketch.actions[$0].triggers == nil }
-    return "[\(triggers.joined(separator: ", "))]"
+    return YamlValue.list(triggers.map(YamlValue.verbatim)).text(isJSON: false)
       + comment(isGuess ? "guessed: each trigger runs all of these steps" : nil)
   }
 
@@ -188,7 +189,7 @@ struct SketchText {
       return "\(verb): \(names.channel(channel))"
     case .call(let target):
       let name = names.node(target, handler: isWhole(target) ? nil : Self.requestHandler)
-      return action.isOneWay ? "{call: \(name), await: false}" : "call: \(name)"
+      return action.isOneWay ? flowMap([(key: "call", value: name), (key: "await", value: "false")]) : "call: \(name)"
     }
   }
 
@@ -201,6 +202,11 @@ struct SketchText {
       let message = "`\(node)` leads back to itself through `\(what)`, which is left out"
       notes.append(ImportNote(line: action.line, file: action.file, message))
     }
+  }
+
+  /// The values are written unchanged, because `SketchNames` has already quoted them.
+  private func flowMap(_ entries: [(key: String, value: String)]) -> String {
+    YamlValue.map(entries.map { YamlValue.Entry(key: $0.key, value: .verbatim($0.value)) }).text(isJSON: false)
   }
 
   private func comment(_ text: String?) -> String { comment(all: text.map { [$0] } ?? []) }

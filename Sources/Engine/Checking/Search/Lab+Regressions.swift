@@ -124,11 +124,7 @@ extension Lab {
     guard let graph = loaded.graph else { return nil }
     let deployment = Deployment(graph, logs: options.logs.deployed)
     if let path = violation.path { return record(path, violation, of: loaded, deployment, options) }
-    guard
-      case .plan(var plan) = plan(
-        loaded, scenario: nil, faults: violation.faults.texts, choices: violation.choices, as: "the search")
-    else { return nil }
-    plan.load = graph.usualLoad(sharingNamed: violation.same)
+    guard let plan = plan(repeating: violation, in: graph) else { return nil }
     let run = RunOptions(seed: violation.seed ?? options.seed, logs: options.logs)
     guard let file = record(loaded, plan, run, pace: pace) else { return nil }
     let shrinker = RunShrinker(deployment, load: plan.load, violation: violation)

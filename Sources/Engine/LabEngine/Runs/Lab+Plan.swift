@@ -31,21 +31,26 @@ extension Lab {
     let load = load.map(GraphReader.decodeLoad)
     if case .failure(let found) = load { mistakes += report(on: found, as: "--load") }
     if !mistakes.isEmpty { return .mistakes(mistakes) }
-    guard var plan = plan(graph, scenario: scenario, faults: read) else {
+    guard var plan = plan(graph, scenario: scenario, faults: read, choices: choices) else {
       return .unknownScenario(known: graph.scenarios.map(\.name))
     }
-    if scenario == nil, !read.isEmpty, read.allSatisfy(\.kind.isHold) { plan.name = "race" }
     if case .success(var load) = load {
       if scenario == nil { plan.name = "load" } else { load.same = plan.load.same }
       if scenario == nil, load == .single, !graph.contendedFields.isEmpty { load = graph.usualLoad(sharing: []) }
       (plan.load, plan.outcome) = (load, nil)
     }
+    return .plan(plan)
+  }
+
+  private static func plan(_ graph: Graph, scenario: String?, faults: [Fault], choices: ForcedChoices) -> RunPlan? {
+    guard var plan = plan(graph, scenario: scenario, faults: faults) else { return nil }
+    if scenario == nil, !faults.isEmpty, faults.allSatisfy(\.kind.isHold) { plan.name = "race" }
     if !choices.isEmpty {
       // Another run than the one whose outcome the file declares.
       plan.choices = choices
       plan.outcome = nil
     }
-    return .plan(plan)
+    return plan
   }
 
   /// Parses the faults of an option or a stored file. `faults` lacks those that have `mistakes`.
@@ -75,11 +80,19 @@ extension Lab {
 extension Lab {
   /// The run that a search found a violation in; nil where its faults do not read back.
   public static func plan(of violation: ViolationReport, in loaded: LoadedGraph) -> RunPlan? {
-    let request = plan(
-      loaded, scenario: nil, faults: violation.faults.texts, choices: violation.choices, as: "the search")
-    guard case .plan(var plan) = request else { return nil }
-    plan.load = loaded.graph?.usualLoad(sharingNamed: violation.same) ?? plan.load
+    guard let graph = loaded.graph, var plan = plan(repeating: violation, in: graph) else { return nil }
     plan.name = "\(violation.code.rawValue)-\(violation.subject)"
+    return plan
+  }
+
+  /// The same run under the name that it would have on the command line, which is the name that a saved run stores.
+  package static func plan(repeating violation: ViolationReport, in graph: Graph) -> RunPlan? {
+    let deployed = Deployment(graph, logs: .ideal).graph
+    let faults = violation.faults.compactMap { try? $0.bound(in: deployed).get() }
+    guard faults.count == violation.faults.count,
+      var plan = plan(graph, scenario: nil, faults: faults, choices: violation.choices)
+    else { return nil }
+    plan.load = graph.usualLoad(sharingNamed: violation.same)
     return plan
   }
 }

@@ -126,7 +126,7 @@ import Testing
     #expect(run.status == 1)
     #expect(report.graphs.map { $0["verdict"] as? String } == ["pass", "fail"])
     let text = try Program.run(["check", "a.yaml", "b.yaml", "--faults", "0"], in: folder.url)
-    let last = "; 2 scenarios, 0 runs of the search; seed 1, with --logs replicated\n"
+    let last = "; 2 scenarios, 0 search runs; seed 1, with --logs replicated\n"
     #expect(text.output.contains("FAIL  2 graphs: 1 pass and 1 fail; ") && text.output.hasSuffix(last))
   }
 

@@ -55,7 +55,7 @@ import Testing
 
 
         headway \(RunFile.engineVersion)
-        FAIL  1 graph: 1 fail; 0 findings, 0 waived; 2 scenarios, 212 runs of the search; seed 1, with --logs replicated
+        FAIL  1 graph: 1 fail; 0 findings, 0 waived; 2 scenarios, 212 search runs; seed 1, with --logs replicated
 
         """)
   }

@@ -1,6 +1,7 @@
 public import MachineContract
 public import Primitives
 
+/// The timers that a broker sets for the records, leases and batches of its channel.
 public enum BrokerTimer: Hashable, Sendable {
   case lease(UInt64)
   /// Fires when the `delay` of the message with this id is over, so that the message can be delivered.

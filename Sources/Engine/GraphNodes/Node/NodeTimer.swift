@@ -1,5 +1,6 @@
 public import Primitives
 
+/// The timers that a service, function or stream job sets while it works.
 public enum NodeTimer: Hashable, Sendable {
   /// Fires when the unit of work with this serial number finishes its current phase, such as a delay or backoff.
   case unit(UInt32)

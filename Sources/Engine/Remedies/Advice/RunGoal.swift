@@ -1,5 +1,4 @@
 import Checking
-import GraphFile
 import GraphNodes
 package import LabEngine
 package import Primitives
@@ -47,7 +46,7 @@ final class RunGoal: Goal {
   private var diagnosed: Set<[Advice.Symptom]> = []
 
   private static let mostDiagnoses = 8
-  /// A run with more distinct anomalies gets no advice: comparing them is quadratic, and few edits would not fix them.
+  /// A run with more distinct anomalies gets no advice: comparing them is quadratic, and no small edit fixes them.
   private static let mostSymptoms = 1_000
 
   init(_ failure: FailingRun, budget: Int, pace: @escaping () -> Pace) {

@@ -49,7 +49,7 @@ public enum ReportText {
     if report.command == .lint { return rules }
     let scenarios = report.graphs.reduce(0) { $0 + $1.scenarios.count }
     let runs = report.graphs.reduce(0) { $0 + ($1.search?.runs ?? 0) }
-    return "\(rules); \(counted(scenarios, "scenario")), \(counted(runs, "run")) of the search; seed \(report.seed), "
+    return "\(rules); \(counted(scenarios, "scenario")), \(counted(runs, "search run")); seed \(report.seed), "
       + "with --logs \(report.logs.rawValue)"
   }
 

@@ -49,7 +49,8 @@ struct OutputFile {
   ///
   /// - Returns: false where one is, however late it came; that one stays.
   func create(_ bytes: [UInt8]) throws(Failure) -> Bool {
-    try withDraft({ $0(bytes) }) { draft, _ in
+    let content: Content = { $0(bytes) }
+    return try withDraft(content) { draft, _ in
       // Unlike a rename, a link never replaces anything.
       if link(draft, path) == 0 { return true }
       if errno == EEXIST { return false }
@@ -63,7 +64,8 @@ struct OutputFile {
   ///
   /// - Returns: false where it no longer has the `expected` bytes. They are compared last, after the slow part.
   func replace(_ expected: [UInt8], with bytes: [UInt8]) throws(Failure) -> Bool {
-    try withDraft({ $0(bytes) }) { draft, hasOwner in
+    let content: Content = { $0(bytes) }
+    return try withDraft(content) { draft, hasOwner in
       guard (try? InputFile.read(path, limit: expected.count + 1)) == expected else { return false }
       if hasOwner {
         try move(draft)

@@ -20,7 +20,7 @@ import Testing
     #expect(run.output.contains("calm\n  naive-checkout  none  accepted in"))
     #expect(run.output.contains(/naive-checkout +DUP +accepted in [0-9.]+s +complete in/))
     #expect(run.output.contains(/\n  sound +2 of 2 +2 of 2 +2 of 2 +none\n/))
-    #expect(run.output.contains("\n  DUP: An effect happened more than once for one trigger.\n"))
+    #expect(run.output.contains("\n  DUP: An effect happened more than once for one trigger, or for one value of a"))
     #expect(run.messages.contains("compared 2 designs: 4 runs"))
   }
 

@@ -235,7 +235,7 @@ extension BenchKind {
           + "2.. = from position 2; round = a leadership check before a read"
       case .multipaxos:
         "t1 = term 1; 1@2 = term 1 starts at position 2; g1 = membership version 1\n"
-          + "flush, commit = end of the synced, committed log"
+          + "flush, commit = first position not yet synced, not yet committed"
       case .kafka:
         "e1, b1, p1 = leader, broker, partition epoch 1; LEO = log end offset\n"
           + "hw = high watermark; isr = in-sync, elr = eligible leader replicas"

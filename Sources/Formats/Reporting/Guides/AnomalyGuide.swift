@@ -51,9 +51,9 @@ struct AnomalyGuide {
       example: Article.example(of: "HW507", "{crash: offers, during: discount}", choices: "1=1")),
     AnomalyGuide(
       code: "DUP", title: "duplicate effect",
-      what: "An effect happened more than once for one trigger. It is the same effect if two handlers do it under "
-        + "different keys, or one with a key and one without. If `once` counts it by a field, it happened more than "
-        + "once for one value of that field, as when two requests race past the same check.",
+      what: "An effect happened more than once for one trigger, or for one value of a field. It is the same effect if "
+        + "two handlers do it under different keys, or one with a key and one without. `once` counts it by a field "
+        + "where two requests can race past the same check.",
       why: "A caller cannot tell a lost reply from a lost request, so it retries. One order is charged twice.",
       example: Article.example(of: "HW202", "{drop: pay -> web}")),
     AnomalyGuide(

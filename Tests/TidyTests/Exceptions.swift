@@ -11,6 +11,9 @@ struct TidyException: Sendable {
       rule: "no-unsafe-sharing", path: "Sources/Kernel/Primitives/Collections/Deque.swift", count: 1,
       because: "copies of a deque share their memory; only a sole owner writes to it"),
     TidyException(
+      rule: "no-unsafe-sharing", path: "Sources/Kernel/Primitives/Collections/Boxed.swift", count: 1,
+      because: "copies of a box share their memory; only a sole owner writes to it"),
+    TidyException(
       rule: "no-default-over-cases", path: "Sources/Engine/Remedies/Proposals/Proposer.swift", count: 1,
       because: "remedy kinds are an open set; a test requires that the remedies of each rule fix its example"),
     TidyException(

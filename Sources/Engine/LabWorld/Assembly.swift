@@ -11,14 +11,14 @@ extension Cluster where M == LabMachine {
   /// The machines of a deployment, settled: every log has somebody who orders, and nothing to repair.
   public init(_ deployment: Deployment) {
     var machines: [(machine: LabMachine, store: LabStore)] = deployment.graph.nodeIDs.map {
-      (.node(NodeMachine($0, in: deployment)), .node(NodeStore()))
+      (LabMachine(NodeMachine($0, in: deployment)), .node(NodeStore()))
     }
     for channel in deployment.graph.channelIDs where deployment.graph[channel].kind != .table {
-      machines.append((.broker(BrokerMachine(channel, in: deployment)), .broker))
+      machines.append((LabMachine(BrokerMachine(channel, in: deployment)), .broker))
     }
     for node in deployment.graph.nodeIDs {
       for instance in 1..<deployment.machines(of: node).count {
-        machines.append((.node(NodeMachine(node, instance: instance, in: deployment)), .node(NodeStore())))
+        machines.append((LabMachine(NodeMachine(node, instance: instance, in: deployment)), .node(NodeStore())))
       }
     }
     for placement in deployment.placements { machines += LabMachine.group(of: placement) }

@@ -7,12 +7,19 @@ public import Primitives
 /// Any machine of a graph's cluster: the one closed enum over all of them.
 ///
 /// Below this target everything is generic over its machine; here the types meet, and node messages carry the messages
-/// of the logs. A replica's own messages stay its protocol's.
+/// of the logs. A replica's own messages stay its protocol's. Nodes and brokers are boxed, because reading or
+/// changing the payload of an enum moves all of it.
 public enum LabMachine: Equatable, Sendable {
-  case node(NodeMachine)
-  case broker(BrokerMachine)
+  case node(Boxed<NodeMachine>)
+  case broker(Boxed<BrokerMachine>)
   case replica(Replica)
   case ideal(IdealMachine<Record>)
+
+  init(_ node: NodeMachine) { self = .node(Boxed(wrappedValue: node)) }
+  init(_ broker: BrokerMachine) { self = .broker(Boxed(wrappedValue: broker)) }
+
+  public var node: NodeMachine? { if case .node(let node) = self { node.wrappedValue } else { nil } }
+  public var broker: BrokerMachine? { if case .broker(let broker) = self { broker.wrappedValue } else { nil } }
 }
 
 /// What travels between any two machines.
@@ -76,10 +83,10 @@ extension LabMachine: Machine {
     // Consumed, so that the machine is moved out and back: a copy of it would make each change copy an array.
     switch consume self {
     case .node(var machine):
-      machine.step(input, into: &out)
+      machine.wrappedValue.step(input, into: &out)
       self = .node(machine)
     case .broker(var machine):
-      machine.step(input, into: &out)
+      machine.wrappedValue.step(input, into: &out)
       self = .broker(machine)
     case .replica(var machine):
       machine.step(input, into: &out)
@@ -100,8 +107,8 @@ extension LabMachine: Machine {
 
   public static func restart(from store: LabStore, previous: LabMachine) -> LabMachine {
     switch (previous, store) {
-    case (.node(let old), .node(let store)): .node(NodeMachine.restart(from: store, previous: old))
-    case (.broker(let old), .broker): .broker(BrokerMachine.restart(from: NoStore(), previous: old))
+    case (.node(let old), .node(let store)): LabMachine(NodeMachine.restart(from: store, previous: old.wrappedValue))
+    case (.broker(let old), .broker): LabMachine(BrokerMachine.restart(from: NoStore(), previous: old.wrappedValue))
     case (.replica(let old), .replica(let store)): .replica(.restart(from: store, previous: old))
     case (.ideal(let old), .ideal(let store)): .ideal(.restart(from: store, previous: old))
     case (.node, _), (.broker, _), (.replica, _), (.ideal, _):
@@ -146,8 +153,7 @@ extension LabMachine: Machine {
   }
 
   public func closingNotices() -> [(message: LabMessage, receiver: MachineID)] {
-    guard case .node(let node) = self else { return [] }
-    return node.closingNotices().map { (.node($0.message), $0.receiver) }
+    node?.closingNotices().map { (.node($0.message), $0.receiver) } ?? []
   }
 
   public static func routing(of message: LabMessage) -> Routing {
@@ -156,46 +162,42 @@ extension LabMachine: Machine {
 
   public func claim(on message: LabMessage?) -> Claim {
     guard case .node(let node) = self else { preconditionFailure("only nodes have instances") }
-    return node.claim(on: message.map(NodeMachine.message))
+    return node.wrappedValue.claim(on: message.map(NodeMachine.message))
   }
 
   public mutating func learn(_ write: LabWrite) {
     guard case .node(var node) = consume self else { preconditionFailure("only nodes share a store") }
-    node.learn(NodeMachine.write(write))
+    node.wrappedValue.learn(NodeMachine.write(write))
     self = .node(node)
   }
 
   public func catchUp(afterCrash: Bool) -> LabTimer? {
-    if case .node(let node) = self { node.catchUp(afterCrash: afterCrash).map { .node($0) } } else { nil }
+    node?.catchUp(afterCrash: afterCrash).map { .node($0) }
   }
 
-  public func catchUpAfterPause() -> LabTimer? {
-    if case .node(let node) = self { node.catchUpAfterPause().map { .node($0) } } else { nil }
-  }
+  public func catchUpAfterPause() -> LabTimer? { node?.catchUpAfterPause().map { .node($0) } }
 
-  public var isIdle: Bool { if case .node(let node) = self { node.isIdle } else { true } }
+  public var isIdle: Bool { node?.isIdle ?? true }
 
   public func role(of timer: LabTimer) -> TimerRole {
-    if case .node(let timer) = timer, case .node(let node) = self { return node.role(of: timer) }
+    if case .node(let timer) = timer, case .node(let node) = self { return node.wrappedValue.role(of: timer) }
     // An ideal log's only timer is the latency of an append.
     if case .ideal = timer { return .delay }
     return if case .broker(let timer) = timer { timer.role } else { .housekeeping }
   }
 
-  /// Not inlined, for the caller would copy the machine.
-  @inline(never)
   public func pacing(of timer: LabTimer) -> Pacing {
-    if case .node(let timer) = timer, case .node(let node) = self { return node.pacing(of: timer) }
+    if case .node(let timer) = timer, case .node(let node) = self { return node.wrappedValue.pacing(of: timer) }
     if case .broker(.lease(let lease)) = timer, case .broker(let broker) = self {
-      return broker.pacing(of: .lease(lease))
+      return broker.wrappedValue.pacing(of: .lease(lease))
     }
     return .fixed
   }
 
   public func feed(into fingerprinter: inout Fingerprinter) {
     switch self {
-    case .node(let machine): machine.feed(into: &fingerprinter)
-    case .broker(let machine): machine.feed(into: &fingerprinter)
+    case .node(let machine): machine.wrappedValue.feed(into: &fingerprinter)
+    case .broker(let machine): machine.wrappedValue.feed(into: &fingerprinter)
     case .replica(let machine): machine.feed(into: &fingerprinter)
     case .ideal(let machine): machine.feed(into: &fingerprinter)
     }

@@ -81,8 +81,8 @@ import Testing
       var run = Execution(Deployment(graph, logs: .ideal), load: load, faults: [], seed: 1)
       var used: Set<Int> = []
       while run.advance() != nil {
-        let broker = run.simulator.cluster[run.deployment.broker(of: ChannelID(0))].machine
-        guard case .broker(let broker) = broker else { continue }
+        let machine = run.simulator.cluster[run.deployment.broker(of: ChannelID(0))].machine
+        guard let broker = machine.broker else { continue }
         used.formUnion(broker.lanes.filter { !$0.entries.isEmpty }.map(\.partition))
       }
       #expect(used.count == expected)

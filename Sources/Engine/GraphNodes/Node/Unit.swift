@@ -191,7 +191,7 @@ struct Unit: Equatable, Sendable {
   var replay = Replay()
   var compensation = Compensation()
   /// Only within a transaction.
-  var buffer: Buffer?
+  @Rare var buffer: Buffer?
   /// The rows that this attempt has read, each with the count of writes that it knows of.
   var reads: [RowVersion] = []
 
@@ -322,15 +322,15 @@ struct Arrival: Equatable, Sendable {
   var waiters: [Unit.Waiter] = []
   var lease: Unit.Lease?
   /// Where its record lies; only of a stream job.
-  var origin: RecordPosition?
-  var blackBox: Unit.BlackBox?
+  @Rare var origin: RecordPosition?
+  @Rare var blackBox: Unit.BlackBox?
   /// From the engine or a durable caller: its result is remembered.
   var isInvocation = false
   /// Who asked for a reply to the message.
   var replyTo: ReplyAddress?
   /// How long an earlier run of this identity keeps it from starting one.
   var memory = StartMemory.forever
-  var batch: Batch?
+  @Rare var batch: Batch?
   /// Names it while it waits in a line that is measured or has a `max_wait`; else 0.
   var ticket: UInt32 = 0
 

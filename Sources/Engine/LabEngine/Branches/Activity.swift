@@ -48,7 +48,7 @@ public struct Activity: Equatable, Sendable {
 extension LabTrack {
   /// The number of unfinished records that a broker holds; nil if the machine is not a broker.
   package func backlog(at machine: MachineID) -> Int? {
-    guard case .broker(let broker) = execution.simulator.cluster[machine].machine else { return nil }
+    guard let broker = execution.simulator.cluster[machine].machine.broker else { return nil }
     return broker.lanes.reduce(0) { $0 + $1.entries.count }
   }
 }

@@ -50,7 +50,7 @@ package struct LogPromises: Sendable, Fingerprintable {
     var missing = Set(promises.map(\.id))
     var brokers: [ChannelID: BrokerMachine] = [:]
     for slot in cluster.slots {
-      if case .broker(let broker) = slot.machine, slot.status == .up { brokers[broker.channel] = broker }
+      if let broker = slot.machine.broker, slot.status == .up { brokers[broker.channel] = broker }
       guard !missing.isEmpty else { continue }
       for record in slot.heldRecords {
         if let id = record.heldID { missing.remove(id) }

@@ -44,7 +44,7 @@ struct ExpectationJudge {
   /// One result per expectation, in the order of `Expectation.all`; last, where the run broke it, that it settles.
   func results() -> [ExpectationResult] {
     let goesOn = evidence.facts.isEndless && !evidence.facts.neverHeals
-    return (Expectation.all(in: evidence.catalogue) + (goesOn ? [.settles] : [])).map { expectation in
+    return (evidence.catalogue.expectations + (goesOn ? [.settles] : [])).map { expectation in
       var causes: [ViolationCause] = []
       for (index, anomaly) in anomalies.enumerated() where isCounted[index] && violates(anomaly, expectation) {
         causes.append(.anomaly(anomaly))

@@ -43,8 +43,9 @@ public struct CohortJudge: Sendable {
   /// Creates a checker that splits the triggers into groups; nil if triggers share a key or a table, and so interact.
   ///
   /// Each group has `size` triggers. `progress()` reports on at most `progressLimit` pieces of work.
+  /// The default `size` fills a `Deque` exactly: one more trigger would double the memory of a waiting group.
   public init?(
-    graph: Graph, same: [NameID], facts: RunFacts = RunFacts(), size: Int = 128,
+    graph: Graph, same: [NameID], facts: RunFacts = RunFacts(), size: Int = 127,
     progressLimit: Int = WorkflowProgress.usualLimit
   ) {
     guard same.isEmpty, !graph.channels.contains(where: { $0.kind == .table }) else { return nil }

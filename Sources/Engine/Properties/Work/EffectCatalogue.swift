@@ -43,6 +43,8 @@ struct EffectCatalogue: Sendable {
   /// As `stepsSharingAnEffect` gives them.
   private(set) var sharing: [EffectSharing?] = []
   @Boxed private(set) var rows: RowCatalogue
+  /// `Expectation.all`, which every verdict needs.
+  private(set) var expectations: [Expectation] = []
 
   init(graph: Graph, same shared: [NameID]) {
     let index = GraphIndex(graph)
@@ -63,6 +65,7 @@ struct EffectCatalogue: Sendable {
     for compensation in graph.expectations.compensatedBy { compensatingNames.insert(compensation.undoneBy) }
     for step in graph.stepIDs where graph.canWaitForever(at: step) { endlessSteps.insert(step) }
     sharing = stepsSharingAnEffect()
+    expectations = Expectation.all(in: self)
   }
 
   // MARK: Queries

@@ -42,7 +42,7 @@ struct Evidence {
     isUndone = ledger.effects.map { catalogue.canUndo && isTakenBack($0) }
   }
 
-  var graph: Graph { catalogue.graph }
+  var graph: Graph { _read { yield catalogue.graph } }
 
   /// True for a forward effect that exists and was not compensated.
   func stands(_ effect: Int) -> Bool { !isUndone[effect] && !isCompensation[effect] }

@@ -76,7 +76,7 @@ extension MomentReader {
     if count.openCalls + count.callsFailed > 0 {
       facts.append(Fact(.calls, count.openCalls, " open, \(count.callsFailed) failed"))
     }
-    if case .node(let state) = slot.machine, state.waitingUnits + state.unreadSignals > 0 {
+    if let state = slot.machine.node, state.waitingUnits + state.unreadSignals > 0 {
       facts.append(Fact(.waits, state.waitingUnits, ", unread signals \(state.unreadSignals)"))
     }
     facts += streamFacts(of: slot) + batches(of: node)
@@ -129,7 +129,7 @@ extension MomentReader {
   }
 
   private func running(_ count: Int, in slot: Slot<LabMachine>) -> Fact {
-    guard slot.status == .up, case .node(let machine) = slot.machine, case let branches = machine.strandCount,
+    guard slot.status == .up, let machine = slot.machine.node, case let branches = machine.strandCount,
       branches > 0
     else { return Fact(.running, count) }
     var fact = Fact(.running, count, ", \(branches) branch\(branches == 1 ? "" : "es")")
@@ -139,7 +139,7 @@ extension MomentReader {
 
   /// What a stream job, or a table's, has made last and what a crash would take back.
   private func streamFacts(of slot: Slot<LabMachine>) -> [Fact] {
-    guard case .node(let machine) = slot.machine, machine.isStream else { return [] }
+    guard let machine = slot.machine.node, machine.isStream else { return [] }
     return [
       machine.checkpoints == 0 ? Fact(.checkpoint, "none yet") : Fact(.checkpoint, Int(machine.checkpoints)),
       slot.isRunning ? Fact(.sinceThen, machine.uncommittedRecords, " processed") : Fact(.sinceThen, "nothing"),
@@ -156,7 +156,7 @@ extension MomentReader {
   /// Records that are hidden from other readers, and for how long a reader may keep one.
   private func holds(of channel: ChannelID, in track: LabTrack) -> [Fact] {
     guard let broker = deployment.brokers[channel.index],
-      case .broker(let machine) = track.execution.simulator.cluster[broker].machine
+      let machine = track.execution.simulator.cluster[broker].machine.broker
     else { return [] }
     let held = machine.lanes.reduce(0) { $0 + $1.out.count }
     return held == 0 ? [] : [Fact(.held, held, " by readers, each for up to \(graph[channel].hold.written)")]
@@ -169,7 +169,7 @@ extension MomentReader {
   /// How far each consumer of a topic has come: `mailer at 6, 3 behind`.
   private func consumers(of channel: ChannelID, in track: LabTrack) -> [String] {
     guard let broker = deployment.brokers[channel.index],
-      case .broker(let machine) = track.execution.simulator.cluster[broker].machine
+      let machine = track.execution.simulator.cluster[broker].machine.broker
     else { return [] }
     return machine.lanes.compactMap { lane in
       guard let group = lane.group else { return nil }

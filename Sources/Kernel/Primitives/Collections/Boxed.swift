@@ -1,15 +1,34 @@
 /// Stores a large value behind one reference, so that its holder is cheap to move and copy. Keeps value semantics.
 @propertyWrapper
 public struct Boxed<Value> {
-  private var storage = Deque<Value>()
+  /// The value is the buffer's header. Read from a property of a class, it would be copied whole.
+  private var storage: ManagedBuffer<Value, Void>
 
-  public init(wrappedValue: consuming Value) { storage.append(wrappedValue) }
+  public init(wrappedValue: Value) { storage = .create(minimumCapacity: 0) { _ in wrappedValue } }
 
+  /// An address, not a `_modify`: a coroutine that is not inlined allocates its frame.
   public var wrappedValue: Value {
-    @inline(__always) _read { yield storage[0] }
-    @inline(__always) _modify { yield &storage[0] }
+    @inline(__always) _read {
+      defer { extendLifetime(storage) }
+      yield address.pointee
+    }
+    @inline(__always) unsafeMutableAddress {
+      if !isKnownUniquelyReferenced(&storage) { unshare() }
+      return address
+    }
   }
+
+  private var address: UnsafeMutablePointer<Value> { storage.withUnsafeMutablePointerToHeader { $0 } }
+
+  @inline(never)
+  private mutating func unshare() { self = Boxed(wrappedValue: wrappedValue) }
 }
 
-extension Boxed: Sendable where Value: Sendable {}
-extension Boxed: Equatable where Value: Equatable {}
+/// Safe because storage is written only while uniquely referenced.
+extension Boxed: @unchecked Sendable where Value: Sendable {}
+
+extension Boxed: Equatable where Value: Equatable {
+  public static func == (left: Boxed, right: Boxed) -> Bool {
+    left.storage === right.storage || left.wrappedValue == right.wrappedValue
+  }
+}

@@ -119,7 +119,7 @@ extension Deque: RandomAccessCollection {
       defer { extendLifetime(storage) }
       yield address(at: position).pointee
     }
-    @inline(__always) _modify { yield &mutableAddress(at: position).pointee }
+    @inline(__always) unsafeMutableAddress { mutableAddress(at: position) }
   }
 }
 

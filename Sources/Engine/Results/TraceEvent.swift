@@ -73,7 +73,7 @@ public struct TraceEvent: Equatable, Codable, Sendable {
     }
   }
 
-  public enum Detail: Equatable, Codable, Sendable {
+  public enum Detail: Hashable, Codable, Sendable {
     /// An attempt, a delivery, a term, a position, or a count of writes.
     case number(UInt64)
     case duration(SimDuration)

@@ -50,8 +50,9 @@ enum DecisiveEvents {
   static func ofRowsAndLocks(in trace: [TraceEvent]) -> Set<Int> {
     let race = Race(in: trace)?.lines.map(\.position) ?? []
     var kept = Set(race.prefix(8) + race.suffix(8))
-    for verb in [TraceEvent.Verb.held, .released, .overwrote, .lockExpired, .codeChanged] {
-      kept.formUnion(trace.indices.lazy.filter { trace[$0].verb == verb }.prefix(3))
+    let decisive = trace.indices.filter { trace[$0].verb.decidesRace }
+    for positions in Dictionary(grouping: decisive, by: { trace[$0].verb }).values {
+      kept.formUnion(positions.prefix(3))
     }
     // Keep the last lock acquisition: if a lock is never released, it is that one.
     if let last = trace.lastIndex(where: { $0.verb == .locked }) { kept.insert(last) }
@@ -84,5 +85,15 @@ enum DecisiveEvents {
       return counts[series, default: 0]
     }
     return zip(events, fromStart).map { min($1, counts[$0, default: 0] - 1 - $1) }
+  }
+}
+
+extension TraceEvent.Verb {
+  /// A `switch`, because `==` would compare the raw strings for each of a million events.
+  fileprivate var decidesRace: Bool {
+    switch self {
+    case .held, .released, .overwrote, .lockExpired, .codeChanged: true
+    case _: false
+    }
   }
 }

@@ -34,7 +34,15 @@ enum TracePart: Equatable {
   }
 
   private static func withoutRepetitions(_ events: [TraceEvent], keeping kept: Set<Int>) -> [TracePart] {
-    let keys = events.indices.map { kept.contains($0) ? events[$0] : likeness(of: events[$0]) }
+    // Numbered, because each event is compared with dozens of others. An event that is kept repeats nothing.
+    var numbers: [Likeness: Int] = [:]
+    let keys = events.indices.map { position in
+      if kept.contains(position) { return -1 - position }
+      let likeness = Likeness(of: events[position])
+      if let known = numbers[likeness] { return known }
+      numbers[likeness] = position
+      return position
+    }
     var parts: [TracePart] = []
     var position = 0
     while position < keys.count {
@@ -51,7 +59,7 @@ enum TracePart: Equatable {
   }
 
   /// The shortest round that is told over and over from here on, and how often; nil where none comes often enough.
-  private static func repetition(in keys: [TraceEvent], at start: Int) -> (length: Int, rounds: Int)? {
+  private static func repetition(in keys: [Int], at start: Int) -> (length: Int, rounds: Int)? {
     for length in 1...longestRound where start + length * (roundsTold + 1) <= keys.count {
       var end = start + length
       while end < keys.count, keys[end] == keys[end - length] { end += 1 }
@@ -60,15 +68,22 @@ enum TracePart: Equatable {
     }
     return nil
   }
+}
 
-  /// What an event shares with its repetitions: all but when it was, for which trigger, and the counts in it.
-  private static func likeness(of event: TraceEvent) -> TraceEvent {
-    let detail: TraceEvent.Detail? =
+/// What an event shares with its repetitions: all but its time, its trigger and the counts in it.
+private struct Likeness: Hashable {
+  let lane: TraceEvent.Lane
+  let verb: TraceEvent.Verb
+  let subject: TraceEvent.Subject?
+  let detail: TraceEvent.Detail?
+
+  init(of event: TraceEvent) {
+    (lane, verb, subject) = (event.lane, event.verb, event.subject)
+    detail =
       switch event.detail {
       case .number: nil
       case .repeated(_, let isKeyForgotten): .repeated(2, isKeyForgotten: isKeyForgotten)
       case .duration, .failure, .compensation, nil: event.detail
       }
-    return TraceEvent(event.lane, event.verb, event.subject, detail: detail)
   }
 }

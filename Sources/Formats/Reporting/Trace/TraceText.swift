@@ -25,9 +25,10 @@ struct TraceText {
     self.events = events
     self.indent = indent
     parts = limit.map { TracePart.shortened(events, to: $0) } ?? events.indices.map { .line($0) }
-    stepWidth = max(4, events.map { String($0.step).utf8.count }.max() ?? 0)
-    timeWidth = max(6, events.map { clock($0.time).utf8.count }.max() ?? 0)
-    actorWidth = max(3, min(Self.widestActor, events.map { displayWidth($0.actor) }.max() ?? 0))
+    // The last step and the latest time are the widest.
+    stepWidth = max(4, events.last.map { String($0.step).utf8.count } ?? 0)
+    timeWidth = max(6, events.lazy.map(\.time).max().map { clock($0).utf8.count } ?? 0)
+    actorWidth = max(3, min(Self.widestActor, Set(events.lazy.map(\.actor)).map { displayWidth($0) }.max() ?? 0))
   }
 
   func write(to text: inout StyledText) {

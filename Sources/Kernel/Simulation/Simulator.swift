@@ -28,7 +28,7 @@ public struct Simulator<M: Machine>: Sendable {
   public private(set) var cluster: Cluster<M>
   public internal(set) var now = SimInstant.start
   /// Actions applied so far.
-  public private(set) var steps = 0
+  public internal(set) var steps = 0
   /// When the last fault began or ended, or will as far as is known: an outage that lasts longer than the horizon does
   /// not cut its own run.
   public internal(set) var lastFault = SimInstant.start
@@ -74,7 +74,7 @@ public struct Simulator<M: Machine>: Sendable {
   public var pollsFullyUntil = SimInstant.start
   var work = Schedule<Content>()
   var background: BackgroundClocks<Content>
-  private var sequence: UInt64 = 0
+  private(set) var sequence: UInt64 = 0
   /// Timed injections come behind what the machines began with and before everything else of their instant, also those
   /// that were added to a run under way: they have numbers of their own.
   var injectionSequence: UInt64 = 0
@@ -86,6 +86,8 @@ public struct Simulator<M: Machine>: Sendable {
   let forced: ForcedChoices
   /// How many choices machines have left open so far.
   public private(set) var choiceCount = 0
+  /// The step that last armed a timer of random length, other than a background timer.
+  private(set) var lastRandomTimer = 0
 
   /// What a person wants next, in order: it comes before everything else.
   var decisions: [Decision] = []
@@ -390,6 +392,7 @@ extension Simulator {
 
   private mutating func armed(_ timer: ArmedTimer<M>, of machine: MachineID) {
     count(timer.purpose, 1)
+    if timer.purpose != .background, timer.range.isRandom { lastRandomTimer = steps }
     let wait = paced(timers.draw(timer.range), timer, of: machine)
     if !holds.isEmpty, isHeld(timer, of: machine, for: wait) { return }
     schedule(.fire(machine, generation: timer.generation), at: now + wait, timer.purpose)

@@ -25,6 +25,8 @@ struct FaultSearch {
   let depth: Int
   /// Off in tests that show that pruning loses nothing.
   var isPruning = true
+  /// False in the tests' reference search, which executes every round of an endless redelivery.
+  var skipsLoops = true
   /// The faults that are this search's to try; the runs without faults count in one search of several only.
   var share = Share.everything
   /// As `CheckOptions.mostActions`.
@@ -281,8 +283,8 @@ struct FaultSearch {
   ) -> Bool {
     let begun = status(after: done, on: way)
     let attempt = FaultAttempt(
-      deployment: deployment, load: load, seed: seed, depth: depth, isPruning: isPruning, menu: menu, planner: planner,
-      way: way, visited: visited, pace: { progress(begun) })
+      deployment: deployment, load: load, seed: seed, depth: depth, isPruning: isPruning, skipsLoops: skipsLoops,
+      menu: menu, planner: planner, way: way, visited: visited, pace: { progress(begun) })
     let results = crew.map(pieces.count) { position in
       attempt.result(of: pieces[position].site, from: pieces[position].snapshot)
     }
@@ -308,6 +310,7 @@ struct FaultSearch {
     let seed: UInt64
     let depth: Int
     let isPruning: Bool
+    let skipsLoops: Bool
     let menu: FaultMenu
     let planner: FaultPlanner
     let way: Way
@@ -359,7 +362,7 @@ struct FaultSearch {
         trail = start
         while trail.advance(pace: pace) != nil {}
       }
-      trail.finish(pace: pace)
+      trail.finish(skipsLoops: skipsLoops, pace: pace)
       let judged = take(trail.run, [site.offer], &result.tally)
       if deployment.hasRows, let judged, trail.run.rest == .settled {
         result.reorderable.append((trail.run.judge.raceProfile, judged))
@@ -415,7 +418,7 @@ struct FaultSearch {
         guard !prunes(trail.run) || !visited.contains(state) && result.visited.insert(state).inserted else { return }
       }
       result.tally.note(state: trail.run.stateHash)
-      trail.finish(pace: pace)
+      trail.finish(skipsLoops: skipsLoops, pace: pace)
       take(trail.run, [first.offer, second.offer], &result.tally)
     }
 
@@ -424,7 +427,7 @@ struct FaultSearch {
       if run.isStopped || !run.isComplete && !way.isRestless { tally.isComplete = false }
       guard !run.isStopped else { return nil }
       let faults = offers.map(\.fault)
-      tally.note(state: run.stateHash)
+      tally.note(endOf: run)
       tally.coverage.take(run.judge, struckBy: faults)
       let judged = SearchTally.Run(
         run, faults: way.holds + faults, ranks: offers.map(\.rank), seed: seed, choices: way.choices, way: way.number)

@@ -43,6 +43,7 @@ struct FaultShrinker {
   func steps(under faults: [Fault]) -> Int? {
     let load = deployment.graph.usualLoad(sharing: same)
     var run = Execution(deployment, load: load, faults: faults, choices: choices, seed: seed)
+    run.skipEndlessRedelivery()
     run.finish(pace: pace)
     guard !run.isStopped else { return nil }
     let found = SearchTally.findings(

@@ -57,7 +57,10 @@ struct Trail: Sendable {
     }
   }
 
-  mutating func finish(pace: () -> Pace) { run.finish(pace: pace) }
+  mutating func finish(skipsLoops: Bool, pace: () -> Pace) {
+    if skipsLoops { run.skipEndlessRedelivery() }
+    run.finish(pace: pace)
+  }
 
   /// Goes on for so many actions at most.
   mutating func finish(within actions: Int, pace: () -> Pace) {

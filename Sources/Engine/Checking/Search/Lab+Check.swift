@@ -24,6 +24,8 @@ public struct CheckOptions: Equatable, Sendable {
   public var mostActions = 50_000_000
   /// If set, the search injects only faults at these sites.
   package var onlySites: Set<NamedFault.Site>?
+  /// The names of scenarios that are not run.
+  package var omittedScenarios: Set<String> = []
   /// False where nobody reads the runs that fail.
   package var isTraced = true
 
@@ -141,7 +143,7 @@ extension Lab {
     let graph = deployment.graph
     report.checks.append(.scenarios)
     report.expectations = Expectation.names(in: graph).map { ExpectationReport(name: $0, holds: true) }
-    for (position, scenario) in graph.scenarios.enumerated() {
+    for (position, scenario) in graph.scenarios.enumerated() where !options.omittedScenarios.contains(scenario.name) {
       let status = Progress(part: .scenarios, runs: position, total: graph.scenarios.count, states: 0)
       guard progress(status) == .goOn else { return false }
       guard let plan = plan(graph, scenario: scenario.name, faults: []) else { continue }

@@ -116,6 +116,9 @@ struct SearchTally: Sendable {
     if states.insert(state).inserted { stateList.append(state) }
   }
 
+  /// Notes the final state of a run. Its skipped rounds stand for the counters that they would have raised.
+  mutating func note(endOf run: Execution) { note(state: run.stateHash &+ UInt64(run.skippedRounds)) }
+
   mutating func take(_ run: Run) {
     runs += 1
     count(run)

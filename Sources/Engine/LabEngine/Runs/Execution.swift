@@ -17,9 +17,11 @@ package struct Execution: Sendable {
   package private(set) var simulator: Simulator<LabMachine>
   @Boxed package private(set) var judge: WorkJudge
   /// Where there is one, it sees the run and `judge` does not.
-  private(set) var cohorts: CohortJudge?
+  var cohorts: CohortJudge? { boxedCohorts?.wrappedValue }
+  private var boxedCohorts: Boxed<CohortJudge>?
   /// Nil for a load that is not measured.
-  @Boxed package private(set) var meter: LoadMeter?
+  package var meter: LoadMeter? { boxedMeter?.wrappedValue }
+  private var boxedMeter: Boxed<LoadMeter>?
   /// False where only the measures are wanted.
   package var judgesWork = true
   private var promises = LogPromises()
@@ -58,6 +60,10 @@ package struct Execution: Sendable {
   private var disturbedAt = 0
   /// True once the users of a closed load have started more triggers than any load may have: the run is cut.
   private var isExhausted = false
+  /// Nil unless `skipEndlessRedelivery` was called.
+  private var loop: Boxed<RedeliveryLoop>?
+  /// The rounds of an endless redelivery that were counted but not executed.
+  package private(set) var skippedRounds = 0
 
   package init(_ deployment: Deployment, load: Load, faults: [Fault], choices: ForcedChoices = .none, seed: UInt64) {
     let deployment = deployment.sharing(load.same, isMeasured: load.isMeasured)
@@ -85,7 +91,8 @@ package struct Execution: Sendable {
       simulator.start(ArrivalProcess(load, seed: seed, trigger: trigger))
     }
     guard load.isMeasured else { return }
-    meter = LoadMeter(deployment, load: load, faults: faults, lastFault: simulator.lastFault, seed: seed)
+    let meter = LoadMeter(deployment, load: load, faults: faults, lastFault: simulator.lastFault, seed: seed)
+    boxedMeter = Boxed(wrappedValue: meter)
     if !load.isEven || deployment.graph.expectations.concernsLoad { simulator.pollsFullyUntil = load.end }
   }
 
@@ -167,48 +174,51 @@ package struct Execution: Sendable {
   private mutating func take(_ event: Event<LabMachine>) {
     if case .observed(let machine, let observation) = event { return take(observation, of: machine) }
     guard case .crashed(let machine, _, _) = event, let node = deployment.node(at: machine) else { return }
-    advanceMeter()
-    meter?.noteCrash(of: machine, node)
+    measure { $0.noteCrash(of: machine, node) }
     judge.noteLostMemory(of: node, on: machine, step: simulator.steps)
-    cohorts?.noteLostMemory(of: node, on: machine, step: simulator.steps)
+    boxedCohorts?.wrappedValue.noteLostMemory(of: node, on: machine, step: simulator.steps)
   }
 
   private mutating func take(_ observation: Observation, of machine: MachineID) {
     switch observation {
     case .log: break
-    case .load(let observation):
-      advanceMeter()
-      meter?.observe(observation, at: machine)
+    case .load(let observation): measure { $0.observe(observation, at: machine) }
     case .work(let observation):
-      advanceMeter()
-      meter?.observe(observation, at: machine)
+      measure { $0.observe(observation, at: machine) }
       if judgesWork { take(observation, on: machine) }
     }
   }
 
-  private mutating func advanceMeter() {
+  /// Updates the meter, if there is one, at the current step.
+  @inline(__always)
+  private mutating func measure(_ update: (inout LoadMeter) -> Void) {
+    guard var meter = boxedMeter.take() else { return }
     let (step, lastFault) = (RunStep(simulator.steps, at: simulator.now), simulator.lastFault)
-    meter?.advance(to: step, lastFault: lastFault)
+    meter.wrappedValue.advance(to: step, lastFault: lastFault)
+    update(&meter.wrappedValue)
+    boxedMeter = meter
   }
 
   private mutating func take(_ observation: WorkObservation, on machine: MachineID) {
     let (step, now) = (simulator.steps, simulator.now)
-    if cohorts?.observe(observation, on: machine, step: step, at: now) == nil {
+    if boxedCohorts?.wrappedValue.observe(observation, on: machine, step: step, at: now) == nil {
       judge.observe(observation, on: machine, step: step, at: now)
     }
     promises.observe(observation)
     witness.observe(observation)
     deadlines?.observe(observation, at: now)
+    loop?.wrappedValue.observe(observation, step: step, at: now)
     horizon.observe(observation, at: now, isDisturbed: now < simulator.endOfFaults) {
       // Through the box, because reading `judge` would overlap with the change of `horizon`.
-      cohorts?.hasComeRound($0) ?? _judge.wrappedValue.hasComeRound($0)
+      boxedCohorts?.wrappedValue.hasComeRound($0) ?? _judge.wrappedValue.hasComeRound($0)
     }
     guard case .arrived = observation else { return }
-    isBottomless = cohorts?.deepestCalls ?? judge.deepestCalls > deployment.graph.handlers.count + 100
+    let deepest = boxedCohorts?.wrappedValue.deepestCalls ?? judge.deepestCalls
+    isBottomless = deepest > deployment.graph.handlers.count + 100
   }
 
   private mutating func endStep() {
-    while let pause = meter?.idleUsers.popLast() {
+    while let pause = boxedMeter?.wrappedValue.idleUsers.popLast() {
       simulator.releaseUser(afterAtLeast: pause)
       isExhausted = simulator.arrivals?.count ?? 0 > Load.mostTriggers
     }
@@ -220,6 +230,30 @@ package struct Execution: Sendable {
     if let patience, simulator.steps - disturbedAt == patience, judge.hasNewWork(since: disturbedAt + patience / 2) {
       disturbedAt = simulator.steps
     }
+    if loop?.wrappedValue.isRoundOver == true { endRound() }
+  }
+
+  /// Lets the run skip the identical rounds of an endless redelivery (`RedeliveryLoop`).
+  ///
+  /// It then ends at the same step and instant, with the same anomalies. Its `stateHash` and the counts of repeated
+  /// effects differ, so this is for runs that no report describes.
+  package mutating func skipEndlessRedelivery() {
+    // A meter and cohorts count every observation.
+    if boxedMeter == nil, boxedCohorts == nil { loop = Boxed(wrappedValue: RedeliveryLoop(deployment)) }
+  }
+
+  private mutating func endRound() {
+    let (limit, steadyEnd) = (limit, horizon.takeSteadyEnd())
+    guard let start = loop?.wrappedValue.endRound(in: simulator, until: limit), unstruck.isEmpty else { return }
+    let lastStep = min(Self.stepLimit(with: load), patience.map { disturbedAt + $0 } ?? .max)
+    let bySteps = (lastStep - simulator.steps) / (simulator.steps - start.steps)
+    let byTime = (min(limit, steadyEnd) - simulator.now).microseconds / (simulator.now - start.instant).microseconds
+    // The last rounds are executed, so that the run ends, or its horizon moves, at the same point of a round.
+    let rounds = min(bySteps, Int(byTime)) - 2
+    guard rounds > 0 else { return }
+    simulator.skip(rounds: rounds, after: start, until: limit)
+    skippedRounds += rounds
+    skipEndlessRedelivery()
   }
 
   /// Adds a fault to the run under way; a run that had come to rest goes on.
@@ -333,7 +367,8 @@ package struct Execution: Sendable {
   mutating func forgetFinishedWork() {
     precondition(simulator.steps == 0, "the cohorts have to see the whole run")
     // Patience goes by all work so far.
-    if patience == nil { cohorts = CohortJudge(graph: deployment.graph, same: load.same, facts: facts) }
+    guard patience == nil else { return }
+    boxedCohorts = CohortJudge(graph: deployment.graph, same: load.same, facts: facts).map(Boxed.init)
   }
 
   /// True where only the same run without forgetting can be judged.

@@ -19,6 +19,8 @@ struct Horizon: Sendable {
   private var delays: Set<UInt64> = []
   /// What `begun` and `delays` hold, as a sum of fingerprints: its order decides nothing.
   private(set) var turns: UInt64 = 0
+  /// The longest delay since `takeSteadyEnd` that ended too early to count, but would count if it began later.
+  private var longestUncounted: SimDuration?
 
   private struct Place: Hashable {
     let unit: WorkUnit
@@ -50,6 +52,12 @@ struct Horizon: Sendable {
     max(endOfFaults + renewedLease, start) + graph.horizon
   }
 
+  /// Until when the delays since the last call can recur without moving the horizon.
+  mutating func takeSteadyEnd() -> SimInstant {
+    let half = SimDuration(microseconds: graph.horizon.microseconds / 2)
+    return longestUncounted.take().map { start + (half - $0) } ?? .distantFuture
+  }
+
   /// A short `horizon` is there to cut ordinary work and leases short.
   private static func isLong(_ length: SimDuration) -> Bool { length > .hours(12) }
 
@@ -67,11 +75,14 @@ struct Horizon: Sendable {
       start = max(start, now + longestInvocation(of: record.consumer, attempt: attempt))
     }
     // Most delays end well before the horizon, and need no memory.
-    if let (length, id) = delay(observation, isDisturbed), (now + length - start) * 2 > graph.horizon,
-      delays.insert(id).inserted
-    {
-      turns &+= id
-      start = now + length
+    if let (length, id) = delay(observation, isDisturbed), !delays.contains(id) {
+      if (now + length - start) * 2 > graph.horizon {
+        delays.insert(id)
+        turns &+= id
+        start = now + length
+      } else {
+        longestUncounted = max(longestUncounted ?? .zero, length)
+      }
     }
     guard let (unit, step, length) = putOff(observation), !hasComeRound(unit) else { return }
     let place = Place(unit, step)

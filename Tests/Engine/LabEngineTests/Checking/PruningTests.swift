@@ -61,7 +61,7 @@ import Testing
   private static func told(_ site: FaultSite, _ before: Trail, _ planner: FaultPlanner) -> Told? {
     var trail = before
     guard trail.include(site, planner) else { return nil }
-    trail.finish(pace: { .goOn })
+    trail.finish(skipsLoops: false, pace: { .goOn })
     return Told(judgement: trail.run.judgement, state: trail.run.simulator.cluster.fingerprint)
   }
 

@@ -1,0 +1,161 @@
+import ClusterModel
+import GraphNodes
+import LabWorld
+import MachineContract
+import Primitives
+import ProgressGraph
+import Simulation
+
+/// Recognises a record that is redelivered forever, each time with the same consequences.
+///
+/// A poison message with a lease of 45 s comes back 1,920 times before the horizon, and each round may call a hundred
+/// services. A round lasts from one delivery of the record to the next. Rounds are equal if they have the same
+/// observations at the same relative times and steps, and leave the same schedule and lease ages behind.
+///
+/// Equal rounds alone do not show that the loop goes on: a counter that no observation reports could reach its limit.
+/// So a round counts only if it leaves no backlog and touches nothing with such a counter
+/// (docs/decisions/kernel.md#endless-redelivery-is-skipped).
+struct RedeliveryLoop: Sendable {
+  typealias Mark = Simulator<LabMachine>.Mark
+
+  /// A summary of one round.
+  private struct Round: Sendable {
+    let start: Mark
+    var signature = Fingerprinter()
+    /// False once the round has touched something that can behave differently in a later one.
+    var isRepeatable = true
+    /// Calls and deliveries that have not begun their work, attempts that have not ended, and unacknowledged records.
+    /// Each is a change since the start of the round.
+    var backlog = (requests: 0, attempts: 0, records: 0)
+  }
+
+  private let deployment: Deployment
+  /// The record whose deliveries delimit the rounds, and the number of its last one.
+  private var record: (trigger: StoredTrigger, delivery: Int)?
+  /// Nil until the step of the first delivery has ended.
+  private var round: Round?
+  private var lastSignature: UInt64?
+  private var equalRounds = 0
+  /// True from a delivery of `record` until `endRound`.
+  private(set) var isRoundOver = false
+
+  /// More than the attempts that the checker takes for new work (`WorkJudge.hasNewWork`).
+  private static let roundsNeeded = 9
+
+  init(_ deployment: Deployment) { self.deployment = deployment }
+
+  private var graph: Graph { _read { yield deployment.graph } }
+
+  mutating func observe(_ observation: WorkObservation, step: Int, at now: SimInstant) {
+    if round?.isRepeatable == true, var round = round.take() {
+      round.signature.feed(numbers: step - round.start.steps, Int((now - round.start.instant).microseconds))
+      round.isRepeatable = add(observation, to: &round)
+      self.round = round
+    }
+    guard case .delivered(let trigger, let delivery) = observation, delivery > 1, isUnlimited(trigger) else { return }
+    if trigger != record?.trigger {
+      // A record that has fallen behind another one was acknowledged.
+      guard delivery > (record?.delivery ?? -1) + 2 else { return }
+      (round, lastSignature) = (nil, nil)
+    }
+    (record, isRoundOver) = ((trigger, delivery), true)
+  }
+
+  /// Ends a round and begins the next. Call it between two steps.
+  ///
+  /// - Returns: the start of the round, if all further ones until `limit` will be like it.
+  mutating func endRound(in simulator: Simulator<LabMachine>, until limit: SimInstant) -> Mark? {
+    defer { (round, isRoundOver) = (Round(start: simulator.mark), false) }
+    guard var round, round.isRepeatable, round.backlog == (0, 0, 0),
+      let schedule = simulator.nextRound(after: round.start, until: limit)
+    else {
+      lastSignature = nil
+      return nil
+    }
+    round.signature.feed(schedule)
+    for broker in deployment.brokers.compactMap(\.self) {
+      simulator.cluster[broker].machine.broker?.feedLeaseTimes(into: &round.signature)
+    }
+    round.signature.feed(Int((limit - .start).microseconds))
+    equalRounds = round.signature.value == lastSignature ? equalRounds + 1 : 1
+    lastSignature = round.signature.value
+    return equalRounds >= Self.roundsNeeded ? round.start : nil
+  }
+
+  /// True if nothing depends on the number of the record's deliveries.
+  private func isUnlimited(_ record: StoredTrigger) -> Bool {
+    guard let consumer = record.consumer, record.channel != deployment.engine else { return false }
+    let reader = graph.reader(consumer, of: record.channel)
+    return reader.limit(at: graph[consumer]) == nil && reader.backoff == nil
+  }
+
+  /// Adds an observation without its ids, which are new in each round. Returns false if it rules out skipping.
+  private func add(_ observation: WorkObservation, to round: inout Round) -> Bool {
+    func feed(_ kind: Int, _ unit: WorkUnit, _ step: StepID? = nil, _ detail: Int = 0) {
+      round.signature.feed(numbers: kind, unit.handler.index, step?.index ?? -1, detail)
+      round.signature.feed(unit.root ^ unit.path)
+    }
+    func feed(_ kind: Int, _ record: StoredTrigger, _ detail: Int = 0) {
+      round.signature.feed(numbers: kind, record.channel.index, record.consumer?.index ?? -1, detail)
+      round.signature.feed(record.root ^ record.path)
+    }
+    switch observation {
+    case .arrived(let unit, _):
+      feed(0, unit)
+      round.backlog.requests -= 1
+      round.backlog.attempts += 1
+      return !graph[unit.node].admission.hasLimit && graph[unit.node].kind != .stream
+    case .began(let unit, let step): feed(1, unit, step)
+    case .performed(let unit, let step): feed(2, unit, step)
+    case .ended(let unit, let step): feed(3, unit, step)
+    case .finished(let unit):
+      feed(4, unit)
+      round.backlog.attempts -= 1
+    case .failed(let unit, let step, let reason):
+      feed(5, unit, step, Int(reason.rawValue))
+      round.backlog.attempts -= 1
+    case .strandFailed(let unit, let step, let reason): feed(6, unit, step, Int(reason.rawValue))
+    case .retrying(let unit, let step, let attempt): feed(7, unit, step, attempt)
+    case .effect(let effect): feed(8, effect.unit, effect.step)
+    case .deduplicated(let unit, let step): feed(9, unit, step)
+    case .outdated(let unit, let step): feed(10, unit, step)
+    case .called(let unit, let step, _, let attempt):
+      feed(11, unit, step, attempt)
+      round.backlog.requests += 1
+      guard case .call(let call) = graph[step].verb else { return false }
+      return call.policy.breaker == nil && call.policy.budget == nil && call.cache == nil && !call.isReliable
+    case .answered(let unit, let step, _): feed(12, unit, step)
+    case .callFailed(let unit, let step, _, let reason): feed(13, unit, step, Int(reason.rawValue))
+    case .replied(let unit, let reason): feed(14, unit, nil, reason.map { Int($0.rawValue) } ?? -1)
+    case .replyIgnored(let node, _): round.signature.feed(numbers: 15, node.index)
+    case .stored(let record):
+      feed(16, record)
+      return addRecord(to: record.channel, &round.backlog.records)
+    case .delivered(let record, let delivery):
+      feed(17, record, isUnlimited(record) ? 0 : delivery)
+      round.backlog.requests += 1
+    case .leaseExpired(let record): feed(18, record)
+    case .acknowledged(let record):
+      feed(19, record)
+      round.backlog.records -= 1
+    // These come with a journal, a wait, a decision, a checkpoint or a new finding.
+    case .accepted, .attached, .replayed, .chose, .checkpointed, .checkpointStored, .outputAborted, .rewound, .aborted,
+      .suspended, .compensating, .waiting, .timedOut, .signalled, .signalTaken, .read, .row, .lock, .storedAgain,
+      .parked, .passedOver, .dropped, .expired, .started, .due, .missed:
+      return false
+    }
+    return true
+  }
+
+  /// Counts the acknowledgements that a new record needs. Returns false if its channel can fill up, or has partitions
+  /// that the rounds so far may not have reached.
+  private func addRecord(to id: ChannelID, _ unacknowledged: inout Int) -> Bool {
+    let consumers = deployment.consumers[id.index].count
+    unacknowledged += graph[id].kind == .topic ? consumers : min(1, consumers)
+    return graph[id].maxWaiting == nil && graph[id].partitions < Self.roundsNeeded
+  }
+}
+
+extension Admission {
+  fileprivate var hasLimit: Bool { maxWaiting != nil || maxWait != nil || rate != nil }
+}

@@ -102,7 +102,7 @@ final class RunGoal: Goal {
     let first = LabBranch(plan, name: plan.name, failure.options, in: deployment)
     guard let branch = try? first.redoing(failure.interventions, in: deployment) else { return nil }
     budget -= first.tip + branch.tip
-    return branch.isCut ? nil : RunTrial(branch.finished, branch.judgement, trace: branch.trace, of: draft)
+    return branch.isCut ? nil : RunTrial(branch.finished, branch.judgement, of: draft) { branch.trace }
   }
 
   private func compared(_ draft: Draft) -> RunTrial? {
@@ -125,12 +125,22 @@ final class RunGoal: Goal {
   }
 
   private func execute(_ plan: RunPlan, on deployment: Deployment, _ draft: Draft) -> RunTrial? {
-    var left = min(limit, budget)
-    let run = Lab.execute(deployment, plan, failure.options, recording: true) {
+    let allowed = min(limit, budget)
+    var left = allowed
+    // The trace of the original is always read, and so is each in which a durable workflow can give up.
+    let isRecorded = target == nil || draft.graph.nodes.contains { $0.work == .durable }
+    let options = failure.options
+    let run = Lab.execute(deployment, plan, options, recording: isRecorded, skipsLoops: true) {
       defer { left -= Execution.stepsPerQuestion }
       return left > 0 ? pace() : .stop
     }
-    budget -= run.execution.simulator.steps
-    return run.judgement.map { RunTrial(run.execution, $0, trace: run.trace, of: draft) }
+    // Skipped actions count too, so that the advice does not depend on the shortcut.
+    let questions = (allowed + Execution.stepsPerQuestion - 1) / Execution.stepsPerQuestion
+    let (steps, cut) = (run.execution.simulator.steps, questions * Execution.stepsPerQuestion)
+    budget -= min(steps, cut)
+    guard steps < cut, let judgement = run.judgement else { return nil }
+    return RunTrial(run.execution, judgement, of: draft) { [trace = run.trace] in
+      isRecorded ? trace : Lab.execute(deployment, plan, options, recording: true, skipsLoops: true).trace
+    }
   }
 }

@@ -20,7 +20,7 @@ struct RunTrial: Trial {
   let draft: Draft
   private(set) var problems: [Problem] = []
   let faults: [Fault]
-  private(set) var trace: [TraceEvent]
+  private var traces: [LazyTrace]
   /// The run's distinct pairs of anomaly code and subject, in report order.
   private(set) var symptoms: [Advice.Symptom] = []
   /// The run's anomalies, grouped by code and subject. For look-up only.
@@ -29,15 +29,18 @@ struct RunTrial: Trial {
   private let unstruck: Set<String>
   private let parksOnlyPoison: Bool
 
-  /// - Parameter run: a finished run.
-  init(_ run: Execution, _ judgement: Judgement, trace: [TraceEvent], of draft: Draft) {
+  /// - Parameters:
+  ///   - run: a finished run.
+  ///   - record: gives the trace of the run. It is called at most once, and for most trials never.
+  init(_ run: Execution, _ judgement: Judgement, of draft: Draft, record: @escaping () -> [TraceEvent]) {
+    let trace = LazyTrace(record)
     let (graph, deployed) = (draft.graph, run.deployment.graph)
-    (self.draft, faults, self.trace) = (draft, run.faults, trace)
+    (self.draft, faults, traces) = (draft, run.faults, [trace])
     violated = Set(judgement.expectations.filter { !$0.holds }.map { $0.expectation.name(in: deployed) })
     // Ignore `hold` faults that never fired: a lock can keep work from reaching one, and all orders are tried anyway.
     unstruck = Set(run.unstruck.filter { !$0.kind.isHold || !graph.hasRows }.map(\.text))
     let parked = Set(judgement.anomalies.filter { $0.code == .parked }.map(\.root))
-    parksOnlyPoison = parked.count <= trace.count { $0.verb == .poisoned }
+    parksOnlyPoison = parked.isEmpty || parked.count <= trace.events.count { $0.verb == .poisoned }
     for anomaly in judgement.anomalies {
       let symptom = Advice.Symptom(anomaly.code, anomaly.subject.name(in: deployed))
       if anomalies[symptom] == nil { symptoms.append(symptom) }
@@ -49,12 +52,14 @@ struct RunTrial: Trial {
     if isRefused, !symptoms.contains(refusal) { symptoms.append(refusal) }
   }
 
+  var trace: [TraceEvent] { traces.flatMap(\.events) }
+
   /// Adds those `wanted` anomalies that appear only in `other`, a different interleaving of this run, with its trace.
   mutating func include(_ wanted: [Advice.Symptom], from other: RunTrial) {
     let shown = other.symptoms.filter { wanted.contains($0) && !symptoms.contains($0) }
     guard !shown.isEmpty else { return }
     symptoms += shown
-    trace += other.trace
+    traces += other.traces
     for symptom in shown { anomalies[symptom] = other.anomalies[symptom] }
   }
 
@@ -86,6 +91,8 @@ struct RunTrial: Trial {
 
   /// The number of durable workflows that gave up. An edit that raises it is no fix, even if no anomaly results.
   private var abandonedRuns: Int {
+    guard draft.graph.nodes.contains(where: { $0.work == .durable }) else { return 0 }
+    let trace = trace
     guard !trace.contains(where: { $0.detail == .compensation }) else { return 0 }
     return trace.count { event in
       guard event.verb == .failed, event.detail != .failure(.terminal), event.detail != .failure(.cancelled),
@@ -100,4 +107,12 @@ struct RunTrial: Trial {
   private func count(of symptom: Advice.Symptom) -> Int {
     anomalies[symptom]?.count ?? (symptoms.contains(symptom) ? 1 : 0)
   }
+}
+
+/// A trace that is recorded on first use, because a run without one is about twice as fast.
+private final class LazyTrace {
+  private let record: () -> [TraceEvent]
+  lazy var events = record()
+
+  init(_ record: @escaping () -> [TraceEvent]) { self.record = record }
 }

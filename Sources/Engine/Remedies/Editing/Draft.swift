@@ -33,12 +33,21 @@ struct Draft: Sendable {
 
   /// Returns the design with these edits applied, except any that changes nothing, has no target, or makes it invalid.
   func making(_ more: [Change]) -> Draft {
-    if more.count > 2, let all = makingAtOnce(more) { return all }
-    return more.reduce(self) { draft, change in
-      guard var next = draft.performing(change.operations) else { return draft }
-      next.changes.append(change)
-      return next
+    var (draft, rest) = (self, more[...])
+    while let change = rest.first {
+      let settings = rest.prefix(while: \.onlySetsKeys)
+      if settings.count > 2, let all = draft.makingAtOnce(settings) {
+        (draft, rest) = (all, rest.dropFirst(settings.count))
+        continue
+      }
+      for change in settings.isEmpty ? [change] : settings {
+        rest.removeFirst()
+        guard let next = draft.performing(change.operations) else { continue }
+        draft = next
+        draft.changes.append(change)
+      }
     }
+    return draft
   }
 
   /// Returns the design with these text operations applied; nil if they change nothing, fail, or make it invalid.
@@ -58,14 +67,13 @@ struct Draft: Sendable {
   private func load() -> LoadedGraph { Lab.load(loaded.decoded.text(replacing: file, by: bytes), file: loaded.file) }
 
   /// Applies edits that only set keys, and parses the text once at the end. Nil if they must be applied one by one.
-  private func makingAtOnce(_ more: [Change]) -> Draft? {
+  private func makingAtOnce(_ settings: ArraySlice<Change>) -> Draft? {
     var next = self
-    for change in more {
-      let before = next.bytes
-      for operation in change.operations {
-        guard case .set = operation, (try? next.perform(operation)) != nil else { return nil }
-      }
-      if next.bytes != before { next.changes.append(change) }
+    for change in settings {
+      guard let edited = next.editing(change.operations) else { return nil }
+      let isNew = edited.bytes != next.bytes
+      next = edited
+      if isNew { next.changes.append(change) }
     }
     return next.reloaded
   }
@@ -139,4 +147,8 @@ struct Draft: Sendable {
     guard graph.isOnPlatform, text[path] == nil, let read = loaded.decoded.sources.flowText(at: path) else { return }
     try text.set(path, to: .verbatim(read))
   }
+}
+
+extension Change {
+  fileprivate var onlySetsKeys: Bool { operations.allSatisfy { if case .set = $0 { true } else { false } } }
 }

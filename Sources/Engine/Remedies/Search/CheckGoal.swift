@@ -40,10 +40,15 @@ final class CheckGoal: Goal {
   /// A callback that is given the number of runs so far, and answers whether the search should go on.
   private let pace: @Sendable (Int) -> Pace
   private var witnesses: Set<NamedFault.Site> = []
+  /// The long scenarios that quick checks omit, until a full check of an edited design fails in them.
+  private(set) var deferred: Set<String> = []
   /// The reports of quick checks, cached by design text. Cleared when the quick checks gain a fault (`witnesses`).
   private var reports: [[UInt8]: GraphReport] = [:]
   /// The texts of the edited designs whose quick check took too long. For look-up only.
   private var abandoned: Set<[UInt8]> = []
+
+  /// The number of actions from which a scenario costs more than the rest of a quick check.
+  private static let longScenario = 20_000
 
   init(_ request: FixRequest, crew: any Crew, pace: @escaping @Sendable (Int) -> Pace) {
     (self.request, self.crew, self.pace) = (request, crew, pace)
@@ -92,7 +97,7 @@ final class CheckGoal: Goal {
   func quickly(_ all: [Draft]) -> [CheckTrial] {
     let unknown = all.filter { reports[$0.bytes] == nil && !abandoned.contains($0.bytes) }
     var options = options(for: all.first)
-    options.onlySites = witnesses
+    (options.onlySites, options.omittedScenarios) = (witnesses, deferred)
     let found = crew.map(unknown.count) { [options, runs, pace, request] position in
       let asked = Atomic(0)
       let report = Lab.check(unknown[position].loaded, options, regressions: request.savedRuns) { _ in
@@ -118,11 +123,25 @@ final class CheckGoal: Goal {
     return isUsable ? trial(draft, report, isWhole: true) : nil
   }
 
-  /// Adds the faults that caused a report's violations to those tried on every candidate fix. False if none is new.
+  /// Sets up the quick checks from the check of the original design.
+  ///
+  /// Edits that fix the search's violations usually fix a long scenario too, so it waits for the full check. Not so an
+  /// overload, which has its own remedies, or a declared `outcome`, which the edits have to update.
+  func begin(with original: GraphReport) {
+    _ = learn(from: original)
+    guard !witnesses.isEmpty else { return }
+    let long = original.scenarios.filter { $0.steps > Self.longScenario }
+    deferred = Set(long.filter { $0.expected == nil && !$0.outcome.contains(.overload) }.map(\.name))
+  }
+
+  /// Adds a report's violated faults and failed scenarios to the quick checks. Returns false if none of them is new.
   func learn(from report: GraphReport) -> Bool {
     let sites = (report.search?.violations ?? []).flatMap(\.faults).compactMap(\.site)
-    guard !witnesses.isSuperset(of: sites) else { return false }
+    let hasNewFault = !witnesses.isSuperset(of: sites)
+    guard hasNewFault || !deferred.isEmpty else { return false }
     witnesses.formUnion(sites)
+    // Without a new fault, only an omitted scenario can explain why the full check found more.
+    deferred.subtract(report.scenarios.filter { !$0.passed || !hasNewFault }.map(\.name))
     reports = [:]
     return true
   }

@@ -54,7 +54,7 @@ public struct FixSearch {
     }
     plan.coupling = CouplingFacts(original.graph)
     guard !plan.holds, plan.verdict != .error, !report.isOpen || plan.defects.count > 1 else { return }
-    _ = goal.learn(from: report)
+    goal.begin(with: report)
     bestChecked = CheckTrial(draft: original, report: report, defects: plan.defects)
     tryApproaches()
     if proven.isEmpty, request.isThorough {
@@ -149,7 +149,9 @@ public struct FixSearch {
     guard let trial = checked ?? candidate ?? bestChecked else { return }
     let (helps, isChecked) = (!trial.draft.changes.isEmpty, checked != nil)
     if helps { plan.partial = FixPlan.Partial(fix: Fix(trial, of: original), isChecked: isChecked) }
-    plan.remaining = helps ? trial.defects : plan.defects
+    // A scenario that the quick checks omit is not known to be fixed.
+    let untried = plan.defects.filter { !isChecked && goal.deferred.map(Defect.Source.scenario).contains($0.source) }
+    plan.remaining = helps ? trial.defects + untried.filter { !trial.problems.contains($0.identity) } : plan.defects
     for position in plan.remaining.indices.prefix(3) {
       plan.remaining[position].obstacle = goal.diagnosis(of: plan.remaining[position], in: trial)?.obstacle
     }

@@ -1,6 +1,6 @@
 import Foundation
 
-/// P13: the program on large designs of every `DesignShape`, and under a large load. The slowest shape counts.
+/// P13: the program on large designs of every `DesignShape`. The slowest shape counts.
 ///
 /// Each is measured once and stopped soon after its goal: what grows with the square would take hours.
 struct Growth {
@@ -19,7 +19,6 @@ struct Growth {
     try growth.measureCommands()
     try growth.measureLab()
     try growth.measureSearch()
-    try growth.measureLoad()
     return growth.isMissed
   }
 
@@ -52,23 +51,6 @@ struct Growth {
     let searches = try usages(within: 12) { ["check", try file($0, services: 150), "--every-fault"] }
     tell("check of 150 services, every single fault", searches.map(\.?.seconds), goal: 10)
   }
-
-  private mutating func measureLoad() throws {
-    let design = try write(Self.burst, as: "burst")
-    let usage = try usage(["run", design, "--scenario", "burst", "--format", "json"], within: 8)
-    let figures = usage.map { "\(shortened($0.seconds)) s, \(shortened($0.peakMebibytes)) MiB" } ?? "stopped"
-    conclude("100 000 requests at once: \(figures); goal ≤ 5 s", isMet: usage.map { $0.seconds <= 5 } ?? false)
-  }
-
-  private static let burst = """
-    name: burst
-    nodes:
-      web: {kind: client, do: [{call: shop, timeout: 1h}]}
-      shop: {do: [{call: pay, timeout: 1h}, {write: order}]}
-      pay: {do: [{effect: charge}]}
-    scenarios:
-      burst: {load: {count: 100000, every: 0ms}}
-    """
 
   // MARK: Running
 

@@ -39,7 +39,9 @@ public struct RandomConsumers {
 
   private mutating func call(depth: Int) -> String {
     let policy = rarely(
-      "retry: 2", "retry: 1, jitter: none", "breaker: 10m", "retry: 1, retry_budget: 10%", "await: false")
+      "retry: 2", "retry: 1, jitter: none", "breaker: 10m", "retry: 1, retry_budget: 10%", "await: false",
+      "timeout: none",
+      "timeout: 100ms, retry: 20, factor: 1, jitter: none, on_error: ignore")
     return map(["call: \(node([], depth: depth))"] + policy)
   }
 
@@ -51,7 +53,7 @@ public struct RandomConsumers {
     steps.append(effect())
     let settings = rarely(
       "work: idempotent", "work: transactional", "dedup_window: 20m", "instances: 2", "kind: function",
-      "latency: 50s", "latency: 5ms..40ms", "rate: 30/h", "fails: 90%", "latency: 25m",
+      "latency: 50s", "latency: 5ms..40ms", "rate: 30/h", "fails: 90%", "latency: 25m", "latency: 30s",
       "kind: function, max_runtime: 1s, latency: 900ms..4s")
     let name = "n\(nodes.count)"
     nodes.append("  \(name): \(map(trigger + settings + ["do: [\(steps.joined(separator: ", "))]"]))")

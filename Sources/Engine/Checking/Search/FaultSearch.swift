@@ -282,6 +282,8 @@ struct FaultSearch {
     _ pieces: [Piece], on way: Way, after done: Int, _ limit: Int?, _ progress: @escaping Telling
   ) -> Bool {
     let begun = status(after: done, on: way)
+    // Only a search that has already found a violation takes the shortcut, so a search without any never rests on it.
+    let skipsLoops = skipsLoops && !tally.found.isEmpty
     let attempt = FaultAttempt(
       deployment: deployment, load: load, seed: seed, depth: depth, isPruning: isPruning, skipsLoops: skipsLoops,
       menu: menu, planner: planner, way: way, visited: visited, pace: { progress(begun) })

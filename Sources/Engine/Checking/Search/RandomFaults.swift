@@ -83,11 +83,10 @@ struct RandomSearch {
     var tally = SearchTally(deployment.graph)
     let faults = random.faults(seed)
     var run = Execution(deployment, load: deployment.graph.usualLoad, faults: faults, seed: seed)
-    run.skipEndlessRedelivery()
     run.finish(pace: pace)
     if !run.isComplete { tally.isComplete = false }
     guard !run.isStopped else { return tally }
-    tally.note(endOf: run)
+    tally.note(state: run.stateHash)
     let injector = run.simulator.injector
     tally.coverage.take(run.judge, struckBy: (0..<injector.count).filter(injector.hasInjected).map { faults[$0] })
     // Behind everything systematic, in the order of the seeds.

@@ -1,6 +1,6 @@
 import LogContract
 public import MachineContract
-public import Primitives
+import Primitives
 import ProgressGraph
 
 /// Leases, which limit how long a consumer keeps a delivery.
@@ -80,16 +80,6 @@ extension BrokerMachine {
       return .polling
     }
     return isUnlimited || record.uncounted + record.refusals > Pacing.attemptsBeforePolling ? .pollingInOutage : .fixed
-  }
-
-  /// Feeds the times that lease and delay timers add up without any observation.
-  public func feedLeaseTimes(into fingerprinter: inout Fingerprinter) {
-    for lane in lanes {
-      for entry in lane.out + lane.all(.delayed) {
-        let lease = lane.entries[entry].lease
-        for time in [lease.age, lease.silence, lease.restOfDelay] { fingerprinter.feed(Int(time.microseconds)) }
-      }
-    }
   }
 
   // MARK: Heartbeats

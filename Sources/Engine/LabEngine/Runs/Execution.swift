@@ -253,7 +253,7 @@ package struct Execution: Sendable {
     guard rounds > 0 else { return }
     simulator.skip(rounds: rounds, after: start, until: limit)
     skippedRounds += rounds
-    skipEndlessRedelivery()
+    loop?.wrappedValue = RedeliveryLoop(deployment)
   }
 
   /// Adds a fault to the run under way; a run that had come to rest goes on.

@@ -90,16 +90,14 @@ extension Lab {
     return report
   }
 
-  /// - Parameter skipsLoops: as `Execution.skipEndlessRedelivery`. The trace lacks the skipped rounds.
   package static func execute(
-    _ deployment: Deployment, _ plan: RunPlan, _ options: RunOptions, recording: Bool, skipsLoops: Bool = false,
+    _ deployment: Deployment, _ plan: RunPlan, _ options: RunOptions, recording: Bool,
     pace: () -> Pace = { .goOn }
   ) -> FinishedRun {
     var execution = Execution(
       deployment, load: plan.load, faults: plan.faults, choices: plan.choices, seed: options.seed)
-    if skipsLoops { execution.skipEndlessRedelivery() }
     var trace = TraceRecorder(execution.deployment)
-    if !recording { skipsLoops ? execution.finish(pace: pace) : execution.finishForgetting(pace: pace) }
+    if !recording { execution.finishForgetting(pace: pace) }
     while recording, let action = execution.advance(pace: pace) {
       let simulator = execution.simulator
       trace.record(action, simulator.events, simulator.interferences, step: simulator.steps, at: simulator.now)

@@ -10,7 +10,7 @@ import Simulation
 ///
 /// A poison message with a lease of 45 s comes back 1,920 times before the horizon, and each round may call a hundred
 /// services. A round lasts from one delivery of the record to the next. Rounds are equal if they have the same
-/// observations at the same relative times and steps, and leave the same schedule and lease ages behind.
+/// observations at the same relative times and steps, and leave the same schedule and pending work behind.
 ///
 /// Equal rounds alone do not show that the loop goes on: a counter that no observation reports could reach its limit.
 /// So a round counts only if it leaves no backlog and touches nothing with such a counter
@@ -25,7 +25,7 @@ struct RedeliveryLoop: Sendable {
     /// False once the round has touched something that can behave differently in a later one.
     var isRepeatable = true
     /// Calls and deliveries that have not begun their work, attempts that have not ended, and unacknowledged records.
-    /// Each is a change since the start of the round.
+    /// Each is a change since the start of the round. They spare a growing backlog the cost of being hashed.
     var backlog = (requests: 0, attempts: 0, records: 0)
   }
 
@@ -39,7 +39,8 @@ struct RedeliveryLoop: Sendable {
   /// True from a delivery of `record` until `endRound`.
   private(set) var isRoundOver = false
 
-  /// More than the attempts that the checker takes for new work (`WorkJudge.hasNewWork`).
+  /// More than the attempts that the checker takes for new work (`WorkJudge.hasNewWork`). A channel with fewer
+  /// partitions has used each of them after this many rounds.
   private static let roundsNeeded = 9
 
   init(_ deployment: Deployment) { self.deployment = deployment }
@@ -54,7 +55,7 @@ struct RedeliveryLoop: Sendable {
     }
     guard case .delivered(let trigger, let delivery) = observation, delivery > 1, isUnlimited(trigger) else { return }
     if trigger != record?.trigger {
-      // A record that has fallen behind another one was acknowledged.
+      // Follow another record only once it is clearly ahead: two loops would otherwise take turns.
       guard delivery > (record?.delivery ?? -1) + 2 else { return }
       (round, lastSignature) = (nil, nil)
     }
@@ -73,8 +74,9 @@ struct RedeliveryLoop: Sendable {
       return nil
     }
     round.signature.feed(schedule)
-    for broker in deployment.brokers.compactMap(\.self) {
-      simulator.cluster[broker].machine.broker?.feedLeaseTimes(into: &round.signature)
+    for machine in simulator.cluster.machineIDs.prefix(deployment.firstReplica) {
+      simulator.cluster[machine].machine.node?.feedPendingWork(into: &round.signature)
+      simulator.cluster[machine].machine.broker?.feedPendingWork(into: &round.signature)
     }
     round.signature.feed(Int((limit - .start).microseconds))
     equalRounds = round.signature.value == lastSignature ? equalRounds + 1 : 1

@@ -125,22 +125,18 @@ final class RunGoal: Goal {
   }
 
   private func execute(_ plan: RunPlan, on deployment: Deployment, _ draft: Draft) -> RunTrial? {
-    let allowed = min(limit, budget)
-    var left = allowed
-    // The trace of the original is always read, and so is each in which a durable workflow can give up.
-    let isRecorded = target == nil || draft.graph.nodes.contains { $0.work == .durable }
+    var left = min(limit, budget)
+    // Record at once if the trace is sure to be read, or the run is too long to repeat.
+    let isRecorded = target == nil || !plan.isReadable || draft.graph.nodes.contains { $0.work == .durable }
     let options = failure.options
-    let run = Lab.execute(deployment, plan, options, recording: isRecorded, skipsLoops: true) {
+    let run = Lab.execute(deployment, plan, options, recording: isRecorded) {
       defer { left -= Execution.stepsPerQuestion }
       return left > 0 ? pace() : .stop
     }
-    // Skipped actions count too, so that the advice does not depend on the shortcut.
-    let questions = (allowed + Execution.stepsPerQuestion - 1) / Execution.stepsPerQuestion
-    let (steps, cut) = (run.execution.simulator.steps, questions * Execution.stepsPerQuestion)
-    budget -= min(steps, cut)
-    guard steps < cut, let judgement = run.judgement else { return nil }
+    budget -= run.execution.simulator.steps
+    guard let judgement = run.judgement else { return nil }
     return RunTrial(run.execution, judgement, of: draft) { [trace = run.trace] in
-      isRecorded ? trace : Lab.execute(deployment, plan, options, recording: true, skipsLoops: true).trace
+      isRecorded ? trace : Lab.execute(deployment, plan, options, recording: true).trace
     }
   }
 }

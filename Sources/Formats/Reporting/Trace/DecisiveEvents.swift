@@ -89,11 +89,12 @@ enum DecisiveEvents {
 }
 
 extension TraceEvent.Verb {
-  /// A `switch`, because `==` would compare the raw strings for each of a million events.
+  /// Uses patterns, because `==` would compare the raw strings for each of a million events.
   fileprivate var decidesRace: Bool {
-    switch self {
-    case .held, .released, .overwrote, .lockExpired, .codeChanged: true
-    case _: false
-    }
+    if case .held = self { return true }
+    if case .released = self { return true }
+    if case .overwrote = self { return true }
+    if case .lockExpired = self { return true }
+    return if case .codeChanged = self { true } else { false }
   }
 }

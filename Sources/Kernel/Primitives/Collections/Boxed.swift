@@ -18,6 +18,7 @@ public struct Boxed<Value> {
     }
   }
 
+  /// Valid for as long as `storage` is alive, because a buffer never moves.
   private var address: UnsafeMutablePointer<Value> { storage.withUnsafeMutablePointerToHeader { $0 } }
 
   @inline(never)

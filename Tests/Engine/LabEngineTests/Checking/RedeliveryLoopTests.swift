@@ -141,6 +141,27 @@ import Testing
     #expect(try skippedRounds(in: text, faults: "{poison: worker/row}") == 0)
   }
 
+  @Test func `a queue that drains while another grows comes to its end`() throws {
+    let text = """
+      channels:
+        jobs: {kind: queue, lease: 30s}
+      nodes:
+        web: {kind: client, do: [{send: jobs}]}
+        worker:
+          trigger: jobs
+          do:
+            - call: bulk
+              on_error:
+                - {call: slow.a, timeout: 100ms, retry: 30, factor: 1, jitter: none, on_error: ignore}
+                - {call: slow.b, timeout: none}
+                - {effect: email}
+        bulk: {do: [{write: all, key: id}]}
+        slow: {latency: 30s, handlers: {a: [{compute: one}], b: [{compute: two}]}}
+      expect: {never: [DUP]}
+      """
+    #expect(try skippedRounds(in: text, faults: "{poison: worker/bulk}") < 2_800)
+  }
+
   @Test func `a retry still moves the horizon past the retention`() throws {
     let text = Self.design(jobs: "retention: 40h", call: "retry: 1, jitter: none")
     #expect(try skippedRounds(in: text, faults: "{poison: pay/charge}") > 0)

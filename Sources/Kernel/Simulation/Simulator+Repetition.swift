@@ -40,6 +40,11 @@ extension Simulator {
     return fingerprinter.value
   }
 
+  /// When the first timer is due that the last round has set beyond `limit`. A skip omits those of its rounds.
+  public func firstTimer(setAfter start: Mark, beyond limit: SimInstant) -> SimInstant? {
+    work.inOrder.first { $0.turn.instant > limit && $0.turn.sequence >= start.sequence }?.turn.instant
+  }
+
   /// Moves time and the step count on as if the last round had been repeated. The machines' counters stay behind.
   ///
   /// Precondition: `nextRound` is not nil, and the rounds end before `limit`.

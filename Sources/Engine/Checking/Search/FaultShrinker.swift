@@ -43,8 +43,7 @@ struct FaultShrinker {
   func steps(under faults: [Fault]) -> Int? {
     let load = deployment.graph.usualLoad(sharing: same)
     var run = Execution(deployment, load: load, faults: faults, choices: choices, seed: seed)
-    run.skipEndlessRedelivery()
-    run.finish(pace: pace)
+    run.finishSkippingLoops(pace: pace)
     guard !run.isStopped else { return nil }
     let found = SearchTally.findings(
       in: SearchTally.Run(judgement: run.judgement, steps: run.simulator.steps, seed: seed))

@@ -58,8 +58,7 @@ struct Trail: Sendable {
   }
 
   mutating func finish(skipsLoops: Bool, pace: () -> Pace) {
-    if skipsLoops { run.skipEndlessRedelivery() }
-    run.finish(pace: pace)
+    if skipsLoops { run.finishSkippingLoops(pace: pace) } else { run.finish(pace: pace) }
   }
 
   /// Goes on for so many actions at most.

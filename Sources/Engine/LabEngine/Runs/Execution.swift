@@ -60,8 +60,10 @@ package struct Execution: Sendable {
   private var disturbedAt = 0
   /// True once the users of a closed load have started more triggers than any load may have: the run is cut.
   private var isExhausted = false
-  /// Nil unless `skipEndlessRedelivery` was called.
+  /// Nil except during `finishSkippingLoops`.
   private var loop: Boxed<RedeliveryLoop>?
+  /// The run before a skip that omitted timers beyond the horizon, in case the horizon moves past the first of them.
+  private var fallback: Boxed<(run: Execution, firstOmitted: SimInstant)>?
   /// The rounds of an endless redelivery that were counted but not executed.
   package private(set) var skippedRounds = 0
 
@@ -233,13 +235,18 @@ package struct Execution: Sendable {
     if loop?.wrappedValue.isRoundOver == true { endRound() }
   }
 
-  /// Lets the run skip the identical rounds of an endless redelivery (`RedeliveryLoop`).
+  /// Like `finish`, but skips the identical rounds of an endless redelivery (`RedeliveryLoop`).
   ///
-  /// It then ends at the same step and instant, with the same anomalies. Its `stateHash` and the counts of repeated
+  /// The run ends at the same step and instant, with the same anomalies. Its `stateHash` and the counts of repeated
   /// effects differ, so this is for runs that no report describes.
-  package mutating func skipEndlessRedelivery() {
+  package mutating func finishSkippingLoops(pace: () -> Pace = { .goOn }) {
     // A meter and cohorts count every observation.
     if boxedMeter == nil, boxedCohorts == nil { loop = Boxed(wrappedValue: RedeliveryLoop(deployment)) }
+    finish(pace: pace)
+    loop = nil
+    guard let (run, firstOmitted) = fallback.take()?.wrappedValue, limit >= firstOmitted, !isStopped else { return }
+    self = run
+    finish(pace: pace)
   }
 
   private mutating func endRound() {
@@ -251,9 +258,13 @@ package struct Execution: Sendable {
     // The last rounds are executed, so that the run ends, or its horizon moves, at the same point of a round.
     let rounds = min(bySteps, Int(byTime)) - 2
     guard rounds > 0 else { return }
+    loop = nil
+    if fallback == nil, let due = simulator.firstTimer(setAfter: start, beyond: limit) {
+      fallback = Boxed(wrappedValue: (self, due))
+    }
     simulator.skip(rounds: rounds, after: start, until: limit)
     skippedRounds += rounds
-    loop?.wrappedValue = RedeliveryLoop(deployment)
+    loop = Boxed(wrappedValue: RedeliveryLoop(deployment))
   }
 
   /// Adds a fault to the run under way; a run that had come to rest goes on.

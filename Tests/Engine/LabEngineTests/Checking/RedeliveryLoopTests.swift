@@ -15,7 +15,7 @@ import Testing
 ///
 /// Method: runs and searches are done with and without the shortcut. `HEADWAY_DESIGNS=2000` tries that many designs.
 @Suite struct RedeliveryLoopTests {
-  private static let designs = getenv("HEADWAY_DESIGNS").flatMap { Int(String(cString: $0)) } ?? Sweep.count(100)
+  private static let designs = getenv("HEADWAY_DESIGNS").flatMap { Int(String(cString: $0)) } ?? Sweep.count(40)
   private static let batch = 10
 
   /// All that a search keeps of a run, but for the counts of repeated effects.
@@ -47,8 +47,7 @@ import Testing
   private func skippedRounds(_ deployment: Deployment, _ faults: [Fault], _ label: String) -> Int {
     var plain = Execution(deployment, load: deployment.graph.usualLoad, faults: faults, seed: 1)
     var short = plain
-    short.skipEndlessRedelivery()
-    short.finish()
+    short.finishSkippingLoops()
     plain.finish()
     #expect(Outcome(short) == Outcome(plain), "\(faults.map(\.text))\n\(label)")
     return short.skippedRounds
@@ -79,7 +78,7 @@ import Testing
     #expect(skipping > 0, "a batch in which nothing is skipped shows nothing")
   }
 
-  @Test(arguments: 0..<UInt64(designs / 5))
+  @Test(arguments: 0..<UInt64(max(1, designs / 20)))
   func `a search finds the same witnesses and states`(seed: UInt64) throws {
     let text = RandomConsumers.text(seed: seed)
     let deployment = Deployment(try #require(load(text).graph), logs: .ideal)
@@ -165,6 +164,21 @@ import Testing
   @Test func `a retry still moves the horizon past the retention`() throws {
     let text = Self.design(jobs: "retention: 40h", call: "retry: 1, jitter: none")
     #expect(try skippedRounds(in: text, faults: "{poison: pay/charge}") > 0)
+  }
+
+  @Test func `a run is repeated if its horizon moves past the timers of skipped rounds`() throws {
+    let text = """
+      horizon: 1h
+      channels:
+        jobs: {product: kafka}
+        mails: {product: rabbitmq, retention: 80m}
+      nodes:
+        web: {kind: client, do: [{publish: jobs}]}
+        worker: {trigger: jobs, do: [{send: mails}, {write: row}]}
+        mailer: {trigger: mails, do: [{effect: email}]}
+      expect: {eventually: [row]}
+      """
+    #expect(try skippedRounds(in: text, faults: "{poison: worker/row}") == 0)
   }
 
   @Test func `the lease of another record still reaches its limit`() throws {

@@ -28,8 +28,15 @@ public enum AppEvent: Sendable {
   /// Something goes on beside the screen; empty once it is over.
   case busy(String)
   case explained(Explanation)
+  /// An explanation that the user did not ask for. It is shown, but does not take the keys.
+  case docked(Explanation)
   /// What would make the design hold, for the explanation that is open.
   case remedied(FixPlan)
+  /// The state of the background check, and its findings if they changed.
+  case checking(ProblemList.Status, found: [ViolationReport]?)
+  /// The background check has finished.
+  case listed(GraphReport)
+  /// The result of a check that the user asked for.
   case checked(GraphReport)
   case studied(LoadStudy)
   /// A finding of the check is on the screen; it is about this.
@@ -65,6 +72,8 @@ public enum Command: Equatable, Sendable {
   case check(faults: Int)
   /// Shows the run of a violation that the last check found.
   case showFinding(Int)
+  /// Runs a failing scenario, and shows its first violation.
+  case showScenario(Int)
   /// Runs a remedy of the last explanation beside the design, or writes it to the file.
   case tryFix(Int)
   case applyFix(Int)

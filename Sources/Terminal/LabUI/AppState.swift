@@ -18,14 +18,17 @@ public enum Pane: Int, CaseIterable, Sendable {
   case lanes = 6
   case properties = 7
   case progress = 8
+  case problems = 9
+  /// It has no digit; Tab reaches it.
+  case runs = 10
 
-  var title: String { view.rawValue.capitalizedFirst }
+  var title: String { "\(self)".capitalizedFirst }
 
   /// Shares the strip at the bottom with others.
   var isInStrip: Bool {
     switch self {
     case .log, .events, .lanes, .properties, .progress: true
-    case .graph, .inspector, .time: false
+    case .graph, .inspector, .time, .problems, .runs: false
     }
   }
 }
@@ -73,6 +76,7 @@ public struct AppState: Sendable {
   public internal(set) var selectedEdge: DrawnEdge?
   /// One of the messages on their way at the selection, by its code.
   public internal(set) var selectedMessage: String?
+  public internal(set) var view = LabView.run
   public var look = GraphLook()
   public var playback = Playback()
   public var views = ViewHistory()
@@ -104,8 +108,11 @@ public struct AppState: Sendable {
   @Boxed private(set) var scene: GraphScene
   /// Kept, because making them costs more than painting them.
   var keptLanes: KeptLanes?
-  /// The inspector opens once somebody has selected something.
+  /// Without the left column, the inspector takes the dock once the user has selected something.
   public var isInspecting = false
+  @Boxed public internal(set) var problems = ProblemList()
+  /// The explanation of the current branch. It stays in the dock while the keys move through the run.
+  @Boxed var why: Explanation? = nil
   /// Nil while one design has the screen.
   @Boxed public internal(set) var split: Split?
   /// Of the design at the right of a split screen: where its graph goes.
@@ -153,7 +160,7 @@ public struct AppState: Sendable {
     }
     let line = look.overlay == .state ? min(20, max(11, effectWidth + 3)) : OverlayView.widestLine
     scene.refresh(
-      look, in: showsDrawing ? graphSpace(in: LabLayout(self)) : nil, room: BoxRoom(line: line, badge: 3, link: 8),
+      look, in: showsDrawing ? graphSpace(within: LabLayout(self).mapLimit) : nil, room: BoxRoom(line: line, badge: 3, link: 8),
       glyphs: glyphs)
     if drawing != older { keepSelectionVisible() }
   }
@@ -161,14 +168,12 @@ public struct AppState: Sendable {
   var drawing: Drawing? { scene.drawing }
 
   /// Where the drawing goes; nil while its pane is not visible.
-  private func graphSpace(in layout: LabLayout) -> Rect? {
-    (sideArea ?? layout.inside(.graph)).map { $0.cut(bottom: 1).1 }
-  }
+  private func graphSpace(within pane: Rect?) -> Rect? { (sideArea ?? pane).map { $0.cut(bottom: 1).1 } }
 
   var canvas: GraphCanvas? { canvas(in: LabLayout(self)) }
 
   func canvas(in layout: LabLayout) -> GraphCanvas? {
-    guard let drawing, let space = graphSpace(in: layout) else { return nil }
+    guard let drawing, let space = graphSpace(within: layout.inside(.graph)) else { return nil }
     return GraphCanvas(drawing: drawing, area: space, pan: look.pan)
   }
 
@@ -202,9 +207,9 @@ public enum ScreenSize: Comparable, Sendable {
   case small
   /// 60x16 and up: one pane and the timeline.
   case narrow
-  /// 80x24 and up: graph, inspector, timeline, one tabbed strip.
+  /// 80x24 and up: graph, timeline and dock; from 100 columns on, the left column too.
   case standard
-  /// 140x40 and up: all panes; events, lanes and progress share a place.
+  /// 140x40 and up: the same panes, with a larger dock.
   case full
 
   public init(width: Int, height: Int) {

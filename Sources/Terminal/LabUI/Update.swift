@@ -47,8 +47,14 @@ public func update(_ state: inout AppState, _ event: AppEvent) -> [Command] {
   case .rejected(let message, let place): state.reject(message, at: place)
   case .explained(let explanation):
     state.lesson?.open(.why)
+    state.why = explanation
     state.openBelow(.menu(state.menu(explanation)))
+  case .docked(let explanation): state.why = explanation
   case .remedied(let plan): state.add(plan)
+  case .checking(let status, let found):
+    state.problems.status = status
+    if let found { state.problems.show(found) }
+  case .listed(let report): state.problems.show(report)
   case .checked(let report): state.show(report)
   case .studied(let study): state.openBelow(.menu(state.menu(study)))
   case .lesson(let play, let turn): state.turn(to: play, turn)
@@ -69,6 +75,7 @@ extension AppState {
   fileprivate mutating func move(to moment: LabMoment, of history: LabHistory) {
     views.leave(currentView, for: LabPoint(branch: history.current, step: moment.step), isPlaying: playback.isPlaying)
     if moment.step != self.moment.step { laneCursor = nil }
+    if history.current != self.history.current { why = nil }
     (self.history, self.moment) = (history, moment)
     followInSplit()
     if split?.isOver ?? (moment.step >= history.tip) { playback.isPlaying = false }
@@ -91,7 +98,9 @@ extension AppState {
     if key == .escape {
       if isSplitBehind { split = nil }
       if !busy.isEmpty { return [.letGo] }
-      if !isEnlarged, find.isEmpty, selectedEdge == nil { (isInspecting, focus, bottom) = (false, .graph, .events) }
+      if !isEnlarged, find.isEmpty, selectedEdge == nil {
+        (isInspecting, focus, bottom, why) = (false, .graph, .events, nil)
+      }
       isEnlarged = false
       find = ""
       selectedEdge = nil
@@ -168,12 +177,16 @@ extension AppState {
     case .listView: look.isList.toggle()
     case .dimOthers: look.dimsOthers.toggle()
     case .overlay: showNextOverlay()
+    case .nextView: showNextView()
     case .enlargePane: enlarge()
     case .nextPane: cycleFocus(by: 1)
     case .previousPane: cycleFocus(by: -1)
     case .focusGraph, .focusInspector, .focusTime, .focusLog, .focusEvents, .focusLanes, .focusProperties,
-      .focusProgress:
+      .focusProgress, .focusRuns:
       if let pane = Pane.allCases.first(where: { $0.focusing == action }) { focus(on: pane) }
+    case .focusProblems:
+      focus(on: .problems)
+      return problems.cursor == nil ? moveInProblems(to: 0) : []
     case .mouse: return toggleMouse()
     case .redraw: return [.redraw]
     case .suspend: return [.suspend]
@@ -209,7 +222,7 @@ extension AppState {
 
   mutating func focus(on pane: Pane) {
     focus = pane
-    if pane.isInStrip { bottom = pane }
+    if pane.isInStrip { (bottom, isInspecting, why) = (pane, false, nil) }
     if pane == .inspector { isInspecting = true }
     // On a small screen it is enlarged already.
     if pane == .log, size < .standard, logCursor == 0 { logCursor = LogPane(self).firstReplica(width: width - 1) }

@@ -117,8 +117,8 @@ extension AppState {
   }
 
   func extent(of menu: Menu) -> (seen: Int, most: Int) {
-    let screen = Rect(x: 0, y: 0, width: width, height: height)
-    return asSeen(menu).popup(glyphs: glyphs).extent(in: menu.space(in: screen), glyphs: glyphs)
+    let (popup, space) = place(asSeen(menu), in: LabLayout(self))
+    return popup.extent(in: space, glyphs: glyphs)
   }
 
   /// While an answer is typed, letters choose no line of the card: then it has none.

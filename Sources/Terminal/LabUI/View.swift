@@ -22,14 +22,21 @@ public func view(_ state: AppState, into grid: inout Grid) {
   let hints = state.layerHints ?? state.hints.map(\.hint)
   KeyBar(hints).draw(into: &grid, in: layout.keyBar, glyphs: state.glyphs)
   drawNotice(of: state, in: layout.notice, into: &grid)
-  state.card?.draw(into: &grid, glyphs: state.glyphs)
+  if let why = state.dockedExplanation(in: layout) { draw(why, of: state, layout, isFocused: false, into: &grid) }
+  if let card = state.card { draw(card, of: state, layout, isFocused: true, into: &grid) }
+}
+
+func draw(_ menu: Menu, of state: AppState, _ layout: LabLayout, isFocused: Bool, into grid: inout Grid) {
+  var (popup, space) = state.place(menu, in: layout)
+  if !isFocused { (popup.isFocused, popup.cursor, popup.footer) = (false, nil, "") }
+  popup.draw(into: &grid, in: space, glyphs: state.glyphs)
 }
 
 extension AppState {
   /// The whole screen, drawn into a new grid.
   public func frame() -> Grid {
     var grid = Grid(width: width, height: height)
-    view(self, into: &grid)
+    LabUI.view(self, into: &grid)
     return grid
   }
 }
@@ -85,7 +92,13 @@ private func draw(_ pane: Pane, of state: AppState, in area: Rect, _ layout: Lab
     inner = frame.draw(into: &grid, in: area, glyphs: state.glyphs)
   }
   switch pane {
-  case .graph: drawGraph(of: state, into: &grid, in: inner)
+  case .graph:
+    if let row = layout.headline?.cut(left: 1).1, !row.isEmpty {
+      grid.write(state.headline, at: Point(x: row.x, y: row.y), limit: row.width, glyphs: state.glyphs)
+    }
+    drawGraph(of: state, into: &grid, in: layout.inside(.graph) ?? inner)
+  case .problems: ProblemsPane(state).draw(into: &grid, in: inner)
+  case .runs: RunsPane(state).draw(into: &grid, in: inner)
   case .inspector: InspectorPane(state).draw(into: &grid, in: inner)
   case .time: TimelinePane(state).drawRows(into: &grid, in: inner)
   case .log: LogPane(state).draw(into: &grid, in: inner)
@@ -98,11 +111,12 @@ private func draw(_ pane: Pane, of state: AppState, in area: Rect, _ layout: Lab
 }
 
 private func title(of pane: Pane, _ state: AppState, _ layout: LabLayout) -> StyledLine {
-  if let current = layout.tabs.firstIndex(of: pane) {
-    let strip = TabStrip(titles: layout.tabs.map(state.label), current: current)
-    return StyledLine(pieces: strip.line(glyphs: state.glyphs).pieces + [.init(" ", .plain)])
-  }
   var line = StyledLine(state.label(of: pane), Style(.title, bold: state.focus == pane))
+  let tabs = layout.tabs(with: pane)
+  if let current = tabs.firstIndex(of: pane) {
+    line = TabStrip(titles: tabs.map(state.label), current: current).line(glyphs: state.glyphs)
+    guard pane == .graph else { return StyledLine(pieces: line.pieces + [.init(" ", .plain)]) }
+  }
   let dash = " \(state.glyphs.horizontal) "
   switch pane {
   case .graph:
@@ -122,7 +136,7 @@ private func title(of pane: Pane, _ state: AppState, _ layout: LabLayout) -> Sty
     ]
     let marks = kinds.map { "\($0.glyph(state.glyphs)) \($1)" }.joined(separator: "  ")
     line.append("\(dash)b bookmark  \(marks)  \(cursor) here ", Style(.muted))
-  case .events, .lanes, .properties, .progress: line.append(" ")
+  case .events, .lanes, .properties, .progress, .problems, .runs: line.append(" ")
   }
   return line
 }
@@ -156,7 +170,7 @@ private func drawNotice(of state: AppState, in area: Rect, into grid: inout Grid
     line.append(state.machineNames(fault.text), Style(.warning))
   } else if !state.history.weakened.isEmpty {
     line.append("WEAKENED: " + state.history.weakened.map(\.words).joined(separator: ", "), Style(.bad, bold: true))
-  } else {
+  } else if LabLayout(state).headline == nil {
     line.append(state.graph.summary, Style(.muted))
   }
   grid.write(line, at: Point(x: x, y: area.y), limit: area.maxX - x, glyphs: state.glyphs)

@@ -9,6 +9,10 @@ public struct PopupMenu {
   public var page = Page()
   /// Rows of the page that are out of sight above.
   public var passed = 0
+  /// A docked box fills its space, and has its footer in the bottom border.
+  public var isDocked = false
+  /// False for a box that is shown while the keys go elsewhere.
+  public var isFocused = true
 
   public init(title: String, lines: [StyledLine], cursor: Int?, footer: String = "") {
     self.title = title
@@ -20,6 +24,7 @@ public struct PopupMenu {
   /// The box within a screen: as large as the lines need, in the middle, never larger than the screen. With a page it
   /// lies at the bottom, so that what the page is about stays in sight.
   public func area(in screen: Rect, glyphs: GlyphSet) -> Rect {
+    guard !isDocked else { return screen }
     let longest = lines.map { TextWidth.of($0.text, glyphs: glyphs) }.max() ?? 0
     let others = [TextWidth.of(title, glyphs: glyphs) + 2, TextWidth.of(footer, glyphs: glyphs)]
     let text = max(longest, page.width(glyphs: glyphs), others.max() ?? 0)
@@ -66,17 +71,20 @@ public struct PopupMenu {
     box.width >= 8 && (box.height >= 4 || box.height < screen.height)
   }
 
-  private func hasFooter(_ inner: Rect) -> Bool { !footer.isEmpty && inner.height >= 4 }
+  private func hasFooter(_ inner: Rect) -> Bool { !isDocked && !footer.isEmpty && inner.height >= 4 }
 
   public func draw(into grid: inout Grid, in screen: Rect, glyphs: GlyphSet) {
     let box = area(in: screen, glyphs: glyphs)
     grid.fill(box, with: .blank)
     if hasBorder(box, in: screen) {
-      let frame = Frame(title: StyledLine(" \(title) ", Style(.title, bold: true)), isFocused: true)
+      let frame = Frame(title: StyledLine(" \(title) ", Style(.title, bold: true)), isFocused: isFocused)
       let inner = frame.draw(into: &grid, in: box, glyphs: glyphs)
       if hasFooter(inner) {
         let start = Point(x: inner.x + 1, y: inner.maxY - 1)
         grid.write(footer, at: start, style: Style(.muted), limit: inner.width - 2, glyphs: glyphs)
+      } else if isDocked, !footer.isEmpty {
+        let start = Point(x: inner.x, y: inner.maxY)
+        grid.write(" \(footer) ", at: start, style: Style(.muted), limit: inner.width, glyphs: glyphs)
       }
     }
     ScrolledList(lines, cursor: cursor).draw(into: &grid, in: list(in: box, of: screen, glyphs), glyphs: glyphs)

@@ -164,6 +164,7 @@ final class LabLoop {
         copy.start(plan)
         return .session(copy, then: nil)
       }
+    case .showScenario(let position): return perform(.startScenario(position))
     case .explain, .check, .study, .showFinding, .shrink, .saveRegression, .letGo, .listCounterparts, .openBeside,
       .export:
       return performBeside(command)
@@ -305,7 +306,8 @@ final class LabLoop {
       handle(.busy(""))
     case .go, .intervene, .plan, .listOffers, .startScenario, .start, .switchBranch, .show, .toggleBookmark,
       .renameBranch, .deleteBranch, .compare, .watch, .lesson, .undo, .redo, .setMouse, .use, .copy, .copyRun,
-      .compareBranches, .edit, .reload, .saveSettings, .redraw, .suspend, .quit, .interrupt, .tryFix, .applyFix:
+      .compareBranches, .edit, .reload, .saveSettings, .redraw, .suspend, .quit, .interrupt, .tryFix, .applyFix,
+      .showScenario:
       preconditionFailure("this is done at once")
     }
   }

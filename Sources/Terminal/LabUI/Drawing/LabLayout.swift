@@ -1,4 +1,4 @@
-import LogPictures
+import GraphDrawing
 import Screen
 import Stepping
 
@@ -11,6 +11,15 @@ struct LabLayout {
   var hasBorders: Bool
   /// The panes that share the strip at the bottom, one of them visible.
   private(set) var tabs: [Pane] = []
+  /// The panes that share the main pane on a screen without the left column.
+  private(set) var mainTabs: [Pane] = []
+  /// The strip at the bottom, which also shows docked menus; nil where one pane has the whole screen.
+  private(set) var dock: Rect?
+  /// The most space that the main pane can give the drawing. The drawing is fitted to this.
+  private(set) var mapLimit: Rect?
+  /// The lesson's text; empty without a lesson.
+  private(set) var panel = Rect(x: 0, y: 0, width: 0, height: 0)
+  private let hasHeadline: Bool
   /// Of a split screen: the graph of the other design, and how the two end.
   private(set) var other: Rect?
   private(set) var outcomes: Rect?
@@ -26,7 +35,14 @@ struct LabLayout {
     (notice, rest) = rest.cut(bottom: 1)
     (keyBar, rest) = rest.cut(bottom: 1)
     (task, rest) = rest.cut(bottom: state.lesson == nil ? 0 : 1)
+    if state.lesson != nil { (panel, rest) = LessonPanel.cut(from: rest) }
     hasBorders = state.size >= .standard
+    hasHeadline = state.size >= .narrow && state.split == nil
+    placePanes(in: rest, state)
+    mapLimit = mapLimit ?? inside(.graph)
+  }
+
+  private mutating func placePanes(in rest: Rect, _ state: AppState) {
     if state.split != nil, state.single == .graph || hasBorders && !state.isEnlarged {
       placeSplit(in: rest, state)
       return
@@ -49,46 +65,65 @@ struct LabLayout {
 
   subscript(_ pane: Pane) -> Rect? { panes.first { $0.pane == pane }?.area }
 
-  /// Inside the border.
-  func inside(_ pane: Pane) -> Rect? { self[pane].map { hasBorders && !isLine(pane) ? $0.inset(by: 1) : $0 } }
+  /// Inside the border, and below the headline.
+  func inside(_ pane: Pane) -> Rect? { withinBorder(pane)?.cut(top: pane == .graph && hasHeadline ? 1 : 0).1 }
+
+  /// The first row of the main pane.
+  var headline: Rect? { hasHeadline ? withinBorder(.graph)?.cut(top: 1).0 : nil }
+
+  private func withinBorder(_ pane: Pane) -> Rect? {
+    self[pane].map { hasBorders && !isLine(pane) ? $0.inset(by: 1) : $0 }
+  }
+
+  /// The panes that share this pane's place; empty if it has the place to itself.
+  func tabs(with pane: Pane) -> [Pane] { [tabs, mainTabs].first { $0.contains(pane) } ?? [] }
+
+  /// The rectangle that a menu fills; nil where it floats. A long docked menu also covers the timeline.
+  func area(of menu: Menu) -> Rect? {
+    switch menu.placement {
+    case .floating: return nil
+    case .panel: return panel.isEmpty ? nil : panel
+    case .dock:
+      guard let dock else { return nil }
+      guard let time = self[.time], menu.items.count + 2 > dock.height || !menu.page.isEmpty else { return dock }
+      return Rect(x: dock.x, y: time.y, width: dock.width, height: dock.maxY - time.y)
+    }
+  }
 
   /// A pane of one row has no border.
   func isLine(_ pane: Pane) -> Bool { self[pane]?.height == 1 }
 
   func pane(at point: Point) -> Pane? { panes.first { $0.area.contains(point) }?.pane }
 
-  /// The graph and one pane below it; the others once they have something to say. The graph changes its size only when
-  /// somebody opens the inspector or makes a branch, never from one step to the next.
-  private mutating func placeOpen(in rest: Rect, _ state: AppState) {
-    let isFull = state.size == .full
-    let timeRows = Self.timeRows(state)
-    let stripRows =
-      isFull ? max(12, rest.height / 4) : max(timeRows > 1 || state.bottom == .events ? 5 : 8, rest.height / 4)
-    var (strip, upper) = rest.cut(bottom: stripRows)
-    let (time, above) = upper.cut(bottom: timeRows)
-    let hasSide = state.isInspecting || state.focus == .inspector
-    var side: Rect
-    (side, upper) = above.cut(right: hasSide ? max(isFull ? 56 : 27, above.width / 3) : 0)
-    panes = [(.graph, upper), (.time, time)]
-    func open(_ pane: Pane, _ parts: (Rect, Rect)) -> Rect {
-      panes.append((pane, parts.0))
-      return parts.1
-    }
-    if isFull, state.hasVerdicts, hasSide { side = open(.properties, side.cut(bottom: side.height * 2 / 5)) }
-    if isFull, state.hasVerdicts, !hasSide { strip = open(.properties, strip.cut(right: strip.width * 2 / 5)) }
-    if isFull, hasSide, let pane = state.companion { strip = open(pane, strip.cut(left: strip.width / 2)) }
-    if hasSide { panes.append((.inspector, side)) }
-    tabs = Pane.allCases.filter { $0.isInStrip && self[$0] == nil }
+  /// The left column, then the main pane above the timeline and the dock. Only the screen's size and the drawing's
+  /// height decide the rectangles, so that selecting, stepping and branching never move a box.
+  private mutating func placeOpen(in area: Rect, _ state: AppState) {
+    let hasColumn = area.width >= 100 && state.lesson == nil
+    let (column, right) = area.cut(left: hasColumn ? min(40, max(26, area.width / 5)) : 0)
+    let leastDock = state.size == .full ? 10 : area.height >= 27 ? 9 : 7
+    let limit = right.cut(bottom: leastDock + 1).1
+    mapLimit = limit.inset(by: 1).cut(top: 1).1
+    // The rows that the drawing leaves go to the charts first, then to the dock. Two stay for the legend and a margin.
+    let drawn = state.showsDrawing && state.view.showsMap ? state.drawing?.height : nil
+    let spare = drawn.map { max(0, (mapLimit?.height ?? 0) - $0 - 2) } ?? 0
+    let charts = spare < 4 ? 0 : min(12, max(4, spare * 2 / 3))
+    let (dock, upper) = right.cut(bottom: leastDock + min(6, spare - charts))
+    let (time, main) = upper.cut(bottom: 1 + charts)
+    self.dock = dock
+    let showsList = !hasColumn && (state.focus == .problems || state.focus == .runs)
+    panes = [(showsList ? state.focus : .graph, main), (.time, time)]
+    if !hasColumn, state.lesson == nil { mainTabs = [.graph, .problems, .runs] }
+    if hasColumn { place(column: column) }
+    tabs = (hasColumn ? [] : [.inspector]) + Pane.allCases.filter(\.isInStrip)
     if state.moment.logs.isEmpty, state.bottom != .log { tabs.removeAll { $0 == .log } }
-    panes.append((tabs.contains(state.bottom) ? state.bottom : .events, strip))
+    let showsInspector = !hasColumn && !state.focus.isInStrip && (state.isInspecting || state.focus == .inspector)
+    panes.append((showsInspector ? .inspector : state.bottom, dock))
   }
 
-  private static func timeRows(_ state: AppState) -> Int {
-    let branches = state.size == .full ? min(6, state.history.listed.count) : 1
-    if state.history.load != nil { return 5 + branches }
-    let isAsked = state.focus == .time || !state.history.watches.isEmpty
-    let charts = state.lesson == nil || branches > 1 || isAsked ? StepCharts(state).charts.count : 0
-    return branches + charts == 1 ? 1 : 2 + branches + charts
+  private mutating func place(column: Rect) {
+    let (problems, rest) = column.cut(top: column.height * 2 / 5)
+    let (runs, inspector) = rest.cut(top: max(4, column.height / 6))
+    panes += [(.problems, problems), (.runs, runs), (.inspector, inspector)]
   }
 
   private mutating func placeSplit(in rest: Rect, _ state: AppState) {
@@ -96,21 +131,7 @@ struct LabLayout {
     let (time, above) = upper.cut(bottom: state.size >= .narrow ? 1 : 0)
     let (own, other) = above.cut(left: above.width / 2)
     (panes, self.other) = ([(.graph, own)] + (time.isEmpty ? [] : [(.time, time)]), other)
+    if hasBorders { dock = strip }
     if state.single == .graph { outcomes = strip } else { panes.append((state.focus, strip)) }
-  }
-}
-
-extension AppState {
-  /// Whether Props has more to say than that nothing is decided.
-  fileprivate var hasVerdicts: Bool {
-    bottom == .properties || !history.watches.isEmpty || moment.properties.contains { $0.verdict != .open }
-  }
-
-  /// What stands beside Events: the log of the selection once it holds something, or the progress of a design without
-  /// logs.
-  fileprivate var companion: Pane? {
-    if bottom == .log { return .log }
-    guard !moment.logs.isEmpty else { return moment.progress.isEmpty ? nil : .progress }
-    return logsOfSelection.contains { $0.picture.rows.contains { $0.cells.contains { !$0.isNoOp } } } ? .log : nil
   }
 }

@@ -10,10 +10,11 @@ public enum Action: String, Hashable, CaseIterable, Sendable {
   // Looking
   case up, down, left, right, pageUp, pageDown, open, nextPlace, nextEdge
   case panLeft, panDown, panUp, panRight, zoomIn, zoomOut, zoomFit, minimap, fold, lessAround, moreAround
-  case listView, dimOthers, overlay, enlargePane, explain
+  case listView, dimOthers, overlay, nextView, enlargePane, explain
   case find, findNext, findPrevious, showMatches
   case nextPane, previousPane
   case focusGraph, focusInspector, focusTime, focusLog, focusEvents, focusLanes, focusProperties, focusProgress
+  case focusProblems, focusRuns
   // The program
   case lesson, palette, help, settings, copy, export, editSource, reload, mouse, redraw, suspend
   case close, quitNow, quitKeepingScreen
@@ -31,6 +32,8 @@ extension Pane {
     case .lanes: .focusLanes
     case .properties: .focusProperties
     case .progress: .focusProgress
+    case .problems: .focusProblems
+    case .runs: .focusRuns
     }
   }
 }

@@ -48,8 +48,8 @@ extension AppState {
     case .enlargePane: return size >= .standard ? nil : "one pane has the whole screen already"
     case .open:
       switch focus {
-      case .graph, .properties, .events, .lanes: return nil
-      case .inspector, .time, .log, .progress: return "nothing to open here"
+      case .graph, .properties, .events, .lanes, .problems: return nil
+      case .inspector, .time, .log, .progress, .runs: return "nothing to open here"
       }
     case .lesson: return lesson == nil ? "no lesson is open; `headway learn` lists them" : nil
     case .nextMessage: return messages.isEmpty ? "no message is in flight here" : nil
@@ -59,10 +59,7 @@ extension AppState {
       .down, .left, .right, .pageUp, .pageDown, .nextPlace, .nextEdge, .find, .nextPane, .previousPane, .focusGraph,
       .focusInspector, .focusTime, .focusLog,
       .focusEvents, .focusLanes, .focusProperties, .focusProgress, .palette, .help, .settings, .copy, .export, .mouse,
-      .redraw,
-      .suspend,
-      .close, .quitNow,
-      .quitKeepingScreen:
+      .redraw, .suspend, .close, .quitNow, .quitKeepingScreen, .nextView, .focusProblems, .focusRuns:
       return nil
     }
   }

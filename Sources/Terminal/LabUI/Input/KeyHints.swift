@@ -8,6 +8,8 @@ extension AppState {
     let wanted: [Action] =
       switch focus {
       case .graph, .inspector: [isBroken ? .explain : .check, .faultMenu]
+      case .problems: [.down, .up, .explain]
+      case .runs: [.branchMenu, .undo]
       case .time: [.firstStep, .tip]
       case .log: [.faultMenu, .enlargePane]
       case .events: [.find, .findNext, .showMatches]
@@ -20,7 +22,7 @@ extension AppState {
     let order: [Action] =
       (lesson == nil ? [] : [.lesson])
       + (width < 60 ? [.stepForward] + basics : []) + [.playPause, .stepForward, .stepBack] + wanted + basics + [
-        .scenarioMenu, .undo, .explain, .nextNotable, .faultMenu, .sideBySide, .export, .palette,
+        .nextView, .scenarioMenu, .undo, .explain, .nextNotable, .faultMenu, .sideBySide, .export, .palette,
       ]
     var hints: [(Action, KeyBar.Hint)] = []
     for action in order where !hints.contains(where: { $0.0 == action }) {
@@ -35,7 +37,8 @@ extension AppState {
   /// A pane's title, after the key that focuses it.
   func label(of pane: Pane) -> String {
     let key = keys.binding(of: pane.focusing)?.keys.first?.name
-    return key.map { "\($0) \(pane.title)" } ?? pane.title
+    let count = pane == .problems && !problems.problems.isEmpty ? " (\(problems.problems.count))" : ""
+    return (key.map { "\($0) \(pane.title)" } ?? pane.title) + count
   }
 
   /// The key bar while a menu or a prompt is open.

@@ -55,7 +55,7 @@ public struct KeyMap: Sendable {
   public static let standard: [Binding] = time + runs + looking + program
 
   /// Their standard keys are younger than settings files, which may have given them away.
-  static let yielding: [Action] = [.sideBySide]
+  static let yielding: [Action] = [.sideBySide, .nextView, .focusProblems]
 
   private static let time: [Binding] = [
     Binding(.playPause, [.character(" ")], "play", "Play or pause the run"),
@@ -114,6 +114,7 @@ public struct KeyMap: Sendable {
     Binding(
       .dimOthers, [.character("o"), .function(2)], "dim others", "Dim everything but the selection's neighbours"),
     Binding(.overlay, [.character("O")], "overlay", "Cycle the graph's overlay: state, coupling, progress"),
+    Binding(.nextView, [.character("V")], "views", "Show the next view: coupling, requests, load, replicas"),
     Binding(.zoomIn, [.character("+")], "zoom in", "Show more about each node"),
     Binding(.zoomOut, [.character("-")], "zoom out", "Show less about each node"),
     Binding(.zoomFit, [.character("0")], "fit", "The highest zoom at which every node is visible"),
@@ -136,6 +137,8 @@ public struct KeyMap: Sendable {
     Binding(.focusLanes, [.character("6")], "lanes", "Focus the messages, drawn as arrows between lanes"),
     Binding(.focusProperties, [.character("7")], "properties", "Focus the properties"),
     Binding(.focusProgress, [.character("8")], "progress", "Focus the progress of every workflow"),
+    Binding(.focusProblems, [.character("9")], "problems", "Focus the problems; moving there shows each failure"),
+    Binding(.focusRuns, [], "runs", "Focus the list of branches"),
   ]
 
   private static let program: [Binding] = [

@@ -39,8 +39,7 @@ extension AppState {
     case .wheelDown: if !menu.scroll(.down, extent(of: menu)) { menu.move(by: 1) }
     case .release, .right: return []
     case .left:
-      let screen = menu.space(in: Rect(x: 0, y: 0, width: width, height: height))
-      let popup = menu.popup(glyphs: glyphs)
+      let (popup, screen) = place(menu, in: LabLayout(self))
       guard popup.area(in: screen, glyphs: glyphs).contains(press.point) else { return closeLayer() }
       guard let line = popup.line(at: press.point, in: screen, glyphs: glyphs) else { return [] }
       guard menu.visible.indices.contains(line), !menu.visible[line].isHeading else { return [] }

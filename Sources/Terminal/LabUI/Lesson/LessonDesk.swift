@@ -61,7 +61,7 @@ extension Pane {
   /// As lessons call it.
   var view: View {
     switch self {
-    case .graph: .graph
+    case .graph, .problems, .runs: .graph
     case .inspector: .inspector
     case .time: .time
     case .log: .log

@@ -60,7 +60,14 @@ extension AppState {
       race.firstIndex { $0.style == Style(.bad) } ?? above.count
       + (lines.firstIndex(where: \.isDecisive) ?? lines.count - 1)
     return Menu(
-      title: explanation.title, items: items, cursor: max(0, answer), awaitsRemedies: explanation.advice != nil)
+      title: explanation.title, items: items, cursor: max(0, answer), awaitsRemedies: explanation.advice != nil,
+      placement: .dock)
+  }
+
+  /// The explanation as the dock shows it while the keys go elsewhere.
+  func dockedExplanation(in layout: LabLayout) -> Menu? {
+    guard let why, layout.dock != nil, split == nil, card?.placement != .dock else { return nil }
+    return layout[.inspector] == layout.dock && focus == .inspector ? nil : menu(why)
   }
 
   /// The attempts side by side. Each event jumps to its step.
@@ -82,6 +89,7 @@ extension AppState {
 
   mutating func show(_ report: GraphReport) {
     lesson?.open(.check)
+    problems.show(report)
     // Whoever is in the middle of something else is not interrupted.
     guard layers.isEmpty else {
       notice = "the check is done; \(keys.keyName(of: .check)) lists what it found"
@@ -92,33 +100,16 @@ extension AppState {
 
   /// What a check found: each violation opens as a branch, at its step.
   func menu(_ report: GraphReport) -> Menu {
-    let violations = report.search?.violations ?? []
-    var items = violations.enumerated().map { position, violation in
-      let declared = violation.isDeclared ? " (accepted in the file)" : ""
-      let faults = violation.faults.isEmpty ? "without any fault" : violation.faults.texts.joined(separator: " ")
-      return Menu.Item(
-        key: Self.digit(position), label: "\(violation.code.rawValue) \(violation.subject)\(declared)",
-        detail: (violation.raceWords ?? faults) + (violation.sharingWords.map { "; \($0)" } ?? ""),
-        effect: .command(.showFinding(position)))
-    }
-    items += report.scenarios.enumerated().filter { !$0.element.passed }.map { position, scenario in
-      Menu.Item(
-        label: "scenario \(scenario.name) fails", detail: "Enter runs it", effect: .command(.startScenario(position)))
-    }
-    items += report.regressions.filter { $0.state != .fixed }.map { saved in
-      Menu.Item(
-        label: "saved run \(saved.run): \(saved.state.rawValue)", effect: nil, refusal: "headway replay shows it")
-    }
+    var list = ProblemList()
+    list.show(report)
+    var items = list.problems
     let search = report.search
-    let unjudged = report.expectations.compactMap { expectation in
-      expectation.notJudged.map { Menu.Item(label: "not tested: \(expectation.name)", effect: nil, refusal: $0) }
-    }
     if items.isEmpty {
       let isAll = !report.isOpen && report.expectations.allSatisfy(\.holds)
       let runs = "\(search?.runs ?? 0) runs \(search?.races == nil ? "with one fault each" : "with races and faults")"
       items = [Menu.Item(label: isAll ? "all expectations hold" : "nothing fails", effect: nil, refusal: runs)]
     }
-    items += unjudged
+    items += list.caveats
     items.append(
       Menu.Item(
         key: .character("p"), label: "check again with every pair of faults", detail: "may take a while",

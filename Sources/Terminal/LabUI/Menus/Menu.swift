@@ -65,6 +65,13 @@ public struct Menu: Sendable {
     }
   }
 
+  /// Where it is drawn. On a screen without that place it floats.
+  public enum Placement: Sendable {
+    case floating, dock
+    /// The lesson's panel.
+    case panel
+  }
+
   public var title: String
   public var items: [Item]
   /// A position in `visible`.
@@ -79,6 +86,7 @@ public struct Menu: Sendable {
   var isLesson = false
   /// True for the explanation of a violation, until its remedies have come.
   var awaitsRemedies = false
+  var placement = Placement.floating
 
   /// Items that answer what was typed, the best answers first.
   public var visible: [Item] {

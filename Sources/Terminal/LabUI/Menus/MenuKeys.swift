@@ -102,3 +102,15 @@ extension Menu {
     popup(glyphs: glyphs).draw(into: &grid, in: space(in: grid.bounds), glyphs: glyphs)
   }
 }
+
+extension AppState {
+  /// A menu's box, and the space that it is placed in.
+  func place(_ menu: Menu, in layout: LabLayout) -> (popup: PopupMenu, space: Rect) {
+    var popup = menu.popup(glyphs: glyphs)
+    guard size > .tiny, let area = layout.area(of: menu) else {
+      return (popup, menu.space(in: Rect(x: 0, y: 0, width: width, height: height)))
+    }
+    popup.isDocked = true
+    return (popup, area)
+  }
+}

@@ -49,7 +49,7 @@ extension AppState {
       let query = query
       return history.events.indices.filter { query.matches(history.events[$0]) }
     case .lanes: return laneMatches
-    case .graph, .inspector, .log, .properties, .progress:
+    case .graph, .inspector, .log, .properties, .progress, .problems, .runs:
       let wanted = find.lowercased()
       return lines(of: focus).enumerated().filter { $1.text.lowercased().contains(wanted) }.map(\.offset)
     }
@@ -68,6 +68,8 @@ extension AppState {
     guard let next, let rank = found.firstIndex(of: next) else { return [] }
     notice = "match \(rank + 1) of \(found.count) for \"\(find)\""
     if isEvent { return [.go(to: history.events[next].step)] }
+    if focus == .problems { return moveInProblems(to: next) }
+    if focus == .runs { return [.switchBranch(history.tree[next])] }
     moveCursor(in: focus, to: next)
     return []
   }
@@ -83,6 +85,8 @@ extension AppState {
     case .log: LogPane(self).lines(width: width - 1)
     case .properties: PropertiesPane(self).lines(width: width)
     case .progress: ProgressPane(self).lines()
+    case .problems: ProblemsPane(self).lines
+    case .runs: RunsPane(self).lines
     case .time, .events, .lanes: []
     }
   }
@@ -95,6 +99,8 @@ extension AppState {
     case .properties: propertyCursor
     case .progress: progressCursor
     case .lanes: laneCursor ?? laneChart.row(at: moment.step) ?? 0
+    case .problems: problems.cursor ?? -1
+    case .runs: RunsPane(self).cursor
     case .time, .events: moment.step
     }
   }
@@ -109,7 +115,7 @@ extension AppState {
     case .properties: propertyCursor = line
     case .progress: progressCursor = line
     case .lanes: laneCursor = line
-    case .time, .events: break
+    case .time, .events, .problems, .runs: break
     }
   }
 

@@ -19,6 +19,9 @@ extension AppState {
       if direction == .up { return seek(events.last { $0.step < moment.step }?.step ?? 0) }
       if direction == .down { return seek(events.first { $0.step > moment.step }?.step) }
     case .lanes: moveInLanes(direction)
+    case .problems, .runs:
+      guard direction == .up || direction == .down else { break }
+      return scroll(by: direction == .up ? -1 : 1)
     case .inspector, .log, .properties, .progress:
       switch direction {
       case .up: moveCursor(in: focus, by: -1)
@@ -33,6 +36,10 @@ extension AppState {
   }
 
   mutating func scroll(by rows: Int) -> [Command] {
+    if focus == .problems { return moveInProblems(to: (problems.cursor ?? -1) + rows) }
+    if focus == .runs {
+      return [.switchBranch(history.tree[min(max(0, RunsPane(self).cursor + rows), history.tree.count - 1)])]
+    }
     guard focus == .events else {
       for _ in 0..<abs(rows) { _ = move(rows < 0 ? .up : .down) }
       return []
@@ -61,7 +68,8 @@ extension AppState {
       if let place = event?.place { selection = place }
       return []
     case .lanes: return openLaneRow()
-    case .inspector, .time, .log, .progress: return []
+    case .problems: return why == nil ? moveInProblems(to: problems.cursor ?? 0) : perform(.explain)
+    case .inspector, .time, .log, .progress, .runs: return []
     }
   }
 
@@ -161,6 +169,10 @@ extension AppState {
       guard let position = placed.firstIndex(where: { $0.columns.contains(press.point.x) }) else { return [] }
       return perform(hints[position].action)
     }
+    if let view = TitleLine(self).view(at: press.point, in: layout.title) {
+      switchView(to: view)
+      return []
+    }
     if layout.task.contains(press.point) { return perform(.lesson) }
     defer { lesson?.open(focus, look.overlay) }
     return clickPane(at: press.point, layout)
@@ -180,9 +192,10 @@ extension AppState {
 
   private mutating func clickPane(at point: Point, _ layout: LabLayout) -> [Command] {
     guard let pane = layout.pane(at: point) else { return [] }
-    if let area = layout[pane], point.y == area.y, layout.tabs.contains(pane) {
-      let tab = TabStrip(titles: layout.tabs.map(label), current: 0).tab(at: point.x - area.x - 1, glyphs: glyphs)
-      focus(on: tab.map { layout.tabs[$0] } ?? pane)
+    let tabs = layout.tabs(with: pane)
+    if let area = layout[pane], point.y == area.y, !tabs.isEmpty {
+      let tab = TabStrip(titles: tabs.map(label), current: 0).tab(at: point.x - area.x - 1, glyphs: glyphs)
+      focus(on: tab.map { tabs[$0] } ?? pane)
       return []
     }
     // Before the focus changes, and with it the layout.
@@ -205,6 +218,11 @@ extension AppState {
         let wanted = timeline.point(at: point, in: area, isLine: isLine)
       else { return [] }
       return jump(to: wanted)
+    case .problems:
+      return layout.inside(pane).flatMap { ProblemsPane(self).line(at: point, in: $0) }.map { moveInProblems(to: $0) }
+        ?? []
+    case .runs:
+      return layout.inside(pane).flatMap { RunsPane(self).branch(at: point, in: $0) }.map { [.switchBranch($0)] } ?? []
     case .inspector, .log, .events, .lanes, .properties, .progress: return []
     }
   }

@@ -11,10 +11,12 @@ struct TitleLine {
   private let status: [StyledLine]
   /// Nil while no expectation is decided. The long form is shown only where it displaces nothing.
   private let verdict: (short: StyledLine, long: StyledLine)?
+  private let view: LabView
+  private let viewKey: String
   private let glyphs: GlyphSet
 
   init(_ state: AppState) {
-    glyphs = state.glyphs
+    (view, viewKey, glyphs) = (state.view, state.keys.keyName(of: .nextView), state.glyphs)
     let history = state.history
     let branch = history.branches[history.current].name
     let listed = history.listed
@@ -49,8 +51,31 @@ struct TitleLine {
     status = (history.isCut ? [bound] : []) + [StyledLine(playback, Style(.accent, bold: true))]
   }
 
+  /// The names of the views at the right end, after the key that switches between them. A narrow header has room only
+  /// for the current one.
+  private func viewTabs(in area: Rect) -> (strip: TabStrip, area: Rect)? {
+    guard area.width >= 80 else { return nil }
+    let views = area.width >= 120 ? LabView.allCases : [view]
+    let strip = TabStrip(titles: views.map(\.title), current: views.firstIndex(of: view) ?? 0)
+    return (strip, area.cut(right: TextWidth.of(strip.line(glyphs: glyphs).text, glyphs: glyphs) + 1).0)
+  }
+
+  func view(at point: Point, in area: Rect) -> LabView? {
+    guard let (strip, tabs) = viewTabs(in: area), tabs.contains(point) else { return nil }
+    let title = strip.tab(at: point.x - tabs.x, glyphs: glyphs).map { strip.titles[$0] }
+    return LabView.allCases.first { $0.title == title }
+  }
+
   func draw(into grid: inout Grid, in area: Rect) {
     guard area.height > 0 else { return }
+    guard let (strip, tabs) = viewTabs(in: area) else { return drawPosition(into: &grid, in: area) }
+    let (key, rest) = area.cut(right: tabs.width).1.cut(right: TextWidth.of(viewKey, glyphs: glyphs) + 1)
+    grid.write(viewKey, at: Point(x: key.x, y: key.y), style: Style(.accent, bold: true), glyphs: glyphs)
+    grid.write(strip.line(glyphs: glyphs), at: Point(x: tabs.x, y: tabs.y), limit: tabs.width, glyphs: glyphs)
+    drawPosition(into: &grid, in: rest)
+  }
+
+  private func drawPosition(into grid: inout Grid, in area: Rect) {
     let width = { (line: StyledLine) in TextWidth.of(line.text, glyphs: glyphs) + 2 }
     var lasting = status
     if let verdict {

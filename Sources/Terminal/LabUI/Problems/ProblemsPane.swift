@@ -1,0 +1,47 @@
+import LabGraph
+import Screen
+import Stepping
+
+/// The problems that the check has found, and how far it is.
+struct ProblemsPane {
+  private let list: ProblemList
+  private let checkKey: String
+  private let glyphs: GlyphSet
+
+  init(_ state: AppState) {
+    (list, checkKey, glyphs) = (state.problems, state.keys.keyName(of: .check), state.glyphs)
+  }
+
+  var lines: [StyledLine] {
+    let cross = PropertyStatus.Verdict.violated.glyph(glyphs)
+    return list.problems.map { StyledLine(" \(cross) \($0.label)", $0.style) }
+      + list.caveats.map { StyledLine(" ? \($0.label)", Style(.warning)) }
+  }
+
+  private var status: StyledLine? {
+    switch list.status {
+    case .notStarted: StyledLine(" \(checkKey) checks the design", Style(.muted))
+    case .running(let progress): StyledLine(" \(progress)", Style(.accent))
+    case .stopped: StyledLine(" stopped; \(checkKey) restarts", Style(.warning))
+    case .finished where list.items.isEmpty:
+      StyledLine(" \(PropertyStatus.Verdict.holds.glyph(glyphs)) no run fails", Style(.good))
+    case .finished: nil
+    }
+  }
+
+  /// The status stays visible below a list that scrolls.
+  private func listArea(in area: Rect) -> Rect {
+    area.cut(top: min(list.items.count, area.height - (status == nil ? 0 : 1))).0
+  }
+
+  func line(at point: Point, in area: Rect) -> Int? {
+    ScrolledList(lines, cursor: list.cursor).line(at: point, in: listArea(in: area))
+  }
+
+  func draw(into grid: inout Grid, in area: Rect) {
+    guard !area.isEmpty else { return }
+    let rows = listArea(in: area)
+    ScrolledList(lines, cursor: list.cursor).draw(into: &grid, in: rows, glyphs: glyphs)
+    if let status { grid.write(status, at: Point(x: area.x, y: rows.maxY), limit: area.width, glyphs: glyphs) }
+  }
+}

@@ -30,6 +30,8 @@ public enum AppEvent: Sendable {
   case explained(Explanation)
   /// An explanation that the user did not ask for. It is shown, but does not take the keys.
   case docked(Explanation)
+  /// The explanation that is shown, now with the edit that removes its failure.
+  case advised(Explanation)
   /// What would make the design hold, for the explanation that is open.
   case remedied(FixPlan)
   /// The state of the background check, and its findings if they changed.
@@ -39,8 +41,8 @@ public enum AppEvent: Sendable {
   /// The result of a check that the user asked for.
   case checked(GraphReport)
   case studied(LoadStudy)
-  /// A finding of the check is on the screen; it is about this.
-  case found(String)
+  /// The run of a problem is on the screen; nil for a scenario, which names no anomaly.
+  case found(Riddle?)
   case shrunk(LabSession.Shrinking)
   /// Where the learner is in the lesson now, and what has led there; nil where there is nothing to tell.
   case lesson(LessonPlay, LessonTurn?)

@@ -112,7 +112,9 @@ public struct AppState: Sendable {
   public var isInspecting = false
   @Boxed public internal(set) var problems = ProblemList()
   /// The explanation of the current branch. It stays in the dock while the keys move through the run.
-  @Boxed var why: Explanation? = nil
+  @Boxed var why: DockedExplanation? = nil
+  /// The finding that the current branch was opened for.
+  var openedProblem: Riddle?
   /// Nil while one design has the screen.
   @Boxed public internal(set) var split: Split?
   /// Of the design at the right of a split screen: where its graph goes.

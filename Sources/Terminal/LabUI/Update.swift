@@ -47,9 +47,11 @@ public func update(_ state: inout AppState, _ event: AppEvent) -> [Command] {
   case .rejected(let message, let place): state.reject(message, at: place)
   case .explained(let explanation):
     state.lesson?.open(.why)
-    state.why = explanation
-    state.openBelow(.menu(state.menu(explanation)))
-  case .docked(let explanation): state.why = explanation
+    let why = DockedExplanation(explanation)
+    state.why = why
+    state.openBelow(.menu(state.menu(why)))
+  case .docked(let explanation): state.why = DockedExplanation(explanation)
+  case .advised(let explanation): state.add(advised: explanation)
   case .remedied(let plan): state.add(plan)
   case .checking(let status, let found):
     state.problems.status = status
@@ -59,7 +61,7 @@ public func update(_ state: inout AppState, _ event: AppEvent) -> [Command] {
   case .studied(let study): state.openBelow(.menu(state.menu(study)))
   case .lesson(let play, let turn): state.turn(to: play, turn)
   case .searched(let lines): state.openBelow(.menu(AppState.searchPage(lines)))
-  case .found(let subject): state.selectCulprit(of: subject)
+  case .found(let finding): state.selectCulprit(of: finding)
   case .shrunk(let shrinking): state.openBelow(.menu(state.menu(shrinking)))
   case .busy(let words): state.busy = words
   case .fileChanged(let isChanged): state.isFileChanged = isChanged
@@ -75,7 +77,7 @@ extension AppState {
   fileprivate mutating func move(to moment: LabMoment, of history: LabHistory) {
     views.leave(currentView, for: LabPoint(branch: history.current, step: moment.step), isPlaying: playback.isPlaying)
     if moment.step != self.moment.step { laneCursor = nil }
-    if history.current != self.history.current { why = nil }
+    if history.current != self.history.current { (why, openedProblem) = (nil, nil) }
     (self.history, self.moment) = (history, moment)
     followInSplit()
     if split?.isOver ?? (moment.step >= history.tip) { playback.isPlaying = false }

@@ -38,6 +38,8 @@ final class LabLoop {
   private var work: SideWork?
   /// The last check, by how many faults at a time it tried.
   var checked: (faults: Int, report: GraphReport)?
+  /// The check that is running. It has a thread of its own, so that the user can go on working.
+  var checking: RunningCheck?
   private var studied: LoadStudy?
   private(set) var remedies: FixPlan?
   private let terminal: Terminal
@@ -74,16 +76,18 @@ final class LabLoop {
     var lastTick = Self.milliseconds()
     // A design that the learner has changed may be what the lesson wants.
     lookAfterLesson()
+    startFirstCheck()
     while true {
       keep()
       if let ending {
         work?.letGo()
+        checking?.work.letGo()
         return ending
       }
       passOverKeysAhead()
       terminal.present(state.frame())
       let frameWait = state.frameMilliseconds.map { max(0, $0 - Int(Self.milliseconds() - lastTick)) }
-      let wait = work == nil ? frameWait : min(frameWait ?? .max, Self.sideWorkWait)
+      let wait = work == nil && checking == nil ? frameWait : min(frameWait ?? .max, Self.sideWorkWait)
       var input = terminal.next(within: wait)
       if input != nil { lookAfterFile() }
       // A burst, of pasted text or a wheel, is one frame; it is cut so that a held key still shows movement.
@@ -95,6 +99,7 @@ final class LabLoop {
       }
       if let arrived = input, ending == nil { take(.input(arrived)) }
       lookAfterWork()
+      lookAfterCheck()
       lookAfterSplit()
       guard let frame = state.frameMilliseconds else {
         lastTick = Self.milliseconds()
@@ -164,7 +169,7 @@ final class LabLoop {
         copy.start(plan)
         return .session(copy, then: nil)
       }
-    case .showScenario(let position): return perform(.startScenario(position))
+    case .showScenario(let position): return show(plan(at: position), finding: nil)
     case .explain, .check, .study, .showFinding, .shrink, .saveRegression, .letGo, .listCounterparts, .openBeside,
       .export:
       return performBeside(command)
@@ -263,28 +268,12 @@ final class LabLoop {
     let (session, design) = (session, design)
     switch command {
     case .explain(let riddle):
-      begin("looking for the cause") { work in
-        .event(.explained(session.explain(riddle, advisingOn: design.loaded) { work.pace() }))
-      }
-    case .check(let faults):
-      if let checked, checked.faults >= faults { return handle(.checked(checked.report)) }
-      begin("checking") { work in .checked(design.check(faults: faults, work), faults: faults) }
+      explain(riddle, takesKeys: true)
+    case .check(let faults): requestCheck(faults: faults)
     case .study:
       if let studied { return handle(.studied(studied)) }
       begin("searching under load") { design.study(session.graph, $0) }
-    case .showFinding(let position):
-      guard let violations = checked?.report.search?.violations, violations.indices.contains(position),
-        let plan = Lab.plan(of: violations[position], in: design.loaded)
-      else {
-        return handle(.failed("cannot parse the faults of this finding"))
-      }
-      let subject = violations[position].subject
-      begin("running \(plan.name)") { _ in
-        var copy = session
-        copy.start(plan)
-        if let step = copy.firstViolation { copy.go(to: step) }
-        return .session(copy, then: .found(subject))
-      }
+    case .showFinding(let position): showFinding(position)
     case .shrink:
       begin("shrinking this run") { work in
         var copy = session
@@ -303,6 +292,7 @@ final class LabLoop {
     case .letGo:
       work?.letGo()
       work = nil
+      stopRequestedCheck()
       handle(.busy(""))
     case .go, .intervene, .plan, .listOffers, .startScenario, .start, .switchBranch, .show, .toggleBookmark,
       .renameBranch, .deleteBranch, .compare, .watch, .lesson, .undo, .redo, .setMouse, .use, .copy, .copyRun,
@@ -349,7 +339,10 @@ final class LabLoop {
   }
 
   private func lookAfterWork() {
-    guard let work else { return }
+    guard let work else {
+      let waiting = checking.flatMap { $0.isRequested ? $0.work.words : nil } ?? ""
+      return state.busy == waiting ? () : handle(.busy(waiting))
+    }
     if let result = work.result() { return finish(result) }
     if state.busy != work.words { handle(.busy(work.words)) }
   }
@@ -362,15 +355,17 @@ final class LabLoop {
       session.adopt(copy)
       handle(.session(session.history, session.moment))
       if let then { handle(then) }
+      if case .found? = then, room == nil, let riddle = state.riddle { explain(riddle, takesKeys: false) }
     case .event(let event):
       handle(event)
-      if case .explained(let explanation) = event, explanation.advice != nil { offerRemedies() }
+      if case .advised(let explanation) = event, explanation.advice != nil, state.isExplaining { offerRemedies() }
+    case .explained(let explanation, let takesKeys):
+      handle(takesKeys ? .explained(explanation) : .docked(explanation))
+      advise(on: explanation)
     case .remedied(let plan):
       remedies = plan
       handle(.remedied(plan))
-    case .checked(let report, let faults):
-      checked = (faults, report)
-      handle(.checked(report))
+    case .checked(let report, let faults): finishCheck(report, faults: faults)
     case .studied(let study):
       studied = study
       handle(.studied(study))

@@ -17,11 +17,14 @@ final class SideWork: Sendable {
     case checked(GraphReport, faults: Int)
     case studied(LoadStudy)
     case remedied(FixPlan)
+    /// An explanation without its fix yet. `takesKeys` is false where the user only moved to a problem.
+    case explained(Explanation, takesKeys: Bool)
     case lesson(LessonCopy)
   }
   private struct Desk {
     var words: String
     var result: Result?
+    var findings: [ViolationReport]?
     var isLetGo = false
   }
   private let desk: Mutex<Desk>
@@ -51,6 +54,12 @@ final class SideWork: Sendable {
       return desk.isLetGo ? .stop : .goOn
     }
   }
+
+  /// Offers the findings of a check that is still running.
+  func publish(_ findings: [ViolationReport]) { desk.withLock { $0.findings = findings } }
+
+  /// Nil if nothing was published since the last call.
+  func takeFindings() -> [ViolationReport]? { desk.withLock { $0.findings.take() } }
 
   func letGo() { desk.withLock { $0.isLetGo = true } }
 

@@ -33,6 +33,9 @@ struct FaultSearch {
   var mostActions = Int.max
   /// The faults to try, by site; nil for all.
   var onlySites: Set<NamedFault.Site>?
+  /// Called with all findings so far, after each batch that adds one.
+  var onFindings: (@Sendable ([SearchTally.Finding]) -> Void)?
+  private var reportedFindings = 0
   private let menu: FaultMenu
   private let planner: FaultPlanner
   private let crew: any Crew
@@ -298,6 +301,10 @@ struct FaultSearch {
       visited.formUnion(result.visited)
     }
     reorder(results.flatMap(\.reorderable), pace: attempt.pace)
+    if let onFindings, tally.found.count > reportedFindings {
+      reportedFindings = tally.found.count
+      onFindings(findings)
+    }
     return tally.isComplete
   }
 

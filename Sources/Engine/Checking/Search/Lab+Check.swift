@@ -45,6 +45,13 @@ public struct CheckOptions: Equatable, Sendable {
   fileprivate var isSearch: Bool { faults > 0 || seeds > 0 || isExhaustive }
 }
 
+/// A struct and not a closure, so that a trailing closure of `Lab.check` is always its `progress`.
+public struct FindingsObserver: Sendable {
+  let receive: @Sendable ([ViolationReport]) -> Void
+
+  public init(_ receive: @escaping @Sendable ([ViolationReport]) -> Void) { self.receive = receive }
+}
+
 extension Lab {
   /// Executes the saved runs of the graph again, then every scenario of the file, then searches as far as asked, and
   /// judges all of it.
@@ -52,19 +59,23 @@ extension Lab {
   /// - Parameters:
   ///   - regressions: saved runs of this graph, in the order in which they are told of.
   ///   - crew: does the runs of a search; whoever it is, the report is the same.
+  ///   - onFindings: receives the violations found so far, without traces, whenever the fault search finds more.
   ///   - progress: told after every run, by any of the crew; what it answers decides whether the check goes on.
   public static func check(
     _ loaded: LoadedGraph, _ options: CheckOptions, regressions: [SavedRun] = [], crew: any Crew = OneByOne(),
-    progress: @escaping @Sendable (Results.Progress) -> Pace = { _ in .goOn }
+    onFindings: FindingsObserver? = nil, progress: @escaping @Sendable (Results.Progress) -> Pace = { _ in .goOn }
   ) -> GraphReport {
-    let part = part(of: loaded, options, .everything, regressions: regressions, crew: crew, progress: progress)
+    let part = part(
+      of: loaded, options, .everything, regressions: regressions, crew: crew, onFindings: onFindings, progress: progress
+    )
     return join([part], of: loaded, options)
   }
 
   /// Does what one of several programs has to do of a check.
   public static func part(
     of loaded: LoadedGraph, _ options: CheckOptions, _ share: Share, regressions: [SavedRun] = [],
-    crew: any Crew = OneByOne(), progress: @escaping @Sendable (Results.Progress) -> Pace = { _ in .goOn }
+    crew: any Crew = OneByOne(), onFindings: FindingsObserver? = nil,
+    progress: @escaping @Sendable (Results.Progress) -> Pace = { _ in .goOn }
   ) -> GraphPart {
     var part = GraphPart()
     var report = report(on: loaded)
@@ -85,7 +96,9 @@ extension Lab {
       part.search = search.run(share, crew: crew, progress)
       part.rest?.diagnostics += search.notes
     } else if part.isWhole, options.isSearch {
-      let search = WholeSearch(deployment: deployment, options: options, crew: crew, share: share)
+      var search = WholeSearch(deployment: deployment, options: options, crew: crew, share: share)
+      let untraced = SearchSummary(deployment: deployment, loaded: loaded, options: options, isTraced: false)
+      if let onFindings { search.onFindings = { onFindings.receive($0.map(untraced.violation)) } }
       let result = search.run(progress)
       let summary = SearchSummary(deployment: deployment, loaded: loaded, options: options, isTraced: options.isTraced)
       part.search = summary.slice(of: result)

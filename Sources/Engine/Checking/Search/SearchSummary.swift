@@ -138,7 +138,7 @@ struct SearchSummary {
     return best.sorted { $0.first.precedes($1.first) }
   }
 
-  private func violation(_ finding: SearchTally.Finding) -> ViolationReport {
+  func violation(_ finding: SearchTally.Finding) -> ViolationReport {
     // A caller told "failed" where the work must complete is lost work
     // (docs/semantics.md#when-an-anomaly-fails-a-check).
     let code = finding.anomaly?.code ?? .lost

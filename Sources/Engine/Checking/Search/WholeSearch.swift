@@ -12,6 +12,8 @@ struct WholeSearch {
   let options: CheckOptions
   let crew: any Crew
   var share = Share.everything
+  /// As `FaultSearch.onFindings`, for the usual load.
+  var onFindings: (@Sendable ([SearchTally.Finding]) -> Void)?
 
   struct Result {
     var tally: SearchTally
@@ -67,6 +69,7 @@ struct WholeSearch {
     search.share = share
     search.mostActions = options.mostActions
     search.onlySites = options.onlySites
+    if same == nil { search.onFindings = onFindings }
     search.run(limit: options.stateLimit, progress: progress)
     return search
   }

@@ -87,6 +87,7 @@ public struct Menu: Sendable {
   /// True for the explanation of a violation, until its remedies have come.
   var awaitsRemedies = false
   var placement = Placement.floating
+  var isExplanation = false
 
   /// Items that answer what was typed, the best answers first.
   public var visible: [Item] {

@@ -1,0 +1,106 @@
+import LabEngine
+import LabGraph
+import ProgressGraph
+import Reporting
+import Results
+import Screen
+public import Stepping
+
+/// The explanation of the current branch, with its story, which is too costly to derive for each frame.
+struct DockedExplanation: Sendable {
+  let explanation: Explanation
+  let story: Story
+
+  init(_ explanation: Explanation) { (self.explanation, story) = (explanation, Story(explanation)) }
+}
+
+/// The explanation in the dock: a few numbered causal lines, and the edit that removes the failure.
+extension AppState {
+  /// What `e` asks about: in the properties the selected one, else the problem that was opened, else the first violated
+  /// property, else why the selection waits.
+  public var riddle: Riddle? {
+    if focus == .properties, moment.properties.indices.contains(propertyCursor),
+      moment.properties[propertyCursor].verdict == .violated
+    {
+      return .property(moment.properties[propertyCursor].name)
+    }
+    guard let broken = moment.properties.first(where: { $0.verdict == .violated }) else {
+      return isWaiting ? .place(selection) : openedProblem
+    }
+    return openedProblem ?? .property(broken.name)
+  }
+
+  /// Whether work at the selection is blocked.
+  var isWaiting: Bool {
+    func waits(_ work: WorkReport) -> Bool {
+      let isHere = graph.node(named: work.node).map(Edge.End.node) == selection
+      return work.steps.contains { step in (isHere && step.waitsFor != nil) || step.below.contains(where: waits) }
+    }
+    return moment.progress.contains { $0.works.contains(where: waits) }
+  }
+
+  /// True while the explanation has the keys.
+  public var isExplaining: Bool {
+    layers.contains { if case .menu(let menu) = $0 { menu.isExplanation } else { false } }
+  }
+
+  /// Adds the fix to the explanation that is shown, unless another has replaced it meanwhile.
+  mutating func add(advised explanation: Explanation) {
+    guard why?.explanation.question == explanation.question, why?.explanation.lines == explanation.lines else { return }
+    let advised = DockedExplanation(explanation)
+    why = advised
+    for (position, layer) in layers.enumerated() {
+      guard case .menu(let older) = layer, older.isExplanation else { continue }
+      layers[position] = .menu(menu(advised))
+    }
+  }
+
+  /// The explanation as the dock shows it while the keys go elsewhere.
+  func dockedExplanation(in layout: LabLayout) -> Menu? {
+    guard let why, layout.dock != nil, split == nil, card?.placement != .dock else { return nil }
+    return layout[.inspector] == layout.dock && focus == .inspector ? nil : menu(why, hasKeys: false)
+  }
+
+  /// Each causal line jumps to its step. The numbers are those on the map.
+  func menu(_ why: DockedExplanation, hasKeys: Bool = true) -> Menu {
+    let (explanation, story) = (why.explanation, why.story)
+    var items = story.lines.enumerated().map { position, line in
+      Menu.Item(
+        label: "\(position + 1). \(machineNames(line.text))", detail: "Enter goes to step \(line.step)",
+        effect: .command(.go(to: line.step)), style: line.kind.style)
+    }
+    if items.isEmpty { items = [Menu.Item(label: "nothing", effect: nil, refusal: "no step contributed to it")] }
+    let fixes = fixItems(for: explanation, hasKeys: hasKeys)
+    let cursor = fixes.first?.effect == nil ? items.count - 1 : items.count
+    items += fixes
+    if hasKeys {
+      items += explanation.race.map(self.items) ?? []
+      if isWaiting, riddle != .place(selection) {
+        items.append(
+          Menu.Item(
+            key: .character("w"), label: "why does \(name(of: selection)) wait?",
+            effect: .command(.explain(.place(selection)))))
+      }
+    }
+    var menu = Menu(title: story.title, items: items, cursor: cursor)
+    (menu.placement, menu.isExplanation, menu.awaitsRemedies) = (.dock, true, explanation.advice != nil)
+    return menu
+  }
+
+  /// The attempts side by side. Each event jumps to its step.
+  private func items(of race: Race) -> [Menu.Item] {
+    let table = RaceTable(race)
+    // The border, the margins and the column of steps.
+    let room = (LabLayout(self).dock?.width ?? width) - 8 - String(history.tip).count
+    let rows = table.rows(width: min(76, room), glyphs: glyphs == .unicode ? .unicode : .ascii)
+    var step = moment.step
+    return [.heading(table.title)]
+      + rows.map { row in
+        step = row.step ?? step
+        return Menu.Item(
+          keyName: row.step.map { "s\($0)" } ?? "", label: row.text,
+          effect: row.isHeading ? nil : .command(.go(to: step)),
+          style: row.isHeading ? Style(.accent) : row.isWrong ? Style(.bad) : .plain)
+      }
+  }
+}

@@ -1,0 +1,99 @@
+import Checking
+import LabEngine
+import LabUI
+import ProgressGraph
+import Results
+import Stepping
+
+/// The check behind the list of problems, and the runs and explanations of its findings.
+extension LabLoop {
+  struct RunningCheck {
+    let work: SideWork
+    let faults: Int
+    /// True if the user is waiting for its results.
+    var isRequested: Bool
+  }
+
+  /// A larger design would keep a core busy for minutes without being asked.
+  private static let mostNodesCheckedOnOpening = 100
+
+  /// In a lesson, the list would give the answers away.
+  func startFirstCheck() {
+    guard room == nil, session.graph.nodes.count <= Self.mostNodesCheckedOnOpening else { return }
+    startCheck(faults: 1, isRequested: false)
+  }
+
+  func requestCheck(faults: Int) {
+    if let checked, checked.faults >= faults { return handle(.checked(checked.report)) }
+    if checking?.faults ?? 0 < faults { startCheck(faults: faults, isRequested: true) }
+    checking?.isRequested = true
+    lookAfterCheck(waiting: 20)
+    if let checking { handle(.busy(checking.work.words)) }
+  }
+
+  func stopRequestedCheck() {
+    guard let checking, checking.isRequested else { return }
+    checking.work.letGo()
+    self.checking = nil
+    handle(checked.map { .listed($0.report) } ?? .checking(.stopped, found: nil))
+  }
+
+  private func startCheck(faults: Int, isRequested: Bool) {
+    checking?.work.letGo()
+    let work = SideWork("checking") { [design] in .checked(design.check(faults: faults, $0), faults: faults) }
+    checking = RunningCheck(work: work, faults: faults, isRequested: isRequested)
+    handle(.checking(.running(work.words), found: nil))
+  }
+
+  func lookAfterCheck(waiting milliseconds: Int = 0) {
+    guard let work = checking?.work else { return }
+    if case .checked(let report, let faults)? = work.result(within: milliseconds) {
+      finishCheck(report, faults: faults)
+      return lookAfterLesson()
+    }
+    let (status, found) = (ProblemList.Status.running(work.words), work.takeFindings())
+    if found != nil || status != state.problems.status { handle(.checking(status, found: found)) }
+  }
+
+  func finishCheck(_ report: GraphReport, faults: Int) {
+    let isRequested = checking?.isRequested ?? true
+    (checked, checking) = ((faults, report), nil)
+    if isRequested { handle(.busy("")) }
+    handle(isRequested ? .checked(report) : .listed(report))
+  }
+
+  func showFinding(_ position: Int) {
+    guard let violation = state.problems.violations.dropFirst(position).first,
+      let plan = Lab.plan(of: violation, in: design.loaded)
+    else { return handle(.failed("cannot parse the faults of this finding")) }
+    show(plan, finding: .anomaly(violation.code, subject: violation.subject))
+  }
+
+  /// Runs a plan and goes to the step of the finding; without one, to the first violation.
+  func show(_ plan: RunPlan, finding: Riddle?) {
+    // While the user moves through the list, the next problem replaces this one.
+    begin("running \(plan.name)", givesWay: state.focus == .problems) { [session] _ in
+      var copy = session
+      copy.start(plan)
+      let step = finding.flatMap(copy.step)
+      if let step = step ?? copy.firstViolation { copy.go(to: step) }
+      return .session(copy, then: .found(step == nil ? nil : finding))
+    }
+  }
+
+  func explain(_ riddle: Riddle, takesKeys: Bool) {
+    begin("looking for the cause", givesWay: !takesKeys) { [session] work in
+      .explained(session.explain(riddle) { work.pace() }, takesKeys: takesKeys)
+    }
+  }
+
+  /// Finding the edit repeats the run many times, so the explanation is shown first.
+  func advise(on explanation: Explanation) {
+    guard case .violation = explanation.question else { return }
+    begin("looking for a fix", givesWay: true) { [session, design] work in
+      var advised = explanation
+      session.advise(on: &advised, of: design.loaded) { work.pace() }
+      return .event(.advised(advised))
+    }
+  }
+}

@@ -1,0 +1,85 @@
+import Checking
+import Foundation
+import LabEngine
+import LabTesting
+import ProgressGraph
+import Results
+import Screen
+import Stepping
+import Synchronization
+import Testing
+
+@testable import LabUI
+
+/// Method: real checks and sessions of the examples, shown through the lab's own update and view.
+@Suite struct ProblemsTests {
+  private static let large = [
+    "ticket-sales/retries-without-keys", "online-pharmacy/ack-early", "marketplace/saga-in-memory",
+  ]
+
+  private func load(_ name: String) throws -> LoadedGraph {
+    let text = try String(contentsOfFile: Repository.path("Graphs/\(name).yaml"), encoding: .utf8)
+    return Lab.load(Array(text.utf8), file: "design.yaml")
+  }
+
+  private func open(_ loaded: LoadedGraph, width: Int = 160, height: Int = 48) throws -> (LabSession, AppState) {
+    let graph = try #require(loaded.graph)
+    let session = LabSession(graph, .calm(of: graph), RunOptions())
+    let state = AppState(
+      graph: graph, file: "design.yaml", seed: 1, history: session.history, moment: session.moment, glyphs: .unicode,
+      width: width, height: height)
+    return (session, state)
+  }
+
+  @Test func `a running check reports what it has found so far`() throws {
+    let reported = Mutex<[[ViolationReport]]>([])
+    let observer = FindingsObserver { found in reported.withLock { $0.append(found) } }
+    let report = Lab.check(try load("naive-checkout"), CheckOptions(), onFindings: observer)
+    let lists = reported.withLock { $0 }
+    let final = try #require(report.search).violations.map(\.subject)
+    #expect(lists.count > 1 && lists.map(\.count) == lists.map(\.count).sorted())
+    #expect(lists.last?.map(\.subject).sorted() == final.sorted())
+  }
+
+  @Test func `the list never looks clean before the check has finished`() throws {
+    var (_, state) = try open(load("naive-checkout"))
+    for status in [ProblemList.Status.notStarted, .running("checking"), .stopped] {
+      _ = update(&state, .checking(status, found: []))
+      #expect(!state.text.contains("no run fails"))
+    }
+    _ = update(&state, .listed(Lab.check(try load("naive-checkout"), CheckOptions()) { _ in .stop }))
+    #expect(state.text.contains("? search incomplete") && !state.text.contains("no run fails"))
+  }
+
+  @Test func `moving in the list shows each failure`() throws {
+    let loaded = try load("naive-checkout")
+    var (_, state) = try open(loaded)
+    _ = update(&state, .listed(Lab.check(loaded, CheckOptions())))
+    #expect(state.text.contains("✗ charge twice"))
+    #expect(Checkout.press("9jjk", on: &state) == [0, 1, 2, 1].map(Command.showFinding))
+  }
+
+  @Test(arguments: large, [(160, 48), (120, 35)])
+  func `only zoom and fold move the map`(name: String, size: (width: Int, height: Int)) throws {
+    var (session, state) = try open(load(name), width: size.width, height: size.height)
+    let (drawing, viewport) = (state.drawing, state.canvas?.viewport)
+    let canvas = try #require(state.canvas)
+    let isWhole = canvas.viewport.width == drawing?.width && canvas.viewport.height == drawing?.height
+    #expect(isWhole)
+    func expectStill(_ cause: String) {
+      #expect(state.drawing == drawing && state.canvas?.viewport == viewport, "\(cause)")
+      #expect(state.canvas?.scroll == canvas.scroll, "\(cause)")
+    }
+    for key in "lllljjkhsss;;oOOO2345678919e?W".map(String.init) {
+      _ = Checkout.press(key, on: &state)
+      expectStill(key)
+      state.layers = []
+    }
+    let node = session.graph[session.graph.nodeIDs[1]].name
+    let isInjected = session.intervene(.fault(try session.fault(written: "{crash: \(node), after: receive}")))
+    #expect(isInjected)
+    session.go(to: session.history.tip)
+    _ = update(&state, .session(session.history, session.moment))
+    expectStill("a new branch")
+  }
+}

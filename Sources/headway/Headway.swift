@@ -11,29 +11,37 @@ struct Headway: ParsableCommand {
     discussion: """
       EXAMPLES:
         headway                                  a gallery of designs to open, on a terminal
-        headway check Graphs                     every design below a folder, every single fault
-        headway check template.yaml              CloudFormation, SAM, Terraform, serverless.yml
-        headway run checkout.yaml                one run without faults, as a trace
-        headway run checkout.yaml --fault '{crash: pay, after: work}'
-        headway check checkout.yaml --save runs  keeps each shortest failure as a file
-        headway replay runs/checkout-DUP.json    the same run again, exactly
-        headway log raft --seeds 1000            one replicated log alone, under random schedules
+        headway learn 1                          the first lesson
+        headway init                             writes first.yaml, a design to start from
+        headway lab shop.yaml                    step through a run, and inject faults
+        headway check shop.yaml                  every single fault; also folders and templates
+        headway fix shop.yaml                    the smallest edits that make it pass
+        headway run shop.yaml --fault '{crash: pay, after: work}'
 
       EXIT CODES:
         0 every requested check ran and passed         1 something was found    2 could not do the job
         3 a bound was reached first                   64 wrong usage          130, 143 stopped by a signal
       """,
     version: "headway \(version)",
-    subcommands: commands)
+    groupedSubcommands: groups)
 
-  /// In the order of the help. A command that is not here does not exist yet and is not mentioned there.
-  static let commands: [any ParsableCommand.Type] = [
-    LabCommand.self, CheckCommand.self, FixCommand.self, MergeCommand.self, LintCommand.self, RunCommand.self,
-    LoadCommand.self, ReplayCommand.self, ShowCommand.self, RecordCommand.self, CouplingCommand.self,
-    CompareCommand.self, DiffCommand.self, LogCommand.self, LearnCommand.self, ExplainCommand.self, ExportCommand.self,
-    ImportCommand.self, InitCommand.self, SchemaCommand.self, KeysCommand.self, ConfigCommand.self,
-    CompletionsCommand.self,
+  private static let groups = [
+    CommandGroup(
+      name: "Start", subcommands: [InitCommand.self, LearnCommand.self, LabCommand.self, ImportCommand.self]),
+    CommandGroup(name: "Check", subcommands: [CheckCommand.self, FixCommand.self, LoadCommand.self, LintCommand.self]),
+    CommandGroup(
+      name: "Understand",
+      subcommands: [
+        RunCommand.self, ShowCommand.self, CouplingCommand.self, CompareCommand.self, ExplainCommand.self,
+        LogCommand.self,
+      ]),
+    CommandGroup(name: "Share", subcommands: [RecordCommand.self, ExportCommand.self, ReplayCommand.self]),
+    CommandGroup(name: "CI", subcommands: [DiffCommand.self, MergeCommand.self]),
+    CommandGroup(
+      name: "Setup", subcommands: [ConfigCommand.self, KeysCommand.self, SchemaCommand.self, CompletionsCommand.self]),
   ]
+
+  static let commands = groups.flatMap(\.subcommands)
 
   static func main() {
     Console.secureStreams()
@@ -62,9 +70,11 @@ struct Headway: ParsableCommand {
       try command.run()
       return 0
     } catch let failure as CommandFailure {
-      return status(of: failure)
+      let status = status(of: failure)
+      if status == 2, let hint = UsageHints.faultSyntax(in: arguments) { Console.message(hint) }
+      return status
     } catch {
-      return status(ofParserError: error)
+      return status(ofParserError: error, in: arguments[0])
     }
   }
 
@@ -75,12 +85,12 @@ struct Headway: ParsableCommand {
   private static var names: [String] { commands.map { $0._commandName } + ["help"] }
 
   /// Help and version are data that were asked for; everything else the parser says is a message.
-  private static func status(ofParserError error: any Error) -> Int32 {
+  private static func status(ofParserError error: any Error, in command: String) -> Int32 {
     let code = exitCode(for: error)
     let text = fullMessage(for: error, columns: helpColumns)
     if text.isEmpty { return code.rawValue }
     guard code.isSuccess else {
-      Console.message(inOurWords(text))
+      Console.message(UsageHints.foreignOption(in: text, of: command) ?? inOurWords(text))
       return code.rawValue
     }
     return status(ofPrinting: text)

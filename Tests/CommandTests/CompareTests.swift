@@ -48,6 +48,7 @@ import Testing
     let columns = lines.filter { $0.hasPrefix("|") }.map { $0.count { $0 == "|" } }
     #expect(Set(columns) == [4])
     #expect(run.output.contains("**DUP**"))
+    #expect(run.output.contains("\n- DUP: ") && run.output.contains("Clean: runs without an anomaly."))
   }
 
   @Test(arguments: [

@@ -18,11 +18,18 @@ import Testing
 
   @Test func `one design is explained in sentences`() throws {
     let folder = try designs()
-    let run = try Program.run(["coupling", "designs/naive.yaml"], in: folder.url)
+    let run = try Program.run(["coupling", "designs/naive.yaml", "--all"], in: folder.url)
     #expect(run.status == 0 && run.messages.isEmpty)
     #expect(run.output.contains("web can reply only while shop, stock and pay are all up."))
     #expect(run.output.contains("After a crash nothing retries the effect"))
     #expect(!run.output.split(separator: "\n").contains { $0.count > 100 || $0.hasSuffix(" ") })
+  }
+
+  @Test func `only marked metrics are printed, with their units`() throws {
+    let folder = try designs()
+    let marked = try Program.run(["coupling", "designs/naive.yaml"], in: folder.url).output
+    #expect(marked.contains(/~ temporal coupling +3 nodes\s/) && !marked.contains("No table."))
+    #expect(try Program.run(["coupling", "designs/naive.yaml", "--all"], in: folder.url).output.contains("No table."))
   }
 
   @Test func `several designs stand side by side`() throws {

@@ -46,6 +46,12 @@ import Testing
     #expect(last.contains("[\(code)]"), "\(last)")
   }
 
+  @Test(arguments: ["metastable", "AS DECLARED", "not tested", "inconclusive", "waivers", "backlog"])
+  func theWordsOfReportsAreExplained(_ term: String) throws {
+    let run = try Program.run(["explain"] + term.split(separator: " ").map(String.init))
+    #expect(run.status == 0 && run.output.contains("MEANING"))
+  }
+
   @Test func aTypoGetsASuggestion() throws {
     let run = try Program.run(["explain", "HW2O1"])
     #expect(run.status == 64 && run.messages.contains("did you mean `HW201`?"))

@@ -28,13 +28,33 @@ import Testing
 
   @Test func nothingIsWrittenWithoutApply() throws {
     let shown = try run("fix", "shop.yaml", "--explain")
-    #expect(shown.status == 0 && shown.messages.hasPrefix("verified: a `key` for"))
+    #expect(shown.status == 0 && shown.messages.hasPrefix("tried "))
     for words in ["1  2 edits: a `key`", "+   pay: {do: [{effect: charge, key: order_id}]}", "web retries shop"] {
       #expect(shown.output.contains(words), "\(shown.output)")
     }
     #expect(try run("fix", "shop.yaml", "--explain", "--jobs", "1").output == shown.output)
     #expect(try run("fix", "shop.yaml", "--apply", "3").status == 64)
     #expect(try folder.text("shop.yaml") == Self.shop)
+  }
+
+  @Test func aChangeIsShownBelowTheLinesThatEncloseIt() throws {
+    try folder.write(
+      "shop.yaml", Self.shop.replacing(" {do: [{effect: charge}]}", with: "\n    do:\n      - effect: charge\n"))
+    let output = try run("fix", "shop.yaml").output
+    #expect(output.contains(/pay:\n +6 +do:\n +7 +- effect: charge\n +\+ +key: order_id\n/), "\(output)")
+  }
+
+  @Test func aPartialRemedySaysHowMuchItFixes() throws {
+    let jobs = """
+      channels: {jobs: {kind: queue, dlq: true, redrive: ops}}
+      nodes:
+        web: {kind: client, do: [{send: jobs}]}
+        mailer: {trigger: jobs, do: [{effect: mail}]}
+        audit: {trigger: jobs, do: [{read: log}]}
+      """
+    try folder.write("jobs.yaml", jobs)
+    let best = try run("fix", "jobs.yaml")
+    #expect(best.status == 1 && best.output.contains("This edit fixes 2 of 3 problems; open:\n  HW308"))
   }
 
   @Test func applyKeepsTheMarkAndTheLineEnds() throws {

@@ -64,10 +64,12 @@ struct LoadCommandTests {
     )
     #expect(one.status == 0 && one.output.contains("stays down") && one.output == two.output)
     #expect(one.output.contains(" \(Self.storm) --load"), "a command to reproduce names the file as it was given")
+    #expect(one.output.ranges(of: "headway ").count == 1 && one.output.contains(/\nfault +20s after it ends +with\s/))
+    #expect(one.output.contains(/\d\/m/) && !one.output.contains(/\d\/s/), "one unit of rate")
   }
 
   @Test(arguments: [
-    ("--at 1/s", 0), ("--at 5/s", 1), ("--at 20/s", 1), ("--at 3/s --with search.max_waiting=3", 0),
+    ("--at 1/s", 0), ("--load 5/s", 1), ("--at 20/s", 1), ("--at 3/s --with search.max_waiting=3", 0),
     ("--budget 1ms", 3),
     ("--at fast", 64), ("--with serch.retry=0", 64), ("--scenario calm", 2),
   ])

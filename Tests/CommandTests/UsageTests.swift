@@ -80,6 +80,34 @@ import Testing
     #expect(run.messages.contains("Did you mean '--seed'?"))
   }
 
+  @Test func helpGroupsTheCommandsAndLongListsOfOptions() throws {
+    let help = try Program.run(["--help"]).output
+    let groups = help.matches(of: /\n(\w+) SUBCOMMANDS:/).map { String($0.output.1) }
+    #expect(groups == ["START", "CHECK", "UNDERSTAND", "SHARE", "CI", "SETUP"])
+    #expect(["lab", "learn", "init", "fix"].allSatisfy { help.contains("  headway \($0) ") })
+    #expect(try Program.run(["fix", "--help"]).output.contains("\nOUTPUT:\n"))
+  }
+
+  @Test func anOptionOfAnotherCommandIsNotTakenForATypo() throws {
+    let run = try Program.run(["check", "a.yaml", "--fault", "x"])
+    #expect(run.status == 64 && run.messages.contains("it belongs to `lab`") && !run.messages.contains("--faults"))
+  }
+
+  @Test func optionsHaveTheirCommonSpellingsAndFaultsAnExample() throws {
+    let folder = try Folder()
+    try folder.write("a.yaml", Designs.sound)
+    _ = try Program.run(["export", "a.yaml", "--format", "dot", "-o", "a.dot"], in: folder.url)
+    #expect(try folder.text("a.dot") == Program.run(["export", "a.yaml", "--to", "dot"], in: folder.url).output)
+    let quiet = try Program.run(["compare", "a.yaml", "-q"], in: folder.url)
+    #expect(quiet.status == 0 && quiet.messages.isEmpty)
+    let refused = try Program.run(["run", "a.yaml", "--fault", "crash shop"], in: folder.url)
+    #expect(refused.status == 2 && refused.messages.contains("--fault '{crash: shop, after: work}'"))
+  }
+
+  @Test func theLegendOfALogFitsEightyColumns() throws {
+    #expect(try Program.run(["log", "raft"]).output.split(separator: "\n").allSatisfy { $0.count <= 80 })
+  }
+
   @Test func anUnknownFormatNamesTheKnownOnes() throws {
     let run = try Program.run(["check", "--format", "xml", "a.yaml"])
     #expect(run.status == 64)

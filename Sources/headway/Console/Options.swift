@@ -50,13 +50,14 @@ struct DataOptions: ParsableArguments {
 /// Where a result goes, in which colours, and what is said beside it.
 struct PlaceOptions: ParsableArguments {
   @Option(
-    help: ArgumentHelp("Write the result to this file, atomically.", valueName: "file"), completion: .file())
+    name: .shortAndLong, help: ArgumentHelp("Write the result to this file, atomically.", valueName: "file"),
+    completion: .file())
   var output: String?
 
   @Option(help: ArgumentHelp("When to use colour; auto means on a terminal.", valueName: "auto|always|never"))
   var color: ColourChoice = .auto
 
-  @Flag(help: "Print no progress and no notes, only the result and errors.")
+  @Flag(name: .shortAndLong, help: "Print no progress and no notes, only the result and errors.")
   var quiet = false
 }
 

@@ -38,7 +38,7 @@ struct CompareCommand: ParsableCommand {
     transform: Format.parse)
   var format: Format = .text
 
-  @OptionGroup var engine: EngineOptions
+  @OptionGroup(title: "Simulation") var engine: EngineOptions
   @OptionGroup var place: PlaceOptions
 
   func run() throws {

@@ -11,6 +11,7 @@ struct CouplingCommand: ParsableCommand {
     discussion: """
       EXAMPLES:
         headway coupling checkout.yaml
+        headway coupling checkout.yaml --all             also the metrics that look fine
         headway coupling Graphs/checkout                 four designs side by side
         headway coupling checkout.yaml --format json
 
@@ -21,6 +22,11 @@ struct CouplingCommand: ParsableCommand {
   @Argument(
     help: ArgumentHelp("Graph files, or folders with graph files below.", valueName: "graph"), completion: .file())
   var paths: [String]
+
+  @Flag(
+    name: [.long, .customShort("v"), .customLong("verbose")],
+    help: "Print all metrics, not only those that are marked for review.")
+  var all = false
 
   @OptionGroup var output: DataOptions
 
@@ -37,7 +43,7 @@ struct CouplingCommand: ParsableCommand {
     }
     for design in designs { Notes(isSilent: output.place.quiet).tell(design.design) }
     switch output.format {
-    case .text: try delivery.deliver(CouplingText.bytes(of: designs, style: delivery.style))
+    case .text: try delivery.deliver(CouplingText.bytes(of: designs, showsAll: all, style: delivery.style))
     case .json: try delivery.deliver(CouplingJSON.bytes(of: designs))
     }
     if designs.verdict != .pass { throw CommandFailure.verdict(designs.verdict.exitCode) }

@@ -3,18 +3,20 @@ import Checking
 public import DesignDiff
 import LabEngine
 import Reporting
+import Results
 
 /// What changed between two versions of a design.
 struct DiffCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "diff",
-    abstract: "Classify the changes between two versions of a design as breaking, risky or safe.",
+    abstract: "Show what a change to a design fixes and breaks, and rate each edit.",
     discussion: """
       EXAMPLES:
         headway diff checkout.yaml checkout-next.yaml
         git show main:checkout.yaml >before.yaml && headway diff before.yaml checkout.yaml --fail-on risky
 
-      Exit code 1: a change is at least as severe as --fail-on. Each change names the rule or metric behind it.
+      Exit code 1: a change is at least as severe as --fail-on. The text report also checks both \
+      versions, which does not affect the exit code.
       Weaker expectations (`expect`, `workflow`, `budgets`, `allow`, `scenarios`) count as risky.
       """)
 
@@ -30,6 +32,14 @@ struct DiffCommand: ParsableCommand {
   @Flag(help: "Exit with 0 regardless of the changes.")
   var exitZero = false
 
+  @Option(
+    help: ArgumentHelp("Stop the check of each version at this limit. (default: 10s)", valueName: "duration|states"),
+    transform: SearchBudget.argument)
+  var budget = SearchBudget.milliseconds(10_000)
+
+  @Flag(name: .shortAndLong, help: "List every change and consequence, with its reason and the rule behind it.")
+  var verbose = false
+
   @OptionGroup var output: DataOptions
 
   func run() throws {
@@ -38,11 +48,29 @@ struct DiffCommand: ParsableCommand {
     let (before, after) = (try load(old), try load(new))
     guard let report = Lab.diff(from: before, to: after) else { throw CommandFailure.verdict(2) }
     switch output.format {
-    case .text: try delivery.deliver(DiffText.bytes(of: report, style: delivery.style))
+    case .text:
+      let line = ProgressLine(isSilent: output.place.quiet)
+      let versions = [before, after].map {
+        DiffText.Version($0, check: report.changes.isEmpty ? nil : check($0, line))
+      }
+      line.erase()
+      try delivery.deliver(
+        DiffText.bytes(of: report, from: versions[0], to: versions[1], isVerbose: verbose, style: delivery.style))
     case .json: try delivery.deliver(DiffJSON.bytes(of: report))
     }
+    if let signal = Interruption.signal { throw CommandFailure.verdict(128 + signal) }
     let worst = report.changes.map(\.change.weight).min()
     if !exitZero, let worst, worst <= failOn { throw CommandFailure.verdict(1) }
+  }
+
+  private func check(_ loaded: LoadedGraph, _ line: ProgressLine) -> GraphReport {
+    var options = CheckOptions()
+    options.isTraced = false
+    let (limit, file) = (WorkLimit(budget), Notes.oneLine(loaded.file))
+    return Lab.check(loaded, options, crew: Workers(jobs: Workers.processors)) { progress in
+      line.update("checking \(file): \(progress.runs) runs")
+      return limit.pace(at: progress)
+    }
   }
 
   private func load(_ path: String) throws(CommandFailure) -> LoadedGraph {

@@ -10,12 +10,12 @@ struct ExportCommand: ParsableCommand {
     abstract: "Export a design or a run in another tool's format.",
     discussion: """
       EXAMPLES:
-        headway export checkout.yaml --to mermaid
-        headway export checkout.yaml --to svg --output checkout.svg
-        headway export checkout.yaml --to dot | dot -Tpng -o checkout.png
-        headway export checkout.yaml --fault '{crash: pay, after: work}' --to mermaid
-        headway export runs/checkout-DUP.json --to trace --output trace.json    # open it at ui.perfetto.dev
-        headway export checkout.yaml --scenario payment-dies --to token
+        headway export checkout.yaml --format mermaid
+        headway export checkout.yaml --format svg -o checkout.svg
+        headway export checkout.yaml --format dot | dot -Tpng -o checkout.png
+        headway export checkout.yaml --fault '{crash: pay, after: work}' --format mermaid
+        headway export runs/checkout-DUP.json --format trace -o trace.json  # for ui.perfetto.dev
+        headway export checkout.yaml --scenario payment-dies --format token
 
       A graph file alone exports the design. With --scenario, --fault or --calm, or from a saved run, it exports the \
       run: a sequence diagram, a causal graph or a trace. `trace` and `itf` always export a run. A token contains a \
@@ -28,6 +28,7 @@ struct ExportCommand: ParsableCommand {
   var path: String
 
   @Option(
+    name: [.customLong("format"), .long],
     help: ArgumentHelp("The format to write.", valueName: "mermaid|dot|svg|text|trace|itf|json|token"))
   var to: ExportFormat
 
@@ -47,7 +48,8 @@ struct ExportCommand: ParsableCommand {
   @OptionGroup var engine: EngineOptions
 
   @Option(
-    help: ArgumentHelp("Write the result to this file, atomically.", valueName: "file"), completion: .file())
+    name: .shortAndLong, help: ArgumentHelp("Write the result to this file, atomically.", valueName: "file"),
+    completion: .file())
   var output: String?
 
   func run() throws {

@@ -4,6 +4,7 @@ import LabEngine
 import Remedies
 import Reporting
 import Results
+import Synchronization
 
 /// `headway fix`: searches for edits that make a design pass its check.
 struct FixCommand: ParsableCommand {
@@ -46,9 +47,9 @@ struct FixCommand: ParsableCommand {
     transform: WholeNumber.within(1...256))
   var jobs: Int?
 
-  @OptionGroup var engine: EngineOptions
-  @OptionGroup var rules: RuleArguments
-  @OptionGroup var output: DataOptions
+  @OptionGroup(title: "Simulation") var engine: EngineOptions
+  @OptionGroup(title: "Rules") var rules: RuleArguments
+  @OptionGroup(title: "Output") var output: DataOptions
 
   func run() throws {
     try rules.refuseMistakes()
@@ -81,15 +82,15 @@ struct FixCommand: ParsableCommand {
   private func search(_ loaded: LoadedGraph) -> FixPlan {
     var request = FixRequest(run: engine.run, rules: rules.options)
     (request.failOn, request.savedRuns) = (failOn, Regressions.runs(beside: .file(path: path)))
-    let (line, limit, isQuiet) = (ProgressLine(isSilent: output.place.quiet), WorkLimit(budget), output.place.quiet)
+    let (line, limit) = (ProgressLine(isSilent: output.place.quiet), WorkLimit(budget))
+    let found = Atomic(0)
     let pace: @Sendable (Int) -> Pace = { runs in
-      line.update("trying remedies: \(runs) runs")
+      let count = found.load(ordering: .relaxed)
+      line.update("trying remedies: \(runs) runs, \(count) found")
       return limit.allowsMore(with: runs) ? .goOn : .stop
     }
-    let plan = FixSearch.plan(for: loaded, request, crew: Workers(jobs: jobs ?? Workers.processors), pace: pace) {
-      fix in
-      line.erase()
-      if !isQuiet { Console.message("verified: \(Notes.oneLine(fix.title))") }
+    let plan = FixSearch.plan(for: loaded, request, crew: Workers(jobs: jobs ?? Workers.processors), pace: pace) { _ in
+      found.add(1, ordering: .relaxed)
     }
     line.finish("tried \(plan.drafts) designs in \(plan.runs) runs")
     return plan

@@ -36,7 +36,8 @@ struct ImportCommand: ParsableCommand {
   var from: DesignImport.Source?
 
   @Option(
-    help: ArgumentHelp("Write the graph to this file, atomically.", valueName: "file"), completion: .file())
+    name: .shortAndLong, help: ArgumentHelp("Write the graph to this file, atomically.", valueName: "file"),
+    completion: .file())
   var output: String?
 
   @Flag(help: "Exit with 1 if anything could not be imported.")

@@ -14,7 +14,8 @@ struct SchemaCommand: ParsableCommand {
       """)
 
   @Option(
-    help: ArgumentHelp("Write the schema to this file, atomically.", valueName: "file"), completion: .file())
+    name: .shortAndLong, help: ArgumentHelp("Write the schema to this file, atomically.", valueName: "file"),
+    completion: .file())
   var output: String?
 
   func run() throws {

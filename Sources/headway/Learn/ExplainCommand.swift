@@ -13,13 +13,14 @@ struct ExplainCommand: ParsableCommand {
         headway explain                                everything that can be looked up
         headway explain HW201
         headway explain DUP
+        headway explain as declared                    any word of a report
         headway explain sqs                            its defaults and surprises
         headway explain HW201 --example try.yaml       writes the failing design to a file
         headway explain outbox --format markdown       a page for your own documentation
       """)
 
   @Argument(help: ArgumentHelp("A code or a term. Omit it to list them all.", valueName: "code"))
-  var code: String?
+  var words: [String] = []
 
   @Option(help: ArgumentHelp("Write the example's graph to this file.", valueName: "file"), completion: .file())
   var example: String?
@@ -36,7 +37,8 @@ struct ExplainCommand: ParsableCommand {
   func run() throws {
     var files = TakenFiles()
     let delivery = try Delivery(to: place, sparing: &files)
-    guard let code else {
+    let code = words.joined(separator: " ")
+    guard !words.isEmpty else {
       if example != nil { throw ValidationError("`--example` needs a code or a term: `headway explain HW201`.") }
       return try delivery.deliver(
         format == .markdown ? ArticleMarkdown.list() : ArticleText.list(style: delivery.style))

@@ -110,7 +110,7 @@ struct LogCommand: ParsableCommand {
     transform: Format.parse)
   var format: Format = .text
 
-  @OptionGroup var chance: SeedOptions
+  @OptionGroup(title: "Simulation") var chance: SeedOptions
   @OptionGroup var place: PlaceOptions
 
   func run() throws {

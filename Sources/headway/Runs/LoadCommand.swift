@@ -14,12 +14,12 @@ struct LoadCommand: ParsableCommand {
     discussion: """
       EXAMPLES:
         headway load shop.yaml
-        headway load shop.yaml --at 60/s
+        headway load shop.yaml --load 60/s
         headway load shop.yaml --fault '{pause: pay, at: 20s, for: 3s}'
         headway load shop.yaml --with shop.max_waiting=20
 
-      The target is `expect.answers`; without it, 99% of the triggers must be answered. Each result comes with the \
-      command that reproduces it. Exit code 1: the design sustains no load at all; with --at, it does not sustain that \
+      The target is `expect.answers`; without it, 99% of the triggers must be answered. -v prints the command that \
+      reproduces each result. Exit code 1: the design sustains no load at all; with --load, it does not sustain that \
       load or does not recover from a fault. 3: the budget ran out.
       """)
 
@@ -27,6 +27,7 @@ struct LoadCommand: ParsableCommand {
   var path: String
 
   @Option(
+    name: [.customLong("load"), .long],
     help: ArgumentHelp("Try only this load; fail if it is not sustained.", valueName: "60/s"),
     transform: Self.parseRate)
   var at: Rate?
@@ -47,9 +48,12 @@ struct LoadCommand: ParsableCommand {
     transform: WholeNumber.within(1...256))
   var jobs: Int?
 
+  @Flag(name: .shortAndLong, help: "Print every fault and remedy, each with the command that reproduces it.")
+  var verbose = false
+
   @OptionGroup var changes: ChangeOptions
-  @OptionGroup var engine: EngineOptions
-  @OptionGroup var output: DataOptions
+  @OptionGroup(title: "Simulation") var engine: EngineOptions
+  @OptionGroup(title: "Output") var output: DataOptions
 
   func run() throws {
     var files = TakenFiles(reading: [path])
@@ -73,7 +77,8 @@ struct LoadCommand: ParsableCommand {
     study.file = path
     line.finish("searched \(study.runs) runs")
     try delivery.deliver(
-      output.format == .json ? LoadStudyJSON.bytes(of: study) : LoadStudyText.bytes(of: study, style: delivery.style))
+      output.format == .json
+        ? LoadStudyJSON.bytes(of: study) : LoadStudyText.bytes(of: study, isVerbose: verbose, style: delivery.style))
     if let signal = Interruption.signal { throw CommandFailure.verdict(128 + signal) }
     if study.verdict != .pass { throw CommandFailure.verdict(study.verdict.exitCode) }
   }

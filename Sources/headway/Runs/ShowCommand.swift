@@ -54,7 +54,8 @@ struct ShowCommand: ParsableCommand {
   @OptionGroup var sharing: SharingOption
 
   @Option(
-    help: ArgumentHelp("Write the result to this file, atomically.", valueName: "file"), completion: .file())
+    name: .shortAndLong, help: ArgumentHelp("Write the result to this file, atomically.", valueName: "file"),
+    completion: .file())
   var output: String?
 
   @Option(help: ArgumentHelp("When to use colour; auto means on a terminal.", valueName: "auto|always|never"))

@@ -28,7 +28,9 @@ struct KeysCommand: ParsableCommand {
   @Option(help: ArgumentHelp("The output format.", valueName: "text|markdown|json"))
   var format: Format = .text
 
-  @Option(help: ArgumentHelp("Write the list to this file, atomically.", valueName: "file"), completion: .file())
+  @Option(
+    name: .shortAndLong, help: ArgumentHelp("Write the list to this file, atomically.", valueName: "file"),
+    completion: .file())
   var output: String?
 
   func run() throws {

@@ -28,8 +28,9 @@ import Testing
                 S1     leader t1  [·/1]                 commit 1
                 box 2  follower   [·/1]
                 committed 1
-                a/1 payload and epoch, [a/1] committed, a/1~ not synced, (a/1) beyond the end, - nothing
-                ·/1 an entry that no client appended, such as a no-op; columns are positions
+                a/1 payload and epoch; columns are positions
+                [a/1] committed, a/1~ not synced, (a/1) beyond the end, - nothing
+                ·/1 an entry that no client appended, such as a no-op
                 t1 = term 1; prev 2/t1 = the preceding entry is at position 2, of term 1
                 2.. = from position 2; round = a leadership check before a read
 

@@ -17,8 +17,9 @@ struct BenchPictureText {
   private let isSegmented: Bool
 
   static let legend = [
-    "a/1 payload and epoch, \(LogTable.legend)",
-    "·/1 an entry that no client appended, such as a no-op; columns are positions",
+    "a/1 payload and epoch; columns are positions",
+    LogTable.legend,
+    "·/1 an entry that no client appended, such as a no-op",
   ]
   private static let indent = 6
 

@@ -66,11 +66,11 @@ public struct FixText {
       text.add(row == 0 ? String(number) : "", padded: Self.indent, .accent)
       text.line(words, .strong)
     }
-    let lines = fix.patch.lines
-    let digits = String(lines.map(\.number).max() ?? 0).count
-    for (isAdded, number, line) in lines {
-      text.add("\(number) ", rightAligned: Self.indent + digits + 1, .muted)
-      text.line(clipped(line, to: 400), isAdded ? .good : .bad)
+    let lines = fix.patch.linesInContext(of: fix.before ?? [])
+    let digits = String(lines.compactMap(\.number).max() ?? 0).count
+    for line in lines {
+      text.add(line.number.map { "\($0) " } ?? "", rightAligned: Self.indent + digits + 1, .muted)
+      text.line(clipped(line.text, to: 400), line.ink)
     }
     for suggestion in fix.suggestions {
       let place = "\(suggestion.file):\(suggestion.line)"
@@ -115,12 +115,14 @@ public struct FixText {
   private mutating func writeRemaining() {
     if !plan.remaining.isEmpty || plan.partial != nil {
       text.line()
-      let count = "\(counted(plan.remaining.count, "problem")) (before: \(plan.defects.count))"
-      let caveat = plan.partial?.isChecked == false ? " It has had no full check, which may find more." : ""
+      let fixed = max(0, plan.defects.count - plan.remaining.count { !plan.isNew($0) })
+      let edits = plan.partial?.fix.words ?? 0
+      let these = edits == 1 ? "This edit fixes" : "These \(edits) edits fix"
+      let caveat = plan.partial?.isChecked == false ? " (a full check may find more)" : ""
       text.paragraph(
         plan.partial == nil
           ? "None of the \(counted(plan.drafts, "design")) tried has fewer problems than these:"
-          : "These edits leave \(count).\(caveat)", .warning)
+          : "\(these) \(fixed) of \(counted(plan.defects.count, "problem")); open\(caveat):", .warning)
       for defect in plan.remaining.prefix(Self.mostDefects) {
         text.paragraph(defect.words + (plan.isNew(defect) ? " (new)" : ""), indent: 2)
       }

@@ -68,7 +68,9 @@ extension Article {
   /// By code or, for a law, by name; capitals do not matter.
   public static func find(_ word: String) -> Article? {
     let wanted = (formerTitles[word.lowercased()] ?? word).lowercased()
+    let singular = wanted.hasSuffix("s") ? String(wanted.dropLast()) : wanted
     return all.first { $0.code.lowercased() == wanted } ?? all.first { $0.title.lowercased() == wanted }
+      ?? all.first { $0.kind == .term && $0.code.lowercased() == Glossary.synonyms[wanted, default: singular] }
   }
 
   /// Titles of earlier releases, with their codes. `explain` accepted them, so it still does.

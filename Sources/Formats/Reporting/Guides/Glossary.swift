@@ -17,7 +17,16 @@ struct Glossary {
       example: example)
   }
 
-  static let all = (work + rows + channels + logs).sorted { $0.word < $1.word }
+  static let all = (work + rows + channels + logs + reports).sorted { $0.word < $1.word }
+
+  /// Other spellings that reports and screens use, in lower case, with the term that explains each.
+  static let synonyms = [
+    "not judged": "not tested", "holds": "expectation", "broken": "expectation", "props": "expectation",
+    "properties": "expectation", "random seed": "seed", "waived": "waiver", "anomalies": "anomaly",
+    "remedies": "remedy", "edit": "remedy", "edits": "remedy", "half points": "injection point",
+    "stays down": "metastable", "in-sync replicas": "isr", "hw": "high watermark", "risky": "breaking",
+    "safe": "breaking", "dead letter": "dead-letter queue", "dead letters": "dead-letter queue",
+  ]
 
   private static let work = [
     Glossary(
@@ -128,6 +137,66 @@ struct Glossary {
       "Message ids stored in the same transaction as their effects. A redelivery finds its id and is skipped. In a "
         + "graph file, every `tx` has an inbox unless it sets `dedup: false`.",
       Article.example(of: "HW202", "{duplicate: web -> pay}")),
+  ]
+
+  private static let retried = Article.example(of: "HW202", "{drop: pay -> web}")
+
+  private static let reports = [
+    Glossary(
+      "PASS", "The verdict when everything that was asked for ran, and nothing failed. The exit code is 0.",
+      .command("headway log raft")),
+    Glossary(
+      "AS DECLARED",
+      "The verdict when a design fails only in ways that its file declares. A scenario's `outcome` or `tolerate` "
+        + "lists each anomaly. The exit code is 0, but the failures are real: `headway fix` looks for edits.",
+      retried),
+    Glossary(
+      "INCONCLUSIVE",
+      "The verdict when nothing failed, but a limit ended the search early. The exit code is 3. Raise `--budget`.",
+      .command("headway log raft --exhaustive --elections 2 --budget 100")),
+    Glossary(
+      "expectation",
+      "A property that every run must have, such as `once charge`. It is broken if a run violates it, and holds if "
+        + "none does and some run could have. The file lists them under `expect`.",
+      retried),
+    Glossary(
+      "not tested",
+      "An expectation that no run could have violated. For example, its effect never happened. JSON reports say "
+        + "`not judged`.",
+      retried),
+    Glossary(
+      "fault", "A failure that is injected into a run, such as a crash, a pause or a lost message.", retried),
+    Glossary(
+      "scenario", "A named run in the file: a load, its faults and, optionally, the anomalies that it must show.",
+      retried),
+    Glossary(
+      "anomaly", "Something that went wrong in a run, such as DUP or LOST. It fails if an expectation forbids it.",
+      retried),
+    Glossary(
+      "injection point",
+      "A place in a run where `check` tries a fault. Each step has several: before it, during it and after it.",
+      retried),
+    Glossary(
+      "seed", "The number from which all randomness of a run is derived. The same seed gives the same run.", retried),
+    Glossary("waiver", "An entry under `allow` that accepts a rule's finding, with a reason.", retried),
+    Glossary(
+      "baseline", "A file of known problems. With `--baseline`, only problems that it does not list fail.", retried),
+    Glossary(
+      "remedy",
+      "A set of edits after which a design passes its check. An edit writes, changes or removes one key of the file.",
+      retried),
+    Glossary(
+      "breaking",
+      "A change that stops something from working during the rollout. `headway diff` calls a change risky if a "
+        + "fault does more harm than before or the check is weaker, and safe otherwise.",
+      retried),
+    Glossary(
+      "backlog", "The requests or messages that wait at a node or in a channel. It grows during an overload.",
+      AnomalyGuide.overloadExample),
+    Glossary(
+      "bottleneck",
+      "The node with the least capacity. Its capacity is its concurrency divided by its time per request.",
+      AnomalyGuide.overloadExample),
   ]
 
   private static let logs = [

@@ -5,30 +5,56 @@ public import Remedies
 import Results
 import Text
 
-/// The text report of `headway load`. Each claim is followed by the command that reproduces it.
+/// The text report of `headway load`: a headline, a table of faults, a table of remedies, and one command.
 public struct LoadStudyText {
-  private let study: LoadStudy
-  private var text: StyledText
-  private var hasExplainedPass = false
+  /// A row of a table, with the command that reproduces it.
+  private struct Row {
+    var cells: [String]
+    var ink = Ink.plain
+    var command: String?
+  }
 
-  public static func bytes(of study: LoadStudy, style: TextStyle) -> [UInt8] {
-    var page = LoadStudyText(study: study, text: StyledText(style: style))
+  private let study: LoadStudy
+  private let isVerbose: Bool
+  /// The unit of every rate in the report: the shortest time in which each rate that was run is a whole number.
+  private let unit: (perHour: Int, name: String)
+  private var text: StyledText
+
+  private static let mostFaults = 12
+
+  public static func bytes(of study: LoadStudy, isVerbose: Bool = false, style: TextStyle) -> [UInt8] {
+    let findings = study.findings + [study.forGood, study.smallest].compactMap(\.self)
+    let trials = [study.sustained, study.notSustained] + findings.map(\.trial) + study.help.map(\.trial)
+    let rates = trials.compactMap { $0?.rate.perHour }
+    let unit = [(3_600, "s"), (60, "m")].first { size, _ in rates.allSatisfy { $0 % size == 0 } } ?? (1, "h")
+    var page = LoadStudyText(study: study, isVerbose: isVerbose, unit: unit, text: StyledText(style: style))
     page.writeCapacity()
     page.writeFaults()
     page.writeSmallest()
     page.writeHelp()
+    page.writeCommand()
     page.writeEnd()
     return page.text.bytes
   }
 
+  private func written(_ rate: Rate) -> String { "\((rate.perHour + unit.perHour / 2) / unit.perHour)/\(unit.name)" }
+
   private mutating func claim(_ words: String, _ ink: Ink = .plain, shownBy command: String) {
-    text.paragraph(words, indent: 2, ink)
-    text.line("    \(command)", .muted)
+    text.paragraph(words, ink)
+    if isVerbose { text.line("    \(command)", .muted) }
   }
 
-  private mutating func heading(_ words: String) {
+  private mutating func table(_ header: [String], _ rows: [Row]) {
+    let all = [Row(cells: header, ink: .strong)] + rows
+    let widths = header.indices.map { column in
+      all.map { displayWidth(printable($0.cells[column], text.style.glyphs)) }.max() ?? 0
+    }
     text.line()
-    text.paragraph(words, .strong)
+    for row in all {
+      for (cell, width) in zip(row.cells, widths) { text.add(cell, padded: width + 3, row.ink) }
+      text.line()
+      if isVerbose, let command = row.command { text.line("    \(command)", .muted) }
+    }
   }
 
   private mutating func writeCapacity() {
@@ -36,35 +62,30 @@ public struct LoadStudyText {
     if let sustained = study.sustained {
       let least =
         study.at == nil && (study.notSustained == nil || study.unfinished.contains(.capacity)) ? "at least " : ""
-      text.paragraph("\(study.file) sustains \(least)\(sustained.rate.written): \(promise).", .strong)
-      text.line("    \(study.command(sustained))", .muted)
+      let words = "\(study.file) handles \(least)\(written(sustained.rate)): \(promise)."
+      claim(words, .strong, shownBy: study.command(sustained))
     } else if let failed = study.notSustained {
       let even = study.at == nil && study.unfinished.isEmpty ? "even " : ""
-      text.paragraph("\(study.file) cannot \(even)sustain \(failed.rate.written): \(Self.shortfall(of: failed)).", .bad)
-      text.line("    \(study.command(failed))", .muted)
-      explainPass(of: failed)
+      let words = "\(study.file) cannot \(even)handle \(written(failed.rate)): \(Self.shortfall(of: failed))."
+      claim(words, .bad, shownBy: study.command(failed))
     }
     guard let limit = study.bottleneck else { return }
-    let sum =
-      limit.places.map { "concurrency \($0) at \(limit.demand.rough) per trigger allows about" }
-      ?? "its `rate` allows about"
+    let cause = limit.places.map { "concurrency \($0), \(limit.demand.rough) each" } ?? "its `rate`"
     let isLimit = study.at != nil || study.sustained.map { 3 * $0.rate.perHour >= 2 * limit.capacity.perHour } == true
     text.paragraph(
-      "The \(isLimit ? "bottleneck" : "busiest node") is \(clipped(limit.node)): \(sum) \(limit.capacity.written).",
-      indent: 2)
+      "\(isLimit ? "Bottleneck" : "Busiest node"): \(clipped(limit.node)) (\(cause)), "
+        + "at most about \(written(limit.capacity)).")
     guard !isLimit, study.sustained != nil, let failed = study.notSustained else { return }
-    claim("But already at \(failed.rate.written), \(Self.shortfall(of: failed)).", shownBy: study.command(failed))
-    explainPass(of: failed)
+    claim("But already at \(written(failed.rate)), \(Self.shortfall(of: failed)).", shownBy: study.command(failed))
   }
 
   /// Explains why a load that the search rejected can pass `headway run`: that checks only the file's expectations,
   /// while the search always requires timely responses and short backlogs.
   private mutating func explainPass(of trial: LoadStudy.Trial) {
-    guard let measures = trial.measures, !hasExplainedPass,
+    guard let measures = trial.measures,
       !measures.answers.contains(where: { $0.isExpected && $0.overload != nil }),
       !measures.channels.contains(where: { $0.overload != nil })
     else { return }
-    hasExplainedPass = true
     let longest = measures.mainCharts.first { $0.kind == .waiting }?.name
     let channel = measures.channels.first { $0.name == longest && !measures.isOverloaded }
     let advice =
@@ -75,7 +96,7 @@ public struct LoadStudyText {
       } else {
         "add `answers: [{within: 1s}]` to `expect`"
       }
-    text.paragraph("That run can end in PASS, because it fails only on what the file expects: \(advice).", indent: 2)
+    text.paragraph("That run can end in PASS, because it fails only on what the file expects: \(advice).", .muted)
   }
 
   private static func shortfall(of trial: LoadStudy.Trial) -> String {
@@ -86,35 +107,52 @@ public struct LoadStudyText {
     return "work piles up" + (longest.map { " at \(clipped($0.name))" } ?? "")
   }
 
+  /// The remedy that was tried against the worst faults, and left the fewest of them.
+  private var bestHelp: LoadStudy.Help? {
+    study.help.filter { $0.remaining != nil }.min { $0.remaining?.count ?? 0 < $1.remaining?.count ?? 0 }
+  }
+
   private mutating func writeFaults() {
     let tried = study.findings.compactMap { found in found.trial.map { (disturbance: found.disturbance, trial: $0) } }
     guard !tried.isEmpty else { return }
-    heading("One fault at a time, under continued load; the design must recover within \(study.recovers.rough):")
-    for (disturbance, trial) in study.staysDown {
-      claim("\(study.words(for: trial)): \(disturbance.words)", .bad, shownBy: study.command(trial))
-      if !study.answers.contains(where: \.isExpected) { explainPass(of: trial) }
-      guard let forGood = study.forGood?.trial, study.forGood?.disturbance == disturbance else { continue }
-      claim(
-        "and at \(forGood.rate.written) or more it never recovers (metastable)", .bad, shownBy: study.command(forGood))
+    let (down, best) = (study.staysDown, bestHelp)
+    let bound = study.at == nil && !study.unfinished.contains(.faults) ? "from" : "at"
+    var rows = down.enumerated().prefix(isVerbose ? .max : Self.mostFaults).map { position, found in
+      var cured = ""
+      if let best, let rate = best.trial?.rate {
+        let result = best.remaining?.contains(found.disturbance) == true ? "stays down" : "recovers"
+        cured = position < best.tried ? "\(result) at \(written(rate))" : "not tried"
+      }
+      let cells = [found.disturbance.words, "stays down \(bound) \(written(found.trial.rate))", cured]
+      return Row(cells: cells, command: study.command(found.trial))
+    }
+    if rows.count < down.count, let last = down.last {
+      let rates = "\(written(down[rows.count].trial.rate)) to \(written(last.trial.rate))"
+      rows.append(Row(cells: ["\(down.count - rows.count) more (-v)", "stays down \(bound) \(rates)", ""]))
     }
     for (disturbance, trial) in tried where trial.result == .undecided {
-      claim("\(study.words(for: trial)): \(disturbance.words)", .warning, shownBy: study.command(trial))
+      let cells = [disturbance.words, "undecided at \(written(trial.rate))", ""]
+      rows.append(Row(cells: cells, ink: .warning, command: study.command(trial)))
     }
-    let served = tried.filter(\.trial.isServed)
-    guard let slowest = served.max(by: { $0.trial.recovery ?? .zero < $1.trial.recovery ?? .zero }) else { return }
-    let which =
-      served.count == 1
-      ? ""
-      : served.count == tried.count ? "slowest of all \(served.count): " : "slowest of \(served.count) other faults: "
-    claim(
-      "\(study.words(for: slowest.trial)): \(which)\(slowest.disturbance.words)", .good,
-      shownBy: study.command(slowest.trial)
-    )
+    let served = tried.filter(\.trial.isServed).sorted { $0.trial.recovery ?? .zero > $1.trial.recovery ?? .zero }
+    for (disturbance, trial) in served.prefix(isVerbose ? .max : 1) {
+      let group = counted(served.count, served.count == tried.count ? "fault" : "other fault")
+      let time = max(trial.recovery ?? .zero, .seconds(1)).rough
+      let name = isVerbose || served.count == 1 ? disturbance.words : group
+      let cells = [name, "recovers at \(written(trial.rate)) within \(time)", ""]
+      rows.append(Row(cells: cells, ink: .good, command: study.command(trial)))
+    }
+    table(["fault", "\(study.recovers.rough) after it ends", best.map { "with \($0.remedy.written)" } ?? ""], rows)
   }
 
   private mutating func writeSmallest() {
+    if study.forGood?.trial != nil || study.smallest?.trial != nil { text.line() }
+    if let found = study.forGood, let trial = found.trial {
+      let words = "From \(written(trial.rate)) it never recovers after \(found.disturbance.words) (metastable)."
+      claim(words, .bad, shownBy: study.command(trial))
+    }
     guard let smallest = study.smallest, let trial = smallest.trial else { return }
-    heading("The smallest fault that keeps it down at \(trial.rate.written): \(smallest.disturbance.words).")
+    text.paragraph("The smallest fault that keeps it down at \(written(trial.rate)): \(smallest.disturbance.words).")
     let calls = trial.measures?.calls.compactMap { call -> String? in
       guard let sent = call.sent.last, let meant = call.meant.last, meant > 0, 10 * sent > 11 * meant else {
         return nil
@@ -132,19 +170,28 @@ public struct LoadStudyText {
 
   private mutating func writeHelp() {
     guard let worst = study.staysDown.first, !study.help.isEmpty else { return }
-    heading("What would help when \(worst.disturbance.words):")
-    for help in study.help.sorted(by: { $0.trial?.rate.perHour ?? 0 > $1.trial?.rate.perHour ?? 0 }) {
-      guard let trial = help.trial else { continue }
-      let all = help.tried == study.staysDown.count ? "every fault" : "the first \(help.tried) faults"
-      let others = help.remaining.map {
-        $0.isEmpty ? ", from \(all) above" : ", but not when \(enumerated($0.map(\.words), "or"))"
+    let ranked = study.help.sorted { $0.trial?.rate.perHour ?? 0 > $1.trial?.rate.perHour ?? 0 }
+    let rows = ranked.compactMap { help in
+      help.trial.map { trial in
+        Row(
+          cells: [help.remedy.written, "recovers at \(written(trial.rate))"],
+          command: study.command(trial, with: help.remedy))
       }
-      claim(
-        "\(help.remedy.words) recovers at \(trial.rate.written)\(others ?? "")",
-        shownBy: study.command(trial, with: help.remedy))
     }
-    let useless = study.help.filter { $0.trial == nil }.map(\.remedy.words)
-    if !useless.isEmpty { text.paragraph("does not help: \(useless.joined(separator: ", "))", indent: 2) }
+    if rows.isEmpty { text.line() } else { table(["try --with", "when \(worst.disturbance.words)"], rows) }
+    let useless = study.help.filter { $0.trial == nil }.map(\.remedy.written)
+    if !useless.isEmpty { text.paragraph("Does not help: \(useless.joined(separator: ", ")).", .muted) }
+  }
+
+  /// The command for the worst result.
+  private mutating func writeCommand() {
+    let failed = study.staysDown.first?.trial ?? (study.sustained == nil ? study.notSustained : nil)
+    guard let trial = failed ?? study.sustained else { return }
+    text.line()
+    let which = !study.staysDown.isEmpty ? "the first fault" : "this load"
+    text.line("To see \(which)\(isVerbose ? "" : " (-v has a command for each result)"):")
+    text.line("  \(study.command(trial))", .accent)
+    if failed != nil, study.sustained == nil || !study.answers.contains(where: \.isExpected) { explainPass(of: trial) }
   }
 
   private mutating func writeEnd() {

@@ -41,6 +41,11 @@ public enum ComparisonMarkdown {
     lines.append("| **clean runs** | \(clean.joined(separator: " | ")) |")
     lines.append("| **complete** | \(complete.joined(separator: " | ")) |")
     let options = "Seed \(comparison.seed), with `--logs \(comparison.logs.rawValue)`"
+    let codes = Set(totals.flatMap(\.codes).map(\.rawValue)).sorted()
+    lines += [
+      "", "Each cell has the anomalies of one run, then the reply, then the completion. \(ComparisonText.legend)",
+    ]
+    if !codes.isEmpty { lines += [""] + codes.map { "- " + markdownSentence(AnomalyGuide.definition(of: $0)) } }
     return lines + ["", "\(options). Written by \(programVersion)."]
   }
 

@@ -79,12 +79,12 @@ public enum ComparisonText {
       text.paragraph(AnomalyGuide.definition(of: code), indent: 2, .muted)
     }
     text.line()
-    text.paragraph(
-      "Seed \(comparison.seed), with --logs \(comparison.logs.rawValue). Clean: runs without an anomaly. Accepted: "
-        + "triggers whose caller was answered or whose message was stored. Complete: triggers whose expected work was "
-        + "all done.",
-      .muted)
+    text.paragraph("Seed \(comparison.seed), with --logs \(comparison.logs.rawValue). \(legend)", .muted)
   }
+
+  static let legend =
+    "Clean: runs without an anomaly. Accepted: triggers whose caller was answered or whose message was stored. "
+    + "Complete: triggers whose expected work was all done."
 }
 
 /// The sums over the runs of one design.

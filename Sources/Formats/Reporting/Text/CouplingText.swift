@@ -6,7 +6,7 @@ import Text
 
 /// The coupling of graphs for people: of one what it means, of several their figures side by side.
 public enum CouplingText {
-  public static func bytes(of designs: [CoupledDesign], style: TextStyle) -> [UInt8] {
+  public static func bytes(of designs: [CoupledDesign], showsAll: Bool, style: TextStyle) -> [UInt8] {
     var text = StyledText(style: style)
     for var design in designs.map(\.design) {
       // Warnings are about runs; `check` and `lint` tell them.
@@ -16,25 +16,25 @@ public enum CouplingText {
     let known = designs.compactMap(\.coupling)
     switch known.count {
     case 0: break
-    case 1: write(known[0], to: &text)
+    case 1: write(known[0], showsAll: showsAll, to: &text)
     default:
       let labels = designs.filter { $0.coupling != nil }.map(\.design).labels { clipped($0, to: 24) }
-      compare(known, labels: labels, to: &text)
+      compare(known, labels: labels, showsAll: showsAll, to: &text)
     }
     return text.bytes
   }
 
   // MARK: One graph
 
-  private static func write(_ coupling: CouplingReport, to text: inout StyledText) {
+  private static func write(_ coupling: CouplingReport, showsAll: Bool, to text: inout StyledText) {
     let graph = coupling.graph
     text.add(graph.name, .strong)
     text.line("  \(counted(graph.nodes.count, "node")), \(counted(graph.channels.count, "channel"))", .muted)
-    legend(to: &text)
-    let lines = coupling.metrics.map { (card: type(of: $0).card, reading: $0.reading(in: graph)) }
+    let all = zip(coupling.metrics, coupling.readings).map { (card: type(of: $0).card, reading: $1) }
+    let lines = all.filter { showsAll || $0.reading.isMarked }
     let titles = (lines.map { displayWidth($0.card.title) }.max() ?? 0) + 2
     let figures = (lines.map { displayWidth($0.reading.figure) }.max() ?? 0) + 2
-    for theme in MetricTheme.allCases {
+    for theme in MetricTheme.allCases where lines.contains(where: { $0.card.theme == theme }) {
       text.line()
       text.line(theme.rawValue, .strong)
       for line in lines where line.card.theme == theme {
@@ -44,17 +44,24 @@ public enum CouplingText {
         text.hanging(line.reading.sentence, indent: 2 + titles + figures)
       }
     }
+    text.line()
+    legend(to: &text)
+    guard !showsAll else { return }
+    text.paragraph("\(lines.count) of \(all.count) metrics are marked; --all prints the rest.", .muted)
   }
 
   // MARK: Several
 
   /// As many columns as fit, and the rest below.
-  private static func compare(_ designs: [CouplingReport], labels: [String], to text: inout StyledText) {
+  private static func compare(
+    _ designs: [CouplingReport], labels: [String], showsAll: Bool, to text: inout StyledText
+  ) {
     let cards = designs[0].metrics.map { type(of: $0).card }
     let titles = (cards.map { displayWidth($0.title) }.max() ?? 0) + 2
-    let readings = designs.map { design in design.metrics.map { $0.reading(in: design.graph) } }
+    let readings = designs.map(\.readings)
+    let rows = cards.enumerated().filter { row, _ in showsAll || readings.contains { $0[row].isMarked } }
     let widths = zip(labels, readings).map { label, readings in
-      max(displayWidth(label), readings.map { displayWidth($0.figure) + 2 }.max() ?? 0) + 2
+      max(displayWidth(label), rows.map { displayWidth(readings[$0.offset].figure) + 2 }.max() ?? 0) + 2
     }
     var next = 0
     while next < designs.count {
@@ -66,9 +73,9 @@ public enum CouplingText {
         text.add(labels[design], padded: widths[design], .strong)
       }
       text.line()
-      for theme in MetricTheme.allCases {
+      for theme in MetricTheme.allCases where rows.contains(where: { $0.element.theme == theme }) {
         text.line(theme.rawValue, .strong)
-        for (row, card) in cards.enumerated() where card.theme == theme {
+        for (row, card) in rows where card.theme == theme {
           text.add(card.title, padded: titles)
           for design in next..<end {
             let reading = readings[design][row]
@@ -82,13 +89,38 @@ public enum CouplingText {
     }
     text.line()
     legend(to: &text)
-    text.paragraph("`headway coupling` with one of them says what each figure means there.", .muted)
+    let rest = showsAll ? "" : "\(rows.count) of \(cards.count) metrics are marked; --all prints the rest. "
+    text.paragraph("\(rest)For one design, `headway coupling` explains each figure.", .muted)
   }
 
   private static func legend(to text: inout StyledText) {
     text.paragraph(
       "Marks: ! look here first, ~ worth reviewing. Computed from the structure alone: nothing ran.", .muted)
   }
+}
+
+extension CouplingReport {
+  /// The readings of all metrics, each bare number followed by its unit.
+  fileprivate var readings: [MetricReading] {
+    metrics.map { metric in
+      var reading = metric.reading(in: graph)
+      if let unit = Self.units[type(of: metric).card.id], reading.figure.first?.isNumber == true {
+        reading.figure += " " + (reading.figure == "1" ? unit.one : unit.many)
+      }
+      return reading
+    }
+  }
+
+  private static let units: [String: (one: String, many: String)] = [
+    "M1": ("node", "nodes"), "M3": ("node", "nodes"), "M4": ("node", "nodes"), "M7": ("call", "calls"),
+    "M12": ("node", "nodes"), "M13": ("node", "nodes"), "M14": ("dependency", "dependencies"),
+    "M15": ("dependent", "dependents"), "M17": ("reader", "readers"), "M20": ("non-core", "non-core"),
+    "M23": ("delivery", "deliveries"), "M27": ("copy", "copies"),
+  ]
+}
+
+extension MetricReading {
+  fileprivate var isMarked: Bool { !tone.mark.isEmpty }
 }
 
 extension MetricReading.Tone {

@@ -1,35 +1,98 @@
 public import Checking
 import DesignDiff
 import Documents
-import Results
+public import LabEngine
+import Primitives
+import ProgressGraph
+public import Results
 import Text
 
-/// The changes of a design for people: what, where, and why it matters.
+/// The text report of `headway diff`: what now holds and breaks, then one entry for each edit.
 public enum DiffText {
-  public static func bytes(of report: DiffReport, style: TextStyle) -> [UInt8] {
+  /// One of the two versions of the design.
+  public struct Version {
+    let graph: Graph?
+    let check: GraphReport?
+
+    /// - Parameter check: nil if the version was not checked.
+    public init(_ loaded: LoadedGraph, check: GraphReport?) { (graph, self.check) = (loaded.graph, check) }
+
+    fileprivate func names(_ isWanted: (ExpectationReport) -> Bool) -> [String] {
+      (check?.expectations ?? []).filter(isWanted).map(\.name)
+    }
+  }
+
+  private static let indent = 14
+
+  public static func bytes(
+    of report: DiffReport, from old: Version, to new: Version, isVerbose: Bool, style: TextStyle
+  ) -> [UInt8] {
     var text = StyledText(style: style)
-    text.add(report.old, .strong)
-    text.add(" ")
-    text.add(.dash, .muted)
-    text.add(" ")
-    text.line(report.new, .strong)
-    for located in report.changes {
-      let change = located.change
-      text.line()
-      text.add(change.weight.rawValue, padded: 10, ink(of: change.weight))
-      text.add(clipped(change.subject), .strong)
-      text.line(" \(clipped(change.change, to: 200))")
-      let basis = change.basis.map { " (headway explain \($0))" } ?? ""
-      text.paragraph("\(clipped(change.reason, to: 400))\(basis)", indent: 10)
-      text.blanks(10)
-      text.line("\(located.file):\(located.span.line):\(located.span.column)", .muted)
-    }
+    text.line("\(report.old) -> \(report.new)", .strong)
     text.line()
-    let counts = DesignChange.Weight.allCases.map { weight in
-      "\(report.changes.count { $0.change.weight == weight }) \(weight.rawValue)"
+    guard !report.changes.isEmpty, let before = old.graph, let after = new.graph else {
+      text.line("The design has not changed.")
+      return text.bytes
     }
-    text.line(report.changes.isEmpty ? "The design has not changed." : enumerated(counts))
+    writeExpectations(from: old, to: new, to: &text)
+    writeRules(of: report, to: &text)
+    text.line()
+    let entries = isVerbose ? report.changes : report.edits(from: before, to: after)
+    for entry in entries { write(entry, isVerbose: isVerbose, to: &text) }
+    if !entries.isEmpty { text.line() }
+    let counts = DesignChange.Weight.allCases.map { weight in
+      "\(entries.count { $0.change.weight == weight }) \(weight.rawValue)"
+    }
+    text.line(enumerated(counts) + (isVerbose ? "" : "; -v lists every consequence, with reasons."))
     return text.bytes
+  }
+
+  private static func row(_ label: String, _ items: [String], _ ink: Ink, to text: inout StyledText) {
+    guard !items.isEmpty else { return }
+    text.add(label, padded: indent, ink)
+    let more = items.count > 12 ? ["\(items.count - 12) more"] : []
+    text.hanging((items.prefix(12).map { clipped($0, to: 200) } + more).joined(separator: "; "), indent: indent)
+  }
+
+  private static func writeExpectations(from old: Version, to new: Version, to text: inout StyledText) {
+    let (held, broke) = (Set(old.names(\.holds)), Set(old.names(\.isBroken)))
+    let (holds, breaks) = (new.names(\.holds), new.names(\.isBroken))
+    let unfinished = [old, new].compactMap(\.check).filter(\.isOpen).map(\.file)
+    // An unfinished check of the old version may have missed the same failure.
+    let isNew = { (name: String) in !broke.contains(name) && (held.contains(name) || old.check?.isOpen == false) }
+    let untested = old.names { $0.holds || $0.isBroken }.filter { !holds.contains($0) && !breaks.contains($0) }
+    let rows: [(label: String, names: [String], ink: Ink)] = [
+      ("now holds", holds.filter(broke.contains), .good),
+      ("now breaks", breaks.filter(isNew), .bad),
+      ("still breaks", breaks.filter(broke.contains), .warning),
+      ("breaks", breaks.filter { !isNew($0) && !broke.contains($0) }, .warning),
+      ("not tested", new.check?.isOpen == true ? [] : untested, .warning),
+    ]
+    for (label, names, ink) in rows { row(label, names, ink, to: &text) }
+    row("not known", unfinished.map { "the check of \($0) did not finish (see --budget)" }, .warning, to: &text)
+    guard unfinished.isEmpty, rows.allSatisfy(\.names.isEmpty) else { return }
+    row("expectations", ["\(holds.count) hold, none is broken"], .good, to: &text)
+  }
+
+  private static func writeRules(of report: DiffReport, to text: inout StyledText) {
+    let fixed = report.changes.map(\.change).filter { $0.isAboutRule && $0.isInOld }
+    let items = fixed.compactMap(\.basis).withoutRepeats.map { code in
+      "\(code) at \(few(fixed.filter { $0.basis == code }.map(\.subject).withoutRepeats))"
+    }
+    row("fixed", items, .good, to: &text)
+  }
+
+  private static func write(_ located: DiffReport.Change, isVerbose: Bool, to text: inout StyledText) {
+    let change = located.change
+    let place = "\(located.file):\(located.span.line):\(located.span.column)"
+    let words = "\(clipped(change.subject)) \(clipped(change.change, to: 200))"
+    text.add(change.weight.rawValue, padded: 10, ink(of: change.weight))
+    guard isVerbose || change.weight != .safe else { return text.hanging(words, indent: 10) }
+    text.hanging(words, indent: 10, .strong)
+    let basis = change.basis.map { " (headway explain \($0))" } ?? ""
+    text.paragraph("\(clipped(change.reason, to: 400))\(basis)", indent: 10)
+    text.blanks(10)
+    text.line(place, .muted)
   }
 
   private static func ink(of weight: DesignChange.Weight) -> Ink {

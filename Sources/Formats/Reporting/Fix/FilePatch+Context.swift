@@ -1,0 +1,40 @@
+import Results
+
+extension FilePatch {
+  /// One line of a printed diff.
+  struct Line {
+    /// The line's number in the unedited file; nil for an added line.
+    var number: Int?
+    var text: String
+    var ink: Ink
+  }
+
+  /// The diff, with the lines that enclose each change. In YAML those name the node and the step, which the adjacent
+  /// lines often do not.
+  func linesInContext(of old: [UInt8]) -> [Line] {
+    let source = String(decoding: old, as: UTF8.self).split(omittingEmptySubsequences: false) {
+      $0 == "\n" || $0 == "\r\n" || $0 == "\r"
+    }
+    func plain(_ line: String) -> String { line.filter { !$0.isNewline } }
+    var shown = 0
+    return hunks.flatMap { hunk in
+      var depth = (hunk.removed + hunk.added).compactMap { Self.depth(of: plain($0)[...]) }.first ?? 0
+      var context: [Line] = []
+      for index in source.indices.prefix(hunk.line - 1).dropFirst(shown).reversed() {
+        guard let outer = Self.depth(of: source[index]), outer < depth else { continue }
+        context.insert(Line(number: index + 1, text: "  " + source[index], ink: .muted), at: 0)
+        depth = outer
+      }
+      shown = hunk.line - 1 + hunk.removed.count
+      let removed = hunk.removed.enumerated().map { Line(number: hunk.line + $0, text: "- " + plain($1), ink: .bad) }
+      return context + removed + hunk.added.map { Line(text: "+ " + plain($0), ink: .good) }
+    }
+  }
+
+  /// How deeply a line is nested; nil for blank lines and comments. A list may be indented no more than its key.
+  private static func depth(of line: Substring) -> Int? {
+    let content = line.drop { $0 == " " }
+    guard let first = content.first, first != "#" else { return nil }
+    return line.count - content.count + (first == "-" ? 1 : 0)
+  }
+}

@@ -64,7 +64,8 @@ public struct OrchestratorScope: CouplingMetric {
     let tone: MetricReading.Tone = largest > 0.25 || teams > 3 ? .fair : .good
     guard largest > 0 else {
       return MetricReading(
-        "0%", tone, "\(graph[widest.node].name) orchestrates only core nodes, in \(counted(teams, "team")).")
+        "0%", tone,
+        "\(graph[widest.node].name) orchestrates only nodes that the goal needs, in \(counted(teams, "team")).")
     }
     return MetricReading(
       percentage(largest), tone,

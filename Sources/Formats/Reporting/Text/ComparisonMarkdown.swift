@@ -1,5 +1,6 @@
 public import Checking
 import LabEngine
+import ProgressGraph
 import Results
 
 /// A comparison as a Markdown table, for pull requests: faults against designs.

@@ -58,20 +58,19 @@ public enum DiffText {
     let (held, broke) = (Set(old.names(\.holds)), Set(old.names(\.isBroken)))
     let (holds, breaks) = (new.names(\.holds), new.names(\.isBroken))
     let unfinished = [old, new].compactMap(\.check).filter(\.isOpen).map(\.file)
-    // An unfinished check of the old version may have missed the same failure.
-    let isNew = { (name: String) in !broke.contains(name) && (held.contains(name) || old.check?.isOpen == false) }
     let untested = old.names { $0.holds || $0.isBroken }.filter { !holds.contains($0) && !breaks.contains($0) }
     let rows: [(label: String, names: [String], ink: Ink)] = [
       ("now holds", holds.filter(broke.contains), .good),
-      ("now breaks", breaks.filter(isNew), .bad),
+      ("now breaks", breaks.filter(held.contains), .bad),
       ("still breaks", breaks.filter(broke.contains), .warning),
-      ("breaks", breaks.filter { !isNew($0) && !broke.contains($0) }, .warning),
+      // The old version lacks these, or its check did not test them.
+      ("breaks", breaks.filter { !held.contains($0) && !broke.contains($0) }, .warning),
       ("not tested", new.check?.isOpen == true ? [] : untested, .warning),
     ]
     for (label, names, ink) in rows { row(label, names, ink, to: &text) }
     row("not known", unfinished.map { "the check of \($0) did not finish (see --budget)" }, .warning, to: &text)
     guard unfinished.isEmpty, rows.allSatisfy(\.names.isEmpty) else { return }
-    row("expectations", ["\(holds.count) hold, none is broken"], .good, to: &text)
+    row("expectations", ["none is broken, \(holds.count) tested"], .good, to: &text)
   }
 
   private static func writeRules(of report: DiffReport, to text: inout StyledText) {

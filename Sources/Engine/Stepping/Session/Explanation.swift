@@ -1,6 +1,6 @@
 import GraphNodes
 import LabEngine
-import Primitives
+public import Primitives
 public import ProgressGraph
 public import Results
 import Simulation
@@ -28,17 +28,32 @@ public struct Explanation: Equatable, Sendable {
     case notJudged(String, reason: String)
     case wait(String)
   }
+  /// The run that is explained, for output that selects its own events.
+  public struct Evidence: Equatable, Sendable {
+    public enum Topic: Equatable, Sendable {
+      /// `root` is the request that it hit; nil for an overload.
+      case anomaly(AnomalyCode, subject: String, root: UInt64?, account: AnomalyAccount?)
+      /// `target` is what the work at the place waits for, if any.
+      case wait(Edge.End, step: Int, target: String?)
+    }
+    public let topic: Topic
+    public let trace: [TraceEvent]
+    @Boxed public private(set) var graph: Graph
+  }
   public var question: Question
   /// Empty where there is nothing to explain.
   public var lines: [Line]
-  /// Of a violation.
+  /// Of a violation; nil until `LabSession.advise` has looked for some.
   public var advice: Advice?
   /// Of a violation, where attempts met at a row.
   public var race: Race?
+  /// Nil where there is nothing to explain.
+  @Boxed public internal(set) var evidence: Evidence?
 
   public init(_ question: Question, lines: [Line]) {
     self.question = question
     self.lines = lines
+    evidence = nil
   }
 }
 
@@ -175,8 +190,9 @@ struct Explainer {
   /// The first sign that somebody gave of a fault.
   private func notice(of fault: Int, before end: Int, _ order: HappenedBefore) -> Int? {
     guard fault < end else { return nil }
-    return (fault + 1..<end).first { position in
-      trace[position].kind == .failure && order.ancestors(of: [trace[position].step])[trace[fault].step]
+    // Each candidate costs a pass over the run, and a run under load has thousands of failures.
+    return (fault + 1..<end).lazy.filter { trace[$0].kind == .failure }.prefix(20).first { position in
+      order.ancestors(of: [trace[position].step])[trace[fault].step]
     }
   }
 

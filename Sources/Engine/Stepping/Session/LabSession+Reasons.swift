@@ -28,10 +28,17 @@ extension LabSession {
       }
       let failure = SeenFailure(first.cause, in: deployment.graph)
       var explanation = explainer.explain(failure, at: min(first.cause.step, branch.tip), called: name, pace: pace)
-      if let loaded, failure.code != .overload { explanation.advice = advice(against: failure, of: loaded, pace: pace) }
+      let root = failure.code == .overload ? nil : first.cause.anomaly?.root ?? first.cause.failure?.root
+      let account =
+        first.cause.anomaly?.account(in: deployment.graph) ?? first.cause.failure.map { AnomalyAccount($0.reason) }
+      explanation.evidence = evidence(.anomaly(failure.code, subject: failure.subject, root: root, account: account))
+      if let loaded { advise(on: &explanation, of: loaded, pace: pace) }
       return explanation
     case .place(.node(let node)):
-      return explainer.explain(deployment.machine(of: node), at: moment.step, called: graph[node].name)
+      var explanation = explainer.explain(deployment.machine(of: node), at: moment.step, called: graph[node].name)
+      let target = moment.progress.lazy.flatMap(\.works).compactMap { $0.target(ofWaitAt: graph[node].name) }.first
+      explanation.evidence = evidence(.wait(.node(node), step: moment.step, target: target))
+      return explanation
     case .place(.channel(let channel)):
       guard let broker = deployment.brokers[channel.index] else {
         return Explanation(.wait(graph[channel].name), lines: [])
@@ -40,14 +47,21 @@ extension LabSession {
     }
   }
 
-  private func advice(against failure: SeenFailure, of loaded: LoadedGraph, pace: () -> Pace) -> Advice? {
+  private func evidence(_ topic: Explanation.Evidence.Topic) -> Explanation.Evidence {
+    Explanation.Evidence(topic: topic, trace: branches[point.branch].trace, graph: graph)
+  }
+
+  /// Adds the edit that removes an explained failure of the present branch. It repeats the run on edited designs, so it
+  /// takes longer than `explain`.
+  public func advise(on explanation: inout Explanation, of loaded: LoadedGraph, pace: () -> Pace = { .goOn }) {
+    guard case .anomaly(let code, let subject, _, _)? = explanation.evidence?.topic, code != .overload else { return }
     let (branch, plan) = (branches[point.branch], recipe(of: point.branch).plan)
     let run = FailingRun(
       load: NamedLoad(plan.load, in: graph), faults: plan.faults.map(FaultText(graph: deployment.graph).named),
       choices: plan.choices, options: options,
       interventions: branch.interventions.map(\.saved))
-    let symptom = Advice.Symptom(failure.code, failure.subject)
-    return Lab.advice(against: symptom, run, of: loaded, steps: branch.tip, pace: pace)
+    let symptom = Advice.Symptom(code, subject)
+    explanation.advice = Lab.advice(against: symptom, run, of: loaded, steps: branch.tip, pace: pace)
   }
 
   /// What makes the run of a branch, from its beginning.
@@ -129,5 +143,13 @@ extension LabSession {
   public var firstViolation: Int? {
     let branch = branches[point.branch]
     return branch.judgement.violations.map(\.cause.step).min().map { min(max(0, $0), branch.tip) }
+  }
+}
+
+extension WorkReport {
+  /// What this work, or work below it, waits for at a node.
+  fileprivate func target(ofWaitAt name: String) -> String? {
+    (node == name ? steps.compactMap(\.waitsFor).first : nil)
+      ?? steps.flatMap(\.below).compactMap { $0.target(ofWaitAt: name) }.first
   }
 }

@@ -70,7 +70,7 @@ import Testing
 
   @Test func theTextPointsAtTheTrueStepAndSaysHowToSeeItAgain() throws {
     let folder = try folder("naive.yaml", Designs.naive)
-    let run = try Program.run(["check", "naive.yaml", "--logs", "ideal"], in: folder.url)
+    let run = try Program.run(["check", "naive.yaml", "--logs", "ideal", "-v"], in: folder.url)
     #expect(run.output.contains("  --> naive.yaml:11:15\n"))
     let again = try #require(
       run.output.firstMatch(of: /= again: headway run naive\.yaml --fault '([^']+)' --logs ideal\n/))
@@ -126,8 +126,7 @@ import Testing
     #expect(run.status == 1)
     #expect(report.graphs.map { $0["verdict"] as? String } == ["pass", "fail"])
     let text = try Program.run(["check", "a.yaml", "b.yaml", "--faults", "0"], in: folder.url)
-    let last = "; 2 scenarios, 0 search runs; seed 1, with --logs replicated\n"
-    #expect(text.output.contains("FAIL  2 graphs: 1 pass and 1 fail; ") && text.output.hasSuffix(last))
+    #expect(text.output.contains(/\nFAIL  .* in 2 graphs: 1 pass and 1 fail\n$/))
   }
 
   @Test func manyJobsGiveTheSameBytes() throws {

@@ -21,7 +21,7 @@ import Testing
   private static let fixtures = [
     Fixture("all holds", ["check", "sound.yaml", "--faults", "0"], 0, "PASS"),
     // Something is wrong.
-    Fixture("an outcome that does not come", ["check", "wrong.yaml", "--faults", "0"], 1, "declared: DUP"),
+    Fixture("an outcome that does not come", ["check", "wrong.yaml", "--faults", "0"], 1, "but declares DUP"),
     Fixture("a budget exceeded", ["check", "deep.yaml", "--faults", "0"], 1, "HW702"),
     Fixture("a finding, forgiven by nobody", ["lint", "naive.yaml"], 1, "HW201"),
     Fixture("a failure, then designs that hold", ["check", "wrong.yaml", "sound.yaml", "--faults", "0"], 1, "FAIL"),

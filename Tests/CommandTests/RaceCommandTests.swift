@@ -27,7 +27,7 @@ import Testing
   private func run(_ arguments: [String]) throws -> Program { try Program.run(arguments, in: folder.url) }
 
   @Test func `check prints the race, and a command that repeats it`() throws {
-    let check = try run(["check", "shop.yaml", "--logs", "ideal"])
+    let check = try run(["check", "shop.yaml", "--logs", "ideal", "-v"])
     let words = check.output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
     #expect(check.status == 1 && words.contains("(the triggers share only `sku`)"))
     #expect(words.contains("a race, which needs no fault") && words.contains("The race on `stock` for sku-1:"))

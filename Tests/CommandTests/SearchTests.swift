@@ -23,7 +23,7 @@ import Testing
     #expect(report.search()?["faults"] as? Int == 2 && report.search()?["complete"] as? Bool == true)
     let runs = (report.search()?["runs"] as? Int ?? 0, single.search()?["runs"] as? Int ?? 0)
     #expect(runs.0 > 3 * runs.1 && runs.1 > 5)
-    let text = try Program.run(["check", "a.yaml", "--faults", "2", "--logs", "ideal"], in: folder.url)
+    let text = try Program.run(["check", "a.yaml", "--faults", "2", "--logs", "ideal", "-v"], in: folder.url)
     #expect(text.output.contains(" runs with at most 2 faults each, "))
   }
 
@@ -56,7 +56,7 @@ import Testing
     #expect((explored["approximations"] as? [String])?.count == 1)
     let (bounded, open) = try check(["a.yaml", "--exhaustive", "--faults", "0", "--budget", "9"], in: folder)
     #expect(bounded.status == 3 && open.verdict == "inconclusive")
-    let text = try Program.run(["check", "a.yaml", "--exhaustive", "--logs", "ideal"], in: folder.url)
+    let text = try Program.run(["check", "a.yaml", "--exhaustive", "--logs", "ideal", "-v"], in: folder.url)
     #expect(text.output.contains("  explored   ") && text.output.split(separator: "\n").allSatisfy { $0.count <= 100 })
   }
 

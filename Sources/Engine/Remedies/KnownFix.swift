@@ -1,7 +1,9 @@
 public import Checking
 import DesignRules
+import GraphFile
 public import LabEngine
 import Primitives
+import ProgressGraph
 public import Results
 import Synchronization
 
@@ -10,6 +12,9 @@ extension GraphReport {
   private static let mostRunsChecked = 2_000
   /// A check with more failing findings than this gets no automatic fix: the search is quadratic in their number.
   private static let mostFindings = 12
+  /// Bounds the number of edited designs times their steps. Each one is parsed and linted, which in a large design
+  /// costs more than its runs.
+  private static let mostStepsRead = 8_000
 
   /// Searches for an edit that makes a failed check pass, within a few times the work of that check.
   ///
@@ -24,6 +29,9 @@ extension GraphReport {
       let rules = options.rules
     else { return }
     guard findings.count(where: { !$0.isSuppressed && $0.severity >= failOn }) <= Self.mostFindings else { return }
+    // Edits that make a design with a mistyped name pass would hide the typo.
+    let typos = [DiagnosticCode.unknownNode, .unknownChannel].map(\.rawValue)
+    guard let graph = loaded.graph, !diagnostics.contains(where: { typos.contains($0.code) }) else { return }
     // Estimate the cost of checking one candidate fix from the lengths of the scenarios and failing runs it repeats.
     let lengths = (scenarios.map(\.steps) + (search?.violations ?? []).map(\.steps)).map {
       $0 / Execution.stepsPerQuestion
@@ -31,6 +39,7 @@ extension GraphReport {
     let (repeated, ordinary) = (lengths.reduce(0, +), 1 + min(lengths.min() ?? 0, 8))
     var request = FixRequest(run: options.run, rules: rules)
     (request.failOn, request.isThorough) = (failOn, false)
+    request.mostDrafts = Self.mostStepsRead / max(1, graph.steps.count)
     request.mostWorkOfDraft = (64 + runs / 2) * ordinary + 2 * repeated
     let most = (800 + 6 * runs) * ordinary + 5 * repeated
     let asked = Atomic(0)

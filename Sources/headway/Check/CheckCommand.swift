@@ -3,7 +3,6 @@ import Checking
 import Glibc
 import LabEngine
 import Primitives
-import Remedies
 import Reporting
 import Results
 
@@ -15,6 +14,7 @@ struct CheckCommand: ParsableCommand {
     discussion: """
       EXAMPLES:
         headway check Graphs
+        headway check checkout.yaml -v                      with traces and coverage
         headway check checkout.yaml --format json --output report.json
         headway check template.yaml                         CloudFormation, SAM, Terraform, serverless.yml
         headway check checkout.yaml --faults 0              only the scenarios
@@ -29,10 +29,6 @@ struct CheckCommand: ParsableCommand {
 
       Runs saved in `headway-regressions` beside a graph are executed first: one that still fails fails the check.
 
-      A shard runs its share of the single faults and random schedules of every design, so one large design is split \
-      as evenly as many small ones. Work that cannot be split is assigned to one shard per design: scenarios, saved \
-      runs, pairs of faults (`--faults 2`) and interleavings.
-
       Exit code 0: no failures; 1: failures; 2: a file cannot be checked; 3: the check is incomplete.
       """)
 
@@ -40,57 +36,19 @@ struct CheckCommand: ParsableCommand {
     help: ArgumentHelp("Graph files, or folders with graph files below.", valueName: "graph"), completion: .file())
   var paths: [String]
 
-  @Option(
-    help: ArgumentHelp("The number of faults to inject per run. (default: 1)", valueName: "0|1|2"),
-    transform: Self.parseFaults)
-  var faults: Int = 1
+  @OptionGroup(title: "Search") var search: SearchArguments
+  @OptionGroup(title: "Search") var engine: EngineOptions
+  @OptionGroup(title: "What fails") var verdict: VerdictOptions
+  @OptionGroup(title: "What fails") var rules: RuleArguments
+  @OptionGroup(title: "What fails") var baseline: BaselineArguments
+  @OptionGroup(title: "Output") var detail: VerboseOption
+  @OptionGroup(title: "Output") var output: OutputOptions
+  @OptionGroup(title: "Running") var work: WorkArguments
+  @OptionGroup(title: "Running") var watching: WatchOption
 
-  @Option(
-    help: ArgumentHelp("Also run this many random fault schedules. (default: 0)", valueName: "n"),
-    transform: WholeNumber.within(0...1_000_000))
-  var seeds: Int = 0
-
-  @Flag(
-    help: """
-      Also explore every order of messages, writes and steps; with `--faults 1`, also a crash at each. For small \
-      graphs; `--logs ideal` keeps them small.
-      """)
-  var exhaustive = false
-
-  @Flag(help: "In a large design, run every single fault instead of three of each kind. This can take days.")
-  var everyFault = false
-
-  @Option(
-    help: ArgumentHelp(
-      "Stop after this time or this many states, and report what was skipped. Includes the search for advice.",
-      valueName: "duration|states"),
-    transform: SearchBudget.argument)
-  var budget: SearchBudget?
-
-  @Option(
-    help: ArgumentHelp(
-      "Save the shortest run of each failure in this folder. Outcomes that the file declares are not failures.",
-      valueName: "folder"), completion: .directory)
-  var save: String?
-
-  @Option(
-    help: ArgumentHelp(
-      "The number of parallel jobs; the result does not depend on it. (default: one per processor)",
-      valueName: "n"),
-    transform: WholeNumber.within(1...256))
-  var jobs: Int?
-
-  @Option(
-    help: ArgumentHelp(
-      "Run only shard k of n, and write a part for `headway merge` instead of a report.", valueName: "k/n"))
-  var shard: ShardArgument?
-
-  @OptionGroup var watching: WatchOption
-  @OptionGroup var engine: EngineOptions
-  @OptionGroup var rules: RuleArguments
-  @OptionGroup var baseline: BaselineArguments
-  @OptionGroup var verdict: VerdictOptions
-  @OptionGroup var output: OutputOptions
+  var budget: SearchBudget? { search.budget }
+  var save: String? { work.save }
+  var shard: ShardArgument? { work.shard }
 
   func run() throws {
     try refuseWhatNoPartCanDo()
@@ -106,7 +64,7 @@ struct CheckCommand: ParsableCommand {
   private func run(_ kept: inout [String: Checked]) throws {
     let designs = Notes(isSilent: output.quiet).designs(paths)
     var files = TakenFiles(reading: designs.map(\.path) + baseline.inputs)
-    let delivery = try Delivery(output, sparing: &files)
+    let delivery = try Delivery(output, isVerbose: detail.verbose, sparing: &files)
     let desk = try baseline.open(for: paths, rules.options, sparing: &files)
     // Not for `--save`: it may put a new run in the place of an older one.
     for design in designs {
@@ -115,7 +73,7 @@ struct CheckCommand: ParsableCommand {
     var saving = try SavedRuns(folder: save, sparing: files)
     let line = ProgressLine(isSilent: output.quiet)
     let limit = WorkLimit(budget)
-    let checked = helped(check(designs, limit, line, kept), limit)
+    let checked = helped(check(designs, for: delivery.form, limit, line, kept), for: delivery.form, limit)
     if watching.watch, !limit.hasStopped, !limit.hasCutHelp {
       for (path, design) in zip(designs, checked) { kept[path.path] = design }
     }
@@ -158,14 +116,16 @@ struct CheckCommand: ParsableCommand {
   var options: CheckOptions {
     let bound: Int? = if case .states(let count) = budget { count } else { nil }
     var options = CheckOptions(
-      run: engine.run, rules: rules.options, faults: faults, seeds: seeds, isExhaustive: exhaustive, stateLimit: bound)
-    if everyFault { options.mostActions = .max }
+      run: engine.run, rules: rules.options, faults: search.faults, seeds: search.seeds,
+      isExhaustive: search.exhaustive, stateLimit: bound)
+    if search.everyFault { options.mostActions = .max }
     return options
   }
 
   /// Checks all graphs, as many at a time as asked for; nil for those not begun before the limit was reached.
   private func check(
-    _ paths: [GraphPaths.Resolved], _ limit: WorkLimit, _ line: ProgressLine, _ kept: [String: Checked]
+    _ paths: [GraphPaths.Resolved], for form: Delivery.Form, _ limit: WorkLimit, _ line: ProgressLine,
+    _ kept: [String: Checked]
   ) -> [Checked?] {
     let options = options
     let crews = crews(graphs: paths.count)
@@ -190,7 +150,7 @@ struct CheckCommand: ParsableCommand {
         limit.finish(states: report.search?.states ?? 0)
         if shard == nil, report.verdict(failOn: verdict.failOn) == .fail {
           guard budget == nil else { return Checked(report: report, loaded: loaded, awaitsHelp: true) }
-          report.addHelp(for: output.format, of: loaded, options, failOn: verdict.failOn, within: limit)
+          report.addHelp(for: form, of: loaded, options, failOn: verdict.failOn, within: limit)
         }
         // The graphs of ten thousand files are not held for nothing.
         guard shard != nil else { return Checked(report: report, loaded: save == nil ? nil : loaded) }
@@ -201,11 +161,11 @@ struct CheckCommand: ParsableCommand {
   }
 
   /// Under a budget, advice waits until every design is checked, so that the format does not change the verdict.
-  private func helped(_ all: [Checked?], _ limit: WorkLimit) -> [Checked?] {
+  private func helped(_ all: [Checked?], for form: Delivery.Form, _ limit: WorkLimit) -> [Checked?] {
     let options = options
     return crews(graphs: all.count).graphs.map(all.count) { position in
       guard var design = all[position], design.awaitsHelp, let loaded = design.loaded else { return all[position] }
-      design.report.addHelp(for: output.format, of: loaded, options, failOn: verdict.failOn, within: limit)
+      design.report.addHelp(for: form, of: loaded, options, failOn: verdict.failOn, within: limit)
       design.awaitsHelp = false
       return design
     }
@@ -214,9 +174,9 @@ struct CheckCommand: ParsableCommand {
   /// Who checks several graphs at a time, and who tries several faults of one graph at a time. A bound on states must
   /// cut at the same place every time, so then the graphs take their turns.
   private func crews(graphs: Int) -> (graphs: Workers, faults: Workers) {
-    let all = Workers(jobs: jobs ?? Workers.processors)
+    let all = Workers(jobs: work.jobs ?? Workers.processors)
     let alone = Workers(jobs: 1)
-    let isLong = faults > 1 || seeds > 0
+    let isLong = search.faults > 1 || search.seeds > 0
     if case .states = budget { return (alone, all) }
     return graphs == 1 || isLong ? (alone, all) : (all, alone)
   }
@@ -226,25 +186,6 @@ struct CheckCommand: ParsableCommand {
     let states = report.graphs.reduce(0) { $0 + ($1.search?.states ?? 0) }
     let end = report.isComplete ? "" : ", stopped before the end"
     return "checked \(report.graphs.count) of \(asked): \(runs) runs, \(states) states\(end)"
-  }
-
-  // MARK: Options
-
-  @Sendable private static func parseFaults(_ word: String) throws -> Int {
-    guard let count = ["0", "1", "2"].firstIndex(of: word) else { throw ValidationError("Expected `0`, `1` or `2`.") }
-    return count
-  }
-}
-
-extension GraphReport {
-  /// Advice and a fix cost further runs, so they are looked for only where the format prints them.
-  mutating func addHelp(
-    for format: OutputOptions.Format, of loaded: LoadedGraph, _ options: CheckOptions, failOn: Severity,
-    within limit: WorkLimit
-  ) {
-    let pace: @Sendable () -> Pace = { limit.paceOfHelp() }
-    if format != .json { Lab.advise(onCheck: &self, of: loaded, options.run, pace: pace) }
-    if format == .text || format == .sarif { lookForFix(of: loaded, options, failOn: failOn, pace: pace) }
   }
 }
 

@@ -5,15 +5,22 @@ import Results
 
 /// Takes a finished report to where it was asked for, and ends the command with its exit code.
 struct Delivery {
-  private let format: OutputOptions.Format
+  /// The shape in which a report is printed.
+  struct Form {
+    var format = OutputOptions.Format.text
+    var detail = ReportText.Detail.short
+  }
+
+  private(set) var form = Form()
   private let colour: ColourChoice
   /// Nil for the standard output.
   private let file: OutputFile?
   private var omitsSuppressed = false
 
-  init(_ options: OutputOptions, sparing files: inout TakenFiles) throws(CommandFailure) {
-    try self.init(to: options.place, format: options.format, sparing: &files)
-    omitsSuppressed = options.omitSuppressed
+  init(_ options: OutputOptions, isVerbose: Bool = false, sparing files: inout TakenFiles) throws(CommandFailure) {
+    let detail = try options.detail(isVerbose: isVerbose)
+    try self.init(to: options.output, format: options.format, colour: options.color, sparing: &files)
+    (form.detail, omitsSuppressed) = (detail, options.omitSuppressed)
   }
 
   init(
@@ -24,7 +31,6 @@ struct Delivery {
 
   /// To the standard output, without colours.
   init() {
-    format = .text
     colour = .never
     file = nil
   }
@@ -36,14 +42,14 @@ struct Delivery {
     to path: String?, as option: String = "--output", format: OutputOptions.Format = .text,
     colour: ColourChoice = .never, sparing files: inout TakenFiles
   ) throws(CommandFailure) {
-    self.format = format
+    form.format = format
     self.colour = colour
     file = try path.map { path throws(CommandFailure) in try files.open(path, for: option) }
   }
 
   func deliver(_ report: Report) throws(CommandFailure) {
-    switch format {
-    case .text: try deliver(ReportText.bytes(of: report, style: style))
+    switch form.format {
+    case .text: try deliver(ReportText.bytes(of: report, style: style, detail: form.detail))
     case .json: try deliver(ReportJSON.bytes(of: report))
     case .sarif: try deliver(ReportSARIF.bytes(of: report, omittingSuppressed: omitsSuppressed))
     case .junit: try deliver(ReportJUnit.bytes(of: report))

@@ -26,11 +26,12 @@ struct LintCommand: ParsableCommand {
     help: ArgumentHelp("Graph files, or folders with graph files below.", valueName: "graph"), completion: .file())
   var paths: [String]
 
-  @OptionGroup var watching: WatchOption
-  @OptionGroup var rules: RuleArguments
-  @OptionGroup var baseline: BaselineArguments
-  @OptionGroup var verdict: VerdictOptions
-  @OptionGroup var output: OutputOptions
+  @OptionGroup(title: "What fails") var verdict: VerdictOptions
+  @OptionGroup(title: "What fails") var rules: RuleArguments
+  @OptionGroup(title: "What fails") var baseline: BaselineArguments
+  @OptionGroup(title: "Output") var detail: VerboseOption
+  @OptionGroup(title: "Output") var output: OutputOptions
+  @OptionGroup(title: "Running") var watching: WatchOption
 
   func run() throws {
     try rules.refuseMistakes()
@@ -40,7 +41,7 @@ struct LintCommand: ParsableCommand {
   private func lint() throws {
     let designs = Notes(isSilent: output.quiet).designs(paths)
     var files = TakenFiles(reading: designs.map(\.path) + baseline.inputs)
-    let delivery = try Delivery(output, sparing: &files)
+    let delivery = try Delivery(output, isVerbose: detail.verbose, sparing: &files)
     let desk = try baseline.open(for: paths, rules.options, sparing: &files)
     let options = rules.options
     var report = Report(command: .lint, seed: 1, logs: .replicated, failOn: verdict.failOn)

@@ -17,6 +17,9 @@ struct MergeCommand: ParsableCommand {
         headway check Graphs --shard 2/2 --output part2.json    on another
         headway merge part*.json --format sarif --omit-suppressed --output report.sarif
 
+      A shard runs its share of the single faults and random schedules of every design. Work that cannot be split goes \
+      to one shard per design: scenarios, saved runs, pairs of faults (`--faults 2`) and interleavings.
+
       The parts record the options of the check, including `--fail-on` and `--baseline`; the output format is chosen \
       here. The design files are not needed. A part that is missing, duplicated, damaged or from another check is an \
       error (exit code 2).
@@ -33,11 +36,12 @@ struct MergeCommand: ParsableCommand {
   @Flag(help: VerdictOptions.exitZeroHelp)
   var exitZero = false
 
-  @OptionGroup var output: OutputOptions
+  @OptionGroup(title: "Output") var detail: VerboseOption
+  @OptionGroup(title: "Output") var output: OutputOptions
 
   func run() throws {
     var files = TakenFiles(reading: paths)
-    let delivery = try Delivery(output, sparing: &files)
+    let delivery = try Delivery(output, isVerbose: detail.verbose, sparing: &files)
     var saving = try SavedRuns(folder: save, sparing: files)
     let parts = try all()
     var report = Report(
@@ -54,7 +58,7 @@ struct MergeCommand: ParsableCommand {
       guard let (joined, loaded) = try design(at: position, of: parts) else { continue }
       var graph = joined
       if let loaded {
-        graph.addHelp(for: output.format, of: loaded, options, failOn: parts.order.failOn, within: WorkLimit(nil))
+        graph.addHelp(for: delivery.form, of: loaded, options, failOn: parts.order.failOn, within: WorkLimit(nil))
         saving.save(failuresIn: &graph, of: loaded, parts.order.options.run)
       }
       report.graphs.append(graph)

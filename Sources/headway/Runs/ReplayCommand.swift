@@ -23,8 +23,8 @@ struct ReplayCommand: ParsableCommand {
   @Argument(help: ArgumentHelp("The saved run, or a token.", valueName: "run"), completion: .file())
   var path: String
 
-  @OptionGroup var verdict: VerdictOptions
-  @OptionGroup var output: OutputOptions
+  @OptionGroup(title: "What fails") var verdict: VerdictOptions
+  @OptionGroup(title: "Output") var output: OutputOptions
 
   func run() throws {
     var files = TakenFiles(reading: [path])
@@ -38,7 +38,7 @@ struct ReplayCommand: ParsableCommand {
   private func replay(_ run: RunFile, _ delivery: Delivery) throws {
     let pace: () -> Pace = { Interruption.signal == nil ? .goOn : .stop }
     var graph = Lab.replay(run, pace: pace)
-    if output.format == .text { Lab.advise(onReplay: &graph, of: run, pace: pace) }
+    if output.format == .text, !output.verdictOnly { Lab.advise(onReplay: &graph, of: run, pace: pace) }
     Notes(isSilent: output.quiet).tell(graph)
     let report = Report(
       command: .replay, seed: run.seed, logs: run.logs, failOn: verdict.failOn,
@@ -51,7 +51,10 @@ struct ReplayCommand: ParsableCommand {
   private func replay(_ run: BenchRunFile, _ delivery: Delivery) throws {
     let report = BenchReplayReport(run: run, replay: try LogRequest.replay(run, from: path))
     switch output.format {
-    case .text: try delivery.deliver(report.text(style: delivery.style))
+    case .text:
+      let text = report.text(style: delivery.style)
+      let lastLine = text.dropLast().lastIndex(of: UInt8(ascii: "\n")).map { $0 + 1 } ?? 0
+      try delivery.deliver(output.verdictOnly && report.difference == nil ? Array(text[lastLine...]) : text)
     case .json: try delivery.deliver(report.json())
     case .sarif, .junit, .github, .markdown:
       throw CommandFailure(message: "a run of `headway log` supports only the formats `text` and `json`", status: 64)

@@ -33,52 +33,58 @@ struct RunCommand: ParsableCommand {
   @Argument(help: ArgumentHelp("The graph file.", valueName: "graph"), completion: .file())
   var path: String
 
-  @Option(help: ArgumentHelp("Run this scenario of the file.", valueName: "name"))
-  var scenario: String?
+  struct Subject: ParsableArguments {
+    @Option(help: ArgumentHelp("Run this scenario of the file.", valueName: "name"))
+    var scenario: String?
 
-  @Option(help: .load)
-  var load: String?
+    @Option(help: .load)
+    var load: String?
 
-  @Option(help: ArgumentHelp("Add a fault, in graph file syntax. Repeatable.", valueName: "fault"))
-  var fault: [String] = []
+    @Option(help: ArgumentHelp("Add a fault, such as '{crash: pay, after: work}'. Repeatable.", valueName: "fault"))
+    var fault: [String] = []
 
-  @OptionGroup var sharing: SharingOption
+    @OptionGroup var sharing: SharingOption
 
-  @Option(
-    help: ArgumentHelp(
-      "Force random choices of the run, as choice=option pairs, both numbered from 1.",
-      valueName: "1=2,4=1"),
-    transform: ForcedChoices.argument)
-  var choose: ForcedChoices = .none
+    @Option(
+      help: ArgumentHelp(
+        "Force random choices of the run, as choice=option pairs, both numbered from 1.",
+        valueName: "1=2,4=1"),
+      transform: ForcedChoices.argument)
+    var choose: ForcedChoices = .none
+  }
 
-  @Option(help: ArgumentHelp("Save the run, to be replayed exactly.", valueName: "file"), completion: .file())
-  var save: String?
+  struct Presentation: ParsableArguments {
+    @Option(help: ArgumentHelp("Save the run, to be replayed exactly.", valueName: "file"), completion: .file())
+    var save: String?
 
-  @Flag(help: "Print and save a minimal run that breaks the same expectations.")
-  var shrink = false
+    @Flag(help: "Print and save a minimal run that breaks the same expectations.")
+    var shrink = false
 
-  @Flag(help: "Print load metrics instead of the trace. The default above 1,000 triggers.")
-  var summary = false
+    @Flag(help: "Print load metrics instead of the trace. The default above 1,000 triggers.")
+    var summary = false
 
-  @Flag(help: "Print the trace, however long it is.")
-  var story = false
+    @Flag(name: [.customShort("v"), .customLong("verbose"), .long], help: "Print the trace, however long it is.")
+    var story = false
+  }
 
-  @OptionGroup var changes: ChangeOptions
-  @OptionGroup var engine: EngineOptions
-  @OptionGroup var verdict: VerdictOptions
-  @OptionGroup var output: OutputOptions
+  @OptionGroup(title: "What to run") var subject: Subject
+  @OptionGroup(title: "What to run") var changes: ChangeOptions
+  @OptionGroup(title: "What to run") var engine: EngineOptions
+  @OptionGroup(title: "What fails") var verdict: VerdictOptions
+  @OptionGroup(title: "Output") var result: Presentation
+  @OptionGroup(title: "Output") var output: OutputOptions
 
   func validate() throws {
-    if summary, story { throw ValidationError("`--summary` and `--story` exclude each other.") }
-    if !changes.asked.isEmpty, save != nil || shrink {
+    if result.summary, result.story { throw ValidationError("`--summary` and `--story` exclude each other.") }
+    if !changes.asked.isEmpty, result.save != nil || result.shrink {
       throw ValidationError("`--with` cannot be used with `--save` or `--shrink`: make the edit in the file.")
     }
   }
 
   func run() throws {
     var files = TakenFiles(reading: [path])
-    let delivery = try Delivery(output, sparing: &files)
-    let saving = try SavedRuns(file: save, sparing: &files)
+    let delivery = try Delivery(output, isVerbose: result.story, sparing: &files)
+    let saving = try SavedRuns(file: result.save, sparing: &files)
     let graph = try graphReport(saving)
     Notes(isSilent: output.quiet).tell(graph)
     let report = Report(
@@ -95,16 +101,20 @@ struct RunCommand: ParsableCommand {
     case .text(let bytes, let file):
       let loaded = try changes.applied(to: Lab.load(bytes, file: file))
       guard let graph = loaded.graph else { return Lab.report(on: loaded) }
-      switch Lab.plan(loaded, scenario: scenario, load: load, faults: fault, choices: choose, as: "--fault") {
+      switch Lab.plan(
+        loaded, scenario: subject.scenario, load: subject.load, faults: subject.fault, choices: subject.choose,
+        as: "--fault")
+      {
       case .plan(var plan):
-        plan = try plan.sharing(sharing.same, in: graph)
+        plan = try plan.sharing(subject.sharing.same, in: graph)
         if !changes.asked.isEmpty { plan.outcome = nil }
         var report = try graphReport(of: plan, on: loaded, saving)
         if output.format == .text, let run = report.scenarios.first {
           report.scenarios[0].progress = run.progress.describingRows(in: graph)
         }
         // The formats of other tools list only what fails.
-        if output.format == .text || output.format != .json && report.scenarios.contains(where: { !$0.passed }) {
+        let hasFailed = report.scenarios.contains { !$0.passed }
+        if output.format == .text ? !output.verdictOnly : output.format != .json && hasFailed {
           Lab.advise(onRun: &report, of: loaded, plan, engine.run) { pace }
         }
         return report
@@ -113,13 +123,13 @@ struct RunCommand: ParsableCommand {
         report.diagnostics += mistakes
         return report
       case .unknownScenario(let known):
-        throw RunRequest.unknownScenario(scenario ?? "", among: known)
+        throw RunRequest.unknownScenario(subject.scenario ?? "", among: known)
       }
     }
   }
 
   private func graphReport(of plan: RunPlan, on loaded: LoadedGraph, _ saving: SavedRuns) throws -> GraphReport {
-    if shrink, let report = try shrunk(plan, of: loaded, saving) { return report }
+    if result.shrink, let report = try shrunk(plan, of: loaded, saving) { return report }
     try saving.save(plan, of: loaded, engine.run)
     let line = ProgressLine(isSilent: output.quiet || plan.isReadable)
     defer { line.erase() }
@@ -131,8 +141,9 @@ struct RunCommand: ParsableCommand {
 
   /// Markdown needs the trace to show a race.
   private func isTold(_ plan: RunPlan, _ loaded: LoadedGraph) -> Bool {
-    let hasRoom = output.format == .text || output.format == .markdown && loaded.graph?.hasRows == true
-    return hasRoom && (story || plan.isReadable && !summary)
+    let hasRoom =
+      output.format == .text && !output.verdictOnly || output.format == .markdown && loaded.graph?.hasRows == true
+    return hasRoom && (result.story || plan.isReadable && !result.summary)
   }
 
   private var pace: Pace { Interruption.signal == nil ? .goOn : .stop }

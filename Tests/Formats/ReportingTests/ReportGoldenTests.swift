@@ -54,8 +54,9 @@ import Testing
              9  31.200s  ! pay  performs charge for order-1: second time  ← 6
 
 
-        headway \(RunFile.engineVersion)
-        FAIL  1 graph: 1 fail; 0 findings, 0 waived; 2 scenarios, 212 search runs; seed 1, with --logs replicated
+        headway \(RunFile.engineVersion); 0 findings, 0 waived; 2 scenarios, 212 search runs; \
+        seed 1, with --logs replicated
+        FAIL  2 errors, 1 warning in Graphs/naive.yaml; 2 of 3 expectations broken
 
         """)
   }
@@ -76,7 +77,7 @@ import Testing
         The file declares exactly this outcome. What would help:
         make repeats harmless (a `key` on step `charge` of `pay`).
 
-        PASS  DUP ORPHAN, 57 steps, state 00abcdef01234567
+        AS DECLARED: 2 known failures (DUP ORPHAN), 57 steps, state 00abcdef01234567
 
         """))
   }
@@ -85,10 +86,9 @@ import Testing
     var report = Sample.run()
     report.command = .replay
     report.graphs[0].replay = ReplayReport(steps: 57, hashes: 4)
-    #expect(text(report).hasSuffix("The same run: 57 steps, 4 state hashes equal.\n"))
+    #expect(text(report).contains("The same run: 57 steps, 4 state hashes equal.\nAS DECLARED: "))
     report.graphs[0].replay = ReplayReport(steps: 57, hashes: 2, divergedAt: 31, difference: "The state differs.")
-    #expect(text(report).hasSuffix("Not the same run: it differs at step 31. The state differs.\n"))
-    #expect(text(report).contains("\nFAIL  "))
+    #expect(text(report).contains("Not the same run: it differs at step 31. The state differs.\nFAIL  "))
   }
 
   @Test func aReportThatWasCutShortSaysSo() {

@@ -13,7 +13,7 @@ struct SearchTally: Sendable {
     case failure
   }
 
-  /// The run that shows one thing best: with the fewest faults, then in the fewest steps.
+  /// The run that shows one thing best: with the fewest faults, then the most plausible, then the fewest steps.
   struct Finding: Sendable {
     let thing: Thing
     let anomaly: Anomaly?
@@ -77,6 +77,8 @@ struct SearchTally: Sendable {
     let isPath: Bool
     /// A fault counts for more than any number of holds.
     let faults: Int
+    /// The sum of the faults' `implausibility`.
+    let implausibility: Int
     let steps: Int
     let place: Place
 
@@ -86,6 +88,7 @@ struct SearchTally: Sendable {
       if faults != other.faults { return faults < other.faults }
       // A short fault is the more likely one.
       if place.isLong != other.place.isLong { return !place.isLong }
+      if implausibility != other.implausibility { return implausibility < other.implausibility }
       return steps != other.steps ? steps < other.steps : place.precedes(other.place)
     }
   }
@@ -150,11 +153,13 @@ struct SearchTally: Sendable {
         continue
       }
       let place = Place(way: run.way, ranks: run.ranks, position: findings.count)
+      let implausibility = run.faults.reduce(0) { $0 + $1.kind.implausibility(asCauseOf: anomaly?.code) }
       findings.append(
         Finding(
           thing: thing, anomaly: anomaly, failure: violation.cause.failure, faults: run.faults, steps: run.steps,
           seed: run.seed, choices: run.choices, path: run.path,
-          standing: Standing(isPath: run.path != nil, faults: weight, steps: run.steps, place: place),
+          standing: Standing(
+            isPath: run.path != nil, faults: weight, implausibility: implausibility, steps: run.steps, place: place),
           first: place, expectations: [violation.expectation]))
     }
     return findings
@@ -208,6 +213,18 @@ struct SearchTally: Sendable {
     guard let position = positions[thing] else { return }
     found[position].faults = faults
     found[position].steps = steps
+  }
+}
+
+extension FaultKind {
+  /// Ranks the faults that show the same anomaly, lowest first. Readers dismiss a network that duplicates a request,
+  /// but they have all seen a retry after a lost reply or a crash.
+  fileprivate func implausibility(asCauseOf code: AnomalyCode?) -> Int {
+    switch self {
+    case .message(.duplicate, _): 2
+    case .message(.drop, _), .crash(.node, _, _), .hold: 0
+    case .message, .crash, .pause, .down, .slow, .poison, .partition, .skew, .deploy: code == .dup ? 1 : 0
+    }
   }
 }
 

@@ -3,7 +3,7 @@ import ProgressGraph
 import Results
 import Text
 
-/// One graph of a check: verdict, what ran, scenarios, search, expectations, then every failure with its shortest run.
+/// One graph of `check -v`: what ran, scenarios, search and expectations, then every failure with its trace.
 struct CheckText {
   let graph: GraphReport
   let report: Report
@@ -15,7 +15,8 @@ struct CheckText {
     let verdict = graph.verdict(failOn: report.failOn)
     text.add(clipped(graph.name), .strong)
     text.add("  \(graph.file)  ", .muted)
-    text.line(verdict.rawValue.uppercased(), ReportText.ink(of: verdict))
+    let word = graph.verdictWord(failOn: report.failOn)
+    text.line(word.text, word.ink)
     if !graph.weakened.isEmpty {
       row("WEAKENED", graph.weakened.map(\.clippedWords).joined(separator: ", "), .bad, to: &text)
     }
@@ -27,10 +28,7 @@ struct CheckText {
     if let search = graph.search { write(search, to: &text) }
     writeExpectations(to: &text)
     writeBudgets(to: &text)
-    if graph.fix != nil, verdict == .fail {
-      let level = report.failOn == .error ? "" : " --fail-on \(report.failOn.rawValue)"
-      row("fix", "`headway fix \(quotedPath(graph.file))\(level)` has edits that make it pass", .good, to: &text)
-    }
+    if let fix = graph.fixWords(failOn: report.failOn) { row("fix", fix, .good, to: &text) }
     let hasProblems =
       !graph.diagnostics.isEmpty || graph.findings.contains { !$0.isSuppressed }
       || graph.scenarios.contains { !$0.passed } || !(graph.search?.violations.isEmpty ?? true)
@@ -114,12 +112,6 @@ struct CheckText {
   }
 
   private func write(_ search: SearchReport, to text: inout StyledText) {
-    let faults =
-      switch search.faults {
-      case 0: "without faults"
-      case 1: search.races == nil ? "with 1 fault each" : "with at most 1 fault each"
-      case let count: "with at most \(count) faults each"
-      }
     let isExplained = search.leavesOutRounds || search.isEndless || search.skippedSections > 0
     let reason = isExplained ? "" : ": a bound was reached first"
     let end = search.isComplete ? "complete" : "NOT complete\(reason)"
@@ -129,7 +121,7 @@ struct CheckText {
     }
     if search.leavesOutRounds, let gap = search.gap { row("search", gap, .warning, to: &text) }
     row(
-      "search", "\(counted(search.runs, "run")) \(faults), \(counted(search.states, "state")), \(end)",
+      "search", "\(counted(search.runs, "run")) \(search.faultWords), \(counted(search.states, "state")), \(end)",
       search.isComplete ? .plain : .warning, to: &text)
     if let races = search.raceWords { row("races", races, search.races?.holds == nil ? .plain : .warning, to: &text) }
     if let sections = search.sections {
@@ -223,7 +215,7 @@ struct CheckText {
       severity: .error, code: scenario.complaintCode, message: scenario.complaint, file: graph.file,
       span: scenario.complaintSpan,
       notes: [
-        Excerpt.Note(label: "again", text: again("--scenario \(quoted(scenario.name))"), isCommand: true)
+        Excerpt.Note(label: "again", text: commands.command("run", showing: scenario), isCommand: true)
       ]
     ).write(to: &text)
     if scenario.trace.isEmpty, let load = scenario.load {
@@ -245,11 +237,8 @@ struct CheckText {
     if !violation.alike.isEmpty {
       notes.append(Excerpt.Note(label: "also", text: "with the same structure: \(abridged(violation.alike))"))
     }
-    if let run = violation.run {
-      notes.append(Excerpt.Note(label: "replay", text: "headway replay \(quotedPath(run))", isCommand: true))
-    } else {
-      notes.append(Excerpt.Note(label: "again", text: again(violation), isCommand: true))
-    }
+    let command = commands.command("run", showing: violation)
+    notes.append(Excerpt.Note(label: violation.run == nil ? "again" : "replay", text: command, isCommand: true))
     if let advice = violation.advice { notes.append(Excerpt.Note(label: "help", text: advice.help)) }
     Excerpt(
       severity: .error, code: violation.code.rawValue, message: violation.complaint, file: graph.file,
@@ -277,23 +266,5 @@ struct CheckText {
     return violation.raceWords ?? RunCauses(violation.faults).words
   }
 
-  /// An interleaving has no name but its actions: it is found again, and saved.
-  private func again(_ violation: ViolationReport) -> String {
-    let logs = report.logs == .ideal ? " --logs ideal" : ""
-    if violation.path != nil { return "headway check \(quotedPath(graph.file)) --exhaustive --save runs\(logs)" }
-    var options = violation.faults.texts.map { "--fault \(quoted($0))" }
-    options += violation.same == [] ? ["--load 1"] : (violation.same ?? []).map { "--same \(quoted($0))" }
-    if !violation.choices.isEmpty { options.append("--choose \(quoted(violation.choices.text))") }
-    let what = options.joined(separator: " ")
-    guard let seed = violation.seed else { return again(what) }
-    return "headway run \(quotedPath(graph.file)) \(what) --seed \(seed)\(logs)"
-  }
-
-  /// The command that shows this run.
-  private func again(_ what: String) -> String {
-    var command = "headway run \(quotedPath(graph.file)) \(what)"
-    if report.seed != 1 { command += " --seed \(report.seed)" }
-    if report.logs == .ideal { command += " --logs ideal" }
-    return command
-  }
+  private var commands: RunCommands { RunCommands(graph: graph, report: report) }
 }

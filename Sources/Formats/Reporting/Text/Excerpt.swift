@@ -21,13 +21,7 @@ struct Excerpt {
   var related: [Diagnostic.Related] = []
   var notes: [Note]
 
-  private var ink: Ink {
-    switch severity {
-    case .error: .bad
-    case .warning: .warning
-    case .note: .muted
-    }
-  }
+  private var ink: Ink { severity.ink }
 
   func write(to text: inout StyledText) {
     text.add("\(severity.rawValue)[\(code)]", ink)
@@ -100,6 +94,16 @@ struct Excerpt {
       text.add("= ", .accent)
       text.add("\(note.label):", padded: labels + 2, .strong)
       if note.isCommand { text.line(note.text) } else { text.hanging(note.text, indent: gutter + labels + 6) }
+    }
+  }
+}
+
+extension Severity {
+  var ink: Ink {
+    switch self {
+    case .error: .bad
+    case .warning: .warning
+    case .note: .muted
     }
   }
 }

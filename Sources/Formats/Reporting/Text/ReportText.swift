@@ -2,41 +2,51 @@ import ProgressGraph
 public import Results
 import Text
 
-/// A report for people: the checks of each graph as a block with what broke and how, or a run as a trace.
+/// A report for people: the mistakes of each graph, or a run as a trace. The verdict is the last line.
 public enum ReportText {
-  public static func bytes(of report: Report, style: TextStyle) -> [UInt8] {
+  public enum Detail: Sendable {
+    /// Only the verdict of each graph, and of all.
+    case verdict
+    /// One entry for each kind of mistake.
+    case short
+    /// Every finding and failing run separately, with traces and coverage.
+    case full
+  }
+
+  public static func bytes(of report: Report, style: TextStyle, detail: Detail = .full) -> [UInt8] {
     var text = StyledText(style: style)
-    for (position, graph) in report.graphs.enumerated() {
-      if position > 0 { text.line() }
-      switch report.command {
-      case .check, .lint: CheckText(graph: graph, report: report).write(to: &text)
-      case .run, .replay: RunText(graph: graph, report: report).write(to: &text)
-      }
-    }
-    if report.command == .check, report.graphs.count > 1 { AnomalyTable(report).write(to: &text) }
-    if !report.isComplete {
-      text.line()
-      text.line("Stopped before the end: this is a part of the result.", .warning)
-    }
     switch report.command {
-    case .check, .lint: summarise(report, to: &text)
-    case .run, .replay: break
+    case .check, .lint: write(check: report, detail, to: &text)
+    case .run, .replay:
+      for graph in report.graphs { RunText(graph: graph, report: report).write(detail, to: &text) }
     }
     return text.bytes
   }
 
-  /// The counts, the seed, and the verdict in the last line.
-  private static func summarise(_ report: Report, to text: inout StyledText) {
-    if !report.graphs.isEmpty { text.line() }
-    text.line(programVersion, .muted)
-    if let off = report.rulesOffWords { text.paragraph(off, .warning) }
-    let verdicts = report.graphs.map { $0.verdict(failOn: report.failOn) }
-    let perVerdict = Verdict.allCases.compactMap { verdict in
-      let count = verdicts.count { $0 == verdict }
-      return count == 0 ? nil : "\(count) \(verdict.rawValue)"
+  static let stopped = "Stopped before the end: this is a part of the result."
+
+  private static func write(check report: Report, _ detail: Detail, to text: inout StyledText) {
+    let isAlone = report.graphs.count == 1
+    for (position, graph) in report.graphs.enumerated() {
+      if position > 0, detail != .verdict { text.line() }
+      if detail == .full { CheckText(graph: graph, report: report).write(to: &text) }
+      if detail == .short { ShortCheckText(graph: graph, report: report).write(to: &text) }
+      if detail != .full, !isAlone { VerdictLine(of: graph, in: report, detail, isLast: false).write(to: &text) }
     }
-    text.add(report.verdict.rawValue.uppercased(), ink(of: report.verdict))
-    text.line("  \(counted(report.graphs.count, "graph")): \(enumerated(perVerdict)); \(extent(of: report))")
+    if detail != .verdict { summarise(report, detail, to: &text) }
+    let verdict =
+      isAlone ? VerdictLine(of: report.graphs[0], in: report, detail, isLast: true) : VerdictLine(of: report, detail)
+    verdict.write(to: &text)
+  }
+
+  private static func summarise(_ report: Report, _ detail: Detail, to text: inout StyledText) {
+    if report.command == .check, report.graphs.count > 1 { AnomalyTable(report).write(to: &text) }
+    if report.graphs.count > 1 || detail == .full && !report.graphs.isEmpty { text.line() }
+    if !report.isComplete { text.line(stopped, .warning) }
+    let hasRuns = report.graphs.contains { $0.checks.contains(.scenarios) }
+    let more = detail == .full ? extent(of: report) : hasRuns ? "-v adds traces and coverage" : nil
+    text.paragraph(programVersion + (more.map { "; \($0)" } ?? ""), .muted)
+    if let off = report.rulesOffWords { text.paragraph(off, .warning) }
   }
 
   /// How much was done.

@@ -8,10 +8,17 @@ struct RunText {
   let graph: GraphReport
   let report: Report
 
-  func write(to text: inout StyledText) {
-    ReportText.write(problemsOf: graph, to: &text)
-    for run in graph.scenarios { write(run, to: &text) }
-    if let replay = graph.replay { write(replay, to: &text) }
+  func write(_ detail: ReportText.Detail, to text: inout StyledText) {
+    // Without a run there is no verdict line, and the diagnostics are the whole answer.
+    if detail != .verdict || graph.scenarios.isEmpty {
+      ReportText.write(problemsOf: graph, to: &text)
+      for run in graph.scenarios { write(run, to: &text) }
+      if let replay = graph.replay { write(replay, to: &text) }
+      if !report.isComplete { text.line(ReportText.stopped, .warning) }
+    }
+    for run in graph.scenarios {
+      VerdictLine(of: run, verdict: report.verdict, result: result(of: run)).write(to: &text)
+    }
   }
 
   private func write(_ run: ScenarioReport, to text: inout StyledText) {
@@ -43,9 +50,6 @@ struct RunText {
       ProgressText(workflows: unfinished).write(to: &text)
       text.line()
     }
-    let verdict = graph.verdict(failOn: report.failOn)
-    text.add(verdict.rawValue.uppercased(), ReportText.ink(of: verdict))
-    text.line("  \(result(of: run)), \(counted(run.steps, "step")), state \(hexadecimal(run.stateHash))")
   }
 
   /// Links the two names of the first request: an effect with a `key` is labelled by that field, not by its trigger.

@@ -21,6 +21,14 @@ extension SearchReport {
       : "a bound was reached before every fault was tried"
   }
 
+  var faultWords: String {
+    switch faults {
+    case 0: "without faults"
+    case 1: races == nil ? "with 1 fault each" : "with at most 1 fault each"
+    case let count: "with at most \(count) faults each"
+    }
+  }
+
   /// How far the search for races went; nil where there was none.
   var raceWords: String? {
     guard let races, races.orders > 0 else { return nil }

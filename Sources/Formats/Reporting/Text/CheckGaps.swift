@@ -1,0 +1,40 @@
+import Results
+import Text
+
+extension GraphReport {
+  /// What a check left out, cut short or could not test. The short report prints all of it, whatever the verdict.
+  func gaps(for command: Report.Command) -> [String] {
+    var gaps = checks.contains(.rules) ? [] : ["the design rules"]
+    gaps += budgets.filter { $0.holds == nil }.map { "budget \($0.name)" }
+    guard command == .check else { return gaps }
+    if !checks.contains(.scenarios) { gaps.append("the scenarios") }
+    gaps += scenarios.filter { !$0.isComplete }.map { "the end of scenario \(clipped($0.name)), which was cut off" }
+    gaps += regressions.filter { $0.state == .open }.map { "the end of the saved run \($0.run)" }
+    gaps += searchGaps
+    gaps += unjudgedWords
+    for part in coverage?.parts ?? [] where ["nodes", "steps"].contains(part.name) && !part.missing.isEmpty {
+      gaps.append("\(part.noun) that no run reached: \(abridged(part.missing))")
+    }
+    return gaps
+  }
+
+  private var searchGaps: [String] {
+    guard let search else { return ["faults outside the scenarios"] }
+    var gaps = [search.gap].compactMap(\.self)
+    if search.faults == 0, search.isComplete { gaps.append("the search of single faults") }
+    if search.isComplete,
+      search.violations.contains(where: { $0.faults.isEmpty && $0.expectations.contains("settles") })
+    {
+      gaps.append("faults in a run that never settles")
+    }
+    if let holds = search.races?.holds { gaps.append("races that need more than \(counted(holds, "hold"))") }
+    if let bound = search.interleavings?.bound { gaps.append("the remaining interleavings (\(bound.words))") }
+    if search.interleavings?.heldBack == true { gaps.append("interleavings with a leader election") }
+    if let length = search.maxOutage { gaps.append("outages longer than \(length) (`max_outage`)") }
+    if let count = search.sections { gaps.append("the \(count) sections together (--every-fault)") }
+    if search.represented > 0 {
+      gaps.append("\(counted(search.represented, "fault")) at equivalent points (--every-fault)")
+    }
+    return gaps
+  }
+}

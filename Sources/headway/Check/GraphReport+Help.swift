@@ -1,0 +1,35 @@
+import Checking
+import LabEngine
+import Remedies
+import Reporting
+import Results
+
+extension GraphReport {
+  /// Advice and a fix cost further runs, so they are looked for only where the report prints them.
+  mutating func addHelp(
+    for delivery: Delivery.Form, of loaded: LoadedGraph, _ options: CheckOptions, failOn: Severity,
+    within limit: WorkLimit
+  ) {
+    let pace: @Sendable () -> Pace = { limit.paceOfHelp() }
+    switch (delivery.format, delivery.detail) {
+    case (.json, _), (.text, .verdict): return
+    case (.text, .short): adviseOnEntries(of: loaded, options.run, pace: pace)
+    case (.text, .full), (.sarif, _), (.junit, _), (.github, _), (.markdown, _):
+      Lab.advise(onCheck: &self, of: loaded, options.run, pace: pace)
+    }
+    if [.text, .sarif].contains(delivery.format) { lookForFix(of: loaded, options, failOn: failOn, pace: pace) }
+  }
+
+  /// The short report prints advice for one failure of each kind.
+  private mutating func adviseOnEntries(of loaded: LoadedGraph, _ options: RunOptions, pace: () -> Pace) {
+    let wanted = failuresToAdvise
+    var part = self
+    part.scenarios = wanted.scenarios.map { scenarios[$0] }
+    part.search?.violations = wanted.violations.compactMap { search?.violations[$0] }
+    Lab.advise(onCheck: &part, of: loaded, options, pace: pace)
+    for (index, advised) in zip(wanted.scenarios, part.scenarios) { scenarios[index] = advised }
+    for (index, advised) in zip(wanted.violations, part.search?.violations ?? []) {
+      search?.violations[index] = advised
+    }
+  }
+}

@@ -12,9 +12,9 @@ extension GraphReport {
   private static let mostRunsChecked = 2_000
   /// A check with more failing findings than this gets no automatic fix: the search is quadratic in their number.
   private static let mostFindings = 12
-  /// Bounds the number of edited designs times their steps. Each one is parsed and linted, which in a large design
-  /// costs more than its runs.
-  private static let mostStepsRead = 8_000
+  /// Bounds the number of edited designs times the square of their steps. Each one is parsed and linted, which in a
+  /// large design costs more than its runs.
+  private static let mostReading = 240_000
 
   /// Searches for an edit that makes a failed check pass, within a few times the work of that check.
   ///
@@ -39,7 +39,7 @@ extension GraphReport {
     let (repeated, ordinary) = (lengths.reduce(0, +), 1 + min(lengths.min() ?? 0, 8))
     var request = FixRequest(run: options.run, rules: rules)
     (request.failOn, request.isThorough) = (failOn, false)
-    request.mostDrafts = Self.mostStepsRead / max(1, graph.steps.count)
+    request.mostDrafts = Self.mostReading / max(1, graph.steps.count * graph.steps.count)
     request.mostWorkOfDraft = (64 + runs / 2) * ordinary + 2 * repeated
     let most = (800 + 6 * runs) * ordinary + 5 * repeated
     let asked = Atomic(0)

@@ -4,6 +4,7 @@ import Documents
 import LabEngine
 import Primitives
 import ProgressGraph
+import Properties
 import Results
 import Testing
 
@@ -84,8 +85,10 @@ import Testing
       let subject = try #require(violation["subject"]?.text)
       #expect(entries.contains { $0.hasPrefix("error[") && $0.contains(subject) }, "\(subject)")
     }
-    let open = list("expectations", of: graph).filter { $0["state"]?.text != "held" }
-    for item in open + list("scenarios", of: graph).filter({ $0["passed"]?.text == "false" }) {
+    let untested = list("expectations", of: graph).count { $0["state"]?.text == "not judged" }
+    #expect(untested == 0 || lines.last?.contains("\(untested) not tested") == true)
+    let broken = list("expectations", of: graph).filter { $0["state"]?.text == "broken" }
+    for item in broken + list("scenarios", of: graph).filter({ $0["passed"]?.text == "false" }) {
       #expect(page.contains(try #require(item["name"]?.text)))
     }
   }
@@ -95,6 +98,22 @@ import Testing
     #expect(lines.filter { $0.hasPrefix("error[") }.map { $0.prefix(12) } == ["error[HW202]"])
     for label in ["at:", "seen:", "fix:", "look:"] { #expect(lines.count { $0.contains("= \(label)") } == 1) }
     #expect(lines.last == "FAIL  2 errors in a.yaml; 2 of 2 expectations broken")
+  }
+
+  @Test func `a consumer's lost message does not prove the producer's dual write`() throws {
+    let design = """
+      nodes:
+        web: {kind: client, do: [{call: shop}]}
+        shop: {do: [{write: order}, {send: orders}]}
+        mailer: {trigger: orders, do: [{effect: email}]}
+      channels: {orders: {kind: queue, dlq: true}}
+      """
+    var graph = try #require(check(design, faults: 0).graphs.first)
+    var lost = ViolationReport(code: .lost, subject: "orders", faults: [], steps: 9, isDeclared: false)
+    lost.account = AnomalyAccount(.recordGone, worker: "mailer")
+    graph.search = SearchReport(faults: 1, runs: 1, states: 1, isComplete: true, violations: [lost])
+    graph.findings[try #require(graph.findings.firstIndex { $0.code == "HW201" })].shownBy = 0
+    #expect(graph.mistakesByKind.joined().filter { $0.violation == 0 }.map(\.kind.code) == ["LOST"])
   }
 
   @Test func `the witness of a duplicate is a lost message or a crash`() throws {

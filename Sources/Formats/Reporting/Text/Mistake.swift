@@ -81,8 +81,7 @@ extension GraphReport {
   // MARK: Diagnostics
 
   private func mistake(inFile found: Diagnostic) -> Mistake {
-    let length = found.span.line == found.span.endLine ? found.span.endColumn - found.span.column : 40
-    let token = String(found.span.text.dropFirst(max(0, found.span.column - 1)).prefix(min(40, max(0, length))))
+    let token = found.span.token
     // Each note says what was left out of the check, so no note stands for another.
     let variant = found.severity == .note || token.isEmpty ? found.message : found.hint ?? found.message
     return Mistake(
@@ -93,14 +92,14 @@ extension GraphReport {
   private var ruleMistakes: [Mistake] {
     let open = findings.filter { !$0.isSuppressed && !$0.isKnown }
     let failing = Set(failingViolations)
-    let ofErrors = Set(open.filter { $0.severity == .error }.compactMap(\.shownBy))
+    let ofErrors = Set(open.filter { $0.severity == .error }.compactMap(proofIndex))
     return open.map { finding in
-      let proof = finding.shownBy
+      let proof = proofIndex(of: finding)
       // A run that breaks an expectation is an error, even where its rule only warns.
       let isRaised = proof.map { failing.contains($0) && !ofErrors.contains($0) } ?? false
-      let effect = proof.flatMap { search?.violations[$0].subject } ?? finding.names.first ?? finding.subject
-      let isAboutEffect = RuleBook.guide(to: finding.code)?.anomalies.contains(.dup) == true
-      let names = [finding.subject] + (isAboutEffect || proof != nil ? [effect] : [])
+      let effect = proof.flatMap { search?.violations[$0].subject }.flatMap { $0 == finding.subject ? nil : $0 }
+      let marked = finding.span.token.split { $0 == " " || $0 == ":" }.map(String.init)
+      let names = [finding.subject] + [effect ?? finding.names.first { marked.contains($0) }].compactMap(\.self)
       // A stale baseline entry has a fingerprint as its subject, and only its message says what it is about.
       let variant = finding.span.file != nil && finding.code.hasPrefix("HW9") ? finding.message : ""
       return Mistake(
@@ -108,6 +107,13 @@ extension GraphReport {
         message: finding.message, label: names.withoutRepeats.map { clipped($0) }.joined(separator: "/"),
         span: finding.span, related: finding.related, hint: finding.hint, violation: proof)
     }
+  }
+
+  /// A run in which another node loses the same channel's message shows that node's mistake, not this finding's.
+  private func proofIndex(of finding: Diagnostic) -> Int? {
+    guard let index = finding.shownBy, let violation = search?.violations[index] else { return nil }
+    guard let worker = violation.account?.worker, finding.subject != violation.subject else { return index }
+    return ([finding.subject] + finding.names).contains(worker) ? index : nil
   }
 
   // MARK: Runs
@@ -134,6 +140,14 @@ extension GraphReport {
     }
     return Set(scenario.violated).isSubset(of: same.flatMap(\.expectations))
       && Set(scenario.outcome).isSubset(of: same.map(\.code) + [.orphan])
+  }
+}
+
+extension SourceSpan {
+  /// The start of the text that the span marks.
+  fileprivate var token: String {
+    let length = line == endLine ? endColumn - column : Int.max
+    return String(text.dropFirst(max(0, column - 1)).prefix(min(40, max(0, length))))
   }
 }
 

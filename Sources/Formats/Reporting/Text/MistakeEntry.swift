@@ -66,7 +66,7 @@ struct MistakeEntry {
 
   private func writePlaces(to text: inout StyledText) {
     let head = "\(severity.rawValue)[\(lead.kind.code)]"
-    let words =
+    let rest =
       if let title = RuleBook.guide(to: lead.kind.code)?.title, lead.kind.variant.isEmpty {
         "\(title): \(places)"
       } else if mistakes.count > 1 {
@@ -76,7 +76,7 @@ struct MistakeEntry {
       }
     text.add(head, severity.ink)
     let indent = head.utf8.count
-    let rows = wrapped(": " + printable(words, text.style.glyphs), to: text.style.width - indent)
+    let rows = wrapped(": " + printable(rest, text.style.glyphs), to: text.style.width - indent)
     for (number, row) in rows.enumerated() {
       if number > 0 { text.blanks(2) }
       text.line(row)
@@ -102,17 +102,19 @@ struct MistakeEntry {
 
   private var seen: String? {
     if let violation = graph.proof(of: lead) {
-      let story = Story(of: violation).lines.map(\.text).joined(separator: " → ")
+      let story = words(of: Story(of: violation))
       let damage = violation.code.headline(of: clipped(violation.subject))
       return story.isEmpty ? "\(damage): \(violation.causeWords)" : story
     }
     guard let scenario = lead.scenario.map({ graph.scenarios[$0] }), let anomaly = undeclared(in: scenario) else {
       return nil
     }
-    let story = Story(of: anomaly, in: scenario.trace).lines.map(\.text).joined(separator: " → ")
+    let story = words(of: Story(of: anomaly, in: scenario.trace))
     let damage = anomaly.code.headline(of: clipped(anomaly.subject))
     return story.isEmpty ? "\(damage): \(RunCauses(scenario.faults).words)" : story
   }
+
+  private func words(of story: Story) -> String { story.lines.map(\.text).withoutRepeats.joined(separator: " → ") }
 
   private func undeclared(in scenario: ScenarioReport) -> AnomalyReport? {
     let all = scenario.anomalies.filter { scenario.expected?.contains($0.code) != true }
@@ -131,7 +133,8 @@ struct MistakeEntry {
     guard let violation = graph.proof(of: lead), graph.takesAdvice(lead) else { return lead.hint }
     guard let hint = lead.hint else { return edit(of: violation.advice) ?? violation.wording.remedy }
     guard let advice = violation.advice, advice.remaining.isEmpty, !advice.remedies.isEmpty else { return hint }
-    return enumerated(advice.remedies.map(\.edit).withoutRepeats)
+    let others = mistakes.count > 1 ? ", and likewise at the other places" : ""
+    return enumerated(advice.remedies.map(\.edit).withoutRepeats) + others
   }
 
   /// Nil where the advice has neither an edit nor a reason why none helps.

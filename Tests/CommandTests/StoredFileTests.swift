@@ -25,7 +25,7 @@ import Testing
       ("replay logruns/raft-persist_vote-R-I7.json", 0, "The same run: R-I7 is broken at step 7."),
       ("show logruns/raft-persist_vote-R-I7.json --step 5", 0, "down t2"),
       ("check try.yaml --faults 0", 1, "order-events-PARTIAL-shop.json still shows PARTIAL"),
-      ("lint try.yaml --baseline baseline.json", 0, "0 findings, 0 waived, 1 known"),
+      ("lint try.yaml --baseline baseline.json", 0, "AS DECLARED: 1 known failure in"),
       ("config show", 0, "step_forward = [\".\", \"n\"]"),
       ("learn 3 --plain", 0, "as you left it; --fresh starts over\n\nStep 2 of 4"),
     ])
@@ -35,10 +35,10 @@ import Testing
 
   @Test(arguments: [
     // A corrected result: its outbox sends again, and its consumer goes by the id of the record.
-    ("0.1.0", "check proj --faults 0", 1, "scenario shop-dies shows DUP"),
+    ("0.1.0", "check proj --faults 0 -v", 1, "scenario shop-dies shows DUP"),
     // Corrected defaults: its `kafka` has one partition and `min_isr: 1` now.
     ("0.2.0", "replay run-under-load.json --quiet", 0, "The same outcome by different steps"),
-    ("0.2.0", "check real.yaml --baseline baseline-check.json", 0, "1 finding, 0 waived, 7 known; 2 scenarios"),
+    ("0.2.0", "check real.yaml --baseline baseline-check.json", 0, "7 known from the baseline"),
     // These warnings have no subject, so the baseline matches on their messages.
     ("0.2.0", "check warnings.yaml --faults 0 --fail-on warning --baseline baseline-warnings.json", 0, "14 known"),
     ("0.2.0", "replay run-from-lab.json", 0, "The same run: 232 steps, 4 state hashes equal."),

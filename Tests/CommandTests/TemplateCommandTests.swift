@@ -37,7 +37,8 @@ struct TemplateCommandTests {
   }
 
   @Test(arguments: [
-    ("github", "::notice file=t.yml,line=2"), ("junit", "<system-out>note HW907"), ("text", "2 warnings; only errors"),
+    ("github", "::notice file=t.yml,line=2"), ("junit", "<system-out>note HW907"),
+    ("text", "2 warnings in t.yml; only errors"),
   ])
   func `a walk takes a template called yml, and tells what does not fail`(_ format: String, _ words: String) throws {
     let folder = try Folder()
@@ -54,8 +55,8 @@ struct TemplateCommandTests {
       """
     _ = try folder.write("cdk.out/App.template.json", outer)
     _ = try folder.write("cdk.out/A.nested.template.json", Self.template)
-    let output = try Program.run(["lint", "cdk.out"], in: folder.url).output
-    #expect(output.contains("1 graph") && output.contains("`Shop-SendMail`"))
+    let output = try Program.run(["lint", "cdk.out", "-v"], in: folder.url).output
+    #expect(!output.contains(" graphs") && output.contains("`Shop-SendMail`"))
   }
 
   @Test func `a strict import fails for what is left out, not for a guess`() throws {

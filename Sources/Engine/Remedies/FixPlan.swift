@@ -17,6 +17,8 @@ public struct FixRequest: Sendable {
   public var isThorough = true
   /// A candidate design is skipped if its quick check needs more progress callbacks (a measure of work) than this.
   var mostWorkOfDraft = Int.max
+  /// The search stops after it has linted or checked this many edited designs.
+  var mostDrafts = Int.max
 
   public init(run: RunOptions = RunOptions(), rules: RuleOptions = RuleOptions()) {
     (self.run, self.rules) = (run, rules)

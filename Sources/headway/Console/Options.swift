@@ -4,37 +4,6 @@ import Primitives
 import Reporting
 import Results
 
-/// How a report is printed and where it goes.
-struct OutputOptions: ParsableArguments {
-  enum Format: String, CaseIterable {
-    case text, json, sarif, junit, github, markdown
-  }
-
-  @Option(
-    help: ArgumentHelp("The output format. (default: text)", valueName: "text|json|sarif|junit|github|markdown"),
-    transform: Self.parse)
-  var format: Format = .text
-
-  @Flag(help: "Omit waived, declared and known problems from SARIF, because code scanning shows them as open alerts.")
-  var omitSuppressed = false
-
-  @OptionGroup var place: PlaceOptions
-
-  var quiet: Bool { place.quiet }
-
-  func validate() throws {
-    if omitSuppressed, format != .sarif { throw ValidationError("`--omit-suppressed` needs `--format sarif`.") }
-  }
-
-  @Sendable private static func parse(_ word: String) throws -> Format {
-    guard let format = Format(rawValue: word.lowercased()) else {
-      let known = Format.allCases.map { "`\($0.rawValue)`" }
-      throw ValidationError("There is no format `\(word)`; there are \(known.joined(separator: ", ")).")
-    }
-    return format
-  }
-}
-
 /// How a result is printed that holds nothing to fix: for people, or as data.
 struct DataOptions: ParsableArguments {
   enum Format: String, CaseIterable, ExpressibleByArgument {

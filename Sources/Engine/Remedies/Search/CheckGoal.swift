@@ -36,6 +36,7 @@ final class CheckGoal: Goal {
   private(set) var runs = 0
   private(set) var drafts = 0
   private(set) var isStopped = false
+  private var draftsRead = 0
   private let crew: any Crew
   /// A callback that is given the number of runs so far, and answers whether the search should go on.
   private let pace: @Sendable (Int) -> Pace
@@ -164,7 +165,8 @@ final class CheckGoal: Goal {
   private func commit(runs more: Int, drafts checked: Int = 0) -> Bool {
     // Count at least one run per check, or a search that only applies design rules would never use up its budget.
     let total = runs + max(1, more)
-    isStopped = isStopped || pace(total) == .stop
+    draftsRead += max(1, checked)
+    isStopped = isStopped || draftsRead > request.mostDrafts || pace(total) == .stop
     if !isStopped { (runs, drafts) = (total, drafts + checked) }
     return !isStopped
   }

@@ -25,7 +25,7 @@ let layers: [[Module]] = [
   [
     hot("Kernel/ClusterModel", "MachineContract Primitives"),
     hot("Logs/LogContract", "MachineContract Primitives"),
-    cold("Design/GraphFile", "Documents Primitives ProgressGraph Text"),
+    cold("Design/GraphFile", "Diagnostics Documents Primitives ProgressGraph Text"),
     cold("Design/CouplingAnalysis", "Primitives ProgressGraph Text"),
     warm("Terminal/Curses", "CNcurses Screen"),
     warm("Terminal/GraphDrawing", "Primitives ProgressGraph Screen"),
@@ -58,7 +58,7 @@ let layers: [[Module]] = [
     cold(
       "Logs/LogPictures",
       "\(protocols) ClusterModel IdealLog LogContract LogViews MachineContract Primitives Quorums Text"),
-    cold("Engine/Results", "GraphNodes MachineContract Primitives ProgressGraph Properties"),
+    cold("Engine/Results", "Diagnostics GraphNodes MachineContract Primitives ProgressGraph Properties"),
     cold("Design/DesignDiff", "CouplingAnalysis DesignRules Primitives ProgressGraph"),
   ],
   [

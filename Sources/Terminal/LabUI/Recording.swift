@@ -17,9 +17,7 @@ public struct Recording: Sequence, IteratorProtocol {
   }
 
   /// The approximate duration of the recording.
-  public var seconds: Int {
-    (state.history.tip - state.moment.step + (state.split?.other.history.tip ?? 0)) / state.playback.stepsPerSecond
-  }
+  public var seconds: Int { state.secondsToPlay }
 
   public mutating func next() -> (milliseconds: Int, frame: Grid)? {
     guard !isOver else { return nil }

@@ -13,6 +13,7 @@ import Testing
   /// Five branches: two that left the first one, one that left a branch, and another run from the start.
   private func state(width: Int = 160, height: Int = 48) throws -> AppState {
     var state = try Checkout.state(width: width, height: height)
+    (state.focus, state.isEnlarged) = (.time, true)
     state.history.branches = [
       BranchSummary(name: "calm", tip: 36, marks: [.init(step: 20, kind: .failure)]),
       BranchSummary(
@@ -28,7 +29,7 @@ import Testing
   private func rows(_ state: AppState) throws -> [String] {
     let lines = state.drawn().lines()
     let top = try #require(lines.firstIndex { $0.contains("3 Time") })
-    return Array(lines[(top + 1)...].prefix { !$0.contains("└─") || $0.contains("│ ") })
+    return Array(lines[(top + 1)...].prefix { $0.hasPrefix("│ ") && !$0.hasPrefix("│  ") })
   }
 
   /// Method: the rows as a person sees them: each branch begins below the step of its parent where it left it, and the

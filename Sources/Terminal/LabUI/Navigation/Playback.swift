@@ -1,5 +1,6 @@
 import LabEngine
 import Primitives
+import Reporting
 import Screen
 import Stepping
 
@@ -19,18 +20,23 @@ public struct Playback: Equatable, Sendable {
   var stretch = 1
   /// True if this side of a split screen is paused until the other side's run catches up in simulated time.
   var isHeld = false
+  /// Under load, the simulated time that playback has reached; nil where playback counts steps.
+  var clock: SimInstant?
 
   /// Frames per second during continuous animation.
-  private static let rate = 20
+  fileprivate static let rate = 20
+  /// How many seconds a run under load plays at the selected speed: 20 at the default.
+  fileprivate var secondsUnderLoad: Double { 100 / Double(stepsPerSecond) }
   public var stepsPerSecond: Int { Self.speeds[speed] }
   public var stepsPerFrame: Int { max(1, stepsPerSecond / Self.rate) }
   public var framesPerStep: Int { isAnimated ? max(1, stretch * Self.rate / stepsPerSecond) : 1 }
   public var frameMilliseconds: Int {
-    1_000 * stepsPerFrame / (isAnimated ? max(Self.rate, stepsPerSecond) : stepsPerSecond)
+    guard clock == nil else { return 1_000 / Self.rate }
+    return 1_000 * stepsPerFrame / (isAnimated ? max(Self.rate, stepsPerSecond) : stepsPerSecond)
   }
   /// The fraction of the current simulation step that has been animated. It is 0.5 while paused.
   var phase: Double {
-    guard isPlaying, framesPerStep > 1 else { return 0.5 }
+    guard isPlaying, clock == nil, framesPerStep > 1 else { return 0.5 }
     return isHeld ? 0 : Double(frame) / Double(framesPerStep - 1)
   }
 }
@@ -46,21 +52,55 @@ extension AppState {
     return turns[playback.framesPlayed / 2 % turns.count]
   }
 
+  /// The playback speed with its unit. Under load it is the simulated time that passes in a second.
+  var speedText: String {
+    guard let length = history.chartedLength else { return "\(playback.stepsPerSecond) steps/s" }
+    return "\(SimDuration.microseconds(Int64(Double(length.microseconds) / playback.secondsUnderLoad)).rough) per s"
+  }
+
+  /// About how long it takes to play the rest of the run.
+  var secondsToPlay: Int {
+    guard history.load == nil else { return Int(playback.secondsUnderLoad.rounded(.up)) }
+    return (history.tip - moment.step + (split?.other.history.tip ?? 0)) / playback.stepsPerSecond
+  }
+
+  /// The last step at or before a time.
+  func step(at time: SimInstant) -> Int {
+    let instants = history.branches[history.current].instants
+    return instants.indices.lastOfPrefix { instants[$0] <= time } ?? 0
+  }
+
   mutating func playOrPause() {
     playback.isPlaying.toggle()
+    playback.clock = history.load == nil ? nil : moment.time
     playback.stretch = stretch
     playback.frame = playback.framesPerStep / 2
   }
 
   mutating func tick() -> [Command] {
     guard playback.isPlaying else { return [] }
-    playback.stretch = stretch
-    playback.frame += 1
     playback.framesPlayed += 1
+    if let length = history.chartedLength { return followClock(over: length) }
+    (playback.clock, playback.stretch) = (nil, stretch)
+    playback.frame += 1
     guard playback.frame >= playback.framesPerStep else { return [] }
     playback.frame = 0
     if let split { return goTogether(to: split.position + playback.stepsPerFrame) }
     return [.go(to: min(history.tip, moment.step + playback.stepsPerFrame))]
+  }
+
+  /// Advances a run under load by one frame's share of its length: it has too many steps to count them.
+  private mutating func followClock(over length: SimDuration) -> [Command] {
+    let frames = playback.secondsUnderLoad * Double(Playback.rate)
+    if let split {
+      return goTogether(to: split.position + Int(Double(history.tip + split.other.history.tip) / frames) + 1)
+    }
+    // After a jump, the clock starts again from the present step.
+    let before = playback.clock.flatMap { $0 >= moment.time && step(at: $0) == moment.step ? $0 : nil } ?? moment.time
+    let now = before + .microseconds(Int64(Double(length.microseconds) / frames) + 1)
+    playback.clock = now
+    let target = now >= .start + length ? history.tip : step(at: now)
+    return target == moment.step ? [] : [.go(to: target)]
   }
 
   /// The slowdown of this step, so that slow messages look slow. To scale, 5 seconds would play for 15 minutes.

@@ -16,13 +16,13 @@ struct LaneSheet {
   private let present: Int
   private let glyphs: GlyphSet
 
-  init(_ chart: LaneChart, _ scale: LaneScale, rows: Range<Int>, present: Int, glyphs: GlyphSet) {
+  init(_ chart: LaneChart, _ scale: LaneScale, rows: Range<Int>, width: Int, present: Int, glyphs: GlyphSet) {
     self.chart = chart
     self.scale = scale
     self.rows = rows
     self.present = present
     self.glyphs = glyphs
-    grid = Grid(width: scale.width, height: rows.count)
+    grid = Grid(width: max(width, scale.width), height: rows.count)
   }
 
   mutating func draw(_ history: LabHistory, names: MachineNames) {
@@ -34,7 +34,11 @@ struct LaneSheet {
       if rows.contains(course.start) { drawSending(of: course, passage) }
       if let end = course.end, rows.contains(end) { drawEnd(of: course, passage, in: end) }
     }
-    for mark in chart.marks where rows.contains(mark.row) { draw(mark, history.events[mark.event], names) }
+    let marks = chart.marks.filter { rows.contains($0.row) }
+    for mark in marks {
+      let taken = marks.filter { $0.row == mark.row }.map { scale.columns[$0.lane] }
+      draw(mark, history.events[mark.event], names, avoiding: taken)
+    }
   }
 
   // MARK: Lanes
@@ -135,11 +139,23 @@ struct LaneSheet {
 
   // MARK: Marks
 
-  private mutating func draw(_ mark: LaneChart.Mark, _ event: TraceEvent, _ names: MachineNames) {
+  /// Text that is longer than its gap runs on over idle lanes: to the right, or else to the left.
+  private mutating func draw(_ mark: LaneChart.Mark, _ event: TraceEvent, _ names: MachineNames, avoiding taken: [Int])
+  {
     if event.kind != .log, let glyph = event.kind.glyph(glyphs).unicodeScalars.first {
       put(glyph, lane: mark.lane, mark.row, event.kind.style)
     }
-    write(names(event.text), in: scale.words(in: mark.lane), mark.row, event.kind.style)
+    let (text, gap, lane) = (names(event.text), scale.words(in: mark.lane), scale.columns[mark.lane])
+    let width = TextWidth.of(text, glyphs: glyphs)
+    func isFree(_ x: Int) -> Bool {
+      let glyph = grid[x, mark.row - rows.lowerBound].glyph
+      return !taken.contains(x) && (glyph == " " || glyph == glyphs.vertical && scale.columns.contains(x))
+    }
+    let right = (gap.lowerBound..<max(gap.lowerBound, grid.width)).prefix(width + 1).prefix(while: isFree).count
+    let fitsLeft = lane - width - 2 >= 0 && (lane - width - 2..<lane).allSatisfy(isFree)
+    let room = max(gap.count, right - 1)
+    let columns = width > room && fitsLeft ? lane - width - 1..<lane - 1 : gap.lowerBound..<gap.lowerBound + room
+    write(text, in: columns, mark.row, event.kind.style)
   }
 }
 

@@ -35,7 +35,8 @@ struct LanesPane {
     let scale = LaneScale(chart, names: names, width: area.width - stepWidth, glyphs: glyphs)
     let first = ScrolledList.offset(count: chart.rows.count, cursor: cursor ?? present ?? 0, height: body.height)
     let rows = first..<min(chart.rows.count, first + body.height)
-    var sheet = LaneSheet(chart, scale, rows: rows, present: present ?? -1, glyphs: glyphs)
+    var sheet = LaneSheet(
+      chart, scale, rows: rows, width: area.width - stepWidth, present: present ?? -1, glyphs: glyphs)
     sheet.draw(history, names: machineNames)
     // The sheet is as wide as all lanes; the screen shows a window of it.
     let left = scale.offset(showing: selected ?? 0, width: area.width - stepWidth)

@@ -1,17 +1,18 @@
+import LabEngine
 import Primitives
 import Reporting
 import Results
 import Screen
 import Stepping
 
-/// Up to three charts below the timeline, on the same time axis: timely responses, backlog and utilisation.
+/// Up to three charts of a run under load: responses in time, backlog and utilisation.
 struct LoadCharts {
-  let charts: [LoadChart]
-  private let glyphs: GlyphSet
+  private let series: [LoadChart]
+  private let state: AppState
 
   /// Charts the selected node or channel if possible, else a watched one, else the load report's default.
   init(_ state: AppState) {
-    glyphs = state.glyphs
+    self.state = state
     let all = state.history.load?.charts ?? []
     let watched = state.history.watches.flatMap { $0.expression.split(separator: " ") }.compactMap {
       FactName(String($0))?.place
@@ -19,31 +20,46 @@ struct LoadCharts {
     let preferred =
       all.filter { $0.place == state.selection } + all.filter { watched.contains($0.name) }
       + (state.history.load?.mainCharts ?? [])
-    charts = [LoadChart.Kind.inTime, .waiting, .busy].compactMap { kind in preferred.first { $0.kind == kind } }
+    series = [LoadChart.Kind.inTime, .waiting, .busy].compactMap { kind in preferred.first { $0.kind == kind } }
   }
 
-  static let labelWidth = 18
-  /// The width reserved for the current value, right of the bars.
-  static let valueWidth = 8
+  var names: [String] { series.map(name) }
 
-  /// - Parameters:
-  ///   - columns: the screen columns of the timeline, which begins at the start of the run.
-  ///   - length: the simulated time that the timeline covers.
-  ///   - cursor: the screen column of the current simulation step.
-  ///   - area: the screen area to draw in, one chart per row.
-  func draw(on columns: Range<Int>, over length: SimDuration, cursor: Int, in area: Rect, into grid: inout Grid) {
-    for (y, chart) in zip(area.y..<area.maxY, charts) {
-      let room = columns.lowerBound - area.x - 11
-      grid.write(chart.name, at: Point(x: area.x + 1, y: y), style: Style(.title), limit: room, glyphs: glyphs)
-      grid.write(chart.kind.rawValue, at: Point(x: columns.lowerBound - 9, y: y), style: Style(.muted), glyphs: glyphs)
-      let values = chart.values(columns.count, over: length)
-      let style = Style(chart.kind == .inTime ? .good : chart.kind == .waiting ? .warning : .accent)
-      for (x, bar) in zip(columns, chart.bars(values, isASCII: glyphs == .ascii)) {
-        grid[x, y] = Cell(bar, x <= cursor ? style : Style(.muted, dim: true))
+  /// - Parameter axis: counts time.
+  func charts(on axis: ChartAxis) -> [Chart] {
+    series.map { series in
+      let values = series.values(axis.columns.count, over: .microseconds(Int64(axis.last)))
+      let pressure = state.moment[series.place].pressure
+      func chart(top: Double, now: Double?, _ role: Style.Role) -> Chart {
+        Chart(
+          name: name(of: series), values: values, top: (top, series.words(for: top)),
+          now: (now, series.words(for: now)), role: role)
       }
-      let value = chart.words(for: values[cursor - columns.lowerBound])
-      grid.write(
-        value, at: Point(x: columns.upperBound + 1, y: y), style: style, limit: Self.valueWidth - 1, glyphs: glyphs)
+      // A column is a mean. The figure beside it is exact where that is known, as in the node's box.
+      switch series.kind {
+      case .inTime:
+        let past = values.prefix(axis.column(of: state.moment.time - .start) - axis.columns.lowerBound + 1)
+        var chart = chart(top: 1, now: past.compactMap(\.self).last, .good)
+        chart.target = state.history.load?.answers.first { $0.node == series.name }?.share ?? 1
+        return chart
+      case .waiting:
+        let peak = max(8, Int((values.compactMap(\.self).max() ?? 0).rounded(.up)))
+        let top = roundNumber(atLeast: peak, digits: [1, 2, 3, 4, 5, 6, 8])
+        return chart(top: Double(top), now: pressure.map { Double($0.waiting) }, .warning)
+      case .busy:
+        return chart(top: 1, now: pressure.map { Double($0.busy) / Double(max(1, $0.places ?? 1)) }, .accent)
+      }
     }
+  }
+
+  private func name(of series: LoadChart) -> String {
+    "\(series.name) \(series.kind == .waiting ? "backlog" : series.kind.rawValue)"
+  }
+}
+
+extension LabHistory {
+  /// The time that charts and playback cover under load. Work that drags on long after the load is left out.
+  var chartedLength: SimDuration? {
+    load.map { min((branches[current].instants.last ?? .start) - .start, $0.span * 2) }
   }
 }

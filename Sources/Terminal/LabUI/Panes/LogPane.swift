@@ -13,12 +13,14 @@ struct LogPane {
   /// Positions out of sight at the right.
   private let passed: Int
   private let glyphs: GlyphSet
+  private let isView: Bool
 
-  init(_ state: AppState) {
-    self.state = state
-    let own = state.logsOfSelection
+  /// - Parameter log: the log of the Replicas view; nil for the pane.
+  init(_ state: AppState, showing log: LogStatus? = nil) {
+    (self.state, isView) = (state, log != nil)
+    let own = log.map { [$0] } ?? state.logsOfSelection
     logs = own.isEmpty ? Array(state.moment.logs.prefix(1)) : own
-    cursor = state.focus == .log ? state.logCursor : nil
+    cursor = state.focus == .log && log == nil ? state.logCursor : nil
     passed = state.logPassed
     glyphs = state.glyphs
   }
@@ -34,7 +36,8 @@ struct LogPane {
         : [
           StyledLine("  consumers: " + log.consumers.joined(separator: "; "), Style(.accent))
         ]
-      return [heading] + LogTable(log.picture, since: log.before, on: page).lines.map(line) + consumers
+      let table = LogTable(log.picture, since: log.before, on: page)
+      return [heading] + table.lines.map { line($0, of: log.picture.rows) } + consumers
     }
   }
 
@@ -75,12 +78,13 @@ struct LogPane {
     return max(0, (ends.max() ?? 0) - 1)
   }
 
-  private func line(_ pieces: [LogTable.Piece]) -> StyledLine {
+  private func line(_ pieces: [LogTable.Piece], of rows: [LogPicture.Row]) -> StyledLine {
     StyledLine(
       pieces: pieces.map { piece in
         // An entry of the protocol's own.
         let text = glyphs == .ascii ? piece.text.replacing("·", with: ".") : piece.text
-        var style = style(of: piece.tone)
+        let owner = piece.tone == .plain ? rows.first { $0.isUp && $0.role == piece.text } : nil
+        var style = owner?.termStyle ?? style(of: piece.tone)
         // The line below the table names the same cells: neither colour nor weight is the only signal.
         if piece.isChanged { (style.isBold, style.isUnderlined) = (true, true) }
         return StyledLine.Piece(text, style)
@@ -103,13 +107,22 @@ struct LogPane {
     let inner = area.cut(left: 1).1
     guard !logs.isEmpty else { return grid.write(note: "this design has no log", in: area, glyphs: glyphs) }
     let lines = lines(width: inner.width)
-    let hasLanes = (state.isEnlarged || state.size < .standard) && inner.height >= 10
+    let log = replica(at: cursor ?? 0, width: inner.width)?.log ?? logs[0]
+    let hasLanes = (isView || state.isEnlarged || state.size < .standard) && inner.height >= 10
     // By its machines and not by its lines, which come and go.
     let rows = logs.reduce(0) { $0 + max($1.machines.count, $1.picture.rows.count) + 6 }
-    let (table, below) = inner.cut(top: hasLanes ? min(rows, inner.height / 2) : inner.height)
+    // In a low view the boxes stand in for the table, which the Log pane still has.
+    let tableRows = !hasLanes ? inner.height : isView && inner.height < rows + 8 ? 0 : min(rows, inner.height / 2)
+    let (table, below) = inner.cut(top: tableRows)
     ScrolledList(lines, cursor: cursor).draw(into: &grid, in: table, glyphs: glyphs)
-    guard hasLanes else { return }
-    ReplicaLanes(replica(at: cursor ?? 0, width: inner.width)?.log ?? logs[0], of: state, in: below).draw(into: &grid)
+    let legend = LogLegend(log: log, glyphs: glyphs).lines(
+      width: inner.width, hasTable: !table.isEmpty, hasBoxes: hasLanes)
+    let spare = hasLanes ? below.height - 8 : inner.height - lines.count
+    let (footer, lanes) = (hasLanes ? below : inner).cut(bottom: min(legend.count, spare))
+    for (y, line) in zip(footer.y..<footer.maxY, legend) {
+      grid.write(line, at: Point(x: footer.x, y: y), limit: footer.width, glyphs: glyphs)
+    }
+    if hasLanes { ReplicaLanes(log, of: state, in: lanes).draw(into: &grid) }
   }
 }
 

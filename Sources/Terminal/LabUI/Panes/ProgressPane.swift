@@ -3,17 +3,58 @@ import Screen
 import Stepping
 import Text
 
-/// How far each workflow has come at the present moment, as a tree: its work, the steps of the work, and below each
-/// step the work that it started.
+/// How far each workflow has come at the present step, as a tree of work and steps. A call and the work that it started
+/// share a line.
 struct ProgressPane {
   private let outline: [ProgressLine]
   private let cursor: Int?
   private let glyphs: GlyphSet
 
   init(_ state: AppState) {
-    outline = state.moment.progress.outline
+    let workflows = state.moment.progress.map { workflow in
+      var workflow = workflow
+      workflow.works = workflow.works.map(Self.withoutObviousWaits)
+      return workflow
+    }
+    outline = Self.merged(workflows.outline)
     cursor = state.focus == .progress ? state.progressCursor : nil
     glyphs = state.glyphs
+  }
+
+  /// A step that is named after its callee or channel need not say that it waits for it.
+  private static func withoutObviousWaits(_ work: WorkReport) -> WorkReport {
+    var work = work
+    for (index, step) in work.steps.enumerated() {
+      if let target = step.waitsFor, step.step == target || step.step.hasPrefix(target + ".") {
+        work.steps[index].waitsFor = nil
+      }
+      work.steps[index].below = step.below.map(withoutObviousWaits)
+    }
+    return work
+  }
+
+  /// Joins a line with the first line below it if both have the same name.
+  private static func merged(_ outline: [ProgressLine]) -> [ProgressLine] {
+    var lines: [ProgressLine] = []
+    // The original depths of the enclosing calls that were merged.
+    var calls: [Int] = []
+    for (index, original) in outline.enumerated() {
+      calls.removeAll { $0 >= original.depth }
+      var line = original
+      if index > 0, case let above = outline[index - 1], above.name == line.name, above.depth + 1 == line.depth {
+        let isLast = index + 1 == outline.count || outline[index + 1].depth < line.depth
+        // The only step of an external system has the system's name.
+        if line.subject == .step, isLast { continue }
+        if above.subject == .step {
+          lines.removeLast()
+          calls.append(above.depth)
+          if !line.words.hasPrefix(above.words) { line.words += "; call \(above.words)" }
+        }
+      }
+      line.depth -= calls.count
+      lines.append(line)
+    }
+    return lines
   }
 
   func lines() -> [StyledLine] { outline.map(line) }

@@ -1,6 +1,8 @@
 import LabEngine
 import LabGraph
 import LogPictures
+import Primitives
+import Reporting
 import Screen
 import Stepping
 
@@ -10,6 +12,8 @@ struct ReplicaLanes {
   private let machines: [LogStatus.Machine]
   private let rows: [LogPicture.Row]
   private let messages: [ReplicaMessage]
+  /// Indexed like `machines`, or empty.
+  private let timers: [SimDuration?]
   private let step: Int
   private let playhead: Double
   private let glyphs: GlyphSet
@@ -20,20 +24,21 @@ struct ReplicaLanes {
   private static let gutter = 7
 
   init(_ log: LogStatus, of state: AppState, in area: Rect) {
-    (machines, rows, messages) = (log.machines, log.picture.rows, log.messages)
+    (machines, rows, messages, timers) = (log.machines, log.picture.rows, log.messages, log.timers)
     (step, playhead, glyphs, self.area) = (state.moment.step, state.playhead, state.glyphs, area)
     pitch = min(30, (area.width - 2 * Self.gutter) / max(1, machines.count))
   }
 
   func draw(into grid: inout Grid) {
     guard pitch >= 4, area.height >= 3, !machines.isEmpty else { return }
-    let hasBoxes = area.height >= 10 && pitch >= 12
+    let hasBoxes = area.height >= 8 && pitch >= 12
     let (heads, body) = area.cut(top: hasBoxes ? 4 : 1)
     grid.write("client", at: Point(x: column(of: nil) - 2, y: heads.maxY - 1), style: Style(.muted), glyphs: glyphs)
     for y in body.y..<body.maxY { grid[column(of: nil), y] = Cell(glyphs.vertical, Style(.muted)) }
     for (position, machine) in machines.enumerated() {
       let x = column(of: position)
-      draw(machine, in: Rect(x: x - pitch / 2 + 1, y: heads.y, width: pitch - 1, height: heads.height), into: &grid)
+      let box = Rect(x: x - pitch / 2 + 1, y: heads.y, width: pitch - 1, height: heads.height)
+      draw(machine, timer: timers.indices.contains(position) ? timers[position] : nil, in: box, into: &grid)
       let lane = machine.health == .up ? Cell(glyphs.vertical, Style(.muted)) : Cell(glyphs.pick("┊", ":"), Style(.bad))
       for y in body.y..<body.maxY { grid[x, y] = lane }
     }
@@ -51,27 +56,43 @@ struct ReplicaLanes {
     machine.map { area.x + 2 * Self.gutter + $0 * pitch + pitch / 2 - 1 } ?? area.x + Self.gutter + 1
   }
 
-  private func draw(_ machine: LogStatus.Machine, in box: Rect, into grid: inout Grid) {
+  private func draw(_ machine: LogStatus.Machine, timer: SimDuration?, in box: Rect, into grid: inout Grid) {
     let isUp = machine.health == .up
-    let name = isUp ? machine.name : "\(machine.health.glyph(glyphs)) \(machine.name)"
-    let title = StyledLine(name, isUp ? Style(.title, bold: true) : machine.health.style)
+    let own = rows.filter { $0.machine == machine.id }
+    let leader = own.last(where: \.isLeader)
+    var title = StyledLine(machine.name, Style(.title, bold: true))
+    if !isUp {
+      title = StyledLine("\(machine.health.glyph(glyphs)) \(machine.name)", machine.health.style)
+    } else if let leader {
+      title = StyledLine(
+        "\(glyphs.pick("★", "*")) \(machine.name)", Style(leader.termStyle.role, bold: true, reversed: true))
+    }
     guard box.height > 1 else {
-      let indent = max(0, box.width - TextWidth.of(name, glyphs: glyphs)) / 2
+      let indent = max(0, box.width - TextWidth.of(title.text, glyphs: glyphs)) / 2
       return grid.write(title, at: Point(x: box.x + indent, y: box.y), limit: box.width, glyphs: glyphs)
     }
-    let inner = Frame(title: title).draw(into: &grid, in: box, glyphs: glyphs).cut(left: 1).1
-    let own = rows.filter { $0.machine == machine.id }
-    let role = StyledLine(isUp ? own.last?.role ?? "spare" : machine.health.word, machine.health.style)
+    grid.drawBorder(of: box, corners: glyphs.corners, style: leader?.termStyle ?? Style(.muted), glyphs: glyphs)
+    grid.write(title, at: Point(x: box.x + 1, y: box.y), limit: box.width - 2, glyphs: glyphs)
+    let inner = box.inset(by: 1).cut(left: 1).1
+    let role =
+      isUp
+      ? StyledLine(own.last?.role ?? "spare", own.last?.termStyle ?? .plain)
+      : StyledLine(machine.health.word, machine.health.style)
     grid.write(role, at: Point(x: inner.x, y: inner.y), limit: inner.width, glyphs: glyphs)
     for (x, cell) in zip(inner.x..., own.flatMap(\.cells).suffix(inner.width)) {
       grid[x, inner.y + 1] = self.cell(cell)
     }
+    guard let timer, leader == nil else { return }
+    let text =
+      ["election in \(timer.rough)", "vote in \(timer.rough)"].first { $0.count <= inner.width } ?? timer.rough
+    grid.write(text, at: Point(x: inner.x, y: box.maxY - 1), style: Style(.muted), limit: inner.width, glyphs: glyphs)
   }
 
   private func cell(_ entry: LogPicture.Cell) -> Cell {
-    switch entry.state {
-    case .committed: Cell(glyphs.pick("■", "#"), Style(.good))
-    case .stored: Cell(glyphs.pick("□", "o"), Style(entry.isDurable ? .plain : .warning))
+    let style = Style(Style.Role(term: entry.epoch))
+    return switch entry.state {
+    case .committed: Cell(glyphs.pick("■", "#"), style)
+    case .stored: Cell(entry.isDurable ? glyphs.pick("□", "o") : "~", style)
     case .garbage, .hole: Cell("-", Style(.muted))
     }
   }

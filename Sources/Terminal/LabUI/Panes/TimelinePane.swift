@@ -12,15 +12,36 @@ struct TimelinePane {
   private let history: LabHistory
   private let step: Int
   private let glyphs: GlyphSet
-  private let charts: LoadCharts
-  private let counts: StepCharts
+  private let state: AppState
+  /// The first is set under load, the second otherwise.
+  private let load: LoadCharts?
+  private let counts: StepCharts?
 
   init(_ state: AppState) {
     history = state.history
     step = state.moment.step
     glyphs = state.glyphs
-    charts = LoadCharts(state)
-    counts = StepCharts(state)
+    self.state = state
+    (load, counts) = history.load == nil ? (nil, StepCharts(state)) : (LoadCharts(state), nil)
+  }
+
+  private var chartNames: [String] { load?.names ?? counts?.names ?? [] }
+
+  /// The marks that occur, each on a piece of the line, so that a letter is not taken for a key.
+  var legend: StyledLine {
+    let kinds: [(TraceEvent.Kind, String)] = [
+      (.fault, "fault"), (.recovery, "healed"), (.failure, "failure"), (.anomaly, "anomaly"),
+    ]
+    var marks = kinds.filter { kind, _ in
+      history.listed.contains { history.branches[$0].marks.contains { $0.kind == kind } }
+    }.map { (glyph: $0.glyph(glyphs), style: $0.style, name: $1) }
+    if !history.bookmarks.isEmpty { marks.append(("b", Style(.accent, bold: true), "bookmark")) }
+    marks.append((glyphs.pick("▲", "^"), Style(.accent, bold: true), "now"))
+    let stroke = String(glyphs.horizontal)
+    return StyledLine(
+      pieces: marks.flatMap { mark -> [StyledLine.Piece] in
+        [.init("  " + stroke, .plain), .init(mark.glyph, mark.style), .init("\(stroke) \(mark.name)", Style(.muted))]
+      } + [.init(" ", .plain)])
   }
 
   /// The place of a step on the ruler: its number, or under load its time in milliseconds.
@@ -102,18 +123,20 @@ struct TimelinePane {
   /// The rows that fit, around the present branch, and the ruler that they share.
   private func rows(in area: Rect) -> (rows: ArraySlice<Int>, names: Int, ruler: Ruler) {
     let order = history.tree
-    // The charts may leave one row, and that has to have the cursor.
+    // The visible rows must include the one with the cursor.
     let shown = history.owner(of: LabPoint(branch: history.current, step: step)).branch
     let cursor = order.firstIndex(of: shown) ?? 0
-    let height = max(min(1, area.height), area.height - charts.charts.count - counts.charts.count)
+    let height = max(min(1, area.height), area.height - chartNames.count, min(3, area.height - 1))
     let first = ScrolledList.offset(count: order.count, cursor: cursor, height: height)
-    let longest =
-      (order.map { history.branches[$0].name } + counts.charts.map(\.name)).map { TextWidth.of($0, glyphs: glyphs) }
-      .max() ?? 0
-    let names = min(area.width / 3, history.load == nil ? longest : max(longest, LoadCharts.labelWidth))
+    // Under load the scales have up to five cells, of which two are free anyway.
+    let scale = history.load == nil ? "" : "   "
+    let longest = (order.map { history.branches[$0].name } + chartNames.map { $0 + scale }).map {
+      TextWidth.of($0, glyphs: glyphs)
+    }.max()
+    let names = min(area.width / 3, longest ?? 0)
     let last = max(1, order.map(end).max() ?? 1)
     let x = area.x + names + 4
-    let tail = history.load == nil ? String(last).count + 2 : LoadCharts.valueWidth
+    let tail = history.load == nil ? String(last).count + 2 : ChartStack.valueWidth
     let ruler = Ruler(x: x, width: max(0, area.maxX - x - tail), last: last)
     return (order[first..<min(order.count, first + max(0, height))], names, ruler)
   }
@@ -134,10 +157,13 @@ struct TimelinePane {
       grid.write(label(ofTip: position), at: Point(x: end + 1, y: y), style: Style(.muted), glyphs: glyphs)
       join(position, at: ruler.column(of: place(of: start, on: position)), y: y, rows, area, &grid)
     }
-    charts.draw(
-      on: ruler.x..<ruler.x + ruler.width, over: .milliseconds(Int64(ruler.last)),
-      cursor: ruler.column(of: place(of: step, on: history.current)), in: area.cut(top: rows.count).1, into: &grid)
-    counts.draw(on: ruler.x..<ruler.x + ruler.width, last: ruler.last, in: area.cut(top: rows.count).1, into: &grid)
+    let columns = ruler.x..<ruler.x + ruler.width
+    let axis =
+      history.load == nil
+      ? ChartAxis(columns: columns, steps: ruler.last)
+      : ChartAxis(columns: columns, length: .milliseconds(Int64(ruler.last)))
+    ChartStack(load?.charts(on: axis) ?? counts?.charts(on: axis) ?? [], on: axis, of: state)
+      .draw(into: &grid, in: area.cut(top: rows.count).1)
     // A step that a branch only shares is in the row of the branch that came to it first.
     let here = history.owner(of: LabPoint(branch: history.current, step: step)).branch
     if let row = rows.firstIndex(of: here) { drawCursor(on: ruler, y: area.y + row - rows.startIndex, into: &grid) }
@@ -198,9 +224,10 @@ struct TimelinePane {
   /// A long branch has many marks in each column, which is listed once. For look-up.
   private func markedColumns(of position: Int, on ruler: Ruler, after start: Int) -> [TraceEvent.Kind: [Int]] {
     let instants = history.load == nil ? nil : history.branches[position].instants
+    let end = state.hidesFuture ? step : Int.max
     var columns: [TraceEvent.Kind: [Int]] = [:]
     var latest: (kind: TraceEvent.Kind, x: Int)?
-    for mark in history.branches[position].marks where mark.step > start {
+    for mark in history.branches[position].marks where mark.step > start && mark.step <= end {
       let x = ruler.column(of: place(of: mark.step, among: instants))
       if let latest, latest.x == x, latest.kind == mark.kind { continue }
       latest = (mark.kind, x)

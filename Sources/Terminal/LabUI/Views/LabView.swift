@@ -1,5 +1,5 @@
+import CouplingAnalysis
 import LabGraph
-import Screen
 
 /// What the main pane shows. The header lists the views by name.
 public enum LabView: String, CaseIterable, Sendable {
@@ -22,7 +22,10 @@ public enum LabView: String, CaseIterable, Sendable {
 extension AppState {
   public mutating func switchView(to view: LabView) {
     self.view = view
-    show(overlay: view == .coupling ? .coupling : view == .safety ? .progress : .state)
+    look.overlay = view == .coupling ? .coupling : view == .safety ? .progress : .state
+    // Computed on first use, since most sessions never need it.
+    if look.overlay != .state, coupling == nil { coupling = CouplingReport(graph) }
+    refreshViews()
   }
 
   mutating func showNextView() {
@@ -30,6 +33,13 @@ extension AppState {
     switchView(to: views[((views.firstIndex(of: view) ?? 0) + 1) % views.count])
   }
 
-  /// The first row of the main pane.
-  var headline: StyledLine { runHeadline }
+  /// Cycles through the views of the map, and opens the inspector, which has the details.
+  mutating func showNextOverlay() {
+    switchView(to: view == .coupling ? .safety : view == .safety ? .run : .coupling)
+    (inspectorOffset, isInspecting) = (0, true)
+  }
+
+  var overlay: OverlayView? {
+    coupling.flatMap { OverlayView(look.overlay, of: selection, $0, at: moment, glyphs: glyphs) }
+  }
 }

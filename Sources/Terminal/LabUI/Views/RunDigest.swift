@@ -1,0 +1,130 @@
+import Primitives
+import ProgressGraph
+import Results
+import Stepping
+
+/// What the views need from a branch's whole trace, found in one pass. A branch never changes, so it is kept.
+struct RunDigest: Sendable {
+  /// A fault, from the event that injects it to the one that ends it.
+  struct Fault: Sendable {
+    let start: TraceEvent
+    /// Equal to `start` for a fault without a duration, such as a dropped message; nil if the fault never ends.
+    var end: TraceEvent?
+  }
+
+  /// The work that one trigger caused.
+  struct Request: Sendable {
+    /// Indices into the trace, ascending. Never empty.
+    var events: [Int] = []
+    /// 0 if nothing went wrong; higher is worse.
+    var severity = 0
+  }
+
+  private(set) var faults: [Fault] = []
+  /// In the order in which they started.
+  private(set) var requests: [Request] = []
+  /// The trace indices of crashes, which belong to no request and interrupt all.
+  private(set) var crashes: [Int] = []
+  /// The first of the requests that went worst.
+  private(set) var worstRequest = 0
+  /// The effects that an expectation forbids to repeat. For lookup only.
+  let guarded: Set<String>
+
+  init(_ trace: [TraceEvent], of graph: Graph) {
+    guarded = Set((graph.expectations.once + graph.expectations.atMostOnce).map { graph[$0] })
+    var positions: [UInt64: Int] = [:]
+    for index in trace.indices {
+      let kind = trace[index].kind
+      if case .fault = kind { begin(trace[index], at: index) }
+      if case .recovery = kind { end(trace[index]) }
+      // A lost message has no trigger of its own; the event that sent it has.
+      let sender = trace[index].place == nil ? trace[index].cause : nil
+      guard let root = trace[index].root ?? sender.flatMap({ trace[$0].root }) else { continue }
+      let position = positions[root] ?? requests.count
+      if position == requests.count {
+        positions[root] = position
+        requests.append(Request())
+      }
+      let origin = requests[position].events.first.flatMap { trace[$0].place }
+      requests[position].events.append(index)
+      requests[position].severity = max(requests[position].severity, severity(of: trace[index], origin: origin))
+    }
+    let worst = requests.map(\.severity).max()
+    worstRequest = requests.firstIndex { $0.severity == worst } ?? 0
+  }
+
+  private func severity(of event: TraceEvent, origin: Edge.End?) -> Int {
+    switch event.kind {
+    case .anomaly:
+      guard case .repeated = event.detail, case .name(let effect) = event.subject else { return 4 }
+      return guarded.contains(effect) ? 5 : 2
+    case .failure: return event.verb == .failed && event.place == origin ? 3 : 1
+    case .fault: return 1
+    case .recovery, .effect, .message, .timer, .log, .note: return 0
+    }
+  }
+
+  private mutating func begin(_ event: TraceEvent, at index: Int) {
+    if event.verb == .crashed || event.verb == .wiped { crashes.append(index) }
+    faults.append(Fault(start: event, end: event.outageName == nil ? event : nil))
+  }
+
+  private mutating func end(_ event: TraceEvent) {
+    let open = faults.lastIndex { fault in
+      fault.end == nil && fault.start.lane == event.lane && fault.start.subject == event.subject
+        && TraceEvent.outages[fault.start.verb]?.end == event.verb
+    }
+    if let open { faults[open].end = event }
+  }
+}
+
+extension TraceEvent {
+  /// The faults that last, each with the event that ends it. For lookup only.
+  fileprivate static let outages: [Verb: (name: String, end: Verb)] = [
+    .crashed: ("outage", .restarted), .wiped: ("outage", .restarted), .refusing: ("outage", .accepting),
+    .paused: ("pause", .resumed), .slowed: ("slowdown", .spedUp), .severed: ("partition", .healed),
+  ]
+
+  /// A noun for the fault that this event begins; nil unless it has a duration.
+  var outageName: String? { Self.outages[verb]?.name }
+}
+
+/// The digest of one branch, and the waterfall of one of its requests.
+struct KeptViews: Sendable {
+  fileprivate let branch: Int
+  fileprivate let events: Int
+  fileprivate let digest: RunDigest
+  /// The request that the user chose; nil shows the one that went worst.
+  var request: Int?
+  /// The selected row of the waterfall; nil is the row that went worst.
+  var row: Int?
+  fileprivate var waterfall: (request: Int, rows: Waterfall)?
+}
+
+extension AppState {
+  private var currentViews: KeptViews? {
+    keptViews.flatMap { $0.branch == history.current && $0.events == history.events.count ? $0 : nil }
+  }
+
+  var digest: RunDigest { currentViews?.digest ?? RunDigest(history.events, of: graph) }
+
+  /// The index in the digest of the request that the Requests view shows.
+  var shownRequest: Int { currentViews?.request ?? digest.worstRequest }
+
+  /// Nil if the run has no request.
+  var waterfall: Waterfall? {
+    let (digest, request) = (digest, shownRequest)
+    if let kept = currentViews?.waterfall, kept.request == request { return kept.rows }
+    return digest.requests.isEmpty ? nil : Waterfall(digest.requests[request], in: history.events, digest, graph)
+  }
+
+  /// Scans the trace if another branch or request is shown, so that frames do not have to.
+  mutating func refreshViews() {
+    if currentViews == nil {
+      keptViews = KeptViews(branch: history.current, events: history.events.count, digest: digest)
+    }
+    guard view == .requests else { return }
+    let kept = waterfall.map { (request: shownRequest, rows: $0) }
+    keptViews?.waterfall = kept
+  }
+}

@@ -132,14 +132,15 @@ let layers: [[Module]] = [
       "Terminal/LabGraph",
       """
       CouplingAnalysis GraphDrawing LabEngine LogPictures Primitives ProgressGraph Reporting Results Screen Stepping
+      Text
       """),
   ],
   [
     cold(
       "Terminal/LabUI",
       """
-      Checking CouplingAnalysis GraphDrawing LabEngine LabGraph Lessons LogPictures Primitives ProgressGraph Remedies
-      Reporting Results Screen Stepping Text
+      Checking CouplingAnalysis GraphDrawing GraphNodes LabEngine LabGraph Lessons LogPictures MachineContract
+      Primitives ProgressGraph Remedies Reporting Results Screen Stepping Text
       """)
   ],
   [

@@ -108,6 +108,7 @@ public struct AppState: Sendable {
   @Boxed private(set) var scene: GraphScene
   /// Kept, because making them costs more than painting them.
   var keptLanes: KeptLanes?
+  @Boxed var keptViews: KeptViews? = nil
   /// Without the left column, the inspector takes the dock once the user has selected something.
   public var isInspecting = false
   @Boxed public internal(set) var problems = ProblemList()
@@ -158,9 +159,10 @@ public struct AppState: Sendable {
     if let box = scene.position(of: selection), look.extent.around != nil, scene.folding.boxes[box] == nil {
       look.extent.around?.centre = box
     }
-    let line = look.overlay == .state ? min(20, max(11, effectWidth + 3)) : OverlayView.widestLine
+    let line = min(20, max(11, effectWidth + 3))
     scene.refresh(
-      look, in: showsDrawing ? graphSpace(within: LabLayout(self).mapLimit) : nil, room: BoxRoom(line: line, badge: 3, link: 8),
+      look, in: showsDrawing ? graphSpace(within: LabLayout(self).mapLimit) : nil,
+      room: BoxRoom(line: line, badge: 3, link: 8),
       glyphs: glyphs)
     if drawing != older { keepSelectionVisible() }
   }

@@ -14,6 +14,7 @@ public func update(_ state: inout AppState, _ event: AppEvent) -> [Command] {
     state.refreshSplit()
     state.refreshDrawing()
     state.refreshLanes()
+    state.refreshViews()
   }
   switch event {
   case .input(.key(let key)):
@@ -250,7 +251,7 @@ extension AppState {
 
   private mutating func changeSpeed(by rungs: Int) {
     playback.speed += rungs
-    notice = "\(playback.stepsPerSecond) steps/s"
+    notice = speedText
   }
 
   private mutating func cycleFocus(by direction: Int) {

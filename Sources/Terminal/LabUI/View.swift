@@ -96,7 +96,7 @@ private func draw(_ pane: Pane, of state: AppState, in area: Rect, _ layout: Lab
     if let row = layout.headline?.cut(left: 1).1, !row.isEmpty {
       grid.write(state.headline, at: Point(x: row.x, y: row.y), limit: row.width, glyphs: state.glyphs)
     }
-    drawGraph(of: state, into: &grid, in: layout.inside(.graph) ?? inner)
+    state.drawView(into: &grid, in: layout.inside(.graph) ?? inner)
   case .problems: ProblemsPane(state).draw(into: &grid, in: inner)
   case .runs: RunsPane(state).draw(into: &grid, in: inner)
   case .inspector: InspectorPane(state).draw(into: &grid, in: inner)
@@ -121,7 +121,8 @@ private func title(of pane: Pane, _ state: AppState, _ layout: LabLayout) -> Sty
   switch pane {
   case .graph:
     if state.split != nil { line.append(dash + state.graph.name, Style(.title, bold: true)) }
-    if let overlay = state.overlay { line.append("\(dash)\(overlay.title)", Style(.accent, bold: true)) }
+    if state.view != .run { line.append(dash + state.view.title, Style(.accent, bold: true)) }
+    guard state.view.showsMap else { return StyledLine(pieces: line.pieces + [.init(" ", .plain)]) }
     if state.showsDrawing, let drawing = state.drawing {
       line.append("\(dash)zoom \(drawing.zoom)/3\(dash)\(state.extentWords(in: layout)) ", Style(.muted))
     } else {
@@ -129,13 +130,7 @@ private func title(of pane: Pane, _ state: AppState, _ layout: LabLayout) -> Sty
     }
   case .inspector: line.append("\(dash)\(InspectorPane(state).title) ", Style(.muted))
   case .log: line.append("\(dash)\(LogTable.legend) ", Style(.muted))
-  case .time:
-    let cursor = state.glyphs == .unicode ? "▲" : "^"
-    let kinds: [(TraceEvent.Kind, String)] = [
-      (.fault, "fault"), (.recovery, "heal"), (.failure, "failure"), (.anomaly, "anomaly"),
-    ]
-    let marks = kinds.map { "\($0.glyph(state.glyphs)) \($1)" }.joined(separator: "  ")
-    line.append("\(dash)b bookmark  \(marks)  \(cursor) here ", Style(.muted))
+  case .time: line.pieces += TimelinePane(state).legend.pieces
   case .events, .lanes, .properties, .progress, .problems, .runs: line.append(" ")
   }
   return line

@@ -67,6 +67,9 @@ struct LabCommand: ParsableCommand {
   @Option(help: ArgumentHelp("Begin with this node or channel selected.", valueName: "name"))
   var focus: String?
 
+  @Option(help: ArgumentHelp("Begin with this view.", valueName: "name"))
+  var view: LabView?
+
   @Option(help: .beside, completion: .file())
   var beside: String?
 
@@ -169,7 +172,7 @@ struct LabCommand: ParsableCommand {
   private func reopened(_ path: String, after left: LabLoop, _ screen: LabScreen) throws(CommandFailure) -> LabLoop {
     // What the flags asked for is among the branches by now, and may have another name in the new design.
     var again = self
-    (again.load, again.sharing.same) = (nil, [])
+    (again.load, again.sharing.same, again.view) = (nil, [], nil)
     (again.step, again.focus, again.scenario, again.fault, again.choose) = (nil, nil, nil, [], .none)
     var opening = try again.opening(path, announces: false, takesOver: false)
     opening.lab.takeOver(left.session, screen: left.state.memory, keptIn: left.keeper?.path)
@@ -187,6 +190,7 @@ struct LabCommand: ParsableCommand {
     let loop = LabLoop(
       session: opening.lab.session, design: design, terminal: screen.terminal, state: state(for: opening, screen),
       keeper: opening.lab.keeper)
+    if let view { loop.state.switchView(to: view) }
     if let news = opening.lab.news { loop.handle(news) }
     if let selection = opening.selection { loop.select(selection, inspects: true) }
     return loop
@@ -206,7 +210,7 @@ struct LabCommand: ParsableCommand {
       guard let latest = SessionFolder()?.latest else { throw .cannot("there is no session to resume") }
       return latest
     }
-    guard !describesRun, step ?? 0 == 0, beside == nil, focus == nil else {
+    guard !describesRun, step ?? 0 == 0, beside == nil, focus == nil, view == nil else {
       throw CommandFailure(message: "these options need a graph file", status: 64)
     }
     return nil
@@ -277,3 +281,4 @@ enum GlyphChoice: String, CaseIterable, ExpressibleByArgument {
 }
 
 extension Theme: ExpressibleByArgument {}
+extension LabView: ExpressibleByArgument {}

@@ -42,6 +42,9 @@ struct RecordCommand: ParsableCommand {
   @Option(help: ArgumentHelp("Show the replicas of this channel or durable node.", valueName: "name"))
   var replicas: String?
 
+  @Option(help: ArgumentHelp("Show this view.", valueName: "name"))
+  var view: LabView?
+
   @Option(
     parsing: .unconditional, help: ArgumentHelp("Begin at this step.", valueName: "n"), transform: ShowCommand.parseStep
   )
@@ -113,6 +116,7 @@ struct RecordCommand: ParsableCommand {
     }
     state.playback.speed = state.settings.speed
     state.recall(request.view?.screen ?? [])
+    if let view { state.switchView(to: view) }
     if let beside { _ = update(&state, .beside(try Counterparts.open(beside, following: session, request.options))) }
     guard let replicas else { return state }
     let owners = session.moment.logs.compactMap(\.place)

@@ -136,7 +136,7 @@ import Testing
   @Test func columnsAreAlignedAndWordsAreWhole() throws {
     let lab = try lab(
       ["--scenario", "mailer-dies-after-sending", "--fault", "{pause: web, at: 15s, for: 1s}"], 120, 36)
-    try lab.press("OO", until: "not repeatable")
+    try lab.press("OO", until: "A retry repeats the effects")
     try lab.press("G5z", until: "15.000s")
     let columns = lab.screen.lines.dropFirst().compactMap { line in
       line.firstMatch(of: /\.\d{3}s/).map { line[..<$0.range.upperBound].count }

@@ -76,6 +76,11 @@ import Testing
     #expect(lines.contains { $0.contains("┌✗ \(leader.replacing("-", with: " "))") })
   }
 
+  @Test func aViewIsRecordedByItsName() throws {
+    let options = ["--fault", "{crash: pay, after: work}", "--view", "requests", "--still", "text"]
+    #expect(try Program.run(["record", Self.checkout] + options).output.contains("charge twice at pay"))
+  }
+
   @Test(arguments: [
     ("--size 9x9", "40x10"), ("--speed 3", "not a valid speed"), ("--step 99", "48"), ("--replicas pay", "orders"),
     ("--beside none.yaml", "none.yaml"),

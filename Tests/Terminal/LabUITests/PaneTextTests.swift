@@ -30,7 +30,8 @@ import Testing
   /// What the screen says in its own way: its legend, its marks, and what stands there where there is nothing to show.
   private static let ownWords: Set<String> = [
     "request", "reply", "duplicate", "ok", "f", "h", "1x", "has", "and", "uses", "no", "log", "nothing", "for",
-    "holds", "so", "far", "client",
+    "holds", "so", "far", "client", "call", "in", "sync", "replicas", "eligible", "offset", "high", "watermark",
+    "partition", "stored", "term",
   ]
 
   @Test(arguments: Pane.allCases.filter { $0 != .time })
@@ -116,7 +117,9 @@ import Testing
       width: 400, height: 60)
     state.focus = .time
     state.isEnlarged = true
-    let shown = state.drawn().lines().dropFirst(2).dropLast(3).joined(separator: "\n")
+    // Without the axis and the scales of the charts.
+    let shown = state.drawn().lines().dropFirst(2).dropLast(3).filter { !$0.contains("step 0") && !$0.contains("┤") }
+      .joined(separator: "\n")
     let missing = Self.words(shown).subtracting(Self.words(twin)).subtracting(["b", "f", "h"])
     #expect(missing.isEmpty, "\(missing.sorted())")
     let tree = session.history.tree
@@ -141,7 +144,7 @@ import Testing
     // A `Regex` for cut words takes quadratic time on the borders of a wide screen.
     let pieces = text.utf8.split(separator: UInt8(ascii: " ")).map { Substring($0) }
     let uncut = pieces.map { $0[($0.lastIndex(of: "…") ?? $0.startIndex)...] }.joined(separator: " ")
-    let whole = uncut.lowercased().replacing(/idle for [0-9.]+s/, with: "")
+    let whole = uncut.lowercased().replacing(/idle for [0-9.]+s|election in [0-9.]+m?s/, with: "")
     return Set(whole.split { !$0.isLetter && !$0.isNumber }.map(String.init))
   }
 }

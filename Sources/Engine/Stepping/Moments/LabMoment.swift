@@ -109,6 +109,8 @@ public struct LogStatus: Equatable, Sendable {
   public var machines: [Machine] { details.machines.value }
   /// The latest ones, the oldest first.
   public var messages: [ReplicaMessage] { details.messages.value }
+  /// For each machine of a Raft log, the time until its next timer; empty for other protocols.
+  public var timers: [SimDuration?] { details.timers.value }
   /// True while its machines talk or write.
   public var isReplicating = false
   let details: Details
@@ -125,6 +127,7 @@ public struct LogStatus: Equatable, Sendable {
     var targets: OnDemand<[FaultTarget?]>
     var consumers = OnDemand<[String]>(known: [])
     var machines = OnDemand<[Machine]>(known: [])
+    var timers = OnDemand<[SimDuration?]>(known: [])
     var messages = OnDemand<[ReplicaMessage]>(known: [])
   }
 }

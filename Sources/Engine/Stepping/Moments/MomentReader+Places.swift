@@ -239,6 +239,7 @@ extension MomentReader {
           return consumers(of: channel, in: now.track)
         },
         machines: OnDemand { [self] in machines(of: deployment.placements[position], in: now.track) },
+        timers: OnDemand { [self] in timers(of: deployment.placements[position], in: now.track) },
         messages: OnDemand { [self] in
           branch.logTraffic.messages(of: position, upTo: now.track.step, in: deployment)
         })

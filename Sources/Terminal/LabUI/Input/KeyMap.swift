@@ -55,7 +55,7 @@ public struct KeyMap: Sendable {
   public static let standard: [Binding] = time + runs + looking + program
 
   /// Their standard keys are younger than settings files, which may have given them away.
-  static let yielding: [Action] = [.sideBySide, .nextView, .focusProblems]
+  static let yielding: [Action] = [.sideBySide, .load, .nextView, .focusProblems]
 
   private static let time: [Binding] = [
     Binding(.playPause, [.character(" ")], "play", "Play or pause the run"),
@@ -92,7 +92,7 @@ public struct KeyMap: Sendable {
     Binding(.redo, [.control("r")], "redo", "Redo the last undone action"),
     Binding(.explain, [.character("e")], "explain", "Show the steps that led to a violation or a wait"),
     Binding(.check, [.character("v")], "check", "Check the design with every fault; list the findings"),
-    Binding(.load, [], "load", "Find the sustainable load and metastable failures"),
+    Binding(.load, [.character("U")], "load", "Find the sustainable load and metastable failures"),
     Binding(.shrink, [.character("R")], "shrink", "Reduce this run to the fewest faults that break it"),
   ]
 
@@ -113,7 +113,7 @@ public struct KeyMap: Sendable {
     Binding(.listView, [.character("a")], "as list", "Show the graph as a list, or as a drawing"),
     Binding(
       .dimOthers, [.character("o"), .function(2)], "dim others", "Dim everything but the selection's neighbours"),
-    Binding(.overlay, [.character("O")], "overlay", "Cycle the graph's overlay: state, coupling, progress"),
+    Binding(.overlay, [.character("O")], "overlay", "Cycle the views of the map: run, coupling, safe to retry"),
     Binding(.nextView, [.character("V")], "views", "Show the next view: coupling, requests, load, replicas"),
     Binding(.zoomIn, [.character("+")], "zoom in", "Show more about each node"),
     Binding(.zoomOut, [.character("-")], "zoom out", "Show less about each node"),

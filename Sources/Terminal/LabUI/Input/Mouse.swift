@@ -7,7 +7,7 @@ extension AppState {
   mutating func clickSpecially(_ press: MousePress) -> [Command]? {
     if case .menu(let menu)? = layers.last { return click(press, in: menu) }
     guard layers.isEmpty, size > .tiny else { return [] }
-    let isOnDrawing = showsDrawing && LabLayout(self).pane(at: press.point) == .graph
+    let isOnDrawing = showsDrawing && view.showsMap && LabLayout(self).pane(at: press.point) == .graph
     switch press.button {
     case .left:
       dragStart = isOnDrawing ? press.point : nil

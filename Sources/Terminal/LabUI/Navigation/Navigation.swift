@@ -9,7 +9,9 @@ import Stepping
 extension AppState {
   mutating func move(_ direction: Direction) -> [Command] {
     switch focus {
-    case .graph: select(direction)
+    case .graph:
+      if let commands = moveInView(direction) { return commands }
+      select(direction)
     case .time:
       if direction == .left { return seek(moment.step - 1) }
       if direction == .right { return seek(moment.step + 1) }
@@ -180,7 +182,7 @@ extension AppState {
 
   private mutating func wheel(at point: Point, _ layout: LabLayout, rows: Int) -> [Command] {
     guard let pane = layout.pane(at: point) else { return [] }
-    if pane == .graph, showsDrawing {
+    if pane == .graph, showsDrawing, view.showsMap {
       pan(rows < 0 ? .up : .down)
       return []
     }
@@ -203,6 +205,7 @@ extension AppState {
     focus(on: pane)
     switch pane {
     case .graph:
+      guard view.showsMap else { return [] }
       if showsDrawing, let drawing, let canvas, let box = drawing.box(at: canvas.point(at: point)) {
         selection = drawing.diagram.boxes[box].id
         inspectorOffset = 0

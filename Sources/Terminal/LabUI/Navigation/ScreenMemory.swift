@@ -11,6 +11,7 @@ extension AppState {
     if look.dimsOthers { words.append("dim") }
     if isInspecting { words.append("inspecting") }
     if look.overlay != .state { words.append("overlay=\(look.overlay)") }
+    if !view.showsMap { words.append("view=\(view.rawValue)") }
     if logCursor > 0 { words.append("replica=\(logCursor)") }
     if let selectedEdge, let edge = edges(at: selection).firstIndex(of: selectedEdge) { words.append("edge=\(edge)") }
     if isEnlarged { words.append("enlarged") }
@@ -33,7 +34,8 @@ extension AppState {
       case "list": look.isList = true
       case "dim": look.dimsOthers = true
       case "inspecting": isInspecting = true
-      case "overlay": if let overlay = Overlay.allCases.first(where: { "\($0)" == value }) { show(overlay: overlay) }
+      case "overlay": switchView(to: ["coupling": .coupling, "progress": .safety][value] ?? view)
+      case "view": switchView(to: LabView(rawValue: value) ?? view)
       case "replica": logCursor = min(max(0, Int(value) ?? 0), 10_000)
       case "edge": selectedEdge = edges(at: selection).dropFirst(max(0, Int(value) ?? 0)).first
       case "enlarged": isEnlarged = true

@@ -31,7 +31,7 @@ struct TitleLine {
     if !state.moment.activeFaults.isEmpty {
       parts.append(StyledLine("active faults: \(state.moment.activeFaults.count)", Style(.warning, bold: true)))
     }
-    self.parts = parts + [StyledLine("\(state.playback.stepsPerSecond) steps/s", Style(.muted))]
+    self.parts = parts + [StyledLine(state.speedText, Style(.muted))]
     let properties = state.moment.properties.filter { $0.verdict != .observed }
     let broken = properties.filter { $0.verdict == .violated }.count
     // What only the end of the run decides does not hold yet.

@@ -30,6 +30,8 @@ public enum AppEvent: Sendable {
   case explained(Explanation)
   /// An explanation that the user did not ask for. It is shown, but does not take the keys.
   case docked(Explanation)
+  /// The branch on the screen adds a fault to a run that had some.
+  case addedFault(LabSession.AddedFault)
   /// What would make the design hold, for the explanation that is open.
   case remedied(FixPlan)
   /// The state of the background check, and its findings if they changed.
@@ -66,6 +68,8 @@ public enum Command: Equatable, Sendable {
   case intervene(Intervention)
   /// Plans a fault that is written as in a graph file.
   case plan(String)
+  /// Runs the last fault of the branch without the earlier ones.
+  case keepLastFault
   case listOffers(Offer.Subject)
   case explain(Riddle)
   /// Checks the design with every single fault, or every pair.

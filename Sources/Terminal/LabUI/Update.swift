@@ -50,6 +50,7 @@ public func update(_ state: inout AppState, _ event: AppEvent) -> [Command] {
     state.why = explanation
     state.openBelow(.menu(state.menu(explanation)))
   case .docked(let explanation): state.why = explanation
+  case .addedFault(let fault): state.ask(about: fault)
   case .remedied(let plan): state.add(plan)
   case .checking(let status, let found):
     state.problems.status = status

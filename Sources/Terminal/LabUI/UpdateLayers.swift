@@ -7,6 +7,7 @@ import Stepping
 /// Keys while a menu or a prompt is open.
 extension AppState {
   mutating func press(_ key: Key, in menu: Menu) -> [Command] {
+    if menu.passesOn(key) { return closeLayer() + press(key) }
     // The task line names this key, whatever card is open.
     if lesson != nil, !menu.isLesson, menu.filter == nil, keys.action(for: key) == .lesson {
       layers = []

@@ -13,6 +13,8 @@ public struct PopupMenu {
   public var isDocked = false
   /// False for a box that is shown while the keys go elsewhere.
   public var isFocused = true
+  /// True if lines that are too many for one column go on in the next.
+  public var hasColumns = false
 
   public init(title: String, lines: [StyledLine], cursor: Int?, footer: String = "") {
     self.title = title
@@ -25,12 +27,13 @@ public struct PopupMenu {
   /// lies at the bottom, so that what the page is about stays in sight.
   public func area(in screen: Rect, glyphs: GlyphSet) -> Rect {
     guard !isDocked else { return screen }
-    let longest = lines.map { TextWidth.of($0.text, glyphs: glyphs) }.max() ?? 0
+    let (longest, rows) = ColumnList(lines, cursor: cursor, glyphs: glyphs)
+      .size(within: hasColumns ? screen.width - 4 : 0, screen.height - 4)
     let others = [TextWidth.of(title, glyphs: glyphs) + 2, TextWidth.of(footer, glyphs: glyphs)]
     let text = max(longest, page.width(glyphs: glyphs), others.max() ?? 0)
     let width = min(screen.width, text + 4)
     let read = page.isEmpty ? 0 : page.rows(in: width - 4, glyphs: glyphs).count + 1
-    let height = min(screen.height, read + max(1, lines.count) + 2 + (footer.isEmpty ? 0 : 2))
+    let height = min(screen.height, read + max(1, rows) + 2 + (footer.isEmpty ? 0 : 2))
     return Rect(
       x: screen.x + (screen.width - width) / 2,
       y: page.isEmpty ? screen.y + (screen.height - height) / 2 : screen.maxY - height, width: width, height: height)
@@ -47,6 +50,7 @@ public struct PopupMenu {
   /// The line that a cell of the screen shows.
   public func line(at point: Point, in screen: Rect, glyphs: GlyphSet) -> Int? {
     let list = list(in: area(in: screen, glyphs: glyphs), of: screen, glyphs)
+    if hasColumns { return ColumnList(lines, cursor: cursor, glyphs: glyphs).line(at: point, in: list) }
     return ScrolledList(lines, cursor: cursor).line(at: point, in: list)
   }
 
@@ -87,7 +91,12 @@ public struct PopupMenu {
         grid.write(" \(footer) ", at: start, style: Style(.muted), limit: inner.width, glyphs: glyphs)
       }
     }
-    ScrolledList(lines, cursor: cursor).draw(into: &grid, in: list(in: box, of: screen, glyphs), glyphs: glyphs)
+    let list = list(in: box, of: screen, glyphs)
+    if hasColumns {
+      ColumnList(lines, cursor: cursor, glyphs: glyphs).draw(into: &grid, in: list, glyphs: glyphs)
+    } else {
+      ScrolledList(lines, cursor: cursor).draw(into: &grid, in: list, glyphs: glyphs)
+    }
     drawPage(into: &grid, in: inside(box, of: screen), of: extent(in: screen, glyphs: glyphs), glyphs)
   }
 

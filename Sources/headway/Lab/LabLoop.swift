@@ -156,6 +156,7 @@ final class LabLoop {
       } catch {
         return handle(.rejected(error.message, place: error.place))
       }
+    case .keepLastFault: return keepLastFault()
     case .listOffers(let subject): return handle(.offers(subject, session.offers(subject)))
     case .startScenario(let position): return perform(.start(plan(at: position)))
     case .start(let plan):
@@ -222,10 +223,19 @@ final class LabLoop {
       copy.showEffect()
       // A branch that ends as before would seem to have survived the fault.
       guard case .fault = intervention, copy.unstruckCount > session.unstruckCount else {
-        return .session(copy, then: nil)
+        return .session(copy, then: copy.addedFault.map(AppEvent.addedFault))
       }
       return .session(
         copy, then: .failed("this fault's injection point is never reached from here; plan it at an earlier step"))
+    }
+  }
+
+  private func keepLastFault() {
+    begin("running the fault alone") { [session] _ in
+      var copy = session
+      guard copy.keepLastFault() else { return .event(.failed("this fault cannot be injected alone")) }
+      copy.showEffect()
+      return .session(copy, then: .told("this fault alone, on a new branch"))
     }
   }
 

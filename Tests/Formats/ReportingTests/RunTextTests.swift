@@ -30,12 +30,6 @@ import Testing
     #expect(failure { $0.unstruck = $0.faults.texts }.contains("\nFAIL  a fault was never injected, "))
   }
 
-  @Test func `a key is linked to its trigger if their names differ`() {
-    #expect(!page { _ in }.contains("`key` field"))
-    let renamed = page { $0.trace[0].key = "web-1" }
-    #expect(renamed.contains("\norder-1 is the value of a `key` field of trigger web-1.\n"))
-  }
-
   @Test func `the wordings of earlier releases stay available to lessons`() {
     #expect(Sample.trace.map(\.text).contains("performs charge for order-1"))
     for printer in [TracePrinter.previous, .former] {

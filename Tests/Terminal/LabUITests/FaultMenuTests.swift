@@ -8,7 +8,7 @@ import Stepping
 import Testing
 
 /// Faults are where one looks: `f` on a node, an edge, a message or a replica offers the same ways of breaking under
-/// the same keys, says of each that does not apply why, and two keys break the thing.
+/// the same keys, hides each that does not apply, whose key says why, and two keys break the thing.
 @Suite struct FaultMenuTests {
   private static let ways = "crphduloskY".map { $0 } + ["y"]
 
@@ -40,10 +40,11 @@ import Testing
       Issue.record("no menu")
       return
     }
+    #expect(menu.items.allSatisfy { $0.refusal == nil })
     var open = ""
     for way in Self.ways {
       guard let key = way.unicodeScalars.first, way != "Y" || kind == "node" || kind == "replica" else { continue }
-      let item = try #require(menu.items.first { $0.key == .character(key) }, "\(kind) has no line for \(way)")
+      let item = try #require((menu.items + menu.hiddenItems).first { $0.key == .character(key) }, "\(kind): \(way)")
       var pressed = state
       let commands = Checkout.press(String(way), on: &pressed)
       guard item.refusal == nil else {

@@ -36,7 +36,7 @@ import Testing
     #expect(keys.action(for: .control("f")) == .stepForward)
     #expect(keys.action(for: .character("N")) == .faster)
     #expect(keys.action(for: .character(".")) == nil)
-    #expect(keys.keyName(of: .findNext) == "none")
+    #expect(keys.keyName(of: .findNext) == ":next match")
   }
 
   /// Method: one mistake for each text, with its line, its column and a word of what is said.

@@ -72,14 +72,6 @@ extension Lab {
     }
   }
 
-  /// Advice on how to remove one kind of anomaly from a run of this many simulator actions.
-  package static func advice(
-    against symptom: Advice.Symptom, _ failure: FailingRun, of loaded: LoadedGraph, steps: Int, pace: () -> Pace
-  ) -> Advice? {
-    var left = adviceBudget.finding
-    return Draft(loaded).flatMap { advice(against: [symptom], failure, $0, steps: steps, within: &left, pace: pace) }
-  }
-
   private static func advice(
     against symptoms: [Advice.Symptom], _ failure: FailingRun, _ draft: Draft, steps: Int, slack: Int = 40_000,
     within left: inout Int, pace: () -> Pace

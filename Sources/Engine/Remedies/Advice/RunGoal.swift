@@ -36,6 +36,8 @@ package struct FailingRun {
 final class RunGoal: Goal {
   /// The remaining budget, in simulator actions, for all further trial runs.
   private(set) var budget: Int
+  /// The design with the edits of the last advice.
+  private(set) var advised: Draft?
   private let failure: FailingRun
   private let pace: () -> Pace
   /// The result of the run on the unedited design, and the anomalies that the edits should remove from it.
@@ -66,6 +68,7 @@ final class RunGoal: Goal {
     (target, limit) = ((start, wanted), slack + min(2 * steps, 2_000 * failure.load.count))
     var search = RepairSearch(self)
     let best = search.pruned(search.repair(start).last { !$0.hasSideEffects } ?? start, of: original)
+    advised = best.draft
     let remaining = wanted.filter(best.symptoms.contains)
     let obstacle = Diagnosis(best, of: remaining).obstacle ?? (budget <= 0 && !remaining.isEmpty ? .budget : nil)
     return Advice(best.draft.changes.map(\.remedy), remaining: remaining, obstacle: obstacle)

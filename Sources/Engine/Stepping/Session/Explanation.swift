@@ -2,6 +2,7 @@ import GraphNodes
 import LabEngine
 public import Primitives
 public import ProgressGraph
+public import Remedies
 public import Results
 import Simulation
 
@@ -45,6 +46,8 @@ public struct Explanation: Equatable, Sendable {
   public var lines: [Line]
   /// Of a violation; nil until `LabSession.advise` has looked for some.
   public var advice: Advice?
+  /// The advice as an edit of the design's text; nil where no edit helps.
+  @Boxed public var edit: DesignEdit?
   /// Of a violation, where attempts met at a row.
   public var race: Race?
   /// Nil where there is nothing to explain.
@@ -54,6 +57,7 @@ public struct Explanation: Equatable, Sendable {
     self.question = question
     self.lines = lines
     evidence = nil
+    edit = nil
   }
 }
 

@@ -60,8 +60,8 @@ extension LabSession {
       load: NamedLoad(plan.load, in: graph), faults: plan.faults.map(FaultText(graph: deployment.graph).named),
       choices: plan.choices, options: options,
       interventions: branch.interventions.map(\.saved))
-    let symptom = Advice.Symptom(code, subject)
-    explanation.advice = Lab.advice(against: symptom, run, of: loaded, steps: branch.tip, pace: pace)
+    let found = Lab.edit(against: Advice.Symptom(code, subject), run, of: loaded, steps: branch.tip, pace: pace)
+    (explanation.advice, explanation.edit) = (found?.advice, found?.edit)
   }
 
   /// What makes the run of a branch, from its beginning.

@@ -132,12 +132,37 @@ public struct LabSession: Sendable {
     let point = point
     // No branch goes further than the bound at which this one was cut.
     guard !branches[current].isCut || point.step < branches[current].tip else { return false }
-    guard
-      let branch = branches[current].fork(
-        history.owner(of: point), intervention, name: name(for: intervention), in: deployment, from: present)
+    let origin = history.owner(of: point)
+    let earlier = intervention.injectsFault ? faultNames(before: origin).map { $0.replacing(" ", with: "-") } : []
+    let name = name(for: intervention, after: earlier.count > 2 ? ["\(earlier.count)-faults"] : earlier)
+    guard let branch = branches[current].fork(origin, intervention, name: name, in: deployment, from: present)
     else { return false }
     remember()
     add(branch, at: point.step)
+    return true
+  }
+
+  /// Runs the present branch's last fault alone, on a branch of the same load without faults. One `undo` returns.
+  ///
+  /// - Returns: false, with nothing changed, where the branch did not begin with a fault that can stand alone.
+  public mutating func keepLastFault() -> Bool {
+    let recipe = recipe(of: current)
+    guard let deed = recipe.deeds.last, case .fault = deed.intervention, let origin = branches[current].origin
+    else { return false }
+    var (alone, plan) = (self, recipe.plan)
+    if !plan.faults.isEmpty {
+      plan = RunPlan(name: "calm", load: plan.load, faults: [], choices: plan.choices, outcome: nil)
+    }
+    alone.start(plan)
+    // Without the earlier faults the steps have other numbers, so the time decides.
+    let (instant, instants) = (
+      branches[current].listed.instants[origin.step], alone.branches[alone.current].listed.instants
+    )
+    alone.go(to: origin.step == 0 ? 0 : instants.lastIndex { $0 <= instant } ?? 0)
+    guard alone.intervene(deed.intervention) else { return false }
+    remember()
+    (alone.done, alone.undone) = (done, undone)
+    self = alone
     return true
   }
 
@@ -306,10 +331,9 @@ public struct LabSession: Sendable {
     stand(at: LabPoint(branch: branches.count - 1, step: step))
   }
 
-  /// `crash-pay`, and `crash-pay-2` for the second one.
-  func name(for intervention: Intervention) -> String {
-    let words = intervention.text.split { !$0.isLetter && !$0.isNumber && $0 != "-" && $0 != "_" && $0 != "/" }
-    return unused(words.filter { $0 != "the" }.prefix(2).joined(separator: "-"))
+  /// `crash-pay`, and `crash-pay-2` for the second one; `crash-pay+crash-shop` after an earlier fault.
+  func name(for intervention: Intervention, after earlier: [String] = []) -> String {
+    unused((earlier + [intervention.text.firstWords.joined(separator: "-")]).joined(separator: "+"))
   }
 
   private func unused(_ base: String) -> String {

@@ -29,7 +29,6 @@ struct RunText {
     }
     text.line()
     TraceText(run.trace).write(to: &text)
-    if let note = keyNote(on: run.trace) { text.paragraph(note, .muted) }
     if !run.trace.isEmpty { text.line() }
     if let race = run.race { RaceTable(race).write(to: &text) }
     if let load = run.load, run.trace.isEmpty || run.overloadSpan != nil { LoadSummary(load).write(to: &text) }
@@ -46,16 +45,6 @@ struct RunText {
     let verdict = graph.verdict(failOn: report.failOn)
     text.add(verdict.rawValue.uppercased(), ReportText.ink(of: verdict))
     text.line("  \(result(of: run)), \(counted(run.steps, "step")), state \(hexadecimal(run.stateHash))")
-  }
-
-  /// Links the two names of the first request: an effect with a `key` is labelled by that field, not by its trigger.
-  private func keyNote(on trace: [TraceEvent]) -> String? {
-    guard let trigger = trace.first(where: { $0.verb == .started })?.key, trigger.hasSuffix("-1") else { return nil }
-    // A timer numbers its firings from 1 too.
-    let firings = trace.filter { $0.verb == .timerFired || $0.verb == .durableTimerFired }.compactMap(\.key)
-    let keys = trace.filter { $0.kind == .effect }.compactMap(\.key).filter { $0 != trigger && $0.hasSuffix("-1") }
-    let key = keys.first { key in !firings.contains { key.hasSuffix($0) } }
-    return key.map { "\(clipped($0)) is the value of a `key` field of trigger \(clipped(trigger))." }
   }
 
   /// The anomalies of a run or, if it fails without one, the reason.

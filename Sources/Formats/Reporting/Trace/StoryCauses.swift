@@ -25,14 +25,28 @@ struct StoryCauses {
   var ranked: [StoryBeat] {
     let reaction: [StoryBeat] =
       switch damage.code {
-      case .dup, .diverge, .ooo, .stale: repetition
+      case .dup, .diverge, .ooo, .stale: repetition + expiredLock
       case .lost, .stuck, .parked, .partial, .saga, .orphan: surrender
       case .overload: overload
       }
     let faults = StoryFaults(in: request, before: end, decisive: decisive)
-      .beats(noticedAt: reaction.map(\.position), mustExist: !reaction.isEmpty || end == nil)
-    var seen: Set<Int> = []
-    return (faults.prefix(1) + reaction + faults.dropFirst() + background).filter { seen.insert($0.position).inserted }
+      .beats(noticedAt: reaction.map(\.position), mustExist: !reaction.isEmpty || !isByDesign)
+    var (positions, texts): (Set<Int>, Set<String>) = ([], [])
+    return (faults.prefix(1) + reaction + faults.dropFirst() + background).filter {
+      texts.insert($0.line.text).inserted && positions.insert($0.position).inserted
+    }
+  }
+
+  /// True if two different steps of the design have the same effect, which takes no fault.
+  private var isByDesign: Bool {
+    guard damage.code == .dup, let end, let rival = damage.rival(of: end, in: request) else { return false }
+    return request[rival].site != request[end].site
+  }
+
+  private var expiredLock: [StoryBeat] {
+    request.positions(of: .lockExpired).filter { $0 < end ?? 0 }.prefix(1).map {
+      request.beat($0, "the lock of \(shortName(request[$0].node)) expires")
+    }
   }
 
   // MARK: Work that is repeated
@@ -52,7 +66,7 @@ struct StoryCauses {
       return beats(repeating: again)
     }
     let restart = (rival..<end).last {
-      [.restarted, .rewound].contains(request[$0].verb) && request[$0].place == request[end].place
+      request[$0].verb == .rewound || request[$0].verb == .restarted && request[$0].place == request[end].place
     }
     return restart.map { [request.restart(at: $0)] } ?? []
   }
@@ -91,22 +105,35 @@ struct StoryCauses {
   /// The failure that stopped the work, and why nothing took the work up again.
   private var surrender: [StoryBeat] {
     let isBefore = { (position: Int) in end.map { position <= $0 } ?? true }
-    let atChannel = request.positions(of: .delivered) { $0.count > 1 && damage.concerns($0) }.filter(isBefore)
+    // A group of effects names no consumer, so the one that failed last counts.
+    let failing = damage.code == .saga ? request.positions(of: .failed).last.map { request[$0].node } : nil
+    let atChannel = request.positions(of: .delivered) { $0.count > 1 && (damage.concerns($0) || $0.object == failing) }
+      .filter(isBefore)
     if let first = atChannel.first {
       let last = atChannel.last { request[$0].isAbout(request[first]) } ?? first
-      let isOver = !request.positions(of: .acknowledged, .parked, .discarded, .expired, where: damage.concerns).isEmpty
-      let times = damage.code == .stuck && !isOver && last > first ? .max : request[last].count - 1
+      let consumer = request[first].object
+      let isOver = request.positions(of: .acknowledged, .parked, .discarded, .expired).contains {
+        $0 > first && [request[$0].node, request[$0].object].contains(consumer)
+      }
+      let times = !isOver && last > first ? .max : request[last].count - 1
       return [request.redelivery(at: first, times: times)] + failure(ofAttemptBefore: first)
     }
     let failures = request.positions(of: .gaveUp, .failed, .shed, .timedOut).filter(isBefore)
     let inSubject = failures.filter { request[$0].node == damage.worker }
-    guard let last = inSubject.last ?? failures.last else { return silentLoss }
+    guard let last = inSubject.last ?? failures.last else { return silentLoss + blocked }
     let origin = request.origin(of: last)
     // A caller further up may have retried the failed work, so the last one to give up tells why it stays undone.
     let calls = request.positions(of: .gaveUp).filter(isBefore)
     let outermost = calls.last { damage.code != .orphan || request[$0].node == damage.worker }
     return [request.failure(at: origin)] + (outermost.map { [request.giveUp(at: $0, after: origin)] } ?? [])
       + silentLoss
+  }
+
+  /// A record that is never delivered, because its channel keeps redelivering another.
+  private var blocked: [StoryBeat] {
+    guard damage.code == .stuck, request.positions(of: .delivered, where: damage.concerns).isEmpty else { return [] }
+    let other = request.all.firstIndex { $0.verb == .delivered && $0.count > 1 && $0.node == damage.subject }
+    return other.map { [request.beat($0, "an earlier message blocks \(shortName(damage.subject))")] } ?? []
   }
 
   /// What lets work disappear without an error.

@@ -1,6 +1,7 @@
 import GraphNodes
 public import LabEngine
 import MachineContract
+import Remedies
 public import Results
 public import Stepping
 import Text
@@ -87,7 +88,8 @@ extension TracePrinter.Parts {
     case .wrote: "writes \(subject) for \(key)\(detail)"
     case .sent: "has sent \(subject) for \(key)\(detail)"
     case .published: "has published \(subject) for \(key)\(detail)"
-    case .did: "performs \(subject) for \(key)\(detail)"
+    // An external node without steps has one effect, which has the node's name.
+    case .did: "\(subject == actor.withoutInstance ? "handles the call" : "performs \(subject)") for \(key)\(detail)"
     case .deduplicated: "detects a duplicate and skips \(subject)"
     case .outdated: "rejects a stale version of \(subject)"
     case .foundRow: "reads \(subject) for \(key): found"
@@ -231,11 +233,20 @@ extension TraceEvent {
 extension Explanation {
   public var title: String {
     switch question {
-    case .violation(let name): "Why \(name)?"
+    case .violation(let name): "Why is \(name) broken?"
     case .holds(let name): "\(name) holds"
     case .notJudged(let name, let reason): "\(name) is not tested: \(reason)"
     case .wait(let name): "Why does \(name) wait?"
     }
+  }
+}
+
+extension Explanation {
+  /// The edit that removes this failure, with its place: `rides.yaml:25  + key: trip_id`.
+  public var editLine: String? {
+    guard let edit else { return nil }
+    let lines = edit.patch.hunks.map { String($0.line) }.joined(separator: ",")
+    return "\(edit.patch.file.split(separator: "/").last ?? ""):\(lines)  \(edit.summary.joined(separator: ", "))"
   }
 }
 

@@ -7,6 +7,7 @@ import Text
 /// A line whose cause lies in the same step is indented below it; otherwise an arrow names the step of the cause.
 struct TraceText {
   private let events: [TraceEvent]
+  private let names: RequestNames
   private let indent: Int
   private let parts: [TracePart]
   private let stepWidth: Int
@@ -23,6 +24,7 @@ struct TraceText {
   ///   lines, and they are always the same.
   init(_ events: [TraceEvent], indent: Int = 0, limit: Int? = nil) {
     self.events = events
+    names = RequestNames(in: events)
     self.indent = indent
     parts = limit.map { TracePart.shortened(events, to: $0) } ?? events.indices.map { .line($0) }
     // The last step and the latest time are the widest.
@@ -80,7 +82,7 @@ struct TraceText {
   }
 
   private func writeWords(of position: Int, _ ink: Ink, to text: inout StyledText) {
-    let event = events[position]
+    let event = names.naming(events[position])
     let nesting = 2 * depth(of: position)
     let column = indent + stepWidth + timeWidth + actorWidth + 8 + nesting
     text.blanks(nesting)

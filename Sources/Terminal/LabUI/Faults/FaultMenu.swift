@@ -6,7 +6,7 @@ import Screen
 import Stepping
 
 /// The faults that the selected thing can suffer at the present moment. Whatever it is, the same key breaks it in the
-/// same way; what does not apply is listed with the reason.
+/// same way; what does not apply is hidden, and its key gives the reason.
 extension AppState {
   func faultMenu() -> Menu {
     let subject = faultSubject
@@ -18,7 +18,11 @@ extension AppState {
     case .message(let flight): builder.addFaults(of: flight)
     case .replica(let log, let row): builder.addFaults(of: log, row: row)
     }
-    return Menu(title: "Break \(subject.name) at step \(moment.step)", items: builder.items)
+    var menu = Menu(
+      title: "Break \(subject.name) at step \(moment.step)", items: builder.items.filter { $0.refusal == nil })
+    menu.hiddenItems = builder.items.filter { $0.refusal != nil }
+    if menu.items.isEmpty { menu.items = Array(menu.hiddenItems.prefix(1)) }
+    return menu
   }
 }
 

@@ -18,12 +18,10 @@ struct FaultSubject {
 }
 
 extension AppState {
-  /// What the fault menu is about: in the logs the replica of the selected line, else the selected message, edge or
-  /// place.
+  /// What the fault menu is about: in the logs the replica or the log of the highlighted line, else the selected
+  /// message, edge or place.
   var faultSubject: FaultSubject {
-    if focus == .log, let (log, row) = selectedReplica {
-      return FaultSubject(kind: .replica(log, row: row), name: "\(log.picture.rows[row].name) of \(log.name)")
-    }
+    if focus == .log, let subject = highlightedInLog { return subject }
     if let flight = selectedFlight {
       return FaultSubject(kind: .message(flight), name: "the \(graph.words(for: flight))")
     }
@@ -33,10 +31,15 @@ extension AppState {
     }
   }
 
-  /// The machine whose line the cursor of the logs is on.
-  private var selectedReplica: (log: LogStatus, row: Int)? {
-    guard let width = LabLayout(self).inside(.log)?.width else { return nil }
-    return LogPane(self).replica(at: logCursor, width: width - 1)
+  /// A line that is no replica's stands for the channel or node that owns the log.
+  private var highlightedInLog: FaultSubject? {
+    let (pane, width) = (LogPane(self), (LabLayout(self).inside(.log)?.width ?? self.width) - 1)
+    guard let log = pane.log(at: logCursor, width: width) else { return nil }
+    let row = pane.replica(at: logCursor, width: width)?.row
+    if row == nil, let place = log.place { return FaultSubject(kind: .place(place), name: name(of: place)) }
+    // The log of the workflow engine has no place in the design.
+    guard let row = row ?? log.picture.rows.indices.first else { return nil }
+    return FaultSubject(kind: .replica(log, row: row), name: "\(log.picture.rows[row].name) of \(log.name)")
   }
 
   // MARK: Messages

@@ -2,7 +2,7 @@ public import Screen
 
 /// The ways of breaking something that have a key of their own in the fault menu, whatever it is that breaks.
 public enum FaultWay: String, CaseIterable, Sendable {
-  // Each menu has these: where one does not apply, it says why.
+  // Each menu knows these: where one does not apply, its key says why.
   case crash, restart, partition, heal, drop, duplicate, delay, reorder, slow, clock, unsynced
   // These are there where they apply.
   case wipe, stayDown, pause, refuse, poison

@@ -49,8 +49,10 @@ public struct KeyMap: Sendable {
   public func action(for key: Key) -> Action? { byKey[key] }
   public func binding(of action: Action) -> Binding? { byAction[action] }
 
-  /// How hints write the key of an action.
-  func keyName(of action: Action) -> String { byAction[action]?.keys.first?.name ?? "none" }
+  /// How hints write the key of an action; for one without a key, how the command palette finds it.
+  func keyName(of action: Action) -> String {
+    byAction[action]?.keys.first?.name ?? (byAction[.palette]?.keys.first?.name ?? "") + (byAction[action]?.name ?? "")
+  }
 
   public static let standard: [Binding] = time + runs + looking + program
 

@@ -87,8 +87,9 @@ extension AppState {
   /// `step 41 of crash-pay`.
   func words(for point: LabPoint) -> String { "step \(point.step) of \(history.branches[point.branch].name)" }
 
+  /// The key of a numbered line: a digit, then a capital that menus use for nothing else.
   static func digit(_ rank: Int) -> Key? {
-    rank < 9 ? .character(Unicode.Scalar(UInt8(ascii: "1") + UInt8(rank))) : nil
+    "123456789ABCEFGHIJKLMNOPRSUVWXYZ".unicodeScalars.dropFirst(rank).first.map { .character($0) }
   }
 
   /// What happened there, where the trace of its branch is at hand.

@@ -3,6 +3,7 @@ import ProgressGraph
 import Remedies
 import Reporting
 import Results
+import Screen
 import Stepping
 
 /// Load features of the interactive lab: the menu of load search results, and following one request among thousands.
@@ -34,6 +35,10 @@ extension AppState {
       items.append(item("sustains \(sustained.rate.written) without a fault", sustained))
     }
     if let failed = study.notSustained { items.append(item("does not sustain \(failed.rate.written)", failed)) }
+    for rank in items.indices {
+      items[rank].key = Self.digit(rank)
+      items[rank].keyName = items[rank].key?.name ?? ""
+    }
     return Menu(title: "Under load: it sustains \(study.sustained?.rate.written ?? "nothing")", items: items)
   }
 

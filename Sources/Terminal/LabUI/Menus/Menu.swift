@@ -87,6 +87,12 @@ public struct Menu: Sendable {
   /// True for the explanation of a violation, until its remedies have come.
   var awaitsRemedies = false
   var placement = Placement.floating
+  /// Lines that cannot be used now. They are not shown, but their keys give the reason.
+  public internal(set) var hiddenItems: [Item] = []
+  /// True if the lines are laid out in as many columns as they need and the screen has.
+  var hasColumns = false
+  /// True for a question that any other key answers with its first line.
+  var passesKeysOn = false
 
   /// Items that answer what was typed, the best answers first.
   public var visible: [Item] {

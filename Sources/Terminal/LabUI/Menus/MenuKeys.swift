@@ -34,7 +34,7 @@ extension Menu {
     case .character(let scalar) where filter != nil: narrow(to: (filter ?? "") + String(scalar))
     case .character, .control, .left, .right, .tab, .backTab, .delete, .backspace, .function:
       if let verb = selected?.verbs.first(where: { $0.key == key }) { return .carryOut(verb.effect) }
-      if let item = items.first(where: { $0.key == key }) { return .choose(item) }
+      if let item = (items + hiddenItems).first(where: { $0.key == key }) { return .choose(item) }
       // `q` closes, unless it is the key of a line.
       if key == .character("q") { return .close }
       if key == .character("k") { move(by: -1) }
@@ -88,7 +88,7 @@ extension Menu {
       title: filter.map { "\(title): \($0)_" } ?? title,
       lines: lines.isEmpty ? [StyledLine("no match", Style(.muted))] : lines, cursor: cursor,
       footer: visible.indices.contains(cursor) ? visible[cursor].detail : "")
-    (popup.page, popup.passed) = (page, passed)
+    (popup.page, popup.passed, popup.hasColumns) = (page, passed, hasColumns)
     return popup
   }
 

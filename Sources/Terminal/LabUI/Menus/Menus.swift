@@ -30,19 +30,30 @@ extension AppState {
     ("Share", [.export, .copy, .quitKeepingScreen]),
   ]
 
-  /// What works now: first the most used of each purpose, which fit one screen. Enter or the key itself runs it.
+  /// What works now, by purpose and in columns. Enter or the key itself runs it.
   func help() -> Menu {
-    func items(_ actions: [Action]) -> [Menu.Item] {
-      actions.filter { refusal(of: $0) == nil }.compactMap(keys.binding).map(item)
-    }
     let rest = keys.bindings.map(\.action).filter { action in
       action != .help && !Self.purposes.contains { $0.actions.contains(action) }
     }
-    let most = height < 40 ? 4 : 8
-    let first = Self.purposes.map { ($0.title, Array(items($0.actions).prefix(most))) }
-    let more = Self.purposes.map { ("\($0.title): more", Array(items($0.actions).dropFirst(most))) }
-    let groups = (first + more + [("View and program", items(rest))]).filter { !$1.isEmpty }
-    return Menu(title: "Keys that work now", items: groups.flatMap { [.heading($0)] + $1 }, cursor: 1)
+    let items = (Self.purposes + [("View and program", rest)]).flatMap { title, actions -> [Menu.Item] in
+      let working = actions.filter { refusal(of: $0) == nil }.compactMap(keys.binding).map(item)
+      return working.isEmpty ? [] : [.heading(title)] + working
+    }
+    var menu = Menu(title: "Keys that work now", items: items, cursor: 1)
+    menu.hasColumns = true
+    // The border and the footer take four cells each way.
+    func layout(of menu: Menu) -> (columns: Int, fits: Bool) {
+      let list = ColumnList(menu.popup(glyphs: glyphs).lines, cursor: nil, glyphs: glyphs)
+      return (list.columns(in: width - 4), list.size(within: width - 4, height - 4).height <= height - 4)
+    }
+    guard !layout(of: menu).fits else { return menu }
+    // Where the sentences do not fit, the names do, and the footer has the sentence of the selected line.
+    var short = menu
+    for position in items.indices where !items[position].isHeading {
+      (short.items[position].label, short.items[position].detail) = (items[position].detail, items[position].label)
+    }
+    menu.hasColumns = false
+    return layout(of: short).columns > 1 ? short : menu
   }
 
   /// Every command, the last ones first, those that do not work now with the reason.
@@ -55,7 +66,7 @@ extension AppState {
   private func item(for binding: Binding) -> Menu.Item {
     // The key that closes closes the menu; only Enter on its line ends the program from here.
     Menu.Item(
-      key: binding.action == .close ? nil : binding.keys.first, keyName: binding.keys.first?.name ?? "none",
+      key: binding.action == .close ? nil : binding.keys.first, keyName: binding.keys.first?.name ?? "",
       label: binding.help, detail: binding.name,
       effect: .action(binding.action), refusal: refusal(of: binding.action))
   }

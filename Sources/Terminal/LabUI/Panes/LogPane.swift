@@ -52,6 +52,16 @@ struct LogPane {
     return nil
   }
 
+  /// The log that a line belongs to.
+  func log(at cursor: Int, width: Int) -> LogStatus? {
+    var end = 0
+    return logs.first { log in
+      end += 1 + LogTable(log.picture, since: log.before, on: page(width: width)).lines.count
+      end += log.consumers.isEmpty ? 0 : 1
+      return cursor < end
+    } ?? logs.last
+  }
+
   /// The line of the first machine.
   func firstReplica(width: Int) -> Int {
     logs.first.map { 1 + LogTable($0.picture, on: page(width: width)).linesAboveRows } ?? 0

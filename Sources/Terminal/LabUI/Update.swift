@@ -53,6 +53,7 @@ public func update(_ state: inout AppState, _ event: AppEvent) -> [Command] {
     state.openBelow(.menu(state.menu(why)))
   case .docked(let explanation): state.why = DockedExplanation(explanation)
   case .advised(let explanation): state.add(advised: explanation)
+  case .addedFault(let fault): state.ask(about: fault)
   case .remedied(let plan): state.add(plan)
   case .checking(let status, let found):
     state.problems.status = status

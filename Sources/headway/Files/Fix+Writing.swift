@@ -1,14 +1,31 @@
 import Checking
+import Glibc
 import LabEngine
 import Primitives
 import Remedies
 
-extension Fix {
-  /// Writes the edited file atomically, and only if it still has the text on which the fix was verified.
+extension DesignEdit {
+  /// Writes the edited file atomically, and only if it still has the text on which the edit was made.
   ///
   /// - Parameter design: the path of the design, as the user gave it.
   func write(beside design: String) throws(CommandFailure) {
-    let path = fileName.map { GraphPaths.folder(of: design) + $0 } ?? design
+    if before == nil { try Fix.refuseForeignOverlay(beside: design) }
+    try Self.replace(before, with: after, at: path(beside: design))
+  }
+
+  /// Restores the file, or removes one that the edit created, if it still has the text that the edit wrote.
+  func revert(beside design: String) throws(CommandFailure) {
+    let path = path(beside: design)
+    if let before { return try Self.replace(after, with: before, at: path) }
+    guard (try? InputFile.read(path, limit: GraphInput.sizeLimit)) == after else {
+      throw .cannot("'\(path)' was changed meanwhile, so it was not removed")
+    }
+    guard unlink(path) == 0 else { throw .cannot("cannot remove '\(path)'") }
+  }
+
+  private func path(beside design: String) -> String { fileName.map { GraphPaths.folder(of: design) + $0 } ?? design }
+
+  private static func replace(_ before: [UInt8]?, with after: [UInt8], at path: String) throws(CommandFailure) {
     let now = try? InputFile.read(path, limit: GraphInput.sizeLimit)
     let prefix = now?.starts(with: byteOrderMark) == true ? byteOrderMark : []
     let isWritten: Bool
@@ -23,6 +40,10 @@ extension Fix {
       throw .cannot("'\(path)' was \(before == nil ? "created" : "changed") meanwhile, so nothing was written")
     }
   }
+}
+
+extension Fix {
+  func write(beside design: String) throws(CommandFailure) { try DesignEdit(self).write(beside: design) }
 
   /// Throws if the design's folder has an overlay file. Call it only if the design was read without that overlay.
   static func refuseForeignOverlay(beside design: String) throws(CommandFailure) {

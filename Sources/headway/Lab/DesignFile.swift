@@ -41,6 +41,12 @@ struct DesignFile {
     return bytes != Array(loaded.text.utf8) && Lab.load(bytes, file: file).text != loaded.text
   }
 
+  /// False if the file cannot be read, or says something else than the lab has.
+  var isAsLoaded: Bool {
+    guard case .text(let bytes, let file) = GraphInput.read(.file(path: path)) else { return false }
+    return Lab.load(bytes, file: file).text == loaded.text
+  }
+
   private static func stamp(of path: String) -> Stamp? {
     guard let status = try? Stat(path) else { return nil }
     return Stamp(

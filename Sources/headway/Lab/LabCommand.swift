@@ -1,10 +1,11 @@
-public import ArgumentParser
+import ArgumentParser
 import Curses
 import Glibc
 import LabEngine
-public import LabUI
+import LabUI
 import Primitives
 import ProgressGraph
+import Remedies
 import Text
 
 /// `headway lab`: reads the design, runs it, and opens the screen on the run.
@@ -18,6 +19,7 @@ struct LabCommand: ParsableCommand {
         headway lab checkout.yaml
         headway lab checkout.yaml --scenario payment-dies
         headway lab checkout.yaml --fault '{crash: pay, after: work}' --step 40 --focus pay
+        headway lab checkout.yaml --load '50/s for 1m' --with shop.max_wait=500ms
         headway lab --run runs/checkout-DUP.json
         headway lab --resume
 
@@ -32,65 +34,18 @@ struct LabCommand: ParsableCommand {
   )
   var path: String?
 
-  @Flag(help: "Resume the most recent session, of any design.")
-  var resume = false
-
-  @Flag(help: "Start a new session. The design's previous session is kept.")
-  var fresh = false
-
-  @Option(name: .customLong("run"), help: ArgumentHelp("Open this saved run.", valueName: "file"), completion: .file())
-  var savedRun: String?
-
-  @Option(help: ArgumentHelp("Begin with this scenario of the file.", valueName: "name"))
-  var scenario: String?
-
-  @Option(help: .load)
-  var load: String?
-
-  @Option(help: ArgumentHelp("Add a fault, in graph file syntax. Repeatable.", valueName: "fault"))
-  var fault: [String] = []
-
-  @OptionGroup var sharing: SharingOption
-
-  @Option(
-    help: ArgumentHelp(
-      "Force random choices of the run, as choice=option pairs, both numbered from 1.",
-      valueName: "1=2,4=1"),
-    transform: ForcedChoices.argument)
-  var choose: ForcedChoices = .none
-
-  @Option(
-    parsing: .unconditional, help: ArgumentHelp("Begin at this step. (default: 0)", valueName: "n"),
-    transform: ShowCommand.parseStep)
-  var step: Int?
-
-  @Option(help: ArgumentHelp("Begin with this node or channel selected.", valueName: "name"))
-  var focus: String?
-
-  @Option(help: .beside, completion: .file())
-  var beside: String?
-
-  @Flag(help: "Do not capture the mouse.")
-  var noMouse = false
-
-  @Flag(help: "Do not animate messages between steps.")
-  var noAnim = false
-
-  @Option(help: ArgumentHelp("The character set for drawing.", valueName: "auto|unicode|ascii"))
-  var glyphs: GlyphChoice?
-
-  @Option(help: ArgumentHelp("The colour theme.", valueName: "name"))
-  var theme: Theme?
-
-  @Option(help: ArgumentHelp("When to use colour; auto follows the environment.", valueName: "auto|always|never"))
-  var color: ColourChoice = .auto
-
-  @OptionGroup var engine: EngineOptions
+  @OptionGroup(title: "What to run") var start: LabOptions.Run
+  @OptionGroup(title: "What to show first") var view: LabOptions.View
+  @OptionGroup(title: "Sessions") var sessions: LabOptions.Session
+  @OptionGroup(title: "Appearance") var look: LabOptions.Appearance
 
   func run() throws {
     let path = try chosenPath()
+    if isAltered, let path, sessions.savedRun != nil || SavedRuns.isSaved(path) {
+      throw CommandFailure(message: "`--with` needs a graph file, not a saved run or session", status: 64)
+    }
     guard Console.isInteractive else {
-      let told = path.map { savedRun == nil ? "run \($0)" : "replay \($0)" } ?? "run GRAPH"
+      let told = path.map { sessions.savedRun == nil ? "run \($0)" : "replay \($0)" } ?? "run GRAPH"
       throw CommandFailure.cannot(
         "the lab needs a terminal that can draw; `headway \(told)` prints the same as a trace")
     }
@@ -98,7 +53,7 @@ struct LabCommand: ParsableCommand {
     let settings = try settings()
     let opening = try opening(path, announces: true)
     opening.lab.notes.forEach(Console.message)
-    let counterpart = try beside.map { [session = opening.lab.session, options = opening.request.options] in
+    let counterpart = try view.beside.map { [session = opening.lab.session, options = opening.request.options] in
       try Counterparts.open($0, following: session, options)
     }
     // The engine is quick, but a person may have lost patience with a large graph.
@@ -124,8 +79,8 @@ struct LabCommand: ParsableCommand {
   private func settings() throws(CommandFailure) -> Settings {
     var settings = try ConfigFiles.current.settings()
     let flags: [(Setting, String?, String)] = [
-      (.theme, theme?.rawValue, "--theme"), (.glyphs, glyphs?.rawValue, "--glyphs"),
-      (.mouse, noMouse ? "false" : nil, "--no-mouse"), (.animation, noAnim ? "false" : nil, "--no-anim"),
+      (.theme, look.theme?.rawValue, "--theme"), (.glyphs, look.glyphs?.rawValue, "--glyphs"),
+      (.mouse, look.noMouse ? "false" : nil, "--no-mouse"), (.animation, look.noAnim ? "false" : nil, "--no-anim"),
     ]
     for case (let setting, let word?, let flag) in flags { _ = settings.choose(setting, word, from: .flag(flag)) }
     return settings
@@ -140,10 +95,10 @@ struct LabCommand: ParsableCommand {
 
   private func opening(_ path: String, announces: Bool, takesOver: Bool = true) throws(CommandFailure) -> Opening {
     let kept = try SessionFile.recognised(path)
-    if kept != nil, describesRun || step ?? 0 > 0 {
+    if kept != nil, describesRun || view.step ?? 0 > 0 {
       throw CommandFailure(message: "cannot add a run to a session file: name its graph instead", status: 64)
     }
-    let request = if let kept { try RunRequest(session: kept, colour: color) } else { try request(path) }
+    let request = if let kept { try RunRequest(session: kept, colour: look.color) } else { try request(path) }
     guard let graph = request.loaded.graph else { throw CommandFailure.cannot("this graph cannot be executed") }
     let selection = try selection(in: graph)
     let lab = try computed(request, path, isKept: kept != nil, announces: announces, takesOver: takesOver)
@@ -169,12 +124,14 @@ struct LabCommand: ParsableCommand {
   private func reopened(_ path: String, after left: LabLoop, _ screen: LabScreen) throws(CommandFailure) -> LabLoop {
     // What the flags asked for is among the branches by now, and may have another name in the new design.
     var again = self
-    (again.load, again.sharing.same) = (nil, [])
-    (again.step, again.focus, again.scenario, again.fault, again.choose) = (nil, nil, nil, [], .none)
+    (again.start.load, again.start.sharing.same, again.view.step, again.view.focus) = (nil, [], nil, nil)
+    (again.start.scenario, again.start.fault, again.start.choose) = (nil, [], .none)
     var opening = try again.opening(path, announces: false, takesOver: false)
     opening.lab.takeOver(left.session, screen: left.state.memory, keptIn: left.keeper?.path)
     let loop = loop(opening, path, screen)
-    if let other = left.state.split?.counterpart {
+    loop.state.takeOverWrites(of: left.state)
+    // An edit of the old design is no counterpart of the new one.
+    if let other = left.state.split?.counterpart, other.remedy == nil {
       loop.handle(.beside(Counterpart(other.session, file: other.file, following: loop.session)))
     }
     return loop
@@ -182,11 +139,16 @@ struct LabCommand: ParsableCommand {
 
   private func loop(_ opening: Opening, _ path: String, _ screen: LabScreen) -> LabLoop {
     let loaded = opening.request.loaded
-    let isFile = savedRun == nil && !SavedRuns.isSaved(path)
+    let isFile = sessions.savedRun == nil && !SavedRuns.isSaved(path) && !isAltered
     let design = LabDesign(loaded: loaded, options: opening.request.options, path: isFile ? path : nil)
     let loop = LabLoop(
       session: opening.lab.session, design: design, terminal: screen.terminal, state: state(for: opening, screen),
       keeper: opening.lab.keeper)
+    if isAltered {
+      let settings = start.changes.asked.map(\.written).joined(separator: ", ")
+      loop.state.whatIf.missingFile = "--with has changed the design; open the lab without it to edit the file"
+      loop.state.notice = "running with \(settings); the file is not changed"
+    }
     if let news = opening.lab.news { loop.handle(news) }
     if let selection = opening.selection { loop.select(selection, inspects: true) }
     return loop
@@ -195,33 +157,36 @@ struct LabCommand: ParsableCommand {
   // MARK: What to show
 
   private var describesRun: Bool {
-    scenario != nil || load != nil || !fault.isEmpty || !choose.isEmpty || !sharing.same.isEmpty
+    start.scenario != nil || start.load != nil || !start.fault.isEmpty || !start.choose.isEmpty
+      || !start.sharing.same.isEmpty
   }
+
+  private var isAltered: Bool { !start.changes.asked.isEmpty }
 
   /// Nil for the gallery.
   private func chosenPath() throws(CommandFailure) -> String? {
     // A saved run has its design with it; the graph beside it is how `check` names the file to open.
-    if let path = savedRun ?? path { return path }
-    if resume {
+    if let path = sessions.savedRun ?? path { return path }
+    if sessions.resume {
       guard let latest = SessionFolder()?.latest else { throw .cannot("there is no session to resume") }
       return latest
     }
-    guard !describesRun, step ?? 0 == 0, beside == nil, focus == nil else {
+    guard !describesRun, view.step ?? 0 == 0, view.beside == nil, view.focus == nil, !isAltered else {
       throw CommandFailure(message: "these options need a graph file", status: 64)
     }
     return nil
   }
 
   private func request(_ path: String) throws(CommandFailure) -> RunRequest {
-    guard savedRun != nil || SavedRuns.isSaved(path) else {
+    guard sessions.savedRun != nil || SavedRuns.isSaved(path) else {
       return try RunRequest(
-        graph: path, scenario: scenario, load: load, same: sharing.same, faults: fault, choices: choose, engine.run,
-        colour: color)
+        graph: path, scenario: start.scenario, load: start.load, same: start.sharing.same, faults: start.fault,
+        choices: start.choose, start.engine.run, colour: look.color, changes: start.changes)
     }
     guard !describesRun else {
       throw CommandFailure(message: "a saved run already fixes its scenario, faults and choices", status: 64)
     }
-    var request = try RunRequest(saved: path, colour: color)
+    var request = try RunRequest(saved: path, colour: look.color)
     request.acceptsWhole = true
     return request
   }
@@ -240,13 +205,14 @@ struct LabCommand: ParsableCommand {
       }
       return opening
     }
-    let namesRun = describesRun || step ?? 0 > 0 || SavedRuns.isSaved(path)
-    return try LabOpening.open(
-      request, of: path, LabOpening.Wish(isFresh: fresh, takesOver: takesOver, namesRun: namesRun, step: step))
+    let namesRun = describesRun || view.step ?? 0 > 0 || SavedRuns.isSaved(path)
+    let wish = LabOpening.Wish(
+      isFresh: sessions.fresh, takesOver: takesOver, namesRun: namesRun, step: view.step, isAltered: isAltered)
+    return try LabOpening.open(request, of: path, wish)
   }
 
   private func selection(in graph: Graph) throws(CommandFailure) -> Edge.End? {
-    guard let focus else { return nil }
+    guard let focus = view.focus else { return nil }
     if let node = graph.node(named: focus) { return .node(node) }
     if let channel = graph.channel(named: focus) { return .channel(channel) }
     let known = graph.nodes.map(\.name) + graph.channels.map(\.name)
@@ -257,7 +223,7 @@ struct LabCommand: ParsableCommand {
   // MARK: How to show it
 
   private var usesColour: Bool {
-    switch color {
+    switch look.color {
     case .always: true
     case .never: false
     case .auto: Console.environment("NO_COLOR") == nil
@@ -271,9 +237,3 @@ struct LabCommand: ParsableCommand {
       notice: request.difference(in: session) ?? opening.lab.notice)
   }
 }
-
-enum GlyphChoice: String, CaseIterable, ExpressibleByArgument {
-  case auto, unicode, ascii
-}
-
-extension Theme: ExpressibleByArgument {}

@@ -1,33 +1,83 @@
+import Checking
 import LabEngine
 import LabUI
 import Remedies
+import Results
 import Stepping
 
-/// Suggested fixes in the lab: searches for them, runs one beside the design, and writes one to the file on request.
+/// Edits in the lab, suggested or chosen by hand: searches for them, checks them, runs them, and writes them.
 extension LabLoop {
+  /// As long as `headway fix` searches by default.
+  private static let searchSeconds: Int64 = 60
+
   /// Starts the search for remedies. The user did not ask for it, so it yields to any work that the user requests.
   func offerRemedies() {
     if let remedies { return handle(.remedied(remedies)) }
-    begin("trying remedies", givesWay: true) { [design] work in .remedied(design.remedies(work)) }
-  }
-
-  func tryFix(_ position: Int) {
-    guard let design = remedies?.fixes[position].design, let graph = design.graph else { return }
-    begin("running remedy \(position + 1)") { [session, options = self.design.options] _ in
-      let other = LabSession(graph, .calm(of: graph), options, sources: PlaceSources(design))
-      return .event(.beside(Counterpart(other, file: "remedy \(position + 1)", remedy: position, following: session)))
+    begin("trying remedies", givesWay: true) { [design] work in
+      var request = FixRequest(run: design.options, rules: RuleArguments.ofProject)
+      request.savedRuns = design.path.map { Regressions.runs(beside: .file(path: $0)) } ?? []
+      let start = ProgressLine.milliseconds()
+      let pace: @Sendable (Int) -> Pace = { runs in
+        let left = Self.searchSeconds - Int64(ProgressLine.milliseconds() - start) / 1_000
+        return left > 0 ? work.pace("trying remedies: \(runs) runs, at most \(left)s more") : .stop
+      }
+      return .remedied(FixSearch.plan(for: design.loaded, request, crew: SideWork.crew, pace: pace))
     }
   }
 
-  /// Writes the suggested fix with this index to the design's file. Returns true if the file was written.
-  func applyFix(_ position: Int) -> Bool {
-    guard let fix = remedies?.fixes[position], let path = design.path else { return false }
-    do {
-      try fix.write(beside: path)
-      return true
-    } catch {
-      handle(.failed(error.message ?? "nothing was written"))
-      return false
+  func carryOut(_ command: EditCommand) {
+    switch command {
+    case .run(let edit, let title): run(edit, as: title)
+    case .write(let edit): write(command) { path throws(CommandFailure) in try edit.write(beside: path) }
+    case .revert(let edit): write(command) { path throws(CommandFailure) in try edit.revert(beside: path) }
+    }
+  }
+
+  /// Keeps the check that the what-if panel is waiting for running, and no other.
+  func lookAfterWhatIf() {
+    if state.whatIf.needsBaseline, let checked, checked.faults == 1, !checked.report.isOpen {
+      state.whatIf.record(Self.linted(checked.report, of: design.loaded), of: design.loaded)
+    }
+    if let (draft, work) = draftCheck, case .checked(let report, _)? = work.result() {
+      state.whatIf.record(report, of: draft)
+    }
+    let wanted = ending == nil ? state.whatIf.uncheckedDesign : nil
+    if wanted !== draftCheck?.design {
+      draftCheck?.work.letGo()
+      draftCheck = wanted.map { loaded in
+        let draft = LabDesign(loaded: loaded, options: design.options, path: design.path)
+        return (loaded, SideWork("checking") { .checked(Self.linted(draft.check(faults: 1, $0), of: loaded), faults: 1) })
+      }
+    }
+    state.whatIf.progress = draftCheck?.work.words ?? ""
+  }
+
+  /// Adds the findings of the design rules, which the lab's check leaves out.
+  private static func linted(_ report: GraphReport, of loaded: LoadedGraph) -> GraphReport {
+    var report = report
+    let lint = Lab.lint(loaded, RuleArguments.ofProject)
+    (report.findings, report.budgets) = (lint.findings, lint.budgets)
+    return report
+  }
+
+  private func run(_ edit: DesignEdit, as title: String) {
+    guard let graph = edit.design.graph else { return }
+    begin("running the edited design") { [session, options = design.options] _ in
+      let other = LabSession(graph, .calm(of: graph), options, sources: PlaceSources(edit.design))
+      return .event(.beside(Counterpart(other, file: title, remedy: edit, following: session)))
+    }
+  }
+
+  private func write(_ command: EditCommand, _ body: (String) throws(CommandFailure) -> Void) {
+    guard let path = design.path else { return handle(.failed(state.whatIf.missingFile)) }
+    let file = DesignFile(path: path, loaded: design.loaded)
+    // The write compares only the edited file, but an overlay is also stale if its templates have changed.
+    guard file.isAsLoaded else { return handle(.failed("'\(path)' has changed on disk, so nothing was written")) }
+    do { try body(path) } catch { return handle(.failed(error.message ?? "nothing was written")) }
+    state.noteWritten(command)
+    switch file.read() {
+    case .stay(let reason): handle(.failed(reason))
+    case .changed: ending = .changed
     }
   }
 }

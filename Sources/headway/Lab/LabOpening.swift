@@ -29,6 +29,8 @@ struct LabOpening {
     var namesRun = false
     /// Nil for the start, or for where the sender of a saved run stood.
     var step: Int?
+    /// The design is not what its file says, so its session must not count as one of that file.
+    var isAltered = false
   }
 
   /// Opens a graph or a saved run.
@@ -36,7 +38,7 @@ struct LabOpening {
   /// The last session of a design that runs the same goes on, in its file. One of a design that has changed stays as it
   /// is, and so does one that cannot be read.
   static func open(_ request: RunRequest, of path: String, _ wish: Wish) throws(CommandFailure) -> LabOpening {
-    let designPath = request.isSavedRun ? nil : path
+    let designPath = request.isSavedRun || wish.isAltered ? nil : path
     let earlier = wish.isFresh ? EarlierSessions() : EarlierSessions(of: request, at: designPath)
     var opening: LabOpening
     if let resumed = earlier.resumed {

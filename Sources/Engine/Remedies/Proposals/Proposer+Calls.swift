@@ -50,13 +50,17 @@ extension Proposer {
   /// Replaces a call by a record in a new channel that triggers the callee. Not possible for an external, which reads
   /// none of our queues, or for a caller that needs the result.
   func message(insteadOf wired: WiredCall, _ kind: ChannelKind) -> Change? {
+    needsResult(of: wired) ? nil : rerouting(wired, through: kind)
+  }
+
+  /// The same, even if the caller then goes without a result that it needs.
+  func rerouting(_ wired: WiredCall, through kind: ChannelKind) -> Change? {
     let (callee, handler, step) = (graph[wired.to], graph[wired.callee], graph.part(wired.step))
     let isOnlyCaller = index.callers(of: wired.callee) == [wired.step]
     // A named handler is triggered by the channel of the same name, so name the new channel after the handler.
     let name = handler.name ?? "\(callee.name)-\(kind == .queue ? "requests" : "events")"
     guard callee.kind != .external, handler.triggers == [.rpc], isOnlyCaller || handler.name == nil,
-      index.channel(named: name) == nil, graph.handlers.count(where: { $0.name == name }) <= 1,
-      !needsResult(of: wired)
+      index.channel(named: name) == nil, graph.handlers.count(where: { $0.name == name }) <= 1
     else { return nil }
     let callOnly = [
       "timeout", "retry", "backoff", "jitter", "retry_budget", "breaker", "cache", "factor", "max_backoff", "exhausted",
@@ -73,7 +77,7 @@ extension Proposer {
   }
 
   /// True if a call cannot become a message: its caller handles the outcome, or needs an answer or a possible refusal.
-  private func needsResult(of wired: WiredCall) -> Bool {
+  func needsResult(of wired: WiredCall) -> Bool {
     guard case .call(let call) = graph[wired.step].verb, !graph.steps.contains(where: { $0.parent == wired.step })
     else { return true }
     guard call.isAwaited, call.onError != .ignore else { return false }

@@ -1,9 +1,31 @@
+import ProgressGraph
 import Remedies
 import Reporting
+import Results
 import Screen
+import Stepping
+import Text
 
-/// Adds suggested fixes to the menu that explains a failure, if that menu is still open when the fixes are found.
+/// The fixes below the explanation of a failure: at once the edit for that failure, later those for the whole design.
 extension AppState {
+  private static let writeKey = Key.character("a")
+
+  /// The edit that removes this failure, or else why there is none.
+  func fixItems(for explanation: Explanation) -> [Menu.Item] {
+    guard let advice = explanation.advice else { return [] }
+    guard let edit = explanation.edit, let line = edit.patch.hunks.first?.line else {
+      let sentence = (advice.sentence as String?) ?? ""
+      return wrapped(sentence, to: max(20, min(110, width - 44))).map { .heading($0, Style(.muted)) }
+    }
+    let place = "\(edit.patch.file.split(separator: "/").last ?? ""):\(line)"
+    let name = advice.remaining.isEmpty ? "Fix" : "Partial fix"
+    let hints = width < 80 ? "" : "   Enter try it   a \(isEditable ? "write" : "show") it"
+    var item = item(running: edit, as: "with the fix", label: "\(name)  \(place)  \(edit.summary.joined(separator: ", "))")
+    (item.label, item.style) = (item.label + hints, Style(.good, bold: true))
+    return [item]
+  }
+
+  /// Adds the result of the search to the explanation, if that is still open.
   mutating func add(_ plan: FixPlan) {
     for (position, layer) in layers.enumerated() {
       guard case .menu(var menu) = layer, menu.awaitsRemedies else { continue }
@@ -13,23 +35,58 @@ extension AppState {
     }
   }
 
+  /// The keys that work wherever the cursor is in an explanation; nil for any other key.
+  mutating func pressAmongFixes(_ key: Key, in menu: Menu) -> [Command]? {
+    if key == .escape, menu.awaitsRemedies, !busy.isEmpty { return closeLayer() + [.letGo] }
+    let edits = menu.items.compactMap(\.reviewedEdit)
+    guard key == Self.writeKey, let first = edits.first else { return nil }
+    // After trying one beside the design, that is the one to write, unless the cursor was moved to another.
+    let (selected, tried) = (menu.selected?.reviewedEdit ?? first, edits.first { $0 == split?.counterpart.remedy })
+    review(selected == first ? tried ?? first : selected)
+    return []
+  }
+
   private func items(of plan: FixPlan) -> [Menu.Item] {
-    guard let old = plan.coupling, !plan.fixes.isEmpty else {
-      return plan.holds ? [] : [.heading("No change was found that holds under every fault.", Style(.muted))]
+    let isCut = plan.verdict == nil || !plan.untried.isEmpty
+    guard let old = plan.coupling, !plan.offers.isEmpty else {
+      let none = isCut ? "No fix for the whole design was found in time." : "No edit fixes the whole design."
+      return plan.holds ? [] : [.heading(none + (isCut ? " headway fix --budget 5m searches on." : ""), Style(.muted))]
     }
-    let write = Key.character("a")
-    let fixes = plan.fixes.enumerated().map { position, fix in
-      var item = Menu.Item(
-        key: Self.digit(position), label: "\(fix.sizeWords): \(fix.title)",
-        detail: "\(fix.couplingWords(since: old)). Enter runs it beside this one", effect: .command(.tryFix(position)))
-      if isEditable { item.verbs = [Menu.Verb(key: write, name: "write it", effect: .command(.applyFix(position)))] }
+    let fixes = plan.offers.enumerated().map { position, fix in
+      var item = item(running: DesignEdit(fix), as: "remedy \(position + 1)", label: "\(fix.sizeWords): \(fix.title)")
+      (item.key, item.keyName) = (Self.digit(position), String(position + 1))
+      item.detail = "\(fix.couplingWords(since: old)). Enter runs it beside this one"
       return item
     }
-    let chosen = split?.counterpart.remedy ?? 0
-    let writing = Menu.Item(
-      key: write, label: "write remedy \(chosen + 1) to the file", detail: "and run every branch again",
-      effect: .command(.applyFix(chosen)), refusal: isEditable ? nil : "this lab has no graph file")
-    let isWhole = plan.fixes.allSatisfy(\.stillBroken.isEmpty)
-    return [.heading(isWhole ? "Holds under every single fault with:" : "Passes its check with:")] + fixes + [writing]
+    guard let partial = plan.partial else {
+      let isWhole = plan.fixes.allSatisfy(\.stillBroken.isEmpty)
+      return [.heading(isWhole ? "Holds under every single fault with:" : "Passes its check with:")] + fixes
+    }
+    let left = "\(plan.remaining.count) left of \(counted(plan.defects.count, "problem"))"
+    let names = enumerated(plan.remaining.map(Self.name), limit: 3)
+    return [.heading("Best \(isCut ? "so far" : "found"), \(left)\(partial.isChecked ? "" : ", not fully checked"):")]
+      + fixes + (names.isEmpty ? [] : [.heading("Still open: \(names)", Style(.warning))])
+  }
+
+  private func item(running edit: DesignEdit, as title: String, label: String) -> Menu.Item {
+    var item = Menu.Item(label: label, effect: .command(.change(.run(edit, title: title))), hint: "try it")
+    item.verbs = [Menu.Verb(key: Self.writeKey, name: isEditable ? "write it" : "show it", effect: .edit(.review(edit)))]
+    return item
+  }
+
+  private static func name(of defect: Defect) -> String {
+    let anomaly = AnomalyCode(rawValue: defect.code)?.headline(of: defect.subject)
+    let name = anomaly ?? (defect.code.isEmpty ? defect.subject : "\(defect.code) at \(defect.subject)")
+    switch defect.source {
+    case .scenario(let scenario): return "\(name) in \(scenario)"
+    case .bound: return "its check does not finish"
+    case .finding, .search, .savedRun: return name
+    }
+  }
+}
+
+extension Menu.Item {
+  fileprivate var reviewedEdit: DesignEdit? {
+    if case .edit(.review(let edit))? = verbs.first?.effect { edit } else { nil }
   }
 }

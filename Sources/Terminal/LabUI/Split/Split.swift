@@ -2,14 +2,15 @@ import Checking
 import LabEngine
 import LabGraph
 import ProgressGraph
+public import Remedies
 import Screen
 public import Stepping
 
 /// The second design of a split screen, simulated under the same load and faults as one run of the first design.
 public struct Counterpart: Sendable {
   public let file: String
-  /// The index of the suggested fix that turned the first design into this one; nil for an independent design.
-  public let remedy: Int?
+  /// The edit that turned the first design into this one; nil for an independent design.
+  public let remedy: DesignEdit?
   /// The simulation session of the second design, initially at the start of its run.
   public var session: LabSession
   /// The index, in the first design's history, of the run whose load and faults this design repeats.
@@ -19,7 +20,7 @@ public struct Counterpart: Sendable {
   let runs: (own: ComparedRun, other: ComparedRun)
 
   /// Repeats the current run of `own` on a second design. Cost: one simulation, plus one per manual intervention.
-  public init(_ session: LabSession, file: String, remedy: Int? = nil, following own: LabSession) {
+  public init(_ session: LabSession, file: String, remedy: DesignEdit? = nil, following own: LabSession) {
     (self.file, self.remedy, self.session, branch) = (file, remedy, session, own.point.branch)
     do { try self.session.mirror(own) } catch { obstacle = error.message }
     runs = (own.comparedRun, self.session.comparedRun)

@@ -3,6 +3,7 @@ import LabEngine
 import LabGraph
 import Primitives
 import ProgressGraph
+import Remedies
 import Reporting
 import Results
 import Screen

@@ -1,0 +1,54 @@
+import CouplingAnalysis
+import Primitives
+import ProgressGraph
+import Reporting
+import Results
+
+/// The coupling of one node before and after edits.
+struct CouplingChange: Sendable {
+  let node: String
+  /// How many other nodes must be up for it to reply.
+  let needed: (was: Int, now: Int)
+  let availability: (was: Double, now: Double)
+
+  /// Takes the least available entry point. If the edits leave it alone, takes the affected node that needs the most.
+  init(from old: Graph, to new: Graph) {
+    let (was, now) = (CouplingReport(old), CouplingReport(new))
+    let pairs = old.nodeIDs.compactMap { id in new.node(named: old[id].name).map { (old: id.index, new: $0.index) } }
+    let changed = pairs.filter { was.coupling.sizes[$0.old] != now.coupling.sizes[$0.new] }
+    let candidates = changed.isEmpty ? pairs : changed
+    let pair =
+      candidates.first { $0.old == was.availability.weakest?.index }
+      ?? candidates.max { was.coupling.sizes[$0.old] < was.coupling.sizes[$1.old] } ?? (old: 0, new: 0)
+    node = old.nodes[pair.old].name
+    needed = (was.coupling.sizes[pair.old], now.coupling.sizes[pair.new])
+    availability = (was.availability.shares[pair.old], now.availability.shares[pair.new])
+  }
+}
+
+/// The problems that one check found, by names that can be compared between designs.
+struct ProblemTally: Sendable {
+  let names: [String]
+  /// The errors of design rules. They are counted apart, because most of them predict one of `names`.
+  let ruleErrors: Int
+  /// False if a limit cut the check short, so that there may be more.
+  let isComplete: Bool
+
+  init(_ report: GraphReport) {
+    let violations = (report.search?.violations ?? []).filter { $0.isEvidence != true }
+    var names = violations.map { $0.code.headline(of: $0.subject) }
+    names += report.scenarios.filter { !$0.passed && $0.isComplete }.map { "scenario \($0.name)" }
+    names += report.regressions.filter { $0.state == .failing }.map { "saved run \($0.run)" }
+    names += report.budgets.filter { $0.holds == false && !$0.isWaived }.map { "budget \($0.name)" }
+    self.names = names.withoutRepeats
+    ruleErrors = (report.diagnostics + report.findings).count { !$0.isSuppressed && $0.severity == .error }
+    isComplete = !report.isOpen && report.search != nil
+  }
+
+  var count: String { isComplete ? String(names.count) : names.isEmpty ? "unknown" : "\(names.count)+" }
+
+  /// The problems that the other check is known not to have. An incomplete check rules nothing out.
+  func names(missingIn other: ProblemTally) -> [String] {
+    other.isComplete ? names.filter { !other.names.contains($0) } : []
+  }
+}

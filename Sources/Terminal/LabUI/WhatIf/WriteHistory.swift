@@ -1,0 +1,74 @@
+public import Remedies
+import Screen
+import Stepping
+
+/// The edits that the lab has written to the design's file. It outlives the lab, which reopens after every write.
+struct WriteHistory: Sendable {
+  /// The latest last.
+  fileprivate var done: [DesignEdit] = []
+  fileprivate var undone: [DesignEdit] = []
+  /// The write after which the lab is reopening.
+  fileprivate var latest: EditCommand?
+  /// The session's runs and bookmarks right after the latest write. While they are the same, that write is the
+  /// latest action, whatever a resumed session has to undo.
+  fileprivate var mark: [String]?
+}
+
+extension AppState {
+  /// Records a write that has succeeded.
+  public mutating func noteWritten(_ command: EditCommand) {
+    switch command {
+    case .run: return
+    case .write(let edit):
+      if whatIf.writes.undone.popLast() != edit { whatIf.writes.undone = [] }
+      whatIf.writes.done.append(edit)
+    case .revert(let edit):
+      _ = whatIf.writes.done.popLast()
+      whatIf.writes.undone.append(edit)
+    }
+    whatIf.writes.latest = command
+  }
+
+  /// Takes over the writes of the lab that was closed because the design changed, and says how to reverse the latest.
+  public mutating func takeOverWrites(of old: AppState) {
+    whatIf.writes = old.whatIf.writes
+    defer { whatIf.writes.latest = nil }
+    whatIf.writes.mark = whatIf.writes.latest == nil ? nil : sessionMark
+    let news: String
+    switch whatIf.writes.latest {
+    case .write(let edit):
+      news = "wrote \(edit.patch.file) (\(keys.keyName(of: .undo)) restores it)"
+      offerUndo(of: edit)
+    case .revert(let edit): news = "restored \(edit.patch.file) (\(keys.keyName(of: .redo)) writes the edit again)"
+    case .run, nil: news = old.whatIf.hasEdits ? "the file has changed, so the what-if edits were dropped" : ""
+    }
+    notice = [news, notice].filter { !$0.isEmpty }.joined(separator: "; ")
+  }
+
+  /// The list of rerun branches takes the keys, so it needs an item for the undo key.
+  private mutating func offerUndo(of edit: DesignEdit) {
+    guard lesson == nil, case .menu(var menu)? = layers.last else { return }
+    let key = keys.binding(of: .undo)?.keys.first
+    menu.items.append(Menu.Item(key: key, label: "restore \(edit.patch.file)", effect: .command(.change(.revert(edit)))))
+    layers[layers.count - 1] = .menu(menu)
+  }
+
+  private var sessionMark: [String] {
+    history.listed.map { history.branches[$0].name } + history.bookmarks.map { "\($0.branch) \($0.step)" }
+  }
+
+  /// What the undo key does; nil if there is nothing to undo.
+  var undoCommand: Command? {
+    let isWriteLatest = whatIf.writes.undone.isEmpty && whatIf.writes.mark == sessionMark
+    if let edit = whatIf.writes.done.last, isWriteLatest || !history.canUndo { return .change(.revert(edit)) }
+    return history.canUndo ? .undo : nil
+  }
+
+  /// What the redo key does; nil if there is nothing to redo.
+  var redoCommand: Command? {
+    if let edit = whatIf.writes.undone.last, whatIf.writes.mark == sessionMark || !history.canRedo {
+      return .change(.write(edit))
+    }
+    return history.canRedo ? .redo : nil
+  }
+}

@@ -46,7 +46,9 @@ extension LabLoop {
       draftCheck?.work.letGo()
       draftCheck = wanted.map { loaded in
         let draft = LabDesign(loaded: loaded, options: design.options, path: design.path)
-        return (loaded, SideWork("checking") { .checked(Self.linted(draft.check(faults: 1, $0), of: loaded), faults: 1) })
+        return (
+          loaded, SideWork("checking") { .checked(Self.linted(draft.check(faults: 1, $0), of: loaded), faults: 1) }
+        )
       }
     }
     state.whatIf.progress = draftCheck?.work.words ?? ""

@@ -12,7 +12,8 @@ enum LabOptions {
     @Flag(help: "Start a new session. The design's previous session is kept.")
     var fresh = false
 
-    @Option(name: .customLong("run"), help: ArgumentHelp("Open this saved run.", valueName: "file"), completion: .file())
+    @Option(
+      name: .customLong("run"), help: ArgumentHelp("Open this saved run.", valueName: "file"), completion: .file())
     var savedRun: String?
   }
 

@@ -20,7 +20,8 @@ extension AppState {
     let place = "\(edit.patch.file.split(separator: "/").last ?? ""):\(line)"
     let name = advice.remaining.isEmpty ? "Fix" : "Partial fix"
     let hints = width < 80 ? "" : "   Enter try it   a \(isEditable ? "write" : "show") it"
-    var item = item(running: edit, as: "with the fix", label: "\(name)  \(place)  \(edit.summary.joined(separator: ", "))")
+    var item = item(
+      running: edit, as: "with the fix", label: "\(name)  \(place)  \(edit.summary.joined(separator: ", "))")
     (item.label, item.style) = (item.label + hints, Style(.good, bold: true))
     return [item]
   }
@@ -70,7 +71,9 @@ extension AppState {
 
   private func item(running edit: DesignEdit, as title: String, label: String) -> Menu.Item {
     var item = Menu.Item(label: label, effect: .command(.change(.run(edit, title: title))), hint: "try it")
-    item.verbs = [Menu.Verb(key: Self.writeKey, name: isEditable ? "write it" : "show it", effect: .edit(.review(edit)))]
+    item.verbs = [
+      Menu.Verb(key: Self.writeKey, name: isEditable ? "write it" : "show it", effect: .edit(.review(edit)))
+    ]
     return item
   }
 

@@ -123,7 +123,9 @@ extension AppState {
     guard whatIf.isOpen else { return nil }
     let edits = WhatIfDraft.Kind.allCases.map { KeyBar.Hint(key: $0.key.name, name: $0.noun) }
     let close = KeyBar.Hint(key: "Esc", name: "close")
-    let moves = [KeyBar.Hint(key: "arrows", name: "select"), KeyBar.Hint(key: keys.keyName(of: .nextEdge), name: "edge")]
+    let moves = [
+      KeyBar.Hint(key: "arrows", name: "select"), KeyBar.Hint(key: keys.keyName(of: .nextEdge), name: "edge"),
+    ]
     guard whatIf.hasEdits else { return [close] + edits + moves }
     let uses = [("Enter", "run beside"), ("w", isEditable ? "diff and write" : "diff"), ("u", "undo")]
     return uses.map { KeyBar.Hint(key: $0, name: $1) } + [close] + edits + moves

@@ -49,7 +49,8 @@ extension AppState {
   private mutating func offerUndo(of edit: DesignEdit) {
     guard lesson == nil, case .menu(var menu)? = layers.last else { return }
     let key = keys.binding(of: .undo)?.keys.first
-    menu.items.append(Menu.Item(key: key, label: "restore \(edit.patch.file)", effect: .command(.change(.revert(edit)))))
+    menu.items.append(
+      Menu.Item(key: key, label: "restore \(edit.patch.file)", effect: .command(.change(.revert(edit)))))
     layers[layers.count - 1] = .menu(menu)
   }
 

@@ -18,7 +18,7 @@ extension LabLoop {
       request.savedRuns = design.path.map { Regressions.runs(beside: .file(path: $0)) } ?? []
       let start = ProgressLine.milliseconds()
       let pace: @Sendable (Int) -> Pace = { runs in
-        let left = Self.searchSeconds - Int64(ProgressLine.milliseconds() - start) / 1_000
+        let left = Self.searchSeconds - (ProgressLine.milliseconds() - start) / 1_000
         return left > 0 ? work.pace("trying remedies: \(runs) runs, at most \(left)s more") : .stop
       }
       return .remedied(FixSearch.plan(for: design.loaded, request, crew: SideWork.crew, pace: pace))

@@ -14,8 +14,7 @@ extension AppState {
   func fixItems(for explanation: Explanation) -> [Menu.Item] {
     guard let advice = explanation.advice else { return [] }
     guard let edit = explanation.edit, let line = edit.patch.hunks.first?.line else {
-      let sentence = (advice.sentence as String?) ?? ""
-      return wrapped(sentence, to: max(20, min(110, width - 44))).map { .heading($0, Style(.muted)) }
+      return wrapped(advice.sentence, to: max(20, min(110, width - 44))).map { .heading($0, Style(.muted)) }
     }
     let place = "\(edit.patch.file.split(separator: "/").last ?? ""):\(line)"
     let name = advice.remaining.isEmpty ? "Fix" : "Partial fix"

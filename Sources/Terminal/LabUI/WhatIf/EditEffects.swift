@@ -35,8 +35,7 @@ struct ProblemTally: Sendable {
   let isComplete: Bool
 
   init(_ report: GraphReport) {
-    let violations = (report.search?.violations ?? []).filter { $0.isEvidence != true }
-    var names = violations.map { $0.code.headline(of: $0.subject) }
+    var names = (report.search?.violations ?? []).map { $0.code.headline(of: $0.subject) }
     names += report.scenarios.filter { !$0.passed && $0.isComplete }.map { "scenario \($0.name)" }
     names += report.regressions.filter { $0.state == .failing }.map { "saved run \($0.run)" }
     names += report.budgets.filter { $0.holds == false && !$0.isWaived }.map { "budget \($0.name)" }

@@ -67,8 +67,8 @@ struct WhatIfPanel {
   private func table(width: Int) -> [StyledLine] {
     let (coupling, was, now) = (stage.coupling, original.problems, stage.problems)
     let progress = state.whatIf.progress.isEmpty ? "checking" : state.whatIf.progress
-    var rows = [
-      (label: "for \(coupling.node)", was: "was", now: "now"),
+    var rows: [(label: String, was: String, now: String)] = [
+      ("for \(coupling.node)", "was", "now"),
       ("must be up", String(coupling.needed.was), String(coupling.needed.now)),
       ("availability", percentage(coupling.availability.was), percentage(coupling.availability.now)),
       ("problems", was?.count ?? "...", now?.count ?? progress),

@@ -1,4 +1,6 @@
-public import Remedies
+import LabEngine
+import Remedies
+import Results
 import Screen
 import Stepping
 

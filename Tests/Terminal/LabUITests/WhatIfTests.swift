@@ -1,4 +1,5 @@
 import LabEngine
+import LabGraph
 import Primitives
 import ProgressGraph
 import Remedies
@@ -100,6 +101,7 @@ import Testing
       state.noteWritten(command)
       let old = state
       state = try Checkout.state()
+      state.layers = [.menu(Menu(title: "Your branches on the changed design", items: []))]
       state.takeOverWrites(of: old)
       #expect(Checkout.press([key], on: &state) == [.change(next)])
     }

@@ -40,19 +40,20 @@ extension AppState {
     switch whatIf.writes.latest {
     case .write(let edit):
       news = "wrote \(edit.patch.file) (\(keys.keyName(of: .undo)) restores it)"
-      offerUndo(of: edit)
-    case .revert(let edit): news = "restored \(edit.patch.file) (\(keys.keyName(of: .redo)) writes the edit again)"
+      offer(.revert(edit), as: "restore \(edit.patch.file)", on: .undo)
+    case .revert(let edit):
+      offer(.write(edit), as: "write the edit again", on: .redo)
+      news = "restored \(edit.patch.file) (\(keys.keyName(of: .redo)) writes the edit again)"
     case .run, nil: news = old.whatIf.hasEdits ? "the file has changed, so the what-if edits were dropped" : ""
     }
     notice = [news, notice].filter { !$0.isEmpty }.joined(separator: "; ")
   }
 
-  /// The list of rerun branches takes the keys, so it needs an item for the undo key.
-  private mutating func offerUndo(of edit: DesignEdit) {
+  /// The list of rerun branches takes the keys, so it needs an item for the key that the notice names.
+  private mutating func offer(_ command: EditCommand, as label: String, on action: Action) {
     guard lesson == nil, case .menu(var menu)? = layers.last else { return }
-    let key = keys.binding(of: .undo)?.keys.first
-    menu.items.append(
-      Menu.Item(key: key, label: "restore \(edit.patch.file)", effect: .command(.change(.revert(edit)))))
+    let key = keys.binding(of: action)?.keys.first
+    menu.items.append(Menu.Item(key: key, label: label, effect: .command(.change(command))))
     layers[layers.count - 1] = .menu(menu)
   }
 

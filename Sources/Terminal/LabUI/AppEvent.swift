@@ -74,9 +74,7 @@ public enum Command: Equatable, Sendable {
   case showFinding(Int)
   /// Runs a failing scenario, and shows its first violation.
   case showScenario(Int)
-  /// Runs a remedy of the last explanation beside the design, or writes it to the file.
-  case tryFix(Int)
-  case applyFix(Int)
+  case change(EditCommand)
   /// Searches as `headway load` does.
   case study
   case start(RunPlan)

@@ -54,6 +54,7 @@ public struct AppState: Sendable {
   var isFileChanged = false
   /// Why the last change is not on the disk; said for as long as that is so.
   public internal(set) var storageTrouble: String?
+  @Boxed public var whatIf = WhatIfState()
   /// What was run from a menu, the latest first.
   var recent: [Action] = []
   /// Nil where nobody is taught.
@@ -160,7 +161,8 @@ public struct AppState: Sendable {
     }
     let line = look.overlay == .state ? min(20, max(11, effectWidth + 3)) : OverlayView.widestLine
     scene.refresh(
-      look, in: showsDrawing ? graphSpace(within: LabLayout(self).mapLimit) : nil, room: BoxRoom(line: line, badge: 3, link: 8),
+      look, in: showsDrawing ? graphSpace(within: LabLayout(self).mapLimit) : nil,
+      room: BoxRoom(line: line, badge: 3, link: 8),
       glyphs: glyphs)
     if drawing != older { keepSelectionVisible() }
   }

@@ -90,6 +90,7 @@ extension AppState {
     case .prompt(let prompt): return press(key, in: prompt)
     case nil: break
     }
+    if let commands = pressInWhatIf(key) { return commands }
     guard let action = keys.action(for: key) else {
       notice = "\(key.name) does nothing here; \(keys.keyName(of: .help)) lists the keys"
       return []
@@ -159,8 +160,9 @@ extension AppState {
     case .findNext: return goToMatch(after: true)
     case .findPrevious: return goToMatch(after: false)
     case .showMatches: showsMatchesOnly.toggle()
-    case .undo: return [.undo]
-    case .redo: return [.redo]
+    case .undo: return undoCommand.map { [$0] } ?? []
+    case .redo: return redoCommand.map { [$0] } ?? []
+    case .whatIf: toggleWhatIf()
     case .up, .down, .left, .right: return Self.directions[action].map { move($0) } ?? []
     case .pageUp: return scroll(by: -10)
     case .pageDown: return scroll(by: 10)

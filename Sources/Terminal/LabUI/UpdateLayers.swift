@@ -12,6 +12,7 @@ extension AppState {
       layers = []
       return perform(.lesson)
     }
+    if let commands = pressAmongFixes(key, in: menu) { return commands }
     var menu = menu
     if !menu.page.isEmpty, menu.scroll(key, extent(of: menu)) {
       layers[layers.count - 1] = .menu(menu)
@@ -112,6 +113,9 @@ extension AppState {
     case .inspect(let subject):
       inspect(subject)
       return []
+    case .edit(let step):
+      carryOut(step)
+      return []
     case .cycle(let setting): return cycle(setting)
     }
   }
@@ -158,6 +162,9 @@ extension AppState {
         return []
       }
       return [.go(to: step)]
+    case .editValue(let target):
+      make(target, prompt.text)
+      return []
     case .planFault: return [.plan(prompt.text)]
     case .answer: return [.lesson(.answer(prompt.text, behind: prompt.heldBack))]
     case .designPath: return [.openBeside(prompt.text)]

@@ -23,6 +23,7 @@ public func view(_ state: AppState, into grid: inout Grid) {
   KeyBar(hints).draw(into: &grid, in: layout.keyBar, glyphs: state.glyphs)
   drawNotice(of: state, in: layout.notice, into: &grid)
   if let why = state.dockedExplanation(in: layout) { draw(why, of: state, layout, isFocused: false, into: &grid) }
+  WhatIfPanel(state)?.draw(into: &grid, in: layout.dock ?? layout.outcomes ?? layout[state.single] ?? grid.bounds)
   if let card = state.card { draw(card, of: state, layout, isFocused: true, into: &grid) }
 }
 

@@ -23,12 +23,6 @@ struct LabDesign: Sendable {
     }
   }
 
-  func remedies(_ work: SideWork) -> FixPlan {
-    var request = FixRequest(run: options, rules: RuleArguments.ofProject)
-    request.savedRuns = path.map { Regressions.runs(beside: .file(path: $0)) } ?? []
-    return FixSearch.plan(for: loaded, request, crew: SideWork.crew, pace: { _ in work.pace() })
-  }
-
   func study(_ graph: Graph, _ work: SideWork) -> SideWork.Result {
     let question = LoadQuestion(options)
     if let obstacle = question.obstacle(in: graph) { return .event(.failed(obstacle)) }

@@ -99,13 +99,14 @@ extension LabLoop {
 
   /// Runs a lesson until the learner leaves it, through every change of its design.
   static func run(_ room: LessonRoom, on screen: LabScreen) throws(CommandFailure) -> Ending {
-    var room = room
+    var (room, last) = (room, AppState?.none)
     while true {
       let loop = LabLoop(room, on: screen)
+      if let last { loop.state.takeOverWrites(of: last) }
       let ending = loop.run()
       screen.takeBack(from: loop)
       guard case .changed = ending, let left = loop.room else { return ending }
-      room = left
+      (room, last) = (left, loop.state)
       room.screen = loop.state.memory
       try room.readDesign()
     }

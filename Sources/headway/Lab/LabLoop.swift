@@ -38,6 +38,8 @@ final class LabLoop {
   private var work: SideWork?
   /// The last check, by how many faults at a time it tried.
   var checked: (faults: Int, report: GraphReport)?
+  /// The check that the what-if panel is waiting for.
+  var draftCheck: (design: LoadedGraph, work: SideWork)?
   private var studied: LoadStudy?
   private(set) var remedies: FixPlan?
   private let terminal: Terminal
@@ -59,6 +61,7 @@ final class LabLoop {
     file = design.path.map { DesignFile(path: $0, loaded: design.loaded) }
     self.state = state
     self.state.isEditable = design.path != nil
+    self.state.whatIf.design = design.loaded
     self.keeper = keeper
   }
 
@@ -76,6 +79,7 @@ final class LabLoop {
     lookAfterLesson()
     while true {
       keep()
+      lookAfterWhatIf()
       if let ending {
         work?.letGo()
         return ending
@@ -83,7 +87,7 @@ final class LabLoop {
       passOverKeysAhead()
       terminal.present(state.frame())
       let frameWait = state.frameMilliseconds.map { max(0, $0 - Int(Self.milliseconds() - lastTick)) }
-      let wait = work == nil ? frameWait : min(frameWait ?? .max, Self.sideWorkWait)
+      let wait = work == nil && draftCheck == nil ? frameWait : min(frameWait ?? .max, Self.sideWorkWait)
       var input = terminal.next(within: wait)
       if input != nil { lookAfterFile() }
       // A burst, of pasted text or a wheel, is one frame; it is cut so that a held key still shows movement.
@@ -169,8 +173,7 @@ final class LabLoop {
       .export:
       return performBeside(command)
     case .lesson(let wish): return carryOut(wish)
-    case .tryFix(let position): return tryFix(position)
-    case .applyFix(let position): return applyFix(position) ? perform(.reload) : ()
+    case .change(let command): return carryOut(command)
     case .switchBranch(let position): session.switchBranch(to: position)
     case .show(let point): session.show(point)
     case .toggleBookmark: session.toggleBookmark()
@@ -306,7 +309,7 @@ final class LabLoop {
       handle(.busy(""))
     case .go, .intervene, .plan, .listOffers, .startScenario, .start, .switchBranch, .show, .toggleBookmark,
       .renameBranch, .deleteBranch, .compare, .watch, .lesson, .undo, .redo, .setMouse, .use, .copy, .copyRun,
-      .compareBranches, .edit, .reload, .saveSettings, .redraw, .suspend, .quit, .interrupt, .tryFix, .applyFix,
+      .compareBranches, .edit, .reload, .saveSettings, .redraw, .suspend, .quit, .interrupt, .change,
       .showScenario:
       preconditionFailure("this is done at once")
     }

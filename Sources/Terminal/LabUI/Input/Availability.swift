@@ -29,9 +29,9 @@ extension AppState {
       return comparisons.isEmpty ? "there is only this one step" : nil
     case .faster: return playback.speed + 1 < Playback.speeds.count ? nil : "this is the highest speed"
     case .slower: return playback.speed > 0 ? nil : "this is the lowest speed"
-    case .editSource, .reload: return isEditable ? nil : "the design is embedded in this run; there is no file to edit"
-    case .undo: return history.canUndo ? nil : "no action to undo"
-    case .redo: return history.canRedo ? nil : "nothing was undone"
+    case .editSource, .reload: return isEditable ? nil : whatIf.missingFile
+    case .undo: return undoCommand != nil ? nil : "no action to undo"
+    case .redo: return redoCommand != nil ? nil : "nothing was undone"
     case .explain: return riddle == nil ? "no violation so far, and \(name(of: selection)) is not waiting" : nil
     case .shrink: return history.branches[history.current].codes.isEmpty ? "nothing goes wrong in this run" : nil
     case .findNext, .findPrevious:
@@ -55,7 +55,7 @@ extension AppState {
     case .nextMessage: return messages.isEmpty ? "no message is in flight here" : nil
     case .faultMenu, .faultList, .inputMenu, .chooseNext:
       return isAtBound ? "the run was cut off here by a limit: step back to start a branch" : nil
-    case .sideBySide, .overlay, .goToStep, .watch, .bookmark, .check, .load, .scenarioMenu, .branchMenu, .up,
+    case .whatIf, .sideBySide, .overlay, .goToStep, .watch, .bookmark, .check, .load, .scenarioMenu, .branchMenu, .up,
       .down, .left, .right, .pageUp, .pageDown, .nextPlace, .nextEdge, .find, .nextPane, .previousPane, .focusGraph,
       .focusInspector, .focusTime, .focusLog,
       .focusEvents, .focusLanes, .focusProperties, .focusProgress, .palette, .help, .settings, .copy, .export, .mouse,

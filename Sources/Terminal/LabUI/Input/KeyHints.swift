@@ -44,7 +44,7 @@ extension AppState {
   /// The key bar while a menu or a prompt is open.
   var layerHints: [KeyBar.Hint]? {
     switch layers.last {
-    case nil: nil
+    case nil: whatIfHints
     case .menu(let menu) where !menu.page.isEmpty:
       pageHints(of: menu)
     case .menu(let menu):

@@ -55,7 +55,7 @@ public struct KeyMap: Sendable {
   public static let standard: [Binding] = time + runs + looking + program
 
   /// Their standard keys are younger than settings files, which may have given them away.
-  static let yielding: [Action] = [.sideBySide, .nextView, .focusProblems]
+  static let yielding: [Action] = [.whatIf, .sideBySide, .nextView, .focusProblems]
 
   private static let time: [Binding] = [
     Binding(.playPause, [.character(" ")], "play", "Play or pause the run"),
@@ -93,6 +93,7 @@ public struct KeyMap: Sendable {
     Binding(.explain, [.character("e")], "explain", "Show the steps that led to a violation or a wait"),
     Binding(.check, [.character("v")], "check", "Check the design with every fault; list the findings"),
     Binding(.load, [], "load", "Find the sustainable load and metastable failures"),
+    Binding(.whatIf, [.character("W")], "what if", "Try a queue, a key, retries or a timeout at the selection"),
     Binding(.shrink, [.character("R")], "shrink", "Reduce this run to the fewest faults that break it"),
   ]
 

@@ -1,3 +1,4 @@
+public import Remedies
 import Screen
 
 /// A line of text that is being typed, with the cursor somewhere in it. Keys edit it as they do in shells.
@@ -5,6 +6,7 @@ public struct Prompt: Equatable, Sendable {
   public enum Purpose: Equatable, Sendable {
     case find, goToStep, planFault, watch, answer, designPath
     case branchName(Int)
+    case editValue(WhatIfDraft.Target)
   }
   struct Mistake: Equatable, Sendable {
     let message: String

@@ -1,3 +1,4 @@
+import Remedies
 import Screen
 
 /// What is being typed, in the last row: the cursor always in sight, and a proposal in reverse as long as typing would
@@ -16,6 +17,7 @@ struct PromptLine {
     case .goToStep: "go to step or time: "
     case .designPath: "file of the other design: "
     case .answer: "your answer: "
+    case .editValue(let target): "\(target.kind.noun) for \(target.name): "
     case .branchName: "name of the branch: "
     }
   }

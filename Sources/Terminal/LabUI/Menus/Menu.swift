@@ -19,6 +19,7 @@ public struct Menu: Sendable {
     case inspect(MomentDifference.Subject)
     /// The next word of a setting.
     case cycle(Setting)
+    case edit(EditStep)
   }
   /// Something else that can be done with a line, by a key of its own.
   public struct Verb: Sendable {

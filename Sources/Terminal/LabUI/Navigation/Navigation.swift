@@ -164,7 +164,7 @@ extension AppState {
     case .release: return []
     case .left: break
     }
-    if layout.keyBar.contains(press.point) {
+    if layout.keyBar.contains(press.point), !whatIf.isOpen {
       let placed = KeyBar(hints.map(\.hint)).placed(in: layout.keyBar.width, glyphs: glyphs)
       guard let position = placed.firstIndex(where: { $0.columns.contains(press.point.x) }) else { return [] }
       return perform(hints[position].action)

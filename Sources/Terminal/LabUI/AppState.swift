@@ -54,6 +54,7 @@ public struct AppState: Sendable {
   var isFileChanged = false
   /// Why the last change is not on the disk; said for as long as that is so.
   public internal(set) var storageTrouble: String?
+  @Boxed public var whatIf = WhatIfState()
   /// What was run from a menu, the latest first.
   var recent: [Action] = []
   /// Nil where nobody is taught.

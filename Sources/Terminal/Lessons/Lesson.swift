@@ -70,8 +70,16 @@ public struct LessonStep: Equatable, Sendable {
       /// Computed from what the learner looks at, and how far off an answer may be.
       case value(Expression, within: Double)
     }
+    public struct Choice: Equatable, Sendable {
+      public var text: String
+      /// Why this answer is wrong; nil for a right one.
+      public var objection: String?
+    }
     public var text: String
+    /// The typed answers that are accepted.
     public var answer: Answer
+    /// The numbered answers; empty if the answer can only be typed.
+    public var choices: [Choice] = []
   }
 
   /// A state from which the goal cannot be reached any more.
@@ -89,6 +97,12 @@ public struct LessonStep: Equatable, Sendable {
   public internal(set) var task = ""
   /// Empty where the learner goes on from where they stand.
   public internal(set) var begin: [Move] = []
+  /// The view that opens when the step begins.
+  public internal(set) var view: View?
+  /// True if the rest of the run is hidden until the step is done.
+  public internal(set) var isGuess = false
+  /// The design that the step offers in place of the current one.
+  public internal(set) var edit: Lesson.File?
   public internal(set) var goal: Expression?
   public internal(set) var question: Question?
   public internal(set) var search: BenchOrder?

@@ -46,7 +46,8 @@ public struct LessonCheck: Sendable {
 
   private func mistakesOfText(in step: LessonStep) -> [LessonMistake] {
     var complaints: [String] = []
-    let texts = [step.text, step.task, step.done, step.question?.text ?? ""] + step.hints + step.deadEnds.map(\.text)
+    var texts = [step.text, step.task, step.done, step.question?.text ?? ""] + step.hints + step.deadEnds.map(\.text)
+    texts += (step.question?.choices ?? []).flatMap { [$0.text, $0.objection ?? ""] }
     for name in texts.flatMap({ KeyedText($0).keys }) where key(name) == nil {
       complaints.append("there is no action `\(name)`; `headway keys` lists them")
     }
@@ -90,14 +91,22 @@ public struct LessonCheck: Sendable {
       mistakes.append(LessonMistake(line: line, "the goal is already met at the start of the step"))
       try play.beginStep(in: &practice, crew: crew)
     }
+    if play.step.edit != nil, play.edit(of: practice.design.text).isEmpty {
+      mistakes.append(LessonMistake(line: line, "the `edit` changes nothing in the design"))
+    }
     for end in play.step.deadEnds { mistakes += try self.mistakes(of: end, play, practice) }
     wander(play, practice)
     try located(at: line, "solution") { () throws(LessonMistake) in try play.solve(in: &practice, crew: crew) }
     guard play.stage == .done else {
       throw LessonMistake(line: line, "the solution does not reach the goal `\(play.step.goal?.text ?? "")`")
     }
-    if let question = play.step.question, !question.accepts(question.told(in: practice), in: practice) {
+    guard let question = play.step.question else { return mistakes }
+    if !question.accepts(question.told(in: practice), in: practice) {
       mistakes.append(LessonMistake(line: line, "the question has no answer that it accepts"))
+    }
+    for choice in question.choices where question.accepts(choice.text, in: practice) != (choice.objection == nil) {
+      let mark = choice.objection == nil ? "right, but is rejected" : "wrong, but is accepted"
+      mistakes.append(LessonMistake(line: line, "the choice '\(choice.text)' is marked \(mark) when it is typed"))
     }
     return mistakes
   }
@@ -134,6 +143,7 @@ public struct LessonCheck: Sendable {
       guard practice.session.history.branches.reduce(0, { $0 + $1.tip }) < Self.randomSteps else { return }
       _ = try? play.carryOut(randomMove(in: practice, using: &generator), in: &practice)
       _ = play.look(at: &practice)
+      _ = play.nearMiss(in: practice)
     }
   }
 

@@ -1,6 +1,7 @@
 public import LabEngine
 import LogBench
 public import Primitives
+import ProgressGraph
 import Reporting
 public import Results
 import Stepping
@@ -24,6 +25,12 @@ public struct LessonPlay: Sendable {
     case reached
     /// It cannot be reached from there: the text, and the learner is back where the step began.
     case deadEnd(String)
+  }
+
+  public enum Verdict: Equatable, Sendable {
+    case right
+    /// With the lesson's reason, if it has one for this answer.
+    case wrong(String?)
   }
 
   public let lesson: Lesson
@@ -103,11 +110,36 @@ public struct LessonPlay: Sendable {
     return .deadEnd(end.text)
   }
 
-  /// - Returns: whether it is right; false as well where nothing is asked.
-  public mutating func answer(_ text: String, in practice: Practice) -> Bool {
-    guard stage == .asked, let question = step.question, question.accepts(text, in: practice) else { return false }
+  /// Takes a typed answer. Every answer is wrong while nothing is asked.
+  public mutating func answer(_ text: String, in practice: Practice) -> Verdict {
+    guard stage == .asked, let question = step.question else { return .wrong(nil) }
+    guard question.accepts(text, in: practice) else {
+      return question.choice(meantBy: text).map { choose($0) } ?? .wrong(nil)
+    }
     stage = .done
-    return true
+    return .right
+  }
+
+  /// Takes a numbered answer, by its position in the question's choices.
+  public mutating func choose(_ position: Int) -> Verdict {
+    guard stage == .asked, let choices = step.question?.choices, choices.indices.contains(position) else {
+      return .wrong(nil)
+    }
+    if let objection = choices[position].objection { return .wrong(objection) }
+    stage = .done
+    return .right
+  }
+
+  /// Continues the step on an edited design, at the start of the scenario that the learner was in.
+  public mutating func adopt(_ edited: Practice, in practice: inout Practice) {
+    let branches = practice.session.history.branches
+    let names = [practice.session.point.branch, start.branch].filter(branches.indices.contains).map { branches[$0].name }
+    let selected = practice.selection.map { practice.session.graph.name(of: $0) }
+    practice.replace(with: edited)
+    practice.selection = selected.flatMap(practice.place)
+    let scenarios = practice.session.graph.scenarios.map(\.name)
+    if let name = names.first(where: { $0 != "calm" && scenarios.contains($0) }) { try? practice.run(name) }
+    start = practice.session.point
   }
 
   /// The next hint; nil once all are shown.
@@ -120,7 +152,7 @@ public struct LessonPlay: Sendable {
   // MARK: Moves
 
   /// Does one move of the lesson's file, or one that a learner typed. A question is answered by `answer` alone.
-  public func carryOut(
+  public mutating func carryOut(
     _ move: Move, in practice: inout Practice, crew: any Crew = OneByOne(),
     pace: @escaping @Sendable () -> Pace = { .goOn }
   ) throws(LessonMistake) {
@@ -130,11 +162,10 @@ public struct LessonPlay: Sendable {
         let known = lesson.designs.map(\.name).joined(separator: ", ")
         throw LessonMistake(line: 1, "the lesson has no design `\(name)`; it has \(known)")
       }
-      let loaded = Lab.load(design.bytes, file: design.name)
-      guard let changed = Practice(loaded, practice.options) else {
-        throw LessonMistake(line: 1, "`\(name)` cannot be executed: \(loaded.diagnostics.first?.message ?? "")")
-      }
-      practice.replace(with: changed)
+      practice.replace(with: try Self.practice(of: design, practice.options))
+    case .apply:
+      guard let edit = step.edit, !lesson.isAboutOwn else { throw LessonMistake(line: 1, "this step offers no edit") }
+      adopt(try Self.practice(of: edit, practice.options), in: &practice)
     case .bench:
       guard let order = step.search else { throw LessonMistake(line: 1, "this step has no search") }
       do {
@@ -148,6 +179,14 @@ public struct LessonPlay: Sendable {
       .select, .show, .check, .why, .finding:
       try practice.carryOut(move, crew: crew, pace: pace)
     }
+  }
+
+  private static func practice(of design: Lesson.File, _ options: RunOptions) throws(LessonMistake) -> Practice {
+    let loaded = Lab.load(design.bytes, file: design.name)
+    guard let practice = Practice(loaded, options) else {
+      throw LessonMistake(line: 1, "`\(design.name)` cannot be executed: \(loaded.diagnostics.first?.message ?? "")")
+    }
+    return practice
   }
 
   /// Plays the solution from where the step begins. The step is done then, and the learner sees how.
@@ -168,49 +207,5 @@ public struct LessonPlay: Sendable {
     }
     _ = look(at: &practice)
     if stage == .asked { stage = .done }
-  }
-}
-
-extension LessonStep.Question {
-  func accepts(_ text: String, in practice: Practice) -> Bool {
-    switch answer {
-    case .words(let right):
-      let given = Self.plain(text)
-      // People answer in phrases: `it is the dotted one.`
-      let gist = Self.plain(text.replacing(/\.+(\s|$)/, with: " ")).filter { !["it", "is", "s", "that"].contains($0) }
-      let bare = gist.filter { $0 != "one" || gist.contains("no") || gist.contains("not") }
-      // The line of a topic is one or the other, depending on the font.
-      let readings = [given, gist, bare, bare.map { $0 == "dotted" ? "dashed" : $0 }.sorted()]
-      return right.contains { readings.contains(Self.plain($0)) }
-    case .value(let expression, let tolerance):
-      let value = practice.value(of: expression)
-      let typed = text.filter { !$0.isWhitespace }
-      // `1,250` has two readings, and the learner meant the right one.
-      let readings = [typed.replacing(",", with: "."), typed.replacing(/,(?=[0-9]{3})/, with: "")]
-        .filter { !$0.contains(",") }.compactMap { Value.text($0).number }
-      guard let wanted = value.number, !readings.isEmpty else { return value.reads(text, by: Self.plain) }
-      // A hair wider: neither side is written with all of its digits.
-      return readings.contains { abs(wanted - $0) <= tolerance + 1e-9 }
-    }
-  }
-
-  /// The answer as it is told to somebody who gave up.
-  public func told(in practice: Practice) -> String {
-    switch answer {
-    case .words(let right): right.first ?? ""
-    case .value(let expression, _):
-      switch practice.value(of: expression) {
-      case .number(let number): number == number.rounded() && abs(number) < 1e9 ? String(Int(number)) : String(number)
-      case .text(let text): text
-      case .fact(let fact): fact.value
-      case .nothing: "nothing"
-      }
-    }
-  }
-
-  /// Without capitals, articles, quotation marks, and the order of words: `web and rpc` is `rpc, web`.
-  private static func plain(_ text: String) -> [String] {
-    text.lowercased().split { !($0.isLetter || $0.isNumber || "-_./%".contains($0)) }.map(String.init)
-      .filter { !["a", "an", "the", "and", "by", "from"].contains($0) }.sorted()
   }
 }

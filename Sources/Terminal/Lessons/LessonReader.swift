@@ -83,6 +83,13 @@ private struct LessonReader {
     }
   }
 
+  private mutating func flag(_ key: String, of item: Item) -> Bool {
+    guard let value = item[key] else { return false }
+    let flag = value.text.flatMap(Spelling.flag)
+    if flag == nil { report("`\(key)` must be `true` or `false`", at: value) }
+    return flag == true
+  }
+
   // MARK: The lesson
 
   mutating func lesson(_ document: Item, _ folder: String) -> Lesson {
@@ -96,10 +103,7 @@ private struct LessonReader {
     lesson.about = texts("about", of: document)
     lesson.needs = texts("needs", of: document)
     lesson.aha = text("aha", of: document)
-    lesson.isAboutAny = document["own"]?.text.flatMap(Spelling.flag) == true
-    if let own = document["own"], own.text.flatMap(Spelling.flag) == nil {
-      report("`own` must be `true` or `false`", at: own)
-    }
+    lesson.isAboutAny = flag("own", of: document)
     if let minutes = document["minutes"] {
       if let number = minutes.text.flatMap({ Int($0) }), (1...600).contains(number) {
         lesson.minutes = number
@@ -117,15 +121,18 @@ private struct LessonReader {
 
   /// The design that the lesson begins with comes first.
   private mutating func orderedDesigns(_ document: Item) -> [Lesson.File] {
-    let name = text("design", of: document)
-    guard let first = designs.first(where: { $0.name == name }) else {
+    guard let first = design("design", of: document) else { return designs }
+    return [first] + designs.filter { $0.name != first.name }
+  }
+
+  private mutating func design(_ key: String, of item: Item) -> Lesson.File? {
+    let name = text(key, of: item)
+    let design = designs.first { $0.name == name }
+    if design == nil, !name.isEmpty {
       let known = designs.isEmpty ? "none" : designs.map(\.name).joined(separator: ", ")
-      if !name.isEmpty {
-        report("the folder has no design `\(name)`; it has \(known)", at: document["design"] ?? document)
-      }
-      return designs
+      report("the folder has no design `\(name)`; it has \(known)", at: item[key] ?? item)
     }
-    return [first] + designs.filter { $0.name != name }
+    return design
   }
 
   private mutating func reading(_ item: Item) -> Lesson.Reading? {
@@ -140,7 +147,7 @@ private struct LessonReader {
     expect(
       [
         "say", "task", "begin", "goal", "ask", "answer", "value", "within", "bench", "dead_end", "hints", "solution",
-        "done",
+        "done", "choices", "edit", "view", "guess",
       ], in: item, of: "a step")
     var step = LessonStep(line: item.line)
     step.goalHash = LessonFingerprints.ofStep(item)
@@ -152,6 +159,12 @@ private struct LessonReader {
     step.solution = moves("solution", of: item)
     step.goal = item["goal"].flatMap { expression($0) }
     step.question = question(item)
+    step.isGuess = flag("guess", of: item)
+    if item["edit"] != nil { step.edit = design("edit", of: item) }
+    for case .show(let view) in step.begin { step.view = view }
+    if let name = item["view"] {
+      do throws(LessonMistake) { step.view = try Move.view(name.text ?? "") } catch { report(error.message, at: name) }
+    }
     if step.goal == nil, step.question == nil, item["goal"] == nil, item["ask"] == nil {
       report("a step needs a `goal` or an `ask`", at: item)
     }
@@ -163,8 +176,11 @@ private struct LessonReader {
   }
 
   private mutating func question(_ item: Item) -> LessonStep.Question? {
-    guard let ask = item["ask"] else { return nil }
-    let question = text("ask", of: item)
+    guard let ask = item["ask"] else {
+      if let choices = item["choices"] { report("`choices` needs an `ask`", at: choices) }
+      return nil
+    }
+    let (question, choices) = (text("ask", of: item), item["choices"].map { answerChoices($0) } ?? [])
     if let value = item["value"] {
       var tolerance = 0.0
       if let within = item["within"] {
@@ -174,11 +190,34 @@ private struct LessonReader {
         }
         tolerance = number
       }
-      return expression(value).map { LessonStep.Question(text: question, answer: .value($0, within: tolerance)) }
+      return expression(value).map {
+        LessonStep.Question(text: question, answer: .value($0, within: tolerance), choices: choices)
+      }
     }
-    let answers = texts("answer", of: item)
-    if answers.isEmpty { report("a question needs an `answer`, or a `value` to compare with", at: ask) }
-    return LessonStep.Question(text: question, answer: .words(answers))
+    var answers = texts("answer", of: item)
+    if answers.isEmpty { answers = choices.filter { $0.objection == nil }.map(\.text) }
+    if answers.isEmpty, item["choices"] == nil {
+      report("a question needs `choices`, an `answer`, or a `value` to compare with", at: ask)
+    }
+    return LessonStep.Question(text: question, answer: .words(answers), choices: choices)
+  }
+
+  private mutating func answerChoices(_ list: Item) -> [LessonStep.Question.Choice] {
+    let choices = (list.elements ?? []).map { item in
+      guard item["right"] == nil else {
+        expect(["right"], in: item, of: "a right answer")
+        return LessonStep.Question.Choice(text: text("right", of: item))
+      }
+      expect(["right", "wrong", "because"], in: item, of: "a choice")
+      return LessonStep.Question.Choice(text: text("wrong", of: item), objection: text("because", of: item))
+    }
+    // Each has a digit for its key.
+    if !(2...9).contains(choices.count) {
+      report("`choices` must be a list of 2 to 9 answers", at: list)
+    } else if choices.allSatisfy({ $0.objection != nil }) {
+      report("one of the `choices` must be `right`", at: list)
+    }
+    return choices
   }
 
   private mutating func deadEnd(_ item: Item) -> LessonStep.DeadEnd? {

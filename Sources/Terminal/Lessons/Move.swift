@@ -31,19 +31,21 @@ public enum Move: Equatable, Sendable {
   case finding(String)
   /// Another design of the lesson.
   case design(String)
+  /// The edit that the step offers.
+  case apply
   case bench
   case answer(String)
 }
 
 /// What a learner can open, as lessons name it.
 public enum View: String, CaseIterable, Sendable {
-  case graph, inspector, time, log, events, lanes, properties, progress, coupling, why, check, compare
+  case graph, inspector, time, log, events, lanes, properties, progress, coupling, why, check, compare, load
 }
 
 /// The words of moves, for readers, help texts and what typed words could have meant.
 public enum MoveWord: String, CaseIterable, Sendable {
   case step, back, go, next, previous, until, fault, heal, quiet, input, choose, run, branch, undo, redo, select, show
-  case check, why, finding, design, bench, answer
+  case check, why, finding, design, apply, bench, answer
 
   /// What stands behind the word; in brackets where it may be left out.
   public var argument: String {
@@ -61,7 +63,7 @@ public enum MoveWord: String, CaseIterable, Sendable {
     case .show: "VIEW"
     case .finding: "CODE"
     case .design: "FILE"
-    case .next, .previous, .quiet, .undo, .redo, .check, .why, .bench: ""
+    case .next, .previous, .quiet, .undo, .redo, .check, .why, .apply, .bench: ""
     }
   }
 
@@ -89,6 +91,7 @@ public enum MoveWord: String, CaseIterable, Sendable {
     case .why: "Show the steps that led to the violation"
     case .finding: "Show the run of a finding of the check"
     case .design: "Switch to another design of this lesson"
+    case .apply: "Apply the edit that this step offers"
     case .bench: "Run this step's search on the log bench"
     case .answer: "Answer the question"
     }
@@ -141,6 +144,7 @@ extension Move {
     case .why: return .why
     case .finding: return .finding(rest)
     case .design: return .design(rest)
+    case .apply: return .apply
     case .bench: return .bench
     case .answer: return .answer(rest)
     }
@@ -163,7 +167,7 @@ extension Move {
     return .step(step)
   }
 
-  private static func view(_ text: String) throws(LessonMistake) -> View {
+  static func view(_ text: String) throws(LessonMistake) -> View {
     guard let view = View(rawValue: text) else {
       let known = View.allCases.map(\.rawValue).joined(separator: ", ")
       throw LessonMistake(line: 1, "there is no view `\(text)`; there are \(known)")
@@ -198,6 +202,7 @@ extension Move {
     case .why: "why"
     case .finding(let code): "finding \(code)"
     case .design(let name): "design \(name)"
+    case .apply: "apply"
     case .bench: "bench"
     case .answer(let text): "answer \(text)"
     }

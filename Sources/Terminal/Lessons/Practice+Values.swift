@@ -64,7 +64,7 @@ extension Practice {
 
   func value(of expression: Expression) -> Value { value(of: expression.term) }
 
-  private func value(of term: Expression.Term) -> Value {
+  func value(of term: Expression.Term) -> Value {
     switch term {
     case .number(let number): return .number(number)
     case .text(let text): return .text(text)

@@ -95,7 +95,7 @@ extension Practice {
     case .check: checkDesign(crew, pace)
     case .finding(let code): try showFinding(code)
     case .why: try explain()
-    case .design, .bench, .answer: throw LessonMistake(line: 1, "only a lesson can do that")
+    case .design, .apply, .bench, .answer: throw LessonMistake(line: 1, "only a lesson can do that")
     }
   }
 
@@ -159,7 +159,7 @@ extension Practice {
     try intervene(intervention)
   }
 
-  private mutating func run(_ name: String) throws(LessonMistake) {
+  mutating func run(_ name: String) throws(LessonMistake) {
     let scenarios = session.graph.scenarios.map(\.name)
     let plan = Lab.plan(session.graph, scenario: name, faults: [])
     guard let plan = plan ?? (name == "calm" ? .calm(of: session.graph) : nil) else {

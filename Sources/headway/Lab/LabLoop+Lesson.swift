@@ -18,9 +18,12 @@ extension LabLoop {
       design: LabDesign(loaded: practice.design, options: practice.options, path: room.designPath),
       terminal: screen.terminal, state: state, keeper: room.keeper)
     self.room = room
-    if room.screen.isEmpty, let view = practice.viewed.last { self.state.show(view) }
+    self.state.lesson = LessonDesk(room.play, design: practice.design.text, next: room.next)
     if let place = practice.selection { select(place) }
-    handle(room.news)
+    // A resumed lesson keeps the view in which it was left.
+    let isResumed = !room.screen.isEmpty && practice.replacements == 0
+    handle(isResumed ? .lesson(room.play, nil) : room.news)
+    if let view = practice.viewed.last { self.state.show(view) }
   }
 
   /// Asks what the last action means to the lesson.
@@ -33,6 +36,7 @@ extension LabLoop {
     // Swapped, not copied: of a session that two hold, the next step costs a copy.
     swap(&room.practice.session, &session)
     let turn = room.play.look(at: &room.practice)
+    let miss = room.play.nearMiss(in: room.practice)
     swap(&room.practice.session, &session)
     self.room = room
     switch turn {
@@ -41,7 +45,7 @@ extension LabLoop {
       handle(.session(session.history, session.moment))
       let kept = tried == session.point.branch ? nil : session.history.branches[tried].name
       handle(.lesson(room.play, .deadEnd(text, branch: kept)))
-    case nil: break
+    case nil: if miss != state.lesson?.nearMiss { handle(.lesson(room.play, .nearMiss(miss))) }
     }
   }
 
@@ -52,10 +56,14 @@ extension LabLoop {
     case .hint:
       _ = room.play.hint()
       handle(.lesson(room.play, .hint))
-    case .answer(let text, let key):
-      let isRight = room.play.answer(text, in: room.practice) || room.play.answer(key + text, in: room.practice)
-      handle(.lesson(room.play, isRight ? .right : .wrong(text)))
-    case .goOn, .again, .solution, .search: return carryOutBeside(wish, in: room)
+    case .answer(let text):
+      let verdict = room.play.answer(text, in: room.practice)
+      handle(.lesson(room.play, .answered(text, verdict)))
+    case .choose(let position):
+      let verdict = room.play.choose(position)
+      handle(.lesson(room.play, .answered(room.play.step.question?.choices[position].text ?? "", verdict)))
+    case .nextLesson: (self.room?.wantsNext, ending) = (true, .changed)
+    case .goOn, .again, .apply, .solution, .search: return carryOutBeside(wish, in: room)
     }
     self.room?.play = room.play
   }
@@ -67,7 +75,7 @@ extension LabLoop {
       play: room.play, practice: room.practice, news: room.news, design: wish == .again ? room.designOfStep : nil,
       style: style)
     let words = wish == .search ? "searching" : wish == .solution ? "playing the solution" : "beginning the step"
-    begin(words) { work in
+    begin(wish == .apply ? "applying the edit" : words) { work in
       var copy = copy
       do throws(LessonMistake) {
         try copy.carryOut(wish, work)
@@ -97,15 +105,23 @@ extension LabLoop {
     handle(room.news)
   }
 
-  /// Runs a lesson until the learner leaves it, through every change of its design.
   static func run(_ room: LessonRoom, on screen: LabScreen) throws(CommandFailure) -> Ending {
     var room = room
+    return try teach(in: &room, on: screen)
+  }
+
+  /// Runs a lesson until the learner leaves, through every change of its design and into the lessons that follow.
+  static func teach(in room: inout LessonRoom, on screen: LabScreen) throws(CommandFailure) -> Ending {
     while true {
       let loop = LabLoop(room, on: screen)
       let ending = loop.run()
       screen.takeBack(from: loop)
-      guard case .changed = ending, let left = loop.room else { return ending }
-      room = left
+      room = loop.room ?? room
+      guard case .changed = ending else { return ending }
+      if room.wantsNext, let next = room.next {
+        room = try LessonRoom(next, crew: SideWork.crew)
+        continue
+      }
       room.screen = loop.state.memory
       try room.readDesign()
     }

@@ -1,21 +1,27 @@
 import Documents
 import Lessons
 import Reporting
+import Text
 
 /// The lessons with how far somebody is, in the order of the course.
 enum CourseText {
-  static func bytes(_ lessons: [Lesson], _ records: [LessonRecord]) -> [UInt8] {
-    let names = lessons.map { "\($0.number ?? 0)".count + $0.title.count }.max() ?? 0
-    var lines = lessons.map { lesson in
-      let number = lesson.number.map(String.init) ?? "-"
-      let title = "\(number.count < 2 ? " " : "")\(number)  \(lesson.title)"
-      let space = String(repeating: " ", count: max(1, names + 5 - title.count))
-      let standing = Standing(in: lesson, records)
-      return "\(title)\(space)\((standing == .new ? "" : standing.text).padded(to: 10))\(lesson.summary)"
+  /// Only the next lesson has its summary: with all of them the list would not fit a screen.
+  static func bytes(_ lessons: [Lesson], _ records: [LessonRecord], width: Int) -> [UInt8] {
+    let next = lessons.first { Standing(in: $0, records) != .done }
+    let numbers = lessons.map { $0.number.map(String.init) ?? "-" }
+    let margin = max(2, numbers.map(\.count).max() ?? 0)
+    let indent = margin + 8
+    func paragraph(_ text: String, after head: String) -> [String] {
+      wrapped(text, to: max(10, width - indent)).enumerated().map { ($0 == 0 ? head : "").padded(to: indent) + $1 }
     }
-    let next = lessons.first { lesson in records.first { $0.id == lesson.id }?.isDone != true }
+    var lines = zip(lessons, numbers).flatMap { lesson, number in
+      let standing = Standing(in: lesson, records)
+      let head = String(repeating: " ", count: margin - number.count) + "\(number)  "
+      return paragraph(lesson.title, after: head + (standing == .new ? "" : standing.text))
+        + (lesson.id == next?.id ? paragraph(lesson.summary, after: "") : [])
+    }
     lines.append("")
-    lines.append(next.map { "headway learn \($0.number.map(String.init) ?? $0.id)" } ?? "You have done them all.")
+    lines.append(next.map { "headway learn \($0.argument)" } ?? "You have done them all.")
     return Array((lines.joined(separator: "\n") + "\n").utf8)
   }
 
@@ -37,6 +43,11 @@ enum CourseText {
     }
     return writer.finish()
   }
+}
+
+extension Lesson {
+  /// How `headway learn` names it.
+  var argument: String { number.map(String.init) ?? id }
 }
 
 extension String {

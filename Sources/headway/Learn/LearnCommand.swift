@@ -86,16 +86,19 @@ struct LearnCommand: ParsableCommand {
   private func open(_ room: LessonRoom) throws {
     let screen = try LabScreen(
       try ConfigFiles.current.settings(), usesColour: Console.environment("NO_COLOR") == nil)
+    let first = room.play.lesson.id
+    var room = room
     let ending: LabLoop.Ending
     do {
-      ending = try LabLoop.run(room, on: screen)
+      ending = try LabLoop.teach(in: &room, on: screen)
     } catch {
       screen.terminal.close()
       throw error
     }
     try ending.conclude(screen)
     let isDone = LearnFile()?.record(of: room.play.lesson.id)?.isDone ?? false
-    let again = "`headway learn \(quotedPath(lesson ?? room.play.lesson.id))` resumes where you left off"
+    let name = room.play.lesson.id == first ? lesson ?? first : room.play.lesson.argument
+    let again = "`headway learn \(quotedPath(name))` resumes where you left off"
     Console.message(isDone ? "this lesson is done; `headway learn` lists what comes next" : again)
   }
 
@@ -134,7 +137,7 @@ struct LearnCommand: ParsableCommand {
     let lessons = try LessonFolder.course().map { folder throws(CommandFailure) in try LessonFolder.read(folder) }
     if format == .json { return try Console.output(CourseText.json(lessons, records)) }
     guard !lessons.isEmpty else { throw CommandFailure.cannot(LessonFolder.noCourse) }
-    try Console.output(CourseText.bytes(lessons, records))
+    try Console.output(CourseText.bytes(lessons, records, width: Console.style(of: 1, colour: .auto).width))
   }
 
   private func forget(_ id: String?) throws {

@@ -26,15 +26,20 @@ struct LessonCopy: Sendable {
       news = .lesson(play, .step)
     case .solution:
       try play.solve(in: &practice, crew: crew, pace: pace)
-      let answer = play.step.question?.told(in: practice)
+      let answer = play.step.question.map { question in
+        question.choices.first { $0.objection == nil }?.text ?? question.told(in: practice)
+      }
       news = .lesson(play, play.stage == .done ? .solved(answer: answer) : .trouble(Self.misfit))
+    case .apply:
+      try play.carryOut(.apply, in: &practice)
+      news = .lesson(play, .edited)
     case .search:
       try play.carryOut(.bench, in: &practice, crew: crew, pace: pace)
       let text = practice.bench.map { BenchText.bytes(of: BenchOutcome($0), style: style) } ?? []
       news = .searched(
         String(decoding: text, as: UTF8.self).split(separator: "\n", omittingEmptySubsequences: false)
           .map(String.init))
-    case .hint, .answer: preconditionFailure("this is done at once")
+    case .hint, .answer, .choose, .nextLesson: preconditionFailure("this is done at once")
     }
   }
 

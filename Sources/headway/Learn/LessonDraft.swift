@@ -45,6 +45,11 @@ struct LessonDraft {
           after the charge, before it replies?
         task: Crash `pay` after it has charged, and go to the end of the run.
         goal: seen(DUP, charge) >= 1 and ended
+        ask: How often was the card charged?
+        choices:
+          - wrong: once
+            because: The reply was lost in the crash, so `shop` called again.
+          - right: twice
         hints:
           - The charge is a notable event; <nextNotable> goes from one to the next.
           - Select pay; <faultMenu> lists the ways to break it.

@@ -32,6 +32,11 @@ enum LessonFolder {
       message: "there is no lesson `\(wanted)`\(nearest ?? "; `headway learn` lists them")", status: 64)
   }
 
+  /// The next lesson of the course; nil after the last one, and for a lesson outside the course.
+  static func lesson(after lesson: Lesson) -> Lesson? {
+    ((try? course()) ?? []).drop { id(of: $0) != lesson.id }.dropFirst().first.flatMap { try? read($0) }
+  }
+
   /// What a lesson of the course is called and its progress kept under.
   static func id(of path: String) -> String { Lesson.name(ofFolder: GraphPaths.name(of: path)).id }
 

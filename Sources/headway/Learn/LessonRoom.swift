@@ -26,6 +26,10 @@ struct LessonRoom {
   var screen: [String] = []
   /// What the lab is told when it opens.
   private(set) var news: AppEvent
+  /// The lesson that follows this one in the course.
+  let next: Lesson?
+  /// True once the learner has asked for that lesson.
+  var wantsNext = false
   private(set) var keeper: SessionKeeper?
   private let file: LearnFile?
   /// What the file has of this lesson.
@@ -40,6 +44,7 @@ struct LessonRoom {
   init(_ lesson: Lesson, isFresh: Bool = false, crew: any Crew) throws(CommandFailure) {
     file = LearnFile()
     self.crew = crew
+    next = LessonFolder.lesson(after: lesson)
     let damage = file?.setAsideIfDamaged()
     let record = file?.record(of: lesson.id)
     let old = isFresh ? nil : record.flatMap { LessonPlay(lesson, $0) }
@@ -159,10 +164,14 @@ struct LessonRoom {
     return hint
   }
 
-  mutating func answer(_ text: String) -> Bool {
-    let isRight = play.answer(text, in: practice)
-    keep()
-    return isRight
+  mutating func answer(_ text: String) -> LessonPlay.Verdict {
+    defer { keep() }
+    return play.answer(text, in: practice)
+  }
+
+  mutating func choose(_ position: Int) -> LessonPlay.Verdict {
+    defer { keep() }
+    return play.choose(position)
   }
 
   // MARK: The lab
@@ -195,10 +204,9 @@ struct LessonRoom {
     guard request.loaded.text != practice.design.text, let changed = Practice(request.loaded, practice.options) else {
       return
     }
-    practice.replace(with: changed)
-    play.start = practice.session.point
+    play.adopt(changed, in: &practice)
     news = .lesson(play, nil)
-    notice = "this is your design now; its run starts over"
+    notice = Self.edited
     newSession()
   }
 
@@ -206,9 +214,12 @@ struct LessonRoom {
   mutating func adopt(_ copy: LessonCopy) {
     let (count, text) = (practice.replacements, practice.design.text)
     (play, practice, news, notice) = (copy.play, copy.practice, copy.news, "")
+    if practice.design.text != text, case .lesson(_, .edited) = news { notice = Self.edited }
     keepDesign(since: count, unlike: text)
     if case .lesson(_, .step) = news { keepDesignOfStep() }
   }
+
+  private static let edited = "this is your design now; its run starts over"
 
   /// A long search looks after signals itself.
   private static let pace: @Sendable () -> Pace = { Interruption.signal == nil ? .goOn : .stop }

@@ -63,6 +63,9 @@ struct PlainLesson {
   }
 
   private mutating func take(_ text: String) throws(CommandFailure) {
+    if let number = Int(text), play.stage == .asked, let count = play.step.question?.choices.count, count > 0 {
+      return (1...count).contains(number) ? tell(room.choose(number - 1)) : say("the answers are 1 to \(count)")
+    }
     guard let word = Word(rawValue: text) else { return try carryOut(text) }
     switch word {
     case .help: tellHelp()
@@ -107,9 +110,16 @@ struct PlainLesson {
 
   private mutating func check(_ answer: String) {
     guard play.stage == .asked else { return say("there is no open question") }
-    guard room.answer(answer) else { return say("No. Look again; `hint` helps.") }
-    say("Right.")
-    tellDone()
+    tell(room.answer(answer))
+  }
+
+  private func tell(_ verdict: LessonPlay.Verdict) {
+    switch verdict {
+    case .wrong(let reason): say("No. \(reason.map(filled) ?? "Look again; `hint` helps.")")
+    case .right:
+      say("Right.")
+      tellDone()
+    }
   }
 
   private mutating func solve() throws(CommandFailure) {
@@ -164,6 +174,9 @@ struct PlainLesson {
   private func tellStep() {
     say("\nStep \(play.position + 1) of \(play.lesson.steps.count)")
     say(filled(play.step.text))
+    let edit = play.edit(of: room.practice.design.text)
+    if !edit.isEmpty { say("\nThe edit (`apply` makes it, `edit` opens your editor):") }
+    for line in edit { say("  \(line.isAdded ? "+" : "-") \(line.text)") }
     say("\nTo do: \(filled(play.step.task))")
     say(place)
     if play.stage == .asked { tellQuestion() }
@@ -171,7 +184,10 @@ struct PlainLesson {
   }
 
   private func tellQuestion() {
-    if let question = play.step.question { say("Question: \(filled(question.text))\n(type `answer ...`)") }
+    guard let question = play.step.question else { return }
+    say("Question: \(filled(question.text))")
+    for (position, choice) in question.choices.enumerated() { say("  \(position + 1)  \(filled(choice.text))") }
+    say(question.choices.isEmpty ? "(type `answer ...`)" : "(type its number, or `answer ...`)")
   }
 
   private func tell(_ turn: LessonPlay.Turn?) {
@@ -179,7 +195,7 @@ struct PlainLesson {
     case .reached: play.stage == .asked ? tellQuestion() : tellDone()
     case .deadEnd(let text):
       say("\(filled(text))\nYou are back where this step began; your attempt is kept as a branch.")
-    case nil: break
+    case nil: if let miss = play.nearMiss(in: room.practice) { say(miss) }
     }
   }
 
@@ -193,7 +209,8 @@ struct PlainLesson {
       case .source(let source, let purpose): say("  \(source): \(purpose)")
       }
     }
-    say("This lesson is done; `headway learn` lists the others.")
+    let next = room.next.map { "`headway learn \($0.argument)` starts the next one: \($0.title)" }
+    say("This lesson is done; \(next ?? "`headway learn` lists the others").")
   }
 
   private func tell(what move: Move, since before: LabPoint) {
@@ -208,7 +225,7 @@ struct PlainLesson {
       let facts = room.practice.selection.map { session.moment[$0].facts } ?? []
       say("\(name): " + facts.map { "\($0.label) \($0.value)" }.joined(separator: "; "))
     case .step, .go, .next, .previous, .until, .fault, .heal, .quiet, .input, .choose, .run, .branch, .undo, .redo,
-      .finding, .design, .answer:
+      .finding, .design, .apply, .answer:
       tellEvents(since: before)
     }
   }
@@ -259,7 +276,7 @@ struct PlainLesson {
     switch view {
     case .graph: tell(pane: .graph)
     case .inspector: tell(pane: .inspector)
-    case .time: tell(pane: .time)
+    case .time, .load: tell(pane: .time)
     case .log: tell(pane: .log)
     case .events: tell(pane: .events)
     case .lanes: tell(pane: .lanes)

@@ -8,8 +8,12 @@ public enum LessonWish: Equatable, Sendable {
   case again
   /// The step's search on the log bench.
   case search
-  /// With the key that was held back in front of it (`Prompt.heldBack`).
-  case answer(String, behind: String = "")
+  /// The step's edit.
+  case apply
+  case answer(String)
+  /// A numbered answer, by its position.
+  case choose(Int)
+  case nextLesson
 }
 
 /// What has just become of the lesson.
@@ -18,9 +22,10 @@ public enum LessonTurn: Equatable, Sendable {
   case step
   case hint
   case reached
-  case right
-  /// What was answered.
-  case wrong(String)
+  case edited
+  case answered(String, LessonPlay.Verdict)
+  /// Why the learner's attempt does not count; nil once that attempt is no longer shown.
+  case nearMiss(String?)
   /// What the lesson says to it, and the branch that keeps the try, if it made one.
   case deadEnd(String, branch: String?)
   /// The solution was played; with the answer, where the step asks something.
@@ -32,13 +37,44 @@ public enum LessonTurn: Equatable, Sendable {
 ///
 /// Owner: `update`. `play` is replaced as a whole, like the session.
 public struct LessonDesk: Sendable {
-  public internal(set) var play: LessonPlay
+  public private(set) var play: LessonPlay
   /// What was opened since the step began.
   public private(set) var opened: [View] = []
-  /// What the card tells of.
-  var turn = LessonTurn.step
+  public private(set) var nearMiss: String?
+  /// What the panel reports.
+  private(set) var turn = LessonTurn.step
+  /// The lines that the step's edit would change.
+  private(set) var edit: [EditedLine]
+  /// The title of the next lesson of the course.
+  let next: String?
+  /// True while keys go to the panel.
+  var hasKeys = false
+  /// Rows of the text that are out of sight above.
+  var passed = 0
+  private let design: String
 
-  init(_ play: LessonPlay) { self.play = play }
+  /// - Parameter design: the text of the design that the lab runs.
+  public init(_ play: LessonPlay, design: String, next: Lesson?) {
+    (self.play, self.design, self.next, edit) = (play, design, next?.title, play.edit(of: design))
+  }
+
+  fileprivate mutating func turn(to play: LessonPlay, _ turn: LessonTurn?) {
+    (self.play, edit) = (play, play.edit(of: design))
+    guard let turn else { return }
+    // News stands at the end of the text.
+    switch turn {
+    case .step: (opened, nearMiss, passed, hasKeys) = ([], nil, 0, false)
+    case .edited, .solved, .answered(_, .right): (nearMiss, passed) = (nil, 0)
+    case .reached: (nearMiss, passed) = (nil, play.stage == .asked ? .max : 0)
+    case .deadEnd: (nearMiss, passed) = (nil, .max)
+    case .hint, .trouble, .answered(_, .wrong): passed = .max
+    case .nearMiss(let text):
+      nearMiss = text
+      guard text != nil else { return }
+      passed = .max
+    }
+    self.turn = turn
+  }
 
   mutating func open(_ view: View) {
     if !opened.contains(view) { opened.append(view) }
@@ -53,8 +89,6 @@ public struct LessonDesk: Sendable {
     case .progress: open(.progress)
     }
   }
-
-  mutating func forgetViews() { opened = [] }
 }
 
 extension Pane {
@@ -74,47 +108,21 @@ extension Pane {
 }
 
 extension AppState {
-  /// Takes over what became of the lesson, and tells it. Whoever is in the middle of something else finds it below.
+  /// True while the learner is guessing: the timeline and the charts then end at the current step.
+  var hidesFuture: Bool { lesson.map { $0.play.step.isGuess && $0.play.stage != .done } ?? false }
+
+  /// Shows what became of the lesson, without interrupting what the learner is doing.
   mutating func turn(to play: LessonPlay, _ turn: LessonTurn?) {
-    if lesson == nil { lesson = LessonDesk(play) }
-    lesson?.play = play
-    guard let turn else { return }
-    lesson?.turn = turn
-    if turn == .step { lesson?.forgetViews() }
-    showLesson()
+    lesson?.turn(to: play, turn)
+    if turn == .reached { playback.isPlaying = false }
+    guard turn == .step else { return }
+    (layers, playback.isPlaying) = ([], false)
+    if let view = play.step.view { show(view) }
   }
 
-  /// The learner asks for the card: what is long past is not told again.
-  mutating func openLesson() {
-    switch lesson?.turn {
-    case .deadEnd, .wrong, .trouble, .hint: lesson?.turn = .step
-    case .step, .reached, .right, .solved, nil: break
-    }
-    showLesson()
-  }
-
-  /// What a solution was about comes into sight.
+  /// Opens a view that the lesson speaks of.
   public mutating func show(_ view: View) {
+    if view == .graph || view == .coupling { show(overlay: view == .graph ? .state : .coupling) }
     if let pane = Pane.allCases.first(where: { $0.view == view }) { focus(on: pane) }
-  }
-
-  private mutating func showLesson() {
-    guard let lesson else { return }
-    playback.isPlaying = false
-    layers.removeAll { layer in
-      switch layer {
-      case .menu(let menu): menu.isLesson
-      case .prompt(let prompt): prompt.purpose == .answer
-      }
-    }
-    var card = LessonCard(lesson, keys).menu
-    // What is new stands at the end, except for a beginning.
-    switch lesson.turn {
-    case .hint, .wrong, .trouble: card.passed = .max
-    case .step, .reached, .right, .deadEnd, .solved: break
-    }
-    // A question is there to be answered: letters are letters of the answer.
-    let question: [Layer] = lesson.play.stage == .asked ? [.prompt(Prompt(.answer))] : []
-    layers.insert(contentsOf: [.menu(card)] + question, at: 0)
   }
 }

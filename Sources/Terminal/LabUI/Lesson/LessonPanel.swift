@@ -1,9 +1,99 @@
+import LabGraph
+import Lessons
 import Screen
 
-/// The part of the screen that holds a lesson's text.
-enum LessonPanel {
-  /// Splits the space below the header into the panel and the lab.
-  static func cut(from area: Rect) -> (panel: Rect, lab: Rect) {
-    area.width >= 120 ? area.cut(left: 44) : area.cut(bottom: 0)
+/// The lesson beside the lab: its text, which scrolls, above the task and the keys, which stay in sight.
+struct LessonPanel {
+  private let card: LessonCard
+  private let desk: LessonDesk
+  private let glyphs: GlyphSet
+
+  /// Nil where no lesson is open.
+  init?(_ state: AppState) {
+    guard let desk = state.lesson else { return nil }
+    (self.desk, card, glyphs) = (desk, LessonCard(desk, state.keys), state.glyphs)
+  }
+
+  /// Reserves the panel: a column at the left where the screen is wide, else rows at the bottom.
+  static func cut(from area: Rect) -> (panel: Rect, rest: Rect) {
+    if area.width >= 110 { return area.cut(left: min(56, area.width / 3)) }
+    return area.cut(bottom: area.height >= 18 ? area.height * 2 / 5 + 1 : max(2, area.height / 3))
+  }
+
+  /// The panel's parts in an area.
+  struct Parts {
+    var text: Rect
+    var rows: [StyledLine]
+    var footer: Rect
+    var footerRows: [StyledLine]
+
+    /// How many rows can scroll out of sight.
+    var most: Int { max(0, rows.count - text.height) }
+  }
+
+  private func hasBorder(_ area: Rect) -> Bool { area.height >= 6 }
+
+  func parts(in area: Rect) -> Parts {
+    let inner =
+      hasBorder(area) ? Rect(x: area.x + 2, y: area.y + 1, width: area.width - 4, height: area.height - 2) : area
+    let isTall = inner.height >= 16
+    func rows(_ line: StyledLine) -> [StyledLine] { line.wrapped(to: inner.width, indent: 0, glyphs: glyphs) }
+    var task = card.task
+    if !hasBorder(area) { task.pieces.insert(.init("\(card.place) ", Style(.title, bold: true)), at: 0) }
+    // A question and a result are the text itself, so a low panel does not repeat them.
+    var footer = desk.play.stage == .open || isTall || !hasBorder(area) ? rows(task) : []
+    if isTall { footer = [StyledLine()] + footer + [StyledLine()] + keyRows(in: inner.width) }
+    let heading = isTall ? rows(StyledLine(desk.play.lesson.title, Style(.title, bold: true))) + [StyledLine()] : []
+    let (below, above) = inner.cut(bottom: min(footer.count, desk.hasKeys ? inner.height / 2 : inner.height))
+    return Parts(
+      text: above, rows: heading + card.page(isSpacious: isTall).rows(in: inner.width, glyphs: glyphs), footer: below,
+      footerRows: footer)
+  }
+
+  private func keyRows(in width: Int) -> [StyledLine] {
+    var rows: [StyledLine] = []
+    for hint in card.hints {
+      var entry = StyledLine(hint.key, Style(.accent, bold: true))
+      entry.append(" \(hint.name)")
+      if let last = rows.last, TextWidth.of("\(last.text)  \(entry.text)", glyphs: glyphs) <= width {
+        rows[rows.count - 1].pieces += [.init("  ", .plain)] + entry.pieces
+      } else {
+        rows.append(entry)
+      }
+    }
+    return rows
+  }
+
+  func draw(into grid: inout Grid, in area: Rect) {
+    guard !area.isEmpty else { return }
+    grid.fill(area, with: .blank)
+    let parts = parts(in: area)
+    if hasBorder(area) { drawBorder(into: &grid, in: area, parts) }
+    let shown = [(parts.rows.dropFirst(min(desk.passed, parts.most)), parts.text), (parts.footerRows[...], parts.footer)]
+    for (rows, area) in shown {
+      for (row, line) in rows.prefix(area.height).enumerated() {
+        grid.write(line, at: Point(x: area.x, y: area.y + row), limit: area.width, glyphs: glyphs)
+      }
+    }
+  }
+
+  private func drawBorder(into grid: inout Grid, in area: Rect, _ parts: Parts) {
+    let lesson = desk.play.lesson
+    let (name, step) = (lesson.number.map { "Lesson \($0)" } ?? "Lesson", desk.play.position + 1)
+    let isTall = area.height >= 18
+    let title = " \(name), step \(step) of \(lesson.steps.count)\(isTall ? "" : ": \(lesson.title)") "
+    _ = Frame(title: StyledLine(title, Style(.title, bold: true)), isFocused: desk.hasKeys)
+      .draw(into: &grid, in: area, glyphs: glyphs)
+    let strong = Style(.accent, bold: true)
+    let passed = min(desk.passed, parts.most)
+    if passed > 0 { grid[area.maxX - 1, parts.text.y] = Cell(glyphs.upArrow, strong) }
+    var below = isTall || desk.hasKeys ? [] : card.hints
+    if passed < parts.most, !parts.text.isEmpty {
+      grid[area.maxX - 1, parts.text.maxY - 1] = Cell(glyphs.downArrow, strong)
+      below.insert(KeyBar.Hint(key: desk.hasKeys ? "Space" : "\(card.panelKey) Space", name: "more"), at: 0)
+    }
+    guard !below.isEmpty else { return }
+    let text = " " + below.map { "\($0.key) \($0.name)" }.joined(separator: "  ") + " "
+    grid.write(text, at: Point(x: area.x + 1, y: area.maxY - 1), style: strong, limit: area.width - 2, glyphs: glyphs)
   }
 }

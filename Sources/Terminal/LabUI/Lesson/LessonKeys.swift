@@ -1,0 +1,72 @@
+import Lessons
+import Screen
+
+/// The keys of the lesson's panel. It has them only after the learner asks for that, never by itself.
+extension AppState {
+  /// Handles a key that is meant for the lesson; nil for one that is meant for the lab.
+  mutating func pressInLesson(_ key: Key) -> [Command]? {
+    guard let desk = lesson, !isTyping else { return nil }
+    let card = LessonCard(desk, keys)
+    if keys.action(for: key) == .lesson {
+      toggleLesson()
+      return []
+    }
+    guard desk.hasKeys else {
+      let applies = key == LessonCard.applyKey && !desk.edit.isEmpty && layers.isEmpty && keys.action(for: key) == nil
+      return applies ? [.lesson(.apply)] : nil
+    }
+    if let option = key == .enter ? card.mainOption : card.options.first(where: { $0.key == key }) {
+      // The result of a search is read with the lab's keys, and an edit is tried with them.
+      if case .command(.lesson(let wish)) = option.effect, wish == .search || wish == .apply { lesson?.hasKeys = false }
+      return carryOut(option.effect)
+    }
+    if scrollLesson(key) { return [] }
+    if case .character(let digit) = key, ("0"..."9").contains(digit), desk.play.stage == .asked {
+      notice = "there is no answer \(digit)"
+      return []
+    }
+    lesson?.hasKeys = false
+    return key == .escape || key == .enter ? [] : nil
+  }
+
+  mutating func toggleLesson() {
+    playback.isPlaying = false
+    lesson?.hasKeys.toggle()
+  }
+
+  /// The key bar while the panel has the keys.
+  var lessonHints: [KeyBar.Hint]? {
+    lesson.flatMap { $0.hasKeys && !isTyping ? LessonCard($0, keys).hints : nil }
+  }
+
+  /// Where the panel is drawn. A screen that shows one pane at a time shows the panel alone while it has the keys.
+  func lessonArea(in layout: LabLayout) -> Rect {
+    guard lesson?.hasKeys == true, size < .standard else { return layout.panel }
+    return Rect(x: 0, y: 1, width: width, height: max(0, height - 3))
+  }
+
+  private var isTyping: Bool {
+    switch layers.last {
+    case .prompt: true
+    case .menu(let menu): menu.filter != nil
+    case nil: false
+    }
+  }
+
+  private mutating func scrollLesson(_ key: Key) -> Bool {
+    guard let parts = LessonPanel(self)?.parts(in: lessonArea(in: LabLayout(self))) else { return false }
+    let page = max(1, parts.text.height - 1)
+    let distances: [Key: Int] = [
+      .down: 1, .character("j"): 1, .up: -1, .character("k"): -1, .pageDown: page, .character(" "): page, .pageUp: -page,
+    ]
+    guard let rows = distances[key] else { return false }
+    scrollLesson(by: rows)
+    return true
+  }
+
+  mutating func scrollLesson(by rows: Int) {
+    guard let passed = lesson?.passed, let most = LessonPanel(self)?.parts(in: lessonArea(in: LabLayout(self))).most
+    else { return }
+    lesson?.passed = min(max(0, min(passed, most) + rows), most)
+  }
+}

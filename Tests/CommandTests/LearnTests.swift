@@ -46,6 +46,23 @@ import Testing
     #expect(try learn("1", "--hint").output == "`>` and `c`\n")
   }
 
+  @Test func `a question is answered by its number, and a near miss is explained`() throws {
+    let choices = "choices: [{wrong: 1 time, because: The reply was lost.}, {right: 2 times}]\n    value:"
+    try home.write("Tutorials/01-twice/lesson.yaml", Course.lesson.replacing("value:", with: choices))
+    let miss = ["fault {crash: web}", "go end", "again", "fault {crash: pay, restart: 1s}", "go end"]
+    let output = try learn("1", "--plain", typing: ["solution", "on"] + miss + ["3", "1", "2"]).output
+    for text in ["Not yet: this run shows no `DUP`", "  2  2 times", "1 to 2", "No. The reply was lost.", "Right."] {
+      #expect(output.contains(text), "\(text) is not in\n\(output)")
+    }
+  }
+
+  @Test(arguments: [40, 80]) func `the course fits the terminal`(columns: Int) throws {
+    let terminal = try PseudoTerminal(["learn"], in: home.url, columns: columns, rows: 24)
+    try terminal.wait(for: "headway learn 1")
+    #expect(terminal.text.contains("Two planes: Kafka's"))
+    #expect(terminal.text.split(whereSeparator: \.isNewline).allSatisfy { $0.count <= columns })
+  }
+
   @Test func `a solution can be watched`() throws {
     let output = try learn("1", "--plain", typing: ["solution", "on", "solution"]).output
     #expect(output.contains("fault {crash: pay, restart: 1s}"))

@@ -1,4 +1,4 @@
-title: See the graph
+title: "See the graph: calls, topics and triggers"
 summary: Five boxes, four lines, and two questions to ask of every line.
 about: [trigger, node, edge, call, topic, direct, indirect]
 minutes: 5
@@ -8,19 +8,25 @@ steps:
       This is a shop. Every box is a program. Every line is a way for one program
       to start work in another. That is called a trigger.
 
-      The arrow keys move from box to box, and an inspector opens with the details
-      of the selected box.
+      The arrow keys move from box to box. <focusInspector> shows the details of
+      the selected box, and <focusGraph> leads back to the drawing.
 
       A customer is about to order a teapot, and expects a confirmation email.
       What tells `mailer` to send it?
     task: Select `mailer`, and look at the line that leads to it.
     goal: selected(mailer)
     ask: Which line of the drawing brings `mailer` its work?
+    choices:
+      - wrong: a call from `shop`
+        because: A call is a solid line. The line that ends at `mailer` is dashed, and has a name.
+      - right: the topic `orders`
+      - wrong: a call from `pay`
+        because: No line leaves `pay`. It only replies to `shop`.
     answer: [orders, orders topic, topic, orders line, dashed, dashed line]
     hints:
       - The arrow keys move over the drawing; <focusGraph> leads back to it from elsewhere.
-      - "`mailer` is the box at the lower right."
-      - Press <right>, <right> and <down>. The line that ends there has a name.
+      - Follow the lines from `shop`. One of them is dashed.
+      - Press <nextPlace> until `mailer` is selected. The line that ends there has a name.
     solution: [select mailer]
     done: |
       `orders` is a topic: `shop` records that there is an order, and continues.
@@ -28,7 +34,7 @@ steps:
   - say: |
       Nothing has been ordered yet: this is step 0. Press <nextNotable> for the
       next notable event, such as a write or a charge, and <previousNotable> to go
-      back. The list below marks these events with a dot.
+      back. The list of events marks them with a dot.
 
       As you step, watch the boxes become active, one after the other. Nothing in
       here runs by itself: each of them waits for a trigger.
@@ -38,6 +44,12 @@ steps:
     begin: [run calm]
     goal: web.finished >= 1
     ask: Which program does its work only after that?
+    choices:
+      - wrong: "`stock`"
+        because: "`shop` waits for `stock` before it replies."
+      - wrong: "`pay`"
+        because: The card is charged before `web` has its answer.
+      - right: "`mailer`"
     answer: [mailer, the mailer, email, mail]
     hints:
       - The list of events is the trace of this run, from top to bottom.
@@ -53,6 +65,7 @@ steps:
       Guess before you do it. Will the customer get an error? Will the email ever
       be sent?
     task: Crash `mailer` at step 0, and go to the end of the run.
+    guess: true
     begin: [run calm]
     goal: struck(crash, mailer) and web.finished >= 1 and times(email) >= 1
     dead_end:
@@ -73,6 +86,7 @@ steps:
 
       Guess again. Will there be a charge? What does the customer see?
     task: Crash `pay` at step 0, and go to the end of the run.
+    guess: true
     begin: [run calm]
     goal: struck(crash, pay) and seen(ORPHAN) >= 1
     dead_end:
@@ -80,6 +94,12 @@ steps:
       say: Too late, `pay` had done its work. Crash it at step 0, before the order comes.
       way: [go end, "fault {crash: pay}", step 2]
     ask: Which programs must all be up for the customer to get a successful reply?
+    choices:
+      - wrong: only `shop`
+        because: "`shop` was up in this run, and the order failed."
+      - right: "`shop`, `stock` and `pay`"
+      - wrong: "`shop`, `stock`, `pay` and `mailer`"
+        because: "`mailer` was down in the last step, and the customer noticed nothing."
     answer: ["shop, stock, pay", "web, shop, stock, pay", "shop, stock, pay, orders", "web, shop, stock, pay, orders"]
     hints:
       - Do the same as with `mailer`, on another box.

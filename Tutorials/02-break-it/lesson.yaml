@@ -1,4 +1,4 @@
-title: Break it
+title: "Break it: crashes, retries and dual writes"
 summary: Twelve lines, one crash at a time, and five ways to fail a customer.
 about: [crash, retry, dual write, duplicate, poison, ORPHAN, DUP, PARTIAL, STUCK]
 minutes: 15
@@ -14,6 +14,7 @@ steps:
 
       What will the bank statement show?
     task: Crash `shop` when `pay` has charged, and go to the end of the run.
+    guess: true
     begin: [run calm, go start]
     goal: struck(crash, shop) and times(charge) >= 2
     dead_end:
@@ -21,11 +22,17 @@ steps:
       say: Only one charge. Crash `shop` between the charge and its reply to `web`, with a restart after 1s.
       way: ["fault {crash: shop}", go end]
     ask: The parcel was reserved before anything went wrong. How many parcels are reserved now?
+    choices:
+      - wrong: one parcel
+        because: The retry runs all of `shop` again, and its first step calls `stock`.
+      - right: two parcels
+      - wrong: no parcel
+        because: Nothing undoes a reservation when `shop` crashes.
     answer: ["2", two, two parcels, "2 parcels"]
     hints:
       - <nextNotable> goes from one notable event to the next. Stop where `pay` charges.
       - <nextPlace> selects one box after the other. With `shop` selected, <faultMenu> lists the ways to break it.
-      - At the start press <nextNotable> twice, <nextPlace> until the inspector says `shop`, <faultMenu>, <crash>, <tip>.
+      - At the start press <nextNotable> twice, <nextPlace> until `shop` is selected, <faultMenu>, <crash>, <tip>.
     solution: [select shop, until times(charge) = 1, "fault {crash: shop}", go end]
     done: |
       Two charges and two parcels for one order. `web` cannot know how far `shop`
@@ -45,11 +52,11 @@ steps:
     hints:
       - The moment is the same as before. The list of <faultMenu> has a crash without a restart.
       - Stop where `pay` charges, select `shop`, and choose `crash permanently`.
-      - At the start press <nextNotable> twice, <nextPlace> until the inspector says `shop`, <faultMenu>, <stayDown>, <tip>.
+      - At the start press <nextNotable> twice, <nextPlace> until `shop` is selected, <faultMenu>, <stayDown>, <tip>.
     solution: [select shop, until times(charge) = 1, "fault {crash: shop, restart: never}", go end]
     done: |
       The customer reads "something went wrong", the bank says "paid", and `shop`
-      has no order. Pane `7` calls it `ORPHAN`. Retry, and you may pay twice; give
+      has no order. The properties (<focusProperties>) call it `ORPHAN`. Retry, and you may pay twice; give
       up, and you may have paid for nothing.
   - say: |
       Let `shop` live a moment longer. The order is in its database now. What is
@@ -65,11 +72,17 @@ steps:
       say: You missed the gap. Crash it when the order is written, and the event is not yet published. Choose the permanent crash.
       way: [until times(order) = 1, "fault {crash: shop}", go end]
     ask: The order is in the database. What will this customer never get from us?
+    choices:
+      - wrong: the charge
+        because: "`pay` charged the card before the order was written."
+      - wrong: the reservation
+        because: "`stock` made it in the first step."
+      - right: the confirmation mail
     answer: [email, mail, e-mail, confirmation, confirmation mail, mail from mailer, notification]
     hints:
       - Notable events have a dot. The gap lies between two of them.
       - Stop at `writes order`, and choose the same crash as before.
-      - At the start press <nextNotable> three times, <nextPlace> until the inspector says `shop`, <faultMenu>, <stayDown>, <tip>.
+      - At the start press <nextNotable> three times, <nextPlace> until `shop` is selected, <faultMenu>, <stayDown>, <tip>.
     solution: [select shop, until times(order) = 1, "fault {crash: shop, restart: never}", go end]
     done: |
       The order exists, but no other service will ever learn of it. Two systems,
@@ -87,11 +100,17 @@ steps:
       say: One email, as it should be. Stop exactly where `mailer` sends the email, and let it come back after 1s.
       way: ["fault {crash: mailer}", go end]
     ask: "`web` had its answer and did not retry. What delivered the order to `mailer` a second time?"
+    choices:
+      - wrong: "`shop`"
+        because: "`shop` published the order once, and was finished."
+      - wrong: "`mailer` itself"
+        because: After the restart `mailer` remembers nothing of the order.
+      - right: the topic `orders`
     answer: [orders, orders topic, topic, broker, orders broker]
     hints:
       - It is the last event with a dot.
       - Stop at `performs email`, select `mailer`, and crash it for a second. Then read the end of the events.
-      - At the start press <nextNotable> five times, <nextPlace> until the inspector says `mailer`, <faultMenu>, <crash>, <tip>.
+      - At the start press <nextNotable> five times, <nextPlace> until `mailer` is selected, <faultMenu>, <crash>, <tip>.
     solution: [select mailer, until times(email) = 1, "fault {crash: mailer}", go end]
     done: |
       `mailer` crashed before it could acknowledge the message, so `orders`
@@ -103,16 +122,22 @@ steps:
       what went wrong.
 
       You already know three of its findings.
-    task: Check the design, and open the finding that you have not seen yet.
+    task: Check the design, and open the problem that you have not seen yet.
     begin: [run calm, go start]
     goal: checked and seen(STUCK) >= 1
     ask: "One order whose email cannot be sent. After one day, how often has `mailer` tried?"
+    choices:
+      - wrong: 3 times
+        because: No `max_deliveries` is set, so the topic never gives up.
+      - right: 1920 times
+      - wrong: 86400 times
+        because: The topic waits longer than a second between two attempts.
     value: 1920
     within: 10
     hints:
-      - Press <check> and wait for the list.
-      - You have seen `DUP` and `PARTIAL`. Open the other one, and read the last events.
-      - Press <check>, then the number beside `STUCK`. The last events count the attempts.
+      - Press <check>, and watch the list of problems fill.
+      - You have seen work done twice and work half done. Open the problem that is stuck, and read the last events.
+      - Press <check>, then the number beside the problem that is stuck, then <tip>. The last events count the attempts.
     solution: [check, finding STUCK, go end]
     done: |
       It will retry forever, and all orders behind it in the same partition wait.

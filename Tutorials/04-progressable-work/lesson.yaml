@@ -1,4 +1,4 @@
-title: Work that may be repeated
+title: "Work that may be repeated: idempotency keys"
 summary: One crash, three designs. The work is done twice, halfway, and finally exactly once.
 about: [idempotent, retry, key, at least once, exactly once, DUP, PARTIAL]
 minutes: 10
@@ -21,7 +21,7 @@ steps:
     hints:
       - <nextNotable> goes to the next notable event. Stop at the charge.
       - Select `billing` and crash it there, for a second. Then go to the end.
-      - At the start press <nextNotable> twice, <nextPlace> until the inspector says `billing`, <faultMenu>, <crash>, <tip>.
+      - At the start press <nextNotable> twice, <nextPlace> until `billing` is selected, <faultMenu>, <crash>, <tip>.
     solution: [select billing, until times(charge) = 1, "fault {crash: billing}", go end]
     done: |
       The parcel is on its way, and it was paid twice. The queue did its job: it
@@ -32,20 +32,20 @@ steps:
       of the message that caused it, and the receiver of the effect stores that
       ID. A second request with the same ID is deduplicated.
 
-      In the file that is one word: `none` becomes `idempotent`. <editSource>
-      opens it; save it, and the run starts over.
+      In the file that is one word: `none` becomes `idempotent`.
     task: Make the work of `billing` idempotent, and crash it at the same moment.
+    edit: recognised.yaml
     begin: [run calm, go start]
     goal: struck(crash, billing) and orders.delivered >= 2 and times(charge) = 1 and times(parcel) = 1
     dead_end:
       when: struck(any, billing) and ended
-      say: Not yet. Look for `idempotent` in the file, then crash `billing` for 1s at `performs charge`.
+      say: Not yet. Apply the edit, then crash `billing` for 1s at `performs charge`.
       way: [until times(charge) = 1, "fault {crash: billing}", go end]
     hints:
-      - First the word in the file, then the same crash as before.
-      - "After <editSource> the line is `work: idempotent`. Then stop at the charge, and crash `billing` for a second."
-      - "Change the word and save (in vi: Esc, :wq, Enter). Then <nextNotable> twice, <nextPlace> until the inspector says `billing`, <faultMenu>, <crash>, <tip>."
-    solution: [design recognised.yaml, select billing, until times(charge) = 1, "fault {crash: billing}", go end]
+      - Apply the edit first. The run then starts over.
+      - Then stop at the charge, and crash `billing` for a second.
+      - Apply the edit. Then <nextNotable> twice, <nextPlace> until `billing` is selected, <faultMenu>, <crash>, <tip>.
+    solution: [apply, select billing, until times(charge) = 1, "fault {crash: billing}", go end]
     done: |
       Look for `detects a duplicate` in the events. The second attempt skips the
       finished step, and continues with the parcel: one charge, one parcel, 30
@@ -57,20 +57,28 @@ steps:
 
       Before you look: how often will the card be charged? How many parcels?
     task: "Change `ack` to `before`, and crash `billing` when it has charged."
+    guess: true
+    edit: never-asked-again.yaml
     begin: [run calm, go start]
     goal: struck(crash, billing) and seen(PARTIAL) >= 1 and lint(HW202) = 0
     dead_end:
       when: struck(any, billing) and ended
-      say: "Not this one. Look for `ack: before` in the file, then crash `billing` exactly at `performs charge`."
+      say: "Not this one. Apply the edit, then crash `billing` exactly at `performs charge`."
       way: [until times(charge) = 1, "fault {crash: billing}", go end]
     ask: The card was charged once, as promised. How many parcels will be sent?
+    choices:
+      - right: no parcel
+      - wrong: one parcel
+        because: Something would have to run `billing` again, and the queue has already deleted the message.
+      - wrong: two parcels
+        because: "`billing` crashed before its first parcel, and there is no second attempt."
     answer: ["0", none, zero, no, not one, nothing, no parcel, no parcels]
     hints:
-      - The setting is three lines above the charge.
-      - "After <editSource> the line is `ack: before`. Then it is the same crash at the same moment."
-      - "Change the word and save. Then <nextNotable> twice, <nextPlace> until the inspector says `billing`, <faultMenu>, <crash>. Count the parcels."
+      - Apply the edit first. The run then starts over.
+      - Then it is the same crash at the same moment.
+      - Apply the edit. Then <nextNotable> twice, <nextPlace> until `billing` is selected, <faultMenu>, <crash>, <tip>. Count the parcels.
     solution:
-      - design never-asked-again.yaml
+      - apply
       - select billing
       - until times(charge) = 1
       - "fault {crash: billing}"
@@ -82,19 +90,18 @@ steps:
       Give the queue its `ack: after` back. One gap is left: if `shop` misses the
       queue's acknowledgement, it sends again, and that message has a new ID. Only
       the order ID is the same in both. Make it the idempotency key of the charge
-      and the parcel:
-
-        - {effect: charge, key: order_id}
+      and the parcel.
 
       Three crashes prove little. Let the lab try every fault, at every step.
     task: "Restore `ack: after`, give both effects a key, and check the design."
+    edit: with-keys.yaml
     begin: [run calm, go start]
     goal: checked and found(DUP) = 0 and found(LOST) = 0 and lint(HW102) = 0
     hints:
-      - Three lines change. Then <check> tries all faults.
-      - "After <editSource> it is `ack: after`, and each effect is in braces with `key: order_id`. Then press <check>."
-      - "Change `before` to `after`, add both keys, save, press <check>. A DUP names the effect that still has none."
-    solution: [design with-keys.yaml, check]
+      - Apply the edit first. The run then starts over.
+      - <check> tries all faults. Work that is done twice still lacks its key.
+      - Apply the edit, press <check>, and wait for it to finish.
+    solution: [apply, check]
     done: |
       More than sixty ways to break it, and always one charge and one parcel, or
       an order in the dead-letter queue, where an operator sees it. It took two

@@ -1,4 +1,4 @@
-title: Topics, order and poison
+title: "Topics, order and poison: partitions and dead letters"
 summary: One record that cannot be read, the good ones behind it, and the old address that comes back.
 about: [partition, offset, lag, poison message, dead letter queue, ordering, retry, kafka]
 minutes: 15
@@ -15,9 +15,16 @@ steps:
 
       Eight records are good. Will eight addresses be written?
     task: Give `book` a poison record, and go to the end of the run.
+    guess: true
     begin: [run nine-customers]
     goal: struck(poison) and seen(STUCK) and times(address) < 8 and step = tip
     ask: How many good records wait behind the bad one?
+    choices:
+      - wrong: none
+        because: The consumer cannot move its offset past the bad record.
+      - right: five records
+      - wrong: eight records
+        because: Only one of the three partitions is blocked. The others flow.
     answer: ["5", five, 5 records, five records]
     hints:
       - Select `book` and look at the ways to break it. Then look at `moves` at the end of the run.
@@ -32,21 +39,23 @@ steps:
       failed three times is moved there, and the consumer continues with the next
       one.
 
-      Open the file with <editSource> and give the topic `moves` two more
-      settings: `dlq: true, max_deliveries: 3`
-
-      The lab then runs the new design with one customer who moves twice. Make the
-      first of the two records a bad one.
+      Apply the edit. The lab then runs the new design with one customer who moves
+      twice. Make the first of the two records a bad one.
     task: Add the dead-letter queue. Then poison `book` again, and go to the end.
+    edit: park.yaml
     begin: ["design block.yaml", select moves]
     goal: struck(poison) and seen(PARKED) and times(address) >= 1 and ended
     ask: Support fixes the dead-lettered record and resends it. Which address wins, old or new?
+    choices:
+      - wrong: the new address
+        because: It is written first. The resent record comes later, and the last write wins.
+      - right: the old address
     answer: [old, old one, old address, first, first one, first address, older, older one]
     hints:
-      - "The line of `moves` ends with `partitions: 3}`. The new settings go before the closing brace."
-      - "Write `partitions: 3, dlq: true, max_deliveries: 3}`, save, leave. Then poison `book` as before."
-      - "<editSource>, add the settings, save, leave. <nextPlace> until `book`, <faultMenu>, <poison>, <tip>. The last write wins."
-    solution: ["design park.yaml", "fault {poison: book/address}", go end]
+      - Apply the edit first. The run then starts over.
+      - Then poison `book` as before. The last write wins.
+      - Apply the edit. Then <nextPlace> until `book` is selected, <faultMenu>, <poison>, <tip>.
+    solution: [apply, "fault {poison: book/address}", go end]
     done: >-
       No record is blocked any more. But the new address is in the book, and the old one is in the dead-letter
       queue: when it is resent, it overwrites the new one. The lab already reports that as OOO (out of order).
@@ -58,9 +67,14 @@ steps:
 
       One customer moves twice. There is no fault, and no record is bad.
     task: Go to the end of the run, and see which address was written last.
+    guess: true
     begin: ["design journal.yaml"]
     goal: seen(OOO) and ended
     ask: Which address is in the book now, that of `move-1` or of `move-2`?
+    choices:
+      - right: "`move-1`"
+      - wrong: "`move-2`"
+        because: It was delivered second, but its write finished first.
     answer: [move-1, "1", first, move 1, first one, old, old one]
     hints:
       - You need no fault. Run it, and look at the last two writes.
@@ -78,13 +92,14 @@ steps:
       `book` can do that with one more setting, `serial`, and the field that the
       records have in common: `customer_id`.
     task: Let `book` work on one move of a customer at a time; go to the end.
+    edit: serial.yaml
     begin: ["design journal.yaml", select book]
     goal: seen(any) = 0 and times(address) >= 1 and ended
     hints:
-      - "<editSource> opens the file at the line of `book`. The setting goes beside `work: durable`."
-      - "Write `work: durable, serial: customer_id,` and leave the rest as it is. Then <tip>."
-      - "<editSource>, add `serial: customer_id,` after `work: durable,`, save, leave, <tip>."
-    solution: ["design serial.yaml", go end]
+      - Apply the edit first. The run then starts over.
+      - No fault is needed. Compare the order of the two writes.
+      - Apply the edit, then press <tip>.
+    solution: [apply, go end]
     done: >-
       Now `move-2` begins when `move-1` is written, and other customers' moves run concurrently. A write by
       `customer_id` with a `version` helps as well: it rejects an older address, however late that arrives.

@@ -1,4 +1,4 @@
-title: Orchestrate durably
+title: "Orchestrate durably: sagas and compensation"
 summary: One node holds the plan, records its progress, and undoes what it cannot finish.
 about: [saga, compensation, undo, cancels, durable execution, workflow engine, journal, idempotency key]
 minutes: 15
@@ -17,16 +17,22 @@ steps:
     task: Crash `shop` now, let it come back, and go to the end of the run.
     begin: [run calm, select web, until times(charged) = 1]
     goal: struck(crash, shop) and times(parcel) = 1 and ended
-    ask: Which call does `shop` make a second time?
-    answer: [pay.charge, charge, pay, pay charge, calls pay.charge, charge card, pay.charge attempt 2]
     dead_end:
       when: struck(crash, shop) and times(parcel) = 0 and ended
       say: A journal does nothing while its node is down. Choose the crash after which `shop` comes back.
       way: ["fault {crash: shop, restart: never}", go end]
+    ask: Which call does `shop` make a second time?
+    choices:
+      - wrong: "`stock.reserve`"
+        because: The journal has that step, so `shop` skips it.
+      - right: "`pay.charge`"
+      - wrong: "`ship.send`"
+        because: "`shop` had not reached it before the crash, so it is called once."
+    answer: [pay.charge, charge, pay, pay charge, calls pay.charge, charge card, pay.charge attempt 2]
     hints:
       - "`shop` has to be selected before you can break it: <nextPlace> selects the next box."
       - "<faultMenu> lists the ways to break it. Take the crash that ends after 1s, then <tip>."
-      - "<nextPlace> until the inspector says `shop`, <faultMenu>, <crash>, <tip>. The events name the call."
+      - "<nextPlace> until `shop` is selected, <faultMenu>, <crash>, <tip>. The events name the call."
     solution: ["fault {crash: shop}", go end]
     done: >-
       `shop` skipped the steps in its journal and retried the one step whose outcome was unknown. `pay`
@@ -44,11 +50,15 @@ steps:
     begin: [run calm, select web]
     goal: times(refunded) = 1 and times(released) = 1 and times(parcel) = 0 and ended
     ask: "What is undone first: the charge or the reservation?"
+    choices:
+      - wrong: the reservation
+        because: The plan runs backwards, and the reservation was its first step.
+      - right: the charge
     answer: [charge, pay.refund, refund, refunded, pay, charged, card]
     hints:
       - Select `ship` and look at the ways to break it. One of them is poison.
       - "<faultMenu> on `ship`, then the line that begins with `poison`, then <tip>."
-      - "<nextPlace> until the inspector says `ship`, <faultMenu>, <poison>, <tip>. Read the events from the bottom up."
+      - "<nextPlace> until `ship` is selected, <faultMenu>, <poison>, <tip>. Read the events from the bottom up."
     solution: ["fault {poison: ship/parcel}", go end]
     done: >-
       Three attempts, then the plan runs backwards, last step first. No transaction spans these
@@ -59,15 +69,23 @@ steps:
       This is the same plan with one change: the refund has no `key`. `ship` has
       refused the order again, and `pay` has just refunded the money. Its reply
       has not reached `shop` yet.
+
+      This run needs both faults. If the lab asks, add the crash as well.
     task: Crash `pay` now, and go to the end of the run.
     begin: ["design refund-without-key.yaml", select web, "fault {poison: ship/parcel}", until times(refunded) = 1]
     goal: seen(DUP, refunded) and ended
     ask: How many times does the customer get the money back?
+    choices:
+      - wrong: once
+        because: "`shop` got no reply and retried, and without a key `pay` cannot recognise the retry."
+      - right: twice
+      - wrong: never
+        because: "`performs refunded` is in the events before the crash."
     answer: ["2", two, twice, 2 times, two times]
     hints:
       - This time it is `pay` that crashes, between the refund and its answer.
       - Select `pay`, then <faultMenu>, the crash, and <tip>.
-      - "<nextPlace> until the inspector says `pay`, <faultMenu>, <crash>, <tip>."
+      - "<nextPlace> until `pay` is selected, <faultMenu>, <crash>, <tip>."
     solution: ["fault {crash: pay}", go end]
     done: >-
       An undo is retried until it works, so it is the call that is repeated most. It needs a key more than any
@@ -81,18 +99,25 @@ steps:
 
       Before you look at the end: what should it do with the money?
     task: Partition `pay` from `shop` now, and go to the end of the run.
+    guess: true
     begin: ["design checkout.yaml", select web, until times(charged) = 1]
     goal: struck(partition, pay) and times(charged) = 1 and times(refunded) = 1 and ended
-    ask: How many times did `shop` ask for the charge before it gave up?
-    answer: ["3", three, 3 times, three times, thrice]
     dead_end:
       when: struck(any) and times(parcel) = 1 and ended
       say: The connection was back before `shop` gave up, and the order went through. Cut it for ten seconds.
       way: ["fault {crash: pay}", go end]
+    ask: How many times did `shop` ask for the charge before it gave up?
+    choices:
+      - wrong: once
+        because: "The call has `retry: 2`."
+      - wrong: twice
+        because: "`retry: 2` means two more attempts after the first."
+      - right: three times
+    answer: ["3", three, 3 times, three times, thrice]
     hints:
       - A partition cuts the connection between two nodes. The fault menu of `pay` has one.
       - Select `pay`, then <faultMenu>, the partition from `shop`, and <tip>.
-      - "<nextPlace> until the inspector says `pay`, <faultMenu>, <partition>, <tip>. Count `calls pay.charge` in the events."
+      - "<nextPlace> until `pay` is selected, <faultMenu>, <partition>, <tip>. Count `calls pay.charge` in the events."
     solution: ["fault {partition: [shop, pay], for: 10s}", go end]
     done: >-
       First `shop` retried, as if nothing had been charged. Then it gave the money back, as if the charge had
@@ -107,11 +132,17 @@ steps:
     begin: [run calm, select web, until pay.inbox = 1]
     goal: struck(partition, pay) and times(charged) = 0 and ended
     ask: No card was charged. What does `shop` ask `pay` for when it gives up?
+    choices:
+      - wrong: nothing
+        because: "`shop` cannot know that the request never arrived."
+      - wrong: another charge
+        because: It has used up its retries.
+      - right: a refund
     answer: [pay.refund, refund, refunds, money back, the money back, its money back]
     hints:
       - It is the same fault as before, one moment earlier.
       - Select `pay`, then <faultMenu>, the partition from `shop`, and <tip>.
-      - "<nextPlace> until the inspector says `pay`, <faultMenu>, <partition>, <tip>. The events name what it calls after it gives up."
+      - "<nextPlace> until `pay` is selected, <faultMenu>, <partition>, <tip>. The events name what it calls after it gives up."
     solution: ["fault {partition: [shop, pay], for: 10s}", go end]
     done: >-
       It has to: `shop` cannot tell the two runs apart. So `pay` must accept a refund for a charge that it has
@@ -126,6 +157,10 @@ steps:
     begin: ["design refund-without-key.yaml", select web, "fault {slow: pay, by: 30s, for: 3s}"]
     goal: seen(SAGA) and ended
     ask: "Which happens first: the charge or the refund?"
+    choices:
+      - wrong: the charge
+        because: It was requested first, but it takes half a minute.
+      - right: the refund
     answer: [refund, refunded, pay.refund]
     hints:
       - No further fault is needed. Only the order of two events matters.
@@ -145,6 +180,12 @@ steps:
     begin: ["design checkout.yaml", select web, "fault {slow: pay, by: 30s, for: 3s}"]
     goal: times(refunded) = 1 and times(charged) = 0 and ended
     ask: How many times is the card charged?
+    choices:
+      - right: never
+      - wrong: once
+        because: "`pay` has the key of the refund by then, and refuses the charge."
+      - wrong: three times
+        because: All three requests carry the same key, and that key is cancelled.
     answer: ["0", zero, never, none, 0 times, not at all]
     hints:
       - No further fault is needed. The three charges are still under way when the refund is done.

@@ -1,4 +1,4 @@
-title: Choreograph honestly
+title: "Choreograph honestly: events, tracking and loops"
 summary: Services that react to events, a stuck order that goes unnoticed, and an endless event loop.
 about: [choreography, events, tracking, event loop, observability, pub sub, saga]
 minutes: 15
@@ -16,12 +16,18 @@ steps:
     task: Crash `pay` permanently at the start, and go to the end of the run.
     begin: [run calm]
     goal: struck(crash, pay) and seen(STUCK) and times(paid) = 0 and step = tip
-    ask: "What answer did `web` get from `shop`?"
-    answer: [ok, okay, an ok, done, replies ok, answers ok]
     dead_end:
       when: struck(crash, pay) and times(shipped) >= 1 and ended
       say: "`pay` came back, and the topic had kept the order for it. This time crash it permanently."
       way: ["fault {crash: pay}", go end]
+    ask: "What answer did `web` get from `shop`?"
+    choices:
+      - wrong: an error
+        because: "`shop` does not wait for `pay`, so it cannot know of the crash."
+      - wrong: a timeout
+        because: "`shop` replied within milliseconds, near the start of the events."
+      - right: ok
+    answer: [ok, okay, an ok, done, replies ok, answers ok]
     hints:
       - Select `pay`. Among the ways to break it is a crash without a restart.
       - "<faultMenu> on `pay`, the permanent crash, then <tip>. The answer of `shop` is near the start: <firstStep>."
@@ -35,18 +41,24 @@ steps:
       others. It only consumes the first event and the last, and raises an alert
       when the last one is late.
 
-      This node is in the file already, commented out. Open the file with
-      <editSource>, remove the `#`, and crash `pay` again.
+      The edit adds such a node. Apply it, and crash `pay` again.
     task: Add `tracker` to the design. Then crash `pay` permanently; go to the end.
+    edit: tracked.yaml
     begin: ["design events.yaml", select ship]
     goal: struck(crash, pay) and times(alerts) = 1 and times(paid) = 0 and step = tip
     ask: How many minutes after the order is the alert raised?
+    choices:
+      - wrong: at once
+        because: "`tracker` cannot see the crash. It can only wait for an event that does not come."
+      - right: 15 minutes
+      - wrong: 30 minutes
+        because: That is where the run ends. The `timeout` of `tracker` is shorter.
     answer: ["15", fifteen, 15m, 15 minutes, 15 min, fifteen minutes]
     hints:
-      - "The line begins with `# tracker:`, below that of `ship`. Only the `#` and the space after it have to go."
+      - Apply the edit first. The run then starts over.
       - After the edit, `tracker` is in the graph. Crash `pay` as before. `tracker` publishes to `alerts`.
-      - "<editSource>, delete `# `, save, leave. <nextPlace> until `pay`, <faultMenu>, <stayDown>, <tip>. See `timeout`."
-    solution: ["design tracked.yaml", "fault {crash: pay, restart: never}", go end]
+      - Apply the edit. Then <nextPlace> until `pay` is selected, <faultMenu>, <stayDown>, <tip>. Read the time of the alert.
+    solution: [apply, "fault {crash: pay, restart: never}", go end]
     done: >-
       This alert is raised because something did not happen, and no single service can notice that. The tracker
       must be durable: a timer in memory would be lost at the next deploy. Rule HW402 asks for such a node.
@@ -54,19 +66,24 @@ steps:
       Now the good side. Marketing wants to give points for each payment. In a
       design with an orchestrator, you would have to change the orchestrator.
 
-      Here you write one more line below that of `tracker`:
-
-        loyalty: {trigger: payments, do: [{write: points, key: order_id}]}
+      Here it is one more line.
     task: Add a node that writes `points` for each payment, and go to the end.
+    edit: loyalty.yaml
     begin: ["design tracked.yaml", select tracker]
     goal: times(points) = 1 and times(shipped) = 1 and ended
     ask: How many of the other nodes did you have to change?
+    choices:
+      - right: none
+      - wrong: "one: `pay`"
+        because: "`pay` already publishes `payments`, and does not know who consumes it."
+      - wrong: all of them
+        because: The edit adds one line and removes none.
     answer: ["0", none, zero, no, no one, not one, nobody]
     hints:
-      - It is a new line among the `nodes`, indented by two spaces like its neighbours.
-      - "<editSource> opens the file at `tracker`. Write the line below it, save, and leave the editor."
-      - "<editSource>, copy the line from the text, save, leave, <tip>."
-    solution: ["design loyalty.yaml", go end]
+      - Apply the edit first. The run then starts over.
+      - No fault is needed. Look at which lines the edit touches.
+      - Apply the edit, then press <tip>.
+    solution: [apply, go end]
     done: >-
       None, and none of them has to be up for it either. This is what events are good at: a new consumer can
       react, and the producers need not know.
@@ -81,6 +98,12 @@ steps:
     begin: ["design gifts.yaml"]
     goal: times(shipped) > 5
     ask: Which two nodes keep each other busy?
+    choices:
+      - wrong: "`shop` and `pay`"
+        because: "`shop` runs once, for the click. Another node publishes the later orders."
+      - wrong: "`pay` and `ship`"
+        because: "`ship` publishes `parcels`, which leads nowhere."
+      - right: "`pay` and `gifts`"
     answer: [pay gifts, gifts pay, pay and gifts]
     hints:
       - Go to the end first. Then follow the arrows in the graph until you are where you were.

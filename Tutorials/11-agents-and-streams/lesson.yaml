@@ -1,4 +1,4 @@
-title: Agents and streams
+title: "Agents and streams: replay and checkpoints"
 summary: An agent that changes its mind after a crash, and a job that never does.
 about: [AI agent, LLM, tools, replay, checkpoint, exactly once, stream processing, flink]
 minutes: 12
@@ -19,6 +19,12 @@ steps:
     begin: [run calm, until times(voucher) = 1]
     goal: struck(crash, agent) and seen(DIVERGE) and ended
     ask: What does this customer get besides the voucher?
+    choices:
+      - wrong: nothing
+        because: The second run asks the model again, and it decides differently.
+      - wrong: a second voucher
+        because: The voucher has a key, so it cannot be sent twice.
+      - right: a new parcel
     answer: [new parcel, parcel, new_parcel, replacement, replace, second parcel]
     hints:
       - Select `agent`, then look at the ways to break it.
@@ -36,13 +42,14 @@ steps:
       Then repeat the test. A good moment for the crash is while the letter is
       being written.
     task: Make `agent` durable. Then crash it after its decision; go to the end.
+    edit: durable-agent.yaml
     begin: ["design agent.yaml", select agent]
     goal: lint(HW504) = 0 and struck(crash, agent) and seen(any) = 0 and times(email) = 1 and ended
     hints:
-      - "<editSource> opens the file at `agent`. The new line begins below the `k` of `kind`."
-      - After the edit, <nextNotable> goes from effect to effect. Stop at the tool, crash `agent`, and look at the end.
-      - "<editSource>, add `work: durable`, save, leave. <nextNotable> twice, <nextPlace> until `agent`, <faultMenu>, <crash>, <tip>."
-    solution: ["design durable-agent.yaml", until times(voucher) = 1, "fault {crash: agent}", go end]
+      - Apply the edit first. The run then starts over.
+      - <nextNotable> goes from effect to effect. Stop at the tool, crash `agent`, and look at the end.
+      - Apply the edit. Then <nextNotable> twice, <nextPlace> until `agent` is selected, <faultMenu>, <crash>, <tip>.
+    solution: [apply, until times(voucher) = 1, "fault {crash: agent}", go end]
     done: >-
       The second run read the decision in the journal and did not ask the model again. It resumed where the
       first run had stopped, and only the letter was written twice.
@@ -58,10 +65,16 @@ steps:
     begin: ["design stream.yaml", until times(sms) = 1]
     goal: struck(crash, detector) and seen(DUP, sms) and ended
     ask: How many SMS does the owner get for this one payment?
+    choices:
+      - wrong: one SMS
+        because: The job restarts from its checkpoint, and processes the payment again.
+      - right: two SMS
+      - wrong: no SMS
+        because: The first one was sent before the crash, and cannot be rolled back.
     answer: ["2", two, 2 SMS, two SMS, twice]
     hints:
       - It is the same crash as before, on another node.
-      - "<nextPlace> to `detector`, <faultMenu> and the crash, then <tip>. The inspector counts its effects."
+      - "<nextPlace> to `detector`, <faultMenu> and the crash, then <tip>. The inspector (<focusInspector>) counts its effects."
       - "<nextPlace> until `detector`, <faultMenu>, <crash>, <tip>. Read the line `effects` in the inspector."
     solution: ["fault {crash: detector}", go end]
     done: >-
@@ -69,27 +82,23 @@ steps:
       A job's external effects are not part of its checkpoint.
   - say: |
       So let the job only publish what it has found, and let another node act on
-      it. A record that the job publishes is part of the checkpoint. Write
+      it, with a key. A record that the job publishes is part of the checkpoint.
 
-        - publish: warnings
-
-      instead of `- effect: sms`, and add a node with a key below the job:
-
-        phone: {trigger: warnings, do: [{effect: sms, key: payment_id}]}
-
-      Then crash `detector` before its first checkpoint, as before.
+      Apply the edit. Then crash `detector` before its first checkpoint, as
+      before.
     task: Move the SMS out of the job. Then crash `detector`, and go to the end.
+    edit: stream-and-phone.yaml
     begin: ["design stream.yaml", select detector]
     goal: lint(HW503) = 0 and struck(crash, detector) and times(sms) = 1 and seen(DUP) = 0 and ended
     dead_end:
       when: lint(HW503) > 0 and struck(crash, detector) and ended
-      say: The job still sends the SMS itself. Change the file first, then crash it.
+      say: The job still sends the SMS itself. Apply the edit first, then crash it.
       way: ["fault {crash: detector}", go end]
     hints:
-      - "<editSource> opens the file at `detector`. One line changes, and one is new."
-      - "`phone` has the same indentation as `detector`. After the edit, go to step 20 and crash `detector` there."
-      - "<editSource>, change both lines, save, leave. <goToStep> `20`, <nextPlace> until `detector`, <faultMenu>, <crash>, <tip>."
-    solution: ["design stream-and-phone.yaml", step 20, "fault {crash: detector}", go end]
+      - Apply the edit first. The run then starts over.
+      - After the edit, go to step 20 and crash `detector` there.
+      - Apply the edit. Then <goToStep> `20`, <nextPlace> until `detector` is selected, <faultMenu>, <crash>, <tip>.
+    solution: [apply, step 20, "fault {crash: detector}", go end]
     done: >-
       State that must be exact is in the checkpoint. Effects that must not repeat are behind a topic, with a
       key. It is the same fix as for the agent: first persist the decision, then act.

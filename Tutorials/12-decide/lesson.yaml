@@ -1,4 +1,4 @@
-title: Decide
+title: "Decide: what to call, notify and retry"
 summary: What to call, what to notify, and what to retry. A sign-up in three versions.
 about: [architecture, decision, coupling, orchestration, choreography, availability, trade-off]
 minutes: 15
@@ -10,17 +10,24 @@ steps:
       account: `profile` and `billing`. The other three only need a notification.
 
       This sign-up calls all five and waits for each. Before you change it, look
-      at what that costs. <overlay> colours the graph by coupling: which nodes
+      at what that costs. <overlay> opens the view Coupling: which nodes
       must be up for the selected node to reply, and which fail with it.
     task: Show the coupling of `sign_up`.
+    view: graph
     begin: [run calm, select web]
     goal: viewed(coupling) and selected(sign_up)
     ask: How many other services must be up at the same time for a sign-up to succeed?
+    choices:
+      - wrong: 2 services
+        because: Only two are needed for the account, but `sign_up` waits for every call.
+      - wrong: 3 services
+        because: Those are the ones that only need a notification. `sign_up` waits for the others too.
+      - right: 5 services
     value: metric(M1, sign_up)
     hints:
-      - The coupling is an overlay of the graph, and it is always about what is selected.
-      - "<overlay> once, then <nextPlace> to `sign_up`. The inspector lists what has to be up."
-      - "<nextPlace> until `sign_up`, <overlay>. Count the names after `needs up`."
+      - The view Coupling is always about what is selected.
+      - <overlay> once, then <nextPlace> to `sign_up`.
+      - <nextPlace> until `sign_up` is selected, then <overlay>. Count the services that must be up.
     solution: [select sign_up, show coupling]
     done: >-
       Five times 99.9 % is 99.5 %. And the newsletter can now stop new customers from coming in. That was never
@@ -29,14 +36,11 @@ steps:
       The first question is: whose answer do you need before you can go on? Call
       those, and wait. The others can be notified afterwards.
 
-      Open the file with <editSource>. Replace the last three calls with one line:
-
-            - publish: sign_ups
-
-      Then write `trigger: sign_ups, ` before the `do` of `newsletter`, of
-      `statistics` and of `search`. The scenario `newsletter-is-down` shows
-      whether it has helped.
+      The edit replaces the last three calls with one event, which the three
+      consume. The scenario `newsletter-is-down` shows whether it has helped.
     task: Publish to the three. Then run `newsletter-is-down` to its end.
+    view: graph
+    edit: event.yaml
     begin: ["design calls.yaml", select sign_up]
     goal: metric(M1, sign_up) <= 2 and struck(down, newsletter) and times(subscription) = 1 and seen(any) = 0 and ended
     dead_end:
@@ -44,10 +48,10 @@ steps:
       say: The account is there, and the customer was told that it failed. `sign_up` still waits for `newsletter`.
       way: [run newsletter-is-down, go end]
     hints:
-      - Each of the three consumers has its own line, and the new text is the same in all of them.
-      - "As in `newsletter: {trigger: sign_ups, do: …`. After the edit, <scenarioMenu> lists the scenarios."
-      - "<editSource>, change the four places, save, leave. <scenarioMenu>, the line `newsletter-is-down`, <tip>."
-    solution: ["design event.yaml", run newsletter-is-down, go end]
+      - Apply the edit first. The run then starts over.
+      - After the edit, <scenarioMenu> lists the scenarios.
+      - Apply the edit. Then <scenarioMenu>, the line `newsletter-is-down`, <tip>.
+    solution: [apply, run newsletter-is-down, go end]
     done: >-
       The customer has an account at once, and `newsletter` gets the event when it is back. A fourth consumer
       would be one new line and no change here.
@@ -62,10 +66,16 @@ steps:
     begin: ["design event.yaml"]
     goal: struck(crash, sign_up) and seen(SAGA) and ended
     ask: Who retries the missing half, now that `sign_up` is up again?
+    choices:
+      - wrong: "`web`"
+        because: Its call has no `retry`. It times out and gives up.
+      - wrong: "`sign_up`"
+        because: It keeps no journal, so it has forgotten the request.
+      - right: nobody
     answer: [nobody, no one, noone, none, nothing, nobody does, no one does]
     hints:
       - "<scenarioMenu> lists the scenarios of the file."
-      - "Run it, then <tip>. Look at what follows after `restarts`. The overlay has a line `retry via` as well."
+      - "Run it, then <tip>. Look at what follows after `restarts`."
       - "<scenarioMenu>, the line `sign-up-dies-halfway`, <tip>. After the restart there is no further call."
     solution: [run sign-up-dies-halfway, go end]
     done: >-
@@ -79,13 +89,14 @@ steps:
       Add it to `sign_up`, and do not rely on a single scenario this time. Let the
       lab try every fault at every step: <check>. That takes a moment.
     task: Make `sign_up` durable, and check the design with every single fault.
+    edit: durable.yaml
     begin: ["design event.yaml", select sign_up]
     goal: lint(error) = 0 and metric(M1, sign_up) <= 2 and checked and found(LOST) + found(PARTIAL) + found(DUP) = 0
     hints:
-      - The new line goes between `sign_up:` and its `do:`.
-      - "<editSource>, add `work: durable` indented by four spaces, save, leave. Then <check>."
-      - "<editSource>, add the line, save, leave, <check>, and wait until all faults have been tried."
-    solution: ["design durable.yaml", check]
+      - Apply the edit first. The run then starts over.
+      - Then <check> fills the list of problems. It should stay empty.
+      - Apply the edit, press <check>, and wait until all faults have been tried.
+    solution: [apply, check]
     done: >-
       Nearly two hundred runs, each with a different fault, and every expectation in the file holds. No design
       can fix a record that a service always rejects. But now it is in a journal, where an operator can find it.

@@ -1,4 +1,4 @@
-title: One log, many copies
+title: "One log, many copies: Raft's quorums"
 summary: What a queue means when it says that it has your message.
 about: [raft, quorum, commit, acknowledgement, leader, replica, vote]
 minutes: 12
@@ -10,20 +10,26 @@ steps:
       three, and `S1` leads: it gives every order a position and sends it to `S2`
       and `S3`.
 
-      The log is in the pane at the bottom, a row for each copy. `shop-1/1~` is
+      The view Replicas has a row for each copy. `shop-1/1~` is
       the order before it is synced to that disk, `shop-1/1` after. Brackets mean
       committed: enough copies have it, so the log will never drop it. The `·` is
       an entry that the leader writes for itself.
-    task: Open the log of `orders`, and step until the order has brackets.
-    begin: [run calm, go start]
+    task: Step until the order has brackets.
+    view: log
+    begin: [run calm, go start, select orders]
     goal: committed(orders) >= 1 and viewed(log)
     ask: At which step does `shop` learn that the queue has its order?
+    choices:
+      - wrong: step 6
+        because: One disk has the order then, and that is no majority.
+      - wrong: step 11
+        because: The order is committed then, but only the leader knows it.
+      - right: step 13
     answer: ["13", "step 13"]
     hints:
-      - <nextPlace> selects the next node or channel, and <focusLog> opens its log.
+      - <focusLog> opens the log of `orders`.
       - <stepForward> goes one step on. Watch the disks fill, then the brackets come.
-      - <nextPlace> <nextPlace> <focusLog>, then <stepForward> 11 times. In <focusEvents>, `shop` has sent its
-        order at step 13.
+      - Press <stepForward> 13 times. In the events (<focusEvents>), `shop` has sent its order at step 13.
     solution: [select orders, show log, step 11]
     done: >-
       On the first disk at step 6, committed at step 11, acknowledged to `shop` at step 13. A crash can happen
@@ -35,9 +41,16 @@ steps:
       the order, and its disk has it, at position 2. The two others hear nothing
       from `S1`, so they elect a new leader.
     task: Find out what becomes of the copy at `S1` when the partition heals.
+    view: log
     begin: [run the-leader-is-cut-off, go start, select orders, step 12]
     goal: log(orders, 'S1 follower t2') >= 1
     ask: "`S1` had `shop-1` at position 2. At which position does the log have it now?"
+    choices:
+      - wrong: position 2
+        because: The new leader wrote its own entry there, and `S1` had to drop its copy.
+      - right: position 3
+      - wrong: nowhere
+        because: That copy is gone, but `shop` sent the order again.
     answer: ["3", "position 3", "third"]
     hints:
       - The partition heals after one second.
@@ -55,6 +68,7 @@ steps:
       keeps it. But `shop` gets no reply, and it cannot tell a lost
       acknowledgement from a failed write.
     task: Crash `S1` once all three copies are there, and see the end.
+    view: log
     begin: [run calm, go start, select orders]
     goal: struck(crash, orders/log/1) and ended and committed(orders) >= 3
     dead_end:
@@ -64,11 +78,17 @@ steps:
         sent. You are back at the start: go to step 10 first.
       way: [step 20, "fault {crash: orders/log/1}", go end]
     ask: "`shop-1` is in the log twice now. How many meals does `kitchen` make?"
+    choices:
+      - right: one meal
+      - wrong: two meals
+        because: Both records have the same message id, so the queue delivers one.
+      - wrong: no meal
+        because: The new leader had the order, and committed it.
     answer: ["1", "one", "one meal", "1 meal", "only one", "once"]
     hints:
       - Step until `shop-1` is in all three rows and none is marked with `~`.
       - With `orders` selected, <faultMenu> lists its three servers at the end.
-      - <stepForward> 10 times, <faultMenu>, then 2 for `S1`, then <tip>.
+      - <stepForward> 10 times, <faultMenu>, then the crash of `S1`, then <tip>.
     solution: [step 10, "fault {crash: orders/log/1}", go end]
     done: >-
       `shop` retried, so the order was written again, under the same message id. The queue deduplicates it and
@@ -82,9 +102,16 @@ steps:
       it to the disk first. Turn it off, and let the log bench try every
       interleaving of messages, timeouts and one crash.
     task: Run the search, and read the shortest counterexample.
+    view: log
     bench: {protocol: raft, weaken: {persist_vote: off}, elections: 2, crashes: 1, appends: 1, reads: 0}
     goal: bench(R-I7)
     ask: Which server votes for two candidates in one term?
+    choices:
+      - wrong: "`S1`"
+        because: Look for the server that crashes between two votes.
+      - right: "`S2`"
+      - wrong: "`S3`"
+        because: "`S3` receives the second vote. Another server gives it."
     answer: [S2, server 2, "2"]
     hints:
       - The search belongs to this step; the lesson offers to run it.

@@ -1,4 +1,4 @@
-title: Roles taken apart
+title: "Roles taken apart: MultiPaxos without a leader disk"
 summary: The node that orders the log need not store it, and can crash without losing anything.
 about: [paxos, multipaxos, proposer, acceptor, learner, term, failover, disaggregation]
 minutes: 12
@@ -14,14 +14,21 @@ steps:
       So what is lost when the leader crashes? Its machine held no copy that
       counts.
     task: Crash the compute while the order is on its way, and see the end.
+    view: log
     begin: [run calm, go start, select orders, show log]
     goal: struck(crash, orders/log/4) >= 1 and log(orders, 'proposer t3') >= 1
     ask: Two elections follow, one for recovery and one to serve. What is the final leader's term?
+    choices:
+      - wrong: term 1
+        because: That was the term of the compute that crashed.
+      - wrong: term 2
+        because: That term only recovered the log. One more election follows.
+      - right: term 3
     answer: ["3", "term 3", "t3", "third"]
     hints:
       - Go a few steps on, until a safekeeper has `shop-1`. The leader is one of the machines that <faultMenu> offers.
       - With `orders` selected, <faultMenu> lists the machines of its log at the end. Then <tip>, and <focusEvents>.
-      - <stepForward> 8 times, <faultMenu>, then 5 for the compute, then <tip>. It is term 3.
+      - <stepForward> 8 times, <faultMenu>, then the crash of the compute, then <tip>. It is term 3.
     solution: [step 8, "fault {crash: orders/log/4}", go end]
     done: >-
       A new compute started with empty memory, won a higher term with the votes of the safekeepers, and
@@ -34,9 +41,16 @@ steps:
       term 1. Turn this rule off (`reject_old_term_append`), and let the log bench
       try every interleaving with two computes.
     task: Run the search, and read how the old compute confirms a record.
+    view: log
     bench: {protocol: multipaxos, weaken: {reject_old_term_append: off}, elections: 1, appends: 1, reads: 0}
     goal: bench(S-1)
     ask: Which safekeeper votes for compute 2, and then stores a record of compute 1?
+    choices:
+      - wrong: safekeeper A
+        because: Look for the one that receives an `AppendRequest t1` after its vote.
+      - right: safekeeper B
+      - wrong: safekeeper C
+        because: Look at who votes at step 11.
     answer: [B, safekeeper B]
     hints:
       - The search belongs to this step; the lesson offers to run it.
@@ -55,9 +69,14 @@ steps:
 
       This design has one rule weakened: the longest log wins.
     task: Go to the end of the run, and see which log won.
+    view: log
     begin: [design by-length.yaml, run two-power-cuts, go start, select orders, until times(orders) = 1]
     goal: seen(LOST) >= 1 and ended
     ask: "`kitchen` cooks one order. Which one was confirmed, and is never delivered?"
+    choices:
+      - wrong: "`shop-1`"
+        because: It was never confirmed, and yet it is the one that `kitchen` cooks.
+      - right: "`shop-2`"
     answer: [shop-2, "2", order 2, order-2, second, second order, shop 2]
     hints:
       - Read what the log holds now, before you go on.
@@ -75,14 +94,14 @@ steps:
 
       That is the protocol's default. This file weakens it.
     task: Take `weaken` out of the design, and run `two-power-cuts` to its end.
+    view: log
+    edit: by-term.yaml
     goal: lint(HW105) = 0 and struck(crash, orders/log/4) >= 2 and ended and seen(LOST) = 0
     hints:
-      - The setting is where the channel `orders` names its log.
-      - "<editSource> opens the file. Leave `{protocol: multipaxos}`, and save. <scenarioMenu> runs the
-        scenario again."
-      - "<editSource>, delete `, weaken: {donor_rule: lsn_only}`, save and quit. Then <scenarioMenu>,
-        `two-power-cuts`, <tip>."
-    solution: [design by-term.yaml, run two-power-cuts, go end]
+      - Apply the edit first. The run then starts over.
+      - The same scenario runs on the new design. Watch which log the last compute chooses.
+      - Apply the edit, then press <tip>.
+    solution: [apply, go end]
     done: The same two power cuts, the same copies at `A`, and `kitchen` cooks what `shop` was promised.
 aha: A leader may forget everything. What counts is what a majority remembers.
 read:

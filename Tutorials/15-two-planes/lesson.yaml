@@ -1,4 +1,4 @@
-title: Two planes
+title: "Two planes: Kafka's in-sync replicas"
 summary: The control plane chooses the leader, and the data plane does not wait for it.
 about: [kafka, isr, elr, controller, control plane, data plane, in-sync replicas, leader election]
 minutes: 12
@@ -12,9 +12,16 @@ steps:
       So one slow replica blocks every commit, until it is taken out of the set.
       Broker 3 hangs from the first second on. The second order comes at 5 s.
     task: Go on until the second order is published.
+    view: log
     begin: [run a-follower-hangs, go start, select orders, show log]
     goal: times(orders) >= 2
     ask: How many seconds does `shop` wait for that answer?
+    choices:
+      - wrong: no time at all
+        because: Broker 3 is still in the set, so the commit waits for it.
+      - right: 4 seconds
+      - wrong: a minute
+        because: Broker 3 hangs that long, but it is taken out of the set much earlier.
     answer: ["4", "4s", 4 s, 4 seconds, "4.0", "4.002", four, four seconds, about 4, about 4 seconds]
     hints:
       - <nextNotable> goes from one notable event to the next.
@@ -30,16 +37,23 @@ steps:
 
       Here the controller is down for 30 seconds. Without another fault, that has
       no effect: the leader and its followers carry on. So crash the leader as
-      well.
+      well. If the lab asks, keep both faults.
     task: Crash broker 1, and find out when the third order gets through.
+    view: log
     begin: [run the-controller-is-away, go start, select orders, "until times(orders) = 2"]
     goal: struck(crash, orders/log/1) and ended
     ask: What has to come back before any broker can lead?
+    choices:
+      - wrong: broker 1
+        because: It is back after a second, and still no broker leads.
+      - right: the controller
+      - wrong: "`shop`"
+        because: "`shop` never crashed, and a client does not choose the leader."
     answer: [controller, orders/log/4, log/4, "4", the controller]
     hints:
       - Two brokers are healthy and have every record. Look at what they wait for.
       - With `orders` selected, <faultMenu> lists its brokers and the controller. Then <tip>, and <focusEvents>.
-      - <faultMenu>, then 2 for broker 1, then <tip>. Broker 2 leads right after the controller restarts.
+      - <faultMenu>, then the crash of broker 1, then <tip>. Broker 2 leads right after the controller restarts.
     solution: ["fault {crash: orders/log/1}", go end]
     done: >-
       Broker 1 was down for one second, and for 27 seconds there was no leader. The order came through even
@@ -53,6 +67,7 @@ steps:
       It comes back first, and empty. This design runs Kafka 3.5, which lets the
       last broker in the set lead (`protocol_version: v3_5`).
     task: Go to the end of the run, and see what becomes of the order.
+    view: log
     begin:
       - design last-standing.yaml
       - run the-last-one-loses-its-disk
@@ -61,6 +76,12 @@ steps:
       - until struck(crash, orders/log/1) = 1
     goal: seen(LOST) >= 1 and ended
     ask: Which broker leads in the end?
+    choices:
+      - right: broker 1
+      - wrong: broker 2
+        because: It has the order, but it left the set before broker 1 did.
+      - wrong: broker 3
+        because: It has the order, but it was the first to leave the set.
     answer: ["1", broker 1, orders/log/1, log/1, the first]
     hints:
       - Two disks still have the order. Look at what happens to them.
@@ -77,13 +98,14 @@ steps:
       (`elr`), and drops from that list any replica that crashed or has a new
       disk.
     task: Take `weaken` out of the design, and run the scenario to its end again.
+    view: log
+    edit: eligible.yaml
     goal: seen(LOST) = 0 and ended and struck(crash, orders/log/1) and struck(crash, orders/log/3)
     hints:
-      - The setting is where the channel `orders` names its log. Without it you get Kafka 4.
-      - <editSource> opens the file. After saving, <scenarioMenu> runs the scenario and <tip> goes to its end.
-      - "<editSource>, delete `, weaken: {protocol_version: v3_5}`, save and quit. Then <scenarioMenu>,
-        `the-last-one-loses-its-disk`, <tip>."
-    solution: [design eligible.yaml, run the-last-one-loses-its-disk, go end]
+      - Without `weaken` you get Kafka 4. Apply the edit.
+      - The same scenario runs on the new design. Watch `elr` while the brokers drop out.
+      - Apply the edit, then press <tip>.
+    solution: [apply, go end]
     done: >-
       The empty broker had to wait for a replica with the data. That is 17 seconds without a leader, and no
       order lost. Had broker 2 crashed too, no replica would be eligible. Kafka then elects the last known

@@ -1,4 +1,4 @@
-title: The client is the leader
+title: "The client is the leader: BookKeeper's fencing"
 summary: Storage that holds no elections, and still never accepts two writers.
 about: [bookkeeper, pulsar, ledger, bookie, fencing, zombie, recovery, ensemble]
 minutes: 12
@@ -13,14 +13,21 @@ steps:
       What does the writer do when a bookie crashes? The line `list` above the log
       tells which bookies belong to the ledger `L1`, and from which entry on.
     task: Crash the bookie `b1` before the order is written, and go to the end.
+    view: log
     begin: [run calm, go start, select orders, show log]
     goal: struck(crash, orders/log/1) and log(orders, 'b4 L1') >= 1
     ask: Which bookie takes its place?
+    choices:
+      - wrong: "`b2`"
+        because: "`b2` belonged to the ledger from the start."
+      - right: "`b4`"
+      - wrong: none
+        because: The ledger needs three bookies, so the writer picks a spare one.
     answer: [b4, bookie 4, "4", orders/log/4]
     hints:
       - Break it at the very start of the run, with `orders` selected.
       - <faultMenu> lists the four bookies of the log at the end. Then <tip>.
-      - <faultMenu>, then 2 for `b1`, then <tip>. <focusLog> shows `b4 b2 b3`.
+      - <faultMenu>, then the crash of `b1`, then <tip>. <focusLog> shows `b4 b2 b3`.
     solution: ["fault {crash: orders/log/1}", go end]
     done: >-
       No vote, no leader among the bookies. The writer noted in the metadata store that b4 belongs to the ledger
@@ -32,14 +39,19 @@ steps:
       Then `w2` takes over. It fences ledger `L1` (`fenced`), reads its entries,
       records where it ends, and opens a new one.
     task: Crash `w1` while the order is on its way, and go to the end.
+    view: log
     begin: [run calm, go start, select orders, step 14]
     goal: struck(crash, orders/log/5) and log(orders, 'w2 writer') >= 1
     ask: Which ledger does `w2` write to?
+    choices:
+      - wrong: "`L1`"
+        because: "`L1` is fenced and closed. It never takes another record."
+      - right: "`L2`"
     answer: [L2, ledger 2, ledger L2, "2"]
     hints:
       - The machines of the log are in the same menu as before.
       - <faultMenu> has `w1` after the bookies. Then <tip>, and <focusLog>.
-      - <faultMenu>, then 6 for `w1`, then <tip>. The log lists `L1 L2`.
+      - <faultMenu>, then the crash of `w1`, then <tip>. The log lists `L1 L2`.
     solution: ["fault {crash: orders/log/5}", go end]
     done: >-
       `L1` was not repaired. It was closed at its last entry and left alone. That is simpler than teaching
@@ -50,13 +62,20 @@ steps:
 
       It is not told that it was replaced. So what stops it?
     task: Go to the end of the run, and see what becomes of `w1`.
+    view: log
     begin: [run the-writer-hangs, go start, select orders, "until struck(pause, orders/log/5) = 1"]
     goal: log(orders, 'w1 retired') >= 1
     ask: How many bookies accept the order that `w1` sends after it woke up?
+    choices:
+      - right: none
+      - wrong: one bookie
+        because: Every row of `L1` says `fenced`.
+      - wrong: all three
+        because: "`w2` fenced them while `w1` hung."
     answer: ["0", none, zero, "no", nobody, no bookie]
     hints:
       - The rows with `L1` are the ledger that `w1` writes to.
-      - <tip> goes to the end. <focusLog> and then <enlargePane> show every row.
+      - <tip> goes to the end. The view Replicas has a row for each.
       - Press <tip>. All three rows of `L1` say `fenced`, and none has a record.
     solution: [go end]
     done: >-
@@ -70,6 +89,7 @@ steps:
       Turn that off (`recovery_reads_fence`), and let the log bench try every
       interleaving with two writers and one record.
     task: Run the search, and find out how a confirmed record is lost.
+    view: log
     bench:
       protocol: bookkeeper
       set: {bookies: 3}
@@ -79,6 +99,12 @@ steps:
       reads: 0
     goal: bench(B-I1)
     ask: Which bookie was never fenced, and accepts the old writer's record at the wrong moment?
+    choices:
+      - wrong: "`b1`"
+        because: "`b1` is one of the two that say `fenced`."
+      - wrong: "`b2`"
+        because: "`b2` is one of the two that say `fenced`."
+      - right: "`b3`"
     answer: [b3, bookie 3, "3"]
     hints:
       - The search belongs to this step; the lesson offers to run it.

@@ -1,4 +1,4 @@
-title: Seal and go on
+title: "Seal and go on: virtual consensus in Delos"
 summary: Do not repair a log. Seal it, record where it ends, and start the next one.
 about: [delos, virtual consensus, loglet, seal, sequencer, metastore, reconfiguration]
 minutes: 12
@@ -13,14 +13,21 @@ steps:
       So the log that `shop` sees is a chain. The line above the records says
       which loglets it has: `chain v1 L1 0..`. One order is done, two will come.
     task: Crash `S1` now, go to the end, and read the chain.
+    view: log
     begin: [run three-orders, go start, select orders, show log, step 30]
     goal: struck(crash, orders/log/1) and log(orders, 'L2') >= 1
     ask: How many positions are missing between the end of `L1` and the start of `L2`?
+    choices:
+      - right: none
+      - wrong: one position
+        because: "`L1` ends before position 2, and `L2` begins with it."
+      - wrong: two positions
+        because: The 2 in the chain is where one loglet ends and the next begins.
     answer: ["0", none, zero, "no", nothing]
     hints:
       - With `orders` selected, its servers are in the menu of faults.
       - <faultMenu> lists `S1` at the end. Then <tip>, and read the line with `chain`.
-      - <faultMenu>, then 2, then <tip>. `L1 0..2, L2/S1 2..` means that one ends at 2 and the other begins there.
+      - <faultMenu>, then the crash of `S1`, then <tip>. `L1 0..2, L2/S1 2..` means that one ends at 2 and the other begins there.
     solution: ["fault {crash: orders/log/1}", go end]
     done: >-
       `S1` was back after a second and did not resume `L1`. The next append got no reply, so `L1` was sealed,
@@ -33,9 +40,17 @@ steps:
       It sounds like the thing that must never be down. Here it is down from 1 s
       to 31 s. Two orders come in that time.
     task: Make a guess, then go to the end of the run and count.
+    view: log
+    guess: true
     begin: [run the-register-is-away, go start, select orders]
     goal: struck(crash, orders/log/4) and ended
     ask: How many orders are confirmed while the MetaStore is down?
+    choices:
+      - wrong: none
+        because: The MetaStore is needed only when a loglet ends, and none does here.
+      - wrong: one order
+        because: Both `shop-2` and `shop-3` are confirmed before 31 s.
+      - right: both orders
     answer: ["2", two, both, both orders, all]
     hints:
       - <focusEvents> tells when each order was sent, and when the MetaStore came back.
@@ -53,6 +68,7 @@ steps:
       Does their order matter? Try reading the tail first and sealing afterwards.
       One server is enough to see what happens.
     task: Run the search, and find the record that the new chain loses.
+    view: log
     bench:
       protocol: virtual_log
       set: {placement: disaggregated, log_servers: 1}
@@ -63,6 +79,10 @@ steps:
       reads: 0
     goal: bench(D-I3)
     ask: "`L1` has confirmed one record. How many records does the new chain keep of `L1`?"
+    choices:
+      - wrong: one record
+        because: The tail was read before the record arrived, so the chain ends `L1` too early.
+      - right: none
     answer: ["0", none, zero, "no", nothing]
     hints:
       - The search belongs to this step; the lesson offers to run it.
@@ -80,12 +100,14 @@ steps:
       It may also be something big. Put the Raft of lesson 13 into the chain:
       `loglet: raft` beside `protocol: virtual_log`.
     task: Change the loglet to `raft` in the design, and run an order to its end.
+    view: log
+    edit: chain-of-raft.yaml
     goal: log(orders, 'Raft leader') >= 1 and times(meal) >= 1
     hints:
-      - The setting belongs to the log of the channel `orders`.
-      - <editSource> opens the file. After saving, the lab is at the start of a run; go to its end.
-      - "<editSource>, write `log: {protocol: virtual_log, loglet: raft}`, save and quit, then <tip>."
-    solution: [design chain-of-raft.yaml, go end]
+      - Apply the edit first. The run then starts over.
+      - Go on until `kitchen` has made a meal, and look at the roles of the servers.
+      - Apply the edit, then press <tip>.
+    solution: [apply, go end]
     done: >-
       `shop` and `kitchen` notice nothing. In a running system this change is one more link in the
       chain, from an old kind of log to a new one, without a day of migration.

@@ -1,5 +1,5 @@
-title: From log to table
-summary: Others need your data. One job and one table are enough for all of them.
+title: "From log to table: snapshots and shared tables"
+summary: Three teams copy a topic into three tables, and one decides on old data. One shared table fixes it.
 about: [table, stream, snapshot, offset, iceberg, data sharing, copy, schema, stale]
 minutes: 12
 needs: [one-log-many-copies]
@@ -21,11 +21,17 @@ steps:
         You are back at the start: stop right after `copy_job` writes the row.
       way: ["fault {crash: copy_job}", go end]
     ask: How many rows does finance have for this one order?
+    choices:
+      - wrong: one row
+        because: The offset was not saved, so the job processed the order again.
+      - right: two rows
+      - wrong: no row
+        because: The first row was committed before the crash.
     answer: ["2", two, two rows, 2 rows]
     hints:
       - <nextNotable> goes to the next notable event. Stop where the row is written.
       - With `copy_job` selected, <faultMenu> offers the crash. Then <tip>.
-      - <nextNotable> twice, <faultMenu>, then c, then <tip>.
+      - <nextNotable> twice, <faultMenu>, then <crash>, then <tip>.
     solution: [until times(row) = 1, "fault {crash: copy_job}", go end]
     done: >-
       Finance counts this order twice, and no error is reported. A key would help here. There is also a fix that
@@ -37,13 +43,13 @@ steps:
 
       Here this takes one word: `kind: stream` for `copy_job`.
     task: Make `copy_job` a stream job, crash it once, and go to the end.
+    edit: by-snapshot.yaml
     goal: kind(copy_job) = stream and struck(crash, copy_job) and ended and times(row) = 1 and seen(DUP) = 0
     hints:
-      - <editSource> opens the file. The setting goes inside the braces of `copy_job`.
-      - After saving, go on until `copy_job` begins its work. Then <faultMenu> and <tip>, as before.
-      - "<editSource>, write `copy_job: {kind: stream, trigger: orders, …`, save and quit. Then <stepForward>
-        15 times, <nextPlace> until `copy_job` is selected, <faultMenu>, <crash>, <tip>."
-    solution: [design by-snapshot.yaml, select copy_job, step 15, "fault {crash: copy_job}", go end]
+      - Apply the edit first. The run then starts over.
+      - Go on until `copy_job` begins its work. Then <faultMenu> and <tip>, as before.
+      - Apply the edit. Then <stepForward> 15 times, <nextPlace> until `copy_job` is selected, <faultMenu>, <crash>, <tip>.
+    solution: [apply, select copy_job, step 15, "fault {crash: copy_job}", go end]
     done: >-
       It read the order twice and wrote it once. Tables made from a log work like this: a snapshot of rows that
       includes its offset in the log.
@@ -57,6 +63,12 @@ steps:
     begin: [design three-tables.yaml]
     goal: seen(STALE) >= 1
     ask: Which team decides on data that is too old?
+    choices:
+      - wrong: "`finance`"
+        because: Its table commits every minute.
+      - wrong: "`marketing`"
+        because: Its table commits every minute.
+      - right: "`purchasing`"
     answer: [purchasing]
     hints:
       - <tip> goes to the end, <focusEvents> lists what each team read.
@@ -74,14 +86,13 @@ steps:
       `schema`. That is a contract which can be checked before a change is
       released.
     task: Let all three teams read the same table, drop the others, and run it.
+    edit: one-table.yaml
     goal: metric(M27) = 1 and ended and times(invoice) + times(audience) + times(purchase) >= 3 and seen(STALE) = 0
     hints:
-      - "<editSource> opens the file. Two of the lines with `kind: table` can go."
-      - Keep `for_finance`, and let `marketing` and `purchasing` read it as well. After saving, go to the end
-        of the run.
-      - "<editSource>, delete the lines `for_marketing:` and `for_purchasing:`, write `read: for_finance` in
-        all three teams, save and quit, then <tip>."
-    solution: [design one-table.yaml, go end]
+      - Apply the edit first. The run then starts over.
+      - One table is left, and all three teams read it. No fault is needed.
+      - Apply the edit, then press <tip>.
+    solution: [apply, go end]
     done: >-
       One copy, equally fresh for every team. The coupling report (`headway coupling`) says that `orders` is
       kept once.

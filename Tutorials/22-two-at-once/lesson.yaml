@@ -1,4 +1,4 @@
-title: Two at once
+title: "Two at once: races, locks and conditional writes"
 summary: A coupon is redeemed twice, and nothing has failed.
 about: [race, row, lock, lease, conditional write, lost update, double click]
 minutes: 10
@@ -14,11 +14,17 @@ steps:
     begin: [run double-click, go start]
     goal: seen(DUP, gift) >= 1
     ask: How many faults were injected?
+    choices:
+      - right: none
+      - wrong: "one: a crash"
+        because: The timeline has no fault. Both requests ran to their end.
+      - wrong: "one: a duplicated message"
+        because: The customer clicked twice, and each request arrived once.
     answer: ["0", none, zero, no fault]
     hints:
       - Watch what each request reads, and when it writes.
       - Both read `redeemed` before either has written it.
-      - Press <tip>, and answer `0`.
+      - Press <tip>, and look for a fault in the timeline.
     solution: [go end]
     done: |
       This is a race. The second write is based on an outdated read (STALE). The
@@ -35,7 +41,7 @@ steps:
     hints:
       - The first request holds the lock once it has read `redeemed`.
       - Select `shop`. <faultMenu> can pause one instance.
-      - Or press <check>, and open the DUP that it finds.
+      - Or press <check>, and open the problem that it finds.
     solution:
       - fault: {pause: shop/1, before: validate, for: 2s}
       - go: end

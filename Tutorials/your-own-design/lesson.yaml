@@ -1,4 +1,4 @@
-title: Your own design
+title: "Your own design: a review in four questions"
 summary: Four questions for the system that you work on.
 about: [own, review, checklist, graph file]
 minutes: 20
@@ -19,9 +19,9 @@ steps:
     task: Show the coupling.
     goal: viewed(coupling)
     hints:
-      - It is an overlay on the graph, and the inspector lists it as text.
-      - <nextPlace> selects the next box, <overlay> changes the overlay.
-      - Press <overlay>, then read `needs up` in the inspector.
+      - Coupling is one of the views that the header names.
+      - <nextPlace> selects the next box, <overlay> opens the view.
+      - Press <overlay>, and count the boxes that must be up.
     solution: [show: coupling]
     done: |
       Count the names. An outage of any one of them closes your shop, and each is
@@ -51,7 +51,7 @@ steps:
     task: Check the design until nothing is lost, duplicated, half done or stuck.
     goal: checked and found(LOST) = 0 and found(DUP) = 0 and found(PARTIAL) = 0 and found(STUCK) = 0
     hints:
-      - <check> does it, and the number beside a finding opens its run.
+      - <check> does it, and the number beside a problem opens its run.
       - Work that is retried needs a key. Work that must not be lost needs something that retries it.
       - After each change press <check> once more; the lab begins with the new file.
     solution: [check]
@@ -66,7 +66,10 @@ steps:
     task: Break something yourself, and look at the end of the run.
     begin: [run: calm]
     goal: struck(any) >= 1 and ended
-    ask: Has anything gone wrong that you would have to explain to a customer (yes or no)?
+    ask: Has anything gone wrong that you would have to explain to a customer?
+    choices:
+      - right: "yes"
+      - right: "no"
     answer: ["yes", "no", "not really", maybe]
     hints:
       - Select what you do not trust, and press <faultMenu>.

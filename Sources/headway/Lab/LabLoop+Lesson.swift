@@ -18,7 +18,7 @@ extension LabLoop {
       design: LabDesign(loaded: practice.design, options: practice.options, path: room.designPath),
       terminal: screen.terminal, state: state, keeper: room.keeper)
     self.room = room
-    self.state.lesson = LessonDesk(room.play, design: practice.design.text, next: room.next)
+    self.state.teach(LessonDesk(room.play, design: practice.design.text, next: room.next))
     if let place = practice.selection { select(place) }
     // A resumed lesson keeps the view in which it was left.
     let isResumed = !room.screen.isEmpty && practice.replacements == 0

@@ -10,11 +10,12 @@ import Testing
     case keys(String)
     /// Keys that make a branch; the title tells when it is there.
     case breaking(String)
-    /// The editor opens, and changes the design as the lesson wants it next.
-    case editing
+    /// The step's edit, by its key.
+    case applying
+    /// The numbered answer with this text.
     case answer(String)
-    /// Every single fault; the list of what it found lies over the lesson.
-    case check
+    /// Text that has to be on the screen.
+    case seeing(String)
     /// The lesson's search on the log bench.
     case search
   }
@@ -23,20 +24,20 @@ import Testing
 
   @Test func seeTheGraph() throws {
     try play(
-      "01-see-the-graph",
+      "01-see-the-graph", next: "Lesson 2, step 1 of 5",
       [
-        [.keys("Tllj"), .answer("orders")], [.keys("TG"), .answer("mailer")], [.keys("T"), Self.crash, .keys("G")],
-        [.keys("Tk"), Self.crash, .keys("G"), .answer("shop, stock, pay")],
+        [.keys("ssss"), .answer("the topic orders")], [.keys("G"), .answer("mailer")], [Self.crash, .keys("G")],
+        [.keys("sssss"), Self.crash, .keys("G"), .answer("shop, stock and pay")],
       ])
   }
 
   @Test func workThatMayBeRepeated() throws {
     try play(
       "04-progressable-work",
-      edits: ["s/none/idempotent/", "s/after/before/", "s/before/after/; s/effect: .*/{&, key: order_id}/"],
       [
-        [.keys("T>>s"), Self.crash, .keys("G")], [.keys("T"), .editing, .keys(">>"), Self.crash, .keys("G")],
-        [.keys("T"), .editing, .keys(">>"), Self.crash, .answer("0")], [.keys("T"), .editing, .check],
+        [.keys(">>s"), Self.crash, .keys("G")],
+        [.seeing("+ work: idempotent"), .applying, .keys(">>"), Self.crash, .keys("G")],
+        [.applying, .keys(">>"), Self.crash, .answer("no parcel")], [.applying, .keys("v")],
       ])
   }
 
@@ -44,12 +45,12 @@ import Testing
     try play(
       "09-orchestrate-durably",
       [
-        [.keys("Ts"), Self.crash, .keys("G"), .answer("pay.charge")],
-        [.keys("Tssss"), .breaking("fx"), .keys("G"), .answer("charge")],
-        [.keys("Tsss"), Self.crash, .keys("G"), .answer("2")],
-        [.keys("Tsss"), .breaking("fp"), .keys("G"), .answer("3")],
-        [.keys("Tsss"), .breaking("fp"), .keys("G"), .answer("refund")], [.keys("TG"), .answer("refund")],
-        [.keys("TG"), .answer("0")],
+        [.keys("s"), Self.crash, .keys("G"), .answer("pay.charge")],
+        [.keys("ssss"), .breaking("fx"), .keys("G"), .answer("the charge")],
+        [.keys("sss"), Self.crash, .keys("G"), .answer("twice")],
+        [.keys("sss"), .breaking("fp"), .keys("G"), .answer("three times")],
+        [.keys("sss"), .breaking("fp"), .keys("G"), .answer("a refund")], [.keys("G"), .answer("the refund")],
+        [.keys("G"), .answer("never")],
       ])
   }
 
@@ -57,8 +58,8 @@ import Testing
     try play(
       "13-one-log-many-copies",
       [
-        [.keys("T4..........."), .answer("13")], [.keys("TG"), .answer("3")],
-        [.keys("T.........."), .breaking("f2"), .keys("G"), .answer("1")], [.search, .answer("S2")],
+        [.seeing("follower"), .keys("..........."), .answer("step 13")], [.keys("G"), .answer("position 3")],
+        [.keys(".........."), .breaking("f2"), .keys("G"), .answer("one meal")], [.search, .answer("S2")],
       ])
   }
 
@@ -66,30 +67,41 @@ import Testing
     try play(
       "16-the-client-is-the-leader",
       [
-        [.keys("T"), .breaking("f2"), .keys("G"), .answer("b4")],
-        [.keys("T"), .breaking("f6"), .keys("G"), .answer("L2")], [.keys("TG"), .answer("0")],
-        [.search, .answer("b3")],
+        [.breaking("f2"), .keys("G"), .answer("b4")], [.breaking("f6"), .keys("G"), .answer("L2")],
+        [.keys("G"), .answer("none")], [.search, .answer("b3")],
+      ])
+  }
+
+  /// The second step names the run `lost-reply`, which has to outlast the fix.
+  @Test func makeItHold() throws {
+    try play(
+      "21-make-it-hold",
+      [
+        [.keys("G"), .answer("key")],
+        [.keys("e"), .seeing("2 edits"), .keys("a\r"), .seeing("this is your design now"), .keys("G")],
       ])
   }
 
   // MARK: Playing
 
-  /// - Parameter edits: what the editor does to the design, one after the other, as `sed` has it.
-  private func play(_ lesson: String, edits: [String] = [], _ steps: [[Deed]]) throws {
-    let root = URL(fileURLWithPath: Repository.root)
+  /// - Parameter next: what the next lesson shows, if the learner goes on to it.
+  private func play(_ lesson: String, next: String? = nil, _ steps: [[Deed]]) throws {
     let folder = try Folder()
-    try folder.write("edits", edits.joined(separator: "\n") + "\n")
-    let editor = try folder.write(
-      "editor.sh", "cd '\(folder.url.path)'; sed -i \"$(head -n 1 edits)\" \"$2\"; sed -i 1d edits\n")
     let terminal = try PseudoTerminal(
-      ["learn", root.appendingPathComponent("Tutorials/\(lesson)").standardized.path], in: folder.url,
-      environment: ["XDG_STATE_HOME": folder.url.path + "/state", "EDITOR": "sh \(editor)"])
+      ["learn", Repository.path("Tutorials/\(lesson)")], in: folder.url, columns: 120, rows: 35,
+      environment: ["XDG_STATE_HOME": folder.url.path + "/state"])
     for (position, deeds) in steps.enumerated() {
       try terminal.wait(for: "step \(position + 1) of \(steps.count)")
       for deed in deeds { try perform(deed, on: terminal) }
       let isLast = position == steps.count - 1
-      try terminal.wait(for: isLast ? "the lesson is done" : "go on to the next step")
-      terminal.type(isLast ? "l" : "n")
+      try terminal.wait(for: isLast ? "The lesson is done." : "This step is done.")
+      try terminal.settle()
+      let panel = terminal.screen.text.contains("back to the lab") ? "" : "T"
+      terminal.type(panel + (isLast && next == nil ? "l" : "\r"))
+    }
+    if let next {
+      try terminal.wait(for: next)
+      terminal.type("q")
     }
     #expect(try terminal.waitForExit() == 0)
     #expect(try folder.text("state/headway/learn.json").contains("\"done\": true"))
@@ -99,7 +111,6 @@ import Testing
     switch deed {
     case .keys(let keys): terminal.type(keys)
     case .breaking(let keys):
-      try terminal.wait(until: "closed the card") { !terminal.screen.text.contains("opens this again") }
       // The keys before these change the title too.
       try terminal.settle()
       let before = terminal.screen.lines[0]
@@ -107,20 +118,18 @@ import Testing
       try terminal.wait(until: "shows the new branch") { terminal.screen.lines[0] != before }
       // On a busy machine the branch is made beside the screen, and would undo the next move.
       try terminal.settleWholly()
-    case .editing:
-      terminal.type("E")
+    case .applying:
+      terminal.type("A")
       try terminal.wait(for: "this is your design now")
-    case .check:
-      terminal.type("v")
-      try terminal.wait(for: "What the check found")
-      terminal.type("\u{1B}")
+    case .seeing(let text): try terminal.wait(for: text)
     case .answer(let answer):
-      try terminal.wait(for: "your answer")
-      terminal.type("\(answer)\r")
+      try terminal.wait(for: "Answer the question.")
+      try terminal.settle()
+      let choices = terminal.screen.text.matches(of: /(?m)^│  (\d)  (.*?) *│/)
+      terminal.type("T\(try #require(choices.first { $0.2 == answer }, "\(terminal.screen.text)").1)")
     case .search:
-      terminal.type("s")
+      terminal.type("Ts")
       try terminal.wait(for: "What the search found")
-      terminal.type("\u{1B}")
     }
   }
 }

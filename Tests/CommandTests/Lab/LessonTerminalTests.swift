@@ -8,48 +8,44 @@ import Testing
   @Test(arguments: [(160, 48), (40, 10)]) func aLessonIsDoneByKeysAlone(columns: Int, rows: Int) throws {
     let fixture = try LessonFixture()
     let terminal = try fixture.open(columns: columns, rows: rows, edit: "s/pay: {/pay: {work: idempotent, /")
-    try terminal.wait(for: "Lost order, step 1 of 2")
-    terminal.type("T>>s")
-    try terminal.wait(until: "closed the card") { !terminal.screen.text.contains("step 1 of 2") }
-    let before = terminal.screen.lines[0]
-    terminal.type("fn")
-    // The new branch has another tip.
-    try terminal.wait(until: "shows the new branch") { terminal.screen.lines[0] != before }
+    try crashShop(on: terminal)
     terminal.type("G")
-    try terminal.wait(for: "your answer")
-    terminal.type("the mailer\r")
+    try terminal.wait(for: columns < 80 ? "Answer the question" : "Who writes the order now?")
+    terminal.type("Twthe mailer\r")
     try terminal.wait(for: "No, it is not")
-    terminal.type("Nobody\r")
+    terminal.type("wNobody\r")
     try terminal.wait(for: "Right.")
     terminal.type("\r")
-    try terminal.wait(for: "step 2 of 2")
-    terminal.type("TE")
-    try terminal.wait(for: "Done.")
+    try terminal.wait(for: "Make pay idempotent")
+    terminal.type("E")
+    try terminal.wait(for: "The lesson is done.")
     #expect(try fixture.folder.text(fixture.copy).contains("idempotent"))
-    terminal.type("l")
+    terminal.type("Tl")
     #expect(try terminal.waitForExit() == 0)
     #expect(terminal.hasModesOfBefore)
     #expect(try fixture.folder.text("state/headway/learn.json").contains("\"done\": true"))
   }
 
-  /// Method: the goal is reached by one of many keys that are there at once. The others were meant for the lab: the
-  /// answer is empty when the question comes, and takes what is typed from then on.
-  @Test func whatWasTypedAheadIsNoAnswer() throws {
-    let fixture = try LessonFixture()
-    let terminal = try fixture.open()
-    try terminal.wait(for: "Lost order, step 1 of 2")
-    terminal.type("T>>s")
-    try terminal.wait(until: "closed the card") { !terminal.screen.text.contains("step 1 of 2") }
+  private func crashShop(on terminal: PseudoTerminal) throws {
+    try terminal.wait(for: "Crash shop for good")
+    terminal.type(">>s")
+    try terminal.settleWholly()
     let before = terminal.screen.lines[0]
     terminal.type("fn")
     try terminal.wait(until: "shows the new branch") { terminal.screen.lines[0] != before }
-    terminal.type("G" + String(repeating: ".", count: 100))
-    try terminal.wait(for: "your answer:")
-    try terminal.settle()
-    #expect(terminal.screen.lines.last == " your answer:")
-    terminal.type("Nobody\r")
-    try terminal.wait(for: "Right.")
-    terminal.type("l")
+    try terminal.settleWholly()
+  }
+
+  /// Method: the goal is reached by one of several keys that are there at once. The others still reach the lab.
+  @Test func aQuestionLeavesTheKeysToTheLab() throws {
+    let fixture = try LessonFixture()
+    let terminal = try fixture.open()
+    try crashShop(on: terminal)
+    terminal.type("Gg")
+    try terminal.wait(for: "Who writes the order now?")
+    try terminal.wait(for: "step 0/")
+    #expect(!terminal.screen.text.contains("your answer"))
+    terminal.type("q")
     #expect(try terminal.waitForExit() == 0)
   }
 
@@ -72,9 +68,7 @@ import Testing
     let fixture = try LessonFixture()
     // The first time it breaks the file, the second time it mends it.
     let terminal = try fixture.open(edit: "/^nodes:/{s/nodes:/nods:/;b};s/^nods:/nodes:/")
-    try terminal.wait(for: "Lost order, step 1 of 2")
-    terminal.type("T")
-    try terminal.wait(until: "closed the card") { !terminal.screen.text.contains("step 1 of 2") }
+    try terminal.wait(for: "step 1 of 2")
     terminal.type("fz")
     try terminal.wait(for: "branch pause-web")
     terminal.type("E")

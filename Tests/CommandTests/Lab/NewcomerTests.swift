@@ -197,38 +197,22 @@ import Testing
 
   // MARK: Lessons
 
-  /// Opens a lesson at its fourth step.
-  private func fourthStep(of lesson: String) throws -> PseudoTerminal {
-    let lab = try open(["learn", lesson])
-    lab.expect(not: "Inspector", "┌7 Properties")
-    for step in 2...4 {
-      try lab.press("p", until: "go on to the next step")
-      try lab.press("n", until: "step \(step) of")
-    }
-    return lab
+  @Test(arguments: [("1", "mailer"), ("9", "calls pay.charge"), ("15", "broker 1"), ("19", "layout")])
+  func aLessonOpensBesideWhatItSpeaksOf(lesson: String, subject: String) throws {
+    let lab = try open(["learn", lesson], 120, 35)
+    lab.expect("Lesson \(lesson), step 1 of")
+    #expect(lab.screen.lines.contains { $0.dropFirst(40).contains(subject) }, "\(lab.screen.text)")
   }
 
-  @Test func oneCardIsSeenAtATimeAndTheNamedKeyWorks() throws {
-    let lab = try fourthStep(of: "16")
-    try lab.press("s", until: "What the search found")
-    lab.expect("T answers", not: "One question")
-    try lab.press("T", until: "your answer")
-    lab.expect(not: "What the search found")
-    try lab.press("Tb3", until: "your answer: b3")
-    try lab.press("\r", until: "Right.")
-  }
-
-  @Test func aCheckAndItsLessonTakeTurns() throws {
-    let lab = try fourthStep(of: "4")
-    try lab.press("\rv", until: "What the check found")
-    lab.expect(not: "step 4 of 4")
-    try lab.press("T", until: "step 4 of 4")
-    lab.expect(not: "What the check found")
+  @Test func aGuessIsMadeBeforeTheRunIsDrawn() throws {
+    let lab = try open(["learn", "20"], 120, 35)
+    lab.expect("Guess first", not: "█", "▇", "▄")
+    try lab.press("G", until: "█")
   }
 
   @Test func aMachineHasOneName() throws {
     let lab = try open(["learn", "16"])
-    try lab.press("\rf", until: "6  crash w1 of orders/log")
+    try lab.press("f", until: "6  crash w1 of orders/log")
     try lab.press("6", until: "✗ w1 crashed")
     try lab.press("2", until: "Inspector")
     lab.expect("orders/log/w1  crashes", not: "broker 1", "orders/log/5")

@@ -35,6 +35,15 @@ enum Teaching {
         bench: {protocol: raft}
         hints: [a, b, c]
         done: Two leaders.
+      - say: Guess what a key changes.
+        task: Apply the edit.
+        guess: true
+        view: coupling
+        edit: keyed.yaml
+        goal: ended
+        ask: How often is the card charged?
+        choices: [{wrong: twice, because: The key is the same.}, {right: once}]
+        done: Once.
     aha: A design of twelve lines has five ways to fail, and none of them is a bug in the code.
     read:
       - {explain: ORPHAN}
@@ -42,7 +51,8 @@ enum Teaching {
 
   static func lesson() throws -> Lesson {
     let design = Lesson.File(name: "checkout.yaml", bytes: Array(Checkout.text.utf8))
-    let (lesson, mistakes) = Lesson.read(Array(text.utf8), folder: "02-break-it", designs: [design])
+    let keyed = Lesson.File(name: "keyed.yaml", bytes: design.bytes + Array("\nhorizon: 1m\n".utf8))
+    let (lesson, mistakes) = Lesson.read(Array(text.utf8), folder: "02-break-it", designs: [design, keyed])
     guard let lesson else { throw Checkout.Mistake(diagnostics: mistakes.map(\.message)) }
     return lesson
   }
@@ -55,97 +65,93 @@ enum Teaching {
     _ play: LessonPlay, _ turn: LessonTurn = .step, width: Int = 80, height: Int = 24
   ) throws -> AppState {
     var state = try Checkout.state(width: width, height: height)
+    state.teach(LessonDesk(play, design: Checkout.text, next: play.lesson))
     _ = update(&state, .lesson(play, turn))
     return state
   }
 }
 
 @Suite struct LessonTests {
-  /// Method: the card closes with the lesson's own key and comes back with it; the task stays above the keys. Without a
-  /// lesson the key tells why it does nothing.
-  @Test func theCardOpensAndCloses() throws {
-    var state = try Teaching.state(try Teaching.play())
-    #expect(state.text.contains("Break it, step 1 of 2"))
-    #expect(Checkout.press("T", on: &state) == [])
-    #expect(state.layers.isEmpty)
-    #expect(state.text.contains("1/2  Crash shop after pay has charged"))
+  /// Method: the text is on the screen beside every node, and the lab takes its keys meanwhile.
+  @Test(arguments: [(160, 48), (120, 35), (80, 24)]) func theTextCoversNothing(width: Int, height: Int) throws {
+    var state = try Teaching.state(try Teaching.play(), width: width, height: height)
+    let layout = LabLayout(state)
+    for (_, area) in layout.panes { #expect(!layout.panel.contains(Point(x: area.x, y: area.y))) }
+    #expect(state.text.contains("The card is charged") && state.text.contains("Crash shop after pay"))
+    #expect(Checkout.press("g", on: &state) == [.go(to: 0)])
     _ = Checkout.press("T", on: &state)
-    #expect(state.text.contains("What if shop dies"))
+    #expect(LabLayout(state).panes.map(\.area) == layout.panes.map(\.area))
+  }
+
+  @Test func withoutALessonItsKeySaysSo() throws {
     var free = try Checkout.state()
     _ = Checkout.press("T", on: &free)
     #expect(free.notice.contains("no lesson is open"))
   }
 
-  /// Method: each key of the card asks for what its line says.
-  @Test func everythingIsOneKeyAway() throws {
-    let wishes: [(String, LessonWish)] = [("h", .hint), ("p", .solution), ("a", .again), ("s", .search)]
-    for (key, wish) in wishes {
-      var state = try Teaching.state(try Teaching.play(step: 1))
-      #expect(Checkout.press(key, on: &state) == [.lesson(wish)])
-    }
-    var done = try Teaching.state(try Teaching.play(.done), .right)
-    #expect(Checkout.press([.enter], on: &done) == [.lesson(.goOn)])
-    var state = try Teaching.state(try Teaching.play())
-    #expect(Checkout.press("l", on: &state) == [.quit(keepsScreen: false)])
+  @Test(arguments: [
+    (1, LessonPlay.Stage.open, "Th", LessonWish.hint), (1, .open, "Tp", .solution), (1, .open, "Ta", .again),
+    (1, .open, "Ts", .search), (2, .open, "A", .apply), (2, .open, "TA", .apply), (2, .asked, "T2", .choose(1)),
+    (0, .done, "Tn", .goOn), (2, .done, "Tn", .nextLesson),
+  ])
+  func eachKeyAsksForWhatItSays(step: Int, stage: LessonPlay.Stage, keys: String, wish: LessonWish) throws {
+    var state = try Teaching.state(try Teaching.play(step: step, stage))
+    #expect(Checkout.press(keys, on: &state) == [.lesson(wish)])
   }
 
-  /// Method: letters of an answer are no keys of the card; a wrong answer leaves the question open, `Esc` leads to the
-  /// card and to the lab.
-  @Test func questionsAreAnsweredByTyping() throws {
+  /// Method: a question appears while keys are typed for the lab. They reach the lab.
+  @Test(arguments: [0, 2]) func aQuestionTakesNoKeys(step: Int) throws {
+    var state = try Teaching.state(try Teaching.play(step: step, .asked), .reached)
+    #expect(state.layers.isEmpty && state.text.contains(step == 0 ? "Who asks for the order" : "2  once"))
+    #expect(Checkout.press("2g", on: &state) == [.go(to: 0)])
+  }
+
+  @Test func aKeyThatThePanelDoesNotKnowGoesToTheLab() throws {
+    var state = try Teaching.state(try Teaching.play())
+    #expect(Checkout.press("Tg", on: &state) == [.go(to: 0)] && state.lesson?.hasKeys == false)
+  }
+
+  @Test func aWrongChoiceShowsItsReason() throws {
+    let turn = LessonTurn.answered("twice", .wrong("The key is the same."))
+    let state = try Teaching.state(try Teaching.play(step: 2, .asked), turn)
+    #expect(state.text.contains("No, it is not \"twice\". The key is the same.") && state.text.contains("2  once"))
+  }
+
+  /// Method: a question without choices, as lessons of earlier releases have them. Its letters are no keys.
+  @Test func aQuestionWithoutChoicesIsAnsweredByTyping() throws {
     var state = try Teaching.state(try Teaching.play(.asked), .reached)
-    #expect(state.text.contains("Who asks for the order"))
-    #expect(Checkout.press("help", on: &state) == [])
-    #expect(state.text.contains("your answer: help"))
-    #expect(Checkout.press([.enter], on: &state) == [.lesson(.answer("help"))])
-    _ = update(&state, .lesson(try Teaching.play(.asked), .wrong("help")))
-    #expect(state.text.contains("No, it is not \"help\""))
-    _ = Checkout.press([.escape], on: &state)
-    #expect(Checkout.press("h", on: &state) == [.lesson(.hint)])
-    #expect(state.layers.isEmpty)
+    #expect(Checkout.press("TwThelp", on: &state) == [])
+    #expect(state.text.contains("your answer: Thelp") && state.text.contains("Who asks for the order"))
+    #expect(Checkout.press([.enter], on: &state) == [.lesson(.answer("Thelp"))])
   }
 
-  /// Method: whoever looks at the card first and then answers still sees the question; the line of the task names its
-  /// key only while that is one.
-  @Test func theQuestionStaysWhileItIsAnswered() throws {
-    var state = try Teaching.state(try Teaching.play(.asked), .reached, width: 100, height: 30)
-    #expect(!state.text.contains("T answers"))
-    _ = Checkout.press([.escape], on: &state)
-    #expect(state.text.contains("T answers"))
-    _ = Checkout.press("w", on: &state)
-    #expect(state.text.contains("Task complete. One question:") && state.text.contains("your answer:"))
-    #expect(Checkout.press("T", on: &state).isEmpty && !state.text.contains("your answer: T"))
+  @Test func aStepShowsItsEditAndHidesTheFutureUntilItIsDone() throws {
+    var state = try Teaching.state(try Teaching.play(step: 2), width: 120, height: 35)
+    #expect(state.text.contains("+ horizon: 1m") && state.text.contains("A apply this edit"))
+    #expect(state.hidesFuture && state.look.overlay == .coupling)
+    _ = update(&state, .lesson(try Teaching.play(step: 2, .done), .answered("once", .right)))
+    #expect(!state.hidesFuture && state.text.contains("Next lesson: Break it"))
   }
 
-  /// Method: somebody who is in a menu when the goal is reached finds the card below it, and one card at most.
-  @Test func nobodyIsInterrupted() throws {
-    var state = try Teaching.state(try Teaching.play())
-    _ = Checkout.press("TS", on: &state)
-    _ = update(&state, .lesson(try Teaching.play(.done), .reached))
-    #expect(state.layers.count == 2)
-    #expect(state.text.contains("done: T continues"))
-    _ = Checkout.press([.escape], on: &state)
-    #expect(state.text.contains("Money is gone"))
-    _ = update(&state, .lesson(try Teaching.play(step: 1), .step))
-    #expect(state.layers.count == 1)
-  }
-
-  /// Method: on a small screen every line of the text is seen by going down, and then the lines to choose.
-  @Test func smallScreensScroll() throws {
-    var state = try Teaching.state(try Teaching.play(hints: 3), width: 40, height: 10)
+  /// Method: on a small screen every line of the text is seen by going down.
+  @Test(arguments: [(40, 10), (60, 16), (80, 24)]) func smallScreensScroll(width: Int, height: Int) throws {
+    var state = try Teaching.state(try Teaching.play(hints: 3), width: width, height: height)
+    _ = Checkout.press("T", on: &state)
     var seen = state.text
     for _ in 0..<30 {
       _ = Checkout.press([.down], on: &state)
       seen += state.text
     }
-    let words = ["The card is", "break it with f", "> finds the moment", "Hint 1", "Hint 3", "leave; you"]
-    for word in words { #expect(seen.contains(word), "\(word) is never seen") }
+    for word in ["The card is", "finds the moment", "Hint 1", "Hint 3"] {
+      #expect(seen.contains(word), "\(word) is never seen")
+    }
   }
 
   /// Method: panes count once their focus is used, menus when they open; a new step begins without any.
   @Test func whatIsOpenedCounts() throws {
     var state = try Teaching.state(try Teaching.play())
     #expect(state.lesson?.opened == [])
-    _ = Checkout.press("T2", on: &state)
+    _ = Checkout.press("2", on: &state)
     _ = update(&state, .explained(Checkout.explanation))
     #expect(state.lesson?.opened == [.inspector, .why])
     _ = update(&state, .lesson(try Teaching.play(step: 1), .step))

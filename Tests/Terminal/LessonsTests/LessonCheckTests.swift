@@ -20,6 +20,8 @@ import Testing
     ("[until: times(charge) = 1]", "[until: times(charge) = 7]", "5 `solution`: `times(charge) = 7` never becomes"),
     ("way: [go: end]", "way: [next]", "11 `way` does not lead to the dead end"),
     ("<nextNotable>", "<nextNoteable>", "11 there is no action `nextNoteable`"),
+    ("done: There", "edit: shop.yaml\n    done: There", "5 the `edit` changes nothing"),
+    ("done: Twice", "choices: [right: 2, right: 3]\n    done: Twice", "11 the choice '3' is marked right"),
     ("hints: [a, b, c]", "hints: [a, b]", "5 a step needs three hints; this one has 2"),
     ("{crash: pay, restart: 1s}", "{crash: pai, restart: 1s}", "11 `solution`: no node is named `pai`"),
   ])

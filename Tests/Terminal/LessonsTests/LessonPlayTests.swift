@@ -25,7 +25,7 @@ import Testing
   ])
   func `an action is chosen by its words of today or of the first release`(written: String, chosen: String) throws {
     let text = "nodes:\n  web: {kind: client, do: [{call: shop}]}\n  shop: {do: [{send: jobs}]}\n"
-    let play = try begin().play
+    var play = try begin().play
     var practice = try #require(Practice(Lab.load(Array(text.utf8), file: "a.yaml")))
     while !practice.session.isOver, (try? play.carryOut(Move("choose \(written)"), in: &practice)) == nil {
       practice.session.go(to: practice.session.moment.step + 1)
@@ -62,13 +62,13 @@ import Testing
     try play.solve(in: &practice)
     _ = play.goOn()
     try play.beginStep(in: &practice)
-    let isTooEarly = !play.answer("2", in: practice)
+    let isTooEarly = play.answer("2", in: practice) != .right
     #expect(isTooEarly, "nothing is asked yet")
     _ = try does("fault {crash: pay, restart: 1s}", &play, &practice)
     #expect(try does("go end", &play, &practice) == .reached)
     #expect(play.stage == .asked)
     let answers = ["1", " 2 "].map { play.answer($0, in: practice) }
-    #expect(answers == [false, true])
+    #expect(answers == [.wrong(nil), .right])
     #expect(play.isDone)
   }
 

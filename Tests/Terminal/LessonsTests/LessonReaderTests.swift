@@ -50,7 +50,11 @@ import Testing
     ("done: There", "dune: There", 10, 5, "a step has no `dune`"),
     ("[until: times(charge) = 1]", "[untl: times(charge) = 1]", 9, 16, "there is no move `untl`"),
     ("title: Twice\n", "", 1, 1, "`title` is missing here"),
-    ("value: times(charge)", "within: 1", 15, 10, "a question needs an `answer`, or a `value` to compare with"),
+    ("value: times(charge)", "within: 1", 15, 10, "a question needs `choices`, an `answer`, or a `value`"),
+    ("value: times(charge)", "choices: [right: a]", 16, 14, "`choices` must be a list of 2 to 9 answers"),
+    ("value: times(charge)", "choices: [right: a, wrong: b]", 16, 25, "`because` is missing here"),
+    ("value: times(charge)", "edit: b.yaml", 16, 11, "the folder has no design `b.yaml`"),
+    ("value: times(charge)", "view: map", 16, 11, "there is no view `map`"),
   ])
   func `a mistake is told with its place`(
     _ old: String, _ new: String, _ line: Int, _ column: Int, _ message: String

@@ -111,6 +111,9 @@ extension AppState {
   /// True while the learner is guessing: the timeline and the charts then end at the current step.
   var hidesFuture: Bool { lesson.map { $0.play.step.isGuess && $0.play.stage != .done } ?? false }
 
+  /// Opens the panel of a lesson.
+  public mutating func teach(_ desk: LessonDesk) { lesson = desk }
+
   /// Shows what became of the lesson, without interrupting what the learner is doing.
   mutating func turn(to play: LessonPlay, _ turn: LessonTurn?) {
     lesson?.turn(to: play, turn)

@@ -1,3 +1,4 @@
+import Reporting
 import Stepping
 
 /// Matches what a learner types with the answers of a question.

@@ -70,7 +70,7 @@ extension LabLoop {
 
   private func carryOutBeside(_ wish: LessonWish, in room: LessonRoom) {
     let isUnicode = state.glyphs == .unicode
-    let style = TextStyle(isColoured: false, glyphs: isUnicode ? .unicode : .ascii, width: state.width - 4)
+    let style = TextStyle(isColoured: false, glyphs: isUnicode ? .unicode : .ascii, width: state.reportWidth)
     let copy = LessonCopy(
       play: room.play, practice: room.practice, news: room.news, design: wish == .again ? room.designOfStep : nil,
       style: style)

@@ -128,7 +128,7 @@ enum Teaching {
   @Test func aStepShowsItsEditAndHidesTheFutureUntilItIsDone() throws {
     var state = try Teaching.state(try Teaching.play(step: 2), width: 120, height: 35)
     #expect(state.text.contains("+ horizon: 1m") && state.text.contains("A apply this edit"))
-    #expect(state.hidesFuture && state.look.overlay == .coupling)
+    #expect(state.hidesFuture && state.view == .coupling)
     _ = update(&state, .lesson(try Teaching.play(step: 2, .done), .answered("once", .right)))
     #expect(!state.hidesFuture && state.text.contains("Next lesson: Break it"))
   }
@@ -153,7 +153,7 @@ enum Teaching {
     #expect(state.lesson?.opened == [])
     _ = Checkout.press("2", on: &state)
     _ = update(&state, .explained(Checkout.explanation))
-    #expect(state.lesson?.opened == [.inspector, .why])
+    #expect(state.lesson?.opened == [.inspector, .graph, .why])
     _ = update(&state, .lesson(try Teaching.play(step: 1), .step))
     #expect(state.lesson?.opened == [])
   }

@@ -1,5 +1,5 @@
-import LabGraph
 public import Lessons
+import Stepping
 
 /// What a learner asks of the lesson beside the lab.
 public enum LessonWish: Equatable, Sendable {
@@ -80,13 +80,22 @@ public struct LessonDesk: Sendable {
     if !opened.contains(view) { opened.append(view) }
   }
 
-  /// The pane that has the focus while a key is pressed, and what lies over the graph.
-  mutating func open(_ pane: Pane, _ overlay: Overlay) {
+  /// The pane that has the focus while a key is pressed, and the view in the main pane.
+  mutating func open(_ pane: Pane, _ view: LabView) {
     open(pane.view)
-    switch overlay {
-    case .state: break
-    case .coupling: open(.coupling)
-    case .progress: open(.progress)
+    open(view.lessonView)
+  }
+}
+
+extension LabView {
+  /// As lessons call it.
+  fileprivate var lessonView: View {
+    switch self {
+    case .run: .graph
+    case .coupling: .coupling
+    case .safety, .requests: .progress
+    case .load: .load
+    case .replicas: .log
     }
   }
 }
@@ -119,13 +128,17 @@ extension AppState {
     lesson?.turn(to: play, turn)
     if turn == .reached { playback.isPlaying = false }
     guard turn == .step else { return }
-    (layers, playback.isPlaying) = ([], false)
+    (layers, playback.isPlaying, isInspecting, isEnlarged, focus, bottom) = ([], false, false, false, .graph, .events)
     if let view = play.step.view { show(view) }
   }
 
   /// Opens a view that the lesson speaks of.
   public mutating func show(_ view: View) {
-    if view == .graph || view == .coupling { show(overlay: view == .graph ? .state : .coupling) }
-    if let pane = Pane.allCases.first(where: { $0.view == view }) { focus(on: pane) }
+    if let main = LabView.allCases.first(where: { $0.lessonView == view }) {
+      switchView(to: main)
+      if view == .log, let log = moment.logs.first, logsOfSelection.isEmpty { selection = log.place }
+    } else if let pane = Pane.allCases.first(where: { $0.view == view }) {
+      focus(on: pane)
+    }
   }
 }

@@ -45,6 +45,29 @@ extension AppState {
     return Rect(x: 0, y: 1, width: width, height: max(0, height - 3))
   }
 
+  /// Where a floating menu may lie. It leaves the panel visible, unless it needs the rows for its items.
+  func space(besideLessonFor menu: Menu?, in layout: LabLayout) -> Rect {
+    let screen = Rect(x: 0, y: 0, width: width, height: height)
+    guard lesson != nil, size >= .standard else { return menu?.space(in: screen) ?? screen }
+    let isColumn = layout.panel.width < width
+    if !isColumn, menu?.page.isEmpty != false { return screen }
+    return isColumn ? screen.cut(left: layout.panel.width).1.cut(bottom: 2).1 : screen.cut(top: layout.panel.y).0
+  }
+
+  /// The columns that a search's report may take.
+  public var reportWidth: Int { space(besideLessonFor: nil, in: LabLayout(self)).width - 4 }
+
+  /// A click gives the keys to the panel or takes them back, and the wheel scrolls it. False outside the panel.
+  mutating func clickLesson(_ press: MousePress) -> Bool {
+    let isInside = lesson != nil && lessonArea(in: LabLayout(self)).contains(press.point)
+    switch press.button {
+    case .wheelUp, .wheelDown: if isInside { scrollLesson(by: press.button == .wheelUp ? -1 : 1) }
+    case .left, .right: lesson?.hasKeys = isInside
+    case .release: break
+    }
+    return isInside
+  }
+
   private var isTyping: Bool {
     switch layers.last {
     case .prompt: true
@@ -64,7 +87,7 @@ extension AppState {
     return true
   }
 
-  mutating func scrollLesson(by rows: Int) {
+  private mutating func scrollLesson(by rows: Int) {
     guard let passed = lesson?.passed, let most = LessonPanel(self)?.parts(in: lessonArea(in: LabLayout(self))).most
     else { return }
     lesson?.passed = min(max(0, min(passed, most) + rows), most)

@@ -133,7 +133,9 @@ public struct LessonPlay: Sendable {
   /// Continues the step on an edited design, at the start of the scenario that the learner was in.
   public mutating func adopt(_ edited: Practice, in practice: inout Practice) {
     let branches = practice.session.history.branches
-    let names = [practice.session.point.branch, start.branch].filter(branches.indices.contains).map { branches[$0].name }
+    let names = [practice.session.point.branch, start.branch].filter(branches.indices.contains).map {
+      branches[$0].name
+    }
     let selected = practice.selection.map { practice.session.graph.name(of: $0) }
     practice.replace(with: edited)
     practice.selection = selected.flatMap(practice.place)

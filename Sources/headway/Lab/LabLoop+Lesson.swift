@@ -62,7 +62,9 @@ extension LabLoop {
     case .choose(let position):
       let verdict = room.play.choose(position)
       handle(.lesson(room.play, .answered(room.play.step.question?.choices[position].text ?? "", verdict)))
-    case .nextLesson: (self.room?.wantsNext, ending) = (true, .changed)
+    case .nextLesson:
+      self.room?.wantsNext = true
+      ending = .changed
     case .goOn, .again, .apply, .solution, .search: return carryOutBeside(wish, in: room)
     }
     self.room?.play = room.play

@@ -64,7 +64,8 @@ import Testing
   @Test func `the finding of a poison is not the crash that the task asks for`() throws {
     let (early, start) = try play("05-dual-write-and-outbox", step: 1, "apply", "go end")
     #expect(early.nearMiss(in: start) == nil)
-    let (play, practice) = try play("05-dual-write-and-outbox", step: 1, "apply", "fault {poison: shop/order}", "go end")
+    let (play, practice) = try play(
+      "05-dual-write-and-outbox", step: 1, "apply", "fault {poison: shop/order}", "go end")
     let miss = try #require(play.nearMiss(in: practice))
     #expect(miss.contains("poison") && miss.contains("needs a `crash` fault at `shop`"))
   }

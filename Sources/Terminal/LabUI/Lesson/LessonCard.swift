@@ -59,7 +59,8 @@ struct LessonCard {
   private var warning: String {
     switch desk.turn {
     case .deadEnd(let text, let branch):
-      "\(text)\nYou are back where the step began." + (branch.map { " Your attempt is kept as the branch \($0)." } ?? "")
+      "\(text)\nYou are back where the step began."
+        + (branch.map { " Your attempt is kept as the branch \($0)." } ?? "")
     case .answered(let answer, .wrong(let reason)): "No, it is not \"\(answer)\". \(reason ?? "Look again.")"
     case .trouble(let message): message
     case .step, .hint, .edited, .nearMiss, .reached, .answered(_, .right), .solved: desk.nearMiss ?? ""
@@ -69,7 +70,8 @@ struct LessonCard {
   private func addEdit(to page: inout Page) {
     guard !desk.edit.isEmpty else { return }
     page.add([StyledLine("The edit:", Style(.plain, bold: true))])
-    page.add(rows: desk.edit.map { StyledLine(" \($0.isAdded ? "+" : "-") \($0.text)", Style($0.isAdded ? .good : .bad)) })
+    page.add(
+      rows: desk.edit.map { StyledLine(" \($0.isAdded ? "+" : "-") \($0.text)", Style($0.isAdded ? .good : .bad)) })
   }
 
   /// What the step means; at the end of the lesson, what all of it does.
@@ -115,7 +117,9 @@ struct LessonCard {
     if play.stage == .asked, choices.isEmpty {
       options.append(Option(key: .character("w"), name: "type the answer", effect: .prompt(Prompt(.answer))))
     }
-    if !desk.edit.isEmpty { options.append(Option(key: Self.applyKey, name: "apply this edit", effect: .command(.lesson(.apply)))) }
+    if !desk.edit.isEmpty {
+      options.append(Option(key: Self.applyKey, name: "apply this edit", effect: .command(.lesson(.apply))))
+    }
     if play.step.search != nil { options.append(option("s", "run the search", .search)) }
     if play.hints < play.step.hints.count { options.append(option("h", "hint", .hint)) }
     return options + [option("p", "solution", .solution)] + leaving

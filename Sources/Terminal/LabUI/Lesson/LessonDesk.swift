@@ -136,7 +136,7 @@ extension AppState {
   public mutating func show(_ view: View) {
     if let main = LabView.allCases.first(where: { $0.lessonView == view }) {
       switchView(to: main)
-      if view == .log, let log = moment.logs.first, logsOfSelection.isEmpty { selection = log.place }
+      if view == .log, let place = moment.logs.first?.place, logsOfSelection.isEmpty { selection = place }
     } else if let pane = Pane.allCases.first(where: { $0.view == view }) {
       focus(on: pane)
     }

@@ -80,7 +80,8 @@ extension AppState {
     guard let parts = LessonPanel(self)?.parts(in: lessonArea(in: LabLayout(self))) else { return false }
     let page = max(1, parts.text.height - 1)
     let distances: [Key: Int] = [
-      .down: 1, .character("j"): 1, .up: -1, .character("k"): -1, .pageDown: page, .character(" "): page, .pageUp: -page,
+      .down: 1, .character("j"): 1, .up: -1, .character("k"): -1, .pageDown: page, .character(" "): page,
+      .pageUp: -page,
     ]
     guard let rows = distances[key] else { return false }
     scrollLesson(by: rows)

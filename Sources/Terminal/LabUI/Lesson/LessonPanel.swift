@@ -69,7 +69,9 @@ struct LessonPanel {
     grid.fill(area, with: .blank)
     let parts = parts(in: area)
     if hasBorder(area) { drawBorder(into: &grid, in: area, parts) }
-    let shown = [(parts.rows.dropFirst(min(desk.passed, parts.most)), parts.text), (parts.footerRows[...], parts.footer)]
+    let shown = [
+      (parts.rows.dropFirst(min(desk.passed, parts.most)), parts.text), (parts.footerRows[...], parts.footer),
+    ]
     for (rows, area) in shown {
       for (row, line) in rows.prefix(area.height).enumerated() {
         grid.write(line, at: Point(x: area.x, y: area.y + row), limit: area.width, glyphs: glyphs)

@@ -69,8 +69,6 @@ steps:
       This is the same plan with one change: the refund has no `key`. `ship` has
       refused the order again, and `pay` has just refunded the money. Its reply
       has not reached `shop` yet.
-
-      This run needs both faults. If the lab asks, add the crash as well.
     task: Crash `pay` now, and go to the end of the run.
     begin: ["design refund-without-key.yaml", select web, "fault {poison: ship/parcel}", until times(refunded) = 1]
     goal: seen(DUP, refunded) and ended

@@ -37,7 +37,7 @@ steps:
 
       Here the controller is down for 30 seconds. Without another fault, that has
       no effect: the leader and its followers carry on. So crash the leader as
-      well. If the lab asks, keep both faults.
+      well.
     task: Crash broker 1, and find out when the third order gets through.
     view: log
     begin: [run the-controller-is-away, go start, select orders, "until times(orders) = 2"]

@@ -133,6 +133,13 @@ enum Teaching {
     #expect(!state.hidesFuture && state.text.contains("Next lesson: Break it"))
   }
 
+  @Test func anEditThatIsOutOfSightIsShownFirst() throws {
+    var state = try Teaching.state(try Teaching.play(step: 2), width: 60, height: 16)
+    #expect(!state.text.contains("+ horizon"))
+    #expect(Checkout.press("A", on: &state) == [] && state.text.contains("+ horizon"))
+    #expect(Checkout.press("A", on: &state) == [.lesson(.apply)])
+  }
+
   /// Method: on a small screen every line of the text is seen by going down.
   @Test(arguments: [(40, 10), (60, 16), (80, 24)]) func smallScreensScroll(width: Int, height: Int) throws {
     var state = try Teaching.state(try Teaching.play(hints: 3), width: width, height: height)

@@ -13,7 +13,7 @@ extension AppState {
     }
     guard desk.hasKeys else {
       let applies = key == LessonCard.applyKey && !desk.edit.isEmpty && layers.isEmpty && keys.action(for: key) == nil
-      return applies ? [.lesson(.apply)] : nil
+      return applies ? applyEdit() : nil
     }
     if let option = key == .enter ? card.mainOption : card.options.first(where: { $0.key == key }) {
       // The result of a search is read with the lab's keys, and an edit is tried with them.
@@ -27,6 +27,17 @@ extension AppState {
     }
     lesson?.hasKeys = false
     return key == .escape || key == .enter ? [] : nil
+  }
+
+  /// A low panel may have the changed lines out of sight, and then shows them first.
+  private mutating func applyEdit() -> [Command] {
+    let area = LabLayout(self).panel
+    guard area.height < 18, lesson?.passed == 0, let parts = LessonPanel(self)?.parts(in: area), parts.most > 0,
+      !parts.text.isEmpty
+    else { return [.lesson(.apply)] }
+    lesson?.passed = parts.most
+    notice = "\(LessonCard.applyKey.name) again applies the edit"
+    return []
   }
 
   mutating func toggleLesson() {

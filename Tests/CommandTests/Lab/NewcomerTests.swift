@@ -214,8 +214,7 @@ import Testing
     let lab = try open(["learn", "16"])
     try lab.press("f", until: "6  crash w1 of orders/log")
     try lab.press("6", until: "✗ w1 crashed")
-    try lab.press("2", until: "Inspector")
-    lab.expect("orders/log/w1  crashes", not: "broker 1", "orders/log/5")
+    lab.expect("branch crash-orders/log/w1", "orders/log/w1  crashes", not: "broker 1", "orders/log/5")
   }
 
   @Test func aPlainLessonWrapsBetweenWordsAndTakesWhatIsSeen() throws {

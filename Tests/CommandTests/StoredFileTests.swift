@@ -47,7 +47,7 @@ import Testing
     ("0.2.0", "replay infra/run.json", 0, "The same run: 45 steps, 1 state hash equal."),
     ("0.2.0", "record run-from-lab.json --step 40 --still text", 0, "branch heal-mailer 7/7  step 40/232"),
     ("0.2.0", "check infra/template.yaml", 0, "the one expectation holds"),
-    ("0.2.0", "learn", 0, "See the graph                        done"),
+    ("0.2.0", "learn", 0, " 1  done  See the graph"),
   ])
   func aCommandOpensWhatOneReleaseHas(release: String, command: String, status: Int, expected: String) throws {
     try StoredFiles(release).expect(command, status, expected)

@@ -10,7 +10,10 @@ import Stepping
 public func update(_ state: inout AppState, _ event: AppEvent) -> [Command] {
   let selected = state.selection
   defer {
-    if case .input = event, state.selection != selected || state.selectedEdge != nil { state.isInspecting = true }
+    // In a lesson the inspector would replace the events, which its questions are about.
+    if case .input = event, state.lesson == nil, state.selection != selected || state.selectedEdge != nil {
+      state.isInspecting = true
+    }
     state.refreshSplit()
     state.refreshDrawing()
     state.refreshLanes()
@@ -85,6 +88,7 @@ extension AppState {
   }
 
   mutating func press(_ key: Key) -> [Command] {
+    if let commands = pressInLesson(key) { return commands }
     switch layers.last {
     case .menu(let menu): return press(key, in: menu)
     case .prompt(let prompt): return press(key, in: prompt)
@@ -106,7 +110,7 @@ extension AppState {
       selectedEdge = nil
       return []
     }
-    defer { lesson?.open(focus, look.overlay) }
+    defer { lesson?.open(focus, view) }
     return perform(action)
   }
 
@@ -150,7 +154,7 @@ extension AppState {
     case .bookmarks, .compare, .faultMenu, .scenarioMenu, .branchMenu, .palette, .help, .settings, .copy,
       .export:
       if let menu = Self.menus[action] { open(.menu(menu(self))) }
-    case .lesson: openLesson()
+    case .lesson: toggleLesson()
     case .sideBySide: return toggleSplit()
     case .explain: return riddle.map { [.explain($0)] } ?? []
     case .editSource: return [.edit(selection)]

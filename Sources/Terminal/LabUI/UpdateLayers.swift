@@ -7,11 +7,6 @@ import Stepping
 /// Keys while a menu or a prompt is open.
 extension AppState {
   mutating func press(_ key: Key, in menu: Menu) -> [Command] {
-    // The task line names this key, whatever card is open.
-    if lesson != nil, !menu.isLesson, menu.filter == nil, keys.action(for: key) == .lesson {
-      layers = []
-      return perform(.lesson)
-    }
     var menu = menu
     if !menu.page.isEmpty, menu.scroll(key, extent(of: menu)) {
       layers[layers.count - 1] = .menu(menu)
@@ -38,13 +33,8 @@ extension AppState {
       return accept(prompt)
     // Backspace in an empty prompt leaves it, as in other programs with a `/`.
     case .backspace where prompt.text.isEmpty: return closeLayer()
-    case .character(let letter)
-    where prompt.purpose == .answer && prompt.text.isEmpty && keys.action(for: key) == .lesson:
-      var prompt = prompt
-      prompt.heldBack = String(letter)
-      replace(prompt)
     case .up, .down, .pageUp, .pageDown:
-      guard prompt.purpose != .answer || !scrollBelow(key), key == .up || key == .down else { break }
+      guard key == .up || key == .down else { break }
       var prompt = prompt
       prompt.recall(by: key == .up ? 1 : -1, among: sentPrompts.filter { $0.purpose == prompt.purpose }.map(\.text))
       replace(prompt)
@@ -66,12 +56,8 @@ extension AppState {
     open(.prompt(prompt))
   }
 
-  /// The one menu that is seen: that which takes the keys, or the question that is being answered. Others wait.
-  var card: Menu? {
-    let isAnswering = if case .prompt(let prompt) = layers.last { prompt.purpose == .answer } else { false }
-    guard case .menu(let menu) = layers.dropLast(isAnswering ? 1 : 0).last else { return nil }
-    return asSeen(menu)
-  }
+  /// The one menu that is seen: that which takes the keys. Others wait.
+  var card: Menu? { if case .menu(let menu) = layers.last { menu } else { nil } }
 
   /// The prompt on top, after a change of its text.
   mutating func replace(_ prompt: Prompt) {
@@ -88,7 +74,7 @@ extension AppState {
     return item?.effect.map { carryOut($0) } ?? []
   }
 
-  private mutating func carryOut(_ effect: Menu.Effect) -> [Command] {
+  mutating func carryOut(_ effect: Menu.Effect) -> [Command] {
     switch effect {
     case .action(let action):
       recent = [action] + recent.filter { $0 != action }.prefix(4)
@@ -99,8 +85,7 @@ extension AppState {
     case .command(let command): return [command]
     case .pick(let draft): return pick(draft)
     case .prompt(let prompt):
-      // An answer is typed below its question.
-      if prompt.purpose == .answer { openLesson() } else { open(.prompt(prompt)) }
+      open(.prompt(prompt))
       return []
     case .show(let point): return jump(to: point)
     case .renameBranch(let position):
@@ -117,25 +102,8 @@ extension AppState {
   }
 
   func extent(of menu: Menu) -> (seen: Int, most: Int) {
-    let (popup, space) = place(asSeen(menu), in: LabLayout(self))
+    let (popup, space) = place(menu, in: LabLayout(self))
     return popup.extent(in: space, glyphs: glyphs)
-  }
-
-  /// While an answer is typed, letters choose no line of the card: then it has none.
-  func asSeen(_ menu: Menu) -> Menu {
-    guard menu.isLesson, case .prompt? = layers.last else { return menu }
-    var menu = menu
-    menu.items = [Menu.Item(label: "Type your answer below. Press Esc for hints or to look at the lab.", effect: nil)]
-    menu.cursor = -1
-    return menu
-  }
-
-  /// A question may be longer than the screen, and is read while its answer is typed.
-  private mutating func scrollBelow(_ key: Key) -> Bool {
-    let position = layers.count - 2
-    guard layers.indices.contains(position), case .menu(var menu) = layers[position] else { return false }
-    defer { layers[position] = .menu(menu) }
-    return menu.scroll(key, extent(of: menu))
   }
 
   mutating func closeLayer() -> [Command] {
@@ -159,7 +127,7 @@ extension AppState {
       }
       return [.go(to: step)]
     case .planFault: return [.plan(prompt.text)]
-    case .answer: return [.lesson(.answer(prompt.text, behind: prompt.heldBack))]
+    case .answer: return [.lesson(.answer(prompt.text))]
     case .designPath: return [.openBeside(prompt.text)]
     case .watch:
       focus(on: .properties)

@@ -18,12 +18,13 @@ public func view(_ state: AppState, into grid: inout Grid) {
   TitleLine(state).draw(into: &grid, in: layout.title)
   for (pane, area) in layout.panes { draw(pane, of: state, in: area, layout, into: &grid) }
   if let split = state.split { SplitView(state: state, split: split, layout: layout).draw(into: &grid) }
-  TaskLine(state)?.draw(into: &grid, in: layout.task)
-  let hints = state.layerHints ?? state.hints.map(\.hint)
+  LessonPanel(state)?.draw(into: &grid, in: layout.panel)
+  let hints = state.lessonHints ?? state.layerHints ?? state.hints.map(\.hint)
   KeyBar(hints).draw(into: &grid, in: layout.keyBar, glyphs: state.glyphs)
   drawNotice(of: state, in: layout.notice, into: &grid)
   if let why = state.dockedExplanation(in: layout) { draw(why, of: state, layout, isFocused: false, into: &grid) }
   if let card = state.card { draw(card, of: state, layout, isFocused: true, into: &grid) }
+  if state.lesson?.hasKeys == true { LessonPanel(state)?.draw(into: &grid, in: state.lessonArea(in: layout)) }
 }
 
 func draw(_ menu: Menu, of state: AppState, _ layout: LabLayout, isFocused: Bool, into grid: inout Grid) {
@@ -68,7 +69,7 @@ private func viewTiny(_ state: AppState, into grid: inout Grid) {
   for (row, line) in [head, event].enumerated() where row < rows && !(row == 0 && isNarrow) {
     grid.write(line, at: Point(x: 0, y: row), limit: grid.width, glyphs: state.glyphs)
   }
-  TaskLine(state)?.draw(into: &grid, in: Rect(x: 0, y: 3, width: grid.width, height: rows > 3 ? 1 : 0))
+  LessonPanel(state)?.draw(into: &grid, in: grid.bounds.cut(top: 3).1)
   guard rows > 2 else { return }
   if state.notice.isEmpty, state.storageTrouble == nil, state.layers.isEmpty {
     let bar = Rect(x: 0, y: 2, width: grid.width, height: 1)

@@ -28,7 +28,7 @@ public struct Page: Sendable {
   /// Adds lines with columns in them, which are never joined.
   public mutating func add(rows: [StyledLine]) { paragraphs += rows.map { [$0] } }
 
-  func rows(in width: Int, glyphs: GlyphSet) -> [StyledLine] {
+  public func rows(in width: Int, glyphs: GlyphSet) -> [StyledLine] {
     paragraphs.flatMap { lines in
       if lines.allSatisfy({ TextWidth.of($0.text, glyphs: glyphs) <= width }) { return lines }
       let blank = StyledLine.Piece(" ", .plain)

@@ -105,7 +105,8 @@ struct GalleryLoop {
       if case .lesson(let lesson, _, _) = entry.content {
         ending = try LabLoop.run(LessonRoom(lesson, crew: SideWork.crew), on: screen)
         records = LearnFile()?.records() ?? []
-        read(position)
+        // The learner may have gone on to later lessons.
+        for lesson in state.entries.indices where state.entries[lesson].shelf == .lessons { read(lesson) }
       }
       var left: LabLoop?
       while case .changed = ending {

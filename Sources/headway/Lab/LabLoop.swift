@@ -48,7 +48,6 @@ final class LabLoop {
   private(set) var keeper: SessionKeeper?
   var ending: Ending?
   private var clicks = ClickPace()
-  private var question = UnreadQuestion()
 
   init(
     session: LabSession, design: LabDesign, terminal: Terminal, state: AppState, keeper: SessionKeeper?
@@ -80,7 +79,6 @@ final class LabLoop {
         work?.letGo()
         return ending
       }
-      passOverKeysAhead()
       terminal.present(state.frame())
       let frameWait = state.frameMilliseconds.map { max(0, $0 - Int(Self.milliseconds() - lastTick)) }
       let wait = work == nil ? frameWait : min(frameWait ?? .max, Self.sideWorkWait)
@@ -121,19 +119,8 @@ final class LabLoop {
     if let isChanged = file?.news() { handle(.fileChanged(isChanged)) }
   }
 
-  /// Reads to the end of what was typed ahead of a question, just before it comes into sight.
-  private func passOverKeysAhead() {
-    guard question.isHidden else { return }
-    for _ in 0..<4_096 {
-      guard ending == nil, let input = terminal.next(within: 0) else { break }
-      take(.input(input))
-    }
-    question.show()
-  }
-
   /// One thing that happens, and what it means to the lesson.
   private func take(_ event: AppEvent) {
-    if case .input(let input) = event, question.keepsAway(input, at: Self.milliseconds()) { return }
     handle(event)
     lookAfterLesson()
     lookAfterSplit()
@@ -143,7 +130,6 @@ final class LabLoop {
     var event = event
     if case .input(let input) = event { event = .input(clicks.marked(input, at: Self.milliseconds())) }
     for command in update(&state, event) { perform(command) }
-    if case .lesson(_, _?) = event, case .prompt? = state.layers.last { question.open() }
   }
 
   private func perform(_ command: Command) {

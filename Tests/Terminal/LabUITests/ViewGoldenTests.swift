@@ -57,8 +57,8 @@ import Testing
     try compare(state.drawn(), with: "\(width)x\(height)-weakened-s4")
   }
 
-  /// Method: the card of a lesson when a step begins and with a question, and the line of its task, from a full screen
-  /// to the smallest that has panes.
+  /// Method: the panel of a lesson when a step begins, with the keys, with a question and at the end, from a full
+  /// screen to the smallest that has panes.
   @Test(arguments: [(160, 48), (80, 24), (40, 10)])
   func lessonsAreAsRecorded(width: Int, height: Int) throws {
     let size = "\(width)x\(height)"
@@ -66,9 +66,9 @@ import Testing
     try compare(state.drawn(), with: "\(size)-lesson-card")
     _ = Checkout.press("T", on: &state)
     try compare(state.drawn(), with: "\(size)-lesson-task")
-    state = try Teaching.state(try Teaching.play(.asked), .reached, width: width, height: height)
+    state = try Teaching.state(try Teaching.play(step: 2, .asked), .reached, width: width, height: height)
     try compare(state.drawn(), with: "\(size)-lesson-question")
-    state = try Teaching.state(try Teaching.play(step: 1, .done), .reached, width: width, height: height)
+    state = try Teaching.state(try Teaching.play(step: 2, .done), .reached, width: width, height: height)
     try compare(state.drawn(), with: "\(size)-lesson-end")
   }
 

@@ -23,8 +23,6 @@ struct LabLayout {
   /// Of a split screen: the graph of the other design, and how the two end.
   private(set) var other: Rect?
   private(set) var outcomes: Rect?
-  /// What the lesson wants; without a row where there is none.
-  var task: Rect
   var keyBar: Rect
   var notice: Rect
 
@@ -34,7 +32,6 @@ struct LabLayout {
     (title, rest) = screen.cut(top: 1)
     (notice, rest) = rest.cut(bottom: 1)
     (keyBar, rest) = rest.cut(bottom: 1)
-    (task, rest) = rest.cut(bottom: state.lesson == nil ? 0 : 1)
     if state.lesson != nil { (panel, rest) = LessonPanel.cut(from: rest) }
     hasBorders = state.size >= .standard
     hasHeadline = state.size >= .narrow && state.split == nil
@@ -58,6 +55,13 @@ struct LabLayout {
     }
     if state.isEnlarged {
       panes = [(state.focus, rest)]
+      return
+    }
+    guard rest.height >= 18 else {
+      // Below a lesson's rows there is no room for a dock, so its panes are tabs of the main pane.
+      let (time, main) = rest.cut(bottom: 1)
+      panes = [(state.single, main), (.time, time)]
+      mainTabs = [.graph, .inspector] + Pane.allCases.filter(\.isInStrip)
       return
     }
     placeOpen(in: rest, state)

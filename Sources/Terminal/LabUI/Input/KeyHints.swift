@@ -52,7 +52,7 @@ extension AppState {
         + (menu.selected?.verbs ?? []).map { KeyBar.Hint(key: $0.key.name, name: $0.name) }
         + (menu.filter == nil ? [] : [KeyBar.Hint(key: "type", name: "to filter")])
     case .prompt(let prompt) where prompt.purpose == .answer:
-      [KeyBar.Hint(key: "Enter", name: "answer"), KeyBar.Hint(key: "Esc", name: "look first")]
+      [KeyBar.Hint(key: "Enter", name: "answer"), KeyBar.Hint(key: "Esc", name: "cancel")]
     case .prompt:
       [
         KeyBar.Hint(key: "Enter", name: "go"), KeyBar.Hint(key: "Up", name: "history"),

@@ -23,8 +23,6 @@ public struct Prompt: Equatable, Sendable {
   /// How far Up has gone back, and what was being typed before.
   private var recalled = 0
   private var draft = ""
-  /// The key that opens a question, where it was pressed although the question was open. It may begin the answer.
-  var heldBack = ""
 
   public var text: String { before + after }
 

@@ -82,8 +82,6 @@ public struct Menu: Sendable {
   public var page = Page()
   /// Rows of the page that are out of sight above.
   public var passed = 0
-  /// True for the card of the lesson, of which there is one.
-  var isLesson = false
   /// True for the explanation of a violation, until its remedies have come.
   var awaitsRemedies = false
   var placement = Placement.floating

@@ -108,7 +108,7 @@ extension AppState {
   func place(_ menu: Menu, in layout: LabLayout) -> (popup: PopupMenu, space: Rect) {
     var popup = menu.popup(glyphs: glyphs)
     guard size > .tiny, let area = layout.area(of: menu) else {
-      return (popup, menu.space(in: Rect(x: 0, y: 0, width: width, height: height)))
+      return (popup, space(besideLessonFor: menu, in: layout))
     }
     popup.isDocked = true
     return (popup, area)

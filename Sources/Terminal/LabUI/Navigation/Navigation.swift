@@ -151,6 +151,7 @@ extension AppState {
   // MARK: The mouse
 
   mutating func click(_ press: MousePress) -> [Command] {
+    if layers.isEmpty, clickLesson(press) { return [] }
     if let commands = clickSpecially(press) { return commands }
     guard layers.isEmpty, size > .tiny else { return [] }
     notice = ""
@@ -173,8 +174,7 @@ extension AppState {
       switchView(to: view)
       return []
     }
-    if layout.task.contains(press.point) { return perform(.lesson) }
-    defer { lesson?.open(focus, look.overlay) }
+    defer { lesson?.open(focus, view) }
     return clickPane(at: press.point, layout)
   }
 

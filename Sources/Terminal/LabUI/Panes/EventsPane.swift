@@ -17,7 +17,8 @@ struct EventsPane {
   private let glyphs: GlyphSet
 
   init(_ state: AppState) {
-    events = state.history.events
+    let all = state.history.events
+    events = state.hidesFuture ? Array(all.prefix { $0.step <= state.moment.step }) : all
     step = state.moment.step
     names = state.machineNames
     query = state.query

@@ -18,7 +18,7 @@ struct TitleLine {
   init(_ state: AppState) {
     (view, viewKey, glyphs) = (state.view, state.keys.keyName(of: .nextView), state.glyphs)
     let history = state.history
-    let branch = history.branches[history.current].name
+    let branch = state.machineNames(history.branches[history.current].name)
     let listed = history.listed
     let number = (listed.firstIndex(of: history.current) ?? 0) + 1
     let weakened = history.weakened.isEmpty ? [] : [StyledLine("WEAKENED", Style(.bad, bold: true))]

@@ -6,28 +6,39 @@ public struct Arrangement: Sendable {
   public let diagram: Diagram
   let nets: [Net]
   let parts: [Part]
+  /// The same with lower columns and longer links; nil if no column can be lowered.
+  let balancedParts: [Part]?
 
   /// - Parameter previous: an older arrangement of nearly the same diagram. Boxes that it knows stay above and below
   ///   each other as they were, so that one more or less does not turn everything about.
   public init(_ diagram: Diagram, after previous: Arrangement? = nil) {
     self.diagram = diagram
     let turned = CycleBreaking(diagram).isTurned
-    nets = diagram.nets(turned: turned)
+    let nets = diagram.nets(turned: turned)
     let layering = Layering(boxCount: diagram.boxes.count, nets: nets)
     let rows = previous?.rows(of: diagram.boxes) ?? Array(repeating: nil, count: diagram.boxes.count)
     var boxesOfPart = Array(repeating: [Int](), count: layering.partCount)
     var netsOfPart = boxesOfPart
     for box in diagram.boxes.indices { boxesOfPart[layering.part[box]].append(box) }
     for net in nets.indices { netsOfPart[layering.part[nets[net].source]].append(net) }
-    var parts: [Part] = []
-    for index in 0..<layering.partCount {
-      var part = Part(
-        boxes: boxesOfPart[index], nets: netsOfPart[index], of: nets, layer: layering.layer, rows: rows)
-      if part.items.count > part.columns.count { part.columns = CrossingReduction(part).columns }
-      parts.append(part)
+    func arranged(_ layer: [Int]) -> [Part] {
+      zip(boxesOfPart, netsOfPart).map { boxes, own in
+        var part = Part(boxes: boxes, nets: own, of: nets, layer: layer, rows: rows)
+        guard part.items.count > part.columns.count else { return part }
+        part.columns = CrossingReduction(part).columns
+        if own.count <= 100, own.contains(where: { nets[$0].step != nil }) {
+          part.columns = StepOrder(part, nets: nets).columns
+        }
+        return part
+      }
     }
-    self.parts = parts
+    self.nets = nets
+    parts = arranged(layering.layer)
+    balancedParts = layering.balanced(nets: nets, heights: diagram.boxes.map { 2 + max(1, $0.steps.count) })
+      .map(arranged)
   }
+
+  func parts(for detail: Detail) -> [Part] { detail.savings.contains(.balanced) ? balancedParts ?? parts : parts }
 
   /// The rows that these boxes have in their columns here; nil for one that is new.
   private func rows(of boxes: [Diagram.Box]) -> [Int?] {

@@ -1,4 +1,4 @@
-/// The top row of every item of a part, from 0 in each band.
+/// The top row of every item of a part, from 0.
 ///
 /// Items ask to be level with what they are wired to; each column then gives every item the nearest row that keeps
 /// the order and the distances (isotonic regression by pooling adjacent violators, in integers). A fixed number of
@@ -6,8 +6,9 @@
 struct Coordinates: Sendable {
   /// By item.
   private(set) var top: [Int]
-  /// By band.
-  private(set) var heights: [Int] = []
+  private(set) var height = 0
+  /// The rows that every column stays within; nil for no limit.
+  private var limit: Int?
 
   /// One wire end to end: the row of `other` that `item` wants to be level with is `top[other] + offset`.
   private struct Pull {
@@ -19,10 +20,15 @@ struct Coordinates: Sendable {
   /// In rows. A box with many lines may find no place at which all of them are clear.
   private static let longestStagger = 40
 
-  init(_ part: Part, bands: Bands, sockets: Sockets, detail: Detail) {
+  /// - Parameter limit: the rows to stay within, unless a column alone has more. Lines bend more for it.
+  init(_ part: Part, sockets: Sockets, detail: Detail, limit: Int?) {
     top = Array(repeating: 0, count: part.items.count)
-    let (leftwards, rightwards) = Self.pulls(of: part, bands: bands, sockets: sockets)
-    for column in part.columns { stack(column, part: part, sockets: sockets, detail: detail) }
+    let (leftwards, rightwards) = Self.pulls(of: part, sockets: sockets)
+    let heights = part.columns.map { stack($0, part: part, sockets: sockets, detail: detail) }
+    if let limit = limit.map({ heights.reduce($0, max) }) {
+      self.limit = limit
+      for item in top.indices { top[item] += (limit - heights[part.items[item].column]) / 2 }
+    }
     for sweep in 0..<10 {
       let isRightwards = sweep % 2 == 1
       let order = isRightwards ? Array(part.columns.indices) : part.columns.indices.reversed()
@@ -35,34 +41,22 @@ struct Coordinates: Sendable {
       }
     }
     if part.isLarge {
-      for column in part.columns.indices.dropFirst() where !bands.isCut(column - 1) {
+      for column in part.columns.indices.dropFirst() {
         stagger(column, part: part, sockets: sockets, detail: detail)
       }
     }
-    for columns in bands.ranges {
-      closeUnusedRows(among: columns.flatMap { part.columns[$0] }, part, sockets: sockets, detail: detail)
-    }
+    closeUnusedRows(part, sockets: sockets, detail: detail)
   }
 
-  private static func pulls(of part: Part, bands: Bands, sockets: Sockets) -> ([[Pull]], [[Pull]]) {
+  private static func pulls(of part: Part, sockets: Sockets) -> ([[Pull]], [[Pull]]) {
     var leftwards = Array(repeating: [Pull](), count: part.items.count)
     var rightwards = leftwards
-    for (gap, wires) in part.gaps.enumerated() where !bands.isCut(gap) {
+    for (gap, wires) in part.gaps.enumerated() {
       for (index, wire) in wires.enumerated() {
         for (target, item) in wire.right.enumerated() {
-          let ends = (sockets.left[gap][index], sockets.right[gap][index][target])
-          var rows = (ends.0.row, ends.1.row)
-          var weight = 4
-          if part.items[wire.left].box != nil, part.items[item].box != nil {
-            // A line from the top or the bottom bends anyway: then the boxes are level instead, and count less.
-            if ends.0.side != .right || ends.1.side != .left {
-              rows = (titleRow(sockets.frames[wire.left]), titleRow(sockets.frames[item]))
-              weight = 1
-            }
-          } else if part.items[wire.left].box == nil, part.items[item].box == nil {
-            // A long line is kept straight before boxes are kept level.
-            weight = 16
-          }
+          let rows = (sockets.left[gap][index], sockets.right[gap][index][target])
+          // A long line is kept straight before boxes are kept level.
+          let weight = part.items[wire.left].box == nil && part.items[item].box == nil ? 16 : 4
           leftwards[item].append(Pull(other: wire.left, offset: rows.0 - rows.1, weight: weight))
           rightwards[wire.left].append(Pull(other: item, offset: rows.1 - rows.0, weight: weight))
         }
@@ -71,20 +65,19 @@ struct Coordinates: Sendable {
     return (leftwards, rightwards)
   }
 
-  /// Borders have the same height at both ends, so they do not count.
-  private static func titleRow(_ frame: Frame) -> Int { frame.above }
-
-  private mutating func stack(_ column: [Int], part: Part, sockets: Sockets, detail: Detail) {
+  /// Returns the rows that the column takes.
+  private mutating func stack(_ column: [Int], part: Part, sockets: Sockets, detail: Detail) -> Int {
     var next = 0
     for (place, item) in column.enumerated() {
       if place > 0 { next += space(between: column[place - 1], and: item, part: part, detail: detail) }
       top[item] = next
       next += sockets.frames[item].rows
     }
+    return next
   }
 
   private func space(between upper: Int, and lower: Int, part: Part, detail: Detail) -> Int {
-    part.items[upper].box != nil && part.items[lower].box != nil ? detail.rowsBetweenBoxes : 0
+    detail.isTopDown || part.items[upper].box != nil && part.items[lower].box != nil ? detail.rowsBetweenBoxes : 0
   }
 
   private mutating func align(
@@ -119,9 +112,11 @@ struct Coordinates: Sendable {
       blocks.append(block)
     }
     var place = 0
+    let rest = limit.map { $0 - offset - (column.last.map { sockets.frames[$0].rows } ?? 0) }
     for block in blocks {
+      let value = rest.map { min($0, max(0, block.value)) } ?? block.value
       for _ in 0..<block.count {
-        top[column[place]] = block.value + offsets[place]
+        top[column[place]] = value + offsets[place]
         place += 1
       }
     }
@@ -135,9 +130,9 @@ struct Coordinates: Sendable {
     // By item: the row on which each of its lines begins, and where it ends, counted from the item's top.
     var arrivals: [Int: [(start: Int, end: Int)]] = [:]
     for (index, wire) in part.gaps[column - 1].enumerated() {
-      let start = top[wire.left] + sockets.left[column - 1][index].row
-      for (item, socket) in zip(wire.right, sockets.right[column - 1][index]) {
-        arrivals[item, default: []].append((start, socket.row))
+      let start = top[wire.left] + sockets.left[column - 1][index]
+      for (item, row) in zip(wire.right, sockets.right[column - 1][index]) {
+        arrivals[item, default: []].append((start, row))
       }
     }
     var rising: Set<Int> = []
@@ -177,15 +172,16 @@ struct Coordinates: Sendable {
     return (top[item], 1)
   }
 
-  /// Takes out the rows that none of these items uses and starts at 0.
-  private mutating func closeUnusedRows(among items: [Int], _ part: Part, sockets: Sockets, detail: Detail) {
+  /// Takes out the rows that no item uses and starts at 0.
+  private mutating func closeUnusedRows(_ part: Part, sockets: Sockets, detail: Detail) {
+    let items = part.items.indices
     let lowest = items.map { top[$0] }.min() ?? 0
     for item in items { top[item] -= lowest }
     let count = items.map { top[$0] + sockets.frames[$0].rows }.max() ?? 0
     // +1 where an item starts, -1 behind its end: a row is used while the sum is above 0.
     var starts = Array(repeating: 0, count: count + detail.rowsBetweenBoxes + 1)
     for item in items {
-      let space = part.items[item].box == nil ? 0 : detail.rowsBetweenBoxes
+      let space = part.items[item].box == nil && !detail.isTopDown ? 0 : detail.rowsBetweenBoxes
       starts[top[item]] += 1
       starts[top[item] + sockets.frames[item].rows + space] -= 1
     }
@@ -196,6 +192,6 @@ struct Coordinates: Sendable {
       new[row + 1] = new[row] + (open > 0 ? 1 : 0)
     }
     for item in items { top[item] = new[top[item]] }
-    heights.append(new[count])
+    height = new[count]
   }
 }

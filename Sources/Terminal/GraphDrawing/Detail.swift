@@ -1,67 +1,81 @@
 import Screen
 
-/// What a zoom level shows of a box: 0 dots, 1 names on one line, 2 name and state, 3 name, state and two more lines.
+/// What a zoom level shows of a box: 0 a dot, 1 its name and state, 2 its steps in short form, 3 its steps in full.
 /// The level never changes which boxes and links there are.
+///
+/// From level 1 on, every box is a frame with its name in the top border.
 struct Detail: Sendable {
+  /// What a drawing gives up in order to fit.
+  struct Savings: OptionSet, Sendable {
+    let rawValue: Int
+
+    /// No blank rows between boxes.
+    static let low = Savings(rawValue: 1)
+    /// No labels on links. Timeouts and products are then written below their steps.
+    static let unlabelled = Savings(rawValue: 2)
+    /// Below a step, only its retries or a missing key.
+    static let brief = Savings(rawValue: 4)
+    /// Links also end at the rows of the borders, so that a box needs two rows.
+    static let flat = Savings(rawValue: 8)
+    /// Consumers of a topic move from a tall column to later ones.
+    static let balanced = Savings(rawValue: 16)
+    /// Columns become rows.
+    static let topDown = Savings(rawValue: 32)
+  }
+
+  /// The widths of a box, borders included.
+  struct Widths: Sendable {
+    /// With room for long states.
+    var wished = 0
+    /// With no text cut.
+    var needed = 0
+    var least = 0
+  }
+
   let zoom: Int
   let glyphs: GlyphSet
-  /// Leaves out the blank rows between boxes.
-  var isLow = false
-  /// Cuts labels shorter.
-  var isNarrow = false
-  /// Columns of boxes that would reach beyond this many cells go on below; nil puts them all side by side.
-  var widest: Int?
-  var room: BoxRoom
-  /// The least cells for a label between two columns.
-  var leastLabel = 0
+  var savings: Savings = []
+  /// The cells that the drawing should fit in; nil for no limit.
+  var space: (width: Int, height: Int)?
 
   /// Levels outside 0...3 count as the nearest one.
-  init(zoom: Int, glyphs: GlyphSet, room: BoxRoom = BoxRoom()) {
-    self.room = room
+  init(zoom: Int, glyphs: GlyphSet) {
     self.zoom = min(3, max(0, zoom))
     self.glyphs = glyphs
   }
 
-  /// Rows of a box for its name and lines.
-  var contentRows: Int { zoom < 3 ? max(1, zoom) : 4 }
-  /// Rows and columns of the border; names on one line have brackets at the sides alone.
-  var borderRows: Int { zoom >= 2 ? 1 : 0 }
-  /// Links leave and enter at all four sides of a bordered box, else at the left and right.
-  var usesTopAndBottom: Bool { zoom >= 2 }
-  /// Blank rows between two boxes. Dots and names on one line need none.
-  var rowsBetweenBoxes: Int { zoom >= 2 && !isLow ? 1 : 0 }
+  var isTopDown: Bool { savings.contains(.topDown) }
+  /// The rows at the top and at the bottom of a box at which no link ends.
+  var borderRows: Int { zoom == 0 || savings.contains(.flat) ? 0 : 1 }
+  var rowsBetweenBoxes: Int { isTopDown || zoom > 0 && !savings.contains(.low) ? 1 : 0 }
   var columnsBetweenParts: Int { 3 }
+  /// The cells from the edge of a box to its text.
+  var margin: Int { zoom == 3 ? 2 : 1 }
+  /// The least cells between two columns.
+  var leastGap: Int { zoom == 0 || isTopDown ? 2 : 3 }
   /// The most cells of a link's label; 0 shows none.
-  var labelLimit: Int { zoom == 0 ? 0 : isNarrow ? 4 + 4 * zoom : 24 }
+  var labelLimit: Int { zoom == 0 || savings.contains(.unlabelled) ? 0 : 24 }
 
-  private var titleLimit: Int { zoom == 1 ? 20 : 28 }
-  /// Room for a state whatever the name, so that a box does not change size when its state does.
-  private var leastWidth: Int { [1, 3, max(13, room.line + 4), max(18, room.line + 4)][zoom] }
-
-  func title(_ text: String) -> String { TextWidth.cut(text, to: titleLimit, glyphs: glyphs) }
-
-  /// The width of a box with its texts, borders included.
-  func width(of box: Diagram.Box) -> Int {
-    let text = box.title
-    return switch zoom {
-    case 0: 1
-    case 1: max(leastWidth, TextWidth.of(title(text), glyphs: glyphs) + 2 + room.badge)
-    default:
-      max(
-        leastWidth, TextWidth.of(title(text), glyphs: glyphs) + 4, TextWidth.of(box.caption ?? "", glyphs: glyphs) + 4)
-    }
+  /// The rows of a box with this many lines of steps, borders included.
+  func height(lines: Int) -> Int {
+    guard zoom > 0 else { return 1 }
+    guard zoom > 1 else { return 2 + borderRows }
+    // The state has a row of its own where there is room, and where links leave through the bottom border.
+    return 2 + max(1, lines + (zoom == 3 || isTopDown ? 1 : 0))
   }
-}
 
-/// Cells that every box keeps free, as far as the drawing still fits.
-public struct BoxRoom: Equatable, Sendable {
-  /// For each line below the name.
-  public var line: Int
-  /// Behind the name of a box of one line.
-  public var badge: Int
+  func widths(of box: Diagram.Box, lines: [BoxLine]) -> Widths {
+    guard zoom > 0 else { return Widths(wished: 1, needed: 1, least: 1) }
+    let heading = min(28, width(box.heading(glyphs)))
+    let title = zoom == 1 ? min(20, width(box.title)) : heading
+    // A step with an effect keeps room for ` ×2`.
+    let steps = lines.map { line in max(width(line.text), line.effect.map { width($0) + 3 } ?? 0) }
+    let text = zoom == 1 ? 0 : max(min(zoom == 2 ? 18 : 28, steps.max() ?? 0), width(box.caption ?? ""))
+    let needed = max(title, text, zoom == 1 ? 5 : 9)
+    let least = zoom == 3 ? needed : min(needed, zoom == 1 ? 7 : max(10, min(12, title)))
+    let wished = max(needed, heading, zoom == 1 ? 12 : 18)
+    return Widths(wished: wished + 2 * margin, needed: needed + 2 * margin, least: least + 2 * margin)
+  }
 
-  /// Between two columns, for what travels there.
-  public var link: Int
-
-  public init(line: Int = 0, badge: Int = 0, link: Int = 0) { (self.line, self.badge, self.link) = (line, badge, link) }
+  func width(_ text: String) -> Int { TextWidth.of(text, glyphs: glyphs) }
 }

@@ -1,5 +1,6 @@
 public import ProgressGraph
 public import Primitives
+public import Screen
 
 /// What is drawn: boxes and the links between them, without any position.
 ///
@@ -18,11 +19,21 @@ public struct Diagram: Hashable, Sendable {
     public var kind: Kind
     /// A line that the box has room for below its title: `temporal`, `service x3`.
     public var caption: String?
+    /// Empty unless the diagram is a map of a design.
+    public internal(set) var steps: [Step] = []
+    var instances = 1
+    /// Where the node parks records, if no link shows it.
+    public internal(set) var deadLetters: [ChannelID] = []
 
     public init(id: Edge.End, title: String, kind: Kind) {
       self.id = id
       self.title = title
       self.kind = kind
+    }
+
+    /// The title with the number of instances: `gateway ×3`.
+    public func heading(_ glyphs: GlyphSet) -> String {
+      instances > 1 ? "\(title) \(glyphs.pick("×", "x") as String)\(instances)" : title
     }
   }
 
@@ -37,6 +48,8 @@ public struct Diagram: Hashable, Sendable {
     public var isOneWay: Bool
     /// The channel this link goes through. Links with the same `from` and channel share a trunk.
     public var channel: ChannelID?
+    /// The first step that causes it, as a position in the steps of `from`.
+    public internal(set) var step: Int?
 
     public init(
       from: Int, to: Int, kind: Edge.Kind, label: String = "", isOneWay: Bool = false, channel: ChannelID? = nil

@@ -20,6 +20,12 @@ public struct Drawing: Equatable, Sendable {
   public let height: Int
   /// By box.
   public let boxes: [Rect]
+  /// By box: what it shows of the design, one line a row below its name.
+  public let lines: [[BoxLine]]
+  /// True if links run from top to bottom instead of from left to right.
+  public let isTopDown: Bool
+  /// False if the labels of links were left out.
+  public let hasLabels: Bool
   /// By link.
   public let routes: [Route]
   /// Each label of the diagram once per link or trunk; none at zoom 0.
@@ -27,14 +33,14 @@ public struct Drawing: Equatable, Sendable {
   /// The labels that only have a number in the drawing: painted below it, one a row.
   public let legend: [String]
 
-  /// - Parameter zoom: 0 dots, 1 names, 2 name and state, 3 name, state and two more lines.
+  /// - Parameter zoom: 0 dots, 1 names and states, 2 steps in short form, 3 steps in full.
   public init(_ arrangement: Arrangement, zoom: Int, glyphs: GlyphSet) {
     self.init(arrangement, Detail(zoom: zoom, glyphs: glyphs))
   }
 
   init(_ arrangement: Arrangement, _ detail: Detail) {
     let texts = Labels(arrangement.nets, diagram: arrangement.diagram, detail: detail)
-    let parts = arrangement.parts.map {
+    let parts = arrangement.parts(for: detail).map {
       PartDrawing($0, arrangement: arrangement, texts: texts, detail: detail)
     }
     let sheet = Sheet(parts.map { ($0.width, $0.height) }, detail: detail)
@@ -56,6 +62,10 @@ public struct Drawing: Equatable, Sendable {
     zoom = detail.zoom
     glyphs = detail.glyphs
     self.boxes = boxes
+    lines = zip(arrangement.diagram.boxes, boxes).map { box, rect in
+      detail.lines(of: box).map { $0.fitted(to: rect.width - 2 * detail.margin, glyphs: detail.glyphs) }
+    }
+    (isTopDown, hasLabels) = (detail.isTopDown, detail.labelLimit > 0)
     self.routes = routes.compactMap { $0 }
     precondition(self.routes.count == diagram.links.count, "a link without a route")
     self.labels = labels
@@ -67,14 +77,25 @@ public struct Drawing: Equatable, Sendable {
   /// The row of the first legend line.
   var legendRow: Int { height - legend.count }
 
-  /// Where the name of a box begins. Between brackets it is level with the lines that come in.
-  public func titlePlace(in box: Rect) -> Point {
-    switch zoom {
-    case 0: Point(x: box.x, y: box.y)
-    case 1: Point(x: box.x + 1, y: box.y + (box.height - 1) / 2)
-    default: Point(x: box.x + 2, y: box.y + 1)
-    }
+  /// Where the name of a box begins, in its top border.
+  public func titlePlace(in box: Rect) -> Point { Point(x: box.x + (zoom == 0 ? 0 : margin), y: box.y) }
+
+  /// The cells of a box in which the lines of its `Face` are written; empty for a dot. The last row is the bottom
+  /// border, unless links leave through it.
+  public func room(of box: Int) -> Rect {
+    let rect = boxes[box]
+    let rows = zoom == 0 ? 0 : rect.height - (isTopDown ? 2 : 1)
+    return Rect(x: rect.x + margin, y: rect.y + 1, width: rect.width - 2 * margin, height: rows)
   }
+
+  /// The name of a box as its top border shows it. The number of instances goes before the name is cut.
+  public func title(of box: Int) -> String {
+    let (heading, width) = (diagram.boxes[box].heading(glyphs), min(28, room(of: box).width))
+    let fits = TextWidth.of(heading, glyphs: glyphs) <= width
+    return fits ? heading : TextWidth.cut(diagram.boxes[box].title, to: width, glyphs: glyphs)
+  }
+
+  private var margin: Int { Detail(zoom: zoom, glyphs: glyphs).margin }
 
   /// The box that contains a point, nil beside them all.
   public func box(at point: Point) -> Int? { boxes.firstIndex { $0.contains(point) } }

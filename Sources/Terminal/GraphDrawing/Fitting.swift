@@ -7,50 +7,72 @@ public func draw(_ diagram: Diagram, zoom: Int, glyphs: GlyphSet) -> Drawing {
 
 /// The drawing at the highest zoom at which every box is visible in this many cells; at `lowest` where none is, so
 /// that the rest is reached by panning.
-public func fit(
-  _ arrangement: Arrangement, width: Int, height: Int, glyphs: GlyphSet, lowest: Int = 1, room: BoxRoom = BoxRoom()
-) -> Drawing {
-  for zoom in stride(from: 3, through: lowest, by: -1) {
-    if let drawing = arrangement.fitted(Detail(zoom: zoom, glyphs: glyphs, room: room), (width, height)) {
-      return drawing
-    }
-  }
-  return Drawing(arrangement, Detail(zoom: lowest, glyphs: glyphs, room: room))
+public func fit(_ arrangement: Arrangement, width: Int, height: Int, glyphs: GlyphSet, lowest: Int = 1) -> Drawing {
+  arrangement.whole(in: (width, height), glyphs: glyphs, lowest: lowest)
+    ?? arrangement.scrolled(zoom: lowest, glyphs: glyphs, (width, height))
 }
 
 extension Arrangement {
-  /// The drawing at this zoom that gives up what it can do without, if it then fits: first the length of labels and
-  /// the space between boxes, then that all columns are side by side. What does not fit even so gives up nothing.
-  public func drawing(zoom: Int, glyphs: GlyphSet, within space: (width: Int, height: Int), room: BoxRoom = BoxRoom())
-    -> Drawing
-  {
-    let detail = Detail(zoom: zoom, glyphs: glyphs, room: room)
-    return fitted(detail, space) ?? Drawing(self, detail)
-  }
-
-  fileprivate func fitted(_ detail: Detail, _ space: (width: Int, height: Int)) -> Drawing? {
-    let roomy = squeezed(detail, space)
-    guard roomy == nil, detail.room != BoxRoom() else { return roomy }
-    return squeezed(Detail(zoom: detail.zoom, glyphs: detail.glyphs), space)
-  }
-
-  private func squeezed(_ detail: Detail, _ space: (width: Int, height: Int)) -> Drawing? {
-    var detail = detail
-    let airy = Outline(self, detail)
-    detail.isLow = true
-    let low = Outline(self, detail)
-    for widest in [nil, space.width] {
-      for (isNarrow, isLow) in [(false, false), (true, false), (false, true), (true, true)] {
-        guard (isLow ? low : airy).mayFit(space, isCut: widest != nil) else { continue }
-        (detail.widest, detail.isNarrow, detail.isLow) = (widest, isNarrow, isLow)
-        let drawing = Drawing(self, detail)
-        guard drawing.width <= space.width, drawing.height <= space.height else { continue }
-        guard widest == nil, detail.zoom >= 2, detail.room.link > 0 else { return drawing }
-        detail.leastLabel = detail.room.link
-        let longer = Drawing(self, detail)
-        return longer.width <= space.width && longer.height <= space.height ? longer : drawing
-      }
+  /// The drawing at the highest zoom at which all of it fits; nil if it fits at none.
+  public func whole(in space: (width: Int, height: Int), glyphs: GlyphSet, lowest: Int = 1) -> Drawing? {
+    for zoom in stride(from: 3, through: lowest, by: -1) {
+      if let drawing = fitted(zoom: zoom, glyphs: glyphs, space) { return drawing }
     }
     return nil
   }
+
+  /// The drawing at this zoom that gives up least in order to fit. If none fits, a compact one to scroll through.
+  public func drawing(zoom: Int, glyphs: GlyphSet, within space: (width: Int, height: Int)) -> Drawing {
+    fitted(zoom: zoom, glyphs: glyphs, space) ?? scrolled(zoom: zoom, glyphs: glyphs, space)
+  }
+
+  /// What is tried at each zoom, in order.
+  private static func savings(at zoom: Int) -> [Detail.Savings] {
+    let turned: Detail.Savings = [.topDown, .unlabelled]
+    let (bare, flat): (Detail.Savings, Detail.Savings) = ([.low, .unlabelled], [.low, .flat])
+    return switch zoom {
+    case ...0: [[]]
+    case 1:
+      [
+        [], .low, .unlabelled, bare, bare.union(.balanced), flat, flat.union(bare),
+        flat.union([.unlabelled, .balanced]), turned,
+      ]
+    case 2: [[], .low, [.low, .balanced], [.low, .brief], [.low, .brief, .balanced], turned]
+    default: [[], .low, .unlabelled, bare, turned]
+    }
+  }
+
+  private func fitted(zoom: Int, glyphs: GlyphSet, _ space: (width: Int, height: Int)) -> Drawing? {
+    var detail = Detail(zoom: zoom, glyphs: glyphs)
+    for savings in Self.savings(at: zoom) where balancedParts != nil || !savings.contains(.balanced) {
+      (detail.savings, detail.space) = (savings, space)
+      guard mayFit(detail) else { continue }
+      let drawing = Drawing(self, detail)
+      if drawing.fits(space) { return drawing }
+      // Unconnected parts and detours of lines take rows of their own, which the columns must leave free.
+      guard drawing.width <= space.width else { continue }
+      detail.space?.height -= drawing.height - space.height
+      if mayFit(detail), case let lower = Drawing(self, detail), lower.fits(space) { return lower }
+    }
+    return nil
+  }
+
+  /// Of the two directions, the one that leaves less beyond the space.
+  fileprivate func scrolled(zoom: Int, glyphs: GlyphSet, _ space: (width: Int, height: Int)) -> Drawing {
+    var detail = Detail(zoom: zoom, glyphs: glyphs)
+    detail.space = space
+    let isLarge = Part.isLarge(boxes: diagram.boxes.count)
+    let tight: [Detail.Savings] = detail.zoom == 1 ? [[.low, .unlabelled], [.low, .unlabelled, .flat]] : [.low]
+    let choices = isLarge || detail.zoom == 0 ? [tight[tight.count - 1]] : tight + [[.topDown, .unlabelled]]
+    let drawings = choices.map { savings in
+      detail.savings = savings
+      return Drawing(self, detail)
+    }
+    let areas = drawings.map { max($0.width, space.width) * max($0.height, space.height) }
+    return drawings[areas.indices.min { areas[$0] < areas[$1] } ?? 0]
+  }
+}
+
+extension Drawing {
+  public func fits(_ space: (width: Int, height: Int)) -> Bool { width <= space.width && height <= space.height }
 }

@@ -73,6 +73,7 @@ private struct Bundles {
       guard let from = boxes[link.from], let to = boxes[link.to] else { continue }
       var moved = link
       (moved.from, moved.to) = (from, to)
+      if members[from].count > 1 { moved.step = nil }
       let isBundled = members[from].count > 1 || members[to].count > 1
       // What a group does with itself is its own affair.
       if isBundled, from == to { continue }

@@ -8,8 +8,10 @@ extension Diagram {
   /// A channel is a box of its own where it has no producer or no consumer, where a box takes fewer lines than links
   /// between all of them would, and where it is a table or a queue that a topic feeds. What a channel parks comes
   /// from its consumers. A timer is a link from a node to itself.
-  public init(_ graph: Graph) {
-    var builder = DiagramBuilder(graph)
+  public init(_ graph: Graph) { self.init(graph, drawsParking: true) }
+
+  init(_ graph: Graph, drawsParking: Bool) {
+    var builder = DiagramBuilder(graph, drawsParking: drawsParking)
     builder.findProducersAndConsumers()
     builder.addBoxes()
     builder.addLinks()
@@ -40,6 +42,7 @@ extension Diagram {
 private struct DiagramBuilder {
   let graph: Graph
   let edges: [Edge]
+  let drawsParking: Bool
   var producers: [[Edge.End]]
   var consumers: [[Edge.End]]
   /// The position of a channel's box, nil for one drawn as links.
@@ -50,8 +53,8 @@ private struct DiagramBuilder {
   var links: [Diagram.Link] = []
   var seen: Set<Diagram.Link> = []
 
-  init(_ graph: Graph) {
-    self.graph = graph
+  init(_ graph: Graph, drawsParking: Bool) {
+    (self.graph, self.drawsParking) = (graph, drawsParking)
     edges = graph.edges()
     producers = Array(repeating: [], count: graph.channels.count)
     (consumers, parkers) = (producers, producers)
@@ -69,7 +72,7 @@ private struct DiagramBuilder {
       let readers = consumers[source.index]
       let parking = readers.isEmpty ? [edge.from] : readers.filter { deadLetters(of: $0, behind: source) == dead }
       parkers[dead.index] += parking
-      producers[dead.index] += parking
+      if drawsParking { producers[dead.index] += parking }
     }
   }
 
@@ -94,6 +97,10 @@ private struct DiagramBuilder {
     for edge in edges where !isParking(edge) { addLinks(of: edge) }
     for id in graph.channelIDs {
       for producer in parkers[id.index] {
+        guard drawsParking else {
+          if let box = box(of: producer), !boxes[box].deadLetters.contains(id) { boxes[box].deadLetters.append(id) }
+          continue
+        }
         addLinks(of: Edge(from: producer, to: .channel(id), kind: graph[id].kind == .topic ? .topic : .queue))
       }
     }
@@ -102,9 +109,9 @@ private struct DiagramBuilder {
       for trigger in graph[id].triggers {
         switch trigger {
         case .every(let period):
-          add(Diagram.Link(from: node, to: node, kind: .schedule, label: "every \(text(of: period))"))
+          add(Diagram.Link(from: node, to: node, kind: .schedule, label: "every \(period.rounded)"))
         case .cron(let period):
-          add(Diagram.Link(from: node, to: node, kind: .schedule, label: "cron \(text(of: period))"))
+          add(Diagram.Link(from: node, to: node, kind: .schedule, label: "cron \(period.rounded)"))
         case .rpc, .channel, .start:
           break
         }
@@ -132,6 +139,7 @@ private struct DiagramBuilder {
   private func needsBox(_ channel: ChannelID) -> Bool {
     guard graph[channel].subscriptions.isEmpty else { return true }
     let count = (producers[channel.index].count, consumers[channel.index].count)
+    if !drawsParking, count == (0, 0), !parkers[channel.index].isEmpty { return false }
     return graph[channel].kind == .table || count.0 == 0 || count.1 == 0 || count.0 * count.1 > count.0 + count.1
   }
 
@@ -144,14 +152,5 @@ private struct DiagramBuilder {
     case .node(let node): node.index
     case .channel(let channel): channelBoxes[channel.index]
     }
-  }
-
-  /// In the largest unit of the file format that divides it.
-  private func text(of duration: SimDuration) -> String {
-    let units: [(Int64, String)] = [(86_400_000_000, "d"), (3_600_000_000, "h"), (60_000_000, "m"), (1_000_000, "s")]
-    for (length, unit) in units where duration.microseconds % length == 0 {
-      return "\(duration.microseconds / length)\(unit)"
-    }
-    return "\(duration.microseconds / 1_000)ms"
   }
 }

@@ -15,7 +15,7 @@ struct Labels: Sendable {
       shown = Array(repeating: "", count: nets.count)
       return
     }
-    let whole = nets.map { diagram.links[$0.links[0]].label }
+    let whole = nets.map { detail.label(of: diagram.links[$0.links[0]], in: diagram) }
     shown = whole.map { TextWidth.cut($0, to: detail.labelLimit, glyphs: detail.glyphs) }
     var owner: [String: String] = [:]
     var ambiguous: Set<String> = []

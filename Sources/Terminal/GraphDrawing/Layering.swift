@@ -24,6 +24,30 @@ struct Layering {
     closeEmptyColumns()
   }
 
+  /// The columns after consumers of a topic that lead nowhere have moved from the tallest column to later ones. They
+  /// share one line, so any number of them costs one row in the columns between. Nil if none moves.
+  func balanced(nets: [Net], heights: [Int]) -> [Int]? {
+    guard !Part.isLarge(boxes: layer.count) else { return nil }
+    var ends = Array(repeating: 0, count: layer.count)
+    for net in nets {
+      for box in [net.source] + net.targets { ends[box] += 1 }
+    }
+    let leaves = nets.filter { $0.targets.count > 2 }.flatMap(\.targets).filter { ends[$0] == 1 }
+    var moved = layer
+    for leaf in leaves.reversed() {
+      let own = layer.indices.filter { part[$0] == part[leaf] }
+      var loads = Array(repeating: 0, count: (own.map { layer[$0] }.max() ?? 0) + 1)
+      for box in own { loads[moved[box]] += heights[box] }
+      let column = moved[leaf]
+      guard loads[column] == loads.max(),
+        let lowest = loads.indices.dropFirst(column + 1).min(by: { loads[$0] < loads[$1] }),
+        loads[lowest] + heights[leaf] + 1 < loads[column]
+      else { continue }
+      moved[leaf] = lowest
+    }
+    return moved == layer ? nil : moved
+  }
+
   /// Returns the boxes in topological order, declared order first.
   private mutating func assignLongestPaths(arcs: [(tail: Int, head: Int)], after: Arcs) -> [Int] {
     var waiting = Array(repeating: 0, count: layer.count)

@@ -13,6 +13,8 @@ struct Net: Sendable {
   var kind: Edge.Kind
   var isTurned: Bool
   var isLoop: Bool
+  /// The step of `source` at which it starts; nil for a turned link and a loop.
+  var step: Int?
 }
 
 extension Diagram {
@@ -39,7 +41,8 @@ extension Diagram {
       nets.append(
         Net(
           source: turned[index] ? link.to : link.from, targets: [turned[index] ? link.from : link.to],
-          links: [index], kind: link.kind, isTurned: turned[index], isLoop: isLoop))
+          links: [index], kind: link.kind, isTurned: turned[index], isLoop: isLoop,
+          step: turned[index] || isLoop ? nil : link.step))
     }
     return nets
   }

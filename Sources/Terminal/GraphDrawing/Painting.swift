@@ -3,7 +3,7 @@ public import Screen
 
 /// What a box shows at the moment it is painted. Nothing here moves a cell.
 public struct Face: Hashable, Sendable {
-  /// Below the name, from zoom 2 on; cut to the room there is.
+  /// Below the name; cut to `Drawing.room(of:)`.
   public var lines: [String]
   public var text: Style
   /// By line; one without has that of the text.
@@ -27,7 +27,7 @@ extension Drawing {
   /// - Parameters:
   ///   - viewport: where in the grid; nothing is painted outside.
   ///   - scroll: the cell of the drawing that is in the viewport's upper left corner.
-  ///   - faces: by box; boxes without one show their name alone.
+  ///   - faces: by box; boxes without one show their steps.
   ///   - linkStyles: by link; without one a link has the style of its kind.
   public func paint(
     into grid: inout Grid, viewport: Rect, scroll: Point = Point(x: 0, y: 0), faces: [Face] = [],
@@ -50,10 +50,9 @@ extension Drawing {
       page.write(label.text, at: label.position - scroll, style: style, limit: label.width, glyphs: glyphs)
     }
     for (box, rect) in boxes.enumerated() where shown.overlaps(rect) {
-      let face = box < faces.count ? faces[box] : Face()
-      paint(diagram.boxes[box], in: rect, face: face, on: &page, scroll: scroll)
+      paint(box, face: box < faces.count ? faces[box] : restingFace(of: box), on: &page, scroll: scroll)
     }
-    if zoom >= 2 { paintPorts(on: &page, scroll: scroll, faces: faces) }
+    if zoom > 0 { paintPorts(on: &page, scroll: scroll, faces: faces) }
     for (row, line) in legend.enumerated() {
       page.write(line, at: Point(x: 0, y: legendRow + row) - scroll, style: Style(.muted), glyphs: glyphs)
     }
@@ -86,34 +85,34 @@ extension Drawing {
     }
   }
 
-  private func paint(_ box: Diagram.Box, in rect: Rect, face: Face, on page: inout Grid, scroll: Point) {
-    let title = Detail(zoom: zoom, glyphs: glyphs).title(box.title)
+  private func restingFace(of box: Int) -> Face {
+    Face(lines: lines[box].prefix(max(0, boxes[box].height - 2)).map(\.text))
+  }
+
+  private func paint(_ box: Int, face: Face, on page: inout Grid, scroll: Point) {
     var titleStyle = face.text
     if face.isSelected { titleStyle.isReversed = true }
-    let frame = BoxGlyphs(box.kind, glyphs)
+    let (rect, frame) = (boxes[box], BoxGlyphs(diagram.boxes[box].kind, glyphs))
     let corner = Point(x: rect.x, y: rect.y) - scroll
-    if zoom == 0 {
+    guard zoom > 0 else {
       for row in 0..<rect.height {
         page[corner.x, corner.y + row] = Cell(row == 0 ? frame.dot : frame.tail, titleStyle)
       }
-    } else if zoom == 1 {
-      if rect.height == 1 {
-        page[corner.x, corner.y] = Cell(frame.open, face.border)
-        page[corner.x + rect.width - 1, corner.y] = Cell(frame.close, face.border)
-      } else {
-        // Brackets on each row of one that many lines made high would look like as many boxes with nothing in them.
-        frame.paintBorder(Rect(x: corner.x, y: corner.y, width: rect.width, height: rect.height), face, on: &page)
-      }
-      page.write(title, at: titlePlace(in: rect) - scroll, style: titleStyle, glyphs: glyphs)
-    } else {
-      frame.paintBorder(Rect(x: corner.x, y: corner.y, width: rect.width, height: rect.height), face, on: &page)
-      titleStyle.isBold = true
-      page.write(title, at: titlePlace(in: rect) - scroll, style: titleStyle, glyphs: glyphs)
-      for (row, line) in face.lines.prefix(rect.height - 3).enumerated() {
-        let place = corner + Point(x: 2, y: 2 + row)
-        let style = row < face.lineStyles.count ? face.lineStyles[row] : face.text
-        page.write(line, at: place, style: style, limit: rect.width - 4, glyphs: glyphs)
-      }
+      return
+    }
+    frame.paintBorder(Rect(x: corner.x, y: corner.y, width: rect.width, height: rect.height), face, on: &page)
+    let room = room(of: box)
+    func write(_ text: String, y: Int, _ style: Style) {
+      let place = Point(x: room.x, y: y) - scroll
+      let width = page.write(text, at: place, style: style, limit: room.width, glyphs: glyphs)
+      // The margin also sets a text apart from the border that it stands in.
+      guard zoom == 3, width > 0, y == rect.y || y == rect.maxY - 1 else { return }
+      (page[place.x - 1, place.y], page[place.x + width, place.y]) = (.blank, .blank)
+    }
+    titleStyle.isBold = true
+    write(title(of: box), y: rect.y, titleStyle)
+    for (row, line) in face.lines.prefix(room.height).enumerated() {
+      write(line, y: room.y + row, row < face.lineStyles.count ? face.lineStyles[row] : face.text)
     }
   }
 
@@ -123,14 +122,18 @@ extension Drawing {
       let box = diagram.links[link].from
       let port = route.points[0].stepping(route.leaves.opposite) - scroll
       let border = box < faces.count ? faces[box].border : Face().border
-      page[port.x, port.y] = Cell(Arms.port(route.leaves, diagram.links[link].kind, glyphs), border)
+      var glyph = Arms.port(route.leaves, diagram.links[link].kind, glyphs)
+      // At a corner, the link continues the top or the bottom border.
+      if !isTopDown, route.points[0].y == boxes[box].y { glyph = Arms.port(.down, .rpc, glyphs) }
+      if !isTopDown, route.points[0].y == boxes[box].maxY - 1 { glyph = Arms.port(.up, .rpc, glyphs) }
+      page[port.x, port.y] = Cell(glyph, border)
     }
   }
 }
 
 /// The characters of a box: channels have round corners, so that they are told from nodes without colour.
 private struct BoxGlyphs {
-  let dot, tail, open, close: Unicode.Scalar
+  let dot, tail: Unicode.Scalar
   let corners: GlyphSet.Corners
   let glyphs: GlyphSet
 
@@ -144,7 +147,6 @@ private struct BoxGlyphs {
     tail = set.pick("┃", "I")
     corners = isChannel ? set.roundCorners : set.corners
     glyphs = set
-    (open, close) = isChannel ? ("(", ")") : ("[", "]")
   }
 
   func paintBorder(_ rect: Rect, _ face: Face, on page: inout Grid) {

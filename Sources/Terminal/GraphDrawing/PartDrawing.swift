@@ -5,13 +5,14 @@ struct PartDrawing {
   private(set) var boxes: [(box: Int, rect: Rect)] = []
   private(set) var routes: [(link: Int, route: Route)] = []
   private(set) var labels: [Drawing.Label] = []
-  var width: Int { place.width }
-  var height: Int { place.height }
+  var width: Int { isTopDown ? place.height : place.width }
+  var height: Int { isTopDown ? place.width : place.height }
 
   private let part: Part
   private let nets: [Net]
   private let sockets: Sockets
   private let place: Placement
+  private let isTopDown: Bool
 
   init(_ part: Part, arrangement: Arrangement, texts: Labels, detail: Detail) {
     self.part = part
@@ -19,16 +20,10 @@ struct PartDrawing {
     sockets = Sockets(part, nets: nets, diagram: arrangement.diagram, detail: detail)
     let widths = part.gaps.map { wires in
       wires.filter { part.items[$0.left].box != nil }
-        .map { TextWidth.of(texts.shown[$0.net], glyphs: detail.glyphs) }.reduce(
-          wires.isEmpty ? 0 : detail.leastLabel, max)
+        .map { detail.width(texts.shown[$0.net]) }.max() ?? 0
     }
-    let wide = Placement(
-      part, bands: Bands(columns: part.columns.count), sockets: sockets, labels: widths, detail: detail)
-    if let widest = detail.widest, wide.width > widest, let bands = Bands(wide.columns, within: widest) {
-      place = Placement(part, bands: bands, sockets: sockets, labels: widths, detail: detail)
-    } else {
-      place = wide
-    }
+    place = Placement(part, nets: nets, sockets: sockets, labels: widths, detail: detail)
+    isTopDown = detail.isTopDown
     placeBoxes()
     placeRoutes()
     placeLabels(texts: texts, detail: detail)
@@ -37,14 +32,10 @@ struct PartDrawing {
   private mutating func placeBoxes() {
     for (index, item) in part.items.enumerated() {
       guard let box = item.box else { continue }
-      let frame = sockets.frames[index]
+      let (x, y) = (place.columnX[item.column], place.top[index])
+      let (width, rows) = (place.columnWidth[item.column], sockets.frames[index].rows)
       boxes.append(
-        (
-          box,
-          Rect(
-            x: place.columnX[item.column], y: place.top[index] + frame.above, width: place.columnWidth[item.column],
-            height: frame.height)
-        ))
+        (box, isTopDown ? Rect(x: y, y: x, width: rows, height: width) : Rect(x: x, y: y, width: width, height: rows)))
     }
   }
 
@@ -74,63 +65,31 @@ struct PartDrawing {
     let start = Point(x: place.columnX[wire.gap] + place.columnWidth[wire.gap], y: row)
     var x = place.laneX[wire.gap]
     if case .riser(let lane) = place.gaps[wire.gap].ways[wire.wire][0] { x += lane }
-    return Route(
-      [start, Point(x: x, y: row), Point(x: x, y: row + 1), Point(x: start.x, y: row + 1)], leaves: .right)
+    let points = [start, Point(x: x, y: row), Point(x: x, y: row + 1), Point(x: start.x, y: row + 1)]
+    return route(through: points, isTurned: false)
   }
 
   /// From the left end of a net to one of its boxes, turned round where the link runs the other way.
   private func route(to box: Int, from first: Int, along wires: [(gap: Int, wire: Int)], isTurned: Bool) -> Route {
     var points: [Point] = []
-    var start = Direction.right
-    var end = Direction.left
     for (gap, wire) in wires {
       let item = part.gaps[gap][wire]
-      if gap == first { start = leave(item.left, sockets.left[gap][wire], into: &points) }
+      if gap == first { points.append(Point(x: place.columnX[gap] + place.columnWidth[gap], y: place.left(gap, wire))) }
       let arrived = item.right.firstIndex { part.items[$0].box == box }
       guard let target = arrived ?? item.right.firstIndex(where: { part.items[$0].box == nil }) else { break }
       points += place.corners(gap, wire, target)
       if arrived != nil {
-        end = arrive(item.right[target], sockets.right[gap][wire][target], into: &points)
+        points.append(Point(x: place.columnX[gap + 1] - 1, y: place.right(gap, wire, target)))
         break
       }
     }
-    return isTurned ? Route(points.reversed(), leaves: end) : Route(points, leaves: start)
+    return route(through: points, isTurned: isTurned)
   }
 
-  /// The cells from a box to the row of its wire; returns the side of the box.
-  private func leave(_ item: Int, _ socket: Socket, into points: inout [Point]) -> Direction {
-    let column = part.items[item].column
-    let frame = sockets.frames[item]
-    let right = place.columnX[column] + place.columnWidth[column]
-    let row = place.top[item] + socket.row
-    switch socket.side {
-    case .right, .left, .passing:
-      points.append(Point(x: right, y: row))
-      return .right
-    case .top:
-      points.append(Point(x: right + socket.column, y: place.top[item] + frame.above - 1))
-      points.append(Point(x: right + socket.column, y: row))
-      return .up
-    case .bottom:
-      points.append(Point(x: right + socket.column, y: place.top[item] + frame.above + frame.height))
-      points.append(Point(x: right + socket.column, y: row))
-      return .down
-    }
-  }
-
-  /// The cells from the row of a wire to a box; returns the side of the box.
-  private func arrive(_ item: Int, _ socket: Socket, into points: inout [Point]) -> Direction {
-    let x = place.columnX[part.items[item].column]
-    let row = place.top[item] + socket.row
-    switch socket.side {
-    case .left, .right, .passing, .bottom:
-      points.append(Point(x: x - 1, y: row))
-      return .left
-    case .top:
-      points.append(Point(x: x + socket.column, y: row))
-      points.append(Point(x: x + socket.column, y: place.top[item] + sockets.frames[item].above - 1))
-      return .up
-    }
+  private func route(through points: [Point], isTurned: Bool) -> Route {
+    let points = isTopDown ? points.map { Point(x: $0.y, y: $0.x) } : points
+    let side: Direction = isTopDown ? .down : .right
+    return isTurned ? Route(points.reversed(), leaves: side.opposite) : Route(points, leaves: side)
   }
 
   private mutating func placeLabels(texts: Labels, detail: Detail) {

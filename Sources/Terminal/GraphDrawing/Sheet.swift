@@ -14,6 +14,7 @@ struct Sheet {
     // About as wide as a screen: three columns for each row.
     var limit = widest
     while limit * limit < 3 * area { limit += 1 }
+    if let room = detail.space, area / max(1, 2 * room.height) <= room.width { limit = max(widest, room.width) }
     var x = 0
     var y = 0
     var shelf = 0

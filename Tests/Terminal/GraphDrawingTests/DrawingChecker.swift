@@ -45,6 +45,7 @@ struct DrawingChecker {
     checker.checkBoxes()
     checker.checkLabels()
     checker.checkLines()
+    checker.checkDirections()
     return checker.complaints
   }
 
@@ -81,6 +82,17 @@ struct DrawingChecker {
       let title = TextWidth.shown(drawing.diagram.boxes[box].title, glyphs: drawing.glyphs)
       let place = drawing.titlePlace(in: rect)
       if drawing.zoom > 0, grid[place.x, place.y].glyph != title[0] { complain("box \(box) does not show its name") }
+      let corners = [grid[rect.x, rect.y].glyph, grid[rect.x, rect.maxY - 1].glyph]
+      let isFramed = "┌╭┬+.".unicodeScalars.contains(corners[0]) && "└╰┴+'".unicodeScalars.contains(corners[1])
+      if drawing.zoom > 0, !isFramed || rect.height < 2 || place.y != rect.y { complain("box \(box) has another shape") }
+    }
+  }
+
+  /// No link runs round the drawing: only one from a box to itself goes both forwards and backwards.
+  private mutating func checkDirections() {
+    for (index, route) in drawing.routes.enumerated() where links[index].from != links[index].to {
+      let along = route.points.map { drawing.isTopDown ? $0.y : $0.x }
+      if along != along.sorted(), along != along.sorted(by: >) { complain("link \(index) turns back") }
     }
   }
 
@@ -100,7 +112,7 @@ struct DrawingChecker {
         labelAt[cell] = index
       }
     }
-    for (index, link) in links.enumerated() where drawing.zoom > 0 && !link.label.isEmpty {
+    for (index, link) in links.enumerated() where drawing.hasLabels && !link.label.isEmpty && link.step == nil {
       let own = drawing.labels.filter { $0.links.contains(index) }
       guard own.count == 1 else {
         complain("link \(index) has \(own.count) labels")
@@ -158,9 +170,8 @@ struct DrawingChecker {
     guard grid.bounds.contains(next), boxAt[next.y * grid.width + next.x] != nil else { return false }
     if head(at: cell) != nil || ways(from: cell, heading: side.opposite) == nil { return false }
     let glyph = grid[next.x, next.y].glyph
-    if drawing.zoom >= 2, !Self.ports.contains(glyph) { return false }
     if labelAt[cell.y * grid.width + cell.x] != nil { return false }
-    if drawing.zoom >= 2 { return Self.port(glyph, opens: side.opposite) }
+    if drawing.zoom > 0 { return Self.port(glyph, opens: side.opposite) }
     guard side == .left || side == .right else { return false }
     return lanes(of: grid[cell.x, cell.y].glyph).across
   }
@@ -297,14 +308,12 @@ struct DrawingChecker {
 // MARK: What the glyphs mean
 
 extension DrawingChecker {
-  fileprivate static let ports: Set<Unicode.Scalar> = ["├", "╞", "┴", "╨", "╥", "┬", "+"]
-
   fileprivate static func port(_ glyph: Unicode.Scalar, opens side: Direction) -> Bool {
     switch side {
-    case .right: "├╞+".unicodeScalars.contains(glyph)
+    case .right: "├╞┬┴+".unicodeScalars.contains(glyph)
     case .up: "┴╨+".unicodeScalars.contains(glyph)
     case .down: "┬╥+".unicodeScalars.contains(glyph)
-    case .left: false
+    case .left: "┤╡┬┴+".unicodeScalars.contains(glyph)
     }
   }
 
@@ -317,6 +326,8 @@ extension DrawingChecker {
     case "◁", "(": return (.left, true)
     case "▼", "v": return (.down, false)
     case "▽", "V": return (.down, true)
+    case "▲", "^": return (.up, false)
+    case "△", "A": return (.up, true)
     default: return nil
     }
   }
@@ -368,7 +379,7 @@ extension DrawingChecker {
     if let arms = Self.arms(glyph) {
       return (arms.contains(.left) || arms.contains(.right), arms.contains(.up) || arms.contains(.down))
     }
-    return ("▶▷◀◁><()".unicodeScalars.contains(glyph), "▼▽vV".unicodeScalars.contains(glyph))
+    return ("▶▷◀◁><()".unicodeScalars.contains(glyph), "▼▽vV▲△^A".unicodeScalars.contains(glyph))
   }
 
   /// The crossing of a line across with an upright one.

@@ -10,10 +10,10 @@ import Testing
 /// or where one channel fans out; each label is there once; and the same diagram gives the same cells.
 @Suite struct DrawingFidelityTests {
   /// Method: 5,000 seeded random diagrams of up to 40 boxes, every zoom and glyph set in turn, each made for a screen
-  /// of a random size, so that some are cut into bands; the checker follows each line of the painted grid and compares
+  /// of a random size, so that some are compact or turned; the checker follows each line of the painted grid and compares
   /// what it finds with what was declared. A failure names its seed.
   @Test(arguments: Sweep.sample(0..<10)) func randomGraphs(batch: Int) {
-    var fitted = 0
+    var (fitted, turned) = (0, 0)
     for index in 0..<500 {
       let seed = UInt64(batch * 500 + index)
       var generator = SeededGenerator(seed: seed)
@@ -24,11 +24,12 @@ import Testing
       let space = (width: 20 + Int(generator.next(below: 90)), height: 4 + Int(generator.next(below: 40)))
       let drawing = arrangement.drawing(zoom: zoom, glyphs: glyphs, within: space)
       if drawing != Drawing(arrangement, zoom: zoom, glyphs: glyphs) { fitted += 1 }
+      if drawing.isTopDown { turned += 1 }
       let complaints = DrawingChecker.complaints(about: drawing)
       #expect(complaints.isEmpty, "seed \(seed)")
       if !complaints.isEmpty { return }
     }
-    #expect(fitted > 20, "too few that had to give something up")
+    #expect(fitted > 20 && turned > 5, "too few that had to give something up")
   }
 
   /// Method: shapes that are known to be drawn wrongly elsewhere are drawn at every zoom in both glyph sets, side by

@@ -33,15 +33,15 @@ import Testing
 
   /// Method: states are painted into boxes; they are cut to the box and move no line.
   @Test func statesMoveNothing() {
-    let drawing = draw(chain, zoom: 2, glyphs: .unicode)
+    let drawing = draw(chain, zoom: 3, glyphs: .unicode)
     var grid = Grid(width: drawing.width, height: drawing.height)
-    let faces = chain.boxes.map { _ in Face(lines: ["✗ crashed long ago", "not shown"], isSelected: true) }
+    let faces = chain.boxes.map { _ in Face(lines: ["✗ crashed long ago", "and more"], isSelected: true) }
     drawing.paint(into: &grid, viewport: grid.bounds, faces: faces)
     #expect(DrawingChecker.complaints(about: drawing, grid: grid).isEmpty)
     for rect in drawing.boxes {
-      let line = (rect.x + 2..<rect.maxX - 2).map { String(grid[$0, rect.y + 2].glyph) }.joined()
+      let line = (rect.x + 2..<rect.maxX - 2).map { String(grid[$0, rect.y + 1].glyph) }.joined()
       #expect(line == TextWidth.cut("✗ crashed long ago", to: rect.width - 4))
-      #expect(grid[rect.x + 2, rect.y + 1].style.isReversed)
+      #expect(grid[rect.x + 2, rect.y].style.isReversed)
     }
   }
 
@@ -56,15 +56,16 @@ import Testing
     }
   }
 
-  /// Method: sizes of all zooms decide what must fit; one cell less must give the zoom below.
+  /// Method: the space narrows cell by cell; the zoom never rises, each level occurs, and what is called whole fits.
   @Test func fitTakesTheHighestZoomThatFits() {
     let arrangement = Arrangement(chain)
-    for zoom in 1...3 {
-      let size = Drawing(arrangement, zoom: zoom, glyphs: .unicode)
-      #expect(fit(arrangement, width: size.width, height: size.height, glyphs: .unicode).zoom == zoom)
-      let narrow = fit(arrangement, width: size.width - 1, height: size.height, glyphs: .unicode)
-      #expect(narrow.zoom == max(1, zoom - 1))
+    var zooms: [Int] = []
+    for width in (20...80).reversed() {
+      guard let drawing = arrangement.whole(in: (width, 10), glyphs: .unicode) else { continue }
+      #expect(drawing.width <= width && drawing.height <= 10)
+      zooms.append(drawing.zoom)
     }
+    #expect(zooms == zooms.sorted(by: >) && Set(zooms) == [1, 2, 3])
     #expect(fit(arrangement, width: 1, height: 1, glyphs: .unicode).zoom == 1)
     #expect(fit(arrangement, width: 1, height: 1, glyphs: .unicode, lowest: 0).zoom == 0)
   }

@@ -23,6 +23,8 @@ import Testing
         let complaints = DrawingChecker.complaints(about: drawing)
         #expect(complaints.isEmpty, "\(name) at zoom \(zoom)")
       }
+      let map = fit(Arrangement(Diagram(mapOf: graph)), width: 126, height: 30, glyphs: .unicode)
+      #expect(map.fits((126, 30)) && DrawingChecker.complaints(about: map).isEmpty, "the map of \(name)")
     }
   }
 }

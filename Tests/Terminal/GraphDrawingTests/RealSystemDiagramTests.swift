@@ -22,6 +22,6 @@ import Testing
         "audit -queue-> bad", "flow -queue-> bad", "jobs -queue-> flow",
       ])
     #expect(diagram.boxes.map(\.caption) == [nil, "service x3", nil, "durable_functions", "sqs", nil])
-    #expect(draw(diagram, zoom: 2, glyphs: .ascii).boxes[3].width == "| durable_functions |".count)
+    #expect(draw(diagram, zoom: 3, glyphs: .ascii).boxes[3].width == "| durable_functions |".count)
   }
 }

@@ -1,0 +1,93 @@
+public import Primitives
+import Screen
+
+/// One line of the design in a box: a step, or a note on the step above it.
+public struct BoxLine: Hashable, Sendable {
+  public enum Role: Sendable { case step, note, warning }
+
+  public var text: String
+  public var role: Role
+  /// A position in the steps of the box.
+  public var step: Int
+  /// On the line of a write or an effect: its name.
+  public var effect: String?
+  /// On the note that names the product of a channel: that channel.
+  public var channel: ChannelID?
+  /// The timeout and retries at the end of `text`; empty if there are none.
+  var policy = ""
+
+  /// The line for a box that is narrower than its text. The figures of a timeout and of retries are never what is cut.
+  func fitted(to width: Int, glyphs: GlyphSet) -> BoxLine {
+    func fits(_ text: String) -> Bool { TextWidth.of(text, glyphs: glyphs) <= width }
+    guard !policy.isEmpty, !fits(text) else { return self }
+    var line = self
+    if role == .step {
+      let name = String(text.dropLast(policy.count + 1))
+      line.text = TextWidth.cut(name, to: width - policy.count - 1, glyphs: glyphs) + " " + policy
+    } else {
+      let words = policy.split(separator: " ").map { String($0.filter { $0 != "," }) }
+      let signs = words.map { $0 == "retry" ? glyphs.pick("↻", "r") : $0 == "forever" ? glyphs.pick("∞", "*") : $0 }
+      line.text = [policy, words.joined(separator: " ")].first(where: fits) ?? signs.joined(separator: " ")
+    }
+    return line
+  }
+}
+
+/// The wording of steps and labels at each zoom level.
+extension Detail {
+  func lines(of box: Diagram.Box) -> [BoxLine] {
+    guard zoom > 0 else { return [] }
+    return box.steps.enumerated().flatMap { zoom == 1 ? summary(of: $1, at: $0) : lines(of: $1, at: $0) }
+  }
+
+  /// The text on a link; empty for none.
+  func label(of link: Diagram.Link, in diagram: Diagram) -> String {
+    guard labelLimit > 0 else { return "" }
+    guard let step = link.step.map({ diagram.boxes[link.from].steps[$0] }) else { return link.label }
+    guard zoom != 2 else { return "" }
+    guard step.kind == .message else { return zoom == 1 && step.isUsual ? "" : step.policy }
+    let whole = "\(link.label) (\(step.policy))"
+    return zoom == 1 || step.isUsual || link.label.isEmpty || width(whole) > labelLimit ? link.label : whole
+  }
+
+  /// The smallest boxes show retries and effects in the rows that they happen to have.
+  private func summary(of step: Diagram.Step, at position: Int) -> [BoxLine] {
+    if let effect = step.effect { return [BoxLine(text: effect, role: .step, step: position, effect: effect)] }
+    guard !step.retries.isEmpty, labelLimit == 0 else { return [] }
+    return [BoxLine(text: step.retries, role: .note, step: position, policy: step.retries)]
+  }
+
+  private func lines(of step: Diagram.Step, at position: Int) -> [BoxLine] {
+    guard zoom == 3 || step.kind != .handler else { return [] }
+    let indent = String(repeating: " ", count: min(2, step.depth))
+    var lines = [BoxLine(text: indent + text(of: step), role: .step, step: position, effect: step.effect)]
+    if step.kind == .handler { lines[0].role = .note }
+    func note(_ text: String, _ role: BoxLine.Role = .note, channel: ChannelID? = nil) {
+      lines.append(BoxLine(text: indent + " " + text, role: role, step: position, channel: channel))
+    }
+    let isBrief = savings.contains(.brief)
+    let isOnLink = zoom == 3 && labelLimit > 0 && step.hasLink
+    if !isOnLink, !step.policy.isEmpty, zoom == 3 || !step.isUsual || step.kind == .message {
+      if step.kind == .call, width(lines[0].text + step.policy) < (zoom == 3 ? 20 : 12) {
+        (lines[0].text, lines[0].policy) = (lines[0].text + " " + step.policy, step.policy)
+      } else if !isBrief || !step.retries.isEmpty {
+        note(step.policy, channel: step.channel)
+        if step.kind == .call { lines[1].policy = step.policy }
+      }
+    }
+    if step.lacksKey { note("no key", .warning) }
+    if let key = step.key, !isBrief { note("key \(key)") }
+    return lines
+  }
+
+  private func text(of step: Diagram.Step) -> String {
+    let verb =
+      switch step.kind {
+      case .call where zoom == 2: glyphs.pick("→", ">") as String
+      case .message where zoom == 2: glyphs.pick("»", ">>") as String
+      case .effect where zoom == 2: ""
+      case .call, .message, .effect, .handler, .other: step.verb
+      }
+    return [step.condition, verb, step.object].filter { !$0.isEmpty }.joined(separator: " ")
+  }
+}

@@ -1,0 +1,185 @@
+package import Primitives
+public import ProgressGraph
+
+extension Diagram {
+  /// One step of a node, as its box shows it.
+  public struct Step: Hashable, Sendable {
+    public enum Kind: Sendable {
+      case call, message, effect, other
+      /// The name of the handler whose steps follow.
+      case handler
+    }
+    public var kind: Kind
+    public var verb: String
+    public var object: String
+    /// `undo` for a compensation, else empty.
+    var condition = ""
+    /// In how many steps it is nested.
+    var depth = 0
+    /// Of a call, `1s, retry 2`. Of a message, the product of its channel.
+    public var policy = ""
+    /// True if `policy` is the default.
+    public var isUsual = true
+    /// `retry 2`; empty for a step that is not retried.
+    var retries = ""
+    public var key: String?
+    /// True if the effect must not happen twice, and nothing at its node prevents that.
+    public var lacksKey = false
+    /// The name of a write or an effect.
+    public var effect: String?
+    var channel: ChannelID?
+    /// True if a link starts at this step.
+    var hasLink = false
+  }
+
+  /// The lab's drawing of a graph: boxes have their steps, and links start at the steps that cause them.
+  ///
+  /// Parking a record is no link here. The nodes that park name their dead-letter queues, which have a box only if
+  /// something reads them or sends to them.
+  public init(mapOf graph: Graph) {
+    self.init(graph, drawsParking: false)
+    let reader = StepReader(graph)
+    let leaving = Dictionary(grouping: links.indices) { links[$0].from }
+    for node in graph.nodeIDs {
+      var steps: [Step] = []
+      var omitted = 0
+      for (step, edge) in reader.steps(of: node) {
+        let own = leaving[node.index, default: []].filter { links[$0].step == nil && isLink(links[$0], of: edge) }
+        guard steps.count < Self.mostSteps || !own.isEmpty else {
+          omitted += 1
+          continue
+        }
+        for link in own { links[link].step = steps.count }
+        steps.append(step)
+        steps[steps.count - 1].hasLink = !own.isEmpty
+      }
+      if omitted > 0 { steps.append(Step(kind: .other, verb: "", object: "+\(omitted) more")) }
+      boxes[node.index].steps = steps
+      boxes[node.index].instances = graph[node].instances
+    }
+  }
+
+  /// Beyond this, a box lists only the steps at which links start.
+  private static let mostSteps = 12
+
+  private func isLink(_ link: Link, of edge: Edge?) -> Bool {
+    guard let edge, edge.from == boxes[link.from].id, edge.kind == link.kind else { return false }
+    return edge.isOneWay == link.isOneWay && edge.to == link.channel.map(Edge.End.channel) ?? boxes[link.to].id
+  }
+}
+
+/// Words the steps of a graph's nodes.
+private struct StepReader {
+  private let graph: Graph
+  private let routes: SignalRoutes
+  private let stepsOfHandler: [HandlerID: [StepID]]
+  /// The effects that must not happen twice.
+  private let guarded: Set<NameID>
+
+  init(_ graph: Graph) {
+    self.graph = graph
+    routes = SignalRoutes(graph)
+    stepsOfHandler = Dictionary(grouping: graph.stepIDs) { graph[$0].handler }
+    guarded = Set(graph.expectations.once + graph.expectations.atMostOnce)
+  }
+
+  func steps(of node: NodeID) -> [(step: Diagram.Step, edge: Edge?)] {
+    var steps: [(step: Diagram.Step, edge: Edge?)] = []
+    for handler in graph[node].handlers {
+      if graph[node].handlers.count > 1, let name = graph[handler].name {
+        steps.append((Diagram.Step(kind: .handler, verb: "", object: name + ":"), nil))
+      }
+      for id in stepsOfHandler[handler] ?? [] {
+        steps.append((step(id, at: graph[node]), graph.edge(of: graph[id], routes)))
+      }
+    }
+    return steps
+  }
+
+  private func step(_ id: StepID, at node: Node) -> Diagram.Step {
+    var step = wording(of: id)
+    let parents = sequence(first: id) { graph[$0].parent }.dropFirst().map { graph[$0] }
+    step.depth = parents.count
+    if parents.first?.undo == id { step.condition = "undo" }
+    step.key = graph[id].verb.identity.map { graph[$0] }
+    guard let effect = graph[id].verb.ownEffect else { return step }
+    step.effect = graph[effect]
+    let isDeduplicated = parents.contains { if case .transaction(_, let dedup) = $0.verb { dedup } else { false } }
+    step.lacksKey =
+      guarded.contains(effect) && step.key == nil && !node.acceptsKeys && !isDeduplicated
+      && (node.work == .none || step.kind == .effect)
+    return step
+  }
+
+  private func wording(of id: StepID) -> Diagram.Step {
+    func other(_ verb: String, _ object: String = "") -> Diagram.Step {
+      Diagram.Step(kind: .other, verb: verb, object: object)
+    }
+    return switch graph[id].verb {
+    case .call(let call): wording(of: call, retry: graph.retry(of: id))
+    case .send(let send): message("send", to: send.channel)
+    case .publish(let publish): message("publish", to: publish.channel)
+    case .effect(let name, _): Diagram.Step(kind: .effect, verb: "effect", object: graph[name])
+    case .write(let name, _, _): other("write", graph[name])
+    case .read(let name, _, _): other("read", graph[name])
+    case .compute: other("compute")
+    case .transaction(_, let dedup): other("tx", dedup ? "dedup" : "")
+    case .checkpoint: other("checkpoint")
+    case .wait(let wait): other("wait", subject(of: wait))
+    case .choose: other("choose")
+    case .parallel: other("parallel")
+    case .each(let count, _, _): other("each", "of \(count)")
+    case .signal(let name, _): other("signal", graph[name])
+    case .reply(let value): other("reply", graph[value])
+    case .fail(let reason): other("fail", graph[reason])
+    case .stop(let reason): other("stop", graph[reason])
+    }
+  }
+
+  private func subject(of wait: Wait) -> String {
+    switch wait.subject {
+    case .duration(let length): length.rounded
+    case .signal(let name): graph[name]
+    }
+  }
+
+  private func wording(of call: Call, retry: Retry) -> Diagram.Step {
+    var step = Diagram.Step(kind: .call, verb: "call", object: graph[call.target].name)
+    if call.isAwaited || call.isReliable {
+      step.retries =
+        switch retry {
+        case .times(let count): count == 0 ? "" : "retry \(count)"
+        case .forever: "retry forever"
+        }
+    }
+    let timeout = call.isAwaited ? call.timeout.finite?.rounded ?? "no timeout" : ""
+    step.policy = [timeout, step.retries].filter { !$0.isEmpty }.joined(separator: ", ")
+    step.isUsual = step.retries.isEmpty && call.timeout == Call(target: call.target, handler: call.handler).timeout
+    return step
+  }
+
+  private func message(_ verb: String, to channel: ChannelID) -> Diagram.Step {
+    var step = Diagram.Step(kind: .message, verb: verb, object: graph[channel].name)
+    step.policy = graph[channel].product ?? graph[channel].kind.rawValue
+    (step.isUsual, step.channel) = (graph[channel].product == nil, channel)
+    return step
+  }
+}
+
+extension SimDuration {
+  /// In few cells: exact in the largest unit that divides it, else rounded to about three digits.
+  package var rounded: String {
+    let (time, second): (Int64, Int64) = (microseconds, 1_000_000)
+    guard time != 0 else { return "0s" }
+    for (length, unit) in [(86_400 * second, "d"), (3_600 * second, "h"), (60 * second, "m"), (second, "s")]
+    where time % length == 0 {
+      return "\(time / length)\(unit)"
+    }
+    if time < 1_000 { return "\(time)us" }
+    if time < second { return "\(time / 1_000)ms" }
+    if time >= 100 * second { return SimDuration(microseconds: (time + second / 2) / second * second).rounded }
+    let hundredths = (time + 5_000) / 10_000
+    let (whole, tenth, last) = (hundredths / 100, hundredths / 10 % 10, hundredths % 10)
+    return last != 0 ? "\(whole).\(tenth)\(last)s" : tenth != 0 ? "\(whole).\(tenth)s" : "\(whole)s"
+  }
+}

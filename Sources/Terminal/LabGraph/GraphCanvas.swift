@@ -10,8 +10,8 @@ package struct GraphCanvas {
   package init(drawing: Drawing, area: Rect, pan: Point) {
     let spareX = area.width - drawing.width
     let spareY = area.height - drawing.height
-    // What a compact box has no room for is written at its right.
-    let margin = drawing.zoom < 2 ? 12 : 0
+    // What a dot has no room for is written beside it.
+    let margin = drawing.zoom == 0 ? 12 : 0
     viewport = Rect(
       x: area.x + max(0, (spareX - margin) / 2), y: area.y + max(0, spareY / 2), width: min(area.width, drawing.width),
       height: min(area.height, drawing.height))

@@ -9,6 +9,8 @@ public struct GraphLook: Equatable, Sendable {
     public var groups: [Folding.Group] = []
     /// Nil shows everything.
     public var around: Around?
+    /// Lets teams be folded where the graph would not fit otherwise. False once one of them was unfolded by hand.
+    public var foldsTeamsToFit = true
   }
 
   /// The boxes that are at most so many links away from one, whatever the direction.

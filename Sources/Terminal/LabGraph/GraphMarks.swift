@@ -4,7 +4,7 @@ import ProgressGraph
 import Screen
 import Stepping
 
-/// Overlays the state of nodes and channels on a drawing: inside their boxes, or beside them if it does not fit.
+/// Writes what has no room in a box: on borders and lines, beside them, or else into the legend.
 struct GraphMarks {
   let state: GraphState
   let drawing: Drawing
@@ -14,66 +14,94 @@ struct GraphMarks {
   /// Warning labels that did not fit beside their node or channel in the drawing, each prefixed with that one's name.
   private(set) var unplaced: [StyledLine.Piece] = []
 
-  mutating func mark(box: Int, _ story: PlaceStory, into grid: inout Grid) {
+  /// - Parameter alarms: those that are not written inside the box.
+  mutating func mark(box: Int, _ story: PlaceStory, alarms: [StyledLine.Piece], into grid: inout Grid) {
     let (area, title) = (drawing.boxes[box], drawing.diagram.boxes[box].title)
-    let row = drawing.titlePlace(in: area).y
-    let hasBadge = drawing.zoom == 1 && area.width - 5 >= min(20, width(title))
-    if hasBadge, let badge = story.badge {
-      for (x, scalar) in zip((area.maxX - 1 - width(badge.text))..., badge.text.unicodeScalars) {
-        canvas.put(scalar, at: Point(x: x, y: row), badge.style, into: &grid)
-      }
-    } else if drawing.zoom < 2, !story.alarms.isEmpty, let badge = story.badge,
-      let sign = badge.text.unicodeScalars.first
-    {
-      canvas.put(sign, at: Point(x: area.x, y: row), badge.style, into: &grid)
+    let corner = Point(x: area.x, y: area.y)
+    if drawing.zoom == 0, let sign = story.sign {
+      put(sign, at: corner, into: &grid)
     } else if story.isWorking, let spinner = state.spinner {
-      canvas.put(spinner, at: Point(x: area.x + (drawing.zoom < 2 ? 0 : 1), y: area.y), Style(.accent), into: &grid)
+      canvas.put(spinner, at: corner, Style(.accent), into: &grid)
     }
-    for (rank, alarm) in story.alarms.prefix(Self.mostAlarms).enumerated() {
-      let isInside = drawing.zoom >= 2 && rank < area.height - 3 && width(alarm.text) <= area.width - 4
-      if !isInside || !canvas.shows(area) { place(alarm, of: title, beside: area, into: &grid) }
-    }
+    for alarm in alarms.prefix(Self.mostAlarms) { place(alarm, of: title, beside: area, into: &grid) }
   }
 
   /// Writes the status of a channel that is drawn as a line instead of a box.
-  mutating func mark(link: Int, of channel: ChannelID, _ story: PlaceStory, into grid: inout Grid) {
+  ///
+  /// - Parameter showsFill: false if a box shows how full it is.
+  mutating func mark(link: Int, of channel: ChannelID, _ story: PlaceStory, showsFill: Bool, into grid: inout Grid) {
     guard story.isWorking || !story.alarms.isEmpty else { return }
-    let cells = drawing.lineCells(of: link)
-    let label = drawing.labels.first { $0.links.contains(link) }
-    let start = label?.position ?? cells[cells.count / 2]
-    let area = Rect(x: start.x, y: start.y, width: label?.width ?? 1, height: 1)
-    let head = label == nil ? start : Point(x: start.x - 1, y: start.y)
+    let area = anchor(of: link)
+    let head = Point(x: area.x - (area.width > 1 ? 1 : 0), y: area.y)
     for alarm in story.alarms.prefix(Self.mostAlarms) {
-      place(alarm, of: state.graph[channel].name, beside: area, into: &grid)
+      let name = state.graph[channel].name
+      // Without a label, the line does not say which channel it is.
+      if area.width > 1 { place(alarm, of: name, beside: area, into: &grid) } else { addToLegend(alarm, of: name) }
     }
-    if !story.alarms.isEmpty, let badge = story.badge, let sign = badge.text.unicodeScalars.first {
-      canvas.put(sign, at: head, badge.style, into: &grid)
-    }
+    if let sign = story.sign { put(sign, at: head, into: &grid) }
     guard story.isWorking else { return }
-    if let spinner = state.spinner { canvas.put(spinner, at: head, Style(.accent), into: &grid) }
-    let replication = story.replication
-    let words = replication ?? "\(state.moment[.channel(channel)].inHand) pending"
-    _ = write(StyledLine.Piece(words, Style(replication == nil ? .muted : .accent)), beside: area, into: &grid)
+    if story.sign == nil, let spinner = state.spinner { canvas.put(spinner, at: head, Style(.accent), into: &grid) }
+    guard let words = story.replication ?? (showsFill ? state.gauge(of: channel) : nil) else { return }
+    _ = write(StyledLine.Piece(words, Style(.accent)), beside: area, into: &grid)
+  }
+
+  mutating func mark(_ fault: LinkFault, into grid: inout Grid) {
+    guard let link = fault.link else { return addToLegend(fault.words, of: fault.ends) }
+    let cells = drawing.lineCells(of: link)
+    let cell = cells[(cells.count - 1) / 2]
+    put(.init(fault.sign, fault.words.style), at: cell, into: &grid)
+    place(fault.words, of: fault.ends, beside: Rect(x: cell.x, y: cell.y, width: 1, height: 1), into: &grid)
+  }
+
+  /// Writes the numbers of an explanation's lines at the right end of the top border, or else just outside the box.
+  func number(box: Int, _ numbers: String, into grid: inout Grid) {
+    let (area, piece) = (drawing.boxes[box], StyledLine.Piece(numbers, StoryPath.numberStyle))
+    let x = area.maxX - 1 - numbers.count
+    let isFree = drawing.zoom > 0 && x >= drawing.titlePlace(in: area).x + width(drawing.title(of: box))
+    guard isFree || !write(piece, beside: area, into: &grid) else { return }
+    put(piece, at: Point(x: isFree ? x : x + 1, y: area.y), into: &grid)
+  }
+
+  func number(link: Int, _ numbers: String, into grid: inout Grid) {
+    let (area, piece) = (anchor(of: link), StyledLine.Piece(numbers, StoryPath.numberStyle))
+    if !write(piece, beside: area, into: &grid) { put(piece, at: drawing.routes[link].points[0], into: &grid) }
   }
 
   private static let mostAlarms = 3
 
   private func width(_ text: String) -> Int { TextWidth.of(text, glyphs: state.glyphs) }
 
-  private mutating func place(_ alarm: StyledLine.Piece, of name: String, beside area: Rect, into grid: inout Grid) {
-    if !write(alarm, beside: area, into: &grid) {
-      unplaced.append(StyledLine.Piece("\(name): \(alarm.text)", alarm.style))
+  /// The label of a link, or a cell in its middle.
+  private func anchor(of link: Int) -> Rect {
+    if let label = drawing.labels.first(where: { $0.links.contains(link) }) {
+      return Rect(x: label.position.x, y: label.position.y, width: label.width, height: 1)
+    }
+    let cells = drawing.routes[link].cells()
+    return Rect(x: cells[(cells.count - 1) / 2].x, y: cells[(cells.count - 1) / 2].y, width: 1, height: 1)
+  }
+
+  private func put(_ piece: StyledLine.Piece, at point: Point, into grid: inout Grid) {
+    for (x, scalar) in zip(point.x..., piece.text.unicodeScalars) {
+      canvas.put(scalar, at: Point(x: x, y: point.y), piece.style, into: &grid)
     }
   }
 
-  /// Writes text right of, below or above an area, wherever it hides nothing. Returns false if there is no room.
+  private mutating func place(_ alarm: StyledLine.Piece, of name: String, beside area: Rect, into grid: inout Grid) {
+    if !write(alarm, beside: area, into: &grid) { addToLegend(alarm, of: name) }
+  }
+
+  private mutating func addToLegend(_ alarm: StyledLine.Piece, of name: String) {
+    unplaced.append(StyledLine.Piece("\(name): \(alarm.text)", alarm.style))
+  }
+
+  /// Writes text below, above or right of an area, wherever it hides nothing. Returns false if there is no room.
   private func write(_ words: StyledLine.Piece, beside area: Rect, into grid: inout Grid) -> Bool {
     guard canvas.shows(area) else { return false }
     let length = width(words.text)
-    let columns = [area.x, area.x - 1, area.maxX - length]
+    let columns = [area.x, area.x - 1, area.x + (area.width - length) / 2, area.maxX - length]
     let starts =
-      [Point(x: area.maxX + 1, y: area.y + (area.height - 1) / 2)]
-      + [area.maxY, area.y - 1].flatMap { y in columns.map { Point(x: $0, y: y) } }
+      [area.maxY, area.y - 1].flatMap { y in columns.map { Point(x: $0, y: y) } }
+      + [Point(x: area.maxX + 1, y: area.y + (area.height - 1) / 2)]
     let free = starts.first { start in
       (0..<length).allSatisfy { offset in
         let point = Point(x: start.x + offset, y: start.y)

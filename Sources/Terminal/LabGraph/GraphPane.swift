@@ -15,6 +15,8 @@ package struct GraphPane {
   /// Places of which there may be something to say although they are out of sight. For look-up.
   private let troubled: Set<Edge.End>
   private let selectedBox: Int?
+  private let path: StoryPath
+  private let faults: [LinkFault]
 
   package init(_ state: GraphState, drawing: Drawing) {
     self.state = state
@@ -23,111 +25,96 @@ package struct GraphPane {
     glyphs = state.glyphs
     troubled = state.moment.troubledPlaces
     selectedBox = state.scene.box(of: state.selection)
+    (path, faults) = (StoryPath(state), state.linkFaults)
   }
 
   package func draw(into grid: inout Grid, in area: Rect) {
     let (below, space) = area.cut(bottom: 1)
     let canvas = GraphCanvas(drawing: drawing, area: space, pan: state.look.pan)
     let stories = drawing.boxes.indices.map { box -> PlaceStory? in
-      let isShown = canvas.shows(drawing.boxes[box])
-      guard isShown || !troubled.isEmpty else { return nil }
-      let places = state.scene.places(in: box)
-      let isTold = isShown || places.contains(where: troubled.contains)
-      return isTold ? PlaceStory(of: places, in: state) : nil
+      let (places, queues) = (state.scene.places(in: box), drawing.diagram.boxes[box].deadLetters)
+      guard canvas.shows(drawing.boxes[box]) || places.contains(where: troubled.contains) else { return nil }
+      return PlaceStory(of: places, parkingIn: queues, in: state)
     }
-    drawing.paint(
-      into: &grid, viewport: canvas.viewport, scroll: canvas.scroll, faces: faces(stories), linkStyles: linkStyles)
-    markCompactBoxes(into: &grid, on: canvas)
-    markChanges(into: &grid, on: canvas)
+    let texts = stories.enumerated().map { box, story in
+      overlay == nil && canvas.shows(drawing.boxes[box]) ? story.map { BoxText(of: box, in: drawing, $0, state) } : nil
+    }
+    let faces = stories.indices.map { face(of: $0, stories[$0], texts[$0]) }
+    drawing.paint(into: &grid, viewport: canvas.viewport, scroll: canvas.scroll, faces: faces, linkStyles: linkStyles)
+    markDots(into: &grid, on: canvas)
+    let hasChanges = markChanges(into: &grid, on: canvas)
     var marks = GraphMarks(state: state, drawing: drawing, canvas: canvas, space: space)
-    if overlay == nil { tell(stories, with: &marks, into: &grid) }
     let tokens = GraphTokens(state, drawing: drawing)
     tokens.draw(into: &grid, on: canvas)
+    for fault in faults { marks.mark(fault, into: &grid) }
+    if overlay == nil { mark(stories, texts, with: &marks, into: &grid) }
+    numberPath(with: marks, into: &grid)
     canvas.markRest(of: drawing, in: space, into: &grid, glyphs: glyphs)
     if state.look.hasMap {
       GraphMap(drawing: drawing, canvas: canvas, selected: selectedBox, glyphs: glyphs).draw(into: &grid)
     }
-    drawLegend(of: tokens, behind: marks.unplaced, into: &grid, in: below)
+    let rest = OutOfSight.notes(of: drawing, on: canvas) { stories[$0]?.alarms.isEmpty == false }
+    let (right, left) = below.cut(right: min(below.width, TextWidth.of(rest.text, glyphs: glyphs)))
+    guard !below.isEmpty else { return }
+    drawLegend(of: tokens, behind: marks.unplaced, hasChanges: hasChanges, into: &grid, in: left)
+    grid.write(rest, at: Point(x: right.x, y: right.y), limit: right.width, glyphs: glyphs)
   }
 
-  private func tell(_ stories: [PlaceStory?], with marks: inout GraphMarks, into grid: inout Grid) {
-    for case (let box, let story?) in stories.enumerated() { marks.mark(box: box, story, into: &grid) }
-    var told: Set<ChannelID> = []
-    for (position, link) in drawing.diagram.links.enumerated() {
-      guard let channel = link.channel, told.insert(channel).inserted else { continue }
-      marks.mark(link: position, of: channel, PlaceStory(of: [.channel(channel)], in: state), into: &grid)
+  private func mark(_ stories: [PlaceStory?], _ texts: [BoxText?], with marks: inout GraphMarks, into grid: inout Grid) {
+    for case (let box, let story?) in stories.enumerated() {
+      marks.mark(box: box, story, alarms: texts[box]?.unplaced ?? story.alarms, into: &grid)
+    }
+    let gauged = Set(texts.flatMap { $0?.gauged ?? [] })
+    for (link, channel) in channelLinks {
+      let story = PlaceStory(of: [.channel(channel)], in: state)
+      marks.mark(link: link, of: channel, story, showsFill: !gauged.contains(channel), into: &grid)
+    }
+  }
+
+  private func numberPath(with marks: GraphMarks, into grid: inout Grid) {
+    guard !state.path.isEmpty else { return }
+    for box in drawing.boxes.indices {
+      let numbers = path.numbers(at: state.scene.places(in: box))
+      if !numbers.isEmpty { marks.number(box: box, numbers, into: &grid) }
+    }
+    for (link, channel) in channelLinks {
+      let numbers = path.numbers(at: [.channel(channel)])
+      if !numbers.isEmpty { marks.number(link: link, numbers, into: &grid) }
+    }
+  }
+
+  /// The channels that have no box, each with its first link.
+  private var channelLinks: [(link: Int, channel: ChannelID)] {
+    var seen: Set<ChannelID> = []
+    return drawing.diagram.links.enumerated().compactMap { position, link in
+      link.channel.flatMap { seen.insert($0).inserted ? (position, $0) : nil }
     }
   }
 
   // MARK: Boxes and links
 
-  private func faces(_ stories: [PlaceStory?]) -> [Face] {
-    stories.enumerated().map { box, story in
-      guard let story else { return Face() }
-      let place = drawing.diagram.boxes[box].id
-      if let overlay { return overlay.face(of: place) }
-      let tone =
-        isNear(box) ? story.alarms.first?.style ?? state.moment[place].pressure?.style : Style(.muted, dim: true)
-      let lines = drawing.zoom < 2 ? [] : story.alarms + lines(of: box, story)
-      var face = Face(
-        lines: lines.map(\.text), text: tone ?? .plain, border: tone ?? Style(story.isWorking ? .accent : .muted),
-        isSelected: box == selectedBox)
-      if isNear(box) { face.lineStyles = lines.map(\.style) }
-      return face
-    }
-  }
-
-  /// Its work, and then what it is.
-  private func lines(of box: Int, _ story: PlaceStory) -> [StyledLine.Piece] {
-    guard !state.scene.folding.isGroup(box) else { return [.init("folded group", Style(.muted))] }
+  private func face(of box: Int, _ story: PlaceStory?, _ text: BoxText?) -> Face {
+    guard let story else { return Face() }
     let place = drawing.diagram.boxes[box].id
-    let status = state.moment[place]
-    if let pressure = status.pressure, !pressure.lines.isEmpty {
-      return pressure.lines.map { .init($0, pressure.style ?? .plain) }
-    }
-    let isIdle = if case .channel = place { status.inHand == 0 } else { status.note.isEmpty }
-    let work = [isIdle ? nil : status.note, status.hasRestarted ? "restarted" : nil, story.replication].compactMap(
-      \.self)
-    let nature = [kind(of: place), status.isGuessed ? "guessed" : nil, control(of: place), log(of: place)]
-    return work.map { .init($0, .plain) } + nature.compactMap(\.self).map { .init($0, Style(.muted)) }
+    if let overlay { return overlay.face(of: place) }
+    let isNear = isNear(box)
+    let tone = isNear ? story.alarms.first?.style ?? state.moment[place].pressure?.style : Style(.muted, dim: true)
+    let rows = text?.rows ?? []
+    var face = Face(
+      lines: rows.map { $0?.text ?? "" }, text: tone ?? .plain,
+      border: tone ?? Style(story.isWorking ? .accent : .muted), isSelected: box == selectedBox)
+    if isNear { face.lineStyles = rows.map { $0?.style ?? .plain } }
+    return face
   }
 
-  /// The replicas of a place's log, each as high as its log is long: one that lags is lower.
-  private func log(of place: Edge.End) -> String? {
-    guard let picture = state.moment.logs.first(where: { $0.place == place })?.picture,
-      picture.rows.contains(where: { !$0.cells.isEmpty })
-    else { return nil }
-    let lengths = picture.rows.filter { !$0.cells.isEmpty }.map { Int($0.places.upperBound) - 1 }
-    let longest = max(1, lengths.max() ?? 1)
-    if glyphs == .ascii { return "log " + lengths.map(String.init).joined(separator: " ") }
-    return "log \(lengths.map { String(glyphs.bar($0, of: longest)) }.joined()) \(longest)"
-  }
-
-  private func kind(of place: Edge.End) -> String {
-    switch place {
-    case .node(let node) where state.graph[node].instances > 1: "\(state.graph[node].instances) instances"
-    case .node(let node): state.graph[node].engine ?? state.graph[node].kind.rawValue
-    case .channel(let channel): state.graph[channel].product ?? state.graph[channel].kind.rawValue
-    }
-  }
-
-  /// How a node's work is controlled; nil where it is not.
-  private func control(of place: Edge.End) -> String? {
-    guard case .node(let node) = place, state.graph[node].work != .none else { return nil }
-    return state.graph[node].work.rawValue
-  }
-
-  /// Where a box has no room for its state, a glyph at its left end tells it: colour alone must not.
-  private func markCompactBoxes(into grid: inout Grid, on canvas: GraphCanvas) {
-    guard drawing.zoom < 2 else { return }
-    for (box, area) in drawing.boxes.enumerated() {
-      let corner = Point(x: area.x, y: drawing.titlePlace(in: area).y)
-      let mark = overlay?.mark(of: drawing.diagram.boxes[box].id)
-      if let mark, let glyph = mark.glyph.unicodeScalars.first {
+  /// A dot has no room for its state, so a glyph replaces it: colour alone must not be the signal.
+  private func markDots(into grid: inout Grid, on canvas: GraphCanvas) {
+    guard drawing.zoom == 0 else { return }
+    for (box, area) in zip(drawing.diagram.boxes, drawing.boxes) {
+      let corner = Point(x: area.x, y: area.y)
+      if let mark = overlay?.mark(of: box.id), let glyph = mark.glyph.unicodeScalars.first {
         canvas.put(glyph, at: corner, mark.style, into: &grid)
-        continue
-      }
-      if let pressure = state.moment[drawing.diagram.boxes[box].id].pressure, let mark = pressure.mark(glyphs),
+      } else if let pressure = state.moment[box.id].pressure, let mark = pressure.mark(glyphs),
         let style = pressure.style
       {
         canvas.put(mark, at: corner, style, into: &grid)
@@ -135,14 +122,17 @@ package struct GraphPane {
     }
   }
 
-  /// At the right end of a box that the last step changed; a box of one cell has no room for it.
-  private func markChanges(into grid: inout Grid, on canvas: GraphCanvas) {
-    guard let mark = LogTable.changeMark.unicodeScalars.first else { return }
-    for (box, area) in drawing.boxes.enumerated() where area.width > 2 && canvas.shows(area) {
+  /// Marks the top border of each box that the last step changed. Returns whether there is one.
+  private func markChanges(into grid: inout Grid, on canvas: GraphCanvas) -> Bool {
+    guard drawing.zoom > 0, let mark = LogTable.changeMark.unicodeScalars.first else { return false }
+    var hasChanges = false
+    for (box, area) in drawing.boxes.enumerated() where canvas.shows(area) {
       guard state.scene.places(in: box).contains(where: { state.moment[$0].hasChanged }) else { continue }
-      let corner = Point(x: area.maxX - (drawing.zoom < 2 ? 1 : 2), y: drawing.titlePlace(in: area).y)
-      canvas.put(mark, at: corner, Style(.accent, bold: true), into: &grid)
+      let behindName = drawing.titlePlace(in: area).x + TextWidth.of(drawing.title(of: box), glyphs: glyphs)
+      canvas.put(mark, at: Point(x: behindName, y: area.y), Style(.accent, bold: true), into: &grid)
+      hasChanges = true
     }
+    return hasChanges
   }
 
   private var linkStyles: [Style] {
@@ -154,6 +144,10 @@ package struct GraphPane {
         state.selectedEdge == nil
         ? link.channel.map { .channel($0) == state.selection } ?? false : position == edge
       if isSelected { return Style(Style.Role(link.kind), bold: true, reversed: true) }
+      if faults.contains(where: { $0.isCut && $0.link == position }) { return Style(.bad, bold: true) }
+      if overlay == nil, !state.path.isEmpty {
+        return path.isLit[position] ? Style(.accent, bold: true) : Style(.muted, dim: true)
+      }
       if let isDirect = overlay?.isDirect(from: boxes[link.from].id, to: boxes[link.to].id) {
         return isDirect ? Style(Style.Role(link.kind), bold: true) : Style(.muted, dim: true)
       }
@@ -180,7 +174,7 @@ package struct GraphPane {
 
   /// Explains what is there, and nothing else.
   private func drawLegend(
-    of tokens: GraphTokens, behind alarms: [StyledLine.Piece], into grid: inout Grid, in area: Rect
+    of tokens: GraphTokens, behind alarms: [StyledLine.Piece], hasChanges: Bool, into grid: inout Grid, in area: Rect
   ) {
     if let overlay { return grid.write(note: overlay.legend, in: area, glyphs: glyphs) }
     var line = StyledLine(pieces: (alarms + tokens.losses).map { .init($0.text + "   ", $0.style) })
@@ -199,6 +193,22 @@ package struct GraphPane {
       line.append(String(token.glyph(glyphs)), token.style)
       line.append(" \(token.rawValue)  ", Style(.muted))
     }
+    if hasChanges { line.append("\(LogTable.changeMark) changed  ", Style(.muted)) }
+    for hint in stepHints where TextWidth.of(line.text + hint, glyphs: glyphs) < area.width {
+      line.append(hint + "  ", Style(.muted))
+    }
     grid.write(line, at: Point(x: area.x + 1, y: area.y), limit: area.width - 1, glyphs: glyphs)
+  }
+
+  /// What the short form of steps leaves unsaid.
+  private var stepHints: [String] {
+    guard drawing.zoom == 2 else { return [] }
+    let boxes = drawing.diagram.boxes
+    let usual = boxes.lazy.flatMap(\.steps).first { $0.kind == .call && $0.isUsual && !$0.policy.isEmpty }
+    let sends = boxes.contains { $0.steps.contains { $0.kind == .message } }
+    return [
+      usual.map { "\(glyphs.pick("→", ">") as String) call (default: \($0.policy), no retry)" },
+      sends ? "\(glyphs.pick("»", ">>") as String) send" : nil,
+    ].compactMap { $0 }
   }
 }

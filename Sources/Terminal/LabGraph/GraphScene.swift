@@ -5,15 +5,24 @@ package import Screen
 /// The graph as it is drawn: folded as the look wants it, arranged, and placed for the space there is.
 ///
 /// Owner: `AppState`. Each part is made anew only when what it depends on has changed, because making it costs more
-/// than painting it.
+/// than painting it. The drawing depends on the design, the space, the zoom and the folding alone.
 package struct GraphScene: Sendable {
   package private(set) var folding: Folding
   /// Nil until there was space for one.
   package private(set) var drawing: Drawing?
-  private var arrangement: Arrangement
+  /// True if the graph does not fit, and the space is too low to scroll through it.
+  package private(set) var isCramped = false
+  /// The teams that are folded because the graph would not fit otherwise.
+  package private(set) var foldedTeams: [Folding.Group] = []
+  /// As the look asks for it, before any team is folded to fit.
+  private var chosen: (folding: Folding, arrangement: Arrangement)
+  /// The largest first.
+  private let teams: [Folding.Group]
   /// The one it began with. All others follow it, so that what a look shows does not depend on those before.
   private let first: (extent: GraphLook.Extent, arrangement: Arrangement)
   private let boxOfPlace: [Edge.End: Int]
+  /// For a dead-letter queue without a box: the first box that has it as a badge.
+  private let hostOfQueue: [Edge.End: Int]
   private let index: LinkIndex
   private var foldedFor: GraphLook.Extent
   private var drawnFor: DrawingKey?
@@ -22,20 +31,24 @@ package struct GraphScene: Sendable {
     var width: Int
     var height: Int
     var zoom: Int?
-    var room: BoxRoom
     var extent: GraphLook.Extent
     var glyphs: GlyphSet
   }
 
-  package init(_ diagram: Diagram, _ extent: GraphLook.Extent) {
+  package init(_ diagram: Diagram, _ extent: GraphLook.Extent, teams: [Folding.Group] = []) {
     var boxes: [Edge.End: Int] = [:]
     for (position, box) in diagram.boxes.enumerated() { boxes[box.id] = position }
     boxOfPlace = boxes
+    let badges = diagram.boxes.enumerated().flatMap { box in
+      box.element.deadLetters.map { (Edge.End.channel($0), box.offset) }
+    }
+    hostOfQueue = Dictionary(badges, uniquingKeysWith: min)
+    self.teams = teams.sorted { $0.members.count > $1.members.count }
     index = LinkIndex(diagram)
     foldedFor = extent
     folding = Self.fold(diagram, extent)
-    arrangement = Arrangement(folding.shown)
-    first = (extent, arrangement)
+    chosen = (folding, Arrangement(folding.shown))
+    first = (extent, chosen.arrangement)
   }
 
   private static func fold(_ diagram: Diagram, _ extent: GraphLook.Extent) -> Folding {
@@ -45,21 +58,44 @@ package struct GraphScene: Sendable {
   }
 
   /// - Parameter space: nil while no drawing is visible.
-  package mutating func refresh(_ look: GraphLook, in space: Rect?, room: BoxRoom, glyphs: GlyphSet) {
+  package mutating func refresh(_ look: GraphLook, in space: Rect?, glyphs: GlyphSet) {
     if look.extent != foldedFor {
-      foldedFor = look.extent
-      folding = Self.fold(whole, look.extent)
-      arrangement =
-        look.extent == first.extent ? first.arrangement : Arrangement(folding.shown, after: first.arrangement)
+      (foldedFor, drawnFor) = (look.extent, nil)
+      (folding, foldedTeams) = (Self.fold(whole, look.extent), [])
+      let isFirst = look.extent == first.extent
+      chosen = (folding, isFirst ? first.arrangement : Arrangement(folding.shown, after: first.arrangement))
     }
     guard let space else { return }
-    let key = DrawingKey(
-      width: space.width, height: space.height, zoom: look.zoom, room: room, extent: look.extent, glyphs: glyphs)
+    let key = DrawingKey(width: space.width, height: space.height, zoom: look.zoom, extent: look.extent, glyphs: glyphs)
     guard key != drawnFor else { return }
     drawnFor = key
-    drawing =
-      look.zoom.map { arrangement.drawing(zoom: $0, glyphs: glyphs, within: (space.width, space.height), room: room) }
-      ?? GraphDrawing.fit(arrangement, width: space.width, height: space.height, glyphs: glyphs, room: room)
+    (folding, foldedTeams, isCramped) = (chosen.folding, [], false)
+    let size = (width: space.width, height: space.height)
+    if look.zoom == nil {
+      drawing = chosen.arrangement.whole(in: size, glyphs: glyphs)
+      guard drawing == nil else { return }
+      isCramped = space.height < Self.leastRowsToScroll
+      if !isCramped, foldTeams(toFit: size, glyphs: glyphs) { return }
+    }
+    drawing = chosen.arrangement.drawing(zoom: look.zoom ?? 1, glyphs: glyphs, within: size)
+  }
+
+  private static let leastRowsToScroll = 15
+
+  /// Folds more and more teams, the largest first, until the graph fits. False, with nothing folded, if it never does.
+  private mutating func foldTeams(toFit size: (width: Int, height: Int), glyphs: GlyphSet) -> Bool {
+    guard foldedFor == GraphLook.Extent() else { return false }
+    var count = 0
+    while count < teams.count {
+      count = min(teams.count, count + 1 + count / 3)
+      let folded = Folding(whole, groups: Array(teams.prefix(count)))
+      guard folded.shown.boxes.count * 20 <= size.width * size.height,
+        let fitted = Arrangement(folded.shown, after: first.arrangement).whole(in: size, glyphs: glyphs)
+      else { continue }
+      (folding, foldedTeams, drawing) = (folded, Array(teams.prefix(count)), fitted)
+      return true
+    }
+    return false
   }
 
   // MARK: From the graph to what is shown, and back
@@ -70,7 +106,9 @@ package struct GraphScene: Sendable {
   package func position(of place: Edge.End) -> Int? { boxOfPlace[place] }
 
   /// The box that stands for a place now.
-  package func box(of place: Edge.End) -> Int? { boxOfPlace[place].flatMap { folding.boxes[$0] } }
+  package func box(of place: Edge.End) -> Int? {
+    (boxOfPlace[place] ?? hostOfQueue[place]).flatMap { folding.boxes[$0] }
+  }
 
   /// The places that a box stands for.
   package func places(in box: Int) -> [Edge.End] { folding.members[box].map { whole.boxes[$0].id } }

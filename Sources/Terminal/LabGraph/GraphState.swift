@@ -17,6 +17,8 @@ package final class GraphState {
   package var overlay: OverlayView?
   /// The messages that are lost during the displayed run, ordered by the simulation step at which each is lost.
   package var losses: [Passage] = []
+  /// The places of an explanation's lines, in order. They are numbered from 1, and the links between them are lit.
+  package var path: [Edge.End] = []
   /// The playback position: the current simulation step plus the fraction of that step that has been animated.
   package var playhead = 0.0
   /// The playback speed in simulation steps per second; 0 while playback is paused.

@@ -8,7 +8,7 @@ package import Stepping
 ///
 /// Where each one is follows from the step and the share of it that has been played, so stepping back shows the same
 /// again.
-package struct GraphTokens {
+struct GraphTokens {
   enum Kind: String, CaseIterable {
     case request, reply, duplicate, lost
 
@@ -48,8 +48,13 @@ package struct GraphTokens {
     self.drawing = drawing
     playhead = state.playhead
     let since = state.moment.step - max(4, state.stepsPerSecond)
-    let ended = state.losses.prefix { $0.ended?.number ?? 0 <= state.moment.step }
-    lost = ended.suffix(100).filter { $0.ended?.number ?? 0 >= since }.map(Flight.init)
+    // By bisection: under load, a run loses thousands of messages.
+    var (low, high) = (0, state.losses.count)
+    while low < high {
+      let middle = (low + high) / 2
+      if state.losses[middle].ended?.number ?? 0 <= state.moment.step { low = middle + 1 } else { high = middle }
+    }
+    lost = state.losses[..<low].suffix(100).filter { $0.ended?.number ?? 0 >= since }.map(Flight.init)
     losses = lost.suffix(1).map {
       .init("\(Kind.lost.glyph(state.glyphs)) lost: \(state.graph.words(for: $0))", Kind.lost.style)
     }
@@ -68,7 +73,7 @@ package struct GraphTokens {
   }
 
   /// The link a message travels on: that of the call it belongs to, or one through its channel.
-  package static func link(of flight: Flight, in scene: GraphScene) -> Int? {
+  private static func link(of flight: Flight, in scene: GraphScene) -> Int? {
     flight.isReply ? scene.link(from: flight.to, to: flight.from) : scene.link(from: flight.from, to: flight.to)
   }
 

@@ -24,6 +24,8 @@ public struct LabMoment: Equatable, Sendable {
   /// Those that can be seen by now, violations first.
   public var anomalies: [PlacedAnomaly] = []
   public var activeFaults: [ActiveFault] = []
+  /// The faults so far, also those that have ended.
+  public var faults: [FaultMark] = []
   /// Pairs of places of which the first cannot reach the second.
   public var cuts: [Cut] = []
   /// Expectations first, in the order of the file, then the anomalies seen so far.

@@ -70,6 +70,7 @@ final class MomentReader: Sendable {
       activeFaults: track.execution.activeFaults, cuts: cuts(cluster), properties: properties(at: track.step),
       progress: track.execution.judge.workflows(in: deployment.graph).describingRows(in: graph))
     moment.anomalies = branch.anomalyMap.anomalies(at: track.step)
+    moment.faults = FaultHistory(of: branch, through: track.step, in: deployment.graph, directory).marks
     moment.fingerprint = OnDemand { now.track.execution.stateHash }
     moment.lost = track.execution.simulator.events.compactMap { event in
       if case .lost(let envelope, _) = event { flight(envelope) } else { nil }

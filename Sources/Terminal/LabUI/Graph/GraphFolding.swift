@@ -14,6 +14,11 @@ extension AppState {
   /// The groups that a graph of this size begins with: its teams, and where these are too many, neighbours.
   static func initialGroups(of graph: Graph, _ diagram: Diagram) -> [Folding.Group] {
     guard diagram.boxes.count > budget.boxes || diagram.links.count > budget.links else { return [] }
+    return diagram.groups(leaving: boxesWhenFolded, beginningWith: teams(of: graph))
+  }
+
+  /// The teams with more than one node.
+  static func teams(of graph: Graph) -> [Folding.Group] {
     var teams: [Folding.Group] = []
     var positions: [String: Int] = [:]
     for (box, node) in graph.nodes.enumerated() where node.team != "default" {
@@ -24,12 +29,13 @@ extension AppState {
         teams.append(Folding.Group(name: node.team, members: [box]))
       }
     }
-    return diagram.groups(leaving: boxesWhenFolded, beginningWith: teams.filter { $0.members.count > 1 })
+    return teams.filter { $0.members.count > 1 && $0.members.count < graph.nodes.count }
   }
 
   /// Puts the selection's group into one box, or takes it out again.
   mutating func foldOrUnfold() {
     guard let group = groupOfSelection else { return }
+    if !scene.foldedTeams.isEmpty { (look.extent.groups, look.extent.foldsTeamsToFit) = (scene.foldedTeams, false) }
     if look.extent.groups.contains(group) {
       look.extent.groups.removeAll { $0 == group }
       notice = "\(group.name) is unfolded"
@@ -44,7 +50,8 @@ extension AppState {
   /// The group the selection is folded into; else its team; else it and all that hangs on it alone.
   private var groupOfSelection: Folding.Group? {
     guard let box = scene.position(of: selection) else { return nil }
-    if let folded = look.extent.groups.first(where: { $0.members.contains(box) }) { return folded }
+    let groups = look.extent.groups + scene.foldedTeams
+    if let folded = groups.first(where: { $0.members.contains(box) }) { return folded }
     let count = scene.whole.boxes.count
     if case .node(let node) = selection, graph[node].team != "default" {
       let team = graph[node].team
@@ -86,6 +93,13 @@ extension AppState {
   var mapRefusal: String? {
     guard showsDrawing, let drawing, let canvas else { return "the graph is shown as a list" }
     return look.hasMap ? nil : GraphMap.refusal(drawing, canvas)
+  }
+
+  /// Switches between the tree and the drawing. A drawing that gave way to the tree comes back at a fixed zoom.
+  mutating func toggleTree() {
+    look.isList = showsDrawing
+    refreshDrawing()
+    if !look.isList, scene.isCramped { look.zoom = 1 }
   }
 
   // MARK: The neighbourhood

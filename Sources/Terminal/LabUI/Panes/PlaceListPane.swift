@@ -2,121 +2,171 @@ import GraphDrawing
 import LabEngine
 import LabGraph
 import LogPictures
+import Primitives
 import ProgressGraph
 import Screen
 import Stepping
 
-/// The graph as a list, for small screens and for those who cannot see a drawing: each place with its state, and below
-/// it each edge that leaves it, with the messages on it. What is folded in the drawing is folded here.
+/// The graph as a tree of who calls whom, for small screens and for those who cannot see a drawing. A row has the marks
+/// of its place and of the link that leads to it. What is folded in the drawing is folded here.
 struct PlaceListPane {
+  struct Row {
+    var selects: Selection
+    var line: StyledLine
+    /// The link that leads to the row, among those shown.
+    fileprivate var link: Int?
+    fileprivate var isBroken: Bool
+  }
+
   private let state: AppState
-  /// False leaves out the edges: on a small screen the places alone must fit.
+  private let map: GraphState
+  private let diagram: Diagram
+  /// False leaves out further links to a place that is listed already, and the design's details.
   private let showsLinks: Bool
   private let glyphs: GlyphSet
-  private let overlay: OverlayView?
   private let troubled: Set<Edge.End>
+  private let faults: [LinkFault]
+  private let path: StoryPath
 
   init(_ state: AppState, showsLinks: Bool) {
     self.state = state
     self.showsLinks = showsLinks
+    map = state.graphState
+    diagram = state.scene.folding.shown
     glyphs = state.glyphs
-    overlay = state.overlay
     troubled = state.moment.troubledPlaces
+    (faults, path) = (map.linkFaults, StoryPath(map))
   }
 
   /// The lines, and what each of them selects.
-  func rows() -> [(selects: Selection, line: StyledLine)] {
-    let shown = state.scene.folding.shown
-    let places = state.places.filter(isShown)
-    let names = places.map { TextWidth.of(title(of: $0), glyphs: glyphs) }
-    let column = min(20, names.max() ?? 0)
-    let traffic = traffic()
-    var rows: [(Selection, StyledLine)] = []
-    for place in places {
-      rows.append((.place(place), line(of: place, column: column)))
-      guard showsLinks, let box = state.scene.box(of: place) else { continue }
-      for (position, link) in shown.links.enumerated() where link.from == box {
-        guard let edge = state.scene.edge(of: position) else { continue }
-        rows.append((.edge(edge), line(of: link, in: shown, traffic[position])))
-      }
+  func rows() -> [Row] {
+    let entries = CallTree(diagram, listsRepeats: showsLinks).entries
+    let heads = entries.map(head)
+    let widths = heads.map { TextWidth.of($0.text, glyphs: glyphs) }
+    let column = min(showsLinks ? 30 : 18, widths.max() ?? 0)
+    return entries.indices.map { position in
+      let entry = entries[position]
+      var line = heads[position]
+      line.append(String(repeating: " ", count: max(0, column - widths[position]) + 1))
+      let alarms = alarms(of: entry)
+      let parts = alarms + traffic(to: entry) + details(of: entry)
+      line.pieces += parts.filter { !$0.text.isEmpty }.map { .init($0.text + "  ", $0.style) }
+      let edge = entry.isRepeat ? entry.link.flatMap(state.scene.edge) : nil
+      return Row(
+        selects: edge.map { .edge($0) } ?? .place(entry.place), line: line, link: entry.link, isBroken: !alarms.isEmpty)
     }
-    return rows
   }
 
-  /// Where the selection is; an edge that is bundled with others is where they are.
-  func cursor(in rows: [(selects: Selection, line: StyledLine)]) -> Int? {
-    let exact = rows.firstIndex { $0.selects == state.selected }
+  /// Where the selection is; a place or an edge that is folded with others is where they are.
+  func cursor(in rows: [Row]) -> Int? {
+    let link = state.selectedEdge.flatMap { state.scene.link(of: $0) }
     let box = state.scene.box(of: state.selection)
-    return exact
+    return rows.firstIndex { $0.selects == state.selected } ?? rows.lastIndex { link != nil && $0.link == link }
       ?? rows.firstIndex { row in
-        if case .place(let place) = row.selects { box != nil && state.scene.box(of: place) == box } else { false }
+        guard case .place(let place) = row.selects else { return false }
+        return place == state.selection || box != nil && state.scene.box(of: place) == box
       }
-  }
-
-  /// A group is there once, as its first member; what is left out of the drawing is left out here.
-  private func isShown(_ place: Edge.End) -> Bool {
-    guard state.scene.position(of: place) != nil else { return true }
-    return state.scene.box(of: place).map { state.scene.places(in: $0).first == place } ?? false
-  }
-
-  private func title(of place: Edge.End) -> String {
-    state.scene.box(of: place).map { state.scene.folding.shown.boxes[$0].title } ?? state.name(of: place)
-  }
-
-  private func line(of place: Edge.End, column: Int) -> StyledLine {
-    let status = state.moment[place]
-    let name = TextWidth.cut(title(of: place), to: column, glyphs: glyphs)
-    var line = StyledLine("\(status.health.glyph(glyphs)) ", status.health.style)
-    line.append(name, Style(.title, bold: true))
-    line.append(status.hasChanged ? LogTable.changeMark : " ", Style(.accent, bold: true))
-    line.append(String(repeating: " ", count: column - TextWidth.of(name, glyphs: glyphs) + 1))
-    let isTroubled = status.health != .up || troubled.contains(place)
-    let alarms = isTroubled ? PlaceStory(of: [place], in: state.graphState).alarms : []
-    line.append(
-      alarms.isEmpty ? status.health.word : alarms.map(\.text).joined(separator: ", "), alarms.first?.style ?? .plain)
-    if let mark = overlay?.mark(of: place) {
-      line.append("  \(mark.glyph) \(mark.words.joined(separator: ", "))", mark.style)
-    } else {
-      line.append("  " + status.note, Style(.muted))
-    }
-    return line
-  }
-
-  /// `orders -topic:paid-> payments (2 in flight)`
-  private func line(of link: Diagram.Link, in diagram: Diagram, _ traffic: Traffic) -> StyledLine {
-    var line = StyledLine("    \(diagram.boxes[link.from].title) ")
-    line.append(diagram.way(of: link), Style(Style.Role(link.kind)))
-    line.append(" \(diagram.boxes[link.to].title)")
-    if traffic.there > 0 { line.append(" (\(traffic.there) in flight)", Style(.accent, bold: true)) }
-    if traffic.back > 0 { line.append(" (\(traffic.back) returning)", Style(.good)) }
-    if traffic.lost > 0 { line.append(" (\(traffic.lost) lost)", Style(.bad, bold: true)) }
-    if let isDirect = overlay?.isDirect(from: diagram.boxes[link.from].id, to: diagram.boxes[link.to].id) {
-      line.append(isDirect ? "  direct" : "  indirect", Style(.muted))
-    }
-    return line
-  }
-
-  private struct Traffic {
-    var there = 0
-    var back = 0
-    var lost = 0
-  }
-
-  /// By link shown.
-  private func traffic() -> [Traffic] {
-    var traffic = Array(repeating: Traffic(), count: state.scene.folding.shown.links.count)
-    for flight in state.moment.inFlight {
-      guard let link = GraphTokens.link(of: flight, in: state.scene) else { continue }
-      if flight.isReply { traffic[link].back += 1 } else { traffic[link].there += 1 }
-    }
-    for flight in state.moment.lost {
-      if let link = GraphTokens.link(of: flight, in: state.scene) { traffic[link].lost += 1 }
-    }
-    return traffic
   }
 
   func draw(into grid: inout Grid, in area: Rect) {
     let rows = rows()
-    ScrolledList(rows.map(\.line), cursor: cursor(in: rows)).draw(into: &grid, in: area, glyphs: glyphs)
+    let cursor = cursor(in: rows)
+    ScrolledList(rows.map(\.line), cursor: cursor).draw(into: &grid, in: area, glyphs: glyphs)
+    guard showsLinks, area.height > 1, rows.count > area.height else { return }
+    let first = ScrolledList.offset(count: rows.count, cursor: cursor, height: area.height)
+    for (hidden, y) in [(rows[..<first], area.y), (rows[(first + area.height)...], area.maxY - 1)]
+    where !hidden.isEmpty {
+      let note = OutOfSight.note(count: hidden.count, broken: hidden.count(where: \.isBroken))
+      let start = Point(x: area.maxX - 3 - note.text.count, y: y)
+      grid.write(" \(note.text) ", at: start, style: note.style, glyphs: glyphs)
+    }
+  }
+
+  // MARK: The parts of a row
+
+  /// `│ └▶ gateway ×3`
+  private func head(of entry: CallTree.Entry) -> StyledLine {
+    let bars = entry.continues.dropLast().suffix(8).map { $0 ? "\(glyphs.vertical) " : "  " }
+    var line = StyledLine(bars.joined(), Style(.muted))
+    if let position = entry.link {
+      let link = diagram.links[position]
+      let fork: String = entry.continues.last == true ? glyphs.pick("├", "|") : glyphs.pick("└", "`")
+      let style = path.isLit[position] ? Style(.accent, bold: true) : Style(Style.Role(link.kind))
+      line.append(fork + Self.stroke(of: link, glyphs), style)
+    }
+    let name = entry.box.map { diagram.boxes[$0].heading(glyphs) } ?? state.name(of: entry.place)
+    line.append(TextWidth.cut(name, to: 24, glyphs: glyphs), entry.isRepeat ? Style(.muted) : Style(.title, bold: true))
+    guard !entry.isRepeat else { return line }
+    if state.moment[entry.place].hasChanged { line.append(LogTable.changeMark, Style(.accent, bold: true)) }
+    let numbers = path.numbers(at: places(of: entry))
+    if !numbers.isEmpty { line.pieces += [.init(" ", .plain), .init(numbers, StoryPath.numberStyle)] }
+    return line
+  }
+
+  private static func stroke(of link: Diagram.Link, _ glyphs: GlyphSet) -> String {
+    switch link.kind {
+    case .rpc: link.isOneWay ? glyphs.pick("▷", ")") : glyphs.pick("─", "-")
+    case .queue: glyphs.pick("═", "=")
+    case .topic: glyphs.pick("┄", "~")
+    case .schedule: glyphs.pick("·", ".")
+    }
+  }
+
+  private func places(of entry: CallTree.Entry) -> [Edge.End] { entry.box.map(state.scene.places) ?? [entry.place] }
+
+  private func alarms(of entry: CallTree.Entry) -> [StyledLine.Piece] {
+    // A channel without a box has one link for two rows; its faults stand at the consumer.
+    let own = faults.filter { $0.link != nil && $0.link == entry.link && entry.box != nil }.map(\.words)
+    let places = places(of: entry)
+    let parks = entry.box.map { diagram.boxes[$0].deadLetters } ?? []
+    let isTroubled = !parks.isEmpty || places.contains { troubled.contains($0) || state.moment[$0].health != .up }
+    return entry.isRepeat || !isTroubled ? own : own + PlaceStory(of: places, parkingIn: parks, in: map).alarms
+  }
+
+  /// The messages between a row and the row that it hangs on.
+  private func traffic(to entry: CallTree.Entry) -> [StyledLine.Piece] {
+    guard let parent = entry.parent else { return [] }
+    func count(_ flights: [Flight], isReply: Bool?) -> Int {
+      flights.count { flight in
+        let ends = flight.isReply ? (flight.to, flight.from) : (flight.from, flight.to)
+        return ends == (parent, entry.place) && flight.isReply == isReply ?? flight.isReply
+      }
+    }
+    let counts = [
+      (count(state.moment.inFlight, isReply: false), "in flight", Style(.accent, bold: true)),
+      (count(state.moment.inFlight, isReply: true), "returning", Style(.good)),
+      (count(state.moment.lost, isReply: nil), "lost", Style(.bad, bold: true)),
+    ]
+    return counts.filter { $0.0 > 0 }.map { .init("(\($0) \($1))", $2) }
+  }
+
+  private func details(of entry: CallTree.Entry) -> [StyledLine.Piece] {
+    let link = entry.link.map { diagram.links[$0] }
+    if let overlay = map.overlay {
+      let mark = overlay.mark(of: entry.place)
+      let isDirect = link.flatMap { overlay.isDirect(from: diagram.boxes[$0.from].id, to: diagram.boxes[$0.to].id) }
+      return [
+        .init("\(mark.glyph) \(mark.words.joined(separator: ", "))", mark.style),
+        .init(isDirect.map { $0 ? "direct" : "indirect" } ?? "", Style(.muted)),
+      ]
+    }
+    var work = state.moment[entry.place].note
+    var design: [String] = []
+    if case .channel(let channel) = entry.place {
+      work = map.gauge(of: channel) ?? ""
+      design = [state.graph[channel].product ?? state.graph[channel].kind.rawValue]
+    } else if let link, link.kind == .rpc, let step = link.step.map({ diagram.boxes[link.from].steps[$0] }) {
+      design = [step.policy, step.key.map { "key \($0)" } ?? ""]
+    }
+    guard !entry.isRepeat else { return (design + ["see above"]).map { .init($0, Style(.muted)) } }
+    var pieces = [StyledLine.Piece(work, .plain)]
+    guard showsLinks else { return pieces }
+    pieces += design.map { .init($0, Style(.muted)) }
+    guard let box = entry.box.map({ diagram.boxes[$0] }), case .node = box.kind else { return pieces }
+    for step in box.steps where step.effect != nil {
+      let key = step.lacksKey ? ", no key" : step.key.map { ", key \($0)" } ?? ""
+      pieces.append(.init("\(step.verb) \(step.object)\(key)", step.lacksKey ? Style(.warning) : .plain))
+    }
+    return pieces + [.init(map.traits(of: box).joined(separator: ", "), Style(.muted))]
   }
 }

@@ -1,0 +1,140 @@
+import GraphDrawing
+import LabEngine
+import LogPictures
+import Primitives
+import ProgressGraph
+import Screen
+import Stepping
+
+/// The rows of one box at a moment: its steps, with the state of the run written into the rows that they leave.
+///
+/// Steps keep their rows, because links start there. Damage to an effect replaces the line of that effect. Other
+/// warnings take the free rows, and cover steps from the bottom if those are too few.
+struct BoxText {
+  private(set) var rows: [StyledLine.Piece?]
+  /// The warnings that found no room.
+  private(set) var unplaced: [StyledLine.Piece] = []
+  /// The channels whose fill is written in a row.
+  private(set) var gauged: [ChannelID] = []
+  /// By row: true if nothing may cover it.
+  private var isKept: [Bool]
+  private let state: GraphState
+  private let width: Int
+
+  init(of box: Int, in drawing: Drawing, _ story: PlaceStory, _ state: GraphState) {
+    let room = drawing.room(of: box)
+    (self.state, width) = (state, room.width)
+    rows = Array(repeating: nil, count: room.height)
+    isKept = Array(repeating: false, count: room.height)
+    guard room.height > 0 else {
+      unplaced = story.alarms
+      return
+    }
+    let lines = drawing.lines[box].prefix(max(0, drawing.boxes[box].height - 2))
+    for (row, line) in lines.enumerated() { rows[row] = piece(for: line) }
+    var alarms: [StyledLine.Piece] = []
+    for (alarm, effect) in zip(story.alarms, story.effects) {
+      guard let effect, let row = lines.firstIndex(where: { $0.effect == effect }), !isKept[row], fits(alarm.text)
+      else {
+        alarms.append(alarm)
+        continue
+      }
+      (rows[row], isKept[row]) = (alarm, true)
+      if row + 1 < lines.count, lines[row + 1].role == .warning { isKept[row + 1] = true }
+    }
+    let shown = drawing.diagram.boxes[box]
+    let pressure = shown.kind == .group ? nil : state.moment[shown.id].pressure
+    place(alarms, then: pressure.map { load in load.lines.map { .init($0, load.style ?? .plain) } } ?? [])
+    if shown.kind == .group {
+      fill(with: ["folded"], Style(.muted))
+    } else {
+      addState(of: shown, story, isCharted: pressure?.lines.isEmpty == false)
+    }
+  }
+
+  private func fits(_ text: String) -> Bool { TextWidth.of(text, glyphs: state.glyphs) <= width }
+
+  private mutating func piece(for line: BoxLine) -> StyledLine.Piece {
+    if let channel = line.channel, let gauge = state.gauge(of: channel) {
+      gauged.append(channel)
+      let style = state.moment[.channel(channel)].pressure?.style ?? Style(.accent)
+      return .init(fits("\(line.text) \(gauge)") ? "\(line.text) \(gauge)" : " " + gauge, style)
+    }
+    return switch line.role {
+    case .step: .init(line.text, .plain)
+    case .note: .init(line.text, Style(.muted))
+    case .warning: .init(line.text, Style(.warning))
+    }
+  }
+
+  private mutating func place(_ alarms: [StyledLine.Piece], then load: [StyledLine.Piece]) {
+    let open = rows.indices.filter { !isKept[$0] }
+    var pieces: [StyledLine.Piece] = []
+    for alarm in alarms {
+      let parts = wrapped(alarm.text)
+      let isWhole = pieces.count + parts.count <= open.count && parts.allSatisfy(fits)
+      if !isWhole { unplaced.append(alarm) }
+      if isWhole || pieces.isEmpty { pieces += parts.prefix(open.count).map { .init($0, alarm.style) } }
+    }
+    pieces += load.prefix(open.count - pieces.count)
+    let free = open.filter { rows[$0] == nil }
+    for (row, piece) in zip(pieces.count <= free.count ? free : Array(open.suffix(pieces.count)), pieces) {
+      rows[row] = piece
+    }
+  }
+
+  /// Breaks between words, but keeps a sign with its word and `at` with its time.
+  private func wrapped(_ text: String) -> [String] {
+    guard !fits(text) else { return [text] }
+    var groups: [String] = []
+    for word in text.split(separator: " ") {
+      if let last = groups.last, last.count == 1 || last == "at" {
+        groups[groups.count - 1] += " " + word
+      } else {
+        groups.append(String(word))
+      }
+    }
+    var lines: [String] = []
+    for group in groups {
+      if let last = lines.last, fits(last + " " + group) { lines[lines.count - 1] += " " + group } else {
+        lines.append(group)
+      }
+    }
+    return lines
+  }
+
+  /// Work in progress has the last row, what the box is the first free one.
+  private mutating func addState(of box: Diagram.Box, _ story: PlaceStory, isCharted: Bool) {
+    let status = state.moment[box.id]
+    let last = rows.count - 1
+    var note = isCharted ? "" : status.note
+    if case .channel(let channel) = box.id { note = state.gauge(of: channel) ?? "" }
+    if !fits(note) { note = story.count?.text ?? "" }
+    if status.inHand > 0, !note.isEmpty, rows[last] == nil { rows[last] = .init(note, Style(.accent)) }
+    if rows.contains(nil), let replication = story.replication { fill(with: [replication], Style(.accent)) }
+    var traits: [String] = []
+    for trait in state.traits(of: box) {
+      if let first = traits.first, fits("\(first), \(trait)") { traits[0] += ", " + trait } else {
+        traits.append(trait)
+      }
+    }
+    fill(with: traits.filter(fits), Style(.muted))
+    if !note.isEmpty, rows[last] == nil { rows[last] = .init(note, Style(.muted)) }
+    if rows.contains(nil), let log = log(of: box.id) { fill(with: [log], Style(.muted)) }
+  }
+
+  private mutating func fill(with texts: [String], _ style: Style) {
+    for (row, text) in zip(rows.indices.filter { rows[$0] == nil }, texts) { rows[row] = .init(text, style) }
+  }
+
+  /// The replicas of a place's log, each as high as its log is long: one that lags is lower.
+  private func log(of place: Edge.End) -> String? {
+    guard let picture = state.moment.logs.first(where: { $0.place == place })?.picture,
+      picture.rows.contains(where: { $0.cells.contains { !$0.isNoOp } })
+    else { return nil }
+    let lengths = picture.rows.filter { !$0.cells.isEmpty }.map { Int($0.places.upperBound) - 1 }
+    let longest = max(1, lengths.max() ?? 1)
+    if state.glyphs == .ascii { return "log " + lengths.map(String.init).joined(separator: " ") }
+    return "log \(lengths.map { String(state.glyphs.bar($0, of: longest)) }.joined()) \(longest)"
+  }
+}

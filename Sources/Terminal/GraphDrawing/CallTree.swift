@@ -5,7 +5,7 @@ public import ProgressGraph
 public struct CallTree {
   public struct Entry {
     public let place: Edge.End
-    /// Nil for a channel that is drawn as links.
+    /// Nil for a channel that is drawn as links or as a badge.
     public let box: Int?
     /// The link that leads here, and the place that it comes from; nil for a root.
     public fileprivate(set) var link: Int?
@@ -37,6 +37,9 @@ public struct CallTree {
           stack.append(child)
         }
       }
+    }
+    for queue in diagram.boxes.flatMap(\.deadLetters) where seen.insert(.channel(queue)).inserted {
+      entries.append(Entry(place: .channel(queue), box: nil))
     }
   }
 

@@ -72,7 +72,8 @@ struct Detail: Sendable {
     let steps = lines.map { line in max(width(line.text), line.effect.map { width($0) + 3 } ?? 0) }
     let text = zoom == 1 ? 0 : max(min(zoom == 2 ? 18 : 28, steps.max() ?? 0), width(box.caption ?? ""))
     let needed = max(title, text, zoom == 1 ? 5 : 9)
-    let least = zoom == 3 ? needed : min(needed, zoom == 1 ? 7 : max(10, min(12, title)))
+    // No name is cut to make room for labels.
+    let least = zoom == 3 || zoom == 1 && labelLimit > 0 ? needed : min(needed, zoom == 1 ? 7 : max(10, min(12, title)))
     let wished = max(needed, heading, zoom == 1 ? 12 : 18)
     return Widths(wished: wished + 2 * margin, needed: needed + 2 * margin, least: least + 2 * margin)
   }

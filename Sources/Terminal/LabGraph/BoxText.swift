@@ -96,7 +96,9 @@ struct BoxText {
     }
     var lines: [String] = []
     for group in groups {
-      if let last = lines.last, fits(last + " " + group) { lines[lines.count - 1] += " " + group } else {
+      if let last = lines.last, fits(last + " " + group) {
+        lines[lines.count - 1] += " " + group
+      } else {
         lines.append(group)
       }
     }
@@ -114,7 +116,9 @@ struct BoxText {
     if rows.contains(nil), let replication = story.replication { fill(with: [replication], Style(.accent)) }
     var traits: [String] = []
     for trait in state.traits(of: box) {
-      if let first = traits.first, fits("\(first), \(trait)") { traits[0] += ", " + trait } else {
+      if let first = traits.first, fits("\(first), \(trait)") {
+        traits[0] += ", " + trait
+      } else {
         traits.append(trait)
       }
     }

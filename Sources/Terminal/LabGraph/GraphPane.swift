@@ -60,7 +60,8 @@ package struct GraphPane {
     grid.write(rest, at: Point(x: right.x, y: right.y), limit: right.width, glyphs: glyphs)
   }
 
-  private func mark(_ stories: [PlaceStory?], _ texts: [BoxText?], with marks: inout GraphMarks, into grid: inout Grid) {
+  private func mark(_ stories: [PlaceStory?], _ texts: [BoxText?], with marks: inout GraphMarks, into grid: inout Grid)
+  {
     for case (let box, let story?) in stories.enumerated() {
       marks.mark(box: box, story, alarms: texts[box]?.unplaced ?? story.alarms, into: &grid)
     }

@@ -18,7 +18,8 @@ extension GraphState {
   package func traits(of box: Diagram.Box) -> [String] {
     let guessed = moment[box.id].isGuessed ? "guessed" : nil
     switch box.id {
-    case .channel(let channel): return [graph[channel].product ?? graph[channel].kind.rawValue, guessed].compactMap { $0 }
+    case .channel(let channel):
+      return [graph[channel].product ?? graph[channel].kind.rawValue, guessed].compactMap { $0 }
     case .node(let id):
       let node = graph[id]
       return [

@@ -16,7 +16,8 @@ package enum OutOfSight {
     var counts = Array(repeating: (all: 0, broken: 0), count: arrows.count)
     for (box, rect) in drawing.boxes.enumerated() {
       let cell = canvas.cell(of: drawing.titlePlace(in: rect))
-      guard let side = [cell.x < view.x, cell.y < view.y, cell.y >= view.maxY, cell.x >= view.maxX].firstIndex(of: true)
+      guard
+        let side = [cell.x < view.x, cell.y < view.y, cell.y >= view.maxY, cell.x >= view.maxX].firstIndex(of: true)
       else { continue }
       counts[side].all += 1
       if isBroken(box) { counts[side].broken += 1 }

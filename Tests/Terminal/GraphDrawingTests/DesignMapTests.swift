@@ -67,7 +67,7 @@ import Testing
   }
 
   @Test(arguments: GlyphSet.allCases) func `they are all visible at 120 columns`(glyphs: GlyphSet) throws {
-    let drawing = try #require(try map(Self.rides).whole(in: (92, 19), glyphs: glyphs))
+    let drawing = try #require(try map(Self.rides).whole(in: (92, 18), glyphs: glyphs))
     #expect(DrawingChecker.complaints(about: drawing).isEmpty)
   }
 

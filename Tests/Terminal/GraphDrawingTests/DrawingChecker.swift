@@ -84,7 +84,9 @@ struct DrawingChecker {
       if drawing.zoom > 0, grid[place.x, place.y].glyph != title[0] { complain("box \(box) does not show its name") }
       let corners = [grid[rect.x, rect.y].glyph, grid[rect.x, rect.maxY - 1].glyph]
       let isFramed = "┌╭┬+.".unicodeScalars.contains(corners[0]) && "└╰┴+'".unicodeScalars.contains(corners[1])
-      if drawing.zoom > 0, !isFramed || rect.height < 2 || place.y != rect.y { complain("box \(box) has another shape") }
+      if drawing.zoom > 0, !isFramed || rect.height < 2 || place.y != rect.y {
+        complain("box \(box) has another shape")
+      }
     }
   }
 

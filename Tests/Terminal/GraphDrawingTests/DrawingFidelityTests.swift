@@ -10,8 +10,8 @@ import Testing
 /// or where one channel fans out; each label is there once; and the same diagram gives the same cells.
 @Suite struct DrawingFidelityTests {
   /// Method: 5,000 seeded random diagrams of up to 40 boxes, every zoom and glyph set in turn, each made for a screen
-  /// of a random size, so that some are compact or turned; the checker follows each line of the painted grid and compares
-  /// what it finds with what was declared. A failure names its seed.
+  /// of a random size, so that some are compact or turned; the checker follows each line of the painted grid and
+  /// compares what it finds with what was declared. A failure names its seed.
   @Test(arguments: Sweep.sample(0..<10)) func randomGraphs(batch: Int) {
     var (fitted, turned) = (0, 0)
     for index in 0..<500 {

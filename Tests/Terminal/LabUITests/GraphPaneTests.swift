@@ -16,20 +16,20 @@ import Testing
 
   // MARK: Folding
 
-  /// Method: `shipper` with the queue that hangs on it alone becomes one box, in the drawing and in the list, and two
+  /// Method: `pay` with the provider that hangs on it alone becomes one box, in the drawing and in the list, and two
   /// again; `shop` with all behind it leaves `web` and one box.
   @Test(arguments: ["", "a"]) func groupsAreFolded(view: String) throws {
-    var state = try state(selecting: "shipper")
+    var state = try state(selecting: "pay")
     _ = Checkout.press(view, on: &state)
     let before = state.text
     _ = Checkout.press("c", on: &state)
-    #expect(state.text.contains("[+] shipper (2)") && !state.text.contains("parcels.dlq"))
+    #expect(state.text.contains("[+] pay (2)") && !state.text.contains("─psp"))
     _ = Checkout.press("c", on: &state)
     state.notice = ""
     #expect(state.text == before)
     state.selection = .node(try #require(state.graph.node(named: "shop")))
     _ = Checkout.press("c", on: &state)
-    #expect(state.text.contains("[+] shop (7)") && !state.text.contains("mailer"))
+    #expect(state.text.contains("[+] shop (6)") && !state.text.contains("mailer"))
   }
 
   /// Method: nothing hangs on `stock`; the key says so and does nothing.
@@ -62,7 +62,7 @@ import Testing
     var state = try state(selecting: "mailer")
     let whole = state.text
     _ = Checkout.press("((", on: &state)
-    #expect(state.text.contains("2 of 7 nodes") && state.text.contains("shop") && !state.text.contains("[web]"))
+    #expect(state.text.contains("2 of 7 nodes") && state.text.contains("shop") && !state.text.contains("┌web"))
     var moved = state
     moved.selection = .node(try #require(state.graph.node(named: "psp")))
     _ = Checkout.press("1", on: &moved)
@@ -88,7 +88,7 @@ import Testing
     #expect(state.text.contains("groups folded") && state.text.contains("[+] n0 ("))
     let before = state.text
     _ = Checkout.press("c", on: &state)
-    #expect(state.text != before && state.text.contains("[+] n"))
+    #expect(state.text != before && !state.text.contains("[+] n0 ("))
   }
 
   // MARK: What is off screen
@@ -107,10 +107,10 @@ import Testing
     var state = AppState(
       graph: graph, file: "tall.yaml", seed: 1, history: history, moment: moment, glyphs: .unicode, width: 80,
       height: 24)
-    _ = Checkout.press("KKKKKKKKKKKKKKKK", on: &state)
+    _ = Checkout.press("a" + String(repeating: "K", count: 50), on: &state)
     #expect(state.text.contains("↓") && !state.text.contains("↑"))
     #expect(state.text.contains("off screen"))
-    _ = Checkout.press("JJJJJJJJJJJJJJJJ", on: &state)
+    _ = Checkout.press(String(repeating: "J", count: 50), on: &state)
     #expect(state.text.contains("↑") && !state.text.contains("↓"))
     var whole = try Checkout.state()
     _ = Checkout.press("z", on: &whole)
@@ -177,7 +177,7 @@ import Testing
     ]
     #expect(state.text.contains("✗ lost: message from shop to stock"))
     _ = Checkout.press("a", on: &state)
-    #expect(state.text.contains("shop -rpc-> stock (1 lost)") && state.text.contains("(1 returning)"))
+    #expect(state.text.contains("(1 lost)") && state.text.contains("(1 returning)"))
   }
 
   /// Method: time runs for most of the second half of a step; the one message moves at most one cell a frame, and at

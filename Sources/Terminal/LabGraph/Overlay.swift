@@ -40,8 +40,6 @@ package struct OverlayView {
     case ends(ChannelID)
     case progress
   }
-  /// `≈ lags later`, `not repeatable`, `↻ asks it again`.
-  package static let widestLine = 15
 
   private let content: Content
   private let report: CouplingReport

@@ -121,8 +121,6 @@ public struct AppState: Sendable {
   var sentPrompts: [Prompt] = []
   let machineNames: MachineNames
   let edges: [Edge]
-  /// Of the longest effect that must not be doubled.
-  private let effectWidth: Int
 
   /// - Parameter graph: has at least one node.
   public init(
@@ -141,10 +139,9 @@ public struct AppState: Sendable {
     self.height = height
     selection = .node(graph.workflow.start ?? NodeID(0))
     (machineNames, edges) = (MachineNames(graph), graph.edges())
-    effectWidth = (graph.expectations.once + graph.expectations.atMostOnce).map { TextWidth.of(graph[$0]) }.max() ?? 0
-    let diagram = Diagram(graph)
+    let diagram = Diagram(mapOf: graph)
     look.extent.groups = Self.initialGroups(of: graph, diagram)
-    scene = GraphScene(diagram, look.extent)
+    scene = GraphScene(diagram, look.extent, teams: Self.teams(of: graph))
     if !look.extent.groups.isEmpty {
       notice = "\(diagram.boxes.count) nodes and channels are folded into \(scene.folding.shown.boxes.count) boxes"
     }
@@ -158,10 +155,8 @@ public struct AppState: Sendable {
     if let box = scene.position(of: selection), look.extent.around != nil, scene.folding.boxes[box] == nil {
       look.extent.around?.centre = box
     }
-    let line = look.overlay == .state ? min(20, max(11, effectWidth + 3)) : OverlayView.widestLine
-    scene.refresh(
-      look, in: showsDrawing ? graphSpace(within: LabLayout(self).mapLimit) : nil, room: BoxRoom(line: line, badge: 3, link: 8),
-      glyphs: glyphs)
+    let space = !look.isList && size >= .narrow ? graphSpace(within: LabLayout(self).mapLimit) : nil
+    scene.refresh(look, in: space, glyphs: glyphs)
     if drawing != older { keepSelectionVisible() }
   }
 

@@ -174,7 +174,7 @@ extension AppState {
     case .minimap: look.hasMap.toggle()
     case .fold: foldOrUnfold()
     case .lessAround, .moreAround: showAround(action == .lessAround ? -1 : 1)
-    case .listView: look.isList.toggle()
+    case .listView: toggleTree()
     case .dimOthers: look.dimsOthers.toggle()
     case .overlay: showNextOverlay()
     case .nextView: showNextView()

@@ -11,7 +11,7 @@ import Testing
       "nodes:\n  web: {kind: client, do: [{call: a}]}\n  a: {do: [{call: b}, {send: q}]}\n"
         + "  b: {do: [{call: a}]}\n  c: {trigger: q, do: [{call: a}]}")
     let drawing = draw(Diagram(graph), zoom: 2, glyphs: .unicode)
-    #expect(drawing.text().joined().contains("▼"))
+    #expect(drawing.text().joined().contains("◀"))
     var picture = GridSVG(width: drawing.width, height: drawing.height, title: "", description: "")
     for y in 0..<drawing.height {
       let page = drawing.page(showing: Rect(x: 0, y: y - 1, width: drawing.width, height: 3))

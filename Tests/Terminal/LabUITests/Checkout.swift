@@ -282,7 +282,7 @@ enum Checkout {
 extension AppState {
   func drawn() -> Grid {
     var grid = Grid(width: width, height: height)
-    view(self, into: &grid)
+    LabUI.view(self, into: &grid)
     return grid
   }
 

@@ -50,13 +50,13 @@ import Testing
     let state = try Checkout.state()
     var found: Set<DrawnEdge> = []
     for y in 2..<12 {
-      for x in 0..<26 {
+      for x in 0..<39 {
         var clicked = state
         _ = update(&clicked, .input(.mouse(MousePress(.left, at: Point(x: 2 * x, y: y)))))
         guard case .edge(let edge) = clicked.selected, found.insert(edge).inserted else { continue }
         #expect(clicked.drawn().cells != state.drawn().cells)
       }
     }
-    #expect(found.count == 7)
+    #expect(found.count == 6)
   }
 }

@@ -90,12 +90,14 @@ import Testing
         graph: graph, file: "fuzz.yaml", seed: seed, history: session.history, moment: new, glyphs: .unicode, width: 60,
         height: 40)
       state.look.isList = true
-      let lines = state.drawn().lines()
+      let marked = state.drawn().lines().filter { $0.contains("* ") }.map { line in
+        line.drop { " │├└─═┄▷".contains($0) }.prefix { $0 != " " && $0 != "*" }
+      }
       for place in state.places {
         let name = state.name(of: place)
         let words = { (moment: LabMoment) in moment[place].facts.map { "\($0.label) \($0.value)" } }
         let differs = words(old) != words(new)
-        #expect(lines.contains { $0.contains(" \(name)* ") } == differs, "seed \(seed), step \(step), \(name)")
+        #expect(marked.contains(name[...]) == differs, "seed \(seed), step \(step), \(name)")
         marks += differs ? 1 : 0
       }
       for (before, after) in zip(old.logs, new.logs) {

@@ -2,7 +2,7 @@ import GraphDrawing
 public import ProgressGraph
 public import Screen
 
-/// The drawing of a design outside of the lab, at the zoom that shows names alone.
+/// The drawing of a design outside of the lab, with names and kinds.
 public enum GraphPicture {
   /// Boxes and lines in characters, as in the lab.
   public static func text(of graph: Graph, glyphs: GlyphSet) -> [UInt8] {
@@ -25,7 +25,7 @@ public enum GraphPicture {
   }
 
   private static func drawing(of graph: Graph, _ glyphs: GlyphSet) -> Drawing {
-    draw(Diagram(deploymentOf: graph), zoom: 2, glyphs: glyphs)
+    draw(Diagram(deploymentOf: graph), zoom: 3, glyphs: glyphs)
   }
 
   /// Where the lab shows the state of a box stands what it is.

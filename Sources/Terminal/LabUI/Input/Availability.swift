@@ -68,7 +68,7 @@ extension AppState {
   var isAtBound: Bool { history.isCut && moment.step >= history.tip }
 
   /// False where the list stands in for the drawing: by choice, or because the screen is small.
-  var showsDrawing: Bool { !look.isList && size >= .narrow }
+  var showsDrawing: Bool { !look.isList && size >= .narrow && !scene.isCramped }
 
   /// The nearest notable step after, or before, this one. Where a log is looked at, its commits matter too.
   func notableStep(after: Bool) -> Int? {

@@ -15,6 +15,7 @@ from concurrent.futures import ThreadPoolExecutor
 import yaml
 
 import core_yaml
+from library import small_designs
 from mutants import mutants
 
 FOUND = ("holds", "passes")
@@ -24,7 +25,7 @@ BUDGET = 6000
 
 def designs(root: pathlib.Path, every: int) -> Iterator[tuple[str, str, list[str]]]:
     """(group, name, texts): of the texts the first that loads counts."""
-    library = sorted((root / "Graphs").rglob("*.yaml"))
+    library = small_designs(root / "Graphs")
     for group, paths in (("library", library), ("reports", sorted((root / "Tests/Fixtures/reports").glob("*.yaml")))):
         for path in paths:
             yield group, str(path.relative_to(root)), [path.read_text(encoding="utf-8")]

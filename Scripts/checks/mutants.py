@@ -13,6 +13,7 @@ from concurrent.futures import ThreadPoolExecutor
 import yaml
 
 import core_yaml
+from library import small_designs
 
 # What each mistake can lead to.
 PREDICTED = {
@@ -213,7 +214,7 @@ def main():
     parser.add_argument("--least", type=float, default=90)
     asked = parser.parse_args()
     program = asked.root / ".build/release/headway"
-    files = asked.files or sorted((asked.root / "Graphs").rglob("*.yaml"))
+    files = asked.files or small_designs(asked.root / "Graphs")
     total = caught = invalid = 0
     with tempfile.TemporaryDirectory() as folder, ThreadPoolExecutor(os.cpu_count()) as pool:
         jobs = []

@@ -359,6 +359,21 @@
 #embed "../../Graphs/loyalty-points/by-purchase-id.yaml" suffix(,)
 0}},
 #endif
+#if __has_embed("../../Graphs/marketplace/README.md")
+{"Graphs/marketplace/README.md", (const unsigned char[]){
+#embed "../../Graphs/marketplace/README.md" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/marketplace/durable-saga.yaml")
+{"Graphs/marketplace/durable-saga.yaml", (const unsigned char[]){
+#embed "../../Graphs/marketplace/durable-saga.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/marketplace/saga-in-memory.yaml")
+{"Graphs/marketplace/saga-in-memory.yaml", (const unsigned char[]){
+#embed "../../Graphs/marketplace/saga-in-memory.yaml" suffix(,)
+0}},
+#endif
 #if __has_embed("../../Graphs/monthly-statement/README.md")
 {"Graphs/monthly-statement/README.md", (const unsigned char[]){
 #embed "../../Graphs/monthly-statement/README.md" suffix(,)
@@ -377,6 +392,21 @@
 #if __has_embed("../../Graphs/naive-checkout.yaml")
 {"Graphs/naive-checkout.yaml", (const unsigned char[]){
 #embed "../../Graphs/naive-checkout.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/online-pharmacy/README.md")
+{"Graphs/online-pharmacy/README.md", (const unsigned char[]){
+#embed "../../Graphs/online-pharmacy/README.md" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/online-pharmacy/ack-early.yaml")
+{"Graphs/online-pharmacy/ack-early.yaml", (const unsigned char[]){
+#embed "../../Graphs/online-pharmacy/ack-early.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/online-pharmacy/ack-late-and-park.yaml")
+{"Graphs/online-pharmacy/ack-late-and-park.yaml", (const unsigned char[]){
+#embed "../../Graphs/online-pharmacy/ack-late-and-park.yaml" suffix(,)
 0}},
 #endif
 #if __has_embed("../../Graphs/payment-or-expiry/README.md")
@@ -567,6 +597,21 @@
 #if __has_embed("../../Graphs/three-logs/sound.yaml")
 {"Graphs/three-logs/sound.yaml", (const unsigned char[]){
 #embed "../../Graphs/three-logs/sound.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/ticket-sales/README.md")
+{"Graphs/ticket-sales/README.md", (const unsigned char[]){
+#embed "../../Graphs/ticket-sales/README.md" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/ticket-sales/keys-and-outbox.yaml")
+{"Graphs/ticket-sales/keys-and-outbox.yaml", (const unsigned char[]){
+#embed "../../Graphs/ticket-sales/keys-and-outbox.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/ticket-sales/retries-without-keys.yaml")
+{"Graphs/ticket-sales/retries-without-keys.yaml", (const unsigned char[]){
+#embed "../../Graphs/ticket-sales/retries-without-keys.yaml" suffix(,)
 0}},
 #endif
 #if __has_embed("../../Graphs/trip-booking/README.md")

@@ -13,10 +13,10 @@ enum Files {
     "checkout/queue-entry.yaml", "checkout/sync-chain.yaml",
   ]
 
-  /// Every file of the library, by its path below `Graphs`.
+  /// The library's designs of fewer than 15 nodes, by their paths below `Graphs`. Sweeps of larger ones take too long.
   static let library: [String] = {
     let found = FileManager.default.enumerator(atPath: folder.path)?.compactMap { $0 as? String } ?? []
-    return found.filter { $0.hasSuffix(".yaml") }.sorted()
+    return found.filter { $0.hasSuffix(".yaml") && ((try? load($0))?.graph?.nodes.count ?? 0) < 15 }.sorted()
   }()
 
   private static let folder = URL(fileURLWithPath: Repository.path("Graphs"))

@@ -23,6 +23,8 @@ struct GalleryLoop {
       width: screen.terminal.width, height: screen.terminal.height)
     state.isMouseOn = screen.settings.isMouseOn
     state.notice = shelves.remark
+    // The user's own designs are listed first, and the cursor starts on them.
+    guard shelves.entries.first?.shelf != .folder else { return }
     if let next = shelves.entries.firstIndex(where: { $0.shelf == .lessons && !isDone($0.path) }) { state.select(next) }
   }
 

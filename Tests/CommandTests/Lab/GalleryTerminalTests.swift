@@ -12,6 +12,19 @@ import Testing
     return folder
   }
 
+  @Test func ownDesignsStandAboveTheLessonsAndHaveTheCursor() throws {
+    let folder = try Folder()
+    try folder.write("mine.yaml", "name: my-shop\nnodes: {web: {kind: client, do: [{call: shop}]}}\n")
+    let terminal = try PseudoTerminal([], in: folder.url)
+    try terminal.wait(for: "See the graph")
+    let lines = terminal.screen.lines
+    let own = try #require(lines.firstIndex { $0.contains("Below this folder") })
+    #expect(lines[own...].contains { $0.contains("See the graph") })
+    terminal.type("\r")
+    try terminal.wait(for: "step 0/")
+    #expect(terminal.screen.lines.first?.contains("my-shop") == true)
+  }
+
   /// Method: opens a design of the library by a search, leaves the lab with `q`, and is in the gallery again.
   @Test func theLabReturnsToTheGallery() throws {
     let folder = try folder()

@@ -5,8 +5,8 @@ public import ProgressGraph
 public struct GalleryEntry: Sendable {
   /// The source of an entry, in the order of the list. The raw value is its heading.
   public enum Shelf: String, CaseIterable, Sendable {
-    case lessons = "Lessons"
     case folder = "Below this folder"
+    case lessons = "Lessons"
     case library = "Library"
     /// YAML below the current folder that does not look like a design.
     case other = "Other YAML files"

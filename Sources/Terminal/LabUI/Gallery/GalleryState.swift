@@ -59,7 +59,7 @@ public struct GalleryState: Sendable {
     return entries.firstIndex { if case .unread = $0.content { true } else { false } }
   }
 
-  var hasLessons: Bool { entries.first?.shelf == .lessons }
+  var hasLessons: Bool { entries.contains { $0.shelf == .lessons } }
 
   /// Begins where somebody goes on.
   public mutating func select(_ position: Int) { cursor = visible.firstIndex(of: position) ?? cursor }

@@ -26,12 +26,15 @@ struct LabExports {
     case .runTrace: return write(ExportFormat.trace.bytes(of: record), branch(session), "trace.json", session)
     case .runStates: return write(ExportFormat.itf.bytes(of: record), branch(session), "itf.json", session)
     case .runFile: return write(run(of: session, state), branch(session), "json", session)
-    case .recording:
+    case .recording, .page:
       var start = session
       start.go(to: 0)
       do {
-        let cast = try Recording(start, on: state).asciicast(of: state, state.settings.theme, pace: pace)
-        return write(pace() == .goOn ? cast : nil, branch(session), "cast", session)
+        let bytes =
+          export == .page
+          ? try RunPage(of: session, on: state, pace: pace).bytes
+          : try Recording(start, on: state).asciicast(of: state, state.settings.theme, pace: pace)
+        return write(pace() == .goOn ? bytes : nil, branch(session), export == .page ? "html" : "cast", session)
       } catch {
         return error.message ?? "this run cannot be recorded"
       }

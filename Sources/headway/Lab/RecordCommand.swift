@@ -12,9 +12,10 @@ import Stepping
 struct RecordCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "record",
-    abstract: "Record a run as the lab plays it, for asciinema and its players.",
+    abstract: "Record a run as the lab plays it, as a web page or for asciinema.",
     discussion: """
       EXAMPLES:
+        headway record checkout.yaml --scenario payment-dies -o run.html     one page that steps and plays
         headway record checkout.yaml --fault '{crash: pay, after: work}' --output crash.cast
         headway record checkout-crash-pay.json --output crash.cast      a branch saved in the lab
         headway record checkout.yaml --beside queued.yaml --scenario payment-dies --output both.cast
@@ -56,11 +57,13 @@ struct RecordCommand: ParsableCommand {
   @Option(help: ArgumentHelp("Steps per second.", valueName: "n"))
   var speed = Setting.speed.standard
 
-  @Option(help: ArgumentHelp("The colour theme of the recording.", valueName: "name"))
+  @Option(help: ArgumentHelp("The colour theme of an asciicast. A page follows the browser.", valueName: "name"))
   var theme = Theme.dark
 
   @Option(
-    help: ArgumentHelp("Write the result to this file, atomically.", valueName: "file"), completion: .file())
+    name: .shortAndLong,
+    help: ArgumentHelp("Write to this file, atomically: a page for *.html, else an asciicast.", valueName: "file"),
+    completion: .file())
   var output: String?
 
   @OptionGroup var engine: EngineOptions
@@ -76,17 +79,21 @@ struct RecordCommand: ParsableCommand {
     session.go(to: step)
     let state = try state(of: session, request)
     guard let still else {
-      let cast = try Recording(session, on: state).asciicast(of: state, theme) {
-        Interruption.signal == nil ? .goOn : .stop
-      }
+      let pace = { () -> Pace in Interruption.signal == nil ? .goOn : .stop }
+      let bytes =
+        isPage
+        ? try RunPage(of: session, on: state, pace: pace).bytes
+        : try Recording(session, on: state).asciicast(of: state, theme, pace: pace)
       if let signal = Interruption.signal { throw CommandFailure.verdict(128 + signal) }
-      return try delivery.deliver(cast)
+      return try delivery.deliver(bytes)
     }
     let frame = state.frame()
     let text = frame.lines().joined(separator: "\n") + "\n"
     try delivery.deliver(
       still == .text ? Array(text.utf8) : GridSVG(frame, title: session.graph.name, description: text).bytes)
   }
+
+  private var isPage: Bool { [".html", ".htm"].contains { output?.lowercased().hasSuffix($0) ?? false } }
 
   private func request() throws(CommandFailure) -> RunRequest {
     guard SavedRuns.isSaved(path) else {
@@ -124,6 +131,30 @@ struct RecordCommand: ParsableCommand {
     }
     (state.selection, state.focus, state.isEnlarged) = (owner, .log, true)
     return state
+  }
+}
+
+extension RunPage {
+  private static let mostSteps = 10_000
+  /// Small enough to attach to a pull request.
+  private static let mostMegabytes = 20
+
+  /// Records the whole run. The page opens at the session's step, and is incomplete if `pace` asks to stop.
+  init(of session: LabSession, on state: AppState, pace: () -> Pace) throws(CommandFailure) {
+    let frames = StepFrames(session, on: state)
+    guard frames.steps <= Self.mostSteps else {
+      throw .cannot("this run has \(frames.steps) steps, and a page holds \(Self.mostSteps); record a smaller load")
+    }
+    self.init(
+      title: state.graph.name, light: Theme.light.palette(colours: 256), dark: Theme.dark.palette(colours: 256),
+      stepsPerSecond: state.playback.stepsPerSecond, openingStep: session.point.step)
+    for frame in frames {
+      guard pace() == .goOn else { break }
+      add(frame.grid, step: frame.step, isNotable: frame.isNotable)
+      guard size <= Self.mostMegabytes * 1_000_000 else {
+        throw .cannot("this page would exceed \(Self.mostMegabytes) MB; record a smaller screen or a smaller load")
+      }
+    }
   }
 }
 

@@ -76,6 +76,27 @@ import Testing
     #expect(lines.contains { $0.contains("┌✗ \(leader.replacing("-", with: " "))") })
   }
 
+  /// `Scripts/check-formats browser` plays the page.
+  @Test func aPageIsSmallAndHasTheSameBytesEveryTime() throws {
+    let folder = try Folder()
+    let pages = try ["a.html", "b.HTM"].map { name in
+      #expect(try Program.run(["record", Self.checkout, "-o", folder.url.appending(path: name).path]).status == 0)
+      return try folder.text(name)
+    }
+    #expect(pages[0] == pages[1] && pages[0].hasPrefix("<!DOCTYPE html>"))
+    #expect(pages[0].utf8.count < 60_000)
+  }
+
+  @Test func aRunTooLongForAPageIsRefused() throws {
+    let folder = try Folder()
+    let design = try folder.write(
+      "busy.yaml", "nodes: {web: {kind: client, do: [{call: shop}]}}\nscenarios: {busy: {load: 50/s for 60s}}\n")
+    let page = folder.url.appending(path: "run.html").path
+    let result = try Program.run(["record", design, "--scenario", "busy", "-o", page])
+    #expect(result.status != 0 && result.messages.contains("a page holds 10000"), "\(result.messages)")
+    #expect(!FileManager.default.fileExists(atPath: page))
+  }
+
   @Test(arguments: [
     ("--size 9x9", "40x10"), ("--speed 3", "not a valid speed"), ("--step 99", "48"), ("--replicas pay", "orders"),
     ("--beside none.yaml", "none.yaml"),

@@ -4,7 +4,7 @@ public import Screen
 public enum Export: String, CaseIterable, Sendable {
   case designMermaid, designPicture, designDot
   case runMermaid, runPicture, runTrace, runStates
-  case runFile, token, recording
+  case runFile, token, recording, page
   case paneText, panePicture
 
   fileprivate var menuLine: (key: Unicode.Scalar, label: String) {
@@ -19,6 +19,7 @@ public enum Export: String, CaseIterable, Sendable {
     case .runFile: ("r", "this run as you see it, for a colleague (JSON)")
     case .token: ("t", "this run as a token to paste and share")
     case .recording: ("a", "this run as it plays on this screen (asciicast)")
+    case .page: ("b", "this run as a page that plays in a browser (HTML)")
     case .paneText: ("w", "the focused pane as text")
     case .panePicture: ("s", "the focused pane as a picture (SVG)")
     }

@@ -11,7 +11,7 @@ from chromium import Tab
 ROWS = "[...document.querySelectorAll('#screen div')]"
 PAUSED = "document.getElementById('play').textContent.startsWith('Play')"
 TITLE = "</title></script><script>alert(1)</script>"
-# Names of nodes and effects cannot contain a slash.
+# Names of nodes and effects cannot contain a slash or U+2028, so a reply and the file's name have those.
 NAMES = ["<!--<script>", "\"'&amp;\\", "支払い💳", "<img src=x>"]
 HOSTILE = f"""
 name: {json.dumps(TITLE)}
@@ -19,7 +19,7 @@ nodes:
   web: {{kind: client, do: [{{call: NAME0, retry: 1}}]}}
   NAME0: {{do: [{{call: NAME1}}]}}
   NAME1: {{do: [{{call: NAME2}}]}}
-  NAME2: {{do: [{{effect: NAME3}}, {{write: "a\\u2028b"}}]}}
+  NAME2: {{do: [{{effect: NAME3}}, {{reply: {json.dumps(TITLE)}}}]}}
 """
 
 
@@ -53,8 +53,8 @@ class Checks:
         return int(self.tab.value("document.getElementById('slider').value"))
 
     def expect_still(self, run: list[str], step: int) -> None:
-        """The page has every row of the lab but its key bar."""
-        still = self.record(*run, "--still", "text", "--step", str(step)).split("\n")[:-2]
+        """The page has the rows of the lab above its key bar and status line."""
+        still = self.record(*run, "--still", "text", "--step", str(step)).split("\n")[:-3]
         shown = [row.rstrip(" ") for row in self.tab.value(f"{ROWS}.map(row => row.textContent)")]
         self.expect(f"the screen at step {step}", shown, still)
 
@@ -98,7 +98,7 @@ class Checks:
             self.expect(f"contrast in {scheme}", (paper - ink if scheme == "light" else ink - paper) > 150)
 
     def names(self) -> None:
-        design, text = self.folder / "names.yaml", HOSTILE
+        design, text = self.folder / "a\u2028b.yaml", HOSTILE
         for number, name in enumerate(NAMES):
             text = text.replace(f"NAME{number}", json.dumps(name, ensure_ascii=False))
         design.write_text(text, encoding="utf-8")
@@ -106,7 +106,10 @@ class Checks:
         self.open(*run)
         self.tab.type("G")
         self.expect_still(run, self.step())
-        shown = self.tab.value("document.body.innerText")
+        shown = ""
+        for _ in range(self.step()):
+            shown += self.tab.value("document.getElementById('screen').textContent")
+            self.tab.type(",")
         self.expect("names that are missing", [name for name in [TITLE, *NAMES] if name not in shown], [])
         self.expect("the title", self.tab.value("document.title").startswith(TITLE))
         self.expect("scripts and images", self.tab.value("document.querySelectorAll('script, img').length"), 2)

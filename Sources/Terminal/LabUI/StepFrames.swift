@@ -4,7 +4,7 @@ public import Stepping
 /// The lab's screen at every step of a run, from the first, as the key for the next step shows them.
 public struct StepFrames: Sequence, IteratorProtocol {
   public struct Frame {
-    /// The screen without its key bar, whose keys work only in the lab.
+    /// The screen without its key bar and status line, which name keys that work only in the lab.
     public let grid: Grid
     /// In a split screen it repeats while only the second design moves.
     public let step: Int
@@ -34,7 +34,7 @@ public struct StepFrames: Sequence, IteratorProtocol {
     if isNotable { nextNotable = state.notableStep(after: true) }
     isOver = state.split?.isOver ?? (step >= state.history.tip)
     if !isOver { perform(.stepForward) }
-    let aboveKeys = Rect(x: 0, y: 0, width: screen.width, height: screen.height - 1)
+    let aboveKeys = Rect(x: 0, y: 0, width: screen.width, height: LabLayout(state).keyBar.y)
     return Frame(grid: screen.cropped(to: aboveKeys), step: step, isNotable: isNotable)
   }
 

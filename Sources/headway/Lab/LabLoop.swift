@@ -314,7 +314,7 @@ final class LabLoop {
 
   private func write(_ export: Export) {
     let (exports, session, state) = (LabExports(loaded: design.loaded, seed: design.options.seed), session, state)
-    guard export == .recording else { return handle(.told(exports.write(export, session, state))) }
+    guard export == .recording || export == .page else { return handle(.told(exports.write(export, session, state))) }
     begin("recording") { work in .event(.told(exports.write(export, session, state) { work.pace() })) }
   }
 

@@ -14,7 +14,7 @@ import Testing
 
   @Test func ownDesignsStandAboveTheLessonsAndHaveTheCursor() throws {
     let folder = try Folder()
-    try folder.write("mine.yaml", "name: my-shop\nnodes: {web: {kind: client, do: [{call: shop}]}}\n")
+    try folder.write("mine.yaml", "nodes: {web: {kind: client, do: [{call: shop}]}}\n")
     let terminal = try PseudoTerminal([], in: folder.url)
     try terminal.wait(for: "See the graph")
     let lines = terminal.screen.lines
@@ -22,7 +22,7 @@ import Testing
     #expect(lines[own...].contains { $0.contains("See the graph") })
     terminal.type("\r")
     try terminal.wait(for: "step 0/")
-    #expect(terminal.screen.lines.first?.contains("my-shop") == true)
+    #expect(terminal.screen.lines.first?.contains("mine") == true)
   }
 
   /// Method: opens a design of the library by a search, leaves the lab with `q`, and is in the gallery again.

@@ -17,7 +17,9 @@ enum PagePlayer {
     .d { opacity: 0.8; }
     #screen .r { color: var(--paper); background: var(--ink); }
     nav { display: flex; flex-wrap: wrap; gap: 6px; align-items: center; margin-top: 10px; }
-    button, select { font: inherit; padding: 3px 8px; }
+    button, select { font: inherit; padding: 3px 8px; color: inherit; background: var(--paper);
+      border: 1px solid var(--ink1); border-radius: 4px; }
+    button:hover { border-color: var(--ink2); }
     #play { min-width: 8em; }
     #slider { flex: 1; min-width: 12em; }
     #link { color: var(--ink2); min-width: 9em; text-align: right; font-variant-numeric: tabular-nums; }

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Checking
 import Interchange
 import LabEngine
 import LabUI
@@ -45,6 +46,9 @@ struct RecordCommand: ParsableCommand {
 
   @Option(help: ArgumentHelp("Show this view.", valueName: "name"))
   var view: LabView?
+
+  @Flag(help: "Check the design first, and list its problems beside the map.")
+  var check = false
 
   @Option(
     parsing: .unconditional, help: ArgumentHelp("Begin at this step.", valueName: "n"), transform: ShowCommand.parseStep
@@ -109,6 +113,17 @@ struct RecordCommand: ParsableCommand {
     return try RunRequest(saved: path, colour: .auto)
   }
 
+  /// Of the run's first violation, with the step at which it happens.
+  private func explanation(of session: LabSession, _ loaded: LoadedGraph) -> (Explanation, Int)? {
+    guard let first = session.firstViolation, still == nil || first <= step else { return nil }
+    let properties = session.moment(at: LabPoint(branch: session.point.branch, step: first)).properties
+    guard let broken = properties.first(where: { $0.verdict == .violated }) else { return nil }
+    let explanation = session.explain(.property(broken.name), advisingOn: loaded) {
+      Interruption.signal == nil ? .goOn : .stop
+    }
+    return (explanation, first)
+  }
+
   /// Builds the UI state to record. It ignores user settings, so that the same command always writes the same bytes.
   private func state(of session: LabSession, _ request: RunRequest) throws(CommandFailure) -> AppState {
     let sides = size.lowercased().split(separator: "x").map { Int($0) ?? 0 }
@@ -124,6 +139,8 @@ struct RecordCommand: ParsableCommand {
     state.playback.speed = state.settings.speed
     state.recall(request.view?.screen ?? [])
     if let view { state.switchView(to: view) }
+    if check { _ = update(&state, .listed(Lab.check(request.loaded, CheckOptions(run: request.options)))) }
+    if let (explanation, step) = explanation(of: session, request.loaded) { state.dock(explanation, from: step) }
     if let beside { _ = update(&state, .beside(try Counterparts.open(beside, following: session, request.options))) }
     guard let replicas else { return state }
     let owners = session.moment.logs.compactMap(\.place)

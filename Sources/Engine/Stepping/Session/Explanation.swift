@@ -10,6 +10,8 @@ import Simulation
 public enum Riddle: Equatable, Sendable {
   /// Why an expectation is violated, by its name.
   case property(String)
+  /// Why an anomaly happened. One expectation may forbid several.
+  case anomaly(AnomalyCode, subject: String)
   /// Why a node or channel does not go on.
   case place(Edge.End)
 }

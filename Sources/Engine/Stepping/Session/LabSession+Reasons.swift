@@ -19,9 +19,10 @@ extension LabSession {
     let explainer = Explainer(
       deployment: deployment, seed: options.seed, recipe: recipe(of: point.branch), trace: branch.trace)
     switch riddle {
-    case .property(let name):
-      let violations = branch.judgement.violations.filter { $0.expectation.name(in: deployment.graph) == name }
-      guard let first = violations.min(by: { $0.cause.step < $1.cause.step }) else {
+    case .property, .anomaly:
+      let violation = firstViolation(of: riddle)
+      let name = violation?.expectation.name(in: deployment.graph) ?? riddle.name
+      guard let first = violation else {
         let asked = branch.judgement.expectations.first { $0.expectation.name(in: deployment.graph) == name }
         let reason = asked.flatMap { branch.untested[$0.expectation] }
         return Explanation(reason.map { .notJudged(name, reason: $0) } ?? .holds(name), lines: [])
@@ -45,6 +46,24 @@ extension LabSession {
       }
       return explainer.explain(broker, at: moment.step, called: "\(graph[channel].name)/broker")
     }
+  }
+
+  /// The step at which the current branch first shows this violation; nil if it does not.
+  public func step(of riddle: Riddle) -> Int? {
+    firstViolation(of: riddle).map { min(max(0, $0.cause.step), branches[point.branch].tip) }
+  }
+
+  private func firstViolation(of riddle: Riddle) -> ExpectationViolation? {
+    branches[point.branch].judgement.violations.filter { violation in
+      switch riddle {
+      case .property(let name): return violation.expectation.name(in: deployment.graph) == name
+      case .anomaly(let code, let subject):
+        let failure = SeenFailure(violation.cause, in: deployment.graph)
+        // Reports name a clean failure after the node that gave up.
+        return failure.code == code && (failure.subject == subject || violation.cause.anomaly == nil)
+      case .place: return false
+      }
+    }.min { $0.cause.step < $1.cause.step }
   }
 
   private func evidence(_ topic: Explanation.Evidence.Topic) -> Explanation.Evidence {
@@ -143,6 +162,15 @@ extension LabSession {
   public var firstViolation: Int? {
     let branch = branches[point.branch]
     return branch.judgement.violations.map(\.cause.step).min().map { min(max(0, $0), branch.tip) }
+  }
+}
+
+extension Riddle {
+  fileprivate var name: String {
+    switch self {
+    case .property(let name), .anomaly(_, subject: let name): name
+    case .place: ""
+    }
   }
 }
 

@@ -22,7 +22,7 @@ extension AppState {
     let order: [Action] =
       (lesson == nil ? [] : [.lesson])
       + (width < 60 ? [.stepForward] + basics : []) + [.playPause, .stepForward, .stepBack] + wanted + basics + [
-        .nextView, .scenarioMenu, .undo, .explain, .nextNotable, .faultMenu, .sideBySide, .export, .palette,
+        .nextView, .whatIf, .scenarioMenu, .undo, .explain, .nextNotable, .faultMenu, .sideBySide, .export, .palette,
       ]
     var hints: [(Action, KeyBar.Hint)] = []
     for action in order where !hints.contains(where: { $0.0 == action }) {

@@ -11,14 +11,16 @@ extension AppState {
   private static let writeKey = Key.character("a")
 
   /// The edit that removes this failure, or else why there is none.
-  func fixItems(for explanation: Explanation) -> [Menu.Item] {
+  func fixItems(for explanation: Explanation, hasKeys: Bool = true) -> [Menu.Item] {
     guard let advice = explanation.advice else { return [] }
     guard let edit = explanation.edit, let line = edit.patch.hunks.first?.line else {
       return wrapped(advice.sentence, to: max(20, min(110, width - 44))).map { .heading($0, Style(.muted)) }
     }
     let place = "\(edit.patch.file.split(separator: "/").last ?? ""):\(line)"
     let name = advice.remaining.isEmpty ? "Fix" : "Partial fix"
-    let hints = width < 80 ? "" : "   Enter try it   a \(isEditable ? "write" : "show") it"
+    let offer =
+      hasKeys ? "Enter try it   a \(isEditable ? "write" : "show") it" : "\(keys.keyName(of: .explain)) to try it"
+    let hints = width < 80 ? "" : "   \(offer)"
     var item = item(
       running: edit, as: "with the fix", label: "\(name)  \(place)  \(edit.summary.joined(separator: ", "))")
     (item.label, item.style) = (item.label + hints, Style(.good, bold: true))

@@ -10,6 +10,8 @@ public import Stepping
 struct DockedExplanation: Sendable {
   let explanation: Explanation
   let story: Story
+  /// A recording shows it only once the failure has happened.
+  var firstStep = 0
 
   init(_ explanation: Explanation) { (self.explanation, story) = (explanation, Story(explanation)) }
 }
@@ -44,6 +46,18 @@ extension AppState {
     layers.contains { if case .menu(let menu) = $0 { menu.isExplanation } else { false } }
   }
 
+  /// Shows an explanation from a step on.
+  public mutating func dock(_ explanation: Explanation, from step: Int) {
+    why = DockedExplanation(explanation)
+    why?.firstStep = step
+  }
+
+  /// The places of the causal lines, for the map to number.
+  var explainedPath: [Edge.End] {
+    guard let why, moment.step >= why.firstStep else { return [] }
+    return why.story.lines.map { $0.place ?? why.story.lines.compactMap(\.place).first ?? selection }
+  }
+
   /// Adds the fix to the explanation that is shown, unless another has replaced it meanwhile.
   mutating func add(advised explanation: Explanation) {
     guard why?.explanation.question == explanation.question, why?.explanation.lines == explanation.lines else { return }
@@ -57,7 +71,9 @@ extension AppState {
 
   /// The explanation as the dock shows it while the keys go elsewhere.
   func dockedExplanation(in layout: LabLayout) -> Menu? {
-    guard let why, layout.dock != nil, split == nil, card?.placement != .dock else { return nil }
+    guard let why, moment.step >= why.firstStep, layout.dock != nil, split == nil, card?.placement != .dock else {
+      return nil
+    }
     return layout[.inspector] == layout.dock && focus == .inspector ? nil : menu(why, hasKeys: false)
   }
 

@@ -62,7 +62,7 @@ public struct ProblemList: Sendable {
     let declared = violation.isDeclared ? " (accepted in the file)" : ""
     let faults = violation.faults.isEmpty ? "without any fault" : violation.faults.texts.joined(separator: " ")
     return Menu.Item(
-      key: AppState.digit(position), label: "\(violation.code.rawValue) \(violation.subject)\(declared)",
+      key: AppState.digit(position), label: violation.code.headline(of: violation.subject) + declared,
       detail: (violation.raceWords ?? faults) + (violation.sharingWords.map { "; \($0)" } ?? ""),
       effect: .command(.showFinding(position)), style: Style(violation.isDeclared ? .warning : .bad))
   }

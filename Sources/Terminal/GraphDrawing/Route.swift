@@ -66,7 +66,6 @@ public struct Route: Hashable, Sendable {
 }
 
 extension Point {
-  static func + (left: Point, right: Point) -> Point { Point(x: left.x + right.x, y: left.y + right.y) }
   static func - (left: Point, right: Point) -> Point { Point(x: left.x - right.x, y: left.y - right.y) }
 
   func stepping(_ direction: Direction) -> Point {

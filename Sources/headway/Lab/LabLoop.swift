@@ -297,7 +297,7 @@ final class LabLoop {
     case .go, .intervene, .plan, .listOffers, .startScenario, .start, .switchBranch, .show, .toggleBookmark,
       .renameBranch, .deleteBranch, .compare, .watch, .lesson, .undo, .redo, .setMouse, .use, .copy, .copyRun,
       .compareBranches, .edit, .reload, .saveSettings, .redraw, .suspend, .quit, .interrupt, .change,
-      .showScenario:
+      .showScenario, .keepLastFault:
       preconditionFailure("this is done at once")
     }
   }

@@ -86,7 +86,6 @@ struct LabLayout {
   func area(of menu: Menu) -> Rect? {
     switch menu.placement {
     case .floating: return nil
-    case .panel: return panel.isEmpty ? nil : panel
     case .dock:
       guard let dock else { return nil }
       guard let time = self[.time], menu.items.count + 2 > dock.height || !menu.page.isEmpty else { return dock }

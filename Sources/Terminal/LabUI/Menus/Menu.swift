@@ -69,8 +69,6 @@ public struct Menu: Sendable {
   /// Where it is drawn. On a screen without that place it floats.
   public enum Placement: Sendable {
     case floating, dock
-    /// The lesson's panel.
-    case panel
   }
 
   public var title: String

@@ -6,16 +6,17 @@ import Stepping
 /// The branches of the session, each marked by whether it ends with an anomaly.
 struct RunsPane {
   private let history: LabHistory
+  private let names: MachineNames
   private let glyphs: GlyphSet
 
-  init(_ state: AppState) { (history, glyphs) = (state.history, state.glyphs) }
+  init(_ state: AppState) { (history, names, glyphs) = (state.history, state.machineNames, state.glyphs) }
 
   var lines: [StyledLine] {
     history.tree.map { position in
       let branch = history.branches[position]
       let verdict: PropertyStatus.Verdict = branch.codes.isEmpty ? .holds : .violated
       var line = StyledLine(" \(verdict.glyph(glyphs)) ", verdict.style)
-      line.append((history.visibleOrigin(of: position) == nil ? "" : "+ ") + branch.name)
+      line.append((history.visibleOrigin(of: position) == nil ? "" : "+ ") + names(branch.name))
       return line
     }
   }

@@ -11,7 +11,7 @@ from chromium import Tab
 ROWS = "[...document.querySelectorAll('#screen div')]"
 PAUSED = "document.getElementById('play').textContent.startsWith('Play')"
 TITLE = "</title></script><script>alert(1)</script>"
-# Names of nodes and effects cannot contain a slash or U+2028, so a reply and the file's name have those.
+# Names of nodes and effects cannot contain a slash or U+2028, so an error and the file's name have those.
 NAMES = ["<!--<script>", "\"'&amp;\\", "支払い💳", "<img src=x>"]
 HOSTILE = f"""
 name: {json.dumps(TITLE)}
@@ -19,7 +19,7 @@ nodes:
   web: {{kind: client, do: [{{call: NAME0, retry: 1}}]}}
   NAME0: {{do: [{{call: NAME1}}]}}
   NAME1: {{do: [{{call: NAME2}}]}}
-  NAME2: {{do: [{{effect: NAME3}}, {{reply: {json.dumps(TITLE)}}}]}}
+  NAME2: {{do: [{{effect: NAME3}}, {{fail: {json.dumps(TITLE)}}}]}}
 """
 
 

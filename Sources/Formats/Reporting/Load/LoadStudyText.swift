@@ -96,7 +96,7 @@ public struct LoadStudyText {
       } else {
         "add `answers: [{within: 1s}]` to `expect`"
       }
-    text.paragraph("That run can end in PASS, because it fails only on what the file expects: \(advice).", .muted)
+    text.paragraph("That run can exit with 0, because it fails only on what the file expects: \(advice).", .muted)
   }
 
   private static func shortfall(of trial: LoadStudy.Trial) -> String {
@@ -227,10 +227,10 @@ extension LoadStudy {
     }
   }
 
-  /// The command line that reproduces one run of the load search. Remedies force `run`, since `lab` has no `--with`.
+  /// The command line that reproduces one run of the load search.
   func command(_ trial: Trial, verb: String = "run", with remedy: LoadRemedy? = nil) -> String {
     let remedies = changes + [remedy].compactMap(\.self)
-    var words = ["headway", remedies.isEmpty ? verb : "run", pathArgument(file), "--load", trial.plan.load.written]
+    var words = ["headway", verb, pathArgument(file), "--load", trial.plan.load.written]
     words += trial.plan.faults.flatMap { ["--fault", $0.text] } + remedies.flatMap { ["--with", $0.written] }
     if trial.seed != 1 { words += ["--seed", "\(trial.seed)"] }
     if options.logs != .replicated { words += ["--logs", options.logs.rawValue] }

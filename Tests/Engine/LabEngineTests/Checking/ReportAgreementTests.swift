@@ -196,7 +196,7 @@ import Testing
     let study = Lab.study(Lab.load(Array(design.utf8), file: "q.yaml"), question)
     let style = TextStyle(isColoured: false, glyphs: .ascii, width: 200)
     let page = String(decoding: LoadStudyText.bytes(of: study, style: style), as: UTF8.self)
-    #expect(page.contains("work piles up at jobs") && page.contains("can end in PASS"))
+    #expect(page.contains("work piles up at jobs") && page.contains("can exit with 0"))
     #expect(page.contains("add `drains: {jobs: 30s}` to `expect`"))
     let passing = try LoadRun(design, "1/s for 1000s").run
     #expect(passing.passed && Epilogue(passing).sentences.contains { $0.hasPrefix("Work piles up at `jobs`") })

@@ -1,6 +1,8 @@
 import Checking
 import Foundation
+import GraphDrawing
 import LabEngine
+import LabGraph
 import LabTesting
 import ProgressGraph
 import Results

@@ -155,10 +155,10 @@ import Testing
   /// selects whoever should have acted.
   @Test func aFindingSelectsTheCulprit() throws {
     var state = try Checkout.state(step: 30)
-    _ = update(&state, .found("reserved"))
+    _ = update(&state, .found(.anomaly(.dup, subject: "reserved")))
     #expect(state.name(of: state.selection) == "stock")
     Checkout.show(12, in: &state)
-    _ = update(&state, .found("email"))
+    _ = update(&state, .found(.anomaly(.lost, subject: "email")))
     #expect(state.name(of: state.selection) == "mailer")
   }
 

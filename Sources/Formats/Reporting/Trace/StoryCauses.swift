@@ -79,7 +79,7 @@ struct StoryCauses {
   private func beats(repeating position: Int) -> [StoryBeat] {
     let event = request[position]
     if event.verb == .storedAgain {
-      return [request.beat(position, "the send is retried; \(shortName(event.node)) stores it again")]
+      return [request.beat(position, "the send times out; its retry is stored again")]
     }
     if event.verb == .retrying { return request.retry(at: position) }
     return [request.redelivery(at: position)] + failure(ofAttemptBefore: position)

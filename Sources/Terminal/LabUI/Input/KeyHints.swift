@@ -8,7 +8,7 @@ extension AppState {
     let wanted: [Action] =
       switch focus {
       case .graph, .inspector: [isBroken ? .explain : .check, .faultMenu]
-      case .problems: [.down, .up, .explain]
+      case .problems: [.down, .explain]
       case .runs: [.branchMenu, .undo]
       case .time: [.firstStep, .tip]
       case .log: [.faultMenu, .enlargePane]
@@ -28,7 +28,8 @@ extension AppState {
     for action in order where !hints.contains(where: { $0.0 == action }) {
       guard refusal(of: action) == nil, let binding = keys.binding(of: action), let key = binding.keys.first
       else { continue }
-      let name = action == .playPause && playback.isPlaying ? "pause" : binding.name
+      let name =
+        action == .playPause && playback.isPlaying ? "pause" : action == .down ? "next problem" : binding.name
       hints.append((action, KeyBar.Hint(key: key.name, name: name)))
     }
     return hints

@@ -13,6 +13,7 @@ struct EventsPane {
   private let listed: [Int]?
   private let step: Int
   private let names: MachineNames
+  private let requestNames: RequestNames
   private let query: EventQuery
   private let glyphs: GlyphSet
 
@@ -21,6 +22,7 @@ struct EventsPane {
     events = state.hidesFuture ? Array(all.prefix { $0.step <= state.moment.step }) : all
     step = state.moment.step
     names = state.machineNames
+    requestNames = state.digest.requestNames
     query = state.query
     glyphs = state.glyphs
     let (events, query) = (events, query)
@@ -53,7 +55,7 @@ struct EventsPane {
       TextWidth.padded(
         TextWidth.cut(names(event.actor), to: actorWidth, glyphs: glyphs), to: actorWidth, glyphs: glyphs) + "  ",
       isPast ? Style(.title) : faded)
-    line.append(names(event.text), isPast ? event.kind.style : faded)
+    line.append(names(requestNames.naming(event).text), isPast ? event.kind.style : faded)
     return line
   }
 

@@ -1,4 +1,5 @@
 import CouplingAnalysis
+import GraphDrawing
 import LabGraph
 import ProgressGraph
 import Reporting
@@ -50,11 +51,24 @@ struct InspectorPane {
     let status = state.moment[place]
     var line = StyledLine(status.health.glyph(state.glyphs) + " ", status.health.style)
     line.append(status.health.word, status.health.style)
+    let alarms = PlaceStory(of: [place], in: state.graphState).alarms
+    if status.health == .up, !alarms.isEmpty {
+      line = StyledLine(pieces: alarms.map { StyledLine.Piece($0.text + "  ", $0.style) })
+      line.append("up")
+    }
     if !status.note.isEmpty { line.append("  " + status.note) }
     subject.state = line
     // What the overlay has to say comes first, because somebody has asked for it.
     subject.facts = (state.overlay?.remarks ?? []).map { Fact($0.label, $0.text) } + status.facts.filter(\.isTelling)
+    let steps = state.scene.position(of: place).map { state.scene.whole.boxes[$0].steps } ?? []
+    subject.facts += steps.enumerated().map { Fact($0 == 0 ? "steps" : "", text(of: $1)) }
     return subject
+  }
+
+  private static func text(of step: Diagram.Step) -> String {
+    let key = step.lacksKey ? "no key" : step.key.map { "key \($0)" } ?? ""
+    let head = [step.verb, step.object].filter { !$0.isEmpty }.joined(separator: " ")
+    return [head, step.policy, key].filter { !$0.isEmpty }.joined(separator: ", ")
   }
 
   /// An edge through a channel without a box is two: who fills the channel, and who drains it.

@@ -1,5 +1,6 @@
 import Primitives
 import ProgressGraph
+import Reporting
 import Results
 import Stepping
 
@@ -29,9 +30,11 @@ struct RunDigest: Sendable {
   private(set) var worstRequest = 0
   /// The effects that an expectation forbids to repeat. For lookup only.
   let guarded: Set<String>
+  let requestNames: RequestNames
 
   init(_ trace: [TraceEvent], of graph: Graph) {
     guarded = Set((graph.expectations.once + graph.expectations.atMostOnce).map { graph[$0] })
+    requestNames = RequestNames(in: trace)
     var positions: [UInt64: Int] = [:]
     for index in trace.indices {
       let kind = trace[index].kind

@@ -17,8 +17,8 @@ struct LabDesign: Sendable {
   func check(faults: Int, _ work: SideWork) -> GraphReport {
     let saved = path.map { Regressions.runs(beside: .file(path: $0)) } ?? []
     return Lab.check(
-      loaded, CheckOptions(run: options, faults: faults), regressions: saved, crew: SideWork.crew,
-      onFindings: FindingsObserver { work.publish($0) }
+      loaded, CheckOptions(run: options, rules: RuleArguments.ofProject, faults: faults), regressions: saved,
+      crew: SideWork.crew, onFindings: FindingsObserver { work.publish($0) }
     ) { status in
       work.pace("checking: \(status.words)")
     }

@@ -51,7 +51,8 @@ extension LabLoop {
       finishCheck(report, faults: faults)
       return lookAfterLesson()
     }
-    let (status, found) = (ProblemList.Status.running(work.words), work.takeFindings())
+    // While pairs of faults are tried, the complete list of the single faults stays.
+    let (status, found) = (ProblemList.Status.running(work.words), checked == nil ? work.takeFindings() : nil)
     if found != nil || status != state.problems.status { handle(.checking(status, found: found)) }
   }
 
@@ -83,7 +84,7 @@ extension LabLoop {
 
   func explain(_ riddle: Riddle, takesKeys: Bool) {
     begin("looking for the cause", givesWay: !takesKeys) { [session] work in
-      .explained(session.explain(riddle) { work.pace() }, takesKeys: takesKeys)
+      .explained(session.explain(riddle) { work.pace() }, branch: session.point.branch, takesKeys: takesKeys)
     }
   }
 

@@ -36,7 +36,7 @@ extension LabLoop {
   /// Keeps the check that the what-if panel is waiting for running, and no other.
   func lookAfterWhatIf() {
     if state.whatIf.needsBaseline, let checked, checked.faults == 1, !checked.report.isOpen {
-      state.whatIf.record(Self.linted(checked.report, of: design.loaded), of: design.loaded)
+      state.whatIf.record(checked.report, of: design.loaded)
     }
     if let (draft, work) = draftCheck, case .checked(let report, _)? = work.result() {
       state.whatIf.record(report, of: draft)
@@ -46,20 +46,10 @@ extension LabLoop {
       draftCheck?.work.letGo()
       draftCheck = wanted.map { loaded in
         let draft = LabDesign(loaded: loaded, options: design.options, path: design.path)
-        return (
-          loaded, SideWork("checking") { .checked(Self.linted(draft.check(faults: 1, $0), of: loaded), faults: 1) }
-        )
+        return (loaded, SideWork("checking") { .checked(draft.check(faults: 1, $0), faults: 1) })
       }
     }
     state.whatIf.progress = draftCheck?.work.words ?? ""
-  }
-
-  /// Adds the findings of the design rules, which the lab's check leaves out.
-  private static func linted(_ report: GraphReport, of loaded: LoadedGraph) -> GraphReport {
-    var report = report
-    let lint = Lab.lint(loaded, RuleArguments.ofProject)
-    (report.findings, report.budgets) = (lint.findings, lint.budgets)
-    return report
   }
 
   private func run(_ edit: DesignEdit, as title: String) {

@@ -359,7 +359,8 @@ final class LabLoop {
     case .event(let event):
       handle(event)
       if case .advised(let explanation) = event, explanation.advice != nil, state.isExplaining { offerRemedies() }
-    case .explained(let explanation, let takesKeys):
+    case .explained(let explanation, let branch, let takesKeys):
+      guard branch == session.point.branch else { break }
       handle(takesKeys ? .explained(explanation) : .docked(explanation))
       advise(on: explanation)
     case .remedied(let plan):

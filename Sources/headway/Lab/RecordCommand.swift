@@ -139,7 +139,13 @@ struct RecordCommand: ParsableCommand {
     state.playback.speed = state.settings.speed
     state.recall(request.view?.screen ?? [])
     if let view { state.switchView(to: view) }
-    if check { _ = update(&state, .listed(Lab.check(request.loaded, CheckOptions(run: request.options)))) }
+    if check {
+      let options = CheckOptions(run: request.options, rules: RuleArguments.ofProject)
+      let report = Lab.check(request.loaded, options, crew: SideWork.crew) { _ in
+        Interruption.signal == nil ? .goOn : .stop
+      }
+      _ = update(&state, .listed(report))
+    }
     if let (explanation, step) = explanation(of: session, request.loaded) { state.dock(explanation, from: step) }
     if let beside { _ = update(&state, .beside(try Counterparts.open(beside, following: session, request.options))) }
     guard let replicas else { return state }

@@ -18,7 +18,7 @@ final class SideWork: Sendable {
     case studied(LoadStudy)
     case remedied(FixPlan)
     /// An explanation without its fix yet. `takesKeys` is false where the user only moved to a problem.
-    case explained(Explanation, takesKeys: Bool)
+    case explained(Explanation, branch: Int, takesKeys: Bool)
     case lesson(LessonCopy)
   }
   private struct Desk {

@@ -1,4 +1,5 @@
 import Checking
+import DesignRules
 import Foundation
 import GraphDrawing
 import LabEngine
@@ -51,6 +52,14 @@ import Testing
     }
     _ = update(&state, .listed(Lab.check(try load("naive-checkout"), CheckOptions()) { _ in .stop }))
     #expect(state.text.contains("? search incomplete") && !state.text.contains("no run fails"))
+  }
+
+  @Test func `an error that no run shows is a problem`() throws {
+    let design = "nodes: {web: {kind: client, do: [{call: shop}]}, shop: {do: [{write: order}, {send: jobs}]}}"
+    let loaded = Lab.load(Array(design.utf8), file: "design.yaml")
+    var (_, state) = try open(loaded)
+    _ = update(&state, .listed(Lab.lint(loaded, RuleOptions())))
+    #expect(state.text.contains("✗ HW201 at") && !state.text.contains("no run fails"))
   }
 
   @Test func `moving in the list shows each failure`() throws {

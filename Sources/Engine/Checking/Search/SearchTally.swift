@@ -153,7 +153,9 @@ struct SearchTally: Sendable {
         continue
       }
       let place = Place(way: run.way, ranks: run.ranks, position: findings.count)
-      let implausibility = run.faults.reduce(0) { $0 + $1.kind.implausibility(asCauseOf: anomaly?.code) }
+      // A clean failure is named after its run, and baselines match on that name, so its ranking must stay.
+      let implausibility =
+        anomaly.map { anomaly in run.faults.reduce(0) { $0 + $1.kind.implausibility(asCauseOf: anomaly.code) } } ?? 0
       findings.append(
         Finding(
           thing: thing, anomaly: anomaly, failure: violation.cause.failure, faults: run.faults, steps: run.steps,
@@ -219,7 +221,7 @@ struct SearchTally: Sendable {
 extension FaultKind {
   /// Ranks the faults that show the same anomaly, lowest first. Readers dismiss a network that duplicates a request,
   /// but they have all seen a retry after a lost reply or a crash.
-  fileprivate func implausibility(asCauseOf code: AnomalyCode?) -> Int {
+  fileprivate func implausibility(asCauseOf code: AnomalyCode) -> Int {
     switch self {
     case .message(.duplicate, _): 2
     case .message(.drop, _), .crash(.node, _, _), .hold: 0

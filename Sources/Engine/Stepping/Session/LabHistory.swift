@@ -32,6 +32,9 @@ public struct LabHistory: Equatable, Sendable {
   public var activity = Activity()
   /// The messages that were lost, in the order of their ends.
   public var losses: [Passage] = []
+  /// The positions of the branches that violate an expectation, and of those that a limit cut short.
+  public var failingBranches: [Int] = []
+  public var cutBranches: [Int] = []
 
   /// Positions of the branches that are not deleted, in order of creation.
   public var listed: [Int] { branches.indices.filter { !branches[$0].isDeleted } }

@@ -54,16 +54,17 @@ extension LabSession {
   }
 
   private func firstViolation(of riddle: Riddle) -> ExpectationViolation? {
-    branches[point.branch].judgement.violations.filter { violation in
-      switch riddle {
-      case .property(let name): return violation.expectation.name(in: deployment.graph) == name
-      case .anomaly(let code, let subject):
-        let failure = SeenFailure(violation.cause, in: deployment.graph)
-        // Reports name a clean failure after the node that gave up.
-        return failure.code == code && (failure.subject == subject || violation.cause.anomaly == nil)
-      case .place: return false
-      }
-    }.min { $0.cause.step < $1.cause.step }
+    let all = branches[point.branch].judgement.violations
+    var matches: [ExpectationViolation] = []
+    switch riddle {
+    case .property(let name): matches = all.filter { $0.expectation.name(in: deployment.graph) == name }
+    case .anomaly(let code, let subject):
+      matches = all.filter { SeenFailure($0.cause, in: deployment.graph) == SeenFailure(code: code, subject: subject) }
+      // Reports name a clean failure after the node that gave up.
+      if matches.isEmpty, code == .lost { matches = all.filter { $0.cause.anomaly == nil } }
+    case .place: break
+    }
+    return matches.min { $0.cause.step < $1.cause.step }
   }
 
   private func evidence(_ topic: Explanation.Evidence.Topic) -> Explanation.Evidence {

@@ -2,6 +2,7 @@ import GraphNodes
 public import LabEngine
 public import Primitives
 public import ProgressGraph
+import Properties
 public import Results
 
 /// Why a text is no fault of the graph.
@@ -279,7 +280,9 @@ public struct LabSession: Sendable {
       tip: branch.tip, events: branch.trace, commits: branch.commits, traffic: branch.traffic,
       branches: branches.map(\.listed), current: current, bookmarks: bookmarks, canUndo: !done.isEmpty,
       canRedo: !undone.isEmpty, weakened: directory.weakenedLogs, isCut: branch.isCut, coverage: coverage,
-      watches: watches, edges: edges, load: branch.load, activity: branch.activity, losses: branch.losses)
+      watches: watches, edges: edges, load: branch.load, activity: branch.activity, losses: branch.losses,
+      failingBranches: branches.indices.filter { !branches[$0].judgement.violations.isEmpty },
+      cutBranches: branches.indices.filter { branches[$0].isCut })
   }
 
   // MARK: Branches

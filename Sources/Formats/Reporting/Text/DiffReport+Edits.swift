@@ -7,7 +7,7 @@ import ProgressGraph
 extension DiffReport {
   /// One entry for each edit, worst first. Of the consequences, only those stay that can fail the command.
   func edits(from old: Graph, to new: Graph) -> [Change] {
-    var rest = changes.filter { $0.change.weight != .safe || !$0.change.isConsequence }
+    var rest = changes.filter { $0.change.weight != .safe || !$0.change.isConsequence || $0.change.isNewViolation }
     var merged: [Change] = []
     for removal in changes where removal.change.isInOld {
       guard case .step(let step, nil) = removal.change.place, case .call(let call) = old[step].verb,
@@ -34,6 +34,9 @@ extension DiffReport {
 
 extension DesignChange {
   var isAboutRule: Bool { basis.map { change.contains("violates \($0)") } ?? false }
+
+  /// Also one that is rated safe, because stricter expectations have only revealed it.
+  fileprivate var isNewViolation: Bool { isAboutRule && !isInOld }
 
   /// True for a result of edits: a rule's finding comes or goes, or a node depends on other nodes.
   fileprivate var isConsequence: Bool {

@@ -58,19 +58,22 @@ public enum DiffText {
     let (held, broke) = (Set(old.names(\.holds)), Set(old.names(\.isBroken)))
     let (holds, breaks) = (new.names(\.holds), new.names(\.isBroken))
     let unfinished = [old, new].compactMap(\.check).filter(\.isOpen).map(\.file)
-    let untested = old.names { $0.holds || $0.isBroken }.filter { !holds.contains($0) && !breaks.contains($0) }
+    let known = (old.names { $0.holds || $0.isBroken } + new.names { $0.notJudged != nil }).withoutRepeats
+    let untested = known.filter { !holds.contains($0) && !breaks.contains($0) }
+    let scenarios = (new.check?.scenarios ?? []).filter { !$0.passed && $0.isComplete }.map { "scenario \($0.name)" }
     let rows: [(label: String, names: [String], ink: Ink)] = [
       ("now holds", holds.filter(broke.contains), .good),
       ("now breaks", breaks.filter(held.contains), .bad),
       ("still breaks", breaks.filter(broke.contains), .warning),
       // The old version lacks these, or its check did not test them.
       ("breaks", breaks.filter { !held.contains($0) && !broke.contains($0) }, .warning),
+      ("fails", scenarios, .warning),
       ("not tested", new.check?.isOpen == true ? [] : untested, .warning),
     ]
     for (label, names, ink) in rows { row(label, names, ink, to: &text) }
     row("not known", unfinished.map { "the check of \($0) did not finish (see --budget)" }, .warning, to: &text)
     guard unfinished.isEmpty, rows.allSatisfy(\.names.isEmpty) else { return }
-    row("expectations", ["none is broken, \(holds.count) tested"], .good, to: &text)
+    row("expectations", ["none is broken, \(holds.count) tested"], holds.isEmpty ? .warning : .good, to: &text)
   }
 
   private static func writeRules(of report: DiffReport, to text: inout StyledText) {

@@ -3,7 +3,7 @@ import LabGraph
 import Screen
 import Stepping
 
-/// The branches of the session, each marked by whether it ends with an anomaly.
+/// The branches of the session, marked if they violate an expectation, show another anomaly (`!`) or were cut (`?`).
 struct RunsPane {
   private let history: LabHistory
   private let names: MachineNames
@@ -14,11 +14,18 @@ struct RunsPane {
   var lines: [StyledLine] {
     history.tree.map { position in
       let branch = history.branches[position]
-      let verdict: PropertyStatus.Verdict = branch.codes.isEmpty ? .holds : .violated
-      var line = StyledLine(" \(verdict.glyph(glyphs)) ", verdict.style)
+      var line = mark(of: position)
       line.append((history.visibleOrigin(of: position) == nil ? "" : "+ ") + names(branch.name))
       return line
     }
+  }
+
+  private func mark(of position: Int) -> StyledLine {
+    let fails = history.failingBranches.contains(position)
+    if !fails, history.cutBranches.contains(position) { return StyledLine(" ? ", Style(.warning)) }
+    if !fails, !history.branches[position].codes.isEmpty { return StyledLine(" ! ", Style(.warning)) }
+    let verdict: PropertyStatus.Verdict = fails ? .violated : .holds
+    return StyledLine(" \(verdict.glyph(glyphs)) ", verdict.style)
   }
 
   var cursor: Int { history.tree.firstIndex(of: history.current) ?? 0 }

@@ -18,7 +18,7 @@ public struct ProblemList: Sendable {
 
   public internal(set) var status = Status.notStarted
   public private(set) var violations: [ViolationReport] = []
-  /// One for each violation, then failing scenarios and saved runs.
+  /// One for each violation, then failing scenarios, saved runs, and errors that no run shows.
   private(set) var problems: [Menu.Item] = []
   /// What keeps an empty list from meaning that the design is sound.
   private(set) var caveats: [Menu.Item] = []
@@ -50,16 +50,25 @@ public struct ProblemList: Sendable {
         label: "saved run \(saved.run): \(saved.state.rawValue)", effect: nil, refusal: "headway replay shows it",
         style: Style(.bad))
     }
+    problems += (report.diagnostics + report.findings)
+      .filter { $0.severity == .error && !$0.isSuppressed && $0.shownBy == nil }
+      .map { Menu.Item(label: "\($0.code) at \($0.subject)", effect: nil, refusal: $0.message, style: Style(.bad)) }
+    if problems.isEmpty {
+      // A scenario that declares its outcome passes, but still breaks its expectation.
+      problems = report.expectations.filter(\.isBroken).map {
+        Menu.Item(label: "broken: \($0.name)", effect: nil, refusal: "a scenario declares it", style: Style(.warning))
+      }
+    }
     caveats = report.expectations.compactMap { expectation in
       expectation.notJudged.map { Menu.Item(label: "not tested: \(expectation.name)", effect: nil, refusal: $0) }
     }
-    if report.search?.isComplete != true {
+    if report.isOpen || report.search == nil {
       caveats.append(Menu.Item(label: "search incomplete", effect: nil, refusal: "headway check says why"))
     }
   }
 
   private static func item(_ position: Int, _ violation: ViolationReport) -> Menu.Item {
-    let declared = violation.isDeclared ? " (accepted in the file)" : ""
+    let declared = violation.isDeclared && violation.isEvidence != true ? " (accepted in the file)" : ""
     let faults = violation.faults.isEmpty ? "without any fault" : violation.faults.texts.joined(separator: " ")
     return Menu.Item(
       key: AppState.digit(position), label: violation.code.headline(of: violation.subject) + declared,

@@ -39,6 +39,9 @@ struct ProblemTally: Sendable {
     names += report.scenarios.filter { !$0.passed && $0.isComplete }.map { "scenario \($0.name)" }
     names += report.regressions.filter { $0.state == .failing }.map { "saved run \($0.run)" }
     names += report.budgets.filter { $0.holds == false && !$0.isWaived }.map { "budget \($0.name)" }
+    if names.isEmpty { names = report.expectations.filter(\.isBroken).map { "broken: \($0.name)" } }
+    // An edit that only keeps an expectation from being tested has fixed nothing.
+    if !report.isOpen { names += report.expectations.filter { $0.notJudged != nil }.map { "not tested: \($0.name)" } }
     self.names = names.withoutRepeats
     ruleErrors = (report.diagnostics + report.findings).count { !$0.isSuppressed && $0.severity == .error }
     isComplete = !report.isOpen && report.search != nil

@@ -7,9 +7,18 @@ import Testing
   /// Method: compares the picture with a new one, and its text with the lab on a pseudo-terminal. `HEADWAY_ACCEPT=1`
   /// writes the picture.
   @Test func theReadmeShowsARealScreen() throws {
-    let run = [Repository.path("Graphs/naive-checkout.yaml"), "--fault", "{crash: pay, after: work}", "--step", "37"]
-    let terminal = try PseudoTerminal(["lab"] + run, columns: 100, rows: 30)
-    try terminal.wait(for: "e explains it")
+    let design = Repository.path("Graphs/ticket-sales/retries-without-keys.yaml")
+    let opening = [design, "--scenario", "payment-reply-is-lost", "--step", "83"]
+    let run = opening + ["--check", "--size", "160x48"]
+    let terminal = try PseudoTerminal(["lab"] + opening, columns: 160, rows: 48)
+    try terminal.wait(for: "9 Problems (")
+    try terminal.settleWholly()
+    // The explanation takes the keys, and Esc leaves it in the dock.
+    terminal.type("e")
+    try terminal.wait(for: "+ key: order_id")
+    terminal.type("\u{1B}")
+    try terminal.wait(for: "e to try it")
+    try terminal.settleWholly()
     #expect(try Program.run(["record"] + run + ["--still", "text"]).output == terminal.screen.text + "\n")
 
     let (picture, path) = (

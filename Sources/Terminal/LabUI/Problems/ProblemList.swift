@@ -68,7 +68,7 @@ public struct ProblemList: Sendable {
   }
 
   private static func item(_ position: Int, _ violation: ViolationReport) -> Menu.Item {
-    let declared = violation.isDeclared && violation.isEvidence != true ? " (accepted in the file)" : ""
+    let declared = violation.isDeclared && violation.isEvidence != true ? " (declared)" : ""
     let faults = violation.faults.isEmpty ? "without any fault" : violation.faults.texts.joined(separator: " ")
     return Menu.Item(
       key: AppState.digit(position), label: violation.code.headline(of: violation.subject) + declared,

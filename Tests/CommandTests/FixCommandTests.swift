@@ -137,8 +137,11 @@ import Testing
     try lab.wait(for: "≠ clean")
     #expect(try folder.text("shop.yaml") == Self.shop)
     lab.type("e")
-    try lab.wait(for: "write remedy 1")
+    try lab.wait(for: "2 edits: a 'key'")
     lab.type("a")
+    try lab.wait(for: "Write this to shop.yaml?")
+    #expect(try folder.text("shop.yaml") == Self.shop)
+    lab.type("\r")
     try lab.wait(for: "now clean")
     #expect(try folder.text("shop.yaml") == Self.keyed)
   }
@@ -147,7 +150,9 @@ import Testing
     let lab = try labWithRemedies()
     try folder.write("shop.yaml", Self.shop + "\n# Theirs.\n")
     lab.type("a")
-    try lab.wait(for: "was changed meanwhile")
+    try lab.wait(for: "the file has changed on disk")
+    lab.type("\r")
+    try lab.settle()
     #expect(try folder.text("shop.yaml") == Self.shop + "\n# Theirs.\n")
   }
 }

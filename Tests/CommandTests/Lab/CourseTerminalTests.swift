@@ -78,7 +78,7 @@ import Testing
       "21-make-it-hold",
       [
         [.keys("G"), .answer("key")],
-        [.keys("e"), .seeing("2 edits"), .keys("a\r"), .seeing("this is your design now"), .keys("G")],
+        [.keys("e"), .seeing("2 edits"), .keys("ja\r"), .seeing("this is your design now"), .keys("G")],
       ])
   }
 

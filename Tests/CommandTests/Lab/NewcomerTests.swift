@@ -111,7 +111,7 @@ import Testing
     let lab = try lab()
     try lab.press(">>" + Self.right + Self.right + ".f", until: "d  drop the answer from pay to shop")
     try lab.press("d", until: "─✗─")
-    try lab.explain(after: "G", until: "What would help")
+    try lab.explain(after: "G", until: "+ key: ")
   }
 
   @Test(arguments: [
@@ -149,7 +149,7 @@ import Testing
     for (keys, text) in [("G4zfc", "┌✗ broker 1"), ("G", "leader e2")] {
       try lab.press(keys, until: text)
       let columns = lab.screen.lines.compactMap { line in
-        line.firstMatch(of: /LEO/).map { line[..<$0.range.lowerBound].count }
+        line.firstMatch(of: /LEO \d/).map { line[..<$0.range.lowerBound].count }
       }
       #expect(columns.count == 3 && Set(columns).count == 1, "\(lab.screen.text)")
     }
@@ -158,8 +158,7 @@ import Testing
   @Test func aScenarioIsExplainedWithBothChargesTheFaultAndTheRemedy() throws {
     let lab = try lab(Self.dies)
     try lab.explain(after: "G", until: "What would help")
-    lab.expect(
-      "s15  pay performs charge for web-1", "pay crashes  <- decisive", "s37  pay performs charge for web-1: second")
+    lab.expect("Why was charge done twice?", "1. pay performs charge", "2. pay crashes", "pay performs charge again")
   }
 
   @Test func aWarningIsBrownOnALightGround() throws {
@@ -206,8 +205,8 @@ import Testing
 
   @Test func aGuessIsMadeBeforeTheRunIsDrawn() throws {
     let lab = try open(["learn", "20"], 120, 35)
-    lab.expect("Guess first", not: "█", "▇", "▄")
-    try lab.press("G", until: "█")
+    lab.expect("Guess first", not: "██", "▇", "▄")
+    try lab.press("G", until: "██")
   }
 
   @Test func aMachineHasOneName() throws {

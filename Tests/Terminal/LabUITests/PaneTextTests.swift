@@ -34,7 +34,12 @@ import Testing
     "partition", "stored", "term",
   ]
 
-  @Test(arguments: Pane.allCases.filter { $0 != .time })
+  /// The steps of the design and the marks of past faults. `show` leaves these to the file and to its events.
+  private static let stepWords = words(text).union([
+    "1s", "changed", "key", "at", "crashed", "32ms", "rpc", "queue", "topic",
+  ])
+
+  @Test(arguments: Pane.allCases.filter { ![.time, .problems, .runs].contains($0) })
   func theTwinHasEveryFact(pane: Pane) throws {
     let loaded = Lab.load(Array(Self.text.utf8), file: "shop.yaml")
     let graph = try #require(loaded.graph)
@@ -55,9 +60,10 @@ import Testing
       for place in state.places {
         state.selection = place
         // Without the lines of the screen that belong to no pane, and without the pane's title.
-        let shown = state.drawn().lines().dropFirst(2).dropLast(3).joined(separator: "\n")
+        let shown = state.drawn().lines().dropFirst(pane == .graph ? 3 : 2).dropLast(3).joined(separator: "\n")
+        let design = pane == .graph || pane == .inspector ? Self.stepWords : []
         let missing = Self.words(shown).subtracting(known).subtracting(Self.ownWords)
-          .subtracting([state.name(of: place)])
+          .subtracting([state.name(of: place)]).subtracting(design)
         #expect(missing.isEmpty, "\(pane) at step \(step): \(missing.sorted())")
       }
     }

@@ -49,7 +49,13 @@ import Testing
     session.go(to: 0)
     var state = state(of: session, width: width, height: height)
     _ = update(&state, .explained(explanation))
-    #expect(state.drawn().lines().contains { $0.contains("! writes stock: stale") })
+    // The attempts stand side by side below the causal lines.
+    var scrolled = state
+    let screens = (0..<12).map { _ in
+      _ = update(&scrolled, .input(.key(.down)))
+      return scrolled.text
+    }
+    #expect(screens.contains { $0.contains("! writes stock: stale") })
     guard case .go(let step)? = update(&state, .input(.key(.enter))).first else {
       Issue.record("Enter does not jump")
       return

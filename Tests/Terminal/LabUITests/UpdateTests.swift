@@ -90,13 +90,13 @@ import Testing
     }
   }
 
-  /// Method: a node that lies crashed cannot crash again; the menu says so.
-  @Test func whatDoesNotApplyIsGrey() throws {
+  /// Method: a node that lies crashed cannot crash again; the menu leaves that out, and its key says why.
+  @Test func whatDoesNotApplyIsHidden() throws {
     var state = try Checkout.state(step: 14)
     state.selection = .node(try #require(state.graph.node(named: "pay")))
     _ = Checkout.press("f", on: &state)
-    #expect(state.text.contains("pay has crashed already"))
-    #expect(Checkout.press("c", on: &state).isEmpty)
+    #expect(!state.text.contains("pay has crashed already"))
+    #expect(Checkout.press("c", on: &state).isEmpty && state.notice.contains("pay has crashed already"))
     #expect(state.layers.count == 1)
   }
 
@@ -122,7 +122,7 @@ import Testing
     _ = update(&state, .explained(Checkout.explanation))
     #expect(state.text.contains("pay crashes"))
     _ = Checkout.press([.home, .enter], on: &state)
-    #expect(state.moment.step == 1)
+    #expect(state.moment.step == 3)
     state.selection = .channel(try #require(state.graph.channel(named: "orders")))
     #expect(Checkout.press("e", on: &state).isEmpty)
     #expect(state.notice.contains("orders is not waiting"))
@@ -145,7 +145,7 @@ import Testing
     _ = update(&state, .checked(Checkout.report))
     #expect(Checkout.press("1", on: &state) == [.showFinding(0)])
     _ = update(&state, .checked(Checkout.report))
-    #expect(Checkout.press([.down, .enter], on: &state) == [.startScenario(0)])
+    #expect(Checkout.press([.down, .enter], on: &state) == [.showScenario(0)])
     _ = Checkout.press("/pay", on: &state)
     _ = update(&state, .checked(Checkout.report))
     #expect(state.layers.count == 1 && state.notice.contains("the check is done"))

@@ -57,9 +57,9 @@ import Testing
 
   /// Method: a narrow title drops what is less important, never the verdict.
   @Test func theVerdictStays() throws {
-    for width in [60, 70, 80, 100, 160] {
+    for width in [60, 70, 80, 100, 160, 200] {
       let title = try Checkout.state(step: 31, width: width).drawn().lines()[0]
-      #expect(title.contains("PAUSED") && title.contains(width < 160 ? "violated" : "1 of 2 expectations"), "\(title)")
+      #expect(title.contains("PAUSED") && title.contains(width < 200 ? "violated" : "1 of 2 expectations"), "\(title)")
       #expect(title.contains("step 31/40"))
     }
   }

@@ -42,7 +42,7 @@ import Testing
 
   @Test mutating func editsAddUpAndUndoTakesTheLastBack() {
     press("Wq1", at: "shop")
-    #expect(draft.contains("send: stock-requests") && shows("must be up 4 3"), "\(state.text)")
+    #expect(draft.contains("send: stock-requests") && shows("must be up 3 2"), "\(state.text)")
     press("r0\nt500 ms\n", at: "web")
     #expect(draft.contains("retry: 0, timeout: 500ms") && shows("3 edits"), "\(draft)")
     press("u")
@@ -118,7 +118,7 @@ import Testing
   mutating func theFiguresFitEveryScreen(width: Int, height: Int) {
     _ = update(&state, .input(.resized(width: width, height: height)))
     press("Wq1", at: "shop")
-    #expect(shows("must be up 4 3") && shows("problems"), "\(state.text)")
+    #expect(shows("must be up 3 2") && shows("problems"), "\(state.text)")
   }
 
   @Test mutating func oneEscapeStopsTheSearchForRemedies() {

@@ -12,7 +12,7 @@ struct TimelinePane {
   private let history: LabHistory
   private let step: Int
   private let glyphs: GlyphSet
-  private let state: AppState
+  @Boxed private var state: AppState
   /// The first is set under load, the second otherwise.
   private let load: LoadCharts?
   private let counts: StepCharts?
@@ -22,7 +22,7 @@ struct TimelinePane {
     step = state.moment.step
     glyphs = state.glyphs
     self.state = state
-    (load, counts) = history.load == nil ? (nil, StepCharts(state)) : (LoadCharts(state), nil)
+    (load, counts) = state.history.load == nil ? (nil, StepCharts(state)) : (LoadCharts(state), nil)
   }
 
   private var chartNames: [String] { load?.names ?? counts?.names ?? [] }

@@ -4,7 +4,7 @@ import Text
 
 /// The what-if panel: the edits for the selection, and beside them what the edits so far have changed.
 struct WhatIfPanel {
-  private let state: AppState
+  @Boxed private var state: AppState
   private let original: WhatIfState.Stage
   private let stage: WhatIfState.Stage
 

@@ -87,7 +87,7 @@ import Testing
       state.layers = []
     }
     let node = session.graph[session.graph.nodeIDs[1]].name
-    let isInjected = session.intervene(.fault(try session.fault(written: "{crash: \(node)}")))
+    let isInjected = session.intervene(.fault(try session.fault(written: "{crash: \(node), after: work}")))
     #expect(isInjected)
     session.go(to: session.history.tip)
     _ = update(&state, .session(session.history, session.moment))

@@ -1,3 +1,4 @@
+import Primitives
 import Remedies
 import Screen
 import Text

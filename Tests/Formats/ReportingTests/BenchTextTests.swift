@@ -81,8 +81,8 @@ import Testing
     beyond.finding.violation?.isWithinTolerance = false
     #expect(
       text(BenchOutcome(beyond)).hasSuffix(
-        "\nINCONCLUSIVE  R-I4 LeaderCompleteness in 3 steps, beyond the tolerated faults; it was stopped before the end\n"
-      ))
+        "\nINCONCLUSIVE  R-I4 LeaderCompleteness in 3 steps, beyond the tolerated faults; "
+          + "it was stopped before the end\n"))
   }
 
   @Test func schedulesNameTheSeedThatShowsIt() {

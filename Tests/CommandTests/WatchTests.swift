@@ -54,9 +54,9 @@ import Testing
     try folder.write("headway.yaml", "from: t.yaml")
     try folder.write("t.yaml", "Resources: {Q: {Type: 'AWS::SQS::Queue'}}")
     let watched = try Watched(["lint", "headway.yaml", "--watch"], in: folder)
-    _ = watched.output(until: "  1 graph")
+    _ = watched.output(until: "PASS  ")
     try folder.write("t.yaml", "Resources: {Q: {Type: 'AWS::Batch::JobQueue'}}")
-    #expect(watched.output(until: "  1 graph").contains("AWS::Batch::JobQueue"))
+    #expect(watched.output(until: "AWS::Batch::JobQueue").contains("AWS::Batch::JobQueue"))
     kill(watched.process.processIdentifier, SIGINT)
     watched.process.waitUntilExit()
   }
@@ -69,9 +69,9 @@ import Testing
     _ = try Program.run(["check", "twice.yaml", "--save", "runs"] + options, in: folder.url)
     let saved = try #require(FileManager.default.contentsOfDirectory(atPath: folder.url.path + "/runs").first)
     let watched = try Watched(["check", "twice.yaml", "--faults", "0", "--watch"] + options, in: folder)
-    _ = watched.output(until: "  1 graph")
+    _ = watched.output(until: "FAIL  ")
     try folder.write("headway-regressions/\(saved)", try folder.text("runs/\(saved)"))
-    #expect(watched.output(until: "  1 graph").contains("headway-regressions/\(saved)"))
+    #expect(watched.output(until: "FAIL  ").contains("headway-regressions/\(saved)"))
     kill(watched.process.processIdentifier, SIGINT)
     watched.process.waitUntilExit()
   }

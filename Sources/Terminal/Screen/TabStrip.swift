@@ -2,6 +2,8 @@
 public struct TabStrip {
   public var titles: [String]
   public var current: Int
+  /// Separates the titles by two spaces instead of a bar.
+  public var isCompact = false
 
   public init(titles: [String], current: Int) {
     self.titles = titles
@@ -12,7 +14,7 @@ public struct TabStrip {
   public func tab(at column: Int, glyphs: GlyphSet) -> Int? {
     var end = -1
     return titles.firstIndex { title in
-      end += TextWidth.of(title, glyphs: glyphs) + 3
+      end += TextWidth.of(title, glyphs: glyphs) + (isCompact ? 2 : 3)
       return column < end
     }
   }
@@ -20,7 +22,7 @@ public struct TabStrip {
   public func line(glyphs: GlyphSet) -> StyledLine {
     var line = StyledLine()
     for (position, title) in titles.enumerated() {
-      if position > 0 { line.append(" \(glyphs.vertical) ", Style(.muted)) }
+      if position > 0 { line.append(isCompact ? "  " : " \(glyphs.vertical) ", Style(.muted)) }
       line.append(title, position == current ? Style(.title, bold: true, underlined: true) : Style(.muted))
     }
     return line

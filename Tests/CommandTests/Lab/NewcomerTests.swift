@@ -30,10 +30,9 @@ import Testing
     let lab = try lab([], 80, 24)
     try lab.press("v", until: "What the check found")
     try lab.press("1", until: "charge ×2")
-    try lab.explain(after: "", until: "<- decisive")
-    lab.expect(
-      "pay performs charge for web-1  ", "pay performs charge for web-1: second time", "What would help",
-      "'key: ")
+    try lab.wait(for: "+ key: order_id")
+    lab.expect("1. pay performs charge", "2. shop crashes", "(timeout: 1s)", "(retry: 2)", "performs charge again")
+    try lab.explain(after: "", until: "a write it")
   }
 
   @Test func fiveKeysCompareTwoDesignsUnderOneFault() throws {
@@ -96,14 +95,12 @@ import Testing
     lab.expect("charge ×2")
   }
 
-  @Test func panesOpenWhenTheyHaveSomethingToSay() throws {
+  @Test func everyPaneHasItsRoomFromTheStart() throws {
     let lab = try lab(Self.dies, 200, 60)
-    lab.expect(
-      "v check", "retries", "│ payment-dies-after-charging  0", not: "Inspector", "┌7 Properties", "┌4 Log ─", "s met")
-    try lab.press(Self.right, until: "2 Inspector")
-    lab.expect(not: "inbox", "┌4 Log ─")
-    try lab.press("G", until: "┌7 Properties")
-    lab.expect("┌4 Log ─", "e explain")
+    lab.expect("v check", "retries", "│ payment-dies-after-charging  0", "2 Inspector", "9 Problems", not: "s met")
+    try lab.press(Self.right, until: "2 Inspector ─ shop")
+    lab.expect("call stock, 1s", not: "inbox")
+    try lab.press("G", until: "e explain")
     try lab.press("wpay.attempts\r", until: "│ pay.attempts   ")
   }
 
@@ -188,7 +185,7 @@ import Testing
     let file = try folder.write("batches.yaml", design)
     let lab = try open(["lab", file, "--focus", "worker", "--fault", "{crash: worker/3, at: 0s}"])
     try lab.press("]]", until: "2/3 up")
-    lab.expect("3 instances", "up to 10 from jobs")
+    lab.expect("worker ×3", "up to 10 from jobs")
     try lab.press("s", until: "by readers, each for up to 30s")
     let template = try open(["lab", Repository.path("Tests/Templates/01-honey-labels/template.yaml")])
     template.expect("guessed")
@@ -212,7 +209,7 @@ import Testing
   @Test func aMachineHasOneName() throws {
     let lab = try open(["learn", "16"])
     try lab.press("f", until: "6  crash w1 of orders/log")
-    try lab.press("6", until: "✗ w1 crashed")
+    try lab.press("6", until: "w1 is crashed")
     lab.expect("branch crash-orders/log/w1", "orders/log/w1  crashes", not: "broker 1", "orders/log/5")
   }
 

@@ -221,7 +221,7 @@ struct SearchTally: Sendable {
 extension FaultKind {
   /// Ranks the faults that show the same anomaly, lowest first. Readers dismiss a network that duplicates a request,
   /// but they have all seen a retry after a lost reply or a crash.
-  fileprivate func implausibility(asCauseOf code: AnomalyCode) -> Int {
+  func implausibility(asCauseOf code: AnomalyCode) -> Int {
     switch self {
     case .message(.duplicate, _): 2
     case .message(.drop, _), .crash(.node, _, _), .hold: 0

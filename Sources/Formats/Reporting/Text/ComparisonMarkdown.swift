@@ -1,5 +1,6 @@
 public import Checking
 import LabEngine
+import Primitives
 import ProgressGraph
 import Results
 
@@ -42,7 +43,7 @@ public enum ComparisonMarkdown {
     lines.append("| **clean runs** | \(clean.joined(separator: " | ")) |")
     lines.append("| **complete** | \(complete.joined(separator: " | ")) |")
     let options = "Seed \(comparison.seed), with `--logs \(comparison.logs.rawValue)`"
-    let codes = Set(totals.flatMap(\.codes).map(\.rawValue)).sorted()
+    let codes = totals.flatMap(\.codes).map(\.rawValue).sorted().withoutRepeats
     lines += [
       "", "Each cell has the anomalies of one run, then the reply, then the completion. \(ComparisonText.legend)",
     ]

@@ -122,7 +122,9 @@ struct LogPane {
     // By its machines and not by its lines, which come and go.
     let rows = logs.reduce(0) { $0 + max($1.machines.count, $1.picture.rows.count) + 6 }
     // In a low view the boxes stand in for the table, which the Log pane still has.
-    let tableRows = !hasLanes ? inner.height : isView && inner.height < rows + 8 ? 0 : min(rows, inner.height / 2)
+    // Lessons speak of the table's rows, so there it stays.
+    let isLow = isView && state.lesson == nil && inner.height < rows + 8
+    let tableRows = !hasLanes ? inner.height : isLow ? 0 : min(rows, inner.height / 2)
     let (table, below) = inner.cut(top: tableRows)
     ScrolledList(lines, cursor: cursor).draw(into: &grid, in: table, glyphs: glyphs)
     let legend = LogLegend(log: log, glyphs: glyphs).lines(

@@ -56,14 +56,17 @@ struct TitleLine {
   private func viewTabs(in area: Rect) -> (strip: TabStrip, area: Rect)? {
     guard area.width >= 80 else { return nil }
     let views = area.width >= 120 ? LabView.allCases : [view]
-    let strip = TabStrip(titles: views.map(\.title), current: views.firstIndex(of: view) ?? 0)
+    let isCompact = (120..<160).contains(area.width)
+    let titles = views.map { isCompact && $0 == .safety ? "Safe?" : $0.title }
+    var strip = TabStrip(titles: titles, current: views.firstIndex(of: view) ?? 0)
+    strip.isCompact = isCompact
     return (strip, area.cut(right: TextWidth.of(strip.line(glyphs: glyphs).text, glyphs: glyphs) + 1).0)
   }
 
   func view(at point: Point, in area: Rect) -> LabView? {
     guard let (strip, tabs) = viewTabs(in: area), tabs.contains(point) else { return nil }
-    let title = strip.tab(at: point.x - tabs.x, glyphs: glyphs).map { strip.titles[$0] }
-    return LabView.allCases.first { $0.title == title }
+    guard strip.titles.count > 1 else { return view }
+    return strip.tab(at: point.x - tabs.x, glyphs: glyphs).map { LabView.allCases[$0] }
   }
 
   func draw(into grid: inout Grid, in area: Rect) {

@@ -70,7 +70,8 @@ import Testing
   }
 
   /// A short fault is told rather than a long one, whatever their steps.
-  private static let longPenalty = 1 << 30
+  private static let longPenalty = 10_000_000
+  private static let implausibilityPenalty = 1_000_000 << 30
 
   /// Every fault is run to its end; the shortest run for each thing found is kept.
   private static func reference(_ graph: Graph) -> (things: [Thing: Int], observed: Set<AnomalyCode>) {
@@ -87,7 +88,10 @@ import Testing
       for violation in judgement.violations {
         var thing = Thing(code: nil, subject: nil)
         if case .anomaly(let anomaly) = violation.cause { thing = Thing(code: anomaly.code, subject: anomaly.subject) }
-        let cost = run.simulator.steps + (offer.rank.variant > 0 ? Self.longPenalty : 0)
+        let implausibility = thing.code.map(offer.fault.kind.implausibility) ?? 0
+        let cost =
+          run.simulator.steps + (offer.rank.variant > 0 ? Self.longPenalty : 0)
+          + implausibility * Self.implausibilityPenalty
         things[thing] = min(things[thing] ?? .max, cost)
       }
     }
@@ -112,7 +116,7 @@ import Testing
   @Test(arguments: [
     "naive-checkout.yaml", "checkout/queue-entry.yaml", "checkout/sync-chain.yaml",
   ])
-  func `leaving runs out loses no finding and no shorter run`(name: String) throws {
+  func `leaving runs out loses no finding and no better run`(name: String) throws {
     let graph = try #require(try Files.load(name).graph)
     let search = Self.search(graph, logs: .ideal)
     let reference = Self.reference(graph)
@@ -120,6 +124,7 @@ import Testing
     for finding in search.findings {
       found[Thing(code: finding.anomaly?.code, subject: finding.anomaly?.subject)] =
         finding.steps + (finding.standing.place.isLong ? Self.longPenalty : 0)
+        + finding.standing.implausibility * Self.implausibilityPenalty
     }
     #expect(found == reference.things)
     #expect(Set(search.observed.keys) == reference.observed)

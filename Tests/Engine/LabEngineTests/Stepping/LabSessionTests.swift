@@ -110,7 +110,7 @@ import Testing
     session.go(to: 12)
     session.intervene(try crash("pay", in: session))
     session.intervene(try crash("stock", in: session))
-    #expect(session.history.branches.map(\.name) == ["calm", "crash-pay", "crash-stock"])
+    #expect(session.history.branches.map(\.name) == ["calm", "crash-pay", "crash-pay+crash-stock"])
     session.go(to: 14)
     let health = session.graph.nodeIDs.map { session.moment.nodes[$0.index].health }
     #expect(health.filter { $0 == .crashed }.count == 2)

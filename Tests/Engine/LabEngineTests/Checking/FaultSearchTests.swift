@@ -70,8 +70,8 @@ import Testing
   }
 
   /// A short fault is told rather than a long one, whatever their steps.
-  private static let longPenalty = 10_000_000
-  private static let implausibilityPenalty = 1_000_000 << 30
+  private static let longPenalty = 1 << 30
+  private static let implausibilityPenalty = 1 << 20
 
   /// Every fault is run to its end; the shortest run for each thing found is kept.
   private static func reference(_ graph: Graph) -> (things: [Thing: Int], observed: Set<AnomalyCode>) {

@@ -60,7 +60,8 @@ import Testing
     let terminal = try open()
     terminal.type("fz")
     try terminal.wait(for: "2/2")
-    for (text, told) in [(changed, "Your branches on the changed design"), (Self.design, "branch crash-pay+pause-web 2/3")] {
+    let versions = [(changed, "Your branches on the changed design"), (Self.design, "branch crash-pay+pause-web 2/3")]
+    for (text, told) in versions {
       try bench.folder.write("naive.yaml", text)
       terminal.type(".")
       try terminal.wait(for: "file has changed: r reloads it")

@@ -192,11 +192,8 @@ extension AppState {
     case .nextPane: cycleFocus(by: 1)
     case .previousPane: cycleFocus(by: -1)
     case .focusGraph, .focusInspector, .focusTime, .focusLog, .focusEvents, .focusLanes, .focusProperties,
-      .focusProgress, .focusRuns:
-      if let pane = Pane.allCases.first(where: { $0.focusing == action }) { focus(on: pane) }
-    case .focusProblems:
-      focus(on: .problems)
-      return problems.cursor == nil ? moveInProblems(to: 0) : []
+      .focusProgress, .focusProblems, .focusRuns:
+      return focusPane(of: action)
     case .mouse: return toggleMouse()
     case .redraw: return [.redraw]
     case .suspend: return [.suspend]
@@ -217,6 +214,11 @@ extension AppState {
     .up: .up, .down: .down, .left: .left, .right: .right, .panUp: .up, .panDown: .down, .panLeft: .left,
     .panRight: .right,
   ]
+
+  private mutating func focusPane(of action: Action) -> [Command] {
+    if let pane = Pane.allCases.first(where: { $0.focusing == action }) { focus(on: pane) }
+    return focus == .problems && problems.cursor == nil ? moveInProblems(to: 0) : []
+  }
 
   private mutating func enlarge() {
     isEnlarged.toggle()

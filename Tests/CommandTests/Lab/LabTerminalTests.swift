@@ -15,6 +15,7 @@ import Testing
     #expect(terminal.screen.isAlternate)
     terminal.type("...")
     try terminal.wait(for: "step 3/")
+    try terminal.settleWholly()
     let third = terminal.screen.text
     terminal.type(">")
     try terminal.wait(until: "leaves step 3") { !terminal.screen.text.contains("step 3/") }

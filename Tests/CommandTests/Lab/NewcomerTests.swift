@@ -154,7 +154,7 @@ import Testing
 
   @Test func aScenarioIsExplainedWithBothChargesTheFaultAndTheRemedy() throws {
     let lab = try lab(Self.dies)
-    try lab.explain(after: "G", until: "What would help")
+    try lab.explain(after: "G", until: "+ key: ")
     lab.expect("Why was charge done twice?", "1. pay performs charge", "2. pay crashes", "pay performs charge again")
   }
 
@@ -186,14 +186,14 @@ import Testing
     let lab = try open(["lab", file, "--focus", "worker", "--fault", "{crash: worker/3, at: 0s}"])
     try lab.press("]]", until: "2/3 up")
     lab.expect("worker ×3", "up to 10 from jobs")
-    try lab.press("s", until: "by readers, each for up to 30s")
+    try lab.press("s2z", until: "by readers, each for up to 30s")
     let template = try open(["lab", Repository.path("Tests/Templates/01-honey-labels/template.yaml")])
     template.expect("guessed")
   }
 
   // MARK: Lessons
 
-  @Test(arguments: [("1", "mailer"), ("9", "calls pay.charge"), ("15", "broker 1"), ("19", "layout")])
+  @Test(arguments: [("1", "mailer"), ("9", "calls pay.charge"), ("15", "broker 1"), ("19", "handed out")])
   func aLessonOpensBesideWhatItSpeaksOf(lesson: String, subject: String) throws {
     let lab = try open(["learn", lesson], 120, 35)
     lab.expect("Lesson \(lesson), step 1 of")

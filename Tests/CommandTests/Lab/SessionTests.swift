@@ -39,7 +39,11 @@ import Testing
   }
 
   /// The screen without its last line, which says that it is an old session.
-  private func body(_ terminal: PseudoTerminal) -> [String] { Array(terminal.screen.lines.dropLast()) }
+  private func body(_ terminal: PseudoTerminal) throws -> [String] {
+    // The list of problems fills in the background.
+    try terminal.settleWholly()
+    return Array(terminal.screen.lines.dropLast())
+  }
 
   /// Method: a fault, a bookmark and steps on the new branch; the program is killed at once after the last frame.
   /// Opened again it shows the same cells. Undo still works, and the file is still the only one.
@@ -57,13 +61,13 @@ import Testing
     try first.wait(for: "crash-pay")
     first.type("z")
     try first.wait(for: "Inspector")
-    let left = body(first)
+    let left = try body(first)
     first.send(SIGKILL)
     #expect(try first.waitForExit() == -SIGKILL)
 
     let second = try bench.open([bench.graph])
     try second.wait(for: "as you left it")
-    #expect(body(second) == left)
+    #expect(try body(second) == left)
     second.type("'")
     try second.wait(for: "step 15 of crash-pay")
     second.type("\u{1B}")

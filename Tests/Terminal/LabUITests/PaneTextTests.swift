@@ -36,7 +36,7 @@ import Testing
 
   /// The steps of the design and the marks of past faults. `show` leaves these to the file and to its events.
   private static let stepWords = words(text).union([
-    "1s", "changed", "key", "at", "crashed", "32ms", "rpc", "queue", "topic",
+    "1s", "steps", "changed", "key", "at", "crashed", "32ms", "rpc", "queue", "topic",
   ])
 
   @Test(arguments: Pane.allCases.filter { ![.time, .problems, .runs].contains($0) })

@@ -70,6 +70,17 @@ import Testing
     #expect(Checkout.press("9jjk", on: &state) == [0, 1, 2, 1].map(Command.showFinding))
   }
 
+  @Test func `a loss that is dated before its crash names the crash`() throws {
+    let loaded = try load("online-pharmacy/ack-early")
+    var (session, state) = try open(loaded)
+    let violations = Lab.check(loaded, CheckOptions()).search?.violations ?? []
+    let loss = try #require(violations.first { $0.code == .lost && $0.subject == "labels" })
+    session.start(try #require(Lab.plan(of: loss, in: loaded)))
+    session.go(to: try #require(session.step(of: .anomaly(.lost, subject: "labels"))))
+    _ = update(&state, .session(session.history, session.moment))
+    #expect(state.text.contains("Later fault: dispense crashes") && !state.text.contains("No fault"), "\(state.text)")
+  }
+
   @Test(arguments: large, [(160, 48), (120, 35)])
   func `only zoom and fold move the map`(name: String, size: (width: Int, height: Int)) throws {
     var (session, state) = try open(load(name), width: size.width, height: size.height)

@@ -14,6 +14,10 @@ extension AppState {
     if let event = faults.first?.start {
       let more = faults.count > 1 ? ", and \(faults.count - 1) more" : ""
       line.append("Fault: \(machineNames(event.sentence)) at \(clockText(event.time))\(more).", Style(.warning))
+    } else if let event = digest.faults.first?.start {
+      // Work that is acknowledged early counts as lost from that step on, which is before the crash.
+      let next = "Later fault: \(machineNames(event.sentence)) at \(clockText(event.time))."
+      line.append(hidesFuture ? "" : next, Style(.warning))
     } else {
       line.append("No fault.", Style(.muted))
     }

@@ -81,6 +81,14 @@ import Testing
     #expect(state.text.contains("Later fault: dispense crashes") && !state.text.contains("No fault"), "\(state.text)")
   }
 
+  /// Moving on in the list stops the explanation of the problem before.
+  @Test func `an explanation that is stopped has no lines`() throws {
+    var (session, _) = try open(load("naive-checkout"))
+    let isInjected = session.intervene(.fault(try session.fault(written: "{crash: pay, after: work}")))
+    #expect(isInjected && !session.explain(.property("once charge")).lines.isEmpty)
+    #expect(session.explain(.property("once charge")) { .stop }.lines.isEmpty)
+  }
+
   @Test(arguments: large, [(160, 48), (120, 35)])
   func `only zoom and fold move the map`(name: String, size: (width: Int, height: Int)) throws {
     var (session, state) = try open(load(name), width: size.width, height: size.height)

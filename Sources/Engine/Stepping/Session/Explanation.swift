@@ -88,6 +88,8 @@ struct Explainer {
       return Explanation(.violation(name), lines: (faults + [trace[end]]).map { .init(event: $0, isDecisive: false) })
     }
     let past = past(upTo: LabBranch.stepLimit(with: recipe.plan.load), pace)
+    // A rerun that was stopped lacks the later steps of the trace.
+    guard pace() == .goOn else { return Explanation(.violation(name), lines: []) }
     let decisive = (0..<recipe.parts).filter { part in
       past.strikes[part] != nil && !isShown(failure, by: recipe.without(part), pace)
     }

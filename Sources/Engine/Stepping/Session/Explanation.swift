@@ -94,11 +94,11 @@ struct Explainer {
       past.strikes[part] != nil && !isShown(failure, by: recipe.without(part), pace)
     }
     let faults = decisive.compactMap { past.strikes[$0] }
-    var before = past.order.ancestors(of: [trace[end].step])
+    var before = ancestors(of: [trace[end].step], in: past.order)
     // What never happened has no step: then all that somebody waited for in vain until the end had a part in it.
     if !faults.allSatisfy({ before[$0] }) || faults.isEmpty {
       let machines = deployment.allMachines
-      before = past.order.ancestors(of: [trace[end].step] + machines.flatMap { past.order.silence(around: $0) })
+      before = ancestors(of: [trace[end].step] + machines.flatMap { past.order.silence(around: $0) }, in: past.order)
     }
     let struck = faults.isEmpty ? past.strikes.compactMap { $0 } : faults
     var chain = Set(causes(of: end))
@@ -123,7 +123,7 @@ struct Explainer {
     let silence = past.order.silence(around: machine)
     guard !silence.isEmpty else { return Explanation(.wait(name), lines: []) }
     let ends = past.order.lastSteps(of: machine) + silence
-    let before = past.order.ancestors(of: ends)
+    let before = ancestors(of: ends, in: past.order)
     var chain: Set<Int> = []
     for end in ends { chain.formUnion(trace.lastIndex { $0.step <= end && before[$0.step] }.map { [$0] } ?? []) }
     let place = deployment.owner(of: machine)
@@ -172,6 +172,15 @@ struct Explainer {
 
   // MARK: The trace
 
+  /// Indexed by step, for every step of the trace: the rerun behind `order` can end before the trace does.
+  private func ancestors(of steps: [Int], in order: HappenedBefore) -> [Bool] {
+    var isAncestor = order.ancestors(of: steps)
+    let last = max(trace.last?.step ?? 0, recipe.deeds.map { $0.step + 1 }.max() ?? 0, steps.max() ?? 0)
+    isAncestor += Array(repeating: false, count: max(0, last + 1 - isAncestor.count))
+    for step in steps where step >= 0 { isAncestor[step] = true }
+    return isAncestor
+  }
+
   /// A duplicate is two effects, and the first is no cause of the second.
   private func earlierApplications(of end: Int) -> [Int] {
     guard case .repeated = trace[end].detail else { return [] }
@@ -200,7 +209,7 @@ struct Explainer {
     guard fault < end else { return nil }
     // Each candidate costs a pass over the run, and a run under load has thousands of failures.
     return (fault + 1..<end).lazy.filter { trace[$0].kind == .failure }.prefix(20).first { position in
-      order.ancestors(of: [trace[position].step])[trace[fault].step]
+      ancestors(of: [trace[position].step], in: order)[trace[fault].step]
     }
   }
 

@@ -53,6 +53,10 @@ public struct RuleGuide: Sendable {
     public var what: String
     /// False if the finding needs a function that runs until its timeout, which no simulated run has.
     public var isReproducible = true
+    /// What it costs, in the platform's terms; nil if the rule's own `why` fits.
+    public var why: String?
+    /// What to change in each format of infrastructure files.
+    public var fix: String?
   }
 }
 

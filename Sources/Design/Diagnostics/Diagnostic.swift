@@ -23,6 +23,21 @@ public struct Diagnostic: Equatable, Codable, Sendable {
   public var isGuess = false
   /// True for a note on a part of the infrastructure files that the design omits.
   public var isOmission = false
+  /// What a note on infrastructure files is about; nil for other diagnostics.
+  public var topic: Topic?
+
+  public enum Topic: String, Codable, Sendable, CaseIterable {
+    /// A part of the system that was not read, such as a remote module. It rules out a plain PASS.
+    case unread
+    /// A value of the overlay that differs from the deployed one. It rules out a plain PASS.
+    case undeployed
+    /// A setting that may be a mistake, depending on requirements that the files do not state.
+    case caution
+    /// A value or a step that was guessed.
+    case guess
+    /// A resource or a feature that was read, but that the design does not model.
+    case unmodeled
+  }
 
   public struct Related: Equatable, Codable, Sendable {
     public var span: SourceSpan

@@ -7,9 +7,11 @@ public struct PlatformReading: Sendable {
   public var hasGoals: Bool
   /// Import notes, and findings about features that a graph cannot express, such as filters. Sorted by location.
   public var remarks: [Diagnostic]
+  public var summary: ImportSummary
 
-  package init(hasGoals: Bool, remarks: [Diagnostic]) {
+  package init(hasGoals: Bool, remarks: [Diagnostic], summary: ImportSummary) {
     self.hasGoals = hasGoals
+    self.summary = summary
     self.remarks = remarks
   }
 }
@@ -18,8 +20,9 @@ extension Diagnostic {
   /// The code of every note on an infrastructure file.
   public static let platformNoteCode = "HW907"
 
-  package init(note message: String, hint: String?, at span: SourceSpan = .fileStart) {
+  package init(note message: String, topic: Topic, hint: String?, at span: SourceSpan = .fileStart) {
     self.init(code: Self.platformNoteCode, severity: .note, message: message, hint: hint, span: span)
+    self.topic = topic
   }
 }
 

@@ -1,5 +1,6 @@
 import Documents
 public import GraphFile
+import Primitives
 import ProgressGraph
 
 /// Reads a design from infrastructure-as-code files (docs/infrastructure.md).
@@ -58,7 +59,10 @@ public enum Infrastructure {
         || $0.severity == .warning && source.part(withLine: $0.span.line)?.name != files.name(of: overlay.root)
     }
     (decoded.sources.overlay, decoded.sources.openParameters) = (overlay.root, files.openParameters.sorted())
-    decoded.platform = PlatformReading(hasGoals: overlay.hasGoals, remarks: remarks)
+    let summary = ImportSummary(
+      formats: files.formats.map(\.format).withoutRepeats, files: files.bundle.files.map(\.name),
+      resourceCount: catalog.resources.count)
+    decoded.platform = PlatformReading(hasGoals: overlay.hasGoals, remarks: remarks, summary: summary)
     return decoded
   }
 
@@ -83,6 +87,7 @@ public enum Infrastructure {
           break
         }
         catalog.file = name
+        files.declare(name, as: .terraform)
         TerraformSource(
           folder: folder, scope: "\(catalog.resources.count)/", variables: overlay.root["parameters"], files
         )
@@ -104,6 +109,7 @@ public enum Infrastructure {
     let (name, parameters) = (files.name(of: root), overlay.root["parameters"])
     let stack = StackReading(files: files, scope: "\(catalog.resources.count)/", parameters: parameters)
     catalog.file = name
+    if let format = ImportSummary.Format(root) { files.declare(name, as: format) }
     switch InfrastructureFormat(root) {
     case .cloudFormation where root.entries("Resources").isEmpty:
       files.error(.emptyFile, at: root.pair("Resources")?.key ?? root, "this template has no `Resources`")

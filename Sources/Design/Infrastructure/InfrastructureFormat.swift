@@ -78,3 +78,26 @@ enum InfrastructureFormat {
     }
   }
 }
+
+extension ImportSummary.Format {
+  /// The format of a parsed file; nil for one that declares no resources.
+  init?(_ root: Item) {
+    switch InfrastructureFormat(root) {
+    case .cloudFormation where root.isFromCDK: self = .cdk
+    case .cloudFormation:
+      self = root["Transform"]?.texts.contains { $0.hasPrefix("AWS::Serverless") } == true ? .sam : .cloudFormation
+    case .statesLanguage: self = .statesLanguage
+    case .terraform: self = .terraformPlan
+    case .serverless: self = .serverless
+    case .terraformSource, .overlay, nil: return nil
+    }
+  }
+}
+
+extension Item {
+  /// True for a template that `cdk synth` wrote.
+  var isFromCDK: Bool {
+    at("Parameters", "BootstrapVersion") != nil
+      || entries("Resources").contains { $0.value.at("Metadata", "aws:cdk:path") != nil }
+  }
+}

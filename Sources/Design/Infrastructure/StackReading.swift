@@ -16,9 +16,7 @@ struct StackReading {
     let intrinsics = Intrinsics(template: template, stack: self)
     let entries = intrinsics.expanded(template.entries("Resources"))
     let globals = intrinsics.value(template["Globals"] ?? .nothing)
-    let isCDK =
-      template.at("Parameters", "BootstrapVersion") != nil
-      || entries.contains { $0.0.value.at("Metadata", "aws:cdk:path") != nil }
+    let isCDK = template.isFromCDK
     var uses: [String: Int] = [:]
     for (pair, _) in entries where isCDK { uses[withoutHash(pair.name), default: 0] += 1 }
     for (pair, intrinsics) in entries where files.spend(20, at: pair.key) {

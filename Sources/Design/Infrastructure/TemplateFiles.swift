@@ -21,6 +21,8 @@ final class TemplateFiles {
   private var remarks: [(remark: Diagnostic, item: Item)] = []
   /// The template parameters that have no value although a number in the design depends on them.
   var openParameters: Set<String> = []
+  /// The format of each file that declares resources, in the order of reading.
+  private(set) var formats: [(file: String, format: ImportSummary.Format)] = []
   private var said: Set<String> = []
   /// The parsing work still allowed. It grows with the input size, so only expanding loops or references exhausts it.
   private var work = 100_000
@@ -73,6 +75,8 @@ final class TemplateFiles {
     path.text.flatMap { FileBundle.path($0, from: name(of: path)) }.flatMap { document($0) }
   }
 
+  func declare(_ name: String, as format: ImportSummary.Format) { formats.append((name, format)) }
+
   func name(of item: Item) -> String { part(with: item)?.name ?? "" }
   func line(of item: Item) -> Int { Int(item.place.line) - (part(with: item)?.firstLine ?? 1) + 1 }
 
@@ -115,14 +119,21 @@ final class TemplateFiles {
 
   /// Adds a note that `item` was guessed, if it is marked as a guess, or else that it was left out of the import.
   func note(_ message: String, at item: Item, hint: String? = nil) {
-    var note = Diagnostic(note: message, hint: hint)
+    var note = Diagnostic(note: message, topic: item.origin == .guess ? .guess : .unmodeled, hint: hint)
     (note.isGuess, note.isOmission) = (item.origin == .guess, item.origin != .guess)
+    remark(note, at: item)
+  }
+
+  /// Adds a note that a part of the system was not read. `hint` says how to supply it.
+  func unread(_ message: String, at item: Item, hint: String) {
+    var note = Diagnostic(note: message, topic: .unread, hint: hint)
+    note.isOmission = true
     remark(note, at: item)
   }
 
   /// Adds a note about a setting that may be wrong, depending on requirements that the imported files do not state.
   func caution(_ message: String, at item: Item, hint: String? = nil) {
-    remark(Diagnostic(note: message, hint: hint), at: item)
+    remark(Diagnostic(note: message, topic: .caution, hint: hint), at: item)
   }
 
   func remark(_ remark: Diagnostic, at item: Item) {

@@ -20,6 +20,10 @@ public struct Report: Equatable, Sendable {
   public var rulesOff: [String] = []
   /// In the order of the command line; the files of a folder in path order.
   public var graphs: [GraphReport]
+  /// The infrastructure that a scan of folders found but cannot read, in path order.
+  public var skipped: [SkippedInput] = []
+  /// True if input that was not read fails the command.
+  public var isStrict = false
 
   public init(
     command: Command, seed: UInt64, logs: LogChoice, failOn: Severity = .error, isComplete: Bool = true,
@@ -37,6 +41,20 @@ public struct Report: Equatable, Sendable {
   public var verdict: Verdict {
     let worst = graphs.map { $0.verdict(failOn: failOn) }.max() ?? .pass
     return isComplete ? worst : max(worst, .inconclusive)
+  }
+}
+
+/// A file or folder that describes a part of the system, but that is not checked.
+public struct SkippedInput: Equatable, Codable, Sendable {
+  /// As it is to be printed.
+  public var path: String
+  /// Why it was not read: "only AWS is read, and its provider is azure".
+  public var reason: String
+  /// How to supply it; nil if there is no way.
+  public var hint: String?
+
+  public init(path: String, reason: String, hint: String? = nil) {
+    (self.path, self.reason, self.hint) = (path, reason, hint)
   }
 }
 
@@ -111,6 +129,10 @@ public struct GraphReport: Equatable, Codable, Sendable {
   public var coverage: CoverageReport?
   /// True for a design out of infrastructure files. Optional, because stored parts of a check need not have it.
   public var isOnPlatform: Bool?
+  /// What was read; nil for a graph file.
+  public var imported: ImportSummary?
+  /// True if a part that was not read, or a value that is not deployed, fails the check.
+  public var isStrict: Bool?
   /// A change after which the check passes; nil where nobody has looked for one, or none was found soon.
   public var fix: FilePatch?
 

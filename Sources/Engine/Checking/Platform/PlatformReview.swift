@@ -34,10 +34,10 @@ struct PlatformReview {
     }
     report.findings += findings.sorted { $0.stands(before: $1) }
     report.diagnostics += imported.notes.map {
-      Diagnostic(note: $0.message, hint: $0.fix, at: lines.span(sources.span(of: $0.place)))
+      Diagnostic(note: $0.message, topic: .caution, hint: $0.fix, at: lines.span(sources.span(of: $0.place)))
     }
     report.diagnostics += reading.remarks.filter { $0.severity == .note }.map { lines.quote($0) }
-    report.isOnPlatform = true
+    (report.isOnPlatform, report.imported) = (true, reading.summary)
   }
 
   /// The source location that a user should edit to change a node or channel: its entry in the overlay file, else the
@@ -102,7 +102,7 @@ struct PlatformReview {
     let node = graph.nodeIDs.first { graph[$0].name == violation.subject }
     let faults = violation.faults.isEmpty ? "no fault" : violation.faults.texts.joined(separator: ", ")
     var note = Diagnostic(
-      note: "guess: a run with \(faults) shows \(violation.code.rawValue) of `\(violation.subject)`",
+      note: "guess: a run with \(faults) shows \(violation.code.rawValue) of `\(violation.subject)`", topic: .guess,
       hint: "it becomes a violation once headway.yaml gives the steps of these functions under `do`",
       at: violation.span ?? SourceSpan(node.map { sources.span(of: $0) } ?? .fileStart, in: sources.source))
     note.isGuess = true

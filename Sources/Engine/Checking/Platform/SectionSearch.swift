@@ -62,7 +62,7 @@ struct SectionSearch: Sendable {
     sections.members.filter(Self.isTooLarge).map { names in
       let span = loaded.decoded.sources.span(of: .path(["nodes", names[0]]))
       return Diagnostic(
-        note: "no faults were tried on `\(names[0])`, which works with \(names.count - 1) other nodes",
+        note: "no faults were tried on `\(names[0])`, which works with \(names.count - 1) other nodes", topic: .caution,
         hint: "`--every-fault` searches it, however long that takes; `headway lint` applies the rules alone",
         at: SourceSpan(span, in: loaded.decoded.source))
     }

@@ -83,13 +83,13 @@ struct TemplateCommandTests {
     #expect(try Program.run(["import", "d.mmd"], in: folder.url).status == 0)
   }
 
-  @Test func `a link does not lead out of the folder`() throws {
+  @Test func `a link does not lead out of the working folder`() throws {
     let folder = try Folder()
     _ = try folder.write("t.yaml", Self.template)
     _ = try folder.write("inner/headway.yaml", "from: t.yaml")
     try FileManager.default.createSymbolicLink(
       atPath: folder.url.path + "/inner/t.yaml", withDestinationPath: "../t.yaml")
-    let run = try Program.run(["lint", "inner/headway.yaml"], in: folder.url)
+    let run = try Program.run(["lint", "headway.yaml"], in: folder.url.appendingPathComponent("inner"))
     #expect(run.status == 2 && run.output.contains("cannot read `t.yaml`"))
   }
 }

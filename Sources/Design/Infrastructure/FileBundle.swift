@@ -18,14 +18,26 @@ struct FileBundle {
     }
   }
 
-  /// Converts a path relative to `file` to one relative to the bundle's folder; nil if it leaves that folder.
+  /// Converts a path relative to `file` to one relative to the bundle's folder; nil for an absolute path or a URL.
+  ///
+  /// The result may begin with `..`. Whoever reads the files decides how far up that may lead.
   static func path(_ path: String, from file: String = "") -> String? {
     guard !path.hasPrefix("/"), !path.contains("://"), !path.contains(where: \.isNewline) else { return nil }
-    var parts = Array(file.pieces("/").dropLast())
-    for part in path.pieces("/") where part != "." {
-      if part != ".." { parts.append(part) } else if parts.popLast() == nil { return nil }
+    var parts: [String] = []
+    for part in file.pieces("/").dropLast() + path.pieces("/") where part != "." {
+      if part == "..", let last = parts.last, last != ".." { parts.removeLast() } else { parts.append(part) }
     }
     return parts.joined(separator: "/")
+  }
+
+  /// The last of `parts`, which are sorted by line, that begins at or before `line`.
+  static func part(withLine line: Int, of parts: [(name: String, firstLine: Int)]) -> (name: String, firstLine: Int)? {
+    var (low, high) = (0, parts.count)
+    while low < high {
+      let middle = (low + high) / 2
+      if parts[middle].firstLine <= line { low = middle + 1 } else { high = middle }
+    }
+    return low == 0 ? nil : parts[low - 1]
   }
 }
 
@@ -49,13 +61,14 @@ extension FileBundle {
 extension SourceText {
   /// The bundled file that contains a line; nil if the text is not a bundle.
   public func part(withLine line: Int) -> (name: String, firstLine: Int)? {
-    parts.last { $0.firstLine <= line } ?? parts.first
+    FileBundle.part(withLine: line, of: parts) ?? parts.first
   }
 
   /// Maps a line of this text to the file path and line number to show to the user.
   public func origin(ofLine line: Int) -> (file: String, line: Int) {
     guard let part = part(withLine: line) else { return (file, line) }
     let folder = file.lastIndex(of: "/").map { String(file[...$0]) } ?? ""
-    return (part.name == parts.first?.name ? file : folder + part.name, max(1, line - part.firstLine + 1))
+    let inner = part.name.hasPrefix("../") && !file.hasPrefix("/") ? FileBundle.path(part.name, from: file) : nil
+    return (part.name == parts.first?.name ? file : inner ?? folder + part.name, max(1, line - part.firstLine + 1))
   }
 }

@@ -17,7 +17,15 @@ public enum Infrastructure {
   ) -> [UInt8]? {
     guard FileBundle.path(name) == name, let format = InfrastructureFormat(bytes) else { return nil }
     let files = TemplateFiles(
-      read: { $0 == name ? bytes : $0 == overlayName && !withOverlay ? nil : read($0) }, list: list)
+      read: { path in
+        if path == name { return bytes }
+        if path == overlayName, !withOverlay { return nil }
+        if let bytes = read(path) { return bytes }
+        // Nothing refers to a `*.tf` file by name, so no reader would miss it.
+        let folder = FileBundle.path(".", from: path) ?? ""
+        let isListed = path.hasSuffix(".tf") && list(folder).contains(path.pieces("/").last ?? path)
+        return isListed ? TemplateFiles.unreadable : nil
+      }, list: list)
     _ = catalog(of: name, isOverlay: format == .overlay, files)
     return files.bundle.bytes
   }
@@ -35,11 +43,9 @@ public enum Infrastructure {
   }
 
   private static func decode(_ bundle: FileBundle, file: String) -> Decoded {
-    let files = TemplateFiles { name in
-      bundle.files.first { $0.name == name }?.bytes
-    } list: { folder in
-      bundle.files.map { $0.name.pieces("/") }.filter { $0.dropLast() == folder.pieces("/") }.compactMap(\.last)
-    }
+    let contents = Dictionary(bundle.files.map { ($0.name, $0.bytes) }) { first, _ in first }
+    let folders = Dictionary(grouping: bundle.files.map { $0.name.pieces("/") }) { Array($0.dropLast()) }
+    let files = TemplateFiles(read: { contents[$0] }, list: { folders[$0.pieces("/")]?.compactMap(\.last) ?? [] })
     let first = bundle.files[0]
     let (catalog, overlay) = catalog(of: first.name, isOverlay: InfrastructureFormat(first.bytes) == .overlay, files)
     var root = Item.nothing
@@ -96,7 +102,7 @@ public enum Infrastructure {
         if seen.insert(files.name(of: root)).inserted { read(root, at: path, overlay, files, into: &catalog) }
       } else if !files.hasError {
         files.error(
-          .unreadableFile, at: path, "cannot read \(path.kindText)", hint: "name a file in this folder or below it")
+          .unreadableFile, at: path, "cannot read \(path.kindText)", hint: "name a file inside the repository")
       }
     }
     catalog.settleNames()

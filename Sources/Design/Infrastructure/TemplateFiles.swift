@@ -5,7 +5,10 @@ import GraphFile
 ///
 /// All phases of one import share one instance. The line numbers of parsed values refer to `bundle`.
 final class TemplateFiles {
-  private static let mostFiles = 200
+  static let mostFiles = 5_000
+  private static let mostBytes = 16 * TextGuard.maximumBytes
+  /// Takes the place of a file that exists but cannot be read, so that a stored bundle still reports it.
+  static let unreadable = Array("# Headway could not read this file.\n".utf8)
   /// The maximum nesting depth of values, including references.
   static let deepest = 120
 
@@ -38,9 +41,7 @@ final class TemplateFiles {
   /// Returns a file's text, and adds the file to the bundle on first use. `offset` counts the bundle's lines before it.
   func text(_ name: String) -> (source: SourceText, offset: Int)? {
     if let known = opened[name] { return known }
-    guard parts.count < Self.mostFiles, byteCount < 2 * TextGuard.maximumBytes, let bytes = read(name) else {
-      return nil
-    }
+    guard !isFull, let bytes = read(name) else { return nil }
     let (source, found) = TextGuard.clean(bytes, file: name, isForeign: true)
     let offset = lineCount + 1
     // If the file ends in a carriage return, that and the line feed that the bundle appends count as one line break.
@@ -51,8 +52,19 @@ final class TemplateFiles {
     parts.append((name, offset + 1))
     opened[name] = (source, offset)
     add(found, below: offset)
+    let start = Item(content: .faulty, place: Place(line: UInt32(offset + 1), column: 1))
+    if bytes == Self.unreadable {
+      unread("`\(name)` is not read", at: start, hint: "it has to be a readable file inside the repository")
+    }
+    if isFull {
+      unread(
+        "no file after `\(name)` is read: the design has more than \(Self.mostFiles) files or \(Self.mostBytes >> 20) MiB",
+        at: start, hint: "check its modules or stacks one by one")
+    }
     return (source, offset)
   }
+
+  private var isFull: Bool { parts.count > Self.mostFiles || byteCount > Self.mostBytes }
 
   func document(_ name: String, isOverlay: Bool = false) -> Item? {
     if let known = documents[name] { return known }
@@ -81,7 +93,7 @@ final class TemplateFiles {
   func line(of item: Item) -> Int { Int(item.place.line) - (part(with: item)?.firstLine ?? 1) + 1 }
 
   private func part(with item: Item) -> (name: String, firstLine: Int)? {
-    parts.last { $0.firstLine <= item.place.line }
+    FileBundle.part(withLine: Int(item.place.line), of: parts)
   }
 
   /// Parses a JSON string into an object; returns other values unchanged. A literal block keeps its line numbers.

@@ -1,9 +1,8 @@
 import Checking
 import LabEngine
 import Results
-import SystemPackage
 
-/// The folder of an infrastructure file or its overlay file. Loading the design may read nothing outside this folder.
+/// The folder of an infrastructure file or its overlay file. Loading the design reads nothing outside its repository.
 struct TemplateFolder {
   private let path: String
   private let folder: String
@@ -15,10 +14,11 @@ struct TemplateFolder {
 
   /// The file and all files that it references, as one text for `Lab.load`; nil for a standalone graph file.
   func bundle(_ bytes: [UInt8], withOverlay: Bool = true) -> [UInt8]? {
-    Lab.bundle(bytes, named: GraphPaths.name(of: path), withOverlay: withOverlay) { name in
-      inside(name).flatMap { try? InputFile.read($0, limit: GraphInput.sizeLimit) }
+    let repository = Repository(around: folder)
+    return Lab.bundle(bytes, named: GraphPaths.name(of: path), withOverlay: withOverlay) { name in
+      repository.path(of: name).flatMap { try? InputFile.read($0, limit: GraphInput.sizeLimit) }
     } list: { name in
-      inside(name).flatMap { try? GraphPaths.entries(of: $0) } ?? []
+      repository.path(of: name).flatMap { try? GraphPaths.entries(of: $0) } ?? []
     }
   }
 
@@ -61,11 +61,5 @@ struct TemplateFolder {
 
   private func bundle(withOverlay: Bool) -> [UInt8]? {
     (try? InputFile.read(path, limit: GraphInput.sizeLimit)).flatMap { bundle($0, withOverlay: withOverlay) }
-  }
-
-  /// Resolves a name within the folder; nil if it leads outside, even through a symbolic link.
-  private func inside(_ name: String) -> String? {
-    guard let base = GraphPaths.real(folder + "."), let real = GraphPaths.real("\(base)/\(name)") else { return nil }
-    return FilePath(real).starts(with: FilePath(base)) ? real : nil
   }
 }

@@ -151,10 +151,10 @@ struct TemplateTests {
     ("Resources: {S: {Type: 'AWS::CloudFormation::Stack', Properties: {TemplateURL: t.yaml}}}", "HW008"),
     ("Resources: {Q: {Type: 'AWS::SQS::Queue', Properties: !Run x}}", "HW013"),
     ("{service: s, provider: aws, a: '${self:b}', b: '${self:a}'}", "HW008"),
-    ("{StartAt: A, States: {A: {Type: Pass, Next: B}}}", "HW026"), ("from: ../t.yaml", "HW001"),
+    ("{StartAt: A, States: {A: {Type: Pass, Next: B}}}", "HW026"), ("from: /t.yaml", "HW001"),
     ("resource \"aws_sqs_queue\" \"q\" {}", "HW016"),
   ])
   func `a hostile or broken file ends with one located message`(_ text: String, _ code: String) throws {
-    #expect(try Templates(text, and: ["../t.yaml": Self.mailer]).told == ["\(code) t.yaml:1"])
+    #expect(try Templates(text, and: ["/t.yaml": Self.mailer]).told == ["\(code) t.yaml:1"])
   }
 }

@@ -15,6 +15,7 @@ struct InitCommand: ParsableCommand {
         headway init designs
         headway init template.yaml
         headway init --examples
+        headway init --skill
 
       With an infrastructure file, it writes headway.yaml beside it: the questions that the file cannot answer.
       """)
@@ -27,8 +28,16 @@ struct InitCommand: ParsableCommand {
   @Flag(help: "Write the example designs and the lessons instead, as the folders Graphs and Tutorials.")
   var examples = false
 
+  @Flag(help: "Write a skill instead, with which a coding agent derives a design from source code.")
+  var skill = false
+
+  func validate() throws {
+    if examples, skill { throw ValidationError("Pass either `--examples` or `--skill`.") }
+  }
+
   func run() throws {
     if examples { return try writeExamples() }
+    if skill { return try writeSkill() }
     let isFile = [".yaml", ".yml", ".json", ".template", ".tf"].contains(where: folder.hasSuffix)
     if isFile, !GraphPaths.isFolder(folder) { return try writeOverlay(for: folder) }
     let files = [
@@ -66,6 +75,17 @@ struct InitCommand: ParsableCommand {
     if missing.count < files.count { Console.message("kept     the others: they already exist") }
     let (design, all) = (quotedPath(prefix + "Graphs/naive-checkout.yaml"), quotedPath(prefix + "Graphs"))
     Console.message("next     headway lab \(design)\n         headway check \(all)")
+  }
+
+  private func writeSkill() throws {
+    guard !folder.isEmpty else { throw CommandFailure(message: "the folder name is empty", status: 64) }
+    for (name, text) in AgentSkill.files {
+      let path = path(of: "\(AgentSkill.folder)/\(name)")
+      try writing(OutputFile.makeFolder(GraphPaths.folder(of: path)))
+      try create(path, text)
+    }
+    Console.message("next     ask your coding agent to check a flow of this repository with the headway skill")
+    Console.message("         if it reads skills from another folder, such as .claude/skills, link the skill there")
   }
 
   private func writeOverlay(for template: String) throws {

@@ -1,0 +1,150 @@
+import Checking
+import LabEngine
+
+/// Instructions with which a coding agent derives a design from source code, in the open Agent Skills format.
+enum AgentSkill {
+  /// The format requires the folder to have the skill's name.
+  static let folder = ".agents/skills/headway"
+
+  /// By their paths below `folder`.
+  static var files: [(path: String, text: String)] {
+    [("SKILL.md", instructions), ("references/keys.md", referenceHead + Lab.keyReference)]
+  }
+
+  private static let referenceHead = """
+    # The keys of a Headway design
+
+    Generated from the schema. `headway schema` prints all of it, with logs and scenarios.
+    A duration needs a unit: `500ms`, `30s`, `5m`, `14d`. Steps are always a list.
+
+
+    """
+
+  private static let instructions = """
+    ---
+    name: headway
+    description: >-
+      Derive a Headway design from the source code of an application, and check it for work that is lost, doubled or
+      stuck when processes crash, calls time out and messages are redelivered. Use when asked to review retries,
+      idempotency, queues, background jobs, webhooks, outboxes or sagas, or to write or update a Headway design.
+    compatibility: Needs the headway command.
+    ---
+
+    # Check a system with Headway
+
+    Headway reads a design, a YAML file of nodes and channels, and tries every single fault in it. It never reads
+    source code, so its verdict is only as true as your design. **Describe what the code does, not what it should do.**
+    A key that the code lacks hides a real bug. A key that you overlook reports a false one.
+
+    If the repository has CloudFormation, SAM, CDK, Terraform or `serverless.yml`, run `headway check .` first, and
+    `headway init TEMPLATE` for the questions that only the code answers. The rules below apply to those answers too.
+
+    ## 1. Choose one flow
+
+    Take one request whose loss or repetition costs something: an order, a payment, an alert. Follow it from its entry
+    point to its last effect. That is usually 3 to 12 nodes. Leave out health checks, metrics, logging and reads that
+    decide nothing. Write `designs/FLOW.yaml`; another flow gets another file.
+
+    ## 2. Read the code
+
+    Read each handler of the flow to its end, and the wrappers around it. Retries, acknowledgements and deduplication
+    often stand in middleware, base classes, client factories, migrations and deployment settings. For each hop, find:
+
+    - What starts it, and what starts it again after a crash?
+    - When is the message acknowledged, and what happens to it after an exception?
+    - What are the timeout and the retries of each call, including those that a library adds?
+    - Which writes and messages commit together, and in what order does the rest happen?
+    - What stops a second attempt: a unique index, an upsert, an idempotency key, a status check?
+
+    ## 3. Write the design
+
+    [references/keys.md](references/keys.md) has every key, and the products and engines with their defaults.
+
+    **Cite your evidence.** Each `key`, `retry`, `timeout`, `ack`, `work`, `tx`, `dlq`, `product` and `engine` has a
+    comment with the `path:line` that proves it. For a library's default, cite where the client is created and add
+    `default`. Cite each step too. If you cannot find the line, leave the protection out and write `# unknown: …`.
+
+    ```yaml
+    name: checkout
+    channels:
+      orders: {product: rabbitmq}  # shop/broker.py:12, no dead-letter exchange
+    nodes:
+      browser:
+        kind: client
+        do:
+          - {call: shop, timeout: 30s}  # web/checkout.js:41, no retry
+      shop:
+        concurrency: 10
+        do:
+          - {write: order}  # shop/views.py:58, a new id for each request
+          - {send: orders}  # shop/views.py:63, after the commit
+      worker:
+        trigger: orders
+        ack: after  # worker/main.py:31
+        do:
+          - {effect: charge, key: order_id}  # worker/pay.py:20, the Idempotency-Key header
+          - {effect: receipt}  # worker/mail.py:9, no key
+    expect:
+      once: [charge, receipt]
+      all_or_none: [[order, charge]]
+    ```
+
+    | in the code | in the design |
+    |---|---|
+    | a user or another system starts the flow | a node with `kind: client` |
+    | HTTP or gRPC to a service of the repository | `call: NODE`, or `call: NODE.HANDLER` with `handlers` |
+    | a payment, an email, another call to a third party | `effect: NAME` |
+    | a write to the node's own database | `write: NAME` |
+    | a broker, a job queue | a channel with `product`; `send` to a queue, `publish` to a topic |
+    | a queue bound to an exchange | a queue with `from: TOPIC` |
+    | Temporal, Step Functions, Flink | a node with `engine` |
+    | an idempotency key, an upsert or a unique index on a value of the request | `key: FIELD` on that step |
+    | a key made anew in each attempt | `key: uuid` |
+    | a transaction; an outbox with a relay that retries | `{tx: [steps], dedup: false}` |
+    | a transaction that also records the message's id | `{tx: [steps]}` |
+    | "skip it if it is done", then the work | `{read: X, row: F, found: [{stop: done}]}`, later `{write: X, row: F}` |
+    | auto-ack, or an ack before the work | `ack: before` |
+    | an exception that is logged, and the code goes on | `on_error: ignore` on the call |
+    | an exception that is logged, and the message is acknowledged | `skip_poison: drop`, `max_deliveries: 1` |
+    | a thread or task that nobody awaits | `call` with `await: false` |
+    | a compensation | `undo: STEP` |
+    | a condition on the data | the usual path; `choose` if both paths matter |
+
+    Some defaults differ from most code, so state them. A `call` times out after 1 s: write the real `timeout`, or
+    `none`. A node does one piece of work at a time: write `concurrency`. Only a durable node retries by itself.
+
+    Under `expect`, state what the business needs. `once` is for what must be neither lost nor doubled, `eventually`
+    for what may repeat, and `all_or_none` for what must agree. Every `effect` counts as `once` unless you list others.
+
+    ## 4. Check
+
+    ```sh
+    headway lint designs/FLOW.yaml      # fast; repeat until the file loads
+    headway show designs/FLOW.yaml      # is this the flow that you read?
+    headway check designs/FLOW.yaml     # add -v for the traces
+    headway explain CODE                # any code of the report, a product or an engine
+    ```
+
+    Exit code 0 is no failure, 1 a failure, 2 a mistake in the file, and 3 an incomplete check.
+
+    For each mistake in the report, follow its run through the code, line by line:
+
+    - The code prevents it: your design is wrong. Add what you missed, with its citation, and check again.
+    - The code allows it: it is a finding. Leave the design failing.
+    - The code says that it is accepted: add `tolerate` or `allow`, and cite that in `because`.
+
+    Never add a key, a `work` or a waiver just to get a PASS.
+
+    ## 5. Fix
+
+    `headway fix designs/FLOW.yaml` prints the smallest edits that make the check pass. Translate each into a change of
+    the code. Once the user wants it and the code has changed, update the design and its citations, and check again.
+    `fix --apply` changes only the design, so a PASS after it says nothing about the code.
+
+    ## 6. Report
+
+    For each finding give the fault, the damage, the lines of code and the smallest fix, the most costly first. Then list
+    every `unknown`, and what you left out. Say that the verdict holds for the design.
+
+    """
+}

@@ -1,0 +1,53 @@
+import Foundation
+import Testing
+
+/// Method: the real program writes the skill, and then runs the skill's example and commands.
+@Suite struct SkillTests {
+  private static let skill = ".agents/skills/headway/"
+  private let folder: Folder
+  private let instructions: String
+
+  init() throws {
+    folder = try Folder()
+    #expect(try Program.run(["init", "--skill"], in: folder.url).status == 0)
+    instructions = try folder.text(Self.skill + "SKILL.md")
+  }
+
+  private func block(_ language: String) throws -> String {
+    let rest = try #require(instructions.components(separatedBy: "```\(language)\n").dropFirst().first)
+    return rest.components(separatedBy: "```")[0]
+  }
+
+  @Test func `the front matter follows the format`() throws {
+    let parts = instructions.components(separatedBy: "---\n")
+    try #require(parts.count > 2)
+    #expect(parts[0].isEmpty && parts[1].hasPrefix("name: headway\ndescription: ") && parts[1].count < 1_024)
+  }
+
+  @Test func `the example loads, and fails for the key that it lacks`() throws {
+    _ = try folder.write("FLOW.yaml", block("yaml"))
+    let lines = try block("sh").replacing("designs/", with: "").replacing("CODE", with: "DUP").split(separator: "\n")
+    let runs = try lines.map { line in
+      try Program.run(line.prefix { $0 != "#" }.split(separator: " ").dropFirst().map(String.init), in: folder.url)
+    }
+    #expect(runs.map(\.status) == [1, 0, 1, 0])
+    #expect(runs[2].output.contains("HW202") && runs[2].output.contains("HW201"))
+  }
+
+  @Test func `the reference has every key of a node, and every product`() throws {
+    let reference = try folder.text(Self.skill + "references/keys.md")
+    let schema = try JSONSerialization.jsonObject(with: Data(Program.run(["schema"]).output.utf8))
+    let node = ["properties", "nodes", "additionalProperties", "properties"].reduce(schema as? [String: Any]) {
+      $0?[$1] as? [String: Any]
+    }
+    let keys = try #require(node).keys
+    #expect(keys.count > 20 && keys.filter { !reference.contains("- `\($0)` (") } == [])
+    #expect(["sqs", "rabbitmq", "kafka", "temporal"].allSatisfy { reference.contains("- `\($0)`: ") })
+  }
+
+  @Test func `an edited skill is kept`() throws {
+    _ = try folder.write(Self.skill + "SKILL.md", "ours")
+    #expect(try Program.run(["init", "--skill"], in: folder.url).messages.contains("kept"))
+    #expect(try folder.text(Self.skill + "SKILL.md") == "ours")
+  }
+}

@@ -81,33 +81,35 @@ struct Explainer {
   }
 
   func explain(_ failure: SeenFailure, at step: Int, called name: String, pace: () -> Pace) -> Explanation {
-    guard let end = lastSign(at: step) else { return Explanation(.violation(name), lines: []) }
+    guard let sign = lastSign(at: step) else { return Explanation(.violation(name), lines: []) }
     // No one chain of events leads to an overload: it is what stays when the faults are over.
     guard failure.code != .overload else {
       let faults = trace.filter { $0.kind == .fault || $0.kind == .recovery }
-      return Explanation(.violation(name), lines: (faults + [trace[end]]).map { .init(event: $0, isDecisive: false) })
+      return Explanation(.violation(name), lines: (faults + [trace[sign]]).map { .init(event: $0, isDecisive: false) })
     }
     let past = past(upTo: LabBranch.stepLimit(with: recipe.plan.load), pace)
-    // A rerun that was stopped lacks the later steps of the trace.
-    guard pace() == .goOn else { return Explanation(.violation(name), lines: []) }
+    // The rerun ends as soon as it is known to be endless, whereas the branch goes on to its step limit.
+    guard pace() == .goOn, let end = lastSign(at: min(step, past.order.stepCount)) else {
+      return Explanation(.violation(name), lines: [])
+    }
     let decisive = (0..<recipe.parts).filter { part in
       past.strikes[part] != nil && !isShown(failure, by: recipe.without(part), pace)
     }
     let faults = decisive.compactMap { past.strikes[$0] }
-    var before = ancestors(of: [trace[end].step], in: past.order)
+    var before = past.order.ancestors(of: [trace[end].step])
     // What never happened has no step: then all that somebody waited for in vain until the end had a part in it.
-    if !faults.allSatisfy({ before[$0] }) || faults.isEmpty {
+    if !faults.allSatisfy(before.contains) || faults.isEmpty {
       let machines = deployment.allMachines
-      before = ancestors(of: [trace[end].step] + machines.flatMap { past.order.silence(around: $0) }, in: past.order)
+      before = past.order.ancestors(of: [trace[end].step] + machines.flatMap { past.order.silence(around: $0) })
     }
     let struck = faults.isEmpty ? past.strikes.compactMap { $0 } : faults
     var chain = Set(causes(of: end))
-    for step in struck where before[step] {
+    for step in struck where before.contains(step) {
       guard let fault = trace.firstIndex(where: { $0.step >= step && $0.kind == .fault }) else { continue }
       chain.insert(fault)
       if let notice = notice(of: fault, before: end, past.order) { chain.insert(notice) }
     }
-    let shown = chain.filter { before[trace[$0].step] }.union(earlierApplications(of: end))
+    let shown = chain.filter { before.contains(trace[$0].step) }.union(earlierApplications(of: end))
     var explanation = Explanation(
       .violation(name),
       lines: shown.union((0..<end).filter { trace[$0].verb == .held }).sorted().map { position in
@@ -123,19 +125,21 @@ struct Explainer {
     let silence = past.order.silence(around: machine)
     guard !silence.isEmpty else { return Explanation(.wait(name), lines: []) }
     let ends = past.order.lastSteps(of: machine) + silence
-    let before = ancestors(of: ends, in: past.order)
+    let before = past.order.ancestors(of: ends)
     var chain: Set<Int> = []
-    for end in ends { chain.formUnion(trace.lastIndex { $0.step <= end && before[$0.step] }.map { [$0] } ?? []) }
+    for end in ends {
+      chain.formUnion(trace.lastIndex { $0.step <= end && before.contains($0.step) }.map { [$0] } ?? [])
+    }
     let place = deployment.owner(of: machine)
     if let own = trace.lastIndex(where: { $0.step <= step && $0.place == place && $0.verb != .acknowledged }) {
       chain.formUnion(causes(of: own))
     }
-    for strike in past.strikes.compactMap({ $0 }) where before[strike] {
+    for strike in past.strikes.compactMap({ $0 }) where before.contains(strike) {
       if let fault = trace.firstIndex(where: { $0.step >= strike && $0.kind == .fault }) { chain.insert(fault) }
     }
     return Explanation(
       .wait(name),
-      lines: chain.sorted().filter { trace[$0].step <= step && before[trace[$0].step] }.suffix(30)
+      lines: chain.sorted().filter { trace[$0].step <= step && before.contains(trace[$0].step) }.suffix(30)
         .map { Explanation.Line(event: trace[$0], isDecisive: false) })
   }
 
@@ -159,7 +163,8 @@ struct Explainer {
           if past.strikes[part] == nil { past.strikes[part] = run.simulator.steps }
         }
       })
-    for (position, deed) in recipe.deeds.enumerated() {
+    // A message that is broken after the end of the rerun had no part in it.
+    for (position, deed) in recipe.deeds.enumerated() where deed.step < past.order.stepCount {
       if case .message = deed.intervention { past.strikes[planned + position] = deed.step + 1 }
     }
     return past
@@ -171,15 +176,6 @@ struct Explainer {
   }
 
   // MARK: The trace
-
-  /// Indexed by step, for every step of the trace: the rerun behind `order` can end before the trace does.
-  private func ancestors(of steps: [Int], in order: HappenedBefore) -> [Bool] {
-    var isAncestor = order.ancestors(of: steps)
-    let last = max(trace.last?.step ?? 0, recipe.deeds.map { $0.step + 1 }.max() ?? 0, steps.max() ?? 0)
-    isAncestor += Array(repeating: false, count: max(0, last + 1 - isAncestor.count))
-    for step in steps where step >= 0 { isAncestor[step] = true }
-    return isAncestor
-  }
 
   /// A duplicate is two effects, and the first is no cause of the second.
   private func earlierApplications(of end: Int) -> [Int] {
@@ -207,10 +203,8 @@ struct Explainer {
   /// The first sign that somebody gave of a fault.
   private func notice(of fault: Int, before end: Int, _ order: HappenedBefore) -> Int? {
     guard fault < end else { return nil }
-    // Each candidate costs a pass over the run, and a run under load has thousands of failures.
-    return (fault + 1..<end).lazy.filter { trace[$0].kind == .failure }.prefix(20).first { position in
-      ancestors(of: [trace[position].step], in: order)[trace[fault].step]
-    }
+    let after = order.descendants(of: trace[fault].step)
+    return (fault + 1..<end).first { trace[$0].kind == .failure && after.contains(trace[$0].step) }
   }
 
   private func isStrike(_ position: Int, of strikes: [Int]) -> Bool {

@@ -141,16 +141,26 @@ struct HappenedBefore: Sendable {
   /// The last steps of a machine.
   func lastSteps(of machine: MachineID) -> [Int] { last[machine.index] }
 
-  /// Whether each step is one of these or had a part in one of them; indexed by step.
-  func ancestors(of steps: [Int]) -> [Bool] {
-    var isAncestor = Array(repeating: false, count: followed.count)
+  /// How many steps were recorded.
+  var stepCount: Int { followed.count - 1 }
+
+  /// These steps, and all that had a part in one of them.
+  func ancestors(of steps: [Int]) -> Set<Int> {
+    var ancestors: Set<Int> = []
     var waiting = steps.filter(followed.indices.contains)
     while let step = waiting.popLast() {
-      guard !isAncestor[step] else { continue }
-      isAncestor[step] = true
-      waiting += followed[step]
+      if ancestors.insert(step).inserted { waiting += followed[step] }
     }
-    return isAncestor
+    return ancestors
+  }
+
+  /// This step, and all in which it had a part.
+  func descendants(of step: Int) -> Set<Int> {
+    var descendants: Set = [step]
+    for later in followed.indices.dropFirst(step + 1) where followed[later].contains(where: descendants.contains) {
+      descendants.insert(later)
+    }
+    return descendants
   }
 }
 

@@ -81,6 +81,30 @@ import Testing
     session.go(to: 0)
     #expect(session.explain(.place(.node(shop))).lines.isEmpty)
   }
+
+  @Test func `a message that is dropped later has no part in an earlier wait`() throws {
+    var (session, _) = try session("naive-checkout.yaml", ["{crash: pay, before: work, restart: 1h}"])
+    let shop = Riddle.place(.node(try #require(session.graph.node(named: "shop"))))
+    let waiting = try #require(session.history.events.first { $0.actor == "pay" && $0.kind == .fault }).step + 1
+    session.go(to: waiting)
+    let before = session.explain(shop).lines
+    let later = (waiting + 1...session.history.tip).first { step in
+      session.go(to: step)
+      return !session.moment.inFlight.isEmpty
+    }
+    try #require(later != nil)
+    let isDropped = session.intervene(.message(.drop, try #require(session.moment.inFlight.first).code, text: "drop"))
+    session.go(to: waiting)
+    #expect(isDropped && !before.isEmpty && session.explain(shop).lines == before)
+  }
+
+  @Test func `a cycle of calls is explained up to where it is known to be endless`() throws {
+    let text = "nodes: {web: {kind: client, do: [{call: a}]}, a: {do: [{call: a, await: false}]}}"
+    let graph = try #require(Lab.load(Array(text.utf8), file: "cycle.yaml").graph)
+    let session = LabSession(graph, .calm(of: graph), RunOptions(logs: .ideal))
+    let lines = session.explain(.property("settles")).lines
+    #expect(lines.count > 100 && lines.allSatisfy { $0.event.step < session.history.tip / 10 })
+  }
 }
 
 /// What could be known where: each machine, and each message, carries the set of all steps that led to it. Whoever

@@ -39,7 +39,8 @@ public struct Report: Equatable, Sendable {
 
   /// The worst verdict of the graphs. A report that was cut short is never better than inconclusive.
   public var verdict: Verdict {
-    let worst = graphs.map { $0.verdict(failOn: failOn) }.max() ?? .pass
+    var worst = graphs.map { $0.verdict(failOn: failOn) }.max() ?? .pass
+    if isStrict, skipped.contains(where: { !$0.isKnown }) { worst = max(worst, .fail) }
     return isComplete ? worst : max(worst, .inconclusive)
   }
 }
@@ -52,6 +53,8 @@ public struct SkippedInput: Equatable, Codable, Sendable {
   public var reason: String
   /// How to supply it; nil if there is no way.
   public var hint: String?
+  /// True if the baseline lists it.
+  public var isKnown = false
 
   public init(path: String, reason: String, hint: String? = nil) {
     (self.path, self.reason, self.hint) = (path, reason, hint)
@@ -151,6 +154,7 @@ public struct GraphReport: Equatable, Codable, Sendable {
     let hasFailed =
       diagnostics.contains { !$0.isKnown && $0.severity >= max(failOn, .warning) }
       || findings.contains { !$0.isSuppressed && !$0.isKnown && $0.severity >= failOn }
+      || isStrict == true && blindSpots.contains { !$0.isKnown }
       || scenarios.contains { !$0.passed && !$0.isKnown }
       || search?.violations.contains { !$0.isDeclared && !$0.isKnown } ?? false
       || budgets.contains { $0.holds == false && !$0.isWaived }

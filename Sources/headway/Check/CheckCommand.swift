@@ -17,6 +17,8 @@ struct CheckCommand: ParsableCommand {
         headway check checkout.yaml -v                      with traces and coverage
         headway check checkout.yaml --format json --output report.json
         headway check template.yaml                         CloudFormation, SAM, Terraform, serverless.yml
+        headway check .                                     all of these in a repository
+        headway check . --strict                            and fail if a part was not read
         headway check checkout.yaml --faults 0              only the scenarios
         headway check checkout.yaml --faults 2              also every pair of faults
         headway check checkout.yaml --seeds 500             also random schedules of faults
@@ -39,6 +41,7 @@ struct CheckCommand: ParsableCommand {
   @OptionGroup(title: "Search") var search: SearchArguments
   @OptionGroup(title: "Search") var engine: EngineOptions
   @OptionGroup(title: "What fails") var verdict: VerdictOptions
+  @OptionGroup(title: "What fails") var strictness: StrictOption
   @OptionGroup(title: "What fails") var rules: RuleArguments
   @OptionGroup(title: "What fails") var baseline: BaselineArguments
   @OptionGroup(title: "Output") var detail: VerboseOption
@@ -87,12 +90,13 @@ struct CheckCommand: ParsableCommand {
       Notes(isSilent: output.quiet).tell(graph)
       report.graphs.append(graph)
     }
+    if strictness.strict { report.makeStrict() }
     line.finish(summary(of: report, asked: designs.count))
     if limit.hasCutHelp, !limit.hasStopped, !output.quiet, Interruption.signal == nil {
       Console.message("note: the check is complete, but --budget ended the search for advice")
     }
     if let shard {
-      let part = try part(shard, of: checked, designs, known: desk.known, isComplete: report.isComplete)
+      let part = try part(shard, of: checked, designs, known: desk.known, in: report)
       desk.known?.apply(to: &report, isAll: false)
       try delivery.deliver(part)
       return try verdict.conclude(report)

@@ -12,6 +12,7 @@ struct LintCommand: ParsableCommand {
       EXAMPLES:
         headway lint Graphs
         headway lint checkout.yaml --fail-on warning
+        headway lint . --strict                        a repository; fail if a part was not read
         headway lint checkout.yaml --watch             again whenever the file changes
         headway lint checkout.yaml --rule HW103=error --rule HW309=off
         headway explain HW201                          what a rule requires, and why
@@ -27,6 +28,7 @@ struct LintCommand: ParsableCommand {
   var paths: [String]
 
   @OptionGroup(title: "What fails") var verdict: VerdictOptions
+  @OptionGroup(title: "What fails") var strictness: StrictOption
   @OptionGroup(title: "What fails") var rules: RuleArguments
   @OptionGroup(title: "What fails") var baseline: BaselineArguments
   @OptionGroup(title: "Output") var detail: VerboseOption
@@ -57,6 +59,7 @@ struct LintCommand: ParsableCommand {
       case .text(let bytes, let file): report.graphs.append(Lab.lint(Lab.load(bytes, file: file), options))
       }
     }
+    if strictness.strict { report.makeStrict() }
     let trouble = desk.settle(&report)
     try delivery.deliver(report)
     if let trouble { throw trouble }

@@ -20,9 +20,9 @@ struct MergeCommand: ParsableCommand {
       A shard runs its share of the single faults and random schedules of every design. Work that cannot be split goes \
       to one shard per design: scenarios, saved runs, pairs of faults (`--faults 2`) and interleavings.
 
-      The parts record the options of the check, including `--fail-on` and `--baseline`; the output format is chosen \
-      here. The design files are not needed. A part that is missing, duplicated, damaged or from another check is an \
-      error (exit code 2).
+      The parts record the options of the check, including `--fail-on`, `--strict` and `--baseline`; the output format \
+      is chosen here. The design files are not needed. A part that is missing, duplicated, damaged or from another \
+      check is an error (exit code 2).
       """)
 
   @Argument(help: ArgumentHelp("All parts of one check, in any order.", valueName: "part"), completion: .file())
@@ -63,6 +63,8 @@ struct MergeCommand: ParsableCommand {
       }
       report.graphs.append(graph)
     }
+    report.skipped = parts.order.skipped ?? []
+    if parts.order.isStrict == true { report.makeStrict() }
     parts.order.baseline?.apply(to: &report)
     try delivery.deliver(report)
     if Interruption.signal == nil, let trouble = saving.trouble { throw trouble }

@@ -1,6 +1,7 @@
 import ArgumentParser
 import Checking
 import Reporting
+import Results
 
 /// `2/4`: the second of four programs that share a check.
 struct ShardArgument: ExpressibleByArgument, Equatable {
@@ -39,13 +40,15 @@ extension CheckCommand {
 
   /// What was found, for `headway merge`.
   func part(
-    _ shard: ShardArgument, of checked: [Checked?], _ paths: [GraphPaths.Resolved], known: Baseline?, isComplete: Bool
+    _ shard: ShardArgument, of checked: [Checked?], _ paths: [GraphPaths.Resolved], known: Baseline?, in report: Report
   ) throws -> [UInt8] {
     let names = FileNames(paths)
-    let order = CheckOrder(
+    var order = CheckOrder(
       options, failOn: verdict.failOn, rules: rules.regradings.map(\.text), baseline: known,
       designs: paths.map { names[$0.path] })
+    if report.isStrict { order.isStrict = true }
+    if !report.skipped.isEmpty { order.skipped = report.skipped }
     let designs = checked.map { PartDesign(text: $0?.text, part: $0?.part ?? .notBegun) }
-    return try PartFile.bytes(of: designs, shard.number, of: shard.count, order, isComplete: isComplete)
+    return try PartFile.bytes(of: designs, shard.number, of: shard.count, order, isComplete: report.isComplete)
   }
 }

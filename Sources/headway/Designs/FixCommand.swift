@@ -67,11 +67,13 @@ struct FixCommand: ParsableCommand {
         "the time ran out, so the numbers may not be those that you saw; repeat it with `--budget \(plan.runs + 1)`")
     }
     if let chosen { try plan.offers[chosen].write(beside: path) }
+    let linted = Lab.lint(loaded, rules.options)
     try delivery.deliver(
       output.format == .json
-        ? FixJSON.bytes(of: plan, applied: chosen)
+        ? FixJSON.bytes(of: plan, linted: linted, applied: chosen)
         : FixText.bytes(
-          of: plan, command: command(for: plan), applied: chosen, explains: explain, style: delivery.style))
+          of: plan, linted: linted, command: command(for: plan), applied: chosen, explains: explain,
+          style: delivery.style))
     if let signal = Interruption.signal { throw CommandFailure.verdict(128 + signal) }
     if let apply, chosen == nil, !plan.offers.isEmpty {
       throw CommandFailure(message: "there is no remedy \(apply), so nothing was written", status: 64)

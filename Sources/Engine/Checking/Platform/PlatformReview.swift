@@ -37,6 +37,8 @@ struct PlatformReview {
       Diagnostic(note: $0.message, topic: .caution, hint: $0.fix, at: lines.span(sources.span(of: $0.place)))
     }
     report.diagnostics += reading.remarks.filter { $0.severity == .note }.map { lines.quote($0) }
+    let isEmpty = graph.nodes.allSatisfy { $0.kind == .client } && graph.channels.allSatisfy { $0.kind != .queue }
+    if isEmpty, findings.isEmpty { report.diagnostics.append(.nothingToCheck) }
     (report.isOnPlatform, report.imported) = (true, reading.summary)
   }
 

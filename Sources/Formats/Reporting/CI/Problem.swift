@@ -40,6 +40,17 @@ struct Problem {
   var traceFile = ""
   /// A change that ends it, with all else that fails the check of its design.
   var fix: FilePatch?
+  /// What a note on infrastructure files is about. It stays when a strict check makes the note an error.
+  var topic: Diagnostic.Topic?
+  /// True if an earlier design of the report has the same problem, in a file that they share.
+  var isRepeat = false
+
+  var isBlindSpot: Bool { topic?.isBlindSpot == true }
+  /// True for a note that reports for people only count.
+  var isMinorNote: Bool { topic == .guess || topic == .unmodeled }
+
+  /// `file:line:column`, as far as it has them.
+  var place: String { span.map { "\(file):\($0.line):\($0.column)" } ?? file }
 
   var isKnown: Bool {
     if case .baseline = excuse { true } else { false }
@@ -99,11 +110,13 @@ extension GraphReport {
 
   /// A diagnostic of the reader has no subject, so its message identifies it.
   private func problem(_ found: Diagnostic, isFinding: Bool) -> Problem {
-    Problem(
+    let fails = isStrict == true && found.topic?.isBlindSpot == true
+    return Problem(
       origin: isFinding ? found.budget.map { .budget($0) } ?? .rule : .reader, code: found.code,
-      severity: found.severity, message: found.message, file: found.span.file ?? file, span: found.span,
+      severity: fails ? .error : found.severity, message: found.message, file: found.span.file ?? file,
+      span: found.span,
       subject: isFinding ? found.subject : found.message, marks: found.names, help: found.hint,
-      excuse: Problem.Excuse(found.because, isKnown: found.isKnown))
+      excuse: Problem.Excuse(found.because, isKnown: found.isKnown), topic: found.topic)
   }
 
   private func problem(_ scenario: ScenarioReport) -> Problem {
@@ -149,11 +162,20 @@ extension GraphReport {
 }
 
 extension Report {
-  /// Those of all designs; each that fails the check has the fix of its design.
-  var problemsWithFixes: [Problem] {
-    graphs.flatMap { graph in
+  /// Those of all designs, then the skipped inputs.
+  var problems: [Problem] { problemsByDesign.flatMap(\.self) + skipped.map(problem) }
+
+  /// In the order of `graphs`. Each that fails the check has the fix of its design.
+  var problemsByDesign: [[Problem]] {
+    var firstDesigns: [[String]: Int] = [:]
+    return graphs.enumerated().map { position, graph in
       graph.problems.map { problem in
         var problem = problem
+        if graph.imported != nil {
+          let key = [problem.code, "\(problem.severity)", problem.place, problem.message, "\(problem.excuse == nil)"]
+          problem.isRepeat = firstDesigns[key, default: position] < position
+          if !problem.isRepeat { firstDesigns[key] = position }
+        }
         // A fix has no way to say that its file is to be made.
         if problem.excuse == nil, problem.severity >= failOn, graph.fix?.isNewFile == false { problem.fix = graph.fix }
         return problem
@@ -161,8 +183,15 @@ extension Report {
     }
   }
 
+  func problem(_ input: SkippedInput) -> Problem {
+    Problem(
+      origin: .reader, code: Diagnostic.nothingToCheck.code, severity: isStrict ? .error : .note,
+      message: "not read: \(input.reason)", file: input.path, subject: input.reason, help: input.hint,
+      excuse: Problem.Excuse(nil, isKnown: input.isKnown), topic: .unread)
+  }
+
   /// How many problems only the baseline excuses: counted in every format, so that nobody forgets them.
-  var knownCount: Int { graphs.reduce(0) { $0 + $1.problems.count(where: \.isKnown) } }
+  var knownCount: Int { problems.count { $0.isKnown && !$0.isRepeat } }
 
   /// Which rules were not asked, as a sentence; nil where all were.
   var rulesOffWords: String? {

@@ -12,21 +12,25 @@ public enum ReportGitHub {
   public static func bytes(of report: Report) -> [UInt8] {
     var lines: [String] = []
     var counts: [String] = []
+    let open = report.problems.filter { $0.excuse == nil && !$0.isRepeat }
+    // Guesses must not use up the room of what was not read.
+    let ranked = (0...2).flatMap { rank in open.filter { ($0.isBlindSpot ? 0 : $0.isMinorNote ? 2 : 1) == rank } }
     for severity in [Severity.error, .warning, .note] {
       // The last two lines are notices as well.
       let limit = severity == .note ? limit - 2 : limit
-      let problems = report.graphs.flatMap(\.problems).filter { $0.excuse == nil && $0.severity == severity }
+      let problems = (severity == .note ? ranked : open).filter { $0.severity == severity }
       lines += problems.prefix(limit).map(annotation)
       guard !problems.isEmpty else { continue }
       let left = problems.count - limit
       counts.append(counted(problems.count, severity.rawValue) + (left > 0 ? ", \(left) more than are shown" : ""))
     }
+    counts += report.blindSpotWords
     if report.knownCount > 0 { counts.append("\(report.knownCount) known") }
     let unjudged = report.graphs.reduce(0) { $0 + $1.unjudgedCount }
     if unjudged > 0 { counts.append("\(counted(unjudged, "expectation")) not tested") }
     if !report.rulesOff.isEmpty { counts.append("switched off: \(enumerated(report.rulesOff))") }
     let graphs = counted(report.graphs.count, "graph")
-    var verdict = ([report.verdict.rawValue, graphs] + counts).joined(separator: ", ")
+    var verdict = ([report.verdictWords, graphs] + counts).joined(separator: ", ")
     if !report.isComplete { verdict += "; stopped before the end" }
     lines.append("::notice title=version::\(programVersion)")
     lines.append("::notice title=headway::\(escaped(verdict))")

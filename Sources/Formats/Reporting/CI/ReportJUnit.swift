@@ -10,6 +10,9 @@ public enum ReportJUnit {
     var suites = report.graphs.map {
       Suite(name: $0.file, cases: cases(of: $0, report), remarks: remarks(on: $0, report))
     }
+    suites += report.skipped.map { input in
+      Suite(name: input.path, cases: [Case(allRead, result(ofBlindSpots: [report.problem(input)]))])
+    }
     if !report.isComplete {
       let message = "stopped before the end: this is a part of the result"
       suites.append(Suite(name: "headway", cases: [Case("all that was asked for", .open(message))]))
@@ -65,7 +68,7 @@ public enum ReportJUnit {
   // MARK: Cases
 
   private static func cases(of graph: GraphReport, _ report: Report) -> [Case] {
-    let problems = graph.problems.filter { $0.excuse == nil || $0.isKnown }
+    let problems = graph.problems.filter { ($0.excuse == nil || $0.isKnown) && !$0.isBlindSpot }
     let counted = problems.filter { $0.severity >= report.failOn }
     func result(_ isAbout: (Problem) -> Bool) -> Case.Result {
       let found = counted.filter(isAbout)
@@ -76,6 +79,10 @@ public enum ReportJUnit {
     }
     var cases = [Case("the file is valid", result { $0.origin == .reader })]
     if graph.diagnostics.contains(where: { $0.severity == .error }) { return cases }
+    cases += self.cases(onBlindSpotsOf: graph)
+    if graph.hasNothingToCheck, counted.isEmpty, !graph.isOpen {
+      return cases + [Case("rules", .skipped(Diagnostic.nothingToCheck.message))]
+    }
     cases += bands(of: graph).map { band in
       Case("rules \(band)xx", result { $0.origin == .rule && $0.code.hasPrefix(band) })
     }
@@ -106,6 +113,25 @@ public enum ReportJUnit {
     }
     if graph.replay != nil { cases.append(Case("the same run again", result { $0.origin == .replay })) }
     return cases
+  }
+
+  private static let allRead = "everything was read"
+
+  private static func cases(onBlindSpotsOf graph: GraphReport) -> [Case] {
+    guard graph.imported != nil else { return [] }
+    let problems = graph.problems
+    let undeployed = problems.filter { $0.topic == .undeployed }
+    return [Case(allRead, result(ofBlindSpots: problems.filter { $0.topic == .unread }))]
+      + (undeployed.isEmpty ? [] : [Case("the overlay's values are deployed", result(ofBlindSpots: undeployed))])
+  }
+
+  private static func result(ofBlindSpots problems: [Problem]) -> Case.Result {
+    let failing = problems.filter { $0.severity == .error && $0.excuse == nil }
+    guard failing.isEmpty else { return .failed(failing) }
+    guard !problems.isEmpty else { return .passed }
+    var lines = problems.prefix(mostMessages).map { "\($0.place): \($0.message)" + ($0.help.map { "; \($0)" } ?? "") }
+    if problems.count > mostMessages { lines.append("and \(problems.count - mostMessages) more") }
+    return .skipped(lines.map { printable($0, .unicode) }.joined(separator: "\n"))
   }
 
   /// A case for each expectation, one for what breaks none of them, and one for the end of the search.
@@ -184,10 +210,9 @@ public enum ReportJUnit {
   private static let mostMessages = 10
 
   private static func details(of problem: Problem) -> [String] {
-    let place = problem.span.map { "\(problem.file):\($0.line):\($0.column)" } ?? problem.file
     let events = DecisiveEvents.ranked(problem.trace).sorted().map { problem.trace[$0] }
     let remark = DecisiveEvents.remark(showing: events.count, of: problem.trace)
-    return [place, problem.help.map { "help: \($0)" }, remark].compactMap(\.self)
+    return [problem.place, problem.help.map { "help: \($0)" }, remark].compactMap(\.self)
       + events.map { "\($0.step)  \(clock($0.time))  \($0.sentence)" }
   }
 }

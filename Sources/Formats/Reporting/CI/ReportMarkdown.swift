@@ -7,14 +7,20 @@ import Text
 public enum ReportMarkdown {
   /// Problems told in full for each design: a comment on a pull request has 65,536 characters.
   private static let limit = 10
+  private static let mostBlindSpots = 50
 
   public static func bytes(of report: Report) -> [UInt8] {
-    var lines = ["# Headway: \(report.verdict.rawValue)", ""]
+    var lines = ["# Headway: \(report.verdictWords)", ""]
     if !report.isComplete { lines += ["**Stopped before the end: this is a part of the result.**", ""] }
+    let empty = report.graphs.filter { $0.hasNothingToCheck && $0.problems.allSatisfy(\.isMinorNote) }.map(\.file)
+    if report.hasInfrastructure { lines += [opening(of: report, empty: empty), ""] }
     lines += ["| design | verdict | scenarios | runs of the search | problems |", "|---|---|---|---|---|"]
-    lines += report.graphs.map { row(of: $0, report) }
-    for (graph, label) in zip(report.graphs, report.graphs.labels()) {
-      let open = graph.problems.filter { $0.excuse == nil }
+    lines += report.graphs.filter { !empty.contains($0.file) }.map { row(of: $0, report) }
+    let all = report.problems.filter { !$0.isRepeat }
+    lines += list("Not read", of: all.filter { $0.topic == .unread })
+    lines += list("Not deployed yet", of: all.filter { $0.topic == .undeployed })
+    for ((graph, label), found) in zip(zip(report.graphs, report.graphs.labels()), report.problemsByDesign) {
+      let open = found.filter { $0.excuse == nil && !$0.isRepeat && !$0.isBlindSpot && !$0.isMinorNote }
       // Notes must not use up the room of findings.
       let problems = open.filter { $0.severity != .note } + open.filter { $0.severity == .note }
       let measured = graph.scenarios.filter {
@@ -31,6 +37,9 @@ public enum ReportMarkdown {
     for (graph, label) in zip(report.graphs, report.graphs.labels()) {
       if let races = graph.search?.raceWords { lines += ["", "Races in \(markdown(label)): \(races)."] }
     }
+    if case let count = all.count(where: \.isMinorNote), count > 0 {
+      lines += ["", "\(counted(count, "note")) on what is guessed or not modelled; `--format json` lists them."]
+    }
     if report.knownCount > 0 {
       lines += ["", "\(counted(report.knownCount, "problem")) more already listed in the baseline."]
     }
@@ -40,12 +49,33 @@ public enum ReportMarkdown {
     return Array((lines.joined(separator: "\n") + "\n").utf8)
   }
 
+  private static func opening(of report: Report, empty: [String]) -> String {
+    let nothing = " No function, queue or state machine to check in \(enumerated(empty.map(markdownCode), limit: 4))."
+    return "Read \(report.formatCounts)." + (empty.isEmpty ? "" : nothing)
+  }
+
+  /// Blind spots, with each way to supply them said once.
+  private static func list(_ title: String, of problems: [Problem]) -> [String] {
+    guard !problems.isEmpty else { return [] }
+    var lines = ["", "## \(title)"]
+    for alike in Array(problems.prefix(mostBlindSpots)).grouped(by: \.help) {
+      lines.append("")
+      lines += alike.map { problem in
+        let mark = problem.isKnown ? "in the baseline: " : problem.severity == .error ? "**error**: " : ""
+        return "- \(mark)\(markdownCode(problem.place)): \(markdownSentence(problem.message))"
+      }
+      if let help = alike[0].help { lines += ["", "Help: \(markdownSentence(help))"] }
+    }
+    let left = problems.count - mostBlindSpots
+    return lines + (left > 0 ? ["", "And \(left) more; `--format json` lists them."] : [])
+  }
+
   private static func row(of graph: GraphReport, _ report: Report) -> String {
-    let verdict = graph.verdict(failOn: report.failOn)
+    let verdict = graph.verdict(failOn: report.failOn).words(with: graph.reservation)
     let passed = graph.scenarios.count(where: \.passed)
     let runs = graph.search.map { "\($0.runs)\($0.isComplete ? "" : ", not complete")" } ?? "–"
     let cells = [
-      markdownCode(graph.file), verdict == .pass ? "pass" : "**\(verdict.rawValue)**",
+      markdownCode(graph.file), verdict == Verdict.pass.rawValue ? verdict : "**\(verdict)**",
       "\(passed) of \(graph.scenarios.count)", runs,
       "\(graph.problems.count { $0.excuse == nil && $0.severity != .note })",
     ]
@@ -60,9 +90,8 @@ public enum ReportMarkdown {
   }
 
   private static func section(on problem: Problem, of graph: GraphReport) -> [String] {
-    let place = problem.span.map { "\(problem.file):\($0.line):\($0.column)" } ?? problem.file
     var lines = ["", "**\(problem.severity.rawValue) \(problem.code)**: \(markdownSentence(problem.message))", ""]
-    lines.append("at \(markdownCode(place))" + (problem.help.map { "; help: \(markdownSentence($0))" } ?? ""))
+    lines.append("at \(markdownCode(problem.place))" + (problem.help.map { "; help: \(markdownSentence($0))" } ?? ""))
     lines += race(behind: problem, of: graph)
     let diagram = TraceMermaid(problem.trace).lines
     if !diagram.isEmpty { lines += ["", "```mermaid"] + diagram + ["```"] }

@@ -11,7 +11,7 @@ public enum ReportSARIF {
   /// - Parameter omittingSuppressed: leaves out what is waived, declared or known, for readers that ignore
   ///   `suppressions` and would raise an alert for each.
   public static func bytes(of report: Report, omittingSuppressed: Bool = false) -> [UInt8] {
-    let fitting = SARIFResults(of: report.problemsWithFixes, omittingSuppressed: omittingSuppressed)
+    let fitting = SARIFResults(of: report.problems, omittingSuppressed: omittingSuppressed)
     return JSONWriter.document { writer in
       writer.field("$schema", schema)
       writer.field("version", "2.1.0")
@@ -22,6 +22,7 @@ public enum ReportSARIF {
         write(fitting.results, to: &writer)
         writer.object("properties") { writer in
           writer.field("verdict", report.verdict.rawValue)
+          if report.hasInfrastructure { writer.field("allRead", report.isAllRead) }
           writer.field("seed", report.seed)
           writer.field("logs", report.logs.rawValue)
         }
@@ -96,6 +97,8 @@ public enum ReportSARIF {
     if unjudged.count > mostNamedOpen {
       notes.append("\(counted(unjudged.count - mostNamedOpen, "more design")): expectations were not tested")
     }
+    notes += report.blindSpotWords
+    if report.reservation == .nothingChecked { notes.append(Diagnostic.nothingToCheck.message) }
     notes += leftOut
     if !report.isComplete { notes.append("the check was stopped before its end") }
     if let off = report.rulesOffWords { notes.append(off) }
@@ -117,7 +120,7 @@ public enum ReportSARIF {
       writer.field("ruleId", problem.code)
       writer.field("level", problem.severity.rawValue)
       // The help of an anomaly's rule is the same for every design; what helps here belongs to the result.
-      let advice = AnomalyCode(rawValue: problem.code) == nil ? nil : problem.help
+      let advice = AnomalyCode(rawValue: problem.code) == nil && !problem.isBlindSpot ? nil : problem.help
       write("message", problem.message + (advice.map { "\nhelp: \($0)" } ?? ""), to: &writer)
       writer.list("locations", [problem]) { writer, problem in
         write(place: problem.span, in: problem.file, to: &writer)

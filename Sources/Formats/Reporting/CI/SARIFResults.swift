@@ -29,6 +29,7 @@ struct SARIFResults {
     // Compute fingerprints before dropping waived results, so that waiving one does not change a similar one's.
     var fingerprints = ProblemFingerprints()
     results = problems.map { Result(problem: $0, fingerprint: fingerprints.next(of: $0)) }
+    results.removeAll(where: \.problem.isRepeat)
     if omittingSuppressed { results.removeAll { $0.problem.excuse != nil } }
     var room = limits.bytes
     keepMostUrgent(limits.results, in: &room)

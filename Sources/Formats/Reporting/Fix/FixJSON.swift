@@ -2,12 +2,12 @@ import DesignRules
 import Documents
 import LabEngine
 public import Remedies
-import Results
+public import Results
 
 /// The result of `headway fix` as one JSON object, `headway.fix/1` (docs/fix.md#json).
 public enum FixJSON {
   /// Encodes the plan as JSON. `applied` is the index of the fix that was written to the design's file, if any.
-  public static func bytes(of plan: FixPlan, applied: Int?) -> [UInt8] {
+  public static func bytes(of plan: FixPlan, linted: GraphReport? = nil, applied: Int?) -> [UInt8] {
     var writer = JSONWriter()
     writer.object { writer in
       writer.header(schema: "headway.fix/1")
@@ -18,6 +18,7 @@ public enum FixJSON {
       writer.field("verdict", plan.outcome.rawValue)
       writer.field("check", plan.verdict?.rawValue)
       writer.field("holds", plan.holds)
+      if let linted { ReportJSON.write(inputOf: linted, to: &writer) }
       writer.field("complete", plan.verdict != nil && plan.untried.isEmpty)
       writer.words("untried", plan.untried.map(\.words))
       writer.field("designs", plan.drafts)

@@ -1,7 +1,7 @@
 import LabEngine
 import Primitives
 public import Remedies
-import Results
+public import Results
 import Text
 
 /// The text report of `headway fix`.
@@ -16,13 +16,19 @@ public struct FixText {
   private static let mostDefects = 20
 
   /// - Parameters:
+  ///   - linted: the design's report from its rules, which has the notes on what was not read.
   ///   - command: the command line that repeats this search, for `--apply`.
   ///   - applied: the index of the fix that was written to the file, if any; the report then shows only that fix.
   public static func bytes(
-    of plan: FixPlan, command: String, applied: Int?, explains: Bool, style: TextStyle
+    of plan: FixPlan, linted: GraphReport? = nil, command: String, applied: Int?, explains: Bool, style: TextStyle
   ) -> [UInt8] {
     var page = FixText(plan: plan, explains: explains, text: StyledText(style: style))
-    page.writeOpening(isChoice: applied == nil)
+    let reservations = linted?.reservationWords ?? []
+    page.writeOpening(isChoice: applied == nil, isReserved: !reservations.isEmpty)
+    if !reservations.isEmpty {
+      let words = "\(enumerated(reservations).capitalizedFirst); `headway check \(quotedPath(plan.file))` says more."
+      page.text.paragraph(words, .warning)
+    }
     for (position, fix) in plan.offers.enumerated() where applied ?? position == position {
       page.write(fix, number: position + 1)
     }
@@ -38,12 +44,17 @@ public struct FixText {
     return page.text.bytes
   }
 
-  private mutating func writeOpening(isChoice: Bool) {
+  private mutating func writeOpening(isChoice: Bool, isReserved: Bool) {
     guard plan.verdict != nil else {
       return text.paragraph("The check of \(plan.file) was stopped early, so nothing was tried.", .warning)
     }
     guard !plan.holds else {
-      text.paragraph("\(plan.file) holds in all \(counted(plan.checkedRuns, "run")): there is nothing to fix.", .good)
+      let holds = "holds in all \(counted(plan.checkedRuns, "run"))"
+      if isReserved {
+        text.paragraph("What was checked of \(plan.file) \(holds), but that may not be what is deployed.", .warning)
+      } else {
+        text.paragraph("\(plan.file) \(holds): there is nothing to fix.", .good)
+      }
       guard plan.warnings > 0 else { return }
       return text.paragraph("It has \(counted(plan.warnings, "warning")); `--fail-on warning` fixes warnings too.")
     }

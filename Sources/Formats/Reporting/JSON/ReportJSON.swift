@@ -13,7 +13,8 @@ public import Results
 /// scenario `faults`, `violated`, `complete`; within a violation `expectations` and, for a random schedule, its
 /// `seed`; within an expectation `scenario`; within a search `seeds`, `interleavings` and `gap`, why it is not
 /// complete; within a graph `coverage` and, for saved runs beside it, `regressions`; and `known` within whatever the
-/// baseline lists. `search` is `null` where none was made.
+/// baseline lists. `search` is `null` where none was made. What was read and what was not is there only for
+/// infrastructure files.
 public enum ReportJSON {
   public static func bytes(of report: Report) -> [UInt8] {
     JSONWriter.document(schema: "headway.report/1") { writer in
@@ -23,16 +24,43 @@ public enum ReportJSON {
       writer.field("complete", report.isComplete)
       writer.field("verdict", report.verdict.rawValue)
       if !report.rulesOff.isEmpty { writer.words("rulesOff", report.rulesOff) }
+      if report.hasInfrastructure { write(inputsOf: report, to: &writer) }
       writer.list("graphs", report.graphs) { writer, graph in
         write(graph, of: report, to: &writer)
       }
     }
   }
 
+  private static func write(inputsOf report: Report, to writer: inout JSONWriter) {
+    writer.field("strict", report.isStrict)
+    writer.field("allRead", report.isAllRead)
+    writer.field("allDeployed", report.graphs.allSatisfy { $0.notes(on: .undeployed).isEmpty })
+    writer.list("skipped", report.skipped) { writer, input in
+      writer.field("path", input.path)
+      writer.field("reason", input.reason)
+      writer.field("help", input.hint)
+      if input.isKnown { writer.field("known", true) }
+    }
+  }
+
+  /// The fields that say what a design was read from; none for a graph file.
+  static func write(inputOf graph: GraphReport, to writer: inout JSONWriter) {
+    guard let summary = graph.imported else { return }
+    writer.object("input") { writer in
+      writer.words("formats", summary.formats.map(\.rawValue))
+      writer.words("files", summary.files)
+      writer.field("resources", summary.resourceCount)
+    }
+    writer.field("allRead", graph.isAllRead)
+    writer.field("allDeployed", graph.notes(on: .undeployed).isEmpty)
+    writer.field("nothingToCheck", graph.hasNothingToCheck)
+  }
+
   private static func write(_ graph: GraphReport, of report: Report, to writer: inout JSONWriter) {
     writer.field("file", graph.file)
     writer.field("name", graph.name)
     writer.field("verdict", graph.verdict(failOn: report.failOn).rawValue)
+    write(inputOf: graph, to: &writer)
     writer.weakened(graph.weakened)
     writer.words("checks", graph.checks.map(\.rawValue))
     writer.list("diagnostics", graph.diagnostics) { write($1, to: &$0) }
@@ -76,6 +104,10 @@ public enum ReportJSON {
     writer.field("severity", diagnostic.severity.rawValue)
     writer.field("message", diagnostic.message)
     if let file = diagnostic.span.file { writer.field("file", file) }
+    if let topic = diagnostic.topic {
+      writer.field("topic", topic.rawValue)
+      writer.field("help", diagnostic.hint)
+    }
     if diagnostic.isGuess { writer.field("guess", true) }
     if diagnostic.isKnown { writer.field("known", true) }
     write(diagnostic.span, to: &writer)

@@ -37,17 +37,18 @@ public struct Baseline: Equatable, Codable, Sendable {
   public init(of report: Report, file: String) {
     self.init(file: file, entries: [])
     var fingerprints = ProblemFingerprints()
-    for graph in report.graphs {
-      for problem in graph.problems.flatMap(\.forEachSubject) {
-        let fingerprint = fingerprints.next(of: problem)
-        guard problem.canBeKnown, problem.excuse == nil else { continue }
-        let (part, faults) = graph.finder(of: problem)
-        entries.append(
-          Entry(
-            fingerprint: fingerprint, file: problem.file, code: problem.code, subject: problem.subject,
-            message: problem.message, part: part, faults: faults))
-      }
+    func list(_ problem: Problem, _ finder: (part: CheckPart, faults: Int)) {
+      let fingerprint = fingerprints.next(of: problem)
+      guard problem.canBeKnown, problem.excuse == nil else { return }
+      entries.append(
+        Entry(
+          fingerprint: fingerprint, file: problem.file, code: problem.code, subject: problem.subject,
+          message: problem.message, part: finder.part, faults: finder.faults))
     }
+    for graph in report.graphs {
+      for problem in graph.problems.flatMap(\.forEachSubject) { list(problem, graph.finder(of: problem)) }
+    }
+    for input in report.skipped { list(report.problem(input), (.load, 0)) }
   }
 
   /// Whoever can look at files says which designs are there.
@@ -66,13 +67,15 @@ public struct Baseline: Equatable, Codable, Sendable {
     for (position, entry) in entries.enumerated() { positions[entry.fingerprint] = position }
     var isFound = Array(repeating: false, count: entries.count)
     var fingerprints = ProblemFingerprints()
-    for index in report.graphs.indices {
-      report.graphs[index].markKnown { problem in
-        let listed = problem.forEachSubject.map { positions[fingerprints.next(of: $0)] }
-        guard problem.canBeKnown else { return false }
-        for case let position? in listed { isFound[position] = true }
-        return !listed.contains(nil)
-      }
+    func isListed(_ problem: Problem) -> Bool {
+      let listed = problem.forEachSubject.map { positions[fingerprints.next(of: $0)] }
+      guard problem.canBeKnown else { return false }
+      for case let position? in listed { isFound[position] = true }
+      return !listed.contains(nil)
+    }
+    for index in report.graphs.indices { report.graphs[index].markKnown(isListed) }
+    for index in report.skipped.indices {
+      report.skipped[index].isKnown = isListed(report.problem(report.skipped[index]))
     }
     // Of two equal entries, as a merge of two lists leaves them, the later one was found.
     let missed = entries.indices.filter { !isFound[positions[entries[$0].fingerprint] ?? $0] }
@@ -120,7 +123,7 @@ extension Problem {
 
   fileprivate var canBeKnown: Bool {
     switch origin {
-    case .reader: severity == .warning
+    case .reader: severity == .warning || isBlindSpot
     case .rule: code != Lab.staleBaselineCode
     case .scenario, .violation, .savedRun: true
     case .budget, .replay: false
@@ -132,6 +135,7 @@ extension GraphReport {
   /// The part of a check that a problem comes from, and how many faults it takes.
   fileprivate func finder(of problem: Problem) -> (part: CheckPart, faults: Int) {
     switch problem.origin {
+    case .reader where problem.isBlindSpot: return (.rules, 0)
     case .reader: return (problem.code.hasPrefix("HW9") ? .scenarios : .load, 0)
     case .rule: return (problem.code == Lab.staleRunCode ? .replay : .rules, 0)
     case .scenario: return (.scenarios, 0)

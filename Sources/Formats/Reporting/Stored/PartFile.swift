@@ -20,6 +20,9 @@ public struct CheckOrder: Equatable, Codable, Sendable {
   public var baseline: Baseline?
   /// As they are to be printed, in the order of the report.
   public var designs: [String]
+  /// These two are nil rather than false or empty, as in the parts of earlier versions.
+  public var isStrict: Bool?
+  public var skipped: [SkippedInput]?
 
   public init(_ options: CheckOptions, failOn: Severity, rules: [String], baseline: Baseline?, designs: [String]) {
     seed = options.run.seed
@@ -47,10 +50,11 @@ public struct CheckOrder: Equatable, Codable, Sendable {
       ("--seeds", "\(seeds)", "\(other.seeds)"), ("--exhaustive", "\(isExhaustive)", "\(other.isExhaustive)"),
       ("--every-fault", "\(triesEveryFault)", "\(other.triesEveryFault)"),
       ("--fail-on", failOn.rawValue, other.failOn.rawValue),
+      ("--strict", "\(isStrict == true)", "\(other.isStrict == true)"),
       ("--rule", rules.joined(separator: " "), other.rules.joined(separator: " ")),
     ]
     if let answer = answers.first(where: { $0.1 != $0.2 }) { return "\(answer.0) is `\(answer.1)`, not `\(answer.2)`" }
-    if designs != other.designs { return "it is about other designs" }
+    if designs != other.designs || skipped != other.skipped { return "it is about other designs" }
     return baseline == other.baseline ? nil : "it was made with another baseline"
   }
 }

@@ -21,11 +21,14 @@ struct CheckText {
       row("WEAKENED", graph.weakened.map(\.clippedWords).joined(separator: ", "), .bad, to: &text)
     }
     row("checked", ReportText.parts(of: graph, command: report.command), to: &text)
+    if !graph.reservationWords.isEmpty {
+      row("but", graph.reservationWords.joined(separator: "; "), .warning, to: &text)
+    }
     if verdict == .pass, graph.isOnPlatform == true { writeWarnings(to: &text) }
     writeExcused(to: &text)
     writeRegressions(to: &text)
     writeScenarios(to: &text)
-    if let search = graph.search { write(search, to: &text) }
+    if let search = graph.search, graph.imported == nil { write(search, to: &text) }
     writeExpectations(to: &text)
     writeBudgets(to: &text)
     if let fix = graph.fixWords(failOn: report.failOn) { row("fix", fix, .good, to: &text) }
@@ -38,6 +41,8 @@ struct CheckText {
     for violation in graph.search?.violations ?? [] where !violation.isDeclared && !violation.isKnown {
       write(violation, to: &text)
     }
+    // The readers of a template look for its findings first, and know no terms of the search yet.
+    if let search = graph.search, graph.imported != nil, !graph.hasNothingToCheck { write(search, to: &text) }
   }
 
   // MARK: The block

@@ -6,6 +6,7 @@ import Text
 struct Excerpt {
   /// A line below the excerpt: `= help: …`.
   struct Note {
+    /// Empty for a further line of the note above.
     var label: String
     var text: String
     /// True for a line to be copied into a shell, which must not be broken.
@@ -91,8 +92,8 @@ struct Excerpt {
     let labels = notes.map { $0.label.utf8.count }.max() ?? 0
     for note in notes {
       text.blanks(gutter + 2)
-      text.add("= ", .accent)
-      text.add("\(note.label):", padded: labels + 2, .strong)
+      text.add(note.label.isEmpty ? "  " : "= ", .accent)
+      text.add(note.label.isEmpty ? "" : "\(note.label):", padded: labels + 2, .strong)
       if note.isCommand { text.line(note.text) } else { text.hanging(note.text, indent: gutter + labels + 6) }
     }
   }

@@ -54,7 +54,7 @@ extension GraphReport {
 
   /// The failures whose advice the short report prints. Each piece of advice costs further runs.
   public var failuresToAdvise: (violations: [Int], scenarios: [Int]) {
-    let leads = mistakesByKind.compactMap(\.lead)
+    let leads = imported == nil ? mistakesByKind.compactMap(\.lead) : FoldedFindings([self]).leads
     let violations = leads.filter(takesAdvice).compactMap(\.violation).withoutRepeats
     return (violations, leads.compactMap(\.scenario))
   }
@@ -63,6 +63,12 @@ extension GraphReport {
   func takesAdvice(_ mistake: Mistake) -> Bool { mistake.hint == nil || proof(of: mistake)?.code == .dup }
 
   func proof(of mistake: Mistake) -> ViolationReport? { mistake.violation.flatMap { search?.violations[$0] } }
+
+  /// The parts that are built like the subject of its run, to be appended to its place.
+  func alikeWords(of mistake: Mistake) -> String {
+    let others = proof(of: mistake)?.alike ?? []
+    return others.isEmpty ? "" : " and likewise \(enumerated(others.map { clipped($0) }, limit: 30))"
+  }
 
   func isFailing(_ scenario: ScenarioReport) -> Bool { !scenario.passed && !scenario.isKnown }
 

@@ -43,7 +43,7 @@ struct MistakeEntry {
     }
   }
 
-  private func excerpt(hasSource: Bool, _ glyphs: TextStyle.Glyphs) -> Excerpt {
+  func excerpt(hasSource: Bool, _ glyphs: TextStyle.Glyphs) -> Excerpt {
     var span = lead.span
     if !hasSource || severity == .note { span?.text = "" }
     let elsewhere = lead.related.filter { $0.span.file != lead.span?.file }.map {
@@ -93,10 +93,7 @@ struct MistakeEntry {
     mistake.span.map { span in span.file.map { "\($0):\(span.line)" } ?? "line \(span.line)" }
   }
 
-  private func alike(_ mistake: Mistake) -> String {
-    let others = graph.proof(of: mistake)?.alike ?? []
-    return others.isEmpty ? "" : " and likewise \(enumerated(others.map { clipped($0) }, limit: 30))"
-  }
+  private func alike(_ mistake: Mistake) -> String { graph.alikeWords(of: mistake) }
 
   // MARK: Notes
 

@@ -27,11 +27,23 @@ public enum ReportText {
 
   private static func write(check report: Report, _ detail: Detail, to text: inout StyledText) {
     let isAlone = report.graphs.count == 1
-    for (position, graph) in report.graphs.enumerated() {
+    if report.hasInfrastructure, detail != .verdict { InputList(report, listsAll: detail == .full).write(to: &text) }
+    let separate = report.graphs.filter { graph in
+      switch detail {
+      case .verdict: !graph.hasNothingToCheck || !graph.blindSpots.isEmpty
+      case .short: graph.imported == nil
+      case .full: true
+      }
+    }
+    for (position, graph) in separate.enumerated() {
       if position > 0, detail != .verdict { text.line() }
       if detail == .full { CheckText(graph: graph, report: report).write(to: &text) }
       if detail == .short { ShortCheckText(graph: graph, report: report).write(to: &text) }
       if detail != .full, !isAlone { VerdictLine(of: graph, in: report, detail, isLast: false).write(to: &text) }
+    }
+    if detail == .short, separate.count < report.graphs.count {
+      if !separate.isEmpty { text.line() }
+      InfrastructureText(report).write(to: &text)
     }
     if detail != .verdict { summarise(report, detail, to: &text) }
     let verdict =
@@ -40,11 +52,14 @@ public enum ReportText {
   }
 
   private static func summarise(_ report: Report, _ detail: Detail, to text: inout StyledText) {
-    if report.command == .check, report.graphs.count > 1 { AnomalyTable(report).write(to: &text) }
+    var graphFiles = report
+    graphFiles.graphs.removeAll { $0.imported != nil }
+    if report.command == .check, graphFiles.graphs.count > 1 { AnomalyTable(graphFiles).write(to: &text) }
     if report.graphs.count > 1 || detail == .full && !report.graphs.isEmpty { text.line() }
     if !report.isComplete { text.line(stopped, .warning) }
     let hasRuns = report.graphs.contains { $0.checks.contains(.scenarios) }
-    let more = detail == .full ? extent(of: report) : hasRuns ? "-v adds traces and coverage" : nil
+    var more = detail == .full ? extent(of: report) : hasRuns ? "-v adds traces and coverage" : nil
+    if detail != .full, report.hasInfrastructure { more = "-v lists every input, finding and note" }
     text.paragraph(programVersion + (more.map { "; \($0)" } ?? ""), .muted)
     if let off = report.rulesOffWords { text.paragraph(off, .warning) }
   }
@@ -85,13 +100,12 @@ public enum ReportText {
     for count in graph.diagnostics where count.code == furtherMistakes { text.line(count.message, .muted) }
     if left > 0 { text.line() }
     write(findingsOf: graph, to: &text)
-    let notes = graph.diagnostics.filter { $0.severity == .note }
-    for var note in notes.prefix(diagnosticLimit) {
+    for var note in graph.diagnostics where note.severity == .note {
       // Without its source line, so that the findings stand out.
       note.span.text = ""
+      if graph.isStrict == true, note.topic?.isBlindSpot == true, !note.isKnown { note.severity = .error }
       write(note, of: graph, to: &text)
     }
-    if notes.count > diagnosticLimit { text.line("and more notes; `--format json` lists them", .muted) }
   }
 
   /// Where there are too many for a person, errors come first: one among thousands of warnings is what matters.

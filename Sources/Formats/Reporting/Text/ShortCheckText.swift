@@ -65,33 +65,30 @@ struct ShortCheckText {
   // MARK: Rows
 
   private func writeRows(to text: inout StyledText) {
-    func row(_ label: String, _ parts: [String], _ ink: Ink = .plain) {
-      guard !parts.isEmpty else { return }
-      text.add(label, padded: 13, .muted)
-      text.hanging(parts.joined(separator: "; "), indent: 13, ink)
-    }
-    row("WEAKENED", graph.weakened.map(\.clippedWords), .bad)
-    row("broken", broken, .bad)
-    row("declared", declared, .warning)
-    row("accepted", accepted, .muted)
-    row("also seen", alsoSeen, .muted)
-    row("fixed", graph.regressions.filter { $0.state == .fixed }.map { "the saved run \($0.run)" }, .good)
-    row("not checked", graph.gaps(for: report.command), .warning)
-    row("checked", [extent], .muted)
-    row("fix", graph.fixWords(failOn: report.failOn).map { [$0] } ?? [], .good)
+    text.row("WEAKENED", graph.weakened.map(\.clippedWords), .bad)
+    text.row("broken", broken, .bad)
+    text.row("declared", declared, .warning)
+    text.row("accepted", Self.accepted(in: [graph]), .muted)
+    text.row("also seen", alsoSeen, .muted)
+    text.row("fixed", fixed, .good)
+    text.row("not checked", graph.gaps(for: report.command), .warning)
+    text.row("checked", [extent], .muted)
+    text.row("fix", graph.fixWords(failOn: report.failOn).map { [$0] } ?? [], .good)
   }
+
+  var fixed: [String] { graph.regressions.filter { $0.state == .fixed }.map { "the saved run \($0.run)" } }
 
   private func list(_ names: [String]) -> [String] {
     names.isEmpty ? [] : [names.map { clipped($0) }.joined(separator: ", ")]
   }
 
-  private var broken: [String] {
+  var broken: [String] {
     let scenarios = graph.scenarios.filter(graph.isFailing).map(\.name)
     return list(graph.expectations.filter(\.isBroken).map(\.name))
       + list(scenarios).map { (scenarios.count == 1 ? "scenario " : "scenarios ") + $0 }
   }
 
-  private var declared: [String] {
+  var declared: [String] {
     let violations = (graph.search?.violations ?? []).filter { $0.isDeclared && $0.isEvidence != true }
     let headlines = violations.flatMap { violation in
       ([violation.subject] + violation.alike).map(violation.code.headline)
@@ -101,22 +98,22 @@ struct ShortCheckText {
       + graph.regressions.filter { $0.state == .failing && $0.isDeclared }.map { "the saved run \($0.run)" }
   }
 
-  private var accepted: [String] {
+  static func accepted(in graphs: [GraphReport]) -> [String] {
     func words(_ codes: [String], _ how: String) -> String? {
       codes.isEmpty ? nil : "\(codes.count) \(how) (\(Set(codes).sorted().joined(separator: ", ")))"
     }
     return [
-      words(graph.findings.filter(\.isSuppressed).map(\.code), "waived under `allow`"),
-      words(graph.problems.filter(\.isKnown).map(\.code), "known from the baseline"),
+      words(graphs.flatMap(\.findings).filter(\.isSuppressed).map(\.code), "waived under `allow`"),
+      words(graphs.flatMap(\.problems).filter(\.isKnown).map(\.code), "known from the baseline"),
     ].compactMap(\.self)
   }
 
-  private var alsoSeen: [String] {
+  var alsoSeen: [String] {
     let seen = (graph.search?.observed ?? []).map { "\($0.code.rawValue) in \(counted($0.count, "run"))" }
     return seen.isEmpty ? [] : ["\(enumerated(seen)), which no expectation forbids"]
   }
 
-  private var extent: String {
+  var extent: String {
     var parts = graph.checks.contains(.rules) ? ["the design rules"] : ["the file"]
     if !graph.budgets.isEmpty { parts.append(counted(graph.budgets.count, "budget")) }
     guard report.command == .check else { return enumerated(parts) + "; nothing was run" }
@@ -128,5 +125,17 @@ struct ShortCheckText {
       parts.append("the interleavings of \(counted(explored.distinctStates, "state"))")
     }
     return enumerated(parts) + (report.logs == .ideal ? ", on ideal logs" : "") + " (seed \(report.seed))"
+  }
+}
+
+extension StyledText {
+  /// The column at which the text of a row of the short report begins.
+  static let rowIndent = 13
+
+  /// A labelled row of the short report; nothing if there are no parts.
+  mutating func row(_ label: String, _ parts: [String], _ ink: Ink = .plain) {
+    guard !parts.isEmpty else { return }
+    add(label, padded: Self.rowIndent, .muted)
+    hanging(parts.joined(separator: "; "), indent: Self.rowIndent, ink)
   }
 }

@@ -6,11 +6,14 @@ import Text
 
 /// The last line of a report: the verdict, and the count of what the report lists.
 ///
-/// Exit code 0 has three words, so that PASS never stands beside a failure: PASS, AS DECLARED and NOT FORBIDDEN.
+/// Exit code 0 has several words, so that PASS never stands beside a failure or a blind spot: PASS, AS DECLARED, NOT
+/// FORBIDDEN, and those of `Reservation`.
 struct VerdictLine {
   private let word: String
   private let ink: Ink
   private let details: [String]
+
+  private static let warningsPass = "only errors fail, unless you pass --fail-on warning"
 
   /// The verdict of a check on one graph.
   init(of graph: GraphReport, in report: Report, _ detail: ReportText.Detail, isLast: Bool) {
@@ -20,30 +23,38 @@ struct VerdictLine {
     if verdict == .pass, known > 0 { counts.insert(counted(known, "known failure"), at: 0) }
     var details = [counts.isEmpty ? graph.file : "\(counts.joined(separator: ", ")) in \(graph.file)"]
     details += [graph.expectationWords].compactMap(\.self)
+    details += isLast && !report.blindSpotWords.isEmpty ? report.blindSpotWords : graph.reservationWords
     if verdict == .pass, graph.isOnPlatform == true, graph.problems.contains(where: \.isOpenWarning) {
-      details.append("only errors fail, unless you pass --fail-on warning")
+      details.append(Self.warningsPass)
     }
     if graph.isOpen || isLast && !report.isComplete { details.append("not complete") }
     if !graph.weakened.isEmpty { details.append("on weakened logs") }
-    self.init(verdict, isDeclared: known > 0, details)
+    self.init(verdict, isLast ? report.reservation : graph.reservation, isDeclared: known > 0, details)
   }
 
   /// The verdict of a check on several graphs, or on none.
   init(of report: Report, _ detail: ReportText.Detail) {
     let known = report.graphs.map { $0.knownFailures(failOn: report.failOn) }
-    let words = zip(report.graphs, known).map { graph, known in
-      let verdict = graph.verdict(failOn: report.failOn)
-      return verdict == .pass && known > 0 ? "as declared" : verdict.rawValue
-    }
-    let tally = ["pass", "as declared", "inconclusive", "fail", "error"].filter { words.contains($0) }.map { word in
-      "\(words.count { $0 == word }) \(word)"
+    let words = report.graphs.map { $0.verdictWord(failOn: report.failOn).text.lowercased() }
+    let order = ["pass", "as declared"] + Reservation.allCases.reversed().map(\.rawValue)
+    let tally = (order + ["inconclusive", "fail", "error"]).filter { words.contains($0) }.map { word in
+      "\(words.count { $0 == word }) \(word == Reservation.nothingChecked.rawValue ? "with nothing to check" : word)"
     }
     let total = known.reduce(0, +)
-    var counts = Self.counts(of: report.graphs.flatMap { $0.listedSeverities(detail, failOn: report.failOn) })
+    let isFolded = { (graph: GraphReport) in graph.imported != nil && detail != .full }
+    let severities =
+      report.graphs.filter { !isFolded($0) }.flatMap { $0.listedSeverities(detail, failOn: report.failOn) }
+      + FoldedFindings(report.graphs.filter(isFolded)).severities
+    var counts = Self.counts(of: severities)
     if report.verdict == .pass, total > 0 { counts.insert(counted(total, "known failure"), at: 0) }
-    let graphs = counted(words.count, "graph") + (tally.isEmpty ? "" : ": \(enumerated(tally))")
-    let details = [counts.isEmpty ? graphs : "\(counts.joined(separator: ", ")) in \(graphs)"]
-    self.init(report.verdict, isDeclared: total > 0, details + (report.isComplete ? [] : ["not complete"]))
+    let noun = report.hasInfrastructure ? "design" : "graph"
+    let graphs = counted(words.count, noun) + (tally.isEmpty ? "" : ": \(enumerated(tally))")
+    var details = [counts.isEmpty ? graphs : "\(counts.joined(separator: ", ")) in \(graphs)"] + report.blindSpotWords
+    if report.verdict == .pass, report.hasInfrastructure, severities.contains(.warning) {
+      details.append(Self.warningsPass)
+    }
+    if !report.isComplete { details.append("not complete") }
+    self.init(report.verdict, report.reservation, isDeclared: total > 0, details)
   }
 
   /// The verdict of one run.
@@ -59,8 +70,10 @@ struct VerdictLine {
     }
   }
 
-  private init(_ verdict: Verdict, isDeclared: Bool, _ details: [String]) {
-    if verdict == .pass, isDeclared {
+  private init(_ verdict: Verdict, _ reservation: Reservation? = nil, isDeclared: Bool, _ details: [String]) {
+    if verdict == .pass, let reservation {
+      self.init(word: reservation.rawValue.uppercased() + ":", ink: .warning, details: details)
+    } else if verdict == .pass, isDeclared {
       self.init(word: "AS DECLARED:", ink: .warning, details: details)
     } else {
       self.init(word: verdict.rawValue.uppercased(), ink: ReportText.ink(of: verdict), details: details)
@@ -75,7 +88,7 @@ struct VerdictLine {
     text.line((word.hasSuffix(":") ? " " : "  ") + details.joined(separator: "; "))
   }
 
-  private static func counts(of severities: [Severity]) -> [String] {
+  static func counts(of severities: [Severity]) -> [String] {
     [Severity.error, .warning].filter(severities.contains).map { severity in
       counted(severities.count { $0 == severity }, severity.rawValue)
     }
@@ -86,6 +99,7 @@ extension GraphReport {
   /// The verdict as the word that heads the long report.
   func verdictWord(failOn: Severity) -> (text: String, ink: Ink) {
     let verdict = verdict(failOn: failOn)
+    if verdict == .pass, let reservation { return (reservation.rawValue.uppercased(), .warning) }
     if verdict == .pass, knownFailures(failOn: failOn) > 0 { return ("AS DECLARED", .warning) }
     return (verdict.rawValue.uppercased(), ReportText.ink(of: verdict))
   }
@@ -113,11 +127,11 @@ extension GraphReport {
   }
 
   /// The long report lists a diagnostic and its run separately; the short one lists them as one mistake.
-  fileprivate func listedSeverities(_ detail: ReportText.Detail, failOn: Severity) -> [Severity] {
+  func listedSeverities(_ detail: ReportText.Detail, failOn: Severity) -> [Severity] {
     guard detail == .full || verdict(failOn: failOn) == .error else {
-      return mistakesByKind.joined().map(\.kind.severity)
+      return imported == nil ? mistakesByKind.joined().map(\.kind.severity) : FoldedFindings([self]).severities
     }
-    return problems.filter { $0.excuse == nil }.map(\.severity)
+    return problems.filter { $0.excuse == nil && !$0.isBlindSpot }.map(\.severity)
   }
 
   fileprivate var expectationWords: String? {

@@ -28,7 +28,7 @@ extension AppState {
     var items = list.problems
     let search = report.search
     if items.isEmpty {
-      let isAll = !report.isOpen && report.expectations.allSatisfy(\.holds)
+      let isAll = !report.isOpen && report.reservationWords.isEmpty && report.expectations.allSatisfy(\.holds)
       let runs = "\(search?.runs ?? 0) runs \(search?.races == nil ? "with one fault each" : "with races and faults")"
       items = [Menu.Item(label: isAll ? "all expectations hold" : "nothing fails", effect: nil, refusal: runs)]
     }

@@ -62,6 +62,7 @@ public struct ProblemList: Sendable {
     caveats = report.expectations.compactMap { expectation in
       expectation.notJudged.map { Menu.Item(label: "not tested: \(expectation.name)", effect: nil, refusal: $0) }
     }
+    caveats += report.reservationWords.map { Menu.Item(label: $0, effect: nil, refusal: "headway check says more") }
     if report.isOpen || report.search == nil {
       caveats.append(Menu.Item(label: "search incomplete", effect: nil, refusal: "headway check says why"))
     }

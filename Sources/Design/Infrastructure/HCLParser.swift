@@ -1,173 +1,145 @@
 import Documents
 import GraphFile
 
-/// Parses Terraform source (HCL), keeping only the values that are known without evaluating expressions.
-///
-/// A block is a list of bodies under its type and labels, joined by dots. A reference is the text `${a.b}`, a call is
-/// `{"name()": [arguments]}`, and any expression with an operator or a loop is unknown.
+/// Parses HCL's native syntax (github.com/hashicorp/hcl, hclsyntax/spec.md). This file has the blocks and the tokens.
 struct HCLParser {
+  struct Mistake: Error {
+    var code = DiagnosticCode.malformedYaml
+    var place: Place
+    var message: String
+  }
+
+  let bytes: [UInt8]
   private let source: SourceText
   private let lineOffset: Int
-  private let files: TemplateFiles
-  private var index = 0
+  var index = 0
+  /// False inside of brackets and interpolations, where a line break is a blank.
+  var endsAtLineBreak = true
+  private var depth = 0
 
-  static func body(of name: String, _ files: TemplateFiles) -> [Pair] {
-    guard let (source, offset) = files.text(name) else { return [] }
-    var parser = HCLParser(
-      source: SourceText(file: source.file, bytes: source.bytes.withLineFeeds), lineOffset: offset, files: files)
-    return parser.body(until: "\0", 0).entries()
+  /// `lineOffset` is added to the line of each location.
+  init(_ source: SourceText, lineOffset: Int) {
+    bytes = source.bytes.withLineFeeds
+    (self.source, self.lineOffset) = (source, lineOffset)
   }
 
-  private var next: Unicode.Scalar { index < source.bytes.count ? Unicode.Scalar(source.bytes[index]) : "\0" }
-
-  private var here: Item {
-    let place = source.place(ofByte: index)
-    return Item(content: .faulty, place: Place(line: place.line + UInt32(lineOffset), column: place.column))
+  mutating func file() throws(Mistake) -> HCLBlock {
+    var file = HCLBlock(place: here)
+    try body(of: &file, until: "\0")
+    return file
   }
 
-  private mutating func body(until end: Unicode.Scalar, _ depth: Int) -> Item {
-    let start = here
-    var parts = PlatformDesign.Parts()
-    while hasMore(before: end, since: start, depth) {
-      let key = here
-      var labels: [String] = []
-      while let label = next == "\"" ? quoted() : name() {
-        labels.append(label)
+  private mutating func body(of block: inout HCLBlock, until end: Unicode.Scalar) throws(Mistake) {
+    while try hasMore(before: end, since: block.place) {
+      let place = here
+      var words: [String] = []
+      while let word = next == "\"" ? try quoted().literalText : name() {
+        words.append(word)
         skipBlanks()
       }
-      let name = labels.joined(separator: ".")
-      if take("=") || take(":") {
-        parts[name] = expression(depth + 1)
-      } else if !labels.isEmpty, take("{") {
-        let others = parts[name]?.children ?? []
-        if files.spend(others.count / 16, at: key) { parts[name] = key.list(others + [body(until: "}", depth + 1)]) }
-      } else if next == "(" {
-        skipExpression()
+      if words.count == 1, take("=") {
+        block.attributes.append(HCLBlock.Attribute(name: words[0], place: place, value: try expression()))
+      } else if let type = words.first, take("{") {
+        var inner = HCLBlock(type: type, labels: Array(words.dropFirst()), place: place)
+        try nested(endsAtLineBreak: true) { parser throws(Mistake) in try parser.body(of: &inner, until: "}") }
+        block.blocks.append(inner)
       } else {
-        files.error(.malformedYaml, at: key, "an attribute or a block of Terraform was expected here")
+        throw Mistake(place: place, message: "an attribute or a block of Terraform was expected here")
       }
     }
-    return start.map(pairs: parts.pairs)
   }
 
-  private mutating func expression(_ depth: Int) -> Item {
-    skipBlanks()
-    let (start, item) = (index, here)
-    var value: Item?
-    if next == "\"" {
-      value = item.word(quoted())
-    } else if take("<<") {
-      return item.word(heredoc())
-    } else if next == "[" || next == "{" {
-      let isList = next == "["
-      index += 1
-      skipBlanks(and: "\n")
-      if take("for ") { index = start } else { value = isList ? list(until: "]", depth) : body(until: "}", depth) }
-    } else if var word = name() {
-      if Double(word + "0") != nil, take("+") { word += "+" + (name() ?? "") }
-      word = PlainNumber.text(of: word)
-      let isLiteral = ["true", "false"].contains(word) || Double(word) != nil
-      value = take("(") ? item.map([word + "()": list(until: ")", depth)]) : item.word(isLiteral ? word : "${\(word)}")
-      if word == "null" { value?.content = .empty }
+  /// Parses something one level deeper, which bounds the recursion.
+  mutating func nested<Result>(
+    endsAtLineBreak ends: Bool, _ parse: (inout HCLParser) throws(Mistake) -> Result
+  ) throws(Mistake) -> Result {
+    guard depth < TemplateFiles.deepest else {
+      throw Mistake(code: .tooDeep, place: here, message: "this is nested too deeply")
     }
-    skipBlanks()
-    let end = index
-    skipExpression()
-    if index == start, !files.hasError { files.error(.malformedYaml, at: item, "a value was expected here") }
-    value?.place = item.place
-    return index == end ? value ?? item : item
+    let outer = endsAtLineBreak
+    (depth, endsAtLineBreak) = (depth + 1, ends)
+    defer { (depth, endsAtLineBreak) = (depth - 1, outer) }
+    return try parse(&self)
   }
 
-  private mutating func list(until end: Unicode.Scalar, _ depth: Int) -> Item {
-    let start = here
-    var elements: [Item] = []
-    while hasMore(before: end, since: start, depth) { elements.append(expression(depth + 1)) }
-    return start.list(elements)
-  }
-
-  private mutating func hasMore(before end: Unicode.Scalar, since start: Item, _ depth: Int) -> Bool {
-    skipBlanks(and: "\n,")
-    guard files.spend(depth: depth, at: start), !take(String(end)), next != end else { return false }
-    if next == "\0" { files.error(.malformedYaml, at: start, "the `\(end)` that ends this is missing") }
-    return !files.hasError
+  /// Moves to the next entry of a body or collection; false after taking its closing bracket.
+  mutating func hasMore(before end: Unicode.Scalar, since start: Place) throws(Mistake) -> Bool {
+    skipBlanks(andLines: true)
+    if take(",") { skipBlanks(andLines: true) }
+    if next == end {
+      index = min(index + 1, bytes.count)
+      return false
+    }
+    guard index < bytes.count else { throw Mistake(place: start, message: "the `\(end)` that ends this is missing") }
+    return true
   }
 
   // MARK: Tokens
 
-  /// Reads a name with its attributes and indexes: `a.b["c"].d`.
-  private mutating func name() -> String? {
+  var next: Unicode.Scalar { peek(0) }
+
+  func peek(_ distance: Int) -> Unicode.Scalar {
+    index + distance < bytes.count ? Unicode.Scalar(bytes[index + distance]) : "\0"
+  }
+
+  var here: Place {
+    let place = source.place(ofByte: index)
+    return Place(line: place.line + UInt32(lineOffset), column: place.column)
+  }
+
+  mutating func name() -> String? {
     let start = index
-    while !next.isASCII || next.properties.isIDContinue || "-.".unicodeScalars.contains(next)
-      || next == "[" && index > start
-    {
-      if next == "[" { skip(past: "]") } else { index += 1 }
-    }
+    guard !isDigit(next), next != "-" else { return nil }
+    while continuesName(next) { index += 1 }
     return index > start ? text(from: start) : nil
   }
 
-  private mutating func quoted() -> String {
-    index += 1
-    let start = index
-    var level = 0
-    while next != "\0", level > 0 || next != "\"" {
-      if take("\\\\") || take("\\\"") { continue }
-      if take("${") || level > 0 && take("{") {
-        level += 1
-      } else if level > 0, take("}") {
-        level -= 1
-      } else {
+  func isDigit(_ scalar: Unicode.Scalar) -> Bool { scalar.value >= 0x30 && scalar.value <= 0x39 }
+
+  private func continuesName(_ scalar: Unicode.Scalar) -> Bool {
+    let lower = scalar.value | 0x20
+    return lower >= 0x61 && lower <= 0x7A || scalar.value >= 0x80 || scalar == "_" || scalar == "-" || isDigit(scalar)
+  }
+
+  mutating func skipBlanks(andLines: Bool = false) {
+    while index < bytes.count {
+      let byte = bytes[index]
+      if byte == 0x20 || byte == 0x09 || byte == 0x0D || byte == 0x0A && (andLines || !endsAtLineBreak) {
         index += 1
-      }
-    }
-    defer { _ = take("\"") }
-    return text(from: start).replacing("\\\"", with: "\"").replacing("\\n", with: "\n")
-  }
-
-  private mutating func heredoc() -> String {
-    _ = take("-")
-    let mark = name() ?? ""
-    var result = ""
-    while next != "\0" {
-      let start = index
-      skip(past: "\n")
-      if text(from: start).filter({ !$0.isWhitespace }) == mark { break }
-      result += text(from: start)
-    }
-    return result
-  }
-
-  private mutating func skipExpression() {
-    var level = 0
-    while next != "\0", level > 0 || !",\n)]}".unicodeScalars.contains(next) {
-      level += "([{".unicodeScalars.contains(next) ? 1 : ")]}".unicodeScalars.contains(next) ? -1 : 0
-      if next == "\"" { _ = quoted() } else if take("<<") { _ = heredoc() } else { index += 1 }
-      skipBlanks()
-    }
-  }
-
-  private mutating func skipBlanks(and others: String = "") {
-    while true {
-      if next == " " || next == "\t" || next == "\r" || others.unicodeScalars.contains(next) {
-        index += 1
-      } else if take("/*") {
-        skip(past: "*/")
-      } else if take("#") || take("//") {
-        while next != "\n", next != "\0" { index += 1 }
+      } else if byte == 0x23 || byte == 0x2F && peek(1) == "/" {
+        while index < bytes.count, bytes[index] != 0x0A { index += 1 }
+      } else if byte == 0x2F, take("/*") {
+        while index < bytes.count, !take("*/") { index += 1 }
       } else {
         return
       }
     }
   }
 
-  private mutating func skip(past mark: String) {
-    while next != "\0", !take(mark) { index += 1 }
+  func sees(_ mark: String) -> Bool {
+    var position = index
+    for byte in mark.utf8 {
+      guard position < bytes.count, bytes[position] == byte else { return false }
+      position += 1
+    }
+    return true
   }
 
-  private mutating func take(_ mark: String) -> Bool {
-    guard source.bytes[index...].starts(with: mark.utf8) else { return false }
+  mutating func take(_ mark: String) -> Bool {
+    guard sees(mark) else { return false }
     index += mark.utf8.count
     return true
   }
 
-  private func text(from start: Int) -> String { String(decoding: source.bytes[start..<index], as: UTF8.self) }
+  mutating func take(keyword: String) -> Bool {
+    skipBlanks()
+    return !continuesName(peek(keyword.utf8.count)) && take(keyword)
+  }
+
+  mutating func expect(_ mark: String) throws(Mistake) {
+    skipBlanks()
+    guard take(mark) else { throw Mistake(place: here, message: "`\(mark)` was expected here") }
+  }
+
+  func text(from start: Int) -> String { String(decoding: bytes[start..<index], as: UTF8.self) }
 }

@@ -83,6 +83,7 @@ public enum Infrastructure {
     if paths.isEmpty { files.error(.wrongType, at: overlay.root["from"] ?? start, "`from` names no file") }
     var seen: Set<String> = []
     for path in paths where !files.hasError {
+      if TerraformVariables.isFile(path.text ?? "") { continue }
       if let name = path.text.flatMap({ FileBundle.path($0) }), let (source, _) = files.text(name),
         InfrastructureFormat.isTerraformSource(source.bytes)
       {
@@ -94,10 +95,8 @@ public enum Infrastructure {
         }
         catalog.file = name
         files.declare(name, as: .terraform)
-        TerraformSource(
-          folder: folder, scope: "\(catalog.resources.count)/", variables: overlay.root["parameters"], files
-        )
-        .read(into: &catalog)
+        TerraformSource(folder: folder, scope: "\(catalog.resources.count)/", overlay: overlay.root, files)
+          .read(into: &catalog)
       } else if let root = files.document(at: path) {
         if seen.insert(files.name(of: root)).inserted { read(root, at: path, overlay, files, into: &catalog) }
       } else if !files.hasError {

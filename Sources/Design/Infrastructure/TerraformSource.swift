@@ -1,126 +1,171 @@
 import Documents
 import GraphFile
 
-/// Converts a folder's `*.tf` files to resources. Unlike a Terraform plan it needs no credentials, but is less precise.
-struct TerraformSource {
-  private static let advice = "check the plan instead: `terraform show -json plan.bin >plan.json`"
+/// Converts a Terraform root module to resources. Unlike a plan it needs no credentials, but knows fewer values.
+///
+/// All blocks are expanded to instances first, since that settles the assumptions under which their values are read.
+final class TerraformSource {
+  private static let mostSteps = 4_000_000
+  /// Other files are not opened: they may be keys or archives, and whatever is opened is stored with a saved run.
+  private static let documentWords = [".json", ".asl", ".yaml", ".yml", ".tpl", ".tftpl", ".tmpl", ".template"]
 
+  let budget = HCLEvaluator.Budget(steps: mostSteps)
+  var assumptions = TerraformAssumptions()
+  var notes: TerraformNotes
   private let files: TemplateFiles
-  private let folder: String
-  private let scope: String
-  private let variables: Item?
-  private let blocks: Item
-  private let locals: Item
+  private let root: String
+  private let prefix: String
+  private let variables: TerraformVariables
+  private var folders: [String: TerraformFolder] = [:]
+  private var busyFolders: [String: Bool] = [:]
+  private var texts: [String: String?] = [:]
+  /// The files that were not chosen and would change a variable, by its name.
+  private var setters: [String: [String]] = [:]
+  /// What references to ids that are no resource's stand for.
+  private var aliases: [(id: String, text: String)] = []
+  private var objects: [HCLObject] = []
+  private var scopes: [TerraformScope] = []
 
-  init(folder: String, scope: String, variables: Item?, _ files: TemplateFiles) {
-    (self.files, self.folder, self.scope, self.variables) = (files, folder, scope, variables)
-    let pairs = files.list(folder).filter { $0.hasSuffix(".tf") }.sorted()
-      .compactMap { FileBundle.path($0, from: folder + "/.") }.flatMap { HCLParser.body(of: $0, files) }
-    blocks = Item.nothing.map(pairs: pairs)
-    locals = blocks.map(pairs: pairs.filter { $0.name == "locals" }.flatMap(\.value.children).flatMap { $0.entries() })
+  /// The folders into which `terraform init` downloaded modules, by the labels of their calls.
+  private lazy var downloads: [String: String] = {
+    let manifest = text(".terraform/modules/modules.json").flatMap { TemplateFiles.parse(Array($0.utf8)) }
+    let entries = manifest?.all("Modules").map { ($0["Key"]?.text ?? "", $0["Dir"]?.text ?? "") }
+    return Dictionary(entries ?? []) { first, _ in first }
+  }()
+
+  /// `scope` is the prefix of the resources' ids.
+  init(folder: String, scope: String, overlay: Item, _ files: TemplateFiles) {
+    (self.files, root, prefix, notes) = (files, folder, scope, TerraformNotes(files))
+    variables = TerraformVariables(folder: folder, overlay: overlay, files, budget: budget)
   }
 
-  func read(into catalog: inout Catalog, module: [String] = []) {
-    for block in blocks.entries() where files.spend(20, depth: 10 * module.count, at: block.key) {
-      let labels = block.name.pieces(".")
-      guard let body = block.value.children.first, labels.count > 1, let name = labels.last else { continue }
-      if labels[0] == "output" { catalog.outputs[scope + name] = body["value"].map { value($0) } }
-      guard ["resource", "module"].contains(labels[0]) || labels[1] == "aws_iam_policy_document" else { continue }
-      let values = value(body)
-      guard values["count"]?.wholeNumber != 0 else { continue }
-      if let loop = body["for_each"] ?? body["count"], values["count"]?.wholeNumber != 1,
-        labels[0] == "module" || TerraformWords.types[labels[1]] != nil
-      {
-        files.note("guess: there is one \(block.key.kindText)", at: loop.guessed, hint: Self.advice)
-      }
-      if labels[0] == "module" {
-        let source = values["source"]?.text ?? ""
-        if source.hasPrefix("."), let path = FileBundle.path(source, from: folder + "/."), !files.list(path).isEmpty {
-          TerraformSource(folder: path, scope: "\(scope)module.\(name).", variables: values, files)
-            .read(into: &catalog, module: module + [name])
-        } else if let known = TerraformModule(
-          id: scope + block.name, name: (module + [name]).joined(separator: "-"), key: block.key, inputs: values)
-        {
-          for resource in known.resources { catalog.add(resource) }
-          files.note(
-            "guess: the module `\(name)` creates only the resources that its inputs describe", at: block.key.guessed,
-            hint: Self.advice)
+  func read(into catalog: inout Catalog) {
+    let top = TerraformScope(path: "", call: nil, labels: [], self)
+    var found: [(instance: TerraformInstance, download: HCLBlock?)] = []
+    collect(top, download: nil, into: &found)
+    let values = found.map(\.instance.arguments)
+    var reading = TerraformReading(
+      files: files, prefix: prefix,
+      items: TerraformItems(assumptions: assumptions, doubtful: Set(setters.keys.sorted())))
+    for ((instance, download), arguments) in zip(found, values) where !files.hasError {
+      if !reading.add(instance, arguments, downloadedBy: download) { notes.record(unread: instance.block) }
+    }
+    for resource in reading.finished() { catalog.add(resource) }
+    for (id, text) in aliases { catalog.outputs[id] = Item.nothing.word(text) }
+    notes.decisive.formUnion(reading.items.inputs)
+    notes.write(first: catalog.file) { setters[$0] ?? [] }
+    if budget.isSpent, let block = top.folder.blocks.first {
+      files.unread(
+        "a part of this root module is not read: its loops and references expand to too many values", at: block.key,
+        hint: TerraformNotes.planAdvice)
+    }
+    for object in objects { object.release() }
+    for scope in scopes + [top] { scope.release() }
+    (objects, scopes) = ([], [])
+  }
+
+  /// `download` is the call of the downloaded module that `scope` belongs to.
+  private func collect(
+    _ scope: TerraformScope, download: HCLBlock?, into found: inout [(instance: TerraformInstance, download: HCLBlock?)]
+  ) {
+    for block in scope.folder.blocks where block.type != "data" || block.labels[0] == "aws_iam_policy_document" {
+      for (instance, inner) in scope.instances(of: block) where !files.hasError {
+        if let inner {
+          collect(inner, download: download ?? (TerraformRoles.isLocal(block.source) ? nil : block), into: &found)
         } else {
-          files.note("the module `\(name)` is not read: it is not below this folder", at: block.key, hint: Self.advice)
+          found.append((instance, download))
         }
-        continue
       }
-      catalog.add(
-        Resource(
-          id: scope + labels.drop { $0 == "resource" }.joined(separator: "."),
-          name: (name == "this" && !module.isEmpty ? module : module + [name]).joined(separator: "-"),
-          type: TerraformWords.types[labels[1]] ?? labels[1], key: block.key,
-          values: TerraformWords.translated(withDynamicBlocks(values))))
     }
   }
 
-  /// Replaces each Terraform `dynamic` block by its content, on the assumption that the block exists once.
-  private func withDynamicBlocks(_ values: Item) -> Item {
-    values.map(
-      pairs: values.entries().map { pair in
-        pair.name.after("dynamic.").map { Pair(key: pair.key.word($0), value: pair.value.at("content") ?? .nothing) }
-          ?? pair
-      })
+  // MARK: Files and modules
+
+  /// The module in a folder, whose path is relative to the root module.
+  func folder(_ path: String) -> TerraformFolder {
+    let folder = folders[path] ?? TerraformFolder(FileBundle.path(path, from: root + "/.") ?? root, files)
+    folders[path] = folder
+    return folder
   }
 
-  private func value(_ item: Item, _ depth: Int = 0) -> Item {
-    guard files.spend(depth: depth, at: item) else { return item.unknown }
-    if let text = item.text {
-      if text.hasPrefix("${"), text.firstIndex(of: "}") == text.indices.last {
-        return named(String(text.dropFirst(2).dropLast()), at: item, depth + 1)
-      }
-      let result = text.substituting { named($0, at: item, depth + 1).text }
-      return files.spend(result.utf8.count / 32, at: item) ? item.word(result) : item.unknown
-    }
-    let result = item.mapChildren { value($0, depth + 1) }
-    guard let call = result.pairs?.first, call.name.hasSuffix("()") else { return result }
-    let arguments = call.value.children
-    if ["jsonencode()", "toset()", "tostring()", "tonumber()"].contains(call.name) {
-      return arguments.first ?? item.unknown
-    }
-    guard ["file()", "templatefile()"].contains(call.name), let path = arguments.first?.text,
-      path.contains(".json") || path.contains(".asl"),
-      let text = FileBundle.path(path, from: folder + "/.").flatMap(files.text)?.source.text,
-      files.spend(text.utf8.count / 32, at: item)
-    else { return item.unknown }
-    return item.word(text.substituting { arguments.last?[$0]?.text })
+  /// The text of a document that an expression names.
+  func text(_ written: String) -> String? {
+    guard let path = FileBundle.path(written, from: root + "/.") else { return nil }
+    if let known = texts[path] { return known }
+    let name = path.pieces("/").last ?? path
+    let isText =
+      Self.documentWords.contains { name.contains($0) }
+      && files.read(path).map { TextGuard.clean($0, file: path, isForeign: true).1.isEmpty } == true
+    let text = isText ? files.text(path)?.source.text : nil
+    texts[path] = .some(text)
+    return text
   }
 
-  private func named(_ reference: String, at item: Item, _ depth: Int) -> Item {
-    // Drop `[…]` indexes from the reference, because every resource is assumed to have one instance.
-    let path = reference.pieces("]").map { $0.prefix { $0 != "[" } }.joined().pieces(".")
-    let unknown = Item(content: .faulty, place: item.place, typed: path.dropFirst(path.first == "data" ? 2 : 1).first)
-    guard path.count > 1, !reference.contains("(") else { return unknown }
-    switch path[0] {
-    case "var", "local":
-      let whole =
-        path[0] == "var"
-        ? variables?[path[1]] ?? blocks.at("variable." + path[1], "default") : locals[path[1]].map { value($0, depth) }
-      guard let found = path.dropFirst(2).reduce(whole, { $0?[$1] }), !reference.contains("["),
-        files.spend(found.texts.count, at: item)
-      else { return unknown }
-      return found.text == nil ? found : found.placed(at: item)
-    case "path": return item.word(".")
-    case "each", "count", "terraform": return unknown
-    case "data" where path[1] == "template_file":
-      guard let block = blocks[path.prefix(3).joined(separator: ".")].map({ value($0, depth) }),
-        let text = block.at("template")?.text?.substituting({ block.at("vars", $0)?.text }),
-        files.spend(text.utf8.count / 32, at: item)
-      else { return unknown }
-      return item.word(text)
-    case "data" where path[1] != "aws_iam_policy_document": return unknown
-    case "module":
-      let (call, output) = ("module." + path[1], path.dropFirst(2).first ?? "")
-      let part = blocks.all(call).first.flatMap { TerraformModule.part(behind: output, of: $0) }
-      return item.word(Resource.reference(to: scope + call + (part ?? "." + output)))
-    default:
-      let length = path[0] == "data" ? 3 : 2
-      return item.word(Resource.reference(to: scope + path.prefix(length).joined(separator: ".")))
+  /// The instance of the module that a call names; nil if its source is not at hand, or is known by its inputs.
+  func scope(of call: TerraformInstance, in parent: TerraformScope) -> TerraformScope? {
+    let (source, labels) = (call.block.source, parent.labels + call.block.labels)
+    guard files.spend(0, depth: 5 * labels.count, at: call.block.key), !TerraformReading.isWellKnown(call.block) else {
+      return nil
     }
+    let path =
+      TerraformRoles.isLocal(source)
+      ? FileBundle.path(source, from: parent.path + "/.")
+      : downloads[labels.joined(separator: ".")].flatMap { FileBundle.path($0) }
+    guard let path, !folder(path).isEmpty else { return nil }
+    scopes.append(TerraformScope(path: path, call: call, labels: labels, self))
+    return scopes.last
+  }
+
+  /// True if a block of the module in the folder `path` can hold functions, queues or their wiring.
+  func matters(_ block: HCLBlock, in path: String, depth: Int = 0) -> Bool {
+    guard block.type == "module" else { return block.type == "resource" && TerraformRoles.matters(block.labels[0]) }
+    guard TerraformRoles.isLocal(block.source), let inner = FileBundle.path(block.source, from: path + "/.") else {
+      return !TerraformRoles.isHarmless(block.source)
+    }
+    if let known = busyFolders[inner] { return known }
+    busyFolders[inner] = true
+    guard depth < TemplateFiles.deepest, !folder(inner).isEmpty else { return true }
+    let isBusy = folder(inner).blocks.contains { matters($0, in: inner, depth: depth + 1) }
+    busyFolders[inner] = isBusy
+    return isBusy
+  }
+
+  // MARK: Values
+
+  func object(names: [String] = [], reference: String? = nil, _ evaluate: @escaping (String) -> HCLValue) -> HCLObject {
+    let object = HCLObject(names: names, reference: reference, evaluate: evaluate)
+    objects.append(object)
+    return object
+  }
+
+  /// The value of a variable of the root module, or of `terraform.workspace`.
+  func variable(_ name: String, default usual: HCLValue?, at place: Place) -> HCLValue {
+    let known = variables[name] ?? usual
+    if variables[name] == nil { if usual == nil { notes.open.insert(name) } else { notes.defaulted.insert(name) } }
+    let others = variables.files(setting: name, otherThan: known)
+    if !others.isEmpty { setters[name] = others }
+    var value = known ?? HCLValue(.unknown("var." + name), at: place)
+    value.inputs = [name]
+    return value
+  }
+
+  /// A reference to an instance, or to its part. It has no quotes, because it may become a part of a JSON string.
+  func reference(to instance: TerraformInstance, part: String = "") -> String {
+    let id = prefix + instance.address + part
+    let plain = id.filter { !"\"\\".contains($0) }
+    if plain != id { aliases.append((plain, Resource.reference(to: id))) }
+    return Resource.reference(to: plain)
+  }
+
+  /// A reference to the resource with this ARN. If no file declares it, its node or channel is called `label`.
+  func lookUp(_ arn: String, as label: String, of type: String) -> String {
+    let id = "\(prefix.dropLast()) \(type)/\(Resource.validName(label))"
+    aliases.append((id, arn))
+    return Resource.reference(to: id)
+  }
+
+  func output(_ name: String, ofRemote call: TerraformInstance) -> HCLValue {
+    let part = TerraformModule.part(behind: name, of: call.block.key.words(["source": call.block.source]))
+    return HCLValue(.partial(reference(to: call, part: part ?? "." + name)), at: call.block.place)
   }
 }

@@ -1,0 +1,44 @@
+import Documents
+import GraphFile
+
+/// What is assumed about unknown values, so that the resources that are read could all exist in one deployment.
+struct TerraformAssumptions {
+  /// An unknown stage is never assumed to be one of these, because that would hide the resources of production.
+  private static let lesserStages = Set(
+    "dev development test testing qa uat stage staging sandbox local preview preprod pre-prod demo".pieces(" ")
+      .map(HCLText.quoted))
+
+  private var equal: [String: String] = [:]
+  private var unequal: Set<HCLTest> = []
+
+  private func outcome(of test: HCLTest) -> Bool? {
+    equal[test.subject].map { $0 == test.constant } ?? (unequal.contains(test) ? false : nil)
+  }
+
+  /// The alternatives of a value that the assumptions leave.
+  func alternatives(of value: HCLValue) -> [HCLValue] {
+    guard case .choice(let test, let yes, let no) = value.content else { return [value] }
+    let open = outcome(of: test).map { [$0 ? yes : no] } ?? [yes, no]
+    return open.flatMap(alternatives).map { $0.depending(on: value) }
+  }
+
+  /// Finds an alternative of `count` or `for_each` that makes instances, and assumes what leads to it; nil if none.
+  mutating func chooseInstances(in value: HCLValue) -> HCLValue? {
+    guard case .choice(let test, let yes, let no) = value.content else {
+      return value.isOpen || value.whole ?? value.entries?.count ?? 0 > 0 ? value : nil
+    }
+    let isProduction = ["\"prod", "\"prd", "\"live", "true"].contains { test.constant.lowercased().hasPrefix($0) }
+    let unlikely = Self.lesserStages.contains(test.constant.lowercased())
+    for holds in outcome(of: test).map({ [$0] })
+      ?? (isProduction ? [true, false] : unlikely ? [false] : [false, true])
+    {
+      var tried = self
+      if holds { tried.equal[test.subject] = test.constant } else { tried.unequal.insert(test) }
+      if let found = tried.chooseInstances(in: holds ? yes : no) {
+        self = tried
+        return found.depending(on: value)
+      }
+    }
+    return nil
+  }
+}

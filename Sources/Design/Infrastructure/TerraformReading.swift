@@ -1,0 +1,98 @@
+import Documents
+import GraphFile
+
+/// Turns the evaluated instances of a Terraform root module into resources.
+struct TerraformReading {
+  private static let policyType = "aws_iam_policy_document"
+  /// The arguments of wiring that name its two ends.
+  private static let ends = ["function_name", "event_source_arn", "endpoint", "topic_arn", "arn", "source", "target"]
+
+  private let files: TemplateFiles
+  private let prefix: String
+  private(set) var items: TerraformItems
+  private var resources: [Resource] = []
+
+  init(files: TemplateFiles, prefix: String, items: TerraformItems) {
+    (self.files, self.prefix, self.items) = (files, prefix, items)
+  }
+
+  static func isWellKnown(_ call: HCLBlock) -> Bool {
+    TerraformModule.part(behind: "", of: call.key.words(["source": call.source])) != nil
+  }
+
+  /// Returns false for the call of a module that is not known. `download` is the call that downloaded the instance.
+  mutating func add(_ instance: TerraformInstance, _ arguments: HCLValue, downloadedBy download: HCLBlock?) -> Bool {
+    let isModule = instance.block.type == "module"
+    if isModule, !Self.isWellKnown(instance.block) { return false }
+    var unused = items
+    let matters = isModule || TerraformRoles.matters(instance.type) || instance.type == "aws_cloudwatch_event_rule"
+    var values = matters ? items.item(of: arguments) : unused.item(of: arguments)
+    var key = instance.block.key
+    if let download {
+      // Nobody edits a downloaded module, so what it decides stands at its call.
+      key = download.key
+      values = values.moved {
+        files.name(of: Item(content: .empty, place: $0)).contains(".terraform/") ? key.place : $0
+      }
+    }
+    if arguments.isUnknown {
+      files.unread("`\(instance.address)` is not read: it is too large", at: key, hint: TerraformNotes.planAdvice)
+    } else if isModule {
+      addModule(instance, values, at: key)
+    } else {
+      addResource(instance, values, at: key)
+    }
+    return true
+  }
+
+  private mutating func addModule(_ instance: TerraformInstance, _ inputs: Item, at key: Item) {
+    guard let known = TerraformModule(id: prefix + instance.address, name: instance.name, key: key, inputs: inputs)
+    else { return }
+    let isUncertain = instance.isUncertain || ["create", "create_function"].contains { inputs[$0]?.isFaulty == true }
+    resources += known.resources.map { own in
+      guard isUncertain, own.kind == .other else { return own }
+      return Resource(id: own.id, name: own.name, type: own.type, key: own.key.guessed, values: own.values)
+    }
+    files.note(
+      "guess: the module `\(instance.block.labels[0])` creates only the resources that its inputs describe",
+      at: key.guessed, hint: TerraformNotes.planAdvice)
+  }
+
+  private mutating func addResource(_ instance: TerraformInstance, _ values: Item, at key: Item) {
+    var isGuess = false
+    if TerraformRoles.isWiring(instance.type) {
+      let open = (Self.ends + ["enabled"]).compactMap { values[$0] }
+      isGuess = instance.isUncertain || values["enabled"]?.isFaulty == true || open.contains { $0.origin == .guess }
+      if let end = Self.ends.first(where: { values[$0]?.isFaulty == true && values[$0]?.typed == nil }) {
+        files.unread(
+          "the `\(end)` of `\(instance.block.address)` is not read: it is computed at deploy time",
+          at: values[end] ?? key, hint: TerraformNotes.planAdvice)
+      }
+    }
+    resources.append(
+      Resource(
+        id: prefix + instance.address, name: instance.name, type: TerraformWords.types[instance.type] ?? instance.type,
+        key: isGuess ? key.guessed : key, values: TerraformWords.translated(values)))
+  }
+
+  /// The resources, with the statements that each policy document takes from other documents.
+  func finished() -> [Resource] {
+    let documents = resources.filter { $0.type == Self.policyType }
+    let byID = Dictionary(documents.map { ($0.id.filter { $0 != "\"" }, $0.values) }) { first, _ in first }
+    return resources.map { resource in
+      guard resource.type == Self.policyType else { return resource }
+      var (open, seen, statements): ([Item], Set<String>, [Item]) = ([resource.values], [], [])
+      while let document = open.popLast(), seen.count < TemplateFiles.deepest {
+        statements += document.all("Statement")
+        for source in document.all("SourcePolicyDocuments") + document.all("OverridePolicyDocuments") {
+          let ids = Resource.references(in: source.text ?? "").filter { byID[$0] != nil }
+          open += ids.filter { seen.insert($0).inserted }.compactMap { byID[$0] }
+          if ids.isEmpty { statements += files.object(source)?.all("Statement") ?? [] }
+        }
+      }
+      var merged = resource
+      merged.values.set("Statement", resource.key.list(statements))
+      return merged
+    }
+  }
+}

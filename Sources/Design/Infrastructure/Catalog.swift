@@ -1,5 +1,6 @@
 import Documents
 import GraphFile
+import Primitives
 
 /// The cloud resources declared in a design's infrastructure files, with the lookup of references to them.
 struct Catalog {
@@ -24,6 +25,7 @@ struct Catalog {
   private var positions: [String: Int] = [:]
   private var deployedNames: [String: [Int]] = [:]
   private var types: [String: [Int]] = [:]
+  private var dynamicReferences = DynamicReferences()
 
   mutating func add(_ resource: Resource) {
     guard positions[resource.id] == nil else { return }
@@ -42,6 +44,32 @@ struct Catalog {
     rename(by: \.file) { "\($0.file.pieces("/").dropLast().joined(separator: "-"))-\($0.name)" }
     rename(by: \.kind.rawValue) { "\($0.name)-\($0.kind.rawValue)" }
     rename(by: \.id) { [positions] in "\($0.name)-\(positions[$0.id] ?? 0)" }
+    dynamicReferences = DynamicReferences(in: resources)
+  }
+
+  /// Gives state machines the definitions whose paths the overlay's `parameters` have under their names.
+  mutating func supplyDefinitions(from parameters: Item?, _ files: TemplateFiles) {
+    for index in resources.indices where resources[index].kind == .machine {
+      let document = parameters?.at(resources[index].name).flatMap(files.document(at:))
+      resources[index].values.set("Definition", document)
+    }
+  }
+
+  /// Adds a note for each assumed parameter value. Its `names` are the nodes and channels that rest on the assumption.
+  func noteAssumptions(in files: TemplateFiles) {
+    var resting: [String: (premise: Resource.Premise, names: [String])] = [:]
+    for resource in resources {
+      let ends = resource.kind == .other ? ["FunctionName", "Endpoint"].map { resource.values[$0] } : []
+      let parts = ([resource] + ends.flatMap { declared($0) }).filter { $0.kind != .other }
+      for premise in resource.premises where !parts.isEmpty {
+        resting[premise.words, default: (premise, [])].names += parts.map(\.name)
+      }
+    }
+    for (premise, names) in resting.keys.sorted().compactMap({ resting[$0] }) {
+      var note = Diagnostic(note: "guess: " + premise.words, topic: .guess, hint: "add to headway.yaml \(premise.line)")
+      (note.isGuess, note.names) = (true, names.withoutRepeats)
+      files.remark(note, at: premise.key)
+    }
   }
 
   private mutating func rename(by mark: (Resource) -> String, _ name: (Resource) -> String) {
@@ -84,7 +112,7 @@ struct Catalog {
     let found = declared(item, kind)
     if let best = found.first(where: { $0.kind == kind }) ?? found.first { return best }
     guard let text = item.text ?? item.typed, !text.isEmpty, !text.hasPrefix("{%") else { return nil }
-    let (name, told) = Self.parse(text)
+    let (name, told) = Self.parse(dynamicReferences.naming(text))
     return Resource(mentioned: name, told ?? kind, at: item)
   }
 

@@ -4,7 +4,6 @@ import GraphFile
 /// Guesses what serverless functions do from their IAM permissions (docs/infrastructure.md#guesses).
 struct FunctionGuesses {
   private static let vendors = "stripe adyen paypal klarna mollie twilio sendgrid mailgun postmark".pieces(" ")
-  static let verbs = "charge pay payment payout refund invoice mail email sms ship book reserve".pieces(" ")
 
   private let design: PlatformDesign
   private let permissions: Permissions
@@ -71,6 +70,10 @@ struct FunctionGuesses {
   private func readQueues(of service: Resource, _ grants: [Permissions.Grant]) {
     for grant in grants where grant.action == "sqs:receivemessage" {
       for queue in grant.targets where queue.kind == .queue {
+        // `sqs:*` does not tell the direction: take the service for a sender if the queue has a reader already.
+        if grant.isBlanket, design.nodes.pairs.contains(where: { $0.value.at("trigger", queue.name) != nil }) {
+          continue
+        }
         design.read(queue.name, by: service.name, settings: grant.item.guessed.map([:]))
         design.files.note("guess: `\(service.name)` reads `\(queue.name)`", at: grant.item.guessed)
       }
@@ -78,11 +81,7 @@ struct FunctionGuesses {
   }
 
   private func steps(of worker: Resource, _ grants: [Permissions.Grant]) -> [Item] {
-    // Write permissions for a function's failure and success destinations imply no step: only the platform uses them.
-    let own = worker.key.list([design.nodes[worker.name], design.channels[worker.name + ".async"]].compactMap { $0 })
-    let destinations =
-      own.everything(named: "dlq").flatMap(\.texts) + (design.lastSteps[worker.name]?.texts ?? [])
-      + design.catalog.declared(worker.values["DeadLetterConfig"]).map(\.name)
+    let destinations = platformTargets(of: worker)
     var steps: [Item] = []
     for grant in grants {
       let item = grant.item.guessed
@@ -99,10 +98,9 @@ struct FunctionGuesses {
         }
       }
     }
-    steps += vendorEffects(of: worker)
-    if worker.kind == .function, !steps.contains(where: { $0["effect"] != nil }),
-      worker.name.nameWords.contains(where: Self.verbs.contains)
-    {
+    let meaning = NameMeaning(worker.name)
+    if meaning != .harmless { steps += vendorEffects(of: worker) }
+    if worker.kind == .function, !steps.contains(where: { $0["effect"] != nil }), meaning == .unrepeatable {
       steps.append(worker.key.guessed.words(["effect": worker.name]))
     }
     var seen: Set<String> = []
@@ -110,6 +108,23 @@ struct FunctionGuesses {
       steps.filter { $0[verb] != nil }
     }
     .filter { seen.insert(FlowText.text(of: $0)).inserted }
+  }
+
+  /// The queues that a node reads, and its failure and success destinations. Lambda needs permissions for these itself.
+  private func platformTargets(of worker: Resource) -> Set<String> {
+    let queues = (design.nodes[worker.name]?.entries("trigger").map(\.name) ?? []).filter(design.isQueue)
+    let own = worker.key.list([design.nodes[worker.name]].compactMap { $0 } + queues.compactMap { design.channels[$0] })
+    let configs = design.catalog.all("AWS::Lambda::EventInvokeConfig").map(\.values).filter {
+      design.catalog.resolve($0["FunctionName"], .function)?.id == worker.id
+    }
+    let mappings = design.catalog.all("AWS::Lambda::EventSourceMapping").map(\.values).filter {
+      $0["DestinationConfig"] != nil && design.catalog.resolve($0["FunctionName"], .function)?.id == worker.id
+    }
+    let written = ["DeadLetterConfig", "DeadLetterQueue", "DestinationConfig"]
+      .flatMap(worker.key.list([worker.values] + configs + mappings).everything)
+    return Set(
+      queues + own.everything(named: "dlq").flatMap(\.texts) + (design.lastSteps[worker.name]?.texts ?? [])
+        + design.catalog.declared(worker.key.list(written)).map(\.name))
   }
 
   private func vendorEffects(of worker: Resource) -> [Item] {
@@ -120,17 +135,5 @@ struct FunctionGuesses {
     return names.flatMap { name in
       Self.vendors.filter { name.text?.lowercased().contains($0) == true }.map { name.guessed.words(["effect": $0]) }
     }
-  }
-}
-
-extension String {
-  /// The lowercase words of a name: `SendSMSNow` gives `send`, `sms`, `now`.
-  var nameWords: [String] {
-    let letters = Array(" \(self) ")
-    let spaced = (1..<Swift.max(1, letters.count - 1)).map { index in
-      let begins = letters[index].isUppercase && (!letters[index - 1].isUppercase || letters[index + 1].isLowercase)
-      return (begins ? " " : "") + letters[index].lowercased()
-    }
-    return spaced.joined().pieces(" ()-_0123456789")
   }
 }

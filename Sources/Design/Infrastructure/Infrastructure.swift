@@ -105,6 +105,8 @@ public enum Infrastructure {
       }
     }
     catalog.settleNames()
+    catalog.supplyDefinitions(from: overlay.root["parameters"], files)
+    catalog.noteAssumptions(in: files)
     return (catalog, overlay)
   }
 

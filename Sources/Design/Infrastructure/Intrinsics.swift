@@ -13,6 +13,8 @@ struct Intrinsics {
   let stack: StackReading
   /// The variables of the enclosing `Fn::ForEach` loops.
   var bindings: [String: String] = [:]
+  /// True inside a condition, where every parameter has a value, if only an assumed one.
+  var isDeciding = false
 
   static func function(tagged tag: String) -> String? {
     let name = String(tag.dropFirst())
@@ -21,7 +23,10 @@ struct Intrinsics {
 
   func value(_ item: Item, _ depth: Int = 0) -> Item {
     guard stack.files.spend(depth: depth, at: item) else { return item.unknown }
-    if let text = item.text { return text.hasPrefix("{{resolve:") ? unknown(text, at: item) : item }
+    if let text = item.text {
+      guard DynamicReferences.isOne(text) else { return item }
+      return deployment.given?.at(text)?.placed(at: item) ?? unknown(text, at: item)
+    }
     if let elements = item.elements { return item.list(elements.map { value($0, depth + 1) }.filter { !$0.isEmpty }) }
     guard let pairs = item.pairs else { return item }
     if pairs.count == 1, let call = pairs.first, call.name == "Ref" || call.name.hasPrefix("Fn::"), !isLoop(call) {
@@ -40,7 +45,10 @@ struct Intrinsics {
       }
       let parts = pair.value.children
       guard parts.count == 3, let identifier = parts[0].text, let turns = value(parts[1], depth + 1).elements else {
-        stack.files.note("\(pair.key.kindText) is left out: its list is known only at deploy time", at: pair.key)
+        let list = parts.dropFirst().first.flatMap { value($0, depth + 1).typed }
+        stack.files.unread(
+          "\(pair.key.kindText) is left out: its list is known only at deploy time", at: pair.key,
+          hint: list.map { "add to headway.yaml \(Deployment.line(for: [($0, "A,B")]))" } ?? Includes.processedHint)
         return []
       }
       return turns.flatMap { turn -> [(Pair, Intrinsics)] in
@@ -52,28 +60,9 @@ struct Intrinsics {
     }
   }
 
-  /// Evaluates a CloudFormation condition; nil if its value is not known before deployment.
-  func holds(_ condition: Item?, _ depth: Int = 0) -> Bool? {
-    guard let condition, stack.files.spend(depth: depth, at: condition) else { return nil }
-    if condition.isOn || condition.isOff { return condition.isOn }
-    if let name = condition.text { return holds(template.at("Conditions", bound(name)), depth + 1) }
-    guard let call = condition.pairs?.first else { return nil }
-    switch call.name {
-    case "Condition": return holds(call.value, depth + 1)
-    case "Fn::Not": return holds(call.value.children.first, depth + 1).map { !$0 }
-    case "Fn::And", "Fn::Or":
-      let (parts, decisive) = (call.value.children.map { holds($0, depth + 1) }, call.name == "Fn::Or")
-      return parts.contains(decisive) ? decisive : parts.contains(nil) ? nil : !decisive
-    case "Fn::Equals":
-      let sides = call.value.children.compactMap { value($0, depth + 1).text }
-      return sides.count == 2 && !sides.contains { $0.contains("${") } ? sides[0] == sides[1] : nil
-    default: return nil
-    }
-  }
+  func isLoop(_ pair: Pair) -> Bool { pair.name.hasPrefix("Fn::ForEach") }
 
-  private func isLoop(_ pair: Pair) -> Bool { pair.name.hasPrefix("Fn::ForEach") }
-
-  private func bound(_ text: String) -> String {
+  func bound(_ text: String) -> String {
     guard !bindings.isEmpty else { return text }
     return text.substituting { bindings[$0] }.replacing("&{", with: "${")
       .substituting { bindings[$0]?.filter { $0.isLetter || $0.isNumber } }
@@ -99,7 +88,10 @@ struct Intrinsics {
       guard let separator = part(0)?.text, let pieces = part(1)?.elements,
         stack.files.spend(separator.utf8.count * pieces.count / 32, at: argument)
       else { return nil }
-      return argument.word(pieces.map { $0.text ?? "${\($0.typed ?? "unknown")}" }.joined(separator: separator))
+      let texts = pieces.map {
+        $0.text ?? $0.typed.map { DynamicReferences.isOne($0) ? $0 : "${\($0)}" } ?? "${unknown}"
+      }
+      return value(argument.word(texts.joined(separator: separator)), depth)
     case "Fn::Split":
       guard let separator = part(0)?.text, !separator.isEmpty, let text = part(1)?.text else { return nil }
       // Do not split a reference to a resource: any part of the resource's ARN still refers to that resource.
@@ -109,10 +101,7 @@ struct Intrinsics {
     case "Fn::Select":
       guard let index = part(0)?.wholeNumber, index >= 0, let list = part(1) else { return nil }
       return list.elements.map { $0.dropFirst(index).first } ?? list
-    case "Fn::FindInMap":
-      let keys = (0..<3).compactMap { part($0)?.text }.filter { !$0.contains("${") }
-      guard keys.count == 3 else { return nil }
-      return template.at("Mappings", keys[0], keys[1], keys[2])?.placed(at: argument) ?? part(3)?["DefaultValue"]
+    case "Fn::FindInMap": return findInMap(parts, at: argument, depth)
     default: return nil
     }
   }
@@ -121,18 +110,29 @@ struct Intrinsics {
     if let turn = bindings[name] { return item.word(turn) }
     if name == "AWS::NoValue" { return Item(content: .empty, place: item.place) }
     // Turn `AWS::Region` and the like into placeholders without colons, which would shift the fields of an ARN.
+    if name.hasPrefix("AWS::"), isDeciding { return item.word(deployment.read(name, at: item)) }
     if name.hasPrefix("AWS::") { return item.word("${\(name.dropFirst(5))}") }
-    guard let parameter = template["Parameters"]?[name] else {
+    guard let parameter = template["Parameters"]?.pair(name) else {
       let path = name.pieces(".")
       let id = path.count == 3 && path[1] == "Outputs" ? path.joined(separator: "/") : path.first ?? name
       if let resource = path.first { noteMisspelt(resource, at: item) }
       return item.word(Resource.reference(to: stack.scope + id))
     }
-    let type = parameter["Type"]?.text ?? ""
-    let usual = type.hasPrefix("AWS::SSM::Parameter") ? nil : parameter.at("Default")
-    guard let given = stack.parameters?.at(name) ?? usual else { return unknown(name, at: item) }
+    let type = parameter.value["Type"]?.text ?? ""
+    let usual = type.hasPrefix("AWS::SSM::Parameter") ? nil : parameter.value.at("Default")
+    let decided = isDeciding ? decided(parameter, usual: usual) : nil
+    guard let given = decided ?? stack.parameters?.at(name) ?? usual else { return unknown(name, at: item) }
     guard type.contains("List"), let text = given.text else { return given.placed(at: item) }
     return item.list(text.pieces(", ").map(item.word))
+  }
+
+  /// A parameter's value inside a condition. That of a nested stack is what the enclosing stack makes of its own.
+  private func decided(_ parameter: Pair, usual: Item?) -> Item? {
+    if let passed = stack.passed { return passed(parameter.name) }
+    let value = deployment.read(
+      parameter.name, at: parameter.key, usual: usual?.texts.joined(separator: ","),
+      allowed: parameter.value["AllowedValues"]?.texts ?? [])
+    return parameter.key.word(value)
   }
 
   /// Warns about a likely typo in a resource reference, which would otherwise pass as a resource of another stack. Ids

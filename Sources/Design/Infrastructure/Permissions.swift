@@ -8,6 +8,8 @@ struct Permissions {
     var action: String
     var targets: [Resource]
     var item: Item
+    /// True if the policy allows this action only as one of all of its service, or of all services.
+    var isBlanket = false
   }
 
   /// The IAM actions that change something, each with the kind of resource that it applies to.
@@ -24,6 +26,14 @@ struct Permissions {
     "S3WritePolicy": "s3:putobject", "S3CrudPolicy": "s3:putobject", "LambdaInvokePolicy": "lambda:invokefunction",
     "StepFunctionsExecutionPolicy": "states:startexecution", "StepFunctionsCallbackPolicy": "states:sendtasksuccess",
     "SESCrudPolicy": "ses:sendemail", "SESBulkTemplatedCrudPolicy": "ses:sendemail",
+    "SESBulkTemplatedCrudPolicy_v2": "ses:sendemail", "StepFunctionsExecutionPolicy_v2": "states:startexecution",
+    "S3FullAccessPolicy": "s3:putobject",
+  ]
+  /// The other actions that imply a step or a trigger.
+  private static let otherActions = ["ses:sendemail", "states:sendtasksuccess", "sqs:receivemessage"]
+  private static let variants = [
+    "sqs:sendmessage": ["sqs:sendmessagebatch"], "kinesis:putrecord": ["kinesis:putrecords"],
+    "ses:sendemail": ["raw", "templated", "bulk", "bulktemplated"].map { "ses:send\($0)email" },
   ]
 
   private let catalog: Catalog
@@ -62,16 +72,42 @@ struct Permissions {
       return sources + [files.object(document)].compactMap { $0 }
     }
     let inline = worker.values.all("Policies")
-    let statements = (documents + inline).flatMap { $0.all("Statement") }.filter {
-      $0["Effect"]?.text ?? "Allow" == "Allow"
-    }
-    let stated = statements.flatMap { statement in
-      statement.all("Action").map { grant($0.text?.lowercased() ?? "", on: statement["Resource"], at: $0) }
-    }
+    let statements = (documents + inline).flatMap { $0.all("Statement") }.map(PolicyStatement.init)
+    let stated = statements.filter(\.allows).flatMap(grants(in:))
     let templated = inline.flatMap { $0.entries() }.compactMap { pair in
       Self.templates[pair.name].map { grant($0, on: pair.value, at: pair.key) }
     }
-    return stated + templated + connectors(of: worker)
+    return statements.filter(\.alwaysDenies).reduce(stated + templated + connectors(of: worker)) { grants, denial in
+      grants.compactMap { remainder(of: $0, after: denial) }
+    }
+  }
+
+  private func grants(in statement: PolicyStatement) -> [Grant] {
+    let found = (Self.actions.map(\.key) + Self.otherActions).compactMap { action -> Grant? in
+      guard let entry = ([action] + (Self.variants[action] ?? [])).lazy.compactMap(statement.entry(covering:)).first
+      else { return nil }
+      // An index or a stream has the ARN of its table as a prefix, but takes no writes.
+      let resources = statement.item.all("Resource").filter { resource in
+        !["/index/", "/stream/"].contains { resource.text?.contains($0) == true }
+      }
+      var grant = grant(action, on: entry.list(resources), at: entry)
+      grant.isBlanket = entry.text == "*" || entry.text?.hasSuffix(":*") == true
+      // A pattern such as `states:Start*` allows both ways to start a state machine, which is still one step.
+      let isImplied =
+        action == "states:startsyncexecution" && entry.text?.lowercased() != action
+        && statement.entry(covering: "states:startexecution") != nil
+      return isImplied || entry.text == "*" && Self.otherActions.prefix(2).contains(action) ? nil : grant
+    }
+    return found.sorted { $0.item.place < $1.item.place }
+  }
+
+  private func remainder(of grant: Grant, after denial: PolicyStatement) -> Grant? {
+    guard denial.entry(covering: grant.action) != nil else { return grant }
+    if denial.item["Resource"]?.texts.contains("*") == true { return nil }
+    let named = catalog.declared(denial.item["Resource"] ?? denial.item["NotResource"]).map(\.id)
+    var rest = grant
+    rest.targets.removeAll { named.contains($0.id) == (denial.item["Resource"] != nil) }
+    return rest
   }
 
   private func grant(_ action: String, on resources: Item?, at item: Item) -> Grant {

@@ -9,6 +9,13 @@ struct Resource {
     var isNode: Bool { [.function, .machine, .service].contains(self) }
   }
 
+  /// An assumed parameter value: its declaration, the assumption in words, and the overlay line that confirms it.
+  struct Premise {
+    let key: Item
+    let words: String
+    let line: String
+  }
+
   private static let kinds: [String: Kind] = [
     "AWS::Lambda::Function": .function, "AWS::Serverless::Function": .function, "AWS::ECS::Service": .service,
     "AWS::StepFunctions::StateMachine": .machine, "AWS::Serverless::StateMachine": .machine, "AWS::SQS::Queue": .queue,
@@ -30,16 +37,20 @@ struct Resource {
   let key: Item
   var values: Item
   var file = ""
+  /// The assumed parameter values on which the resource, or a setting of it that can cause an error, depends.
+  var premises: [Premise] = []
 
   init(id: String, name: String, type: String, key: Item, values: Item) {
     (self.id, self.name, self.type, self.key, self.values) = (id, Self.validName(name), type, key, values)
-    kind = Self.kinds[type] ?? .other
+    kind = Self.kind(ofType: type)
   }
 
   init(mentioned name: String, _ kind: Kind, at item: Item) {
     self.init(id: "\(kind) \(name)", name: name, type: "", key: item, values: item.map([:]))
     self.kind = kind
   }
+
+  static func kind(ofType type: String) -> Kind { kinds[type] ?? .other }
 
   var isMentioned: Bool { type.isEmpty }
   /// True for a state machine in its own file, without the template that deploys it.

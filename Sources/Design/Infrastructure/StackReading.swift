@@ -1,20 +1,41 @@
 import Documents
 import GraphFile
+import Primitives
 
 /// Reads the resources of a CloudFormation or SAM template and of its nested stacks.
 struct StackReading {
+  /// The properties that an error can rest on.
+  private static let deciding = """
+    Timeout VisibilityTimeout Events EventSourceArn Enabled DeploymentMode Definition DefinitionString FilterCriteria \
+    RawMessageDelivery Subscription
+    """.pieces(" ")
+
   let files: TemplateFiles
   /// The prefix that makes the ids of this stack's resources unique among all stacks.
   let scope: String
   let parameters: Item?
+  let deployment: Deployment
   /// The prefix of the node and channel names made from this stack's resources.
-  var prefix = ""
+  private(set) var prefix = ""
   /// The files of the enclosing stacks.
-  var ancestors: [String] = []
+  private var ancestors: [String] = []
+  /// Evaluates a parameter in the enclosing stack, for a condition of this one; nil for a root stack.
+  private(set) var passed: ((String) -> Item?)?
+  /// The inputs on which the existence of this stack depends.
+  private var premises: [String] = []
 
-  func read(_ template: Item, into catalog: inout Catalog) {
+  init(files: TemplateFiles, scope: String, parameters: Item?, deployment: Deployment? = nil) {
+    (self.files, self.scope, self.parameters) = (files, scope, parameters)
+    self.deployment = deployment ?? Deployment(given: parameters)
+  }
+
+  func read(_ written: Item, into catalog: inout Catalog) {
+    let template = Includes(intrinsics: Intrinsics(template: written, stack: self)).template
     let intrinsics = Intrinsics(template: template, stack: self)
     let entries = intrinsics.expanded(template.entries("Resources"))
+    var choice = StageChoice(entries, intrinsics)
+    choice.choose()
+    choice.noteLeftOut()
     let globals = intrinsics.value(template["Globals"] ?? .nothing)
     let isCDK = template.isFromCDK
     var uses: [String: Int] = [:]
@@ -28,42 +49,105 @@ struct StackReading {
       var values = intrinsics.value(pair.value.at("Properties") ?? pair.key.map([:]))
       values = values.merged(over: type.after("AWS::Serverless::").flatMap { globals[$0] })
       values.set("Connectors", pair.value["Connectors"].map { intrinsics.value($0) })
-      if let path = values["DefinitionUri"] ?? values["DefinitionS3Location"] {
-        let document = files.document(at: path)
-        values.set("Definition", type.hasSuffix("StateMachine") ? document : document.map { intrinsics.value($0) })
-      }
       let short = uses[withoutHash(pair.name)] == 1 ? withoutHash(pair.name) : pair.name
       let name = pair.value.at("Metadata", ServerlessFile.nameKey)?.text ?? short
-      let resource = Resource(id: scope + pair.name, name: prefix + name, type: type, key: pair.key, values: values)
+      var resource = Resource(id: scope + pair.name, name: prefix + name, type: type, key: pair.key, values: values)
       if ["AWS::CloudFormation::Stack", "AWS::Serverless::Application"].contains(type) {
-        read(nested: resource, asset: pair.value.at("Metadata", "aws:asset:path"), into: &catalog)
+        read(nested: resource, written: pair.value, intrinsics, into: &catalog)
+      } else if type.hasSuffix("::MODULE") {
+        files.unread("the module `\(resource.name)` (\(type)) is not read", at: pair.key, hint: Includes.processedHint)
       } else {
+        resource.values.set("Definition", definition(of: resource, intrinsics))
+        resource.premises = premises(of: pair.value, intrinsics).compactMap(premise)
         catalog.add(resource)
       }
     }
     for (output, intrinsics) in intrinsics.expanded(template.entries("Outputs")) {
+      guard intrinsics.holds(output.value["Condition"]) != false else { continue }
       let resolved = intrinsics.value(output.value)
       catalog.outputs[scope + "Outputs/" + output.name] = resolved["Value"]
       if let name = resolved.at("Export", "Name")?.text { catalog.outputs["export/" + name] = resolved["Value"] }
     }
   }
 
-  private func read(nested stack: Resource, asset: Item?, into catalog: inout Catalog) {
-    guard let path = asset ?? stack.values["TemplateURL"] ?? stack.values["Location"],
-      let template = files.document(at: path)
-    else {
-      return files.note(
-        "`\(stack.name)` (\(stack.type)) is not read: its template is not a file below this folder", at: stack.key)
+  // MARK: Other files
+
+  /// The document that the overlay supplies under `name`, or else the one at `path`.
+  func document(at path: Item?, suppliedAs name: String) -> Item? {
+    (deployment.given?.at(name).flatMap(files.document(at:))) ?? path.flatMap(files.document(at:))
+  }
+
+  static func hint(toSupply name: String) -> String {
+    "put the file in the repository, and add to headway.yaml \(Deployment.line(for: [(name, "PATH")]))"
+  }
+
+  /// The definition of a state machine or an API that stands in a file of its own.
+  private func definition(of resource: Resource, _ intrinsics: Intrinsics) -> Item? {
+    let locations = ["DefinitionUri", "DefinitionS3Location", "BodyS3Location"].compactMap { resource.values[$0] }
+    guard resource.kind == .machine || resource.type.hasSuffix("Api") && !resource.type.contains("GraphQL") else {
+      return nil
+    }
+    // The CDK copies a file to `asset.HASH.json` beside the template, and uploads it as `HASH.json`.
+    let path = locations.first.map { location in location["Key"]?.text.map { location.word("asset." + $0) } ?? location
+    }
+    if resource.kind == .machine { return path.flatMap(files.document(at:)) }
+    let found = document(at: path, suppliedAs: resource.name)
+    if found == nil, let location = locations.first {
+      files.unread(
+        "the routes of `\(resource.name)` are not read: its OpenAPI definition is no file of the repository",
+        at: location, hint: Self.hint(toSupply: resource.name))
+    }
+    return found.map { intrinsics.value(Includes(intrinsics: intrinsics).expand($0)) }
+  }
+
+  private func read(nested stack: Resource, written: Item, _ intrinsics: Intrinsics, into catalog: inout Catalog) {
+    let asset = written.at("Metadata", "aws:asset:path")
+    let path = asset ?? stack.values["TemplateURL"] ?? stack.values["Location"] ?? stack.key.unknown
+    guard let template = document(at: path, suppliedAs: stack.name) else {
+      return files.unread(
+        "`\(stack.name)` (\(stack.type)) is not read: its template is no file of the repository", at: stack.key,
+        hint: Self.hint(toSupply: stack.name))
     }
     let around = ancestors + [files.name(of: stack.key)]
     guard !around.contains(files.name(of: template)) else {
       return files.error(.tooDeep, at: path, "the stack \(path.kindText) contains itself")
     }
     let end = asset == nil ? nil : stack.name.firstRange(of: "NestedStack")?.lowerBound
-    StackReading(
-      files: files, scope: stack.id + "/", parameters: stack.values["Parameters"],
-      prefix: stack.name[..<(end ?? stack.name.endIndex)] + "-", ancestors: around
-    ).read(template, into: &catalog)
+    var inner = StackReading(
+      files: files, scope: stack.id + "/", parameters: stack.values["Parameters"], deployment: deployment)
+    (inner.prefix, inner.ancestors) = (stack.name[..<(end ?? stack.name.endIndex)] + "-", around)
+    inner.premises = premises(of: written, intrinsics)
+    inner.passed = { name in
+      let passed = intrinsics.branch(written.at("Properties", "Parameters"))?.at(name)
+      return passed.map { intrinsics.deciding.value($0) }.flatMap { $0.isEmpty ? nil : $0 }
+    }
+    inner.read(template, into: &catalog)
+  }
+
+  // MARK: Assumptions
+
+  /// The inputs that decide whether a resource exists, and the settings of it that an error can rest on.
+  private func premises(of resource: Item, _ intrinsics: Intrinsics) -> [String] {
+    let isFunction = resource["Type"]?.text == "AWS::Serverless::Function"
+    let own = deployment.recording {
+      _ = intrinsics.holds(resource["Condition"])
+      let properties = intrinsics.branch(resource["Properties"])
+      for name in Self.deciding {
+        let global = isFunction ? intrinsics.template.at("Globals", "Function", name) : nil
+        guard let value = properties?[name] ?? global, value.text == nil else { continue }
+        for call in ["Fn::If", "Fn::FindInMap"] {
+          for argument in value.everything(named: call) {
+            _ = intrinsics.value(argument.map(pairs: [Pair(key: argument.word(call), value: argument)]))
+          }
+        }
+      }
+    }
+    return (premises + own.reads).withoutRepeats
+  }
+
+  private func premise(_ name: String) -> Resource.Premise? {
+    guard let input = deployment[name], input.usual == nil else { return nil }
+    return Resource.Premise(key: input.key, words: deployment.words(for: input), line: deployment.line(for: name))
   }
 
   private func withoutHash(_ id: String) -> String {

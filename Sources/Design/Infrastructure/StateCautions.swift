@@ -55,7 +55,7 @@ struct StateCautions {
 
   /// Warns about a retried state that moves money, unless a verb in its name already causes a duplicate-effect finding.
   private func noteRetriedTrade(_ state: Pair) {
-    guard isAbout(Self.trades, state.name), !says(FunctionGuesses.verbs + TaskReading.lookups, state.name),
+    guard isAbout(Self.trades, state.name), NameMeaning(state.name) == .unknown,
       !isMessage(state), let retry = state.value.pair("Retry"),
       TaskErrors(retriers: retry.value.children).isRetried
     else { return }

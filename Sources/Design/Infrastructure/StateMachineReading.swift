@@ -29,11 +29,12 @@ final class StateMachineReading {
   func steps() -> Item? {
     let text = machine.values["Definition"] ?? machine.values["DefinitionString"]
     guard let definition = design.files.object(text.map(substituted)), definition["States"] != nil else {
-      design.files.note(
-        "the definition of `\(machine.name)` is not read: it is in no file below this folder, or is known only at "
-          + "deploy time", at: machine.key)
+      design.files.unread(
+        "the definition of `\(machine.name)` is not read: it is in no file of the repository, or is known only at "
+          + "deploy time", at: machine.key, hint: StackReading.hint(toSupply: machine.name))
       return nil
     }
+    ErrorNames(machine: machine.name, files: design.files).check(definition)
     if !design.overlay.hasGoals { StateCautions(definition, of: machine.name, design.files).write() }
     let limit = design.number("TimeoutSeconds", of: definition, "s", usually: 3600)
     design.nodes[machine.name]?.set("max_runtime", limit)

@@ -29,6 +29,7 @@ struct PlatformReview {
     let findings = RuleBook.judge(imported, options).map { found in
       var finding = Diagnostic(found, sources, quoting: &lines)
       if let place = found.guess { markGuess(in: &finding, at: place) }
+      markAssumption(in: &finding)
       tolerate(&finding)
       return finding
     }
@@ -78,6 +79,17 @@ struct PlatformReview {
     finding.severity = .warning
     finding.message += " (a guess, from \(file):\(line))"
     finding.hint = (finding.hint.map { "\($0). " } ?? "") + "To replace the guess, add to headway.yaml `\(answer)`"
+  }
+
+  /// Lowers an error to a warning if its nodes or channels rest on an assumed parameter value.
+  private func markAssumption(in finding: inout Diagnostic) {
+    guard finding.severity == .error else { return }
+    let parts = [finding.subject] + finding.names
+    let note = reading.remarks.first { $0.topic == .guess && $0.names.contains(where: parts.contains) }
+    guard let note else { return }
+    (finding.severity, finding.isGuess) = (.warning, true)
+    finding.message += " (a \(note.message))"
+    finding.hint = (finding.hint.map { "\($0). " } ?? "") + "To replace the guess, " + (note.hint ?? "")
   }
 
   /// Suppresses a finding whose anomaly code the file lists under `tolerate`. The `allow` key covers only rule codes.

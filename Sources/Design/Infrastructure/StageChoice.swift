@@ -1,0 +1,177 @@
+import Documents
+import GraphFile
+import Primitives
+
+/// Chooses a value for each parameter that conditions need, and reports what defaults and choices switch off.
+struct StageChoice {
+  private typealias Change = (name: String, value: String)
+
+  /// A resource of the design whose existence or wiring depends on parameters.
+  private struct Switch {
+    let resource: Pair
+    let intrinsics: Intrinsics
+    let reads: [String]
+  }
+
+  private static let toggles = ["Enabled", "State", "DesiredState", "ActionsEnabled"]
+  private static let wiring = ["Subscription", "Targets", "RedrivePolicy", "AlarmActions", "DeadLetterQueue"]
+  private static let wiringTypes = """
+    Lambda::EventSourceMapping Lambda::EventInvokeConfig SNS::Subscription Events::Rule Pipes::Pipe \
+    Scheduler::Schedule CloudFormation::Stack Serverless::Application
+    """.pieces(" ").map { "AWS::" + $0 }
+  private static let queueMetrics = ["ApproximateNumberOfMessagesVisible", "ApproximateAgeOfOldestMessage"]
+  private static let trialWords = ["dev", "development", "test", "sandbox", "local", "demo"]
+
+  private let intrinsics: Intrinsics
+  private var switches: [Switch] = []
+  private var conditions: [(pair: Pair, intrinsics: Intrinsics, reads: [String])] = []
+  /// The evaluations still allowed for other deployments than the chosen one.
+  private var trials = 4_000
+
+  private var deployment: Deployment { intrinsics.deployment }
+  private var files: TemplateFiles { intrinsics.stack.files }
+
+  init(_ resources: [(Pair, Intrinsics)], _ intrinsics: Intrinsics) {
+    self.intrinsics = intrinsics
+    intrinsics.offerCandidates()
+    for (pair, inner) in intrinsics.expanded(intrinsics.template.entries("Conditions")) {
+      conditions.append((pair, inner, deployment.recording { inner.holds(pair.key) }.reads))
+    }
+    for (pair, inner) in resources where Self.matters(pair.value) {
+      let reads = deployment.recording { Self.liveParts(of: pair.value, inner) }.reads
+      if !reads.isEmpty { switches.append(Switch(resource: pair, intrinsics: inner, reads: reads)) }
+    }
+  }
+
+  /// True for a resource without which the design, or a finding, would be another.
+  private static func matters(_ resource: Item) -> Bool {
+    guard let type = resource["Type"]?.text else { return false }
+    if type == "AWS::CloudWatch::Alarm" { return resource.texts.contains(where: queueMetrics.contains) }
+    let kind = Resource.kind(ofType: type)
+    return wiringTypes.contains(type) || kind.isNode || [.queue, .stream].contains(kind)
+  }
+
+  /// Counts a resource and its triggers and targets, as far as they are switched on.
+  private static func liveParts(of resource: Item, _ intrinsics: Intrinsics) -> Int {
+    func isOn(_ properties: Item?) -> Bool {
+      let settings = toggles.compactMap { properties?[$0] }.map { intrinsics.deciding.value($0) }
+      return !settings.contains(where: Intrinsics.isSwitchedOff)
+    }
+    let properties = intrinsics.branch(resource["Properties"])
+    let limit = properties?["ReservedConcurrentExecutions"].map { intrinsics.deciding.value($0) }
+    let events = (intrinsics.branch(properties?["Events"])?.children ?? []).compactMap(intrinsics.branch)
+      .filter { isOn(intrinsics.branch($0["Properties"])) }
+    let targets = wiring.flatMap { intrinsics.branch(properties?[$0])?.all() ?? [] }.compactMap(intrinsics.branch)
+    let needs = [intrinsics.holds(resource["Condition"]) != false, isOn(properties), limit?.wholeNumber != 0]
+    return needs.contains(false) ? 0 : 1 + events.count + targets.count
+  }
+
+  // MARK: Choice
+
+  /// Assumes the deployment that looks most like production, and among those the one with the most resources.
+  mutating func choose() {
+    let read = (conditions.flatMap(\.reads) + switches.flatMap(\.reads)).withoutRepeats.compactMap { deployment[$0] }
+    files.openParameters.formUnion(read.filter(\.isStage).map(\.name).filter { $0 == Resource.validName($0) })
+    let open = read.filter { $0.usual == nil && deployment.assumed[$0.name] == nil }
+    for input in open.filter(\.isStage) + open.filter({ !$0.isStage }) {
+      var best: (score: [Int], value: String)?
+      for value in input.candidates where trials > 0 {
+        let score = score(of: (input.name, value))
+        if best?.score.lexicographicallyPrecedes(score) ?? true { best = (score, value) }
+      }
+      deployment.assumed[input.name] = best?.value ?? deployment.value(of: input.name)
+    }
+  }
+
+  private mutating func score(of change: Change) -> [Int] {
+    let affected = switches.filter { $0.reads.contains(change.name) }
+    let named = conditions.filter { $0.reads.contains(change.name) }
+    trials -= affected.count + named.count
+    return deployment.trying([change]) {
+      [
+        Deployment.isProduction(change.value) ? 1 : 0,
+        named.filter { $0.intrinsics.holds($0.pair.key) == true }.map { Self.leaning(of: $0.pair.name) }.reduce(0, +),
+        affected.map { Self.liveParts(of: $0.resource.value, $0.intrinsics) }.reduce(0, +),
+      ]
+    }
+  }
+
+  /// 1 if a condition's name speaks for production (`IsProd`, `IsNotDev`), -1 if against it, or else 0.
+  private static func leaning(of condition: String) -> Int {
+    let words = condition.nameWords
+    let sign = words.contains(where: ["not", "non", "pre"].contains) ? -1 : 1
+    return words.contains(where: Deployment.productionWords.contains)
+      ? sign : words.contains(where: trialWords.contains) ? -sign : 0
+  }
+
+  // MARK: What is left out
+
+  /// Adds one note for each parameter that switches off a part of the design.
+  mutating func noteLeftOut() {
+    var lost: [String: [(name: String, changes: [Change])]] = [:]
+    for entry in switches {
+      let present = Self.liveParts(of: entry.resource.value, entry.intrinsics)
+      guard let changes = changes(thatAddTo: entry, present: present), let first = changes.first else { continue }
+      let name = "`\(intrinsics.stack.prefix)\(shortened(entry.resource.name))`"
+      lost[first.name, default: []].append((present == 0 ? name : "a trigger or target of " + name, changes))
+    }
+    for input in lost.keys.sorted().compactMap({ deployment[$0] }) {
+      let parts = lost[input.name] ?? []
+      let names = parts.prefix(6).map(\.name).joined(separator: ", ")
+      let wanted = parts.first { $0.changes.contains { Deployment.isProduction($0.value) } } ?? parts.first
+      let (own, other) = (deployment.line(for: input.name), Deployment.line(for: wanted?.changes ?? []))
+      if input.name == Resource.validName(input.name) { files.openParameters.insert(input.name) }
+      files.unread(
+        "\(deployment.words(for: input)), which leaves out \(names)"
+          + (parts.count > 6 ? " and \(parts.count - 6) more" : ""), at: input.key,
+        hint: "name the deployment in headway.yaml: \(other) reads \(parts.count == 1 ? "it" : "more"), and \(own) "
+          + "confirms this one")
+    }
+  }
+
+  /// The fewest other values with which a resource has more parts switched on; nil if there are none.
+  private mutating func changes(thatAddTo entry: Switch, present: Int) -> [Change]? {
+    let inputs = entry.reads.compactMap { deployment[$0] }
+    let options = (inputs.filter(\.isStage) + inputs.filter { !$0.isStage }).map { input in
+      (input.candidates + (input.usual == "false" && input.allowed.isEmpty ? ["true"] : []))
+        .filter { $0 != deployment.value(of: input.name) && ($0 != Deployment.other || input.usual != "false") }
+        .map { Change(input.name, $0) }
+    }
+    var sets: [(changes: [Change], next: Int)] = [([], 0)]
+    var position = 0
+    while position < sets.count {
+      let (changes, next) = sets[position]
+      position += 1
+      for index in next..<options.count {
+        for change in options[index] {
+          // When the search gives up, report what is missing rather than trust that no deployment has it.
+          guard trials > 0, sets.count < 128 else { return present == 0 ? options.joined().first.map { [$0] } : nil }
+          trials -= 1
+          let parts = deployment.trying(changes + [change]) {
+            Self.liveParts(of: entry.resource.value, entry.intrinsics)
+          }
+          if parts > present { return changes + [change] }
+          if present == 0 { sets.append((changes + [change], index + 1)) }
+        }
+      }
+    }
+    return nil
+  }
+}
+
+extension Deployment {
+  /// The overlay line that sets these values.
+  static func line(for values: [(name: String, value: String)]) -> String {
+    "`parameters: {\(values.map { "\(FlowText.scalar($0)): \(FlowText.scalar($1))" }.joined(separator: ", "))}`"
+  }
+
+  func line(for name: String) -> String { Self.line(for: [(name, value(of: name))]) }
+
+  func words(for input: Input) -> String {
+    let (name, value) = (shortened(input.name), value(of: input.name))
+    let text = value.isEmpty ? "empty" : "`\(shortened(value))`"
+    if input.usual != nil { return "`\(name)` is \(text) by default" }
+    return "`\(name)` has no value and is assumed to be "
+      + (value == Self.other ? "none of those that the template names" : text)
+  }
+}

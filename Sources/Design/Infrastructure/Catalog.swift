@@ -22,6 +22,7 @@ struct Catalog {
   var file = ""
   /// The values of CloudFormation exports and nested stack outputs, by the id that references use for them.
   var outputs: [String: Item] = [:]
+  var groups = TerraformGroups()
   private var positions: [String: Int] = [:]
   private var deployedNames: [String: [Int]] = [:]
   private var types: [String: [Int]] = [:]
@@ -113,7 +114,9 @@ struct Catalog {
     if let best = found.first(where: { $0.kind == kind }) ?? found.first { return best }
     guard let text = item.text ?? item.typed, !text.isEmpty, !text.hasPrefix("{%") else { return nil }
     let (name, told) = Self.parse(dynamicReferences.naming(text))
-    return Resource(mentioned: name, told ?? kind, at: item)
+    // A Terraform data source refers to an ARN, which tells the kind.
+    let looked = Resource.references(in: text).first.flatMap { outputs[$0]?.text }.flatMap { Self.parse($0).kind }
+    return Resource(mentioned: name, told ?? looked ?? kind, at: item)
   }
 
   /// The name in an ARN, a URL or a placeholder, and the resource kind if the text reveals it.

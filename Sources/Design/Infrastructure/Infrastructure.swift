@@ -78,7 +78,7 @@ public enum Infrastructure {
     let start = Item(content: .faulty, place: Place(line: 2, column: 1))
     // Open the file that the user named before any other, because it must come first in the file bundle.
     _ = files.text(name)
-    let overlay = isOverlay ? Overlay(named: name, files) : Overlay(beside: name, files)
+    var overlay = isOverlay ? Overlay(named: name, files) : Overlay(beside: name, files)
     let paths = overlay.root.isEmpty ? [start.word(name)] : overlay.root.all("from")
     if paths.isEmpty { files.error(.wrongType, at: overlay.root["from"] ?? start, "`from` names no file") }
     var seen: Set<String> = []
@@ -105,6 +105,7 @@ public enum Infrastructure {
       }
     }
     catalog.settleNames()
+    overlay.root = catalog.groups.spread(overlay.root, over: catalog.resources)
     catalog.supplyDefinitions(from: overlay.root["parameters"], files)
     catalog.noteAssumptions(in: files)
     return (catalog, overlay)

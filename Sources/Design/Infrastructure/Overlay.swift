@@ -5,7 +5,7 @@ import Text
 /// A graph file that supplements infrastructure files. Each key under a node or channel overrides the imported value.
 struct Overlay {
   /// The overlay's document; empty if there is no overlay.
-  let root: Item
+  var root: Item
 
   init(named name: String, _ files: TemplateFiles) { root = files.document(name, isOverlay: true) ?? .nothing }
 

@@ -3,7 +3,7 @@ import GraphFile
 
 /// What is assumed about unknown values, so that the resources that are read could all exist in one deployment.
 struct TerraformAssumptions {
-  /// An unknown stage is never assumed to be one of these, because that would hide the resources of production.
+  private static let stageWords: Set = ["env", "environment", "stage", "workspace"]
   private static let lesserStages = Set(
     "dev development test testing qa uat stage staging sandbox local preview preprod pre-prod demo".pieces(" ")
       .map(HCLText.quoted))
@@ -25,10 +25,14 @@ struct TerraformAssumptions {
   /// Finds an alternative of `count` or `for_each` that makes instances, and assumes what leads to it; nil if none.
   mutating func chooseInstances(in value: HCLValue) -> HCLValue? {
     guard case .choice(let test, let yes, let no) = value.content else {
-      return value.isOpen || value.whole ?? value.entries?.count ?? 0 > 0 ? value : nil
+      return value.makesInstances ? value : nil
     }
     let isProduction = ["\"prod", "\"prd", "\"live", "true"].contains { test.constant.lowercased().hasPrefix($0) }
-    let unlikely = Self.lesserStages.contains(test.constant.lowercased())
+    // An unknown stage is never assumed to be another one than production, whose resources that would hide.
+    let isStage =
+      test.constant.hasPrefix("\"")
+      && test.subject.nameWords.flatMap { $0.pieces(".") }.contains(where: Self.stageWords.contains)
+    let unlikely = isStage || Self.lesserStages.contains(test.constant.lowercased())
     for holds in outcome(of: test).map({ [$0] })
       ?? (isProduction ? [true, false] : unlikely ? [false] : [false, true])
     {
@@ -41,4 +45,9 @@ struct TerraformAssumptions {
     }
     return nil
   }
+}
+
+extension HCLValue {
+  /// False for a `count` of zero and for an empty `for_each`.
+  var makesInstances: Bool { isOpen || whole ?? entries?.count ?? 0 > 0 }
 }

@@ -8,6 +8,8 @@ struct TerraformFolder {
   private(set) var variables: [String: HCLBlock] = [:]
   private(set) var locals: [String: HCLExpression] = [:]
   private(set) var outputs: [String: HCLBlock] = [:]
+  /// The number of `module` blocks for each `source`.
+  private(set) var callCounts: [String: Int] = [:]
   private(set) var isEmpty = true
   /// The index in `blocks` of each address.
   private var positions: [String: Int] = [:]
@@ -59,6 +61,7 @@ struct TerraformFolder {
       }
       positions[block.address] = blocks.count
       blocks.append(block)
+      if block.type == "module" { callCounts[block.source, default: 0] += 1 }
     default: break
     }
   }

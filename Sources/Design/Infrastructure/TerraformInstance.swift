@@ -29,6 +29,8 @@ struct TerraformInstance {
   /// The address from the root module. It has an instance key only where a block has several instances.
   let address: String
   let name: String
+  /// The name and the address without instance keys, which all instances of the block share.
+  let group: (name: String, address: String)
   /// True if only the deployment decides whether this instance exists.
   let isUncertain: Bool
   /// Binds `each` or `count`.

@@ -57,12 +57,21 @@ struct TerraformNotes {
     func causes(_ loop: HCLValue) -> [String] {
       loop.inputs.intersection(loop.isOpen || loop.isFailure ? open : defaulted).sorted()
     }
-    let told = loops.filter { $0.loop.isOpen || $0.outcome == .one || $0.outcome == .none && !causes($0.loop).isEmpty }
-    for group in Self.groups(of: told, by: { "\($0.outcome) \($0.loop.isOpen) \(causes($0.loop))" }) {
+    let told = loops.filter { loop, _, outcome in
+      guard outcome == .none else { return loop.isOpen || outcome == .one }
+      return loop.isOpen ? loop.alternatives.contains(where: \.makesInstances) : !causes(loop).isEmpty
+    }
+    let groups = Self.groups(of: told) { "\($0.outcome) \($0.loop.isOpen)" }.flatMap { alike in
+      let apart = Self.groups(of: alike) { causes($0.loop).joined(separator: " ") }
+      return apart.count > 3 ? [alike] : apart
+    }
+    for group in groups {
       let (loop, block, outcome) = group[0]
-      let (variables, addresses) = (causes(loop), group.map(\.block.address).withoutRepeats)
+      let (variables, addresses) = (
+        group.flatMap { causes($0.loop) }.withoutRepeats, group.map(\.block.address).withoutRepeats
+      )
       let (what, isOne) = (Self.listed(addresses), addresses.count == 1)
-      let cause = variables.isEmpty ? "a value" : Self.listed(variables)
+      let cause = variables.isEmpty ? "a value" : Self.listed(variables, atMost: 20)
       let (key, hint) = (block.key, advice(variables))
       switch outcome {
       case .one:
@@ -73,9 +82,6 @@ struct TerraformNotes {
           "guess: \(what) exist\(isOne ? "s" : ""), which depends on \(cause), known only at deploy time",
           at: key.guessed, hint: hint)
       case .none:
-        // Leave out a loop whose alternatives are all empty: it hides nothing.
-        guard !loop.isOpen || loop.alternatives.contains(where: { $0.isOpen || $0.whole ?? $0.entries?.count ?? 0 > 0 })
-        else { continue }
         let reason =
           loop.isOpen
           ? "\(isOne ? "it exists" : "they exist") only in another deployment, depending on \(cause)"
@@ -111,7 +117,8 @@ struct TerraformNotes {
     return elements.compactMap { groups.removeValue(forKey: key($0)) }
   }
 
-  private static func listed(_ names: [String]) -> String {
-    names.prefix(4).map { "`\($0)`" }.joined(separator: ", ") + (names.count > 4 ? " and \(names.count - 4) more" : "")
+  private static func listed(_ names: [String], atMost most: Int = 4) -> String {
+    names.prefix(most).map { "`\($0)`" }.joined(separator: ", ")
+      + (names.count > most ? " and \(names.count - most) more" : "")
   }
 }

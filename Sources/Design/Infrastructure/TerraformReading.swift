@@ -20,10 +20,12 @@ struct TerraformReading {
     TerraformModule.part(behind: "", of: call.key.words(["source": call.source])) != nil
   }
 
-  /// Returns false for the call of a module that is not known. `download` is the call that downloaded the instance.
-  mutating func add(_ instance: TerraformInstance, _ arguments: HCLValue, downloadedBy download: HCLBlock?) -> Bool {
+  /// True for a module call, without a source at hand, that is not known by its inputs either.
+  static func isUnread(_ block: HCLBlock) -> Bool { block.type == "module" && !isWellKnown(block) }
+
+  /// `download` is the call that downloaded the instance.
+  mutating func add(_ instance: TerraformInstance, _ arguments: HCLValue, downloadedBy download: HCLBlock?) {
     let isModule = instance.block.type == "module"
-    if isModule, !Self.isWellKnown(instance.block) { return false }
     var unused = items
     let matters = isModule || TerraformRoles.matters(instance.type) || instance.type == "aws_cloudwatch_event_rule"
     var values = matters ? items.item(of: arguments) : unused.item(of: arguments)
@@ -42,7 +44,6 @@ struct TerraformReading {
     } else {
       addResource(instance, values, at: key)
     }
-    return true
   }
 
   private mutating func addModule(_ instance: TerraformInstance, _ inputs: Item, at key: Item) {
@@ -63,7 +64,8 @@ struct TerraformReading {
     if TerraformRoles.isWiring(instance.type) {
       let open = (Self.ends + ["enabled"]).compactMap { values[$0] }
       isGuess = instance.isUncertain || values["enabled"]?.isFaulty == true || open.contains { $0.origin == .guess }
-      if let end = Self.ends.first(where: { values[$0]?.isFaulty == true && values[$0]?.typed == nil }) {
+      let isForPeople = ["email", "email-json", "sms"].contains(values["protocol"]?.text)
+      if !isForPeople, let end = Self.ends.first(where: { values[$0]?.isFaulty == true && values[$0]?.typed == nil }) {
         files.unread(
           "the `\(end)` of `\(instance.block.address)` is not read: it is computed at deploy time",
           at: values[end] ?? key, hint: TerraformNotes.planAdvice)

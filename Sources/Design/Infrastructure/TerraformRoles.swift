@@ -10,7 +10,7 @@ enum TerraformRoles {
   private static let harmlessWords = Set(
     """
     vpc vpn network subnet subnets nat label labels tags naming dns route53 acm certificate cert iam oidc role roles \
-    policy kms secret secrets vault security firewall waf allow allowlist cloudfront cdn website rds aurora postgres \
+    policy kms secret secrets vault group firewall waf allow allowlist cloudfront cdn website rds aurora postgres \
     mysql redis elasticache ecr autoscaling alarm alarms alert alerts insights action dashboard budget budgets backup \
     athena bastion s3 bucket
     """.pieces(" "))

@@ -15,12 +15,16 @@ final class TerraformScope {
   let call: TerraformInstance?
   /// The labels of the calls from the root module to this one.
   let labels: [String]
+  /// True if the calling module has other calls of the same source.
+  private let isShared: Bool
   private let source: TerraformSource
   private var globals: [String: HCLObject] = [:]
   private var expansions: [String: (instances: Instances, value: HCLValue)] = [:]
 
-  init(path: String, call: TerraformInstance?, labels: [String], _ source: TerraformSource) {
-    (self.path, self.call, self.labels, self.source) = (path, call, labels, source)
+  init(path: String, call: TerraformInstance?, in parent: TerraformScope?, _ source: TerraformSource) {
+    (self.path, self.call, self.source) = (path, call, source)
+    labels = (parent?.labels ?? []) + (call?.block.labels ?? [])
+    isShared = parent?.folder.callCounts[call?.block.source ?? ""] ?? 0 > 1
     folder = source.folder(path)
   }
 
@@ -69,6 +73,8 @@ final class TerraformScope {
       value.isPinned = value.isPinned || value.test != nil
     } else if let call {
       value = usual ?? HCLValue(.unknown("var.\(call.name).\(name)"), at: call.block.place)
+      // The default may suit the other calls, so it is this call that has to pass another value.
+      if isShared { (value.place, value.isPinned) = (call.block.place, true) }
     } else {
       value = source.variable(name, default: usual, at: declared?.place ?? .start)
     }
@@ -107,13 +113,23 @@ final class TerraformScope {
   private func instance(
     of block: HCLBlock, key: String?, isCounted: Bool, isUncertain: Bool, _ evaluator: HCLEvaluator
   ) -> TerraformInstance {
-    let label = block.labels[block.labels.count - 1]
-    let names = [call?.name, label == "this" && call != nil && block.type != "module" ? nil : label, key]
+    let names = [call?.name, label(of: block), key]
     let suffix = key.map { isCounted ? "[\($0)]" : "[\(HCLText.quoted($0))]" } ?? ""
     return TerraformInstance(
       block: block, address: (call.map { $0.address + "." } ?? "") + block.address + suffix,
-      name: names.compactMap { $0 }.joined(separator: "-"), isUncertain: isUncertain || call?.isUncertain == true,
+      name: names.compactMap { $0 }.joined(separator: "-"), group: group(of: block),
+      isUncertain: isUncertain || call?.isUncertain == true,
       evaluator: evaluator)
+  }
+
+  func group(of block: HCLBlock) -> (name: String, address: String) {
+    let name = [call?.group.name, label(of: block)].compactMap { $0 }.joined(separator: "-")
+    return (Resource.validName(name), (call.map { $0.group.address + "." } ?? "") + block.address)
+  }
+
+  /// A resource called `this` takes the name of its module.
+  private func label(of block: HCLBlock) -> String? {
+    block.labels.last == "this" && call != nil && block.type != "module" ? nil : block.labels.last
   }
 
   /// The keys and values that `count` or `for_each` makes instances for.

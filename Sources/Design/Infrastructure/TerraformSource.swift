@@ -23,6 +23,8 @@ final class TerraformSource {
   private var setters: [String: [String]] = [:]
   /// What references to ids that are no resource's stand for.
   private var aliases: [(id: String, text: String)] = []
+  /// The names and addresses of the blocks without instances.
+  private var absent: [String] = []
   private var objects: [HCLObject] = []
   private var scopes: [TerraformScope] = []
 
@@ -40,16 +42,21 @@ final class TerraformSource {
   }
 
   func read(into catalog: inout Catalog) {
-    let top = TerraformScope(path: "", call: nil, labels: [], self)
+    let top = TerraformScope(path: "", call: nil, in: nil, self)
     var found: [(instance: TerraformInstance, download: HCLBlock?)] = []
     collect(top, download: nil, into: &found)
+    for (call, _) in found where TerraformReading.isUnread(call.block) { notes.record(unread: call.block) }
+    found.removeAll { TerraformReading.isUnread($0.instance.block) }
     let values = found.map(\.instance.arguments)
     var reading = TerraformReading(
       files: files, prefix: prefix,
       items: TerraformItems(assumptions: assumptions, doubtful: Set(setters.keys.sorted())))
     for ((instance, download), arguments) in zip(found, values) where !files.hasError {
-      if !reading.add(instance, arguments, downloadedBy: download) { notes.record(unread: instance.block) }
+      reading.add(instance, arguments, downloadedBy: download)
+      guard instance.address != instance.group.address else { continue }
+      catalog.groups.add(prefix + instance.address, to: [instance.group.name, instance.group.address])
     }
+    catalog.groups.addAbsent(absent)
     for resource in reading.finished() { catalog.add(resource) }
     for (id, text) in aliases { catalog.outputs[id] = Item.nothing.word(text) }
     notes.decisive.formUnion(reading.items.inputs)
@@ -69,7 +76,13 @@ final class TerraformSource {
     _ scope: TerraformScope, download: HCLBlock?, into found: inout [(instance: TerraformInstance, download: HCLBlock?)]
   ) {
     for block in scope.folder.blocks where block.type != "data" || block.labels[0] == "aws_iam_policy_document" {
-      for (instance, inner) in scope.instances(of: block) where !files.hasError {
+      let instances = scope.instances(of: block)
+      if instances.isEmpty, matters(block, in: scope.path) {
+        let group = scope.group(of: block)
+        // A resource called `this` would stand for all other resources of its module too.
+        absent += block.labels.last == "this" && block.type != "module" ? [group.address] : [group.name, group.address]
+      }
+      for (instance, inner) in instances where !files.hasError {
         if let inner {
           collect(inner, download: download ?? (TerraformRoles.isLocal(block.source) ? nil : block), into: &found)
         } else {
@@ -112,7 +125,7 @@ final class TerraformSource {
       ? FileBundle.path(source, from: parent.path + "/.")
       : downloads[labels.joined(separator: ".")].flatMap { FileBundle.path($0) }
     guard let path, !folder(path).isEmpty else { return nil }
-    scopes.append(TerraformScope(path: path, call: call, labels: labels, self))
+    scopes.append(TerraformScope(path: path, call: call, in: parent, self))
     return scopes.last
   }
 

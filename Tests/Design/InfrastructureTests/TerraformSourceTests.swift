@@ -198,6 +198,36 @@ struct TerraformSourceTests {
     #expect(try load(main, ["../w/w.tf": Self.worker]).findings("HW106") == ["HW106 error main.tf:4"])
   }
 
+  @Test func `a default that suits another call stands at the call too`() throws {
+    let main = "module \"a\" { source = \"./w\" }\nmodule \"b\" {\n  source = \"./w\"\n  seconds = 700\n}"
+    #expect(try load(main, ["w/w.tf": Self.worker]).findings("HW106") == ["HW106 error main.tf:2"])
+  }
+
+  @Test func `an overlay's entry for a block counts for each of its instances, if any`() throws {
+    let main = "resource \"aws_sqs_queue\" \"q\" { count = 3 }\nresource \"aws_sqs_queue\" \"off\" { count = 0 }"
+    let overlay = "from: main.tf\nchannels: {q-1: {lease: 2s}, q: {lease: 1s}, off: {lease: 3s}}"
+    #expect(try load(main, ["headway.yaml": overlay]).values("lease") == ["1s", "2s", "1s"])
+    #expect(try load(main, ["headway.yaml": overlay.replacing("off", with: "of")]).graph == nil)
+  }
+
+  @Test func `an unknown stage is assumed to be production`() throws {
+    let main = readers("count = var.x == \"blue\" ? 1 : 0", "count = var.x == \"prod\" ? 1 : 0")
+    let staged = main.replacing("var.x", with: "terraform.workspace")
+    #expect(try load(staged).notes("mapping.a` is not read").count == 1)
+    let overlay = ["headway.yaml": "from: main.tf\nparameters: {terraform.workspace: blue}"]
+    #expect(
+      try load(staged, overlay).graphFileText?.contains("a:\n    kind: function\n    max_runtime: 3s\n    trigger")
+        == true)
+  }
+
+  @Test func `the target of a rule that a data source names has that kind`() throws {
+    let main = """
+      data "aws_sqs_queue" "theirs" { name = "jobs" }
+      resource "aws_cloudwatch_event_target" "t" { arn = data.aws_sqs_queue.theirs.arn }
+      """
+    #expect(try load(main).graph?.channels.map(\.name) == ["theirs"])
+  }
+
   @Test func `a remote module is unread until it is downloaded`() throws {
     let calls = [("a", "corp/worker/aws"), ("b", "corp/worker/aws"), ("net", "git::https://host/all.git//vpc?ref=1")]
     let main = calls.map { "module \"\($0)\" { source = \"\($1)\" }\n" }.joined()

@@ -147,8 +147,8 @@ let layers: [[Module]] = [
     cold(
       "headway",
       """
-      ArgumentParser Checking Curses DesignDiff DesignRules Documents Interchange LabEngine LabUI Lessons LogBench
-      Primitives ProgressGraph Remedies Reporting Results Screen Stepping SystemPackage Text
+      ArgumentParser Checking Curses DesignDiff DesignRules Documents Infrastructure Interchange LabEngine LabUI Lessons
+      LogBench Primitives ProgressGraph Remedies Reporting Results Screen Stepping SystemPackage Text
       """)
   ],
   [
@@ -192,7 +192,7 @@ let tests: [Module] = [
   test("Terminal/GraphDrawingTests", "LabTesting GraphDrawing GraphFile", data: "Goldens"),
   test("Terminal/LessonsTests", "LabTesting Lessons"),
   test("Terminal/LabUITests", "LabTesting LabUI", data: "Goldens"),
-  test("CommandTests", "LabTesting headway"),
+  test("CommandTests", "LabTesting Results headway"),
   test("TidyTests"),
 ]
 

@@ -22,9 +22,9 @@ import Testing
       .file(path: root + "/a.yaml"), .failure(path: root + "/locked", message: "permission denied"),
       .file(path: root + "/open/c.yaml"),
     ]
-    #expect(GraphPaths.resolve([root], listing: refusing(root + "/locked")) == expected)
+    #expect(DesignSearch([root], listing: refusing(root + "/locked")).designs == expected)
     // Named again, it is still one failure.
-    #expect(GraphPaths.resolve([root, root], listing: refusing(root + "/locked")) == expected)
+    #expect(DesignSearch([root, root], listing: refusing(root + "/locked")).designs == expected)
   }
 
   /// Behind a link to a folder `..` is the folder above that one, and another file than the path reads.
@@ -33,14 +33,14 @@ import Testing
     let root = folder.url.path
     for path in ["x.yaml", "far/x.yaml", "far/near/y.yaml"] { try folder.write(path, Designs.sound) }
     try FileManager.default.createSymbolicLink(atPath: root + "/link", withDestinationPath: root + "/far/near")
-    let found = GraphPaths.resolve([root + "/x.yaml", root + "/./x.yaml", root + "/link/../x.yaml"]).map(\.path)
+    let found = DesignSearch([root + "/x.yaml", root + "/./x.yaml", root + "/link/../x.yaml"]).designs.map(\.path)
     #expect(found == [root + "/x.yaml", root + "/link/../x.yaml"])
   }
 
   @Test func anUnreadableTopFolderIsNotAnEmptyOne() throws {
     let folder = try Folder()
     let root = folder.url.path
-    let resolved = GraphPaths.resolve([root], listing: refusing(root))
+    let resolved = DesignSearch([root], listing: refusing(root)).designs
     #expect(resolved == [.failure(path: root, message: "permission denied")])
   }
 

@@ -15,7 +15,7 @@ public enum Infrastructure {
     _ bytes: [UInt8], named name: String, withOverlay: Bool, read: @escaping (String) -> [UInt8]?,
     list: @escaping (String) -> [String]
   ) -> [UInt8]? {
-    guard FileBundle.path(name) == name, let format = InfrastructureFormat(bytes) else { return nil }
+    guard FileBundle.path(name) == name, let format = InfrastructureFormat(bytes, named: name) else { return nil }
     let files = TemplateFiles(
       read: { path in
         if path == name { return bytes }
@@ -30,9 +30,9 @@ public enum Infrastructure {
     return files.bundle.bytes
   }
 
-  /// True for an infrastructure file such as a CloudFormation template; false for a graph file, including an overlay.
-  public static func isTemplate(_ bytes: [UInt8]) -> Bool {
-    ![nil, .overlay].contains(TemplateFiles.parse(bytes).flatMap(InfrastructureFormat.init))
+  /// The relative paths that the `source` lines of a `*.tf` file name, found without parsing it.
+  public static func localModules(in bytes: [UInt8]) -> [String] {
+    RawText(bytes).quotedValues(of: "source").filter { $0.hasPrefix(".") }
   }
 
   public static func files(inBundle bytes: [UInt8]) -> [String] { FileBundle(bytes)?.files.map(\.name) ?? [] }
@@ -47,10 +47,12 @@ public enum Infrastructure {
     let folders = Dictionary(grouping: bundle.files.map { $0.name.pieces("/") }) { Array($0.dropLast()) }
     let files = TemplateFiles(read: { contents[$0] }, list: { folders[$0.pieces("/")]?.compactMap(\.last) ?? [] })
     let first = bundle.files[0]
-    let (catalog, overlay) = catalog(of: first.name, isOverlay: InfrastructureFormat(first.bytes) == .overlay, files)
+    let isOverlay = InfrastructureFormat(first.bytes, named: first.name) == .overlay
+    let (catalog, overlay) = catalog(of: first.name, isOverlay: isOverlay, files)
     var root = Item.nothing
     if !files.hasError {
-      root = overlay.laid(over: PlatformDesign(catalog, overlay, files).root(named: stem(of: first.name)), files)
+      let name = first.name == CloudAssembly.manifestName ? "cdk-app" : stem(of: first.name)
+      root = overlay.laid(over: PlatformDesign(catalog, overlay, files).root(named: name), files)
     }
     let (findings, remarks) = files.finish(file: file)
     let source = findings.source
@@ -85,7 +87,7 @@ public enum Infrastructure {
     for path in paths where !files.hasError {
       if TerraformVariables.isFile(path.text ?? "") { continue }
       if let name = path.text.flatMap({ FileBundle.path($0) }), let (source, _) = files.text(name),
-        InfrastructureFormat.isTerraformSource(source.bytes)
+        name.hasSuffix(".tf") || InfrastructureFormat.isTerraformSource(source.bytes)
       {
         let folder = FileBundle.path(".", from: name) ?? ""
         guard seen.insert(folder).inserted else { continue }
@@ -97,8 +99,11 @@ public enum Infrastructure {
         files.declare(name, as: .terraform)
         TerraformSource(folder: folder, scope: "\(catalog.resources.count)/", overlay: overlay.root, files)
           .read(into: &catalog)
-      } else if let root = files.document(at: path) {
-        if seen.insert(files.name(of: root)).inserted { read(root, at: path, overlay, files, into: &catalog) }
+      } else if let root = files.document(at: path) ?? manifest(in: path, files) {
+        for (root, path) in CloudAssembly.isManifest(root) ? CloudAssembly.stacks(root, files) : [(root, path)]
+        where seen.insert(files.name(of: root)).inserted {
+          read(root, at: path, overlay, files, into: &catalog)
+        }
       } else if !files.hasError {
         files.error(
           .unreadableFile, at: path, "cannot read \(path.kindText)", hint: "name a file inside the repository")
@@ -111,17 +116,25 @@ public enum Infrastructure {
     return (catalog, overlay)
   }
 
+  private static func manifest(in folder: Item, _ files: TemplateFiles) -> Item? {
+    folder.text.flatMap { files.document(at: folder.word("\($0)/\(CloudAssembly.manifestName)")) }
+  }
+
   private static func read(
     _ root: Item, at path: Item, _ overlay: Overlay, _ files: TemplateFiles, into catalog: inout Catalog
   ) {
     let (name, parameters) = (files.name(of: root), overlay.root["parameters"])
     let stack = StackReading(files: files, scope: "\(catalog.resources.count)/", parameters: parameters)
+    let provider = root.at("provider", "name") ?? root["provider"]
     catalog.file = name
     if let format = ImportSummary.Format(root) { files.declare(name, as: format) }
     switch InfrastructureFormat(root) {
     case .cloudFormation where root.entries("Resources").isEmpty:
       files.error(.emptyFile, at: root.pair("Resources")?.key ?? root, "this template has no `Resources`")
     case .cloudFormation: stack.read(root, into: &catalog)
+    case .serverless where provider?.text != "aws":
+      let told = provider?.text.map { ", and its provider is `\($0)`" } ?? ", and it names no provider"
+      files.error(.wrongType, at: provider ?? root["provider"] ?? root, "only AWS is read" + told)
     case .serverless: stack.read(ServerlessFile(root, parameters, files).template, into: &catalog)
     case .terraform: TerraformPlan(root, scope: stack.scope, files).read(into: &catalog)
     case .statesLanguage:
@@ -130,7 +143,7 @@ public enum Infrastructure {
       catalog.add(
         Resource(id: name, name: stem(of: name), type: "AWS::StepFunctions::StateMachine", key: key, values: properties)
       )
-    case .overlay, .terraformSource, nil:
+    case .overlay, .terraformSource, .cloudAssembly, nil:
       files.error(.wrongType, at: path, "\(path.kindText) is not a template, state machine, plan or serverless.yml")
     }
   }

@@ -1,9 +1,9 @@
 import Documents
 import GraphFile
 
-/// The format of an infrastructure file, detected from its content and never from its name.
+/// The format of an infrastructure file, detected from its content. Only `*.tf` is known by its name.
 enum InfrastructureFormat {
-  case cloudFormation, statesLanguage, terraform, terraformSource, serverless, overlay
+  case cloudFormation, statesLanguage, terraform, terraformSource, serverless, overlay, cloudAssembly
 
   /// The prefixes of top-level blocks in Terraform source.
   private static let blocks =
@@ -12,14 +12,14 @@ enum InfrastructureFormat {
   /// Detects the format; nil for a standalone graph file.
   init?(_ bytes: [UInt8]) {
     // Return early if no top-level key suggests an infrastructure file, so that most graph files are parsed only once.
-    let keys = ["Resources", "AWSTemplateFormatVersion", "StartAt", "format_version", "provider", "from"]
+    let keys = ["Resources", "AWSTemplateFormatVersion", "StartAt", "format_version", "provider", "from", "artifacts"]
     guard Self.mayBegin(withOneOf: keys + Self.blocks, bytes) else { return nil }
     let root = TemplateFiles.parse(bytes)
     if let format = root.flatMap(Self.init) {
       self = format
     } else if Self.isTerraformSource(bytes) {
       self = .terraformSource
-    } else if root == nil, Self.has("AWS::", bytes) {
+    } else if root == nil, RawText(bytes).contains("AWS::") {
       // Treat an unparsable file with `AWS::` as CloudFormation, to report its syntax error and not each YAML tag.
       self = .cloudFormation
     } else {
@@ -27,8 +27,23 @@ enum InfrastructureFormat {
     }
   }
 
+  /// As `init(_:)`, but without parsing where the name or the top-level keys leave no doubt.
+  init?(_ bytes: [UInt8], named name: String) {
+    let keys = name.hasSuffix(".tf") ? [] : RawText(bytes).topLevelKeys
+    if name.hasSuffix(".tf") {
+      self = .terraformSource
+    } else if keys.contains("AWSTemplateFormatVersion")
+      || keys.contains("Resources") && RawText(bytes).contains("AWS::")
+    {
+      self = .cloudFormation
+    } else if keys.contains("service"), keys.contains("provider"), !keys.contains("nodes") {
+      self = .serverless
+    } else {
+      self.init(bytes)
+    }
+  }
+
   init?(_ root: Item) {
-    let provider = root.at("provider", "name") ?? root["provider"]
     let types = root["Resources"]?.everything(named: "Type") ?? []
     if root["AWSTemplateFormatVersion"] != nil || types.contains(where: { $0.text?.contains("::") == true }) {
       self = .cloudFormation
@@ -36,8 +51,10 @@ enum InfrastructureFormat {
       self = .statesLanguage
     } else if root["format_version"] != nil, root["planned_values"] ?? root["values"] != nil {
       self = .terraform
-    } else if root["service"] != nil, provider?.text == "aws" {
+    } else if root["service"] != nil, root["provider"] != nil {
       self = .serverless
+    } else if CloudAssembly.isManifest(root) {
+      self = .cloudAssembly
     } else if root["from"] != nil {
       self = .overlay
     } else {
@@ -59,23 +76,10 @@ enum InfrastructureFormat {
       case "a"..."z", "A"..."Z":
         if words.contains(where: { line.starts(with: $0.utf8) }) { return true }
         isPlain = true
-      default: return words.contains { has($0, bytes) }
+      default: return words.contains(where: RawText(bytes).contains)
       }
     }
     return false
-  }
-
-  private static func has(_ word: String, _ bytes: [UInt8]) -> Bool {
-    let word = Array(word.utf8)
-    let (first, count) = (word[0], bytes.count)
-    return bytes.withUnsafeBufferPointer { buffer in
-      var index = 0
-      while index < count {
-        if buffer[index] == first, buffer[index...].starts(with: word) { return true }
-        index += 1
-      }
-      return false
-    }
   }
 }
 
@@ -89,7 +93,7 @@ extension ImportSummary.Format {
     case .statesLanguage: self = .statesLanguage
     case .terraform: self = .terraformPlan
     case .serverless: self = .serverless
-    case .terraformSource, .overlay, nil: return nil
+    case .terraformSource, .overlay, .cloudAssembly, nil: return nil
     }
   }
 }

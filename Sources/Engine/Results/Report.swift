@@ -39,7 +39,7 @@ public struct Report: Equatable, Sendable {
 
   /// The worst verdict of the graphs. A report that was cut short is never better than inconclusive.
   public var verdict: Verdict {
-    var worst = graphs.map { $0.verdict(failOn: failOn) }.max() ?? .pass
+    var worst = graphs.map { $0.verdict(failOn: failOn) }.max() ?? (skipped.isEmpty ? .pass : .inconclusive)
     if isStrict, skipped.contains(where: { !$0.isKnown }) { worst = max(worst, .fail) }
     return isComplete ? worst : max(worst, .inconclusive)
   }

@@ -65,7 +65,8 @@ struct CheckCommand: ParsableCommand {
   }
 
   private func run(_ kept: inout [String: Checked]) throws {
-    let designs = Notes(isSilent: output.quiet).designs(paths)
+    let found = Notes(isSilent: output.quiet).search(paths, jobs: work.jobs)
+    let designs = found.designs
     var files = TakenFiles(reading: designs.map(\.path) + baseline.inputs)
     let delivery = try Delivery(output, isVerbose: detail.verbose, sparing: &files)
     let desk = try baseline.open(for: paths, rules.options, sparing: &files)
@@ -83,6 +84,7 @@ struct CheckCommand: ParsableCommand {
     var report = Report(command: .check, seed: engine.seed, logs: engine.logs, failOn: verdict.failOn)
     report.isComplete = !limit.hasStopped
     report.rulesOff = rules.off
+    report.skipped = found.skipped
     line.erase()
     for design in checked.compactMap({ $0 }) {
       var graph = design.report
@@ -143,7 +145,7 @@ struct CheckCommand: ParsableCommand {
       case .unreadable(let report):
         return Checked(report: report, part: GraphPart(rest: report))
       case .text(let bytes, let file):
-        let loaded = Lab.load(bytes, file: file)
+        let loaded = paths[position].load(bytes, file: file)
         let saved = Regressions.runs(beside: paths[position])
         let share = shard.map { Share($0.number, of: $0.count, design: position) } ?? .everything
         let part = Lab.part(of: loaded, options, share, regressions: saved, crew: crews.faults) { status in

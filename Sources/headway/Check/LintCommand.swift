@@ -41,13 +41,15 @@ struct LintCommand: ParsableCommand {
   }
 
   private func lint() throws {
-    let designs = Notes(isSilent: output.quiet).designs(paths)
+    let found = Notes(isSilent: output.quiet).search(paths)
+    let designs = found.designs
     var files = TakenFiles(reading: designs.map(\.path) + baseline.inputs)
     let delivery = try Delivery(output, isVerbose: detail.verbose, sparing: &files)
     let desk = try baseline.open(for: paths, rules.options, sparing: &files)
     let options = rules.options
     var report = Report(command: .lint, seed: 1, logs: .replicated, failOn: verdict.failOn)
     report.rulesOff = rules.off
+    report.skipped = found.skipped
     let names = FileNames(designs)
     for path in designs {
       guard Interruption.signal == nil else {
@@ -56,7 +58,7 @@ struct LintCommand: ParsableCommand {
       }
       switch GraphInput.read(path, among: names) {
       case .unreadable(let unreadable): report.graphs.append(unreadable)
-      case .text(let bytes, let file): report.graphs.append(Lab.lint(Lab.load(bytes, file: file), options))
+      case .text(let bytes, let file): report.graphs.append(Lab.lint(path.load(bytes, file: file), options))
       }
     }
     if strictness.strict { report.makeStrict() }

@@ -11,8 +11,8 @@ enum Regressions {
   /// What cannot be read may be anybody's: each graph beside it tells of it. Only a folder that does not exist has
   /// nothing to say.
   static func runs(beside graph: GraphPaths.Resolved, listing: GraphPaths.Listing = GraphPaths.entries) -> [SavedRun] {
-    guard case .file(let path) = graph else { return [] }
-    let name = GraphPaths.name(of: path)
+    if case .failure = graph { return [] }
+    let (path, name) = (graph.path, GraphPaths.name(of: graph.path))
     let saved: [String]
     do throws(InputFile.Failure) {
       saved = try files(beside: path, listing: listing)

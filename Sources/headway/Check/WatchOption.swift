@@ -7,7 +7,7 @@ struct WatchOption: ParsableArguments {
 
   /// Does the work once, or again and again.
   ///
-  /// - Parameter work: gets the files that changed since the last time.
+  /// - Parameter work: gets the designs with a file that changed since the last time.
   func repeating(
     _ paths: [String], _ baseline: BaselineArguments, isSilent: Bool, _ work: ([String]) throws -> Void
   ) throws {
@@ -17,12 +17,11 @@ struct WatchOption: ParsableArguments {
     }
     // Before the work: what changes while it is done counts.
     var files = FileWatch(paths, and: baseline.inputs)
-    var changed: [String] = []
     var isFirst = true
     while true {
       var status: Int32 = 0
       do {
-        try work(changed)
+        try work(files.takeOutdated())
       } catch let failure as CommandFailure {
         // What is wrong from the start does not mend itself; later it may be a file that is being written.
         if isFirst, failure.message != nil || failure.status > 3 { throw failure }
@@ -31,10 +30,9 @@ struct WatchOption: ParsableArguments {
       }
       isFirst = false
       if !isSilent { Console.message("watching; press Ctrl-C to stop") }
-      guard let next = files.next() else {
+      guard let changed = files.next() else {
         throw CommandFailure.verdict(Interruption.signal.map { 128 + $0 } ?? status)
       }
-      changed = next
       if !isSilent { Console.message("\nchanged: \(changed.map(GraphPaths.shown).joined(separator: ", "))") }
     }
   }

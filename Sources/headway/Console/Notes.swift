@@ -6,15 +6,28 @@ struct Notes {
   let isSilent: Bool
 
   /// Finds the designs that a command is about, and tells of what looks like one in a folder and is not taken.
+  func search(_ arguments: [String], jobs: Int? = nil) -> DesignSearch {
+    let search = DesignSearch(arguments, jobs: jobs)
+    let named = Set(arguments.map(GraphPaths.place))
+    func tell(of all: [String], _ reason: String) {
+      let paths = Set(all.filter { !named.contains(GraphPaths.place(of: $0)) }).sorted()
+      guard !isSilent, !paths.isEmpty else { return }
+      let names = paths.prefix(3).map { "'\(Self.oneLine(GraphPaths.shown($0)))'" }.joined(separator: ", ")
+      Console.message("note: skipped \(names)\(paths.count > 3 ? " and \(paths.count - 3) more" : ""); \(reason)")
+    }
+    tell(of: search.scan.leftOut, "a folder scan reads no plans, no links to folders, and designs only from *.yaml")
+    tell(of: search.scan.ignored, "a design that git ignores, or in `vendor`, is read only if you name it")
+    return search
+  }
+
+  /// As `search`, for a command whose report has no place for the infrastructure that cannot be read.
   func designs(_ arguments: [String]) -> [GraphPaths.Resolved] {
-    var leftOut: [String] = []
-    let designs = GraphPaths.resolve(arguments, leftOut: { leftOut.append($0) })
-    guard !isSilent, !leftOut.isEmpty else { return designs }
-    let names = leftOut.sorted().prefix(3).map { "'\(Self.oneLine(GraphPaths.shown($0)))'" }.joined(separator: ", ")
-    let more = leftOut.count > 3 ? " and \(leftOut.count - 3) more" : ""
-    Console.message(
-      "note: skipped \(names)\(more); a folder scan reads *.yaml files and follows no links to folders")
-    return designs
+    let search = search(arguments)
+    for input in search.skipped where !isSilent {
+      Console.message(Self.oneLine("note: skipped '\(input.path)': \(input.reason)"))
+    }
+    guard search.designs.isEmpty else { return search.designs }
+    return arguments.map { .failure(path: $0, message: "none of the infrastructure below it can be read") }
   }
 
   func tell(_ graph: GraphReport) {

@@ -38,7 +38,7 @@ struct CouplingCommand: ParsableCommand {
     let designs = paths.map { path in
       switch GraphInput.read(path, among: names) {
       case .unreadable(let report): CoupledDesign(unreadable: report)
-      case .text(let bytes, let file): CoupledDesign(Lab.load(bytes, file: file))
+      case .text(let bytes, let file): CoupledDesign(path.load(bytes, file: file))
       }
     }
     for design in designs { Notes(isSilent: output.place.quiet).tell(design.design) }

@@ -1,4 +1,6 @@
 import Glibc
+import Primitives
+import Results
 import SystemPackage
 
 /// Tells when a file of a command's arguments is another one. It looks at their stamps twice a second: notices of the
@@ -18,9 +20,12 @@ struct FileWatch {
   /// What else decides the result: a baseline.
   private let others: [String]
   private var stamps: [String: Stamp] = [:]
-  /// The other files that the designs are made of, and the stamps of files and folders when they were looked for.
-  private var parts: [String] = []
-  private var surroundings: [Stamp?] = []
+  /// The files of each design, its own first, and the files that were skipped.
+  private var files: [[String]] = []
+  /// All that decides which files those are, with the stamps that it had when they were looked for.
+  private var surroundings: [(path: String, stamp: Stamp?)]?
+  /// The designs whose files changed since `takeOutdated`.
+  private var outdated: Set<String> = []
 
   private static let pause: Int32 = 500
 
@@ -45,22 +50,36 @@ struct FileWatch {
     }
   }
 
+  /// The paths of the designs that have to be checked again.
+  mutating func takeOutdated() -> [String] {
+    defer { outdated = [] }
+    return outdated.sorted()
+  }
+
+  /// Finding the files takes reading the designs, which is too much for every look.
+  private mutating func findFiles() {
+    if surroundings?.allSatisfy({ Self.stamp(of: $0.path, withRuns: false) == $0.stamp }) == true { return }
+    // Stamps from before the reading, so that a change during it counts.
+    let before = (surroundings ?? []).map { ($0.path, Self.stamp(of: $0.path, withRuns: false)) }
+    let known = Dictionary(before) { first, _ in first }
+    let search = DesignSearch(arguments)
+    let designs = search.designs.map { ($0.path, $0.found ?? FoundDesign(at: $0.path, scanned: nil)) }
+    files = designs.map { [$0] + ($1?.parts ?? []) } + search.scan.skipped.map { [$0.path] }
+    let paths = arguments + search.scan.visited + designs.flatMap { $1?.dependencies ?? [] }
+    surroundings = paths.withoutRepeats.map { ($0, known[$0] ?? Self.stamp(of: $0, withRuns: false)) }
+  }
+
   private mutating func changes() -> [String] {
-    let designs = GraphPaths.resolve(arguments).map(\.path)
-    // Finding the parts takes reading the designs, which is too much for every look.
-    let folders = Set((designs + parts).map { String($0[..<($0.lastIndex(of: "/") ?? $0.startIndex)]) })
-    let surroundings = (designs + parts + folders.sorted()).map { Self.stamp(of: $0.isEmpty ? "." : $0) }
-    if surroundings != self.surroundings {
-      self.parts = Set(designs.flatMap { TemplateFolder(of: $0).parts(withOverlay: true) }).subtracting(designs)
-        .sorted()
-      self.surroundings = surroundings
-    }
-    let paths = designs + parts + others
+    let before = files
+    findFiles()
+    let paths = (files.flatMap(\.self) + others).withoutRepeats
     var found: [String: Stamp] = [:]
     for path in paths { found[path] = Self.stamp(of: path) }
     let gone = stamps.keys.filter { found[$0] == nil }.sorted()
     let changed = paths.filter { found[$0] != nil && stamps[$0] != found[$0] } + gone
     stamps = found
+    let all = Set(changed)
+    outdated.formUnion((before + files).filter { $0.contains(where: all.contains) }.map { $0[0] })
     return changed
   }
 
@@ -70,12 +89,12 @@ struct FileWatch {
     return Interruption.signal == nil && hasReader
   }
 
-  private static func stamp(of path: String) -> Stamp? {
+  private static func stamp(of path: String, withRuns: Bool = true) -> Stamp? {
     guard let status = try? Stat(path) else { return nil }
     return Stamp(
       // Of the last change of the file or of who may read it.
       file: status.inode, size: status.size, seconds: status.st_ctim.tv_sec, nanoseconds: status.st_ctim.tv_nsec,
-      saved: savedRuns(beside: path))
+      saved: withRuns ? savedRuns(beside: path) : [])
   }
 
   private static func savedRuns(beside path: String) -> [String] {

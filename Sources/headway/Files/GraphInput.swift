@@ -15,6 +15,8 @@ enum GraphInput {
     switch resolved {
     case .failure(_, let message):
       return .unreadable(report(file, "cannot read this folder: \(message)", hint: nil))
+    case .found(let design):
+      return .text(bytes: design.bytes, file: file)
     case .file(let path):
       do {
         let bytes = try InputFile.read(path, limit: sizeLimit)

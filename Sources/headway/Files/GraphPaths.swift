@@ -1,18 +1,29 @@
 import Glibc
+import Infrastructure
+import LabEngine
 import SystemPackage
 import Text
 
-/// The files that the GRAPH arguments of a command name, in the order in which they are checked.
+/// Paths of designs, and the folders that they lie in.
 enum GraphPaths {
   /// Where one argument led to: files, or the reason why there are none.
   enum Resolved: Equatable {
     case file(path: String)
+    case found(FoundDesign)
     case failure(path: String, message: String)
 
     var path: String {
       switch self {
       case .file(let path), .failure(let path, _): path
+      case .found(let design): design.path
       }
+    }
+
+    var found: FoundDesign? { if case .found(let design) = self { design } else { nil } }
+
+    /// Loads what `GraphInput.read` gave, unless the scan has done so.
+    func load(_ bytes: [UInt8], file: String) -> LoadedGraph {
+      found.flatMap { $0.loaded.file == file ? $0.loaded : nil } ?? Lab.load(bytes, file: file)
     }
   }
 
@@ -20,36 +31,15 @@ enum GraphPaths {
   /// administrator cannot read.
   typealias Listing = (String) throws(InputFile.Failure) -> [String]
 
-  /// Folders become every `*.yaml` below them, in path order. A file that is named twice is taken once, however it is
-  /// spelled. What cannot be looked into is a failure at its place: a design that nobody saw must not count as one that
-  /// passed.
-  ///
-  /// - Parameter leftOut: told of whatever in a folder looks like designs and is not taken.
-  static func resolve(
-    _ arguments: [String], listing: Listing = entries, leftOut: (String) -> Void = { _ in }
-  ) -> [Resolved] {
-    var seen: Set<String> = []
-    var result: [Resolved] = []
-    func add(_ resolved: Resolved) {
-      // By the folder as it lies on the disk: behind a link `..` leads elsewhere than the path reads.
-      let folder = folder(of: resolved.path)
-      let place = real(folder.isEmpty ? "." : folder).map { "\($0)/\(name(of: resolved.path))" }
-      if seen.insert(place ?? resolved.path).inserted { result.append(resolved) }
-    }
-    for argument in arguments {
-      guard isFolder(argument) else {
-        add(.file(path: argument))
-        continue
-      }
-      let found = TemplateFolder.withoutParts(below(argument, listing, leftOut))
-      if found.isEmpty {
-        let message = "there is no *.yaml file below this folder; pass *.tf and *.json files by name"
-        result.append(.failure(path: argument, message: message))
-      }
-      found.forEach(add)
-    }
-    return result
+  /// The same for every spelling of a path. The folder is as it lies on the disk: behind a link, `..` leads elsewhere
+  /// than the path reads.
+  static func place(of path: String) -> String {
+    let folder = folder(of: path)
+    return real(folder.isEmpty ? "." : folder).map { "\($0)/\(name(of: path))" } ?? path
   }
+
+  /// The order of paths in reports.
+  static func precedes(_ left: String, _ right: String) -> Bool { left.utf8.lexicographicallyPrecedes(right.utf8) }
 
   /// Relative to the current folder. Of an absolute path that leads elsewhere only the last component: the way there
   /// differs from machine to machine, and reports do not.
@@ -97,9 +87,14 @@ enum GraphPaths {
     return names.filter { !$0.hasPrefix(".") }.map { prefix + $0 }
   }
 
-  /// Every `*.yaml` below a folder, in path order; what cannot be looked into is left out.
+  /// Every `*.yaml` and every template below a folder, in path order; what cannot be looked into is left out.
   static func designs(below folder: String, listing: Listing = entries) -> [String] {
-    below(folder, listing) { _ in }.compactMap { if case .file(let path) = $0 { path } else { nil } }
+    FolderWalk(folder, listing: listing).files.filter { path in
+      if path.hasSuffix(".yaml") { return true }
+      guard path.hasSuffix(".yml") || path.hasSuffix(".template.json") else { return false }
+      return (try? InputKind(named: name(of: path)) { try InputFile.read(path, limit: GraphInput.sizeLimit) })
+        == .template
+    }
   }
 
   /// Without links, and absolute; nil for a path that leads nowhere.
@@ -141,33 +136,8 @@ enum GraphPaths {
 
   static func isFolder(_ path: String) -> Bool { (try? Stat(path).type) == .directory }
 
-  private static func below(_ folder: String, _ listing: Listing, _ leftOut: (String) -> Void) -> [Resolved] {
-    var found: [Resolved] = []
-    var folders = [folder.hasSuffix("/") ? String(folder.dropLast()) : folder]
-    while let folder = folders.popLast() {
-      do throws(InputFile.Failure) {
-        for entry in try listing(folder.isEmpty ? "/" : folder) where !entry.hasPrefix(".") {
-          let path = "\(folder)/\(entry)"
-          if try fileType(of: path) == .directory {
-            if entry != Regressions.folder, !TemplateFolder.isAsset(path) { folders.append(path) }
-          } else if isFolder(path) {
-            // A symbolic link could lead back up, and the walk would never end.
-            leftOut(path)
-          } else if entry.hasSuffix(".yaml") || TemplateFolder.isTemplate(inFolder: path) {
-            found.append(.file(path: path))
-          } else if [".yaml", ".yml"].contains(where: entry.lowercased().hasSuffix) {
-            leftOut(path)
-          }
-        }
-      } catch {
-        found.append(.failure(path: folder, message: error.message))
-      }
-    }
-    return found.sorted { $0.path.utf8.lexicographicallyPrecedes($1.path.utf8) }
-  }
-
   /// The file type, without following a symbolic link; nil if the path does not exist.
-  private static func fileType(of path: String) throws(InputFile.Failure) -> FileType? {
+  static func fileType(of path: String) throws(InputFile.Failure) -> FileType? {
     do {
       return try Stat(path, followTargetSymlink: false).type
     } catch {
@@ -191,7 +161,7 @@ enum GraphPaths {
     }
     // The end of a folder and a failure look the same but for this.
     guard errno == 0 else { throw InputFile.Failure(Errno.last) }
-    return names.sorted { $0.utf8.lexicographicallyPrecedes($1.utf8) }
+    return names.sorted(by: precedes)
   }
 
   // MARK: Paths

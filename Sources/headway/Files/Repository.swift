@@ -6,7 +6,7 @@ import SystemPackage
 /// does, and else below the design's own folder.
 struct Repository {
   /// The design's folder and the repository's top folder, both without symbolic links; nil if there is no such folder.
-  private let place: (folder: FilePath, root: FilePath)?
+  let place: (folder: FilePath, root: FilePath)?
 
   /// - Parameter scanned: the folder argument below which the design was found.
   init(around folder: String, scanned: String? = nil) {
@@ -21,13 +21,18 @@ struct Repository {
   /// Resolves a path from the design's folder; nil if it leads outside, even through a symbolic link.
   func path(of name: String) -> String? {
     guard let place, let real = GraphPaths.real("\(place.folder.string)/\(name)") else { return nil }
+    return contains(real) ? real : nil
+  }
+
+  /// - Parameter real: an absolute path without symbolic links.
+  func contains(_ real: String) -> Bool {
     var inner = FilePath(real)
     // `.git` may hold credentials, and a saved run contains every file that was read.
-    return inner.removePrefix(place.root) && !inner.components.contains(".git") ? real : nil
+    return place.map { inner.removePrefix($0.root) } == true && !inner.components.contains(".git")
   }
 
   /// The nearest folder with a `.git`, which is a file in a submodule or a linked work tree.
-  static func workTree(around folder: FilePath) -> FilePath? {
+  private static func workTree(around folder: FilePath) -> FilePath? {
     var folder = folder
     while !GraphPaths.exists(folder.appending(".git").string) {
       guard folder.removeLastComponent() else { return nil }

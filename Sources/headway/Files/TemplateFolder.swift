@@ -6,20 +6,30 @@ import Results
 struct TemplateFolder {
   private let path: String
   private let folder: String
+  private let scanned: String?
 
-  init(of path: String) {
-    self.path = path
+  /// - Parameter scanned: the folder argument below which the file was found.
+  init(of path: String, scanned: String? = nil) {
+    (self.path, self.scanned) = (path, scanned)
     folder = GraphPaths.folder(of: path)
   }
 
   /// The file and all files that it references, as one text for `Lab.load`; nil for a standalone graph file.
-  func bundle(_ bytes: [UInt8], withOverlay: Bool = true) -> [UInt8]? {
-    let repository = Repository(around: folder)
-    return Lab.bundle(bytes, named: GraphPaths.name(of: path), withOverlay: withOverlay) { name in
-      repository.path(of: name).flatMap { try? InputFile.read($0, limit: GraphInput.sizeLimit) }
+  func bundle(_ bytes: [UInt8], withOverlay: Bool = true) -> [UInt8]? { read(bytes, withOverlay: withOverlay).bundle }
+
+  /// The bundle, and the paths of all files and folders that were looked for, whether they exist or not.
+  func read(_ bytes: [UInt8], withOverlay: Bool = true) -> (bundle: [UInt8]?, dependencies: [String]) {
+    let repository = Repository(around: folder, scanned: scanned)
+    var asked: Set<String> = []
+    let bundle = Lab.bundle(bytes, named: GraphPaths.name(of: path), withOverlay: withOverlay) { name in
+      asked.insert(name)
+      return repository.path(of: name).flatMap { try? InputFile.read($0, limit: GraphInput.sizeLimit) }
     } list: { name in
-      repository.path(of: name).flatMap { try? GraphPaths.entries(of: $0) } ?? []
+      asked.insert(name.isEmpty ? "." : name)
+      // Terraform ignores hidden files, such as the lock files of editors.
+      return repository.path(of: name).flatMap { try? GraphPaths.entries(of: $0) }?.filter { !$0.hasPrefix(".") } ?? []
     }
+    return (bundle, asked.sorted().map { folder + $0 })
   }
 
   /// Loads the infrastructure file without its overlay; nil for another kind of file. Throws if the file has an error.
@@ -34,29 +44,6 @@ struct TemplateFolder {
   /// The paths of the files that the design consists of, other than the one at `path`.
   func parts(withOverlay: Bool) -> [String] {
     bundle(withOverlay: withOverlay).map(Lab.files(inBundle:))?.dropFirst().map { folder + $0 } ?? []
-  }
-
-  /// True for an infrastructure template that a scan for designs includes although it is not named `*.yaml`.
-  static func isTemplate(inFolder path: String) -> Bool {
-    if path.hasSuffix(".yml") {
-      return (try? InputFile.read(path, limit: GraphInput.sizeLimit)).map(Lab.isTemplate) ?? false
-    }
-    return path.hasSuffix(".template.json") && GraphPaths.absolute(path).contains("/cdk.out/")
-  }
-
-  /// True for a folder of function code, which the AWS CDK writes beside its templates.
-  static func isAsset(_ path: String) -> Bool {
-    GraphPaths.name(of: path).hasPrefix("asset.") && GraphPaths.absolute(path).contains("/cdk.out/")
-  }
-
-  /// Removes the files that another found file loads as its parts, such as nested stacks or an overlay's templates.
-  static func withoutParts(_ found: [GraphPaths.Resolved]) -> [GraphPaths.Resolved] {
-    var parts: Set<String> = []
-    // If files reference each other, the first is kept, and loading it reports the cycle.
-    for file in found where !parts.contains(file.path) {
-      parts.formUnion(Self(of: file.path).parts(withOverlay: false))
-    }
-    return found.filter { !parts.contains($0.path) }
   }
 
   private func bundle(withOverlay: Bool) -> [UInt8]? {

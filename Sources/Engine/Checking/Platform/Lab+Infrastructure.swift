@@ -11,7 +11,7 @@ extension Lab {
   /// Packs an infrastructure file or its overlay, with the files it references, into one text; nil for other files.
   ///
   /// - Parameters:
-  ///   - read: reads a file by its path below the first file's folder.
+  ///   - read: reads a file by its path from the first file's folder, which may begin with `..`.
   ///   - list: returns the sorted names in such a folder.
   public static func bundle(
     _ bytes: [UInt8], named name: String, withOverlay: Bool = true, read: @escaping (String) -> [UInt8]?,
@@ -19,8 +19,6 @@ extension Lab {
   ) -> [UInt8]? {
     Infrastructure.bundle(bytes, named: name, withOverlay: withOverlay, read: read, list: list)
   }
-
-  public static func isTemplate(_ bytes: [UInt8]) -> Bool { Infrastructure.isTemplate(bytes) }
 
   /// The file paths in a bundle (an infrastructure file packed with the files it references), the main file first.
   public static func files(inBundle bytes: [UInt8]) -> [String] { Infrastructure.files(inBundle: bytes) }

@@ -1,0 +1,134 @@
+import Documents
+import GraphFile
+import Text
+
+/// What a file that a scan of folders meets is to Headway. It is decided on the raw text, so that it holds for a file
+/// with a syntax error too.
+public enum InputKind: Equatable, Sendable {
+  case design, overlay
+  /// CloudFormation, SAM, or a `serverless.yml` for any cloud.
+  case template
+  case stateMachine, terraformSource, terraformPlan
+  /// The `manifest.json` of a cloud assembly, which `cdk synth` writes.
+  case cdkAssembly
+  /// The `cdk.json` of an application, with the folder that `cdk synth` writes to.
+  case cdkApplication(output: String)
+  /// Infrastructure in a format that is not read.
+  case unsupported(reason: String, hint: String?)
+  case other
+
+  private static let dataEndings = [".yaml", ".yml", ".json", ".template"]
+  private static let generatorEndings = [".j2", ".jinja", ".jinja2"]
+  private static let serverlessScripts = ["ts", "js", "mjs", "cjs", "mts"].map { "serverless." + $0 }
+
+  /// False if the name alone tells that a file is `other`.
+  public static func mayMatter(_ name: String) -> Bool {
+    let name = name.lowercased()
+    return endings.contains { name.hasSuffix($0) } || serverlessScripts.contains(name) || name == "sst.config.ts"
+  }
+
+  private static let endings = dataEndings + generatorEndings + [".tf", ".bicep", "terragrunt.hcl"]
+
+  /// - Parameter read: gives the file's content, if that is needed.
+  public init<Failure>(named name: String, read: () throws(Failure) -> [UInt8]) throws(Failure) {
+    if let kind = Self(named: name) {
+      self = kind
+    } else {
+      self.init(named: name, bytes: try read())
+    }
+  }
+
+  private init?(named name: String) {
+    let plan = "check a plan instead: `terraform show -json plan.bin >plan.json`"
+    switch name {
+    case _ where name.hasSuffix(".tf"): self = .terraformSource
+    case _ where name.hasSuffix(".tf.json"): self = .unsupported(reason: "Terraform in JSON is not read", hint: plan)
+    case _ where name.hasSuffix(".bicep"): self = .unsupported(reason: "Bicep is not read", hint: nil)
+    case "terragrunt.hcl": self = .unsupported(reason: "the inputs of Terragrunt are not read", hint: plan)
+    case "cdktf.json": self = .unsupported(reason: "the CDK for Terraform is not read", hint: plan)
+    case "Pulumi.yaml", "Pulumi.yml": self = .unsupported(reason: "Pulumi is not read", hint: nil)
+    case "sst.config.ts": self = .unsupported(reason: "SST is not read", hint: nil)
+    default: return nil
+    }
+  }
+
+  private init(named name: String, bytes: [UInt8]) {
+    let text = RawText(bytes)
+    if Self.serverlessScripts.contains(name) {
+      let hint = "write the configuration out: `serverless print >serverless.printed.yml`"
+      let isConfiguration = text.contains("service") && text.contains("provider")
+      self = isConfiguration ? .unsupported(reason: "Headway executes no code", hint: hint) : .other
+      return
+    }
+    let keys = text.topLevelKeys
+    let kind = Self(keys: keys, text)
+    if Self.generatorEndings.contains(where: name.hasSuffix) {
+      let isRead = [.template, .stateMachine].contains(kind)
+      self = isRead ? .unsupported(reason: "Jinja is not rendered", hint: "check the rendered file") : .other
+    } else if name == Infrastructure.overlayName, kind == .other {
+      self = keys.contains("from") ? .overlay : .design
+    } else if name == "cdk.json", keys.contains("app") {
+      self = .cdkApplication(output: TemplateFiles.parse(bytes)?["output"]?.text ?? "cdk.out")
+    } else if kind == .other, ["serverless.yml", "serverless.yaml"].contains(name), !keys.isEmpty {
+      self = .unsupported(reason: "it has no `service` with a `provider`; components are not read", hint: nil)
+    } else if kind == .other, [".yaml", ".yml"].contains(where: name.lowercased().hasSuffix) {
+      self = Self(designKeys: keys, text)
+    } else {
+      self = kind
+    }
+  }
+
+  private init(keys: [String], _ text: RawText) {
+    func has(_ wanted: String...) -> Bool { wanted.allSatisfy(keys.contains) }
+    if has("AWSTemplateFormatVersion") || has("Resources") && text.contains("AWS::") || has("service", "provider") {
+      self = .template
+    } else if has("StartAt", "States") {
+      self = .stateMachine
+    } else if has("format_version", "planned_values") || has("format_version", "values") {
+      self = .terraformPlan
+    } else if has("version", "artifacts"), text.contains(CloudAssembly.stackType) {
+      self = .cdkAssembly
+    } else if has("$schema", "resources"), text.contains("eploymentTemplate.json") {
+      self = .unsupported(reason: "templates of Azure Resource Manager are not read", hint: nil)
+    } else {
+      self = .other
+    }
+  }
+
+  // MARK: Designs
+
+  /// The top-level keys of a graph file that few other tools use.
+  private static let ownKeys = [
+    "nodes", "channels", "scenarios", "expect", "budgets", "horizon", "max_outage", "headway",
+  ]
+  private static let commonKeys = ["name", "summary", "from", "parameters", "logs", "workflow", "network", "allow"]
+  private static let foreignKeys = ["apiVersion", "openapi", "swagger", "asyncapi"]
+
+  /// Tells a design, however misspelt, from the YAML of tools that share some of its keys.
+  private init(designKeys keys: [String], _ text: RawText) {
+    var names = NearestName()
+    let all = Self.ownKeys + Self.commonKeys
+    let known = keys.prefix(200).compactMap { all.contains($0) ? $0 : names.nearest(to: $0, among: all, mostEdits: 2) }
+    let (own, unknownCount) = (Set(known).intersection(Self.ownKeys), keys.count - known.count)
+    let isDesign: Bool
+    if known.isEmpty || keys.contains(where: Self.foreignKeys.contains) {
+      isDesign = false
+    } else if known.contains("from"), known.count >= unknownCount,
+      (Self.dataEndings + [".tf", "cdk.out"]).contains(where: text.contains)
+    {
+      self = .overlay
+      return
+    } else if unknownCount == 0, own.contains("nodes") || own.contains("headway") {
+      isDesign = true
+    } else if own.count > 1, known.count > unknownCount {
+      isDesign = true
+    } else {
+      let words = ["do:", "trigger:", "handlers:", "kind: client", "kind: service", "kind: store", "kind: queue"]
+      let evidence = words.count(where: text.contains)
+      isDesign =
+        own.contains("nodes")
+        ? evidence > 0 : evidence > 1 && known.count >= unknownCount && !known.contains("parameters")
+    }
+    self = isDesign || !keys.isEmpty && text.contains("=headway.schema.json") ? .design : .other
+  }
+}

@@ -13,9 +13,12 @@ public struct ImportedDesign {
   let hasGoals: Bool
   /// The findings about cloud features that a design graph cannot express, such as filters and task tokens.
   let importerFindings: [Finding]
+  private let formats: [ImportSummary.Format]
 
-  public init(_ graph: Graph, _ sources: SourceMap, hasGoals: Bool, remarks: [Diagnostic]) {
-    (design, self.sources, self.hasGoals) = (Design(graph), sources, hasGoals)
+  public init(
+    _ graph: Graph, _ sources: SourceMap, hasGoals: Bool, remarks: [Diagnostic], formats: [ImportSummary.Format] = []
+  ) {
+    (design, self.sources, self.hasGoals, self.formats) = (Design(graph), sources, hasGoals, formats)
     importerFindings = remarks.filter { $0.severity != .note }.map { remark in
       var finding = Finding(
         remark.subject, remark.message, at: .text(remark.span), names: remark.names, code: remark.code,
@@ -27,6 +30,17 @@ public struct ImportedDesign {
 
   var graph: Graph { design.graph }
   var index: GraphIndex { design.index }
+
+  // MARK: Words
+
+  /// The format of the file in which a place stands.
+  func format(at place: Place) -> ImportSummary.Format {
+    let line = sources.span(of: place).line
+    return ImportSummary.Format(of: sources.source.parts.last { $0.firstLine <= line }?.name ?? "", among: formats)
+  }
+
+  /// The name of a setting in the format of the file in which `place` stands.
+  func word(_ setting: PlatformSetting, at place: Place) -> String { setting.name(in: format(at: place)) }
 
   // MARK: Origins
 
@@ -41,6 +55,11 @@ public struct ImportedDesign {
 
   /// False for a channel that the infrastructure files refer to but do not declare, so its settings are unknown.
   func isConfigured(_ channel: ChannelID) -> Bool { sources.origin(at: ["channels", graph[channel].name]) != .guess }
+
+  /// True for the events of schedules, logs and alarms, which the importer marks with a guessed `redrive`.
+  func carriesNoWork(_ channel: Channel) -> Bool {
+    channel.productFacts.isInvocationQueue && isGuess(.path(["channels", channel.name, "redrive"]))
+  }
 
   /// The location of the Lambda event source mapping that feeds a consumer, or of one of its keys. In a node that is
   /// also called, the mappings are the first entry of a trigger list.
@@ -67,7 +86,7 @@ public struct ImportedDesign {
     guard node.kind == .function, let origin = sources.origin(at: ["nodes", node.name, "max_runtime"]) else {
       return nil
     }
-    return node.maxRuntime.map { ($0, words($0, isDefault: origin != .fact)) }
+    return node.maxRuntime.map { ($0, words($0, isDefault: origin == .providerDefault)) }
   }
 
   /// A duration as text in seconds, the unit of template properties; in milliseconds if seconds are not exact.

@@ -16,6 +16,7 @@ extension ImportedDesign {
       let first = readers.prefix(graph[channel].kind == .queue ? 1 : 0)
       return first.compactMap(unknownSettings) + first.compactMap(fewDeliveries)
         + [overtaken(channel)].compactMap { $0 } + readers.compactMap(newExecution)
+        + readers.compactMap { LeaseTooShort.note(on: $0, in: self) }
     } + late
   }
 
@@ -31,7 +32,8 @@ extension ImportedDesign {
   private func fewDeliveries(_ reading: Consumption) -> Finding? {
     let (name, product) = (reading.channel.name, reading.channel.productFacts)
     let advised = reading.node.kind == .function ? product.fewestDeliveriesToFunction : nil
-    guard let limit = reading.limit, limit.then == .park, limit.deliveries < advised ?? 2, !product.isInvocationQueue
+    guard let limit = reading.limit, limit.then == .park, limit.deliveries < advised ?? 2, !product.isInvocationQueue,
+      !isGuess(.channel(reading.reader.channel, key: "max_deliveries"))
     else { return nil }
     return Finding(
       name,
@@ -72,7 +74,7 @@ extension ImportedDesign {
       machine.name,
       "`\(machine.name)` times out after \(words(timeout)), and `\(worker.name)` may run for \(runtime.words): "
         + "its response can come too late",
-      at: .step(step, key: "timeout"), fix: "make the state's timeout longer than the function's")
+      at: .step(step, key: "timeout"), fix: "make the state's `TimeoutSeconds` longer than the function's timeout")
   }
 
   /// The timeout of a step, and the node that it waits for.

@@ -23,6 +23,8 @@ struct Catalog {
   /// The values of CloudFormation exports and nested stack outputs, by the id that references use for them.
   var outputs: [String: Item] = [:]
   var groups = TerraformGroups()
+  /// The values that a Terraform root passes to what is not read: the inputs of such modules, and names in its outputs.
+  var handedOver: [Item] = []
   private var positions: [String: Int] = [:]
   private var deployedNames: [String: [Int]] = [:]
   private var types: [String: [Int]] = [:]

@@ -8,10 +8,12 @@ struct Flow {
     case channel(String)
   }
 
+  private let design: PlatformDesign
   private var arcs: [Vertex: [Vertex]] = [:]
 
   /// Builds the graph from the edges that the infrastructure files state for certain.
   init(_ design: PlatformDesign) {
+    self.design = design
     for (from, to) in design.forwards { arcs[.channel(from), default: []].append(.channel(to)) }
     for channel in design.channels.pairs {
       let own = Vertex.channel(channel.name)
@@ -29,11 +31,21 @@ struct Flow {
     let targets = Self.targets(of: step, messages: "send", "publish")
     var (open, seen) = (targets, Set<Vertex>())
     while let vertex = open.popLast() {
-      if vertex == .node(node) { return step["tx"]?.children.first }
+      if vertex == .node(node) {
+        noteLoop(step, of: node)
+        return step["tx"]?.children.first
+      }
       if seen.insert(vertex).inserted { open += arcs[vertex] ?? [] }
     }
     arcs[.node(node), default: []] += targets
     return step
+  }
+
+  private func noteLoop(_ step: Item, of node: String) {
+    guard let bucket = step["tx"]?.children.first?["write"]?.text, design.unfiltered.contains(bucket) else { return }
+    design.files.caution(
+      "`\(node)` may write to the bucket `\(bucket)`, whose events start it: each write can start it again, without end",
+      at: step, hint: "write to another bucket, or restrict the notification to a prefix or suffix")
   }
 
   /// Adds the edges of `publish` steps unless they form a cycle. Such edges are uncertain: event filters are ignored.

@@ -29,8 +29,10 @@ struct Permissions {
     "SESBulkTemplatedCrudPolicy_v2": "ses:sendemail", "StepFunctionsExecutionPolicy_v2": "states:startexecution",
     "S3FullAccessPolicy": "s3:putobject",
   ]
-  /// The other actions that imply a step or a trigger.
-  private static let otherActions = ["ses:sendemail", "states:sendtasksuccess", "sqs:receivemessage"]
+  /// The other actions that imply a step, a trigger or an owner of dead letters.
+  private static let otherActions = [
+    "ses:sendemail", "states:sendtasksuccess", "sqs:receivemessage", "sqs:startmessagemovetask",
+  ]
   private static let variants = [
     "sqs:sendmessage": ["sqs:sendmessagebatch"], "kinesis:putrecord": ["kinesis:putrecords"],
     "ses:sendemail": ["raw", "templated", "bulk", "bulktemplated"].map { "ses:send\($0)email" },

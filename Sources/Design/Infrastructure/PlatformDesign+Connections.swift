@@ -4,36 +4,10 @@ import Text
 
 /// Connects triggers to their targets: events, subscriptions, rules and APIs.
 extension PlatformDesign {
-  /// AWS services whose resources get no "not read" note: they do not affect reliability, or are read indirectly.
-  private static let silentServices = """
-    IAM Logs CloudWatch KMS SSM SecretsManager EC2 Route53 CertificateManager CloudFront WAFv2 ApplicationAutoScaling \
-    CodeDeploy XRay Budgets ECR CDK CloudFormation Lambda SQS SNS S3 Events Scheduler ApiGateway ApiGatewayV2 Kinesis \
-    StepFunctions AmazonMQ MSK ECS Cognito
-    """.pieces(" ").map { "AWS::\($0)::" }
-  private static let silentWords = """
-    Custom:: Serverless::LayerVersion Serverless::Connector _iam_ resource_group _project _namespace network subnet \
-    _vpc security_group random_ null_resource terraform_data local_file time_sleep service_account authorization_rule \
-    aws_cloudwatch_ aws_kms_ aws_ssm_ aws_secretsmanager_ aws_route aws_acm_ aws_cloudfront_ aws_wafv2_ aws_ecr_ \
-    aws_appautoscaling_ aws_lambda_ aws_sqs_ aws_sns_ aws_s3_ aws_api_gateway_ aws_apigatewayv2_ aws_ecs_ \
-    aws_internet_gateway aws_nat_gateway aws_eip aws_instance aws_xray_ aws_budgets_ aws_codedeploy_
-    """.pieces(" ")
-
   func connectAll() {
-    var unread = Parts()
     // Read SNS subscriptions first, because an event source mapping needs to know which topics feed its queue.
     for resource in catalog.all("AWS::SNS::Topic", "AWS::SNS::Subscription") { readSubscriptions(of: resource) }
-    for resource in catalog.resources where !connect(resource) && resource.kind == .other {
-      let type = resource.type
-      guard !Self.silentServices.contains(where: type.hasPrefix),
-        !Self.silentWords.contains(where: { type.contains($0) })
-      else { continue }
-      unread[type] = resource.key.list((unread[type]?.children ?? []) + [resource.key])
-    }
-    for type in unread.pairs {
-      let lines = type.value.children.map { String(files.line(of: $0)) }
-      let places = (lines.count == 1 ? "line " : "lines ") + lines.joined(separator: ", ")
-      files.note("the type \(type.key.kindText) is not read (\(places))", at: type.key)
-    }
+    noteOmissions(catalog.resources.filter { !connect($0) && $0.kind == .other })
   }
 
   /// Adds the triggers and subscriptions that a resource declares; false for a resource type that declares none.
@@ -56,11 +30,13 @@ extension PlatformDesign {
         rules.first { $0.values["Name"]?.text ?? "" == values["Rule"]?.text } ?? catalog.declared(values["Rule"]).first
       connect(target: values, of: rule?.values ?? values)
     case "AWS::Scheduler::Schedule":
-      if isEnabled(values) { enter(catalog.resolve(values.at("Target", "Arn"), .function), at: key) }
+      let cause = Invocation(schedule: values["ScheduleExpression"])
+      if isEnabled(values) { enter(catalog.resolve(values.at("Target", "Arn"), .function), at: key, for: cause) }
     case "AWS::IoT::TopicRule", "AWS::Logs::SubscriptionFilter":
-      for target in catalog.declared(values.without("LogGroupName", "Name")) where target.kind != .other {
-        enter(target, at: key)
+      for target in catalog.declared(values.without("LogGroupName", "Name", "FilterName")) where target.kind != .other {
+        enter(target, at: key, for: resource.type.contains("Logs") ? .monitoring(topic: nil) : .work)
       }
+    case "AWS::SES::ReceiptRule", "aws_ses_receipt_rule": receiveMail(values["Rule"] ?? values)
     case "AWS::Cognito::UserPool":
       for target in catalog.declared(values["LambdaConfig"]) where target.kind.isNode {
         enter(target, at: key, waits: true)
@@ -87,13 +63,17 @@ extension PlatformDesign {
     switch event.value["Type"]?.text ?? "" {
     case let type where type == "Api" || type == "HttpApi":
       let timeout = number("TimeoutInMillis", of: values, "ms") ?? key.word(type == "Api" ? "29s" : "30s")
-      enter(target, at: key, waits: target.kind == .function, timeout: timeout)
+      let waits = target.kind == .function || target.isExpress && awaitsMachines(api: values["RestApiId"])
+      enter(target, at: key, waits: waits, timeout: timeout)
     case "SQS", "MQ", "MSK", "SelfManagedKafka": map(values, to: target, at: key)
     case "Kinesis", "DocumentDB": map(values, from: .stream, to: target, at: key)
     case "DynamoDB": map(values, from: .table, to: target, at: key)
     case "SNS":
       guard let topic = source(values["Topic"], .topic, of: target) else { return }
-      guard let option = values["SqsSubscription"], !option.isOff else { return subscribe(target, to: topic, at: key) }
+      keepUndelivered(in: files.object(values["RedrivePolicy"]))
+      guard let option = values["SqsSubscription"], !option.isOff else {
+        return subscribe(target, to: topic, at: key, for: .monitoring(topic: topic))
+      }
       let name = target.name + event.name + "Queue"
       let queue =
         catalog.resolve(option["QueueArn"], .queue)
@@ -101,11 +81,18 @@ extension PlatformDesign {
       subscribe(queue, to: topic, at: key)
       read(channel(queue), by: target, option, at: key)
     case "S3":
-      if let bucket = source(values["Bucket"], .bucket, of: target) { subscribe(target, to: bucket, at: key) }
-    case "EventBridgeRule", "CloudWatchEvent": route(values, to: target, at: key)
-    case "Schedule", "ScheduleV2", "IoTRule", "CloudWatchLogs": enter(target, at: key)
+      guard let bucket = source(values["Bucket"], .bucket, of: target) else { return }
+      subscribe(target, to: bucket, at: key)
+      if values["Filter"] == nil { unfiltered.insert(bucket) }
+    case "EventBridgeRule", "CloudWatchEvent":
+      route(values, to: target, at: key)
+      keepUndelivered(in: values.at("DeadLetterConfig", "Arn"))
+    case "Schedule", "ScheduleV2":
+      enter(target, at: key, for: Invocation(schedule: values["Schedule"] ?? values["ScheduleExpression"]))
+    case "CloudWatchLogs": enter(target, at: key, for: .monitoring(topic: nil))
+    case "IoTRule": enter(target, at: key)
     case "Cognito", "AlexaSkill": enter(target, at: key, waits: true)
-    case let type: files.note("events of the type `\(shortened(type))` are not read", at: key)
+    case let type: noteOmission(ofEvent: type, at: key)
     }
   }
 
@@ -127,8 +114,13 @@ extension PlatformDesign {
         continue
       }
       guard let target = catalog.resolve(entry["Endpoint"], kind) else { continue }
-      subscribe(target, to: topic, at: entry)
-      if target.kind == .other { change(target.name + ".async", ["max_deliveries": entry.word("4")]) }
+      subscribe(target, to: topic, at: entry, for: .monitoring(topic: topic))
+      deliveries.append((target, "the topic `\(topic)`", isTopic ? entry : resource.key))
+      let parked = files.object(entry["RedrivePolicy"])?["deadLetterTargetArn"]
+      keepUndelivered(in: parked)
+      if target.kind == .other {
+        change(target.name + ".async", ["max_deliveries": entry.word("4"), "dlq": parking(parked)])
+      }
       if entry["RawMessageDelivery"]?.isOff ?? true { enveloped.insert(target.name) }
     }
   }
@@ -138,6 +130,9 @@ extension PlatformDesign {
       !target.type.hasPrefix("AWS::Logs::"), target.type != "aws_cloudwatch_log_group"
     else { return }
     route(rule, to: target, at: entry)
+    keepUndelivered(in: entry.at("DeadLetterConfig", "Arn"))
+    // With a role, EventBridge needs no queue policy.
+    if entry["RoleArn"] ?? rule["RoleArn"] == nil { deliveries.append((target, "EventBridge", entry)) }
     guard target.kind == .other else { return }
     let limit = number("MaximumRetryAttempts", of: entry["RetryPolicy"], adding: 1, within: 1...10_000)
     change(
@@ -146,11 +141,21 @@ extension PlatformDesign {
   }
 
   private func route(_ rule: Item, to target: Resource, at item: Item) {
-    guard let pattern = files.object(rule["EventPattern"] ?? rule["Pattern"]) else { return enter(target, at: item) }
+    guard let pattern = files.object(rule["EventPattern"] ?? rule["Pattern"]) else {
+      let schedule = rule["ScheduleExpression"] ?? rule["Schedule"]
+      return enter(target, at: item, for: schedule.map(Invocation.init(schedule:)) ?? .work)
+    }
     guard let bus = source(rule["EventBusName"] ?? item.word("default"), .bus, of: target) else { return }
-    subscribe(target, to: bus, at: item)
+    subscribe(target, to: bus, at: item, for: Invocation(pattern: pattern))
     if pattern["source"]?.texts.contains(where: { $0.hasPrefix("aws.") }) == true {
       waysIn.append(item.words(["publish": bus]))
+    }
+  }
+
+  private func receiveMail(_ rule: Item) {
+    for action in rule.everything(named: "LambdaAction").flatMap({ $0.all() }) where isEnabled(rule) {
+      let waits = action["InvocationType"]?.text == "RequestResponse"
+      enter(catalog.resolve(action["FunctionArn"], .function), at: action, waits: waits)
     }
   }
 
@@ -163,7 +168,9 @@ extension PlatformDesign {
     ]
     for entry in configuration.children.flatMap(\.children) {
       for (property, kind) in properties {
-        if let target = catalog.resolve(entry[property], kind) { subscribe(target, to: topic, at: entry) }
+        guard let target = catalog.resolve(entry[property], kind) else { continue }
+        subscribe(target, to: topic, at: entry)
+        if !entry.entries().contains(where: { $0.name.hasPrefix("Filter") }) { unfiltered.insert(topic) }
       }
     }
     if let bridge = configuration["EventBridgeConfiguration"] ?? configuration["Eventbridge"], bridge.texts != ["false"]
@@ -173,6 +180,11 @@ extension PlatformDesign {
   }
 
   // MARK: APIs
+
+  /// True if an API's own definition starts machines synchronously. SAM then adds no integration of its own.
+  private func awaitsMachines(api: Item?) -> Bool {
+    catalog.declared(api).first?.values["DefinitionBody"]?.texts.contains { $0.contains("StartSyncExecution") } == true
+  }
 
   private func integrate(api: Item, seconds: Int) {
     if let target = api["Target"] { integrate(target.map(["Uri": target]), seconds: seconds) }

@@ -8,7 +8,7 @@ extension PlatformDesign {
     for resource in catalog.resources {
       let stream = resource.values["StreamSpecification"] ?? resource.values["StreamViewType"]
       if resource.neverRuns {
-        files.note("`\(resource.name)` never runs: its `ReservedConcurrentExecutions` is 0", at: resource.key)
+        files.note("`\(resource.name)` never runs: its \(word(.concurrency, at: resource.key)) is 0", at: resource.key)
       } else if resource.kind.isNode {
         if !helpers.contains(resource.id) { _ = node(resource) }
       } else if [.queue, .topic, .bus, .stream].contains(resource.kind) || resource.kind == .table && stream != nil {
@@ -21,7 +21,7 @@ extension PlatformDesign {
       else { continue }
       let known =
         redrive.pairs == nil ? text.map(["deadLetterTargetArn": text, "maxReceiveCount": text.unknown]) : redrive
-      let limit = number("maxReceiveCount", of: known, usually: 5, within: 1...10_000)
+      let limit = number("maxReceiveCount", of: known, usually: 5, within: 1...10_000) ?? text.word("10").byDefault
       change(channel(queue), ["dlq": parking(known["deadLetterTargetArn"]), "max_deliveries": limit])
     }
   }
@@ -66,12 +66,12 @@ extension PlatformDesign {
     channels[name] = key.map(["kind": kind, "log": key.words(["protocol": "ideal"])])
     if resource.kind == .queue {
       let isFifo = resource.isMentioned ? name.hasSuffix("-fifo") : values["FifoQueue"]?.isOn == true
-      let lease = number("VisibilityTimeout", of: values, "s", usually: 30, within: 0...43_200)
+      let lease = visibilityTimeout(of: resource)
       change(
         name,
         [
           "product": key.word(isFifo ? "sqs_fifo" : "sqs"), "lease": lease?.text == "0s" ? lease?.word("1ms") : lease,
-          "retention": number("MessageRetentionPeriod", of: values, "s"),
+          "retention": number("MessageRetentionPeriod", of: values, "s", usually: 345_600),
         ])
       // The queue is declared outside the imported files, so mark its settings as guessed.
       if resource.isMentioned { channels[name]?.origin = .guess }
@@ -90,6 +90,17 @@ extension PlatformDesign {
     return name
   }
 
+  private func visibilityTimeout(of queue: Resource) -> Item? {
+    let values = queue.values
+    if queue.isMentioned { openLeases.insert(queue.name) }
+    guard let item = values.at("VisibilityTimeout"), item.wholeNumber == nil else {
+      return number("VisibilityTimeout", of: values, "s", within: 0...43_200)
+    }
+    openLeases.insert(queue.name)
+    noteUnknown("VisibilityTimeout", item, "it is assumed to be long enough")
+    return item.word("30s").guessed
+  }
+
   /// The name of the cloud platform's implicit queue for asynchronous invocations of `target`, created on first use.
   func eventQueue(of target: Resource, at event: Item? = nil) -> String {
     let (name, key) = (node(target) + ".async", target.key)
@@ -106,13 +117,17 @@ extension PlatformDesign {
       .first { catalog.resolve($0["FunctionName"], .function)?.id == target.id } ?? target.values["EventInvokeConfig"]
     let letters = target.values["DeadLetterQueue"] ?? target.values["DeadLetterConfig"]
     let failure = config?.at("DestinationConfig", "OnFailure")
+    // A setting that is not known may well name a destination.
+    let destination =
+      failure?.at("Destination") ?? letters?.at("TargetArn")
+      ?? [failure, config?.at("DestinationConfig"), config, letters].compactMap { $0 }.first(where: \.isFaulty)
     let made = madeBySAM(failure, "\(target.name)EventInvokeConfigOnFailure").map { $0.key.word(channel($0)) }
     change(
       name,
       [
         "product": key.word("lambda_async"), "retention": number("MaximumEventAgeInSeconds", of: config, "s"),
         "max_deliveries": number("MaximumRetryAttempts", of: config, usually: 2, adding: 1, within: 1...10_000),
-        "dlq": made ?? parking(failure?.at("Destination") ?? letters?.at("TargetArn"), kind(of: failure ?? letters)),
+        "dlq": made ?? parking(destination, kind(of: failure ?? letters)),
       ])
     if let success = config?.at("DestinationConfig", "OnSuccess"),
       let next = madeBySAM(success, "\(target.name)EventInvokeConfigOnSuccess")
@@ -133,31 +148,5 @@ extension PlatformDesign {
     guard let destination, destination["Type"] != nil, destination["Destination"] == nil else { return nil }
     let (noun, type) = kind(of: destination) == .topic ? ("Topic", "AWS::SNS::Topic") : ("Queue", "AWS::SQS::Queue")
     return Resource(id: stem + noun, name: stem + noun, type: type, key: destination, values: .nothing)
-  }
-
-  /// Warns if a function's own dead-letter queue is unused; it is easily mistaken for that of the event source.
-  func noteIdleDestinations() {
-    for function in workers where nodes[function.name]?["trigger"] != nil && channels[function.name + ".async"] == nil {
-      guard let own = function.values.pair("DeadLetterQueue") ?? function.values.pair("DeadLetterConfig") else {
-        continue
-      }
-      files.caution(
-        "the dead-letter queue of `\(function.name)` gets nothing from the queue or stream that it reads: it is for "
-          + "asynchronous calls", at: own.key)
-    }
-  }
-
-  /// Assumes that an operator resubmits dead letters if their queue has an alarm with actions on its depth or age.
-  /// Alarms on send counts are ignored, because those exclude dead letters.
-  func readAlarms() {
-    let metrics = ["ApproximateNumberOfMessagesVisible", "ApproximateAgeOfOldestMessage"]
-    for alarm in catalog.all("AWS::CloudWatch::Alarm") where !alarm.values.all("AlarmActions").isEmpty {
-      guard alarm.values["ActionsEnabled"]?.isOff != true, alarm.values.texts.contains(where: metrics.contains) else {
-        continue
-      }
-      for queue in catalog.declared(alarm.key.list(alarm.values.everything(named: "Dimensions")), .queue) {
-        change(queue.name, ["redrive": alarm.key.word("the alarm \(alarm.name)")])
-      }
-    }
   }
 }

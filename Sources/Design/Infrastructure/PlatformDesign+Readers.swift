@@ -1,5 +1,6 @@
 import Documents
 import GraphFile
+import Primitives
 
 /// Converts Lambda event source mappings and EventBridge pipes to consumer settings.
 extension PlatformDesign {
@@ -13,11 +14,14 @@ extension PlatformDesign {
     let arn = ["EventSourceArn", "Queue", "Stream", "Broker", "Cluster"].compactMap { values[$0] }.first
     let broker = catalog.declared(arn).first
     var names = values.all("Topics").map { topic($0, of: broker) } + values.all("Queues").map { queue($0, of: broker) }
-    if names.isEmpty { names = catalog.declared(arn).map(channel) }
-    if names.isEmpty, let name = source(arn, kind ?? (values["StartingPosition"] == nil ? .queue : .stream), of: reader)
-    {
-      names = [name]
+    let kind = kind ?? (values["StartingPosition"] == nil ? .queue : .stream)
+    if names.isEmpty {
+      // An ARN that is stored in another resource, such as a parameter, is that of a queue outside the files.
+      names = catalog.declared(arn).map { found in
+        channel(found.kind == .other && kind == .queue ? Resource(mentioned: found.name, .queue, at: key) : found)
+      }
     }
+    if names.isEmpty, let name = source(arn, kind, of: reader) { names = [name] }
     for name in names { read(name, by: reader, values, at: key) }
   }
 
@@ -37,30 +41,63 @@ extension PlatformDesign {
     {
       settings.set("concurrency", limit)
     }
-    if !isQueue(channel) {
-      settings.set("start", key.word(values["StartingPosition"]?.text == "LATEST" ? "latest" : "earliest"))
-      // The model has no record age limit, and AWS does not document the attempts within one, so guess 10 attempts.
-      let limit =
-        number("MaximumRetryAttempts", of: values, adding: 1, within: 1...10_000)
-        ?? number("MaximumRecordAgeInSeconds", of: values)?.word("10").guessed
-      let destination =
-        values.at("DestinationConfig", "OnFailure", "Destination") ?? values.at("DeadLetterConfig", "Arn")
-      settings.set("max_deliveries", limit)
-      if let limit, limit.origin == .guess {
-        files.note("guess: `\(reader.name)` tries a record 10 times before it expires", at: limit)
-      }
-      // Dead-letter only with a retry limit: without one, AWS notifies the destination only after the record expires.
-      if limit != nil { settings.set("dlq", parking(destination)) }
-      if let destination, !overlay.hasGoals, catalog.declared(destination).contains(where: { $0.kind != .bucket }),
-        ProductFacts.of(product).deadLettersArePositions
-      {
-        files.caution(
-          "the failure destination of `\(reader.name)` gets only the position of a batch, not its records",
-          at: destination, hint: "read them from `\(channel)` before they expire, or make the destination a bucket")
-      }
-    }
+    if !isQueue(channel) { readFailures(ofStream: channel, by: reader, values, into: &settings) }
+    // A mapping that may be switched off is no fact.
+    if values["Enabled"]?.isFaulty == true { settings.origin = .guess }
     read(channel, by: node(reader), settings: settings)
+    lengthenGuessedLease(of: channel, for: reader, window: settings["window"])
+    noteWholeBatches(of: channel, by: reader, values, settings)
     if enveloped.contains(channel) { judge(values["FilterCriteria"], on: channel, of: reader) }
+  }
+
+  private func readFailures(ofStream channel: String, by reader: Resource, _ values: Item, into settings: inout Item) {
+    settings.set("start", settings.word(values["StartingPosition"]?.text == "LATEST" ? "latest" : "earliest"))
+    let retries = number("MaximumRetryAttempts", of: values, usually: 2, adding: 1, within: 1...10_000)
+    // The model has no record age limit, and AWS does not document the attempts within one, so guess 10 attempts.
+    let limit = retries ?? number("MaximumRecordAgeInSeconds", of: values, usually: 3600)?.word("10").guessed
+    let destination =
+      values.at("DestinationConfig", "OnFailure", "Destination") ?? values.at("DeadLetterConfig", "Arn")
+      ?? values["DestinationConfig"].flatMap { $0.hasUnknowns ? $0.unknown : nil }
+    settings.set("max_deliveries", limit)
+    if let limit, retries == nil {
+      files.note("guess: `\(reader.name)` tries a record 10 times before it expires", at: limit)
+    }
+    // Dead-letter only with a retry limit: without one, AWS notifies the destination only after the record expires.
+    if limit != nil { settings.set("dlq", parking(destination)) }
+    if let destination, !overlay.hasGoals, catalog.declared(destination).contains(where: { $0.kind != .bucket }),
+      ProductFacts.of(channels[channel]?["product"]?.text).deadLettersArePositions
+    {
+      files.caution(
+        "the failure destination of `\(reader.name)` gets only the position of a batch, not its records",
+        at: destination, hint: "read them from `\(channel)` before they expire, or make the destination a bucket")
+    }
+  }
+
+  /// Raises a visibility timeout that no file states to what AWS recommends for this reader. A shorter guess would
+  /// redeliver every message, in runs that the real system does not have.
+  private func lengthenGuessedLease(of channel: String, for reader: Resource, window: Item?) {
+    guard let queue = channels[channel], openLeases.contains(channel),
+      let factor = ProductFacts.of(queue["product"]?.text).leasePerRuntime
+    else { return }
+    func seconds(_ item: Item?) -> Int64? {
+      item?.text.flatMap { try? TypedDuration($0).length.microseconds / 1_000_000 }
+    }
+    let runtime = overlay.entry("nodes", reader)?["max_runtime"] ?? nodes[reader.name]?["max_runtime"]
+    let advised = factor * min(seconds(runtime) ?? 0, 43_200) + (seconds(window) ?? 0)
+    guard advised > seconds(queue["lease"]) ?? 30 else { return }
+    change(channel, ["lease": (queue["lease"] ?? queue).word("\(min(advised, 43_200))s").guessed])
+  }
+
+  private func noteWholeBatches(of channel: String, by reader: Resource, _ values: Item, _ settings: Item) {
+    // A pipe accepts partial failures without a setting. A stream without a limit is reported for that already.
+    guard !overlay.hasGoals, reader.kind == .function, values["Pipe"] == nil, channels[channel]?["product"] != nil,
+      isQueue(channel) || settings["max_deliveries"] != nil, settings["partial"]?.text == "all",
+      settings["batch"]?.text != "1", values["FunctionResponseTypes"]?.hasUnknowns != true
+    else { return }
+    files.caution(
+      "`\(reader.name)` reads `\(channel)` in batches without `ReportBatchItemFailures`: one bad message makes the good "
+        + "ones run again, and fail with it",
+      at: settings, hint: "set \(word(.partialFailures, at: settings)), and let the code return the ids that failed")
   }
 
   private func judge(_ filter: Item?, on queue: String, of reader: Resource) {
@@ -74,7 +111,7 @@ extension PlatformDesign {
     let remark = Diagnostic(
       code: "LOST", severity: .error, subject: queue, names: [reader.name],
       message: "Lambda deletes every message of `\(queue)`: its body is an SNS envelope, which has no "
-        + stranger.key.kindText, hint: "turn on `RawMessageDelivery` at the subscription")
+        + stranger.key.kindText, hint: "turn on \(word(.rawDelivery, at: patterns[0])) at the subscription")
     files.remark(remark, at: patterns[0])
   }
 
@@ -110,6 +147,7 @@ extension PlatformDesign {
       pairs: values.all("SourceParameters").flatMap(\.children).flatMap { $0.all() }.flatMap { $0.entries() })
     settings.set("EventSourceArn", values["Source"])
     settings.set("FilterCriteria", values.at("SourceParameters", "FilterCriteria"))
+    settings.set("Pipe", key)
     settings.set("Topics", settings["TopicName"])
     settings.set("Queues", settings["QueueName"])
     let waits = values["TargetParameters"]?.texts.contains("FIRE_AND_FORGET") != true

@@ -43,6 +43,16 @@ final class PlatformDesign {
   var enveloped: Set<String> = []
   /// The task tokens that state machines wait for, and the node or queue that receives each.
   var tokens: [(machine: String, signal: Item, asked: String?)] = []
+  /// The causes of each function's asynchronous invocations, by its name. Steps of other nodes are not listed.
+  var invocations: [String: [Invocation]] = [:]
+  /// The queues that a topic or rule sends to, for which it needs a queue policy.
+  var deliveries: [(queue: Resource, sender: String, item: Item)] = []
+  /// The dead-letter queues of rules and subscriptions.
+  var undelivered: [Resource] = []
+  /// The queues whose visibility timeout no file tells.
+  var openLeases: Set<String> = []
+  /// The buckets with a notification that no prefix or suffix restricts.
+  var unfiltered: Set<String> = []
 
   init(_ catalog: Catalog, _ overlay: Overlay, _ files: TemplateFiles) {
     (self.catalog, self.overlay, self.files) = (catalog, overlay, files)
@@ -57,7 +67,10 @@ final class PlatformDesign {
       nodes[machine.name]?.set("do", steps)
     }
     FunctionGuesses(self).write()
-    readAlarms()
+    let alarms = Alarms(catalog, files)
+    findOwners(alarms)
+    excuseHousekeeping(alarms)
+    checkQueuePolicies()
     noteIdleDestinations()
     addWaysIn()
     let top = catalog.resources.first?.key ?? .nothing
@@ -75,6 +88,13 @@ final class PlatformDesign {
 
   // MARK: Values
 
+  func format(of item: Item) -> ImportSummary.Format {
+    ImportSummary.Format(of: files.name(of: item), among: files.formats.map(\.format))
+  }
+
+  /// The name of a setting in the format of the file that contains `item`.
+  func word(_ setting: PlatformSetting, at item: Item) -> String { setting.name(in: format(of: item)) }
+
   /// Reads a resource's numeric property and appends a unit. For a deploy-time value, `usual` is used as a guess.
   func number(
     _ property: String, of values: Item?, _ unit: String = "", usually usual: Int? = nil, adding extra: Int = 0,
@@ -84,13 +104,18 @@ final class PlatformDesign {
     if let number = item.wholeNumber {
       return number + extra < range.lowerBound ? nil : item.word("\(min(number + extra, range.upperBound))\(unit)")
     }
+    noteUnknown(property, item, "\(usual.map { "\($0)\(unit)" } ?? "the default") is a guess")
+    return usual.map { item.word("\($0 + extra)\(unit)").guessed }
+  }
+
+  /// Notes that the value of a property is known only at deploy time, and what is assumed instead.
+  func noteUnknown(_ property: String, _ item: Item, _ assumption: String) {
     if let name = item.typed, name == Resource.validName(name) { files.openParameters.insert(name) }
     let source = item.typed.map { " (`\(shortened($0))`)" } ?? ""
     files.note(
-      "`\(property)`\(source) in line \(files.line(of: item)) is known only at deploy time: "
-        + "\(usual.map { "\($0)\(unit)" } ?? "the default") is a guess",
+      "\(PlatformSetting.name(of: property, in: format(of: item)))\(source) in line \(files.line(of: item)) is known "
+        + "only at deploy time: \(assumption)",
       at: item.guessed, hint: "give the value in headway.yaml, under `parameters` or at the node or channel")
-    return usual.map { item.word("\($0 + extra)\(unit)").guessed }
   }
 
   // MARK: Steps and edges
@@ -126,8 +151,9 @@ final class PlatformDesign {
   }
 
   /// Subscribes a resource to a topic.
-  func subscribe(_ target: Resource, to topic: String, at item: Item) {
+  func subscribe(_ target: Resource, to topic: String, at item: Item, for cause: Invocation = .work) {
     guard !target.neverRuns, !isQueue(topic) else { return }
+    invocations[target.name, default: []].append(cause)
     if target.kind == .machine, !target.isExpress { return read(topic, by: node(target), settings: item.map([:])) }
     let name = target.kind.isNode || target.kind == .other ? eventQueue(of: target, at: item) : channel(target)
     if isQueue(name) { copy(topic, into: name) } else { forwards.append((topic, name)) }
@@ -191,8 +217,11 @@ final class PlatformDesign {
     waysIn = waysIn.filter { seen.insert(FlowText.text(of: $0)).inserted }
   }
 
-  func enter(_ target: Resource?, at item: Item, waits: Bool = false, timeout: Item? = nil) {
+  func enter(
+    _ target: Resource?, at item: Item, waits: Bool = false, timeout: Item? = nil, for cause: Invocation = .work
+  ) {
     guard let target else { return }
+    if !waits { invocations[target.name, default: []].append(cause) }
     if !waits, !target.neverRuns, target.kind == .function || target.isExpress { _ = eventQueue(of: target, at: item) }
     guard var step = step(to: target, at: item, waits: waits) else { return }
     if step["timeout"] != nil { step.set("timeout", timeout) }

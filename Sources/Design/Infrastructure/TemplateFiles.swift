@@ -35,6 +35,7 @@ final class TemplateFiles {
   }
 
   var hasError: Bool { !mistakes.isEmpty }
+  var hasUnreadParts: Bool { remarks.contains { $0.remark.topic == .unread } }
 
   // MARK: Files
 

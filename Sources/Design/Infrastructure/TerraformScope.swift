@@ -35,7 +35,7 @@ final class TerraformScope {
 
   // MARK: Names
 
-  private var evaluator: HCLEvaluator {
+  var evaluator: HCLEvaluator {
     HCLEvaluator(budget: source.budget, global: { .lazy(self.global($0)) }, file: source.text)
   }
 

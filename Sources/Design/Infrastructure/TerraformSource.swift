@@ -45,7 +45,8 @@ final class TerraformSource {
     let top = TerraformScope(path: "", call: nil, in: nil, self)
     var found: [(instance: TerraformInstance, download: HCLBlock?)] = []
     collect(top, download: nil, into: &found)
-    for (call, _) in found where TerraformReading.isUnread(call.block) { notes.record(unread: call.block) }
+    let unread = found.map(\.instance).filter { TerraformReading.isUnread($0.block) }
+    for call in unread { notes.record(unread: call.block) }
     found.removeAll { TerraformReading.isUnread($0.instance.block) }
     let values = found.map(\.instance.arguments)
     var reading = TerraformReading(
@@ -65,6 +66,13 @@ final class TerraformSource {
       files.unread(
         "a part of this root module is not read: its loops and references expand to too many values", at: block.key,
         hint: TerraformNotes.planAdvice)
+    }
+    if !catalog.all("AWS::SQS::Queue").isEmpty {
+      // These values decide nothing in the design, so they are evaluated after the notes on what does.
+      let names = top.folder.outputs.keys.sorted().filter { $0.contains("name") }
+      let outputs = names.compactMap { top.folder.outputs[$0]?["value"].map(top.evaluator.value) }
+      var items = reading.items
+      catalog.handedOver += (outputs + unread.map(\.arguments)).map { items.item(of: $0) }
     }
     for object in objects { object.release() }
     for scope in scopes + [top] { scope.release() }

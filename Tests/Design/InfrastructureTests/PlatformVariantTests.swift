@@ -16,7 +16,7 @@ struct PlatformVariantTests {
           Events: {Job: {Type: SQS, Properties: {Queue: !GetAtt Jobs.Arn}}, Page: {Type: Api}}
       Sweep:
         Type: AWS::Serverless::Function
-        Properties: {Events: {Job: {Type: SQS, Properties: {Queue: !GetAtt Jobs.Arn}}, Night: {Type: Schedule}}}
+        Properties: {Events: {Job: {Type: SQS, Properties: {Queue: !GetAtt Jobs.Arn}}, Night: {Type: IoTRule}}}
     """
 
   private func findings(_ options: RuleOptions = RuleOptions()) throws -> [String] {

@@ -90,7 +90,9 @@ struct TemplateNoteTests {
   }
 
   @Test func `the line to edit is that of the cause, the guess or the answer`() throws {
-    let (alone, function) = (try Templates(Self.queue).loaded, Edge.End.node(NodeID(1)))
+    let (alone, function) = (
+      try Templates(Self.queue.replacing("!Ref Slowest", with: "9")).loaded, Edge.End.node(NodeID(1))
+    )
     #expect(alone.line(of: .channel(ChannelID(0))) == 6 && alone.line(of: function) == 15)
     let answered = try Templates(Self.queue, and: ["headway.yaml": "from: t.yaml\nnodes: {F: {do: [effect: e]}}"])
       .loaded

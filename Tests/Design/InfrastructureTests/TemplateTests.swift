@@ -64,7 +64,8 @@ struct TemplateTests {
       """)
     #expect(
       templates.told == [
-        "HW103 warning t.yaml:3", "HW105 error t.yaml:5", "HW201 guess t.yaml:6", "HW303 warning t.yaml:9",
+        "HW103 warning t.yaml:3", "LOST warning t.yaml:4", "HW105 error t.yaml:5", "HW201 guess t.yaml:6",
+        "HW303 warning t.yaml:9",
         "LOST warning t.yaml:16",
         "LOST error t.yaml:17", "HW308 error t.yaml:20",
       ])

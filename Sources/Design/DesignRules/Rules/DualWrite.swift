@@ -14,6 +14,14 @@ enum DualWrite: Rule {
         Applies without `expect`, but only to a function that an API calls: behind a queue, the redelivery completes \
         both halves. With `expect`, it applies to all steps that are not guessed. The change event of a table does not \
         protect a message that the function sends itself. A finding that rests on a guess is a warning.
+        """,
+      why: """
+        A function can time out, or be refused by SQS, SNS or EventBridge, after it has written its item. Nothing \
+        repeats a call from API Gateway, so the item stays and its message is never sent.
+        """,
+      fix: """
+        Let the function only write. Send the message from the table's stream, with a second function or a pipe.
+        If the function does not do both, correct its steps under `do` in headway.yaml.
         """),
     why: """
       The process can crash between the two commits. Then the order exists and is never shipped, or is shipped and \

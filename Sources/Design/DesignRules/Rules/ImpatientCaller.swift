@@ -1,4 +1,5 @@
 import CouplingAnalysis
+import GraphFile
 import Primitives
 import ProgressGraph
 
@@ -14,9 +15,17 @@ enum ImpatientCaller: Rule {
       """,
     onPlatform: .init(
       what: """
-        Only API routes are checked. It is a warning if the timeout of a function is longer than that of the route \
-        that calls it.
-        """, isReproducible: false),
+        Only API routes are checked. It is a warning if the timeout of a function exceeds that of the route that \
+        calls it, except for 30 s against 29 s. Functions that get their timeout from one line share one finding.
+        """, isReproducible: false,
+      why: """
+        API Gateway answers with an error after 29 s (30 s for an HTTP API), but does not stop the function. The client \
+        sends its request again while the first one is still at work.
+        """,
+      fix: """
+        Lower the function's \(PlatformSetting.timeout.allNames) to that of the route, or answer at once and put the \
+        work behind a queue.
+        """),
     why: """
       The caller reports an error although the work succeeds. The customer retries, so the timeout that should protect \
       the slow service doubles its load.
@@ -60,17 +69,31 @@ enum ImpatientCaller: Rule {
 
   static func findings(onPlatform imported: ImportedDesign) -> [Finding] {
     let graph = imported.graph
-    return graph.stepIDs.filter(imported.isFromOutside).compactMap { step in
+    let all = graph.stepIDs.filter(imported.isFromOutside).compactMap { step -> Finding? in
       guard case .call(let call) = graph[step].verb, call.isAwaited,
         let runtime = imported.runtime(of: graph[call.target]), runtime.length > call.timeout
       else { return nil }
+      // 30 s against 29 s is the usual way to say "as long as the API waits".
+      if call.timeout >= .seconds(29), runtime.length <= .seconds(30) { return nil }
       let name = graph[call.target].name
       return Finding(
         name,
         "`\(name)` may run for \(runtime.words), and its API times out after \(imported.words(call.timeout)): the "
           + "client gets an error while the work continues",
         at: .node(call.target, key: "max_runtime"), related: [.init(.step(step), "the route")], grade: .warning,
-        fix: "lower the timeout, or put the work behind a queue")
+        fix:
+          "lower \(imported.word(.timeout, at: .node(call.target))) to \(imported.words(call.timeout)), or put the work behind a queue"
+      )
+    }
+    // A timeout of `Globals`, or of a module, is one thing to change, however many functions have it.
+    let groups = Dictionary(grouping: all.indices) { imported.sources.span(of: all[$0].place) }
+    return groups.values.sorted { $0[0] < $1[0] }.map { group in
+      var finding = all[group[0]]
+      finding.names = group.map { all[$0].subject }.withoutRepeats.filter { $0 != finding.subject }
+      if !finding.names.isEmpty {
+        finding.fix = finding.fix.map { "\($0); the same timeout is that of \(listed(finding.names))" }
+      }
+      return finding
     }
   }
 

@@ -18,9 +18,18 @@ enum LeaseTooShort: Rule {
     onPlatform: .init(
       what: """
         Only SQS queues that trigger a function are checked. It is an error if the visibility timeout is shorter than \
-        the function's timeout, because Lambda rejects such a mapping. It is a warning if it is shorter than what AWS \
-        recommends: six times the function's timeout, plus the batching window.
-        """, isReproducible: false),
+        the function's timeout, because Lambda rejects such a mapping. AWS recommends six times the function's \
+        timeout, plus the batching window. Less than that is a warning if the queue has the default, or less than \
+        twice the timeout plus the window; else it is a note. A visibility timeout that is not known is not judged.
+        """, isReproducible: false,
+      why: """
+        The visibility timeout runs from the moment that Lambda receives a message: during the batching window, while \
+        the function is throttled, and while it works. When it ends, a second invocation gets the same message.
+        """,
+      fix: """
+        Raise the queue's \(PlatformSetting.visibilityTimeout.allNames), or lower the function's \
+        \(PlatformSetting.timeout.allNames).
+        """),
     why: """
       A queue cannot distinguish a slow worker from a dead one. When the lease expires it redelivers the message, and \
       both workers finish it. This doubles the load just when the system is already slow.
@@ -70,26 +79,43 @@ enum LeaseTooShort: Rule {
   }
 
   static func findings(onPlatform imported: ImportedDesign) -> [Finding] {
-    imported.index.consumptions().compactMap { reading in
-      let (channel, node, id) = (reading.channel, reading.node, reading.reader.channel)
-      guard imported.isConfigured(id), let runtime = imported.runtime(of: node),
-        let factor = channel.productFacts.leasePerRuntime
-      else { return nil }
-      let advised = runtime.length * factor + reading.reader.window
-      guard channel.lease < advised else { return nil }
-      let isRejected = channel.lease < runtime.length
-      let isDefault = imported.sources.origin(at: ["channels", channel.name, "lease"]) != .fact
-      return Finding(
-        channel.name,
-        "`\(channel.name)` hides a message for \(imported.words(channel.lease, isDefault: isDefault)), and "
-          + "`\(node.name)` may run for \(runtime.words): "
-          + (isRejected ? "Lambda rejects such a mapping" : "a throttled or slow batch is delivered twice"),
-        at: .channel(id, key: "lease"), names: [node.name],
-        related: [.init(.node(imported.graph[reading.handler].node, key: "max_runtime"), "the function's timeout")],
-        grade: isRejected ? .error : .warning,
-        fix: "AWS recommends a visibility timeout of \(imported.words(advised)): \(factor) times the function's, plus "
-          + "the batching window")
-    }
+    imported.index.consumptions().compactMap { shortfall(of: $0, in: imported) }.filter { $0.grade != nil }
+  }
+
+  /// The note on a visibility timeout that is below what AWS recommends, but far from harm.
+  static func note(on reading: Consumption, in imported: ImportedDesign) -> Finding? {
+    shortfall(of: reading, in: imported).flatMap { $0.grade == nil ? $0 : nil }
+  }
+
+  /// The finding on a visibility timeout below what AWS recommends. It has no grade if a note is enough.
+  private static func shortfall(of reading: Consumption, in imported: ImportedDesign) -> Finding? {
+    let (channel, node, id) = (reading.channel, reading.node, reading.reader.channel)
+    let place = Place.channel(id, key: "lease")
+    guard imported.isConfigured(id), let runtime = imported.runtime(of: node),
+      let factor = channel.productFacts.leasePerRuntime
+    else { return nil }
+    let advised = runtime.length * factor + reading.reader.window
+    guard channel.lease < advised else { return nil }
+    let isRejected = channel.lease < runtime.length
+    let origin = imported.sources.origin(at: ["channels", channel.name, "lease"])
+    let isDefault = origin != .fact && origin != .guess
+    let timeout = Place.node(imported.graph[reading.handler].node, key: "max_runtime")
+    let isGuess = origin == .guess || imported.isGuess(timeout)
+    let isClose = isDefault && !isGuess || channel.lease < runtime.length * 2 + reading.reader.window
+    guard isClose || !isGuess else { return nil }
+    let harm =
+      isClose ? "a throttled or slow batch is delivered twice" : "a batch that is throttled for long is delivered twice"
+    var finding = Finding(
+      channel.name,
+      "`\(channel.name)` hides a message for \(imported.words(channel.lease, isDefault: isDefault)), and "
+        + "`\(node.name)` may run for \(runtime.words): " + (isRejected ? "Lambda rejects such a mapping" : harm),
+      at: place, names: [node.name],
+      related: [.init(timeout, "the function's timeout")],
+      grade: isRejected ? .error : isClose ? .warning : nil,
+      fix: "AWS recommends a \(imported.word(.visibilityTimeout, at: .channel(id))) of \(imported.words(advised)): "
+        + "\(factor) times the function's timeout, plus the batching window")
+    if isRejected, imported.isGuess(imported.mapping(of: reading)) { finding.guess = imported.mapping(of: reading) }
+    return finding
   }
 
   private static func longDelay(in id: ChannelID, _ design: Design) -> Finding? {

@@ -1,4 +1,5 @@
 import CouplingAnalysis
+import GraphFile
 import Primitives
 import ProgressGraph
 
@@ -8,7 +9,18 @@ enum ParkedWithoutOwner: Rule {
     code: "HW104", title: "dead letters without an owner", grade: .warning,
     what: "A channel has a dead-letter queue with no consumer and no `redrive` owner.",
     onPlatform: .init(
-      what: "A warning if a dead-letter queue has neither a consumer nor an alarm with an action."),
+      what: """
+        A warning if the dead-letter queue of a queue, function, stream, rule or subscription has neither a consumer \
+        nor an alarm. An alarm without an action, or one whose queue is not known, gives a note instead.
+        """,
+      why: """
+        Nothing in AWS reports that a dead-letter queue has messages, and it deletes them after 14 days at the latest. \
+        `NumberOfMessagesSent` does not count the messages that a redrive policy moves.
+        """,
+      fix: """
+        Add an \(PlatformSetting.alarm.allNames) on the queue's `ApproximateNumberOfMessagesVisible`.
+        If it is watched from elsewhere, add to headway.yaml `channels: {QUEUE: {redrive: TEAM}}`.
+        """),
     why: """
       A dead-letter queue unblocks the channel, but also hides the failure. The customer waits until the record is \
       repaired and redriven. Unmonitored dead-letter queues fill up for years, and their records expire.
@@ -62,7 +74,9 @@ enum ParkedWithoutOwner: Rule {
       return Finding(
         name, "the dead letters in `\(name)` have no consumer and no alarm", at: .channel(id),
         names: sources.map { graph[$0].name },
-        fix: "add an alarm on its visible messages, or add to headway.yaml `channels: {\(name): {redrive: TEAM}}`")
+        fix: graph[id].kind == .queue
+          ? PlatformSetting.alarmAdvice(on: name, in: imported.format(at: .channel(id)))
+          : "subscribe a queue to it, or add to headway.yaml `channels: {\(name): {redrive: TEAM}}`")
     }
   }
 }

@@ -16,6 +16,14 @@ enum PoisonWithoutParking: Rule {
       what: """
         A warning if a queue with a consumer has no dead-letter queue, or a stream is retried without a limit. A \
         record that is dropped at a limit is reported as `LOST` instead (HW110).
+        """,
+      why: """
+        SQS redelivers a failing message until its retention ends, after 4 days by default, and then deletes it \
+        without a trace. In Kinesis and DynamoDB Streams, Lambda retries the batch until it expires, and the shard waits.
+        """,
+      fix: """
+        Give the queue a \(PlatformSetting.redrivePolicy.allNames), with a `maxReceiveCount` of at least 5.
+        Give the mapping of a stream \(PlatformSetting.retries.allNames), and \(PlatformSetting.onFailure.allNames).
         """),
     why: """
       Sooner or later a record cannot be processed, because a field is missing or a customer was deleted, and it is \
@@ -78,15 +86,23 @@ enum PoisonWithoutParking: Rule {
     imported.readersWithoutDeadLetters.filter { $0.limit == nil }.map { reading in
       let (channel, node) = (reading.channel, reading.node.name)
       guard channel.kind == .queue else {
+        let format = imported.format(at: imported.mapping(of: reading))
+        let settings = [PlatformSetting.retries, .onFailure].map { $0.name(in: format) }.joined(separator: " and ")
         return imported.finding(
           aboutFailuresOf: reading,
           "`\(node)` retries without a limit (the default): one bad record stops its shard of `\(channel.name)` "
-            + "until it expires", fix: "set the maximum retry attempts, and a destination for failures")
+            + "until it expires",
+          fix: channel.product != nil || channel.isOrdered
+            ? "set \(settings) at the event source" : "limit the retries, and add a destination for failures")
       }
+      let setting =
+        channel.productFacts.isSQSQueue
+        ? " (\(imported.word(.redrivePolicy, at: .channel(reading.reader.channel))))" : ""
       return imported.finding(
         aboutFailuresOf: reading,
         "`\(channel.name)` has no dead-letter queue (the default): a message on which `\(node)` always fails "
-          + "is retried until it expires, and is then lost", fix: "give it a \(channel.productFacts.deadLetterSetting)")
+          + "is retried until it expires, and is then lost",
+        fix: "give it a \(channel.productFacts.deadLetterSetting)\(setting)")
     }
   }
 

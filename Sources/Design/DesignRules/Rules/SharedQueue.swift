@@ -9,7 +9,12 @@ enum SharedQueue: Rule {
     code: "HW308", title: "queue shared by different consumers", grade: .error,
     what: "A queue triggers more than one node. Several instances of one node are fine.",
     onPlatform: .init(
-      what: "An error even without `expect`, and even if the consumers have different filters."),
+      what: "An error even without `expect`, and even if the consumers have different filters.",
+      why: """
+        Each event source mapping polls the queue on its own. Lambda deletes a message that does not match the \
+        mapping's filter, so the other function never gets it.
+        """,
+      fix: "Give each function its own queue, and subscribe both queues to an SNS topic or an EventBridge rule."),
     why: """
       A queue delivers each message to one consumer. With two different consumers, some orders are shipped and never \
       invoiced, and the rest are invoiced and never shipped, depending on which consumer was faster.

@@ -1,4 +1,5 @@
 import CouplingAnalysis
+import GraphFile
 import Primitives
 import ProgressGraph
 
@@ -13,8 +14,19 @@ enum SilentDrop: Rule {
     onPlatform: .init(
       what: """
         A warning with the code `LOST` if events are discarded at a retry limit, because there is no destination for \
-        failures. Once an overlay has `expect`, the other channels are checked as in a graph file.
-        """),
+        failures. A function that only schedules, logs or alarms start is exempt: it gets a note if it has no alarm, \
+        unless it runs more than twice a day. Once an overlay has `expect`, the other channels are checked as in a \
+        graph file.
+        """,
+      why: """
+        S3, SNS and EventBridge invoke a function asynchronously. Lambda tries such an event 3 times within a few \
+        minutes, and then discards it. The dead-letter queue of a rule or subscription does not get it.
+        """,
+      fix: """
+        Give the function a destination for failures: \(PlatformSetting.onFailure.allNames). In CloudFormation it belongs \
+        in an `\(PlatformSetting.invokeConfig.rawValue)`, in SAM under `EventInvokeConfig`, and in Terraform in an \
+        \(PlatformSetting.invokeConfig.name(in: .terraform)). For a stream, it belongs to the event source mapping.
+        """, anomaly: .lost),
     why: """
       The limit is a default that appears in no configuration. A database outage of a few minutes uses it up, and the \
       record is deleted. The queue is empty and looks healthy.
@@ -63,17 +75,30 @@ enum SilentDrop: Rule {
   static func findings(onPlatform imported: ImportedDesign) -> [Finding] {
     let lost = imported.readersWithoutDeadLetters.compactMap { reading -> Finding? in
       guard let limit = reading.limit, reading.node.kind != .external else { return nil }
-      let (channel, isGuess) = (reading.channel, imported.isGuess(imported.mapping(of: reading, "max_deliveries")))
+      guard !imported.carriesNoWork(reading.channel) else { return nil }
+      let isGuess = imported.isGuess(imported.mapping(of: reading, "max_deliveries"))
       let times = isGuess ? "for too long" : limit.deliveries == 1 ? "once" : "\(limit.deliveries) times"
       return imported.finding(
         aboutFailuresOf: reading,
         "an event on which `\(reading.node.name)` fails \(times) is discarded: by default failures have no destination",
         code: AnomalyCode.lost.rawValue,
-        fix: channel.kind == .queue || channel.isOrdered || channel.product != nil
-          ? "give the \(channel.kind == .queue ? "function" : "mapping") a destination for failures (`OnFailure`)"
-          : "let it retry, from a subscription with a dead-letter topic")
+        fix: advice(for: reading, imported))
     }
-    let reported = Set(lost.map(\.subject))
-    return lost + (imported.hasGoals ? findings(in: imported.design).filter { !reported.contains($0.subject) } : [])
+    guard imported.hasGoals else { return lost }
+    let known = Set(lost.map(\.subject) + imported.graph.channels.filter(imported.carriesNoWork).map(\.name))
+    return lost + findings(in: imported.design).filter { !known.contains($0.subject) }
+  }
+
+  private static func advice(for reading: Consumption, _ imported: ImportedDesign) -> String {
+    let channel = reading.channel
+    if channel.kind == .queue {
+      let format = imported.format(at: .channel(reading.reader.channel))
+      return "give the function a destination for failures: \(PlatformSetting.failureDestination(in: format))"
+    }
+    guard channel.isOrdered || channel.product != nil else {
+      return "let it retry, from a subscription with a dead-letter topic"
+    }
+    return "give the event source a destination for failures: "
+      + imported.word(.onFailure, at: imported.mapping(of: reading))
   }
 }

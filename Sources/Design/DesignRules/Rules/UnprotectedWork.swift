@@ -18,7 +18,15 @@ enum UnprotectedWork: Rule {
         Applies without `expect`, also to external nodes that accept no keys, and is reported at the trigger or \
         `Retry` that repeats the work. It includes a retried state that increments a DynamoDB item without a \
         condition, or sends a `POST` or `PATCH` without an `Idempotency-Key`. A finding that rests on a guess is a \
-        warning.
+        warning, and is not reported for a function that only schedules, logs or alarms start.
+        """,
+      why: """
+        SQS, streams and asynchronous invocations deliver at least once, and a state's `Retry` calls again after a \
+        timeout. A function that fails after its effect repeats that effect. A FIFO queue deduplicates only sends.
+        """,
+      fix: """
+        Pass an idempotency key from the event to the service that is called, or write with a `ConditionExpression`.
+        Then name the key in headway.yaml: `nodes: {FUNCTION: {do: [{effect: NAME, key: order_id}]}}`.
         """),
     why: """
       At-least-once delivery does deliver twice. A lost response looks like a lost request, so the request is sent \
@@ -71,9 +79,17 @@ enum UnprotectedWork: Rule {
   }
 
   static func findings(onPlatform imported: ImportedDesign) -> [Finding] {
-    findings(in: imported.design).map { finding in
+    findings(in: imported.design).compactMap { finding in
       guard case .step(let step, _) = finding.place, let cause = finding.related.last else { return finding }
       let handler = imported.graph[step].handler
+      // A scheduled job looks for its work anew in every run, so a guess about one event says nothing. The note on
+      // its guessed steps remains.
+      let inputs = imported.graph[handler].channels.map { imported.graph[$0] }
+      if imported.isGuess(finding.place), !inputs.isEmpty, inputs.allSatisfy(imported.carriesNoWork),
+        imported.index.callers(of: handler).isEmpty
+      {
+        return nil
+      }
       let reading = imported.graph[handler].channels.first.map { Consumption(of: $0, by: handler, in: imported.graph) }
       var moved = imported.moving(finding, from: step, to: reading.map { imported.mapping(of: $0) } ?? cause.place)
       moved.related.removeLast()

@@ -1,3 +1,5 @@
+import Documents
+import GraphFile
 import Primitives
 import ProgressGraph
 
@@ -11,7 +13,16 @@ enum UnreplicatedTrigger: Rule {
       or anything under `weaken`.
       """,
     onPlatform: .init(
-      what: "Applies without `expect`, to every channel with a consumer, such as a queue on a single broker."),
+      what: "Applies without `expect`, to every channel with a consumer, such as a queue on a single broker.",
+      why: """
+        A single-instance broker of Amazon MQ runs in one Availability Zone. An MSK cluster loses acknowledged records \
+        if one replica may acknowledge them, or if a replica that is behind may become the leader.
+        """,
+      fix: """
+        Amazon MQ: set \(PlatformSetting.brokerMode.allNames) to `CLUSTER_MULTI_AZ` for RabbitMQ, or to \
+        `ACTIVE_STANDBY_MULTI_AZ` for ActiveMQ.
+        MSK: set `min.insync.replicas=2` and `unclean.leader.election.enable=false` in the cluster's configuration.
+        """),
     why: """
       A producer discards a record once the broker has acknowledged it. If the only broker with a copy then fails, the \
       record is lost and nothing sends it again.
@@ -65,7 +76,33 @@ enum UnreplicatedTrigger: Rule {
     return triggers + journals
   }
 
-  static func findings(onPlatform imported: ImportedDesign) -> [Finding] { findings(in: imported.design) }
+  static func findings(onPlatform imported: ImportedDesign) -> [Finding] {
+    findings(in: imported.design).map { found in
+      // A log that the overlay describes is reported in the overlay's words.
+      guard case .path(let path) = found.place, path.count == 4, path[0] == "channels",
+        imported.sources.overlay.at("channels", path[1], "log") == nil
+      else { return found }
+      var finding = found
+      let name = "`\(found.subject)`"
+      switch path[3] {
+      case "replicas":
+        finding.message = "the broker of \(name) is a `SINGLE_INSTANCE`: its messages are in one Availability Zone only"
+        finding.fix =
+          "set \(imported.word(.brokerMode, at: found.place)) to `CLUSTER_MULTI_AZ` (RabbitMQ) or "
+          + "`ACTIVE_STANDBY_MULTI_AZ` (ActiveMQ)"
+      case "min_isr":
+        finding.message =
+          "the cluster of \(name) has `min.insync.replicas` below 2: one broker can acknowledge a record, and then fail"
+        finding.fix = "set `min.insync.replicas=2`, with 3 replicas"
+      case "unclean_election":
+        finding.message =
+          "the cluster of \(name) has `unclean.leader.election.enable=true`: a broker that lacks acknowledged records can become the leader"
+        finding.fix = "set `unclean.leader.election.enable=false`"
+      case _: break
+      }
+      return finding
+    }
+  }
 
   /// - Parameter path: where the log stands in the file unless it has a name of its own.
   private static func weaknesses(of log: LogSpecification, under owner: String, in path: [String]) -> [Finding] {

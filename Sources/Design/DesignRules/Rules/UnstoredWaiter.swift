@@ -13,7 +13,10 @@ enum UnstoredWaiter: Rule {
       what: """
         Only state machines are checked. It is an error if a state waits for a task token or an activity, and neither \
         the state nor the machine has a timeout.
-        """),
+        """,
+      why:
+        "If the token is lost, or its worker dies, the execution stays `RUNNING` for up to a year and raises no error.",
+      fix: "Give the state `TimeoutSeconds` or `HeartbeatSeconds`, and a `Catch` of `States.Timeout`."),
     why: """
       The reply comes minutes or days later. By then the process that sent the request has been replaced, and the new \
       one has no record of it. Without a timeout, a reply that never comes leaves the run waiting forever.

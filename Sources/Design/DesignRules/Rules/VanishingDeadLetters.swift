@@ -1,4 +1,6 @@
 import CouplingAnalysis
+import Documents
+import GraphFile
 import Primitives
 import ProgressGraph
 
@@ -11,6 +13,17 @@ enum VanishingDeadLetters: Rule {
       (`keeps_age`), and the `retention` of a named `dlq` is not longer than that of its source. Any `dlq` is reported \
       if the deliveries alone, or `dlq_expired`, can use up its retention.
       """,
+    onPlatform: .init(
+      what: """
+        A warning with the code `LOST` if the dead-letter queue of a standard SQS queue has a shorter retention than \
+        that queue. Equal retentions are reported only once an overlay has `expect`, as in a graph file.
+        """,
+      why: """
+        A message of a standard queue keeps its age when SQS moves it. After a backlog, it can be older than the \
+        dead-letter queue allows, and is deleted on arrival.
+        """,
+      fix: "Set the dead-letter queue's \(PlatformSetting.retention.allNames) to the maximum, 14 days (1209600 s).",
+      anomaly: .lost),
     why: """
       A dead-letter queue should keep failed records until they are inspected. A record that spent days in a backlog \
       arrives there with minutes left, and the owner finds an empty queue.
@@ -45,6 +58,32 @@ enum VanishingDeadLetters: Rule {
   static func findings(in design: Design) -> [Finding] {
     design.graph.channelIDs.flatMap { id in
       design.index.deadLetters(of: id).compactMap { finding(from: id, to: $0, design) }
+    }
+  }
+
+  static func findings(onPlatform imported: ImportedDesign) -> [Finding] {
+    guard !imported.hasGoals else { return findings(in: imported.design) }
+    let graph = imported.graph
+    func retention(of id: ChannelID) -> SimDuration? {
+      let isKnown = imported.isConfigured(id) && !imported.isGuess(.channel(id, key: "retention"))
+      return isKnown && graph[id].productFacts.isSQSQueue ? graph[id].retention : nil
+    }
+    return graph.channelIDs.compactMap { parked in
+      guard let kept = retention(of: parked),
+        let id = imported.index.channels(parkingIn: parked).first(where: {
+          graph[$0].keepsAge && retention(of: $0) ?? .zero > kept
+        }), let needed = retention(of: id)
+      else { return nil }
+      let (source, dead) = (graph[id].name, graph[parked].name)
+      let isDefault = imported.sources.origin(at: ["channels", dead, "retention"]) != .fact
+      return Finding(
+        dead,
+        "`\(dead)` keeps a message for \(kept.words)\(isDefault ? " (the default)" : ""), and `\(source)` for "
+          + "\(needed.words): a dead letter keeps its age, so after a backlog it is deleted on arrival",
+        at: .channel(parked, key: "retention"), names: [source],
+        related: [.init(.channel(id, key: "retention"), "the retention of its source")],
+        code: AnomalyCode.lost.rawValue,
+        fix: "set \(imported.word(.retention, at: .channel(parked))) of `\(dead)` to 14 days (1209600 s)")
     }
   }
 

@@ -11,6 +11,14 @@ enum WaitingInACircle: Rule {
       what: """
         Applies without `expect`. State machines that start each other and wait are an error too, although a durable \
         wait holds no worker.
+        """,
+      why: """
+        Each waiting function holds one of the account's concurrent executions, and is billed until its timeout. State \
+        machines that wait for each other start new executions without end.
+        """,
+      fix: """
+        Make one of the calls asynchronous: `InvocationType: Event` for a function, and `startExecution` without \
+        `.sync` for a state machine.
         """),
     why: """
       Each request holds a thread in every node of the cycle, more than once. Under load, the last free thread waits \

@@ -24,7 +24,8 @@ struct PlatformReview {
   // MARK: Rules
 
   func applyRules(_ options: RuleOptions, to report: inout GraphReport) {
-    let imported = ImportedDesign(graph, sources, hasGoals: reading.hasGoals, remarks: reading.remarks)
+    let imported = ImportedDesign(
+      graph, sources, hasGoals: reading.hasGoals, remarks: reading.remarks, formats: reading.summary.formats)
     var lines = QuotedLines(source: sources.source)
     let findings = RuleBook.judge(imported, options).map { found in
       var finding = Diagnostic(found, sources, quoting: &lines)

@@ -17,6 +17,10 @@ struct AnomalyGuide {
     if let anomaly = AnomalyCode(rawValue: code) {
       sections.append(.init(heading: "What helps", text: "Usually: \(AnomalyWording(code: anomaly).remedy)."))
     }
+    if let anomaly = AnomalyCode(rawValue: code), let paragraphs = Self.onAWS[anomaly] {
+      sections.append(
+        .init(heading: "On AWS", text: (paragraphs + [Self.acceptance(of: anomaly)]).joined(separator: "\n")))
+    }
     if !rules.isEmpty {
       sections.append(
         .init(heading: "Rules that warn about it", text: rules.map { "\($0.code) \($0.title)" }.joined(separator: "\n"))

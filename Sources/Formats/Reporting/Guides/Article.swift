@@ -117,8 +117,15 @@ extension Article {
     }
     if let variant = guide.onPlatform {
       sections.insert(Section(heading: "In infrastructure files", text: variant.what), at: 1)
+      let acceptance = variant.anomaly.map(AnomalyGuide.acceptance) ?? Self.acceptance(of: code)
+      let paragraphs = [variant.why, variant.fix, acceptance].compactMap { $0 }
+      sections.insert(Section(heading: "On AWS", text: paragraphs.joined(separator: "\n")), at: 2)
     }
     example = .design(text: guide.failing, then: ["check"])
+  }
+
+  private static func acceptance(of rule: String) -> String {
+    "To accept a finding, add to headway.yaml `allow: [{rule: \(rule), on: NAME, because: REASON}]`."
   }
 
   init(_ guide: CodeGuide) {

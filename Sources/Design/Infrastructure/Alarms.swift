@@ -1,0 +1,100 @@
+import Documents
+import GraphFile
+
+/// What the alarms and monitors of the infrastructure files watch.
+struct Alarms {
+  /// How an alarm relates to a resource, from the least useful to the most.
+  enum Watch: Comparable {
+    /// Its metric does not count dead letters.
+    case blind
+    /// Its dimension is not known, so it may watch this resource or another.
+    case possible
+    /// It has no action, or its actions are off.
+    case silent
+    case certain
+  }
+
+  private static let depthMetrics = ["ApproximateNumberOfMessagesVisible", "ApproximateAgeOfOldestMessage"]
+  private static let trafficMetrics = ["NumberOfMessages", "SentMessageSize", "NumberOfEmptyReceives"]
+  /// Words in the types of other vendors' monitors.
+  private static let monitors = ["monitor", "alert", "alarm", "grafana_rule", "detector"]
+
+  private let catalog: Catalog
+  /// The alarms that name each resource, by its id.
+  private var named: [String: [Resource]] = [:]
+  /// The alarms that name no resource of the files for certain.
+  private var vague: [Resource] = []
+  /// True if something reacts to the state of alarms, which then need no actions of their own.
+  private let isRelayed: Bool
+
+  init(_ catalog: Catalog, _ files: TemplateFiles) {
+    self.catalog = catalog
+    isRelayed =
+      !catalog.all("AWS::CloudWatch::CompositeAlarm", "aws_cloudwatch_composite_alarm").isEmpty
+      || catalog.all("AWS::Events::Rule").contains {
+        files.object($0.values["EventPattern"])?.texts.contains("aws.cloudwatch") == true
+      }
+    for alarm in catalog.resources where alarm.kind == .other && Self.isAlarm(alarm.type) {
+      let dimensions = alarm.key.list(alarm.values.everything(named: "Dimensions"))
+      let scope =
+        dimensions.children.isEmpty ? alarm.values.without("AlarmActions", "OKActions", "OkActions") : dimensions
+      let watched = [.queue, .topic, .function].flatMap { kind in
+        catalog.declared(scope, kind).filter { $0.kind == kind }
+      }
+      for resource in watched { named[resource.id, default: []].append(alarm) }
+      if watched.isEmpty, dimensions.children.isEmpty || dimensions.hasUnknowns { vague.append(alarm) }
+    }
+  }
+
+  private static func isAlarm(_ type: String) -> Bool {
+    type == "AWS::CloudWatch::Alarm"
+      || !type.hasPrefix("AWS::") && !type.hasPrefix("aws_") && monitors.contains { type.lowercased().contains($0) }
+  }
+
+  /// The most useful alarm on a queue or topic that takes dead letters.
+  ///
+  /// - Parameter isRedriven: true if SQS moves messages into it, which its metrics do not count as sent.
+  func watch(onDeadLettersIn channel: Resource, isRedriven: Bool) -> (alarm: Resource, watch: Watch)? {
+    let own = (named[channel.id] ?? []).map { alarm -> (alarm: Resource, watch: Watch) in
+      let isBlind = isRedriven && mentions(alarm, Self.trafficMetrics) && !mentions(alarm, Self.depthMetrics)
+      return (alarm, isBlind ? .blind : notifies(alarm) ? .certain : .silent)
+    }
+    let other = vague.first { channel.kind == .queue && mentions($0, Self.depthMetrics + ["aws.sqs."]) }
+    return (own + [other].compactMap { $0.map { ($0, .possible) } }).max { $0.watch < $1.watch }
+  }
+
+  /// True if an alarm names the function, or may cover it: one on all functions, or on a metric of its own making.
+  func mayWatch(_ function: Resource) -> Bool {
+    named[function.id] != nil
+      || vague.contains { alarm in
+        let spaces = alarm.values.everything(named: "Namespace").flatMap(\.texts)
+        return spaces.contains { $0 == "AWS/Lambda" || !$0.hasPrefix("AWS/") }
+      }
+  }
+
+  /// The ids of the topics to which alarms and other monitoring services publish.
+  var topics: Set<String> {
+    let notifiers = ["CloudWatch::", "Budgets::", "CodeStarNotifications::", "EventSubscription", "aws_budgets_"]
+    let senders = catalog.resources.filter { resource in
+      Self.isAlarm(resource.type) || (notifiers + ["_event_subscription"]).contains { resource.type.contains($0) }
+    }
+    let values = senders.map { $0.values.without("Dimensions", "Metrics", "MetricQuery", "DashboardBody") }
+    return Set(values.flatMap { catalog.declared($0, .topic) }.filter { $0.kind == .topic }.map(\.id))
+  }
+
+  private func notifies(_ alarm: Resource) -> Bool {
+    isRelayed || alarm.type != "AWS::CloudWatch::Alarm"
+      || !alarm.values.all("AlarmActions").isEmpty && alarm.values["ActionsEnabled"]?.isOff != true
+  }
+
+  private func mentions(_ alarm: Resource, _ metrics: [String]) -> Bool {
+    let prose = ["AlarmName", "AlarmDescription", "Tags"]
+    let texts = alarm.values.entries().filter { !prose.contains($0.name) }.flatMap(\.value.texts)
+    return texts.contains { text in metrics.contains { text.contains($0) } }
+  }
+}
+
+extension Item {
+  /// True if a part of this value is known only at deploy time.
+  var hasUnknowns: Bool { isFaulty || text?.contains("${") == true || children.contains(where: \.hasUnknowns) }
+}

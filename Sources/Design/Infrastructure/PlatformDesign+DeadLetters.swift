@@ -1,0 +1,127 @@
+import Documents
+import GraphFile
+
+/// Finds out who looks after dead letters, and which subscribed queues can get no messages at all.
+extension PlatformDesign {
+  /// Notes a function's own dead-letter queue if it is unused; it is easily mistaken for that of the event source.
+  func noteIdleDestinations() {
+    for function in workers where nodes[function.name]?["trigger"] != nil && channels[function.name + ".async"] == nil {
+      guard let own = function.values.pair("DeadLetterQueue") ?? function.values.pair("DeadLetterConfig") else {
+        continue
+      }
+      files.caution(
+        "the dead-letter queue of `\(function.name)` gets nothing from the queue or stream that it reads: it is for "
+          + "asynchronous calls", at: own.key)
+    }
+  }
+
+  /// Records the queue that takes what a rule or subscription cannot deliver. The design has no such edge.
+  func keepUndelivered(in destination: Item?) {
+    undelivered += catalog.declared(destination, .queue).filter { $0.kind == .queue }
+  }
+
+  /// Gives a `redrive` owner to each dead-letter queue that has an alarm, or a worker that may read it.
+  func findOwners(_ alarms: Alarms) {
+    let parked = Set((nodes.pairs + channels.pairs).flatMap { $0.value.everything(named: "dlq") }.flatMap(\.texts))
+    let redriven = Set(
+      channels.pairs.filter { $0.value["product"]?.text == "sqs" || $0.value["product"]?.text == "sqs_fifo" }.compactMap
+      { $0.value["dlq"]?.text })
+    let undelivered = Set(undelivered.map(\.name))
+    let read = Set(
+      (nodes.pairs.map(\.value) + overlay.root.all("nodes")).flatMap { $0.everything(named: "trigger") }
+        .flatMap { $0.texts + $0.all().flatMap { $0.entries().map(\.name) } })
+    let readers = parked.isEmpty && undelivered.isEmpty ? [:] : occasionalReaders()
+    let names = catalog.outputs.keys.sorted().filter { $0.pieces("/").last?.lowercased().contains("name") == true }
+    let passed = catalog.handedOver + names.compactMap { catalog.outputs[$0] }
+    let handedOver = Set(catalog.declared(Item.nothing.list(passed), .queue).map(\.id))
+    for channel in catalog.resources where channel.kind == .queue || channel.kind == .topic {
+      let name = channel.name
+      let found = alarms.watch(onDeadLettersIn: channel, isRedriven: redriven.contains(name))
+      // An alarm on a queue says nothing about its dead letters, but a `redrive` would.
+      if let found, found.watch == .certain, parked.contains(name) || channels[name]?["dlq"] == nil {
+        change(name, ["redrive": found.alarm.key.word("the alarm \(found.alarm.name)")])
+      }
+      guard parked.contains(name) || undelivered.contains(name), !read.contains(name),
+        channels[name]?["redrive"] ?? overlay.entry("channels", channel)?["redrive"] == nil
+      else { continue }
+      if let found { note(found.watch, of: found.alarm, on: name) }
+      if let found, found.watch != .blind {
+        change(name, ["redrive": found.alarm.key.word("the alarm \(found.alarm.name)").guessed])
+      } else if let reader = readers[channel.id] {
+        change(name, ["redrive": reader.key.word(reader.name).guessed])
+        files.note("guess: `\(reader.name)` handles the dead letters in `\(name)`", at: reader.key.guessed)
+      } else if handedOver.contains(channel.id) {
+        change(name, ["redrive": channel.key.word("whoever gets its name").guessed])
+        files.caution(
+          "the dead letters in `\(name)` have no consumer and no alarm here, but another stack or module gets its name",
+          at: channel.key, hint: "make sure that it has an alarm there")
+      } else if !parked.contains(name) {
+        reportUnwatched(channel)
+      }
+    }
+  }
+
+  private func note(_ watch: Alarms.Watch, of alarm: Resource, on queue: String) {
+    switch watch {
+    case .certain: break
+    case .possible:
+      files.note("guess: the alarm `\(alarm.name)` watches the dead letters in `\(queue)`", at: alarm.key.guessed)
+    case .silent:
+      files.caution("the alarm `\(alarm.name)` on the dead letters in `\(queue)` notifies nobody", at: alarm.key)
+    case .blind:
+      files.caution(
+        "the alarm `\(alarm.name)` does not see the dead letters in `\(queue)`: its metric does not count them",
+        at: alarm.key, hint: "watch `ApproximateNumberOfMessagesVisible`")
+    }
+  }
+
+  /// The workers that may empty a queue without being triggered by it, by the queue's id.
+  private func occasionalReaders() -> [String: Resource] {
+    let permissions = Permissions(catalog, files)
+    var readers: [String: Resource] = [:]
+    for worker in workers {
+      // A policy often lists the dead-letter queue beside the queue that the worker reads, or allows everything.
+      let own = (nodes[worker.name]?.entries("trigger") ?? []).compactMap { channels[$0.name]?["dlq"]?.text }
+      for grant in permissions.grants(of: worker) where grant.item.text?.contains("*") != true {
+        let moves = grant.action == "sqs:startmessagemovetask"
+        guard moves || grant.action == "sqs:receivemessage" else { continue }
+        for queue in grant.targets where moves || !own.contains(queue.name) { readers[queue.id] = worker }
+      }
+    }
+    return readers
+  }
+
+  private func reportUnwatched(_ queue: Resource) {
+    let remark = Diagnostic(
+      code: "HW104", severity: .warning, subject: queue.name,
+      message: "the dead letters in `\(queue.name)` have no consumer and no alarm",
+      hint: PlatformSetting.alarmAdvice(on: queue.name, in: format(of: queue.key)))
+    files.remark(remark, at: queue.key)
+  }
+
+  // MARK: Queue policies
+
+  /// Reports the queues that a topic or rule sends to, although no queue policy allows anybody to.
+  func checkQueuePolicies() {
+    let policies = catalog.all("AWS::SQS::QueuePolicy", "AWS::SQS::QueueInlinePolicy", "aws_sqs_queue_policy")
+    let named = policies.flatMap { $0.values.all("Queues") + $0.values.all("Queue") + $0.values.all("QueueUrl") }
+    let covered = Set(named.flatMap { catalog.declared($0, .queue) }.map(\.id))
+    // A connector generates a policy, and one whose queue is not known may belong to any.
+    let isUncertain =
+      named.count < policies.count || named.contains { $0.hasUnknowns && catalog.declared($0, .queue).isEmpty }
+      || catalog.resources.contains { $0.type == "AWS::Serverless::Connector" || $0.values["Connectors"] != nil }
+    guard !isUncertain else { return }
+    for (queue, sender, item) in deliveries where queue.type == "AWS::SQS::Queue" && !covered.contains(queue.id) {
+      // `Source` marks a registry module, which makes the policy from its other inputs.
+      guard queue.values["PolicyDocument"] ?? queue.values["Source"] == nil else { continue }
+      let message = "`\(queue.name)` has no queue policy that lets \(sender) send to it: every message is dropped"
+      let hint = "allow it `sqs:SendMessage` in a queue policy (\(word(.queuePolicy, at: item)))"
+      guard !files.hasUnreadParts else {
+        files.caution(message + ", unless the policy is in a part that was not read", at: item, hint: hint)
+        continue
+      }
+      files.remark(
+        Diagnostic(code: "LOST", severity: .warning, subject: queue.name, message: message, hint: hint), at: item)
+    }
+  }
+}

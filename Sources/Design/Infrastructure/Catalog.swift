@@ -58,20 +58,20 @@ struct Catalog {
     }
   }
 
-  /// Adds a note for each assumed parameter value. Its `names` are the nodes and channels that rest on the assumption.
+  /// Adds a note for each premise. For an assumed value, its `names` are the nodes and queues that rest on it.
   func noteAssumptions(in files: TemplateFiles) {
     var resting: [String: (premise: Resource.Premise, names: [String])] = [:]
-    for resource in resources {
-      let ends = resource.kind == .other ? ["FunctionName", "Endpoint"].map { resource.values[$0] } : []
-      let parts = ([resource] + ends.flatMap { declared($0) }).filter { $0.kind != .other }
-      for premise in resource.premises where !parts.isEmpty {
-        resting[premise.words, default: (premise, [])].names += parts.map(\.name)
-      }
+    for resource in resources where !resource.premises.isEmpty {
+      let ends = ["Lambda::EventSourceMapping": "FunctionName", "SNS::Subscription": "Endpoint"]
+      let end = resource.type.after("AWS::").flatMap { ends[$0] }.map { resolve(resource.values[$0], .function) }
+      guard let part = end ?? resource, [.function, .machine, .queue].contains(part.kind) else { continue }
+      for premise in resource.premises { resting[premise.words, default: (premise, [])].names.append(part.name) }
     }
     for (premise, names) in resting.keys.sorted().compactMap({ resting[$0] }) {
       var note = Diagnostic(note: "guess: " + premise.words, topic: .guess, hint: "add to headway.yaml \(premise.line)")
-      (note.isGuess, note.names) = (true, names.withoutRepeats)
-      files.remark(note, at: premise.key)
+      (note.isGuess, note.names) = (true, premise.input.usual == nil ? names.withoutRepeats : [])
+      files.openParameters.insert(premise.input.name)
+      files.remark(note, at: premise.input.key)
     }
   }
 

@@ -6,6 +6,8 @@ import Primitives
 ///
 /// Conditions and mapping keys read their parameters from here, so that they all see the same deployment.
 final class Deployment {
+  typealias Change = (name: String, value: String)
+
   /// A parameter that a condition or a mapping key reads, and that the overlay does not set.
   struct Input {
     let name: String
@@ -42,11 +44,15 @@ final class Deployment {
   let given: Item?
   /// The assumed value of each input without a default.
   var assumed: [String: String] = [:] { didSet { verdicts = [:] } }
-  /// The conditions evaluated under the present values, by scope and name.
-  var verdicts: [String: (holds: Bool?, reads: [String])] = [:]
+  /// The parts of the design that each input switches off, with the values that would switch them on.
+  var leftOut: [String: [(part: String, changes: [Change])]] = [:]
   /// The names of the inputs read so far in the innermost `recording`.
-  var reads: [String] = []
+  private var reads: [String] = []
   private var inputs: [String: Input] = [:]
+  /// The values that `trying` has changed.
+  private var trial: [Change] = []
+  /// The conditions evaluated so far, by condition and trial.
+  private var verdicts: [[String]: (holds: Bool?, reads: [String])] = [:]
 
   init(given: Item?) { self.given = given }
 
@@ -61,20 +67,20 @@ final class Deployment {
   func read(_ name: String, at key: Item, usual: String? = nil, allowed: [String] = []) -> String {
     if let value = given?.at(name) { return value.texts.joined(separator: ",") }
     if inputs[name] == nil {
-      inputs[name] = Input(name: name, key: key, usual: usual, allowed: Array(allowed.prefix(Self.mostCandidates)))
+      inputs[name] = Input(name: name, key: key, usual: usual, allowed: Self.limited(allowed))
     }
     if !reads.contains(name) { reads.append(name) }
     return value(of: name)
   }
 
   func value(of name: String) -> String {
-    assumed[name] ?? inputs[name]?.usual ?? inputs[name]?.candidates.first ?? Self.other
+    trial.first { $0.name == name }?.value ?? assumed[name] ?? inputs[name]?.usual ?? inputs[name]?.candidates.first
+      ?? Self.other
   }
 
   func offer(_ values: [String], for name: String, asMappingKeys: Bool = false) {
     guard var input = inputs[name] else { return }
-    let all = (input.offered + values).withoutRepeats
-    input.offered = all.enumerated().filter { $0 < Self.mostCandidates || Self.isProduction($1) }.map(\.element)
+    input.offered = Self.limited((input.offered + values).withoutRepeats)
     input.isMappingKey = input.isMappingKey || asMappingKeys && !values.isEmpty
     inputs[name] = input
     verdicts = [:]
@@ -89,10 +95,22 @@ final class Deployment {
   }
 
   /// Evaluates `body` for a deployment that differs in these values.
-  func trying<Value>(_ changes: [(name: String, value: String)], _ body: () -> Value) -> Value {
-    let before = assumed
-    defer { assumed = before }
-    for (name, value) in changes { assumed[name] = value }
+  func trying<Value>(_ changes: [Change], _ body: () -> Value) -> Value {
+    trial = changes
+    defer { trial = [] }
     return body()
+  }
+
+  /// Evaluates a named condition, once for each set of values.
+  func verdict(on condition: String, _ evaluate: () -> Bool?) -> Bool? {
+    let key = [condition] + trial.flatMap { [$0.name, $0.value] }
+    let verdict = verdicts[key].map { ($0.holds, $0.reads) } ?? recording(evaluate)
+    (verdicts[key], reads) = (verdict, (reads + verdict.1).withoutRepeats)
+    return verdict.0
+  }
+
+  private static func limited(_ values: [String]) -> [String] {
+    let first = Array(values.prefix(mostCandidates))
+    return first + values.dropFirst(mostCandidates).filter(isProduction).prefix(1)
   }
 }

@@ -1,6 +1,5 @@
 import Documents
 import GraphFile
-import Primitives
 
 /// Evaluates conditions and mappings for one `Deployment`.
 extension Intrinsics {
@@ -74,7 +73,10 @@ extension Intrinsics {
         guard seen.insert("\(level) \(parts[0].texts) \(parts[level].texts)").inserted,
           let name = input(of: deployment.recording { deciding.value(parts[level]).text ?? "" })
         else { continue }
-        let keys = (level == 1 ? [mapping] : mapping.children).flatMap { $0.entries().map(\.name) }
+        let entries = (level == 1 ? [mapping] : mapping.children).flatMap { $0.entries() }
+        // Where the keys are account ids, an entry such as `environment: production` tells which one to prefer.
+        let preferred = entries.filter { $0.value.texts.contains(where: Deployment.productionWords.contains) }
+        let keys = (preferred + entries).map(\.name)
         deployment.offer(keys, for: name, asMappingKeys: parts.count == 3)
       }
     }
@@ -86,17 +88,11 @@ extension Intrinsics {
   }
 
   private func holds(named name: String, _ depth: Int) -> Bool? {
-    if let known = deployment.verdicts[stack.scope + name] {
-      deployment.reads = (deployment.reads + known.reads).withoutRepeats
-      return known.holds
-    }
-    let (verdict, reads) = deployment.recording { () -> Bool? in
+    deployment.verdict(on: stack.scope + name) {
       if let condition = template.at("Conditions", name) { return holds(condition, depth) }
       let looped = expanded(template.entries("Conditions").filter(isLoop), depth).first { $0.0.name == name }
       return looped.flatMap { $1.holds($0.value, depth) }
     }
-    deployment.verdicts[stack.scope + name] = (verdict, reads)
-    return verdict
   }
 
   /// One side of `Fn::Equals`. A side that stays unknown is an input of its own, so that it has one value everywhere.

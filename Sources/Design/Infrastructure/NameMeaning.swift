@@ -16,7 +16,7 @@ enum NameMeaning {
   private static let unrepeatableVerbs = "charge pay payout refund ship reserve mailer emailer".pieces(" ")
   /// Verbs that are unrepeatable with one of `objects`.
   private static let lightVerbs = """
-    send sender process processor make create issue submit execute capture collect take dispatch deliver
+    send sender process processor make create issue submit execute capture collect take dispatch deliver debit credit
     """.pieces(" ")
   private static let objects = "payment payments payout refund charge invoice mail email emails sms".pieces(" ")
   /// Words that are verbs only at the start, before an object: `BookFlight`, but neither `BookApi` nor `AddBook`.

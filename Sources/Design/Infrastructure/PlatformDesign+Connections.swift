@@ -189,7 +189,8 @@ extension PlatformDesign {
   private func integrate(api: Item, seconds: Int) {
     if let target = api["Target"] { integrate(target.map(["Uri": target]), seconds: seconds) }
     let document = files.object(api["DefinitionBody"] ?? api["Body"] ?? api["Definition"])
-    for entry in document?.everything(named: "x-amazon-apigateway-integration") ?? [] {
+    let shared = document?.at("components", "x-amazon-apigateway-integrations")?.children ?? []
+    for entry in (document?.everything(named: "x-amazon-apigateway-integration") ?? []) + shared {
       let pairs = entry.entries().map { Pair(key: $0.key.word($0.name.capitalizedFirst), value: $0.value) }
       integrate(entry.map(pairs: pairs), seconds: seconds)
     }

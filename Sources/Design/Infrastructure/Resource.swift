@@ -9,9 +9,9 @@ struct Resource {
     var isNode: Bool { [.function, .machine, .service].contains(self) }
   }
 
-  /// An assumed parameter value: its declaration, the assumption in words, and the overlay line that confirms it.
+  /// A parameter value that the deployment may not have: the assumption in words, and the overlay line to settle it.
   struct Premise {
-    let key: Item
+    let input: Deployment.Input
     let words: String
     let line: String
   }
@@ -37,7 +37,7 @@ struct Resource {
   let key: Item
   var values: Item
   var file = ""
-  /// The assumed parameter values on which the resource, or a setting of it that can cause an error, depends.
+  /// The parameter values on which the resource, or a setting of it that can cause an error, depends.
   var premises: [Premise] = []
 
   init(id: String, name: String, type: String, key: Item, values: Item) {

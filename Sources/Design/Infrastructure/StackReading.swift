@@ -35,7 +35,7 @@ struct StackReading {
     let entries = intrinsics.expanded(template.entries("Resources"))
     var choice = StageChoice(entries, intrinsics)
     choice.choose()
-    choice.noteLeftOut()
+    choice.findLeftOut()
     let globals = intrinsics.value(template["Globals"] ?? .nothing)
     let isCDK = template.isFromCDK
     var uses: [String: Int] = [:]
@@ -58,7 +58,11 @@ struct StackReading {
         files.unread("the module `\(resource.name)` (\(type)) is not read", at: pair.key, hint: Includes.processedHint)
       } else {
         resource.values.set("Definition", definition(of: resource, intrinsics))
-        resource.premises = premises(of: pair.value, intrinsics).compactMap(premise)
+        resource.premises = premises(of: pair.value, intrinsics).compactMap(deployment.premise)
+        if resource.premises.contains(where: { $0.input.usual == nil }) {
+          // A broker is no node or channel, so its one setting that can cause an error carries the mark itself.
+          resource.values.set("DeploymentMode", values["DeploymentMode"]?.guessed)
+        }
         catalog.add(resource)
       }
     }
@@ -68,6 +72,7 @@ struct StackReading {
       catalog.outputs[scope + "Outputs/" + output.name] = resolved["Value"]
       if let name = resolved.at("Export", "Name")?.text { catalog.outputs["export/" + name] = resolved["Value"] }
     }
+    if passed == nil { deployment.noteLeftOut(in: files) }
   }
 
   // MARK: Other files
@@ -135,19 +140,13 @@ struct StackReading {
       for name in Self.deciding {
         let global = isFunction ? intrinsics.template.at("Globals", "Function", name) : nil
         guard let value = properties?[name] ?? global, value.text == nil else { continue }
-        for call in ["Fn::If", "Fn::FindInMap"] {
-          for argument in value.everything(named: call) {
-            _ = intrinsics.value(argument.map(pairs: [Pair(key: argument.word(call), value: argument)]))
-          }
+        for parts in value.everything(named: "Fn::If") { _ = intrinsics.holds(parts.children.first) }
+        for key in value.everything(named: "Fn::FindInMap").flatMap({ $0.children.prefix(3) }) {
+          _ = intrinsics.deciding.value(key)
         }
       }
     }
     return (premises + own.reads).withoutRepeats
-  }
-
-  private func premise(_ name: String) -> Resource.Premise? {
-    guard let input = deployment[name], input.usual == nil else { return nil }
-    return Resource.Premise(key: input.key, words: deployment.words(for: input), line: deployment.line(for: name))
   }
 
   private func withoutHash(_ id: String) -> String {

@@ -2,15 +2,17 @@ import Documents
 import GraphFile
 import Primitives
 
-/// Chooses a value for each parameter that conditions need, and reports what defaults and choices switch off.
+/// Chooses a value for each parameter that conditions need, and finds what defaults and choices switch off.
 struct StageChoice {
-  private typealias Change = (name: String, value: String)
+  private typealias Change = Deployment.Change
 
   /// A resource of the design whose existence or wiring depends on parameters.
   private struct Switch {
-    let resource: Pair
+    let resource: Item
     let intrinsics: Intrinsics
     let reads: [String]
+    /// The resource's name, and those of the others that depend on nothing but the same condition.
+    var names: [String]
   }
 
   private static let toggles = ["Enabled", "State", "DesiredState", "ActionsEnabled"]
@@ -37,9 +39,18 @@ struct StageChoice {
     for (pair, inner) in intrinsics.expanded(intrinsics.template.entries("Conditions")) {
       conditions.append((pair, inner, deployment.recording { inner.holds(pair.key) }.reads))
     }
+    var positions: [String: Int] = [:]
     for (pair, inner) in resources where Self.matters(pair.value) {
-      let reads = deployment.recording { Self.liveParts(of: pair.value, inner) }.reads
-      if !reads.isEmpty { switches.append(Switch(resource: pair, intrinsics: inner, reads: reads)) }
+      let own = deployment.recording { Self.liveParts(of: pair.value.without("Condition"), inner) }
+      let reads = (deployment.recording { inner.holds(pair.value["Condition"]) }.reads + own.reads).withoutRepeats
+      guard !reads.isEmpty, own.value > 0 || !own.reads.isEmpty else { continue }
+      let condition = own.reads.isEmpty ? pair.value["Condition"]?.text.map(inner.bound) : nil
+      if let position = condition.flatMap({ positions[$0] }) {
+        switches[position].names.append(pair.name)
+        continue
+      }
+      if let condition { positions[condition] = switches.count }
+      switches.append(Switch(resource: pair.value, intrinsics: inner, reads: reads, names: [pair.name]))
     }
   }
 
@@ -71,7 +82,7 @@ struct StageChoice {
   /// Assumes the deployment that looks most like production, and among those the one with the most resources.
   mutating func choose() {
     let read = (conditions.flatMap(\.reads) + switches.flatMap(\.reads)).withoutRepeats.compactMap { deployment[$0] }
-    files.openParameters.formUnion(read.filter(\.isStage).map(\.name).filter { $0 == Resource.validName($0) })
+    files.openParameters.formUnion(read.filter(\.isStage).map(\.name))
     let open = read.filter { $0.usual == nil && deployment.assumed[$0.name] == nil }
     for input in open.filter(\.isStage) + open.filter({ !$0.isStage }) {
       var best: (score: [Int], value: String)?
@@ -91,7 +102,7 @@ struct StageChoice {
       [
         Deployment.isProduction(change.value) ? 1 : 0,
         named.filter { $0.intrinsics.holds($0.pair.key) == true }.map { Self.leaning(of: $0.pair.name) }.reduce(0, +),
-        affected.map { Self.liveParts(of: $0.resource.value, $0.intrinsics) }.reduce(0, +),
+        affected.map { Self.liveParts(of: $0.resource, $0.intrinsics) * $0.names.count }.reduce(0, +),
       ]
     }
   }
@@ -106,26 +117,17 @@ struct StageChoice {
 
   // MARK: What is left out
 
-  /// Adds one note for each parameter that switches off a part of the design.
-  mutating func noteLeftOut() {
-    var lost: [String: [(name: String, changes: [Change])]] = [:]
+  /// Tells the deployment which parts of the design other values would switch on.
+  mutating func findLeftOut() {
     for entry in switches {
-      let present = Self.liveParts(of: entry.resource.value, entry.intrinsics)
+      let present = Self.liveParts(of: entry.resource, entry.intrinsics)
       guard let changes = changes(thatAddTo: entry, present: present), let first = changes.first else { continue }
-      let name = "`\(intrinsics.stack.prefix)\(shortened(entry.resource.name))`"
-      lost[first.name, default: []].append((present == 0 ? name : "a trigger or target of " + name, changes))
-    }
-    for input in lost.keys.sorted().compactMap({ deployment[$0] }) {
-      let parts = lost[input.name] ?? []
-      let names = parts.prefix(6).map(\.name).joined(separator: ", ")
-      let wanted = parts.first { $0.changes.contains { Deployment.isProduction($0.value) } } ?? parts.first
-      let (own, other) = (deployment.line(for: input.name), Deployment.line(for: wanted?.changes ?? []))
-      if input.name == Resource.validName(input.name) { files.openParameters.insert(input.name) }
-      files.unread(
-        "\(deployment.words(for: input)), which leaves out \(names)"
-          + (parts.count > 6 ? " and \(parts.count - 6) more" : ""), at: input.key,
-        hint: "name the deployment in headway.yaml: \(other) reads \(parts.count == 1 ? "it" : "more"), and \(own) "
-          + "confirms this one")
+      deployment.leftOut[first.name, default: []] += entry.names.map { name in
+        (
+          (present == 0 ? "" : "a trigger or destination of ") + "`\(intrinsics.stack.prefix)\(shortened(name))`",
+          changes
+        )
+      }
     }
   }
 
@@ -148,7 +150,7 @@ struct StageChoice {
           guard trials > 0, sets.count < 128 else { return present == 0 ? options.joined().first.map { [$0] } : nil }
           trials -= 1
           let parts = deployment.trying(changes + [change]) {
-            Self.liveParts(of: entry.resource.value, entry.intrinsics)
+            Self.liveParts(of: entry.resource, entry.intrinsics)
           }
           if parts > present { return changes + [change] }
           if present == 0 { sets.append((changes + [change], index + 1)) }
@@ -156,22 +158,5 @@ struct StageChoice {
       }
     }
     return nil
-  }
-}
-
-extension Deployment {
-  /// The overlay line that sets these values.
-  static func line(for values: [(name: String, value: String)]) -> String {
-    "`parameters: {\(values.map { "\(FlowText.scalar($0)): \(FlowText.scalar($1))" }.joined(separator: ", "))}`"
-  }
-
-  func line(for name: String) -> String { Self.line(for: [(name, value(of: name))]) }
-
-  func words(for input: Input) -> String {
-    let (name, value) = (shortened(input.name), value(of: input.name))
-    let text = value.isEmpty ? "empty" : "`\(shortened(value))`"
-    if input.usual != nil { return "`\(name)` is \(text) by default" }
-    return "`\(name)` has no value and is assumed to be "
-      + (value == Self.other ? "none of those that the template names" : text)
   }
 }

@@ -66,7 +66,9 @@ final class StateMachineReading {
         break
       }
       guard room > 0, context.depth <= Self.deepest else {
-        design.files.note("`\(machine.name)` has too many paths through its states: some are left out", at: state.key)
+        design.files.unread(
+          "`\(machine.name)` has too many paths through its states: some are left out", at: state.key,
+          hint: "check the states from here on as a definition of their own")
         break
       }
       if context.path.insert(state.name).inserted {

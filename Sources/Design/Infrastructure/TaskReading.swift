@@ -38,8 +38,11 @@ struct TaskReading {
   }
 
   private var timeout: Item? {
-    ["TimeoutSeconds", "HeartbeatSeconds"].compactMap {
-      design.number($0, of: state.value, "s", usually: 3600) ?? state.value[$0 + "Path"]?.word("3600s").guessed
+    ["TimeoutSeconds", "HeartbeatSeconds"].compactMap { field -> Item? in
+      // A path or a JSONata expression takes the timeout from the input, so no overlay parameter could give it.
+      let computed =
+        state.value[field + "Path"] ?? state.value[field].flatMap { $0.text?.hasPrefix("{%") == true ? $0 : nil }
+      return computed?.word("3600s").guessed ?? design.number(field, of: state.value, "s", usually: 3600)
     }.filter { seconds($0) != 99_999_999 }.min { seconds($0) ?? 0 < seconds($1) ?? 0 }
   }
 

@@ -64,7 +64,7 @@ public enum ReportJSON {
     writer.weakened(graph.weakened)
     writer.words("checks", graph.checks.map(\.rawValue))
     writer.list("diagnostics", graph.diagnostics) { write($1, to: &$0) }
-    writer.list("findings", graph.findings) { write(finding: $1, to: &$0) }
+    writer.list("findings", graph.findings + graph.violationFindings) { write(finding: $1, to: &$0) }
     writer.list("scenarios", graph.scenarios) { write($1, to: &$0) }
     writer.object("search", of: graph.search) { write($1, to: &$0) }
     writer.list("expectations", graph.expectations) { writer, expectation in

@@ -67,13 +67,20 @@ public struct Baseline: Equatable, Codable, Sendable {
     for (position, entry) in entries.enumerated() { positions[entry.fingerprint] = position }
     var isFound = Array(repeating: false, count: entries.count)
     var fingerprints = ProblemFingerprints()
-    func isListed(_ problem: Problem) -> Bool {
-      let listed = problem.forEachSubject.map { positions[fingerprints.next(of: $0)] }
+    var moved = ProblemFingerprints()
+    func isListed(_ problem: Problem, among files: [String] = []) -> Bool {
+      let listed = problem.forEachSubject.map { own in
+        let former = own.formerPlaces(among: files).compactMap { positions[moved.next(of: $0)] }
+        return positions[fingerprints.next(of: own)] ?? former.first
+      }
       guard problem.canBeKnown else { return false }
       for case let position? in listed { isFound[position] = true }
       return !listed.contains(nil)
     }
-    for index in report.graphs.indices { report.graphs[index].markKnown(isListed) }
+    for index in report.graphs.indices {
+      let files = report.graphs[index].sourceFiles
+      report.graphs[index].markKnown { isListed($0, among: files) }
+    }
     for index in report.skipped.indices {
       report.skipped[index].isKnown = isListed(report.problem(report.skipped[index]))
     }
@@ -121,6 +128,17 @@ extension Problem {
       }
   }
 
+  /// A violation in each other file of its imported design. Version 0.2.0 located it in the overlay or at no line, and
+  /// the file is part of a fingerprint.
+  fileprivate func formerPlaces(among files: [String]) -> [Problem] {
+    guard case .violation = origin else { return [] }
+    return files.filter { $0 != file }.map { other in
+      var problem = self
+      problem.file = other
+      return problem
+    }
+  }
+
   fileprivate var canBeKnown: Bool {
     switch origin {
     case .reader: severity == .warning || isBlindSpot
@@ -132,6 +150,12 @@ extension Problem {
 }
 
 extension GraphReport {
+  /// The printed paths of the files that an imported design was read from; empty for a graph file.
+  fileprivate var sourceFiles: [String] {
+    let folder = file.lastIndex(of: "/").map { String(file[...$0]) } ?? ""
+    return imported.map { ([file] + $0.files.map { folder + $0 }).withoutRepeats } ?? []
+  }
+
   /// The part of a check that a problem comes from, and how many faults it takes.
   fileprivate func finder(of problem: Problem) -> (part: CheckPart, faults: Int) {
     switch problem.origin {

@@ -3,107 +3,143 @@ public import GraphFile
 import Primitives
 import ProgressGraph
 
-/// Splits a design at its channels into small designs that run independently.
+/// Splits a design into small designs, so that a fault is simulated only with the parts that it concerns.
 ///
-/// A section is a node plus the nodes that it calls, signals, waits for or shares a queue with. A section keeps those
-/// nodes' channels; a stand-in client, `outside`, replaces other senders. A node with several callers is in several
-/// sections.
+/// Each node and channel is a target of one section, which runs the faults of that target. Sections overlap.
 public struct DesignSections: Sendable {
-  private let sources: SourceMap
-  private let index: GraphIndex
-  /// For each section (an independently runnable part of the design), its node names, starting with its root node.
-  public private(set) var members: [[String]] = []
+  /// How much of the design surrounds the targets of a section.
+  public enum Extent: Sendable {
+    /// Their callers, callees and channels. The client `outside` stands in for other senders.
+    case local
+    /// All that their faults can affect, and all that feeds those parts, so that expectations can be checked.
+    case affected
+  }
 
-  /// Splits a design into sections. Fails for a design that was not read from infrastructure files.
-  public init?(_ decoded: Decoded) {
-    guard decoded.platform != nil, let graph = decoded.graph else { return nil }
-    (sources, index) = (decoded.sources, GraphIndex(graph))
-    let needs = needs
-    let started = graph.handlerIDs.filter { handler in
-      !isOutside(handler)
-        && (graph[handler].triggers != [.rpc] || index.callers(of: handler).contains { isOutside(graph[$0].handler) })
-    }
-    var covered: Set<Int> = []
-    for node in started.map({ graph[$0].node.index }) where !covered.contains(node) {
-      let section = [node] + needs.reached(from: [node]).sorted().filter { $0 != node }
-      covered.formUnion(section)
-      members.append(section.map { graph.nodes[$0].name })
+  private let whole: Decoded
+  private let index: GraphIndex
+  private let dependencies: Dependencies
+  /// For each section, its nodes and channels as sorted vertices of `dependencies`.
+  private var members: [[Int]] = []
+  /// For each section, the names of the nodes and channels whose faults it runs. For lookup only.
+  public private(set) var targets: [Set<String>] = []
+
+  /// Fails for a design that was not read from infrastructure files, or whose parts interact in ways that sections do
+  /// not reproduce: through rows or tables, or through a client that an overlay has defined.
+  public init?(_ decoded: Decoded, extent: Extent) {
+    guard decoded.platform != nil, let graph = decoded.graph, !graph.hasRows,
+      !graph.channels.contains(where: { $0.kind == .table }),
+      graph.workflow.start.map({ graph[$0].name }) == Dependencies.client,
+      decoded.sources.span(inOverlay: "nodes", Dependencies.client) == nil
+    else { return nil }
+    (whole, index) = (decoded, GraphIndex(graph))
+    dependencies = Dependencies(index, isExpected: decoded.sources.expects, isLocal: extent == .local)
+    var positions: [[Int]: Int] = [:]
+    for vertex in dependencies.vertices {
+      let section = dependencies.section(of: vertex)
+      let position = positions[section] ?? members.count
+      if position == members.count {
+        positions[section] = position
+        members.append(section)
+        targets.append([])
+      }
+      targets[position].insert(dependencies.name(of: vertex))
     }
   }
 
   public var count: Int { members.count }
 
+  /// The number of nodes and channels in a section.
+  public func size(of position: Int) -> Int { members[position].count }
+
   /// One section as a design of its own, built on demand. Its source locations are those of the whole design.
   public subscript(position: Int) -> Decoded {
-    let root = sources.root
-    let nodes = root.entries("nodes").filter { members[position].contains($0.name) }
-    let handlers = nodes.compactMap { index.node(named: $0.name) }.flatMap { graph[$0].handlers }
-    let used = channels(of: handlers)
-    var section = root.without("scenarios", "expect", "allow")
-    let steps = root.map(["parallel": root.list(waysIn(to: handlers).map { root.list([$0]) })])
-    let outside = root.map(["outside": root.map(["kind": root.word("client"), "do": root.list([steps])])])
-    section.set("nodes", root.map(pairs: outside.entries() + nodes))
+    guard members[position].count < dependencies.vertices.count else { return whole }
+    let root = whole.sources.root
+    let nodes = members[position].compactMap(dependencies.node)
+    let (nodeNames, used) = (Set(nodes.map { graph[$0].name }), channels(of: members[position]))
+    var section = root.without("scenarios", "expect", "allow", "workflow", "budgets")
+    let ways = waysIn(to: nodes.flatMap { graph[$0].handlers }, members[position].compactMap(dependencies.channel))
+    let steps = ways.count > 1 ? [root.map(["parallel": root.list(ways.map { root.list([$0]) })])] : ways
+    let client = root.map([Dependencies.client: root.map(["kind": root.word("client"), "do": root.steps(steps)])])
+    let declared = root.entries("nodes").filter { nodeNames.contains($0.name) }
+    section.set("nodes", root.map(pairs: client.entries() + declared))
     section.set("channels", root.map(pairs: root.entries("channels").filter { used.contains($0.name) }))
-    var decoded = GraphReader.assemble(section, Findings(source: sources.source))
+    var decoded = GraphReader.assemble(section, Findings(source: whole.source))
     decoded.graph?.isOnPlatform = true
+    if dependencies.isLocal { return decoded }
+    decoded.graph?.adoptExpectations(of: graph) { dependencies.producers(of: $0).contains(where: nodes.contains) }
     return decoded
   }
 
   private var graph: Graph { index.graph }
 
-  private func isOutside(_ handler: HandlerID) -> Bool { graph[graph[handler].node].name == "outside" }
-
-  /// Edges from each node to the nodes that its behaviour depends on.
-  private var needs: Arcs {
-    var arcs = Array(repeating: [Int](), count: graph.nodes.count)
-    func join(_ one: NodeID, _ other: NodeID) {
-      arcs[one.index].append(other.index)
-      arcs[other.index].append(one.index)
-    }
-    var parties: [NameID: NodeID] = [:]
-    for step in graph.steps where !isOutside(step.handler) {
-      let node = graph[step.handler].node
-      if case .call(let call) = step.verb { arcs[node.index].append(call.target.index) }
-      if let name = signal(of: step), let other = parties.updateValue(node, forKey: name) { join(node, other) }
-    }
-    for queue in graph.channelIDs where graph[queue].kind == .queue {
-      let readers = index.consumingNodes(of: queue)
-      for (one, other) in zip(readers, readers.dropFirst()) { join(one, other) }
-    }
-    return Arcs(arcs)
-  }
-
-  private func signal(of step: Step) -> NameID? {
-    if case .signal(let name, _) = step.verb { return name }
-    guard case .wait(let wait) = step.verb, case .signal(let name) = wait.subject else { return nil }
-    return name
-  }
-
-  /// The channels that the handlers read or write, plus their topics and dead-letter channels, transitively.
-  private func channels(of handlers: [HandlerID]) -> Set<String> {
-    var (open, names) = (handlers.flatMap { graph[$0].channels + index.outputs(of: $0) }, Set<String>())
+  /// The section's channels and those that its nodes write, plus their topics and dead-letter channels, transitively.
+  private func channels(of vertices: [Int]) -> Set<String> {
+    let handlers = vertices.compactMap(dependencies.node).flatMap { graph[$0].handlers }
+    var (open, names) = (vertices.compactMap(dependencies.channel) + handlers.flatMap(index.outputs), Set<String>())
     while let id = open.popLast() {
       if names.insert(graph[id].name).inserted { open += graph[id].subscriptions + index.deadLetters(of: id) }
     }
     return names
   }
 
-  private func waysIn(to handlers: [HandlerID]) -> [Item] {
-    let signals = handlers.flatMap(index.steps).compactMap { signal(of: graph[$0]) }
-    let direct = graph.handlerIDs.filter(isOutside).flatMap(index.steps).filter { step in
-      guard case .call(let call) = graph[step].verb else {
-        return signal(of: graph[step]).map(signals.contains) == true
-      }
-      return handlers.contains(call.handler)
+  /// The client's own steps that lead into the section, and a message for each channel whose senders are left out.
+  private func waysIn(to handlers: [HandlerID], _ channels: [ChannelID]) -> [Item] {
+    let signals = handlers.flatMap(index.steps).compactMap { graph[$0].signalName }
+    let direct = graph.workflow.start.map { graph[$0].handlers.flatMap(index.steps) }?.filter { id in
+      let step = graph[id]
+      return step.verb.callee.map(handlers.contains) ?? step.verb.output.map(channels.contains)
+        ?? step.signalName.map(signals.contains) ?? false
     }
-    let written = handlers.flatMap(index.outputs)
-    let unfed = handlers.flatMap { graph[$0].channels }.map { graph[$0].subscriptions + [$0] }.filter { sources in
-      let writers = sources.flatMap(index.publishers).map { graph[$0].handler }
-      return !sources.contains(where: written.contains) || !writers.allSatisfy(handlers.contains)
-    }
+    let written = handlers.flatMap(index.outputs) + (direct ?? []).compactMap { graph[$0].verb.output }
+    let inputs = handlers.flatMap { graph[$0].channels }.map { graph[$0].subscriptions + [$0] }
+    let unfed = inputs.filter { dependencies.isLocal && !$0.contains(where: written.contains) }
     let messages = eachOnce(unfed.map { $0[0] }).map {
-      sources.root.words([graph[$0].kind == .queue ? "send" : "publish": graph[$0].name])
+      whole.sources.root.words([graph[$0].kind == .queue ? "send" : "publish": graph[$0].name])
     }
-    return sources.root.steps(direct.map { sources.steps[$0.index] } + messages).children
+    return (direct ?? []).map { whole.sources.steps[$0.index] } + messages
+  }
+}
+
+extension Graph {
+  /// Replaces the expectations of a section by those of the whole design that concern it.
+  ///
+  /// - Parameter isProduced: whether a node of the section has an effect, or a branch, of this name.
+  fileprivate mutating func adoptExpectations(of whole: Graph, isProduced: (String) -> Bool) {
+    func own(_ name: NameID) -> NameID {
+      if let known = names.firstIndex(of: whole[name]) { return NameID(known) }
+      names.append(whole[name])
+      return NameID(names.count - 1)
+    }
+    func concerns(_ name: NameID) -> Bool { isProduced(whole[name]) }
+    let all = whole.expectations
+    var kept = expectations
+    kept.once = all.once.filter(concerns).map(own)
+    kept.oncePerValue = all.oncePerValue.filter { concerns($0.effect) }.map { .init(own($0.effect), by: own($0.field)) }
+    kept.atMostOnce = all.atMostOnce.filter(concerns).map(own)
+    kept.eventually = all.eventually.filter(concerns).map(own)
+    kept.allOrNone = all.allOrNone.filter { $0.contains(where: concerns) }.map { $0.map(own) }
+    kept.exclusive = all.exclusive.filter { $0.contains(where: concerns) }.map { $0.map(own) }
+    kept.compensatedBy = all.compensatedBy.filter { concerns($0.effect) || concerns($0.undoneBy) }.map {
+      .init(effect: own($0.effect), undoneBy: own($0.undoneBy))
+    }
+    for ordering in all.ordered {
+      let place: Edge.End? =
+        switch ordering.place {
+        case .node(let id): node(named: whole[id].name).map { .node($0) }
+        case .channel(let id): channel(named: whole[id].name).map { .channel($0) }
+        }
+      if let place { kept.ordered.append(.init(place: place, field: own(ordering.field))) }
+    }
+    kept.tolerate = all.tolerate.map { .init(anomaly: $0.anomaly, subject: $0.subject.map(own), because: $0.because) }
+    (kept.never, kept.isDeclared) = (all.never, all.isDeclared)
+    expectations = kept
+    workflow.mustComplete = whole.workflow.mustComplete
+    guard !whole.workflow.core.isEmpty else {
+      workflow.core = []
+      return
+    }
+    let core = Set(whole.workflow.core.map { whole[$0].name })
+    workflow.core = nodeIDs.filter { core.contains(self[$0].name) || $0 == workflow.start }
   }
 }

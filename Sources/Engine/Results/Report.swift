@@ -165,13 +165,21 @@ public struct GraphReport: Equatable, Codable, Sendable {
   }
 
   /// True where something that was asked for was not done to its end, whatever else was found.
-  public var isOpen: Bool { isCutShort || search?.isComplete == false }
+  public var isOpen: Bool { isCutShort || search?.isComplete == false && !searchesForEvidence }
+
+  /// True for the usual search of an imported design without expectations. Its runs only demonstrate findings of the
+  /// rules, so the verdict does not depend on how far it came.
+  public var searchesForEvidence: Bool {
+    guard isOnPlatform == true, expectations.isEmpty, checks.contains(.scenarios), let search else { return false }
+    return search.faults == 1 && search.seeds == 0 && search.interleavings == nil
+  }
 
   /// Open because of a limit, so that more work could find more. A design that is busy forever is open too, but every
   /// check of it finds the same.
   public var isCutShort: Bool {
     scenarios.contains { !$0.isComplete } || regressions.contains { $0.state == .open }
-      || search.map { !$0.isComplete && !$0.isEndless } == true || budgets.contains { $0.holds == nil }
+      || search.map { !$0.isComplete && !$0.isEndless && !searchesForEvidence } == true
+      || budgets.contains { $0.holds == nil }
   }
 }
 

@@ -95,7 +95,7 @@ public struct SearchReport: Equatable, Codable, Sendable {
   public var maxOutage: String?
   /// Into how many sections the design was cut; nil where it was searched as a whole.
   public var sections: Int?
-  /// Those of them that were too large to be searched.
+  /// Always 0, since no section is too large to be searched; JSON reports keep the field.
   public var skippedSections = 0
   /// The shortest run per violated expectation, code and subject; in the order of the expectations.
   public var violations: [ViolationReport]

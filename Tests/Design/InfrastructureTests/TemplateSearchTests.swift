@@ -25,8 +25,7 @@ struct TemplateSearchTests {
     let templates = try Templates(Self.shop + desk + (0..<20).map { "\n  T\($0): {Type: AWS::SNS::Topic}" }.joined())
     let (loaded, report, options) = (templates.loaded, templates.report, CheckOptions(rules: RuleOptions()))
     let search = try #require(report.search)
-    #expect(search.sections == 2 && search.isComplete)
-    #expect(report.coverage?.parts.prefix(3).flatMap(\.missing) == [])
+    #expect(search.sections ?? 0 > 1 && search.isComplete)
 
     let shown = search.violations[try #require(report.findings.first { $0.code == "HW202" }?.shownBy)]
     let run = Lab.run(loaded, try #require(Lab.plan(of: shown, in: loaded)), options.run).scenarios[0]
@@ -52,11 +51,32 @@ struct TemplateSearchTests {
     #expect(report.coverage?.parts.first?.missing == [])
   }
 
-  @Test func `a section that is too large is named, and the check is inconclusive`() throws {
-    let report = try chain(of: 150).report
-    #expect(report.diagnostics.contains { $0.message.hasPrefix("no faults were tried on `t`") })
-    #expect(report.search?.skippedSections == 1 && report.search?.isComplete == false)
-    #expect(report.verdict(failOn: .error) == .inconclusive)
+  @Test func `a large design without findings or expectations needs no run`() throws {
+    let report = try chain(of: 160).report
+    #expect(report.search?.runs == 0 && report.verdict(failOn: .error) == .pass)
+  }
+
+  @Test func `a run that never rests decides nothing without expectations`() throws {
+    let slow = Self.shop.replacing("BatchSize: 1", with: "MaximumBatchingWindowInSeconds: 60")
+      .replacing("{RedrivePolicy: {deadLetterTargetArn: parked, maxReceiveCount: 2}}", with: "{}")
+    var report = try Templates(slow).report
+    #expect(report.search?.isComplete == false)
+    report.findings = []
+    #expect(report.verdict(failOn: .error) == .pass)
+  }
+
+  @Test func `a mistake in the last branch of a long state machine is found`() throws {
+    let task = "Type: Task, Retry: [{ErrorEquals: [States.ALL]}], Resource"
+    let states = (0..<26).map { "S\($0): {\(task): f\($0), Next: S\($0 + 1)}, " }.joined()
+    let branches = (0..<3).map { "B\($0): {\(task): b\($0), Next: Pay}, " }.joined()
+    let machine =
+      "StartAt: S0\nStates: {\(states)\(branches)Pay: {\(task): pay, End: true}, "
+      + "S26: {Type: Choice, Choices: [{Next: B0}, {Next: B1}], Default: B2}}"
+    let nodes = (0..<3).map { "b\($0): {do: [{effect: held\($0)}]}" }.joined(separator: ", ")
+    let overlay = "from: t.yaml\nnodes: {\(nodes)}\nexpect: {once: [held0, held1, held2]}"
+    let search = try #require(try Templates(machine, and: ["headway.yaml": overlay]).report.search)
+    #expect(search.violations.filter { $0.code == .dup }.map(\.subject).sorted() == ["held0", "held1", "held2"])
+    #expect(search.isComplete)
   }
 
   @Test func `retries over days are searched to their end`() throws {

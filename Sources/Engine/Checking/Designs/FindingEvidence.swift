@@ -6,8 +6,11 @@ import Results
 struct FindingEvidence {
   /// The names of the nodes that consume each channel, by channel name. For look-up only.
   private var consumers: [String: Set<String>] = [:]
+  /// The names of the nodes of an imported design; empty for a graph file. For look-up only.
+  private let functions: Set<String>
 
   init(_ graph: Graph) {
+    functions = graph.isOnPlatform ? Set(graph.nodes.map(\.name)) : []
     for handler in graph.handlers {
       for channel in handler.channels { consumers[graph[channel].name, default: []].insert(graph[handler.node].name) }
     }
@@ -26,6 +29,11 @@ struct FindingEvidence {
 
   /// True if the finding names consumers of the channel, and the violation is about a different consumer.
   private func isOfAnother(_ violation: ViolationReport, than names: [String]) -> Bool {
+    // A table and its stream have one name, so a finding that names a write must not take a run of the stream's reader.
+    if let worker = violation.account?.worker, functions.contains(worker), names.contains(where: functions.contains) {
+      let isOtherChannel = consumers[names[0]] != nil && consumers[violation.subject] != nil
+      return !names.contains(worker) || isOtherChannel && violation.subject != names[0]
+    }
     guard let readers = consumers[violation.subject], let worker = violation.account?.worker, readers.contains(worker)
     else { return false }
     return !names.contains(worker) && names.contains(where: readers.contains)

@@ -125,12 +125,14 @@ struct PlatformReview {
   }
 
   /// Filters the report's violations: keeps those of written expectations, and those that demonstrate a rule finding.
-  func weighRuns(of report: inout GraphReport, from sections: SectionSearch?) {
+  func weighRuns(of report: inout GraphReport, confirmingWith replay: SectionReplay?) {
     for (index, finding) in report.findings.enumerated()
     where RuleBook.guide(to: finding.code)?.onPlatform?.isReproducible == false {
       report.findings[index].shownBy = nil
     }
-    sections?.confirmEvidence(in: &report)
+    var replay = replay
+    replay?.confirm(in: &report) { reading.hasGoals && $0.isEvidence != true && !restsOnGuess($0) }
+    var places = ViolationPlaces(graph, sources)
     let shown = Set(report.findings.compactMap(\.shownBy))
     var kept: [ViolationReport] = []
     var positions: [Int: Int] = [:]
@@ -142,6 +144,7 @@ struct PlatformReview {
         }
         (violation.isDeclared, violation.isEvidence) = (true, true)
       }
+      if violation.isEvidence != true { violation.span = places.span(of: violation) ?? violation.span }
       positions[position] = kept.count
       kept.append(violation)
     }

@@ -8,132 +8,153 @@ import ProgressGraph
 import Properties
 import Results
 
-/// Tries every single fault on a large imported design, one section (a group of connected nodes) at a time.
+/// Tries single faults on a large imported design, one section at a time (docs/infrastructure.md#faults).
 ///
-/// Searching a whole design takes quadratic time, because each fault's run executes the work of all nodes. Without
-/// `expect`, each check concerns one node and its channels, so only that section has to run. A section's violation
-/// counts once it is reproduced on the whole design.
+/// Searching a whole design takes quadratic time, because each fault's run executes the work of all nodes. With
+/// expectations, every fault runs in a section that has all that it can affect. Without, runs are only evidence for
+/// rule findings, so only the sections with a finding run.
 struct SectionSearch: Sendable {
   /// A design with at most this many nodes and channels is searched as a whole, not section by section.
   private static let mostWhole = 24
-  /// The largest section of a design, in nodes, that is searched for faults. One this large takes tens of seconds.
-  private static let mostInSection = 150
-  /// The simulator actions (about a second's worth) allowed for confirming violations on the whole design.
-  private static let mostRepeated = 200_000
+  /// A design without expectations that is one section of at most this size, such as a state machine, is searched even
+  /// without findings.
+  private static let mostUnprompted = 150
+  /// The simulator actions above which the faults of one way through a section are not all repeated on other ways.
+  private static let mostRepeatedActions = 500_000
 
-  private let loaded: LoadedGraph
-  private let deployment: Deployment
-  private let options: CheckOptions
-  private let sections: DesignSections
+  let loaded: LoadedGraph
+  let deployment: Deployment
+  let options: CheckOptions
+  let sections: DesignSections
+  private let hasGoals: Bool
 
   /// Prepares a section-by-section fault search; nil if the design is to be searched as a whole instead.
   init?(_ loaded: LoadedGraph, _ deployment: Deployment, _ options: CheckOptions) {
-    guard loaded.decoded.platform?.hasGoals == false, let graph = loaded.graph,
+    guard let hasGoals = loaded.decoded.platform?.hasGoals, let graph = loaded.graph,
       graph.nodes.count + graph.channels.count > Self.mostWhole,
       options.faults == 1, options.seeds == 0, !options.isExhaustive, options.mostActions != .max,
-      let sections = DesignSections(loaded.decoded),
-      sections.count > 1 || sections.members.contains(where: Self.isTooLarge)
+      let sections = DesignSections(loaded.decoded, extent: hasGoals ? .affected : .local)
     else { return nil }
-    (self.loaded, self.deployment, self.options, self.sections) = (loaded, deployment, options, sections)
+    (self.loaded, self.deployment, self.options) = (loaded, deployment, options)
+    (self.sections, self.hasGoals) = (sections, hasGoals)
   }
 
-  func run(_ share: Share, crew: any Crew, _ progress: @escaping FaultSearch.Telling) -> SearchSlice {
+  /// - Parameter findings: those of the design rules, or nil if this share of the check has not applied them.
+  func run(_ share: Share, findings: [Diagnostic]?, crew: any Crew, _ progress: @escaping FaultSearch.Telling)
+    -> (slice: SearchSlice, reached: Set<Sometimes>)
+  {
     var whole = SearchSlice(
       parts: [.search], isComplete: true, leavesOutRounds: false, represented: 0, runs: 0,
       states: StateHashes(values: []), observed: [], coverage: SearchCoverage(deployment.graph), found: [])
-    var rest = (0..<sections.count).filter { share.takes($0 + 1) && !Self.isTooLarge(sections.members[$0]) }[...]
-    while !rest.isEmpty {
-      let batch = Array(rest.prefix(32))
+    var reached: Set<String> = []
+    let tasks = tasks(for: findings).filter { share.takes($0.position + 1) }
+    var rest = tasks[...]
+    while let first = rest.first {
+      // Small sections run side by side; a large one shares its faults among the crew.
+      let batch = Array(isLarge(first) ? [first] : rest.prefix(32).prefix { !isLarge($0) })
       let status = Progress(
         part: .search, runs: rest.startIndex, total: rest.endIndex, states: whole.states.values.count, tried: whole.runs
       )
       guard progress(status) == .goOn, status.states < options.stateLimit ?? .max else { break }
       rest = rest.dropFirst(batch.count)
-      for result in crew.map(batch.count, { search(batch[$0]) { _ in progress(status) } }) {
-        if let result { add(result.slice, of: result.graph, to: &whole) } else { whole.isComplete = false }
+      let results =
+        batch.count == 1
+        ? [search(first, crew: crew) { progress(tasks.count == 1 ? $0 : status) }]
+        : crew.map(batch.count) { search(batch[$0], crew: OneByOne()) { _ in progress(status) } }
+      for result in results {
+        add(result.slice, of: result.graph, to: &whole)
+        reached.formUnion(result.reached)
       }
     }
-    if !rest.isEmpty || sections.members.contains(where: Self.isTooLarge) { whole.isComplete = false }
-    return whole
+    if !rest.isEmpty { whole.isComplete = false }
+    return (whole, Set(Sometimes.all(in: deployment.graph).filter { reached.contains($0.name(in: deployment.graph)) }))
   }
 
-  /// One note for the report about each section of the design that is too large for the fault search.
-  var notes: [Diagnostic] {
-    sections.members.filter(Self.isTooLarge).map { names in
-      let span = loaded.decoded.sources.span(of: .path(["nodes", names[0]]))
-      return Diagnostic(
-        note: "no faults were tried on `\(names[0])`, which works with \(names.count - 1) other nodes", topic: .caution,
-        hint: "`--every-fault` searches it, however long that takes; `headway lint` applies the rules alone",
-        at: SourceSpan(span, in: loaded.decoded.source))
-    }
-  }
-
-  /// Reruns on the whole design each violation found in one section, so that its faults work with `--fault`.
-  func confirmEvidence(in report: inout GraphReport) {
-    report.search?.sections = sections.count
-    report.search?.skippedSections = sections.members.count(where: Self.isTooLarge)
-    var budget = Self.mostRepeated
-    var confirmed: [Int: Bool] = [:]
-    for (number, finding) in report.findings.enumerated() {
-      guard let position = finding.shownBy else { continue }
-      if confirmed[position] == nil, let found = report.search?.violations[position] {
-        let repeated = repeated(found, within: &budget)
-        report.search?.violations[position] = repeated ?? found
-        confirmed[position] = repeated != nil
-      }
-      if confirmed[position] != true { report.findings[number].shownBy = nil }
-    }
-  }
-
-  private static func isTooLarge(_ nodes: [String]) -> Bool { nodes.count > mostInSection }
-
-  /// Runs the fault search on one section of the design; nil if that section is not a valid design on its own.
-  private func search(_ position: Int, _ progress: @escaping FaultSearch.Telling) -> (slice: SearchSlice, graph: Graph)?
-  {
+  /// A section as a design. One that is not valid on its own, for example because a step that it cancels lies
+  /// elsewhere, is replaced by the whole.
+  func design(ofSection position: Int) -> (loaded: LoadedGraph, deployment: Deployment, load: Load) {
     let decoded = sections[position]
-    guard let graph = decoded.graph else { return nil }
-    let deployment = Deployment(graph, logs: options.run.logs.deployed)
+    // A smaller load than that of the whole design could hide what its second trigger shows.
+    var load = deployment.graph.usualLoad
+    guard var graph = decoded.graph else { return (loaded, deployment, load) }
+    let shared = load.same.map { deployment.graph[$0] }
+    graph.names += shared.filter { !graph.names.contains($0) }
+    load.same = shared.compactMap { graph.names.firstIndex(of: $0).map { NameID($0) } }
     let section = LoadedGraph(file: loaded.file, graph: graph, diagnostics: [], decoded: decoded)
-    let result = WholeSearch(deployment: deployment, options: options, crew: OneByOne()).run(progress)
+    return (section, Deployment(graph, logs: options.run.logs.deployed), load)
+  }
+
+  /// A section to search, and the nodes and channels in it that get faults.
+  private struct Task: Sendable {
+    let position: Int
+    let targets: Set<String>
+  }
+
+  private struct Result: Sendable {
+    let slice: SearchSlice
+    let graph: Graph
+    /// The names of what its runs reached.
+    let reached: Set<String>
+  }
+
+  private func isLarge(_ task: Task) -> Bool { sections.size(of: task.position) > Self.mostWhole }
+
+  private func tasks(for findings: [Diagnostic]?) -> [Task] {
+    let all = sections.targets.enumerated().map { Task(position: $0, targets: $1) }
+    if hasGoals || sections.count == 1 && sections.size(of: 0) <= Self.mostUnprompted { return all }
+    let findings = findings ?? options.rules.map { Lab.lint(loaded, $0).findings } ?? []
+    let named = Set(findings.filter(\.canBeShown).flatMap { [$0.subject] + $0.names })
+    return all.map { Task(position: $0.position, targets: $0.targets.intersection(named)) }.filter {
+      !$0.targets.isEmpty
+    }
+  }
+
+  private func search(_ task: Task, crew: any Crew, _ progress: @escaping FaultSearch.Telling) -> Result {
+    let (section, deployment, load) = design(ofSection: task.position)
+    var search = WholeSearch(deployment: deployment, options: options, crew: crew)
+    search.scope = FaultScope(targets: task.targets, load: load, mostRepeated: hasGoals ? Self.mostRepeatedActions : 0)
+    let result = search.run(progress)
     var slice = SearchSummary(deployment: deployment, loaded: section, options: options, isTraced: false).slice(
       of: result)
     slice.isEndless = result.isEndless
+    slice.represented += result.unrepeated
     // Each section of the design numbers its own ids, so mix in the section's index to keep state hashes distinct.
-    slice.states.values = slice.states.values.map { $0 ^ UInt64(position).fingerprint }
+    slice.states.values = slice.states.values.map { $0 ^ UInt64(task.position).fingerprint }
     slice.found = slice.found.enumerated().map { number, found in
-      FoundViolation(
-        thing: "\(found.thing) of section \(position)", distance: 0, standing: found.standing,
-        first: SearchTally.Place(way: position, ranks: [], position: number), violation: found.violation)
+      var violation = found.violation
+      violation.isDeclared = violation.isEvidence == true || self.deployment.graph.declares(violation.code)
+      return FoundViolation(
+        thing: thing(shownBy: violation), distance: 0, standing: found.standing,
+        first: SearchTally.Place(way: task.position, ranks: [], position: number), violation: violation)
     }
-    return (slice, deployment.graph)
+    let reached = result.tally.reached.map { $0.name(in: deployment.graph) }
+    return Result(slice: slice, graph: deployment.graph, reached: Set(reached))
+  }
+
+  /// Identifies a violation by names, because several sections can show the same one.
+  private func thing(shownBy violation: ViolationReport) -> String {
+    if violation.isCleanFailure { return "failure" }
+    let worker = violation.isEvidence == true || !hasGoals ? " of \(violation.account?.worker ?? "")" : ""
+    return "\(violation.code.rawValue) \(violation.subject)\(worker)\(violation.isEvidence == true ? " evidence" : "")"
   }
 
   private func add(_ slice: SearchSlice, of section: Graph, to whole: inout SearchSlice) {
     whole.isComplete = whole.isComplete && slice.isComplete
     whole.isEndless = whole.isEndless || slice.isEndless
     whole.leavesOutRounds = whole.leavesOutRounds || slice.leavesOutRounds
-    whole.represented = max(whole.represented, slice.represented)
+    whole.represented += slice.represented
     whole.runs += slice.runs
     whole.states.values += slice.states.values
     whole.found += slice.found
     whole.observed += slice.observed
     whole.coverage.merge(slice.coverage, of: section, into: deployment.graph)
   }
+}
 
-  private func repeated(_ found: ViolationReport, within budget: inout Int) -> ViolationReport? {
-    guard budget > 0, let plan = Lab.plan(of: found, in: loaded) else { return nil }
-    let run = Lab.execute(deployment, plan, options.run, recording: true) {
-      budget -= Execution.stepsPerQuestion
-      return budget > 0 ? .goOn : .stop
-    }
-    let told = run.report(in: loaded)
-    guard told.unstruck.isEmpty,
-      let anomaly = told.anomalies.first(where: { $0.code == found.code && $0.subject == found.subject })
-    else { return nil }
-    var (violation, places) = (found, TracePlaces(loaded))
-    (violation.steps, violation.key, violation.count) = (told.steps, anomaly.key, anomaly.count)
-    violation.account = anomaly.account
-    violation.trace = places.located(run.trace)
-    return violation
+extension Diagnostic {
+  /// True for a finding on an imported design that is reported, and that a run can demonstrate.
+  var canBeShown: Bool {
+    guard let guide = RuleBook.guide(to: code) else { return !isSuppressed }
+    return !isSuppressed && !guide.anomalies.isEmpty && guide.onPlatform?.isReproducible != false
   }
 }

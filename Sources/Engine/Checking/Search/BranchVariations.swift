@@ -24,10 +24,6 @@ struct BranchVariations {
     /// The step and option that another trigger has chosen, where they can race: each pair of branches has to meet.
     let rival: [Int]?
   }
-  private struct Opening: Hashable {
-    let machine: MachineID
-    let generation: UInt32
-  }
 
   private let hasRows: Bool
   private var waiting = [Plan()]
@@ -36,8 +32,7 @@ struct BranchVariations {
   private var firstDecision: (root: UInt64, step: StepID, option: Int)?
   /// Taken by some way, or about to be.
   private var reached: Set<Branch> = []
-  private var opened = 0
-  private var ordinals: [Opening: Int] = [:]
+  private var ordinals = ChoiceOrdinals()
 
   init(hasRows: Bool = false) { self.hasRows = hasRows }
 
@@ -50,31 +45,16 @@ struct BranchVariations {
   mutating func next() -> Plan? {
     guard !waiting.isEmpty else { return nil }
     current = waiting.removeFirst()
-    opened = 0
-    ordinals = [:]
+    ordinals = ChoiceOrdinals()
     firstDecision = nil
     return current
   }
 
   /// - Parameter events: of one action of the present way, from its first one on.
   mutating func observe(_ events: [Event<LabMachine>]) {
-    var decided: (ordinal: Int, options: [Int])?
-    for event in events {
-      switch event {
-      case .choiceOpened(let machine, let choice):
-        opened += 1
-        ordinals[Opening(machine: machine, generation: choice.generation)] = opened
-      case .chosen(let machine, let choice, _):
-        let opening = Opening(machine: machine, generation: choice.generation)
-        decided = ordinals[opening].map { ($0, choice.options) }
-      case .observed(_, .work(.chose(let unit, let step, let option, _))):
-        guard let (ordinal, options) = decided else { break }
-        branch(at: step, of: unit.root, took: option, of: options, ordinal: ordinal)
-      case .sent, .delivered, .lost, .refused, .armed, .disarmed, .fired, .choiceAbandoned, .writeStarted,
-        .writeCompleted, .writeAbandoned, .crashed, .restarted, .paused, .resumed, .refusing, .accepting, .severed,
-        .healed, .observed:
-        break
-      }
+    for decision in ordinals.decisions(in: events) {
+      branch(
+        at: decision.step, of: decision.root, took: decision.taken, of: decision.options, ordinal: decision.ordinal)
     }
   }
 
@@ -88,5 +68,48 @@ struct BranchVariations {
       (way.choices[ordinal], way.isRace) = (option, false)
       waiting.append(way)
     }
+  }
+}
+
+/// Numbers the choices of one run as `ForcedChoices` does.
+struct ChoiceOrdinals {
+  struct Decision {
+    let step: StepID
+    let root: UInt64
+    let taken: Int
+    let options: [Int]
+    let ordinal: Int
+  }
+
+  private struct Opening: Hashable {
+    let machine: MachineID
+    let generation: UInt32
+  }
+
+  private var opened = 0
+  private var ordinals: [Opening: Int] = [:]
+
+  /// - Parameter events: of one action of the run, from its first one on.
+  mutating func decisions(in events: [Event<LabMachine>]) -> [Decision] {
+    var decisions: [Decision] = []
+    var decided: (ordinal: Int, options: [Int])?
+    for event in events {
+      switch event {
+      case .choiceOpened(let machine, let choice):
+        opened += 1
+        ordinals[Opening(machine: machine, generation: choice.generation)] = opened
+      case .chosen(let machine, let choice, _):
+        let opening = Opening(machine: machine, generation: choice.generation)
+        decided = ordinals[opening].map { ($0, choice.options) }
+      case .observed(_, .work(.chose(let unit, let step, let option, _))):
+        guard let (ordinal, options) = decided else { break }
+        decisions.append(Decision(step: step, root: unit.root, taken: option, options: options, ordinal: ordinal))
+      case .sent, .delivered, .lost, .refused, .armed, .disarmed, .fired, .choiceAbandoned, .writeStarted,
+        .writeCompleted, .writeAbandoned, .crashed, .restarted, .paused, .resumed, .refusing, .accepting, .severed,
+        .healed, .observed:
+        break
+      }
+    }
+    return decisions
   }
 }

@@ -102,7 +102,7 @@ struct FaultClasses {
 
 extension WorkObservation {
   /// The ids of the work that this observation concerns. For a channel record, the work that the record triggers.
-  fileprivate var work: (root: UInt64, path: UInt64)? {
+  var work: (root: UInt64, path: UInt64)? {
     switch self {
     case .arrived(let unit, _), .accepted(let unit), .began(let unit, _), .performed(let unit, _), .ended(let unit, _),
       .replayed(let unit, _), .chose(let unit, _, _, _), .finished(let unit), .checkpointed(let unit, _),

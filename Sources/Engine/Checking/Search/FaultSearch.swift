@@ -33,6 +33,12 @@ struct FaultSearch {
   var mostActions = Int.max
   /// The faults to try, by site; nil for all.
   var onlySites: Set<NamedFault.Site>?
+  /// Nil unless the design is a section of a larger one.
+  var scope: FaultScope?
+  /// Nil until a way of a section has been too expensive to repeat all its faults on other ways.
+  private var history: FaultHistory?
+  /// How many faults `history` has spared.
+  private(set) var unrepeated = 0
   /// Called with all findings so far, after each batch that adds one.
   var onFindings: (@Sendable ([SearchTally.Finding]) -> Void)?
   private var reportedFindings = 0
@@ -222,15 +228,28 @@ struct FaultSearch {
     calmSites += sites.filter { known.insert($0.offer.fault.text).inserted }
     calmLength = max(calmLength, run.simulator.now - .start)
     hasSettled = true
+    narrow(&sites, of: run)
     let isReduced = !isRestless && reduce(&sites, of: run)
     if let onlySites { sites.removeAll { !onlySites.contains(menu.texts.site(of: $0.offer.fault)) } }
     return Way(
       choices: plan.choices, holds: plan.holds, number: number, messages: totals,
       fromStart: Set(sites.filter(\.isFromStart).map(\.offer.fault.text)), siteCount: sites.count / share.count,
       lastNews: isRestless ? lastNews : nil,
-      selection: isRestless || isReduced || plan.isRace || onlySites != nil
+      selection: isRestless || isReduced || plan.isRace || onlySites != nil || scope != nil
         ? Set(sites.map(\.offer.fault.text)) : nil,
       snapshotSteps: Set(sites.map(\.action)))
+  }
+
+  /// Leaves only the faults that the search of a section has to try on this way.
+  private mutating func narrow(_ sites: inout [FaultSite], of run: Execution) {
+    guard let scope else { return }
+    sites.removeAll { !scope.contains($0.offer.fault, in: deployment) }
+    if history == nil, sites.reduce(0, { $0 + run.simulator.steps - $1.action }) > scope.mostRepeated {
+      history = FaultHistory()
+    }
+    guard let selected = history?.select(sites, calm: run) else { return }
+    unrepeated += sites.count - selected.count
+    sites = selected
   }
 
   /// Leaves only representatives where all would cost too much. Pairs are never reduced: two faults at parts that are
@@ -289,7 +308,8 @@ struct FaultSearch {
     let skipsLoops = skipsLoops && !tally.found.isEmpty
     let attempt = FaultAttempt(
       deployment: deployment, load: load, seed: seed, depth: depth, isPruning: isPruning, skipsLoops: skipsLoops,
-      menu: menu, planner: planner, way: way, visited: visited, pace: { progress(begun) })
+      menu: menu, planner: planner, way: way, visited: visited, tellsOutcomes: history != nil,
+      pace: { progress(begun) })
     let results = crew.map(pieces.count) { position in
       attempt.result(of: pieces[position].site, from: pieces[position].snapshot)
     }
@@ -299,6 +319,7 @@ struct FaultSearch {
       guard tally.isComplete else { return false }
       tally.merge(result.tally)
       visited.formUnion(result.visited)
+      history?.record(result.outcomes, of: pieces[position].site)
     }
     reorder(results.flatMap(\.reorderable), pace: attempt.pace)
     if let onFindings, tally.found.count > reportedFindings {
@@ -325,6 +346,7 @@ struct FaultSearch {
     let way: Way
     /// As it was before the batch, so that no piece depends on which others were faster.
     let visited: Set<UInt64>
+    let tellsOutcomes: Bool
     let pace: @Sendable () -> Pace
 
     /// Where anything is judged by the time that passes, equal states are not equal: what they read has another age.
@@ -333,6 +355,8 @@ struct FaultSearch {
     struct Result: Sendable {
       var tally: SearchTally
       var visited: Set<UInt64> = []
+      /// `FaultHistory.outcome` of its runs with one fault, if they are asked for.
+      var outcomes: [UInt64] = []
       /// Its runs with one fault, in a design with rows.
       var reorderable: [(profile: UInt64, run: SearchTally.Run)] = []
     }
@@ -373,6 +397,7 @@ struct FaultSearch {
       }
       trail.finish(skipsLoops: skipsLoops, pace: pace)
       let judged = take(trail.run, [site.offer], &result.tally)
+      if tellsOutcomes, let judged { result.outcomes.append(FaultHistory.outcome(of: trail.run, judged.judgement)) }
       if deployment.hasRows, let judged, trail.run.rest == .settled {
         result.reorderable.append((trail.run.judge.raceProfile, judged))
       }

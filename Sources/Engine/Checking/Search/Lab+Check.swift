@@ -92,9 +92,9 @@ extension Lab {
         && runScenarios(of: loaded, deployment, options, into: &report, &reached, &tested, progress)
       (part.rest, part.testedByScenarios) = (report, tested.sorted())
     }
+    var searched: Set<Sometimes> = []
     if part.isWhole, let search = SectionSearch(loaded, deployment, options) {
-      part.search = search.run(share, crew: crew, progress)
-      part.rest?.diagnostics += search.notes
+      (part.search, searched) = search.run(share, findings: part.rest?.findings, crew: crew, progress)
     } else if part.isWhole, options.isSearch {
       var search = WholeSearch(deployment: deployment, options: options, crew: crew, share: share)
       let untraced = SearchSummary(deployment: deployment, loaded: loaded, options: options, isTraced: false)
@@ -103,10 +103,11 @@ extension Lab {
       let summary = SearchSummary(deployment: deployment, loaded: loaded, options: options, isTraced: options.isTraced)
       part.search = summary.slice(of: result)
       part.search?.isEndless = result.isEndless
-      reached.formUnion(result.tally.reached)
-      let coverage = result.tally.coverage
-      let runs = RunExtent(
-        nodes: coverage.nodes, steps: coverage.steps, reached: result.tally.reached, load: graph.usualLoad)
+      searched = result.tally.reached
+    }
+    if let coverage = part.search?.coverage {
+      reached.formUnion(searched)
+      let runs = RunExtent(nodes: coverage.nodes, steps: coverage.steps, reached: searched, load: graph.usualLoad)
       part.testedBySearch = WorkJudge(graph: deployment.graph).tested(by: runs).map { $0.name(in: deployment.graph) }
     }
     let all = Sometimes.all(in: deployment.graph)
@@ -144,7 +145,8 @@ extension Lab {
       judgeSometimes(reached, deployment, of: loaded, into: &report)
     }
     if isAll { judgeExpectations(parts, deployment, of: loaded, into: &report) }
-    PlatformReview(loaded)?.weighRuns(of: &report, from: SectionSearch(loaded, deployment, options))
+    let replay = SectionSearch(loaded, deployment, options).map { SectionReplay($0, slices) }
+    PlatformReview(loaded)?.weighRuns(of: &report, confirmingWith: replay)
     return report
   }
 

@@ -12,6 +12,8 @@ struct WholeSearch {
   let options: CheckOptions
   let crew: any Crew
   var share = Share.everything
+  /// Nil unless the design is a section of a larger one.
+  var scope: FaultScope?
   /// As `FaultSearch.onFindings`, for the usual load.
   var onFindings: (@Sendable ([SearchTally.Finding]) -> Void)?
 
@@ -25,6 +27,8 @@ struct WholeSearch {
     var isEndless = false
     /// How many faults were left to their representatives, and by which symmetry; nil where none was.
     var reduction: (faults: Int, symmetry: Symmetry)?
+    /// As `FaultSearch.unrepeated`.
+    var unrepeated = 0
     /// What was begun.
     var parts: [CheckPart] = []
   }
@@ -45,7 +49,7 @@ struct WholeSearch {
     if options.faults > 0 {
       result.parts.append(.search)
       result.leavesOutRounds = search.leavesOutRounds
-      result.reduction = search.reduction
+      (result.reduction, result.unrepeated) = (search.reduction, search.unrepeated)
     }
     let hasSettled = search.hasSettled
     result.isEndless = !hasSettled && search.isComplete && (options.faults > 0 || options.seeds > 0)
@@ -64,11 +68,11 @@ struct WholeSearch {
   private func searchFaults(sharing same: [NameID]?, _ share: Share, _ progress: @escaping FaultSearch.Telling)
     -> FaultSearch
   {
-    let load = deployment.graph.usualLoad(sharing: same)
+    let load = scope?.load ?? deployment.graph.usualLoad(sharing: same)
     var search = FaultSearch(deployment, load: load, seed: options.run.seed, depth: options.faults, crew: crew)
     search.share = share
     search.mostActions = options.mostActions
-    search.onlySites = options.onlySites
+    (search.onlySites, search.scope) = (options.onlySites, scope)
     if same == nil { search.onFindings = onFindings }
     search.run(limit: options.stateLimit, progress: progress)
     return search

@@ -86,7 +86,7 @@ public enum ReportSARIF {
     let open = report.graphs.filter { $0.verdict(failOn: report.failOn) == .inconclusive }
     let bound = "a limit was reached before the check was complete"
     var notes = open.prefix(mostNamedOpen).map { graph in
-      let gap = graph.search.flatMap { $0.isEndless || $0.skippedSections > 0 ? $0.gap : nil }
+      let gap = graph.search.flatMap { $0.isEndless && graph.isOpen ? $0.gap : nil }
       return "\(graph.file): \(gap ?? bound)"
     }
     if open.count > mostNamedOpen { notes.append("\(counted(open.count - mostNamedOpen, "more design")): \(bound)") }

@@ -10,6 +10,7 @@ extension GraphReport {
     if !checks.contains(.scenarios) { gaps.append("the scenarios") }
     gaps += scenarios.filter { !$0.isComplete }.map { "the end of scenario \(clipped($0.name)), which was cut off" }
     gaps += regressions.filter { $0.state == .open }.map { "the end of the saved run \($0.run)" }
+    if searchesForEvidence { return gaps }
     gaps += searchGaps
     gaps += unjudgedWords
     for part in coverage?.parts ?? [] where ["nodes", "steps"].contains(part.name) && !part.missing.isEmpty {
@@ -31,7 +32,6 @@ extension GraphReport {
     if let bound = search.interleavings?.bound { gaps.append("the remaining interleavings (\(bound.words))") }
     if search.interleavings?.heldBack == true { gaps.append("interleavings with a leader election") }
     if let length = search.maxOutage { gaps.append("outages longer than \(length) (`max_outage`)") }
-    if let count = search.sections { gaps.append("the \(count) sections together (--every-fault)") }
     if search.represented > 0 {
       gaps.append("\(counted(search.represented, "fault")) at equivalent points (--every-fault)")
     }

@@ -117,7 +117,7 @@ struct CheckText {
   }
 
   private func write(_ search: SearchReport, to text: inout StyledText) {
-    let isExplained = search.leavesOutRounds || search.isEndless || search.skippedSections > 0
+    let isExplained = search.leavesOutRounds || search.isEndless
     let reason = isExplained ? "" : ": a bound was reached first"
     let end = search.isComplete ? "complete" : "NOT complete\(reason)"
     let isRestless = search.violations.contains { $0.faults.isEmpty && $0.expectations.contains("settles") }
@@ -130,10 +130,8 @@ struct CheckText {
       search.isComplete ? .plain : .warning, to: &text)
     if let races = search.raceWords { row("races", races, search.races?.holds == nil ? .plain : .warning, to: &text) }
     if let sections = search.sections {
-      let skipped = search.skippedSections > 0 ? ", but \(search.skippedSections) too large to run" : ""
-      row(
-        "sections", "\(sections), split at the channels and run separately\(skipped); --every-fault runs the whole",
-        to: &text)
+      let which = graph.searchesForEvidence ? "those with a finding ran separately" : "each ran separately"
+      row("sections", "\(sections); \(which); --every-fault runs the whole", to: &text)
     }
     if let length = search.maxOutage {
       row("outages", "none longer than \(length) was tried (`max_outage`)", to: &text)

@@ -14,7 +14,6 @@ extension SearchReport {
   /// Why not every fault was tried; nil where every one was.
   var gap: String? {
     if isComplete { return nil }
-    if skippedSections > 0 { return "no fault was tried in \(counted(skippedSections, "section")) too large to run" }
     if isEndless { return "a run without faults never settles, so no fault was injected into it" }
     return leavesOutRounds
       ? "a run without faults never settles: faults were injected in its first cycle only, and run briefly"

@@ -57,8 +57,6 @@ public struct RuleGuide: Sendable {
     public var why: String?
     /// What to change in each format of infrastructure files.
     public var fix: String?
-    /// The anomaly under whose code the finding is reported; nil for the rule's own code.
-    public var anomaly: AnomalyCode?
   }
 }
 

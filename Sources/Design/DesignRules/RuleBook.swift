@@ -10,6 +10,9 @@ public enum RuleBook {
   /// What there is to know about each rule, in the order of their codes.
   public static let guides: [RuleGuide] = rules.map { $0.guide }
 
+  /// The rules whose findings in infrastructure files have the code `LOST`.
+  public static let reportedAsLoss = [SilentDrop.guide.code, VanishingDeadLetters.guide.code]
+
   /// Nil for a code that is no rule's.
   public static func guide(to code: String) -> RuleGuide? { guides.first { $0.code == code } }
 

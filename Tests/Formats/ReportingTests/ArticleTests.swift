@@ -21,6 +21,18 @@ import Testing
     #expect(try outcome(of: article).codes.contains(code))
   }
 
+  @Test(arguments: [
+    ("LOST", "`destinations.onFailure`", "tolerate"), ("DUP", "`visibility_timeout_seconds`", "tolerate"),
+    ("STUCK", "`redrive_policy`", "tolerate"), ("SAGA", "`States.ALL`", "tolerate"),
+    ("HW106", "`visibilityTimeout`", "{rule: HW106"), ("HW110", "`EventInvokeConfig`", "{anomaly: LOST"),
+  ])
+  func `the section on AWS names a setting, and how to accept the finding`(
+    _ code: String, _ setting: String, _ acceptance: String
+  ) throws {
+    let section = try #require(Article.find(code)?.sections.first { $0.heading == "On AWS" })
+    #expect(section.text.contains(setting) && section.text.contains(acceptance))
+  }
+
   /// The list of codes is what was ever given out, so that a new one cannot be forgotten here.
   @Test func everyCodeHasAnArticle() throws {
     let list = try #require(TextFile.read("\(Repository.root)/docs/codes.txt")).split(separator: "\n")

@@ -26,7 +26,7 @@ enum SilentDrop: Rule {
         Give the function a destination for failures: \(PlatformSetting.onFailure.allNames). In CloudFormation it belongs \
         in an `\(PlatformSetting.invokeConfig.rawValue)`, in SAM under `EventInvokeConfig`, and in Terraform in an \
         \(PlatformSetting.invokeConfig.name(in: .terraform)). For a stream, it belongs to the event source mapping.
-        """, anomaly: .lost),
+        """),
     why: """
       The limit is a default that appears in no configuration. A database outage of a few minutes uses it up, and the \
       record is deleted. The queue is empty and looks healthy.

@@ -22,8 +22,7 @@ enum VanishingDeadLetters: Rule {
         A message of a standard queue keeps its age when SQS moves it. After a backlog, it can be older than the \
         dead-letter queue allows, and is deleted on arrival.
         """,
-      fix: "Set the dead-letter queue's \(PlatformSetting.retention.allNames) to the maximum, 14 days (1209600 s).",
-      anomaly: .lost),
+      fix: "Set the dead-letter queue's \(PlatformSetting.retention.allNames) to the maximum, 14 days (1209600 s)."),
     why: """
       A dead-letter queue should keep failed records until they are inspected. A record that spent days in a backlog \
       arrives there with minutes left, and the owner finds an empty queue.

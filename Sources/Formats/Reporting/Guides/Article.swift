@@ -117,7 +117,8 @@ extension Article {
     }
     if let variant = guide.onPlatform {
       sections.insert(Section(heading: "In infrastructure files", text: variant.what), at: 1)
-      let acceptance = variant.anomaly.map(AnomalyGuide.acceptance) ?? Self.acceptance(of: code)
+      let acceptance =
+        RuleBook.reportedAsLoss.contains(code) ? AnomalyGuide.acceptance(of: .lost) : Self.acceptance(of: code)
       let paragraphs = [variant.why, variant.fix, acceptance].compactMap { $0 }
       sections.insert(Section(heading: "On AWS", text: paragraphs.joined(separator: "\n")), at: 2)
     }

@@ -108,6 +108,19 @@ struct FolderScanTests {
     #expect(try Program.run(["check", "cdk"], in: folder.url).status == 3)
   }
 
+  @Test func `a design that is found is reported like one that is named`() throws {
+    let folder = try Self.repository([
+      "a/main.tf": Self.call("../m") + "variable \"unused\" {}\n", "a/live.tfvars": "unused = 1\n",
+      "m/q.tf": Self.queue,
+      "b/main.tf": Self.call("example/remote/aws"), "t.yaml": Self.template,
+      "c/headway.yaml": "from: t.yaml\nallow: [{rule: HW999, because: none}]", "c/t.yaml": Self.template,
+    ])
+    let named = ["a/main.tf", "b/main.tf", "c/headway.yaml", "t.yaml"]
+    let found = try Program.run(["lint", ".", "--format", "json"], in: folder.url)
+    #expect(found.status == 2 && found.output.contains("HW999"))
+    #expect(try found.output == Program.run(["lint", "--format", "json"] + named, in: folder.url).output)
+  }
+
   @Test func `each stage of a cloud assembly is one application`() throws {
     let files = [
       ".gitignore": "cdk.out\n*.json\n!cdk.json\n", "cdk.json": #"{"app": "node app.js"}"#,

@@ -15,19 +15,42 @@ public enum Infrastructure {
     _ bytes: [UInt8], named name: String, withOverlay: Bool, read: @escaping (String) -> [UInt8]?,
     list: @escaping (String) -> [String]
   ) -> [UInt8]? {
+    open(bytes, named: name, read: { $0 == overlayName && !withOverlay ? nil : read($0) }, list: list)?.files.bundle
+      .bytes
+  }
+
+  /// The results of `bundle` and of `decode`, but the files are parsed and evaluated only once where that is possible.
+  package static func bundleAndDecode(
+    _ bytes: [UInt8], named name: String, file: String, read: @escaping (String) -> [UInt8]?,
+    list: @escaping (String) -> [String]
+  ) -> (bundle: [UInt8], decoded: Decoded)? {
+    var seen: Set<String> = []
+    func recording(_ path: String) -> [UInt8]? {
+      let bytes = read(path)
+      if bytes != nil { seen.insert(path) }
+      return bytes
+    }
+    guard let (files, catalog, overlay) = open(bytes, named: name, read: recording, list: list) else { return nil }
+    let bundle = files.bundle
+    // A reader may look into a file and leave it out. The result must not depend on it, as a stored run lacks it.
+    let isWhole = seen.isSubset(of: bundle.files.map(\.name))
+    return (bundle.bytes, isWhole ? decode(catalog, overlay, files, file: file) : decode(bundle, file: file))
+  }
+
+  private static func open(
+    _ bytes: [UInt8], named name: String, read: @escaping (String) -> [UInt8]?, list: @escaping (String) -> [String]
+  ) -> (files: TemplateFiles, catalog: Catalog, overlay: Overlay)? {
     guard FileBundle.path(name) == name, let format = InfrastructureFormat(bytes, named: name) else { return nil }
     let files = TemplateFiles(
       read: { path in
-        if path == name { return bytes }
-        if path == overlayName, !withOverlay { return nil }
-        if let bytes = read(path) { return bytes }
+        if let bytes = path == name ? bytes : read(path) { return bytes }
         // Nothing refers to a `*.tf` file by name, so no reader would miss it.
         let folder = FileBundle.path(".", from: path) ?? ""
         let isListed = path.hasSuffix(".tf") && list(folder).contains(path.pieces("/").last ?? path)
         return isListed ? TemplateFiles.unreadable : nil
       }, list: list)
-    _ = catalog(of: name, isOverlay: format == .overlay, files)
-    return files.bundle.bytes
+    let (catalog, overlay) = catalog(of: name, isOverlay: format == .overlay, files)
+    return (files, catalog, overlay)
   }
 
   /// The relative paths that the `source` lines of a `*.tf` file name, found without parsing it.
@@ -49,9 +72,14 @@ public enum Infrastructure {
     let first = bundle.files[0]
     let isOverlay = InfrastructureFormat(first.bytes, named: first.name) == .overlay
     let (catalog, overlay) = catalog(of: first.name, isOverlay: isOverlay, files)
+    return decode(catalog, overlay, files, file: file)
+  }
+
+  private static func decode(_ catalog: Catalog, _ overlay: Overlay, _ files: TemplateFiles, file: String) -> Decoded {
     var root = Item.nothing
     if !files.hasError {
-      let name = first.name == CloudAssembly.manifestName ? "cdk-app" : stem(of: first.name)
+      let first = files.bundle.files[0].name
+      let name = first == CloudAssembly.manifestName ? "cdk-app" : stem(of: first)
       root = overlay.laid(over: PlatformDesign(catalog, overlay, files).root(named: name), files)
     }
     let (findings, remarks) = files.finish(file: file)

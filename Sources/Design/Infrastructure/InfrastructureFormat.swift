@@ -44,8 +44,10 @@ enum InfrastructureFormat {
   }
 
   init?(_ root: Item) {
-    let types = root["Resources"]?.everything(named: "Type") ?? []
-    if root["AWSTemplateFormatVersion"] != nil || types.contains(where: { $0.text?.contains("::") == true }) {
+    func hasType(_ item: Item) -> Bool {
+      item["Type"]?.text?.contains("::") == true || item.children.contains(where: hasType)
+    }
+    if root["AWSTemplateFormatVersion"] != nil || root["Resources"].map(hasType) == true {
       self = .cloudFormation
     } else if root["StartAt"] != nil, root["States"] != nil {
       self = .statesLanguage
@@ -63,7 +65,8 @@ enum InfrastructureFormat {
   }
 
   static func isTerraformSource(_ bytes: [UInt8]) -> Bool {
-    bytes.withLineFeeds.split(separator: 0x0A).contains { line in blocks.contains { line.starts(with: $0.utf8) } }
+    RawText(bytes).topLevelKeys.contains { key in blocks.contains { $0.hasPrefix(key + " ") } }
+      && bytes.withLineFeeds.split(separator: 0x0A).contains { line in blocks.contains { line.starts(with: $0.utf8) } }
   }
 
   /// A quick test: false if no top-level entry starts with one of `words`. In block YAML, such entries start a line.

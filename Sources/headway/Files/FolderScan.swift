@@ -107,7 +107,7 @@ struct FolderScan {
   private mutating func loadTerraform(_ files: [Candidate]) {
     let byFolder = Dictionary(grouping: files) { GraphPaths.folder(of: $0.path) }
     let folders = byFolder.keys.sorted(by: GraphPaths.precedes).compactMap { byFolder[$0] }
-    let calls = workers.map(folders.count) { folders[$0].flatMap(Self.localModules) }
+    let calls = workers.map(folders.count) { Self.localModules(of: folders[$0]) }
     var open = zip(folders, calls).map { files, calls in
       (file: files.first { $0.path.hasSuffix("/main.tf") } ?? files[0], calls: calls)
     }
@@ -121,12 +121,12 @@ struct FolderScan {
     }
   }
 
-  /// The folders that the `source` lines of a file name. They only decide the order of loading.
-  private static func localModules(of file: Candidate) -> [String] {
-    let path = Repository(around: GraphPaths.folder(of: file.path), scanned: file.top).path(
-      of: GraphPaths.name(of: file.path))
-    let bytes = path.flatMap { try? InputFile.read($0, limit: GraphInput.sizeLimit) } ?? []
-    return Infrastructure.localModules(in: bytes).compactMap { GraphPaths.real(GraphPaths.folder(of: file.path) + $0) }
+  /// The folders that the `source` lines of a module's files name. They only decide the order of loading.
+  private static func localModules(of files: [Candidate]) -> [String] {
+    let folder = GraphPaths.folder(of: files[0].path)
+    let repository = Repository(around: folder, scanned: files[0].top)
+    return files.flatMap { Infrastructure.localModules(in: repository.read(GraphPaths.name(of: $0.path)) ?? []) }
+      .compactMap { GraphPaths.real(folder + $0) }
   }
 
   private mutating func load(_ candidates: [Candidate]) {

@@ -78,7 +78,7 @@ struct FolderWalk {
 
   /// The first component of the folder that `cdk synth` writes to.
   private static func outputFolder(of folder: String) -> String? {
-    let bytes = Repository(around: folder).path(of: "cdk.json").flatMap { try? InputFile.read($0, limit: 1 << 20) }
+    let bytes = Repository(around: folder).read("cdk.json")
     guard case .cdkApplication(let output) = InputKind(named: "cdk.json", read: { bytes ?? [] }) else { return nil }
     return FilePath(output).lexicallyNormalized().components.first?.string
   }

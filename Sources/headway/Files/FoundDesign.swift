@@ -17,22 +17,23 @@ struct FoundDesign: Equatable, Sendable {
   /// Nil if the file cannot be opened.
   init?(at path: String, scanned: String?) {
     guard let own = try? InputFile.read(path, limit: GraphInput.sizeLimit) else { return nil }
-    let (bundle, dependencies) = TemplateFolder(of: path, scanned: scanned).read(own)
+    let (design, dependencies) = TemplateFolder(of: path, scanned: scanned).read(own)
     (self.path, self.dependencies) = (path, dependencies)
-    (bytes, isBundle) = (bundle ?? own, bundle != nil)
-    loaded = Lab.load(bytes, file: GraphPaths.shown(path))
+    (bytes, isBundle) = (design?.bundle ?? own, design != nil)
+    loaded = design?.loaded ?? Lab.load(own, file: GraphPaths.shown(path))
     parts = Infrastructure.files(inBundle: bytes).dropFirst().map { GraphPaths.folder(of: path) + $0 }
   }
 
   /// Why it cannot be checked; nil if it can.
   var obstacle: SkippedInput? {
     guard loaded.graph == nil else { return nil }
-    let hint = "name it to see all errors; if it is generated, check the generated file"
+    let hint = "if a tool fills this file in, check the result instead"
     guard isBundle, let error = loaded.diagnostics.first(where: { $0.severity == .error }) else {
       return SkippedInput(path: path, reason: "it is not a complete template in YAML or JSON", hint: hint)
     }
-    let place = error.span.file.map { "\($0):\(error.span.line)" } ?? "line \(error.span.line)"
-    return SkippedInput(path: path, reason: "\(error.message) (\(place))", hint: error.hint ?? hint)
+    // A baseline goes by the reason, which must therefore not change when lines move.
+    let place = "\(error.span.file ?? loaded.file):\(error.span.line)"
+    return SkippedInput(path: path, reason: error.message, hint: "see \(place); \(error.hint ?? hint)")
   }
 
   static func == (left: Self, right: Self) -> Bool { (left.path, left.bytes) == (right.path, right.bytes) }

@@ -19,16 +19,15 @@ struct GitIgnore {
   /// The rules for the entries of a folder that the user named. Rules that would hide all of them are dropped.
   init(named path: String) {
     guard let place = Repository(around: path).place else { return }
-    var (current, inner) = (place.root, place.folder)
-    _ = inner.removePrefix(place.root)
-    load(in: current.string)
-    for name in inner.components.map(\.string) {
-      current.append(name)
-      self = entering(name, at: current.string)
+    var current = place.root
+    load(in: current)
+    for name in GraphPaths.components(of: place.folder).dropFirst(GraphPaths.components(of: place.root).count) {
+      current += name + "/"
+      self = entering(name, at: current)
     }
     if !folder.isEmpty, isInsideIgnored || isExcluded("\u{1}", isFolder: false) {
       self = Self()
-      load(in: current.string)
+      load(in: current)
       if isExcluded("\u{1}", isFolder: false) { self = Self() }
     }
   }

@@ -49,22 +49,38 @@ enum GraphPaths {
 
   /// The way from the current folder, with `..` where it leads up.
   static func relative(_ path: String) -> String {
-    let (target, base) = (FilePath(absolute(path)).components, FilePath(absolute(".")).components)
+    let (target, base) = (components(of: absolute(path)), components(of: absolute(".")))
     let common = zip(target, base).prefix { $0 == $1 }.count
-    let way = Array(repeating: "..", count: base.count - common) + target.dropFirst(common).map(\.string)
+    let way = Array(repeating: "..", count: base.count - common) + target.dropFirst(common)
     return way.isEmpty ? path : way.joined(separator: "/")
   }
 
   /// As the path reads: links are not followed.
   static func absolute(_ path: String) -> String {
-    FilePath(currentFolder() ?? "/").pushing(FilePath(path)).lexicallyNormalized().string
+    let whole = path.utf8.first == slash ? path : "\(currentFolder() ?? "")/\(path)"
+    return "/" + components(of: whole).drop { $0 == ".." }.joined(separator: "/")
+  }
+
+  /// Without `.`, and with `..` only at the start. `FilePath` took a quarter of the time of a scan for this.
+  static func components(of path: String) -> [String] {
+    var names: [String] = []
+    for bytes in Array(path.utf8).split(separator: slash) {
+      let name = String(decoding: bytes, as: UTF8.self)
+      if name == "..", let last = names.last, last != ".." {
+        names.removeLast()
+      } else if name != "." {
+        names.append(name)
+      }
+    }
+    return names
   }
 
   /// Seen from the current folder; nil for what does not lie below it.
   static func below(_ path: String) -> String? {
-    var inner = FilePath(absolute(path))
-    guard let folder = currentFolder(), inner.removePrefix(FilePath(folder)), !inner.isEmpty else { return nil }
-    return inner.string
+    guard let folder = currentFolder() else { return nil }
+    let (whole, prefix) = (absolute(path), folder == "/" ? folder : folder + "/")
+    return whole.utf8.starts(with: prefix.utf8) && whole != prefix
+      ? String(whole.utf8.dropFirst(prefix.utf8.count)) : nil
   }
 
   /// `a/b.yaml` → `b`.
@@ -117,12 +133,14 @@ enum GraphPaths {
 
   /// The last component.
   static func name(of path: String) -> String {
-    FilePath(path).lexicallyNormalized().lastComponent.flatMap { $0.kind == .regular ? $0.string : nil } ?? path
+    let last = String(path.utf8.dropFirst(folder(of: path).utf8.count)) ?? path
+    guard ["", ".", ".."].contains(last) else { return last }
+    return components(of: path).last.flatMap { $0 == ".." ? nil : $0 } ?? path
   }
 
   /// Everything up to the last slash, with it; nothing for a bare name.
   static func folder(of path: String) -> String {
-    path.lastIndex(of: "/").map { String(path[...$0]) } ?? ""
+    path.utf8.lastIndex(of: slash).flatMap { String(path.utf8[...$0]) } ?? ""
   }
 
   /// The files of one folder whose names end so, in the order of their names. None where there is no such folder.
@@ -165,6 +183,8 @@ enum GraphPaths {
   }
 
   // MARK: Paths
+
+  private static let slash = UInt8(ascii: "/")
 
   private static func currentFolder() -> String? {
     guard let path = getcwd(nil, 0) else { return nil }

@@ -15,21 +15,24 @@ struct TemplateFolder {
   }
 
   /// The file and all files that it references, as one text for `Lab.load`; nil for a standalone graph file.
-  func bundle(_ bytes: [UInt8], withOverlay: Bool = true) -> [UInt8]? { read(bytes, withOverlay: withOverlay).bundle }
+  func bundle(_ bytes: [UInt8], withOverlay: Bool = true) -> [UInt8]? {
+    let repository = Repository(around: folder, scanned: scanned)
+    return Lab.bundle(
+      bytes, named: GraphPaths.name(of: path), withOverlay: withOverlay, read: repository.read, list: repository.list)
+  }
 
-  /// The bundle, and the paths of all files and folders that were looked for, whether they exist or not.
-  func read(_ bytes: [UInt8], withOverlay: Bool = true) -> (bundle: [UInt8]?, dependencies: [String]) {
+  /// The bundle and its design, and the paths of all files and folders that were looked for, whether they exist or not.
+  func read(_ bytes: [UInt8]) -> (design: (bundle: [UInt8], loaded: LoadedGraph)?, dependencies: [String]) {
     let repository = Repository(around: folder, scanned: scanned)
     var asked: Set<String> = []
-    let bundle = Lab.bundle(bytes, named: GraphPaths.name(of: path), withOverlay: withOverlay) { name in
+    let design = Lab.bundleAndLoad(bytes, named: GraphPaths.name(of: path), file: GraphPaths.shown(path)) { name in
       asked.insert(name)
-      return repository.path(of: name).flatMap { try? InputFile.read($0, limit: GraphInput.sizeLimit) }
+      return repository.read(name)
     } list: { name in
       asked.insert(name.isEmpty ? "." : name)
-      // Terraform ignores hidden files, such as the lock files of editors.
-      return repository.path(of: name).flatMap { try? GraphPaths.entries(of: $0) }?.filter { !$0.hasPrefix(".") } ?? []
+      return repository.list(name)
     }
-    return (bundle, asked.sorted().map { folder + $0 })
+    return (design, asked.sorted().map { folder + $0 })
   }
 
   /// Loads the infrastructure file without its overlay; nil for another kind of file. Throws if the file has an error.

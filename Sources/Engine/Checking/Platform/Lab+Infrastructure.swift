@@ -1,3 +1,4 @@
+import DesignRules
 import GraphFile
 import Infrastructure
 public import LabEngine
@@ -18,6 +19,19 @@ extension Lab {
     list: @escaping (String) -> [String]
   ) -> [UInt8]? {
     Infrastructure.bundle(bytes, named: name, withOverlay: withOverlay, read: read, list: list)
+  }
+
+  /// As `bundle` followed by `load`, in about half the time.
+  public static func bundleAndLoad(
+    _ bytes: [UInt8], named name: String, file: String, read: @escaping (String) -> [UInt8]?,
+    list: @escaping (String) -> [String]
+  ) -> (bundle: [UInt8], loaded: LoadedGraph)? {
+    Infrastructure.bundleAndDecode(bytes, named: name, file: file, read: read, list: list).map { bundle, decoded in
+      let decoded = decoded.rejectingUnknownWaivers()
+      var lines = QuotedLines(source: decoded.source)
+      let diagnostics = decoded.diagnostics.map { lines.quote($0) }
+      return (bundle, LoadedGraph(file: file, graph: decoded.graph, diagnostics: diagnostics, decoded: decoded))
+    }
   }
 
   /// The file paths in a bundle (an infrastructure file packed with the files it references), the main file first.

@@ -58,7 +58,7 @@ struct HCLCall {
   var collection: HCLValue.Content? {
     if name == "length" {
       if first.isNull { return .failure }
-      if first.fields?[HCLFields.anyKey] != nil { return nil }
+      if first.hasAnyKey { return nil }
       return (first.elements?.count ?? first.fields?.names.count ?? first.text?.count).map { .number(Double($0)) }
     }
     guard let elements = first.elements else { return first.isNull && name.hasPrefix("to") ? .null : nil }
@@ -112,7 +112,7 @@ struct HCLCall {
 
   var mapping: HCLValue.Content? {
     switch name {
-    case "keys": return first.fields == nil ? nil : first.entries.map { .list($0.map(\.key)) }
+    case "keys": return first.fields == nil || first.hasAnyKey ? nil : first.entries.map { .list($0.map(\.key)) }
     case "values": return first.fields == nil ? nil : first.entries.map { .list($0.map(\.value)) }
     case "merge":
       var fields = HCLFields()

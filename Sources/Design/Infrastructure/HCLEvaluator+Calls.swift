@@ -50,11 +50,25 @@ extension HCLEvaluator {
       let decoded = HCLValue(item.placed(at: Item(content: .empty, place: call.place)))
       return call.first.isKnown ? decoded.content : reopened(decoded).content
     case "file": return call.first.text.flatMap(file).map { .string($0) }
+    case "fileset":
+      return call.first.text.flatMap { folder in call[1]?.text.flatMap { paths(in: folder, matching: $0) } }
+        .map { HCLValue.set(of: $0.map { call.made(.string($0)) }) }
     case "templatefile", "templatestring":
       guard let text = call.name == "templatefile" ? call.first.text.flatMap(file) : call.first.text else { return nil }
       return rendered(text, with: call.arguments[call.arguments.count - 1]).content
     default: return nil
     }
+  }
+
+  /// Supports one `*` in the name of a document. The documents are opened, so that a stored bundle has them too.
+  private func paths(in base: String, matching pattern: String) -> [String]? {
+    let ends = pattern.split(separator: "*", omittingEmptySubsequences: false)
+    guard ends.count == 2, !ends[1].contains("/"), !pattern.contains(where: "?[{".contains) else { return nil }
+    let folder = String(ends[0].dropLast(ends[0].reversed().prefix { $0 != "/" }.count))
+    let paths = entries("\(base)/\(folder)").map { folder + $0 }.sorted()
+      .filter { $0.hasPrefix(ends[0]) && $0.dropFirst(ends[0].count).hasSuffix(ends[1]) }
+    // No match may also mean that the files are generated, or were left out of the bundle.
+    return (1...100).contains(paths.count) && paths.allSatisfy { file("\(base)/\($0)") != nil } ? paths : nil
   }
 
   /// Marks the strings with placeholders in a decoded document as partial again.

@@ -4,7 +4,7 @@ import Documents
 struct HCLEvaluator {
   /// The work that the evaluation of one root module may still do. Once it is spent, every value is unknown.
   final class Budget {
-    private static let deepest = 250
+    private static let deepest = 160
 
     private var steps: Int
     fileprivate var depth = 0
@@ -24,13 +24,19 @@ struct HCLEvaluator {
   /// The value of a name that no loop binds, such as `var`.
   var global: (String) -> HCLValue.Content
   /// The text of a file, by its path as Terraform would be given it.
-  let file: (String) -> String?
+  var file: (String) -> String? = { _ in nil }
+  /// The names of the entries of a folder.
+  var entries: (String) -> [String] = { _ in [] }
   var bindings: [String: HCLValue] = [:]
 
   func binding(_ name: String, to value: HCLValue) -> HCLEvaluator {
     var copy = self
     copy.bindings[name] = value
     return copy
+  }
+
+  private func binding(_ names: [String], to entry: (key: HCLValue, value: HCLValue)) -> HCLEvaluator {
+    zip(names.reversed(), [entry.value, entry.key]).reduce(self) { $0.binding($1.0, to: $1.1) }
   }
 
   func value(of expression: HCLExpression) -> HCLValue {
@@ -133,11 +139,17 @@ struct HCLEvaluator {
 
   private func run(_ loop: HCLExpression.Loop, over collection: HCLValue, at place: Place) -> HCLValue {
     var whole = HCLValue(.null, at: place).depending(on: collection)
+    if loop.key != nil, collection.isOpen || collection.hasAnyKey {
+      let entry = collection.entries?.first ?? collection.anyEntry
+      // Keep the shape of the unknown map's values, since their references are the wiring.
+      let value = binding(loop.names, to: entry).value(of: loop.value)
+      let isUseful = !value.isKnown && !value.isFailure && !loop.groups && collection.entries?.count ?? 1 == 1
+      return whole.with(isUseful ? .object(HCLFields([(HCLFields.anyKey, value)])) : .unknown(nil))
+    }
     guard let entries = collection.entries else { return whole.with(collection.isOpen ? .unknown(nil) : .failure) }
     var (conditions, rows): ([HCLValue], [(key: HCLValue, value: HCLValue)]) = ([], [])
     for entry in entries where budget.spend(1) {
-      var inner = self
-      for (name, value) in zip(loop.names.reversed(), [entry.value, entry.key]) { inner.bindings[name] = value }
+      let inner = binding(loop.names, to: entry)
       let condition = loop.condition.map(inner.value) ?? whole.with(.bool(true))
       whole = whole.depending(on: condition)
       guard condition.flag != false else { continue }

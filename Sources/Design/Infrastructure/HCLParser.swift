@@ -10,8 +10,8 @@ struct HCLParser {
   }
 
   let bytes: [UInt8]
-  private let source: SourceText
-  private let lineOffset: Int
+  /// The last location that was asked for. Counting on from it keeps a long line linear.
+  private var counted: (index: Int, place: Place)
   var index = 0
   /// False inside of brackets and interpolations, where a line break is a blank.
   var endsAtLineBreak = true
@@ -20,7 +20,7 @@ struct HCLParser {
   /// `lineOffset` is added to the line of each location.
   init(_ source: SourceText, lineOffset: Int) {
     bytes = source.bytes.withLineFeeds
-    (self.source, self.lineOffset) = (source, lineOffset)
+    counted = (0, Place(line: UInt32(lineOffset + 1), column: 1))
   }
 
   mutating func file() throws(Mistake) -> HCLBlock {
@@ -83,8 +83,15 @@ struct HCLParser {
   }
 
   var here: Place {
-    let place = source.place(ofByte: index)
-    return Place(line: place.line + UInt32(lineOffset), column: place.column)
+    mutating get {
+      while counted.index < min(index, bytes.count) {
+        let byte = bytes[counted.index]
+        if byte == 0x0A { counted.place = Place(line: counted.place.line + 1, column: 0) }
+        if byte & 0xC0 != 0x80 { counted.place.column += 1 }
+        counted.index += 1
+      }
+      return counted.place
+    }
   }
 
   mutating func name() -> String? {

@@ -77,7 +77,7 @@ extension HCLValue {
         return result(.bool(left.identity == right.identity))
       }
       let isEmpty = right.isNull || right.text == "" || right.isCollection && right.size == 1 && right.isKnown
-      if isEmpty, !left.isUnknown { return result(.bool(false)) }
+      if isEmpty, !left.isUnknown, right.isNull || !left.hasAnyKey { return result(.bool(false)) }
       guard right.isKnown, let subject = left.identity, let constant = right.identity else {
         return result(Self.unknown("equals", of: pair))
       }

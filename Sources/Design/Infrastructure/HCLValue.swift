@@ -123,8 +123,16 @@ struct HCLValue {
       }
   }
 
+  /// The one entry that stands for all entries of an unknown collection.
+  var anyEntry: (key: HCLValue, value: HCLValue) {
+    let value = partialText == nil ? with(.unknown(identity.map { $0 + "[]" })) : self
+    return (value, value)
+  }
+
   // MARK: Queries
 
+  /// True for a map whose keys are not all known.
+  var hasAnyKey: Bool { if case .object(let fields) = content { fields[HCLFields.anyKey] != nil } else { false } }
   var isNull: Bool { if case .null = content { true } else { false } }
   var isFailure: Bool { if case .failure = content { true } else { false } }
   var isUnknown: Bool { if case .unknown = content { true } else { false } }

@@ -113,11 +113,3 @@ struct TerraformInstance {
     }
   }
 }
-
-extension HCLValue {
-  /// The one entry that stands for all entries of an unknown collection.
-  var anyEntry: (key: HCLValue, value: HCLValue) {
-    let value = partialText == nil ? with(.unknown(identity.map { $0 + "[]" })) : self
-    return (value, value)
-  }
-}

@@ -28,7 +28,7 @@ struct TerraformItems {
     let base = Item(content: .empty, place: value.place, origin: isGuess ? .guess : .fact)
     switch value.content {
     case .null: return base
-    case .bool, .number, .string: return base.word(value.wired ?? value.text ?? "")
+    case .bool, .number, .string: return (value.wired ?? value.text).map(base.word) ?? base.unknown
     case .partial(let text): return base.word(HCLText.quotingPlaceholders(value.wired ?? text))
     case .list(let elements), .set(let elements):
       return base.list(elements.map { item(of: $0, isGuess: isGuess, isSetting: isSetting) })

@@ -55,7 +55,7 @@ struct TerraformNotes {
 
   private func writeLoops(_ advice: ([String]) -> String) {
     func causes(_ loop: HCLValue) -> [String] {
-      loop.inputs.intersection(loop.isOpen || loop.isFailure ? open : defaulted).sorted()
+      loop.inputs.intersection(loop.isOpen || loop.isFailure || loop.hasAnyKey ? open : defaulted).sorted()
     }
     let told = loops.filter { loop, _, outcome in
       guard outcome == .none else { return loop.isOpen || outcome == .one }

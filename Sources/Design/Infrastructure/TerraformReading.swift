@@ -59,8 +59,12 @@ struct TerraformReading {
       at: key.guessed, hint: TerraformNotes.planAdvice)
   }
 
-  private mutating func addResource(_ instance: TerraformInstance, _ values: Item, at key: Item) {
-    var isGuess = false
+  private mutating func addResource(_ instance: TerraformInstance, _ arguments: Item, at key: Item) {
+    var (values, isGuess) = (arguments, false)
+    // A rule's target can be of any kind, and would otherwise be taken for a function.
+    if instance.type == "aws_cloudwatch_event_target", let target = values["arn"] {
+      values.set("arn", target.typed.flatMap(TerraformRoles.arn).map(target.guessed.word))
+    }
     if TerraformRoles.isWiring(instance.type) {
       let open = (Self.ends + ["enabled"]).compactMap { values[$0] }
       isGuess = instance.isUncertain || values["enabled"]?.isFaulty == true || open.contains { $0.origin == .guess }

@@ -28,6 +28,16 @@ enum TerraformRoles {
 
   static func matters(_ type: String) -> Bool { isWiring(type) || ![.other, .table, .bucket].contains(kind(of: type)) }
 
+  /// An ARN for something that is known only by a name such as `alerts_topic_arn`; nil if that tells no channel.
+  static func arn(forChannel name: String) -> String? {
+    let prefixes = [
+      "queue": "sqs:::", "sqs": "sqs:::", "topic": "sns:::", "sns": "sns:::", "bus": "events:::event-bus/",
+      "kinesis": "kinesis:::stream/", "lambda": "", "function": "",
+    ]
+    let prefix = name.pieces(".").flatMap(\.nameWords).compactMap { prefixes[$0] }.last ?? ""
+    return prefix.isEmpty ? nil : "arn:aws:\(prefix)\(Resource.validName(name))"
+  }
+
   static func isLocal(_ source: String) -> Bool { source.hasPrefix("./") || source.hasPrefix("../") || source == ".." }
 
   /// True if the name of a remote module, and of no folder in it, tells that it is about networks, access or the like.

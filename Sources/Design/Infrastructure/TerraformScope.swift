@@ -36,7 +36,7 @@ final class TerraformScope {
   // MARK: Names
 
   var evaluator: HCLEvaluator {
-    HCLEvaluator(budget: source.budget, global: { .lazy(self.global($0)) }, file: source.text)
+    HCLEvaluator(budget: source.budget, global: { .lazy(self.global($0)) }, file: source.text, entries: source.entries)
   }
 
   private func global(_ name: String) -> HCLObject {
@@ -143,7 +143,8 @@ final class TerraformScope {
     let isUnknown = chosen?.isOpen ?? loop.isFailure
     if matters {
       source.assumptions = assumptions
-      source.notes.record(loop, of: block, outcome: isUnknown ? .one : chosen == nil ? .none : .some)
+      source.notes.record(
+        loop, of: block, outcome: isUnknown || chosen?.hasAnyKey == true ? .one : chosen == nil ? .none : .some)
     }
     let known = chosen ?? loop
     guard chosen != nil || isUnknown else { return ([], false) }
@@ -151,7 +152,7 @@ final class TerraformScope {
     if count > Self.mostInstances, matters { source.notes.noteExcess(of: block, over: Self.mostInstances) }
     let positions = (0..<min(count, Self.mostInstances)).map { HCLValue(.number(Double($0)), at: loop.place) }
     let entries = isCounted ? positions.map { ($0, $0) } : known.entries ?? [known.anyEntry]
-    return (Array(entries.prefix(Self.mostInstances)), isUnknown || loop.test != nil)
+    return (Array(entries.prefix(Self.mostInstances)), isUnknown || known.hasAnyKey || loop.test != nil)
   }
 
   private func object(for instance: TerraformInstance, _ scope: TerraformScope?) -> HCLObject {

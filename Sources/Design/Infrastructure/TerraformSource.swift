@@ -5,7 +5,7 @@ import GraphFile
 ///
 /// All blocks are expanded to instances first, since that settles the assumptions under which their values are read.
 final class TerraformSource {
-  private static let mostSteps = 4_000_000
+  private static let mostSteps = 1_500_000
   /// Other files are not opened: they may be keys or archives, and whatever is opened is stored with a saved run.
   private static let documentWords = [".json", ".asl", ".yaml", ".yml", ".tpl", ".tftpl", ".tmpl", ".template"]
 
@@ -122,6 +122,8 @@ final class TerraformSource {
     return text
   }
 
+  func entries(of written: String) -> [String] { FileBundle.path(written, from: root + "/.").map(files.list) ?? [] }
+
   /// The instance of the module that a call names; nil if its source is not at hand, or is known by its inputs.
   func scope(of call: TerraformInstance, in parent: TerraformScope) -> TerraformScope? {
     let (source, labels) = (call.block.source, parent.labels + call.block.labels)
@@ -187,6 +189,10 @@ final class TerraformSource {
 
   func output(_ name: String, ofRemote call: TerraformInstance) -> HCLValue {
     let part = TerraformModule.part(behind: name, of: call.block.key.words(["source": call.block.source]))
-    return HCLValue(.partial(reference(to: call, part: part ?? "." + name)), at: call.block.place)
+    let reference = reference(to: call, part: part ?? "." + name)
+    if part == nil, let arn = TerraformRoles.arn(forChannel: "\(call.address).\(name)") {
+      aliases += Resource.references(in: reference).map { ($0, arn) }
+    }
+    return HCLValue(.partial(reference), at: call.block.place)
   }
 }

@@ -78,7 +78,7 @@ struct TerraformVariables {
       return HCLValue(root.moved { Place(line: $0.line + UInt32(offset), column: $0.column) }).fields ?? HCLFields()
     }
     var parser = HCLParser(source, lineOffset: offset)
-    let evaluator = HCLEvaluator(budget: budget, global: { _ in .unknown(nil) }, file: { _ in nil })
+    let evaluator = HCLEvaluator(budget: budget, global: { _ in .unknown(nil) })
     return HCLFields(try parser.file().attributes.map { ($0.name, evaluator.value(of: $0.value)) })
   }
 }

@@ -103,7 +103,7 @@ struct TerraformExpressionTests {
     let rest = "variable \"x\" {}\nlocals {\n  a = local.b + 1\n  b = local.a\n}\n"
     let open = [
       "var.x * 6", "var.x ? 5 : 6", "try(var.x.y, 5)", "local.a", "parseint(uuid(), 10)", "length(flatten([var.x]))",
-      "{a = 5, b = 6}[var.x]", "lookup({a = 5}, var.x, 6)", "[1][2]", "provider::a::b(1)",
+      "{a = 5, b = 6}[var.x]", "lookup({a = 5}, var.x, 6)", "[1][2]", "1e400", "provider::a::b(1)",
     ]
     #expect(try timeouts(open, beside: rest) == open.map { _ in nil })
     let settled = [

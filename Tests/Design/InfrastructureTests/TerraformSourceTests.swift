@@ -220,12 +220,37 @@ struct TerraformSourceTests {
         == true)
   }
 
-  @Test func `the target of a rule that a data source names has that kind`() throws {
+  @Test func `the target of a rule has the kind that its data source or its name tells`() throws {
     let main = """
       data "aws_sqs_queue" "theirs" { name = "jobs" }
       resource "aws_cloudwatch_event_target" "t" { arn = data.aws_sqs_queue.theirs.arn }
+      resource "aws_cloudwatch_event_target" "u" { arn = var.alerts_topic_arn }
+      module "far" { source = "corp/hub/aws" }
+      resource "aws_cloudwatch_event_target" "v" { arn = module.far.bus_arn }
       """
-    #expect(try load(main).graph?.channels.map(\.name) == ["theirs"])
+    #expect(try load(main).graph?.channels.map(\.name) == ["theirs", "alerts_topic_arn", "module-far-bus_arn"])
+  }
+
+  @Test func `instances come from a folder of documents, or are one that keeps its wiring`() throws {
+    let main = """
+      locals {
+        all  = { for f in fileset(path.module, "jobs/*.yaml") : trimsuffix(basename(f), ".yaml") => yamldecode(file(f)) }
+        arns = { for key, job in local.all : key => { arn = aws_sqs_queue.q[key].arn } }
+      }
+      resource "aws_sqs_queue" "q" {
+        for_each                   = local.all
+        visibility_timeout_seconds = each.value.hidden
+      }
+      resource "aws_lambda_event_source_mapping" "m" {
+        for_each         = local.arns
+        event_source_arn = each.value.arn
+        function_name    = "f"
+      }
+      """
+    let known = try load(main, ["jobs/a.yaml": "hidden: 7", "jobs/b.yaml": "hidden: 8", "jobs/c.txt": ""])
+    #expect(known.values("lease") == ["7s", "8s"] && known.values("trigger").first?.contains("q-b:") == true)
+    let unknown = try load(main)
+    #expect(unknown.values("trigger").first?.hasPrefix("{q:") == true && unknown.notes("there is one").count == 1)
   }
 
   @Test func `a remote module is unread until it is downloaded`() throws {

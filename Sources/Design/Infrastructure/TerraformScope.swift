@@ -152,7 +152,10 @@ final class TerraformScope {
     if count > Self.mostInstances, matters { source.notes.noteExcess(of: block, over: Self.mostInstances) }
     let positions = (0..<min(count, Self.mostInstances)).map { HCLValue(.number(Double($0)), at: loop.place) }
     let entries = isCounted ? positions.map { ($0, $0) } : known.entries ?? [known.anyEntry]
-    return (Array(entries.prefix(Self.mostInstances)), isUnknown || known.hasAnyKey || loop.test != nil)
+    return (
+      Array(entries.prefix(Self.mostInstances)),
+      isUnknown || known.hasAnyKey || loop.test != nil || source.isDoubtful(loop)
+    )
   }
 
   private func object(for instance: TerraformInstance, _ scope: TerraformScope?) -> HCLObject {

@@ -172,6 +172,9 @@ final class TerraformSource {
     return value
   }
 
+  /// True if a file of variables that was not chosen could change the value.
+  func isDoubtful(_ value: HCLValue) -> Bool { !value.inputs.isDisjoint(with: setters.keys) }
+
   /// A reference to an instance, or to its part. It has no quotes, because it may become a part of a JSON string.
   func reference(to instance: TerraformInstance, part: String = "") -> String {
     let id = prefix + instance.address + part

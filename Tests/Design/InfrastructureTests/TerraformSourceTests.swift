@@ -136,6 +136,12 @@ struct TerraformSourceTests {
     #expect(try load(readers("count = 1", "enabled = true")).findings("HW308") == ["HW308 error main.tf:10"])
   }
 
+  @Test func `wiring that another file of variables switches off gives no error`() throws {
+    let main = readers("count = var.x", "").replacing("\"x\" {}", with: "\"x\" { default = 1 }")
+    #expect(try load(main, ["prod.tfvars": "x = 1"]).findings("HW308") == ["HW308 error main.tf:10"])
+    #expect(try load(main, ["prod.tfvars": "x = 0"]).findings("HW308") == ["HW308 warning main.tf:10"])
+  }
+
   @Test func `a default that switches wiring off is named, and a chosen value is not`() throws {
     let main = readers("count = var.x ? 1 : 0", "").replacing("\"x\" {}", with: "\"x\" { default = false }")
     #expect(try load(main).notes("the default of `x` switches it off").map(\.topic) == [.unread])

@@ -62,7 +62,7 @@ struct FunctionGuesses {
     let variables = permissions.isHidden(for: worker) ? worker.values.at("Environment", "Variables") : nil
     let referred = (variables?.pairs?.map(\.value) ?? variables?.all() ?? []).flatMap { value in
       design.catalog.declared(value).filter { [.queue, .topic, .bus, .table].contains($0.kind) }
-        .compactMap { Permissions.grant(toChange: $0, at: value) }
+        .filter { permissions.mayChange($0.kind, worker) }.compactMap { Permissions.grant(toChange: $0, at: value) }
     }
     return permissions.grants(of: worker) + referred
   }

@@ -163,7 +163,7 @@ public enum Infrastructure {
     case .serverless where provider?.text != "aws":
       let told = provider?.text.map { ", and its provider is `\($0)`" } ?? ", and it names no provider"
       files.error(.wrongType, at: provider ?? root["provider"] ?? root, "only AWS is read" + told)
-    case .serverless: stack.read(ServerlessFile(root, parameters, files).template, into: &catalog)
+    case .serverless: ServerlessFile(root, stack).read(into: &catalog)
     case .terraform: TerraformPlan(root, scope: stack.scope, files).read(into: &catalog)
     case .statesLanguage:
       let key = root.pair("StartAt")?.key ?? root

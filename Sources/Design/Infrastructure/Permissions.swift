@@ -60,11 +60,21 @@ struct Permissions {
   /// True if the infrastructure files do not show the permissions of a function's IAM role.
   func isHidden(for worker: Resource) -> Bool {
     guard worker.values["Role"] != nil else {
-      return worker.values["DefaultTimeout"] != nil && worker.values["Policies"] == nil
+      return worker.values[ServerlessFile.commonKey] != nil
     }
     let policies = policies(of: worker)
     // In a Terraform plan, a policy that refers to a resource not yet created is entirely unknown.
     return policies.isEmpty || policies.contains { $0.values["PolicyDocument"]?.text?.contains("{") == false }
+  }
+
+  /// False if the role that all functions of a serverless.yml share allows no change to resources of this kind.
+  func mayChange(_ kind: Resource.Kind, _ worker: Resource) -> Bool {
+    guard let statements = worker.values[ServerlessFile.commonKey]?.elements,
+      statements.allSatisfy({ $0["Action"]?.all().allSatisfy { $0.text != nil } == true })
+    else { return true }
+    return statements.map(PolicyStatement.init).contains { statement in
+      statement.allows && Self.actions.contains { $0.value == kind && statement.entry(covering: $0.key) != nil }
+    }
   }
 
   func grants(of worker: Resource) -> [Grant] {

@@ -2,69 +2,104 @@ import Documents
 import GraphFile
 import Text
 
-/// Converts a serverless.yml to the equivalent SAM template.
+/// Reads a serverless.yml as the equivalent SAM template.
+///
+/// Logical ids and defaults are those of the framework, so that `resources` can refer to what it generates.
 struct ServerlessFile {
   /// The metadata key under which a resource's display name is stored, if that name differs from its logical id.
   static let nameKey = "headway:name"
-  private static let eventTypes = [
-    "sqs": "SQS", "stream": "Kinesis", "msk": "MSK", "kafka": "SelfManagedKafka", "activemq": "MQ", "rabbitmq": "MQ",
-    "http": "Api", "httpApi": "HttpApi", "websocket": "Api", "alb": "Api", "sns": "SNS", "s3": "S3",
-    "eventBridge": "EventBridgeRule", "cloudwatchEvent": "EventBridgeRule", "schedule": "Schedule", "iot": "IoTRule",
-    "cloudwatchLog": "CloudWatchLogs", "cognitoUserPool": "Cognito", "alexaSkill": "AlexaSkill",
-  ]
+  /// The property of a function that holds the statements of the role that the framework gives to all functions.
+  static let commonKey = "headway:common"
 
-  private let root: Item
-  private let functions: [Pair]
+  /// The file with its variables resolved.
+  let root: Item
+  let stack: StackReading
+  let functions: [Pair]
+  let variables: ServerlessVariables
+  /// The file's `resources`, merged into one template.
+  let written: Item
+  private let functionNames: Set<String>
+  /// What the framework puts before a function's key to name it in AWS.
+  private let namePrefix: String
 
-  init(_ document: Item, _ parameters: Item?, _ files: TemplateFiles) {
-    root = ServerlessVariables(root: document, parameters: parameters, files: files).value(document)
-    functions = root.all("functions").flatMap { $0.entries() }
-    if let constructs = root.pair("constructs") { files.note("`constructs` are not read", at: constructs.key) }
-    for plugin in root.all("plugins") where plugin.text != "serverless-step-functions" {
-      files.note("resources that the plugin \(plugin.kindText) adds are not read", at: plugin)
-    }
+  init(_ document: Item, _ stack: StackReading) {
+    variables = ServerlessVariables(root: document, stack: stack)
+    let root = variables.document()
+    (self.root, self.stack) = (root, stack)
+    functions = ServerlessConstructs(root, scope: stack.scope).addingWorkers(
+      to: root.all("functions").flatMap { $0.entries() })
+    functionNames = Set(functions.map(\.name))
+    written = root.all("resources").filter { $0.pairs != nil }.reduce(root.map([:])) { $1.merged(over: $0) }
+    let service = (root.at("service", "name") ?? root["service"])?.text ?? "${self-service}"
+    namePrefix = "\(service)-\(variables.stage ?? "${sls-stage}")-"
   }
 
-  var template: Item {
-    var template = root.all("resources").filter { $0.pairs != nil }.reduce(root.map([:])) { $1.merged(over: $0) }
-    var resources = template.entries("Resources")
-    for function in functions {
-      resources.append(resource(id(of: function.name), function.key, "AWS::Serverless::Function", values(of: function)))
-      // Add an alias, because the Step Functions plugin lets a definition name a function by its serverless.yml key.
-      let alias = function.key.map(["FunctionName": destination(function.key)])
-      resources.append(resource(function.name, function.key, "AWS::Lambda::Alias", alias))
-    }
-    for machine in root.entries("stepFunctions", "stateMachines") {
-      let own = machine.value
-      let values = own.map(["Definition": own["definition"], "Type": own["type"], "Events": events(of: own)])
-      let id = (own["id"] ?? own["name"])?.text ?? machine.name + "StepFunctionsStateMachine"
-      resources.append(resource(id.capitalizedFirst, machine.key, "AWS::Serverless::StateMachine", values))
-    }
+  func read(into catalog: inout Catalog) {
+    var generated =
+      functions.flatMap(resources(of:)) + machines + ServerlessConstructs(root, scope: stack.scope).resources
+    generated += eventSources
+    var template = written
+    let resources = applyingOverrides(to: generated)
     template.set("Resources", root.map(pairs: resources))
-    return template
+    stack.read(template, into: &catalog)
+    noteUnreadIncludes()
+    noteUnreadPlugins()
+    noteSwitchedOff(resources, in: catalog)
   }
 
-  private func id(of function: String) -> String {
-    function.capitalizedFirst.replacing("-", with: "Dash").replacing("_", with: "Underscore") + "LambdaFunction"
-  }
-
-  private func resource(_ id: String, _ key: Item, _ type: String, _ values: Item) -> Pair {
-    let metadata = key.map([Self.nameKey: key])
+  static func resource(_ id: String, _ key: Item, _ type: String, _ values: Item, condition: Item? = nil) -> Pair {
+    let metadata = key.map([nameKey: key])
     return Pair(
-      key: key.word(id), value: key.map(["Type": key.word(type), "Properties": values, "Metadata": metadata]))
+      key: key.word(id),
+      value: key.map(["Type": key.word(type), "Properties": values, "Metadata": metadata, "Condition": condition]))
+  }
+
+  /// A name as the framework writes it in logical ids.
+  static func normalized(_ name: String) -> String {
+    name.capitalizedFirst.replacing("-", with: "Dash").replacing("_", with: "Underscore")
+  }
+
+  func reference(to id: String, at item: Item) -> Item { item.word(Resource.reference(to: stack.scope + id)) }
+
+  /// A reference to the function whose key `item` is; any other value is returned unchanged.
+  func function(_ item: Item) -> Item {
+    guard let name = item.text, functionNames.contains(name) else { return item }
+    return reference(to: Self.normalized(name) + "LambdaFunction", at: item)
+  }
+
+  // MARK: Functions and state machines
+
+  private func resources(of function: Pair) -> [Pair] {
+    let (key, id) = (function.key, Self.normalized(function.name) + "LambdaFunction")
+    let condition = function.value.at("condition")
+    var resources = [Self.resource(id, key, "AWS::Serverless::Function", values(of: function), condition: condition)]
+    if root["stepFunctions"] != nil {
+      // The Step Functions plugin lets a definition name a function by its key.
+      let alias = key.map(["FunctionName": self.function(key)])
+      resources.append(Self.resource(function.name, key, "AWS::Lambda::Alias", alias))
+    }
+    return resources
+      + companions(of: function).enumerated().map { number, companion in
+        Self.resource("\(id)Event\(number)", companion.key, companion.name, companion.value, condition: condition)
+      }
   }
 
   private func values(of function: Pair) -> Item {
     let (key, own) = (function.key, function.value)
-    let statements = own["iamRoleStatements"] ?? own.at("iam", "role", "statements")
+    // What `provider` gives to all functions does not tell which of them uses it, unless there is only one.
+    let shared = functions.count == 1 ? root["provider"] : nil
+    let (role, statements) = (role(of: own) ?? shared.flatMap(role), statements(of: own))
+    let environment = own.at("environment")?.merged(over: shared?.at("environment")) ?? shared?.at("environment")
+    let common = role ?? statements == nil ? root["provider"].flatMap(self.statements) : nil
     return key.map([
-      "FunctionName": own["name"],
+      "FunctionName": own.at("name") ?? key.word(namePrefix + function.name),
       "Timeout": own.at("timeout") ?? root.at("provider", "timeout"), "DefaultTimeout": key.word("6"),
-      "ReservedConcurrentExecutions": own["reservedConcurrency"],
-      "DeadLetterQueue": own["onError"].map { $0.map(["Type": $0.word("SNS"), "TargetArn": $0]) },
-      "FunctionUrlConfig": own["url"].flatMap { $0.isOff ? nil : $0 }, "Role": own["role"],
-      "Environment": key.map(["Variables": own["environment"]]), "Events": events(of: own),
-      "Policies": statements.map { $0.map(["Statement": $0]) },
+      "ReservedConcurrentExecutions": own["reservedConcurrency"], "DurableConfig": own.at("durableConfig"),
+      "DeadLetterQueue": own.at("onError").map { $0.map(["Type": $0.word("SNS"), "TargetArn": $0]) },
+      "FunctionUrlConfig": own.at("url").flatMap { $0.isOff ? nil : $0 } ?? patientCaller(of: own), "Role": role,
+      "Environment": key.map(["Variables": environment]), "Events": events(of: function),
+      "Policies": (statements ?? (shared == nil ? nil : common)).map { $0.map(["Statement": $0]) },
+      Self.commonKey: role ?? statements == nil ? (hasFurtherPolicies ? nil : common) ?? key.unknown : nil,
       "EventInvokeConfig": key.map([
         "MaximumRetryAttempts": own["maximumRetryAttempts"], "MaximumEventAgeInSeconds": own["maximumEventAge"],
         "DestinationConfig": destinations(of: own),
@@ -72,35 +107,101 @@ struct ServerlessFile {
     ])
   }
 
-  private func destinations(of item: Item) -> Item {
-    func entry(_ name: String) -> Item? {
-      item.at("destinations", name).map { $0.map(["Destination": destination($0["arn"] ?? $0), "Type": $0["type"]]) }
+  /// The existing role that a function or the provider names, by ARN, logical id or intrinsic function.
+  private func role(of owner: Item) -> Item? {
+    let modern = owner.at("iam", "role").flatMap { role in
+      role.pairs == nil || role.entries().contains { $0.name.contains("::") } ? role : nil
     }
-    return item.map(["OnSuccess": entry("onSuccess"), "OnFailure": entry("onFailure")])
+    guard let role = owner.at("role") ?? modern else { return nil }
+    guard let id = role.text, written.at("Resources", id) != nil else { return role }
+    return reference(to: id, at: role)
   }
 
-  private func destination(_ item: Item) -> Item {
-    functions.first { $0.name == item.text }.map { item.words(["Ref": id(of: $0.name)]) } ?? item
+  /// True if the common role has permissions besides the provider's statements.
+  private var hasFurtherPolicies: Bool {
+    root["constructs"] ?? root.at("provider", "iamManagedPolicies")
+      ?? root.at("provider", "iam", "role", "managedPolicies") != nil
   }
 
-  private func events(of owner: Item) -> Item {
-    owner.map(
-      pairs: owner.all("events").compactMap(\.pairs?.first).map { event in
-        let own = event.value
-        let source = own["arn"] ?? own["topicName"] ?? own["bucket"] ?? own
-        let values = own.map([
-          "EventSourceArn": source, "Topic": source, "Bucket": source, "Topics": own["topic"], "Queues": own["queue"],
-          "BatchSize": own["batchSize"], "Enabled": own["enabled"], "StartingPosition": own["startingPosition"],
-          "MaximumBatchingWindowInSeconds": own["maximumBatchingWindow"] ?? own["batchWindow"],
-          "FunctionResponseTypes": own["functionResponseType"], "MaximumRetryAttempts": own["maximumRetryAttempts"],
-          "MaximumRecordAgeInSeconds": own["maximumRecordAgeInSeconds"],
-          "BisectBatchOnFunctionError": own["bisectBatchOnFunctionError"], "DestinationConfig": destinations(of: own),
-          "ScalingConfig": own.map(["MaximumConcurrency": own["maximumConcurrency"]]),
-          "FilterCriteria": own["filterPatterns"]?.mapChildren { $0.map(["Pattern": $0]) },
-          "EventBusName": own["eventBus"], "Pattern": own["pattern"] ?? own["event"],
-        ])
-        let type = event.key.word(Self.eventTypes[event.name] ?? event.name)
-        return Pair(key: event.key, value: own.map(["Type": type, "Properties": values]))
-      })
+  private func statements(of owner: Item) -> Item? {
+    owner.at("iamRoleStatements") ?? owner.at("iam", "role", "statements")
+  }
+
+  func destinations(of item: Item) -> Item {
+    func entry(_ target: Item?) -> Item? {
+      guard let target else { return nil }
+      let type = target["type"].map {
+        $0.word(["function": "Lambda", "eventBus": "EventBridge"][$0.text] ?? $0.text ?? "")
+      }
+      return target.map(["Destination": function(target["arn"] ?? target), "Type": type])
+    }
+    return item.map([
+      "OnSuccess": entry(item.at("destinations", "onSuccess")),
+      "OnFailure": entry(item.at("destinations", "onFailure") ?? item.at("onFailureDestination")),
+    ])
+  }
+
+  private var machines: [Pair] {
+    root.entries("stepFunctions", "stateMachines").map { machine in
+      let own = machine.value
+      let values = own.map([
+        "Definition": own["definition"], "Type": own["type"], "Name": own["name"], "Events": events(of: machine),
+      ])
+      let id = (own["id"] ?? own["name"])?.text ?? machine.name + "StepFunctionsStateMachine"
+      return Self.resource(Self.normalized(id), machine.key, "AWS::Serverless::StateMachine", values)
+    }
+  }
+
+  // MARK: Overrides
+
+  /// The written and the generated resources. An entry of `resources` with a generated id changes that resource.
+  private func applyingOverrides(to generated: [Pair]) -> [Pair] {
+    var resources = PlatformDesign.Parts()
+    var keys: [String: Item] = [:]
+    let own = written.entries("Resources")
+    let ids = Set(generated.map(\.name))
+    for pair in own.filter({ !ids.contains($0.name) && !isOverride($0) }) + generated where keys[pair.name] == nil {
+      (resources[pair.name], keys[pair.name]) = (pair.value, pair.key)
+    }
+    for change in own.filter({ ids.contains($0.name) || isOverride($0) }) + written.entries("extensions") {
+      if let resource = resources[change.name] {
+        resources[change.name] = change.value.without("Type").merged(over: resource)
+      } else if let (id, changed) = function(changedBy: change, among: resources) {
+        resources[id] = changed
+      } else if change.name.contains("EventSourceMapping") {
+        stack.files.unread(
+          "\(change.key.kindText) is not read: it is unclear which event it changes", at: change.key,
+          hint: "write its settings at the function's event, or " + Self.advice)
+      }
+    }
+    return resources.pairs.map { Pair(key: keys[$0.name] ?? $0.key, value: $0.value) }
+  }
+
+  /// True for an entry of `resources` that is incomplete, because the framework merges it into one of its own.
+  private func isOverride(_ resource: Pair) -> Bool {
+    guard resource.value.pairs != nil, !resource.name.hasPrefix("Fn::") else { return false }
+    guard let type = resource.value["Type"]?.text else { return true }
+    return ["AWS::Lambda::EventSourceMapping", "AWS::Lambda::EventInvokeConfig"].contains(type)
+      && resource.value.at("Properties", "FunctionName") == nil
+  }
+
+  /// The function whose asynchronous settings or only event source mapping `change` overrides, with that change.
+  private func function(changedBy change: Pair, among resources: PlatformDesign.Parts) -> (String, Item)? {
+    guard let mark = change.name.firstRange(of: "EventSourceMapping") ?? change.name.firstRange(of: "LambdaEvConf"),
+      case let id = change.name[..<mark.lowerBound] + "LambdaFunction", let function = resources[String(id)],
+      let values = change.value["Properties"], var properties = function["Properties"]
+    else { return nil }
+    if change.name.hasSuffix("LambdaEvConf") {
+      properties.set("EventInvokeConfig", values.merged(over: properties["EventInvokeConfig"]))
+    } else {
+      var events = properties.entries("Events")
+      let mappings = events.indices.filter { Self.mappingEvents.contains(events[$0].name) }
+      guard mappings.count == 1, let position = mappings.first else { return nil }
+      events[position].value = values.map(["Properties": values]).merged(over: events[position].value)
+      properties.set("Events", values.map(pairs: events))
+    }
+    var changed = function
+    changed.set("Properties", properties)
+    return (String(id), changed)
   }
 }

@@ -1,13 +1,17 @@
 import Documents
 import GraphFile
 
-/// Imports Google Pub/Sub and Azure Service Bus resources from Terraform.
+/// Imports the Terraform resources that have no CloudFormation type, mainly Google Pub/Sub and Azure Service Bus.
 extension PlatformDesign {
-  /// Adds the triggers and subscriptions of a Google or Azure resource; false for any other resource type.
+  /// Adds the triggers and subscriptions of such a resource; false for any other resource type.
   func connect(ofOtherCloud resource: Resource) -> Bool {
     switch resource.type {
     case "google_pubsub_subscription": connect(pubSub: resource)
     case "azurerm_servicebus_queue", "azurerm_servicebus_subscription": connect(serviceBus: resource)
+    case "aws_lb_target_group_attachment", "aws_alb_target_group_attachment":
+      // A load balancer waits for as long as the function runs.
+      let function = catalog.declared(resource.values["TargetId"], .function).first { $0.kind == .function }
+      enter(function, at: resource.key, waits: true)
     case "google_cloudfunctions2_function":
       guard let trigger = resource.values["EventTrigger"] else {
         enter(resource, at: resource.key, waits: true)

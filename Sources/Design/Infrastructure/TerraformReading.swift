@@ -54,6 +54,11 @@ struct TerraformReading {
       guard isUncertain, own.kind == .other else { return own }
       return Resource(id: own.id, name: own.name, type: own.type, key: own.key.guessed, values: own.values)
     }
+    for input in known.unknownWiring {
+      files.unread(
+        "the `\(input.name)` of `\(instance.block.address)` is not read: it is computed at deploy time", at: key,
+        hint: TerraformNotes.planAdvice)
+    }
     files.note(
       "guess: the module `\(instance.block.labels[0])` creates only the resources that its inputs describe",
       at: key.guessed, hint: TerraformNotes.planAdvice)

@@ -37,8 +37,10 @@ enum TerraformWords {
     "policy": "PolicyDocument", "is_enabled": "Enabled", "stream_arn": "StreamARN",
   ]
 
-  /// The Terraform attributes that hold JSON, whose keys need no translation.
-  private static let documents = ["redrive_policy", "definition", "policy", "pattern", "event_pattern", "body"]
+  /// The Terraform attributes that hold JSON or the user's own keys, which need no translation.
+  private static let documents = [
+    "redrive_policy", "definition", "policy", "pattern", "event_pattern", "body", "filter_policy", "request_parameters",
+  ]
 
   /// Renames Terraform keys to CloudFormation's, and drops unset values: null, an empty string or an empty list.
   static func translated(_ item: Item) -> Item {

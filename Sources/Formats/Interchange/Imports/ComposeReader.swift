@@ -136,8 +136,8 @@ struct ComposeReader {
         line: first.line, column: first.column, file: first.file, "there are only databases and brokers here")
     }
     let running = services.indices.filter { services[$0].role == .service }
-    let uses = services.map { $0.role == .service ? $0.channelUses : [] }
     let contacts = services.indices.map { services[$0].role == .service ? self.contacts(of: $0) : [] }
+    let uses = channelUses(contacts: contacts.flatMap(\.self))
     let queues = jobQueues(among: running.filter { uses[$0].isEmpty }.flatMap { contacts[$0] })
     for position in running {
       let node = sketch.node(services[position].head.name)
@@ -246,6 +246,25 @@ struct ComposeReader {
 
   // MARK: Messages
 
+  /// The channels that each service names. Where no variable tells who consumes a channel that a reachable service
+  /// names, its other users do if nothing but a message can start them: they have no port, and nobody knows them.
+  private func channelUses(contacts: [Contact]) -> [[ComposeService.ChannelUse]] {
+    var uses = services.map { $0.role == .service ? $0.channelUses : [] }
+    let known = Set(contacts.map(\.to) + services.flatMap(\.ways).compactMap { positions[$0.name] })
+    func isReachable(_ position: Int) -> Bool { services[position].hasPorts || known.contains(position) }
+    let taken = Set(uses.joined().filter(\.isTaking).map(\.name))
+    let fed = Set(uses.indices.filter(isReachable).flatMap { uses[$0] }.map(\.name)).subtracting(taken)
+    for position in uses.indices where !isReachable(position) && !uses[position].contains(where: \.isTaking) {
+      guard !NameWords(services[position].head.name).has(["producer", "publisher", "sender", "generator"]) else {
+        continue
+      }
+      for (number, use) in uses[position].enumerated() where fed.contains(use.name) {
+        uses[position][number].isTaking = !use.isOutput && !use.isDeadLetters
+      }
+    }
+    return uses
+  }
+
   /// Where workers share a broker or a Redis with other services, those give them jobs.
   ///
   /// - Returns: the channel, by the positions of a service and of its broker.
@@ -331,7 +350,9 @@ struct ComposeReader {
       }
     case .broker:
       guard !used.contains(name) else { break }
-      note(service.head, "`\(name)` is left out because its image is a message broker; \(cure)")
+      note(
+        service.head,
+        "`\(name)` is left out because \(service.isBuilt ? "it" : "its image") is a message broker; \(cure)")
     }
   }
 

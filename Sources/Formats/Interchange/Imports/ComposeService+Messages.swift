@@ -6,6 +6,8 @@ extension ComposeService {
     var name: String
     var kind: ChannelKind
     var isTaking: Bool
+    /// True if the variable's name says that the service sends.
+    var isOutput: Bool
     var isDeadLetters: Bool
     var variable: Entry
   }
@@ -24,7 +26,7 @@ extension ComposeService {
 
   /// The kind of channel that the service can host; nil if it carries no messages.
   var carries: ChannelKind? {
-    let product = NameWords(image ?? "")
+    let product = NameWords(configuredBroker ?? image ?? "")
     switch role {
     case .broker: return product.has(["zookeeper"]) ? nil : product.channel ?? .topic
     case .database: return product.has(["redis", "valkey", "keydb", "dragonfly"]) ? .queue : nil
@@ -46,7 +48,8 @@ extension ComposeService {
       return Self.channelNames(in: variable.text).map {
         ChannelUse(
           name: $0, kind: name.has(["topic", "topics"]) ? .topic : .queue, isTaking: isTaking,
-          isDeadLetters: name.isDeadLetters && !name.has(Self.inputWords), variable: variable)
+          isOutput: name.has(Self.outputWords), isDeadLetters: name.isDeadLetters && !name.has(Self.inputWords),
+          variable: variable)
       }
     }
   }

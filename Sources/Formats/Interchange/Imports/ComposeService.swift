@@ -27,6 +27,8 @@ struct ComposeService {
   let head: Entry
   private(set) var image: String?
   private(set) var isBuilt = false
+  /// True if it publishes or exposes a port.
+  private(set) var hasPorts = false
   private(set) var command: String?
   /// What `x-lab` says it is.
   private(set) var kind: Entry?
@@ -57,6 +59,7 @@ struct ComposeService {
       command = project.filled(own.text ?? own.all().compactMap(\.text).joined(separator: " "))
     }
     isBuilt = isBuilt || document["build"] != nil
+    hasPorts = hasPorts || !(document.all("ports") + document.all("expose")).isEmpty
     if let own = document["x-lab"]?["kind"] { kind = Entry(own.text ?? "", at: own, in: file) }
     Self.merge(
       (document["x-lab"]?["to"]?.entries() ?? []).map { Entry($0.name, $0.value.text ?? "", at: $0.key, in: file) },
@@ -87,6 +90,7 @@ struct ComposeService {
     image = image ?? other.image
     command = command ?? other.command
     isBuilt = isBuilt || other.isBuilt
+    hasPorts = hasPorts || other.hasPorts
     kind = kind ?? other.kind
     ways = Self.merged(other.ways, ways)
     dependencies = Self.merged(other.dependencies, dependencies)
@@ -150,14 +154,26 @@ extension ComposeService {
   }
 
   /// By the image's own name: what keeps data and what passes messages is no service of its own in a graph. Whatever is
-  /// built here is one, and so is what only has to do with them, as `redis_exporter`.
+  /// built here is one, and so is what only has to do with them, as `redis_exporter`, unless it has a broker's settings.
   var role: Role {
     if isAwaited, kind == nil, ways.isEmpty { return .finished }
+    if kind == nil, configuredBroker != nil { return .broker }
     guard kind == nil, !isBuilt, let image else { return .service }
     let path = image.lowercased().prefix { $0 != "@" }.split(separator: "/")
     let name = String((path.last ?? "").prefix { $0 != ":" })
     if Self.databases.contains(name) || path.suffix(2).first == "mssql" { return .database }
     return Self.brokers.contains(name) ? .broker : .service
+  }
+
+  /// The broker that its environment configures, by variables that no client of that broker has.
+  var configuredBroker: String? {
+    let settings = [
+      "KAFKA_ADVERTISED_LISTENERS", "KAFKA_ADVERTISED_HOST_NAME", "KAFKA_PROCESS_ROLES",
+      "KAFKA_CONTROLLER_QUORUM_VOTERS", "RABBITMQ_NODENAME", "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS",
+    ]
+    // Bitnami's images put `CFG` into the names.
+    let names = variables.map { $0.name.replacing("_CFG_", with: "_") }
+    return names.first(where: settings.contains).map { $0.prefix { $0 != "_" }.lowercased() }
   }
 
   private static let databases: Set<String> = [

@@ -112,8 +112,7 @@ extension PlatformDesign {
       || catalog.resources.contains { $0.type == "AWS::Serverless::Connector" || $0.values["Connectors"] != nil }
     guard !isUncertain else { return }
     for (queue, sender, item) in deliveries where queue.type == "AWS::SQS::Queue" && !covered.contains(queue.id) {
-      // `Source` marks a registry module, which makes the policy from its other inputs.
-      guard queue.values["PolicyDocument"] ?? queue.values["Source"] == nil else { continue }
+      guard queue.values["PolicyDocument"] == nil else { continue }
       let message = "`\(queue.name)` has no queue policy that lets \(sender) send to it: every message is dropped"
       let hint = "allow it `sqs:SendMessage` in a queue policy (\(word(.queuePolicy, at: item)))"
       guard !files.hasUnreadParts else {

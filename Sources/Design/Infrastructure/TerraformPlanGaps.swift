@@ -83,7 +83,9 @@ struct TerraformPlanGaps {
       return planned.map(
         pairs: pairs.compactMap { pair in
           // What the source leaves unset is null, which a plan does not tell from unknown.
-          guard let own = written[pair.name] else { return pair.value.isFaulty ? nil : pair }
+          guard let own = written[pair.name] else {
+            return pair.value.isFaulty || pair.name == "RedrivePolicy" ? nil : pair
+          }
           return Pair(key: pair.key, value: filled(pair.value, from: own))
         })
     }
@@ -107,7 +109,8 @@ struct TerraformPlanGaps {
         "this plan is incomplete: it failed, or leaves resources out", at: flag.key,
         hint: "plan again without errors and without `-target`")
     } else if resources.isEmpty, let values = plan.pair("planned_values") {
-      files.unread("this plan leaves no resources to check", at: values.key, hint: "plan without `-destroy`")
+      files.unread(
+        "this plan leaves no resources to check", at: values.key, hint: "plan the root module, without `-destroy`")
     }
     for resource in resources {
       for (property, attribute) in Self.links[resource.type] ?? [:]

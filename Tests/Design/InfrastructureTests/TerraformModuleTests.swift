@@ -23,6 +23,18 @@ struct TerraformModuleTests {
     #expect(try !root(module("sns/aws", listed, "create_subscription = false")).design.contains("from: [own]"))
   }
 
+  @Test(arguments: [("create_queue_policy = true", false), ("", true)])
+  func `a queue has a policy only if it is asked for`(_ input: String, _ isLost: Bool) throws {
+    let subscription = """
+      resource "aws_sns_topic_subscription" "a" {
+        topic_arn = "arn:aws:sns:r:1:sold"
+        protocol  = "sqs"
+        endpoint  = module.own.queue_arn
+      }
+      """
+    #expect(try root(module("sqs/aws", input) + subscription).told.contains { $0.hasPrefix("LOST") } == isLost)
+  }
+
   @Test func `subscriptions that only the deployment knows are unread`() throws {
     let text = "variable \"all\" {}\n" + module("sns/aws", "subscriptions = var.all")
     #expect(try root(text).notes("the `subscriptions` of `module.own` is not read") == [5])

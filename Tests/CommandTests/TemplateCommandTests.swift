@@ -56,7 +56,7 @@ struct TemplateCommandTests {
     _ = try folder.write("cdk.out/App.template.json", outer)
     _ = try folder.write("cdk.out/A.nested.template.json", Self.template)
     let output = try Program.run(["lint", "cdk.out", "-v"], in: folder.url).output
-    #expect(!output.contains(" graphs") && output.contains("`Shop-SendMail`"))
+    #expect(!output.contains(" designs") && output.contains("`Shop-SendMail`"))
   }
 
   @Test func `a strict import fails for what is left out, not for a guess`() throws {

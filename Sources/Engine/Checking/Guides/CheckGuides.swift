@@ -74,11 +74,17 @@ extension Lab {
     CodeGuide(
       code: Diagnostic.platformNoteCode, kind: .check, title: "a note on an infrastructure file",
       what: """
-        A resource type is not read, a value is known only at deploy time, a function's steps are a guess, or a \
-        setting is wrong only under requirements that the file does not state. A note never changes the exit code.
+        A part of the system was not read, an overlay's value is not deployed, a value or step is a guess, a resource \
+        is not modelled, or a setting may be a mistake. The first two rule out a plain PASS, and fail with `--strict`. \
+        The others never change the exit code.
         """,
       fix: "state the missing facts in an overlay; `headway init FILE` writes one",
-      example: .design("Resources:\n  Jobs: {Type: AWS::Batch::JobQueue}", then: ["check"])),
+      example: .design(
+        """
+        Resources:
+          Worker: {Type: AWS::Lambda::Function}
+          Billing: {Type: AWS::CloudFormation::Stack, Properties: {TemplateURL: "https://example.com/billing.yaml"}}
+        """, then: ["check"])),
   ]
 
   /// A design without a mistake, and one more line.

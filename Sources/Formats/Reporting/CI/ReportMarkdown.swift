@@ -12,10 +12,10 @@ public enum ReportMarkdown {
   public static func bytes(of report: Report) -> [UInt8] {
     var lines = ["# Headway: \(report.verdictWords)", ""]
     if !report.isComplete { lines += ["**Stopped before the end: this is a part of the result.**", ""] }
-    let empty = report.graphs.filter { $0.hasNothingToCheck && $0.problems.allSatisfy(\.isMinorNote) }.map(\.file)
+    let empty = report.graphs.filter(isEmpty).map(\.file)
     if report.hasInfrastructure { lines += [opening(of: report, empty: empty), ""] }
     lines += ["| design | verdict | scenarios | runs of the search | problems |", "|---|---|---|---|---|"]
-    lines += report.graphs.filter { !empty.contains($0.file) }.map { row(of: $0, report) }
+    lines += report.graphs.filter { !isEmpty($0) }.map { row(of: $0, report) }
     let all = report.problems.filter { !$0.isRepeat }
     lines += list("Not read", of: all.filter { $0.topic == .unread })
     lines += list("Not deployed yet", of: all.filter { $0.topic == .undeployed })
@@ -47,6 +47,10 @@ public enum ReportMarkdown {
     let options = "Seed \(report.seed), with `--logs \(report.logs.rawValue)`"
     lines += ["", "\(options). Written by \(programVersion)."]
     return Array((lines.joined(separator: "\n") + "\n").utf8)
+  }
+
+  private static func isEmpty(_ graph: GraphReport) -> Bool {
+    graph.hasNothingToCheck && graph.problems.allSatisfy(\.isMinorNote)
   }
 
   private static func opening(of report: Report, empty: [String]) -> String {

@@ -26,6 +26,7 @@ struct Glossary {
     "remedies": "remedy", "edit": "remedy", "edits": "remedy", "half points": "injection point",
     "stays down": "metastable", "in-sync replicas": "isr", "hw": "high watermark", "risky": "breaking",
     "safe": "breaking", "dead letter": "dead-letter queue", "dead letters": "dead-letter queue",
+    "not deployed yet": "PARTLY CHECKED", "nothing checked": "PARTLY CHECKED",
   ]
 
   private static let work = [
@@ -150,6 +151,12 @@ struct Glossary {
       "The verdict when a design fails only in ways that its file declares. A scenario's `outcome` or `tolerate` "
         + "lists each anomaly. The exit code is 0, but the failures are real: `headway fix` looks for edits.",
       retried),
+    Glossary(
+      "PARTLY CHECKED",
+      "The verdict when nothing failed, but a part of the infrastructure was not read. It is NOT DEPLOYED YET while an "
+        + "overlay overrides a deployed value, and NOTHING CHECKED if no function, queue or state machine was found. "
+        + "The exit code is 0. With `--strict`, what is not read or not deployed fails, unless a baseline lists it.",
+      .commands(["headway explain HW907 --example try.yaml", "headway check try.yaml"])),
     Glossary(
       "INCONCLUSIVE",
       "The verdict when nothing failed, but a limit ended the search early. The exit code is 3. Raise `--budget`.",

@@ -33,7 +33,9 @@ struct FoldedFindings {
     func kind(_ found: Found) -> Kind { Kind(kind: found.mistake.kind, fix: found.mistake.hint?.pattern) }
     let all = graphs.enumerated().flatMap { position, graph in
       graph.mistakesByKind.joined().filter { $0.kind.severity != .note }.map { mistake in
-        let name = mistake.label + graph.alikeWords(of: mistake)
+        // Lambda's queue of asynchronous events is in no file, and has the name of its function.
+        let names = mistake.label.split(separator: "/").map { $0.replacing(".async", with: "") }
+        let name = names.withoutRepeats.joined(separator: "/") + graph.alikeWords(of: mistake)
         let place = NamedPlace(file: mistake.span?.file ?? graph.file, line: mistake.span?.line, name: name)
         return Found(mistake: mistake, place: place, designs: [position])
       }
@@ -68,7 +70,7 @@ struct FoldedFindings {
         excerpt.notes.insert(Excerpt.Note(label: "from", text: files), at: 0)
       }
       for (position, list) in NamedPlace.lists(of: others.map(\.place)).enumerated() {
-        excerpt.notes.append(Excerpt.Note(label: position == 0 ? "also" : "", text: list))
+        excerpt.notes.append(Excerpt.Note(label: position == 0 ? "also" : "", text: list, isListItem: true))
       }
       excerpt.write(to: &text)
     }

@@ -37,15 +37,22 @@ struct NamedPlace: Hashable {
   var line: Int?
   var name: String?
 
-  /// One text for each file: `main.tf: jobs, mail (line 3), audit (line 40)`.
+  /// One text for each file: `main.tf:3 jobs, mail`, or `main.tf: jobs, mail (line 3), audit (lines 40, 52)`.
   static func lists(of places: [NamedPlace]) -> [String] {
-    places.withoutRepeats.grouped(by: \.file).map { inFile in
-      let lines = inFile.grouped(by: \.line).map { inLine in
-        let names = inLine.compactMap(\.name).joined(separator: ", ")
-        guard let line = inLine[0].line else { return names }
-        return names.isEmpty ? "line \(line)" : "\(names) (line \(line))"
+    places.withoutRepeats.grouped(by: \.file).sorted { $0[0].file < $1[0].file }.map { inFile in
+      let file = inFile[0].file
+      let lines = inFile.grouped(by: \.line).sorted { $0[0].line ?? 0 < $1[0].line ?? 0 }.map { inLine in
+        (number: inLine[0].line, names: inLine.compactMap(\.name).joined(separator: ", "))
       }
-      return "\(inFile[0].file): \(lines.joined(separator: ", "))"
+      if lines.count == 1, let number = lines[0].number {
+        return "\(file):\(number)" + (lines[0].names.isEmpty ? "" : " \(lines[0].names)")
+      }
+      let parts = lines.grouped(by: \.names).map { same in
+        let (names, numbers) = (same[0].names, same.compactMap(\.number).map(String.init))
+        let words = "\(numbers.count == 1 ? "line" : "lines") \(numbers.joined(separator: ", "))"
+        return numbers.isEmpty ? names : names.isEmpty ? words : "\(names) (\(words))"
+      }
+      return "\(file): \(parts.joined(separator: ", "))"
     }
   }
 }

@@ -1,3 +1,5 @@
+import Checking
+import LabEngine
 import Primitives
 import Results
 import Text
@@ -15,17 +17,20 @@ struct InfrastructureText {
 
   init(_ report: Report) {
     (self.report, graphs) = (report, report.graphs.filter { $0.imported != nil })
-    // What is guessed or not modelled in a design with nothing to check cannot change any result.
     notes = zip(report.graphs, report.problemsByDesign).filter { $0.0.imported != nil }.flatMap { graph, problems in
-      problems.filter { !$0.isRepeat && ($0.isBlindSpot || $0.severity == .note && !graph.hasNothingToCheck) }
+      // What is guessed or not modelled in a design with nothing to check cannot change any result.
+      let isEmpty = graph.hasNothingToCheck
+      return problems.filter {
+        !$0.isRepeat && ($0.isBlindSpot || $0.severity == .note && !(isEmpty && $0.isMinorNote))
+      }
     }
   }
 
   func write(to text: inout StyledText) {
     FoldedFindings(graphs).write(in: report, to: &text)
     writeCautions(to: &text)
-    writeCount(of: .guess, as: "guessed", "`headway init FILE` writes an overlay for the facts", to: &text)
-    writeCount(of: .unmodeled, as: "not modelled", nil, to: &text)
+    writeCount(of: .guess, as: "guessed", to: &text)
+    writeCount(of: .unmodeled, as: "not modelled", to: &text)
     writeRows(to: &text)
     writeBlindSpots(.unread, as: "not read", to: &text)
     writeBlindSpots(.undeployed, as: "not deployed", to: &text)
@@ -36,45 +41,59 @@ struct InfrastructureText {
   private func writeCautions(to text: inout StyledText) {
     let cautions = notes.filter { $0.topic ?? .caution == .caution }
     for (position, alike) in cautions.grouped(by: \.message.pattern).enumerated() {
-      text.row(position == 0 ? "caution" : "", [alike[0].sentence])
+      writeNote(alike[0].sentence, position == 0 ? "caution" : "", .plain, to: &text)
       let files = Array(alike.dropFirst()).grouped(by: \.file)
       let named = NamedPlace.lists(of: files.prefix(Self.mostCautionFiles).flatMap { $0.prefix(3) }.map(\.namedPlace))
       let rest = alike.count - 1 - files.prefix(Self.mostCautionFiles).reduce(0) { $0 + min(3, $1.count) }
       guard !named.isEmpty else { continue }
-      writeDetail("also: " + named.joined(separator: "; ") + (rest > 0 ? "; and \(rest) more" : ""), to: &text)
+      writeDetail(named.joined(separator: "; ") + (rest > 0 ? "; and \(rest) more" : ""), "also:", to: &text)
     }
   }
 
-  private func writeCount(of topic: Diagnostic.Topic, as label: String, _ help: String?, to text: inout StyledText) {
+  private func writeCount(of topic: Diagnostic.Topic, as label: String, to text: inout StyledText) {
     let found = notes.filter { $0.topic == topic }
     guard !found.isEmpty else { return }
     let names = found.compactMap(\.message.firstQuoted).withoutRepeats
     let about = names.isEmpty ? "" : " on \(enumerated(names, limit: 5))"
-    text.row(label, [counted(found.count, "note") + about] + [help].compactMap(\.self), .muted)
+    text.row(label, [counted(found.count, "note") + about] + (topic == .guess ? adviceOnGuesses : []), .muted)
+  }
+
+  private var adviceOnGuesses: [String] {
+    let guessed = graphs.filter { !$0.hasNothingToCheck && !$0.notes(on: .guess).isEmpty }
+    let hasOverlays = guessed.allSatisfy { $0.imported?.files.contains { $0.hasSuffix(Lab.overlayName) } == true }
+    if hasOverlays { return ["state the facts in \(Lab.overlayName)"] }
+    return ["`headway init \(guessed.count == 1 ? quotedPath(guessed[0].file) : "FILE")` asks for the facts"]
   }
 
   /// Every one is printed with its place and with what to do about it, also if the baseline accepts it.
   private func writeBlindSpots(_ topic: Diagnostic.Topic, as label: String, to text: inout StyledText) {
-    let groups = notes.filter { $0.topic == topic }.grouped { [$0.message.pattern, $0.help?.pattern, "\($0.isKnown)"] }
-    for (position, alike) in groups.enumerated() {
-      // Each value that is not deployed needs an edit of its own.
-      let shown = topic == .unread && alike.count > Self.mostUnfolded ? 1 : alike.count
-      for (index, note) in alike.prefix(shown).enumerated() {
-        let ink: Ink = note.isKnown ? .muted : note.severity == .error ? .bad : .warning
-        let words = note.sentence + (note.isKnown ? " (in the baseline)" : "")
-        text.row(position == 0 && index == 0 ? label : "", [words], ink)
-        let isShared = index + 1 < shown && alike[index + 1].help == note.help
-        if let help = note.help, !isShared { writeDetail("fix: \(help)", to: &text) }
+    let kinds = notes.filter { $0.topic == topic }.grouped(by: \.help?.pattern).flatMap { sameFix in
+      sameFix.grouped { [$0.message.pattern, "\($0.isKnown)"] }
+    }
+    // Each value that is not deployed needs an edit of its own.
+    let entries = kinds.flatMap { topic == .unread && $0.count > Self.mostUnfolded ? [$0] : $0.map { [$0] } }
+    for (position, entry) in entries.enumerated() {
+      let note = entry[0]
+      let ink: Ink = note.isKnown ? .muted : note.severity == .error ? .bad : .warning
+      writeNote(note.sentence + (note.isKnown ? " (in the baseline)" : ""), position == 0 ? label : "", ink, to: &text)
+      for (index, list) in NamedPlace.lists(of: entry.dropFirst().map(\.namedPlace)).enumerated() {
+        writeDetail(list, index == 0 ? "also:" : "", to: &text)
       }
-      for list in NamedPlace.lists(of: alike.dropFirst(shown).map(\.namedPlace)) {
-        writeDetail("also: \(list)", to: &text)
+      if let help = note.help, entries.dropFirst(position + 1).first?[0].help != help {
+        writeDetail(help, "fix:", to: &text)
       }
     }
   }
 
-  private func writeDetail(_ words: String, to text: inout StyledText) {
+  private func writeNote(_ words: String, _ label: String, _ ink: Ink, to text: inout StyledText) {
+    text.add(label, padded: StyledText.rowIndent, .muted)
+    text.hanging(words, indent: StyledText.rowIndent + 2, ink)
+  }
+
+  private func writeDetail(_ words: String, _ label: String, to text: inout StyledText) {
     text.blanks(StyledText.rowIndent + 2)
-    text.hanging(words, indent: StyledText.rowIndent + 4, .muted)
+    text.add(label, padded: 6, .strong)
+    text.hanging(words, indent: StyledText.rowIndent + 10, .muted)
   }
 
   // MARK: Rows
@@ -92,8 +111,9 @@ struct InfrastructureText {
     text.row("fixed", parts(\.fixed), .good)
     text.row("not checked", gaps(of: checked.map(\.graph)), .warning)
     text.row("checked", extent(of: checked), .muted)
-    let fixes = graphs.compactMap { $0.fixWords(failOn: report.failOn) }
-    for (position, fix) in fixes.enumerated() { text.row(position == 0 ? "fix" : "", [fix], .good) }
+    let fixable = graphs.filter { $0.fixWords(failOn: report.failOn) != nil }
+    let others = fixable.count > 1 ? ["likewise \(enumerated(fixable.dropFirst().map(\.file), limit: 4))"] : []
+    text.row("fix", fixable.prefix(1).compactMap { $0.fixWords(failOn: report.failOn) } + others, .good)
   }
 
   private func gaps(of checked: [GraphReport]) -> [String] {

@@ -9,8 +9,6 @@ struct InputList {
 
   /// Up to this many designs with something to check have a row each. Of more, only those with findings do.
   private static let mostRows = 8
-  /// A longer path pushes the rest of its own row to the right, and not that of all rows.
-  private static let widestPath = 48
 
   init(_ report: Report, listsAll: Bool) { (self.report, self.listsAll) = (report, listsAll) }
 
@@ -32,7 +30,8 @@ struct InputList {
     var rows = all.filter { listsAll || !$0.status.isEmpty || !$0.graph.hasNothingToCheck }
     let clean = listsAll || rows.count <= Self.mostRows ? [] : rows.filter(\.status.isEmpty)
     if !clean.isEmpty { rows.removeAll(where: \.status.isEmpty) }
-    let width = rows.map { displayWidth($0.graph.file) }.filter { $0 <= Self.widestPath }.max() ?? 0
+    // A longer path pushes the rest of its own row to the right, and not that of all rows.
+    let width = rows.map { displayWidth($0.graph.file) }.filter { $0 <= text.style.width / 2 }.max() ?? 0
     for (graph, status) in rows {
       let summary = graph.imported.map { "\(enumerated($0.formats.map(\.words.name))), \($0.sizeWords): " } ?? ""
       let clean = graph.hasNothingToCheck ? "nothing to check" : "no findings"

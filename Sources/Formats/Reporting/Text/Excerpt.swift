@@ -11,6 +11,8 @@ struct Excerpt {
     var text: String
     /// True for a line to be copied into a shell, which must not be broken.
     var isCommand = false
+    /// True for one of several items, whose later lines are indented to tell them from the next item.
+    var isListItem = false
   }
   var severity: Severity
   var code: String
@@ -94,7 +96,8 @@ struct Excerpt {
       text.blanks(gutter + 2)
       text.add(note.label.isEmpty ? "  " : "= ", .accent)
       text.add(note.label.isEmpty ? "" : "\(note.label):", padded: labels + 2, .strong)
-      if note.isCommand { text.line(note.text) } else { text.hanging(note.text, indent: gutter + labels + 6) }
+      let indent = gutter + labels + (note.isListItem ? 8 : 6)
+      if note.isCommand { text.line(note.text) } else { text.hanging(note.text, indent: indent) }
     }
   }
 }

@@ -55,7 +55,8 @@ public enum ReportText {
     var graphFiles = report
     graphFiles.graphs.removeAll { $0.imported != nil }
     if report.command == .check, graphFiles.graphs.count > 1 { AnomalyTable(graphFiles).write(to: &text) }
-    if report.graphs.count > 1 || detail == .full && !report.graphs.isEmpty { text.line() }
+    let isSpaced = report.hasInfrastructure && text.text.hasSuffix("\n\n")
+    if !isSpaced, report.graphs.count > 1 || detail == .full && !report.graphs.isEmpty { text.line() }
     if !report.isComplete { text.line(stopped, .warning) }
     let hasRuns = report.graphs.contains { $0.checks.contains(.scenarios) }
     var more = detail == .full ? extent(of: report) : hasRuns ? "-v adds traces and coverage" : nil

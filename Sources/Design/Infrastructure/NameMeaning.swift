@@ -7,7 +7,8 @@ enum NameMeaning {
   /// Verbs, and nouns for who does them, that read, check or overwrite.
   private static let harmlessWords = """
     get list describe read fetch find query search lookup load check validate verify poll monitor update set save \
-    store delete remove cancel log audit parse format render calculate sync export import index
+    store delete remove cancel log audit parse format render calculate sync export import index receive inbound \
+    incoming change add
     """.pieces(" ")
   /// Nouns that make a name one of a report on the thing: `RefundStatusHandler` refunds nothing.
   private static let reportWords = """
@@ -21,6 +22,8 @@ enum NameMeaning {
   private static let objects = "payment payments payout refund charge invoice mail email emails sms".pieces(" ")
   /// Words that are verbs only at the start, before an object: `BookFlight`, but neither `BookApi` nor `AddBook`.
   private static let leadingVerbs = "book mail email invoice".pieces(" ")
+  /// Without a verb, a name that ends in one of these is that of its sender: `ReminderEmail`.
+  private static let messages = "mail email emails sms".pieces(" ")
   private static let roles = """
     function lambda fn handler api service queue stream event events consumer worker table
     """.pieces(" ")
@@ -35,9 +38,9 @@ enum NameMeaning {
       self = .harmless
     } else if let verb, Self.unrepeatableVerbs.contains(verb) || words.contains(where: Self.objects.contains) {
       self = .unrepeatable
-    } else if subject.count > 1 && Self.leadingVerbs.contains(subject[0])
-      || subject.count == 1 && Self.objects.contains(subject[0])
-    {
+    } else if subject.count > 1 && Self.leadingVerbs.contains(subject[0]) {
+      self = .unrepeatable
+    } else if verb == nil, let last = subject.last, (subject.count == 1 ? Self.objects : Self.messages).contains(last) {
       self = .unrepeatable
     } else {
       self = .unknown

@@ -49,7 +49,7 @@ struct Overlay {
           parts[position].value = lay(pair, over: parts[position].value, files)
         } else if pair.value["kind"] ?? pair.value["product"] != nil || pair.value.text != nil {
           parts.append(pair)
-        } else {
+        } else if !files.switchedOff.contains(name) {
           let meant = nearest.nearest(to: name, among: read.map(\.name))
           files.error(
             section.name == "nodes" ? .unknownNode : .unknownChannel, at: pair.key,

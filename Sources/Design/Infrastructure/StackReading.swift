@@ -45,12 +45,15 @@ struct StackReading {
         files.note("\(pair.key.kindText) is not read: it has no `Type`", at: pair.key)
         continue
       }
-      guard intrinsics.holds(pair.value["Condition"]) != false else { continue }
+      let short = uses[withoutHash(pair.name)] == 1 ? withoutHash(pair.name) : pair.name
+      let name = pair.value.at("Metadata", ServerlessFile.nameKey)?.text ?? short
+      guard intrinsics.holds(pair.value["Condition"]) != false else {
+        files.switchedOff.formUnion([prefix + name, prefix + name + ".async"])
+        continue
+      }
       var values = intrinsics.value(pair.value.at("Properties") ?? pair.key.map([:]))
       values = values.merged(over: type.after("AWS::Serverless::").flatMap { globals[$0] })
       values.set("Connectors", pair.value["Connectors"].map { intrinsics.value($0) })
-      let short = uses[withoutHash(pair.name)] == 1 ? withoutHash(pair.name) : pair.name
-      let name = pair.value.at("Metadata", ServerlessFile.nameKey)?.text ?? short
       var resource = Resource(id: scope + pair.name, name: prefix + name, type: type, key: pair.key, values: values)
       if ["AWS::CloudFormation::Stack", "AWS::Serverless::Application"].contains(type) {
         read(nested: resource, written: pair.value, intrinsics, into: &catalog)

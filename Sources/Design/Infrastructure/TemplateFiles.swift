@@ -24,6 +24,8 @@ final class TemplateFiles {
   private var remarks: [(remark: Diagnostic, item: Item)] = []
   /// The template parameters that have no value although a number in the design depends on them.
   var openParameters: Set<String> = []
+  /// The names of the nodes and channels that another deployment of the same files would have.
+  var switchedOff: Set<String> = []
   /// The format of each file that declares resources, in the order of reading.
   private(set) var formats: [(file: String, format: ImportSummary.Format)] = []
   private var said: Set<String> = []

@@ -128,6 +128,32 @@ struct StackConditionTests {
     #expect(notes.first?.hasPrefix("1: `Tier` is `test` by default, which leaves out `A-Big`, `B-Big`;") == true)
   }
 
+  @Test func `an overlay may describe a function of another stage`() throws {
+    let overlay = "from: t.yaml\nnodes: {Small: {do: [effect: e]}}"
+    let text = Self.stack("Description: open", Self.twoReaders)
+    #expect(try Templates(text, and: ["headway.yaml": overlay]).told == Templates(text).told)
+    #expect(try Templates(text).notes("assumed to be `live`") == [2])
+  }
+
+  @Test func `conditions that a loop declares are evaluated`() throws {
+    let loop = "'Fn::ForEach::L': [S, [test, live], {'Is${S}': !Equals [!Ref Stage, !Ref S]}]"
+    let readers = Self.reader("Big", "Condition: Islive") + Self.reader("Small", "Condition: Istest")
+    let design = try Templates(Self.stack("Default: test", readers, more: loop)).design
+    #expect(design.contains("Small:") && !design.contains("Big:"))
+  }
+
+  @Test func `a broker that is single by assumption is no error`() throws {
+    let broker = """
+        B: {Type: 'AWS::AmazonMQ::Broker', Properties: {DeploymentMode: !If [Real, SINGLE_INSTANCE, CLUSTER_MULTI_AZ]}}
+        F:
+          Type: AWS::Serverless::Function
+          Properties: {Events: {In: {Type: MQ, Properties: {Broker: !Ref B, Queues: [jobs]}}}}
+      """
+    let text = Self.stack("Description: open", broker)
+    #expect(try Templates(text).told.contains("HW105 guess t.yaml:13"))
+    #expect(try Templates(text, and: given("Stage: live")).told.contains("HW105 error t.yaml:13"))
+  }
+
   @Test func `an assumed stage is no part of a name`() throws {
     let function = Self.reader("F", "Condition: Real")
       .replacing("!Ref Q", with: "!Sub 'arn:aws:sqs:${AWS::Region}:1:${Stage}-jobs'")

@@ -92,7 +92,7 @@ struct StackIncludeTests {
         Q: {Type: 'AWS::SQS::Queue', Properties: {VisibilityTimeout: '{{resolve:ssm:hidden}}'}}
         F: {Type: 'AWS::Serverless::Function', Properties: {Timeout: 45, Events: {In: {Type: SQS, Properties: {Queue: !Ref Q}}}}}
       """
-    #expect(try !Templates(text).told.contains("HW106 error t.yaml:2") && Templates(text).notes("is a guess") == [2])
+    #expect(try !Templates(text).told.contains("HW106 error t.yaml:2") && Templates(text).notes("deploy time") == [2])
     let given = try Templates(text, and: ["headway.yaml": "from: t.yaml\nparameters: {'{{resolve:ssm:hidden}}': 40}"])
     #expect(given.told.contains("HW106 error t.yaml:2") && given.notes("not used") == [])
   }

@@ -68,7 +68,7 @@ struct StepGuessTests {
     ("ChargeCard", true), ("SendWelcomeEmail", true), ("PaymentProcessor", true), ("BookFlight", true),
     ("RefundLambda", true), ("ChargeAndSave", true), ("GetPaymentStatus", false), ("UpdateUserEmail", false),
     ("ValidateRefund", false), ("RefundStatusHandler", false), ("EmailBounceHandler", false), ("AddBook", false),
-    ("PaymentEventsArchive", false),
+    ("PaymentEventsArchive", false), ("ReminderEmailFunction", true), ("InboundEmail", false),
   ])
   func `the verb of a name decides`(_ name: String, _ isUnsafe: Bool) throws {
     #expect(try Templates(Self.stack("", name: name)).told.contains("HW202 guess t.yaml:10") == isUnsafe)

@@ -38,7 +38,10 @@ struct PlatformReview {
     report.diagnostics += imported.notes.map {
       Diagnostic(note: $0.message, topic: .caution, hint: $0.fix, at: lines.span(sources.span(of: $0.place)))
     }
-    report.diagnostics += reading.remarks.filter { $0.severity == .note }.map { lines.quote($0) }
+    // The note on what an assumed parameter leaves out names the assumption already.
+    let unread = Set(reading.remarks.filter { $0.topic == .unread }.map(\.span))
+    let notes = reading.remarks.filter { $0.severity == .note && ($0.names.isEmpty || !unread.contains($0.span)) }
+    report.diagnostics += notes.map { lines.quote($0) }
     let isEmpty = graph.nodes.allSatisfy { $0.kind == .client } && graph.channels.allSatisfy { $0.kind != .queue }
     if isEmpty, findings.isEmpty { report.diagnostics.append(.nothingToCheck) }
     (report.isOnPlatform, report.imported) = (true, reading.summary)

@@ -37,7 +37,7 @@ struct TerraformNotes {
     func advice(for variables: [String]) -> String {
       guard let variable = variables.first else { return Self.planAdvice }
       let paths = variables.flatMap(setters)
-      guard let path = paths.first(where: { $0.nameWords.contains { $0.hasPrefix("prod") } }) ?? paths.first else {
+      guard let path = paths.first(where: { $0.pieces("/").last?.hasPrefix("prod") == true }) ?? paths.first else {
         return "set it in headway.yaml: `parameters: {\(variable): VALUE}`"
       }
       return "name the file of your environment in headway.yaml: `from: [\(file), \(path)]`"
@@ -46,11 +46,11 @@ struct TerraformNotes {
     writeModules()
     files.openParameters.formUnion(decisive.intersection(open))
     let changed = decisive.sorted().filter { !setters($0).isEmpty }
-    let paths = Set(changed.flatMap(setters)).sorted()
-    guard let (_, offset) = paths.compactMap(files.text).first else { return }
-    files.note(
-      "guess: no file of variables is chosen, though \(Self.listed(paths)) would set \(Self.listed(changed))",
-      at: Item(content: .faulty, place: Place(line: UInt32(offset + 1), column: 1)).guessed, hint: advice(for: changed))
+    let skipped = changed.flatMap(setters).withoutRepeats
+    guard let (_, offset) = skipped.compactMap(files.text).first else { return }
+    files.unread(
+      "\(Self.listed(skipped)) would set \(Self.listed(changed)), but Terraform reads such a file only with `-var-file`",
+      at: Item(content: .faulty, place: Place(line: UInt32(offset + 1), column: 1)), hint: advice(for: changed))
   }
 
   private func writeLoops(_ advice: ([String]) -> String) {
@@ -61,11 +61,11 @@ struct TerraformNotes {
       guard outcome == .none else { return loop.isOpen || outcome == .one }
       return loop.isOpen ? loop.alternatives.contains(where: \.makesInstances) : !causes(loop).isEmpty
     }
-    let groups = Self.groups(of: told) { "\($0.outcome) \($0.loop.isOpen)" }.flatMap { alike in
+    let folded = Self.groups(of: told) { "\($0.outcome) \($0.loop.isOpen)" }.flatMap { alike in
       let apart = Self.groups(of: alike) { causes($0.loop).joined(separator: " ") }
       return apart.count > 3 ? [alike] : apart
     }
-    for group in groups {
+    for group in folded {
       let (loop, block, outcome) = group[0]
       let (variables, addresses) = (
         group.flatMap { causes($0.loop) }.withoutRepeats, group.map(\.block.address).withoutRepeats

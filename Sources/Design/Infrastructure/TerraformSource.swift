@@ -173,7 +173,7 @@ final class TerraformSource {
   }
 
   /// True if a file of variables that was not chosen could change the value.
-  func isDoubtful(_ value: HCLValue) -> Bool { !value.inputs.isDisjoint(with: setters.keys) }
+  func isDoubtful(_ value: HCLValue) -> Bool { value.inputs.sorted().contains { setters[$0] != nil } }
 
   /// A reference to an instance, or to its part. It has no quotes, because it may become a part of a JSON string.
   func reference(to instance: TerraformInstance, part: String = "") -> String {

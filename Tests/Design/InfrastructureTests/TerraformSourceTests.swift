@@ -75,6 +75,7 @@ struct TerraformSourceTests {
       loaded.notes("`env/prod.tfvars` would set `hidden`").map(\.hint) == [
         "name the file of your environment in headway.yaml: `from: [main.tf, env/prod.tfvars]`"
       ])
+    #expect(loaded.notes("would set").map(\.topic) == [.unread])
     #expect(loaded.decoded.platform?.summary.files == ["main.tf", "env/prod.tfvars"])
   }
 

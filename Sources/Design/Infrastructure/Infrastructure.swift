@@ -153,16 +153,12 @@ public enum Infrastructure {
   ) {
     let (name, parameters) = (files.name(of: root), overlay.root["parameters"])
     let stack = StackReading(files: files, scope: "\(catalog.resources.count)/", parameters: parameters)
-    let provider = root.at("provider", "name") ?? root["provider"]
     catalog.file = name
     if let format = ImportSummary.Format(root) { files.declare(name, as: format) }
     switch InfrastructureFormat(root) {
     case .cloudFormation where root.entries("Resources").isEmpty:
       files.error(.emptyFile, at: root.pair("Resources")?.key ?? root, "this template has no `Resources`")
     case .cloudFormation: stack.read(root, into: &catalog)
-    case .serverless where provider?.text != "aws":
-      let told = provider?.text.map { ", and its provider is `\($0)`" } ?? ", and it names no provider"
-      files.error(.wrongType, at: provider ?? root["provider"] ?? root, "only AWS is read" + told)
     case .serverless: ServerlessFile(root, stack).read(into: &catalog)
     case .terraform: TerraformPlan(root, scope: stack.scope, files).read(into: &catalog)
     case .statesLanguage:

@@ -69,12 +69,7 @@ struct Permissions {
 
   /// False if the role that all functions of a serverless.yml share allows no change to resources of this kind.
   func mayChange(_ kind: Resource.Kind, _ worker: Resource) -> Bool {
-    guard let statements = worker.values[ServerlessFile.commonKey]?.elements,
-      statements.allSatisfy({ $0["Action"]?.all().allSatisfy { $0.text != nil } == true })
-    else { return true }
-    return statements.map(PolicyStatement.init).contains { statement in
-      statement.allows && Self.actions.contains { $0.value == kind && statement.entry(covering: $0.key) != nil }
-    }
+    worker.values[ServerlessFile.commonKey]?.elements?.contains { $0.text == kind.rawValue } ?? true
   }
 
   func grants(of worker: Resource) -> [Grant] {

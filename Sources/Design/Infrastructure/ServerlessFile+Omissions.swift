@@ -27,7 +27,7 @@ extension ServerlessFile {
     let resources = written.entries("Resources").map(\.value)
     let events = owners.flatMap { $0.all("events") }
     let sections =
-      ["functions", "resources", "constructs", "plugins"].flatMap { root.all($0) } + machines
+      ["provider", "functions", "resources", "constructs", "plugins"].flatMap { root.all($0) } + machines
       + root.all("resources").flatMap { $0.all("Resources") } + root.entries("constructs").map(\.value)
     // The whole of an event's settings, as opposed to a single ARN or name.
     let settings = events.flatMap(\.children).filter { variables.unresolved[$0.place]?.hasPrefix("file(") == true }

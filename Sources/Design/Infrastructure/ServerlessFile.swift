@@ -8,7 +8,8 @@ import Text
 struct ServerlessFile {
   /// The metadata key under which a resource's display name is stored, if that name differs from its logical id.
   static let nameKey = "headway:name"
-  /// The property of a function that holds the statements of the role that the framework gives to all functions.
+  /// The property of a function that has the framework's common role: the kinds of resource that this role may change,
+  /// or unknown.
   static let commonKey = "headway:common"
 
   /// The file with its variables resolved.
@@ -21,6 +22,8 @@ struct ServerlessFile {
   private let functionNames: Set<String>
   /// What the framework puts before a function's key to name it in AWS.
   private let namePrefix: String
+  /// The value for `commonKey`.
+  private let changeableKinds: Item
 
   init(_ document: Item, _ stack: StackReading) {
     variables = ServerlessVariables(root: document, stack: stack)
@@ -32,9 +35,15 @@ struct ServerlessFile {
     written = root.all("resources").filter { $0.pairs != nil }.reduce(root.map([:])) { $1.merged(over: $0) }
     let service = (root.at("service", "name") ?? root["service"])?.text ?? "${self-service}"
     namePrefix = "\(service)-\(variables.stage ?? "${sls-stage}")-"
+    changeableKinds = Self.changeableKinds(in: root)
   }
 
   func read(into catalog: inout Catalog) {
+    let provider = root.at("provider", "name") ?? root["provider"] ?? root
+    guard provider.text == "aws" || provider.isFaulty else {
+      let told = provider.text.map { ", and its provider is `\($0)`" } ?? ", and it names no provider"
+      return stack.files.error(.wrongType, at: provider, "only AWS is read" + told)
+    }
     var generated =
       functions.flatMap(resources(of:)) + machines + ServerlessConstructs(root, scope: stack.scope).resources
     generated += eventSources
@@ -88,9 +97,9 @@ struct ServerlessFile {
     let (key, own) = (function.key, function.value)
     // What `provider` gives to all functions does not tell which of them uses it, unless there is only one.
     let shared = functions.count == 1 ? root["provider"] : nil
-    let (role, statements) = (role(of: own) ?? shared.flatMap(role), statements(of: own))
+    let (role, statements) = (role(of: own) ?? shared.flatMap(role), Self.statements(of: own))
     let environment = own.at("environment")?.merged(over: shared?.at("environment")) ?? shared?.at("environment")
-    let common = role ?? statements == nil ? root["provider"].flatMap(self.statements) : nil
+    let hasCommonRole = role == nil && statements == nil
     return key.map([
       "FunctionName": own.at("name") ?? key.word(namePrefix + function.name),
       "Timeout": own.at("timeout") ?? root.at("provider", "timeout"), "DefaultTimeout": key.word("6"),
@@ -98,8 +107,10 @@ struct ServerlessFile {
       "DeadLetterQueue": own.at("onError").map { $0.map(["Type": $0.word("SNS"), "TargetArn": $0]) },
       "FunctionUrlConfig": own.at("url").flatMap { $0.isOff ? nil : $0 } ?? patientCaller(of: own), "Role": role,
       "Environment": key.map(["Variables": environment]), "Events": events(of: function),
-      "Policies": (statements ?? (shared == nil ? nil : common)).map { $0.map(["Statement": $0]) },
-      Self.commonKey: role ?? statements == nil ? (hasFurtherPolicies ? nil : common) ?? key.unknown : nil,
+      "Policies": (statements ?? (hasCommonRole ? shared.flatMap(Self.statements) : nil)).map {
+        $0.map(["Statement": $0])
+      },
+      Self.commonKey: hasCommonRole ? changeableKinds : nil,
       "EventInvokeConfig": key.map([
         "MaximumRetryAttempts": own["maximumRetryAttempts"], "MaximumEventAgeInSeconds": own["maximumEventAge"],
         "DestinationConfig": destinations(of: own),
@@ -117,13 +128,19 @@ struct ServerlessFile {
     return reference(to: id, at: role)
   }
 
-  /// True if the common role has permissions besides the provider's statements.
-  private var hasFurtherPolicies: Bool {
-    root["constructs"] ?? root.at("provider", "iamManagedPolicies")
-      ?? root.at("provider", "iam", "role", "managedPolicies") != nil
+  private static func changeableKinds(in root: Item) -> Item {
+    let provider = root["provider"] ?? root
+    let further =
+      root["constructs"] ?? provider.at("iamManagedPolicies") ?? provider.at("iam", "role", "managedPolicies")
+    guard further == nil, let statements = statements(of: provider)?.elements,
+      statements.allSatisfy({ $0["Action"]?.all().allSatisfy { $0.text != nil } == true })
+    else { return root.unknown }
+    let allowing = statements.map(PolicyStatement.init).filter(\.allows)
+    let actions = Permissions.actions.filter { action in allowing.contains { $0.entry(covering: action.key) != nil } }
+    return root.list(actions.map { root.word($0.value.rawValue) })
   }
 
-  private func statements(of owner: Item) -> Item? {
+  private static func statements(of owner: Item) -> Item? {
     owner.at("iamRoleStatements") ?? owner.at("iam", "role", "statements")
   }
 

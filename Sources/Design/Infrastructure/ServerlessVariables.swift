@@ -15,6 +15,9 @@ final class ServerlessVariables {
   private(set) var defaults: [Place: String] = [:]
   /// The last input that fell back to its default while the current value was being resolved.
   private var defaulted: String?
+  /// True while a path is being followed through a variable. The map behind it stays unresolved then, because its
+  /// entries may refer to each other.
+  private var isPassing = false
 
   init(root: Item, stack: StackReading) { (self.root, self.stack) = (root, stack) }
 
@@ -26,7 +29,7 @@ final class ServerlessVariables {
 
   private func value(_ item: Item, _ depth: Int) -> Item {
     guard files.spend(depth: depth, at: item) else { return item.unknown }
-    guard let text = item.text else { return item.mapChildren { value($0, depth + 1) } }
+    guard let text = item.text else { return isPassing ? item : item.mapChildren { value($0, depth + 1) } }
     guard text.utf8.contains(UInt8(ascii: "$")) else { return item }
     let before = defaulted
     defaulted = nil
@@ -78,7 +81,7 @@ final class ServerlessVariables {
     let found = first.hasPrefix("${") ? resolved : resolved.text.flatMap { variable($0, at: item, depth) }
     if let found, !found.isFaulty { return found }
     guard let comma else {
-      return ["opt:stage", "self:provider.stage"].contains(first) && found == nil ? stage(at: item, depth) : nil
+      return ["opt:stage", "self:provider.stage"].contains(first) ? stage(at: item, depth) : nil
     }
     let fallback = firstKnown(of: choices[comma...].dropFirst(), at: item, depth + 1)
     if ["opt:", "env:", "param:"].contains(where: first.hasPrefix), defaulted != "stage" {
@@ -91,7 +94,9 @@ final class ServerlessVariables {
   private func stage(at item: Item, _ depth: Int) -> Item {
     if let given = stack.parameters?["stage"] { return given }
     defer { defaulted = "stage" }
-    guard let own = root.at("provider", "stage"), own.place != item.place else { return item.word("dev") }
+    // The stage may choose the file that holds the provider, which then cannot choose the stage.
+    let own = root["provider"]?.place == item.place ? nil : locate("provider.stage", from: root, depth)
+    guard let own, own.place != item.place else { return item.word("dev") }
     return value(own, depth)
   }
 
@@ -124,11 +129,19 @@ final class ServerlessVariables {
   }
 
   private func follow(_ path: String, from start: Item, _ depth: Int) -> Item? {
-    path.pieces(".").reduce(Optional(start)) { item, key in
-      guard let parent = item.map({ $0.text == nil ? $0 : value($0, depth) }) else { return nil }
+    locate(path, from: start, depth).map { value($0, depth) }
+  }
+
+  /// The unresolved value at a path.
+  private func locate(_ path: String, from start: Item, _ depth: Int) -> Item? {
+    let before = isPassing
+    isPassing = true
+    defer { isPassing = before }
+    return path.pieces(".").reduce(Optional(start)) { item, key in
+      guard let parent = item.map({ value($0, depth) }) else { return nil }
       if let elements = parent.elements, let index = Int(key) { return elements.dropFirst(max(0, index)).first }
       return parent.isFaulty ? parent : parent.at(key)
-    }.map { value($0, depth) }
+    }
   }
 
   /// Wraps texts with pseudo parameters in `Fn::Sub`, as the framework does, and escapes the placeholders of

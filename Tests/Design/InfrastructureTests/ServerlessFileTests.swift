@@ -144,6 +144,22 @@ struct ServerlessFileTests {
     #expect(unread(try service(Self.staged, and: ["headway.yaml": "from: t.yaml\nparameters: {stage: test}"])).isEmpty)
   }
 
+  @Test func `the provider and its stage may come from elsewhere`() throws {
+    let text = "service: kiln\nprovider: ${file(all.yml):provider}\ncustom: {live: 40}\nfunctions: {fire: {}}"
+    let others = [
+      "all.yml": "provider: {name: aws, stage: '${env:STAGE}', timeout: '${self:custom.${self:provider.stage}}'}",
+      "headway.yaml": "from: t.yaml\nparameters: {stage: live}",
+    ]
+    #expect(try Templates(text, and: others).design.contains("max_runtime: 40s"))
+    #expect(unread(try Templates(text)).count == 1)
+  }
+
+  @Test func `the entries of an included map may refer to each other`() throws {
+    let others = ["dev.yml": "slow: 50\nlimit: ${self:custom.slow}"]
+    let body = "custom: ${file(${sls:stage}.yml)}\nfunctions: {fire: {timeout: '${self:custom.limit}'}}"
+    #expect(try service(body, and: others).design.contains("max_runtime: 50s"))
+  }
+
   @Test func `an overlay gives the value of an environment variable`() throws {
     let body =
       "functions: {fire: {timeout: '${env:LIMIT}', events: [schedule: {enabled: '${strToBool(${env:ON, 0})}'}]}}"

@@ -17,7 +17,7 @@ extension ImportedDesign {
       return first.compactMap(unknownSettings) + first.compactMap(fewDeliveries)
         + [overtaken(channel)].compactMap { $0 } + readers.compactMap(newExecution)
         + readers.compactMap { LeaseTooShort.note(on: $0, in: self) }
-    } + late
+    } + late + PoisonWithoutParking.retriesForever(self, isWatched: true)
   }
 
   private func unknownSettings(_ reading: Consumption) -> Finding? {

@@ -38,7 +38,7 @@ struct Alarms {
       let dimensions = alarm.key.list(alarm.values.everything(named: "Dimensions"))
       let scope =
         dimensions.children.isEmpty ? alarm.values.without("AlarmActions", "OKActions", "OkActions") : dimensions
-      let watched = [.queue, .topic, .function].flatMap { kind in
+      let watched = [.queue, .topic, .stream, .function].flatMap { kind in
         catalog.declared(scope, kind).filter { $0.kind == kind }
       }
       for resource in watched { named[resource.id, default: []].append(alarm) }
@@ -70,6 +70,11 @@ struct Alarms {
         let spaces = alarm.values.everything(named: "Namespace").flatMap(\.texts)
         return spaces.contains { $0 == "AWS/Lambda" || !$0.hasPrefix("AWS/") }
       }
+  }
+
+  /// True if an alarm tells when the reader of a stream falls behind. `resource` is either of the two.
+  func watchesLag(of resource: Resource) -> Bool {
+    named[resource.id]?.contains { mentions($0, ["IteratorAge", "OffsetLag"]) } == true
   }
 
   /// The ids of the topics to which alarms and other monitoring services publish.

@@ -183,7 +183,12 @@ extension PlatformDesign {
 
   /// True if an API's own definition starts machines synchronously. SAM then adds no integration of its own.
   private func awaitsMachines(api: Item?) -> Bool {
-    catalog.declared(api).first?.values["DefinitionBody"]?.texts.contains { $0.contains("StartSyncExecution") } == true
+    guard let api else { return false }
+    // A condition may have switched the API off; the others then tell how this one starts the machine.
+    let own = catalog.declared(api)
+    return (own.isEmpty ? catalog.all("AWS::Serverless::Api") : own).contains {
+      $0.values["DefinitionBody"]?.texts.contains { $0.contains("StartSyncExecution") } == true
+    }
   }
 
   private func integrate(api: Item, seconds: Int) {

@@ -99,6 +99,24 @@ extension PlatformDesign {
     files.remark(remark, at: queue.key)
   }
 
+  /// Gives a guessed `redrive` to a stream whose readers may all stand still, because an alarm then calls somebody.
+  /// Retrying without a limit is how a team keeps the order and loses nothing.
+  func excuseWatchedStreams(_ alarms: Alarms) {
+    let watched = Set(catalog.resources.filter { $0.kind == .stream && alarms.watchesLag(of: $0) }.map(\.name))
+    var (excused, open): ([String], Set<String>) = ([], [])
+    for worker in workers {
+      for read in nodes[worker.name]?.entries("trigger") ?? [] where !isQueue(read.name) {
+        let isWatched = watched.contains(read.name) || alarms.watchesLag(of: worker)
+        // A `redrive` on the stream would also count for a reader's dead letters.
+        if read.value["dlq"] != nil || read.value["max_deliveries"] == nil && !isWatched { open.insert(read.name) }
+        if isWatched { excused.append(read.name) }
+      }
+    }
+    for stream in excused where !open.contains(stream) {
+      change(stream, ["redrive": channels[stream]?.word("the alarm on its lag").guessed])
+    }
+  }
+
   // MARK: Queue policies
 
   /// Reports the queues that a topic or rule sends to, although no queue policy allows anybody to.

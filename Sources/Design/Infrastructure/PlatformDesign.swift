@@ -69,6 +69,7 @@ final class PlatformDesign {
     FunctionGuesses(self).write()
     let alarms = Alarms(catalog, files)
     findOwners(alarms)
+    excuseWatchedStreams(alarms)
     excuseHousekeeping(alarms)
     checkQueuePolicies()
     noteIdleDestinations()

@@ -212,6 +212,23 @@ struct PlatformNoiseTests {
     #expect(told == (isLost ? ["LOST warning t.yaml:4"] : []))
   }
 
+  @Test(arguments: [("IteratorAge", false), ("Duration", true)])
+  func `a stream may stand still if an alarm tells`(_ metric: String, _ isReported: Bool) throws {
+    let reader = Self.function("F", "Events: {E: {Type: Kinesis, Properties: {Stream: s}}}")
+    let templates = try read(reader + Self.alarm("MetricName: \(metric), Dimensions: [Value: !Ref F]"))
+    #expect(templates.told == (isReported ? ["HW103 warning t.yaml:3"] : []))
+    #expect(templates.notes("stops its shard") == (isReported ? [] : [3]))
+  }
+
+  @Test(arguments: [
+    ("AWS::S3::Bucket", "s3:PutObject", []), ("AWS::DynamoDB::Table", "dynamodb:PutItem", ["HW201 guess t.yaml:3"]),
+  ])
+  func `an object without its message is no dual write`(_ type: String, _ action: String, _ told: [String]) throws {
+    let statements = "{Action: '\(action)', Resource: !Ref S}, {Action: 'sqs:SendMessage', Resource: !Ref Q}"
+    let function = Self.function("F", "Policies: [Statement: [\(statements)]], Events: {E: {Type: Api}}")
+    #expect(try read(function + "\n  S: {Type: \(type)}\n  Q: {Type: AWS::SQS::Queue}").told == told)
+  }
+
   // MARK: Policies, batches and buckets
 
   @Test(arguments: [

@@ -13,7 +13,8 @@ enum DualWrite: Rule {
       what: """
         Applies without `expect`, but only to a function that an API calls: behind a queue, the redelivery completes \
         both halves. With `expect`, it applies to all steps that are not guessed. The change event of a table does not \
-        protect a message that the function sends itself. A finding that rests on a guess is a warning.
+        protect a message that the function sends itself. A finding that rests on a guess is a warning, and a \
+        guessed write to a bucket does not count.
         """,
       why: """
         A function can time out, or be refused by SQS, SNS or EventBridge, after it has written its item. Nothing \
@@ -55,7 +56,9 @@ enum DualWrite: Rule {
   /// Of a handler with thousands of steps only the first ones are compared with each other.
   private static let most = 24
 
-  static func findings(in design: Design) -> [Finding] {
+  static func findings(in design: Design) -> [Finding] { findings(in: design) { _ in true } }
+
+  private static func findings(in design: Design, counting counts: (StepID) -> Bool) -> [Finding] {
     design.graph.handlerIDs.compactMap { handler in
       let node = design.node(of: handler)
       switch node.kind {
@@ -66,12 +69,16 @@ enum DualWrite: Rule {
       case .durable, .transactional: return nil
       case .none, .idempotent: break
       }
-      return finding(in: handler, of: node, design)
+      return finding(in: handler, of: node, design, counts)
     }
   }
 
   static func findings(onPlatform imported: ImportedDesign) -> [Finding] {
-    findings(in: imported.design).compactMap { finding in
+    // A function that may write to a bucket usually stores what its message refers to, and an unused object is harmless.
+    let all = findings(in: imported.design) { step in
+      !imported.isGuess(.step(step)) || imported.graph[step].verb.key.map { imported.graph[$0] } != "object"
+    }
+    return all.compactMap { finding in
       guard case .step(let step, _) = finding.place else { return finding }
       let handler = imported.graph[step].handler
       let isBehindAPI =
@@ -84,9 +91,11 @@ enum DualWrite: Rule {
     }
   }
 
-  private static func finding(in handler: HandlerID, of node: Node, _ design: Design) -> Finding? {
+  private static func finding(in handler: HandlerID, of node: Node, _ design: Design, _ counts: (StepID) -> Bool)
+    -> Finding?
+  {
     let steps = design.index.forwardSteps(of: handler)
-    let writes = steps.filter { design.isWrite($0) }
+    let writes = steps.filter { design.isWrite($0) && counts($0) }
     let messages = steps.filter { design.graph[$0].isMessage }
     // What is committed with a partner of the other kind has what it needs.
     let tiedWrites = Set(writes.compactMap { design.index[$0].transaction })

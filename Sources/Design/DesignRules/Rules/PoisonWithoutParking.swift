@@ -15,7 +15,8 @@ enum PoisonWithoutParking: Rule {
     onPlatform: .init(
       what: """
         A warning if a queue with a consumer has no dead-letter queue, or a stream is retried without a limit. A \
-        record that is dropped at a limit is reported as `LOST` instead (HW110).
+        record that is dropped at a limit is reported as `LOST` instead (HW110). A stream with an alarm on \
+        its `IteratorAge` gets a note.
         """,
       why: """
         SQS redelivers a failing message until its retention ends, after 4 days by default, and then deletes it \
@@ -82,8 +83,15 @@ enum PoisonWithoutParking: Rule {
     }
   }
 
-  static func findings(onPlatform imported: ImportedDesign) -> [Finding] {
-    imported.readersWithoutDeadLetters.filter { $0.limit == nil }.map { reading in
+  static func findings(onPlatform imported: ImportedDesign) -> [Finding] { retriesForever(imported, isWatched: false) }
+
+  /// - Parameter isWatched: selects the streams with an alarm on their lag, for which a note is enough.
+  static func retriesForever(_ imported: ImportedDesign, isWatched: Bool) -> [Finding] {
+    imported.readersWithoutDeadLetters.filter { reading in
+      let hasAlarm =
+        reading.channel.kind != .queue && imported.isGuess(.channel(reading.reader.channel, key: "redrive"))
+      return reading.limit == nil && hasAlarm == isWatched
+    }.map { reading in
       let (channel, node) = (reading.channel, reading.node.name)
       guard channel.kind == .queue else {
         let format = imported.format(at: imported.mapping(of: reading))

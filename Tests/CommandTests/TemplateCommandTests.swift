@@ -5,7 +5,7 @@ import Testing
 struct TemplateCommandTests {
   private static let template = """
     Resources:
-      SendMail: {Type: AWS::Serverless::Function, Properties: {Events: {Daily: {Type: Schedule}}}}
+      SendMail: {Type: AWS::Serverless::Function, Properties: {Events: {New: {Type: SNS, Properties: {Topic: orders}}}}}
     """
 
   @Test func `after init a folder is still one design`() throws {

@@ -99,6 +99,14 @@ import Testing
     #expect(junit.contains("<skipped message=\"nothing to check") && !junit.contains("rules HW1xx"))
     let both = report(network, try lint(Self.clean))
     #expect(lastLine(text(both)) == "PASS  2 designs: 1 pass and 1 with nothing to check")
+    let unread = report(network, try lint(Self.network, notes: [note(.unread)]))
+    #expect(
+      lastLine(text(unread)) == "NOTHING CHECKED: 2 designs: 1 not read and 1 with nothing to check; 1 part not read")
+  }
+
+  @Test(arguments: [Reservation.partlyChecked, .notDeployed, .nothingChecked])
+  func `each verdict has an article`(reservation: Reservation) {
+    #expect(Article.find(reservation.rawValue.uppercased())?.code == "PARTLY CHECKED")
   }
 
   @Test func `a skipped input is listed with its reason, and is no plain pass`() throws {

@@ -96,7 +96,8 @@ public enum ReportJUnit {
         "scenario \(scenario.name)",
         isCut ? .open("the run reached a limit before it settled") : result { $0.origin == .scenario(scenario.name) })
     }
-    if let search = graph.search {
+    // Runs that only demonstrate findings can fail no case, so they must not pass one.
+    if let search = graph.search, !graph.searchesForEvidence {
       cases += self.cases(of: search, graph.expectations, result)
     } else {
       cases += graph.expectations.filter { $0.notJudged != nil }.map { Case("expect \($0.name)", unbroken($0)) }

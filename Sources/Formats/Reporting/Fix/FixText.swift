@@ -49,7 +49,7 @@ public struct FixText {
       return text.paragraph("The check of \(plan.file) was stopped early, so nothing was tried.", .warning)
     }
     guard !plan.holds else {
-      let holds = "holds in all \(counted(plan.checkedRuns, "run"))"
+      let holds = plan.checkedRuns == 0 ? "passes the design rules" : "holds in all \(counted(plan.checkedRuns, "run"))"
       if isReserved {
         text.paragraph("What was checked of \(plan.file) \(holds), but that may not be what is deployed.", .warning)
       } else {

@@ -26,7 +26,7 @@ struct Glossary {
     "remedies": "remedy", "edit": "remedy", "edits": "remedy", "half points": "injection point",
     "stays down": "metastable", "in-sync replicas": "isr", "hw": "high watermark", "risky": "breaking",
     "safe": "breaking", "dead letter": "dead-letter queue", "dead letters": "dead-letter queue",
-    "not deployed yet": "PARTLY CHECKED", "nothing checked": "PARTLY CHECKED",
+    "not deployed yet": "partly checked", "nothing checked": "partly checked",
   ]
 
   private static let work = [

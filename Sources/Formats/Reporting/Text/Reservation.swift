@@ -2,7 +2,7 @@ public import Results
 import Text
 
 /// Why a check of infrastructure files that does not fail is still no plain PASS. The raw value replaces that word.
-enum Reservation: String, CaseIterable {
+enum Reservation: String {
   case nothingChecked = "nothing checked"
   case notDeployed = "not deployed yet"
   case partlyChecked = "partly checked"

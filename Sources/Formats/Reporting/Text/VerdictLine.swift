@@ -35,11 +35,6 @@ struct VerdictLine {
   /// The verdict of a check on several graphs, or on none.
   init(of report: Report, _ detail: ReportText.Detail) {
     let known = report.graphs.map { $0.knownFailures(failOn: report.failOn) }
-    let words = report.graphs.map { $0.verdictWord(failOn: report.failOn).text.lowercased() }
-    let order = ["pass", "as declared"] + Reservation.allCases.reversed().map(\.rawValue)
-    let tally = (order + ["inconclusive", "fail", "error"]).filter { words.contains($0) }.map { word in
-      "\(words.count { $0 == word }) \(word == Reservation.nothingChecked.rawValue ? "with nothing to check" : word)"
-    }
     let total = known.reduce(0, +)
     let isFolded = { (graph: GraphReport) in graph.imported != nil && detail != .full }
     let severities =
@@ -47,14 +42,28 @@ struct VerdictLine {
       + FoldedFindings(report.graphs.filter(isFolded)).severities
     var counts = Self.counts(of: severities)
     if report.verdict == .pass, total > 0 { counts.insert(counted(total, "known failure"), at: 0) }
-    let noun = report.hasInfrastructure ? "design" : "graph"
-    let graphs = counted(words.count, noun) + (tally.isEmpty ? "" : ": \(enumerated(tally))")
+    let graphs = Self.tally(of: report)
     var details = [counts.isEmpty ? graphs : "\(counts.joined(separator: ", ")) in \(graphs)"] + report.blindSpotWords
     if report.verdict == .pass, report.hasInfrastructure, severities.contains(.warning) {
       details.append(Self.warningsPass)
     }
     if !report.isComplete { details.append("not complete") }
     self.init(report.verdict, report.reservation, isDeclared: total > 0, details)
+  }
+
+  /// `3 graphs: 2 pass and 1 fail`.
+  private static func tally(of report: Report) -> String {
+    let (unread, empty) = ("not read", "with nothing to check")
+    let words = report.graphs.map { graph in
+      let word = graph.verdictWord(failOn: report.failOn).text.lowercased()
+      // A root that consists of modules which were not read may have much to check.
+      return word != Reservation.nothingChecked.rawValue ? word : graph.blindSpots.isEmpty ? empty : unread
+    }
+    let reserved = [Reservation.partlyChecked.rawValue, Reservation.notDeployed.rawValue, unread, empty]
+    let order = ["pass", "as declared"] + reserved + ["inconclusive", "fail", "error"]
+    let counts = order.filter(words.contains).map { word in "\(words.count { $0 == word }) \(word)" }
+    let all = counted(words.count, report.hasInfrastructure ? "design" : "graph")
+    return counts.isEmpty ? all : "\(all): \(enumerated(counts))"
   }
 
   /// The verdict of one run.

@@ -46,6 +46,7 @@ struct FolderScanTests {
       "load.yaml": "config: {}\nscenarios:\n  - flow: []\n", "mail.yaml": "from: shop@example.com\n",
       "hosts.yaml": "nodes:\n  - address: a\nservices: {}\n", "pnpm-lock.yaml": "lockfileVersion: 9\n",
       "chart.yaml": "{{- if .Values.on }}\nkind: Service\n{{- end }}\n", "list.json": "[{\"Resources\": \"AWS::\"}]",
+      "codes.yaml": "codes:\n  a: 1\n", "travis.yaml": "nodes: [a]\nsudo: true\n",
       "node_modules/x/t.yaml": Self.template, "vendor/x/t.yaml": Self.template, ".terraform/m/main.tf": Self.queue,
     ]
     #expect(try scan(files) == [["a.yaml", "b.yml", "c.template", "d.json", "e.json", "f/variables.tf"], []])
@@ -55,7 +56,8 @@ struct FolderScanTests {
     "nodes: [", "nods:\n  shop: {}\n", "Nodes:\n  shop: {}\n", "nodes\n  shop: {}\n", "  nodes:\n    a: {knd: x}\n",
     "name: a\nservices:\n  shop:\n    trigger: q\n    do: []\n", "nodes:\nshop:\n  do: []\nbank:\n  do: []\n",
     "{name: a, nodes: {a: {knd: x}}}", "channels: {}\nexpect: {}\n", "from: gone.yaml\n", "form: t.yaml\nnodes: {}\n",
-    "nodes:\n\ta: {}\n", "---\r\n# A note.\r\n\"nodes\": 1\r\n",
+    "nodes:\n\ta: {}\n", "name: a\nchannels: {}\n", "node:\n  a:\n    do: []\n", "apiVersion: 1\nnodes: {a: {do: []}}",
+    "---\r\n# A note.\r\n\"nodes\": 1\r\n",
   ])
   func `a broken design is never taken for another tool's file`(text: String) throws {
     let folder = try Self.repository(["good.yaml": Designs.sound, "bad.yaml": text])
@@ -119,6 +121,16 @@ struct FolderScanTests {
     let found = try Program.run(["lint", ".", "--format", "json"], in: folder.url)
     #expect(found.status == 2 && found.output.contains("HW999"))
     #expect(try found.output == Program.run(["lint", "--format", "json"] + named, in: folder.url).output)
+  }
+
+  @Test func `a file is not skipped once its product is checked`() throws {
+    let folder = try Self.repository([
+      "serverless.ts": "export default {service: 's', provider: {}}", "t.yml.j2": Self.template, "t.yml": Self.template,
+      "serverless.printed.yml": "service: s\nprovider: {name: aws}\nfunctions: {f: {handler: h}}\n",
+      ".gitignore": "t.yml",
+    ])
+    #expect(DesignSearch([folder.url.path]).skipped.map(\.reason) == ["Jinja is not rendered"])
+    #expect(DesignSearch([folder.url.path, folder.url.path + "/t.yml"]).skipped == [])
   }
 
   @Test func `each stage of a cloud assembly is one application`() throws {

@@ -1,6 +1,5 @@
 import Documents
 import GraphFile
-import Text
 
 /// What a file that a scan of folders meets is to Headway. It is decided on the raw text, so that it holds for a file
 /// with a syntax error too.
@@ -21,13 +20,21 @@ public enum InputKind: Equatable, Sendable {
   private static let generatorEndings = [".j2", ".jinja", ".jinja2"]
   private static let serverlessScripts = ["ts", "js", "mjs", "cjs", "mts"].map { "serverless." + $0 }
 
+  private static let printedServerless = "serverless.printed.yml"
+
+  /// The name of the readable file that a tool makes of the file `name`, in the same folder; nil if there is none.
+  public static func product(of name: String) -> String? {
+    if serverlessScripts.contains(name) { return printedServerless }
+    return generatorEndings.first(where: name.hasSuffix).map(name.removing)
+  }
+
   /// False if the name alone tells that a file is `other`.
   public static func mayMatter(_ name: String) -> Bool {
     let name = name.lowercased()
     return endings.contains { name.hasSuffix($0) } || serverlessScripts.contains(name) || name == "sst.config.ts"
   }
 
-  private static let endings = dataEndings + generatorEndings + [".tf", ".bicep", "terragrunt.hcl"]
+  private static let endings = dataEndings + generatorEndings + [".tf", ".tofu", ".bicep", "terragrunt.hcl"]
 
   /// - Parameter read: gives the file's content, if that is needed.
   public init<Failure>(named name: String, read: () throws(Failure) -> [UInt8]) throws(Failure) {
@@ -44,6 +51,7 @@ public enum InputKind: Equatable, Sendable {
     case _ where name.hasSuffix(".tf"): self = .terraformSource
     case _ where name.hasSuffix(".tf.json"): self = .unsupported(reason: "Terraform in JSON is not read", hint: plan)
     case _ where name.hasSuffix(".bicep"): self = .unsupported(reason: "Bicep is not read", hint: nil)
+    case _ where name.hasSuffix(".tofu"): self = .unsupported(reason: "`*.tofu` files are not read", hint: plan)
     case "terragrunt.hcl": self = .unsupported(reason: "the inputs of Terragrunt are not read", hint: plan)
     case "cdktf.json": self = .unsupported(reason: "the CDK for Terraform is not read", hint: plan)
     case "Pulumi.yaml", "Pulumi.yml": self = .unsupported(reason: "Pulumi is not read", hint: nil)
@@ -55,7 +63,7 @@ public enum InputKind: Equatable, Sendable {
   private init(named name: String, bytes: [UInt8]) {
     let text = RawText(bytes)
     if Self.serverlessScripts.contains(name) {
-      let hint = "write the configuration out: `serverless print >serverless.printed.yml`"
+      let hint = "write the configuration out: `serverless print >\(Self.printedServerless)`"
       let isConfiguration = text.contains("service") && text.contains("provider")
       self = isConfiguration ? .unsupported(reason: "Headway executes no code", hint: hint) : .other
       return
@@ -72,7 +80,8 @@ public enum InputKind: Equatable, Sendable {
     } else if kind == .other, ["serverless.yml", "serverless.yaml"].contains(name), !keys.isEmpty {
       self = .unsupported(reason: "it has no `service` with a `provider`; components are not read", hint: nil)
     } else if kind == .other, [".yaml", ".yml"].contains(where: name.lowercased().hasSuffix) {
-      self = Self(designKeys: keys, text)
+      let likeness = DesignLikeness(keys: keys, text)
+      self = likeness.isOverlay ? .overlay : likeness.isDesign ? .design : .other
     } else {
       self = kind
     }
@@ -93,42 +102,5 @@ public enum InputKind: Equatable, Sendable {
     } else {
       self = .other
     }
-  }
-
-  // MARK: Designs
-
-  /// The top-level keys of a graph file that few other tools use.
-  private static let ownKeys = [
-    "nodes", "channels", "scenarios", "expect", "budgets", "horizon", "max_outage", "headway",
-  ]
-  private static let commonKeys = ["name", "summary", "from", "parameters", "logs", "workflow", "network", "allow"]
-  private static let foreignKeys = ["apiVersion", "openapi", "swagger", "asyncapi"]
-
-  /// Tells a design, however misspelt, from the YAML of tools that share some of its keys.
-  private init(designKeys keys: [String], _ text: RawText) {
-    var names = NearestName()
-    let all = Self.ownKeys + Self.commonKeys
-    let known = keys.prefix(200).compactMap { all.contains($0) ? $0 : names.nearest(to: $0, among: all, mostEdits: 2) }
-    let (own, unknownCount) = (Set(known).intersection(Self.ownKeys), keys.count - known.count)
-    let isDesign: Bool
-    if known.isEmpty || keys.contains(where: Self.foreignKeys.contains) {
-      isDesign = false
-    } else if known.contains("from"), known.count >= unknownCount,
-      (Self.dataEndings + [".tf", "cdk.out"]).contains(where: text.contains)
-    {
-      self = .overlay
-      return
-    } else if unknownCount == 0, own.contains("nodes") || own.contains("headway") {
-      isDesign = true
-    } else if own.count > 1, known.count > unknownCount {
-      isDesign = true
-    } else {
-      let words = ["do:", "trigger:", "handlers:", "kind: client", "kind: service", "kind: store", "kind: queue"]
-      let evidence = words.count(where: text.contains)
-      isDesign =
-        own.contains("nodes")
-        ? evidence > 0 : evidence > 1 && known.count >= unknownCount && !known.contains("parameters")
-    }
-    self = isDesign || !keys.isEmpty && text.contains("=headway.schema.json") ? .design : .other
   }
 }

@@ -15,7 +15,8 @@ struct DesignSearch {
   init(_ arguments: [String], listing: GraphPaths.Listing = GraphPaths.entries, jobs: Int? = nil) {
     let arguments = arguments.map(Self.withStages)
     let folders = arguments.filter(GraphPaths.isFolder)
-    scan = FolderScan(folders, listing: listing, workers: Workers(jobs: jobs ?? Workers.processors))
+    let workers = Workers(jobs: jobs ?? Workers.processors)
+    scan = FolderScan(folders, listing: listing, workers: workers)
     let found = folders.flatMap { scan.designs[$0] ?? [] }
     let scanned = Dictionary(found.map { (Self.unit(of: $0.path), $0) }) { first, _ in first }
     var seen: Set<String> = []
@@ -30,7 +31,18 @@ struct DesignSearch {
       }
       designs += (own ?? [.file(path: argument)]).filter { seen.insert(Self.unit(of: $0.path)).inserted }
     }
-    skipped = Self.folded(scan.skipped.filter { !seen.contains(Self.unit(of: $0.path)) })
+    let named = designs
+    designs = workers.map(named.count) { position in
+      guard case .file(let path) = named[position], Interruption.signal == nil else { return named[position] }
+      return FoundDesign(at: path, scanned: nil).map { .found($0) } ?? named[position]
+    }
+    let unread = scan.skipped.filter { input in
+      let product = InputKind.product(of: GraphPaths.name(of: input.path)).map {
+        GraphPaths.folder(of: input.path) + $0
+      }
+      return ![input.path, product ?? input.path].map(Self.unit).contains(where: seen.contains)
+    }
+    skipped = Self.folded(unread)
   }
 
   /// True if something below a folder is checked under another argument, or is reported as skipped.

@@ -63,7 +63,7 @@ struct FileWatch {
     let before = (surroundings ?? []).map { ($0.path, Self.stamp(of: $0.path, withRuns: false)) }
     let known = Dictionary(before) { first, _ in first }
     let search = DesignSearch(arguments)
-    let designs = search.designs.map { ($0.path, $0.found ?? FoundDesign(at: $0.path, scanned: nil)) }
+    let designs = search.designs.map { ($0.path, $0.found) }
     files = designs.map { [$0] + ($1?.parts ?? []) } + search.scan.skipped.map { [$0.path] }
     let paths = arguments + search.scan.visited + designs.flatMap { $1?.dependencies ?? [] }
     surroundings = paths.withoutRepeats.map { ($0, known[$0] ?? Self.stamp(of: $0, withRuns: false)) }

@@ -2,7 +2,7 @@ import Infrastructure
 import LabEngine
 import Results
 
-/// An infrastructure file or overlay that a scan has found, and has loaded to learn which other files belong to it.
+/// An infrastructure file or overlay that is loaded already, since only that tells which files belong to it.
 struct FoundDesign: Equatable, Sendable {
   let path: String
   /// The bundle of its files.
@@ -14,10 +14,13 @@ struct FoundDesign: Equatable, Sendable {
   let dependencies: [String]
   private let isBundle: Bool
 
-  /// Nil if the file cannot be opened.
+  /// Nil if the file cannot be opened, or was named and is a standalone graph file.
+  ///
+  /// - Parameter scanned: the folder argument below which it was found; nil if it was named.
   init?(at path: String, scanned: String?) {
     guard let own = try? InputFile.read(path, limit: GraphInput.sizeLimit) else { return nil }
     let (design, dependencies) = TemplateFolder(of: path, scanned: scanned).read(own)
+    guard design != nil || scanned != nil else { return nil }
     (self.path, self.dependencies) = (path, dependencies)
     (bytes, isBundle) = (design?.bundle ?? own, design != nil)
     loaded = design?.loaded ?? Lab.load(own, file: GraphPaths.shown(path))

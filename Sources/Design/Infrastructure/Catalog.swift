@@ -63,7 +63,7 @@ struct Catalog {
     var resting: [String: (premise: Resource.Premise, names: [String])] = [:]
     for resource in resources where !resource.premises.isEmpty {
       let ends = ["Lambda::EventSourceMapping": "FunctionName", "SNS::Subscription": "Endpoint"]
-      let end = resource.type.after("AWS::").flatMap { ends[$0] }.map { resolve(resource.values[$0], .function) }
+      let end = resource.type.after("AWS::").flatMap { ends[$0] }.map { declared(resource.values[$0]).first }
       guard let part = end ?? resource, [.function, .machine, .queue].contains(part.kind) else { continue }
       for premise in resource.premises { resting[premise.words, default: (premise, [])].names.append(part.name) }
     }

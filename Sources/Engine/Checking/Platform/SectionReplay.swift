@@ -58,7 +58,8 @@ struct SectionReplay {
   }
 
   private mutating func onWhole(_ found: ViolationReport) -> ViolationReport? {
-    guard budget > 0, var plan = Lab.plan(of: found, in: search.loaded) else { return nil }
+    // One run that never rests must not use up the budget of all others.
+    guard found.steps < budget / 4, var plan = Lab.plan(of: found, in: search.loaded) else { return nil }
     plan.choices = choices(repeating: found, under: plan)
     let run = Lab.execute(search.deployment, plan, search.options.run, recording: true) {
       budget -= Execution.stepsPerQuestion

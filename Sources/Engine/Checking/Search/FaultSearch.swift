@@ -37,7 +37,7 @@ struct FaultSearch {
   var scope: FaultScope?
   /// Nil until a way of a section has been too expensive to repeat all its faults on other ways.
   private var history: FaultHistory?
-  /// How many faults `history` has spared.
+  /// How many faults of a section were left to others with the same outcome.
   private(set) var unrepeated = 0
   /// Called with all findings so far, after each batch that adds one.
   var onFindings: (@Sendable ([SearchTally.Finding]) -> Void)?
@@ -308,7 +308,7 @@ struct FaultSearch {
     let skipsLoops = skipsLoops && !tally.found.isEmpty
     let attempt = FaultAttempt(
       deployment: deployment, load: load, seed: seed, depth: depth, isPruning: isPruning, skipsLoops: skipsLoops,
-      menu: menu, planner: planner, way: way, visited: visited, tellsOutcomes: history != nil,
+      menu: menu, planner: planner, way: way, visited: visited, isSection: scope != nil,
       pace: { progress(begun) })
     let results = crew.map(pieces.count) { position in
       attempt.result(of: pieces[position].site, from: pieces[position].snapshot)
@@ -319,6 +319,7 @@ struct FaultSearch {
       guard tally.isComplete else { return false }
       tally.merge(result.tally)
       visited.formUnion(result.visited)
+      unrepeated += result.untried
       history?.record(result.outcomes, of: pieces[position].site)
     }
     reorder(results.flatMap(\.reorderable), pace: attempt.pace)
@@ -346,7 +347,7 @@ struct FaultSearch {
     let way: Way
     /// As it was before the batch, so that no piece depends on which others were faster.
     let visited: Set<UInt64>
-    let tellsOutcomes: Bool
+    let isSection: Bool
     let pace: @Sendable () -> Pace
 
     /// Where anything is judged by the time that passes, equal states are not equal: what they read has another age.
@@ -355,8 +356,10 @@ struct FaultSearch {
     struct Result: Sendable {
       var tally: SearchTally
       var visited: Set<UInt64> = []
-      /// `FaultHistory.outcome` of its runs with one fault, if they are asked for.
-      var outcomes: [UInt64] = []
+      /// `FaultHistory.outcome` of its runs with one fault, in a section.
+      var outcomes: [FaultHistory.Outcome] = []
+      /// The shorter lengths of its outage that others stand for.
+      var untried = 0
       /// Its runs with one fault, in a design with rows.
       var reorderable: [(profile: UInt64, run: SearchTally.Run)] = []
     }
@@ -364,10 +367,12 @@ struct FaultSearch {
     func result(of site: FaultSite, from snapshot: Trail?) -> Result {
       var result = Result(tally: SearchTally(deployment.graph))
       guard let snapshot else { preconditionFailure("the calm run is the same each time") }
-      for offer in attempt(site, from: snapshot, &result) where result.tally.isComplete {
+      let offers = attempt(site, from: snapshot, &result)
+      result.untried = FaultHistory.tryLengths(offers.count, thinning: isSection) { position in
         var shorter = site
-        shorter.offer = offer
-        _ = attempt(shorter, from: snapshot, &result)
+        shorter.offer = offers[position]
+        if result.tally.isComplete { _ = attempt(shorter, from: snapshot, &result) }
+        return result.outcomes.last?.kinds
       }
       return result
     }
@@ -397,7 +402,7 @@ struct FaultSearch {
       }
       trail.finish(skipsLoops: skipsLoops, pace: pace)
       let judged = take(trail.run, [site.offer], &result.tally)
-      if tellsOutcomes, let judged { result.outcomes.append(FaultHistory.outcome(of: trail.run, judged.judgement)) }
+      if isSection, let judged { result.outcomes.append(FaultHistory.outcome(of: trail.run, judged.judgement)) }
       if deployment.hasRows, let judged, trail.run.rest == .settled {
         result.reorderable.append((trail.run.judge.raceProfile, judged))
       }

@@ -4,6 +4,9 @@ import ProgressGraph
 
 /// How long callers and channels keep retrying. The search derives its outage lengths from these budgets.
 struct RetryBudgets {
+  /// The longest retention of SQS.
+  private static let longestRetention = SimDuration.hours(14 * 24)
+
   let graph: Graph
 
   /// The longest finite retry or wait: calls with their attempts and backoff, signals with a timeout, and deliveries of
@@ -73,7 +76,9 @@ struct RetryBudgets {
       }
     }
     let sends = graph.channels.compactMap { if case .window(let window) = $0.sendMemory { window } else { nil } }
-    return graph.nodes.compactMap(\.dedupWindow) + starts + sends
+    // No queue of a platform holds a message for the 90 days for which Step Functions remembers an execution's name.
+    let outlasted = starts.filter { !graph.isOnPlatform || $0 <= Self.longestRetention }
+    return graph.nodes.compactMap(\.dedupWindow) + outlasted + sends
   }
 
   private var stepDeadlines: [SimDuration] {

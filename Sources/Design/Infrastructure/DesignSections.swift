@@ -66,7 +66,11 @@ public struct DesignSections: Sendable {
     section.set("channels", root.map(pairs: root.entries("channels").filter { used.contains($0.name) }))
     var decoded = GraphReader.assemble(section, Findings(source: whole.source))
     decoded.graph?.isOnPlatform = true
-    if dependencies.isLocal { return decoded }
+    guard !dependencies.isLocal else {
+      // The effects that such work would have had may lie in another section, so no other expectation has to notice.
+      decoded.graph?.expectations.never = [.lost, .stuck]
+      return decoded
+    }
     decoded.graph?.adoptExpectations(of: graph) { dependencies.producers(of: $0).contains(where: nodes.contains) }
     return decoded
   }

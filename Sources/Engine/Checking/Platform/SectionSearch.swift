@@ -97,11 +97,13 @@ struct SectionSearch: Sendable {
     let reached: Set<String>
   }
 
+  private var triesEverything: Bool { hasGoals || sections.count == 1 && sections.size(of: 0) <= Self.mostUnprompted }
+
   private func isLarge(_ task: Task) -> Bool { sections.size(of: task.position) > Self.mostWhole }
 
   private func tasks(for findings: [Diagnostic]?) -> [Task] {
     let all = sections.targets.enumerated().map { Task(position: $0, targets: $1) }
-    if hasGoals || sections.count == 1 && sections.size(of: 0) <= Self.mostUnprompted { return all }
+    if triesEverything { return all }
     let findings = findings ?? options.rules.map { Lab.lint(loaded, $0).findings } ?? []
     let named = Set(findings.filter(\.canBeShown).flatMap { [$0.subject] + $0.names })
     return all.map { Task(position: $0.position, targets: $0.targets.intersection(named)) }.filter {
@@ -112,7 +114,9 @@ struct SectionSearch: Sendable {
   private func search(_ task: Task, crew: any Crew, _ progress: @escaping FaultSearch.Telling) -> Result {
     let (section, deployment, load) = design(ofSection: task.position)
     var search = WholeSearch(deployment: deployment, options: options, crew: crew)
-    search.scope = FaultScope(targets: task.targets, load: load, mostRepeated: hasGoals ? Self.mostRepeatedActions : 0)
+    search.scope = FaultScope(
+      targets: task.targets, load: load, mostRepeated: hasGoals ? Self.mostRepeatedActions : 0,
+      triesAllOutages: triesEverything)
     let result = search.run(progress)
     var slice = SearchSummary(deployment: deployment, loaded: section, options: options, isTraced: false).slice(
       of: result)

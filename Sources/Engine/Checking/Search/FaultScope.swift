@@ -10,6 +10,8 @@ struct FaultScope: Sendable {
   let load: Load
   /// The simulator actions of one way above which later ways use `FaultHistory`.
   let mostRepeated: Int
+  /// False if long outages begin only at the start of a run, which is enough to demonstrate a finding.
+  let triesAllOutages: Bool
 
   /// A link belongs to its nodes other than the client, or else to its queues: the section of a topic is the largest.
   func contains(_ fault: Fault, in deployment: Deployment) -> Bool {

@@ -243,7 +243,7 @@ struct FaultSearch {
   /// Leaves only the faults that the search of a section has to try on this way.
   private mutating func narrow(_ sites: inout [FaultSite], of run: Execution) {
     guard let scope else { return }
-    sites.removeAll { !scope.contains($0.offer.fault, in: deployment) }
+    sites.removeAll { !scope.contains($0.offer.fault, in: deployment) || !scope.triesAllOutages && !$0.isPaired }
     if history == nil, sites.reduce(0, { $0 + run.simulator.steps - $1.action }) > scope.mostRepeated {
       history = FaultHistory()
     }

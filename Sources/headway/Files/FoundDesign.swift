@@ -34,6 +34,10 @@ struct FoundDesign: Equatable, Sendable {
     guard isBundle, let error = loaded.diagnostics.first(where: { $0.severity == .error }) else {
       return SkippedInput(path: path, reason: "it is not a complete template in YAML or JSON", hint: hint)
     }
+    // Such as a `serverless.yml` for another cloud: the message says all.
+    if error.code == "HW016", error.hint == nil, error.span.file == nil {
+      return SkippedInput(path: path, reason: error.message)
+    }
     // A baseline goes by the reason, which must therefore not change when lines move.
     let place = "\(error.span.file ?? loaded.file):\(error.span.line)"
     return SkippedInput(path: path, reason: error.message, hint: "see \(place); \(error.hint ?? hint)")

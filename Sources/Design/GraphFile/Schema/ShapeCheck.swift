@@ -246,6 +246,11 @@ extension Findings {
       switch form {
       case .word(let list): words += list
       case .flag: words += ["true", "false"]
+      case .rule where AnomalyCode(rawValue: text.uppercased()) != nil:
+        let entry = "expect: {tolerate: [{anomaly: \(text.uppercased()), of: NAME, because: REASON}]}"
+        return error(
+          .unknownCode, at: item, "`\(text)` is not \(expectation([form]))",
+          hint: "it is an anomaly; accept it with `\(entry)`")
       case .anomaly, .rule:
         let codes: [String] = if case .anomaly = form { AnomalyCode.allCases.map(\.rawValue) } else { [] }
         unknown(

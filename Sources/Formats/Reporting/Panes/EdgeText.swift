@@ -1,6 +1,7 @@
 import GraphDrawing
 import ProgressGraph
 import Stepping
+import Text
 
 /// The edges of a graph with the messages on them, one a line and in the words of the lab's list:
 /// `orders -topic:paid-> payments (2 in flight)`.
@@ -34,9 +35,15 @@ struct EdgeText {
     for position in leaving[place] ?? [] {
       let link = diagram.links[position]
       text.blanks(4)
-      text.add(diagram.boxes[link.from].title)
-      text.add(" \(diagram.way(of: link)) ", .muted)
-      text.add(diagram.boxes[link.to].title)
+      let (from, way, to) = (diagram.boxes[link.from].title, diagram.way(of: link), diagram.boxes[link.to].title)
+      // The row above names the sender already, so it is the first thing to leave out.
+      if displayWidth("    \(from) \(way) \(to)") <= text.style.width { text.add(from + " ") }
+      text.add("\(way) ", .muted)
+      if displayWidth("    \(way) \(to)") > text.style.width {
+        text.line()
+        text.blanks(8)
+      }
+      text.add(to)
       let (there, back, lost) = traffic[position]
       if there > 0 { text.add(" (\(there) in flight)", .accent) }
       if back > 0 { text.add(" (\(back) coming back)", .accent) }

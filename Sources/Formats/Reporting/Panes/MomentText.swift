@@ -82,13 +82,18 @@ public struct MomentText {
   }
 
   private func writeGraph(to text: inout StyledText) {
-    let column = places.map { displayWidth(graph.name(of: $0)) }.max() ?? 0
+    // One long name must not push the states of all others off the screen.
+    let column = places.map { displayWidth(graph.name(of: $0)) }.filter { $0 <= text.style.width * 2 / 5 }.max() ?? 0
     let edges = EdgeText(graph, moment)
     let logs = Dictionary(grouping: moment.logs, by: \.place)
     let anomalies = Dictionary(grouping: moment.anomalies, by: \.place)
     for place in places {
       let status = moment[place]
       text.add(graph.name(of: place), padded: column + 2, .strong)
+      if displayWidth(graph.name(of: place)) > column {
+        text.line()
+        text.blanks(column + 2)
+      }
       text.add(kind(of: place), padded: 10, .muted)
       text.add(status.health.rawValue, padded: 9, ink(of: status.health))
       let notes = [
@@ -96,7 +101,8 @@ public struct MomentText {
       ]
       let copies = logs[place]?.compactMap(\.replication) ?? []
       let troubles = anomalies[place]?.map { $0.sentence(times: text.style.glyphs == .ascii ? "x" : "×") } ?? []
-      text.line((notes + copies + troubles).filter { !$0.isEmpty }.joined(separator: ", "))
+      let state = (notes + copies + troubles).filter { !$0.isEmpty }.joined(separator: ", ")
+      if graph.isOnPlatform { text.hanging(state, indent: column + 21) } else { text.line(state) }
       edges.write(from: place, to: &text)
     }
   }

@@ -18,6 +18,12 @@ public enum PlatformSetting: String, Sendable, CaseIterable {
   case batchingWindow = "MaximumBatchingWindowInSeconds"
   case partialFailures = "FunctionResponseTypes: [ReportBatchItemFailures]"
   case brokerMode = "DeploymentMode"
+  case eventAge = "MaximumEventAgeInSeconds"
+  case streamRetention = "RetentionPeriodHours"
+  case bisection = "BisectBatchOnFunctionError"
+  case mappingConcurrency = "ScalingConfig.MaximumConcurrency"
+  case startingPosition = "StartingPosition"
+  case routeTimeout = "TimeoutInMillis"
 
   /// The names in the other formats. `serverless` is nil for a resource that serverless.yml declares as CloudFormation.
   private var names: (terraform: String, cdk: String, serverless: String?) {
@@ -42,6 +48,12 @@ public enum PlatformSetting: String, Sendable, CaseIterable {
         "functionResponseType: ReportBatchItemFailures"
       )
     case .brokerMode: ("deployment_mode", "deploymentMode", nil)
+    case .eventAge: ("maximum_event_age_in_seconds", "maxEventAge", "maximumEventAge")
+    case .streamRetention: ("retention_period", "retentionPeriod", nil)
+    case .bisection: ("bisect_batch_on_function_error", "bisectBatchOnError", "bisectBatchOnFunctionError")
+    case .mappingConcurrency: ("scaling_config.maximum_concurrency", "maxConcurrency", "maximumConcurrency")
+    case .startingPosition: ("starting_position", "startingPosition", "startingPosition")
+    case .routeTimeout: ("timeout_milliseconds", "timeout", nil)
     }
   }
 

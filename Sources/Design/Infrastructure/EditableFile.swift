@@ -1,5 +1,5 @@
 import Documents
-import GraphFile
+package import GraphFile
 
 /// The only file of a design that Headway may edit: the graph file, or the overlay of an imported design.
 package struct EditableFile: Equatable, Sendable {
@@ -36,16 +36,13 @@ extension Decoded {
     }
     return bundle.bytes
   }
-
-  package var isFromTerraform: Bool {
-    FileBundle(source.bytes)?.files.contains {
-      [.terraform, .terraformSource].contains(InfrastructureFormat($0.bytes))
-    }
-      ?? false
-  }
 }
 
 extension SourceMap {
+  package func isInOverlay(_ span: SourceSpan) -> Bool {
+    !overlay.isEmpty && source.part(withLine: span.line)?.name == source.part(withLine: overlay.line)?.name
+  }
+
   /// The design's value at this key path as one line of YAML; nil if there is no such value.
   package func flowText(at path: [String]) -> String? {
     path.reduce(Optional(root)) { $0?[$1] }.map(FlowText.text)

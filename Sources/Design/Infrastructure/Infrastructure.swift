@@ -80,7 +80,11 @@ public enum Infrastructure {
     if !files.hasError {
       let first = files.bundle.files[0].name
       let name = first == CloudAssembly.manifestName ? "cdk-app" : stem(of: first)
-      root = overlay.laid(over: PlatformDesign(catalog, overlay, files).root(named: name), files)
+      let design = PlatformDesign(catalog, overlay, files)
+      let deployed = design.root(named: name)
+      root = overlay.laid(over: deployed, files)
+      OverlayComparison.note(deployed.root, against: root, in: design)
+      overlay.noteMistakenParameters(files)
     }
     let (findings, remarks) = files.finish(file: file)
     let source = findings.source

@@ -35,6 +35,10 @@ struct Overlay {
   }
 
   func laid(over design: (root: Item, names: [String: String]), _ files: TemplateFiles) -> Item {
+    func words(in item: Item) -> [String] {
+      item.entries().map(\.name) + (item.text.map { [$0] } ?? item.children.flatMap(words))
+    }
+    let mentioned = Set(words(in: root).flatMap { $0.pieces(" /") })
     var result = design.root
     for section in root.entries() where !section.value.isEmpty {
       guard let read = result[section.name]?.pairs, let own = section.value.pairs else {
@@ -46,7 +50,7 @@ struct Overlay {
       for pair in own {
         let name = design.names[pair.name] ?? pair.name
         if let position = read.firstIndex(where: { $0.name == name }) {
-          parts[position].value = lay(pair, over: parts[position].value, files)
+          parts[position].value = lay(pair, over: parts[position].value, mentioned, files)
         } else if pair.value["kind"] ?? pair.value["product"] != nil || pair.value.text != nil {
           parts.append(pair)
         } else if !files.switchedOff.contains(name) {
@@ -66,7 +70,7 @@ struct Overlay {
     return withoutIdleCatches(result.without("from", "parameters"), thrown, files)
   }
 
-  private func lay(_ own: Pair, over read: Item, _ files: TemplateFiles) -> Item {
+  private func lay(_ own: Pair, over read: Item, _ mentioned: Set<String>, _ files: TemplateFiles) -> Item {
     guard let pairs = own.value.pairs else { return own.value.isEmpty ? read : own.value }
     let steps = own.value.pair("do") ?? own.value.pair("handlers")
     if let steps, read.isStateMachine, read["do"]?.origin == .fact {
@@ -75,7 +79,11 @@ struct Overlay {
         hint: "set `do` on the functions that it calls instead")
     }
     let kept = (steps == nil ? read : read.without("do")).entries().filter { own.value[$0.name] == nil }
-    return read.map(pairs: kept + pairs)
+    var result = read.map(pairs: kept + pairs)
+    // Once the files have the dead-letter queue that `dlq: true` asked for, check that one and not an implied queue.
+    let implied = own.name + ".dlq"
+    if own.value["dlq"]?.isOn == true, !mentioned.contains(implied) { result.set("dlq", read["dlq"]) }
+    return result
   }
 
   /// Removes `on_error` entries for errors that no step throws. State machines allow those, but graph files do not.

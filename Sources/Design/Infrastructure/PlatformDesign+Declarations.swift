@@ -64,6 +64,7 @@ extension PlatformDesign {
     guard channels[name] == nil else { return name }
     let kind = key.word(resource.kind == .queue ? "queue" : "topic")
     channels[name] = key.map(["kind": kind, "log": key.words(["protocol": "ideal"])])
+    properties[[name]] = resource.isMentioned ? key.unknown : values
     if resource.kind == .queue {
       let isFifo = resource.isMentioned ? name.hasSuffix("-fifo") : values["FifoQueue"]?.isOn == true
       let lease = visibilityTimeout(of: resource)
@@ -115,6 +116,7 @@ extension PlatformDesign {
     let config =
       catalog.all("AWS::Lambda::EventInvokeConfig").map(\.values)
       .first { catalog.resolve($0["FunctionName"], .function)?.id == target.id } ?? target.values["EventInvokeConfig"]
+    properties[[name]] = config
     let letters = target.values["DeadLetterQueue"] ?? target.values["DeadLetterConfig"]
     let failure = config?.at("DestinationConfig", "OnFailure")
     // A setting that is not known may well name a destination.

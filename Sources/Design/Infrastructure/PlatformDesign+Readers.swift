@@ -45,6 +45,7 @@ extension PlatformDesign {
     // A mapping that may be switched off is no fact.
     if values["Enabled"]?.isFaulty == true { settings.origin = .guess }
     read(channel, by: node(reader), settings: settings)
+    properties[[reader.name, channel]] = values
     lengthenGuessedLease(of: channel, for: reader, window: settings["window"])
     noteWholeBatches(of: channel, by: reader, values, settings)
     if enveloped.contains(channel) { judge(values["FilterCriteria"], on: channel, of: reader) }

@@ -43,6 +43,8 @@ final class PlatformDesign {
   var enveloped: Set<String> = []
   /// The task tokens that state machines wait for, and the node or queue that receives each.
   var tokens: [(machine: String, signal: Item, asked: String?)] = []
+  /// The properties behind each channel (`[channel]`) and mapping (`[node, channel]`); unknown if no file has them.
+  var properties: [[String]: Item] = [:]
   /// The causes of each function's asynchronous invocations, by its name. Steps of other nodes are not listed.
   var invocations: [String: [Invocation]] = [:]
   /// The queues that a topic or rule sends to, for which it needs a queue policy.

@@ -19,52 +19,52 @@ public struct TemplateSuggestion: Equatable, Sendable {
   static func all(for changes: [Change], in original: Draft) -> [TemplateSuggestion] {
     guard original.graph.isOnPlatform else { return [] }
     let (graph, sources) = (original.graph, original.loaded.decoded.sources)
-    let isTerraform = original.loaded.decoded.isFromTerraform
+    let formats = original.loaded.decoded.platform?.summary.formats ?? []
     return changes.flatMap(\.operations).compactMap { operation in
-      guard case .set(let part, let key, let value) = operation else { return nil }
-      let resource: String
-      let span: SourceSpan?
-      var isAmazon = false
-      switch part {
-      case .path: return nil
-      case .channel(let name):
-        let id = graph.channel(named: name)
-        (resource, span) = (name, id.map { sources.span(of: $0, key: key) })
-        isAmazon = id.map { graph[$0].productFacts.isSQSQueue } == true
-      case .reader(let name, let channel):
-        (resource, span) = (name, graph.node(named: name).map { sources.span(of: $0, key: "trigger") })
-        isAmazon = graph.channel(named: channel).map { graph[$0].productFacts.isSQSQueue } == true
-      case .node(let name), .step(let name, _, _):
-        (resource, span) = (name, graph.node(named: name).map { sources.span(of: $0) })
-      }
-      guard let span else { return nil }
+      guard case .set(let part, let key, let value) = operation,
+        let (resource, holder, span) = target(part, key, in: graph, sources)
+      else { return nil }
       let (file, line) = sources.source.origin(ofLine: span.line)
       let text = value.text(isJSON: false)
-      let property = isAmazon ? property(key, text, isTerraform: isTerraform) : nil
-      return TemplateSuggestion(file: file, line: line, resource: resource, change: property ?? task(key, text))
+      let change = holder.map {
+        SettingChange(key, to: text, of: $0, in: ImportSummary.Format(of: file, among: formats))
+      }
+      return TemplateSuggestion(
+        file: file, line: line, resource: resource, change: change?.assignment ?? task(key, text))
     }
   }
 
-  /// The CloudFormation or Terraform property that expresses a design key for an SQS queue or its event source mapping.
-  private static func property(_ key: String, _ value: String, isTerraform: Bool) -> String? {
-    let seconds = (try? TypedDuration(value).length).map { String($0.microseconds / 1_000_000) } ?? value
-    let names: (cloudFormation: String, terraform: String)? =
-      switch key {
-      case "lease": ("VisibilityTimeout: \(seconds)", "visibility_timeout_seconds = \(seconds)")
-      case "retention": ("MessageRetentionPeriod: \(seconds)", "message_retention_seconds = \(seconds)")
-      case "fifo": ("FifoQueue: true", "fifo_queue = true")
-      case "max_deliveries": ("maxReceiveCount: \(value)", "maxReceiveCount = \(value)")
-      case "partial":
-        ("FunctionResponseTypes: [ReportBatchItemFailures]", "function_response_types = [\"ReportBatchItemFailures\"]")
-      case "dlq":
-        (
-          "RedrivePolicy: {deadLetterTargetArn: ARN, maxReceiveCount: 5}",
-          "redrive_policy = jsonencode({deadLetterTargetArn = ARN, maxReceiveCount = 5})"
-        )
-      default: nil
-      }
-    return names.map {
-      "`\(isTerraform ? $0.terraform : $0.cloudFormation)`" + (key == "dlq" ? ", with a new queue" : "")
+  /// The resource that has a setting, and the place of its property. The holder is nil if only code can change it.
+  private static func target(_ part: Change.Part, _ key: String, in graph: Graph, _ sources: SourceMap)
+    -> (resource: String, holder: SettingChange.Holder?, span: SourceSpan)?
+  {
+    func holder(_ id: ChannelID) -> SettingChange.Holder {
+      SettingChange.Holder(channel: graph[id].name, product: graph[id].product, isQueue: graph[id].kind == .queue)
+    }
+    // A value that the overlay sets already has no line in the template.
+    func deployed(_ span: SourceSpan, or resource: SourceSpan) -> SourceSpan {
+      sources.isInOverlay(span) ? resource : span
+    }
+    func mapping(of node: String, _ channel: String) -> SourceSpan? {
+      [[channel, key], ["0", channel, key], [channel], ["0", channel]].lazy
+        .compactMap { sources.span(at: ["nodes", node, "trigger"] + $0) }.first
+    }
+    switch part {
+    case .path: return nil
+    case .channel(let name):
+      guard let id = graph.channel(named: name) else { return nil }
+      // What becomes of a stream's failed records is set at the mapping that reads it.
+      let isOfMapping = graph[id].kind == .topic && ["dlq", "max_deliveries", "redrive"].contains(key)
+      let reader = isOfMapping ? graph.nodes.lazy.compactMap { mapping(of: $0.name, name) }.first : nil
+      return (name, holder(id), deployed(reader ?? sources.span(of: id, key: key), or: sources.span(of: id)))
+    case .reader(let name, let channel):
+      guard let id = graph.channel(named: channel), let node = graph.node(named: name) else { return nil }
+      return mapping(of: name, channel).map { (name, holder(id), deployed($0, or: sources.span(of: node))) }
+    case .node(let name):
+      guard let id = graph.node(named: name) else { return nil }
+      let holder: SettingChange.Holder = graph[id].isManaged ? .machine : .function
+      return (name, holder, deployed(sources.span(of: id, key: key), or: sources.span(of: id)))
+    case .step(let name, _, _): return graph.node(named: name).map { (name, nil, sources.span(of: $0)) }
     }
   }
 
@@ -75,7 +75,6 @@ public struct TemplateSuggestion: Equatable, Sendable {
     case "version": "let its code write only what is newer than what is stored"
     case "dlq": "give it a dead-letter queue, or a destination for failures"
     case "redrive": "add an alarm on its dead letters"
-    case "max_runtime": "set its timeout to \(value)"
     default: "set what stands for `\(key): \(value)`"
     }
   }

@@ -2,6 +2,7 @@ import ArgumentParser
 import Checking
 import LabEngine
 import LabUI
+import ProgressGraph
 import Reporting
 
 /// The first files of somebody who begins.
@@ -44,14 +45,29 @@ struct InitCommand: ParsableCommand {
       ("first.yaml", Self.design), ("headway.schema.json", Lab.jsonSchema()), (ConfigFiles.projectName, Self.settings),
     ]
     try writing(OutputFile.makeFolder(folder))
+    let templates = DesignSearch([folder]).designs.compactMap(\.found).filter { $0.loaded.graph != nil }
     for (name, text) in files { try create(path(of: name), text) }
     let design = quotedPath(path(of: "first.yaml"))
-    Console.message("next     headway lab \(design)\n         headway check \(design)")
-    let usual = ["template.yaml", "template.yml", "template.json", "serverless.yml", "main.tf"]
-    if let template = usual.map(path(of:)).first(where: GraphPaths.exists) {
-      let word = quotedPath(template)
-      Console.message("or       headway check \(word), and headway init \(word) for its open questions")
+    let next = templates.isEmpty ? "next" : "or  "
+    if !templates.isEmpty { lead(to: templates) }
+    Console.message("\(next)     headway lab \(design)\n         headway check \(design)")
+  }
+
+  /// Names the infrastructure files below the folder, the largest designs first.
+  private func lead(to templates: [FoundDesign]) {
+    let open = templates.filter { found in
+      !([found.path] + found.parts).contains { GraphPaths.name(of: $0) == Lab.overlayName }
     }
+    let ranked = open.sorted { $0.loaded.graph?.nodes.count ?? 0 > $1.loaded.graph?.nodes.count ?? 0 }
+    let designs = templates.count == 1 ? "1 design" : "\(templates.count) designs"
+    Console.message("found    \(designs) in infrastructure files; first.yaml is only an example")
+    Console.message("next     headway check \(quotedPath(folder))")
+    for found in ranked.prefix(5) {
+      Console.message("         headway init \(quotedPath(GraphPaths.relative(found.path)))")
+    }
+    guard !ranked.isEmpty else { return }
+    let more = ranked.count > 5 ? ", as for \(ranked.count - 5) smaller designs" : ""
+    Console.message("         `init` writes the questions that a file leaves open\(more)")
   }
 
   private func path(of name: String) -> String { folder == "." ? name : "\(folder)/\(name)" }
@@ -94,6 +110,12 @@ struct InitCommand: ParsableCommand {
       let cause =
         GraphPaths.exists(template) ? "is not a template, state machine, plan or serverless.yml" : "does not exist"
       throw CommandFailure.cannot("'\(template)' \(cause)")
+    }
+    if ("/" + template).hasSuffix("/cdk.out/manifest.json") {
+      // `cdk.out` is generated and not committed, so the overlay goes beside it.
+      let outer = template.dropLast("cdk.out/manifest.json".count) + Lab.overlayName
+      try create(String(outer), text.replacing("\nfrom: manifest.json\n", with: "\nfrom: cdk.out\n"))
+      return Console.message("next     answer its questions, then: headway check \(quotedPath(String(outer)))")
     }
     guard try create(path, text) else {
       if template == path || TemplateFolder(of: template).parts(withOverlay: true).contains(path) { return }

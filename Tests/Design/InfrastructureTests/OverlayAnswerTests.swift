@@ -29,7 +29,8 @@ struct OverlayAnswerTests {
 
   @Test func `what two functions write is not proposed as happening once`() throws {
     let function =
-      "{Type: AWS::Serverless::Function, Properties: {Policies: [DynamoDBWritePolicy: {TableName: !Ref T}]}}"
+      "{Type: AWS::Serverless::Function, Properties: {Policies: [DynamoDBWritePolicy: {TableName: !Ref T}], "
+      + "Events: {E: {Type: Api}}}}"
     let table = "\n  T: {Type: AWS::DynamoDB::Table}\n  A: \(function)"
     #expect(try Templates(Self.template + table).loaded.firstOverlay?.contains("once: [Charge, T]") == true)
     let twice = try Templates(Self.template + table + "\n  B: \(function)").loaded.firstOverlay

@@ -86,7 +86,7 @@ struct TemplateNoteTests {
   }
 
   @Test func `the first overlay asks for the parameters that decide something`() throws {
-    #expect(try Templates(Self.queue).loaded.firstOverlay?.contains("# parameters: {Slowest: VALUE}") == true)
+    #expect(try Templates(Self.queue).loaded.firstOverlay?.contains("parameters:\n  # Slowest: VALUE") == true)
   }
 
   @Test func `the line to edit is that of the cause, the guess or the answer`() throws {

@@ -28,7 +28,7 @@ struct TemplateTests {
   @Test func `the first overlay changes nothing`() throws {
     let alone = try Templates(Self.mailer)
     let overlay = try #require(alone.loaded.firstOverlay)
-    #expect(overlay.contains("# SendMail: {do: [{effect: SendMail, key: id}]}"))
+    #expect(overlay.contains("# SendMail: {do: [{effect: SendMail}]}"))
     #expect(try Templates(Self.mailer, and: ["headway.yaml": overlay]).told == alone.told)
   }
 

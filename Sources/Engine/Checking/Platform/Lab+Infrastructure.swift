@@ -47,5 +47,5 @@ extension LoadedGraph {
     return (decoded.platform?.remarks ?? []).filter(\.isOmission).map { lines.quote($0) }
   }
   /// The text of a starter overlay (`headway.yaml`). It only asks for the facts that the imported files lack.
-  public var firstOverlay: String? { decoded.platform.map { _ in decoded.sources.firstOverlay } }
+  public var firstOverlay: String? { decoded.platform.map { _ in FirstOverlay(decoded.sources).text } }
 }

@@ -47,28 +47,6 @@ struct PlatformReview {
     (report.isOnPlatform, report.imported) = (true, reading.summary)
   }
 
-  /// The source location that a user should edit to change a node or channel: its entry in the overlay file, else the
-  /// code from which the importer guessed its steps, else the cause of its most severe finding.
-  func spanToEdit(_ place: Edge.End) -> SourceSpan? {
-    switch place {
-    case .channel(let channel):
-      return sources.span(inOverlay: "channels", graph[channel].name) ?? cause(at: graph[channel].name)
-    case .node(let node):
-      let guesses = graph.stepIDs.filter { graph[graph[$0].handler].node == node && sources.origin(of: $0) == .guess }
-      let evidence = guesses.map { sources.span(of: $0) }.first { $0.line != sources.span(of: node).line }
-      return sources.span(inOverlay: "nodes", graph[node].name) ?? evidence ?? cause(at: graph[node].name)
-    }
-  }
-
-  private func cause(at subject: String) -> SourceSpan? {
-    // With `hasGoals: false` only the rules for infrastructure files run, and they point at the property to change.
-    let imported = ImportedDesign(graph, sources, hasGoals: false, remarks: reading.remarks)
-    let own = RuleBook.judge(imported, RuleOptions()).filter {
-      $0.subject == subject && $0.code != RuleBook.unusedWaiverCode
-    }
-    return (own.first { $0.grade == .error } ?? own.last).map { sources.span(of: $0.place) }
-  }
-
   /// Lowers a finding that rests on an importer's guess to a warning, and hints at the overlay line to add.
   private func markGuess(in finding: inout Diagnostic, at place: DesignRules.Place) {
     finding.isGuess = true

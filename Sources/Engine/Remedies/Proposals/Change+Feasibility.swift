@@ -12,6 +12,8 @@ extension Change {
       let (node, channel) = operation.part.owners(in: graph)
       // An external service cannot be edited, except to state that it accepts idempotency keys (a choice of provider).
       guard node?.kind != .external || kind == .providerKeys else { return false }
+      // The client of an imported design stands for callers that no file describes.
+      guard !graph.isOnPlatform || node?.kind != .client else { return false }
       guard case .set(let part, let key, let value) = operation else { return true }
       let product = channel.flatMap { $0.product ?? $0.parksFor.flatMap { graph[$0].product } }
       let engine = if case .node = part { node?.engine } else { String?.none }

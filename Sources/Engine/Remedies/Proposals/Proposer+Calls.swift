@@ -22,7 +22,23 @@ extension Proposer {
 
   var timeouts: [Proposal] {
     let endless = steps.filter { if case .wait(let wait) = graph[$0].verb { wait.limit == nil } else { false } }
-    return [nestedTimeouts, endless.map { set("timeout", "1h", on: $0, .timeouts) }]
+    return [
+      graph.isOnPlatform ? shorterRuntimes : nestedTimeouts, endless.map { set("timeout", "1h", on: $0, .timeouts) },
+    ]
+  }
+
+  /// Edits that lower a function's timeout to that of its API, because a cloud platform limits how long an API waits.
+  private var shorterRuntimes: Proposal {
+    nodes.filter { graph[$0].kind == .function }.compactMap { id in
+      let limits = coupling.wiring.calls.filter { $0.to == id && graph[$0.from].kind == .client }.compactMap { wired in
+        if case .call(let call) = graph[wired.step].verb, call.isAwaited { call.timeout } else { SimDuration?.none }
+      }
+      // A function's timeout is a whole number of seconds.
+      guard let limit = limits.min()?.finite, limit < graph[id].maxRuntime ?? .forever, limit >= .seconds(1) else {
+        return nil
+      }
+      return set("max_runtime", .duration(.seconds(limit.microseconds / 1_000_000)), on: id, .timeouts)
+    }
   }
 
   /// Edits that raise each caller's timeout above its callee's worst response time, repeated up the call chain.

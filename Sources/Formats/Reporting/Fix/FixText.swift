@@ -24,7 +24,7 @@ public struct FixText {
   ) -> [UInt8] {
     var page = FixText(plan: plan, explains: explains, text: StyledText(style: style))
     let reservations = linted?.reservationWords ?? []
-    page.writeOpening(isChoice: applied == nil, isReserved: !reservations.isEmpty)
+    page.writeOpening(isChoice: applied == nil, isReserved: !reservations.isEmpty, command: command)
     if !reservations.isEmpty {
       let words = "\(enumerated(reservations).capitalizedFirst); `headway check \(quotedPath(plan.file))` says more."
       page.text.paragraph(words, .warning)
@@ -36,6 +36,7 @@ public struct FixText {
     if let applied {
       page.text.line()
       page.text.line("Written to \(plan.offers[applied].patch.file).", .good)
+      page.writeWhatIsUndeployed(after: plan.offers[applied])
     } else if !plan.offers.isEmpty {
       page.text.line()
       page.text.add("\(command) --apply 1")
@@ -44,7 +45,7 @@ public struct FixText {
     return page.text.bytes
   }
 
-  private mutating func writeOpening(isChoice: Bool, isReserved: Bool) {
+  private mutating func writeOpening(isChoice: Bool, isReserved: Bool, command: String) {
     guard plan.verdict != nil else {
       return text.paragraph("The check of \(plan.file) was stopped early, so nothing was tried.", .warning)
     }
@@ -52,11 +53,13 @@ public struct FixText {
       let holds = plan.checkedRuns == 0 ? "passes the design rules" : "holds in all \(counted(plan.checkedRuns, "run"))"
       if isReserved {
         text.paragraph("What was checked of \(plan.file) \(holds), but that may not be what is deployed.", .warning)
-      } else {
+      } else if plan.warnings == 0 {
         text.paragraph("\(plan.file) \(holds): there is nothing to fix.", .good)
       }
       guard plan.warnings > 0 else { return }
-      return text.paragraph("It has \(counted(plan.warnings, "warning")); `--fail-on warning` fixes warnings too.")
+      text.paragraph("\(plan.file) has no errors, but \(counted(plan.warnings, "warning")).", .strong)
+      text.add("\(command) --fail-on warning")
+      return text.line("    fixes warnings too", .muted)
     }
     let broken = plan.defects.flatMap(\.expectations).withoutRepeats.map { "`\($0)`" }
     let codes = plan.defects.filter { $0.expectations.isEmpty && !$0.code.isEmpty }.map(\.code).withoutRepeats
@@ -68,6 +71,15 @@ public struct FixText {
     let goal = plan.fixes.allSatisfy(\.stillBroken.isEmpty) ? "hold" : "pass its check"
     let ways = plan.fixes.isEmpty ? " \(count)" : isChoice ? " \(count) to make it \(goal):" : ""
     text.paragraph("\(plan.file) \(what)\(declared).\(ways)", .strong)
+  }
+
+  private mutating func writeWhatIsUndeployed(after fix: Fix) {
+    let files = fix.suggestions.map(\.file).withoutRepeats
+    guard !files.isEmpty else { return }
+    text.paragraph(
+      "\(few(files)) \(files.count == 1 ? "is" : "are") unchanged, and so is the deployed system: make each change "
+        + "marked `to deploy` yourself. Until then, `headway check` reports the settings as not deployed yet. It cannot "
+        + "verify a `key`, `work` or `redrive`.", .warning)
   }
 
   private mutating func write(_ fix: Fix, number: Int) {

@@ -17,8 +17,8 @@ extension ServerlessFile {
 
   /// The events of a function or state machine. One that takes no settings may be written as a bare word.
   func writtenEvents(of owner: Item) -> [Pair] {
-    owner.all("events").compactMap { event in
-      event.pairs?.first ?? (event.text == "alexaSkill" ? Pair(key: event, value: event) : nil)
+    owner.all("events").compactMap { entry in
+      entry.pairs?.first ?? (entry.text == "alexaSkill" ? Pair(key: entry, value: entry) : nil)
     }
   }
 

@@ -113,9 +113,9 @@ extension TerraformPlan {
         let given = module.call.at("expressions", name).map { looped($0, over: module.call["for_each_expression"]) }
         found += referred(by: given, parent, module.index ?? index, depth: depth + 1)
       } else if path[0] == "module" {
-        let called = module.children[name] ?? []
+        let copies = module.called[name] ?? []
         let wanted = path.dropFirst(2).first?.pieces("[").first
-        for child in called.first(where: { modules[$0].index == key }).map({ [$0] }) ?? called {
+        for child in copies.first(where: { modules[$0].index == key }).map({ [$0] }) ?? copies {
           for output in outputs(of: child, named: wanted, references) {
             found += referred(by: output.value["expression"], child, nil, depth: depth + 1)
           }

@@ -19,7 +19,7 @@ struct TerraformPlan {
     /// The configuration of each resource, by its address in the module.
     var written: [String: Item] = [:]
     /// The instances of the modules that it calls, by label.
-    var children: [String: [Int]] = [:]
+    var called: [String: [Int]] = [:]
     /// The folder with the module's source; nil for a module outside the design's folder.
     var folder: String?
   }
@@ -50,7 +50,7 @@ struct TerraformPlan {
     for block in module.configuration.all("resources") {
       modules[position].written[block["address"]?.text ?? ""] = block
     }
-    if let parent = module.parent { modules[parent].children[module.label, default: []].append(position) }
+    if let parent = module.parent { modules[parent].called[module.label, default: []].append(position) }
     for item in values.all("resources") {
       instances[module.address + address(of: item), default: []].append(entries.count)
       entries.append((item, position))

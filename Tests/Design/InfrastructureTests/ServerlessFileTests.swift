@@ -53,7 +53,9 @@ struct ServerlessFileTests {
       resources:
         Resources:
           Pots: {Type: 'AWS::SQS::Queue'}
-          Copy: {Type: 'AWS::SNS::Subscription', Properties: {TopicArn: !Ref SNSTopicCooled, Protocol: sqs, Endpoint: !Ref Pots}}
+          Copy:
+            Type: AWS::SNS::Subscription
+            Properties: {TopicArn: !Ref SNSTopicCooled, Protocol: sqs, Endpoint: !Ref Pots}
           FireLambdaFunction: {Type: 'AWS::Lambda::Function', Properties: {Timeout: 44}}
           FireLogGroup: {Properties: {RetentionInDays: 7}}
         extensions:

@@ -27,9 +27,11 @@ struct TerraformPlanTests {
   private func plan(_ resources: [Planned], top: String = "", modules: String = "", calls: String = "") -> String {
     """
     format_version: '1.2'
-    planned_values: {root_module: {resources: [\(resources.map(\.instance).joined(separator: ", "))], child_modules: [\(modules)]}}
+    planned_values: {root_module: {resources: [\(resources.map(\.instance).joined(separator: ", "))], \
+    child_modules: [\(modules)]}}
     resource_changes: [\(resources.map(\.change).joined(separator: ", "))]
-    configuration: {root_module: {resources: [\(resources.map(\.block).joined(separator: ", "))], module_calls: {\(calls)}}}
+    configuration: {root_module: {resources: [\(resources.map(\.block).joined(separator: ", "))], \
+    module_calls: {\(calls)}}}
     \(top)
     """
   }

@@ -154,7 +154,8 @@ extension ComposeService {
   }
 
   /// By the image's own name: what keeps data and what passes messages is no service of its own in a graph. Whatever is
-  /// built here is one, and so is what only has to do with them, as `redis_exporter`, unless it has a broker's settings.
+  /// built here is one, and so is what only has to do with them, as `redis_exporter`, unless it has a broker's
+  /// settings.
   var role: Role {
     if isAwaited, kind == nil, ways.isEmpty { return .finished }
     if kind == nil, configuredBroker != nil { return .broker }
@@ -172,8 +173,8 @@ extension ComposeService {
       "KAFKA_CONTROLLER_QUORUM_VOTERS", "RABBITMQ_NODENAME", "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS",
     ]
     // Bitnami's images put `CFG` into the names.
-    let names = variables.map { $0.name.replacing("_CFG_", with: "_") }
-    return names.first(where: settings.contains).map { $0.prefix { $0 != "_" }.lowercased() }
+    let given = variables.map { $0.name.replacing("_CFG_", with: "_") }
+    return given.first(where: settings.contains).map { $0.prefix { $0 != "_" }.lowercased() }
   }
 
   private static let databases: Set<String> = [

@@ -67,16 +67,16 @@ struct TemplateSearchTests {
 
   @Test func `a mistake in the last branch of a long state machine is found`() throws {
     let task = "Type: Task, Retry: [{ErrorEquals: [States.ALL]}], Resource"
-    let states = (0..<26).map { "S\($0): {\(task): f\($0), Next: S\($0 + 1)}, " }.joined()
+    let states = (0..<70).map { "S\($0): {\(task): f\($0), Next: S\($0 + 1)}, " }.joined()
     let branches = (0..<3).map { "B\($0): {\(task): b\($0), Next: Pay}, " }.joined()
     let machine =
       "StartAt: S0\nStates: {\(states)\(branches)Pay: {\(task): pay, End: true}, "
-      + "S26: {Type: Choice, Choices: [{Next: B0}, {Next: B1}], Default: B2}}"
+      + "S70: {Type: Choice, Choices: [{Next: B0}, {Next: B1}], Default: B2}}"
     let nodes = (0..<3).map { "b\($0): {do: [{effect: held\($0)}]}" }.joined(separator: ", ")
     let overlay = "from: t.yaml\nnodes: {\(nodes)}\nexpect: {once: [held0, held1, held2]}"
     let search = try #require(try Templates(machine, and: ["headway.yaml": overlay]).report.search)
     #expect(search.violations.filter { $0.code == .dup }.map(\.subject).sorted() == ["held0", "held1", "held2"])
-    #expect(search.isComplete)
+    #expect(search.isComplete && search.represented > 0)
   }
 
   @Test func `retries over days are searched to their end`() throws {

@@ -1,4 +1,4 @@
-/// A setting of an AWS resource, with its name in each format of infrastructure files. Advice takes its words from here.
+/// A setting of an AWS resource, with its name in each format of infrastructure files. Advice uses these names.
 ///
 /// The raw value is the name in CloudFormation.
 public enum PlatformSetting: String, Sendable, CaseIterable {

@@ -44,7 +44,8 @@ struct Flow {
   private func noteLoop(_ step: Item, of node: String) {
     guard let bucket = step["tx"]?.children.first?["write"]?.text, design.unfiltered.contains(bucket) else { return }
     design.files.caution(
-      "`\(node)` may write to the bucket `\(bucket)`, whose events start it: each write can start it again, without end",
+      "`\(node)` may write to the bucket `\(bucket)`, whose events start it: each write can start it "
+        + "again, without end",
       at: step, hint: "write to another bucket, or restrict the notification to a prefix or suffix")
   }
 

@@ -17,8 +17,10 @@ extension PlatformDesign {
   /// Words in the types that may name a function or channel, and yet neither invoke, feed nor read it.
   private static let passiveTypes = """
     iam policy permission logs cloudwatch kms ssm secret output lambda sqs sns s3 apigateway scheduler events ecs \
-    autoscaling codedeploy codebuild codepipeline codestar budgets backup eventsubscription cloudtrail cloudfront custom \
-    cloudformation connector null terraformdata local monitor alert dashboard grafana github resourcegroups kinesisstream
+    autoscaling codedeploy codebuild codepipeline codestar budgets backup eventsubscription cloudtrail \
+    cloudfront custom \
+    cloudformation connector null terraformdata local monitor alert dashboard grafana github \
+    resourcegroups kinesisstream
     """.pieces(" ")
 
   /// - Parameter resources: those that declare no node, channel or trigger that the design has.
@@ -30,7 +32,8 @@ extension PlatformDesign {
     for type in types.pairs {
       let lines = type.value.children.map { String(files.line(of: $0)) }
       let message =
-        "the type \(type.key.kindText) is not read (line\(lines.count == 1 ? "" : "s") \(lines.joined(separator: ", ")))"
+        "the type \(type.key.kindText) is not read (line\(lines.count == 1 ? "" : "s") "
+        + "\(lines.joined(separator: ", ")))"
       if Self.hidingTypes.contains(where: { type.name.contains($0) }) {
         files.unread(
           message, at: type.key, hint: "add its functions and queues to headway.yaml, under `nodes` and `channels`")

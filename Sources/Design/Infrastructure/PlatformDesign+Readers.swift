@@ -96,7 +96,8 @@ extension PlatformDesign {
       settings["batch"]?.text != "1", values["FunctionResponseTypes"]?.hasUnknowns != true
     else { return }
     files.caution(
-      "`\(reader.name)` reads `\(channel)` in batches without `ReportBatchItemFailures`: one bad message makes the good "
+      "`\(reader.name)` reads `\(channel)` in batches without `ReportBatchItemFailures`: one bad message "
+        + "makes the good "
         + "ones run again, and fail with it",
       at: settings, hint: "set \(word(.partialFailures, at: settings)), and let the code return the ids that failed")
   }

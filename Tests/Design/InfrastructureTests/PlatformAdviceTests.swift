@@ -66,7 +66,9 @@ struct PlatformAdviceTests {
       """
       Resources:
         B: {Type: AWS::AmazonMQ::Broker, Properties: {DeploymentMode: SINGLE_INSTANCE}}
-        F: {Type: AWS::Serverless::Function, Properties: {Events: {E: {Type: MQ, Properties: {Broker: !Ref B, Queues: [q]}}}}}
+        F:
+          Type: AWS::Serverless::Function
+          Properties: {Events: {E: {Type: MQ, Properties: {Broker: !Ref B, Queues: [q]}}}}
       """)
     let finding = try #require(Lab.lint(templates.loaded, RuleOptions()).findings.first)
     #expect(finding.message.contains("`SINGLE_INSTANCE`") && finding.hint?.contains("`DeploymentMode`") == true)

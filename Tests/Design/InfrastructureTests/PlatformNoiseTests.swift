@@ -84,7 +84,8 @@ struct PlatformNoiseTests {
     _ hidden: String, _ timeout: String, _ grade: String
   ) throws {
     let queue =
-      "\n  Q: {Type: AWS::SQS::Queue, Properties: {VisibilityTimeout: \(hidden), RedrivePolicy: {deadLetterTargetArn: d}}}"
+      "\n  Q: {Type: AWS::SQS::Queue, Properties: {VisibilityTimeout: \(hidden), RedrivePolicy: "
+      + "{deadLetterTargetArn: d}}}"
     let templates = try read(
       queue + Self.function("F", "Timeout: \(timeout), Events: {E: {Type: SQS, Properties: {Queue: !Ref Q}}}"))
     #expect(templates.told == (["error", "warning"].contains(grade) ? ["HW106 \(grade) t.yaml:3"] : []))

@@ -74,7 +74,7 @@ enum DualWrite: Rule {
   }
 
   static func findings(onPlatform imported: ImportedDesign) -> [Finding] {
-    // A function that may write to a bucket usually stores what its message refers to, and an unused object is harmless.
+    // An object in a bucket usually holds what the message refers to, and an unused one is harmless.
     let all = findings(in: imported.design) { step in
       !imported.isGuess(.step(step)) || imported.graph[step].verb.key.map { imported.graph[$0] } != "object"
     }

@@ -19,7 +19,8 @@ enum ImpatientCaller: Rule {
         calls it, except for 30 s against 29 s. Functions that get their timeout from one line share one finding.
         """, isReproducible: false,
       why: """
-        API Gateway answers with an error after 29 s (30 s for an HTTP API), but does not stop the function. The client \
+        API Gateway answers with an error after 29 s (30 s for an HTTP API), but does not stop the \
+        function. The client \
         sends its request again while the first one is still at work.
         """,
       fix: """
@@ -82,7 +83,8 @@ enum ImpatientCaller: Rule {
           + "client gets an error while the work continues",
         at: .node(call.target, key: "max_runtime"), related: [.init(.step(step), "the route")], grade: .warning,
         fix:
-          "lower \(imported.word(.timeout, at: .node(call.target))) to \(imported.words(call.timeout)), or put the work behind a queue"
+          "lower \(imported.word(.timeout, at: .node(call.target))) to \(imported.words(call.timeout)), "
+          + "or put the work behind a queue"
       )
     }
     // A timeout of `Globals`, or of a module, is one thing to change, however many functions have it.

@@ -20,7 +20,8 @@ enum PoisonWithoutParking: Rule {
         """,
       why: """
         SQS redelivers a failing message until its retention ends, after 4 days by default, and then deletes it \
-        without a trace. In Kinesis and DynamoDB Streams, Lambda retries the batch until it expires, and the shard waits.
+        without a trace. In Kinesis and DynamoDB Streams, Lambda retries the batch until it expires, and \
+        the shard waits.
         """,
       fix: """
         Give the queue a \(PlatformSetting.redrivePolicy.allNames), with a `maxReceiveCount` of at least 5.

@@ -23,7 +23,8 @@ enum SilentDrop: Rule {
         minutes, and then discards it. The dead-letter queue of a rule or subscription does not get it.
         """,
       fix: """
-        Give the function a destination for failures: \(PlatformSetting.onFailure.allNames). In CloudFormation it belongs \
+        Give the function a destination for failures: \(PlatformSetting.onFailure.allNames). In \
+        CloudFormation it belongs \
         in an `\(PlatformSetting.invokeConfig.rawValue)`, in SAM under `EventInvokeConfig`, and in Terraform in an \
         \(PlatformSetting.invokeConfig.name(in: .terraform)). For a stream, it belongs to the event source mapping.
         """),

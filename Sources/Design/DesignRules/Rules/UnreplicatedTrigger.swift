@@ -96,7 +96,8 @@ enum UnreplicatedTrigger: Rule {
         finding.fix = "set `min.insync.replicas=2`, with 3 replicas"
       case "unclean_election":
         finding.message =
-          "the cluster of \(name) has `unclean.leader.election.enable=true`: a broker that lacks acknowledged records can become the leader"
+          "the cluster of \(name) has `unclean.leader.election.enable=true`: a broker that lacks "
+          + "acknowledged records can become the leader"
         finding.fix = "set `unclean.leader.election.enable=false`"
       case _: break
       }

@@ -30,8 +30,8 @@ import Testing
     let runs = try lines.map { line in
       try Program.run(line.prefix { $0 != "#" }.split(separator: " ").dropFirst().map(String.init), in: folder.url)
     }
-    #expect(runs.map(\.status) == [1, 0, 1, 0])
-    #expect(runs[2].output.contains("HW202") && runs[2].output.contains("HW201"))
+    #expect(runs.map(\.status) == [1, 0, 0, 1, 0])
+    #expect(runs[3].output.contains("HW202") && runs[3].output.contains("HW201"))
   }
 
   @Test func `the reference has every key of a node, and every product`() throws {

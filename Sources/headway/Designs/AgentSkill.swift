@@ -59,6 +59,8 @@ enum AgentSkill {
     ## 3. Write the design
 
     [references/keys.md](references/keys.md) has every key, and the products and engines with their defaults.
+    Compare `headway explain PRODUCT` with the code first: a RabbitMQ queue without `x-queue-type` is
+    `rabbitmq_classic`, and a `log` that you write replaces the product's as a whole.
 
     **Cite your evidence.** Each `key`, `retry`, `timeout`, `ack`, `work`, `tx`, `dlq`, `product` and `engine` has a
     comment with the `path:line` that proves it. For a library's default, cite where the client is created and add
@@ -67,7 +69,7 @@ enum AgentSkill {
     ```yaml
     name: checkout
     channels:
-      orders: {product: rabbitmq}  # shop/broker.py:12, no dead-letter exchange
+      orders: {product: rabbitmq}  # shop/broker.py:12, a quorum queue
     nodes:
       browser:
         kind: client
@@ -94,34 +96,48 @@ enum AgentSkill {
     | a user or another system starts the flow | a node with `kind: client` |
     | HTTP or gRPC to a service of the repository | `call: NODE`, or `call: NODE.HANDLER` with `handlers` |
     | a payment, an email, another call to a third party | `effect: NAME` |
+    | the same, with a timeout or retries | a `call` to a node with `kind: external` that has the `effect` |
     | a write to the node's own database | `write: NAME` |
     | a broker, a job queue | a channel with `product`; `send` to a queue, `publish` to a topic |
     | a queue bound to an exchange | a queue with `from: TOPIC` |
     | Temporal, Step Functions, Flink | a node with `engine` |
+    | a child workflow, or the start of one | `call` with `reliable: true` and no `timeout`; its id is the `key` |
+    | a deadline for all attempts | `retry: {timeout: 0, failed: N, refused: N}`, with the retries that fit |
     | an idempotency key, an upsert or a unique index on a value of the request | `key: FIELD` on that step |
     | a key made anew in each attempt | `key: uuid` |
     | a transaction; an outbox with a relay that retries | `{tx: [steps], dedup: false}` |
     | a transaction that also records the message's id | `{tx: [steps]}` |
     | "skip it if it is done", then the work | `{read: X, row: F, found: [{stop: done}]}`, later `{write: X, row: F}` |
-    | auto-ack, or an ack before the work | `ack: before` |
-    | an exception that is logged, and the code goes on | `on_error: ignore` on the call |
-    | an exception that is logged, and the message is acknowledged | `skip_poison: drop`, `max_deliveries: 1` |
+    | auto-ack; an ack or a "processed" mark before the work | `ack: before` |
+    | an error that is only logged | `on_error: ignore` on the call |
+    | a status that the caller never tests | `on_error: {failed: ignore}` |
+    | a table that a poller works off | a queue with `log: {protocol: ideal}`; inserting a row is a `send` |
+    | a loop or a schedule | `trigger: every 1m` |
+    | a publisher without confirms | on the channel `dedup: forever`; report by hand that a publish can vanish |
+    | a person who can submit again after an error | `retry: 1` on the client's call |
+    | a message that is acknowledged after an exception | on the channel `max_deliveries: 1`, `counts: failures` |
     | a thread or task that nobody awaits | `call` with `await: false` |
     | a compensation | `undo: STEP` |
     | a condition on the data | the usual path; `choose` if both paths matter |
 
     Some defaults differ from most code, so state them. A `call` times out after 1 s: write the real `timeout`, or
-    `none`. A node does one piece of work at a time: write `concurrency`. Only a durable node retries by itself.
+    `none`; a person at a browser gives up after about `1m`. A node does one piece of work at a time: write
+    `concurrency`. Only a durable node retries by itself. A `send` or `publish` is repeated if its confirmation is lost.
 
     Under `expect`, state what the business needs. `once` is for what must be neither lost nor doubled, `eventually`
-    for what may repeat, and `all_or_none` for what must agree. Every `effect` counts as `once` unless you list others.
+    for what must happen even if the caller got an error, and `all_or_none` only for what the business wants undone if
+    the rest fails. Every `effect` counts as `once` unless you list others.
+
+    To find races, `check` also sends two requests with the same value of a `row` field. So with `row: order_id`,
+    write `once: [{charge: order_id}]`.
 
     ## 4. Check
 
     ```sh
-    headway lint designs/FLOW.yaml      # fast; repeat until the file loads
+    headway lint designs/FLOW.yaml      # fast; repeat while it exits with 2
     headway show designs/FLOW.yaml      # is this the flow that you read?
-    headway check designs/FLOW.yaml     # add -v for the traces
+    headway run designs/FLOW.yaml       # without a fault, each effect has to happen once
+    headway check designs/FLOW.yaml     # -v lists each failure with its trace; --budget 60s bounds it
     headway explain CODE                # any code of the report, a product or an engine
     ```
 
@@ -130,21 +146,28 @@ enum AgentSkill {
     For each mistake in the report, follow its run through the code, line by line:
 
     - The code prevents it: your design is wrong. Add what you missed, with its citation, and check again.
+    - Its fault is a `duplicate` on a TCP connection: it is a finding only if a retry or a proxy can do the same.
     - The code allows it: it is a finding. Leave the design failing.
     - The code says that it is accepted: add `tolerate` or `allow`, and cite that in `because`.
+
+    The report has one run for each kind of failure. Try each error that the code ignores yourself, with
+    `headway run designs/FLOW.yaml --fault '{poison: NODE/STEP}'`. Read `Unfinished work` even after a PASS: under a
+    fault that outlasts all retries, a visible failure breaks no expectation.
 
     Never add a key, a `work` or a waiver just to get a PASS.
 
     ## 5. Fix
 
     `headway fix designs/FLOW.yaml` prints the smallest edits that make the check pass. Translate each into a change of
-    the code. Once the user wants it and the code has changed, update the design and its citations, and check again.
-    `fix --apply` changes only the design, so a PASS after it says nothing about the code.
+    the code. Choose the field of a key yourself: it has to identify the request, not the user. Once the user has agreed
+    and the code has changed, update the design and its citations, and check again. `fix --apply` changes only the
+    design, so a PASS after it says nothing about the code.
 
     ## 6. Report
 
-    For each finding give the fault, the damage, the lines of code and the smallest fix, the most costly first. Then list
-    every `unknown`, and what you left out. Say that the verdict holds for the design.
+    For each finding give the fault, the damage, the lines of code and the smallest fix, the most costly first. Then
+    list every `unknown`, every stub that you took for a real effect, and what you left out.
+    Say that the verdict holds for the design.
 
     """
 }

@@ -143,7 +143,7 @@ package struct FirstOverlay {
     return found
   }
 
-  /// The guessed steps without their keys. If none of them could do harm twice, an effect stands for the function's work.
+  /// The guessed steps without their keys. If none could do harm twice, an effect stands for the function's work.
   private func proposedSteps(of node: Pair) -> Item {
     func withoutKeys(_ item: Item) -> Item { (item.pairs == nil ? item : item.without("key")).mapChildren(withoutKeys) }
     let steps = node.value.all("do").map(withoutKeys)

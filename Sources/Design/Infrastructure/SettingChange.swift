@@ -145,17 +145,19 @@ package struct SettingChange {
       let amount = (length.microseconds + unit.microseconds - 1) / unit.microseconds
       return holder == .serviceBus ? "\"PT\(amount)S\"" : String(amount)
     }
+    // Lambda counts the attempts after the first.
+    if key == "max_deliveries", [.invocationQueue, .stream].contains(holder), let count = Int(value) {
+      return String(count - 1)
+    }
     switch key {
     case "partial" where isBisection: return "true"
-    case "partial" where format == .serverless: return "ReportBatchItemFailures"
-    case "partial": return isTerraform ? "[\"ReportBatchItemFailures\"]" : "[ReportBatchItemFailures]"
+    case "partial":
+      if format == .serverless { return "ReportBatchItemFailures" }
+      return isTerraform ? "[\"ReportBatchItemFailures\"]" : "[ReportBatchItemFailures]"
     case "replicas": return value == "1" ? "SINGLE_INSTANCE" : "CLUSTER_MULTI_AZ"
     case "start":
       let position = value == "latest" ? "LATEST" : "TRIM_HORIZON"
       return isTerraform ? "\"\(position)\"" : position
-    // Lambda counts the attempts after the first.
-    case "max_deliveries" where holder == .invocationQueue || holder == .stream:
-      return Int(value).map { String($0 - 1) } ?? value
     default: return value
     }
   }

@@ -1,4 +1,5 @@
 import LabEngine
+import Primitives
 import Results
 
 /// What a person should know beside the result, one line each on stderr.
@@ -10,7 +11,7 @@ struct Notes {
     let search = DesignSearch(arguments, jobs: jobs)
     let named = Set(arguments.map(GraphPaths.place))
     func tell(of all: [String], _ reason: String) {
-      let paths = Set(all.filter { !named.contains(GraphPaths.place(of: $0)) }).sorted()
+      let paths = all.filter { !named.contains(GraphPaths.place(of: $0)) }.withoutRepeats.sorted()
       guard !isSilent, !paths.isEmpty else { return }
       let names = paths.prefix(3).map { "'\(Self.oneLine(GraphPaths.shown($0)))'" }.joined(separator: ", ")
       Console.message("note: skipped \(names)\(paths.count > 3 ? " and \(paths.count - 3) more" : ""); \(reason)")

@@ -90,7 +90,7 @@ struct FolderScan {
 
   private mutating func add(_ file: Candidate) {
     switch file.kind {
-    case .design: designs[file.top, default: []].append(.file(path: file.path))
+    case .design: designs[file.top]?.append(.file(path: file.path))
     case .unsupported(let reason, let hint): skipped.append(SkippedInput(path: file.path, reason: reason, hint: hint))
     case .cdkApplication(let output):
       let folder = GraphPaths.folder(of: file.path) + output

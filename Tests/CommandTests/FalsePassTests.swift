@@ -25,6 +25,7 @@ import Testing
     Fixture("a budget exceeded", ["check", "deep.yaml", "--faults", "0"], 1, "HW702"),
     Fixture("a finding, forgiven by nobody", ["lint", "naive.yaml"], 1, "HW201"),
     Fixture("a failure, then designs that hold", ["check", "wrong.yaml", "sound.yaml", "--faults", "0"], 1, "FAIL"),
+    Fixture("a tolerance for another effect", ["check", "tolerant.yaml"], 1, "`once charge` does not hold"),
     // A bound is reached first; it hides no failure.
     Fixture("a bound reached", ["check", "sound.yaml", "--budget", "1"], 3, "INCONCLUSIVE"),
     Fixture("a bound after a failure", ["check", "wrong.yaml", "--budget", "1"], 1, "FAIL"),
@@ -66,6 +67,14 @@ import Testing
       "deep.yaml": Designs.sound + "budgets: {sync_depth: 0}\n",
       "typo.yaml": Designs.sound + "budgets: {sync_dept: 9}\n", "ended.yaml": Designs.twice + waiver,
       "idle.yaml": Designs.sound + waiver, "empty/notes.txt": "no design", "old": stale,
+      "tolerant.yaml": """
+      channels: {orders: {kind: queue, dlq: true, redrive: support}}
+      nodes:
+        web: {kind: client, do: [{send: orders}]}
+        worker: {trigger: orders, do: [{effect: email}, {effect: charge}]}
+      expect: {once: [charge, email], tolerate: [{anomaly: DUP, of: email, because: harmless}]}
+      allow: [{rule: HW202, because: left to the search}]
+      """,
       "saved/sound.yaml": Designs.sound, "saved/headway-regressions/a.json": "{",
     ]
     for (path, text) in files.sorted(by: { $0.key < $1.key }) { try folder.write(path, text) }

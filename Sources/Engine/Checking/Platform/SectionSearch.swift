@@ -126,7 +126,8 @@ struct SectionSearch: Sendable {
     slice.states.values = slice.states.values.map { $0 ^ UInt64(task.position).fingerprint }
     slice.found = slice.found.enumerated().map { number, found in
       var violation = found.violation
-      violation.isDeclared = violation.isEvidence == true || self.deployment.graph.declares(violation.code)
+      violation.isDeclared =
+        violation.isEvidence == true || self.deployment.graph.declares(violation.code, of: violation.subject)
       return FoundViolation(
         thing: thing(shownBy: violation), distance: 0, standing: found.standing,
         first: SearchTally.Place(way: task.position, ranks: [], position: number), violation: violation)

@@ -72,7 +72,7 @@ extension Lab {
       guard scenario.isComplete else { return (RegressionReport(run: path, state: .open), nil) }
       var report = RegressionReport(run: path, state: scenario.violatingCodes.isEmpty ? .fixed : .failing)
       report.codes = scenario.violatingCodes
-      report.isDeclared = report.codes.allSatisfy(graph.declares)
+      report.isDeclared = graph.declaresViolations(of: scenario)
       return (report, nil)
     }
     var words = "no longer fits the graph: \(replay.difference ?? "it differs"), at step \(replay.divergedAt ?? 0)"
@@ -85,7 +85,7 @@ extension Lab {
       // The run is another one, and the failure that it was kept for is there all the same.
       if !codes.isEmpty { report.state = .failing }
       report.codes = codes
-      report.isDeclared = !codes.isEmpty && codes.allSatisfy(graph.declares)
+      report.isDeclared = !codes.isEmpty && graph.declaresViolations(of: again)
       // An upgrade alone is no reason to save a run anew.
       if isUpgrade, again.passed {
         if codes.isEmpty { report.state = .fixed }

@@ -147,7 +147,7 @@ struct SearchSummary {
     var report = ViolationReport(
       code: code, subject: subject, faults: finding.faults.map(FaultText(graph: deployment.graph).named),
       steps: finding.steps,
-      isDeclared: graph.declares(code))
+      isDeclared: graph.declares(code, of: subject))
     report.expectations = finding.expectations.map { $0.name(in: graph) }
     describe(finding, in: &report)
     report.isCleanFailure = finding.anomaly == nil
@@ -239,12 +239,5 @@ extension SearchTally.Thing {
     case .anomaly(let code, .node(let node)): "\(code.rawValue) node \(node.index)"
     case .anomaly(let code, .channel(let channel)): "\(code.rawValue) channel \(channel.index)"
     }
-  }
-}
-
-extension Graph {
-  /// What a file declares is not a failure: the code stands in an outcome of one of its scenarios, or is tolerated.
-  func declares(_ code: AnomalyCode) -> Bool {
-    scenarios.contains { $0.outcome?.contains(code) ?? false } || expectations.tolerate.contains { $0.anomaly == code }
   }
 }

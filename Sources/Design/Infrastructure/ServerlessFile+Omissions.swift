@@ -19,6 +19,12 @@ extension ServerlessFile {
     insights warmup canary concurrency autoscaling split scripts scriptable hooks output outputs manifest finch sync \
     cloudfront page skills jest mocha test seed git deployment bref
     """.pieces(" "))
+  /// Words that outweigh a harmless one, unless the plugin is an emulator.
+  private static let busyWords = Set("sqs queue queues dlq sns topic topics subscription stream streams".pieces(" "))
+  private static let settings = [
+    "Timeout", "VisibilityTimeout", "maxReceiveCount", "MessageRetentionPeriod", "BatchSize",
+    "MaximumBatchingWindowInSeconds", "MaximumRetryAttempts",
+  ]
   private static let productionStages = ["prod", "production", "prd", "live"]
 
   func noteUnreadIncludes() {
@@ -42,9 +48,7 @@ extension ServerlessFile {
 
   func noteUnreadPlugins() {
     for plugin in root["plugins"]?["modules"]?.children ?? root.all("plugins") {
-      guard let name = plugin.text, !Self.readPlugins.contains(name),
-        !name.lowercased().pieces("@/-_.").contains(where: Self.harmlessWords.contains)
-      else { continue }
+      guard let name = plugin.text, !Self.readPlugins.contains(name), !Self.isHarmless(name) else { continue }
       // This plugin hides nothing if it only excludes parts, since all parts are read.
       let rules = root.all("custom", "serverlessIfElse")
       if name == "serverless-plugin-ifelse", rules.allSatisfy({ $0.pairs != nil && $0["Set"] ?? $0["ElseSet"] == nil })
@@ -58,6 +62,26 @@ extension ServerlessFile {
     for construct in ServerlessConstructs(root, scope: stack.scope).unknown {
       stack.files.unread("the construct \(construct.kindText) is not read", at: construct, hint: Self.advice)
     }
+  }
+
+  private static func isHarmless(_ plugin: String) -> Bool {
+    // The folder of a service's own plugin, such as `./scripts`, says nothing about it.
+    let words = (plugin.hasPrefix(".") ? plugin.pieces("/").last ?? "" : plugin).lowercased().pieces("@/-_.")
+    if words.contains(where: ["offline", "local", "localstack"].contains) { return true }
+    return words.contains(where: harmlessWords.contains) && !words.contains(where: busyWords.contains)
+  }
+
+  /// Reports that the default stage chooses timeouts or the like, so that those of production are not read.
+  func noteStageSettings(_ resources: [Pair]) {
+    let parts = resources.filter { Self.isPartOfDesign($0.value["Type"]?.text ?? "") }
+    let values = parts.flatMap { Self.settings.flatMap($0.value.everything) }
+    guard let first = values.first(where: { variables.defaults[$0.place] == "stage" }),
+      case let stage = variables.stage ?? "dev", !Self.productionStages.contains(stage)
+    else { return }
+    stack.files.openParameters.insert("stage")
+    stack.files.unread(
+      "only the settings for the default stage `\(shortened(stage))` are read", at: first,
+      hint: "give production's value in headway.yaml: `parameters: {stage: …}`")
   }
 
   /// Reports what is off only because the stage, an option or an environment variable has its default.

@@ -54,6 +54,7 @@ struct ServerlessFile {
     noteUnreadIncludes()
     noteUnreadPlugins()
     noteSwitchedOff(resources, in: catalog)
+    noteStageSettings(resources)
   }
 
   static func resource(_ id: String, _ key: Item, _ type: String, _ values: Item, condition: Item? = nil) -> Pair {

@@ -5,6 +5,7 @@ import GraphFile
 final class ServerlessVariables {
   /// Sources that only the deployment can look up, so that a fallback after one of them is a guess.
   private static let remoteSources = ["ssm:", "ssm(", "cf:", "cf(", "cf.", "s3:", "output:"]
+  private static let dataEndings = [".yml", ".yaml", ".json"]
 
   private let root: Item
   private let stack: StackReading
@@ -40,7 +41,7 @@ final class ServerlessVariables {
   }
 
   private func interpolated(_ text: String, at item: Item, _ depth: Int) -> Item {
-    var (result, rest) = ("", text[...])
+    var (result, rest, base) = ("", text[...], item)
     while let open = rest.firstRange(of: "${"), let close = end(of: rest[open.upperBound...], at: "}") {
       let body = rest[open.upperBound..<close]
       // Resolve only Serverless variables. `${AWS::Region}` and `${Queue.Arn}` are left for CloudFormation's `Fn::Sub`.
@@ -54,10 +55,11 @@ final class ServerlessVariables {
         return found.text == nil ? found : found.placed(at: item)
       }
       result += rest[..<open.lowerBound] + (found?.text ?? "${\(Resource.validName(String(body)))}")
+      if found?.origin == .guess { base = item.guessed }
       rest = rest[close...].dropFirst()
       guard files.spend(1 + result.utf8.count / 32, at: item) else { return item.unknown }
     }
-    return item.word(result + rest)
+    return base.word(result + rest)
   }
 
   /// The key under which an overlay's `parameters` give the value of a variable.
@@ -73,13 +75,20 @@ final class ServerlessVariables {
     }
   }
 
+  /// The index of the comma after the first of several choices, which may be a quoted text with commas.
+  private func end(ofChoiceIn choices: Substring) -> String.Index? {
+    let text = choices.drop { $0 == " " }
+    guard let quote = text.first, quote == "'" || quote == "\"" else { return end(of: choices, at: ",") }
+    return end(of: text[(end(of: text.dropFirst(), at: quote) ?? text.startIndex)...], at: ",")
+  }
+
   private func firstKnown(of choices: Substring, at item: Item, _ depth: Int) -> Item? {
     guard files.spend(1 + choices.utf8.count / 8, depth: depth, at: item) else { return nil }
-    let comma = end(of: choices, at: ",")
+    let comma = end(ofChoiceIn: choices)
     let first = String(choices[..<(comma ?? choices.endIndex)]).pieces(" \n").joined(separator: " ")
     let resolved = value(item.word(first), depth)
     let found = first.hasPrefix("${") ? resolved : resolved.text.flatMap { variable($0, at: item, depth) }
-    if let found, !found.isFaulty { return found }
+    if let found, !found.isFaulty { return resolved.origin == .guess ? found.guessed : found }
     guard let comma else {
       return ["opt:stage", "self:provider.stage"].contains(first) ? stage(at: item, depth) : nil
     }
@@ -87,8 +96,12 @@ final class ServerlessVariables {
     if ["opt:", "env:", "param:"].contains(where: first.hasPrefix), defaulted != "stage" {
       defaulted = Self.inputName(first)
     }
-    let isRemote = Self.remoteSources.contains(where: first.hasPrefix) || first.contains(".js)")
-    return isRemote && fallback?.text != nil ? fallback?.guessed : fallback
+    let isScript = first.hasPrefix("file(") && !Self.dataEndings.contains { first.contains($0) }
+    // The first choice may well have a value: it is unknown, or so is a part of its name.
+    let isOpen =
+      isScript || found != nil || resolved.text?.contains("${") == true
+      || Self.remoteSources.contains(where: first.hasPrefix)
+    return isOpen && fallback?.text != nil ? fallback?.guessed : fallback
   }
 
   private func stage(at item: Item, _ depth: Int) -> Item {
@@ -108,7 +121,7 @@ final class ServerlessVariables {
     }
     if text.hasPrefix("file(") {
       let path = String(text.dropFirst(5).prefix { $0 != ")" }.filter { $0 != "'" && $0 != "\"" })
-      let isData = [".yml", ".yaml", ".json"].contains(where: path.hasSuffix)
+      let isData = Self.dataEndings.contains(where: path.hasSuffix)
       guard isData, let document = files.document(at: root.word(path)) else {
         unresolved[item.place] = text
         return nil
@@ -122,7 +135,10 @@ final class ServerlessVariables {
     case "construct": return item.word(Resource.reference(to: stack.scope + ServerlessConstructs.id(behind: name)))
     case "param":
       if let given = stack.parameters?[name] { return given }
+      let before = defaulted
       let paths = [stage(at: item, depth).text ?? "dev", "default"].flatMap { ["params.\($0)", "stages.\($0).params"] }
+      let stages = (root.entries("params") + root.entries("stages")).filter { $0.name != "default" }
+      if stages.allSatisfy({ $0.value.pairs != nil && $0.value.everything(named: name).isEmpty }) { defaulted = before }
       return paths.reduce(nil) { $0 ?? follow("\($1).\(name)", from: root, depth) }
     default: return Self.inputName(text).flatMap { stack.parameters?[$0] }
     }

@@ -16,6 +16,8 @@ struct HCLParser {
   /// False inside of brackets and interpolations, where a line break is a blank.
   var endsAtLineBreak = true
   private var depth = 0
+  /// The start of a `/*` comment that runs to the end of the file.
+  private var openComment: Place?
 
   /// `lineOffset` is added to the line of each location.
   init(_ source: SourceText, lineOffset: Int) {
@@ -26,6 +28,7 @@ struct HCLParser {
   mutating func file() throws(Mistake) -> HCLBlock {
     var file = HCLBlock(place: here)
     try body(of: &file, until: "\0")
+    if let openComment { throw Mistake(place: openComment, message: "the `*/` that ends this comment is missing") }
     return file
   }
 
@@ -38,7 +41,9 @@ struct HCLParser {
         skipBlanks()
       }
       if words.count == 1, take("=") {
-        block.attributes.append(HCLBlock.Attribute(name: words[0], place: place, value: try expression()))
+        let start = index
+        let value = try expression()
+        block.attributes.append(HCLBlock.Attribute(name: words[0], place: place, value: value, extent: start..<index))
       } else if let type = words.first, take("{") {
         var inner = HCLBlock(type: type, labels: Array(words.dropFirst()), place: place)
         try nested(endsAtLineBreak: true) { parser throws(Mistake) in try parser.body(of: &inner, until: "}") }
@@ -115,8 +120,11 @@ struct HCLParser {
         index += 1
       } else if byte == 0x23 || byte == 0x2F && peek(1) == "/" {
         while index < bytes.count, bytes[index] != 0x0A { index += 1 }
-      } else if byte == 0x2F, take("/*") {
-        while index < bytes.count, !take("*/") { index += 1 }
+      } else if byte == 0x2F, peek(1) == "*" {
+        let start = here
+        index += 2
+        while index < bytes.count, !sees("*/") { index += 1 }
+        if !take("*/") { openComment = start }
       } else {
         return
       }

@@ -49,6 +49,8 @@ struct HCLBlock {
     var name: String
     var place: Place
     var value: HCLExpression
+    /// The offsets of the value in the parser's bytes, with the blanks and the comment after it.
+    var extent: Range<Int>
   }
 
   var type = ""

@@ -28,6 +28,8 @@ final class TemplateFiles {
   var switchedOff: Set<String> = []
   /// The format of each file that declares resources, in the order of reading.
   private(set) var formats: [(file: String, format: ImportSummary.Format)] = []
+  /// What is read and stored in place of a file, by its name: its text without the secrets.
+  var substitutes: [String: [UInt8]] = [:]
   private var said: Set<String> = []
   /// The parsing work still allowed. It grows with the input size, so only expanding loops or references exhausts it.
   private var work = 100_000
@@ -44,7 +46,7 @@ final class TemplateFiles {
   /// Returns a file's text, and adds the file to the bundle on first use. `offset` counts the bundle's lines before it.
   func text(_ name: String) -> (source: SourceText, offset: Int)? {
     if let known = opened[name] { return known }
-    guard !isFull, let bytes = read(name) else { return nil }
+    guard !isFull, let bytes = substitutes[name] ?? read(name) else { return nil }
     let (source, found) = TextGuard.clean(bytes, file: name, isForeign: true)
     let offset = lineCount + 1
     // If the file ends in a carriage return, that and the line feed that the bundle appends count as one line break.

@@ -11,6 +11,10 @@ struct TerraformAssumptions {
   private var equal: [String: String] = [:]
   private var unequal: Set<HCLTest> = []
 
+  static func isLesserStage(_ value: HCLValue) -> Bool {
+    value.text.map { lesserStages.contains(HCLText.quoted($0.lowercased())) } ?? false
+  }
+
   private func outcome(of test: HCLTest) -> Bool? {
     equal[test.subject].map { $0 == test.constant } ?? (unequal.contains(test) ? false : nil)
   }
@@ -48,6 +52,21 @@ struct TerraformAssumptions {
 }
 
 extension HCLValue {
+  /// Takes the place of a variable in the `inputs` of a value that rests on an assumption.
+  private static let assumption = "?"
+
+  var isAssumed: Bool { inputs.contains(Self.assumption) }
+
+  /// This value, marked so that whatever is computed from it is a guess.
+  var assumed: HCLValue {
+    var copy = self
+    copy.inputs.insert(Self.assumption)
+    return copy
+  }
+
+  /// What this means as a `count` or `for_each`; nil if it is unknown, or invalid. Terraform 0.11 took `true` for 1.
+  var instanceCount: Int? { whole ?? entries?.count ?? flag.map { $0 ? 1 : 0 } }
+
   /// False for a `count` of zero and for an empty `for_each`.
-  var makesInstances: Bool { isOpen || whole ?? entries?.count ?? 0 > 0 }
+  var makesInstances: Bool { instanceCount.map { $0 > 0 } ?? (!isNull && !isFailure) }
 }

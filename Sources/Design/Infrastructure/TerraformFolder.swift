@@ -24,14 +24,20 @@ struct TerraformFolder {
       isEmpty = false
       var parser = HCLParser(source, lineOffset: offset)
       do {
-        for block in try parser.file().blocks { add(block, overrides: isOverride(name)) }
+        for block in try parser.file().blocks {
+          guard let reason = add(block, overrides: isOverride(name)) else { continue }
+          files.unread(
+            "\(block.key.kindText) is not read: \(reason)", at: block.key, hint: "run `terraform validate`")
+        }
       } catch {
         files.error(error.code, at: Item(content: .faulty, place: error.place), error.message)
       }
     }
     for name in names where name.hasSuffix(".tf.json") {
-      guard let (source, offset) = FileBundle.path(name, from: path + "/.").flatMap(files.text),
-        ["\"resource\"", "\"module\""].contains(where: { source.text.contains($0) })
+      // One with only variables or providers stays out of the bundle, since it may hold credentials.
+      guard let file = FileBundle.path(name, from: path + "/."),
+        let text = files.read(file).map({ TextGuard.clean($0, file: file, isForeign: true).0.text }),
+        ["\"resource\"", "\"module\""].contains(where: { text.contains($0) }), let (source, offset) = files.text(file)
       else { continue }
       files.unread(
         "`\(source.file)` is not read: it has Terraform's JSON syntax",
@@ -41,7 +47,8 @@ struct TerraformFolder {
 
   subscript(address: String) -> HCLBlock? { positions[address].map { blocks[$0] } }
 
-  private mutating func add(_ block: HCLBlock, overrides: Bool) {
+  /// Returns the reason if it leaves out a block that may be a part of the system.
+  private mutating func add(_ block: HCLBlock, overrides: Bool) -> String? {
     func merged(over base: HCLBlock?) -> HCLBlock {
       guard var base else { return block }
       guard overrides else { return base }
@@ -57,13 +64,18 @@ struct TerraformFolder {
     case ("resource", 2), ("data", 2), ("module", 1):
       if let position = positions[block.address] {
         blocks[position] = merged(over: blocks[position])
-        return
+        let matters = block.type == "module" || block.type == "resource" && TerraformRoles.matters(block.labels[0])
+        return matters && !overrides ? "it is declared twice" : nil
       }
       positions[block.address] = blocks.count
       blocks.append(block)
       if block.type == "module" { callCounts[block.source, default: 0] += 1 }
-    default: break
+    case ("resource", _): return "it needs a type and a name"
+    case ("module", _): return "it needs one name"
+    case ("data", _), ("list", _), ("action", _), ("ephemeral", _): break
+    default: if block.labels.first.map(TerraformRoles.matters) == true { return "it does not start with `resource`" }
     }
+    return nil
   }
 }
 

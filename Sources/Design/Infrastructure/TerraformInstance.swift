@@ -7,7 +7,7 @@ struct TerraformInstance {
   private static let skipped = Set(
     """
     count for_each depends_on provider providers lifecycle provisioner connection tags description user_data content \
-    dashboard_body source_code_hash
+    dashboard_body source_code_hash secret_string secret_binary secret_data credentials private_key plaintext values data
     """.pieces(" "))
   /// The provider's defaults for the attributes from which other settings are commonly computed.
   private static let defaults: [String: Double] = [
@@ -40,6 +40,14 @@ struct TerraformInstance {
 
   /// The values of the block's arguments and nested blocks.
   var arguments: HCLValue { Self.body(of: block, evaluator, skipping: Self.skipped) }
+
+  /// The one of `arguments` that turns off a trigger, or a module with functions or queues.
+  func switchedOff(in arguments: HCLValue) -> HCLValue? {
+    let isTrigger = TerraformRoles.isWiring(type) || type == "aws_cloudwatch_event_rule"
+    guard block.type == "module" ? !TerraformRoles.isHarmless(block.source) : isTrigger else { return nil }
+    return ["enabled", "is_enabled", "state", "create", "create_function"].compactMap { arguments.fields?[$0] }
+      .first { $0.flag == false || $0.text == "DISABLED" }
+  }
 
   /// The value of `type.name.attribute` for a resource.
   func attribute(_ attribute: String, reference: String) -> HCLValue {

@@ -28,7 +28,9 @@ struct TerraformItems {
     let base = Item(content: .empty, place: value.place, origin: isGuess ? .guess : .fact)
     switch value.content {
     case .null: return base
-    case .bool, .number, .string: return (value.wired ?? value.text).map(base.word) ?? base.unknown
+    case .bool, .number, .string:
+      // A reference to a resource that is assumed to exist is no guess: it fails to deploy without that resource.
+      return value.wired.map(base.word) ?? value.text.map((value.isAssumed ? base.guessed : base).word) ?? base.unknown
     case .partial(let text): return base.word(HCLText.quotingPlaceholders(value.wired ?? text))
     case .list(let elements), .set(let elements):
       return base.list(elements.map { item(of: $0, isGuess: isGuess, isSetting: isSetting) })

@@ -53,7 +53,10 @@ struct TerraformModule {
   var unknownWiring: [Pair] {
     guard isOn("create") else { return [] }
     return inputs.entries().filter { input in
-      Self.wiring.contains(input.name) && ([input.value] + input.value.children).contains(where: \.isFaulty)
+      guard Self.wiring.contains(input.name) else { return false }
+      let ends = ["event_source_arn", "arn", "function_arn", "queue_arn", "topic_arn"].flatMap(input.value.everything)
+      return ([input.value] + input.value.children).contains(where: \.isFaulty)
+        || ends.contains(where: \.isNamelessUnknown)
     }
   }
 

@@ -14,15 +14,19 @@ struct TerraformNotes {
   var open: Set<String> = []
   /// The variables of the root module that have their default.
   var defaulted: Set<String> = []
-  /// The variables that decide a setting, or whether a part of the system exists.
-  var decisive: Set<String> = []
+  /// The defaults that name a stage other than production, by variable.
+  var stages: [String: HCLValue] = [:]
+  /// The variables that decide a setting.
+  var settings: Set<String> = []
+  /// The variables that decide whether a part of the system exists.
+  private var switches: Set<String> = []
   private var loops: [(loop: HCLValue, block: HCLBlock, outcome: Outcome)] = []
   private var remote: [HCLBlock] = []
 
   init(_ files: TemplateFiles) { self.files = files }
 
   mutating func record(_ loop: HCLValue, of block: HCLBlock, outcome: Outcome) {
-    decisive.formUnion(loop.inputs)
+    switches.formUnion(loop.inputs)
     loops.append((loop, block, outcome))
   }
 
@@ -44,6 +48,14 @@ struct TerraformNotes {
     }
     writeLoops(advice)
     writeModules()
+    for name in settings.sorted() where setters(name).isEmpty {
+      guard let stage = stages[name], let text = stage.text else { continue }
+      files.openParameters.insert(name)
+      files.unread(
+        "only the settings for `\(text)`, the default of `\(name)`, are read",
+        at: Item(content: .faulty, place: stage.place), hint: advice(for: [name]))
+    }
+    let decisive = settings.union(switches)
     files.openParameters.formUnion(decisive.intersection(open))
     let changed = decisive.sorted().filter { !setters($0).isEmpty }
     let skipped = changed.flatMap(setters).withoutRepeats

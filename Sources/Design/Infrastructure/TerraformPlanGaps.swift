@@ -66,6 +66,7 @@ struct TerraformPlanGaps {
     TerraformSource(folder: folder, scope: Self.sourceScope, overlay: plan.map(["parameters": variables]), apart)
       .read(into: &catalog)
     guard !apart.hasError else { return Catalog() }
+    files.substitutes.merge(apart.substitutes) { first, _ in first }
     for file in apart.bundle.files { _ = files.text(file.name) }
     return catalog
   }
@@ -114,7 +115,7 @@ struct TerraformPlanGaps {
     }
     for resource in resources {
       for (property, attribute) in Self.links[resource.type] ?? [:]
-      where resource.values.everything(named: property).contains(where: { $0.isFaulty && $0.typed == nil }) {
+      where resource.values.everything(named: property).contains(where: \.isNamelessUnknown) {
         files.unread(
           "the `\(attribute)` of `\(resource.address)` is not read: the plan does not tell what it refers to",
           at: resource.key, hint: Self.advice)

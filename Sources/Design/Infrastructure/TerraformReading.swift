@@ -6,6 +6,8 @@ struct TerraformReading {
   private static let policyType = "aws_iam_policy_document"
   /// The arguments of wiring that name its two ends.
   private static let ends = ["function_name", "event_source_arn", "endpoint", "topic_arn", "arn", "source", "target"]
+  /// The same within nested blocks.
+  private static let nestedEnds = ["lambda_function_arn", "queue_arn", "topic_arn"]
 
   private let files: TemplateFiles
   private let prefix: String
@@ -74,7 +76,10 @@ struct TerraformReading {
       let open = (Self.ends + ["enabled"]).compactMap { values[$0] }
       isGuess = instance.isUncertain || values["enabled"]?.isFaulty == true || open.contains { $0.origin == .guess }
       let isForPeople = ["email", "email-json", "sms"].contains(values["protocol"]?.text)
-      if !isForPeople, let end = Self.ends.first(where: { values[$0]?.isFaulty == true && values[$0]?.typed == nil }) {
+      let end =
+        Self.ends.first { values[$0]?.isNamelessUnknown == true }
+        ?? Self.nestedEnds.first { values.everything(named: $0).contains(where: \.isNamelessUnknown) }
+      if !isForPeople, let end {
         files.unread(
           "the `\(end)` of `\(instance.block.address)` is not read: it is computed at deploy time",
           at: values[end] ?? key, hint: TerraformNotes.planAdvice)
@@ -106,4 +111,9 @@ struct TerraformReading {
       return merged
     }
   }
+}
+
+extension Item {
+  /// True for an unknown value without a name, after which a placeholder could be called.
+  var isNamelessUnknown: Bool { isFaulty && typed == nil }
 }

@@ -106,6 +106,7 @@ final class TerraformScope {
     }
     var value = HCLValue(isCounted ? .list(fields.values) : .object(fields), at: block.place)
     if let loop { value = value.depending(on: loop) } else { value = fields.values.first ?? value.with(.unknown(nil)) }
+    if isUncertain || loop?.isOpen == true { value = value.assumed }
     expansions[block.address] = (instances, value)
     return (instances, value)
   }
@@ -140,7 +141,7 @@ final class TerraformScope {
     let matters = source.matters(block, in: path)
     var assumptions = source.assumptions
     let chosen = assumptions.chooseInstances(in: loop)
-    let isUnknown = chosen?.isOpen ?? loop.isFailure
+    let isUnknown = chosen.map { $0.instanceCount == nil } ?? loop.isFailure
     if matters {
       source.assumptions = assumptions
       source.notes.record(
@@ -148,7 +149,7 @@ final class TerraformScope {
     }
     let known = chosen ?? loop
     guard chosen != nil || isUnknown else { return ([], false) }
-    let count = isUnknown ? 1 : known.whole ?? known.entries?.count ?? 0
+    let count = isUnknown ? 1 : known.instanceCount ?? 0
     if count > Self.mostInstances, matters { source.notes.noteExcess(of: block, over: Self.mostInstances) }
     let positions = (0..<min(count, Self.mostInstances)).map { HCLValue(.number(Double($0)), at: loop.place) }
     let entries = isCounted ? positions.map { ($0, $0) } : known.entries ?? [known.anyEntry]

@@ -38,7 +38,9 @@ final class TerraformSource {
   /// `scope` is the prefix of the resources' ids.
   init(folder: String, scope: String, overlay: Item, _ files: TemplateFiles) {
     (self.files, root, prefix, notes) = (files, folder, scope, TerraformNotes(files))
-    variables = TerraformVariables(folder: folder, overlay: overlay, files, budget: budget)
+    let top = TerraformFolder(folder, files)
+    folders[""] = top
+    variables = TerraformVariables(folder: folder, declared: top.variables, overlay: overlay, files, budget: budget)
   }
 
   func read(into catalog: inout Catalog) {
@@ -54,13 +56,14 @@ final class TerraformSource {
       items: TerraformItems(assumptions: assumptions, doubtful: Set(setters.keys.sorted())))
     for ((instance, download), arguments) in zip(found, values) where !files.hasError {
       reading.add(instance, arguments, downloadedBy: download)
+      if let off = instance.switchedOff(in: arguments) { notes.record(off, of: instance.block, outcome: .none) }
       guard instance.address != instance.group.address else { continue }
       catalog.groups.add(prefix + instance.address, to: [instance.group.name, instance.group.address])
     }
     catalog.groups.addAbsent(absent)
     for resource in reading.finished() { catalog.add(resource) }
     for (id, text) in aliases { catalog.outputs[id] = Item.nothing.word(text) }
-    notes.decisive.formUnion(reading.items.inputs)
+    notes.settings = reading.items.inputs
     notes.write(first: catalog.file) { setters[$0] ?? [] }
     if budget.isSpent, let block = top.folder.blocks.first {
       files.unread(
@@ -115,7 +118,7 @@ final class TerraformSource {
     if let known = texts[path] { return known }
     let name = path.pieces("/").last ?? path
     let isText =
-      Self.documentWords.contains { name.contains($0) }
+      Self.documentWords.contains { name.contains($0) } && !TerraformSecrets.isFile(named: name)
       && files.read(path).map { TextGuard.clean($0, file: path, isForeign: true).1.isEmpty } == true
     let text = isText ? files.text(path)?.source.text : nil
     texts[path] = .some(text)
@@ -165,6 +168,7 @@ final class TerraformSource {
   func variable(_ name: String, default usual: HCLValue?, at place: Place) -> HCLValue {
     let known = variables[name] ?? usual
     if variables[name] == nil { if usual == nil { notes.open.insert(name) } else { notes.defaulted.insert(name) } }
+    if variables[name] == nil, let usual, TerraformAssumptions.isLesserStage(usual) { notes.stages[name] = usual }
     let others = variables.files(setting: name, otherThan: known)
     if !others.isEmpty { setters[name] = others }
     var value = known ?? HCLValue(.unknown("var." + name), at: place)
@@ -172,8 +176,10 @@ final class TerraformSource {
     return value
   }
 
-  /// True if a file of variables that was not chosen could change the value.
-  func isDoubtful(_ value: HCLValue) -> Bool { value.inputs.sorted().contains { setters[$0] != nil } }
+  /// True if the value rests on an assumption, or if a file of variables that was not chosen could change it.
+  func isDoubtful(_ value: HCLValue) -> Bool {
+    value.isAssumed || value.inputs.sorted().contains { setters[$0] != nil }
+  }
 
   /// A reference to an instance, or to its part. It has no quotes, because it may become a part of a JSON string.
   func reference(to instance: TerraformInstance, part: String = "") -> String {

@@ -12,7 +12,9 @@ struct TerraformVariables {
   private var others: [(path: String, values: HCLFields)] = []
 
   /// Later sources win, as in Terraform: `terraform.tfvars`, `*.auto.tfvars`, the overlay's files, its `parameters`.
-  init(folder: String, overlay: Item, _ files: TemplateFiles, budget: HCLEvaluator.Budget) {
+  init(
+    folder: String, declared: [String: HCLBlock], overlay: Item, _ files: TemplateFiles, budget: HCLEvaluator.Budget
+  ) {
     func paths(in folder: String) -> [String] {
       files.list(folder).filter { Self.isFile($0) && !$0.contains("/") }.sorted()
         .compactMap { FileBundle.path($0, from: folder + "/.") }
@@ -20,42 +22,48 @@ struct TerraformVariables {
     func stem(_ path: String) -> String { (path.pieces("/").last ?? path).removing(suffix: ".json") }
     let own = paths(in: folder)
     let automatic = own.filter { stem($0) == "terraform.tfvars" } + own.filter { stem($0).hasSuffix(".auto.tfvars") }
-    var chosen: [String] = []
-    for item in overlay.all("from") where Self.isFile(item.text ?? "") {
-      if let path = item.text.flatMap({ FileBundle.path($0) }), files.text(path) != nil {
-        chosen.append(path)
-      } else {
-        files.error(
-          .unreadableFile, at: item, "cannot read \(item.kindText)", hint: "name a file inside the repository")
+    let chosen = Self.chosenFiles(in: overlay, files)
+    overlaid = Set(overlay.entries("parameters").map(\.name))
+    /// The values in a file, without adding it to the bundle; nil if it has a mistake.
+    func preview(_ path: String) -> HCLFields? {
+      guard let bytes = files.substitutes[path] ?? files.read(path) else { return nil }
+      var (source, mistakes) = TextGuard.clean(bytes, file: path, isForeign: true)
+      if !path.hasSuffix(".json"), let safe = TerraformSecrets(variables: declared).withheld(from: source) {
+        files.substitutes[path] = safe
+        source = SourceText(file: path, bytes: safe)
       }
+      return mistakes.isEmpty ? try? Self.parse(source, offset: 0, budget) : nil
     }
     for path in automatic + chosen {
-      guard let (source, offset) = files.text(path) else { continue }
+      let isNeeded = preview(path)?.names.contains { declared[$0] != nil && !overlaid.contains($0) } ?? true
+      guard isNeeded || chosen.contains(path), let (source, offset) = files.text(path) else { continue }
       do {
         for (name, value) in try Self.parse(source, offset: offset, budget).pairs { values[name] = value }
       } catch {
         files.error(error.code, at: Item(content: .faulty, place: error.place), error.message)
       }
     }
-    for pair in overlay.entries("parameters") {
-      values[pair.name] = HCLValue(pair.value)
-      overlaid.insert(pair.name)
-    }
+    for pair in overlay.entries("parameters") { values[pair.name] = HCLValue(pair.value) }
     guard chosen.isEmpty else { return }
     // These files may hold secrets, so they enter the bundle only once `files(setting:)` finds that they matter.
     for path in Self.usualFolders.compactMap({ FileBundle.path($0, from: folder + "/.") }).flatMap(paths)
     where !automatic.contains(path) {
-      guard let (source, mistakes) = files.read(path).map({ TextGuard.clean($0, file: path, isForeign: true) }),
-        mistakes.isEmpty, let fields = try? Self.parse(source, offset: 0, budget)
-      else { continue }
-      others.append((path, fields))
+      if let fields = preview(path) { others.append((path, fields)) }
+    }
+  }
+
+  private static func chosenFiles(in overlay: Item, _ files: TemplateFiles) -> [String] {
+    overlay.all("from").filter { isFile($0.text ?? "") }.compactMap { item in
+      if let path = item.text.flatMap({ FileBundle.path($0) }), files.read(path) != nil { return path }
+      files.error(.unreadableFile, at: item, "cannot read \(item.kindText)", hint: "name a file inside the repository")
+      return nil
     }
   }
 
   static func isFile(_ path: String) -> Bool { path.hasSuffix(".tfvars") || path.hasSuffix(".tfvars.json") }
 
   subscript(name: String) -> HCLValue? {
-    var value = values[name]
+    var value = values[name].map { $0.isUnknown ? $0.with(.unknown("var." + name)) : $0 }
     value?.isPinned = true
     return value
   }
@@ -64,7 +72,8 @@ struct TerraformVariables {
   func files(setting name: String, otherThan current: HCLValue?) -> [String] {
     guard !overlaid.contains(name) else { return [] }
     return others.filter { other in
-      other.values[name].map { $0.text ?? $0.identity != current?.text ?? current?.identity } ?? false
+      guard let value = other.values[name], !value.isUnknown || current?.isUnknown == false else { return false }
+      return value.text ?? value.identity != current?.text ?? current?.identity
     }.map(\.path)
   }
 

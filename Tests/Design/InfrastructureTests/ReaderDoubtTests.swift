@@ -1,0 +1,153 @@
+import Checking
+import DesignRules
+import GraphFile
+import LabEngine
+import Results
+import Testing
+
+/// Terraform source and serverless.yml: what is left out is reported, guesses give no error, secrets are not stored.
+struct ReaderDoubtTests {
+  private func bundle(_ name: String, _ texts: [String: String]) throws -> [UInt8] {
+    let bundle = Lab.bundle(Array((texts[name] ?? "").utf8), named: name) { path in
+      texts[path].map { Array($0.utf8) }
+    } list: { folder in
+      folder.isEmpty ? texts.keys.sorted() : []
+    }
+    return try #require(bundle)
+  }
+
+  /// The severity of the finding that a function outlasts its queue's lease, and what was not read.
+  private func outcome(_ name: String, _ text: String, _ others: [String: String] = [:]) throws -> [String] {
+    let loaded = Lab.load(try bundle(name, others.merging([name: text]) { $1 }), file: name)
+    guard loaded.graph != nil else { return loaded.diagnostics.map(\.message) }
+    let report = Lab.lint(loaded, RuleOptions())
+    return report.findings.filter { $0.code == "HW106" }.map(\.severity.rawValue)
+      + report.diagnostics.filter { $0.topic == .unread }.map(\.message)
+  }
+
+  private static func terraform(timeout: String = "5", mapping: String = "", and more: String = "") -> String {
+    """
+    variable "x" {}
+    variable "on" { default = false }
+    variable "env" { default = "dev" }
+    resource "aws_sqs_queue" "q" {
+      name                       = "q-${var.env}"
+      visibility_timeout_seconds = 60
+    }
+    resource "aws_lambda_function" "f" { timeout = \(timeout) }
+    resource "aws_lambda_event_source_mapping" "m" {
+      \(mapping)
+      event_source_arn = aws_sqs_queue.q.arn
+      function_name    = aws_lambda_function.f.arn
+    }
+    \(more)
+    """
+  }
+
+  private static let maybe = #"resource "aws_s3_bucket" "b" { count = var.x ? 1 : 0 }"#
+
+  @Test(
+    arguments: [
+      (terraform(), []), (terraform(timeout: "900", mapping: "count = true"), ["error"]),
+      (terraform(timeout: "900", mapping: #"count = "one""#), ["warning"]),
+      (terraform(timeout: "900", mapping: "count = length(compact([var.x]))"), ["warning"]),
+      (terraform(timeout: #"sort([var.x, "900"])[1]"#), ["warning"]),
+      (terraform(timeout: "length(aws_s3_bucket.b) > 0 ? 900 : 5", and: maybe), ["warning"]),
+      (terraform(timeout: "900", mapping: "count = length(aws_s3_bucket.b)", and: maybe), ["warning"]),
+      (terraform(mapping: "enabled = false"), []),
+      (
+        terraform(mapping: "enabled = var.on"),
+        ["`aws_lambda_event_source_mapping.m` is not read: the default of `on` switches it off"]
+      ),
+      (
+        terraform(and: "module \"l\" {\nsource = \"terraform-aws-modules/lambda/aws\"\ncreate = var.on\n}"),
+        ["`module.l` is not read: the default of `on` switches it off"]
+      ),
+      (
+        terraform(timeout: "{dev = 5, prod = 900}[var.env]"),
+        ["only the settings for `dev`, the default of `env`, are read"]
+      ),
+      (terraform(and: "/* old\n" + maybe), ["the `*/` that ends this comment is missing"]),
+      (
+        terraform(and: #"resource "aws_sqs_queue" "q" {}"#),
+        ["`resource.aws_sqs_queue.q` is not read: it is declared twice"]
+      ),
+      (
+        terraform(and: #"resource "aws_sqs_queue" {}"#),
+        ["`resource.aws_sqs_queue` is not read: it needs a type and a name"]
+      ),
+      (
+        terraform(and: #"resorce "aws_sqs_queue" "r" {}"#),
+        ["`resorce.aws_sqs_queue.r` is not read: it does not start with `resource`"]
+      ),
+      (
+        terraform(and: "resource \"aws_s3_bucket_notification\" \"n\" {\nqueue { queue_arn = md5(var.x) }\n}"),
+        ["the `queue_arn` of `aws_s3_bucket_notification.n` is not read: it is computed at deploy time"]
+      ),
+      (
+        terraform(
+          and: """
+            module "l" {
+              source               = "terraform-aws-modules/lambda/aws"
+              event_source_mapping = { a = { event_source_arn = md5(var.x) } }
+            }
+            """), ["the `event_source_mapping` of `module.l` is not read: it is computed at deploy time"]
+      ),
+    ] as [(String, [String])])
+  func `what Terraform source leaves in doubt`(_ text: String, _ expected: [String]) throws {
+    #expect(try outcome("main.tf", text) == expected)
+  }
+
+  @Test func `secrets stay out of the bundle, and the lines around them stay in place`() throws {
+    let more = """
+      variable "seconds" {}
+      variable "dsn" { sensitive = true }
+      locals { login = jsondecode(file("secrets.json")) }
+      resource "aws_db_instance" "d" { username = local.login.user }
+      resource "aws_secretsmanager_secret_version" "s" { secret_string = file("db.json") }
+      """
+    let texts = [
+      "main.tf": Self.terraform(timeout: "var.seconds", and: more),
+      "terraform.tfvars": "db_password = \"hush\" # hush\r\ndsn = <<E\nhush\nE\napi_key = [\n\"hush\"]\nseconds = 900",
+      "unused.auto.tfvars": "other = \"hush\"", "secrets.json": #"{"user": "hush"}"#, "db.json": #"["hush"]"#,
+      "provider.tf.json": #"{"provider": {"aws": {"token": "hush"}}}"#,
+    ]
+    let bytes = try bundle("main.tf", texts)
+    #expect(!String(decoding: bytes, as: UTF8.self).contains("hush"))
+    let stored = "db_password = withheld\ndsn = withheld\n\n\napi_key = withheld\n\nseconds = 900"
+    #expect(String(decoding: bytes, as: UTF8.self).contains(stored))
+    #expect(try outcome("main.tf", texts["main.tf"] ?? "", texts) == ["error"])
+  }
+
+  @Test(
+    arguments: [
+      ("${self:custom.missing, 900}", "", ["error"]), ("${self:custom.remote, 900}", "", ["warning"]),
+      ("${self:custom.by.${env:TIER}, 900}", "", ["warning"]), ("${file(./c.ts):t, 900}", "", ["warning"]),
+      ("${self:custom.by.${ssm:/tier, 'prod'}}", "", ["warning"]), ("${self:custom.by.${env:T, 'a,b'}}", "", ["error"]),
+      ("${self:custom.by.${sls:stage}}", "", ["only the settings for the default stage `dev` are read"]),
+      (
+        "${param:t}", "params: {default: {t: 5}, prod: {t: 900}}",
+        ["only the settings for the default stage `dev` are read"]
+      ),
+      ("${param:t}", "params: {default: {t: 5}, prod: {u: 900}}", []), ("5", "plugins: [serverless-offline-sqs]", []),
+      (
+        "5", "plugins: [./scripts/more.js]",
+        ["the plugin `./scripts/more.js` is not run, and may add functions, queues or events"]
+      ),
+      ("5", "plugins: [env-queues]", ["the plugin `env-queues` is not run, and may add functions, queues or events"]),
+    ] as [(String, String, [String])])
+  func `what the variables and plugins of a service leave in doubt`(
+    _ timeout: String, _ more: String, _ expected: [String]
+  ) throws {
+    let text = """
+      service: kiln
+      provider: {name: aws}
+      custom: {remote: "${ssm:/t}", by: {dev: 5, prod: 900, "a,b": 900}}
+      functions:
+        f: {timeout: "\(timeout)", events: [{sqs: {arn: !GetAtt Q.Arn}}]}
+      resources: {Resources: {Q: {Type: "AWS::SQS::Queue", Properties: {VisibilityTimeout: 60}}}}
+      \(more)
+      """
+    #expect(try outcome("serverless.yml", text) == expected)
+  }
+}

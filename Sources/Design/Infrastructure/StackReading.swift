@@ -42,7 +42,9 @@ struct StackReading {
     for (pair, _) in entries where isCDK { uses[withoutHash(pair.name), default: 0] += 1 }
     for (pair, intrinsics) in entries where files.spend(20, at: pair.key) {
       guard let type = pair.value["Type"]?.text else {
-        files.note("\(pair.key.kindText) is not read: it has no `Type`", at: pair.key)
+        files.unread(
+          "\(pair.key.kindText) is not read: it has no `Type`", at: pair.key,
+          hint: "each entry of `Resources` needs a `Type`, such as `AWS::SQS::Queue`")
         continue
       }
       let short = uses[withoutHash(pair.name)] == 1 ? withoutHash(pair.name) : pair.name
@@ -96,8 +98,7 @@ struct StackReading {
       return nil
     }
     // The CDK copies a file to `asset.HASH.json` beside the template, and uploads it as `HASH.json`.
-    let path = locations.first.map { location in location["Key"]?.text.map { location.word("asset." + $0) } ?? location
-    }
+    let path = locations.first.map { place in place["Key"]?.text.map { place.word("asset." + $0) } ?? place }
     if resource.kind == .machine { return path.flatMap(files.document(at:)) }
     let found = document(at: path, suppliedAs: resource.name)
     if found == nil, let location = locations.first {

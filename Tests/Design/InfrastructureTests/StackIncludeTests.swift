@@ -14,6 +14,20 @@ struct StackIncludeTests {
   }
 
   @Test(arguments: [
+    ("'Fn::Transform': {Name: 'AWS::Include', Parameters: {location: list.yml}}", "it has no `Location`"),
+    (include("list.yml"), "it is no map"), (include("whole.yml"), "`Resources` is not read: it has no `Type`"),
+    ("W: {type: 'AWS::Lambda::Function'}", "`W` is not read: it has no `Type`"),
+    ("Rules: {Type: 'AWS::Events::Rule', Properties: {\(include("s3://b/r.yml"))}}", "no file of the repository"),
+  ])
+  func `a resource that a mistake or its name hides is reported as not read`(_ entry: String, _ words: String) throws {
+    let others = [
+      "list.yml": "- W: {Type: 'AWS::SQS::Queue'}", "whole.yml": "Resources: {W: {Type: 'AWS::SQS::Queue'}}",
+    ]
+    let parts = try Templates("Resources:\n" + Self.function + "  " + entry, and: others).unreadParts
+    #expect(parts.map { $0.contains(words) } == [true])
+  }
+
+  @Test(arguments: [
     api("DefinitionBody: {\(include("a/routes.yml"))}"), api("DefinitionUri: a/routes.yml"),
     api("DefinitionBody: {\(include("a/outer.yml"))}"), api("DefinitionUri: a/shared.yml"),
     "Resources:\n" + function + "  " + include("api.yml"),

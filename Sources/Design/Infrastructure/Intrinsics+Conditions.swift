@@ -26,7 +26,10 @@ extension Intrinsics {
       return parts.contains(decisive) ? decisive : parts.contains(nil) ? nil : !decisive
     case "Fn::Equals":
       let sides = call.value.children.map { operand($0, depth + 1) }
-      return sides.count == 2 ? sides[0] == sides[1] : nil
+      guard sides.count == 2 else { return nil }
+      // YAML reads an unquoted `True` as `true`, also as the default of a parameter.
+      let isSwitch = call.value.children.contains { $0.plainText != nil && ($0.isOn || $0.isOff) }
+      return isSwitch ? sides[0].lowercased() == sides[1].lowercased() : sides[0] == sides[1]
     default: return nil
     }
   }

@@ -16,12 +16,20 @@ struct StageChoice {
   }
 
   private static let toggles = ["Enabled", "State", "DesiredState", "ActionsEnabled"]
-  private static let wiring = ["Subscription", "Targets", "RedrivePolicy", "AlarmActions", "DeadLetterQueue"]
+  private static let wiring = """
+    Subscription Targets RedrivePolicy AlarmActions DeadLetterQueue DeadLetterConfig EventInvokeConfig
+    """.pieces(" ")
   private static let wiringTypes = """
-    Lambda::EventSourceMapping Lambda::EventInvokeConfig SNS::Subscription Events::Rule Pipes::Pipe \
+    Lambda::EventSourceMapping Lambda::EventInvokeConfig Events::Rule Pipes::Pipe IoT::TopicRule \
     Scheduler::Schedule CloudFormation::Stack Serverless::Application
     """.pieces(" ").map { "AWS::" + $0 }
-  private static let queueMetrics = ["ApproximateNumberOfMessagesVisible", "ApproximateAgeOfOldestMessage"]
+  /// The types that are wiring only with one of these values. A mail subscription or a mock route starts no work.
+  private static let wiringValues = [
+    "AWS::CloudWatch::Alarm": ["ApproximateNumberOfMessagesVisible", "ApproximateAgeOfOldestMessage"],
+    "AWS::SNS::Topic": ["sqs", "lambda"], "AWS::ApiGateway::Method": ["AWS", "AWS_PROXY"],
+    "AWS::ApiGatewayV2::Integration": ["AWS", "AWS_PROXY"],
+  ]
+  private static let personalProtocols = ["email", "email-json", "sms"]
   private static let trialWords = ["dev", "development", "test", "sandbox", "local", "demo"]
 
   private let intrinsics: Intrinsics
@@ -43,7 +51,7 @@ struct StageChoice {
     for (pair, inner) in resources where Self.matters(pair.value) {
       let own = deployment.recording { Self.liveParts(of: pair.value.without("Condition"), inner) }
       let reads = (deployment.recording { inner.holds(pair.value["Condition"]) }.reads + own.reads).withoutRepeats
-      guard !reads.isEmpty, own.value > 0 || !own.reads.isEmpty else { continue }
+      guard !reads.isEmpty, !own.value.isEmpty || !own.reads.isEmpty else { continue }
       let condition = own.reads.isEmpty ? pair.value["Condition"]?.text.map(inner.bound) : nil
       if let position = condition.flatMap({ positions[$0] }) {
         switches[position].names.append(pair.name)
@@ -57,24 +65,36 @@ struct StageChoice {
   /// True for a resource without which the design, or a finding, would be another.
   private static func matters(_ resource: Item) -> Bool {
     guard let type = resource["Type"]?.text else { return false }
-    if type == "AWS::CloudWatch::Alarm" { return resource.texts.contains(where: queueMetrics.contains) }
+    if let values = wiringValues[type] { return resource.texts.contains(where: values.contains) }
+    if type == "AWS::SNS::Subscription" { return !isPersonal(resource["Properties"]) }
+    if resource.at("Properties", "NotificationConfiguration") != nil { return true }
     let kind = Resource.kind(ofType: type)
     return wiringTypes.contains(type) || kind.isNode || [.queue, .stream].contains(kind)
   }
 
-  /// Counts a resource and its triggers and targets, as far as they are switched on.
-  private static func liveParts(of resource: Item, _ intrinsics: Intrinsics) -> Int {
+  private static func isPersonal(_ subscription: Item?) -> Bool {
+    subscription?["Protocol"]?.text.map(personalProtocols.contains) ?? false
+  }
+
+  /// Names a resource and its triggers and targets, as far as they are switched on.
+  private static func liveParts(of resource: Item, _ intrinsics: Intrinsics) -> Set<String> {
     func isOn(_ properties: Item?) -> Bool {
       let settings = toggles.compactMap { properties?[$0] }.map { intrinsics.deciding.value($0) }
       return !settings.contains(where: Intrinsics.isSwitchedOff)
     }
     let properties = intrinsics.branch(resource["Properties"])
     let limit = properties?["ReservedConcurrentExecutions"].map { intrinsics.deciding.value($0) }
-    let events = (intrinsics.branch(properties?["Events"])?.children ?? []).compactMap(intrinsics.branch)
-      .filter { isOn(intrinsics.branch($0["Properties"])) }
-    let targets = wiring.flatMap { intrinsics.branch(properties?[$0])?.all() ?? [] }.compactMap(intrinsics.branch)
+    let events = (intrinsics.branch(properties?["Events"])?.entries() ?? []).filter { event in
+      intrinsics.branch(event.value).map { isOn(intrinsics.branch($0["Properties"])) } ?? false
+    }
+    let notifications = intrinsics.branch(properties?["NotificationConfiguration"])?.entries() ?? []
+    let lists = wiring.map { ($0, properties?[$0]) } + notifications.map { ($0.name, Optional($0.value)) }
+    let targets = lists.flatMap { name, list in
+      let live = (intrinsics.branch(list)?.all() ?? []).compactMap(intrinsics.branch).filter { !isPersonal($0) }
+      return live.indices.map { "\(name) \($0)" }
+    }
     let needs = [intrinsics.holds(resource["Condition"]) != false, isOn(properties), limit?.wholeNumber != 0]
-    return needs.contains(false) ? 0 : 1 + events.count + targets.count
+    return needs.contains(false) ? [] : Set(["resource"] + events.map { "event \($0.name)" } + targets)
   }
 
   // MARK: Choice
@@ -102,7 +122,7 @@ struct StageChoice {
       [
         Deployment.isProduction(change.value) ? 1 : 0,
         named.filter { $0.intrinsics.holds($0.pair.key) == true }.map { Self.leaning(of: $0.pair.name) }.reduce(0, +),
-        affected.map { Self.liveParts(of: $0.resource, $0.intrinsics) * $0.names.count }.reduce(0, +),
+        affected.map { Self.liveParts(of: $0.resource, $0.intrinsics).count * $0.names.count }.reduce(0, +),
       ]
     }
   }
@@ -125,15 +145,15 @@ struct StageChoice {
       files.switchedOff.formUnion(entry.names.map { intrinsics.stack.prefix + $0 + ".async" })
       deployment.leftOut[first.name, default: []] += entry.names.map { name in
         (
-          (present == 0 ? "" : "a trigger or destination of ") + "`\(intrinsics.stack.prefix)\(shortened(name))`",
+          (present.isEmpty ? "" : "a trigger or destination of ") + "`\(intrinsics.stack.prefix)\(shortened(name))`",
           changes
         )
       }
     }
   }
 
-  /// The fewest other values with which a resource has more parts switched on; nil if there are none.
-  private mutating func changes(thatAddTo entry: Switch, present: Int) -> [Change]? {
+  /// The fewest other values with which a resource has another part switched on; nil if there are none.
+  private mutating func changes(thatAddTo entry: Switch, present: Set<String>) -> [Change]? {
     let inputs = entry.reads.compactMap { deployment[$0] }
     let options = (inputs.filter(\.isStage) + inputs.filter { !$0.isStage }).map { input in
       (input.candidates + (input.usual == "false" && input.allowed.isEmpty ? ["true"] : []))
@@ -148,13 +168,13 @@ struct StageChoice {
       for index in next..<options.count {
         for change in options[index] {
           // When the search gives up, report what is missing rather than trust that no deployment has it.
-          guard trials > 0, sets.count < 128 else { return present == 0 ? options.joined().first.map { [$0] } : nil }
+          guard trials > 0, sets.count < 128 else { return present.isEmpty ? options.joined().first.map { [$0] } : nil }
           trials -= 1
           let parts = deployment.trying(changes + [change]) {
             Self.liveParts(of: entry.resource, entry.intrinsics)
           }
-          if parts > present { return changes + [change] }
-          if present == 0 { sets.append((changes + [change], index + 1)) }
+          if !parts.isSubset(of: present) { return changes + [change] }
+          if present.isEmpty { sets.append((changes + [change], index + 1)) }
         }
       }
     }

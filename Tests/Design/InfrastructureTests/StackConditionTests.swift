@@ -47,6 +47,39 @@ struct StackConditionTests {
 
   private func given(_ values: String) -> [String: String] { ["headway.yaml": "from: t.yaml\nparameters: {\(values)}"] }
 
+  private static let toQueue = "{Protocol: sqs, Endpoint: !GetAtt Q.Arn}"
+
+  @Test(arguments: [
+    "Type: AWS::SNS::Topic, Condition: Real, Properties: {Subscription: [\(toQueue)]}",
+    "Type: AWS::SNS::Topic, Properties: {Subscription: !If [Real, [\(toQueue)], []]}",
+    "Type: AWS::SNS::Subscription, Condition: Real, Properties: \(toQueue)",
+    "Type: AWS::S3::Bucket, Properties: {NotificationConfiguration: {QueueConfigurations: !If [Real, [{Queue: q}], []]}}",
+    "Type: AWS::ApiGateway::Method, Condition: Real, Properties: {Integration: {Type: AWS_PROXY}}",
+    "Type: AWS::Serverless::Function, Properties: {Events: {"
+      + "A: {Type: SQS, Properties: {Queue: !Ref Q, Enabled: !If [Real, true, false]}}, "
+      + "B: {Type: Schedule, Properties: {Enabled: !If [Real, false, true]}}}}",
+  ])
+  func `a trigger that the default switches off is reported`(_ resource: String) throws {
+    let parts = try Templates(Self.stack("Default: test", "  W: {\(resource)}")).unreadParts
+    #expect(parts.map { $0.contains("`W`") && $0.contains("{Stage: live}") } == [true])
+  }
+
+  @Test(arguments: [
+    "Type: AWS::SNS::Subscription, Condition: Real, Properties: {Protocol: email}",
+    "Type: AWS::SNS::Topic, Properties: {Subscription: [\(toQueue), !If [Real, {Protocol: sms}, !Ref AWS::NoValue]]}",
+    "Type: AWS::ApiGateway::Method, Condition: Real, Properties: {Integration: {Type: MOCK}}",
+  ])
+  func `what starts no work can be switched off without a note`(_ resource: String) throws {
+    #expect(try Templates(Self.stack("Default: test", "  W: {\(resource)}")).unreadParts == [])
+  }
+
+  @Test func `an unquoted True equals a default that is written the same way`() throws {
+    let text = Self.stack(
+      "Default: True", Self.reader("W", "Condition: Wanted"), more: "Wanted: !Equals [!Ref Stage, True]")
+    let templates = try Templates(text)
+    #expect(templates.unreadParts == [] && templates.design.contains("W:"))
+  }
+
   @Test(arguments: ["AllowedValues: [test, live]", "Description: open"])
   func `conditions that exclude each other never both hold`(_ stage: String) throws {
     let templates = try Templates(Self.stack(stage, Self.twoReaders))

@@ -131,14 +131,14 @@ extension Graph {
 
   /// Groups of names whose producers one expectation compares, even if no message passes between them.
   fileprivate func namesJudgedTogether(isExpected: (String) -> Bool) -> [[NameID]] {
-    // Two nodes can apply one effect twice between them, but not a write with a key: the store deduplicates it.
+    // Two nodes can apply one effect twice between them. Writes with a key join their nodes only if `expect` names
+    // them: a table that all functions share would otherwise make one section of the whole design.
     let repeatable = Set(
       steps.compactMap { step -> NameID? in
         if case .write(_, _?, _) = step.verb { nil } else { step.verb.ownEffect }
       })
-    let written = Set(steps.compactMap(\.verb.ownEffect))
     let single = (expectations.once + expectations.atMostOnce).filter {
-      repeatable.contains($0) || !written.contains($0) && isExpected(self[$0])
+      repeatable.contains($0) || isExpected(self[$0])
     }
     return (single + expectations.oncePerValue.map(\.effect)).map { [$0] } + expectations.allOrNone
       + expectations.exclusive + expectations.compensatedBy.map { [$0.effect, $0.undoneBy] }

@@ -80,6 +80,12 @@ struct SectionSearchTests {
     #expect(try compare(shop.load(expecting: "once: [], all_or_none: [[held, charged]]")) == ["SAGA held, charged"])
   }
 
+  @Test func `an expected write joins the functions that make it with one key`() throws {
+    var shop = Shop()
+    for name in ["A", "B"] { shop.add(name, node: "do: [{write: stock, key: id}]") }
+    #expect(try compare(shop.load(expecting: "once: [stock]")) == ["DUP stock"])
+  }
+
   @Test func `a branch is repeated on the whole design, which has other choices before it`() throws {
     var shop = Shop()
     for name in ["A", "B", "C"] {

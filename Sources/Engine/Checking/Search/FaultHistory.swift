@@ -56,8 +56,17 @@ struct FaultHistory: Sendable {
   /// Work that is redelivered throughout an outage passes the same deadline in each round, and each gives a length.
   /// Beyond the first few, those between two lengths with the same kind of outcome are left out.
   ///
-  /// - Parameter attempt: runs the length at this position, and returns `Outcome.kinds`.
-  static func tryLengths(_ count: Int, thinning: Bool, attempt: (Int) -> UInt64?) -> Int {
+  /// - Parameters:
+  ///   - lengths: one or more ascending series. Each is another fault, so its outcomes say nothing about the others.
+  ///   - attempt: runs the length at this position, and returns `Outcome.kinds`.
+  static func tryLengths(_ lengths: [SimDuration?], thinning: Bool, attempt: (Int) -> UInt64?) -> Int {
+    let starts = lengths.indices.filter { $0 == 0 || lengths[$0] ?? .zero <= lengths[$0 - 1] ?? .zero }
+    return zip(starts, starts.dropFirst() + [lengths.count]).reduce(0) { untried, series in
+      untried + trySeries(series.1 - series.0, thinning: thinning) { attempt(series.0 + $0) }
+    }
+  }
+
+  private static func trySeries(_ count: Int, thinning: Bool, attempt: (Int) -> UInt64?) -> Int {
     let always = thinning ? min(count, 6) : count
     let first = (0..<always).map(attempt)
     guard always < count else { return 0 }

@@ -368,7 +368,7 @@ struct FaultSearch {
       var result = Result(tally: SearchTally(deployment.graph))
       guard let snapshot else { preconditionFailure("the calm run is the same each time") }
       let offers = attempt(site, from: snapshot, &result)
-      result.untried = FaultHistory.tryLengths(offers.count, thinning: isSection) { position in
+      result.untried = FaultHistory.tryLengths(offers.map(\.fault.length), thinning: isSection) { position in
         var shorter = site
         shorter.offer = offers[position]
         if result.tally.isComplete { _ = attempt(shorter, from: snapshot, &result) }

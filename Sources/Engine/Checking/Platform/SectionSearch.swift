@@ -47,8 +47,8 @@ struct SectionSearch: Sendable {
       parts: [.search], isComplete: true, leavesOutRounds: false, represented: 0, runs: 0,
       states: StateHashes(values: []), observed: [], coverage: SearchCoverage(deployment.graph), found: [])
     var reached: Set<String> = []
-    let tasks = tasks(for: findings).filter { share.takes($0.position + 1) }
-    var rest = tasks[...]
+    let jobs = jobs(for: findings).filter { share.takes($0.position + 1) }
+    var rest = jobs[...]
     while let first = rest.first {
       // Small sections run side by side; a large one shares its faults among the crew.
       let batch = Array(isLarge(first) ? [first] : rest.prefix(32).prefix { !isLarge($0) })
@@ -59,7 +59,7 @@ struct SectionSearch: Sendable {
       rest = rest.dropFirst(batch.count)
       let results =
         batch.count == 1
-        ? [search(first, crew: crew) { progress(tasks.count == 1 ? $0 : status) }]
+        ? [search(first, crew: crew) { progress(jobs.count == 1 ? $0 : status) }]
         : crew.map(batch.count) { search(batch[$0], crew: OneByOne()) { _ in progress(status) } }
       for result in results {
         add(result.slice, of: result.graph, to: &whole)
@@ -85,7 +85,7 @@ struct SectionSearch: Sendable {
   }
 
   /// A section to search, and the nodes and channels in it that get faults.
-  private struct Task: Sendable {
+  private struct Job: Sendable {
     let position: Int
     let targets: Set<String>
   }
@@ -99,38 +99,39 @@ struct SectionSearch: Sendable {
 
   private var triesEverything: Bool { hasGoals || sections.count == 1 && sections.size(of: 0) <= Self.mostUnprompted }
 
-  private func isLarge(_ task: Task) -> Bool { sections.size(of: task.position) > Self.mostWhole }
+  private func isLarge(_ job: Job) -> Bool { sections.size(of: job.position) > Self.mostWhole }
 
-  private func tasks(for findings: [Diagnostic]?) -> [Task] {
-    let all = sections.targets.enumerated().map { Task(position: $0, targets: $1) }
+  private func jobs(for findings: [Diagnostic]?) -> [Job] {
+    let all = sections.targets.enumerated().map { Job(position: $0, targets: $1) }
     if triesEverything { return all }
     let findings = findings ?? options.rules.map { Lab.lint(loaded, $0).findings } ?? []
     let named = Set(findings.filter(\.canBeShown).flatMap { [$0.subject] + $0.names })
-    return all.map { Task(position: $0.position, targets: $0.targets.intersection(named)) }.filter {
+    return all.map { Job(position: $0.position, targets: $0.targets.intersection(named)) }.filter {
       !$0.targets.isEmpty
     }
   }
 
-  private func search(_ task: Task, crew: any Crew, _ progress: @escaping FaultSearch.Telling) -> Result {
-    let (section, deployment, load) = design(ofSection: task.position)
+  private func search(_ job: Job, crew: any Crew, _ progress: @escaping FaultSearch.Telling) -> Result {
+    let (section, deployment, load) = design(ofSection: job.position)
     var search = WholeSearch(deployment: deployment, options: options, crew: crew)
+    // An outcome does not tell the order of work, so a fault that only reorders would not be repeated on other ways.
+    let mostRepeated = deployment.graph.expectations.ordered.isEmpty ? Self.mostRepeatedActions : .max
     search.scope = FaultScope(
-      targets: task.targets, load: load, mostRepeated: hasGoals ? Self.mostRepeatedActions : 0,
-      triesAllOutages: triesEverything)
+      targets: job.targets, load: load, mostRepeated: hasGoals ? mostRepeated : 0, triesAllOutages: triesEverything)
     let result = search.run(progress)
     var slice = SearchSummary(deployment: deployment, loaded: section, options: options, isTraced: false).slice(
       of: result)
     slice.isEndless = result.isEndless
     slice.represented += result.unrepeated
     // Each section of the design numbers its own ids, so mix in the section's index to keep state hashes distinct.
-    slice.states.values = slice.states.values.map { $0 ^ UInt64(task.position).fingerprint }
+    slice.states.values = slice.states.values.map { $0 ^ UInt64(job.position).fingerprint }
     slice.found = slice.found.enumerated().map { number, found in
       var violation = found.violation
       violation.isDeclared =
         violation.isEvidence == true || self.deployment.graph.declares(violation.code, of: violation.subject)
       return FoundViolation(
         thing: thing(shownBy: violation), distance: 0, standing: found.standing,
-        first: SearchTally.Place(way: task.position, ranks: [], position: number), violation: violation)
+        first: SearchTally.Place(way: job.position, ranks: [], position: number), violation: violation)
     }
     let reached = result.tally.reached.map { $0.name(in: deployment.graph) }
     return Result(slice: slice, graph: deployment.graph, reached: Set(reached))

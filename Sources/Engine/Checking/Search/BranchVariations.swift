@@ -87,7 +87,7 @@ struct ChoiceOrdinals {
   }
 
   private var opened = 0
-  private var ordinals: [Opening: Int] = [:]
+  private var byOpening: [Opening: Int] = [:]
 
   /// - Parameter events: of one action of the run, from its first one on.
   mutating func decisions(in events: [Event<LabMachine>]) -> [Decision] {
@@ -97,10 +97,10 @@ struct ChoiceOrdinals {
       switch event {
       case .choiceOpened(let machine, let choice):
         opened += 1
-        ordinals[Opening(machine: machine, generation: choice.generation)] = opened
+        byOpening[Opening(machine: machine, generation: choice.generation)] = opened
       case .chosen(let machine, let choice, _):
         let opening = Opening(machine: machine, generation: choice.generation)
-        decided = ordinals[opening].map { ($0, choice.options) }
+        decided = byOpening[opening].map { ($0, choice.options) }
       case .observed(_, .work(.chose(let unit, let step, let option, _))):
         guard let (ordinal, options) = decided else { break }
         decisions.append(Decision(step: step, root: unit.root, taken: option, options: options, ordinal: ordinal))

@@ -9,6 +9,8 @@ import ProgressGraph
 /// items that keep their source locations, and these are assembled like those of any graph file.
 public enum Infrastructure {
   public static let overlayName = "headway.yaml"
+  /// The name of an empty file in a bundle. As a part of the text, it also reaches the runs and sessions made from it.
+  private static let singleInstancesMark = "(one instance of each block)"
 
   /// Bundles an infrastructure file or overlay with the files that it references, for `decode`; nil for other files.
   public static func bundle(
@@ -60,6 +62,13 @@ public enum Infrastructure {
 
   public static func files(inBundle bytes: [UInt8]) -> [String] { FileBundle(bytes)?.files.map(\.name) ?? [] }
 
+  /// A bundle that is read as version 0.2.0 read it, with one instance of each Terraform block; nil without Terraform.
+  package static func withSingleInstances(_ bytes: [UInt8]) -> [UInt8]? {
+    guard var bundle = FileBundle(bytes), bundle.files.contains(where: { $0.name.hasSuffix(".tf") }) else { return nil }
+    bundle.files.append((singleInstancesMark, []))
+    return bundle.bytes
+  }
+
   /// Decodes a design from infrastructure files packed by `bundle`. Any other bytes are decoded as a graph file.
   public static func decode(_ bytes: [UInt8], file: String) -> Decoded {
     FileBundle(bytes).map { decode($0, file: file) } ?? GraphReader.decode(bytes, file: file)
@@ -71,7 +80,9 @@ public enum Infrastructure {
     let files = TemplateFiles(read: { contents[$0] }, list: { folders[$0.pieces("/")]?.compactMap(\.last) ?? [] })
     let first = bundle.files[0]
     let isOverlay = InfrastructureFormat(first.bytes, named: first.name) == .overlay
+    files.hasSingleInstances = contents[singleInstancesMark] != nil
     let (catalog, overlay) = catalog(of: first.name, isOverlay: isOverlay, files)
+    _ = files.text(singleInstancesMark)
     return decode(catalog, overlay, files, file: file)
   }
 

@@ -30,6 +30,8 @@ final class TemplateFiles {
   private(set) var formats: [(file: String, format: ImportSummary.Format)] = []
   /// What is read and stored in place of a file, by its name: its text without the secrets.
   var substitutes: [String: [UInt8]] = [:]
+  /// True if `count` and `for_each` of Terraform make one instance, under the name of its block.
+  var hasSingleInstances = false
   private var said: Set<String> = []
   /// The parsing work still allowed. It grows with the input size, so only expanding loops or references exhausts it.
   private var work = 100_000

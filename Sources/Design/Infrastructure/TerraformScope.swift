@@ -106,6 +106,9 @@ final class TerraformScope {
     }
     var value = HCLValue(isCounted ? .list(fields.values) : .object(fields), at: block.place)
     if let loop { value = value.depending(on: loop) } else { value = fields.values.first ?? value.with(.unknown(nil)) }
+    if source.hasSingleInstances, loop != nil, let only = fields.values.first {
+      value = value.with(.object(HCLFields([(HCLFields.anyKey, only)])))
+    }
     if isUncertain || loop?.isOpen == true { value = value.assumed }
     expansions[block.address] = (instances, value)
     return (instances, value)
@@ -137,6 +140,13 @@ final class TerraformScope {
   private func entries(
     of block: HCLBlock, _ loop: HCLValue, isCounted: Bool
   ) -> (entries: [(key: HCLValue, value: HCLValue)], isUncertain: Bool) {
+    if source.hasSingleInstances {
+      // Version 0.2.0 evaluated no conditions, so only a `count` that was plainly zero left a block out.
+      let isConditional = if case .conditional? = block["count"]?.form { true } else { false }
+      guard loop.whole != 0 || isConditional else { return ([], false) }
+      let zero = loop.with(.number(0))
+      return ([isCounted ? (zero, zero) : loop.entries?.first ?? loop.anyEntry], false)
+    }
     // A block that holds no part of the system follows the assumptions, but must not narrow them.
     let matters = source.matters(block, in: path)
     var assumptions = source.assumptions

@@ -105,6 +105,8 @@ final class TerraformSource {
 
   // MARK: Files and modules
 
+  var hasSingleInstances: Bool { files.hasSingleInstances }
+
   /// The module in a folder, whose path is relative to the root module.
   func folder(_ path: String) -> TerraformFolder {
     let folder = folders[path] ?? TerraformFolder(FileBundle.path(path, from: root + "/.") ?? root, files)

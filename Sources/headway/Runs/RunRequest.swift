@@ -41,7 +41,7 @@ struct RunRequest {
   /// A saved run, from itself alone.
   init(saved path: String, colour: ColourChoice) throws(CommandFailure) {
     let run = try SavedRuns.read(path)
-    let loaded = Lab.load(Array(run.graphText.utf8), file: run.file)
+    let loaded = Lab.load(savedIn: run)
     try self.init(loaded, Lab.plan(of: run, in: loaded), RunOptions(seed: run.seed, logs: run.logs), colour)
     saved = run
   }

@@ -2,6 +2,7 @@ import Checking
 import DesignRules
 import GraphFile
 import LabEngine
+import Primitives
 import Results
 import Testing
 
@@ -96,6 +97,21 @@ struct ReaderDoubtTests {
     ] as [(String, [String])])
   func `what Terraform source leaves in doubt`(_ text: String, _ expected: [String]) throws {
     #expect(try outcome("main.tf", text) == expected)
+  }
+
+  @Test(arguments: ["for_each = toset([\"a\", \"b\"])", "count = 2", "count = var.on ? 1 : 0"])
+  func `a run of an older version still names a block without instance keys`(_ loop: String) throws {
+    let single = try bundle("main.tf", ["main.tf": Self.terraform()])
+    let loaded = Lab.load(single, file: "main.tf")
+    guard case .plan(let plan) = Lab.plan(loaded, scenario: nil, faults: ["{drop: f -> q}"], choices: .none, as: "f")
+    else { return #expect(Bool(false)) }
+    var run = try #require(Lab.record(loaded, plan, RunOptions(seed: 1, logs: .replicated)))
+    let text = Self.terraform().replacing("\"q\" {", with: "\"q\" {\n" + loop).replacing("q.arn", with: "q[1].arn")
+    run.graphText = String(decoding: try bundle("main.tf", ["main.tf": text]), as: UTF8.self)
+    #expect(Lab.replay(run).replay == nil)
+    run.engine = "0.2.0"
+    let replay = try #require(Lab.replay(run).replay)
+    #expect(replay.difference == nil)
   }
 
   @Test func `secrets stay out of the bundle, and the lines around them stay in place`() throws {

@@ -1,6 +1,7 @@
 import ClusterModel
 import GraphFile
 import GraphNodes
+import Infrastructure
 import LabWorld
 import Primitives
 package import ProgressGraph
@@ -69,7 +70,7 @@ extension Lab {
   ///
   /// - Parameter pace: asked every few hundred actions; a replay that it stops has compared nothing beyond.
   public static func replay(_ file: RunFile, pace: () -> Pace = { .goOn }) -> GraphReport {
-    let loaded = load(Array(file.graphText.utf8), file: file.file)
+    let loaded = load(savedIn: file)
     var report = replayActions(of: file, on: loaded, pace: pace)
     guard report.replay?.divergedAt != nil, file.engine != RunFile.engineVersion,
       let scenario = rerun(file, on: loaded, pace: pace)
@@ -79,6 +80,21 @@ extension Lab {
       before: file.outcome, now: RunOutcome(codes: scenario.outcome.map(\.rawValue), steps: scenario.steps),
       hasSameOutcome: scenario.passed)
     return report
+  }
+
+  /// Reads the graph that a saved run contains.
+  ///
+  /// The faults of an older run may name a Terraform block that now has several instances, each with its own name.
+  public static func load(savedIn file: RunFile) -> LoadedGraph {
+    func fits(_ loaded: LoadedGraph) -> Bool {
+      loaded.graph.map { read(faults: file.faults, in: $0, as: "faults").1.isEmpty } ?? false
+    }
+    let loaded = load(Array(file.graphText.utf8), file: file.file)
+    guard file.engine != RunFile.engineVersion, !fits(loaded),
+      let text = Infrastructure.withSingleInstances(Array(file.graphText.utf8))
+    else { return loaded }
+    let older = load(text, file: file.file)
+    return fits(older) ? older : loaded
   }
 
   /// Makes a saved run anew from what led to it, without its actions.

@@ -33,7 +33,7 @@ extension Lab {
 
   /// Searches for edits that would remove a replayed run's anomalies, and stores them in the report as advice.
   public static func advise(onReplay report: inout GraphReport, of file: RunFile, pace: () -> Pace = { .goOn }) {
-    let loaded = load(Array(file.graphText.utf8), file: file.file)
+    let loaded = load(savedIn: file)
     guard report.replay?.holds == true, case .plan(let plan) = plan(of: file, in: loaded) else { return }
     advise(onRun: &report, of: loaded, plan, RunOptions(seed: file.seed, logs: file.logs), pace: pace)
   }

@@ -15,6 +15,7 @@ struct OverlayComparison {
   private static let defaults = [
     "dlq": "false", "dlq_expired": "false", "max_deliveries": "none", "batch": "1", "window": "0s", "partial": "record",
     "concurrency": "none", "max_runtime": "none", "timeout": "none", "retry": "0", "engine": "lambda",
+    "product": "none", "dedup": "none",
   ]
 
   /// The node, channel or mapping whose settings are compared.
@@ -65,6 +66,8 @@ struct OverlayComparison {
       for key in Self.channelKeys + (design.isQueue(pair.name) ? Self.deliveryKeys : []) {
         compare(key, of: subject, value(key, of: old), value(key, of: new))
       }
+      // Only a FIFO queue deduplicates sends.
+      if old["product"]?.text == "sqs" { compare("dedup", of: subject, value("dedup", of: old), new["dedup"]) }
       let kept = Set(new["from"]?.texts ?? [])
       for topic in old.all("from") where topic.origin != .guess && !kept.contains(topic.text ?? "") {
         noteRemoved("`\(pair.name)` is subscribed to \(topic.kindText)", "from", of: pair.name, at: topic)

@@ -64,6 +64,8 @@ struct UndeployedTests {
       "10 `MessageRetentionPeriod` of `Parked` is 345600 s (the default): 1209600 s"
     ),
     ("channels: {S: {dlq: true}}", "27 `DestinationConfig.OnFailure` of `G` on `S` is not set: a dead-letter queue"),
+    ("channels: {Parked: queue}", "10 `product` of `Parked` is `sqs`: none"),
+    ("channels: {Q: {dedup: 5m}}", "6 `dedup` of `Q` is not set: `5m`"),
     ("nodes: {F: {max_runtime: 20s}}", "20 `Timeout` of `F` is 100 s: 20 s"),
     ("nodes: {G: {max_runtime: 1s}}", "23 `Timeout` of `G` is 3 s (the default): 1 s"),
     ("nodes: {F: {trigger: Q}}", "22 `BatchSize` of `F` on `Q` is `5`: `10`"),

@@ -20,6 +20,9 @@ public enum InputKind: Equatable, Sendable {
   private static let generatorEndings = [".j2", ".jinja", ".jinja2"]
   private static let serverlessScripts = ["ts", "js", "mjs", "cjs", "mts"].map { "serverless." + $0 }
 
+  /// An application's own settings may have a `service` and a `provider` too, but none of these.
+  private static let serverlessSections = ["functions", "resources", "constructs", "stepFunctions", "plugins"]
+
   private static let printedServerless = "serverless.printed.yml"
 
   /// The name of the readable file that a tool makes of the file `name`, in the same folder; nil if there is none.
@@ -69,7 +72,7 @@ public enum InputKind: Equatable, Sendable {
       return
     }
     let keys = text.topLevelKeys
-    let kind = Self(keys: keys, text)
+    let kind = Self(keys: keys, text, isServerless: name.contains("serverless"))
     if Self.generatorEndings.contains(where: name.hasSuffix) {
       let isRead = [.template, .stateMachine].contains(kind)
       self = isRead ? .unsupported(reason: "Jinja is not rendered", hint: "check the rendered file") : .other
@@ -80,16 +83,18 @@ public enum InputKind: Equatable, Sendable {
     } else if kind == .other, ["serverless.yml", "serverless.yaml"].contains(name), !keys.isEmpty {
       self = .unsupported(reason: "it has no `service` with a `provider`; components are not read", hint: nil)
     } else if kind == .other, [".yaml", ".yml"].contains(where: name.lowercased().hasSuffix) {
-      let likeness = DesignLikeness(keys: keys, text)
+      let likeness = DesignLikeness(keys: keys, text, bytes: bytes)
       self = likeness.isOverlay ? .overlay : likeness.isDesign ? .design : .other
     } else {
       self = kind
     }
   }
 
-  private init(keys: [String], _ text: RawText) {
+  private init(keys: [String], _ text: RawText, isServerless: Bool) {
     func has(_ wanted: String...) -> Bool { wanted.allSatisfy(keys.contains) }
-    if has("AWSTemplateFormatVersion") || has("Resources") && text.contains("AWS::") || has("service", "provider") {
+    if has("AWSTemplateFormatVersion") || has("Resources") && text.contains("AWS::") {
+      self = .template
+    } else if has("service", "provider"), isServerless || keys.contains(where: Self.serverlessSections.contains) {
       self = .template
     } else if has("StartAt", "States") {
       self = .stateMachine

@@ -63,7 +63,7 @@ struct InitCommand: ParsableCommand {
     Console.message("found    \(designs) in infrastructure files; first.yaml is only an example")
     Console.message("next     headway check \(quotedPath(folder))")
     for found in ranked.prefix(5) {
-      Console.message("         headway init \(quotedPath(GraphPaths.relative(found.path)))")
+      Console.message(Notes.oneLine("         headway init \(quotedPath(GraphPaths.relative(found.path)))"))
     }
     guard !ranked.isEmpty else { return }
     let more = ranked.count > 5 ? ", as for \(ranked.count - 5) smaller designs" : ""

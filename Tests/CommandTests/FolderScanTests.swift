@@ -46,6 +46,9 @@ struct FolderScanTests {
       "load.yaml": "config: {}\nscenarios:\n  - flow: []\n", "mail.yaml": "from: shop@example.com\n",
       "hosts.yaml": "nodes:\n  - address: a\nservices: {}\n", "pnpm-lock.yaml": "lockfileVersion: 9\n",
       "chart.yaml": "{{- if .Values.on }}\nkind: Service\n{{- end }}\n", "list.json": "[{\"Resources\": \"AWS::\"}]",
+      "rke.yaml": "nodes:\n  - address: a\n", "environment.yaml": "name: lab\nchannels: [defaults]\n",
+      "welcome.yaml": "from: shop@example.com\nbody: mail.template\n", "pay.yml": "service: shop\nprovider: stripe\n",
+      "flow.yaml": "name: a\nnodes:\n  - trigger: x\nedges: []\n", "licences.yaml": "name: a\nallow: [MIT]\n",
       "codes.yaml": "codes:\n  a: 1\n", "travis.yaml": "nodes: [a]\nsudo: true\n",
       "node_modules/x/t.yaml": Self.template, "vendor/x/t.yaml": Self.template, ".terraform/m/main.tf": Self.queue,
     ]
@@ -57,6 +60,7 @@ struct FolderScanTests {
     "name: a\nservices:\n  shop:\n    trigger: q\n    do: []\n", "nodes:\nshop:\n  do: []\nbank:\n  do: []\n",
     "{name: a, nodes: {a: {knd: x}}}", "channels: {}\nexpect: {}\n", "from: gone.yaml\n", "form: t.yaml\nnodes: {}\n",
     "nodes:\n\ta: {}\n", "name: a\nchannels: {}\n", "node:\n  a:\n    do: []\n", "apiVersion: 1\nnodes: {a: {do: []}}",
+    "nodes:\n  - {name: a, kind: service}\n", "name: a\nallow: [{rule: HW103}]\n",
     "---\r\n# A note.\r\n\"nodes\": 1\r\n",
   ])
   func `a broken design is never taken for another tool's file`(text: String) throws {
@@ -152,6 +156,38 @@ struct FolderScanTests {
     }
   }
 
+  @Test(arguments: ["../dist/app", ".build/cdk", "./out/"])
+  func `the stacks of a CDK application are found wherever it writes them`(output: String) throws {
+    let files = [".gitignore": "dist\nout\n", "app/cdk.json": #"{"app": "node app.js", "output": "\#(output)"}"#]
+    let found = try scan(files.merging(["app/\(output)/A.template.json": Self.template]) { $1 })
+    #expect(found[0].map(GraphPaths.name) == ["A.template.json"] && found[1] == [])
+    // A synthesis that failed leaves other files.
+    #expect(try scan(files.merging(["app/\(output)/tree.json": "{}"]) { $1 }) == [[], ["app/cdk.json"]])
+  }
+
+  @Test func `a command that takes one file takes a cloud assembly`() throws {
+    let folder = try Self.repository([
+      "cdk.out/manifest.json": Self.manifest(stacks: [], stages: ["live"]), "run.json": #"{"schema": "headway.run/1"}"#,
+      "cdk.out/live/manifest.json": Self.manifest(stacks: ["A"]), "cdk.out/live/A.json": Self.template,
+    ])
+    for path in ["cdk.out", "cdk.out/live/"] {
+      #expect(try Program.run(["import", path], in: folder.url).output.contains("Jobs:"))
+    }
+    let names = ["cdk.out/live/manifest.json", "cdk.out/live/A.json", "run.json"]
+    #expect(names.map { SavedRuns.isSaved("\(folder.url.path)/\($0)") } == [false, false, true])
+  }
+
+  @Test func `a pipe or a dangling link is no error, unless it has the name of an overlay`() throws {
+    let folder = try Self.repository(["a.yaml": Designs.sound])
+    #expect(mkfifo(folder.url.path + "/pipe.yaml", 0o600) == 0)
+    for name in ["gone.yaml", "gone.tf"] { #expect(symlink("nowhere", "\(folder.url.path)/\(name)") == 0) }
+    let run = try Program.run(["lint", "."], in: folder.url)
+    #expect(run.status == 0 && run.output.contains("gone.tf and gone.yaml: the link leads nowhere"))
+    #expect(run.output.contains("PARTLY CHECKED") && !run.output.contains("pipe.yaml"))
+    #expect(symlink("nowhere", folder.url.path + "/headway.yaml") == 0)
+    #expect(try Program.run(["lint", "."], in: folder.url).status == 2)
+  }
+
   @Test func `a stack finds the exports of the others`() throws {
     let folder = try Self.repository([
       "cdk.out/manifest.json": Self.manifest(stacks: ["Readers", "Queues"]),
@@ -174,7 +210,7 @@ struct FolderScanTests {
     #expect(try scan(files, ["build", "out"]) == [["build/a/d.yaml", "out/t.yaml"], []])
     let folder = try Self.repository(files)
     #expect(
-      try Program.run(["lint", "."], in: folder.url).messages.contains("skipped 'build/a/d.yaml'; a design that"))
+      try Program.run(["lint", "."], in: folder.url).messages.contains("'build/a/d.yaml', 'out/t.yaml'; a design"))
   }
 
   @Test func `a module is read inside the repository, and not outside`() throws {

@@ -11,8 +11,9 @@ public enum CloudAssembly {
     TemplateFiles.parse(manifest).map(templates)?.compactMap { $0.text.flatMap { FileBundle.path($0) } } ?? []
   }
 
-  public static func hasStages(_ manifest: [UInt8]) -> Bool {
-    TemplateFiles.parse(manifest).map(stages)?.isEmpty == false
+  /// The folders of the stages, relative to the manifest.
+  public static func stages(in manifest: [UInt8]) -> [String] {
+    TemplateFiles.parse(manifest).map(stages)?.compactMap(\.text) ?? []
   }
 
   static func isManifest(_ root: Item) -> Bool {
@@ -26,7 +27,8 @@ public enum CloudAssembly {
       files.note("the stage in \(stage.kindText) is a separate application", at: stage, hint: "it has its own manifest")
     }
     if templates(manifest).isEmpty {
-      files.error(.emptyFile, at: manifest, "this application has no stacks of its own")
+      let hint = stages(manifest).first?.text.map { "name a stage, such as `\($0)/\(manifestName)` beside this file" }
+      files.error(.emptyFile, at: manifest, "this application has no stacks of its own", hint: hint)
     }
     return templates(manifest).compactMap { path in
       guard let template = files.document(at: path) else {

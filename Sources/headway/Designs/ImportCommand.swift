@@ -44,6 +44,7 @@ struct ImportCommand: ParsableCommand {
   var strict = false
 
   func run() throws {
+    let paths = paths.map(GraphPaths.design)
     var taken = TakenFiles(reading: paths)
     let delivery = try Delivery(to: output, sparing: &taken)
     var files: [DesignImport.File] = []

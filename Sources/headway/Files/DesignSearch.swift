@@ -55,7 +55,7 @@ struct DesignSearch {
   /// The manifest of a `cdk.out` stands for that folder, since each stage has a manifest of its own.
   private static func withStages(_ argument: String) -> String {
     guard GraphPaths.name(of: argument) == CloudAssembly.manifestName,
-      let bytes = try? InputFile.read(argument, limit: GraphInput.sizeLimit), CloudAssembly.hasStages(bytes)
+      let bytes = try? InputFile.read(argument, limit: GraphInput.sizeLimit), !CloudAssembly.stages(in: bytes).isEmpty
     else { return argument }
     let folder = GraphPaths.folder(of: argument)
     return folder.isEmpty ? "." : folder

@@ -1,6 +1,7 @@
 import Infrastructure
 import LabEngine
 import Results
+import SystemPackage
 
 /// The designs below some folders, found by their content. A file that another design reads is no design of its own.
 struct FolderScan {
@@ -40,7 +41,10 @@ struct FolderScan {
     loadTerraform(those(.terraformSource))
     load(those(.template))
     load(those(.stateMachine))
-    for file in all { add(file) }
+    let stacks = those(.template).compactMap { GraphPaths.real($0.path) } + covered.sorted()
+    for file in all { add(file, stacks: stacks) }
+    let read = covered.union(seen)
+    ignored.removeAll { read.contains(GraphPaths.place(of: $0)) }
     skipped.removeAll { covered.contains(GraphPaths.place(of: $0.path)) }
   }
 
@@ -55,7 +59,7 @@ struct FolderScan {
     let (files, repository) = (walk.files + walk.ignoredYAML, Repository(around: top, scanned: top))
     let kinds = workers.map(files.count) { Self.kind(of: files[$0], in: repository) }
     let all = zip(files, kinds).map { Candidate(path: $0, top: top, kind: $1 ?? .other) }
-    ignored += all.dropFirst(walk.files.count).filter { [.design, .overlay].contains($0.kind) }.map(\.path)
+    ignored += all.dropFirst(walk.files.count).filter { [.design, .overlay, .template].contains($0.kind) }.map(\.path)
     var found: [Candidate] = []
     for (file, kind) in zip(all.prefix(walk.files.count), kinds) {
       let isYAML = file.path.hasSuffix(".yaml")
@@ -75,6 +79,15 @@ struct FolderScan {
 
   /// Nil for a file that cannot be opened.
   private static func kind(of path: String, in repository: Repository) -> InputKind? {
+    // A file of this name is Headway's own, so it is an error if it cannot be opened.
+    if GraphPaths.name(of: path) != Infrastructure.overlayName {
+      do throws(Errno) {
+        guard try Stat(path).type == .regular else { return .other }
+      } catch {
+        let isDangling = [.noSuchFileOrDirectory, .tooManySymbolicLinkLevels].contains(error)
+        return isDangling ? .unsupported(reason: "the link leads nowhere", hint: nil) : nil
+      }
+    }
     if let real = GraphPaths.real(path), !repository.contains(real) {
       return .unsupported(reason: "the link leads out of the repository", hint: "name the file to check it")
     }
@@ -88,14 +101,15 @@ struct FolderScan {
     return places.count == 1 ? !GraphPaths.exists(places[0]) : !places.contains(where: covered.contains)
   }
 
-  private mutating func add(_ file: Candidate) {
+  /// - Parameter stacks: the real paths of the templates that were found or read.
+  private mutating func add(_ file: Candidate, stacks: [String]) {
     switch file.kind {
     case .design: designs[file.top]?.append(.file(path: file.path))
     case .unsupported(let reason, let hint): skipped.append(SkippedInput(path: file.path, reason: reason, hint: hint))
     case .cdkApplication(let output):
-      let folder = GraphPaths.folder(of: file.path) + output
-      guard ((try? GraphPaths.entries(of: folder)) ?? []).allSatisfy({ !$0.hasSuffix(".json") }) else { return }
-      let reason = "the CDK application has no `\(output)`"
+      let folder = GraphPaths.real(GraphPaths.folder(of: file.path) + output)
+      if let folder, stacks.contains(where: { $0.hasPrefix(folder + "/") }) { return }
+      let reason = "the CDK application has no stacks in `\(output)`"
       skipped.append(SkippedInput(path: file.path, reason: reason, hint: "run `cdk synth` first"))
     case .overlay, .template, .stateMachine, .terraformSource, .terraformPlan, .cdkAssembly, .other: break
     }

@@ -22,11 +22,16 @@ struct FolderWalk {
     let path = top.hasSuffix("/") ? String(top.dropLast()) : top
     // A cloud assembly is nearly always ignored, and has no rules.
     var open: [(path: String, rules: GitIgnore?)] = [(path, isAssembly ? nil : GitIgnore(named: top))]
+    var outputs: Set<String> = []
     while let (folder, rules) = open.popLast() {
       do throws(InputFile.Failure) {
         folders.append(folder.isEmpty ? "/" : folder)
         let names = try listing(folder.isEmpty ? "/" : folder)
-        let outputs = names.contains("cdk.json") ? Self.outputFolder(of: folder) : nil
+        if names.contains("cdk.json"), let (output, real) = Self.outputFolder(of: folder, below: top),
+          outputs.insert(real).inserted
+        {
+          open.append((output, nil))
+        }
         for name in names where name.utf8.first != UInt8(ascii: ".") {
           let path = "\(folder)/\(name)"
           let type = try GraphPaths.fileType(of: path)
@@ -36,7 +41,8 @@ struct FolderWalk {
           }
           if name == Regressions.folder || Self.dependencies.contains(name) { continue }
           if name.hasPrefix("asset."), rules == nil || names.contains(CloudAssembly.manifestName) { continue }
-          if name == Self.assemblyFolder || name == outputs {
+          if !outputs.isEmpty, GraphPaths.real(path).map(outputs.contains) == true { continue }
+          if name == Self.assemblyFolder {
             open.append((path, nil))
           } else if rules?.ignores(name, isFolder: true) == true || name == "vendor" && !Self.isOwn(path) {
             ignored.folders.append(path)
@@ -62,7 +68,7 @@ struct FolderWalk {
     }
   }
 
-  /// The `*.yaml` files among and near the top of what is ignored. Build folders are huge, so the search is bounded.
+  /// The YAML files among and near the top of what is ignored. Build folders are huge, so the search is bounded.
   var ignoredYAML: [String] {
     var (files, folders, next) = (ignored.files, ignored.folders, 0)
     while next < min(folders.count, 200) {
@@ -73,14 +79,19 @@ struct FolderWalk {
       }
       next += 1
     }
-    return Array(files.filter { $0.hasSuffix(".yaml") }.prefix(500))
+    return Array(files.filter { $0.hasSuffix(".yaml") || $0.hasSuffix(".yml") }.prefix(500))
   }
 
-  /// The first component of the folder that `cdk synth` writes to.
-  private static func outputFolder(of folder: String) -> String? {
-    let bytes = Repository(around: folder).read("cdk.json")
+  /// The folder that `cdk synth` has written to, which may be hidden, ignored, or elsewhere in the repository.
+  private static func outputFolder(of folder: String, below top: String) -> (path: String, real: String)? {
+    let repository = Repository(around: folder, scanned: top)
+    let bytes = repository.read("cdk.json")
     guard case .cdkApplication(let output) = InputKind(named: "cdk.json", read: { bytes ?? [] }) else { return nil }
-    return FilePath(output).lexicallyNormalized().components.first?.string
+    let path = ([folder] + GraphPaths.components(of: output)).joined(separator: "/")
+    guard let real = GraphPaths.real(path), repository.contains(real), GraphPaths.isFolder(real),
+      repository.place?.folder.hasPrefix(real + "/") == false
+    else { return nil }
+    return (path, real)
   }
 
   /// True for a `vendor` folder that is a service of that name. Package managers put no such files at its top.

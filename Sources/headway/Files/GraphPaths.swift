@@ -113,6 +113,19 @@ enum GraphPaths {
     }
   }
 
+  /// The manifest, for a folder that `cdk synth` wrote; that of its stage if this is all it has. Else the path itself.
+  static func design(at path: String) -> String {
+    let folder = path.hasSuffix("/") ? path : path + "/"
+    let manifest = folder + CloudAssembly.manifestName
+    guard !path.isEmpty, let bytes = try? InputFile.read(manifest, limit: GraphInput.sizeLimit) else { return path }
+    let stages = CloudAssembly.stages(in: bytes)
+    guard CloudAssembly.templates(in: bytes).isEmpty else { return manifest }
+    guard stages.count == 1, !stages[0].contains("/"), stages[0] != ".." else {
+      return stages.isEmpty ? path : manifest
+    }
+    return "\(folder)\(stages[0])/\(CloudAssembly.manifestName)"
+  }
+
   /// Without links, and absolute; nil for a path that leads nowhere.
   static func real(_ path: String) -> String? {
     guard let real = realpath(path, nil) else { return nil }

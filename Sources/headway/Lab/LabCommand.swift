@@ -167,7 +167,7 @@ struct LabCommand: ParsableCommand {
   /// Nil for the gallery.
   private func chosenPath() throws(CommandFailure) -> String? {
     // A saved run has its design with it; the graph beside it is how `check` names the file to open.
-    if let path = sessions.savedRun ?? path { return path }
+    if let path = sessions.savedRun ?? path.map(GraphPaths.design) { return path }
     if sessions.resume {
       guard let latest = SessionFolder()?.latest else { throw .cannot("there is no session to resume") }
       return latest

@@ -1,5 +1,6 @@
 import Checking
 import Documents
+import Infrastructure
 import Interchange
 import LabEngine
 import LogBench
@@ -130,7 +131,13 @@ struct SavedRuns {
   }
 
   /// True for what names a run and no graph: a file or a token.
-  static func isSaved(_ path: String) -> Bool { path.hasSuffix(".json") || RunToken.isToken(path) }
+  static func isSaved(_ path: String) -> Bool {
+    guard path.hasSuffix(".json") else { return RunToken.isToken(path) }
+    let kind = try? InputKind(named: GraphPaths.name(of: path)) {
+      try InputFile.read(path, limit: GraphInput.sizeLimit)
+    }
+    return ![.template, .stateMachine, .terraformPlan, .cdkAssembly].contains(kind)
+  }
 
   /// What a saved run consists of: the bytes of its file, or those that a token holds.
   static func bytes(_ path: String) throws(CommandFailure) -> [UInt8] {

@@ -188,6 +188,12 @@ struct FolderScanTests {
     #expect(try Program.run(["lint", "."], in: folder.url).status == 2)
   }
 
+  @Test func `a link to a folder is mentioned unless the scan reads that folder anyway`() throws {
+    let folder = try Self.repository(["open/t.yaml": Self.template, ".hidden/t.yaml": Self.template])
+    #expect(symlink("open", folder.url.path + "/a") == 0 && symlink(".hidden", folder.url.path + "/b") == 0)
+    #expect(DesignSearch([folder.url.path]).scan.leftOut.map(GraphPaths.name) == ["b"])
+  }
+
   @Test func `a stack finds the exports of the others`() throws {
     let folder = try Self.repository([
       "cdk.out/manifest.json": Self.manifest(stacks: ["Readers", "Queues"]),

@@ -54,8 +54,8 @@ struct FolderScan {
     let walk = FolderWalk(top, listing: listing)
     designs[top] = walk.failures.map { .failure(path: $0.path, message: $0.message) }
     visited += walk.folders + walk.folders.map { $0 + "/.gitignore" } + walk.files
-    let real = GraphPaths.real(top) ?? top
-    leftOut += walk.links.filter { !((GraphPaths.real($0) ?? "") + "/").hasPrefix(real + "/") }
+    let walked = walk.links.isEmpty ? [] : Set(walk.folders.compactMap(GraphPaths.real))
+    leftOut += walk.links.filter { !walked.contains(GraphPaths.real($0) ?? "") }
     let (files, repository) = (walk.files + walk.ignoredYAML, Repository(around: top, scanned: top))
     let kinds = workers.map(files.count) { Self.kind(of: files[$0], in: repository) }
     let all = zip(files, kinds).map { Candidate(path: $0, top: top, kind: $1 ?? .other) }

@@ -26,11 +26,11 @@ extension PlatformDesign {
     let redriven = Set(
       channels.pairs.filter { $0.value["product"]?.text == "sqs" || $0.value["product"]?.text == "sqs_fifo" }.compactMap
       { $0.value["dlq"]?.text })
-    let undelivered = Set(undelivered.map(\.name))
+    let rejected = Set(undelivered.map(\.name))
     let read = Set(
       (nodes.pairs.map(\.value) + overlay.root.all("nodes")).flatMap { $0.everything(named: "trigger") }
         .flatMap { $0.texts + $0.all().flatMap { $0.entries().map(\.name) } })
-    let readers = parked.isEmpty && undelivered.isEmpty ? [:] : occasionalReaders()
+    let readers = parked.isEmpty && rejected.isEmpty ? [:] : occasionalReaders()
     let names = catalog.outputs.keys.sorted().filter { $0.pieces("/").last?.lowercased().contains("name") == true }
     let passed = catalog.handedOver + names.compactMap { catalog.outputs[$0] }
     let handedOver = Set(catalog.declared(Item.nothing.list(passed), .queue).map(\.id))
@@ -41,7 +41,7 @@ extension PlatformDesign {
       if let found, found.watch == .certain, parked.contains(name) || channels[name]?["dlq"] == nil {
         change(name, ["redrive": found.alarm.key.word("the alarm \(found.alarm.name)")])
       }
-      guard parked.contains(name) || undelivered.contains(name), !read.contains(name),
+      guard parked.contains(name) || rejected.contains(name), !read.contains(name),
         channels[name]?["redrive"] ?? overlay.entry("channels", channel)?["redrive"] == nil
       else { continue }
       if let found { note(found.watch, of: found.alarm, on: name) }

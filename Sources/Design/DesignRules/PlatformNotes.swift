@@ -18,6 +18,8 @@ extension ImportedDesign {
         + [overtaken(channel)].compactMap { $0 } + readers.compactMap(newExecution)
         + readers.compactMap { LeaseTooShort.note(on: $0, in: self) }
     } + late + PoisonWithoutParking.retriesForever(self, isWatched: true)
+      + ParkedWithoutOwner.unwatched(self, isReadElsewhere: true) + ImpatientCaller.slowRoutes(self, isCeiling: true)
+      + VanishingDeadLetters.expiringFirst(self, isAmple: true)
   }
 
   private func unknownSettings(_ reading: Consumption) -> Finding? {

@@ -7,7 +7,7 @@ struct Alarms {
   enum Watch: Comparable {
     /// Its metric does not count dead letters.
     case blind
-    /// Its dimension is not known, so it may watch this resource or another.
+    /// Its dimension is not known, so it may watch this resource or another; or only some deployments have it.
     case possible
     /// It has no action, or its actions are off.
     case silent
@@ -34,7 +34,7 @@ struct Alarms {
       || catalog.all("AWS::Events::Rule").contains {
         files.object($0.values["EventPattern"])?.texts.contains("aws.cloudwatch") == true
       }
-    for alarm in catalog.resources where alarm.kind == .other && Self.isAlarm(alarm.type) {
+    for alarm in catalog.resources + catalog.optionalAlarms where alarm.kind == .other && Self.isAlarm(alarm.type) {
       let dimensions = alarm.key.list(alarm.values.everything(named: "Dimensions"))
       let scope =
         dimensions.children.isEmpty ? alarm.values.without("AlarmActions", "OKActions", "OkActions") : dimensions
@@ -46,7 +46,7 @@ struct Alarms {
     }
   }
 
-  private static func isAlarm(_ type: String) -> Bool {
+  static func isAlarm(_ type: String) -> Bool {
     type == "AWS::CloudWatch::Alarm"
       || !type.hasPrefix("AWS::") && !type.hasPrefix("aws_") && monitors.contains { type.lowercased().contains($0) }
   }
@@ -57,7 +57,7 @@ struct Alarms {
   func watch(onDeadLettersIn channel: Resource, isRedriven: Bool) -> (alarm: Resource, watch: Watch)? {
     let own = (named[channel.id] ?? []).map { alarm -> (alarm: Resource, watch: Watch) in
       let isBlind = isRedriven && mentions(alarm, Self.trafficMetrics) && !mentions(alarm, Self.depthMetrics)
-      return (alarm, isBlind ? .blind : notifies(alarm) ? .certain : .silent)
+      return (alarm, isBlind ? .blind : alarm.key.origin == .guess ? .possible : notifies(alarm) ? .certain : .silent)
     }
     let other = vague.first { channel.kind == .queue && mentions($0, Self.depthMetrics + ["aws.sqs."]) }
     return (own + [other].compactMap { $0.map { ($0, .possible) } }).max { $0.watch < $1.watch }
@@ -70,6 +70,14 @@ struct Alarms {
         let spaces = alarm.values.everything(named: "Namespace").flatMap(\.texts)
         return spaces.contains { $0 == "AWS/Lambda" || !$0.hasPrefix("AWS/") }
       }
+  }
+
+  /// An alarm that tells somebody when the function fails: its own, or one that may be on all functions.
+  func onErrors(of function: Resource) -> Resource? {
+    let all = vague.filter { mentions($0, ["AWS/Lambda", "aws.lambda."]) }
+    return ((named[function.id] ?? []) + all).first {
+      notifies($0) && mentions($0, ["Errors", "AsyncEventsDropped", "aws.lambda.errors"])
+    }
   }
 
   /// True if an alarm tells when the reader of a stream falls behind. `resource` is either of the two.

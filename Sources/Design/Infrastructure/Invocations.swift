@@ -5,6 +5,8 @@ import GraphFile
 enum Invocation: Equatable {
   /// The event is work: nothing else has its content.
   case work
+  /// The event names an object, which stays in its bucket.
+  case object
   /// A schedule. A rare one fires at most twice a day, or is not known.
   case tick(isRare: Bool)
   /// Logs, or a notification about the system itself. `topic` is set if others could publish work there too.
@@ -34,6 +36,10 @@ enum Invocation: Equatable {
   /// For an EventBridge event pattern.
   init(pattern: Item) {
     let sources = pattern["source"]?.texts ?? []
+    guard sources != ["aws.s3"] || pattern["detail-type"]?.texts != ["Object Created"] else {
+      self = .object
+      return
+    }
     self = !sources.isEmpty && sources.allSatisfy(Self.monitoringSources.contains) ? .monitoring(topic: nil) : .work
   }
 }
@@ -49,16 +55,20 @@ extension PlatformDesign {
     let alarmTopics = alarms.topics.union(tokens)
     let quiet = Set(catalog.resources.filter { alarmTopics.contains($0.id) }.map(\.name))
     func isWork(_ invocation: Invocation) -> Bool {
-      guard case .monitoring(let topic?) = invocation else { return invocation == .work }
+      guard case .monitoring(let topic?) = invocation else { return invocation == .work || invocation == .object }
       let isNamedSo = topic.nameWords.contains { ["alarm", "alarms", "alert", "alerts"].contains($0) }
       // Whatever a function publishes to the topic of the alarms is an alarm too.
       return !quiet.contains(topic) && (!isNamedSo || written.contains(topic))
     }
     for function in workers where function.kind == .function {
       let queue = function.name + ".async"
-      guard let causes = invocations[function.name], !causes.contains(where: isWork), !written.contains(queue),
-        let own = channels[queue], own["dlq"] == nil
+      guard let causes = invocations[function.name], !written.contains(queue), let own = channels[queue],
+        own["dlq"] == nil
       else { continue }
+      guard !causes.contains(where: isWork) else {
+        if causes.allSatisfy({ $0 == .object || !isWork($0) }) { excuseWatchedObjects(of: function, alarms) }
+        continue
+      }
       let isScheduled = causes.allSatisfy { if case .tick = $0 { true } else { false } }
       change(queue, ["redrive": function.key.word(isScheduled ? "its next run" : "nobody, for monitoring").guessed])
       guard !isScheduled || !causes.contains(.tick(isRare: false)), !alarms.mayWatch(function) else { continue }
@@ -68,5 +78,19 @@ extension PlatformDesign {
           : "`\(function.name)` gets logs or notifications and has no alarm: those on which it fails are discarded",
         at: function.key, hint: "add an alarm (\(word(.alarm, at: function.key))) on its `Errors`")
     }
+  }
+
+  /// A discarded event of a bucket is not lost for good if an alarm tells of the failure: its object is still there.
+  private func excuseWatchedObjects(of function: Resource, _ alarms: Alarms) {
+    // The mark would also excuse a guessed effect that can happen twice.
+    let hasEffect = nodes[function.name]?.all("do").contains { $0["effect"] != nil && $0["key"] == nil } == true
+    guard !overlay.hasGoals, !hasEffect, let alarm = alarms.onErrors(of: function) else { return }
+    change(function.name + ".async", ["redrive": alarm.key.word("the alarm \(alarm.name)").guessed])
+    files.caution(
+      "an event on which `\(function.name)` keeps failing is discarded: after the alarm `\(alarm.name)`, somebody has "
+        + "to find its object in the bucket",
+      at: function.key,
+      hint: "give the function a destination for failures: "
+        + PlatformSetting.failureDestination(in: format(of: function.key)))
   }
 }

@@ -82,7 +82,7 @@ extension PlatformDesign {
       read(channel(queue), by: target, option, at: key)
     case "S3":
       guard let bucket = source(values["Bucket"], .bucket, of: target) else { return }
-      subscribe(target, to: bucket, at: key)
+      subscribe(target, to: bucket, at: key, for: .object)
       if values["Filter"] == nil { unfiltered.insert(bucket) }
     case "EventBridgeRule", "CloudWatchEvent":
       route(values, to: target, at: key)
@@ -169,7 +169,7 @@ extension PlatformDesign {
     for entry in configuration.children.flatMap(\.children) {
       for (property, kind) in properties {
         guard let target = catalog.resolve(entry[property], kind) else { continue }
-        subscribe(target, to: topic, at: entry)
+        subscribe(target, to: topic, at: entry, for: .object)
         if !entry.entries().contains(where: { $0.name.hasPrefix("Filter") }) { unfiltered.insert(topic) }
       }
     }

@@ -32,7 +32,11 @@ extension PlatformDesign {
         .flatMap { $0.texts + $0.all().flatMap { $0.entries().map(\.name) } })
     let readers = parked.isEmpty && rejected.isEmpty ? [:] : occasionalReaders()
     let names = catalog.outputs.keys.sorted().filter { $0.pieces("/").last?.lowercased().contains("name") == true }
-    let passed = catalog.handedOver + names.compactMap { catalog.outputs[$0] }
+    let stored = catalog.all("AWS::SSM::Parameter", "aws_ssm_parameter").filter {
+      ($0.name + " " + ($0.values["Name"]?.text?.pieces("/").last ?? "")).nameWords.contains("name")
+    }
+    let passed =
+      catalog.handedOver + names.compactMap { catalog.outputs[$0] } + stored.compactMap { $0.values["Value"] }
     let handedOver = Set(catalog.declared(Item.nothing.list(passed), .queue).map(\.id))
     for channel in catalog.resources where channel.kind == .queue || channel.kind == .topic {
       let name = channel.name

@@ -25,6 +25,7 @@ final class TerraformSource {
   private var aliases: [(id: String, text: String)] = []
   /// The names and addresses of the blocks without instances.
   private var absent: [String] = []
+  private var optionalAlarms: [TerraformInstance] = []
   private var objects: [HCLObject] = []
   private var scopes: [TerraformScope] = []
 
@@ -77,6 +78,12 @@ final class TerraformSource {
       var items = reading.items
       catalog.handedOver += (outputs + unread.map(\.arguments)).map { items.item(of: $0) }
     }
+    catalog.optionalAlarms += optionalAlarms.map { alarm in
+      var items = reading.items
+      return Resource(
+        id: prefix + alarm.address, name: alarm.name, type: TerraformWords.types[alarm.type] ?? alarm.type,
+        key: alarm.block.key.guessed, values: TerraformWords.translated(items.item(of: alarm.arguments)))
+    }
     for object in objects { object.release() }
     for scope in scopes + [top] { scope.release() }
     (objects, scopes) = ([], [])
@@ -93,6 +100,7 @@ final class TerraformSource {
         // A resource called `this` would stand for all other resources of its module too.
         absent += block.labels.last == "this" && block.type != "module" ? [group.address] : [group.name, group.address]
       }
+      if instances.isEmpty { keepIfOptionalAlarm(block, in: scope) }
       for (instance, inner) in instances where !files.hasError {
         if let inner {
           collect(inner, download: download ?? (TerraformRoles.isLocal(block.source) ? nil : block), into: &found)
@@ -101,6 +109,17 @@ final class TerraformSource {
         }
       }
     }
+  }
+
+  private func keepIfOptionalAlarm(_ block: HCLBlock, in scope: TerraformScope) {
+    guard block.type == "resource", Alarms.isAlarm(TerraformWords.types[block.labels[0]] ?? block.labels[0]),
+      let count = block["count"].map(scope.evaluator.value), !count.inputs.isDisjoint(with: notes.defaulted)
+    else { return }
+    let group = scope.group(of: block)
+    optionalAlarms.append(
+      TerraformInstance(
+        block: block, address: group.address, name: group.name, group: group, isUncertain: true,
+        evaluator: scope.evaluator))
   }
 
   // MARK: Files and modules

@@ -77,7 +77,7 @@ struct PlatformNoiseTests {
   }
 
   @Test(arguments: [
-    ("19", "20", "error"), ("39", "20", "warning"), ("40", "20", "note"), ("120", "20", ""), ("!Ref P", "45", ""),
+    ("19", "20", "error"), ("24", "20", "warning"), ("25", "20", "note"), ("120", "20", ""), ("!Ref P", "45", ""),
     ("10", "!Ref P", ""),
   ])
   func `a visibility timeout is graded by its harm, and not if it is guessed`(
@@ -128,6 +128,7 @@ struct PlatformNoiseTests {
       Q: {Type: AWS::SQS::Queue, Properties: {RedrivePolicy: {deadLetterTargetArn: !GetAtt D.Arn}}}
       D: {Type: AWS::SQS::Queue, Properties: {QueueName: failed}}
     """
+  private static let reader = function("R", "Events: {E: {Type: SQS, Properties: {Queue: !Ref Q}}}")
   private static let depth = "MetricName: ApproximateNumberOfMessagesVisible"
 
   @Test(arguments: [
@@ -142,14 +143,14 @@ struct PlatformNoiseTests {
     ("AlarmActions: [a], \(depth), Dimensions: [Value: !GetAtt Q.QueueName]", true, ""),
   ])
   func `alarms on dead letters`(_ alarm: String, _ isReported: Bool, _ note: String) throws {
-    let templates = try read(Self.parked + Self.alarm(alarm))
+    let templates = try read(Self.parked + Self.alarm(alarm) + Self.reader)
     #expect(templates.told == (isReported ? ["HW104 warning t.yaml:4"] : []))
     #expect(templates.notes(note.isEmpty ? "`Bell`" : note) == (note.isEmpty ? [] : [5]))
   }
 
   @Test(arguments: [("FailedName", false), ("FailedUrl", true)])
   func `dead letters whose name is an output may have an alarm elsewhere`(_ output: String, _ isReported: Bool) throws {
-    let templates = try read(Self.parked + "\nOutputs: {\(output): {Value: !GetAtt D.QueueName}}")
+    let templates = try read(Self.parked + Self.reader + "\nOutputs: {\(output): {Value: !GetAtt D.QueueName}}")
     #expect(templates.told == (isReported ? ["HW104 warning t.yaml:4"] : []))
     #expect(templates.notes("gets its name") == (isReported ? [] : [4]))
   }
@@ -164,6 +165,10 @@ struct PlatformNoiseTests {
     let main = """
       resource "aws_sqs_queue" "d" { name = "failed" }
       resource "aws_sqs_queue" "q" { redrive_policy = jsonencode({ deadLetterTargetArn = aws_sqs_queue.d.arn }) }
+      resource "aws_lambda_event_source_mapping" "m" {
+        event_source_arn = aws_sqs_queue.q.arn
+        function_name    = "reader"
+      }
 
       """
     #expect(try Templates("m.tf", in: ["m.tf": main + more]).told == (isReported ? ["HW104 warning m.tf:1"] : []))
@@ -187,7 +192,7 @@ struct PlatformNoiseTests {
   @Test(arguments: [("sqs:StartMessageMoveTask", []), ("sqs:*", ["HW104 warning t.yaml:4"])])
   func `a function that redrives dead letters owns them`(_ action: String, _ told: [String]) throws {
     let policy = "Policies: [Statement: [{Action: '\(action)', Resource: !GetAtt D.Arn}]]"
-    #expect(try read(Self.parked + Self.function("F", policy)).told == told)
+    #expect(try read(Self.parked + Self.function("F", policy) + Self.reader).told == told)
   }
 
   @Test(arguments: [

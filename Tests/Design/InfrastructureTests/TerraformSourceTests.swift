@@ -55,7 +55,7 @@ struct TerraformSourceTests {
   @Test(
     arguments: [
       ([:], []), (["terraform.tfvars": "\nhidden = 10"], ["HW106 error terraform.tfvars:2"]),
-      (["terraform.tfvars": "hidden = 10", "a.auto.tfvars": "hidden = 30"], ["HW106 warning a.auto.tfvars:1"]),
+      (["terraform.tfvars": "hidden = 10", "a.auto.tfvars": "hidden = 22"], ["HW106 warning a.auto.tfvars:1"]),
       (["terraform.tfvars.json": "{\n\"hidden\": 10}"], ["HW106 error terraform.tfvars.json:2"]),
       (["p.tfvars": "hidden = 10", "headway.yaml": "from: [main.tf, p.tfvars]"], ["HW106 error p.tfvars:1"]),
       (

@@ -98,7 +98,7 @@ enum DualWrite: Rule {
     let writes = steps.filter { design.isWrite($0) && counts($0) }
     let messages = steps.filter { design.graph[$0].isMessage }
     // What is committed with a partner of the other kind has what it needs.
-    let tiedWrites = Set(writes.compactMap { design.index[$0].transaction })
+    let tiedWrites = Set(steps.filter(design.isWrite).compactMap { design.index[$0].transaction })
     let tiedMessages = Set(messages.compactMap { design.index[$0].transaction })
     let looseMessages = messages.filter { design.index[$0].transaction.map { !tiedWrites.contains($0) } ?? true }
     let looseWrites = writes.filter { design.index[$0].transaction.map { !tiedMessages.contains($0) } ?? true }

@@ -16,7 +16,9 @@ enum ImpatientCaller: Rule {
     onPlatform: .init(
       what: """
         Only API routes are checked. It is a warning if the timeout of a function exceeds that of the route that \
-        calls it, except for 30 s against 29 s. Functions that get their timeout from one line share one finding.
+        calls it, except for 30 s against 29 s. Functions that get their timeout from one line share one finding. \
+        A timeout of 5 minutes or more, or one that three functions have, is taken for a ceiling. It gives a note, \
+        unless the function sends, calls or has an effect that a second request would repeat.
         """, isReproducible: false,
       why: """
         API Gateway answers with an error after 29 s (30 s for an HTTP API), but does not stop the \
@@ -68,8 +70,14 @@ enum ImpatientCaller: Rule {
 
   static func findings(in design: Design) -> [Finding] { calls(in: design) + ownSteps(in: design) }
 
-  static func findings(onPlatform imported: ImportedDesign) -> [Finding] {
+  static func findings(onPlatform imported: ImportedDesign) -> [Finding] { slowRoutes(imported, isCeiling: false) }
+
+  /// - Parameter isCeiling: selects the functions that are safe to repeat and have a very long or common timeout.
+  ///   It says nothing about how long one of them runs, so a note is enough.
+  static func slowRoutes(_ imported: ImportedDesign, isCeiling: Bool) -> [Finding] {
     let graph = imported.graph
+    let alike = Dictionary(grouping: graph.nodes.compactMap { imported.runtime(of: $0)?.length }) { $0 }
+    let unsafe = Set(graph.stepIDs.filter { isUnsafe($0, imported.design) }.map { imported.design.node(of: $0).name })
     let all = graph.stepIDs.filter(imported.isFromOutside).compactMap { step -> Finding? in
       guard case .call(let call) = graph[step].verb, call.isAwaited,
         let runtime = imported.runtime(of: graph[call.target]), runtime.length > call.timeout
@@ -77,6 +85,8 @@ enum ImpatientCaller: Rule {
       // 30 s against 29 s is the usual way to say "as long as the API waits".
       if call.timeout >= .seconds(29), runtime.length <= .seconds(30) { return nil }
       let name = graph[call.target].name
+      let isCommon = runtime.length >= .seconds(300) || alike[runtime.length, default: []].count >= 3
+      guard (isCommon && !imported.hasGoals && !unsafe.contains(name)) == isCeiling else { return nil }
       return Finding(
         name,
         "`\(name)` may run for \(runtime.words), and its API times out after \(imported.words(call.timeout)): the "
@@ -97,6 +107,13 @@ enum ImpatientCaller: Rule {
       }
       return finding
     }
+  }
+
+  /// True for a step that a repeated request does twice. A table's change event follows its write, and does not count.
+  private static func isUnsafe(_ step: StepID, _ design: Design) -> Bool {
+    let own = design.graph[step]
+    return own.isCall || own.isMessage && design.index[step].transaction == nil
+      || own.verb.ownEffect != nil && own.verb.key == nil && !own.isMessage && !design.isWrite(step)
   }
 
   private static func ownSteps(in design: Design) -> [Finding] {

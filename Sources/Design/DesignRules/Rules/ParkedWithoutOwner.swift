@@ -11,7 +11,8 @@ enum ParkedWithoutOwner: Rule {
     onPlatform: .init(
       what: """
         A warning if the dead-letter queue of a queue, function, stream, rule or subscription has neither a consumer \
-        nor an alarm. An alarm without an action, or one whose queue is not known, gives a note instead.
+        nor an alarm. An alarm without an action, or one whose queue is not known, gives a note instead. So does a \
+        queue that nothing in these files reads, because its alarm is usually declared with its consumer.
         """,
       why: """
         Nothing in AWS reports that a dead-letter queue has messages, and it deletes them after 14 days at the latest. \
@@ -64,15 +65,21 @@ enum ParkedWithoutOwner: Rule {
     }
   }
 
-  static func findings(onPlatform imported: ImportedDesign) -> [Finding] {
+  static func findings(onPlatform imported: ImportedDesign) -> [Finding] { unwatched(imported, isReadElsewhere: false) }
+
+  /// - Parameter isReadElsewhere: selects the queues whose consumers, and so perhaps alarms, are in other files.
+  static func unwatched(_ imported: ImportedDesign, isReadElsewhere: Bool) -> [Finding] {
     let (graph, index) = (imported.graph, imported.index)
     return graph.channelIDs.filter(imported.isConfigured).compactMap { id in
       let (name, sources) = (graph[id].name, index.channels(parkingIn: id))
       guard sources.contains(where: { graph[$0].redrive == nil }),
         ([id] + index.subscribers(of: id)).allSatisfy({ graph[$0].redrive == nil && index.consumers(of: $0).isEmpty })
       else { return nil }
+      let isUnread = !imported.hasGoals && sources.allSatisfy { index.consumers(of: $0).isEmpty }
+      guard isUnread == isReadElsewhere else { return nil }
+      let scope = isUnread ? " here, but their queue is read outside of these files" : ""
       return Finding(
-        name, "the dead letters in `\(name)` have no consumer and no alarm", at: .channel(id),
+        name, "the dead letters in `\(name)` have no consumer and no alarm\(scope)", at: .channel(id),
         names: sources.map { graph[$0].name },
         fix: graph[id].kind == .queue
           ? PlatformSetting.alarmAdvice(on: name, in: imported.format(at: .channel(id)))

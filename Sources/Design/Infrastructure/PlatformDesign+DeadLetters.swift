@@ -29,7 +29,7 @@ extension PlatformDesign {
     let rejected = Set(undelivered.map(\.name))
     let read = Set(
       (nodes.pairs.map(\.value) + overlay.root.all("nodes")).flatMap { $0.everything(named: "trigger") }
-        .flatMap { $0.texts + $0.all().flatMap { $0.entries().map(\.name) } })
+        .flatMap { $0.all() }.flatMap { $0.pairs?.map(\.name) ?? $0.texts })
     let readers = parked.isEmpty && rejected.isEmpty ? [:] : occasionalReaders()
     let names = catalog.outputs.keys.sorted().filter { $0.pieces("/").last?.lowercased().contains("name") == true }
     let stored = catalog.all("AWS::SSM::Parameter", "aws_ssm_parameter").filter {

@@ -94,4 +94,14 @@ struct PlatformGradeTests {
     let templates = try Templates("Resources:" + function + "\n" + stores)
     #expect(templates.told == (isDual ? ["HW201 guess t.yaml:2"] : []))
   }
+
+  @Test(arguments: [("DeadName", true), ("DeadUrl", false)])
+  func `the destination of a stream is not read by its function`(_ output: String, _ isNote: Bool) throws {
+    let failure = "MaximumRetryAttempts: 2, DestinationConfig: {OnFailure: {Destination: !GetAtt Dead.Arn}}"
+    let function = Self.function("F", "Events: {E: {Type: Kinesis, Properties: {Stream: s, \(failure)}}}")
+    let outputs = "\nOutputs: {\(output): {Value: !GetAtt Dead.QueueName}}"
+    let templates = try Templates("Resources:\n  Dead: {Type: AWS::SQS::Queue}" + function + outputs)
+    #expect(templates.told == (isNote ? [] : ["HW104 warning t.yaml:2"]))
+    #expect(templates.notes("gets its name") == (isNote ? [2] : []))
+  }
 }

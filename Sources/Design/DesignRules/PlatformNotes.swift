@@ -19,7 +19,6 @@ extension ImportedDesign {
         + readers.compactMap { LeaseTooShort.note(on: $0, in: self) }
     } + late + PoisonWithoutParking.retriesForever(self, isWatched: true)
       + ParkedWithoutOwner.unwatched(self, isReadElsewhere: true) + ImpatientCaller.slowRoutes(self, isCeiling: true)
-      + VanishingDeadLetters.expiringFirst(self, isAmple: true)
   }
 
   private func unknownSettings(_ reading: Consumption) -> Finding? {

@@ -72,14 +72,6 @@ struct PlatformGradeTests {
     #expect(templates.notes("its API times out") == (isNote ? [2] : []))
   }
 
-  @Test(arguments: [(259_200, true), (259_199, false)])
-  func `a retention of days outlasts most backlogs`(_ seconds: Int, _ isNote: Bool) throws {
-    let queues = Self.queues.replacing("Queue}", with: "Queue, Properties: {MessageRetentionPeriod: \(seconds)}}")
-    let templates = try Templates(queues)
-    #expect(templates.told == (isNote ? [] : ["LOST warning t.yaml:2"]))
-    #expect(templates.notes("keeps its age") == (isNote ? [2] : []))
-  }
-
   @Test(arguments: [
     ("S3WritePolicy: {BucketName: !Ref B}", false), ("SQSSendMessagePolicy: {QueueName: !Ref Q}", true),
   ])

@@ -77,7 +77,7 @@ struct PlatformNoiseTests {
   }
 
   @Test(arguments: [
-    ("19", "20", "error"), ("24", "20", "warning"), ("25", "20", "note"), ("120", "20", ""), ("!Ref P", "45", ""),
+    ("19", "20", "error"), ("39", "20", "warning"), ("40", "20", "note"), ("120", "20", ""), ("!Ref P", "45", ""),
     ("10", "!Ref P", ""),
   ])
   func `a visibility timeout is graded by its harm, and not if it is guessed`(

@@ -20,8 +20,7 @@ enum LeaseTooShort: Rule {
         Only SQS queues that trigger a function are checked. It is an error if the visibility timeout is shorter than \
         the function's timeout, because Lambda rejects such a mapping. AWS recommends six times the function's \
         timeout, plus the batching window. Less than that is a warning if the queue has the default, or less than \
-        1.25 times the timeout plus the window; else it is a note. A visibility timeout that is not known is not \
-        judged.
+        twice the timeout plus the window; else it is a note. A visibility timeout that is not known is not judged.
         """, isReproducible: false,
       why: """
         The visibility timeout runs from the moment that Lambda receives a message: during the batching window, while \
@@ -102,7 +101,7 @@ enum LeaseTooShort: Rule {
     let isDefault = origin != .fact && origin != .guess
     let timeout = Place.node(imported.graph[reading.handler].node, key: "max_runtime")
     let isGuess = origin == .guess || imported.isGuess(timeout)
-    let isClose = isDefault && !isGuess || channel.lease * 4 < runtime.length * 5 + reading.reader.window * 4
+    let isClose = isDefault && !isGuess || channel.lease < runtime.length * 2 + reading.reader.window
     guard isClose || !isGuess else { return nil }
     let harm =
       isClose ? "a throttled or slow batch is delivered twice" : "a batch that is throttled for long is delivered twice"

@@ -16,8 +16,7 @@ enum VanishingDeadLetters: Rule {
     onPlatform: .init(
       what: """
         A warning with the code `LOST` if the dead-letter queue of a standard SQS queue has a shorter retention than \
-        that queue; a note if it is set to 3 days or more. Equal retentions are reported only once an overlay has \
-        `expect`, as in a graph file.
+        that queue. Equal retentions are reported only once an overlay has `expect`, as in a graph file.
         """,
       why: """
         A message of a standard queue keeps its age when SQS moves it. After a backlog, it can be older than the \
@@ -62,11 +61,7 @@ enum VanishingDeadLetters: Rule {
   }
 
   static func findings(onPlatform imported: ImportedDesign) -> [Finding] {
-    imported.hasGoals ? findings(in: imported.design) : expiringFirst(imported, isAmple: false)
-  }
-
-  /// - Parameter isAmple: selects the retentions that somebody set to 3 days or more, which few backlogs outlast.
-  static func expiringFirst(_ imported: ImportedDesign, isAmple: Bool) -> [Finding] {
+    guard !imported.hasGoals else { return findings(in: imported.design) }
     let graph = imported.graph
     func retention(of id: ChannelID) -> SimDuration? {
       let isKnown = imported.isConfigured(id) && !imported.isGuess(.channel(id, key: "retention"))
@@ -80,7 +75,6 @@ enum VanishingDeadLetters: Rule {
       else { return nil }
       let (source, dead) = (graph[id].name, graph[parked].name)
       let isDefault = imported.sources.origin(at: ["channels", dead, "retention"]) != .fact
-      guard (!isDefault && kept >= .seconds(3 * 86_400)) == isAmple else { return nil }
       return Finding(
         dead,
         "`\(dead)` keeps a message for \(kept.words)\(isDefault ? " (the default)" : ""), and `\(source)` for "

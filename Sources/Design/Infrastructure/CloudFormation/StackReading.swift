@@ -42,6 +42,8 @@ struct StackReading {
     for (pair, _) in entries where isCDK { uses[withoutHash(pair.name), default: 0] += 1 }
     for (pair, intrinsics) in entries where files.spend(20, at: pair.key) {
       guard let type = pair.value["Type"]?.text else {
+        // The reader of serverless.yml has reported this include.
+        if pair.name == "$ref", files.formats.last?.format == .serverless { continue }
         files.unread(
           "\(pair.key.kindText) is not read: it has no `Type`", at: pair.key,
           hint: "each entry of `Resources` needs a `Type`, such as `AWS::SQS::Queue`")

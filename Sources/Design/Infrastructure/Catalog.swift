@@ -25,7 +25,7 @@ struct Catalog {
   var groups = TerraformGroups()
   /// The values that a Terraform root passes to what is not read: the inputs of such modules, and names in its outputs.
   var handedOver: [Item] = []
-  /// The alarms that a variable's default switches off. Production usually sets that variable.
+  /// The alarms that a default or an assumed stage switches off. Production usually has them.
   var optionalAlarms: [Resource] = []
   private var positions: [String: Int] = [:]
   private var deployedNames: [String: [Int]] = [:]

@@ -1,3 +1,4 @@
+import Results
 import Testing
 
 /// Method: pairs of small inputs that differ in the one thing that makes a warning a note.
@@ -49,6 +50,25 @@ struct PlatformGradeTests {
     let templates = try Templates("main.tf", in: ["main.tf": text])
     #expect(templates.told == (isNote ? [] : ["HW104 warning main.tf:1"]))
     #expect(templates.notes("guess: the alarm `bell`") == (isNote ? [2] : []))
+  }
+
+  @Test(arguments: [("", true), ("parameters: {Stage: dev}", false)])
+  func `an alarm of another stage may exist`(_ answer: String, _ isNote: Bool) throws {
+    let rest = """
+
+        Bell: {Type: AWS::CloudWatch::Alarm, Condition: Live, Properties: {Dimensions: [Value: !GetAtt Dead.QueueName]}}
+      Parameters: {Stage: {Type: String, Default: dev}}
+      Conditions: {Live: !Equals [!Ref Stage, prod]}
+      """
+    let templates = try Templates(Self.queues + Self.reader + rest, and: ["headway.yaml": "from: t.yaml\n" + answer])
+    #expect(templates.told == (isNote ? [] : ["HW104 warning t.yaml:2"]))
+  }
+
+  @Test(arguments: [(1, "goes to the dead-letter queue"), (2, "is delivered twice")])
+  func `a slow batch is repeated only if a delivery is left`(_ count: Int, _ harm: String) throws {
+    let queues = Self.queues.replacing("Dead.Arn", with: "Dead.Arn, maxReceiveCount: \(count)")
+    let templates = try Templates(queues + Self.reader.replacing("Events", with: "Timeout: 20, Events"))
+    #expect(templates.report.findings.contains { $0.message.hasSuffix("slow batch " + harm) })
   }
 
   @Test(arguments: [

@@ -66,7 +66,8 @@ struct StepGuessTests {
 
   @Test(arguments: [
     ("ChargeCard", true), ("SendWelcomeEmail", true), ("PaymentProcessor", true), ("BookFlight", true),
-    ("RefundLambda", true), ("ChargeAndSave", true), ("GetPaymentStatus", false), ("UpdateUserEmail", false),
+    ("RefundLambda", true), ("ChargeAndSave", true), ("GetPaymentStatus", false), ("PersistEmail", false),
+    ("UpdateUserEmail", false),
     ("ValidateRefund", false), ("RefundStatusHandler", false), ("EmailBounceHandler", false), ("AddBook", false),
     ("PaymentEventsArchive", false), ("ReminderEmailFunction", true), ("InboundEmail", false),
   ])

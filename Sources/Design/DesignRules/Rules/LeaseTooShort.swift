@@ -103,8 +103,10 @@ enum LeaseTooShort: Rule {
     let isGuess = origin == .guess || imported.isGuess(timeout)
     let isClose = isDefault && !isGuess || channel.lease < runtime.length * 2 + reading.reader.window
     guard isClose || !isGuess else { return nil }
+    let isOnce = reading.limit.map { $0.deliveries == 1 && $0.then == .park } ?? false
     let harm =
-      isClose ? "a throttled or slow batch is delivered twice" : "a batch that is throttled for long is delivered twice"
+      (isClose ? "a throttled or slow batch " : "a batch that is throttled for long ")
+      + (isOnce ? "goes to the dead-letter queue" : "is delivered twice")
     var finding = Finding(
       channel.name,
       "`\(channel.name)` hides a message for \(imported.words(channel.lease, isDefault: isDefault)), and "

@@ -53,6 +53,11 @@ struct StackReading {
       let name = pair.value.at("Metadata", ServerlessFile.nameKey)?.text ?? short
       guard intrinsics.holds(pair.value["Condition"]) != false else {
         files.switchedOff.formUnion([prefix + name, prefix + name + ".async"])
+        if Alarms.isAlarm(type), !premises(of: pair.value, intrinsics).isEmpty {
+          let values = intrinsics.value(pair.value.at("Properties") ?? .nothing)
+          catalog.optionalAlarms.append(
+            Resource(id: scope + pair.name, name: prefix + name, type: type, key: pair.key.guessed, values: values))
+        }
         continue
       }
       var values = intrinsics.value(pair.value.at("Properties") ?? pair.key.map([:]))

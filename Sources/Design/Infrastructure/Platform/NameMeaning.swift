@@ -8,7 +8,7 @@ enum NameMeaning {
   private static let harmlessWords = """
     get list describe read fetch find query search lookup load check validate verify poll monitor update set save \
     store delete remove cancel log audit parse format render calculate sync export import index receive inbound \
-    incoming change add
+    incoming change add persist upsert
     """.pieces(" ")
   /// Nouns that make a name one of a report on the thing: `RefundStatusHandler` refunds nothing.
   private static let reportWords = """

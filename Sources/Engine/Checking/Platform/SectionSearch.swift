@@ -32,7 +32,7 @@ struct SectionSearch: Sendable {
   init?(_ loaded: LoadedGraph, _ deployment: Deployment, _ options: CheckOptions) {
     guard let hasGoals = loaded.decoded.platform?.hasGoals, let graph = loaded.graph,
       graph.nodes.count + graph.channels.count > Self.mostWhole,
-      options.faults == 1, options.seeds == 0, !options.isExhaustive, options.mostActions != .max,
+      options.isUsualSearch,
       let sections = DesignSections(loaded.decoded, extent: hasGoals ? .affected : .local)
     else { return nil }
     (self.loaded, self.deployment, self.options) = (loaded, deployment, options)
@@ -47,7 +47,9 @@ struct SectionSearch: Sendable {
       parts: [.search], isComplete: true, leavesOutRounds: false, represented: 0, runs: 0,
       states: StateHashes(values: []), observed: [], coverage: SearchCoverage(deployment.graph), found: [])
     var reached: Set<String> = []
-    let jobs = jobs(for: findings).filter { share.takes($0.position + 1) }
+    let all = jobs(for: findings)
+    let jobs = all.filter { share.takes($0.position + 1) }
+    let mostSteps = loaded.evidenceSteps(options) / max(1, all.count)
     var rest = jobs[...]
     while let first = rest.first {
       // Small sections run side by side; a large one shares its faults among the crew.
@@ -59,8 +61,8 @@ struct SectionSearch: Sendable {
       rest = rest.dropFirst(batch.count)
       let results =
         batch.count == 1
-        ? [search(first, crew: crew) { progress(jobs.count == 1 ? $0 : status) }]
-        : crew.map(batch.count) { search(batch[$0], crew: OneByOne()) { _ in progress(status) } }
+        ? [search(first, mostSteps, crew: crew) { progress(jobs.count == 1 ? $0 : status) }]
+        : crew.map(batch.count) { search(batch[$0], mostSteps, crew: OneByOne()) { _ in progress(status) } }
       for result in results {
         add(result.slice, of: result.graph, to: &whole)
         reached.formUnion(result.reached)
@@ -111,9 +113,11 @@ struct SectionSearch: Sendable {
     }
   }
 
-  private func search(_ job: Job, crew: any Crew, _ progress: @escaping FaultSearch.Telling) -> Result {
+  private func search(_ job: Job, _ mostSteps: Int, crew: any Crew, _ progress: @escaping FaultSearch.Telling) -> Result
+  {
     let (section, deployment, load) = design(ofSection: job.position)
     var search = WholeSearch(deployment: deployment, options: options, crew: crew)
+    search.mostSteps = mostSteps
     // An outcome does not tell the order of work, so a fault that only reorders would not be repeated on other ways.
     let mostRepeated = deployment.graph.expectations.ordered.isEmpty ? Self.mostRepeatedActions : .max
     search.scope = FaultScope(
@@ -154,6 +158,21 @@ struct SectionSearch: Sendable {
     whole.found += slice.found
     whole.observed += slice.observed
     whole.coverage.merge(slice.coverage, of: section, into: deployment.graph)
+  }
+}
+
+extension CheckOptions {
+  fileprivate var isUsualSearch: Bool { faults == 1 && seeds == 0 && !isExhaustive && mostActions != .max }
+}
+
+extension LoadedGraph {
+  /// The bound on the search of a template without expectations, whose runs only demonstrate findings and cannot change
+  /// the verdict. A state machine in a file of its own is all that the user asked about, so it has no bound.
+  func evidenceSteps(_ options: CheckOptions) -> Int {
+    guard let reading = decoded.platform, !reading.hasGoals, options.isUsualSearch,
+      reading.summary.formats != [.statesLanguage]
+    else { return .max }
+    return 600_000
   }
 }
 

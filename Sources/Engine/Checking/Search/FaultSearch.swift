@@ -31,6 +31,8 @@ struct FaultSearch {
   var share = Share.everything
   /// As `CheckOptions.mostActions`.
   var mostActions = Int.max
+  /// Where runs are only evidence: the sum of their lengths after which no further batch is begun.
+  var mostSteps = Int.max
   /// The faults to try, by site; nil for all.
   var onlySites: Set<NamedFault.Site>?
   /// Nil unless the design is a section of a larger one.
@@ -131,7 +133,7 @@ struct FaultSearch {
     var ways = BranchVariations(hasRows: deployment.hasRows)
     var number = 0
     var hasUntried = false
-    while isComplete, let plan = ways.next() {
+    while isComplete, tally.steps < mostSteps, let plan = ways.next() {
       if let way = calmRun(plan, number, &ways, progress) {
         if depth > 0, isComplete { tryFaults(on: way, limit, progress) }
       } else {
@@ -327,7 +329,7 @@ struct FaultSearch {
       reportedFindings = tally.found.count
       onFindings(findings)
     }
-    return tally.isComplete
+    return tally.isComplete && tally.steps < mostSteps
   }
 
   private func status(after done: Int, on way: Way) -> Results.Progress {

@@ -97,6 +97,7 @@ extension Lab {
       (part.search, searched) = search.run(share, findings: part.rest?.findings, crew: crew, progress)
     } else if part.isWhole, options.isSearch {
       var search = WholeSearch(deployment: deployment, options: options, crew: crew, share: share)
+      search.mostSteps = loaded.evidenceSteps(options)
       let untraced = SearchSummary(deployment: deployment, loaded: loaded, options: options, isTraced: false)
       if let onFindings { search.onFindings = { onFindings.receive($0.map(untraced.violation)) } }
       let result = search.run(progress)

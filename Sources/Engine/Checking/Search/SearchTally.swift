@@ -94,6 +94,8 @@ struct SearchTally: Sendable {
   }
 
   private(set) var runs = 0
+  /// The sum of the lengths of those runs.
+  private(set) var steps = 0
   var isComplete = true
   private(set) var observed: [AnomalyCode: Int] = [:]
   /// What some run came to of what some run has to.
@@ -124,6 +126,7 @@ struct SearchTally: Sendable {
 
   mutating func take(_ run: Run) {
     runs += 1
+    steps += run.steps
     count(run)
     for finding in Self.findings(in: run) { keep(finding) }
   }
@@ -175,6 +178,7 @@ struct SearchTally: Sendable {
       return finding
     }
     runs += other.runs
+    steps += other.steps
     isComplete = isComplete && other.isComplete
     for code in AnomalyCode.allCases {
       if let count = other.observed[code] { observed[code, default: 0] += count }

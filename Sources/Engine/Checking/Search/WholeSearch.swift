@@ -12,6 +12,8 @@ struct WholeSearch {
   let options: CheckOptions
   let crew: any Crew
   var share = Share.everything
+  /// As `FaultSearch.mostSteps`.
+  var mostSteps = Int.max
   /// Nil unless the design is a section of a larger one.
   var scope: FaultScope?
   /// As `FaultSearch.onFindings`, for the usual load.
@@ -71,7 +73,7 @@ struct WholeSearch {
     let load = scope?.load ?? deployment.graph.usualLoad(sharing: same)
     var search = FaultSearch(deployment, load: load, seed: options.run.seed, depth: options.faults, crew: crew)
     search.share = share
-    search.mostActions = options.mostActions
+    (search.mostActions, search.mostSteps) = (options.mostActions, mostSteps)
     (search.onlySites, search.scope) = (options.onlySites, scope)
     if same == nil { search.onFindings = onFindings }
     search.run(limit: options.stateLimit, progress: progress)

@@ -64,12 +64,12 @@ import Testing
   @Test(arguments: [".", "live/main.tf"])
   func aModuleAndItsNewFilesAreWatched(_ argument: String) throws {
     let folder = try Folder()
-    try folder.write("live/main.tf", "module \"m\" {\n  source = \"../shared\"\n}\n")
-    try folder.write("shared/a.tf", "resource \"aws_sqs_queue\" \"jobs\" {}\n")
+    try folder.write("live/main.tf", "module \"m\" {\n  source = \"../common\"\n}\n")
+    try folder.write("common/a.tf", "resource \"aws_sqs_queue\" \"jobs\" {}\n")
     let watched = try Watched(["check", argument, "--faults", "0", "--watch", "--format", "json"], in: folder)
     _ = watched.output(until: "\"verdict\"")
     try folder.write(
-      "shared/b.tf",
+      "common/b.tf",
       """
       resource "aws_lambda_function" "work" { timeout = 45 }
       resource "aws_lambda_event_source_mapping" "jobs" {
@@ -78,7 +78,7 @@ import Testing
       }
       """)
     #expect(watched.output(until: "may run for 45 s").contains("HW10"))
-    try folder.write("shared/a.tf", "resource \"aws_sqs_queue\" \"jobs\" { visibility_timeout_seconds = 41 }\n")
+    try folder.write("common/a.tf", "resource \"aws_sqs_queue\" \"jobs\" { visibility_timeout_seconds = 41 }\n")
     #expect(watched.output(until: "for 41 s").contains("HW10"))
     kill(watched.process.processIdentifier, SIGINT)
     watched.process.waitUntilExit()

@@ -12,7 +12,7 @@ extension LoadedGraph {
   public func part(with place: Edge.End) -> String? { decoded.source.part(withLine: lineInText(of: place))?.name }
 
   private func lineInText(of place: Edge.End) -> Int {
-    if let span = EditTarget(self)?.span(of: place) { return span.line }
+    if let span = PlatformReview(self)?.spanToEdit(place) { return span.line }
     return switch place {
     case .node(let node): decoded.sources.span(of: node).line
     case .channel(let channel): decoded.sources.span(of: channel).line

@@ -12,9 +12,9 @@ import Results
 /// An infrastructure template states no expectations. Until an overlay file adds some, simulated runs serve only as
 /// evidence for design rule findings. A finding that rests on an importer's guess is at most a warning.
 struct PlatformReview {
-  private let graph: Graph
-  private let sources: SourceMap
-  private let reading: PlatformReading
+  let graph: Graph
+  let sources: SourceMap
+  let reading: PlatformReading
 
   init?(_ loaded: LoadedGraph) {
     guard let graph = loaded.graph, let reading = loaded.decoded.platform else { return nil }

@@ -1,24 +1,15 @@
 import DesignRules
 import Documents
 import GraphFile
-import LabEngine
 import Primitives
 import ProgressGraph
 
-/// Finds the place that a user should edit to change a node or channel of an imported design.
-struct EditTarget {
-  private let graph: Graph
-  private let sources: SourceMap
-  private let reading: PlatformReading
-
-  init?(_ loaded: LoadedGraph) {
-    guard let graph = loaded.graph, let reading = loaded.decoded.platform else { return nil }
-    (self.graph, self.reading, sources) = (graph, reading, loaded.decoded.sources)
-  }
-
+extension PlatformReview {
+  /// The place that a user should edit to change a node or channel.
+  ///
   /// In this order: a property that the overlay overrides, a property that causes a finding, the entry in the overlay,
   /// the source of a guessed step, and the place of any other finding.
-  func span(of place: Edge.End) -> SourceSpan? {
+  func spanToEdit(_ place: Edge.End) -> SourceSpan? {
     let (section, name) =
       switch place {
       case .node(let node): ("nodes", graph[node].name)

@@ -35,7 +35,7 @@ public enum CloudAssembly {
         files.unread("the stack in \(path.kindText) is not read", at: path, hint: "run `cdk synth` again")
         return nil
       }
-      // A stack may be empty, unlike a template that somebody names.
+      // A stack may be empty, unlike a template that the user names.
       return template.entries("Resources").isEmpty ? nil : (template, path)
     }
   }

@@ -20,7 +20,7 @@ struct FileBundle {
 
   /// Converts a path relative to `file` to one relative to the bundle's folder; nil for an absolute path or a URL.
   ///
-  /// The result may begin with `..`. Whoever reads the files decides how far up that may lead.
+  /// The result may begin with `..`. The caller decides how far up that may lead.
   static func path(_ path: String, from file: String = "") -> String? {
     guard !path.hasPrefix("/"), !path.contains("://"), !path.contains(where: \.isNewline) else { return nil }
     var parts: [String] = []

@@ -72,7 +72,7 @@ struct Alarms {
       }
   }
 
-  /// An alarm that tells somebody when the function fails: its own, or one that may be on all functions.
+  /// An alarm that fires when the function fails: its own, or one that may be on all functions.
   func onErrors(of function: Resource) -> Resource? {
     let all = vague.filter { mentions($0, ["AWS/Lambda", "aws.lambda."]) }
     return ((named[function.id] ?? []) + all).first {

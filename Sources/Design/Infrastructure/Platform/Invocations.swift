@@ -87,7 +87,7 @@ extension PlatformDesign {
     guard !overlay.hasGoals, !hasEffect, let alarm = alarms.onErrors(of: function) else { return }
     change(function.name + ".async", ["redrive": alarm.key.word("the alarm \(alarm.name)").guessed])
     files.caution(
-      "an event on which `\(function.name)` keeps failing is discarded: an alarm may tell, but somebody has "
+      "an event on which `\(function.name)` keeps failing is discarded: an alarm may fire, but an operator has "
         + "to find its object in the bucket",
       at: function.key,
       hint: "give the function a destination for failures: "

@@ -55,7 +55,7 @@ extension PlatformDesign {
         change(name, ["redrive": reader.key.word(reader.name).guessed])
         files.note("guess: `\(reader.name)` handles the dead letters in `\(name)`", at: reader.key.guessed)
       } else if handedOver.contains(channel.id) {
-        change(name, ["redrive": channel.key.word("whoever gets its name").guessed])
+        change(name, ["redrive": channel.key.word("the stack that gets its name").guessed])
         files.caution(
           "the dead letters in `\(name)` have no consumer and no alarm here, but another stack or module gets its name",
           at: channel.key, hint: "make sure that it has an alarm there")
@@ -103,7 +103,7 @@ extension PlatformDesign {
     files.remark(remark, at: queue.key)
   }
 
-  /// Gives a guessed `redrive` to a stream whose readers may all stand still, because an alarm then calls somebody.
+  /// Gives a guessed `redrive` to a stream whose consumers all have an alarm on their lag, which pages an operator.
   /// Retrying without a limit is how a team keeps the order and loses nothing.
   func excuseWatchedStreams(_ alarms: Alarms) {
     let watched = Set(catalog.resources.filter { $0.kind == .stream && alarms.watchesLag(of: $0) }.map(\.name))

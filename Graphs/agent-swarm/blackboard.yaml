@@ -30,7 +30,7 @@ workflow: {start: user, core: [writer, critic, model], must_complete: true}
 scenarios:
   calm:
     summary: No fault is needed. Drafts and critiques alternate until an operator stops them.
-    outcome: [DUP, STUCK]
+    outcome: [STUCK]
 
 allow:
   - {rule: HW204, on: model, because: "a model takes no key; the loop costs more than any retry"}

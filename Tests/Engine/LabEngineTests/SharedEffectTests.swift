@@ -29,6 +29,44 @@ import Testing
     #expect(run.forecast.contains(.dup))
   }
 
+  @Test(arguments: [
+    ("Shipped", "[Placed, Shipped]", false), ("Placed", "[Placed]", true), ("Shipped", "[events]", true),
+  ])
+  func `different events on one topic are different effects`(event: String, once: String, isDoubled: Bool) throws {
+    let run = try JudgedRun(
+      """
+      nodes:
+        guest: {kind: client, do: [{call: shop}, {call: depot}]}
+        shop: {do: [{publish: events, event: Placed}]}
+        depot: {do: [{publish: events, event: \(event)}]}
+      expect: {once: \(once)}
+      """)
+    #expect(run.outcome == (isDoubled ? [.dup] : []))
+  }
+
+  @Test func `the same event on another topic hides no duplicate`() throws {
+    let run = try JudgedRun(
+      """
+      nodes:
+        guest: {kind: client, do: [{call: shop}, {call: depot}]}
+        shop: {do: [{publish: audit, event: Placed}, {publish: events, event: Placed}]}
+        depot: {do: [{publish: events, event: Placed}]}
+      expect: {once: [Placed]}
+      """)
+    #expect(run.outcome == [.dup])
+  }
+
+  @Test func `a row and the events of a topic with its name are different effects`() throws {
+    let run = try JudgedRun(
+      """
+      nodes:
+        shop: {do: [{write: orders, row: order_id}, {publish: orders, event: Placed}, {publish: orders, event: Paid}]}
+        guest: {kind: client, do: [{call: shop}]}
+      expect: {once: [Placed, Paid]}
+      """)
+    #expect(run.outcome == [])
+  }
+
   @Test func `one key in both handlers is one application`() throws {
     #expect(try run("{effect: receipt, key: bill_id}", "{effect: receipt, key: bill_id}").outcome == [])
   }

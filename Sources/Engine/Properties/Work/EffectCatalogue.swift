@@ -6,7 +6,7 @@ package struct EffectCatalogue: Sendable {
   let graph: Graph
   package let index: GraphIndex
   /// Indexed by step: which one it is among the steps of its handler that share an effect name. A handler that names
-  /// an effect twice means two effects.
+  /// an effect twice means two effects. The steps of different events on one topic have no ordinal in common.
   private(set) var ordinals: [Int] = []
   /// Indexed by step: the names an expectation may use for its effect; empty for a step without one.
   package private(set) var names: [[NameID]] = []
@@ -117,24 +117,50 @@ package struct EffectCatalogue: Sendable {
 
   private mutating func indexSteps() {
     var latest: [[Int]] = Array(repeating: [], count: graph.handlers.count)
+    var events: [[NameID?]] = Array(repeating: [], count: graph.channels.count)
     for id in graph.stepIDs {
       let step = graph[id]
       undos.append(undo(around: id))
       decisions.append(decisions(around: id))
       let own = effectNames(of: step)
       names.append(own)
-      ordinals.append(ordinal(of: id, named: own, seen: &latest[step.handler.index]))
+      let range = ordinalRange(of: step, events: &events)
+      ordinals.append(ordinal(of: id, named: own, in: range, seen: &latest[step.handler.index]))
     }
   }
 
+  /// Each event of a topic is an effect of its own, unless the file expects the topic itself only once.
+  ///
+  /// - Parameter events: indexed by channel, those of the earlier steps.
+  private func ordinalRange(of step: Step, events: inout [[NameID?]]) -> Range<Int> {
+    var rank = 0
+    if case .publish(let publish) = step.verb, !named(graph[publish.channel].name).contains(where: isExpectedOnce) {
+      rank = events[publish.channel.index].firstIndex(of: publish.event) ?? events[publish.channel.index].count
+      if rank == events[publish.channel.index].count { events[publish.channel.index].append(publish.event) }
+    }
+    // The second range is that of calls and rows.
+    let start = (rank == 0 ? 0 : rank + 1) * graph.steps.count
+    return start..<start + graph.steps.count
+  }
+
+  private func isExpectedOnce(_ name: NameID) -> Bool {
+    graph.expectations.once.contains(name) || graph.expectations.atMostOnce.contains(name)
+  }
+
   /// - Parameter seen: the earlier steps of the handler, by index.
-  private func ordinal(of id: StepID, named own: [NameID], seen: inout [Int]) -> Int {
+  private func ordinal(of id: StepID, named own: [NameID], in range: Range<Int>, seen: inout [Int]) -> Int {
     // The effect of an external is a request, and two steps that call it make two requests: no ordinal in common.
     if case .call = graph[id].verb { return graph.steps.count + id.index }
     // Several steps may write one row, and only the same step again is a duplicate.
     if graph[id].writesRow { return graph.steps.count + id.index }
-    var ordinal = 0
+    var ordinal = range.lowerBound
     for earlier in seen where names[earlier].contains(where: own.contains) {
+      if let output = graph[id].verb.output {
+        // The same event on another topic is another effect.
+        guard range.contains(ordinals[earlier]), graph[StepID(earlier)].verb.output ?? output == output else {
+          continue
+        }
+      }
       // A retry may take the other branch of a row, and repeat the effect there.
       if index[StepID(earlier)].isSkippable, excludes(StepID(earlier), id) { continue }
       ordinal = max(ordinal, ordinals[earlier] + 1)

@@ -85,6 +85,24 @@ import Testing
     #expect(found.contains("StartActivity:pay(RunActivity:pay(pay(pay)), RunActivity:pay(pay(pay))), CompleteWorkflow"))
   }
 
+  private func text(of design: String) throws -> String {
+    let loaded = Lab.load(Array(design.utf8), file: "design.yaml")
+    let plan = RunPlan(name: "calm", load: try #require(loaded.graph).usualLoad, faults: [], outcome: nil)
+    return String(decoding: OTLPExport.bytes(of: loaded, plan, RunOptions()), as: UTF8.self)
+  }
+
+  @Test func `spans have the field that once counts by`() throws {
+    let design = "nodes: {pay: {do: [{effect: charge}]}}\nexpect: {once: [{charge: order_id}]}"
+    #expect(try text(of: design).contains("app.order_id"))
+  }
+
+  @Test func `different runs under one name have different ids`() throws {
+    let ids = try ["{effect: charge}", "{effect: charge}, {effect: mail}"].map { steps in
+      try #require(text(of: "nodes: {pay: {do: [\(steps)]}}").firstMatch(of: /"traceId":"(\w+)"/)).1
+    }
+    #expect(ids[0] != ids[1])
+  }
+
   @Test func `a session and its plan give the same bytes`() throws {
     let (loaded, plan) = try request(Self.queue, nil, ["{crash: worker, after: work}"])
     let record = RunRecord(LabSession(try #require(loaded.graph), plan, RunOptions()), seed: 1)

@@ -30,10 +30,11 @@ package enum OTLPExport {
   ) -> [UInt8] {
     let deployment = Deployment(graph, logs: options.logs.deployed)
     guard let run = RunAttempts(of: recipe, in: deployment, seed: options.seed, pace: pace) else { return [] }
-    // The ids of different runs differ, so that their exports can be read together.
+    // The ids of different runs differ, so that a reader does not drop the spans of one as copies.
     var salt = Fingerprinter()
     salt.feed(options.seed)
     for name in [graph.name, recipe.plan.name] + recipe.plan.faults.map(\.text) { salt.feed(name: name) }
+    for entry in run.entries { salt.feed(numbers: entry.step?.index ?? -1, Int(entry.end.nanoseconds)) }
     var tracer = RunTracer(run, style: style, salt: salt.value)
     var (bytes, batch): ([UInt8], [ExportedSpan]) = ([], [])
     for entry in run.entries.indices {

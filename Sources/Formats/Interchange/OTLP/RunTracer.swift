@@ -33,6 +33,7 @@ struct RunTracer {
     used += graph.channels.map(\.key)
     used += graph.nodes.map(\.serial)
     used += graph.expectations.ordered.map { $0.field }
+    used += graph.expectations.oncePerValue.map { $0.field }
     fields = eachOnce(used.compactMap { $0 } + run.deployment.sharedFields).filter { !graph.isFresh($0) }
   }
 

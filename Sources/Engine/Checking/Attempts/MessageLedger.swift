@@ -23,9 +23,7 @@ struct MessageLedger {
     let channel: ChannelID
   }
 
-  /// Indexed by channel: the queues that copy its records, and those that take its dead letters.
-  fileprivate let subscribers: [[ChannelID]]
-  fileprivate let deadLetters: [[ChannelID]]
+  fileprivate let index: GraphIndex
   /// A broker tells of the send just before it tells of the record.
   var announced: AppliedEffect?
   fileprivate(set) var latest: [AttemptRecorder.Site: RunAttempts.Message] = [:]
@@ -40,14 +38,7 @@ struct MessageLedger {
   private var offsets: [Address: Int] = [:]
   private var unkeyed: [ChannelID: Int] = [:]
 
-  init(_ deployment: Deployment) {
-    let graph = deployment.graph
-    subscribers = graph.channelIDs.map { topic in graph.channelIDs.filter { graph[$0].subscriptions.contains(topic) } }
-    deadLetters = graph.channelIDs.map { channel in
-      let ofReaders = deployment.consumers[channel.index].map { graph.reader($0, of: channel).deadLetters }
-      return (ofReaders + [graph[channel].deadLetters]).compactMap { $0 }
-    }
-  }
+  init(_ deployment: Deployment) { index = GraphIndex(deployment.graph) }
 
   mutating func deliver(_ trigger: StoredTrigger) {
     guard let node = trigger.consumer else { return }
@@ -89,10 +80,12 @@ extension AttemptRecorder {
       let record = effect.map({ record(sentBy: $0, trigger) }) ?? copy(trigger)
     else { return }
     messages.records[trigger.address] = record
-    for queue in messages.subscribers[trigger.channel.index] {
+    for queue in messages.index.subscribers(of: trigger.channel) {
       messages.uncopied[trigger.origin(in: queue), default: []].append(record)
     }
-    for queue in messages.deadLetters[trigger.channel.index] { messages.parkable[trigger.origin(in: queue)] = record }
+    for queue in messages.index.deadLetters(of: trigger.channel) {
+      messages.parkable[trigger.origin(in: queue)] = record
+    }
   }
 
   private mutating func record(sentBy effect: AppliedEffect, _ trigger: StoredTrigger) -> MessageLedger.Record? {

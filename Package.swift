@@ -88,7 +88,7 @@ let layers: [[Module]] = [
       """)
   ],
   [
-    warm("Engine/Observing", "GraphFile LabEngine Primitives ProgressGraph Properties Results Spans")
+    hot("Engine/Observing", "GraphFile LabEngine Primitives ProgressGraph Properties Results Spans")
   ],
   [
     cold(
@@ -240,10 +240,10 @@ struct Module {
   var name: String { String(folder.split(separator: "/").last ?? "") }
 }
 
-/// Runs and searches spend their time here, so every release build optimizes it.
+/// Runs, searches and `observe` spend their time here, so every release build optimizes it.
 func hot(_ folder: String, _ imports: String = "") -> Module { Module(kind: .hot, folder: folder, imports: imports) }
 
-/// Loops over spans, or over the cells of each frame of the lab, so every release build optimizes it, for size.
+/// Loops over the cells of each frame of the lab, so every release build optimizes it, for size.
 func warm(_ folder: String, _ imports: String = "") -> Module { Module(kind: .warm, folder: folder, imports: imports) }
 
 /// Reads, analyzes, prints, or directs runs that hot modules execute. Only the full build optimizes it.

@@ -14,7 +14,7 @@ nodes:
 expect: {once: [charge]}
 spans:
   names:
-    loyalty: {service.name: bonus-*}
+    loyalty: {service.name: [loyalty, bonus-*]}
 
 scenarios:
   calm:

@@ -40,8 +40,9 @@ import Testing
     let foreign = try run("observe shop.yaml -", input: "\n{\"secret\": 1}")
     #expect(foreign.status == 2 && foreign.output.contains("stdin:2:") && !foreign.output.contains("secret"))
     #expect(try run("observe shop.yaml -", input: spans.replacing("\"spanId", with: "\"other")).status == 2)
-    try folder.write("spans/rotated.jsonl", String(spans.prefix(100)))
+    for name in ["0.jsonl", "rotated.jsonl"] { try folder.write("spans/" + name, String(spans.prefix(100))) }
     #expect(try run("observe shop.yaml spans").status == 1)
+    #expect(try run("observe shop.yaml spans/0.jsonl spans/rotated.jsonl").status == 2)
     #expect(try run("observe shop.yaml gone.json").status == 2)
     #expect(try run("observe shop.yaml spans --trace 1234").status == 2)
     #expect(try run("observe shop.yaml -").status == 3)
@@ -49,8 +50,9 @@ import Testing
     #expect(try folder.text("spans/all.jsonl") == spans)
   }
 
-  @Test func `a temporary file that cannot be made is an error`() throws {
-    let many = (1...60_000).map { #"{"traceId":"\#($0)","id":"1"}"# }.joined(separator: ",")
+  @Test func `many spans go through a temporary file, and one that cannot be made is an error`() throws {
+    let many = (1...90_000).map { #"{"traceId":"\#($0 % 60_000 + 1)","id":"1"}"# }.joined(separator: ",")
+    #expect(try run("observe shop.yaml - spans", input: "[\(many)]").output.contains("60,186 spans, 30 triggers"))
     let result = try run("observe shop.yaml -", input: "[\(many)]", environment: ["TMPDIR": "gone"])
     #expect(result.status == 2 && result.messages.contains("TMPDIR") && result.output.isEmpty)
   }

@@ -8,6 +8,13 @@ package struct NodeMeter {
   package var isSeen = false
   package var hasQueries = false
   var hasCommits = false
+  var hasRequests = false
+  /// Of a consumer: it does steps below a delivery, and in traces of their own.
+  var hasWorkInDeliveries = false
+  var hasStrayWork = false
+  /// An instance in which its timer did work, and whether there is another.
+  var timerInstance: UInt32?
+  package var hasSeveralTimers = false
   /// True if its deliveries have an offset and the field of an `ordered` expectation.
   package var hasOrder = false
 
@@ -20,6 +27,9 @@ package struct NodeMeter {
   /// Lower bounds.
   package var instances = 0
   package var concurrency = 0
+
+  /// True if its library does not pass the context of a message on to the work.
+  var losesContext: Bool { hasStrayWork && !hasWorkInDeliveries }
 
   mutating func add(latency: SimDuration) {
     latencies.add(latency)

@@ -13,8 +13,8 @@ package final class SpanAnalysis {
     package var isComplete = false
     /// The only trace to report on.
     package var focus: TraceID?
-    /// The memory of each sort.
-    package var bufferBytes = 8 << 20
+    /// The size of the batches that are sorted in memory.
+    package var bufferBytes = 6 << 20
 
     package init(store: any SpillStore) { self.store = store }
 
@@ -56,14 +56,13 @@ package final class SpanAnalysis {
       return !isStopped
     }
     let (store, timeline) = (FactStore(design, tally, options), Timeline(design, tally, options))
-    let cursor = records.sorted()
-    while goesOn(), let spans = nextTrace(of: cursor) {
-      if spans[0].place.trace == options.focus { tally.focusTraces = [spans[0].place.trace] }
-      guard spans.count <= Self.largestGroup else {
+    records.sorted().forEachGroup(limit: Self.largestGroup, by: Self.isOneTrace, while: goesOn, prepare: Self.tree) {
+      if $0.id == options.focus { tally.focusTraces = [$0.id] }
+      guard let tree = $0.tree else {
         tally.oversizedCount += 1
-        continue
+        return
       }
-      let trace = MappedTrace(SpanTree(spans), design, tally)
+      let trace = MappedTrace(tree, design, tally)
       tally.count(trace)
       TraceFacts.add(trace, to: store)
       for attempt in trace.attempts {
@@ -86,12 +85,13 @@ package final class SpanAnalysis {
   ///
   /// - Parameter clause: puts what the design lacks into words.
   package func seenTraces(of triggers: [[TraceID]], naming clause: (Deviation) -> String) -> [SeenTrace] {
-    let wanted = Set(triggers.joined())
+    let wanted = triggers.joined()
     var found: [TraceID: MappedTrace] = [:]
     let cursor = records.sorted()
-    while found.count < wanted.count, let spans = nextTrace(of: cursor) {
-      let id = spans[0].place.trace
-      if wanted.contains(id) { found[id] = MappedTrace(SpanTree(spans), design, tally) }
+    for key in wanted.map(SpanRecord.sortKey).sorted() {
+      while cursor.seek(key) != nil, let spans = cursor.nextGroup(limit: Self.largestGroup, by: Self.isOneTrace) {
+        if case (let id, let tree?) = Self.tree(of: spans) { found[id] = MappedTrace(tree, design, tally) }
+      }
     }
     var empty = SeenTrace()
     empty.visibleSteps = Set(design.graph.stepIDs.filter { tally.steps[$0.index].isSeen })
@@ -99,8 +99,13 @@ package final class SpanAnalysis {
     return triggers.map { traces in traces.compactMap { found[$0] }.reduce(into: empty) { $0.add($1, naming: clause) } }
   }
 
-  private func nextTrace(of cursor: ExternalSort<SpanRecord>.Cursor) -> [SpanRecord]? {
-    cursor.nextGroup(limit: Self.largestGroup) { $0.place.trace == $1.place.trace }
+  private static func isOneTrace(_ first: SpanRecord, _ second: SpanRecord) -> Bool {
+    first.place.trace == second.place.trace
+  }
+
+  /// The tree is nil for a trace beyond the limit.
+  private static func tree(of spans: [SpanRecord]) -> (id: TraceID, tree: SpanTree?) {
+    (spans[0].place.trace, spans.count > largestGroup ? nil : SpanTree(spans))
   }
 
   private func check(_ attempt: Attempt, in trace: MappedTrace) {
@@ -109,6 +114,6 @@ package final class SpanAnalysis {
       guard let unknown = trace.unknown(operation, in: attempt) else { continue }
       tally.add(unknown.deviation, unknown.certainty, at: operation.span.place)
     }
-    if let node = attempt.node { AttemptCheck(attempt: attempt, node: node, design: design, tally: tally).run() }
+    if let node = attempt.node { AttemptCheck.run(on: attempt, of: node, design, tally) }
   }
 }

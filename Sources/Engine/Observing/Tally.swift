@@ -35,9 +35,12 @@ package enum Deviation: Hashable {
   case anomaly(AnomalyCode, AnomalySubject, HandlerID?, StepID?)
   /// No findings, but limits of the verdict.
   case askedAgain(StepID)
+  case retriedAfterFailure(StepID)
   case inBatch(StepID)
+  case outsideDelivery(StepID)
   case hiddenWork
-  case overdue(ChannelID)
+  /// A message of the channel, or a run of the node, is open although later work has ended.
+  case overdue(Party)
 }
 
 /// What evidence rests on.
@@ -156,7 +159,7 @@ package final class Tally {
     self.focus = focus
     isSelectorUsed = design.mapping.selectors.map { _ in false }
     rivals = design.mapping.selectors.map { _ in nil }
-    isFieldSeen = design.mapping.fields.map { _ in false }
+    isFieldSeen = design.fieldNames.map { _ in false }
     nodes = design.graph.nodes.map { _ in NodeMeter() }
     steps = design.graph.steps.map { _ in Step() }
     channelsRead = design.graph.handlers.map { _ in [] }

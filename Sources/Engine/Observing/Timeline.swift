@@ -69,7 +69,7 @@ final class Timeline {
       let share = first.hasInstance ? 1 : design.graph[node].instances
       let allowed = places(of: node) * share
       var (running, end) = (Overlap(), first.end)
-      while cursor.peek?.lane == first.lane, goesOn(), let attempt = cursor.next() {
+      while cursor.nextKey == first.lane, goesOn(), let attempt = cursor.next() {
         let count = running.add(attempt.start, attempt.end)
         end = max(end, attempt.end)
         tally.nodes[node.index].concurrency = max(tally.nodes[node.index].concurrency, (count + share - 1) / share)
@@ -100,7 +100,7 @@ final class Timeline {
       let isVersioned = steps.contains { design.graph[$0].verb.version != nil }
       let skipsRepeats = steps.contains { design[$0].isProtected }
       var (highest, handled): (UInt64, Set<UInt64>) = (0, [])
-      while cursor.peek?.lane == first.lane, let message = cursor.next() {
+      while cursor.nextKey == first.lane, let message = cursor.next() {
         let isRepeat =
           skipsRepeats && (handled.count > SpanAnalysis.largestGroup || !handled.insert(message.end).inserted)
         highest = max(highest, message.end)
@@ -116,13 +116,13 @@ final class Timeline {
 /// Counts the intervals that are open, as they are added in the order of their starts.
 private struct Overlap {
   /// Ascending.
-  private var ends: ArraySlice<UInt64> = []
+  private var ends: [UInt64] = []
 
   mutating func add(_ start: UInt64, _ end: UInt64) -> Int {
-    ends = ends.drop { $0 <= start }
+    ends.removeFirst(ends.firstIndex { $0 > start } ?? ends.count)
     // No design allows more, and inserting takes time in proportion.
     guard ends.count < 10_000 else { return ends.count }
-    ends.insert(end, at: ends.lastIndex { $0 <= end }.map { $0 + 1 } ?? ends.startIndex)
+    ends.insert(end, at: ends.lastIndex { $0 <= end }.map { $0 + 1 } ?? 0)
     return ends.count
   }
 }

@@ -31,8 +31,7 @@ extension RecordedSpan {
 
   /// The peer's address, else the host of the URL, without a port.
   package var host: SpanText? {
-    guard var address = self[.peerAddress] ?? urlParts?.authority else { return nil }
-    if let at = address.bytes.lastIndex(of: UInt8(ascii: "@")) { address = address.suffix(from: at + 1) }
+    guard var address = (self[.peerAddress] ?? urlParts?.authority)?.suffix(after: "@") else { return nil }
     if address.hasPrefix("[") { return address.suffix(from: 1).prefix(before: "]").nonEmpty }
     if let scheme = address.index(of: "://") { address = address.suffix(from: scheme + 3) }
     address = address.prefix(before: "/?#")

@@ -4,8 +4,8 @@ package enum Convention: UInt8, CaseIterable, Sendable {
   case httpMethod, httpStatus, resendCount, url, path, messagingSystem, operation, operationName
   case destinationTemplate, destination, destinationKind, routingKey, consumerGroup, messageID, partition, offset
   case batchCount, deliveryNumber, disposition, databaseSystem, databaseName, databaseOperation, statement
-  case collection, tool, workflowID, runID, activityID, celeryAction, celeryRetries, celeryState, environment
-  case errorType, exceptionType
+  case collection, tool, workflowID, runID, activityID, celeryAction, celeryRetries, celeryState, celeryTask
+  case environment, errorType, exceptionType
   /// Jaeger and Zipkin keep in tags what OTLP keeps in fields.
   case errorTag, statusTag, statusMessageTag, kindTag, scopeTag, traceStateTag, droppedLinksTag
 
@@ -61,6 +61,7 @@ package enum Convention: UInt8, CaseIterable, Sendable {
     case .celeryAction: "celery.action"
     case .celeryRetries: "celery.retries"
     case .celeryState: "celery.state"
+    case .celeryTask: "celery.task_name"
     case .environment: "deployment.environment.name deployment.environment"
     case .errorType: "error.type"
     case .exceptionType: "exception.type error.kind"

@@ -80,8 +80,7 @@ extension RecordedSpan {
     }
     var name = rest.takeToken()
     if name.isWord("only") { name = rest.takeToken() }
-    name = name.prefix(before: "(;,")
-    if let dot = name.bytes.lastIndex(of: UInt8(ascii: ".")) { name = name.suffix(from: dot + 1) }
+    name = name.prefix(before: "(;,").suffix(after: ".")
     if name.prefix(before: "\"`[").isEmpty { name = name.suffix(from: 1).prefix(before: "\"`]") }
     let isPlain = name.bytes.allSatisfy { $0.isLetter || $0 &- 48 < 10 || $0 == UInt8(ascii: "_") }
     return isPlain && name.count <= 128 ? name.nonEmpty : nil
@@ -89,8 +88,6 @@ extension RecordedSpan {
 }
 
 extension SpanText {
-  fileprivate func isWord(_ word: StaticString) -> Bool { count == word.utf8CodeUnitCount && mentions(word) }
-
   fileprivate var withoutLeadingComments: SpanText {
     var rest = self
     while true {

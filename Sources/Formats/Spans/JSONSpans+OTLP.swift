@@ -68,7 +68,7 @@ extension JSONSpans {
       only(name) {
         output.event.removeAll()
         attributes(into: output.event)
-        span.note(reason: output.event[.exceptionType])
+        span.note(exception: output.event[.exceptionType])
       }
     }
   }

@@ -106,7 +106,7 @@ final class ProtobufSpans {
       case Tag.bytes(11):
         output.event.removeAll()
         attributes(3, of: content, into: output.event)
-        span.note(reason: output.event[.exceptionType])
+        span.note(exception: output.event[.exceptionType])
       case Tag.bytes(13):
         let trace = TraceID(binary: first(.bytes(1), of: content).content)
         span.add(SpanLink(trace: trace, id: first(.bytes(2), of: content).content.bigEndian))

@@ -23,6 +23,8 @@ package final class RecordedSpan {
   package internal(set) var isError = false
   /// True for an error whose type, message, exception or gRPC code speaks of a time-out or a deadline.
   package internal(set) var isTimeout = false
+  /// True if it has an exception event, which a span that succeeded may have too.
+  package internal(set) var hasException = false
   /// True if an OTLP link named the parent, and is therefore missing from `links`.
   package internal(set) var linksToParent = false
 
@@ -39,7 +41,11 @@ package final class RecordedSpan {
   }
 
   package var isSending: Bool {
-    guard kind == .client, let operation = self[.operation] else { return kind == .producer }
+    guard kind == .client else { return kind == .producer }
+    // The spans of the AWS SDK name only its method.
+    guard let operation = self[.operation] else {
+      return self[.messagingSystem] != nil && self[.method]?.hasPrefix("SendMessage") == true
+    }
     return operation == "send" || operation == "publish" || operation == "create"
   }
 
@@ -48,12 +54,18 @@ package final class RecordedSpan {
     return operation == "receive" || operation == "process" || operation == "deliver" || operation == "consume"
   }
 
+  /// By the start of its name, in any case: Zipkin stores names in lowercase, and the scope differs in every language.
+  package var workflowPart: WorkflowPart? {
+    guard let colon = name.prefix(20).bytes.firstIndex(of: UInt8(ascii: ":")) else { return nil }
+    return WorkflowPart.names.first { name.prefix(colon).isWord($0.name) }?.part
+  }
+
   /// Forgets all but the resource.
   @inline(never)
   func begin(line: Int, scope: SpanText = .empty) {
     (self.line, self.scope) = (line, scope)
     (trace, id, parent, kind, name, start, end) = (.zero, 0, 0, .unspecified, .empty, 0, 0)
-    (droppedLinks, samplingProbability, isError, isTimeout) = (0, 1, false, false)
+    (droppedLinks, samplingProbability, isError, isTimeout, hasException) = (0, 1, false, false, false)
     links.removeAll(keepingCapacity: true)
     attributes.removeAll()
   }
@@ -65,6 +77,11 @@ package final class RecordedSpan {
   }
 
   func drop(links count: UInt64) { droppedLinks = min(droppedLinks + Int(min(count, 1 << 30)), 1 << 30) }
+
+  func note(exception type: SpanText?) {
+    if type != nil { hasException = true }
+    note(reason: type)
+  }
 
   /// Takes in a text that tells why the span may have failed.
   @inline(never)
@@ -124,6 +141,16 @@ package enum SpanKind: UInt8, Sendable, BitwiseCopyable {
   }
 
   private static let names: [StaticString] = ["unspecified", "internal", "server", "client", "producer", "consumer"]
+}
+
+/// The spans of Temporal's tracing interceptors.
+package enum WorkflowPart: Sendable {
+  case startsWorkflow, startsChild, runsWorkflow, endsWorkflow, startsActivity, runsActivity
+
+  fileprivate static let names: [(name: StaticString, part: Self)] = [
+    ("startworkflow", .startsWorkflow), ("startchildworkflow", .startsChild), ("runworkflow", .runsWorkflow),
+    ("completeworkflow", .endsWorkflow), ("startactivity", .startsActivity), ("runactivity", .runsActivity),
+  ]
 }
 
 /// A reference to a span, which may be in another trace.

@@ -21,8 +21,6 @@ final class SpanInput {
   var wholeRecords = 0
   private(set) var problem: SpanProblem?
   private(set) var isSound = true
-  /// True if the problem is that the input ends too early.
-  private(set) var isCut = false
   /// For JSON: true between an opening bracket and its first member.
   var isAtFirstMember = false
   /// For JSON: holds a text that has escapes or does not lie in the window as a whole.
@@ -65,8 +63,9 @@ final class SpanInput {
 
   @inline(never)
   func failAsCut(at place: Place? = nil) {
-    if isSound { isCut = true }
+    guard isSound else { return }
     fail("the file is cut off: it ends inside its first record", at: place)
+    problem?.isCut = true
   }
 
   @inline(never)

@@ -12,10 +12,8 @@ package enum SpanReader {
   /// A record is one JSON document or one protobuf message. If the last is cut after a whole one, that is a warning.
   /// - Parameter fill: writes the next bytes and returns their count, or 0 at the end.
   /// - Parameter allowsOwnParent: reads a span that is its own parent as a root, and does not refuse the file.
-  /// - Parameter followsRecord: true if another file has a whole record, as beside one that was just rotated.
   package static func read(
     from fill: @escaping (UnsafeMutableRawBufferPointer) -> Int, allowsOwnParent: Bool = false,
-    followsRecord: Bool = false,
     each: @escaping (RecordedSpan) -> Void
   ) throws(SpanProblem) -> [SpanProblem] {
     let input = SpanInput(fill: fill)
@@ -26,10 +24,9 @@ package enum SpanReader {
     case .protobuf(let hasLengths): ProtobufSpans(output).readMessages(hasLengths: hasLengths)
     case .refused(let reason): input.fail(reason)
     }
-    guard var problem = input.problem else { return [] }
-    guard input.isCut, input.wholeRecords > 0 || followsRecord else { throw problem }
-    problem.message = "the last record is cut off; the spans before the cut were read"
-    return [problem]
+    guard let problem = input.problem else { return [] }
+    guard input.wholeRecords > 0, let warning = problem.asWarning else { throw problem }
+    return [warning]
   }
 
   package static func read(
@@ -57,11 +54,19 @@ package struct SpanProblem: Error, Equatable, Sendable {
   /// In bytes, from 1.
   package var column: Int
   package var message: String
+  /// True if the input ends too early.
+  var isCut = false
 
   package init(line: Int, column: Int, message: String) {
     self.line = line
     self.column = column
     self.message = message
+  }
+
+  /// What a cut is, once a whole record has shown that the input is spans. Nil for any other problem.
+  package var asWarning: Self? {
+    let message = "the last record is cut off; the spans before the cut were read"
+    return isCut ? Self(line: line, column: column, message: message) : nil
   }
 }
 

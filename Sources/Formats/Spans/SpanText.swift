@@ -18,7 +18,7 @@ package struct SpanText {
     var value: UInt64 = 0
     for byte in bytes {
       guard byte &- 48 < 10 else { return byte == 46 || byte | 32 == 101 ? scaledNumber : nil }
-      guard value <= UInt64.max / 10, value &* 10 <= UInt64.max - UInt64(byte &- 48) else { return nil }
+      guard value < UInt64.max / 10 || value == UInt64.max / 10 && byte &- 48 <= UInt64.max % 10 else { return nil }
       value = value &* 10 &+ UInt64(byte &- 48)
     }
     return isEmpty ? nil : value
@@ -26,13 +26,14 @@ package struct SpanText {
 
   /// The same in every process, and never 0.
   package var hash: UInt64 {
-    let raw = UnsafeRawBufferPointer(bytes)
     var (value, index) = (Self.mix(UInt64(count)), 0)
     while index + 8 <= count {
-      value = Self.mix(value ^ raw.loadUnaligned(fromByteOffset: index, as: UInt64.self).littleEndian)
+      value = Self.mix(value ^ word(at: index))
       index += 8
     }
-    return max(1, Self.mix(value ^ suffix(from: index).bigEndian))
+    // The last bytes are those of a word that overlaps the one before.
+    let rest = count < 8 ? bigEndian : word(at: count - 8).byteSwapped & (1 &<< UInt64(8 * (count - index)) &- 1)
+    return max(1, Self.mix(value ^ rest))
   }
 
   @inline(__always)
@@ -44,8 +45,9 @@ package struct SpanText {
   package func hasPrefix(_ literal: StaticString) -> Bool {
     let (other, length) = (literal.utf8Start, literal.utf8CodeUnitCount)
     guard length <= count else { return false }
-    for index in 0..<length where bytes[index] != other[index] { return false }
-    return true
+    guard length >= 8 else { return (0..<length).allSatisfy { bytes[$0] == other[$0] } }
+    func agrees(at offset: Int) -> Bool { word(at: offset) == SpanText(literal: literal).word(at: offset) }
+    return stride(from: 0, to: length - 8, by: 8).allSatisfy(agrees) && agrees(at: length - 8)
   }
 
   package func contains(_ literal: StaticString) -> Bool { index(of: literal) != nil }
@@ -55,6 +57,11 @@ package struct SpanText {
   /// The last eight bytes as one number.
   var bigEndian: UInt64 { bytes.reduce(0) { $0 << 8 | UInt64($1) } }
 
+  /// Eight bytes as one number, the first in the lowest bits.
+  func word(at offset: Int) -> UInt64 {
+    UnsafeRawBufferPointer(bytes).loadUnaligned(fromByteOffset: offset, as: UInt64.self).littleEndian
+  }
+
   func prefix(_ length: Int) -> SpanText { SpanText(bytes.baseAddress, count: min(length, count)) }
 
   func suffix(from index: Int) -> SpanText {
@@ -63,8 +70,13 @@ package struct SpanText {
 
   /// The text up to the first of these characters.
   @inline(never)
-  func prefix(before characters: StaticString) -> SpanText {
+  package func prefix(before characters: StaticString) -> SpanText {
     prefix(bytes.firstIndex { SpanText(literal: characters).bytes.contains($0) } ?? count)
+  }
+
+  /// What follows the last separator; all of it if there is none.
+  package func suffix(after separator: Unicode.Scalar) -> SpanText {
+    suffix(from: bytes.lastIndex(of: UInt8(ascii: separator)).map { $0 + 1 } ?? 0)
   }
 
   @inline(never)
@@ -72,11 +84,13 @@ package struct SpanText {
 
   /// True if the text has this word of lowercase letters, in any case.
   @inline(never)
-  func mentions(_ word: StaticString) -> Bool {
+  package func mentions(_ word: StaticString) -> Bool {
     let (other, length) = (word.utf8Start, word.utf8CodeUnitCount)
     guard length <= count else { return false }
     return (0...count - length).contains { start in (0..<length).allSatisfy { bytes[start + $0] | 32 == other[$0] } }
   }
+
+  func isWord(_ word: StaticString) -> Bool { count == word.utf8CodeUnitCount && mentions(word) }
 
   /// The finalizer of SplitMix64.
   static func mix(_ input: UInt64) -> UInt64 {

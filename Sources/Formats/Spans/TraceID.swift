@@ -30,13 +30,28 @@ package struct TraceID: Hashable, Comparable, Sendable, BitwiseCopyable {
   init?(digits: SpanText) {
     guard digits.count <= 32 else { return nil }
     self = .zero
-    // Digits and letters alternate at random, so the loop avoids a branch on them.
-    var excess: UInt8 = 0
-    for byte in digits.bytes {
-      excess |= min(max(byte &- 48, 9) &- 9, max((byte | 32) &- 97, 5) &- 5)
-      append(UInt64(byte & 15 &+ 9 &* (byte >> 6)), bits: 4)
+    let (zeros, odd): (UInt64, Int) = (0x3030_3030_3030_3030, digits.count % 8)
+    guard let first = Self.value(ofDigits: zeros &<< (8 * odd) | digits.prefix(odd).bigEndian) else { return nil }
+    low = first
+    for offset in stride(from: odd, to: digits.count, by: 8) {
+      guard let value = Self.value(ofDigits: digits.word(at: offset).byteSwapped) else { return nil }
+      append(value, bits: 32)
     }
-    guard excess == 0 else { return nil }
+  }
+
+  /// Decodes eight hexadecimal digits at once, the first in the highest byte.
+  private static func value(ofDigits word: UInt64) -> UInt64? {
+    let ones: UInt64 = 0x0101_0101_0101_0101
+    /// Sets the high bit of each ASCII byte that lies in the range.
+    func bytes(of word: UInt64, from first: UInt64, through last: UInt64) -> UInt64 {
+      (word &+ (0x80 - first) &* ones) & ~(word &+ (0x7F - last) &* ones) & (0x80 &* ones)
+    }
+    let letters = bytes(of: word | (0x20 &* ones), from: 0x61, through: 0x66)
+    guard (bytes(of: word, from: 0x30, through: 0x39) | letters) & ~word == 0x80 &* ones else { return nil }
+    var value = word & (0x0F &* ones) &+ (letters >> 7) &* 9
+    value = (value | value >> 4) & 0x00FF_00FF_00FF_00FF
+    value = (value | value >> 8) & 0x0000_FFFF_0000_FFFF
+    return (value | value >> 16) & 0xFFFF_FFFF
   }
 
   private init?(base64 text: SpanText) {

@@ -107,6 +107,7 @@ struct ObserveCommand: ParsableCommand {
     var observed = Lab.observe(analysis, of: loaded, files: spans.names, isWhole: isWhole, rules.options) {
       line.update(
         "judging: \(thousands(analysis.tally.spanCount)) spans, \(thousands(analysis.tally.triggerCount)) triggers")
+      guard spill.failure == nil else { return .stop }
       // What was read within the budget is judged to its end, or there would be no result at all.
       return Interruption.signal == nil || limit.allowsMore() ? .goOn : .stop
     }

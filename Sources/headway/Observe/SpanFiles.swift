@@ -43,10 +43,14 @@ struct SpanFiles {
   /// - Parameter goesOn: asked before each block, with the number of spans so far.
   func read(into analysis: SpanAnalysis, while goesOn: @escaping (Int) -> Bool) -> [Diagnostic] {
     var (problems, count, isStopped): ([Diagnostic], Int, Bool) = ([], 0, false)
+    // A file that was just rotated may be cut in its first record. That is an error only if no file has a whole one.
+    var firstCut: Diagnostic?
+    var hasWholeRecord = false
     for (position, name) in names.enumerated() {
       var failure: (any Error)?
       var lineWithoutID: Int?
       var found: [Diagnostic] = []
+      let countBefore = count
       do {
         let path = paths[position]
         let file = path == "-" ? .standardInput : try FileDescriptor.open(path, .readOnly, options: .closeOnExec)
@@ -58,7 +62,7 @@ struct SpanFiles {
             repeat { isStopped = isStopped || !goesOn(count) } while !isStopped && poll(&input, 1, 100) <= 0
             do { return isStopped ? 0 : try file.read(into: block) } catch { failure = error }
             return 0
-          }, followsRecord: count > 0,
+          },
           each: { span in
             count += 1
             if span.id == 0 || span.trace == TraceID(high: 0, low: 0) { lineWithoutID = lineWithoutID ?? span.line }
@@ -68,27 +72,32 @@ struct SpanFiles {
         if let lineWithoutID {
           throw SpanProblem(line: lineWithoutID, column: 1, message: "this span lacks its span id or trace id")
         }
-        found = warnings.map { Self.diagnostic(.warning, $0.message, name, line: $0.line, column: $0.column) }
+        found = warnings.map { Self.diagnostic(.warning, $0, name) }
+        if count > countBefore { hasWholeRecord = true }
       } catch let problem as SpanProblem {
-        found = [Self.diagnostic(.error, problem.message, name, line: problem.line, column: problem.column)]
+        let error = Self.diagnostic(.error, problem, name)
+        found = [problem.asWarning.map { Self.diagnostic(.warning, $0, name) } ?? error]
+        firstCut = firstCut ?? error
       } catch {
         failure = error
       }
-      if let failure { found = [Self.diagnostic(.error, "cannot read this file: \(InputFile.reason(failure))", name)] }
+      if let failure {
+        let problem = SpanProblem(line: 1, column: 1, message: "cannot read this file: \(InputFile.reason(failure))")
+        found = [Self.diagnostic(.error, problem, name)]
+      }
       // A file that was left in the middle only seems to be cut.
-      if isStopped { break }
+      if isStopped { return problems }
       problems += found
-      if found.last?.severity == .error { break }
+      if found.last?.severity == .error { return problems }
     }
+    if let firstCut, !hasWholeRecord { return [firstCut] }
     return problems
   }
 
   /// Without the text of the line, which may hold payloads.
-  private static func diagnostic(
-    _ severity: Severity, _ message: String, _ file: String, line: Int = 1, column: Int = 1
-  ) -> Diagnostic {
-    var span = SourceSpan(line: line, column: column, endLine: line, endColumn: column)
+  private static func diagnostic(_ severity: Severity, _ problem: SpanProblem, _ file: String) -> Diagnostic {
+    var span = SourceSpan(line: problem.line, column: problem.column, endLine: problem.line, endColumn: problem.column)
     span.file = file
-    return Diagnostic(code: "HW001", severity: severity, message: message, span: span)
+    return Diagnostic(code: "HW001", severity: severity, message: problem.message, span: span)
   }
 }

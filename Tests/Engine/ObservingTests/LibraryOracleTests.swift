@@ -15,7 +15,7 @@ import Testing
   @Test(arguments: designs)
   func `spans show what the run did`(_ file: String) throws {
     let text = try #require(TextFile.read(Repository.path("Graphs/" + file)))
-    let loaded = Lab.load(Array((text + fields(of: text)).utf8), file: file)
+    let loaded = Lab.load(Array(text.utf8), file: file)
     let graph = try #require(loaded.graph)
     for scenario in graph.scenarios {
       let plan = try #require(Lab.plan(graph, scenario: scenario.name, faults: []))
@@ -29,29 +29,18 @@ import Testing
     }
   }
 
-  /// `once` by a field cannot be judged without it.
-  private func fields(of text: String) -> String {
-    guard let graph = Lab.load(Array(text.utf8), file: "design.yaml").graph else { return "" }
-    let names = Set(graph.expectations.oncePerValue.map { graph[$0.field] }).sorted()
-    return names.isEmpty ? "" : "\nspans: {fields: {\(names.map { "\($0): app.\($0)" }.joined(separator: ", "))}}"
-  }
-
   private func mistakes(in bytes: [UInt8], of run: ScenarioReport, _ loaded: LoadedGraph) throws -> [String] {
     let system = try observe(loaded, bytes, isComplete: true)
     let findings = system.report.findings.filter { $0.severity != .note }
     var mistakes = findings.filter { finding in
       if let code = AnomalyCode(rawValue: finding.code) { return !run.outcome.contains(code) }
       // That an attempt outlasted its lease is true of such a run, and the cause of its redelivery.
-      if finding.message.contains("hold a message") { return run.faults.isEmpty && run.outcome.isEmpty }
-      // Selectors are written for the spans of the real system.
-      return finding.code != "HW606"
+      return !finding.message.contains("hold a message") || run.faults.isEmpty && run.outcome.isEmpty
     }.map { "\($0.severity) \($0.code): \($0.message)" }
     let doubled = findings.filter { $0.code == "DUP" }.flatMap { [$0.subject] + $0.names }
     for subject in Set(run.anomalies.filter { $0.code == .dup }.map(\.subject)).sorted()
-    where !doubled.contains(subject) {
-      // A run takes different events on one topic for duplicates of each other, and `observe` does not.
-      let events = loaded.graph?.steps.filter { $0.label == subject }.compactMap(\.verb.event) ?? []
-      if Set(events).count < 2, !isAskedAgain(subject, system, loaded) { mistakes.append("missed DUP of \(subject)") }
+    where !doubled.contains(subject) && !isAskedAgain(subject, system, loaded) {
+      mistakes.append("missed DUP of \(subject)")
     }
     let errors = try observe(loaded, bytes).errors
     for seed in 0..<(bytes.count > 200_000 ? 1 : 4) as Range<UInt64> {

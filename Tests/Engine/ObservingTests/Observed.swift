@@ -8,14 +8,20 @@ import Testing
 
 @testable import Spans
 
-/// A spill store without a file.
+/// A spill store without a file. It runs each job as late as it may, so that a sort which does not wait for it fails.
 final class MemoryStore: SpillStore {
   private(set) var bytes: [UInt8] = []
 
-  func append(_ more: UnsafeRawBufferPointer) -> Int {
-    bytes += more
-    return bytes.count - more.count
+  func reserve(_ count: Int) -> Int {
+    bytes += repeatElement(0, count: count)
+    return bytes.count - count
   }
+
+  func write(_ block: UnsafeRawBufferPointer, at offset: Int) {
+    bytes.replaceSubrange(offset..<offset + block.count, with: block)
+  }
+
+  func start(_ job: @escaping () -> Void) -> () -> Void { job }
 
   func read(into block: UnsafeMutableRawBufferPointer, at offset: Int) -> Bool {
     bytes.withUnsafeBytes { block.copyMemory(from: .init(rebasing: $0[offset..<offset + block.count])) }

@@ -122,10 +122,31 @@ import Testing
     #expect(try observe(design, outline, isComplete: true).findings == [finding])
   }
 
-  @Test func `a recent message is open, not stuck`() throws {
+  @Test(arguments: [("59000-59001", Verdict.inconclusive), ("60005-60006", .pass)])
+  func `a recent message is open, and no pass once it is overtaken`(_ time: String, _ verdict: Verdict) throws {
     let system = try observe(
-      worker("{effect: mail}"), "web producer send 59000-59001 to=jobs" + Self.healthy, isComplete: true)
-    #expect(system.findings == [] && system.report.spans?.open == 1)
+      worker("{effect: mail}"), "web producer send \(time) to=jobs" + Self.healthy, isComplete: true)
+    #expect(system.findings == [] && system.report.spans?.open == 1 && system.verdict == verdict)
+  }
+
+  @Test(arguments: [("", Verdict.inconclusive), ("\nweb producer send 0-1 to=jobs", .pass)])
+  func `an effect outside a delivery passes only if a message is open`(_ send: String, _ verdict: Verdict) throws {
+    let outline = "worker consumer process 2-9 ?\n  worker internal mail 3-4" + send + Self.healthy
+    #expect(try observe(worker("{effect: mail}"), outline).verdict == verdict)
+  }
+
+  @Test(arguments: ["order_id", "order.id", "app.order_id", "app.order.id"])
+  func `a field that expect counts by is found under its usual names`(_ attribute: String) throws {
+    let delivery = "worker consumer process 0-9 to=jobs\n  worker internal mail 1-2 \(attribute)=7\n"
+    let design = worker("{effect: mail}", expect: "once: [{mail: order_id}]")
+    #expect(try observe(design, delivery + delivery).findings == ["DUP mail"])
+  }
+
+  @Test(arguments: [("7", ["DUP mail?"], Verdict.inconclusive), ("8", [], .pass)])
+  func `an effect at the top of a trace counts`(_ second: String, _ findings: [String], _ verdict: Verdict) throws {
+    let outline = "worker internal mail 0-1 order_id=7\nworker internal mail 2-3 order_id=\(second)" + Self.healthy
+    let system = try observe(worker("{effect: mail}", expect: "once: [{mail: order_id}]"), outline)
+    #expect(system.findings == findings && system.verdict == verdict)
   }
 
   @Test(arguments: ["producer send 3-4 to=jobs.dlq", "client settle 3-4 op=dead_letter"])

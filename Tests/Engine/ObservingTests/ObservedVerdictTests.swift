@@ -103,6 +103,132 @@ import Testing
     #expect(try observe(design, outline, isComplete: true).findings == findings)
   }
 
+  @Test(arguments: [("app", "10-19", Verdict.pass), ("app#2", "1-8", .inconclusive), ("app#2", "10-19", .pass)])
+  func `a timer that works in two instances at once is no pass`(_ second: String, _ time: String, _ verdict: Verdict)
+    throws
+  {
+    let design = "nodes: {app: {instances: 2, trigger: cron 1h, do: [{effect: remind}]}}\nexpect: {once: [remind]}"
+    let outline = """
+      app internal job 0-9
+        app internal remind 1-8
+      \(second) internal job \(time)
+        \(second) internal remind \(time)
+      """
+    #expect(try observe(design, outline).verdict == verdict)
+  }
+
+  @Test(arguments: ["to=celery celery.task_name=tasks.bill", "to=bill,order.placed", "to=events,bill"])
+  func `a channel is named by a task, an exchange or a routing key`(_ attributes: String) throws {
+    let design = "nodes: {shop: {do: [{send: bill}]}, worker: {trigger: bill, do: [{effect: mail}]}}"
+    let outline = """
+      shop server POST 0-9
+        shop producer send 1-2 \(attributes)
+          worker consumer run 3-8 \(attributes)
+            worker internal mail 4-5
+      """
+    #expect(try observe(design, outline, isComplete: true).report.findings.map(\.message) == [])
+  }
+
+  @Test(arguments: [("outbox_events", []), ("my_inbox_letters", ["HW601 shop?"])])
+  func `the outbox of a transaction is no unknown write`(_ table: String, _ findings: [String]) throws {
+    let outline = """
+      shop server POST 0-9
+        shop client db 1-2 sql=INSERT+INTO+orders
+        shop client db 3-4 sql=INSERT+INTO+\(table)
+      """
+    #expect(try observe("nodes: {shop: {do: [{tx: [{write: order}, {send: jobs}]}]}}", outline).findings == findings)
+  }
+
+  @Test(arguments: [
+    ("a COMMIT a b COMMIT", true), ("a ROLLBACK a b COMMIT", false), ("a a b", false), ("a b a b", true),
+  ])
+  func `a transaction may be retried within an attempt, but not committed twice`(_ script: String, _ isRepeated: Bool)
+    throws
+  {
+    let statements = script.split(separator: " ").enumerated().map { time, word in
+      "\n  shop client db \(time)-\(time) sql=\(word.count == 1 ? "INSERT+INTO+" : "")\(word)"
+    }
+    let design = "nodes: {shop: {do: [{tx: [{write: a}, {write: b}], dedup: false}]}}"
+    let system = try observe(design, "shop server POST 0-9" + statements.joined(), isComplete: true)
+    #expect(system.errors == (isRepeated ? ["HW601 shop"] : []))
+  }
+
+  @Test(arguments: [("2-4", []), ("6-8", ["HW601 pay"])])
+  func `two libraries record one effect only if their spans overlap`(_ time: String, _ findings: [String]) throws {
+    let outline = "pay server POST 0-9\n  pay internal charge 1-5 scope=a\n  pay internal charge \(time) scope=b"
+    #expect(try observe("nodes: {pay: {do: [{effect: charge}]}}", outline).findings == findings)
+  }
+
+  @Test(arguments: [
+    """
+    pay server POST 0-9 k=1
+      pay internal charge 1-8 k=1
+        pay internal charge 2-3 k=1
+        pay internal charge 4-5 k=1
+    """,
+    "pay server POST 0-9 k=1\n  pay internal charge 1-8\n    pay internal sign 2-7\n      pay internal charge 3-4",
+    "pay server POST 0-9 k=1\n  pay internal charge 1-5\n    pay internal submit 2-3\n      pay internal charge 4-6",
+    "pay server POST 0-9 k=1\n  pay internal charge 1-8\n    pay internal charge 2-3 k=1\n    pay internal charge 4-5",
+    "pay internal RunActivity:charge 0-9 k=1\n  pay internal charge 1-8 k=1",
+  ])
+  func `the spans within an effect are no duplicates`(_ outline: String) throws {
+    let design = "nodes: {pay: {do: [{effect: charge}]}}\nspans: {fields: {k: k}}"
+    #expect(try observe(design, outline).findings == [])
+  }
+
+  @Test(arguments: [
+    "    pay client POST 2-3 peer=bank\n    pay client POST 4-5 peer=bank",
+    "    pay internal retrying 2-7\n      pay client POST 4-5 peer=bank",
+  ])
+  func `the client spans within an effect are no duplicates`(_ inner: String) throws {
+    let design = "nodes: {pay: {do: [{effect: charge}]}}\nspans: {names: {pay/charge: {peer: bank}}}"
+    #expect(try observe(design, "pay server POST 0-9\n  pay client POST 1-8 peer=bank\n" + inner).findings == [])
+  }
+
+  @Test(arguments: [("pay", "DUP charge?", Verdict.inconclusive), ("pay#2", "DUP charge", .fail)])
+  func `two effects below missing parents are certain in two instances`(
+    _ second: String, _ finding: String, _ verdict: Verdict
+  ) throws {
+    let design = """
+      nodes: {web: {kind: client, do: [{send: jobs}]}, pay: {trigger: jobs, do: [{effect: charge}]}}
+      expect: {once: [charge]}
+      """
+    let outline = """
+      web producer send 0-1 to=jobs
+        pay consumer process 2-9 ?
+          pay internal charge 3-4
+        \(second) consumer process 12-19 ?
+          \(second) internal charge 13-14
+      """
+    let system = try observe(design, outline)
+    #expect(system.findings == [finding] && system.verdict == verdict)
+  }
+
+  @Test(arguments: [
+    "pay internal charge 10-11", "pay server POST 10-19\npay internal job 20-29\n  pay internal charge 21-22",
+  ])
+  func `an effect outside a request is no pass`(_ stray: String) throws {
+    let design = """
+      nodes: {web: {kind: client, do: [{call: pay}]}, pay: {do: [{effect: charge}]}}
+      expect: {once: [charge]}
+      """
+    let system = try observe(design, "pay server POST 0-9\n  pay internal charge 1-2\n" + stray)
+    #expect(system.verdict == .inconclusive && system.gaps.contains("outside a delivery or request"))
+  }
+
+  @Test(arguments: [("", Verdict.pass), ("\n  web producer send 2-3 to=jobs k=1", .inconclusive)])
+  func `an effect that only its key ties to a trigger accounts for one message`(_ more: String, _ verdict: Verdict)
+    throws
+  {
+    let design = """
+      nodes: {web: {do: [{each: 2, do: [{send: jobs}]}]}, worker: {trigger: jobs, do: [{effect: mail}]}}
+      expect: {once: [mail]}
+      spans: {fields: {k: k}}
+      """
+    let outline = "web server POST 0-9 k=1\n  web producer send 0-1 to=jobs\(more)\nworker internal job 10-19 k=1"
+    #expect(try observe(design, outline + "\n  worker internal mail 11-12", isComplete: true).verdict == verdict)
+  }
+
   @Test func `the statements of an ORM are no error`() throws {
     let outline = """
       shop server POST 0-19

@@ -1,6 +1,5 @@
 import Checking
 import LabEngine
-import LabTesting
 import Results
 import Testing
 
@@ -11,31 +10,20 @@ import Testing
     "http-shop-retries", "temporal-activity-times-out", "rabbit-killed-after-effect", "rabbit-killed-spans-unsent",
   ]
 
-  private func text(_ name: String, _ file: String) throws -> String {
-    try #require(TextFile.read(Repository.path("Tests/Fixtures/traces/\(name)/\(file)")))
-  }
-
-  private func observed(
-    _ name: String, adding more: String = "", isComplete: Bool = false, damage: Damage? = nil
-  ) throws -> ObservedSystem {
-    let loaded = Lab.load(Array((try text(name, "design.yaml") + more).utf8), file: "design.yaml")
-    return try observe(loaded, Array(try text(name, "traces.jsonl").utf8), isComplete: isComplete, damage: damage)
-  }
-
   @Test(arguments: healthy, [false, true])
   func `a healthy system has no finding`(_ name: String, _ isComplete: Bool) throws {
-    let system = try observed(name, isComplete: isComplete)
+    let system = try Recording(name).observed(isComplete: isComplete)
     #expect(system.report.findings.map(\.message) == [] && system.verdict == .pass)
-    let charges = try text(name, "effects.txt").ranges(of: "charge").count
+    let charges = try Recording(name).text(of: "effects.txt").ranges(of: "charge").count
     #expect(system.report.spans?.triggers == charges && system.report.spans?.open == 0)
   }
 
   @Test(arguments: doubled, [false, true])
   func `the orders that were charged twice are named, and a run fits`(_ name: String, _ isComplete: Bool) throws {
-    let charged = try text(name, "effects.txt").split(separator: "\n").filter { $0.contains("charge") }
+    let charged = try Recording(name).text(of: "effects.txt").split(separator: "\n").filter { $0.contains("charge") }
       .compactMap { $0.firstMatch(of: /[0-9a-f]{32}/).map { String($0.output) } }
     let twice = Set(charged.filter { trace in charged.count { $0 == trace } > 1 }).sorted()
-    var system = try observed(name, isComplete: isComplete)
+    var system = try Recording(name).observed(isComplete: isComplete)
     system.addFits(isForAll: false, RunOptions(), triesPairs: false, pace: { .goOn }, save: { _, _ in nil })
     #expect(system.findings == ["DUP charge"])
     let evidence = try #require(system.report.spans?.evidence.first)
@@ -45,22 +33,16 @@ import Testing
   }
 
   @Test func `only a business key joins the retries of a client`() throws {
-    let plain = try observed("http-client-retries")
+    let plain = try Recording("http-client-retries").observed()
     #expect(plain.findings == [] && plain.gaps.contains("a retry in a new trace"))
-    let keyed = try observed("http-client-retries", adding: "  fields: {order_id: {url.path: '/orders/{order_id}'}}\n")
+    let key = "  fields: {order_id: {url.path: '/orders/{order_id}'}}\n"
+    let keyed = try Recording("http-client-retries", adding: key).observed()
     #expect(keyed.findings == ["DUP charge", "DUP reserve"])
     #expect(keyed.report.spans?.evidence.map(\.count) == [2, 2] && keyed.report.spans?.triggers == 30)
   }
 
   @Test(arguments: healthy + doubled + ["http-client-retries"])
   func `order, copies and spilling change nothing, and losses add no error`(_ name: String) throws {
-    let whole = try observed(name)
-    var shuffled = try observed(name, damage: Damage(seed: 1, shiftsClocks: false)).report
-    shuffled.spans?.repeated = 0
-    #expect(shuffled == whole.report)
-    for seed in 1...10 as ClosedRange<UInt64> {
-      #expect(
-        try observed(name, damage: Damage(seed: seed, droppedPercent: 5 * seed)).errors.isSubset(of: whole.errors))
-    }
+    try Recording(name).checkUnderDamage()
   }
 }

@@ -47,6 +47,19 @@ import Testing
     #expect(try ask(#""db.statement":"\#(statement)""#) { $0.table?.string } == table)
   }
 
+  @Test(arguments: [1, 7, 8, 9, 16, 31, 32])
+  func `every byte is a digit or is refused, at every place of an id`(length: Int) {
+    for place in 0..<length {
+      for byte in UInt8.min...UInt8.max {
+        var bytes = Array("F0e1D2c3B4a596877869a5B4c3D2e1F0".utf8.prefix(length))
+        bytes[place] = byte
+        let text = String(decoding: bytes, as: UTF8.self).lowercased()
+        let expected = text.allSatisfy(\.isHexDigit) ? String(repeating: "0", count: 32 - length) + text : nil
+        #expect(bytes.withUnsafeBufferPointer { TraceID(digits: SpanText($0)) }?.text == expected)
+      }
+    }
+  }
+
   @Test func `ids are printed with all digits`() {
     #expect(TraceID(hexadecimal: "A0000000000000001")?.text == "000000000000000a0000000000000001")
     #expect(TraceID(hexadecimal: "") == nil && TraceID(hexadecimal: "g") == nil)

@@ -79,7 +79,7 @@ struct DeviationWords {
     case .tooConcurrent(let node):
       return on(node, "HW605", "ran \(seen) attempts at once, and the design allows \(allowed)", "concurrency")
     case .anomaly(let code, let subject, let handler, let step): return anomaly(code, subject, handler, step, extent)
-    case .askedAgain, .inBatch, .hiddenWork, .overdue: return nil
+    case .askedAgain, .retriedAfterFailure, .inBatch, .outsideDelivery, .hiddenWork, .overdue: return nil
     }
   }
 
@@ -126,8 +126,11 @@ struct DeviationWords {
 
   private func unknown(edge: Deviation, _ from: Deviation.Party, _ to: Deviation.Party) -> Finding {
     let (own, other) = from.place == nil || from.isChannel && to.place != nil ? (to, from) : (from, to)
+    // `*` stands for a name that may not be printed, such as an IP address, and would match every span.
     let selector = other.attribute.map {
-      ", or name or ignore `{\($0): \(FlowText.scalar(name(of: other)))}` under `spans`"
+      name(of: other) == "*"
+        ? ", or name or ignore it by its `\($0)` under `spans`"
+        : ", or name or ignore `{\($0): \(FlowText.scalar(name(of: other)))}` under `spans`"
     }
     return Finding(
       name(of: own), clause(edge) + ", which the design lacks", at: own.place ?? .text(.fileStart),

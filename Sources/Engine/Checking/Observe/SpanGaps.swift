@@ -61,7 +61,12 @@ struct SpanGaps {
       return Gap(counted(found.count, "trigger"), reason + example, isBlocking: !expected.isEmpty)
     }
     return [gap(.hiddenWork, "the work on a message is in a batch, or not below its delivery")].compactMap(\.self)
-      + graph.channelIDs.compactMap { gap(.overdue($0), "a message of `\(graph[$0].name)` has only failed or waited") }
+      + graph.channelIDs.compactMap {
+        gap(.overdue(.channel($0)), "a message of `\(graph[$0].name)` has only failed or waited")
+      }
+      + graph.nodeIDs.compactMap {
+        gap(.overdue(.node($0)), "a run of `\(graph[$0].name)` has not ended, although a later one has")
+      }
   }
 
   private var oversized: [Gap] {
@@ -100,20 +105,34 @@ struct SpanGaps {
 
   private var uncountedEffects: [Gap] {
     let needed = Set(expected.flatMap(design.steps))
-    let repeats = tally.deviations.flatMap { deviation in
-      let count = tally.occurrences(of: deviation, isComplete: isComplete)?.all.count ?? 0
-      if case .askedAgain(let step) = deviation {
-        return gap([step], "asked again for \(counted(count, "trigger")); spans do not show that it was skipped")
-      }
-      guard case .inBatch(let step) = deviation else { return [] }
-      let reason = "\(counted(count, "time")) in a batch, for an unknown message; name its key under `spans.fields`"
-      return gap([step], reason, isBlocking: needed.contains(step))
-    }
-    return repeats
+    return tally.deviations.flatMap { gap(inCount: $0, needed: needed) }
       + graph.expectations.oncePerValue.filter { !isSeen($0.field) }.map {
         let reason = "no span has the field; name it under `spans.fields`"
         return Gap("`once \(graph[$0.effect]) by \(graph[$0.field])`", reason, isBlocking: true)
       }
+  }
+
+  private func gap(inCount deviation: Deviation, needed: Set<StepID>) -> [Gap] {
+    guard let (found, isProven) = tally.occurrences(of: deviation, isComplete: isComplete) else { return [] }
+    let (triggers, times) = (counted(found.count, "trigger"), counted(found.count, "time"))
+    let unknown = "for an unknown trigger; name its key under `spans.fields`"
+    if case .askedAgain(let step) = deviation {
+      return gap([step], "asked again for \(triggers); spans do not show that it was skipped")
+    }
+    if case .retriedAfterFailure(let step) = deviation {
+      return gap([step], "failed and was retried for \(triggers); spans do not show whether it had happened")
+    }
+    if case .inBatch(let step) = deviation {
+      return gap([step], "\(times) in a batch, \(unknown)", isBlocking: needed.contains(step))
+    }
+    if case .outsideDelivery(let step) = deviation {
+      // Where the recording ends, each message in progress may leave such an effect.
+      let isExcess = found.count > tally.openCount
+      return gap(
+        [step], "\(times) outside a delivery or request, \(unknown)", isBlocking: isExcess && needed.contains(step))
+    }
+    guard case .tooOften(let step) = deviation, !isProven, needed.contains(step) else { return [] }
+    return gap([step], "repeated within an attempt; spans do not show whether it was rolled back", isBlocking: true)
   }
 
   private func isSeen(_ field: NameID) -> Bool { design.field(field).map { tally.isFieldSeen[$0] } ?? false }
@@ -147,13 +166,17 @@ struct SpanGaps {
     }
     if design.businessKey.map({ tally.isFieldSeen[$0] }) != true {
       gaps += gap(retried, "a retry in a new trace counts as a new trigger; name a key under `spans.fields`")
-      gaps += eachOnce(graph.handlers.filter(\.isFiredByTimer).map(\.node)).filter { tally.nodes[$0.index].hasSpans }
-        .map {
-          Gap(
-            "the timer of `\(graph[$0].name)`",
-            "each firing in each instance is a trigger; name a key under `spans.fields`")
-        }
+      gaps += eachOnce(graph.handlers.filter(\.isFiredByTimer).map(\.node)).compactMap(gap(ofTimerOf:))
     }
     return gaps
+  }
+
+  private func gap(ofTimerOf node: NodeID) -> Gap? {
+    let meter = tally.nodes[node.index]
+    guard meter.hasSpans else { return nil }
+    // The instances may take turns, or all do the same work.
+    let isShared = meter.hasSeveralTimers && meter.instances > 1
+    let reason = isShared ? "it did work in several instances" : "each firing in each instance is a trigger"
+    return Gap("the timer of `\(graph[node].name)`", reason + "; name a key under `spans.fields`", isBlocking: isShared)
   }
 }

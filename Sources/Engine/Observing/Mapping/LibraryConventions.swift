@@ -7,19 +7,25 @@ extension RecordedSpan {
   private static let consumerEnds: [(scope: StaticString, end: SpanRecord.Flags)] = [
     ("amqplib", .endsWithAck), ("confluent_kafka", .lastsUntilNextPoll),
   ]
-  /// Temporal's interceptors, by the start of the span's name. Their scope differs in every language.
-  private static let durableRoles: [(name: StaticString, role: SpanRecord.Role)] = [
-    ("RunWorkflow:", .workflow), ("CompleteWorkflow:", .workflowEnd), ("StartActivity:", .schedule),
-    ("RunActivity:", .activity),
-  ]
   private static let settlements: [(name: StaticString, role: SpanRecord.Role)] = [
     ("ack", .ack), ("complete", .ack), ("nack", .nack), ("abandon", .nack), ("dead_letter", .deadLetter),
   ]
   private static let caches: [StaticString] = ["redis", "valkey", "memcached"]
-  private static let errorType = AttributeName("error.type")
+  /// The codes of gRPC that stand for a 4xx, by their numbers.
+  private static let refusals: [(number: UInt64, name: StaticString)] = [
+    (3, "INVALID_ARGUMENT"), (5, "NOT_FOUND"), (6, "ALREADY_EXISTS"), (7, "PERMISSION_DENIED"),
+    (8, "RESOURCE_EXHAUSTED"), (9, "FAILED_PRECONDITION"), (10, "ABORTED"), (11, "OUT_OF_RANGE"),
+    (16, "UNAUTHENTICATED"),
+  ]
 
   var role: SpanRecord.Role {
-    if let durable = Self.durableRoles.first(where: { name.hasPrefix(inAnyCase: $0.name) }) { return durable.role }
+    switch workflowPart {
+    case .runsWorkflow: return .workflow
+    case .endsWorkflow: return .workflowEnd
+    case .startsActivity, .startsChild: return .schedule
+    case .runsActivity: return .activity
+    case .startsWorkflow, nil: break
+    }
     if let messaging = messagingRole { return messaging }
     if kind == .server { return isRedirect ? .housekeeping : .server }
     switch access {
@@ -41,9 +47,11 @@ extension RecordedSpan {
       return settlement.role
     }
     if let operation = self[.operation], operation == "settle" { return .housekeeping }
-    // pika names the span of its callback `receive`.
+    // pika and aio-pika name the span of their callback `receive`.
     if isTaking, scope.contains("pika") { return .process }
-    if isTaking { return self[.operation].map { $0 == "receive" } == true || name == "poll" ? .receive : .process }
+    if isTaking {
+      return self[.operation].map { $0 == "receive" } == true || name == "poll" || name == "recv" ? .receive : .process
+    }
     guard isSending else { return nil }
     // It transports messages that have `create` spans of their own.
     return !links.isEmpty && (kind == .client || self[.batchCount] != nil) ? .housekeeping : .send
@@ -55,11 +63,19 @@ extension RecordedSpan {
     return status == 301 || status == 307 || status == 308
   }
 
-  var result: SeenTrace.Result {
+  private var isRefused: Bool {
+    if let code = self[.rpcStatus], Self.refusals.contains(where: { code.number == $0.number || code == $0.name }) {
+      return true
+    }
+    return (400..<500).contains(self[.httpStatus]?.number ?? 0)
+  }
+
+  /// Many spans fail without an error status: a server's refusal, a Celery task, and a Temporal run in Python.
+  func result(as role: SpanRecord.Role) -> SeenTrace.Result {
     if isTimeout { return .timedOut }
-    // A server span has no error status after a 4xx, and neither has a Celery task that asks for a retry.
-    let isRetried = self[.celeryState].map { $0 == "RETRY" || $0 == "FAILURE" } ?? false
-    return isError || isRetried || self[.httpStatus]?.number ?? 0 >= 400 ? .failed : .succeeded
+    let hasTaskFailed = self[.celeryState].map { $0 == "RETRY" || $0 == "FAILURE" || $0 == "REJECTED" } ?? false
+    let hasBadStatus = isRefused || self[.httpStatus]?.number ?? 0 >= 500
+    return isError || hasTaskFailed || hasBadStatus || role == .workflowEnd && hasException ? .failed : .succeeded
   }
 
   func flags(as role: SpanRecord.Role) -> SpanRecord.Flags {
@@ -70,8 +86,8 @@ extension RecordedSpan {
       flags.insert(.cache)
     }
     if self[.rpcSystem] != nil { flags.insert(.coversRetries) }
-    if (400..<500).contains(self[.httpStatus]?.number ?? 0) { flags.insert(.rejected) }
-    if isError, let type = value(of: Self.errorType), type == "crash" || type == "unfinished" { flags.insert(.cutOff) }
+    if isRefused { flags.insert(.rejected) }
+    if isError, let type = self[.errorType], type == "crash" || type == "unfinished" { flags.insert(.cutOff) }
     if role.isTaking, let library = Self.consumerEnds.first(where: { scope.contains($0.scope) }) {
       flags.insert(library.end)
     }

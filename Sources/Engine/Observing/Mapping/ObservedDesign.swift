@@ -18,7 +18,7 @@ package final class ObservedDesign {
     var isProtected = false
     /// True if only the inbox of its transaction protects it, which would skip the statement altogether.
     var reliesOnInbox = false
-    /// The positions in `SpanMapping.fields` of its key, and of the field by which `once` counts it.
+    /// The positions in `fieldNames` of its key, and of the field by which `once` counts it.
     var keyField: Int?
     var countingField: Int?
     /// The node that it calls or signals.
@@ -29,19 +29,26 @@ package final class ObservedDesign {
   package let index: GraphIndex
   package let catalogue: EffectCatalogue
   package let mapping: SpanMapping
-  /// The position of the field that joins traces: the first that triggers do not share by design.
+  /// Those of `spans.fields`, then those that `expect` counts or orders by, as far as a record has room.
+  let fieldNames: [String]
+  /// The position of the field that joins traces: the first of `spans.fields` that triggers do not share by design.
   package let businessKey: Int?
   let hasBatches: Bool
   package let hasIgnores: Bool
   /// Indexed by handler.
   let methods: [Word]
-  /// Indexed by node.
+  /// Indexed by handler: its write or effect, if it has exactly one.
+  let onlyEffects: [StepID?]
+  /// Indexed by node: its steps, the channels that it reads, and the handlers that a request can start.
   let stepsOfNode: [[StepID]]
+  let channelsOfNode: [[ChannelID]]
+  let requestHandlers: [[HandlerID]]
   /// The positions of the `all_or_none` groups that no single handler does.
   let spreadGroups: [Int]
   /// Indexed by handler: every attempt that succeeds has a span for some step.
   private(set) var alwaysShowsStep: [Bool] = []
   private var stepsByEffect: [NameID: [StepID]] = [:]
+  private var effectsByHandler: [HandlerID: [StepID]] = [:]
   private var traits: [StepTraits] = []
   private var namedSteps: [[Word: [StepID]]]
 
@@ -50,10 +57,21 @@ package final class ObservedDesign {
     index = catalogue.index
     let shared = graph.usualLoad.same.map { graph[$0] }
     businessKey = mapping.fields.firstIndex { !shared.contains($0.name) }
+    let expected = graph.expectations.oncePerValue.map(\.field) + graph.expectations.ordered.map(\.field)
+    let names = mapping.fields.map(\.name) + expected.map { graph[$0] }
+    fieldNames = Array(names.withoutRepeats.prefix(SpanMapping.mostFields))
     hasBatches = graph.handlers.contains { $0.readers.contains { $0.batch > 1 } }
     hasIgnores = mapping.selectors.contains { $0.part == nil }
     methods = graph.handlers.map { Word($0.name ?? "do") }
     stepsOfNode = graph.nodes.map { [index] in $0.handlers.flatMap(index.steps) }
+    channelsOfNode = graph.nodes.map { $0.handlers.flatMap { graph[$0].channels } }
+    requestHandlers = graph.nodes.map {
+      $0.handlers.filter { graph[$0].triggers.contains(.rpc) || graph[$0].startsItself }
+    }
+    onlyEffects = graph.handlerIDs.map { [index] handler in
+      let effects = index.steps(of: handler).filter { graph[$0].verb.ownEffect != nil }
+      return effects.count == 1 ? effects[0] : nil
+    }
     namedSteps = graph.nodes.map { _ in [:] }
     let groups = graph.expectations.allOrNone
     spreadGroups = groups.indices.filter { [catalogue] in catalogue.isSpread(groups[$0]) }
@@ -68,7 +86,7 @@ package final class ObservedDesign {
   package subscript(step: StepID) -> StepTraits { traits[step.index] }
 
   package func field(_ name: NameID?) -> Int? {
-    name.flatMap { name in mapping.fields.firstIndex { $0.name == graph[name] } }
+    name.flatMap { fieldNames.firstIndex(of: graph[$0]) }
   }
 
   func steps(named word: Word, in node: NodeID) -> [StepID] {
@@ -77,6 +95,22 @@ package final class ObservedDesign {
 
   /// The steps whose effect an expectation means by this name.
   package func steps(doing name: NameID) -> [StepID] { stepsByEffect[name] ?? [] }
+
+  /// The effects that every attempt of the handler which succeeds has done, by itself or through its calls.
+  func mandatoryEffects(of handler: HandlerID) -> [StepID] {
+    if let known = effectsByHandler[handler] { return known }
+    var (reached, effects): ([HandlerID], [StepID]) = ([handler], [])
+    var next = 0
+    while next < reached.count {
+      for step in index.steps(of: reached[next]) where self[step].isMandatory {
+        if self[step].effect != nil { effects.append(step) }
+        if let callee = graph[step].verb.callee, !reached.contains(callee) { reached.append(callee) }
+      }
+      next += 1
+    }
+    effectsByHandler[handler] = effects
+    return effects
+  }
 
   /// True if only clients call the handler, so that each of its requests comes from outside.
   func isEntrance(_ handler: HandlerID) -> Bool {

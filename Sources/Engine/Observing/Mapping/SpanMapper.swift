@@ -12,11 +12,14 @@ final class SpanMapper {
   private let fields: [[SpanPattern]]
   private var nodes = NameTable<NodeID>()
   private var channels = NameTable<ChannelID>()
+  private var lastService: (hash: UInt64, key: UInt32, node: NodeID?) = (0, 0, nil)
 
   init(_ design: ObservedDesign, _ tally: Tally) {
     (self.design, self.tally) = (design, tally)
     selectors = design.mapping.selectors.map { ($0.part, $0.conditions.map { SpanPattern($0) }) }
-    fields = design.mapping.fields.map { field in field.sources.map { SpanPattern($0, field: field.name) } }
+    fields =
+      design.mapping.fields.map { field in field.sources.map { SpanPattern($0, field: field.name) } }
+      + design.fieldNames.dropFirst(design.mapping.fields.count).map(SpanPattern.usualSources)
     for node in design.graph.nodeIDs { nodes.add(node, named: design.graph[node].name) }
     for channel in design.graph.channelIDs { channels.add(channel, named: design.graph[channel].name) }
   }
@@ -25,14 +28,18 @@ final class SpanMapper {
     let place = SpanPlace(trace: span.trace, file: UInt32(file), line: UInt32(clamping: span.line))
     var record = SpanRecord(place: place, id: span.id, parent: span.parent, start: span.start)
     record.end = span.start == 0 ? 0 : span.end
-    (record.role, record.kind, record.result) = (span.role, span.kind, span.result)
-    record.flags = span.flags(as: record.role)
+    (record.role, record.kind) = (span.role, span.kind)
+    (record.result, record.flags) = (span.result(as: record.role), span.flags(as: record.role))
     record.probability = Float(span.samplingProbability)
-    record.source = span.scope.shortHash &+ UInt32(span.kind.rawValue)
+    record.source = span.scope.shortHash &+ UInt32(record.role == .activity ? .max : span.kind.rawValue)
     record.instance = (span[.instance]?.shortHash ?? 0) ^ (span[.processID]?.shortHash ?? 0)
-    (record.run, record.activity) = (span[.runID]?.shortHash ?? 0, span[.activityID]?.shortHash ?? 0)
+    (record.run, record.activity) = (span[.runID]?.hash ?? 0, span[.activityID]?.shortHash ?? 0)
     if let service = span[.service] {
-      (record.service, record.node) = (tally.names.add(service: service), nodes[service])
+      // The spans of a service come in batches.
+      if service.hash != lastService.hash {
+        lastService = (service.hash, tally.names.add(service: service), nodes[service])
+      }
+      (record.service, record.node) = (lastService.key, lastService.node)
     }
     record.label = tally.labels.add(span.name)
     addTarget(of: span, to: &record)
@@ -62,6 +69,7 @@ final class SpanMapper {
       record.route = (span[.databaseOperation] ?? span[.statement] ?? span.name).prefix(before: " ").shortHash
       guard let table = span.table else { return }
       (record.word, record.target) = (Word(table.suffix(after: ".")), tally.names.add(table))
+      if table.suffix(after: ".").isMailbox { record.flags.insert(.mailbox) }
       if let node = record.node, design.steps(named: Word(table), in: node).count > 0 {
         record.word = Word(table)
       }
@@ -86,6 +94,12 @@ final class SpanMapper {
       let name = destination.suffix(after: "/").suffix(after: ":")
       record.target = tally.names.add(name)
       record.channel = channels[destination] ?? channels[name] ?? span[.routingKey].flatMap { channels[$0] }
+      // aio-pika writes `EXCHANGE,KEY`.
+      record.channel = record.channel ?? channels[name.prefix(before: ",")] ?? channels[name.suffix(after: ",")]
+    }
+    // Celery's tasks share a queue, and a design tells them apart by their channels.
+    if let task = span[.celeryTask], let own = channels[task] ?? channels[task.suffix(after: ".")] {
+      record.channel = own
     }
     record.partition = span[.partition]?.shortHash ?? 0
     record.offset = span[.offset]?.number.map { $0 &+ 1 } ?? 0
@@ -100,7 +114,8 @@ final class SpanMapper {
   private func applySelectors(to span: RecordedSpan, _ record: inout SpanRecord) {
     // The selector that named the span's node, peer, channel, handler and step.
     var chosen = SIMD8<Int32>(repeating: -1)
-    for (position, selector) in selectors.enumerated() where selector.patterns.allSatisfy({ $0.matches(span) }) {
+    for position in selectors.indices where selectors[position].patterns.allSatisfy({ $0.matches(span) }) {
+      let selector = selectors[position]
       tally.isSelectorUsed[position] = true
       func isFirst(in slot: Int) -> Bool {
         if chosen[slot] < 0 { chosen[slot] = Int32(position) }
@@ -127,6 +142,7 @@ final class SpanMapper {
   /// Whether a step has spans of its own decides, for all traces alike, whether another span may be guessed to be it.
   private func noteInstrumentation(of record: SpanRecord) {
     guard let node = record.node else { return }
+    if record.role == .server { tally.nodes[node.index].hasRequests = true }
     if record.role == .commit { tally.nodes[node.index].hasCommits = true }
     if record.role.isDatabase { tally.nodes[node.index].hasQueries = true }
     for step in design.steps(named: record.word, in: node) where design.fits(step, record.role) {
@@ -135,9 +151,17 @@ final class SpanMapper {
   }
 }
 
+extension SpanText {
+  /// True for a name such as `outbox_events` or `message_inbox`.
+  fileprivate var isMailbox: Bool {
+    let (start, end) = (SpanText(slice: bytes.prefix(6)), SpanText(slice: bytes.suffix(6)))
+    return start.mentions("outbox") || start.mentions("inbox") || end.mentions("outbox") || end.mentions("inbox")
+  }
+}
+
 /// Finds a part by its exact name, else by its `Word`.
 private struct NameTable<ID> {
-  private var exact: [UInt64: ID] = [:]
+  private var exact = LookupTable<UInt64, ID>()
   private var similar: [Word: ID] = [:]
 
   mutating func add(_ id: ID, named name: String) {

@@ -1,3 +1,4 @@
+import Primitives
 import Spans
 
 /// The only texts of spans that a report may print, by their hashes. Each is a pattern that matches the original.
@@ -6,20 +7,21 @@ import Spans
 package struct SpanNames {
   private static let limit = 20_000
   private static let longest = 60
+  private static let separators = Array(" /.:-_".utf8)
 
-  private var texts: [UInt32: String] = [:]
+  private var texts = LookupTable<UInt64, String>()
   private var scratch: [UInt8] = []
 
-  package subscript(key: UInt32) -> String { texts[printable(key)] ?? "*" }
+  package subscript(key: UInt32) -> String { texts[UInt64(printable(key))] ?? "*" }
 
   /// The key under which a text is counted: 0 once the texts are forgotten.
   func printable(_ key: UInt32) -> UInt32 { texts.count > Self.limit ? 0 : key }
 
   mutating func add(service: SpanText) -> UInt32 {
     let key = service.shortHash
-    if texts.count <= Self.limit, texts[key] == nil {
+    if texts.count <= Self.limit, texts[UInt64(key)] == nil {
       let start = SpanText(slice: service.bytes.prefix(Self.longest)).string
-      texts[key] = service.bytes.count > Self.longest ? start + "*" : start
+      texts[UInt64(key)] = service.bytes.count > Self.longest ? start + "*" : start
     }
     return key
   }
@@ -35,7 +37,7 @@ package struct SpanNames {
       if byte >= 0xC0, end >= 12 { break }
       if byte.isLetter {
         end += 1
-      } else if " /.:-_".utf8.contains(byte) {
+      } else if Self.separators.contains(byte) {
         end += 1
         wordStart = end
         if spaces > 1 || slashes > 1 || spaces > 0 && byte == UInt8(ascii: ":") { break }

@@ -1,4 +1,5 @@
 import GraphFile
+import Primitives
 import Spans
 
 /// One condition of a selector or a field, ready to be matched against spans.
@@ -18,6 +19,16 @@ struct SpanPattern {
       guard let field, let mark = pattern.firstRange(of: "{\(field)}") else { return (Array(pattern.utf8), []) }
       return (Array(pattern[..<mark.lowerBound].utf8), Array(pattern[mark.upperBound...].utf8))
     }
+  }
+
+  private init(wholeOf name: String) {
+    (attribute, ignoresCase, alternatives) = (AttributeName(name), false, [([], [])])
+  }
+
+  /// The attributes that carry a field which `spans.fields` does not name.
+  static func usualSources(of field: String) -> [Self] {
+    let dotted = String(field.map { $0 == "_" ? "." : $0 })
+    return [field, dotted, "app." + field, "app." + dotted].withoutRepeats.map(Self.init(wholeOf:))
   }
 
   func matches(_ span: RecordedSpan) -> Bool {

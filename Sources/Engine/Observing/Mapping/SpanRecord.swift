@@ -37,6 +37,8 @@ struct SpanRecord: SortRecord {
     static let ambiguous = Self(rawValue: 1 << 9)
     static let hasIgnoredServer = Self(rawValue: 1 << 10)
     static let cache = Self(rawValue: 1 << 11)
+    /// Its table is an inbox or an outbox.
+    static let mailbox = Self(rawValue: 1 << 12)
   }
 
   var place: SpanPlace
@@ -47,13 +49,14 @@ struct SpanRecord: SortRecord {
   var end: UInt64 = 0
   /// The message's id, else its partition and offset.
   var messageID: UInt64 = 0
-  /// Indexed like `SpanMapping.fields`.
+  /// Indexed like `ObservedDesign.fieldNames`.
   var fields = SIMD4<UInt64>.zero
   /// One more than the message's offset.
   var offset: UInt64 = 0
+  /// The id of its durable run.
+  var run: UInt64 = 0
   var partition: UInt32 = 0
   var instance: UInt32 = 0
-  var run: UInt32 = 0
   var activity: UInt32 = 0
   /// The same for all spans of one kind from one library. Two libraries may each record one effect.
   var source: UInt32 = 0
@@ -82,8 +85,10 @@ struct SpanRecord: SortRecord {
   var duration: UInt64 { end - start }
   var key: UInt64 { spanKey(place.trace, id) }
 
-  /// One to one, and spread evenly even if ids are counted up.
-  var sortKey: UInt64 { place.trace.low &* 0x9E37_79B9_7F4A_7C15 }
+  var sortKey: UInt64 { Self.sortKey(of: place.trace) }
+
+  /// Spread evenly even if ids are counted up.
+  static func sortKey(of trace: TraceID) -> UInt64 { trace.low &* 0x9E37_79B9_7F4A_7C15 }
 
   /// Puts the copies of a span side by side, and its links after them.
   func precedes(_ other: Self) -> Bool {

@@ -49,20 +49,6 @@ extension SpanText {
 
   var shortHash: UInt32 { max(1, UInt32(truncatingIfNeeded: hash)) }
 
-  func hasPrefix(inAnyCase prefix: StaticString) -> Bool {
-    bytes.count >= prefix.utf8CodeUnitCount
-      && (0..<prefix.utf8CodeUnitCount).allSatisfy { bytes[$0].lowercased == prefix.utf8Start[$0].lowercased }
-  }
-
-  /// What follows the last separator; all of it if there is none.
-  func suffix(after separator: Unicode.Scalar) -> SpanText {
-    bytes.lastIndex(of: UInt8(ascii: separator)).map { SpanText(slice: bytes[($0 + 1)...]) } ?? self
-  }
-
-  func prefix(before separator: Unicode.Scalar) -> SpanText {
-    bytes.firstIndex(of: UInt8(ascii: separator)).map { SpanText(slice: bytes[..<$0]) } ?? self
-  }
-
   /// The last segment of a route that is no parameter: `refund` of `/orders/{id}/refund/:item`.
   var lastFixedSegment: SpanText {
     var rest = self

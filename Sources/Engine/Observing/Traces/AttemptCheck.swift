@@ -8,10 +8,16 @@ struct AttemptCheck {
   let node: NodeID
   let design: ObservedDesign
   let tally: Tally
+  /// Two libraries may each show the same deviation.
+  private var reported: [(Deviation, Certainty)] = []
 
-  func run() {
-    let groups = attempt.triesByStep.filter { !$0[0].isRequest }
-    for tries in groups {
+  static func run(on attempt: Attempt, of node: NodeID, _ design: ObservedDesign, _ tally: Tally) {
+    var check = Self(attempt: attempt, node: node, design: design, tally: tally)
+    check.run()
+  }
+
+  private mutating func run() {
+    for tries in attempt.triesByStep where !tries[0].isRequest {
       checkTimeouts(tries)
       // The steps of a batch repeat for each of its messages.
       guard !attempt.isBatch else { continue }
@@ -25,13 +31,22 @@ struct AttemptCheck {
         checkCounts(tries.filter { $0.span.route == verb })
       }
     }
-    if attempt.handler != nil, !attempt.isBatch, groups.count > 1 { checkOrder(groups) }
+    if attempt.handler != nil, !attempt.isBatch, attempt.triesByStep.count > 1 { checkOrder() }
     if !attempt.isBatch { checkTransaction() }
     if attempt.isDelivery { checkAcknowledgement() }
     if attempt.isTimed { checkLength() }
   }
 
   private var isDurable: Bool { design.graph[node].work == .durable }
+
+  private mutating func addOnce(
+    _ deviation: Deviation, _ operations: [Operation], doubt: Certainty = [], seen: Int = 0, allowed: Int = 0
+  ) {
+    let certainty = operations.reduce(doubt) { $0.union($1.certainty) }
+    guard !reported.contains(where: { $0 == (deviation, certainty) }) else { return }
+    reported.append((deviation, certainty))
+    add(deviation, operations, doubt: doubt, seen: seen, allowed: allowed)
+  }
 
   private func add(
     _ deviation: Deviation, _ operations: [Operation], doubt: Certainty = [], seen: Int = 0, allowed: Int = 0
@@ -43,9 +58,9 @@ struct AttemptCheck {
   }
 
   /// Only counts, and never pairs a retry with its failure: a missing span could join two chains of retries.
-  private func checkCounts(_ all: [Operation]) {
+  private mutating func checkCounts(_ all: [Operation]) {
     guard all.count > 1 || all[0].callees.count > 1 else { return }
-    let tries = all.filter { !$0.certainty.contains(.guessed) }
+    let tries = all.filter { !$0.isGuessed }
     guard let steps = tries.first?.steps, steps.allSatisfy({ design.graph[$0].isRecorded }) else { return }
     let executions = steps.reduce(0) { $0 + design[$1].executions }
     var (successes, failures) = (0, 0)
@@ -66,10 +81,8 @@ struct AttemptCheck {
     }
     // A client that repeats its steps in one span generates load.
     let isLoad = design.graph[node].kind == .client
-    if successes > executions, !isLoad {
-      add(
-        .tooOften(steps[0]), tries, doubt: tries[0].span.role == .read ? .guessed : [], seen: successes,
-        allowed: executions)
+    if successes > executions, !isLoad, let doubt = doubt(aboutRepeats: tries, beyond: executions) {
+      addOnce(.tooOften(steps[0]), tries, doubt: doubt, seen: successes, allowed: executions)
     }
     var allowed = 0
     for step in steps {
@@ -77,7 +90,20 @@ struct AttemptCheck {
       allowed += design[step].executions * (retries + 1)
     }
     let attempts = failures + min(successes, executions)
-    if attempts > allowed { add(.tooManyAttempts(steps[0]), tries, seen: attempts, allowed: allowed) }
+    if attempts > allowed { addOnce(.tooManyAttempts(steps[0]), tries, seen: attempts, allowed: allowed) }
+  }
+
+  /// Nil if the handler only retried a transaction that was rolled back, as after a deadlock.
+  private func doubt(aboutRepeats tries: [Operation], beyond executions: Int) -> Certainty? {
+    let step = tries[0].steps[0]
+    guard tries[0].span.role.isDatabase, design.isTransactional(step) else {
+      return tries[0].span.role == .read ? .guessed : .certain
+    }
+    let ends = tries.filter(\.hasSucceeded).map(attempt.transactionEnd)
+    let committed = ends.count { $0?.span.role == .commit && $0?.hasSucceeded == true }
+    let unknown = min(ends.count { $0 == nil }, attempt.passes(throughTransactionOf: step, design))
+    guard committed + unknown > executions else { return nil }
+    return tries[0].span.role == .read ? .guessed : .refutable
   }
 
   /// A durable callee resumes by itself after a failure.
@@ -129,17 +155,18 @@ struct AttemptCheck {
     limit + .microseconds(limit.microseconds / 10) + .milliseconds(100)
   }
 
-  private func checkOrder(_ groups: [[Operation]]) {
+  private mutating func checkOrder() {
     guard design.graph[node].kind != .client else { return }
-    for second in groups where second[0].steps.count == 1 {
+    for second in attempt.triesByStep where second[0].steps.count == 1 && !second[0].isRequest {
       guard let done = second.first(where: \.hasSucceeded) else { continue }
-      for first in groups where first[0].steps.count == 1 {
+      for first in attempt.triesByStep where first[0].steps.count == 1 && !first[0].isRequest {
         // A try that its engine has given up may come at any time, and so may a further statement on a table.
         let mayRecur = isDurable || first[0].span.role.isDatabase
         guard let begun = mayRecur ? first.first : first.last, isOver(done.span, before: begun.span),
           design.mustPrecede(begun.steps[0], done.steps[0])
         else { continue }
-        add(.wrongOrder(done.steps[0], before: begun.steps[0]), [begun, done], doubt: mayRecur ? .refutable : [])
+        let doubt: Certainty = mayRecur ? .refutable : []
+        addOnce(.wrongOrder(done.steps[0], before: begun.steps[0]), [begun, done], doubt: doubt)
       }
     }
   }

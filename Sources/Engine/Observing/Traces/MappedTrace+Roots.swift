@@ -9,13 +9,16 @@ extension MappedTrace {
       attempt.root = root(ofDelivery: attempt)
     } else if let caller = attempt.caller {
       attempt.root = caller.root
+    } else if attempt.parent == .top, attempt.span.run != 0 {
+      // Without a traced start, each span of a durable run has a trace of its own.
+      attempt.root = Root(key: attempt.span.run, certainty: attempt.certainty)
     } else if attempt.parent == .top {
-      // Background work of a service, or a library that lost its context, is no trigger of the design.
-      let startsItself = attempt.node.map { design.graph[$0].handlers.contains { design.graph[$0].startsItself } }
-      if attempt.span.role != .server, attempt.span.role != .workflow, startsItself == false {
-        attempt.certainty.insert(.guessed)
-      }
-      attempt.root = Root(key: attempt.span.key, certainty: attempt.certainty)
+      let isBackground = isBackground(attempt)
+      if isBackground { attempt.certainty.insert(.guessed) }
+      // A node without server spans may record its requests as internal spans.
+      let hasRequests = attempt.node.map { tally.nodes[$0.index].hasRequests } == true
+      let isStray = isBackground && (hasRequests || mayHandleMessage(attempt))
+      attempt.root = Root(key: attempt.span.key, isStray: isStray, certainty: attempt.certainty)
     } else {
       attempt.root = root(ofFragment: attempt)
     }
@@ -31,12 +34,27 @@ extension MappedTrace {
     if attempt.isDelivery, attempt.handler != nil, !attempt.span.flags.contains(.ambiguous) {
       attempt.certainty = .certain
     }
-    // An ignored top would have taken the whole trace with it.
-    if design.hasIgnores, attempts[0].parent != .top {
+    if mayBeIgnored {
       attempt.certainty.insert(.guessed)
       attempt.root.certainty.insert(.guessed)
     }
   }
+
+  /// For the top of a trace: background work of a service, or a library that lost its context, is no trigger.
+  func isBackground(_ top: Attempt) -> Bool {
+    guard let node = top.node, top.span.role != .server, top.span.role != .workflow else { return false }
+    return !design.graph[node].handlers.contains { design.graph[$0].startsItself }
+  }
+
+  /// The doubts that no business key removes.
+  func doubts(aboutMappingOf attempt: Attempt) -> Certainty {
+    if mayBeIgnored || attempt.span.flags.contains(.ambiguous) { return .guessed }
+    // The missing parent may be the step itself, and these spans only its parts.
+    return attempt.isFragment ? attempt.root.certainty : .certain
+  }
+
+  /// An ignored top would have taken the whole trace with it.
+  private var mayBeIgnored: Bool { design.hasIgnores && attempts[0].parent != .top }
 
   /// False if the design has a business key, and the attempt's span lacks it.
   private func hasKey(_ attempt: Attempt) -> Bool { design.businessKey.map { attempt.span.fields[$0] != 0 } ?? true }
@@ -59,13 +77,21 @@ extension MappedTrace {
   /// What lies below a missing parent belongs to the top of its trace, unless the gap can hide another trigger.
   private func root(ofFragment attempt: Attempt) -> Root {
     let top = attempts[0]
-    guard top.parent == .top else { return Root(key: spanKey(attempt.span.place.trace, 0), certainty: .guessed) }
+    guard top.parent == .top, top.span.role != .receive || top.root.isPending else {
+      return Root(key: spanKey(attempt.span.place.trace, 0), isStray: mayHandleMessage(attempt), certainty: .guessed)
+    }
     var root = top.root
     if design.hasBatches || top.hasDeliveries || top.node == nil && !isCall(top) { root.certainty.insert(.guessed) }
     // The missing span may have had the key of another order, unless the whole trace is the request for one.
     let request = top.span.role == .call ? top.operations.first?.server : nil
     if !hasKey(attempt), !hasKey(request ?? top) { root.certainty.insert(.guessed) }
     return root
+  }
+
+  /// True if the attempt may be the work on a message.
+  private func mayHandleMessage(_ attempt: Attempt) -> Bool {
+    guard let node = attempt.node, attempt.span.role != .server else { return false }
+    return !design.channelsOfNode[node.index].isEmpty
   }
 
   private func isCall(_ top: Attempt) -> Bool { top.span.role == .call || top.span.role == .server }
@@ -101,15 +127,3 @@ extension MappedTrace {
 
 /// Identifies a message by its id, where no span refers to its sender.
 func messageKey(_ id: UInt64, _ channel: ChannelID) -> UInt64 { mixed(id, UInt64(channel.raw), 1) }
-
-extension Attempt {
-  /// The operations that stand for the same steps, each list in the order of their starts.
-  var triesByStep: [[Operation]] {
-    var all: [[Operation]] = []
-    for operation in operations where !operation.steps.isEmpty {
-      let position = all.lastIndex { $0[0].steps == operation.steps && $0[0].isRequest == operation.isRequest }
-      if let position { all[position].append(operation) } else { all.append([operation]) }
-    }
-    return all
-  }
-}

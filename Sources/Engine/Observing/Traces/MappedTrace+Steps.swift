@@ -6,12 +6,10 @@ import Results
 extension MappedTrace {
   func identifyHandler(of attempt: Attempt) {
     guard let node = attempt.node else { return }
-    var handlers = design.graph[node].handlers
+    var handlers = attempt.span.role == .server ? design.requestHandlers[node.index] : design.graph[node].handlers
     if attempt.isDelivery {
       attempt.channel = channel(readBy: attempt, of: node)
       handlers = attempt.channel.map { design.index.consumers(of: $0).filter(handlers.contains) } ?? []
-    } else if attempt.span.role == .server {
-      handlers.removeAll { !design.graph[$0].triggers.contains(.rpc) && !design.graph[$0].startsItself }
     }
     if handlers.count > 1 {
       let selected = attempt.span.handler ?? attempt.span.step.map { design.graph[$0].handler }
@@ -21,12 +19,19 @@ extension MappedTrace {
   }
 
   private func channel(readBy attempt: Attempt, of node: NodeID) -> ChannelID? {
-    let read = design.graph[node].handlers.flatMap { design.graph[$0].channels }
+    let read = design.channelsOfNode[node.index]
     // A broker routes from an exchange to a queue, and the design may know only one of the names.
     guard let named = attempt.span.channel ?? attempt.cause?.span.channel else {
-      return attempt.span.target == 0 && read.count == 1 ? read[0] : nil
+      guard read.count == 1 else { return nil }
+      return attempt.span.target == 0 || namesSubscriptions(read[0]) ? read[0] : nil
     }
     return read.contains(named) ? named : read.first { design.graph[$0].subscriptions.contains(named) } ?? named
+  }
+
+  /// True for a topic whose consumers know only the name of their own queue or subscription.
+  private func namesSubscriptions(_ channel: ChannelID) -> Bool {
+    guard design.graph[channel].kind == .topic, let product = design.graph[channel].product else { return false }
+    return ["sns", "pubsub", "servicebus"].contains(where: product.hasPrefix)
   }
 
   func identifySteps(of attempt: Attempt) {
@@ -49,6 +54,20 @@ extension MappedTrace {
     }
     if attempt.hasSpan, !attempt.isPoll, attempt.result == .succeeded, let step = attempt.handler.flatMap(onlyEffect) {
       add(step, for: attempt.span, .guessed, to: attempt)
+    } else if let step = detachedEffect(of: attempt) {
+      attempt.root.isStray = true
+      add(step, for: attempt.span, .guessed, to: attempt)
+    }
+  }
+
+  /// Where a thread pool or a library loses the context, the span of an effect is the top of a trace.
+  private func detachedEffect(of attempt: Attempt) -> StepID? {
+    guard attempt.parent == .top, attempt.span.role == .plain, attempt.result == .succeeded, isBackground(attempt),
+      let node = attempt.node
+    else { return nil }
+    return design.steps(named: attempt.span.word, in: node).first { step in
+      design[step].effect != nil && design.fits(step, .plain) && !design[step].hasSelector
+        && !attempt.operations.contains { $0.steps.contains(step) }
     }
   }
 
@@ -65,8 +84,7 @@ extension MappedTrace {
 
   /// The effect that the success of a handler stands for, if no span shows it better.
   private func onlyEffect(of handler: HandlerID) -> StepID? {
-    let effects = design.index.steps(of: handler).lazy.filter { self.design.graph[$0].verb.ownEffect != nil }
-    guard let step = effects.first, effects.count == 1, design[step].isMandatory, lacksSpans(step) else { return nil }
+    guard let step = design.onlyEffects[handler.index], design[step].isMandatory, lacksSpans(step) else { return nil }
     if case .write = design.graph[step].verb, tally.nodes[design[step].node.index].hasQueries { return nil }
     return step
   }

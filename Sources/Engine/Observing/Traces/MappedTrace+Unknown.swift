@@ -46,6 +46,7 @@ extension MappedTrace {
     }
     guard !operation.isInner, operation.isCall && span.target != 0 || span.role.isDatabase else { return nil }
     if span.role == .access, span.target == 0 { return nil }
+    if span.flags.contains(.mailbox), hasMailbox(node) { return nil }
     // Without a table, it is usually a cache or the bookkeeping of a library.
     if span.target == 0 || mayImplementStep(span, in: attempt, of: node) { certainty.insert(.guessed) }
     let name = tally.names.printable(span.target)
@@ -58,6 +59,10 @@ extension MappedTrace {
   func isRedelivery(_ send: Operation, in attempt: Attempt) -> Bool {
     attempt.isDelivery && send.steps.isEmpty && send.span.messageID != 0 && send.span.messageID == attempt.messageID
       && (send.span.channel ?? attempt.channel) == attempt.channel
+  }
+
+  private func hasMailbox(_ node: NodeID) -> Bool {
+    design.graph[node].work != .none || design.stepsOfNode[node.index].contains(where: design.isTransactional)
   }
 
   /// True if the span may be how an effect is done, or the inbox, outbox or journal that protects one.

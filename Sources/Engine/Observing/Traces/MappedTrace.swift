@@ -24,14 +24,17 @@ final class MappedTrace {
 
   init(_ tree: SpanTree, _ design: ObservedDesign, _ tally: Tally) {
     (self.tree, self.design, self.tally) = (tree, design, tally)
-    contexts = Array(repeating: nil, count: tree.spans.count)
+    contexts = tree.spans.map { _ in nil }
+    attempts.reserveCapacity(4)
     for position in tree.order { add(position) }
     for attempt in attempts { identifyHandler(of: attempt) }
     for attempt in attempts {
       assignRoot(to: attempt)
       identifySteps(of: attempt)
+      attempt.groupOperations()
       assignPaths(in: attempt)
     }
+    doubtFragments()
   }
 
   /// True if the span is, or is a part of, an attempt or a step of the design.
@@ -49,7 +52,8 @@ final class MappedTrace {
     var context: Context
     if let above, continues(above, with: span) {
       context = above
-      context.attempt.hasChildren = true
+      // An empty poll has the request to the broker below it.
+      if span.role != .housekeeping, above.operation?.span.role != .housekeeping { above.attempt.hasChildren = true }
     } else {
       context = Context(attempt: attempt(for: span, at: position, below: above), fields: span.fields)
     }
@@ -68,7 +72,7 @@ final class MappedTrace {
     {
       attempt.result = span.result
     }
-    if span.role == .workflowEnd { attempt.result = span.result }
+    if span.role == .workflowEnd, span.run == attempt.span.run || span.run == 0 { attempt.result = span.result }
     if span.role == .activity, span.id != attempt.span.id {
       context.operation = nil
       context.activity = (span.activity == 0 ? span.parent : UInt64(span.activity), span.id, span.duration)
@@ -89,8 +93,11 @@ final class MappedTrace {
   private func attempt(for span: SpanRecord, at position: Int, below above: Context?) -> Attempt {
     // The spans of a durable run are siblings.
     let isOfRun = span.run != 0 && (span.role == .workflow || span.role == .schedule || span.role == .workflowEnd)
-    let run = mixed(UInt64(span.run), UInt64(span.service))
-    if isOfRun, let known = durableRuns[run] { return known }
+    let run = mixed(span.run, UInt64(span.service))
+    if isOfRun, let known = durableRuns[run] ?? parentRun(of: span, below: above) {
+      durableRuns[run] = known
+      return known
+    }
     let parent = tree.parents[position]
     let isEntry = span.role == .server || span.role == .workflow || span.role.isTaking
     let mayBeEntry = (span.role == .plain || span.role == .activity) && parent != .missing
@@ -102,10 +109,22 @@ final class MappedTrace {
       attempt.cause = operation
       operation.callees.append(.init(attempt: attempt))
     }
+    if span.role == .activity, parent == .top, span.node.map({ design.graph[$0].work }) == .durable {
+      attempt.result = .unknown
+    }
     if attempt.isDelivery { findSenders(of: attempt) }
     if isOfRun { durableRuns[run] = attempt }
     attempts.append(attempt)
     return attempt
+  }
+
+  /// A child workflow on the same node is a part of its parent, unless the design has a handler or a call for it.
+  private func parentRun(of span: SpanRecord, below above: Context?) -> Attempt? {
+    guard let above, above.operation?.span.role == .schedule, let node = span.node, node == above.attempt.node,
+      design.graph[node].handlers.count == 1,
+      !design.stepsOfNode[node.index].contains(where: { design[$0].peer == node })
+    else { return nil }
+    return above.attempt
   }
 
   /// A call of the design for which the caller has no client span.
@@ -129,7 +148,9 @@ final class MappedTrace {
       guard attempt.senders.isEmpty, !outer.isBatch, isSameMessage else { return }
       (attempt.senders, attempt.cause) = (outer.senders, outer.cause)
       if attempt.messageID == 0 { attempt.messageID = outer.messageID }
-    } else if attempt.senders.isEmpty, attempt.parent == .missing {
+    } else if attempt.senders.isEmpty, attempt.parent == .missing,
+      attempt.span.role == .process || attempt.messageID != 0
+    {
       attempt.senders = [spanKey(attempt.span.place.trace, attempt.span.parent)]
     }
   }
@@ -142,6 +163,8 @@ final class MappedTrace {
         (outer.span.peer, outer.span.target) = (span.peer, span.target)
         outer.span.flags.formUnion(span.flags.intersection(.peerByAddress))
       }
+      // What fails after the inner span does not take its effect back.
+      if outer.span.role == .plain, span.role == .plain, span.result == .succeeded { outer.span.result = .succeeded }
       if span.role == .send { outer.innerSends.append(span.key) }
       return
     }
@@ -165,6 +188,8 @@ final class MappedTrace {
 
   /// True if the span only shows how a library carries out the operation, as HTTP below a send.
   private func absorbs(_ outer: Operation, _ span: SpanRecord) -> Bool {
+    // An activity may fail, or lose its span, after its code has done the effect.
+    if outer.span.role == .activity, span.role == .plain { return false }
     if let step = span.step { return step == outer.span.step }
     if outer.span.role == .plain || outer.span.role == .activity {
       return span.word == outer.span.word && span.peer == nil

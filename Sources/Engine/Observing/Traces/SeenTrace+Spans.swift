@@ -25,13 +25,15 @@ extension SeenTrace {
         own = add(subject ?? .attempt(node, attempt.handler), result, attempt.span, below: cause)
       }
       var guessed: [[StepID]] = []
+      let echoes = attempt.echoes
       for operation in attempt.operations {
         if let unknown = trace.unknown(operation, in: attempt), !unknown.certainty.contains(.guessed) {
           _ = add(.foreign(clause(unknown.deviation)), operation.span.result, operation.span, below: own)
         }
         guard let step = operation.steps.first, operation.hasSucceeded || !operation.isRequest else { continue }
+        if echoes.contains(ObjectIdentifier(operation)) { continue }
         // Several statements may be guessed to be one step.
-        if operation.certainty.contains(.guessed) {
+        if operation.isGuessed {
           if guessed.contains(operation.steps) { continue }
           guessed.append(operation.steps)
         }
@@ -42,6 +44,18 @@ extension SeenTrace {
           .step(operation.steps), result, operation.span, below: isPlaced ? own : nil)
       }
     }
+  }
+}
+
+extension Attempt {
+  /// Where several libraries recorded a step, the operations of all but the one that saw the most successes.
+  fileprivate var echoes: Set<ObjectIdentifier> {
+    var (kept, echoes): ([Operation], Set<ObjectIdentifier>) = ([], [])
+    for tries in triesByStep.sorted(by: { $0.count(where: \.hasSucceeded) > $1.count(where: \.hasSucceeded) }) {
+      let isEcho = kept.contains { $0.steps == tries[0].steps && $0.isRequest == tries[0].isRequest }
+      if isEcho { echoes.formUnion(tries.map(ObjectIdentifier.init)) } else { kept.append(tries[0]) }
+    }
+    return echoes
   }
 }
 

@@ -22,7 +22,8 @@ struct SpanTree {
     links.reserveCapacity(records.count)
     for record in records {
       if record.role == .link {
-        if links.last?.last != record.parent { links[links.count - 1].append(record.parent) }
+        // A failed read of the temporary file can leave a link without its span.
+        if let own = links.last, own.last != record.parent { links[links.count - 1].append(record.parent) }
       } else if let last = spans.last, last.id == record.id, last.variant == record.variant {
         copyCount += 1
       } else {

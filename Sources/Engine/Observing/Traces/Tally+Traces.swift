@@ -27,6 +27,10 @@ extension Tally {
       for operation in attempt.operations { count(operation, trace.design) }
       guard let node = attempt.node else { continue }
       (nodes[node.index].hasSpans, nodes[node.index].isSeen) = (true, true)
+      if attempt.root.isStray, attempt.parent == .top, attempt.triesByStep.contains(where: { !$0[0].isGuessed }) {
+        nodes[node.index].hasStrayWork = true
+      }
+      if attempt.isDelivery, attempt.hasChildren, attempt.hasSteps { nodes[node.index].hasWorkInDeliveries = true }
       if let handler = attempt.handler { count(attempt, of: handler, trace.design) }
     }
   }
@@ -34,7 +38,7 @@ extension Tally {
   private func count(_ operation: Operation, _ design: ObservedDesign) {
     for step in operation.steps {
       steps[step.index].isSeen = true
-      if operation.certainty.contains(.guessed) { steps[step.index].isGuessed = true }
+      if operation.isGuessed { steps[step.index].isGuessed = true }
     }
     guard operation.isCall, let peer = operation.steps.first.flatMap({ design[$0].peer }) else { return }
     nodes[peer.index].isSeen = true
@@ -55,13 +59,17 @@ extension Tally {
     }
     if attempt.hasSteps, workingRoutes.count < Self.mostLabels { workingRoutes.insert(attempt.routeKey) }
     guard attempt.certainty.isEmpty, !attempt.isPoll else { return }
+    let node = design.graph[handler].node.index
+    if attempt.parent == .top, attempt.span.role != .server, attempt.hasSteps, design.graph[handler].isFiredByTimer {
+      let (own, other) = (attempt.span.instance, exchange(&nodes[node].timerInstance, with: attempt.span.instance))
+      if other ?? own != own { nodes[node].hasSeveralTimers = true }
+    }
     let hasSucceeded = attempt.result == .succeeded
     if hasSucceeded, finished[handler.index] == nil { finished[handler.index] = attempt.span.place }
     // A health probe would dilute the numbers of the real work.
     if hasSucceeded, !attempt.hasSteps, design.alwaysShowsStep[handler.index] { return }
     if hasSucceeded, !attempt.isBatch { countBranches(of: attempt, of: handler, design) }
     guard attempt.isTimed, !attempt.isBatch else { return }
-    let node = design.graph[handler].node.index
     nodes[node].attemptCount += 1
     if hasSucceeded {
       if let latency = ownTime(of: attempt, of: handler, design) { nodes[node].add(latency: latency) }

@@ -12,6 +12,8 @@ struct Fact: SortRecord {
     case send, delivery, ack, parked
     /// Work was started that has not ended.
     case unfinished
+    /// A try of the unprotected effect `step` failed, perhaps after it was applied.
+    case failure
   }
 
   struct Flags: OptionSet {
@@ -37,12 +39,16 @@ struct Fact: SortRecord {
     static let entry = Self(rawValue: 1 << 10)
     /// Of a step: it is counted under its business key, because its trigger has several.
     static let countedApart = Self(rawValue: 1 << 11)
+    /// Of a delivery: no span stands below it.
+    static let empty = Self(rawValue: 1 << 12)
   }
 
   var root: Root
   let kind: Kind
   var result: SeenTrace.Result
   var flags: Flags = []
+  /// Of an effect: that it was applied, whichever trigger it belongs to.
+  var ownCertainty = Certainty.certain
   let place: SpanPlace
   let time: UInt64
   var path: UInt64 = 0
@@ -68,6 +74,12 @@ struct Fact: SortRecord {
   }
 
   var sortKey: UInt64 { root.key }
+
+  /// Of an effect: that it counts for its group. A span with the value needs no chain of parents to prove that.
+  var certaintyOfCount: Certainty {
+    let hasValue = businessKey != 0 || flags.contains(.perValue)
+    return hasValue && !flags.contains(.protected) ? ownCertainty : root.certainty
+  }
 }
 
 /// Says which trigger a message was sent for.

@@ -1,9 +1,17 @@
 import Primitives
 import ProgressGraph
+import Results
 import Spans
 
 /// Collects the facts of all traces, and brings those of each trigger together.
 final class FactStore {
+  /// Ties a business key to a trigger that has it, or the other way round.
+  private struct Claim: SortRecord, Equatable {
+    let sortKey: UInt64
+    /// A trigger is 0 for a fact that has none.
+    let partner: UInt64
+  }
+
   private let design: ObservedDesign
   private let tally: Tally
   let options: SpanAnalysis.Options
@@ -12,14 +20,19 @@ final class FactStore {
   private var pending: ExternalSort<Fact>
   private let rooted: ExternalSort<Fact>
   private let keyed: ExternalSort<Fact>
+  private let claims: ExternalSort<Claim>
+  private var lastClaim: Claim?
   /// Indexed by channel: the time of its first send.
   private var firstSends: [UInt64]
+  /// Indexed by handler: the latest start of an attempt that has ended.
+  private(set) var latestStarts: [UInt64]
   /// The range of the offsets that a node finished in a partition, by `partitionKey`.
   private(set) var offsets: [UInt64: ClosedRange<UInt64>] = [:]
 
   init(_ design: ObservedDesign, _ tally: Tally, _ options: SpanAnalysis.Options) {
     (self.design, self.tally, self.options) = (design, tally, options)
     (sendings, pending, rooted, keyed) = (options.sort(), options.sort(), options.sort(), options.sort())
+    (claims, latestStarts) = (options.sort(), design.graph.handlers.map { _ in 0 })
     firstSends = design.graph.channels.map { _ in .max }
   }
 
@@ -29,10 +42,25 @@ final class FactStore {
     if fact.kind == .send, let channel = fact.channel {
       firstSends[channel.index] = min(firstSends[channel.index], fact.time)
     }
-    (fact.root.isPending ? pending : rooted).add(fact)
+    if fact.kind == .attempt, fact.result != .unknown, let handler = fact.handler {
+      latestStarts[handler.index] = max(latestStarts[handler.index], fact.time)
+    }
+    guard !fact.root.isPending else { return pending.add(fact) }
+    rooted.add(fact)
+    if fact.businessKey != 0 { add(Claim(sortKey: fact.businessKey, partner: fact.root.key)) }
   }
 
+  /// Adds a fact that belongs to no trigger, but to a business key or another value.
   func add(_ fact: Fact, under key: UInt64) {
+    add(Claim(sortKey: key, partner: 0))
+    regroup(fact, under: key)
+  }
+
+  private func add(_ claim: Claim) {
+    if exchange(&lastClaim, with: claim) != claim { claims.add(claim) }
+  }
+
+  private func regroup(_ fact: Fact, under key: UInt64) {
     var fact = fact
     fact.root.key = key
     keyed.add(fact)
@@ -52,8 +80,7 @@ final class FactStore {
       pending = options.sort()
       rounds -= 1
       while var fact = facts.next(), goesOn() {
-        while let sending = senders.peek, sending.key < fact.root.key { _ = senders.next() }
-        let sending = senders.peek.flatMap { $0.key == fact.root.key ? $0 : nil }
+        let sending = senders.seek(fact.root.key)
         if let sending, !sending.isBatch, rounds > 0 {
           move(&fact, to: sending)
         } else {
@@ -88,17 +115,19 @@ final class FactStore {
 
   /// Calls `judge` with the facts of each trigger. Triggers with the same business key are one.
   func forEachTrigger(while goesOn: () -> Bool, _ judge: ([Fact]) -> Void) {
+    let sharing = triggersSharingKeys(goesOn)
     forEachGroup(in: rooted, goesOn) { facts in
       guard let key = facts.first(where: { $0.businessKey != 0 })?.businessKey else { return judge(facts) }
       if facts.allSatisfy({ $0.businessKey == 0 || $0.businessKey == key }) {
-        for fact in facts { add(fact, under: key) }
+        guard sharing.seek(facts[0].root.key) != nil else { return judge(facts) }
+        for fact in facts { regroup(fact, under: key) }
         return
       }
       // The work for several orders, as in a sweep: each effect is counted for its own.
       var facts = facts
       for (position, fact) in facts.enumerated()
       where fact.businessKey != 0 && fact.flags.contains(.applied) && !fact.flags.contains(.protected) {
-        add(fact, under: fact.businessKey)
+        regroup(fact, under: fact.businessKey)
         facts[position].flags.formSymmetricDifference([.applied, .countedApart])
       }
       judge(facts)
@@ -106,9 +135,21 @@ final class FactStore {
     forEachGroup(in: keyed, goesOn, judge)
   }
 
+  /// Few triggers share their business key, and only their facts need to be sorted again.
+  private func triggersSharingKeys(_ goesOn: () -> Bool) -> SortCursor<Claim> {
+    let (cursor, sharing): (_, ExternalSort<Claim>) = (claims.sorted(), options.sort())
+    while goesOn(), let first = cursor.next() {
+      while cursor.nextKey == first.sortKey, let claim = cursor.next() {
+        guard claim != first else { continue }
+        for trigger in [first.partner, claim.partner] { sharing.add(Claim(sortKey: trigger, partner: first.sortKey)) }
+      }
+    }
+    return sharing.sorted()
+  }
+
   private func forEachGroup(in sort: ExternalSort<Fact>, _ goesOn: () -> Bool, _ body: ([Fact]) -> Void) {
-    let (cursor, limit) = (sort.sorted(), SpanAnalysis.largestGroup)
-    while goesOn(), let facts = cursor.nextGroup(limit: limit, by: { $0.root.key == $1.root.key }) {
+    let limit = SpanAnalysis.largestGroup
+    sort.sorted().forEachGroup(limit: limit, while: goesOn, prepare: { $0 }) { facts in
       if facts.count > limit { tally.oversizedCount += 1 } else { body(facts) }
     }
   }

@@ -19,7 +19,9 @@ struct TraceFacts {
 
   private mutating func add(_ attempt: Attempt) {
     if attempt.isDelivery { addMessages(.delivery, attempt.span, of: attempt) }
-    if attempt.node != nil, !attempt.isPoll, !attempt.root.isBatch, attempt.hasSpan || attempt.hasSteps {
+    if attempt.node != nil, !attempt.isPoll, !attempt.root.isBatch,
+      attempt.hasSpan || attempt.hasSteps || attempt.span.role == .workflowEnd
+    {
       var own = fact(.attempt, attempt.span, in: attempt)
       (own.result, own.value) = (attempt.result, attempt.routeKey)
       if attempt.caller?.node == nil, attempt.parent != .missing || attempt.certainty.isEmpty { own.flags.insert(.top) }
@@ -56,6 +58,7 @@ struct TraceFacts {
       fact.result = attempt.operations.contains { $0.span.role == .nack } ? .failed : attempt.result
     }
     if attempt.isPoll { fact.flags.insert(.poll) }
+    if !attempt.hasChildren { fact.flags.insert(.empty) }
     if attempt.isBatch { (fact.flags, fact.value, fact.businessKey) = (fact.flags.union(.batch), 0, 0) }
     if kind == .delivery, fact.result == .succeeded, span.offset != 0 {
       store.noteFinished(offset: span.offset, in: partitionKey(span.partition, of: channel, at: node))
@@ -116,6 +119,7 @@ struct TraceFacts {
       if isEffect, operation.span.role == .call, operation.span.result == .timedOut, operation.callees.isEmpty {
         addEffect(of: operation, operation.span, in: attempt, .guessed)
       }
+      if isEffect, !isAnswered, operation.span.role != .send { addFailure(of: operation, in: attempt) }
       guard operation.hasSucceeded || isAnswered && operation.server?.result == .succeeded else { continue }
       var others = steps[...]
       if isEffect, !isAnswered {
@@ -134,18 +138,39 @@ struct TraceFacts {
     }
   }
 
+  private func addFailure(of operation: Operation, in attempt: Attempt) {
+    guard operation.span.result == .failed, !operation.span.flags.contains(.rejected), !attempt.root.isBatch,
+      !design[operation.steps[0]].isProtected
+    else { return }
+    var failure = fact(.failure, operation.span, in: attempt)
+    failure.step = design[operation.steps[0]].effect
+    store.add(failure)
+  }
+
   /// Leaves out the writes that were rolled back, and the further statements of one write.
   private func committed(_ tries: [Operation], in attempt: Attempt) -> [(Operation, Certainty)] {
     let step = tries[0].steps[0]
     guard tries[0].span.role.isDatabase else { return tries.map { ($0, $0.certainty) } }
-    var ends = attempt.operations.filter { $0.span.role == .commit || $0.span.role == .rollback }[...]
-    let writes = tries.filter(\.hasSucceeded).compactMap { write in
-      ends = ends.drop { $0.span.start < write.span.start }
-      return certainty(ofWrite: step, endedBy: ends.first, in: attempt).map { (write, write.certainty.union($0)) }
+    // Many drivers have no span for a commit.
+    let mayHaveCommitted =
+      design.isTransactional(step)
+      && (design.index[step].transaction == nil || !trace.tally.nodes[design[step].node.index].hasCommits)
+      && (attempt.result == .succeeded || mayHaveFailedAfterCommit(of: step, in: attempt))
+    var writes: [(Operation, Certainty)] = []
+    for write in tries where write.hasSucceeded {
+      let end = attempt.transactionEnd(after: write)
+      guard let own = end == nil && mayHaveCommitted ? .guessed : certainty(ofWrite: step, endedBy: end, in: attempt)
+      else { continue }
+      writes.append((write, write.certainty.union(own)))
     }
-    if attempt.isBatch || design.graph[design[step].node].work == .durable { return writes }
+    if writes.count < 2 || attempt.isBatch || design.graph[design[step].node].work == .durable { return writes }
     return writes.sorted { $0.1.contains(.guessed) && !$1.1.contains(.guessed) }.suffix(
       tries[0].steps.reduce(0) { $0 + design[$1].executions })
+  }
+
+  /// A transactional node commits with its success, and a `tx` after its last statement.
+  private func mayHaveFailedAfterCommit(of step: StepID, in attempt: Attempt) -> Bool {
+    design.index[step].transaction != nil && attempt.passes(throughTransactionOf: step, design) > 0
   }
 
   /// Nil if the write did not last.
@@ -157,26 +182,25 @@ struct TraceFacts {
     }
     // A missing span may be a rollback before the commit.
     if let end { return end.span.role == .commit && end.hasSucceeded ? .refutable : nil }
-    guard design.isTransactional(step) else { return .refutable }
-    // Many drivers have no span for a commit.
-    let needsCommit = design.index[step].transaction != nil && trace.tally.nodes[design[step].node.index].hasCommits
-    return attempt.result == .succeeded && !needsCommit ? .guessed : nil
+    return design.isTransactional(step) ? nil : .refutable
   }
 
   private func addEffect(of operation: Operation, _ span: SpanRecord, in attempt: Attempt, _ certainty: Certainty) {
     let (step, traits) = (operation.steps[0], design[operation.steps[0]])
     var fact = fact(.step, span, in: attempt)
     (fact.step, fact.path, fact.flags) = (step, operation.path, .applied)
-    fact.root.certainty.formUnion(certainty)
+    fact.ownCertainty = certainty.union(trace.doubts(aboutMappingOf: attempt))
     // Two sends with different ids are two messages, whatever the broker remembers.
     fact.value = span.role == .send ? span.messageID : traits.keyField.map { span.fields[$0] } ?? 0
     // A request to a node that recognises requests succeeds without doing the work again.
-    let isRecognised = operation.isRequest && design.graph[traits.node].work != .none
+    let work = design.graph[traits.node].work
+    let isRecognised = operation.isRequest && work != .none && (work != .durable || span.role != .activity)
     if traits.reliesOnInbox, span.role.isDatabase {
-      fact.root.certainty.insert(.guessed)
+      fact.ownCertainty.insert(.guessed)
     } else if isRecognised || operation.steps.contains(where: { design[$0].isProtected }) {
       fact.flags.insert(.protected)
     }
+    fact.root.certainty.formUnion(fact.ownCertainty)
     if span.id == attempt.span.id, attempt.parent != .missing, attempt.node == traits.node { fact.flags.insert(.entry) }
     if let handler = abandoned[ObjectIdentifier(attempt)] ?? abandoned[ObjectIdentifier(operation)] {
       (fact.flags, fact.handler) = (fact.flags.union(.orphaned), handler)

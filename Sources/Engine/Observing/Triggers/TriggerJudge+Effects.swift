@@ -5,9 +5,7 @@ import Results
 
 /// Judges which effects of a trigger stand and which are missing: ORPHAN, LOST, PARTIAL, SAGA and DIVERGE.
 extension TriggerJudge {
-  func findOrphans() {
-    guard facts.contains(where: { $0.flags.contains(.orphaned) }) else { return }
-    let effects = StandingEffects(facts, design)
+  func findOrphans(_ effects: StandingEffects) {
     guard let orphan = facts.first(where: { $0.flags.contains(.orphaned) && $0.step.map(effects.stands) == true }),
       let handler = orphan.handler,
       !facts.contains(where: { $0.kind == .attempt && $0.handler == handler && $0.result == .succeeded })
@@ -21,28 +19,33 @@ extension TriggerJudge {
     add(deviation, orphan.root.certainty.union(isFinal ? [] : .refutable), orphan)
   }
 
-  func findMissingSteps(acknowledged: [Fact]) {
-    let effects = StandingEffects(facts, design)
-    for attempts in facts.filter({ $0.kind == .attempt }).groups(by: { UInt64($0.handler?.raw ?? .max) }) {
+  func findMissingSteps(_ effects: StandingEffects, acknowledged: [Fact]) {
+    for attempts in facts.filter({ mayLackSteps($0, effects) }).groups(by: { UInt64($0.handler?.raw ?? .max) }) {
       guard let last = attempts.last, let handler = last.handler, let node = last.node,
         design.graph[node].kind != .external
       else { continue }
       let hasSucceeded = attempts.contains { $0.result == .succeeded }
-      if design.graph[node].work == .durable, !hasSucceeded {
+      let (steps, isDurable) = (design.index.steps(of: handler), design.graph[node].work == .durable)
+      let missing = steps.filter { isMissing($0, effects) }
+      // A run may catch its failure, compensate, and return normally.
+      let hasGivenUp =
+        !missing.isEmpty && steps.contains { design.index[$0].role == .compensating && effects.isDone($0) }
+      if isDurable, !hasSucceeded || hasGivenUp {
         findAbandonedRun(last, of: handler, effects)
         continue
       }
-      let steps = design.index.steps(of: handler)
-      let missing = steps.filter { design[$0].isMandatory && isVisible($0) && !effects.isDone($0) }
       guard let first = missing.first, attempts.contains(where: { $0.result != .unknown }) else { continue }
       var certainty = last.root.certainty.union(.absence)
-      // An earlier trigger with the same key may have done it.
-      let mayBeSkipped = hasSucceeded && (design.graph[node].work != .none || design[first].isProtected)
-      if mayBeSkipped || tally.steps[first.index].isGuessed { certainty.insert(.guessed) }
+      let hasBegun = steps.contains { design[$0].isMandatory && effects.isDone($0) }
+      // An earlier trigger with the same key may have done it, but a durable run is skipped only as a whole.
+      let mayBeSkipped = isDurable ? !hasBegun : design.graph[node].work != .none || design[first].isProtected
       let delivery = acknowledged.first { $0.handler == handler }
+      let mayBeParked = delivery?.channel.map { mayHideRejection(by: handler, in: $0) } ?? false
+      if hasSucceeded && mayBeSkipped || mayBeParked || tally.steps[first.index].isGuessed {
+        certainty.insert(.guessed)
+      }
       let hasOwnEffect = steps.contains { design.graph[$0].verb.callee == nil && effects.stands($0) }
       let lacksOwnEffect = missing.contains { design.graph[$0].verb.callee == nil }
-      let hasBegun = steps.contains { design[$0].isMandatory && effects.isDone($0) }
       if hasOwnEffect && (lacksOwnEffect || delivery != nil) || hasSucceeded && hasBegun {
         add(.anomaly(.partial, .node(node), handler, first), certainty, last)
       } else if let channel = delivery?.channel {
@@ -51,6 +54,21 @@ extension TriggerJudge {
         add(.anomaly(.lost, .node(node), handler, first), certainty, last)
       }
     }
+  }
+
+  private func mayLackSteps(_ fact: Fact, _ effects: StandingEffects) -> Bool {
+    guard fact.kind == .attempt, let handler = fact.handler, let node = fact.node else { return false }
+    return design.graph[node].work == .durable || design.index.steps(of: handler).contains { isMissing($0, effects) }
+  }
+
+  private func isMissing(_ step: StepID, _ effects: StandingEffects) -> Bool {
+    design[step].isMandatory && isVisible(step) && !effects.isDone(step)
+  }
+
+  /// A consumer of RabbitMQ rejects a message by a call without a span, and then returns as after an acknowledgement.
+  private func mayHideRejection(by handler: HandlerID, in channel: ChannelID) -> Bool {
+    design.graph[channel].product?.hasPrefix("rabbitmq") == true
+      && design.graph.reader(handler, of: channel).deadLetters != nil
   }
 
   /// True if the caller got a success, or waits for no answer and so never learns of a failure.
@@ -77,9 +95,9 @@ extension TriggerJudge {
     add(.anomaly(.saga, .node(design.graph[handler].node), handler, nil), doubts, last)
   }
 
-  func findSplitGroups() {
+  func findSplitGroups(_ effects: StandingEffects) {
     guard !design.spreadGroups.isEmpty else { return }
-    let standing = StandingEffects(facts, design).standingNames
+    let standing = effects.standingNames
     for position in design.spreadGroups {
       let group = design.graph.expectations.allOrNone[position]
       let isMissing = group.contains { !standing.contains($0) && design.steps(doing: $0).contains(where: isVisible) }
@@ -89,9 +107,8 @@ extension TriggerJudge {
     }
   }
 
-  func findDivergence() {
+  func findDivergence(_ effects: StandingEffects) {
     guard design.catalogue.hasDecisions || !design.graph.expectations.exclusive.isEmpty else { return }
-    let effects = StandingEffects(facts, design)
     let standing = effects.standingNames
     for (position, group) in design.graph.expectations.exclusive.enumerated()
     where !design.catalogue.isDecidedByTurns[position] && group.count(where: standing.contains) > 1 {
@@ -115,58 +132,5 @@ extension TriggerJudge {
   /// Of a judgement on all effects of the trigger.
   private var doubts: Certainty {
     facts.reduce(.absence) { $1.flags.contains(.applied) ? $0.union($1.root.certainty) : $0 }
-  }
-}
-
-/// The steps that succeeded for a trigger, and which of their effects no compensation took back.
-private struct StandingEffects {
-  private let design: ObservedDesign
-  let done: [StepID]
-
-  init(_ facts: [Fact], _ design: ObservedDesign) {
-    self.design = design
-    var done: [StepID] = []
-    for fact in facts where fact.kind == .step && fact.result == .succeeded {
-      if let step = fact.step, !done.contains(step) { done.append(step) }
-    }
-    self.done = done
-  }
-
-  func isDone(_ step: StepID) -> Bool { done.contains(step) }
-
-  var standingNames: [NameID] { done.filter(stands).flatMap { design.catalogue.names[$0.index] } }
-
-  /// True if an effect of the step, or of its callee, stands.
-  func leavesEffect(_ step: StepID) -> Bool {
-    guard let callee = design.graph[step].verb.callee, design[step].effect == nil else { return stands(step) }
-    return standingNames.contains { design.catalogue.reaches(callee, $0) }
-  }
-
-  func stands(_ step: StepID) -> Bool {
-    guard design[step].effect != nil, design.index[step].role == .forward, isDone(step) else { return false }
-    let catalogue = design.catalogue
-    guard catalogue.canUndo else { return true }
-    let names = catalogue.names[step.index]
-    return !done.contains { other in
-      let undoes = design.graph.expectations.compensatedBy.contains {
-        names.contains($0.undoneBy) || names.contains($0.effect) && catalogue.names[other.index].contains($0.undoneBy)
-      }
-      return undoes || design.index[other].role == .compensating && isCovered(step, names, byUndoAround: other)
-    }
-  }
-
-  private func isCovered(_ step: StepID, _ names: [NameID], byUndoAround other: StepID) -> Bool {
-    func leadsToEffect(_ start: StepID) -> Bool {
-      start == step
-        || design.index.receivers(of: start).contains { handler in
-          names.contains { design.catalogue.reaches(handler, $0) }
-        }
-    }
-    // The work of a compensation is no effect that is left over.
-    if leadsToEffect(other) { return true }
-    let around = design.graph.nesting(of: other)
-    return design.index.steps(of: design.graph[other].handler).contains { forward in
-      design.catalogue.undos[forward.index].map(around.contains) == true && leadsToEffect(forward)
-    }
   }
 }

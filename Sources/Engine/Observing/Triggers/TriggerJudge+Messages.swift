@@ -10,6 +10,7 @@ extension TriggerJudge {
     var isOpen = false
     /// True if the work on one cannot be tied to this trigger.
     var isHidden = false
+    fileprivate var hiddenReaders: [HandlerID] = []
     /// The last delivery of each message that will not come again.
     var acknowledged: [Fact] = []
     fileprivate var parked: [ChannelID] = []
@@ -17,13 +18,13 @@ extension TriggerJudge {
     fileprivate var reported: [Deviation] = []
   }
 
-  func judgeMessages() -> Messages {
+  func judgeMessages(_ effects: StandingEffects) -> Messages {
     var messages = Messages()
     let all = facts.filter { $0.channel != nil }
     guard !all.isEmpty else { return messages }
     findParked(in: all, &messages)
     // A broker that deduplicates makes one message of two sends with the same id.
-    let deliveredIDs = Set(all.lazy.filter { $0.kind == .delivery && $0.value != 0 }.map(\.value))
+    lazy var deliveredIDs = Set(all.lazy.filter { $0.kind == .delivery && $0.value != 0 }.map(\.value))
     for message in all.groups(by: \.sender) {
       let deliveries = message.filter { $0.kind == .delivery }
       var finished: [HandlerID] = []
@@ -45,7 +46,16 @@ extension TriggerJudge {
         }
       }
     }
+    // The business key may have brought the work to the trigger. That accounts for one message.
+    messages.isHidden = messages.hiddenReaders.contains {
+      !effects.hasAll(of: $0) || hasSeveralMessages(for: $0, in: all)
+    }
     return messages
+  }
+
+  private func hasSeveralMessages(for reader: HandlerID, in all: [Fact]) -> Bool {
+    let sends = all.filter { $0.kind == .send && $0.channel.map(design.index.recipients)?.contains(reader) == true }
+    return sends.count > 1 || sends.contains { $0.flags.contains(.batch) }
   }
 
   private func addOnce(_ deviation: Deviation, _ certainty: Certainty, _ fact: Fact, _ messages: inout Messages) {
@@ -70,13 +80,14 @@ extension TriggerJudge {
 
   /// Judges the deliveries of one message to one handler, and returns true if it will not come again.
   private func judge(_ deliveries: [Fact], of message: [Fact], _ messages: inout Messages) -> Bool {
-    let worked = deliveries.filter { !$0.flags.contains(.poll) }
+    let losesContext = deliveries[0].node.map { tally.nodes[$0.index].losesContext } ?? false
+    let worked = deliveries.filter { $0.flags.isDisjoint(with: losesContext ? [.poll, .empty] : .poll) }
     guard let last = (worked.isEmpty ? deliveries : worked).max(by: { $0.time < $1.time }), let handler = last.handler,
       let channel = last.channel, let node = last.node
     else { return false }
     // A `receive` and a `process` span may both stand for one delivery.
-    let spans = deliveries.groups { mixed(UInt64($0.source), $0.value) }.map(\.count).max() ?? 0
-    let count = max(spans, Int(deliveries.map(\.deliveryNumber).max() ?? 0))
+    let spans = deliveries.groups { mixed(UInt64($0.source), $0.value) }.reduce(0) { max($0, $1.count) }
+    let count = deliveries.reduce(spans) { max($0, Int($1.deliveryNumber)) }
     // A durable run and a stream job resume without another delivery.
     let resumes = design.graph[node].work == .durable || design.graph[node].kind == .stream
     let limit = resumes ? nil : design.graph.reader(handler, of: channel).limit(at: design.graph[node])
@@ -89,7 +100,7 @@ extension TriggerJudge {
       }
     }
     if worked.isEmpty || worked.contains(where: { $0.flags.contains(.batch) }) {
-      messages.isHidden = true
+      messages.hiddenReaders.append(handler)
       return deliveries.contains { $0.result == .succeeded }
     }
     if messages.parked.contains(channel) { return true }
@@ -108,11 +119,10 @@ extension TriggerJudge {
   private func judge(
     unfinished send: Fact, in channel: ChannelID, at reader: HandlerID, isDelivered: Bool, _ messages: inout Messages
   ) {
-    guard !send.flags.contains(.batch), !tally.hasUnjoinedDeliveries[channel.index] else {
-      messages.isHidden = true
-      return
-    }
     let node = design.graph[reader].node
+    guard !send.flags.contains(.batch), !tally.hasUnjoinedDeliveries[channel.index],
+      !tally.nodes[node.index].losesContext
+    else { return messages.hiddenReaders.append(reader) }
     // A reader without any span may only lack instrumentation.
     let certainty = send.root.certainty.union(tally.nodes[node.index].hasSpans ? .absence : [.absence, .guessed])
     if !isDelivered, let finished = store.offsets[partitionKey(send.source, of: channel, at: node)], send.offset != 0,
@@ -120,14 +130,20 @@ extension TriggerJudge {
     {
       return addOnce(.anomaly(.lost, .channel(channel), reader, nil), certainty, send, &messages)
     }
-    var age = SimDuration(nanoseconds: send.time > 0 ? tally.time.last - send.time : 0)
-    if let step = send.step, case .send(let own) = design.graph[step].verb { age = age - own.delay }
+    var delay = SimDuration.zero
+    if let step = send.step, case .send(let own) = design.graph[step].verb { delay = own.delay }
+    func wait(until time: UInt64) -> SimDuration {
+      SimDuration(nanoseconds: send.time > 0 && time > send.time ? time - send.time : 0) - delay
+    }
+    let age = wait(until: tally.time.last)
     if isPromisedComplete, age > design.graph[channel].hold {
       addOnce(.anomaly(.stuck, .channel(channel), reader, nil), certainty, send, &messages)
     } else {
       messages.isOpen = true
       // Few tests outlast a hold of half an hour, and they must not pass with a poison message or a dead consumer.
-      if isPromisedComplete, isDelivered || age > .seconds(60) { addOnce(.overdue(channel), .absence, send, &messages) }
+      let isOvertaken = wait(until: store.latestStarts[reader.index]) > .zero
+      guard isPromisedComplete, isDelivered || isOvertaken || age > .seconds(60) else { return }
+      addOnce(.overdue(.channel(channel)), .absence, send, &messages)
     }
   }
 }

@@ -18,22 +18,26 @@ struct TriggerJudge {
   func run() {
     findDuplicates()
     findRepeatsUnderNewKeys()
-    let messages = judgeMessages()
+    findUncountedEffects()
+    let effects = StandingEffects(facts, design)
+    let messages = judgeMessages(effects)
     guard facts.contains(where: { $0.kind == .attempt || $0.kind == .delivery }) else { return }
     count()
     if let focus = tally.focus, facts.contains(where: { $0.place.trace == focus }) {
       tally.focusTraces = (tally.focusTraces + traces).withoutRepeats
     }
-    findOrphans()
-    guard !messages.isOpen, !hasOpenWork else {
+    findOrphans(effects)
+    let runs = openRuns
+    if isPromisedComplete { findOverdue(runs, effects) }
+    guard !messages.isOpen, runs.isEmpty, !facts.contains(where: { $0.kind == .unfinished }) else {
       tally.openCount += 1
       return
     }
     guard isPromisedComplete else { return }
     guard !messages.isHidden else { return add(.hiddenWork, .absence, facts[0]) }
-    findMissingSteps(acknowledged: messages.acknowledged)
-    findSplitGroups()
-    findDivergence()
+    findMissingSteps(effects, acknowledged: messages.acknowledged)
+    findSplitGroups(effects)
+    findDivergence(effects)
   }
 
   func add(_ deviation: Deviation, _ certainty: Certainty, _ fact: Fact, seen: Int = 0, allowed: Int = 0) {
@@ -46,7 +50,9 @@ struct TriggerJudge {
   }
 
   private func count() {
-    guard facts.contains(where: { $0.handler != nil || $0.step != nil }) else { return }
+    // Stray work belongs to a trigger that is counted with its send.
+    guard facts.contains(where: { ($0.handler != nil || $0.step != nil) && (!$0.root.isStray || $0.businessKey != 0) })
+    else { return }
     tally.triggerCount += 1
     guard let top = facts.first(where: { $0.flags.contains(.top) && isArrival($0) }), top.time > 0 else { return }
     tally.arrivalCount += 1
@@ -66,24 +72,31 @@ struct TriggerJudge {
     attempt.handler.map { !design.alwaysShowsStep[$0.index] } == true || tally.workingRoutes.contains(attempt.value)
   }
 
-  /// True if a one-way call has not arrived, or a durable run has not ended.
-  private var hasOpenWork: Bool {
-    var (begun, ended): ([NodeID], [NodeID]) = ([], [])
-    for fact in facts {
-      if fact.kind == .unfinished { return true }
-      guard fact.kind == .attempt, let node = fact.node, design.graph[node].work == .durable else { continue }
-      if !begun.contains(node) { begun.append(node) }
+  /// The first attempt of each durable run that has not ended.
+  private var openRuns: [Fact] {
+    var (begun, ended): ([Fact], [NodeID?]) = ([], [])
+    for fact in facts where fact.kind == .attempt {
+      guard let node = fact.node, design.graph[node].work == .durable else { continue }
+      if !begun.contains(where: { $0.node == node }) { begun.append(fact) }
       if fact.result != .unknown, !fact.flags.contains(.interrupted), !ended.contains(node) { ended.append(node) }
     }
-    return begun.count > ended.count
+    return begun.filter { !ended.contains($0.node) }
+  }
+
+  /// A run that was cancelled or terminated has no span for its end.
+  private func findOverdue(_ runs: [Fact], _ effects: StandingEffects) {
+    for run in runs {
+      guard let node = run.node, let handler = run.handler, !effects.hasAll(of: handler) else { continue }
+      if run.time < store.latestStarts[handler.index] { add(.overdue(.node(node)), .absence, run) }
+    }
   }
 
   // MARK: Duplicates
 
   private func findDuplicates() {
+    guard hasEffectTwice else { return }
     // If the receiver has spans, they tell what became of a request that timed out.
     let applied = facts.filter { $0.flags.contains(.applied) && ($0.result == .succeeded || !hasRecordedReceiver($0)) }
-    guard applied.count > 1 else { return }
     for all in applied.groups(by: { UInt64($0.step.flatMap { design[$0].effect }?.raw ?? 0) }) where all.count > 1 {
       guard let step = all[0].step, let effect = design[step].effect, all.contains(where: { $0.result == .succeeded })
       else { continue }
@@ -92,7 +105,7 @@ struct TriggerJudge {
       var found: (facts: [Fact], certainty: Certainty)?
       // Doubtful facts must not weaken what the others prove.
       for doubts in [Certainty.certain, .refutable, [.refutable, .guessed]] where found == nil {
-        let usable = all.filter { doubts.isSuperset(of: $0.root.certainty) }
+        let usable = all.filter { doubts.isSuperset(of: $0.certaintyOfCount) }
         found = repeats(in: usable, bound: bound, byPath: !doubts.isEmpty || bound == 1).map { ($0, doubts) }
       }
       guard var found, let last = found.facts.max(by: { $0.time < $1.time }) else {
@@ -106,6 +119,34 @@ struct TriggerJudge {
       if isPerValue, design.catalogue.canUndo { found.certainty.insert(.guessed) }
       let deviation = Deviation.anomaly(.dup, subject(of: effect), design.graph[effect].handler, effect)
       add(deviation, found.certainty, last, seen: found.facts.count, allowed: found.facts.count > bound ? bound : 1)
+    }
+  }
+
+  /// False for nearly every trigger. A collision of two steps only costs time.
+  private var hasEffectTwice: Bool {
+    var seen: UInt64 = 0
+    for fact in facts where fact.flags.contains(.applied) {
+      let bit: UInt64 = 1 &<< UInt64(fact.step.flatMap { design[$0].effect }?.raw ?? 0)
+      if seen & bit != 0 { return true }
+      seen |= bit
+    }
+    return false
+  }
+
+  /// Notes the effects that may have been applied more often than the facts of the trigger show.
+  private func findUncountedEffects() {
+    guard facts.contains(where: { $0.kind == .failure || $0.root.isStray }) else { return }
+    let hasKey = facts.contains { $0.businessKey != 0 }
+    var found: [Deviation] = []
+    for fact in facts where fact.flags.contains(.applied) && fact.flags.isDisjoint(with: [.protected, .perValue]) {
+      guard let effect = fact.step.flatMap({ design[$0].effect }) else { continue }
+      let isStray = fact.root.isStray && !hasKey
+      let deviation: Deviation = isStray ? .outsideDelivery(effect) : .retriedAfterFailure(effect)
+      guard !found.contains(deviation) else { continue }
+      found.append(deviation)
+      if isStray || facts.contains(where: { $0.kind == .failure && $0.step == effect }) {
+        add(deviation, .certain, fact)
+      }
     }
   }
 
@@ -162,7 +203,8 @@ struct TriggerJudge {
 extension [Fact] {
   /// In the order of their keys.
   func groups(by key: (Fact) -> UInt64) -> [[Fact]] {
-    guard count > 1 else { return isEmpty ? [] : [self] }
+    guard let least = first.map(key) else { return [] }
+    if dropFirst().allSatisfy({ key($0) == least }) { return [self] }
     let keys = map(key)
     var groups: [[Fact]] = []
     var previous: UInt64?

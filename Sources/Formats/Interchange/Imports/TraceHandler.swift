@@ -1,3 +1,5 @@
+import Spans
+
 /// What a node did for one trigger over all its attempts, merged into one list of steps.
 struct TraceHandler {
   /// One span that shows a deed.

@@ -115,7 +115,7 @@ struct TraceRecording {
       let span = spans[current]
       if span.isOutgoing, incoming != nil { break }
       if span.isIncoming { incoming = current }
-      if span.isIncoming, span.part != .none { break }
+      if span.isIncoming, span.part != nil { break }
       if span.isTaking, span.target != 0 || !senders(of: current).isEmpty { break }
       guard let above = parent(of: current), spans[above].service == span.service else { break }
       (current, depth) = (above, depth + 1)

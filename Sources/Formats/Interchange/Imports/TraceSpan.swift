@@ -5,9 +5,6 @@ struct TraceSpan {
   /// A position in `TraceNames`; 0 for none.
   typealias Name = Int32
 
-  /// The spans of Temporal's tracing interceptors.
-  enum WorkflowPart { case none, startsWorkflow, runsWorkflow, startsActivity, runsActivity }
-
   /// Hashes of the trace id with a span id; 0 for none.
   var key: UInt64
   var parent: UInt64
@@ -26,7 +23,7 @@ struct TraceSpan {
   let kind: SpanKind
   let access: DatabaseAccess?
   let broker: TraceBroker?
-  let part: WorkflowPart
+  let part: WorkflowPart?
   let isSending: Bool
   let isTaking: Bool
   let isError: Bool
@@ -51,25 +48,15 @@ struct TraceSpan {
       let address = span[.peerAddress] == nil ? nil : span.host
       target = names.number(ofTarget: span[.peerService] ?? address ?? span[.rpcService] ?? span.host)
     }
-    part = Self.part(named: span.name)
-  }
-
-  /// Ignores case, because Zipkin stores the names of spans in lowercase.
-  private static func part(named name: SpanText) -> WorkflowPart {
-    guard let colon = name.bytes.prefix(16).firstIndex(of: UInt8(ascii: ":")) else { return .none }
-    return switch String(decoding: name.bytes[..<colon], as: UTF8.self).lowercased() {
-    case "startworkflow": .startsWorkflow
-    case "runworkflow": .runsWorkflow
-    case "startactivity": .startsActivity
-    case "runactivity": .runsActivity
-    default: .none
-    }
+    part = span.workflowPart
   }
 
   /// True where work comes into a service.
   var isIncoming: Bool { kind == .server || isTaking || part == .runsWorkflow || part == .runsActivity }
   /// True where a service waits for another system.
-  var isOutgoing: Bool { !isIncoming && (kind == .client || isSending || access != nil || part != .none) }
+  var isOutgoing: Bool {
+    !isIncoming && part != .endsWorkflow && (kind == .client || isSending || access != nil || part != nil)
+  }
 
   /// The same for each export of one span. The id alone is not enough, because Zipkin's spans can share one.
   var identity: UInt64 { Self.hash(key, start, UInt64(service) << 8 | UInt64(kind.rawValue)) }

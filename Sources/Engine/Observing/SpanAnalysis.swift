@@ -27,25 +27,15 @@ package final class SpanAnalysis {
   package let design: ObservedDesign
   package let options: Options
   package let tally: Tally
-  private let mapper: SpanMapper
-  private let records: ExternalSort<SpanRecord>
+  private let intake: SpanIntake
 
   package init(_ design: ObservedDesign, _ options: Options) {
-    (self.design, self.options, records) = (design, options, options.sort())
+    (self.design, self.options) = (design, options)
     tally = Tally(design, focus: options.focus)
-    mapper = SpanMapper(design, tally)
+    intake = SpanIntake(SpanMapper(design, tally), options)
   }
 
-  package func add(_ span: RecordedSpan, file: Int) {
-    let record = mapper.record(of: span, file: file)
-    records.add(record)
-    if span.start > 0 { tally.time = (min(tally.time.first, span.start), max(tally.time.last, span.end)) }
-    if span.droppedLinks > 0, !record.flags.contains(.ignored) { tally.hasDroppedLinks = true }
-    guard record.role.isTaking || record.role == .ack || record.role == .deadLetter else { return }
-    for link in span.links {
-      records.add(SpanRecord(place: record.place, id: span.id, parent: spanKey(link.trace, link.id)))
-    }
-  }
+  package func add(_ span: RecordedSpan, file: Int) { intake.add(span, file: file) }
 
   /// Judges the spans, and returns false if `pace` stopped that.
   package func finish(pace: () -> Pace) -> Bool {
@@ -55,8 +45,9 @@ package final class SpanAnalysis {
       if questions % 4_096 == 0, pace() == .stop { isStopped = true }
       return !isStopped
     }
+    let traces = intake.sorted()
     let (store, timeline) = (FactStore(design, tally, options), Timeline(design, tally, options))
-    records.sorted().forEachGroup(limit: Self.largestGroup, by: Self.isOneTrace, while: goesOn, prepare: Self.tree) {
+    traces.forEachGroup(limit: Self.largestGroup, by: Self.isOneTrace, while: goesOn, prepare: Self.tree) {
       if $0.id == options.focus { tally.focusTraces = [$0.id] }
       guard let tree = $0.tree else {
         tally.oversizedCount += 1
@@ -87,7 +78,7 @@ package final class SpanAnalysis {
   package func seenTraces(of triggers: [[TraceID]], naming clause: (Deviation) -> String) -> [SeenTrace] {
     let wanted = triggers.joined()
     var found: [TraceID: MappedTrace] = [:]
-    let cursor = records.sorted()
+    let cursor = intake.sorted()
     for key in wanted.map(SpanRecord.sortKey).sorted() {
       while cursor.seek(key) != nil, let spans = cursor.nextGroup(limit: Self.largestGroup, by: Self.isOneTrace) {
         if case (let id, let tree?) = Self.tree(of: spans) { found[id] = MappedTrace(tree, design, tally) }

@@ -12,7 +12,11 @@ final class Attributes {
   /// True once something did not fit.
   private(set) var isOverfull = false
   private let memory = UnsafeMutablePointer<UInt8>.allocate(capacity: capacity)
-  private var used = 0
+  private(set) var used = 0
+  /// The bytes of the entries and their values, which need not lie in `memory`.
+  private(set) var size = 0
+  /// Changes with the entries.
+  private(set) var version = 0
   /// A bit for each convention that has a value in `best`.
   private var present: UInt64 = 0
   private let best = UnsafeMutablePointer<(rank: UInt8, value: SpanText)>.allocate(capacity: UInt64.bitWidth)
@@ -25,7 +29,7 @@ final class Attributes {
   @inline(never)
   func removeAll() {
     entries.removeAll(keepingCapacity: true)
-    (used, present) = (0, 0)
+    (used, present, size, version) = (0, 0, 0, version + 1)
   }
 
   /// Copies text, which then lasts until `removeAll`.
@@ -57,6 +61,7 @@ final class Attributes {
   func add(_ key: UInt64, _ value: SpanText) {
     guard !value.isEmpty, reserve(MemoryLayout<Entry>.size) else { return }
     entries.append(Entry(key: key, value: value))
+    (size, version) = (size + MemoryLayout<Entry>.size + value.count, version + 1)
     guard let spelling = Convention.spelling(of: key) else { return }
     let index = Int(spelling.convention.rawValue)
     guard present & (1 &<< UInt64(index)) == 0 || spelling.rank < best[index].rank else { return }

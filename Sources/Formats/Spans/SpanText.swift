@@ -15,8 +15,12 @@ package struct SpanText {
 
   /// The whole part of a number that is not negative; nil for other text, and for a number beyond 64 bits.
   package var number: UInt64? {
-    var value: UInt64 = 0
-    for byte in bytes {
+    var (value, index): (UInt64, Int) = (0, 0)
+    // Sixteen digits cannot overflow.
+    while index + 8 <= min(count, 16), let digits = Self.value(ofDecimals: word(at: index)) {
+      (value, index) = (value &* 100_000_000 &+ digits, index + 8)
+    }
+    for byte in bytes[index...] {
       guard byte &- 48 < 10 else { return byte == 46 || byte | 32 == 101 ? scaledNumber : nil }
       guard value < UInt64.max / 10 || value == UInt64.max / 10 && byte &- 48 <= UInt64.max % 10 else { return nil }
       value = value &* 10 &+ UInt64(byte &- 48)
@@ -45,9 +49,9 @@ package struct SpanText {
   package func hasPrefix(_ literal: StaticString) -> Bool {
     let (other, length) = (literal.utf8Start, literal.utf8CodeUnitCount)
     guard length <= count else { return false }
-    guard length >= 8 else { return (0..<length).allSatisfy { bytes[$0] == other[$0] } }
-    func agrees(at offset: Int) -> Bool { word(at: offset) == SpanText(literal: literal).word(at: offset) }
-    return stride(from: 0, to: length - 8, by: 8).allSatisfy(agrees) && agrees(at: length - 8)
+    guard length >= 4 else { return (0..<length).allSatisfy { bytes[$0] == other[$0] } }
+    func agrees(at offset: Int) -> Bool { halfWord(at: offset) == SpanText(literal: literal).halfWord(at: offset) }
+    return stride(from: 0, to: length - 4, by: 4).allSatisfy(agrees) && agrees(at: length - 4)
   }
 
   package func contains(_ literal: StaticString) -> Bool { index(of: literal) != nil }
@@ -60,6 +64,10 @@ package struct SpanText {
   /// Eight bytes as one number, the first in the lowest bits.
   func word(at offset: Int) -> UInt64 {
     UnsafeRawBufferPointer(bytes).loadUnaligned(fromByteOffset: offset, as: UInt64.self).littleEndian
+  }
+
+  private func halfWord(at offset: Int) -> UInt32 {
+    UnsafeRawBufferPointer(bytes).loadUnaligned(fromByteOffset: offset, as: UInt32.self)
   }
 
   func prefix(_ length: Int) -> SpanText { SpanText(bytes.baseAddress, count: min(length, count)) }
@@ -79,8 +87,11 @@ package struct SpanText {
     suffix(from: bytes.lastIndex(of: UInt8(ascii: separator)).map { $0 + 1 } ?? 0)
   }
 
+  /// - Parameter literal: not empty.
   @inline(never)
-  func index(of literal: StaticString) -> Int? { (0...count).first { suffix(from: $0).hasPrefix(literal) } }
+  func index(of literal: StaticString) -> Int? {
+    bytes.indices.first { bytes[$0] == literal.utf8Start.pointee && suffix(from: $0).hasPrefix(literal) }
+  }
 
   /// True if the text has this word of lowercase letters, in any case.
   @inline(never)
@@ -91,6 +102,15 @@ package struct SpanText {
   }
 
   func isWord(_ word: StaticString) -> Bool { count == word.utf8CodeUnitCount && mentions(word) }
+
+  /// Decodes eight decimal digits at once, the first in the lowest byte.
+  private static func value(ofDecimals word: UInt64) -> UInt64? {
+    var value = word &- 0x3030_3030_3030_3030
+    guard (value | (value &+ 0x7676_7676_7676_7676)) & 0x8080_8080_8080_8080 == 0 else { return nil }
+    value = (value &* 10 &+ value >> 8) & 0x00FF_00FF_00FF_00FF
+    value = (value &* 100 &+ value >> 16) & 0x0000_FFFF_0000_FFFF
+    return (value &* 10_000 &+ value >> 32) & 0xFFFF_FFFF
+  }
 
   /// The finalizer of SplitMix64.
   static func mix(_ input: UInt64) -> UInt64 {

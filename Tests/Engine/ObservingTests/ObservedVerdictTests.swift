@@ -1,4 +1,5 @@
 import Checking
+import LabEngine
 import Results
 import Testing
 
@@ -227,6 +228,13 @@ import Testing
       """
     let outline = "web server POST 0-9 k=1\n  web producer send 0-1 to=jobs\(more)\nworker internal job 10-19 k=1"
     #expect(try observe(design, outline + "\n  worker internal mail 11-12", isComplete: true).verdict == verdict)
+  }
+
+  @Test func `a span that is larger than a batch counts`() throws {
+    let payload = (0..<10).map { "k\($0)=" + String(repeating: "x", count: 60_000) }.joined(separator: " ")
+    let design = Lab.load(Array("nodes: {pay: {do: [{effect: charge}]}}".utf8), file: "design.yaml")
+    let outline = "pay server POST 0-9\n  pay internal charge 1-2 \(payload)\n  pay internal charge 3-4"
+    #expect(try observe(design, spans(outline)).errors.contains { $0.hasPrefix("DUP") })
   }
 
   @Test func `the statements of an ORM are no error`() throws {

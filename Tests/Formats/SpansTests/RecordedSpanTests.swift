@@ -11,6 +11,15 @@ import Testing
     return answer
   }
 
+  @Test(arguments: [
+    "7", "12345678", "987654321", "1767225600010000001", "18446744073709551615", "18446744073709551616", "1234567/",
+    "1234567:", "123456789012345x", "1234é678",
+  ])
+  func `a number of any length is read as the standard library reads it`(text: String) {
+    var copy = text
+    #expect(copy.withUTF8 { SpanText($0).number } == UInt64(text))
+  }
+
   @Test func `conventions fit one word of bits, and no name has two`() {
     #expect(Convention.allCases.count <= UInt64.bitWidth)
     #expect(Set(Convention.spellings.map(\.hash)).count == Convention.spellings.count)

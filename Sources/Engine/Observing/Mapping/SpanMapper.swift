@@ -24,7 +24,18 @@ final class SpanMapper {
     for channel in design.graph.channelIDs { channels.add(channel, named: design.graph[channel].name) }
   }
 
-  func record(of span: RecordedSpan, file: Int) -> SpanRecord {
+  func add(_ span: RecordedSpan, file: Int, to records: ExternalSort<SpanRecord>) {
+    let record = record(of: span, file: file)
+    records.add(record)
+    if span.start > 0 { tally.time = (min(tally.time.first, span.start), max(tally.time.last, span.end)) }
+    if span.droppedLinks > 0, !record.flags.contains(.ignored) { tally.hasDroppedLinks = true }
+    guard record.role.isTaking || record.role == .ack || record.role == .deadLetter else { return }
+    for link in span.links {
+      records.add(SpanRecord(place: record.place, id: span.id, parent: spanKey(link.trace, link.id)))
+    }
+  }
+
+  private func record(of span: RecordedSpan, file: Int) -> SpanRecord {
     let place = SpanPlace(trace: span.trace, file: UInt32(file), line: UInt32(clamping: span.line))
     var record = SpanRecord(place: place, id: span.id, parent: span.parent, start: span.start)
     record.end = span.start == 0 ? 0 : span.end

@@ -1,6 +1,6 @@
 /// Storage for what does not fit in memory, and threads to use it. The command owns it, and reports its failures.
 package protocol SpillStore: AnyObject {
-  /// Returns the offset of room for this many bytes. No job may call it.
+  /// Returns the offset of room for this many bytes. Only one thread may call it at a time.
   func reserve(_ count: Int) -> Int
   func write(_ bytes: UnsafeRawBufferPointer, at offset: Int)
   /// Returns false if the bytes cannot be read back.

@@ -28,14 +28,14 @@ import Testing
     let (sort, sorted) = filled(count, bytes: bytes)
     #expect(Array(AnyIterator(sort.sorted().next)) == sorted)
     var groups: [[Record]] = []
-    sort.sorted().forEachGroup(limit: count, while: { true }, prepare: \.self) { groups.append($0) }
+    sort.sorted().forEachGroup(limit: count, while: { true }, prepare: \.self, { groups.append($0) })
     #expect(Array(groups.joined()) == sorted && groups.count == Set(sorted.map(\.sortKey)).count)
   }
 
   @Test func `a group is cut just beyond its limit, and reading can be stopped`() {
     var sizes: [Int] = []
     filled(10_000, bytes: 4_800).0.sorted()
-      .forEachGroup(limit: 2, while: { sizes.count < 300 }, prepare: \.count) { sizes.append($0) }
+      .forEachGroup(limit: 2, while: { sizes.count < 300 }, prepare: \.count, { sizes.append($0) })
     #expect(sizes == Array(repeating: 3, count: 300))
   }
 }

@@ -149,7 +149,7 @@ final class FactStore {
 
   private func forEachGroup(in sort: ExternalSort<Fact>, _ goesOn: () -> Bool, _ body: ([Fact]) -> Void) {
     let limit = SpanAnalysis.largestGroup
-    sort.sorted().forEachGroup(limit: limit, while: goesOn, prepare: { $0 }) { facts in
+    sort.sorted().forEachGroup(limit: limit, while: goesOn, prepare: \.self) { facts in
       if facts.count > limit { tally.oversizedCount += 1 } else { body(facts) }
     }
   }

@@ -25,8 +25,8 @@ extension MappedTrace {
         groups[key, default: []].append(Try(operation: operation, isFragment: attempt.isFragment))
       }
     }
-    // The groups have no operation in common, so their order changes nothing.
-    for tries in groups.values where tries.count > 1 {
+    for key in groups.keys.sorted() {
+      guard let tries = groups[key], tries.count > 1 else { continue }
       doubtRepeats(among: doubtEnclosed(in: tries.sorted { $0.order < $1.order }))
     }
   }

@@ -117,9 +117,9 @@ public struct Cluster<M: Machine>: Equatable, Sendable {
     case .completeWrite(let machine): return completeWrite(machine, &scratch)
     case .crash(let machine, let fate): return crash(machine, fate, &scratch)
     case .restart(let machine): return restart(machine, &scratch)
-    case .pause(let machine): return set(\.isPaused, true, .paused(machine), machine, &scratch)
+    case .pause(let machine): return setPaused(true, machine, &scratch)
     case .resume(let machine): return resume(machine, &scratch)
-    case .refuse(let machine): return set(\.isRefusing, true, .refusing(machine), machine, &scratch)
+    case .refuse(let machine): return setRefusing(true, machine, &scratch)
     case .accept(let machine): return accept(machine, &scratch)
     case .sever(let from, let to): return sever(Link(from: from, to: to), &scratch)
     case .heal(let from, let to): return heal(Link(from: from, to: to), &scratch)
@@ -291,7 +291,7 @@ extension Cluster {
   }
 
   private mutating func accept(_ machine: MachineID, _ scratch: inout Scratch) -> Bool {
-    guard set(\.isRefusing, false, .accepting(machine), machine, &scratch) else { return false }
+    guard setRefusing(false, machine, &scratch) else { return false }
     if self[machine].status == .up, let timer = self[machine].machine.catchUp(afterCrash: false) {
       interpret(.arm(timer, after: .immediately, purpose: .work), of: machine, .work, &scratch)
     }
@@ -299,20 +299,24 @@ extension Cluster {
   }
 
   private mutating func resume(_ machine: MachineID, _ scratch: inout Scratch) -> Bool {
-    guard set(\.isPaused, false, .resumed(machine), machine, &scratch) else { return false }
+    guard setPaused(false, machine, &scratch) else { return false }
     if self[machine].status == .up, let timer = self[machine].machine.catchUpAfterPause() {
       interpret(.arm(timer, after: .immediately, purpose: .work), of: machine, .work, &scratch)
     }
     return true
   }
 
-  private mutating func set(
-    _ flag: WritableKeyPath<Slot<M>, Bool>, _ value: Bool, _ event: Event<M>, _ machine: MachineID,
-    _ scratch: inout Scratch
-  ) -> Bool {
-    guard slots[machine.index][keyPath: flag] != value else { return false }
-    slots[machine.index][keyPath: flag] = value
-    scratch.tell(event)
+  private mutating func setPaused(_ isPaused: Bool, _ machine: MachineID, _ scratch: inout Scratch) -> Bool {
+    guard slots[machine.index].isPaused != isPaused else { return false }
+    slots[machine.index].isPaused = isPaused
+    scratch.tell(isPaused ? .paused(machine) : .resumed(machine))
+    return true
+  }
+
+  private mutating func setRefusing(_ isRefusing: Bool, _ machine: MachineID, _ scratch: inout Scratch) -> Bool {
+    guard slots[machine.index].isRefusing != isRefusing else { return false }
+    slots[machine.index].isRefusing = isRefusing
+    scratch.tell(isRefusing ? .refusing(machine) : .accepting(machine))
     return true
   }
 

@@ -43,7 +43,7 @@ struct BackgroundClocks<Content: Sendable>: Sendable {
   private static var usualSettlingTime: SimDuration { .milliseconds(500) }
 
   init(_ groups: [BackgroundGroup], machineCount: Int) {
-    let longest = groups.map(\.settlingTime).max() ?? Self.usualSettlingTime
+    let longest = groups.map { $0.settlingTime }.max() ?? Self.usualSettlingTime
     stored = [BackgroundClock(settlingTime: longest)] + groups.map { BackgroundClock(settlingTime: $0.settlingTime) }
     statuses = Array(repeating: .idle, count: stored.count)
     var clockOfMachine = Array(repeating: 0 as UInt16, count: machineCount)

@@ -79,7 +79,7 @@ extension Simulator {
   /// Whether the last planned `hold` fault ended as planned, because the event that it waited for happened.
   public var isLastHoldOvertaken: Bool { holds.last.map { $0.overtakers >= $0.plan.times } ?? false }
 
-  private var isFrozen: Bool { holds.contains(where: \.freezes) }
+  private var isFrozen: Bool { holds.contains { $0.freezes } }
 
   mutating func watchIfHold(_ fault: Int) {
     if case .hold(let plan) = injector.entries[fault].fault.trigger { holds.append(Hold(fault: fault, plan: plan)) }
@@ -146,7 +146,7 @@ extension Simulator {
       guard case .fire(let machine, let generation) = due.content else { return false }
       return cluster[machine].timer(generation: generation).map { isDeadline($0, of: machine) } ?? true
     }
-    let sequences = Set(deadlines.map(\.turn.sequence))
+    let sequences = Set(deadlines.map { $0.turn.sequence })
     frozen = work.remove { sequences.contains($0.turn.sequence) }.map { ($0.content, $0.turn.instant - now) }
   }
 

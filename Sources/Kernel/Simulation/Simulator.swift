@@ -124,7 +124,7 @@ public struct Simulator<M: Machine>: Sendable {
     self.cluster = cluster
     background = BackgroundClocks(groups, machineCount: cluster.slots.count)
     self.timing = timing
-    planned = actions.map(\.1)
+    planned = actions.map { $0.1 }
     for fault in faults { _ = injector.add(fault, matches: 0) }
     let generator = SeededGenerator(seed: seed)
     network = generator.fork(label: "network")

@@ -7,7 +7,7 @@ import Primitives
 /// for foreground work. Those are "parked": one addition stops them all, so their number does not slow an action.
 struct BackgroundClocks<Content: Sendable>: Sendable {
   private enum Status: Equatable {
-    /// The clock has no background timer or message scheduled.
+    /// The clock has no background timer scheduled.
     case idle
     /// The clock was modified, and must be put back into the sorted queue for its new status.
     case changed
@@ -70,12 +70,6 @@ struct BackgroundClocks<Content: Sendable>: Sendable {
 
   func clock(of machine: MachineID) -> Int { Int(clockOfMachine[machine.index]) }
 
-  /// The background clock that schedules a message: the receiver's, or the sender's if the receiver is in no group.
-  func clock(from sender: MachineID, to receiver: MachineID) -> Int {
-    let own = clock(of: receiver)
-    return own == 0 ? clock(of: sender) : own
-  }
-
   mutating func disturb(_ machine: MachineID, at instant: SimInstant) {
     self[0].disturb(at: instant)
     self[clock(of: machine)].disturb(at: instant)
@@ -93,7 +87,7 @@ struct BackgroundClocks<Content: Sendable>: Sendable {
       || !quiet.isEmpty && quiet[0].turn.instant <= instant || !parked.isEmpty && turn(ofParked: 0).instant <= instant
   }
 
-  /// The first background timer or message that is due before `next`, the next foreground work, and its clock. A clock
+  /// The first background timer that is due before `next`, the next foreground work, and its clock. A clock
   /// with only routine activity is stopped until that work instead of being returned.
   mutating func first(before next: Turn?, now: SimInstant) -> (clock: Int, turn: Turn)? {
     guard let next else {

@@ -24,7 +24,7 @@ extension Simulator {
   /// Everything that could happen next, in the order in which it is due: of a choice that is open every option, of the
   /// writes of a machine the oldest.
   public var upcoming: [Upcoming] {
-    var found = work.inOrder.flatMap { upcoming($0, .work) }
+    var found = work.inOrder.flatMap { upcoming($0, purpose(of: $0.content)) }
     for clock in background.clocks { found += clock.inOrder.flatMap { upcoming($0, .background) } }
     var isWriting: Set<MachineID> = []
     return found.sorted { $0.turn < $1.turn }.filter { upcoming in
@@ -38,6 +38,11 @@ extension Simulator {
   /// Background activity waits as long, as if the clocks of the replicas had stood still: a message that takes a minute
   /// must not look like a minute without heartbeats.
   public mutating func bringForward(_ upcoming: Upcoming) { decisions.append(.next(upcoming)) }
+
+  /// Heartbeats in flight share the schedule of the work, but are no work.
+  private func purpose(of content: Content) -> TimerPurpose {
+    if case .deliver(let id) = content, cluster[id]?.purpose == .background { .background } else { .work }
+  }
 
   private func upcoming(_ due: Due<Content>, _ purpose: TimerPurpose) -> [Upcoming] {
     actions(for: due.content).map { content, action in
@@ -96,10 +101,9 @@ extension Simulator {
 
   private mutating func take(_ upcoming: Upcoming) {
     let isMeant: (Due<Content>) -> Bool = { $0.turn == upcoming.turn }
-    switch upcoming.purpose {
-    case .work, .expiry: outstanding -= work.remove(where: isMeant).count { $0.content.comesFromOutside }
-    case .background: for clock in background.indices { background[clock].remove(where: isMeant) }
-    }
+    outstanding -= work.remove(where: isMeant).count { $0.content.comesFromOutside }
+    guard case .fire(let machine, _) = upcoming.content, upcoming.purpose == .background else { return }
+    background[background.clock(of: machine)].remove(where: isMeant)
   }
 
   // MARK: Healing and breaking by hand

@@ -25,7 +25,7 @@ extension Simulator {
   }
 
   mutating func startWrite(at machine: MachineID, _ purpose: TimerPurpose) {
-    guard let disk = lazyDisk(of: machine) else { return scheduleWrite(at: machine, purpose, on: purpose) }
+    guard let disk = lazyDisk(of: machine) else { return scheduleWrite(at: machine, purpose) }
     lazyDisks[disk].unsynced.append(purpose)
     guard cluster[machine].newestPendingWrite.map(lazyDisks[disk].isDeferred) ?? false else { return sync(disk) }
     guard let interval = lazyDisks[disk].interval, !lazyDisks[disk].isSyncScheduled else { return }
@@ -57,9 +57,9 @@ extension Simulator {
 
   private func lazyDisk(of machine: MachineID) -> Int? { lazyDisks.firstIndex { $0.machine == machine } }
 
-  /// Schedules the completion of all unsynced writes as foreground work, because the background clock may be stopped.
+  /// Schedules the completion of all unsynced writes.
   private mutating func sync(_ disk: Int) {
-    for purpose in lazyDisks[disk].unsynced { scheduleWrite(at: lazyDisks[disk].machine, purpose, on: .work) }
+    for purpose in lazyDisks[disk].unsynced { scheduleWrite(at: lazyDisks[disk].machine, purpose) }
     lazyDisks[disk].unsynced = []
   }
 }

@@ -21,7 +21,7 @@ public struct TimingProfile: Equatable, Sendable {
 /// Owner: whoever drives a run; a copy is a snapshot from which the run goes on exactly as the original. Chance comes
 /// from four forks of one seed (network, timers, disks, choices), so that one more message does not shift the timers.
 ///
-/// Work and background activity have schedules of their own, background activity one for each group of machines. While
+/// Background timers have one schedule for each group of machines; all else is on the schedule of the work. While
 /// nothing but a group's heartbeats happens the time until the next piece of work is skipped: the background activity
 /// timers are moved along with it, as if the quiet stretch had been longer or shorter.
 public struct Simulator<M: Machine>: Sendable {
@@ -361,7 +361,7 @@ extension Simulator {
     case .choiceOpened(let machine, let choice):
       if choice.purpose == .work { workInFlight += 1 }
       let option = decide(choice)
-      schedule(.choose(machine, generation: choice.generation, option: option), at: now, choice.purpose)
+      schedule(.choose(machine, generation: choice.generation, option: option), at: now)
     case .chosen(_, let choice, _), .choiceAbandoned(_, let choice):
       if choice.purpose == .work { workInFlight -= 1 }
     case .delivered(let envelope), .lost(let envelope, _), .refused(let envelope):
@@ -415,11 +415,10 @@ extension Simulator {
     }
   }
 
-  /// - Parameter clock: the purpose whose schedule it goes on.
-  mutating func scheduleWrite(at machine: MachineID, _ purpose: TimerPurpose, on clock: TimerPurpose) {
+  mutating func scheduleWrite(at machine: MachineID, _ purpose: TimerPurpose) {
     if purpose == .work { workInFlight += 1 }
     let content = Content.completeWrite(machine, incarnation: cluster[machine].incarnation)
-    schedule(content, at: now + disks.draw(timing.disk), clock)
+    schedule(content, at: now + disks.draw(timing.disk))
   }
 
   mutating func count(_ purpose: TimerPurpose, _ change: Int) {
@@ -457,10 +456,10 @@ extension Simulator {
   private mutating func sent(_ id: EnvelopeID, _ purpose: TimerPurpose) {
     if purpose == .work { workInFlight += 1 }
     guard injector.watchesMessages else {
-      return schedule(.deliver(id), at: now + network.draw(timing.network), purpose)
+      return schedule(.deliver(id), at: now + network.draw(timing.network))
     }
     guard let envelope = cluster[id], let extra = intercept(envelope) else { return }
-    schedule(.deliver(id), at: now + network.draw(timing.network) + extra, envelope.purpose)
+    schedule(.deliver(id), at: now + network.draw(timing.network) + extra)
     releaseOvertaken(by: envelope, after: extra)
   }
 
@@ -468,19 +467,12 @@ extension Simulator {
     let due = Due(instant: instant, sequence: sequence, content: content)
     sequence += 1
     if content.comesFromOutside { outstanding += 1 }
-    switch purpose {
-    case .work, .expiry: work.insert(due)
-    case .background: background[clock(of: content)].insert(due)
-    }
-  }
-
-  /// By which clock it is due, as a piece of background activity.
-  private func clock(of content: Content) -> Int {
-    switch content {
-    case .deliver(let id): cluster[id].map { background.clock(from: $0.from, to: $0.to) } ?? 0
-    case .fire(let machine, _), .completeWrite(let machine, _), .choose(let machine, _, _):
-      background.clock(of: machine)
-    case .act, .arrival, .inject, .release, .sync: 0
+    // Only timers stop with a quiet group's clock. A replica may be waiting for a background message or write, as a
+    // Kafka follower does for its fetch, and would never take part in an append again.
+    if purpose == .background, case .fire(let machine, _) = content {
+      background[background.clock(of: machine)].insert(due)
+    } else {
+      work.insert(due)
     }
   }
 
@@ -489,7 +481,8 @@ extension Simulator {
     case .work(let observation):
       if injector.watchesWork { planFaults(triggeredBy: observation, at: machine) }
       if !holds.isEmpty { showHolds(observation, at: machine) }
-    case .log(.becameLeader), .log(.adoptedEpoch): background.disturb(machine, at: now)
+    // A log that starts with its leader has nothing to recover from.
+    case .log(.becameLeader), .log(.adoptedEpoch): if steps > 0 { background.disturb(machine, at: now) }
     case .log, .load: break
     }
   }

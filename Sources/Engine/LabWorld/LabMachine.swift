@@ -7,19 +7,19 @@ public import Primitives
 /// Any machine of a graph's cluster: the one closed enum over all of them.
 ///
 /// Below this target everything is generic over its machine; here the types meet, and node messages carry the messages
-/// of the logs. A replica's own messages stay its protocol's. Nodes and brokers are boxed, because reading or
-/// changing the payload of an enum moves all of it.
+/// of the logs. A replica's own messages stay its protocol's.
 public enum LabMachine: Equatable, Sendable {
-  case node(Boxed<NodeMachine>)
-  case broker(Boxed<BrokerMachine>)
+  case node(CopyOnWrite<NodeMachine>)
+  case broker(CopyOnWrite<BrokerMachine>)
   case replica(Replica)
   case ideal(IdealMachine<Record>)
 
-  init(_ node: NodeMachine) { self = .node(Boxed(wrappedValue: node)) }
-  init(_ broker: BrokerMachine) { self = .broker(Boxed(wrappedValue: broker)) }
+  init(_ node: NodeMachine) { self = .node(CopyOnWrite(node)) }
+  init(_ broker: BrokerMachine) { self = .broker(CopyOnWrite(broker)) }
 
-  public var node: NodeMachine? { if case .node(let node) = self { node.wrappedValue } else { nil } }
-  public var broker: BrokerMachine? { if case .broker(let broker) = self { broker.wrappedValue } else { nil } }
+  // For reading only: snapshots share these objects.
+  public var node: NodeMachine? { if case .node(let node) = self { node.shared } else { nil } }
+  public var broker: BrokerMachine? { if case .broker(let broker) = self { broker.shared } else { nil } }
 }
 
 /// What travels between any two machines.
@@ -83,10 +83,10 @@ extension LabMachine: Machine {
     // Consumed, so that the machine is moved out and back: a copy of it would make each change copy an array.
     switch consume self {
     case .node(var machine):
-      machine.wrappedValue.step(input, into: &out)
+      machine.update { $0.step(input, into: &out) }
       self = .node(machine)
     case .broker(var machine):
-      machine.wrappedValue.step(input, into: &out)
+      machine.update { $0.step(input, into: &out) }
       self = .broker(machine)
     case .replica(var machine):
       machine.step(input, into: &out)
@@ -107,8 +107,8 @@ extension LabMachine: Machine {
 
   public static func restart(from store: LabStore, previous: LabMachine) -> LabMachine {
     switch (previous, store) {
-    case (.node(let old), .node(let store)): LabMachine(NodeMachine.restart(from: store, previous: old.wrappedValue))
-    case (.broker(let old), .broker): LabMachine(BrokerMachine.restart(from: NoStore(), previous: old.wrappedValue))
+    case (.node(let old), .node(let store)): LabMachine(NodeMachine.restart(from: store, previous: old.shared))
+    case (.broker(let old), .broker): LabMachine(BrokerMachine.restart(from: NoStore(), previous: old.shared))
     case (.replica(let old), .replica(let store)): .replica(.restart(from: store, previous: old))
     case (.ideal(let old), .ideal(let store)): .ideal(.restart(from: store, previous: old))
     case (.node, _), (.broker, _), (.replica, _), (.ideal, _):
@@ -162,12 +162,12 @@ extension LabMachine: Machine {
 
   public func claim(on message: LabMessage?) -> Claim {
     guard case .node(let node) = self else { preconditionFailure("only nodes have instances") }
-    return node.wrappedValue.claim(on: message.map(NodeMachine.message))
+    return node.shared.claim(on: message.map(NodeMachine.message))
   }
 
   public mutating func learn(_ write: LabWrite) {
     guard case .node(var node) = consume self else { preconditionFailure("only nodes share a store") }
-    node.wrappedValue.learn(NodeMachine.write(write))
+    node.update { $0.learn(NodeMachine.write(write)) }
     self = .node(node)
   }
 
@@ -180,24 +180,24 @@ extension LabMachine: Machine {
   public var isIdle: Bool { node?.isIdle ?? true }
 
   public func role(of timer: LabTimer) -> TimerRole {
-    if case .node(let timer) = timer, case .node(let node) = self { return node.wrappedValue.role(of: timer) }
+    if case .node(let timer) = timer, case .node(let node) = self { return node.shared.role(of: timer) }
     // An ideal log's only timer is the latency of an append.
     if case .ideal = timer { return .delay }
     return if case .broker(let timer) = timer { timer.role } else { .housekeeping }
   }
 
   public func pacing(of timer: LabTimer) -> Pacing {
-    if case .node(let timer) = timer, case .node(let node) = self { return node.wrappedValue.pacing(of: timer) }
+    if case .node(let timer) = timer, case .node(let node) = self { return node.shared.pacing(of: timer) }
     if case .broker(.lease(let lease)) = timer, case .broker(let broker) = self {
-      return broker.wrappedValue.pacing(of: .lease(lease))
+      return broker.shared.pacing(of: .lease(lease))
     }
     return .fixed
   }
 
   public func feed(into fingerprinter: inout Fingerprinter) {
     switch self {
-    case .node(let machine): machine.wrappedValue.feed(into: &fingerprinter)
-    case .broker(let machine): machine.wrappedValue.feed(into: &fingerprinter)
+    case .node(let machine): machine.shared.feed(into: &fingerprinter)
+    case .broker(let machine): machine.shared.feed(into: &fingerprinter)
     case .replica(let machine): machine.feed(into: &fingerprinter)
     case .ideal(let machine): machine.feed(into: &fingerprinter)
     }

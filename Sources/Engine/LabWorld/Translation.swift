@@ -34,7 +34,7 @@ extension Embedded {
 }
 
 extension NodeMachine: Embedded {
-  static func exchange(_ outbox: inout Outbox<Self>, with workspace: inout LabWorkspace) {
+  static func exchange(_ outbox: inout Outbox<NodeMachine>, with workspace: inout LabWorkspace) {
     swap(&outbox, &workspace.node)
   }
   static func message(_ message: LabMessage) -> NodeMessage {
@@ -56,7 +56,7 @@ extension NodeMachine: Embedded {
 }
 
 extension BrokerMachine: Embedded {
-  static func exchange(_ outbox: inout Outbox<Self>, with workspace: inout LabWorkspace) {
+  static func exchange(_ outbox: inout Outbox<BrokerMachine>, with workspace: inout LabWorkspace) {
     swap(&outbox, &workspace.broker)
   }
   static func message(_ message: LabMessage) -> NodeMessage { NodeMachine.message(message) }

@@ -19,6 +19,14 @@ import Testing
     }
   }
 
+  /// Changes a copy, and checks that `init(copying:)` and `==` both know the changed field.
+  private static func clone<Object: Cloneable>(_ plain: Object, _ change: (Object) -> Void) -> Object {
+    var copy = CopyOnWrite(plain)
+    copy.update { change($0) }
+    #expect(copy.shared != plain && Object(copying: copy.shared) == copy.shared)
+    return copy.shared
+  }
+
   /// The stored properties, with those of its parts in place of the parts.
   private static func fields(of value: Any, parts: [String] = []) -> [String] {
     Mirror(reflecting: value).children.flatMap { label, child in
@@ -164,11 +172,7 @@ import Testing
   @Test func `every field of a node that decides its future is fed`() throws {
     let deployment = Deployment(try graph(Self.deployed), logs: .ideal)
     let plain = NodeMachine(NodeID(1), in: deployment)
-    func changed(_ change: (inout NodeMachine) -> Void) -> NodeMachine {
-      var machine = plain
-      change(&machine)
-      return machine
-    }
+    func changed(_ change: (NodeMachine) -> Void) -> NodeMachine { Self.clone(plain, change) }
     let arrival = Arrival(work: Self.work, identity: 1)
     let changes: [(String, NodeMachine)] = [
       ("id", NodeMachine(NodeID(2), in: deployment)), ("database", changed { $0.database.applied.insert(1) }),
@@ -218,6 +222,8 @@ import Testing
     Self.expectAllDiffer(changes, plain)
     let constant = ["deployment", "instance", "hasWorkers"]
     let names = ["incarnation", "nextSerial", "freshIDs"]
+    let renamed = [changed { $0.incarnation = 1 }, changed { $0.nextSerial = 1 }, changed { $0.freshIDs = 1 }]
+    #expect(renamed.allSatisfy { $0.fingerprint == plain.fingerprint })
     let fed = changes.map(\.0).filter { !$0.contains(",") }
     #expect(Set(Self.fields(of: plain, parts: ["job"])) == Set(fed + constant + names))
   }
@@ -226,11 +232,7 @@ import Testing
     let deployment = Deployment(try graph(Self.deployed), logs: .ideal)
     let channel = ChannelID(0)
     let plain = BrokerMachine(channel, in: deployment)
-    func changed(_ change: (inout BrokerMachine) -> Void) -> BrokerMachine {
-      var machine = plain
-      change(&machine)
-      return machine
-    }
+    func changed(_ change: (BrokerMachine) -> Void) -> BrokerMachine { Self.clone(plain, change) }
     let changes: [(String, BrokerMachine)] = [
       ("log", changed { $0.log = LogClient(replicas: [MachineID(1)], incarnation: 1) }),
       ("isReading", changed { $0.isReading = true }),
@@ -271,6 +273,11 @@ import Testing
     ]
     Self.expectAllDiffer(changes, plain)
     let fed = changes.map(\.0).filter { !$0.contains(",") }
+    let unfed = [
+      changed { $0.nextLease = 1 }, changed { $0.heldInBatch[1] = 1 }, changed { $0.storedCount = 1 },
+      changed { $0.prefetching = MachineID(1) },
+    ]
+    #expect(unfed.allSatisfy { $0.fingerprint == plain.fingerprint })
     #expect(
       Set(Self.fields(of: plain))
         == Set(fed + ["deployment", "channel", "nextLease", "heldInBatch", "storedCount", "prefetching"]))

@@ -13,8 +13,7 @@ import Testing
     #expect(_isPOD(LabTimer.self))
   }
 
-  @Test func `machines are no larger than nodes and brokers`() {
-    let (node, broker) = (MemoryLayout<NodeMachine>.size, MemoryLayout<BrokerMachine>.size)
-    #expect(MemoryLayout<LabMachine>.size <= max(node, broker) + 1)
+  @Test func `a machine fits into a cache line`() {
+    #expect(MemoryLayout<LabMachine>.size <= 64)
   }
 }

@@ -5,7 +5,7 @@ import ProgressGraph
 
 /// Handles consumers' acknowledgements and failure reports.
 extension BrokerMachine {
-  mutating func acknowledge(_ lease: UInt64, for sender: MachineID, into out: inout Outbox<BrokerMachine>) {
+  func acknowledge(_ lease: UInt64, for sender: MachineID, into out: inout Outbox<BrokerMachine>) {
     let consumer = node(at: sender)
     if commitProcessed(lease, of: consumer, into: &out) { return }
     guard let found = leased(lease, by: consumer) else {
@@ -21,13 +21,13 @@ extension BrokerMachine {
     serve(consumer, into: &out)
   }
 
-  mutating func commit(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
+  func commit(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
     guard let (lease, consumer) = lanes[lane].entries[entry].holder else { return }
     out.disarm(.lease(lease))
     commit(lane, entry, lease: lease, by: consumer, into: &out)
   }
 
-  private mutating func commit(
+  private func commit(
     _ lane: Int, _ entry: Int, lease: UInt64, by consumer: NodeID, into out: inout Outbox<BrokerMachine>
   ) {
     move(lane, entry, to: .acknowledging(number: lease, consumer: consumer))
@@ -36,7 +36,7 @@ extension BrokerMachine {
   }
 
   /// Marks a record as processed but not yet committed, so that the broker can deliver the next record.
-  mutating func processed(_ lease: UInt64, into out: inout Outbox<BrokerMachine>) {
+  func processed(_ lease: UInt64, into out: inout Outbox<BrokerMachine>) {
     guard let (lane, entry) = leased(lease),
       case .leased(_, let consumer, let isHeld) = lanes[lane].entries[entry].state,
       isHeld || !isStream(consumer)
@@ -49,7 +49,7 @@ extension BrokerMachine {
   }
 
   /// Handles a delivery that the consumer failed or refused.
-  mutating func release(
+  func release(
     _ lease: UInt64, by holder: NodeID, wasRefused: Bool, into out: inout Outbox<BrokerMachine>
   ) {
     let entries = wasRefused ? batch(lease) : (leased(lease) ?? successor(of: lease, at: holder)).map { [$0] } ?? []
@@ -70,13 +70,13 @@ extension BrokerMachine {
   }
 
   /// Redelivers at once the records that the consumer refused, because one of its instances has capacity again.
-  private mutating func offerUntaken(to consumer: NodeID, into out: inout Outbox<BrokerMachine>) {
+  private func offerUntaken(to consumer: NodeID, into out: inout Outbox<BrokerMachine>) {
     if deployment.machines(of: consumer).count > 1 || reader(of: consumer).pulls {
       revokeUntaken(of: consumer, into: &out)
     }
   }
 
-  mutating func revokeUntaken(of consumer: NodeID, into out: inout Outbox<BrokerMachine>) {
+  func revokeUntaken(of consumer: NodeID, into out: inout Outbox<BrokerMachine>) {
     for lane in lanes(of: consumer) {
       for entry in lanes[lane].entries.positions(.untaken, 0) {
         revoke(lane, entry, into: &out)
@@ -87,7 +87,7 @@ extension BrokerMachine {
   // MARK: After the lease
 
   /// Under `late_ack: accepted`, remembers an expired lease so that its delivery can still be acknowledged.
-  mutating func keepAnswerable(_ entry: LaneEntry) {
+  func keepAnswerable(_ entry: LaneEntry) {
     guard settings.acceptsLateAcks, entry.lease.end == .lapsed || entry.lease.end == .overdue,
       let (lease, consumer) = entry.holder, !isStream(consumer)
     else { return }
@@ -100,7 +100,7 @@ extension BrokerMachine {
   /// Redeliveries in flight are not recalled, and an `ack: before` consumer processes each of them.
   ///
   /// - Returns: false if the acknowledgement is not accepted.
-  private mutating func acceptLate(_ lease: UInt64, from consumer: NodeID, into out: inout Outbox<BrokerMachine>)
+  private func acceptLate(_ lease: UInt64, from consumer: NodeID, into out: inout Outbox<BrokerMachine>)
     -> Bool
   {
     guard let message = lateLeases[lease] else { return false }
@@ -116,7 +116,7 @@ extension BrokerMachine {
   }
 
   /// Finds the redelivery of a record whose `lease` expired. A late failure report ends that redelivery instead.
-  private mutating func successor(of lease: UInt64, at consumer: NodeID) -> (lane: Int, entry: Int)? {
+  private func successor(of lease: UInt64, at consumer: NodeID) -> (lane: Int, entry: Int)? {
     guard let message = lateLeases[lease], let found = entry(.message, message, of: consumer, where: { $0.isHeld }),
       let latest = lanes[found.lane].entries[found.entry].holder?.lease
     else { return nil }
@@ -137,7 +137,7 @@ extension BrokerMachine {
     entry(.lease, lease) { $0.stage == .acknowledging } != nil
   }
 
-  mutating func acknowledged(_ message: UInt64, by consumer: NodeID, into out: inout Outbox<BrokerMachine>) {
+  func acknowledged(_ message: UInt64, by consumer: NodeID, into out: inout Outbox<BrokerMachine>) {
     let found = entry(.message, message, of: consumer) { entry in
       if case .acknowledging(_, consumer) = entry.state { true } else { false }
     }

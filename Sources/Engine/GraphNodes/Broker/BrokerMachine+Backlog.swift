@@ -38,7 +38,7 @@ extension BrokerMachine {
     return undelivered.waiting + storing.count >= limit
   }
 
-  mutating func dropOverflow(into out: inout Outbox<BrokerMachine>) {
+  func dropOverflow(into out: inout Outbox<BrokerMachine>) {
     guard let limit = settings.maxWaiting, settings.overflow == .dropOldest else { return }
     for group in settings.kind == .topic ? consumers.map(Optional.some) : [consumers.first] {
       while lanes(of: group).reduce(0, { $0 + lanes[$1].waitingCount }) > limit, let (lane, entry) = oldest(of: group) {
@@ -67,12 +67,12 @@ extension BrokerMachine {
 
   func hasToken(for consumer: Int) -> Bool { rate(of: consumer).map { buckets[consumer].hasToken(at: $0) } ?? true }
 
-  mutating func takeToken(for consumer: Int, into out: inout Outbox<BrokerMachine>) {
+  func takeToken(for consumer: Int, into out: inout Outbox<BrokerMachine>) {
     guard let rate = rate(of: consumer), let wait = buckets[consumer].take(at: rate) else { return }
     out.arm(.refill(consumer: consumer), after: wait)
   }
 
-  mutating func refill(_ consumer: Int, into out: inout Outbox<BrokerMachine>) {
+  func refill(_ consumer: Int, into out: inout Outbox<BrokerMachine>) {
     guard let rate = rate(of: consumer) else { return }
     if let wait = buckets[consumer].refill(at: rate) { out.arm(.refill(consumer: consumer), after: wait) }
     serve(consumers[consumer], into: &out)

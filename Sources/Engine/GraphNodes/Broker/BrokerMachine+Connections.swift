@@ -4,7 +4,7 @@ import ProgressGraph
 
 /// Handles a consumer's closed connection, which tells the broker at once that the consumer lost its deliveries.
 extension BrokerMachine {
-  mutating func connectionClosed(
+  func connectionClosed(
     of consumer: NodeID, working: [UInt64], waiting: [UInt64], into out: inout Outbox<BrokerMachine>
   ) {
     let failing = settings.onCrash == .fail ? working : []
@@ -13,7 +13,7 @@ extension BrokerMachine {
     serve(into: &out)
   }
 
-  private mutating func requeue(_ lease: UInt64, of consumer: NodeID, into out: inout Outbox<BrokerMachine>) {
+  private func requeue(_ lease: UInt64, of consumer: NodeID, into out: inout Outbox<BrokerMachine>) {
     guard let (lane, entry) = leased(lease, by: consumer), lanes[lane].entries[entry].lease.end == nil else { return }
     if isFetched(by: consumer) { return commit(lane, entry, into: &out) }
     if settings.onCrash == .fail {

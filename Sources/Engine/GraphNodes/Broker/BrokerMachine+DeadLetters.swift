@@ -6,7 +6,7 @@ import ProgressGraph
 /// Redelivery, dead-lettering and dropping of records whose deliveries fail.
 extension BrokerMachine {
   /// Requeues a record after an unsuccessful delivery, or dead-letters, drops or deletes it at its limit.
-  mutating func takeBack(_ lane: Int, _ entry: Int, from consumer: NodeID, into out: inout Outbox<BrokerMachine>) {
+  func takeBack(_ lane: Int, _ entry: Int, from consumer: NodeID, into out: inout Outbox<BrokerMachine>) {
     let fate = fate(of: lanes[lane].entries[entry], at: consumer)
     if !counts(lanes[lane].entries[entry].lease) { lanes[lane].entries[entry].uncounted += 1 }
     lanes[lane].entries[entry].lease = LeaseState()
@@ -36,7 +36,7 @@ extension BrokerMachine {
   }
 
   /// Sends a record to the dead-letter queue, and retries with backoff until the queue confirms it.
-  mutating func park(
+  func park(
     _ lane: Int, _ entry: Int, by consumer: NodeID, repeats: Int, into out: inout Outbox<BrokerMachine>
   ) {
     if lanes[lane].entries[entry].hasAgedOut, repeats == 0 {
@@ -52,12 +52,12 @@ extension BrokerMachine {
     out.arm(.parking(parked.id), after: .exactly(NodeMachine.pause(after: repeats)))
   }
 
-  mutating func parkAgain(_ parkedID: UInt64, into out: inout Outbox<BrokerMachine>) {
+  func parkAgain(_ parkedID: UInt64, into out: inout Outbox<BrokerMachine>) {
     guard let (lane, entry, consumer, repeats) = parking(parkedID) else { return }
     park(lane, entry, by: consumer, repeats: min(repeats + 1, NodeMachine.mostRepeats), into: &out)
   }
 
-  mutating func parked(_ parkedID: UInt64, into out: inout Outbox<BrokerMachine>) {
+  func parked(_ parkedID: UInt64, into out: inout Outbox<BrokerMachine>) {
     guard let (lane, entry, consumer, _) = parking(parkedID) else { return }
     out.disarm(.parking(parkedID))
     retire(lane, entry, by: consumer, as: .parked, into: &out)
@@ -85,7 +85,7 @@ extension BrokerMachine {
     return fingerprinter.value
   }
 
-  mutating func retire(
+  func retire(
     _ lane: Int, _ entry: Int, by consumer: NodeID, as retirement: Retirement, into out: inout Outbox<BrokerMachine>
   ) {
     lanes[lane].set(entry, to: .retiring(consumer: consumer, as: retirement))
@@ -93,7 +93,7 @@ extension BrokerMachine {
       .retired(message: lanes[lane].entries[entry].message.id, consumer: consumer, as: retirement), into: &out)
   }
 
-  mutating func retired(_ message: UInt64, by consumer: NodeID, into out: inout Outbox<BrokerMachine>) {
+  func retired(_ message: UInt64, by consumer: NodeID, into out: inout Outbox<BrokerMachine>) {
     let found = entry(.message, message, of: consumer) { entry in
       if case .retiring(consumer, _) = entry.state { true } else { false }
     }

@@ -9,7 +9,7 @@ import ProgressGraph
 extension BrokerMachine {
   /// Hides an entry for the `delay` of the step that sent it, except a dead letter, which has already waited. A
   /// restarted broker does not know the elapsed time, and restarts the delay unless it remembers a delivery.
-  mutating func hide(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
+  func hide(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
     guard let step = lanes[lane].entries[entry].message.effect?.step,
       case .send(let send) = deployment.graph[step].verb,
       send.delay > .zero, lanes[lane].entries[entry].deliveries == 0
@@ -22,7 +22,7 @@ extension BrokerMachine {
     settings.delays == .consumer && length > settings.hold && consumers.first.map(isStream) == false
   }
 
-  mutating func delay(
+  func delay(
     _ lane: Int, _ entry: Int, by length: SimDuration, timeouts: UInt8 = 0, into out: inout Outbox<BrokerMachine>
   ) {
     // As with unlimited retries, only the first timeouts are simulated.
@@ -32,7 +32,7 @@ extension BrokerMachine {
     out.arm(.visible(lanes[lane].entries[entry].message.id), after: .exactly(wait))
   }
 
-  mutating func delayEnded(_ message: UInt64, into out: inout Outbox<BrokerMachine>) {
+  func delayEnded(_ message: UInt64, into out: inout Outbox<BrokerMachine>) {
     for lane in lanes.indices {
       for entry in lanes[lane].entries.positions(.message, message)
       where lanes[lane].entries[entry].state == .delayed {
@@ -48,7 +48,7 @@ extension BrokerMachine {
     serve(into: &out)
   }
 
-  private mutating func timeOutDelayed(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
+  private func timeOutDelayed(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
     let state = lanes[lane].entries[entry].lease
     out.observe(.leaseExpired(trigger(lanes[lane].entries[entry].message, consumer: consumers[0])))
     disconnect(consumers[0], holding: newLease(), into: &out)
@@ -61,7 +61,7 @@ extension BrokerMachine {
   }
 
   /// Delivers one copy per timeout: those deliveries are still in the consumer's memory, and all of them run.
-  private mutating func sendCopies(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
+  private func sendCopies(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
     let record = lanes[lane].entries[entry]
     let position = RecordPosition(channel: channel, partition: lanes[lane].partition, offset: record.offset)
     for _ in 0..<record.lease.timeouts {

@@ -8,7 +8,7 @@ extension BrokerMachine {
   /// Delivers all ready records, as far as consumers have capacity.
   ///
   /// - Parameter consumer: limits the pass to this consumer's records, if no other consumer's state has changed.
-  mutating func serve(_ consumer: NodeID? = nil, into out: inout Outbox<BrokerMachine>) {
+  func serve(_ consumer: NodeID? = nil, into out: inout Outbox<BrokerMachine>) {
     guard !isReading else { return }
     for lane in lanes(of: consumer) where !lanes[lane].entries.isEmpty {
       if channel == deployment.engine {
@@ -37,7 +37,7 @@ extension BrokerMachine {
   /// awaiting redelivery or being dead-lettered. A processed record blocks nothing.
   ///
   /// - Returns: true if delivery stopped because a batch became full, so that the caller should call again.
-  private mutating func serve(lane: Int, into out: inout Outbox<BrokerMachine>) -> Bool {
+  private func serve(lane: Int, into out: inout Outbox<BrokerMachine>) -> Bool {
     var next = lanes[lane].first(.ready)
     guard next != nil, lanes[lane].filling != nil || consumerWithRoom(for: lane) != nil else { return false }
     let order = order(of: lane)
@@ -104,7 +104,7 @@ extension BrokerMachine {
     return Set(leased.compactMap { group(of: lanes[lane].entries[$0], in: order) })
   }
 
-  private mutating func deliver(
+  private func deliver(
     _ lane: Int, _ entry: Int, to consumer: Int, following: UInt64?, into out: inout Outbox<BrokerMachine>
   ) {
     let number = newLease()
@@ -134,7 +134,7 @@ extension BrokerMachine {
     noteDelivery(lane, entry, into: &out)
   }
 
-  mutating func send(_ delivery: Delivery, to consumer: Int, into out: inout Outbox<BrokerMachine>) {
+  func send(_ delivery: Delivery, to consumer: Int, into out: inout Outbox<BrokerMachine>) {
     // Prefetched records that must stay in order wait at the broker and skip the network, which could reorder them.
     if let instance = prefetching.take(), node(at: instance) == consumers[consumer] {
       return out.send(.instant(.prefetched(delivery)), to: instance)
@@ -149,7 +149,7 @@ extension BrokerMachine {
     out.send(.instant(.offer(lease: delivery.lease)), to: machine)
   }
 
-  mutating func newLease() -> UInt64 {
+  func newLease() -> UInt64 {
     nextLease += 1
     return nextLease
   }
@@ -160,7 +160,7 @@ extension BrokerMachine {
     lanes[lane].entries[entry].lease.batch.map { $0 == lanes[lane].filling?.delivery.lease } ?? false
   }
 
-  private mutating func fill(
+  private func fill(
     _ lane: Int, with delivery: Delivery, for consumer: Int, into out: inout Outbox<BrokerMachine>
   ) {
     if lanes[lane].filling == nil {
@@ -173,7 +173,7 @@ extension BrokerMachine {
     if lanes[lane].filling?.delivery.others.count == readers[consumer].batch - 1 { closeBatch(lane, into: &out) }
   }
 
-  mutating func closeBatch(_ lane: Int, into out: inout Outbox<BrokerMachine>) {
+  func closeBatch(_ lane: Int, into out: inout Outbox<BrokerMachine>) {
     guard let batch = lanes[lane].filling.take() else { return }
     out.disarm(.window(lane: lane))
     send(batch.delivery, to: batch.consumer, into: &out)
@@ -229,7 +229,7 @@ extension BrokerMachine {
   }
 
   /// Frees the consumer slot that a delivered record occupied. A batch occupies one slot until all its records end.
-  mutating func finished(by consumer: NodeID, batch: UInt64?) {
+  func finished(by consumer: NodeID, batch: UInt64?) {
     if let batch, let held = heldInBatch.removeValue(forKey: batch), held > 1 {
       heldInBatch[batch] = held - 1
       return

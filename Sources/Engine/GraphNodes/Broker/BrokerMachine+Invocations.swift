@@ -15,11 +15,11 @@ extension BrokerMachine {
     return call
   }
 
-  mutating func invokeReady(_ lane: Int, into out: inout Outbox<BrokerMachine>) {
+  func invokeReady(_ lane: Int, into out: inout Outbox<BrokerMachine>) {
     for entry in lanes[lane].all(.ready) { invoke(lane, entry, into: &out) }
   }
 
-  private mutating func invoke(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
+  private func invoke(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
     let message = lanes[lane].entries[entry].message
     guard let invocation = message.invocation else { return }
     let call = call(of: invocation)
@@ -39,7 +39,7 @@ extension BrokerMachine {
   }
 
   /// The target answered.
-  mutating func complete(_ reply: Reply, into out: inout Outbox<BrokerMachine>) {
+  func complete(_ reply: Reply, into out: inout Outbox<BrokerMachine>) {
     let found = entry(.message, reply.request) { $0.isHeld }
     guard let (lane, entry) = found, case .leased(let number, let target, _) = lanes[lane].entries[entry].state
     else { return }
@@ -55,7 +55,7 @@ extension BrokerMachine {
   }
 
   /// No answer within the call's time-out, or the wait after a failed attempt is over.
-  mutating func invocationTimedOut(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
+  func invocationTimedOut(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
     guard case .leased(_, let target, let isHeld) = lanes[lane].entries[entry].state else { return }
     if isHeld {
       out.observe(.leaseExpired(trigger(lanes[lane].entries[entry].message, consumer: target)))
@@ -67,7 +67,7 @@ extension BrokerMachine {
   }
 
   /// A target that comes up again has forgotten what it was asked: the attempt is over.
-  mutating func targetRestarted(_ target: NodeID, into out: inout Outbox<BrokerMachine>) {
+  func targetRestarted(_ target: NodeID, into out: inout Outbox<BrokerMachine>) {
     for lane in lanes.indices {
       for entry in lanes[lane].entries.indices {
         guard case .leased(let number, target, true) = lanes[lane].entries[entry].state else { continue }
@@ -77,7 +77,7 @@ extension BrokerMachine {
     }
   }
 
-  private mutating func waitBeforeNextAttempt(
+  private func waitBeforeNextAttempt(
     _ lane: Int, _ entry: Int, after kind: ErrorKind, into out: inout Outbox<BrokerMachine>
   ) {
     let message = lanes[lane].entries[entry].message

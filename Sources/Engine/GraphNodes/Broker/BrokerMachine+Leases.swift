@@ -28,7 +28,7 @@ extension BrokerMachine {
   }
 
   /// - Parameter isResumed: true after a broker restart, which does not move a remembered deadline.
-  mutating func armLease(_ lane: Int, _ entry: Int, isResumed: Bool = false, into out: inout Outbox<BrokerMachine>) {
+  func armLease(_ lane: Int, _ entry: Int, isResumed: Bool = false, into out: inout Outbox<BrokerMachine>) {
     guard let (lease, consumer) = lanes[lane].entries[entry].holder else { return }
     guard let interval = interval(of: lanes[lane].entries[entry], at: consumer).finite else {
       return out.disarm(.lease(lease))
@@ -39,7 +39,7 @@ extension BrokerMachine {
   }
 
   /// Schedules the redelivery of a record that its consumer gave back: after the backoff, or else when the lease ends.
-  mutating func awaitRedelivery(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
+  func awaitRedelivery(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
     let record = lanes[lane].entries[entry]
     guard let (lease, consumer) = record.holder else { return }
     if record.lease.end == .failed, let backoff = reader(of: consumer).backoff {
@@ -84,7 +84,7 @@ extension BrokerMachine {
 
   // MARK: Heartbeats
 
-  mutating func leaseTimerFired(_ lease: UInt64, into out: inout Outbox<BrokerMachine>) {
+  func leaseTimerFired(_ lease: UInt64, into out: inout Outbox<BrokerMachine>) {
     guard let (lane, entry) = leased(lease), let consumer = lanes[lane].entries[entry].holder?.consumer else { return }
     if channel == deployment.engine { return invocationTimedOut(lane, entry, into: &out) }
     if let end = lanes[lane].entries[entry].lease.end { return expireLease(lane, entry, as: end, into: &out) }
@@ -99,7 +99,7 @@ extension BrokerMachine {
     out.send(.instant(.probe(channel, lease: lease, isDue: true)), to: deployment.machine(of: consumer))
   }
 
-  mutating func take(_ liveness: Notice.Liveness, of lease: UInt64, isDue: Bool, into out: inout Outbox<BrokerMachine>)
+  func take(_ liveness: Notice.Liveness, of lease: UInt64, isDue: Bool, into out: inout Outbox<BrokerMachine>)
   {
     guard let (lane, entry) = leased(lease), let consumer = lanes[lane].entries[entry].holder?.consumer else { return }
     if liveness == .gone, !isDue || isFetched(by: consumer) {
@@ -137,7 +137,7 @@ extension BrokerMachine {
   }
 
   /// Releases the deliveries that a crashed consumer held. Its other instances keep theirs.
-  mutating func consumerRestarted(_ consumer: NodeID, _ session: UInt64, into out: inout Outbox<BrokerMachine>) {
+  func consumerRestarted(_ consumer: NodeID, _ session: UInt64, into out: inout Outbox<BrokerMachine>) {
     if channel == deployment.engine { return targetRestarted(consumer, into: &out) }
     guard consumers.contains(consumer) else { return }
     if isStream(consumer) { return begin(session, of: consumer, into: &out) }
@@ -157,7 +157,7 @@ extension BrokerMachine {
   }
 
   /// Handles a delivery lost by its consumer. Under `ack: fetch` the record is gone; otherwise the lease must expire.
-  private mutating func abandon(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
+  private func abandon(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
     guard let (lease, consumer) = lanes[lane].entries[entry].holder else { return }
     if isFetched(by: consumer) { return commit(lane, entry, into: &out) }
     if lanes[lane].entries[entry].isProcessed { return rewindGroup(lane, entry, into: &out) }
@@ -167,7 +167,7 @@ extension BrokerMachine {
 
   // MARK: Ending
 
-  private mutating func expireLease(
+  private func expireLease(
     _ lane: Int, _ entry: Int, as end: LeaseState.End, into out: inout Outbox<BrokerMachine>
   ) {
     guard let (lease, consumer) = lanes[lane].entries[entry].holder else { return }
@@ -186,7 +186,7 @@ extension BrokerMachine {
   }
 
   /// Redelivers, in order, all uncommitted records of `first`'s ordering group, because a commit stores only an offset.
-  private mutating func rewindGroup(_ lane: Int, _ first: Int, into out: inout Outbox<BrokerMachine>) {
+  private func rewindGroup(_ lane: Int, _ first: Int, into out: inout Outbox<BrokerMachine>) {
     let order = order(of: lane)
     let lost = group(of: lanes[lane].entries[first], in: order)
     for entry in lost == nil ? [first] : lanes[lane].out
@@ -196,7 +196,7 @@ extension BrokerMachine {
     }
   }
 
-  mutating func revoke(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
+  func revoke(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
     guard let (lease, consumer) = lanes[lane].entries[entry].holder else { return }
     if lanes[lane].entries[entry].lease.isCommitted { return commit(lane, entry, into: &out) }
     keepAnswerable(lanes[lane].entries[entry])
@@ -206,7 +206,7 @@ extension BrokerMachine {
   }
 
   /// Changes the state of a delivered record, and frees its slot at the consumer.
-  mutating func move(_ lane: Int, _ entry: Int, to state: LaneEntry.State) {
+  func move(_ lane: Int, _ entry: Int, to state: LaneEntry.State) {
     let former = lanes[lane].entries[entry].state
     lanes[lane].set(entry, to: state)
     if case .leased(_, let consumer, true) = former {

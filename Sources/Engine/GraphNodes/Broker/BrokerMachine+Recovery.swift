@@ -8,7 +8,7 @@ import ProgressGraph
 /// Deliveries are noted in the channel's log, so they are as durable as its records and are lost with them. A delivery
 /// does not wait for its note: a crash right after it can lose the note, and the record is redelivered.
 extension BrokerMachine {
-  mutating func noteDelivery(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
+  func noteDelivery(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
     guard settings.remembers != .nothing, case let record = lanes[lane].entries[entry],
       let (lease, consumer) = record.holder, !isStream(consumer),
       settings.remembers == .deliveries || reader(of: consumer).limit(at: deployment.graph[consumer]) != nil
@@ -20,7 +20,7 @@ extension BrokerMachine {
   }
 
   /// Restores a record's delivery state from the broker's log. It occupies no consumer slot until `resumeDelivery`.
-  mutating func restore(_ note: DeliveryNote) {
+  func restore(_ note: DeliveryNote) {
     guard let (lane, entry) = entry(.message, note.message, of: note.consumer) else { return }
     if settings.acceptsLateAcks, note.end == nil { lateLeases.set(RowVersion(row: note.lease, version: note.message)) }
     lanes[lane].entries.update(at: entry) { record in
@@ -31,7 +31,7 @@ extension BrokerMachine {
   }
 
   /// Resumes a delivery that was in flight, after log replay.
-  mutating func resumeDelivery(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
+  func resumeDelivery(_ lane: Int, _ entry: Int, into out: inout Outbox<BrokerMachine>) {
     guard let (lease, consumer) = lanes[lane].entries[entry].holder,
       let position = consumers.firstIndex(of: consumer)
     else { return }

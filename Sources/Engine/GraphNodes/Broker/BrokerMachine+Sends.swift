@@ -6,7 +6,7 @@ import ProgressGraph
 /// Accepts records: deduplicates repeated sends, and forwards copies to subscribed queues.
 extension BrokerMachine {
   /// Stores a sent record. A resend that arrives while the original is still being written is always deduplicated.
-  mutating func store(_ message: ChannelMessage, for sender: MachineID, into out: inout Outbox<BrokerMachine>) {
+  func store(_ message: ChannelMessage, for sender: MachineID, into out: inout Outbox<BrokerMachine>) {
     if let position = storing.firstIndex(.sentID, message.id) {
       if !storing[position].senders.contains(sender) { storing[position].senders.append(sender) }
     } else if recognises(message) {
@@ -31,7 +31,7 @@ extension BrokerMachine {
     }
   }
 
-  mutating func remember(_ message: ChannelMessage, into out: inout Outbox<BrokerMachine>) {
+  func remember(_ message: ChannelMessage, into out: inout Outbox<BrokerMachine>) {
     switch memory(for: message) {
     case .none, .forever: break
     case .session: recent.insert(message.sentID ^ message.session)
@@ -50,7 +50,7 @@ extension BrokerMachine {
   // MARK: Copies
 
   /// Copies a topic's record to subscribed queues, in order to FIFO ones. The queues deduplicate resent copies.
-  mutating func forward(_ message: ChannelMessage, into out: inout Outbox<BrokerMachine>) {
+  func forward(_ message: ChannelMessage, into out: inout Outbox<BrokerMachine>) {
     for queue in deployment.subscribers[channel.index] {
       var copy = message
       (copy.id, copy.channel, copy.effect) = ((message.id ^ queue.fingerprint).fingerprint, queue, nil)
@@ -65,7 +65,7 @@ extension BrokerMachine {
     }
   }
 
-  mutating func forwarded(_ id: UInt64, into out: inout Outbox<BrokerMachine>) {
+  func forwarded(_ id: UInt64, into out: inout Outbox<BrokerMachine>) {
     guard let position = forwarding.firstIndex(.id, id) else { return }
     forwardingRepeats = 0
     let queue = forwarding.remove(at: position).channel
@@ -73,12 +73,12 @@ extension BrokerMachine {
     if forwarding.isEmpty { out.disarm(.forwarding) }
   }
 
-  mutating func forwardAgain(into out: inout Outbox<BrokerMachine>) {
+  func forwardAgain(into out: inout Outbox<BrokerMachine>) {
     forwardingRepeats = min(forwardingRepeats + 1, NodeMachine.mostRepeats)
     for queue in deployment.subscribers[channel.index] { forwardNext(to: queue, into: &out) }
   }
 
-  private mutating func forwardNext(to queue: ChannelID, into out: inout Outbox<BrokerMachine>) {
+  private func forwardNext(to queue: ChannelID, into out: inout Outbox<BrokerMachine>) {
     guard let next = forwarding.firstIndex(.channel, UInt64(queue.raw)) else { return }
     for copy in deployment.graph[queue].isFifo ? [next] : forwarding.positions(.channel, UInt64(queue.raw)) {
       out.send(.put(forwarding[copy]), to: deployment.broker(of: queue))

@@ -12,7 +12,7 @@ extension BrokerMachine {
 
   /// The job's checkpoint holds it, and with it everything before it in its lane: an offset says up to where. Returns
   /// false where no job has processed it under this lease.
-  mutating func commitProcessed(_ lease: UInt64, of holder: NodeID, into out: inout Outbox<BrokerMachine>) -> Bool {
+  func commitProcessed(_ lease: UInt64, of holder: NodeID, into out: inout Outbox<BrokerMachine>) -> Bool {
     guard isStream(holder) else { return false }
     let found = entry(.lease, lease, of: holder) { $0.isProcessed }
     guard let (lane, last) = found else { return false }
@@ -25,7 +25,7 @@ extension BrokerMachine {
   }
 
   /// A lease of the job ran out: its partitions go to the next session, which begins at the last commit.
-  mutating func endSession(of consumer: NodeID) {
+  func endSession(of consumer: NodeID) {
     guard let position = consumers.firstIndex(of: consumer) else { return }
     hasLapsed[position] = true
     rewind(consumer)
@@ -35,7 +35,7 @@ extension BrokerMachine {
   ///
   /// A job asks for its session until that is confirmed, and the network may tell it twice: what has begun does not
   /// begin again, or it would take back what the job has in hand by now.
-  mutating func begin(_ session: UInt64, of consumer: NodeID, into out: inout Outbox<BrokerMachine>) {
+  func begin(_ session: UInt64, of consumer: NodeID, into out: inout Outbox<BrokerMachine>) {
     guard let position = consumers.firstIndex(of: consumer) else { return }
     out.send(.subscribed(channel: channel, session: session), to: deployment.machine(of: consumer))
     guard session > sessions[position] else { return }
@@ -54,7 +54,7 @@ extension BrokerMachine {
   }
 
   /// What was processed without being committed comes again; that was no failed attempt.
-  private mutating func rewind(_ consumer: NodeID) {
+  private func rewind(_ consumer: NodeID) {
     for lane in lanes.indices where lanes[lane].group == consumer {
       for entry in lanes[lane].all(.processed) {
         lanes[lane].set(entry, to: .ready)

@@ -9,7 +9,9 @@ import ProgressGraph
 /// them. A broker that comes up again reads its log from the start. One machine serves a queue, a topic and the
 /// durable-execution engine: a queue is one lane from which anybody takes, a topic one ordered lane for each group and
 /// partition, the engine one lane whose entries are invocations.
-public struct BrokerMachine: Equatable, Sendable {
+///
+/// Owner: `LabMachine`, which gives it value semantics through `CopyOnWrite`.
+public final class BrokerMachine: Cloneable, @unchecked Sendable {
   let deployment: Deployment
   public let channel: ChannelID
   var log: LogClient<Record>
@@ -55,7 +57,7 @@ public struct BrokerMachine: Equatable, Sendable {
   /// Subscribers that start at the latest record and have never been up.
   var absent: [NodeID] = []
 
-  var settings: Channel { _read { yield deployment.graph.channels[channel.index] } }
+  var settings: Channel { @inline(__always) unsafeAddress { deployment.address(of: channel) } }
   var consumers: [NodeID] { deployment.consumers[channel.index] }
   var readers: [Reader] { deployment.readers[channel.index] }
 
@@ -79,6 +81,47 @@ public struct BrokerMachine: Equatable, Sendable {
     busy = Array(repeating: 0, count: deployment.consumers[channel.index].count)
     hasLapsed = Array(repeating: false, count: deployment.consumers[channel.index].count)
     sessions = Array(repeating: 0, count: deployment.consumers[channel.index].count)
+  }
+
+  public init(copying other: BrokerMachine) {
+    deployment = other.deployment
+    channel = other.channel
+    log = other.log
+    isReading = other.isReading
+    lanes = other.lanes
+    known = other.known
+    storing = other.storing
+    busy = other.busy
+    heldInBatch = other.heldInBatch
+    hasLapsed = other.hasLapsed
+    sessions = other.sessions
+    buckets = other.buckets
+    storedCount = other.storedCount
+    prefetching = other.prefetching
+    nextLease = other.nextLease
+    acknowledgedLeases = other.acknowledgedLeases
+    lateLeases = other.lateLeases
+    nextPartition = other.nextPartition
+    untilRepeat = other.untilRepeat
+    results = other.results
+    errors = other.errors
+    recent = other.recent
+    forwarding = other.forwarding
+    forwardingRepeats = other.forwardingRepeats
+    absent = other.absent
+  }
+
+  public static func == (left: BrokerMachine, right: BrokerMachine) -> Bool {
+    left.deployment == right.deployment && left.channel == right.channel && left.log == right.log
+      && left.isReading == right.isReading && left.lanes == right.lanes && left.known == right.known
+      && left.storing == right.storing && left.busy == right.busy && left.heldInBatch == right.heldInBatch
+      && left.hasLapsed == right.hasLapsed && left.sessions == right.sessions && left.buckets == right.buckets
+      && left.storedCount == right.storedCount && left.prefetching == right.prefetching
+      && left.nextLease == right.nextLease && left.acknowledgedLeases == right.acknowledgedLeases
+      && left.lateLeases == right.lateLeases && left.nextPartition == right.nextPartition
+      && left.untilRepeat == right.untilRepeat && left.results == right.results && left.errors == right.errors
+      && left.recent == right.recent && left.forwarding == right.forwarding
+      && left.forwardingRepeats == right.forwardingRepeats && left.absent == right.absent
   }
 
   private static func lanes(of channel: ChannelID, in deployment: Deployment) -> [Lane] {
@@ -117,7 +160,7 @@ extension BrokerMachine: Machine {
   public typealias Store = NoStore
   public typealias Operation = NodeOperation
 
-  public mutating func step(_ input: Input<BrokerMachine>, into out: inout Outbox<BrokerMachine>) {
+  public func step(_ input: Input<BrokerMachine>, into out: inout Outbox<BrokerMachine>) {
     switch input {
     case .start(let incarnation):
       guard incarnation > 0 else { return }
@@ -141,7 +184,7 @@ extension BrokerMachine: Machine {
   public static func absorb(_ write: NoWrite, into store: inout NoStore) {}
 
   public static func restart(from store: NoStore, previous: BrokerMachine) -> BrokerMachine {
-    var broker = BrokerMachine(previous.channel, in: previous.deployment)
+    let broker = BrokerMachine(previous.channel, in: previous.deployment)
     // That is a fact about the subscribers.
     broker.absent = previous.absent
     return broker
@@ -149,7 +192,7 @@ extension BrokerMachine: Machine {
 
   public static func wiped(_ store: NoStore) -> NoStore { store }
 
-  private mutating func receive(
+  private func receive(
     _ message: NodeMessage, from sender: MachineID, into out: inout Outbox<BrokerMachine>
   ) {
     if case .log(let message) = message {
@@ -191,7 +234,7 @@ extension BrokerMachine: Machine {
     }
   }
 
-  private mutating func fire(_ timer: BrokerTimer, into out: inout Outbox<BrokerMachine>) {
+  private func fire(_ timer: BrokerTimer, into out: inout Outbox<BrokerMachine>) {
     switch timer {
     case .lease(let number): leaseTimerFired(number, into: &out)
     case .visible(let message): delayEnded(message, into: &out)
@@ -218,7 +261,7 @@ extension BrokerMachine: Machine {
 // MARK: - Storing
 
 extension BrokerMachine {
-  private mutating func take(_ outcome: LogClient<Record>.Outcome, into out: inout Outbox<BrokerMachine>) {
+  private func take(_ outcome: LogClient<Record>.Outcome, into out: inout Outbox<BrokerMachine>) {
     switch outcome {
     case .entries(let records):
       isReading = false
@@ -237,7 +280,7 @@ extension BrokerMachine {
     }
   }
 
-  private mutating func appended(_ record: Record, into out: inout Outbox<BrokerMachine>) {
+  private func appended(_ record: Record, into out: inout Outbox<BrokerMachine>) {
     switch record {
     case .message(let message):
       if message.id != message.sentID { out.disarm(.dedup(message.sentID)) }
@@ -265,7 +308,7 @@ extension BrokerMachine {
   }
 
   /// Reads one record of the log again. What is announced twice is counted once by its id.
-  private mutating func replay(_ record: Record, into out: inout Outbox<BrokerMachine>) {
+  private func replay(_ record: Record, into out: inout Outbox<BrokerMachine>) {
     switch record {
     case .message(let message):
       // A repeated append left a second copy.
@@ -288,7 +331,7 @@ extension BrokerMachine {
     }
   }
 
-  private mutating func removeEntry(_ message: UInt64, of consumer: NodeID, into out: inout Outbox<BrokerMachine>)
+  private func removeEntry(_ message: UInt64, of consumer: NodeID, into out: inout Outbox<BrokerMachine>)
     -> LaneEntry?
   {
     guard let found = entry(.message, message, of: consumer) else { return nil }
@@ -296,7 +339,7 @@ extension BrokerMachine {
     return lanes[found.lane].entries.remove(at: found.entry)
   }
 
-  private mutating func announce(_ message: ChannelMessage, into out: inout Outbox<BrokerMachine>) {
+  private func announce(_ message: ChannelMessage, into out: inout Outbox<BrokerMachine>) {
     known.insert(message.id)
     remember(message, into: &out)
     forward(message, into: &out)
@@ -304,7 +347,7 @@ extension BrokerMachine {
     out.observe(.stored(trigger(message, consumer: target(of: message))))
   }
 
-  private mutating func enqueue(_ message: ChannelMessage, into out: inout Outbox<BrokerMachine>) {
+  private func enqueue(_ message: ChannelMessage, into out: inout Outbox<BrokerMachine>) {
     for lane in enqueue(message) {
       let last = lanes[lane].entries.count - 1
       keep(lanes[lane].entries[last], lane, into: &out)
@@ -317,7 +360,7 @@ extension BrokerMachine {
 
   /// Returns the lanes that got it.
   @discardableResult
-  private mutating func enqueue(_ message: ChannelMessage) -> [Int] {
+  private func enqueue(_ message: ChannelMessage) -> [Int] {
     let partition = partition(of: message)
     let receiving = lanes.indices.filter { lanes[$0].partition == (order(of: $0) == .partition ? partition : 0) }
     for lane in receiving { lanes[lane].append(message, number: storedCount) }
@@ -325,7 +368,7 @@ extension BrokerMachine {
     return receiving
   }
 
-  private mutating func partition(of message: ChannelMessage) -> Int {
+  private func partition(of message: ChannelMessage) -> Int {
     let count = deployment.graph[channel].partitions
     guard let key = message.key else {
       defer { nextPartition = (nextPartition + 1) % count }

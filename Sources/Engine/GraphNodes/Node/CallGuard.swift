@@ -50,7 +50,7 @@ extension NodeMachine {
   }
 
   /// Updates a call's retry budget, breaker and cache after an attempt. A callee's `fail` step counts as no failure.
-  mutating func noteResult(
+  func noteResult(
     _ failure: FailureReason?, of step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>
   ) {
     guard case .call(let call) = graph.steps[step.index].verb else { return }
@@ -70,7 +70,7 @@ extension NodeMachine {
   // MARK: Retry budget
 
   /// Takes one retry from the call's retry budget, if it has one. Returns false if the budget is used up.
-  mutating func spendRetry(of step: StepID) -> Bool {
+  func spendRetry(of step: StepID) -> Bool {
     guard case .call(let call) = graph[step].verb, call.policy.budget != nil else { return true }
     guard self[guardOf: step].saved >= CallGuard.retry else { return false }
     self[guardOf: step].saved -= CallGuard.retry
@@ -79,7 +79,7 @@ extension NodeMachine {
 
   // MARK: Breaker
 
-  mutating func passesBreaker(of step: StepID, _ unit: Int) -> Bool {
+  func passesBreaker(of step: StepID, _ unit: Int) -> Bool {
     switch self[guardOf: step].circuit {
     case .closed: return true
     case .open: return false
@@ -91,7 +91,7 @@ extension NodeMachine {
     }
   }
 
-  private mutating func update(
+  private func update(
     _ breaker: Breaker, of step: StepID, _ unit: Int, hasFailed: Bool, into out: inout Outbox<NodeMachine>
   ) {
     switch self[guardOf: step].circuit {
@@ -125,7 +125,7 @@ extension NodeMachine {
   }
 
   /// Empties this instance's call caches after a restart, and asks the node's other instances to refill them.
-  mutating func emptyCaches(into out: inout Outbox<NodeMachine>) {
+  func emptyCaches(into out: inout Outbox<NodeMachine>) {
     let calls = cachedCalls
     for step in calls { self[guardOf: step].cached = KeySet() }
     if !calls.isEmpty { tellPeers(.restarted, into: &out) }

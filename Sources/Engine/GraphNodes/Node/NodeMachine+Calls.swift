@@ -6,7 +6,7 @@ import ProgressGraph
 extension NodeMachine {
   // MARK: Calling
 
-  mutating func performCall(_ call: Call, _ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func performCall(_ call: Call, _ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
     let isRepeat = units[unit].attempts.awaited != 0
     if let cache = call.cache, !isRepeat, lookUp(in: cache, of: step, unit).isHit {
       out.observe(.cacheHit(step, root: units[unit].work.root))
@@ -32,7 +32,7 @@ extension NodeMachine {
 
   /// Every attempt has the same id, by which a callee with a `work` control knows it. Only one that the caller's engine
   /// runs knows it without.
-  mutating func request(_ call: Call, _ step: StepID, _ unit: Int) -> Request {
+  func request(_ call: Call, _ step: StepID, _ unit: Int) -> Request {
     var request = Request(
       id: units[unit].attempts.awaited, attempt: units[unit].attempts.retries + 1, handler: call.handler,
       root: units[unit].work.root,
@@ -44,7 +44,7 @@ extension NodeMachine {
   }
 
   /// Hands the invocation to the engine, which stores it and calls the target until it completes.
-  private mutating func invokeReliably(
+  private func invokeReliably(
     _ call: Call, _ step: StepID, _ unit: Int, isRepeat: Bool, into out: inout Outbox<NodeMachine>
   ) {
     guard let engine = deployment.engine else { preconditionFailure("no engine is deployed for a reliable call") }
@@ -75,7 +75,7 @@ extension NodeMachine {
   }
 
   /// The value of `key` as it travels; nil where the step has none.
-  private mutating func sentKey(_ key: NameID?, _ unit: Int) -> UInt64? {
+  private func sentKey(_ key: NameID?, _ unit: Int) -> UInt64? {
     guard let key else { return nil }
     return isFresh(key) ? freshID() : deployment.value(of: key, root: units[unit].work.root).packed
   }
@@ -102,7 +102,7 @@ extension NodeMachine {
     UInt32(truncatingIfNeeded: units[unit].attempts.retries) &+ (node.work == .durable ? incarnation &<< 24 : 0)
   }
 
-  mutating func take(_ reply: Reply, from sender: MachineID, into out: inout Outbox<NodeMachine>) {
+  func take(_ reply: Reply, from sender: MachineID, into out: inout Outbox<NodeMachine>) {
     let waiting = callers(awaiting: reply)
     // A node that refuses a signal is asked again when it is time to.
     if !serials(awaiting: reply.request, in: { $0 == .replying }).isEmpty { return }
@@ -116,7 +116,7 @@ extension NodeMachine {
     }
   }
 
-  private mutating func take(_ reply: Reply, for unit: Int, into out: inout Outbox<NodeMachine>) {
+  private func take(_ reply: Reply, for unit: Int, into out: inout Outbox<NodeMachine>) {
     guard let step = currentStep(of: unit) else { return }
     if let failure = reply.failure {
       // The answer to an attempt that was given up is no news; only success still counts.
@@ -134,7 +134,7 @@ extension NodeMachine {
   }
 
   /// This attempt at the call got an error, or no answer in time.
-  mutating func failCall(_ unit: Int, _ reason: FailureReason, into out: inout Outbox<NodeMachine>) {
+  func failCall(_ unit: Int, _ reason: FailureReason, into out: inout Outbox<NodeMachine>) {
     guard let step = currentStep(of: unit) else { return }
     out.disarm(.timeout(units[unit].serial))
     out.disarm(.resend(units[unit].serial))
@@ -146,7 +146,7 @@ extension NodeMachine {
 
   // MARK: Sending
 
-  mutating func put(on channel: ChannelID, _ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func put(on channel: ChannelID, _ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
     if units[unit].attempts.awaited == 0 { units.setAwaited(derivedID(step, unit), at: unit) }
     let message = message(on: channel, step, unit)
     if let transaction = transaction(of: unit), !isStream || node.guarantee == .exactlyOnce {
@@ -188,7 +188,7 @@ extension NodeMachine {
     max(Self.pause(after: repeats), graph.networkLatency.typical * 16)
   }
 
-  mutating func repeatLater(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func repeatLater(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     out.arm(.resend(units[unit].serial), after: .exactly(resendInterval(after: units[unit].attempts.repeats)))
     units[unit].attempts.repeats = min(units[unit].attempts.repeats + 1, Self.mostRepeats)
   }
@@ -202,7 +202,7 @@ extension NodeMachine {
   static let mostRepeats = 65
 
   /// Says again, with the same id, what was not confirmed in time.
-  mutating func resend(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func resend(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     switch units[unit].phase {
     case .acknowledging:
       guard let lease = units[unit].trigger.lease else { return }
@@ -218,7 +218,7 @@ extension NodeMachine {
     }
   }
 
-  mutating func takeConfirmation(of message: UInt64, into out: inout Outbox<NodeMachine>) {
+  func takeConfirmation(of message: UInt64, into out: inout Outbox<NodeMachine>) {
     let storing = serials(awaiting: message) { $0 == .storing || $0 == .replying }
     if storing.isEmpty { relayed(message, into: &out) }
     for storing in storing {
@@ -226,7 +226,7 @@ extension NodeMachine {
     }
   }
 
-  private mutating func takeConfirmation(for unit: Int, into out: inout Outbox<NodeMachine>) {
+  private func takeConfirmation(for unit: Int, into out: inout Outbox<NodeMachine>) {
     out.disarm(.resend(units[unit].serial))
     if units[unit].phase == .storing, let step = currentStep(of: unit), case .call(let call) = graph[step].verb,
       call.isAwaited

@@ -8,7 +8,7 @@ extension NodeMachine {
   // MARK: Trying again
 
   /// Handles a failed attempt: retries, recovers as the step specifies, or fails the whole unit of work.
-  mutating func failStep(_ step: StepID, _ unit: Int, _ reason: FailureReason, into out: inout Outbox<NodeMachine>) {
+  func failStep(_ step: StepID, _ unit: Int, _ reason: FailureReason, into out: inout Outbox<NodeMachine>) {
     if units[unit].attempts.execution != 0 { out.disarm(deadline(of: unit)) }
     if !reason.isTerminal {
       if triesAgain(step, unit, after: reason.kind), spendRetry(of: step) { return backOff(step, unit, into: &out) }
@@ -29,7 +29,7 @@ extension NodeMachine {
     recordStep(unit, into: &out)
   }
 
-  private mutating func triesAgain(_ step: StepID, _ unit: Int, after kind: ErrorKind) -> Bool {
+  private func triesAgain(_ step: StepID, _ unit: Int, after kind: ErrorKind) -> Bool {
     // The workflow engine has already retried a `reliable` call, so a non-durable caller does not retry it again.
     if case .call(let call) = graph[step].verb, call.isReliable, node.work != .durable { return false }
     let retry = graph.retry(of: step, after: kind)
@@ -40,7 +40,7 @@ extension NodeMachine {
     return retry.allowsAnother(after: units[unit].attempts.errors.count { $0 == kind })
   }
 
-  private mutating func backOff(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
+  private func backOff(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
     // Wait at least 10 µs, or a step that always fails would be retried forever at one simulated instant.
     let wait = max(.microseconds(10), graph.backoff(of: step).wait(afterRetries: units[unit].attempts.retries))
     units[unit].attempts.retries += 1
@@ -52,7 +52,7 @@ extension NodeMachine {
     out.armDurably(deadline(of: unit), after: range)
   }
 
-  mutating func performAgain(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func performAgain(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     units[unit].phase = .ready
     performInstruction(unit, into: &out)
   }
@@ -66,7 +66,7 @@ extension NodeMachine {
     return true
   }
 
-  private mutating func recordSuspension(at step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
+  private func recordSuspension(at step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
     units[unit].phase = .journaling(.wait)
     journal?.append(.waiting(run: units[unit].identity, strand: units[unit].path, step: step), into: &out)
   }
@@ -77,7 +77,7 @@ extension NodeMachine {
     return units[top].replay.openWaits.contains(units[unit].path)
   }
 
-  mutating func suspend(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func suspend(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     units[unit].phase = .suspended
     if let step = currentStep(of: unit) { out.observe(.suspended(units[unit].work, step)) }
   }
@@ -86,7 +86,7 @@ extension NodeMachine {
 
   /// Stores a terminal error's name in a database row, so that a repeated request gets the same error, even after a
   /// crash.
-  mutating func note(error: NameID?, of work: WorkUnit, into out: inout Outbox<NodeMachine>) {
+  func note(error: NameID?, of work: WorkUnit, into out: inout Outbox<NodeMachine>) {
     guard deployment.catchesByName, error != self.error(of: work) else { return }
     commit(
       .versioned(RowVersion(row: errorRow(of: work), version: error.map { UInt64($0.index + 1) } ?? 0)), into: &out)
@@ -109,7 +109,7 @@ extension NodeMachine {
   // MARK: Compensating
 
   /// Fails a parallel branch or the whole unit of work. Registered compensations run first, in reverse order.
-  mutating func failUnit(
+  func failUnit(
     _ unit: Int, _ step: StepID, _ reason: FailureReason, into out: inout Outbox<NodeMachine>
   ) {
     if units[unit].strand != nil { return failStrand(unit, step, reason, into: &out) }
@@ -128,13 +128,13 @@ extension NodeMachine {
     }
   }
 
-  mutating func beginCompensation(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func beginCompensation(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     units[unit].compensation.isRunning = true
     if !units[unit].compensation.undos.isEmpty { out.observe(.compensating(units[unit].work)) }
     compensate(unit, into: &out)
   }
 
-  mutating func compensate(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func compensate(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     if let undo = units[unit].compensation.undos.first {
       units[unit].position = program(of: unit).start(ofUndo: undo.step)
       advance(unit, into: &out)
@@ -144,7 +144,7 @@ extension NodeMachine {
   }
 
   /// Moves on to the next compensation after one has failed permanently. A non-durable node tries each only once.
-  private mutating func abandonUndo(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  private func abandonUndo(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     let program = program(of: unit)
     units[unit].next = program.endOfUndo(around: units[unit].position)
     // Move back to the start of the open transaction, because a transaction is recorded as one step even if it fails.
@@ -155,7 +155,7 @@ extension NodeMachine {
     recordStep(unit, into: &out)
   }
 
-  private mutating func endCompensation(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  private func endCompensation(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     if node.work == .durable {
       recordEnd(unit, into: &out)
     } else {

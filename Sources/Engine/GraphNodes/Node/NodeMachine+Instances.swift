@@ -81,7 +81,7 @@ extension NodeMachine {
     }
   }
 
-  public mutating func learn(_ write: NodeWrite) { database.absorb(write) }
+  public func learn(_ write: NodeWrite) { database.absorb(write) }
 
   public func catchUp(afterCrash: Bool) -> NodeTimer? {
     !database.dueTicks.isEmpty || (afterCrash ? !database.outbox.isEmpty : !connectedChannels.isEmpty)

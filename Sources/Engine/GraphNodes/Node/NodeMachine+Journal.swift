@@ -35,7 +35,7 @@ struct EndedRuns: Equatable, Sendable, Fingerprintable {
 extension NodeMachine {
   // MARK: Recording
 
-  mutating func recordStart(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func recordStart(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     units[unit].phase = .journaling(.start)
     let start = RunStart(
       run: units[unit].identity, unit: units[unit].work, event: units[unit].trigger.event,
@@ -44,7 +44,7 @@ extension NodeMachine {
   }
 
   /// Records the step in hand, and where the run goes on; a node without a journal is at the step's end at once.
-  mutating func recordStep(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func recordStep(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     guard let step = currentStep(of: unit), isRecorded(step, unit) else { return endStep(unit, into: &out) }
     units[unit].phase = .journaling(.step)
     units[unit].replay.recordedSteps += 1
@@ -55,7 +55,7 @@ extension NodeMachine {
       into: &out)
   }
 
-  mutating func recordCompensation(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func recordCompensation(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     units[unit].phase = .journaling(.compensation)
     journal?.append(
       .compensating(
@@ -64,14 +64,14 @@ extension NodeMachine {
   }
 
   /// The run is over. Without a journal it is answered at once.
-  mutating func recordEnd(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func recordEnd(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     guard node.work == .durable else { return settle(unit, nil, into: &out) }
     units[unit].phase = .journaling(.end)
     let failure = units[unit].compensation.isRunning ? units[unit].compensation.cause : nil
     journal?.append(.runEnded(run: units[unit].identity, failure: failure), into: &out)
   }
 
-  mutating func take(_ outcome: LogClient<Record>.Outcome, into out: inout Outbox<NodeMachine>) {
+  func take(_ outcome: LogClient<Record>.Outcome, into out: inout Outbox<NodeMachine>) {
     switch outcome {
     case .entries(let records) where isStream: recoverTable(from: records.flatMap(\.members), into: &out)
     case .entries(let records): recover(from: records, into: &out)
@@ -79,7 +79,7 @@ extension NodeMachine {
     }
   }
 
-  private mutating func recorded(_ record: Record, into out: inout Outbox<NodeMachine>) {
+  private func recorded(_ record: Record, into out: inout Outbox<NodeMachine>) {
     switch record {
     case .runStarted(let start):
       guard let unit = position(run: start.run, .journaling(.start)) else { return }
@@ -115,7 +115,7 @@ extension NodeMachine {
   }
 
   /// From here on the journal, not the channel, is the trigger.
-  private mutating func acknowledgeStart(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  private func acknowledgeStart(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     closeTick(root: units[unit].work.trigger, into: &out)
     guard node.acknowledgement != .end, let lease = units[unit].trigger.lease.take() else { return }
     acknowledge(lease, for: units[unit].work.handler, into: &out)
@@ -123,13 +123,13 @@ extension NodeMachine {
 
   // MARK: Replaying after a wait
 
-  private mutating func keepForReplay(_ recorded: Unit.Recorded, _ unit: Int) {
+  private func keepForReplay(_ recorded: Unit.Recorded, _ unit: Int) {
     if program(of: unit).hasUnrecordedSteps, let top = top(of: unit) { units[top].replay.journal.append(recorded) }
   }
 
   /// A run that waits is unloaded, and comes back by a replay. Only steps that are not recorded show that. After a wait
   /// in a strand, the replay comes once the strands are joined.
-  mutating func replayIfDue(after step: StepID?, _ unit: Int) {
+  func replayIfDue(after step: StepID?, _ unit: Int) {
     guard program(of: unit).hasUnrecordedSteps, let step, let top = top(of: unit), isRecorded(step, unit) else {
       return
     }
@@ -145,7 +145,7 @@ extension NodeMachine {
 
   // MARK: Recovering
 
-  private mutating func recover(from records: [Record], into out: inout Outbox<NodeMachine>) {
+  private func recover(from records: [Record], into out: inout Outbox<NodeMachine>) {
     for record in records { replay(record, into: &out) }
     phase = .serving
     if !database.changedSteps.isEmpty { commit(.changedSteps([]), into: &out) }
@@ -155,7 +155,7 @@ extension NodeMachine {
     admitWaiting(into: &out)
   }
 
-  mutating func noteOwner(isAway: Bool, into out: inout Outbox<NodeMachine>) {
+  func noteOwner(isAway: Bool, into out: inout Outbox<NodeMachine>) {
     isOwnerAway = isAway
     guard !isAway else { return }
     for serial in units.filter({ $0.phase == .unclaimed }).map(\.serial) {
@@ -163,7 +163,7 @@ extension NodeMachine {
     }
   }
 
-  private mutating func replay(_ record: Record, into out: inout Outbox<NodeMachine>) {
+  private func replay(_ record: Record, into out: inout Outbox<NodeMachine>) {
     switch record {
     case .group(let records): for record in records { replay(record, into: &out) }
     case .runStarted(let start): replayStart(start)
@@ -195,7 +195,7 @@ extension NodeMachine {
   }
 
   /// A repeated append can leave the start in the journal twice; the second is the same run.
-  private mutating func replayStart(_ start: RunStart) {
+  private func replayStart(_ start: RunStart) {
     guard endedRuns[start.run] == nil, units.firstIndex(ofRun: start.run) == nil else { return }
     if deployment.forgetsStarts(of: id) { invokedRuns.set(RowVersion(row: start.unit.trigger, version: start.run)) }
     let trigger = Arrival(
@@ -207,7 +207,7 @@ extension NodeMachine {
 
   /// A repeated append can leave a step in the journal twice; two turns of a loop can do one step twice. The number
   /// tells them apart.
-  private mutating func replay(_ recorded: Unit.Recorded, of run: UInt64, into out: inout Outbox<NodeMachine>) {
+  private func replay(_ recorded: Unit.Recorded, of run: UInt64, into out: inout Outbox<NodeMachine>) {
     guard let unit = units.firstIndex(ofRun: run), units[unit].lacks(recorded) else { return }
     if recorded.strand.isEmpty { units[unit].replay.recordedSteps = recorded.number }
     units[unit].replay.history.append(recorded)
@@ -221,7 +221,7 @@ extension NodeMachine {
   /// goes on where it did then. Where the journal has another step here the run has lost its way.
   ///
   /// - Returns: false for a step that is to be done, because the history has come to its end or never has this step.
-  mutating func skipRecorded(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) -> Bool {
+  func skipRecorded(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) -> Bool {
     guard let top = top(of: unit), !units[top].replay.history.isEmpty, isRecorded(step, unit) else { return false }
     let path = units[unit].path
     guard let position = units[top].replay.history.firstIndex(where: { $0.strand == path }) else {
@@ -237,7 +237,7 @@ extension NodeMachine {
     return true
   }
 
-  private mutating func loseWay(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) -> Bool {
+  private func loseWay(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) -> Bool {
     units[unit].phase = .lost
     out.observe(.failed(units[unit].work, step, .mismatched))
     return true
@@ -260,7 +260,7 @@ extension NodeMachine {
   }
 
   /// What the journal has of strands that are over.
-  mutating func forgetHistory(below path: [UInt64], of unit: Int) {
+  func forgetHistory(below path: [UInt64], of unit: Int) {
     guard let top = top(of: unit), !units[top].replay.history.isEmpty else { return }
     units[top].replay.history.removeAll { $0.strand.starts(with: path) }
   }
@@ -268,7 +268,7 @@ extension NodeMachine {
   // MARK: Changed code
 
   /// Marks a run whose journal has a step that a deploy has changed. Runs that come to the step later use the new code.
-  private mutating func compareCode(at recorded: StepID, of run: UInt64, into out: inout Outbox<NodeMachine>) {
+  private func compareCode(at recorded: StepID, of run: UInt64, into out: inout Outbox<NodeMachine>) {
     // A transaction is recorded as a whole.
     let isChanged = database.changedSteps.contains { changed in
       graph.nesting(of: recorded).contains(changed)
@@ -281,7 +281,7 @@ extension NodeMachine {
   private func mismatchRow(of run: UInt64) -> UInt64 { (~run).fingerprint }
 
   /// Goes on where the journal ends. The handler's latency was spent before its first step.
-  private mutating func resume(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  private func resume(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     if let step = database.versions[mismatchRow(of: units[unit].identity)] {
       _ = loseWay(StepID(Int(step)), unit, into: &out)
     } else if units[unit].compensation.isRunning {

@@ -31,7 +31,7 @@ extension NodeMachine {
     return database.locks.contains { $0.key == key && (node.work != .durable || $0.holder != arrival.identity) }
   }
 
-  mutating func lock(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func lock(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     let (work, holder) = (units[unit].work, lockHolder(unit))
     // A durable workflow may already hold the lock, if it crashed after locking but before its start was journaled.
     guard !deployment.waits.completesOwnWait(work.handler), !database.locks.contains(where: { $0.holder == holder })
@@ -47,7 +47,7 @@ extension NodeMachine {
 
   func lockHolder(_ unit: Int) -> UInt64 { node.work == .durable ? units[unit].identity : attemptID(of: unit) }
 
-  mutating func expireLock(of holder: UInt64, into out: inout Outbox<NodeMachine>) {
+  func expireLock(of holder: UInt64, into out: inout Outbox<NodeMachine>) {
     out.disarm(.lockLease(holder: holder))
     unlock(holder: holder, .expired, into: &out)
     admitWaiting(into: &out)
@@ -62,7 +62,7 @@ extension NodeMachine {
 
   // MARK: Row locks
 
-  mutating func lockRow(_ row: UInt64, for transaction: Int, into out: inout Outbox<NodeMachine>) {
+  func lockRow(_ row: UInt64, for transaction: Int, into out: inout Outbox<NodeMachine>) {
     let lock = StoredLock(key: row, holder: rowLockHolder(transaction), instance: instance, leasedTo: nil)
     if !database.locks.contains(lock) { commit(.locks(database.locks + [lock]), into: &out) }
   }
@@ -73,7 +73,7 @@ extension NodeMachine {
 
   func hasRowLocks(_ transaction: Int) -> Bool { database.locks.contains { $0.holder == rowLockHolder(transaction) } }
 
-  mutating func unlockRows(of transaction: Int, into out: inout Outbox<NodeMachine>) {
+  func unlockRows(of transaction: Int, into out: inout Outbox<NodeMachine>) {
     guard hasRowLocks(transaction) else { return }
     unlock(holder: rowLockHolder(transaction), .released, into: &out)
     wakeBlocked(into: &out)
@@ -81,7 +81,7 @@ extension NodeMachine {
 
   private func rowLockHolder(_ transaction: Int) -> UInt64 { ~attemptID(of: transaction) }
 
-  private mutating func wakeBlocked(into out: inout Outbox<NodeMachine>) {
+  private func wakeBlocked(into out: inout Outbox<NodeMachine>) {
     for unit in units.indices where units[unit].phase == .blocked {
       units[unit].phase = .ready
       endPhaseNext(unit, into: &out)
@@ -91,7 +91,7 @@ extension NodeMachine {
   // MARK: Releasing
 
   /// Releases the holder's lock; does nothing if its lease has already expired.
-  mutating func unlock(holder: UInt64, _ change: LockChange, into out: inout Outbox<NodeMachine>) {
+  func unlock(holder: UInt64, _ change: LockChange, into out: inout Outbox<NodeMachine>) {
     guard let lock = database.locks.first(where: { $0.holder == holder }) else { return }
     commit(.locks(database.locks.filter { $0.holder != holder }), into: &out)
     if let work = lock.leasedTo {
@@ -102,7 +102,7 @@ extension NodeMachine {
   }
 
   /// Releases a crashed instance's locks without a lease, as a database does when a connection closes.
-  mutating func unlock(heldBy crashed: Int, into out: inout Outbox<NodeMachine>) {
+  func unlock(heldBy crashed: Int, into out: inout Outbox<NodeMachine>) {
     for lock in database.locks where lock.instance == crashed && lock.leasedTo == nil {
       unlock(holder: lock.holder, .released, into: &out)
     }
@@ -114,7 +114,7 @@ extension NodeMachine {
   }
 
   /// Times the leases of all stored locks and wakes blocked work, after another instance took or released a lock.
-  mutating func reviewLocks(into out: inout Outbox<NodeMachine>) {
+  func reviewLocks(into out: inout Outbox<NodeMachine>) {
     for lock in database.locks { timeLease(of: lock, into: &out) }
     wakeBlocked(into: &out)
     admitWaiting(into: &out)

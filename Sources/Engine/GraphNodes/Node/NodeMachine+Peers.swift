@@ -59,7 +59,7 @@ extension NodeMachine {
     }
   }
 
-  mutating func take(_ notice: PeerNotice, from sender: MachineID, into out: inout Outbox<NodeMachine>) {
+  func take(_ notice: PeerNotice, from sender: MachineID, into out: inout Outbox<NodeMachine>) {
     switch notice.content {
     case .lineWaits(let peer):
       intake.peersWithLine |= 1 << peer

@@ -32,7 +32,7 @@ struct Batch: Equatable, Sendable, Fingerprintable {
 
 /// A node as a consumer: accepts deliveries, and reports their results to the broker.
 extension NodeMachine {
-  mutating func take(_ delivery: Delivery, into out: inout Outbox<NodeMachine>) {
+  func take(_ delivery: Delivery, into out: inout Outbox<NodeMachine>) {
     let channel = delivery.message.channel
     guard let handler = node.handlers.first(where: { graph[$0].triggers.contains(.channel(channel)) })
     else { preconditionFailure("\(node.name) does not consume this channel") }
@@ -102,7 +102,7 @@ extension NodeMachine {
   /// Reports the result of a record's processing to the broker, or defers that to the end of its batch.
   ///
   /// - Returns: the next record of the batch.
-  mutating func report(_ unit: Int, hasFailed: Bool, isKilled: Bool, into out: inout Outbox<NodeMachine>) -> Arrival? {
+  func report(_ unit: Int, hasFailed: Bool, isKilled: Bool, into out: inout Outbox<NodeMachine>) -> Arrival? {
     let (lease, handler) = (units[unit].trigger.lease, units[unit].work.handler)
     // Under `ack: poll` the record's offset is already committed, so a failure is not reported to the broker.
     let hasFailed = hasFailed && node.acknowledgement != .poll
@@ -138,7 +138,7 @@ extension NodeMachine {
   }
 
   /// Splits a batch into single records, for when its current record joins an existing workflow and starts no work.
-  mutating func dissolve(_ batch: Batch?, of handler: HandlerID, into out: inout Outbox<NodeMachine>) {
+  func dissolve(_ batch: Batch?, of handler: HandlerID, into out: inout Outbox<NodeMachine>) {
     guard let batch else { return }
     for lease in batch.done { acknowledge(lease, for: handler, into: &out) }
     for lease in batch.failed { giveUp(lease, into: &out) }
@@ -150,7 +150,7 @@ extension NodeMachine {
       .gaveUp(channel: lease.channel, lease: lease.number, wasRefused: false), to: deployment.broker(of: lease.channel))
   }
 
-  mutating func acknowledge(_ lease: Unit.Lease, for handler: HandlerID, into out: inout Outbox<NodeMachine>) {
+  func acknowledge(_ lease: Unit.Lease, for handler: HandlerID, into out: inout Outbox<NodeMachine>) {
     let broker = deployment.broker(of: lease.channel)
     let reader = graph.reader(handler, of: lease.channel)
     if reader.prefetch > 0, graph[lease.channel].isOrdered {
@@ -165,7 +165,7 @@ extension NodeMachine {
     out.send(.processed(channel: lease.channel, lease: lease.number), to: broker)
   }
 
-  private mutating func commit(_ lease: Unit.Lease, within interval: SimDuration, into out: inout Outbox<NodeMachine>) {
+  private func commit(_ lease: Unit.Lease, within interval: SimDuration, into out: inout Outbox<NodeMachine>) {
     if !uncommitted.contains(where: { $0.channel == lease.channel }) {
       out.arm(.commit(lease.channel), after: .exactly(interval))
     }
@@ -173,7 +173,7 @@ extension NodeMachine {
   }
 
   /// Under `ack: poll`, commits the offsets of records as their processing begins: at once, or at the next commit.
-  mutating func storePositions(of arrival: Arrival, into out: inout Outbox<NodeMachine>) {
+  func storePositions(of arrival: Arrival, into out: inout Outbox<NodeMachine>) {
     for lease in arrival.leases {
       if case .every(let interval) = graph.reader(arrival.work.handler, of: lease.channel).commit {
         commit(lease, within: interval, into: &out)
@@ -183,7 +183,7 @@ extension NodeMachine {
     }
   }
 
-  mutating func commitPositions(in channel: ChannelID, into out: inout Outbox<NodeMachine>) {
+  func commitPositions(in channel: ChannelID, into out: inout Outbox<NodeMachine>) {
     for lease in uncommitted where lease.channel == channel {
       // Only commit a record that is still in progress: acknowledging it would release the partition's next record.
       let isInProgress = node.acknowledgement == .poll && worksOn(lease)
@@ -224,7 +224,7 @@ extension NodeMachine {
   }
 
   /// Stops consuming a channel. Work in progress continues, but all deliveries return to the broker.
-  mutating func stopReading(_ channel: ChannelID, into out: inout Outbox<NodeMachine>) {
+  func stopReading(_ channel: ChannelID, into out: inout Outbox<NodeMachine>) {
     guard !closedChannels.contains(channel) else { return }
     closedChannels.append(channel)
     if let notice = closingNotice(for: channel) { out.send(notice, to: deployment.broker(of: channel)) }

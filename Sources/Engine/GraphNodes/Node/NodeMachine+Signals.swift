@@ -9,7 +9,7 @@ import ProgressGraph
 extension NodeMachine {
   // MARK: Sending
 
-  mutating func performSignal(
+  func performSignal(
     _ name: NameID, key: NameID?, _ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>
   ) {
     if units[unit].attempts.awaited == 0 { units.setAwaited(derivedID(step, unit), at: unit) }
@@ -26,7 +26,7 @@ extension NodeMachine {
 
   /// The reply to the message that started the unit. It has an id of its own for each message, so that a redelivery
   /// replies the same again.
-  mutating func sendReply(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func sendReply(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     guard let address = units[unit].trigger.replyTo ?? top(of: unit).flatMap({ units[$0].trigger.replyTo }) else {
       preconditionFailure("nobody asked for a reply")
     }
@@ -44,7 +44,7 @@ extension NodeMachine {
       to: address.node, unit, into: &out)
   }
 
-  private mutating func send(
+  private func send(
     _ signal: Signal, to target: NodeID, _ unit: Int, into out: inout Outbox<NodeMachine>
   ) {
     if target == id { return accept(signal, from: .unit(units[unit].serial), into: &out) }
@@ -55,7 +55,7 @@ extension NodeMachine {
   // MARK: Confirmed
 
   /// The waiting node has what this unit sent.
-  mutating func signalArrived(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func signalArrived(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     if units[unit].phase == .replying {
       units[unit].hasReplied = true
       if let top = top(of: unit) { units[top].hasReplied = true }
@@ -71,7 +71,7 @@ extension NodeMachine {
 
   /// Everything is done. Before the end is recorded and the trigger acknowledged, whoever waits for this unit has what
   /// it waits for: the sender of its message a reply, and a run of the node itself its input.
-  mutating func conclude(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func conclude(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     if units[unit].trigger.replyTo != nil, !units[unit].hasReplied { return sendReply(unit, into: &out) }
     guard let name = deployment.waits.input(of: units[unit].work.handler) else {
       return recordEnd(unit, into: &out)
@@ -96,7 +96,7 @@ extension NodeMachine {
   public var unreadSignals: Int { signals.unread.count }
 
   /// Takes a signal in once, whoever sends it how often. A durable node confirms what its journal holds.
-  mutating func accept(_ signal: Signal, from sender: SignalBox.Sender, into out: inout Outbox<NodeMachine>) {
+  func accept(_ signal: Signal, from sender: SignalBox.Sender, into out: inout Outbox<NodeMachine>) {
     // Whoever is not told asks again.
     guard phase != .recovering else { return }
     if signals.isKnown(signal.id) { return confirm(signal, to: sender, into: &out) }
@@ -124,11 +124,11 @@ extension NodeMachine {
     }
   }
 
-  mutating func recorded(_ signal: Signal, into out: inout Outbox<NodeMachine>) {
+  func recorded(_ signal: Signal, into out: inout Outbox<NodeMachine>) {
     receive(signal, signals.recorded(signal), into: &out)
   }
 
-  private mutating func receive(
+  private func receive(
     _ signal: Signal, _ senders: [SignalBox.Sender], into out: inout Outbox<NodeMachine>
   ) {
     if signals.insert(signal) { announce(signal, into: &out) }
@@ -144,7 +144,7 @@ extension NodeMachine {
     out.observe(.signalled(ReceivedSignal(id: signal.id, name: signal.name, node: id, root: signal.root)))
   }
 
-  private mutating func confirm(
+  private func confirm(
     _ signal: Signal, to sender: SignalBox.Sender, into out: inout Outbox<NodeMachine>
   ) {
     switch sender {

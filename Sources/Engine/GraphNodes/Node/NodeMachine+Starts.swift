@@ -11,7 +11,7 @@ extension NodeMachine {
   }
 
   /// Returns the id of the durable workflow run for a trigger. A repeated invocation always gets the same id.
-  mutating func assignRun(to arrival: Arrival) -> UInt64 {
+  func assignRun(to arrival: Arrival) -> UInt64 {
     guard arrival.isInvocation, arrival.memory != .forever, deployment.forgetsStarts(of: id) else {
       return run(for: arrival)
     }
@@ -37,7 +37,7 @@ extension NodeMachine {
     }
   }
 
-  mutating func noteEnd(of run: UInt64, _ failure: FailureReason?, into out: inout Outbox<NodeMachine>) {
+  func noteEnd(of run: UInt64, _ failure: FailureReason?, into out: inout Outbox<NodeMachine>) {
     endedRuns.insert(run, failure)
     switch node.startMemory {
     case .none, .running, .forever: break
@@ -50,7 +50,7 @@ extension NodeMachine {
   }
 
   /// Joins a duplicate trigger to its existing durable workflow, whose result it shares. False if there is none.
-  mutating func attach(_ arrival: Arrival, into out: inout Outbox<NodeMachine>) -> Bool {
+  func attach(_ arrival: Arrival, into out: inout Outbox<NodeMachine>) -> Bool {
     let ended = endedRuns[arrival.identity]
     let running = units.firstIndex(ofRun: arrival.identity) { $0.strand == nil }
     guard ended != nil || running != nil else { return false }

@@ -7,7 +7,7 @@ extension NodeMachine {
   // MARK: Between steps
 
   /// Goes on to the next instruction that takes an action of its own, and announces it.
-  mutating func advance(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func advance(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     if let blackBox = units[unit].trigger.blackBox { return applyOutside(blackBox, unit, into: &out) }
     let instructions = program(of: unit).instructions
     while true {
@@ -51,7 +51,7 @@ extension NodeMachine {
   @inline(__always)
   func program(of unit: Int) -> Program { deployment.programs[units[unit].trigger.work.handler.index] }
 
-  mutating func beginStep(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func beginStep(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
     units.update(at: unit) { $0.attempts = Unit.Attempts(isOutcomeUnknown: $0.replay.isResumed) }
     if node.attemptKeeper == .server, graph.serverTimeout(of: step) != nil, !wasSuspended(at: step, unit) {
       return beginAttempts(at: step, unit, into: &out)
@@ -60,7 +60,7 @@ extension NodeMachine {
     getReady(unit, into: &out)
   }
 
-  private mutating func getReady(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  private func getReady(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     units[unit].phase = .ready
     endPhaseNext(unit, into: &out)
   }
@@ -74,7 +74,7 @@ extension NodeMachine {
     }
   }
 
-  mutating func performInstruction(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func performInstruction(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     units[unit].next = units[unit].position + 1
     switch program(of: unit).instructions[units[unit].position] {
     case .perform(let step), .choose(let step):
@@ -93,14 +93,14 @@ extension NodeMachine {
   }
 
   /// Registered before the step runs, with the unit at the top; once, however often the step is tried.
-  mutating func register(undo: StepID?, of step: StepID, _ unit: Int) {
+  func register(undo: StepID?, of step: StepID, _ unit: Int) {
     guard let undo, let top = top(of: unit), !units[top].compensation.isRunning else { return }
     let registered = Undo(step: undo, occurrence: occurrence(of: step, unit), strand: units[unit].work.strand)
     if !units[top].compensation.undos.contains(registered) { units[top].compensation.undos.append(registered) }
   }
 
   /// A step that certainly did not happen needs no compensation; an unknown outcome counts as happened.
-  mutating func withdrawUndo(of step: StepID, _ unit: Int) {
+  func withdrawUndo(of step: StepID, _ unit: Int) {
     guard !units[unit].attempts.isOutcomeUnknown, let undo = graph[step].undo, let top = top(of: unit),
       !units[top].compensation.isRunning
     else { return }
@@ -110,7 +110,7 @@ extension NodeMachine {
 
   // MARK: One step
 
-  private mutating func perform(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
+  private func perform(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
     if wasSuspended(at: step, unit) { return suspend(unit, into: &out) }
     if isPoisoned(step, unit, into: &out) {
       // An earlier attempt may still be waiting for its answer.
@@ -164,7 +164,7 @@ extension NodeMachine {
   }
 
   /// The step's effect is there; a durable node records it next.
-  mutating func completeStep(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func completeStep(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     let step = currentStep(of: unit)
     if let step { out.observe(.performed(units[unit].work, step)) }
     guard isRecorded(step, unit) else { return endStep(unit, into: &out) }
@@ -174,7 +174,7 @@ extension NodeMachine {
   }
 
   /// The step is done and, where there is a record, recorded.
-  mutating func endStep(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func endStep(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     let step = currentStep(of: unit)
     if units[unit].attempts.execution != 0 { closeAttempts(of: unit, into: &out) }
     if let step {
@@ -188,7 +188,7 @@ extension NodeMachine {
     advance(unit, into: &out)
   }
 
-  private mutating func reply(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  private func reply(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     let top = top(of: unit)
     let isAsked = top.map { units[$0].trigger.replyTo != nil } ?? false
     if let transaction = transaction(of: unit) {
@@ -204,7 +204,7 @@ extension NodeMachine {
 
   // MARK: Effects
 
-  private mutating func perform(
+  private func perform(
     _ effect: NameID, key: NameID?, _ step: StepID, _ unit: Int, outside: Bool, into out: inout Outbox<NodeMachine>
   ) {
     if isCancelled(step, root: units[unit].work.root) { return failStep(step, unit, .cancelled, into: &out) }
@@ -214,7 +214,7 @@ extension NodeMachine {
   }
 
   /// A write to the node's database, or an effect outside.
-  mutating func apply(
+  func apply(
     _ effect: NameID, key: NameID?, _ step: StepID, _ unit: Int, outside: Bool, into out: inout Outbox<NodeMachine>
   ) {
     var applied = AppliedEffect(
@@ -240,7 +240,7 @@ extension NodeMachine {
 
   /// A write to a stream job's keyed state. Its key names the row and recognises nothing: only `work: idempotent` makes
   /// the state remember which records it has taken in.
-  private mutating func applyToState(
+  private func applyToState(
     _ effect: AppliedEffect, _ row: RowVersion?, _ unit: Int, into out: inout Outbox<NodeMachine>
   ) {
     var key: UInt64?
@@ -284,7 +284,7 @@ extension NodeMachine {
   }
 
   /// A call to an external without steps.
-  private mutating func applyOutside(_ box: Unit.BlackBox, _ unit: Int, into out: inout Outbox<NodeMachine>) {
+  private func applyOutside(_ box: Unit.BlackBox, _ unit: Int, into out: inout Outbox<NodeMachine>) {
     let key = node.acceptsKeys && box.key != nil ? DedupKey(units[unit].identity) : nil
     if let key, database.remembers(key) {
       out.observe(.deduplicated(units[unit].work, box.step))
@@ -307,7 +307,7 @@ extension NodeMachine {
   }
 
   /// What the receiver deduplicates by: the step's own key, else an idempotent node's trigger; nil where nothing does.
-  mutating func dedupKey(of effect: NameID, key: NameID?, _ step: StepID, _ unit: Int) -> UInt64? {
+  func dedupKey(of effect: NameID, key: NameID?, _ step: StepID, _ unit: Int) -> UInt64? {
     var fingerprinter = Fingerprinter()
     if let key {
       if isFresh(key) { return freshID() }
@@ -327,7 +327,7 @@ extension NodeMachine {
   func isFresh(_ key: NameID) -> Bool { graph.isFresh(key) }
 
   /// The id of what this step sends: the same on every attempt where the work has a control, else a new one.
-  mutating func derivedID(_ step: StepID, _ unit: Int) -> UInt64 {
+  func derivedID(_ step: StepID, _ unit: Int) -> UInt64 {
     guard node.work != .none || node.kind == .client, graph[step].isRecorded else { return freshID() }
     var fingerprinter = Fingerprinter()
     feed(step, unit, into: &fingerprinter)
@@ -357,7 +357,7 @@ extension NodeMachine {
 
   /// Whether this trigger can never get past the step. The first attempt of the poisoned trigger binds the poison to
   /// it.
-  mutating func isPoisoned(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) -> Bool {
+  func isPoisoned(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) -> Bool {
     guard !database.poisons.isEmpty, let position = database.poisons.firstIndex(where: { $0.step == step })
     else { return false }
     let root = units[unit].work.root

@@ -11,7 +11,7 @@ extension NodeMachine {
   // MARK: Forking
 
   /// - Parameter isJoined: the journal says that the join is over; what was left behind then goes on.
-  mutating func fork(_ step: StepID, _ unit: Int, isJoined: Bool, into out: inout Outbox<NodeMachine>) {
+  func fork(_ step: StepID, _ unit: Int, isJoined: Bool, into out: inout Outbox<NodeMachine>) {
     let fan = program(of: unit).fan(of: step)
     if !isJoined { units[unit].phase = .joining(Unit.Fork(needed: fan.needed, running: fan.targets.count)) }
     let parent = units[unit]
@@ -32,7 +32,7 @@ extension NodeMachine {
   }
 
   /// A replay has come past a join that is over: only strands that nobody waited for can have anything left to do.
-  mutating func leaveBehind(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func leaveBehind(_ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>) {
     guard units[unit].phase != .lost else { return }
     let fan = program(of: unit).fan(of: step)
     if fan.needed < fan.targets.count { return fork(step, unit, isJoined: true, into: &out) }
@@ -54,7 +54,7 @@ extension NodeMachine {
   // MARK: Joining
 
   /// The strand has come to its end, or failed for good.
-  mutating func endStrand(_ unit: Int, _ failure: FailureReason?, into out: inout Outbox<NodeMachine>) {
+  func endStrand(_ unit: Int, _ failure: FailureReason?, into out: inout Outbox<NodeMachine>) {
     forgetHistory(below: units[unit].path, of: unit)
     guard let strand = units[unit].strand else { preconditionFailure("only a strand ends by itself") }
     closeTransaction(of: unit, into: &out)
@@ -77,7 +77,7 @@ extension NodeMachine {
     }
   }
 
-  mutating func failStrand(
+  func failStrand(
     _ unit: Int, _ step: StepID, _ reason: FailureReason, into out: inout Outbox<NodeMachine>
   ) {
     out.observe(.strandFailed(units[unit].work, step, reason))
@@ -86,7 +86,7 @@ extension NodeMachine {
   }
 
   /// Ends what is left of a unit that has run too long, after its own end.
-  mutating func killStrands(below top: UInt32, into out: inout Outbox<NodeMachine>) {
+  func killStrands(below top: UInt32, into out: inout Outbox<NodeMachine>) {
     for strand in units.indices where units[strand].strand?.top == top {
       if let step = currentStep(of: strand) { out.observe(.strandFailed(units[strand].work, step, .killed)) }
     }
@@ -95,7 +95,7 @@ extension NodeMachine {
   }
 
   /// Takes the strands of a unit that is killed along with it.
-  mutating func removeStrands(below top: UInt32, into out: inout Outbox<NodeMachine>) {
+  func removeStrands(below top: UInt32, into out: inout Outbox<NodeMachine>) {
     for strand in units.indices where units[strand].strand?.top == top { closeTransaction(of: strand, into: &out) }
     for strand in units where strand.strand?.top == top {
       out.disarm(.unit(strand.serial))

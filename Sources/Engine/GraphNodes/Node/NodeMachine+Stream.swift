@@ -23,7 +23,7 @@ extension NodeMachine {
   // MARK: Taking records
 
   /// Whether a delivery is dealt with: it was processed, is in hand, or belongs to a session that is over.
-  mutating func recognises(
+  func recognises(
     _ position: RecordPosition, _ delivery: Delivery, into out: inout Outbox<NodeMachine>
   ) -> Bool {
     // Without a session nothing is taken in; the subscription to come brings it again.
@@ -52,7 +52,7 @@ extension NodeMachine {
   }
 
   /// Everything is done with a record but making it last.
-  mutating func process(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func process(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     guard let origin = units[unit].trigger.origin else {
       preconditionFailure("a stream job takes records of topics alone")
     }
@@ -69,13 +69,13 @@ extension NodeMachine {
   // MARK: State that is kept
 
   /// Makes writes take effect now, without the offsets that would stop a restart from repeating them.
-  mutating func keep(_ change: Unit.Buffer, into out: inout Outbox<NodeMachine>) {
+  func keep(_ change: Unit.Buffer, into out: inout Outbox<NodeMachine>) {
     commit(.transaction(keys: change.keys, rows: change.rows, messages: []), into: &out)
     for effect in change.effects { out.observe(.effect(effect)) }
   }
 
   /// The same for all that a transaction has written, together with its inbox row.
-  mutating func keepState(of unit: Int, into out: inout Outbox<NodeMachine>) {
+  func keepState(of unit: Int, into out: inout Outbox<NodeMachine>) {
     guard let transaction = transaction(of: unit), let buffer = units[transaction].buffer else { return }
     units[transaction].buffer = Unit.Buffer(step: buffer.step, messages: buffer.messages)
     keep(buffer, into: &out)
@@ -88,7 +88,7 @@ extension NodeMachine {
     !job.epoch.messages.isEmpty || units.contains { $0.buffer?.messages.isEmpty == false }
   }
 
-  mutating func checkpoint(into out: inout Outbox<NodeMachine>) {
+  func checkpoint(into out: inout Outbox<NodeMachine>) {
     guard job.committing == nil else { return out.arm(.checkpoint, after: .exactly(node.checkpointInterval)) }
     let done = job.epoch
     job.epoch = Epoch()
@@ -111,7 +111,7 @@ extension NodeMachine {
   }
 
   /// The table's snapshot is in its log.
-  mutating func committed(into out: inout Outbox<NodeMachine>) {
+  func committed(into out: inout Outbox<NodeMachine>) {
     guard let done = job.committing else { preconditionFailure("a snapshot that nobody committed") }
     job.committing = nil
     database.absorb(.checkpoint(keys: done.keys, rows: done.rows, messages: done.messages, offsets: done.offsets))
@@ -120,7 +120,7 @@ extension NodeMachine {
 
   /// What was done since the last checkpoint is true from here on. The channels are told how far the job has come for
   /// their own sake: where it goes on after a crash is in the checkpoint.
-  private mutating func tell(_ done: Epoch, into out: inout Outbox<NodeMachine>) {
+  private func tell(_ done: Epoch, into out: inout Outbox<NodeMachine>) {
     job.restarts = 0
     for effect in done.effects { out.observe(.effect(effect)) }
     for record in done.records {
@@ -137,7 +137,7 @@ extension NodeMachine {
     out.arm(.commitOutput, after: .immediately)
   }
 
-  mutating func endTransaction(isCommitted: Bool, into out: inout Outbox<NodeMachine>) {
+  func endTransaction(isCommitted: Bool, into out: inout Outbox<NodeMachine>) {
     out.disarm(.commitOutput)
     out.disarm(.outputCommitted)
     out.disarm(.transactionTimeout)
@@ -153,7 +153,7 @@ extension NodeMachine {
   // MARK: Going back
 
   /// Forgets everything since the last checkpoint.
-  private mutating func rewind(into out: inout Outbox<NodeMachine>) {
+  private func rewind(into out: inout Outbox<NodeMachine>) {
     for unit in units {
       for timer in [NodeTimer.unit(unit.serial), .timeout(unit.serial), .resend(unit.serial), .runtime(unit.serial)] {
         out.disarm(timer)
@@ -168,21 +168,21 @@ extension NodeMachine {
   }
 
   /// A record failed: the job goes down as a whole and comes up again, later each time until a checkpoint succeeds.
-  mutating func restartJob(into out: inout Outbox<NodeMachine>) {
+  func restartJob(into out: inout Outbox<NodeMachine>) {
     rewind(into: &out)
     phase = .restarting
     out.arm(.restartJob, after: .exactly(.seconds(1 << Int64(min(job.restarts, 5)))))
     job.restarts += 1
   }
 
-  mutating func jobRestarted(into out: inout Outbox<NodeMachine>) {
+  func jobRestarted(into out: inout Outbox<NodeMachine>) {
     phase = .serving
     subscribe(into: &out)
   }
 
   /// A table's job comes up where the last snapshot ends. A crash may have swallowed the news of it, so that it is told
   /// once more; observers know its rows by where their records lie.
-  mutating func recoverTable(from records: [Record], into out: inout Outbox<NodeMachine>) {
+  func recoverTable(from records: [Record], into out: inout Outbox<NodeMachine>) {
     phase = .serving
     if case .snapshot(let snapshot)? = records.last {
       database.checkpoints = snapshot.number
@@ -199,7 +199,7 @@ extension NodeMachine {
 extension NodeMachine {
   /// Reads the latest snapshot where it lies. Files that many share need no server of theirs: whether the table's own
   /// job is up does not matter.
-  mutating func read(
+  func read(
     _ table: ChannelID, _ step: StepID, _ unit: Int, into out: inout Outbox<NodeMachine>
   ) {
     // A table without a source has no job and no log: there is nothing to wait for.
@@ -213,7 +213,7 @@ extension NodeMachine {
     repeatLater(unit, into: &out)
   }
 
-  mutating func takeSnapshot(_ message: LogMessage<Record>, into out: inout Outbox<NodeMachine>) {
+  func takeSnapshot(_ message: LogMessage<Record>, into out: inout Outbox<NodeMachine>) {
     guard case .entries(let request, _, let records) = message,
       let unit = units.firstIndex(where: { $0.phase == .reading && $0.attempts.awaited == request }),
       let step = currentStep(of: unit), case .read(_, let table?, _) = graph[step].verb

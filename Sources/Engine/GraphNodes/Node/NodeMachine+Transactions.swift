@@ -4,7 +4,7 @@ import ProgressGraph
 
 /// One atomic commit of a node's own database: writes, inbox row and outbox; and the relay of the outbox.
 extension NodeMachine {
-  mutating func beginTransaction(_ step: StepID?, _ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func beginTransaction(_ step: StepID?, _ unit: Int, into out: inout Outbox<NodeMachine>) {
     let row = inboxRow(step, unit)
     if let row, remembers(row) { return skipTransaction(step, unit, hasStopped: remembers(~row), into: &out) }
     if isStream {
@@ -25,7 +25,7 @@ extension NodeMachine {
   /// The inbox row is there: the work was committed before, and a second insert would fail.
   ///
   /// - Parameter hasStopped: the committed attempt came to a `stop`, and so this one leaves by the commit of a `stop`.
-  private mutating func skipTransaction(
+  private func skipTransaction(
     _ step: StepID?, _ unit: Int, hasStopped: Bool, into out: inout Outbox<NodeMachine>
   ) {
     let rest = deployment.programs[units[unit].work.handler.index].instructions[units[unit].position...]
@@ -51,7 +51,7 @@ extension NodeMachine {
     return false
   }
 
-  mutating func commitTransaction(_ step: StepID?, _ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func commitTransaction(_ step: StepID?, _ unit: Int, into out: inout Outbox<NodeMachine>) {
     if isStream {
       if node.state == .kept, step == nil || node.work != .transactional { keepState(of: unit, into: &out) }
       return completeStep(unit, into: &out)
@@ -83,13 +83,13 @@ extension NodeMachine {
   }
 
   /// Commit or rollback: its row locks end, and what it has not committed is gone.
-  mutating func closeTransaction(of unit: Int, into out: inout Outbox<NodeMachine>) {
+  func closeTransaction(of unit: Int, into out: inout Outbox<NodeMachine>) {
     units[unit].buffer = nil
     if deployment.hasRows { unlockRows(of: unit, into: &out) }
   }
 
   /// Another attempt has committed meanwhile: its inbox row is there, and a second insert fails.
-  private mutating func abort(_ buffer: Unit.Buffer, _ unit: Int, into out: inout Outbox<NodeMachine>) {
+  private func abort(_ buffer: Unit.Buffer, _ unit: Int, into out: inout Outbox<NodeMachine>) {
     for effect in buffer.effects + buffer.messages.compactMap(\.effect) {
       out.observe(.deduplicated(units[unit].work, effect.step))
     }
@@ -136,18 +136,18 @@ extension NodeMachine {
   // MARK: Outbox
 
   /// Sends the oldest committed message, and again, ever later, until its channel confirms it.
-  mutating func relayOutbox(into out: inout Outbox<NodeMachine>) {
+  func relayOutbox(into out: inout Outbox<NodeMachine>) {
     guard let head = database.outbox.dropLast(database.uncommittedOutput).first else { return out.disarm(.relay) }
     send(head, into: &out)
     out.arm(.relay, after: .exactly(resendInterval(after: relayRepeats)))
   }
 
-  mutating func relayAgain(into out: inout Outbox<NodeMachine>) {
+  func relayAgain(into out: inout Outbox<NodeMachine>) {
     relayRepeats += 1
     relayOutbox(into: &out)
   }
 
-  mutating func relayed(_ message: UInt64, into out: inout Outbox<NodeMachine>) {
+  func relayed(_ message: UInt64, into out: inout Outbox<NodeMachine>) {
     guard database.outbox.first?.id == message else { return }
     relayRepeats = 0
     commit(.relayed(message: message), into: &out)

@@ -6,7 +6,7 @@ import ProgressGraph
 extension NodeMachine {
   // MARK: Arriving
 
-  mutating func begin(root: UInt64, into out: inout Outbox<NodeMachine>) {
+  func begin(root: UInt64, into out: inout Outbox<NodeMachine>) {
     out.observe(.started(id, root: root))
     guard let handler = startHandler else { return }
     offer(arrival(root: root, handler: handler, attempt: 1), into: &out)
@@ -25,7 +25,7 @@ extension NodeMachine {
     node.handlers.first { graph[$0].triggers.contains(.start) } ?? node.handlers.first
   }
 
-  mutating func take(_ request: Request, from sender: MachineID, into out: inout Outbox<NodeMachine>) {
+  func take(_ request: Request, from sender: MachineID, into out: inout Outbox<NodeMachine>) {
     let work = WorkUnit(
       node: id, handler: request.handler, root: request.root, path: request.path, trigger: request.id,
       strand: request.strand)
@@ -51,7 +51,7 @@ extension NodeMachine {
 
   /// An invocation that the node has in hand, or completed since it came up, is not begun again: its caller gets the
   /// one result. Only a crash makes the node forget, and then nothing but its own work control protects it.
-  private mutating func rejoin(
+  private func rejoin(
     _ request: Request, _ work: WorkUnit, _ waiter: Unit.Waiter, into out: inout Outbox<NodeMachine>
   ) -> Bool {
     if let failure = servedInvocations[request.id] {
@@ -85,7 +85,7 @@ extension NodeMachine {
     return units.count < capacity || units.count - strandCount < capacity
   }
 
-  mutating func admit(_ arrival: Arrival, into out: inout Outbox<NodeMachine>) {
+  func admit(_ arrival: Arrival, into out: inout Outbox<NodeMachine>) {
     guard phase != .recovering, hasRoom else { return joinLine(arrival, into: &out) }
     var arrival = arrival
     if node.work == .durable { arrival.identity = assignRun(to: arrival) }
@@ -121,7 +121,7 @@ extension NodeMachine {
     }
   }
 
-  mutating func takeAcknowledged(
+  func takeAcknowledged(
     _ channel: ChannelID, _ lease: UInt64, into out: inout Outbox<NodeMachine>
   ) {
     let wanted = Unit.Lease(channel: channel, number: lease)
@@ -134,7 +134,7 @@ extension NodeMachine {
   }
 
   /// The lease ended before it was acknowledged: the record is delivered again, here or elsewhere.
-  mutating func takeLeaseOver(_ channel: ChannelID, _ lease: UInt64, into out: inout Outbox<NodeMachine>) {
+  func takeLeaseOver(_ channel: ChannelID, _ lease: UInt64, into out: inout Outbox<NodeMachine>) {
     let lost = Unit.Lease(channel: channel, number: lease)
     guard let unit = units.firstIndex(where: { $0.phase == .acknowledging && $0.trigger.lease == lost }) else { return }
     out.disarm(.resend(units[unit].serial))
@@ -142,13 +142,13 @@ extension NodeMachine {
     remove(unit, into: &out)
   }
 
-  private mutating func arrive(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  private func arrive(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     out.observe(.arrived(units[unit].work, attempt: units[unit].trigger.attempt))
     if node.failureShare > 0 { return tryToBegin(unit, into: &out) }
     begin(unit, into: &out)
   }
 
-  mutating func begin(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func begin(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     if node.work == .durable {
       units[unit].phase = .arrived
       endPhaseNext(unit, into: &out)
@@ -159,7 +159,7 @@ extension NodeMachine {
   }
 
   /// Spends the handler's latency, then comes its first step.
-  mutating func beginWork(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func beginWork(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     units[unit].phase = .latency
     if node.attemptKeeper == .server, !graph.stepsWithLatency(in: units[unit].work.handler).isEmpty {
       return advance(unit, into: &out)
@@ -174,14 +174,14 @@ extension NodeMachine {
 
   // MARK: Ending
 
-  mutating func finish(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func finish(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     out.observe(.finished(units[unit].work))
     units[unit].phase = .finished
     endPhaseNext(unit, into: &out)
   }
 
   /// Answers, acknowledges, and makes room for the next trigger.
-  mutating func settle(
+  func settle(
     _ unit: Int, _ failure: FailureReason?, isKilled: Bool = false, into out: inout Outbox<NodeMachine>
   ) {
     if isStream {
@@ -214,7 +214,7 @@ extension NodeMachine {
     arrive(unit, into: &out)
   }
 
-  mutating func answer(_ unit: Int, _ failure: FailureReason?, into out: inout Outbox<NodeMachine>) {
+  func answer(_ unit: Int, _ failure: FailureReason?, into out: inout Outbox<NodeMachine>) {
     let waiters = units[unit].trigger.waiters
     if units[unit].trigger.isInvocation, failure?.isTerminal ?? true {
       servedInvocations.insert(units[unit].work.trigger, failure)
@@ -226,7 +226,7 @@ extension NodeMachine {
     for waiter in waiters { reply(to: waiter, failure, of: units[unit].work, into: &out) }
   }
 
-  private mutating func remove(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  private func remove(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     let serial = units[unit].serial
     units.remove(at: unit)
     // What a join left behind goes on, under the limit of the unit that began it.
@@ -235,7 +235,7 @@ extension NodeMachine {
     lookForWork(into: &out)
   }
 
-  mutating func admitWaiting(into out: inout Outbox<NodeMachine>) {
+  func admitWaiting(into out: inout Outbox<NodeMachine>) {
     var position = 0
     while position < inbox.count, phase != .recovering, hasRoom {
       if isBlocked(inbox[position]) {
@@ -254,7 +254,7 @@ extension NodeMachine {
   }
 
   /// The platform stops a unit that has run too long: a crash of this unit alone.
-  mutating func kill(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  func kill(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     let serial = units[unit].serial
     out.disarm(.unit(serial))
     out.disarm(.timeout(serial))

@@ -30,7 +30,7 @@ extension NodeMachine {
   }
 
   /// A versioned write outside a transaction.
-  mutating func applyVersion(
+  func applyVersion(
     _ row: RowVersion, _ effect: AppliedEffect, _ unit: Int, into out: inout Outbox<NodeMachine>
   ) {
     switch precedence(of: row) {

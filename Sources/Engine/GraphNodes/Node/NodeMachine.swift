@@ -9,7 +9,9 @@ import ProgressGraph
 /// Between any two steps lies a boundary of its own (a timer of no length), because every step boundary is a point at
 /// which the node can crash. Effects on its own database are atomic commits; a durable node also records every step in
 /// its journal, and the time between doing and recording is the point `during` (docs/graph-file.md#points).
-public struct NodeMachine: Equatable, Sendable {
+///
+/// Owner: `LabMachine`, which gives it value semantics through `CopyOnWrite`.
+public final class NodeMachine: Cloneable, @unchecked Sendable {
   enum Phase: Sendable {
     case serving
     /// The journal is being read; triggers wait.
@@ -38,16 +40,16 @@ public struct NodeMachine: Equatable, Sendable {
   var phase = Phase.serving
   /// True while the runs that it recovers belong to an instance that is away.
   var isOwnerAway = false
-  @Boxed var job = StreamJob()
+  @Boxed var job: StreamJob
   /// How often the outbox's head was sent in vain.
   var relayRepeats = 0
   /// Runs that ended, with their result, by identity. Look-up only.
-  @Boxed var endedRuns = EndedRuns()
+  @Boxed var endedRuns: EndedRuns
   /// Invocations of the engine that this node completed since it came up, with their result. Look-up only.
-  @Boxed var servedInvocations = EndedRuns()
+  @Boxed var servedInvocations: EndedRuns
   /// The run that each invocation started or joined, where the node forgets the ids of starts. Look-up only.
-  @Boxed var invokedRuns = RowVersions()
-  @Boxed var signals = SignalBox()
+  @Boxed var invokedRuns: RowVersions
+  @Boxed var signals: SignalBox
   /// Processed, and acknowledged with the next `commit` of their reader.
   var uncommitted: [Unit.Lease] = []
   /// Channels that have disconnected this instance (`on_timeout: stop`).
@@ -63,12 +65,57 @@ public struct NodeMachine: Equatable, Sendable {
     self.instance = instance
     self.deployment = deployment
     database = store
+    job = StreamJob()
+    endedRuns = EndedRuns()
+    servedInvocations = EndedRuns()
+    invokedRuns = RowVersions()
+    signals = SignalBox()
     hasWorkers = deployment.graph[id].work == .durable && deployment.places(of: id) != nil
+  }
+
+  public init(copying other: NodeMachine) {
+    deployment = other.deployment
+    id = other.id
+    instance = other.instance
+    hasWorkers = other.hasWorkers
+    _database = other._database
+    incarnation = other.incarnation
+    units = other.units
+    inbox = other.inbox
+    nextSerial = other.nextSerial
+    freshIDs = other.freshIDs
+    journal = other.journal
+    phase = other.phase
+    isOwnerAway = other.isOwnerAway
+    _job = other._job
+    relayRepeats = other.relayRepeats
+    _endedRuns = other._endedRuns
+    _servedInvocations = other._servedInvocations
+    _invokedRuns = other._invokedRuns
+    _signals = other._signals
+    uncommitted = other.uncommitted
+    closedChannels = other.closedChannels
+    intake = other.intake
+    guards = other.guards
+    stragglers = other.stragglers
+  }
+
+  public static func == (left: NodeMachine, right: NodeMachine) -> Bool {
+    left.deployment == right.deployment && left.id == right.id && left.instance == right.instance
+      && left.hasWorkers == right.hasWorkers && left._database == right._database
+      && left.incarnation == right.incarnation && left.units == right.units && left.inbox == right.inbox
+      && left.nextSerial == right.nextSerial && left.freshIDs == right.freshIDs && left.journal == right.journal
+      && left.phase == right.phase && left.isOwnerAway == right.isOwnerAway && left._job == right._job
+      && left.relayRepeats == right.relayRepeats && left._endedRuns == right._endedRuns
+      && left._servedInvocations == right._servedInvocations && left._invokedRuns == right._invokedRuns
+      && left._signals == right._signals && left.uncommitted == right.uncommitted
+      && left.closedChannels == right.closedChannels && left.intake == right.intake && left.guards == right.guards
+      && left.stragglers == right.stragglers
   }
 
   // Lent, not copied: a graph and a node are large, and every step looks at them.
   var graph: Graph { _read { yield deployment.graph } }
-  var node: Node { _read { yield deployment.graph.nodes[id.index] } }
+  var node: Node { @inline(__always) unsafeAddress { deployment.address(of: id) } }
 }
 
 extension NodeMachine: LogUser {
@@ -86,7 +133,7 @@ extension NodeMachine: Machine {
   public typealias Store = NodeStore
   public typealias Operation = NodeOperation
 
-  public mutating func step(_ input: Input<NodeMachine>, into out: inout Outbox<NodeMachine>) {
+  public func step(_ input: Input<NodeMachine>, into out: inout Outbox<NodeMachine>) {
     let before = deployment.isMeasured ? occupancy : nil
     switch input {
     case .start(let incarnation): start(incarnation, into: &out)
@@ -169,7 +216,7 @@ extension NodeMachine: Machine {
 // MARK: - Inputs
 
 extension NodeMachine {
-  private mutating func start(_ incarnation: UInt32, into out: inout Outbox<NodeMachine>) {
+  private func start(_ incarnation: UInt32, into out: inout Outbox<NodeMachine>) {
     self.incarnation = incarnation
     if let owner = deployment.journalOwner(of: id) {
       journal = deployment.client(of: owner, incarnation: incarnation)
@@ -192,7 +239,7 @@ extension NodeMachine {
   }
 
   /// Tells every channel, and the engine, that this node holds nothing of theirs.
-  mutating func subscribe(into out: inout Outbox<NodeMachine>) {
+  func subscribe(into out: inout Outbox<NodeMachine>) {
     if isStream { return beginSession(into: &out) }
     for channel in graph.channelIDs where deployment.consumers[channel.index].contains(id) {
       out.send(.subscribe(channel: channel, session: 0), to: deployment.broker(of: channel))
@@ -202,7 +249,7 @@ extension NodeMachine {
     }
   }
 
-  private mutating func receive(
+  private func receive(
     _ message: NodeMessage, from sender: MachineID, into out: inout Outbox<NodeMachine>
   ) {
     switch message {
@@ -238,7 +285,7 @@ extension NodeMachine {
     }
   }
 
-  private mutating func fire(_ timer: NodeTimer, into out: inout Outbox<NodeMachine>) {
+  private func fire(_ timer: NodeTimer, into out: inout Outbox<NodeMachine>) {
     switch timer {
     case .unit(let serial):
       if let unit = position(of: serial) { endPhase(unit, into: &out) }
@@ -279,7 +326,7 @@ extension NodeMachine {
     }
   }
 
-  private mutating func invoke(_ operation: NodeOperation, into out: inout Outbox<NodeMachine>) {
+  private func invoke(_ operation: NodeOperation, into out: inout Outbox<NodeMachine>) {
     switch operation {
     case .trigger(let root): begin(root: root, into: &out)
     case .tick(let tick): take(tick, into: &out)
@@ -294,7 +341,7 @@ extension NodeMachine {
   }
 
   /// The unit's timer fired: what it waited for is over.
-  private mutating func endPhase(_ unit: Int, into out: inout Outbox<NodeMachine>) {
+  private func endPhase(_ unit: Int, into out: inout Outbox<NodeMachine>) {
     switch units[unit].phase {
     case .arrived: recordStart(unit, into: &out)
     case .latency:
@@ -335,7 +382,7 @@ extension NodeMachine {
   var life: UInt64 { UInt64(instance) << 32 | UInt64(incarnation) }
 
   /// An id that no other message of this node in any of its lives has.
-  mutating func freshID() -> UInt64 {
+  func freshID() -> UInt64 {
     freshIDs += 1
     var fingerprinter = Fingerprinter()
     fingerprinter.feed(id)

@@ -72,7 +72,7 @@ extension UnitTable: RandomAccessCollection {
   var count: Int { rows.count }
 
   subscript(position: Int) -> Unit {
-    @inline(__always) _read { yield rows[position].unit.wrappedValue }
+    @inline(__always) unsafeAddress { rows[position].unit.pointer }
     @inline(__always) _modify { yield &rows[position].unit.wrappedValue }
   }
 }

@@ -140,15 +140,15 @@ package enum ActionCode {
         guard let root = UInt64(words[1]), root >> 40 == 0 else { return nil }
         return .invoke(machine, .trigger(root: root))
       case .node(let node) where verb == "tick" && words.count == 4:
-        return tick(at: node.wrappedValue).map { .invoke(machine, .tick($0)) }
+        return tick(at: node.shared).map { .invoke(machine, .tick($0)) }
       case .node(let node) where verb == "signal" && words.count == 4:
-        return signal(at: node.wrappedValue).map { .invoke(machine, .signal($0)) }
+        return signal(at: node.shared).map { .invoke(machine, .signal($0)) }
       case .node(let node) where verb == "poison" && words.count == 3:
-        guard let step = UInt16(words[1]), let nth = Int(words[2]), nth > 0, node.wrappedValue.has(StepID(raw: step))
+        guard let step = UInt16(words[1]), let nth = Int(words[2]), nth > 0, node.shared.has(StepID(raw: step))
         else { return nil }
         return .invoke(machine, .poison(StepID(raw: step), nth: nth))
       case .node(let node) where verb == "change" && words.count == 2:
-        guard let step = UInt16(words[1]), node.wrappedValue.has(StepID(raw: step)) else { return nil }
+        guard let step = UInt16(words[1]), node.shared.has(StepID(raw: step)) else { return nil }
         return .invoke(machine, .change(StepID(raw: step)))
       case .node where (verb == "hold" || verb == "claim") && words.count == 1:
         return .invoke(machine, .owner(isAway: verb == "hold"))

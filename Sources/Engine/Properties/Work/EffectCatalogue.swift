@@ -2,7 +2,9 @@ package import Primitives
 package import ProgressGraph
 
 /// What the graph says about effects before anything runs. Owner: the judge, made once per graph and shared by copies.
-package struct EffectCatalogue: Sendable {
+///
+/// Only its initializer writes to it, so all runs and threads can share one.
+package final class EffectCatalogue: @unchecked Sendable {
   let graph: Graph
   package let index: GraphIndex
   /// Indexed by step: which one it is among the steps of its handler that share an effect name. A handler that names
@@ -42,13 +44,13 @@ package struct EffectCatalogue: Sendable {
   private(set) var endlessSteps = IdentifierSet<StepID>()
   /// As `stepsSharingAnEffect` gives them.
   private(set) var sharing: [EffectSharing?] = []
-  @Boxed private(set) var rows: RowCatalogue
+  let rows: RowCatalogue
   /// `Expectation.all`, which every verdict needs.
   private(set) var expectations: [Expectation] = []
 
   package init(graph: Graph, same shared: [NameID]) {
     let index = GraphIndex(graph)
-    _rows = Boxed(wrappedValue: RowCatalogue(index, shared: shared))
+    rows = RowCatalogue(index, shared: shared)
     self.graph = graph
     self.index = index
     self.shared = shared
@@ -115,7 +117,7 @@ package struct EffectCatalogue: Sendable {
 
   // MARK: Making
 
-  private mutating func indexSteps() {
+  private func indexSteps() {
     var latest: [[Int]] = Array(repeating: [], count: graph.handlers.count)
     var events: [[NameID?]] = Array(repeating: [], count: graph.channels.count)
     for id in graph.stepIDs {
@@ -169,7 +171,7 @@ package struct EffectCatalogue: Sendable {
     return ordinal
   }
 
-  private mutating func indexTables() {
+  private func indexTables() {
     for step in graph.steps {
       guard case .read(_, let table?, _?) = step.verb, !boundedTables.contains(where: { $0.table == table }),
         let source = graph[table].source
@@ -203,7 +205,7 @@ package struct EffectCatalogue: Sendable {
 
   private func named(_ text: String) -> [NameID] { index.name(spelled: text).map { [$0] } ?? [] }
 
-  private mutating func indexHandlers() {
+  private func indexHandlers() {
     let forward = graph.handlerIDs.map(index.forwardSteps)
     for (handler, steps) in zip(graph.handlerIDs, forward) {
       let effects = steps.filter { graph[$0].verb.ownEffect != nil || graph[$0].verb.output != nil }

@@ -18,6 +18,9 @@ public struct Boxed<Value> {
     }
   }
 
+  /// For a container's `unsafeAddress` accessor. Valid until this box is written or released.
+  public var pointer: UnsafePointer<Value> { @inline(__always) get { UnsafePointer(address) } }
+
   /// Valid for as long as `storage` is alive, because a buffer never moves.
   private var address: UnsafeMutablePointer<Value> { storage.withUnsafeMutablePointerToHeader { $0 } }
 

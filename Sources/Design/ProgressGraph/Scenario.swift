@@ -13,7 +13,7 @@ public struct Scenario: Equatable, Sendable {
 }
 
 /// Something that goes wrong once, at a point.
-public struct Fault: Equatable, Sendable {
+public struct Fault: Hashable, Sendable {
   public var kind: FaultKind
   /// When it strikes. A message fault has none: it strikes at the `nth` message.
   public var point: FaultPoint
@@ -38,6 +38,12 @@ public struct Fault: Equatable, Sendable {
     (left.kind, left.point, left.nth, left.instance, left.text) == (
       right.kind, right.point, right.nth, right.instance, right.text
     )
+  }
+
+  public func hash(into hasher: inout Hasher) {
+    hasher.combine(kind)
+    hasher.combine(point)
+    hasher.combine(nth)
   }
 }
 

@@ -82,7 +82,29 @@ extension Simulator {
   private var isFrozen: Bool { holds.contains { $0.freezes } }
 
   mutating func watchIfHold(_ fault: Int) {
-    if case .hold(let plan) = injector.entries[fault].fault.trigger { holds.append(Hold(fault: fault, plan: plan)) }
+    guard case .hold(let plan) = injector.entries[fault].fault.trigger else { return }
+    holds.append(Hold(fault: fault, plan: plan, matches: injector.entries[fault].matches))
+  }
+
+  // MARK: Counting arrivals
+
+  struct ArrivalCounter: Sendable {
+    let bringsWork: @Sendable (Action<M>, Cluster<M>) -> Bool
+    /// Indexed by machine.
+    var counts: [Int]
+  }
+
+  var watchesArrivals: Bool { !holds.isEmpty || arrivalCounter != nil }
+
+  /// Counts arrivals exactly as a `hold` fault at the end of the plan would, so that one can be included later.
+  public mutating func countArrivals(where bringsWork: @escaping @Sendable (Action<M>, Cluster<M>) -> Bool) {
+    arrivalCounter = ArrivalCounter(bringsWork: bringsWork, counts: Array(repeating: 0, count: cluster.slots.count))
+  }
+
+  /// The arrivals since `countArrivals` at the machines that a hold watches.
+  public func arrivalCount(for hold: PlannedHold<M>) -> Int {
+    guard let arrivalCounter else { preconditionFailure("arrivals are not counted") }
+    return hold.machines.reduce(0) { $0 + arrivalCounter.counts[$1.index] }
   }
 
   // MARK: Holding
@@ -125,6 +147,7 @@ extension Simulator {
       return true
     }
     for hold in concerned where holds[hold].stage == .holding && holds[hold].plan.end.isArrival { overtake(hold) }
+    if arrivalCounter?.bringsWork(action, cluster) == true { arrivalCounter?.counts[machine.index] += 1 }
     return false
   }
 

@@ -95,6 +95,8 @@ public struct Simulator<M: Machine>: Sendable {
   var slowness: [SimDuration]
   /// In the order of the plan.
   var holds: [Hold] = []
+  /// Nil unless `countArrivals` was called.
+  var arrivalCounter: ArrivalCounter?
   /// The deadlines that stand still while a hold lasts, each with the time that it has left.
   var frozen: [(content: Content, left: SimDuration)] = []
   /// Machines that a deploy waits for.
@@ -285,7 +287,7 @@ extension Simulator {
     switch content {
     case .deliver(let id):
       guard let receiver = cluster.receiver(of: id) else { return nil }
-      if !holds.isEmpty, isHeld(content, .deliver(id), at: receiver) { return nil }
+      if watchesArrivals, isHeld(content, .deliver(id), at: receiver) { return nil }
       return unlessPaused(receiver, content, .deliver(id))
     case .fire(let machine, let generation):
       guard let armed = cluster[machine].timer(generation: generation) else { return nil }
@@ -301,7 +303,7 @@ extension Simulator {
     case .act(let position):
       guard case .invoke(let first, let operation) = planned[position] else { return planned[position] }
       let machine = cluster.instanceForWork(at: first)
-      if !holds.isEmpty, isHeld(content, planned[position], at: machine) { return nil }
+      if watchesArrivals, isHeld(content, planned[position], at: machine) { return nil }
       return unlessPaused(machine, content, .invoke(machine, operation))
     case .arrival(let number):
       return arrive(number)

@@ -99,8 +99,7 @@ extension BrokerMachine {
     out.send(.instant(.probe(channel, lease: lease, isDue: true)), to: deployment.machine(of: consumer))
   }
 
-  func take(_ liveness: Notice.Liveness, of lease: UInt64, isDue: Bool, into out: inout Outbox<BrokerMachine>)
-  {
+  func take(_ liveness: Notice.Liveness, of lease: UInt64, isDue: Bool, into out: inout Outbox<BrokerMachine>) {
     guard let (lane, entry) = leased(lease), let consumer = lanes[lane].entries[entry].holder?.consumer else { return }
     if liveness == .gone, !isDue || isFetched(by: consumer) {
       abandon(lane, entry, into: &out)

@@ -18,5 +18,7 @@ public struct CopyOnWrite<Object: Cloneable>: Equatable, Sendable {
     change(&shared)
   }
 
-  public static func == (left: Self, right: Self) -> Bool { left.shared === right.shared || left.shared == right.shared }
+  public static func == (left: Self, right: Self) -> Bool {
+    left.shared === right.shared || left.shared == right.shared
+  }
 }

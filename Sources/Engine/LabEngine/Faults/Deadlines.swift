@@ -18,6 +18,11 @@ package struct Deadlines: Sendable {
     init(_ record: StoredTrigger) { (channel, consumer, root) = (record.channel, record.consumer, record.root) }
   }
 
+  private struct Work: Hashable {
+    let handler: HandlerID
+    let root: UInt64
+  }
+
   private struct Attempts {
     var number = 0
     /// The start time of the latest attempt. `previous` is the start time of the attempt before it.
@@ -43,6 +48,8 @@ package struct Deadlines: Sendable {
   /// The series of attempts that reached their retry limit and were then started again by an upstream retry.
   private var exhausted: [Attempts] = []
   private var passed: Set<Key> = []
+  /// The work that has been killed at its `max_runtime`, each with the position in `windows` of its latest repetition.
+  private var killed: [Work: Int?] = [:]
   /// The time of the latest failure or passed deadline.
   private var lastEvent: SimInstant
 
@@ -62,7 +69,8 @@ package struct Deadlines: Sendable {
     case .timedOut(let unit, let step): pass(Key(unit, step), at: now)
     case .effect(let effect): pass(Key(effect.unit, effect.step), at: now)
     case .expired(let record): pass(Key(record), at: now)
-    case .failed(_, _, .killed), .outputAborted, .missed, .lock(_, .expired): pass(nil, at: now)
+    case .failed(let unit, _, .killed): kill(unit, at: now)
+    case .outputAborted, .missed, .lock(_, .expired): pass(nil, at: now)
     case .arrived, .attached, .accepted, .began, .performed, .ended, .replayed, .chose, .finished, .checkpointed,
       .rewound, .failed, .strandFailed, .aborted, .retrying, .compensating, .waiting, .signalled, .signalTaken,
       .deduplicated, .outdated, .read, .replied, .replyIgnored, .stored, .started, .due, .suspended, .checkpointStored,
@@ -125,6 +133,20 @@ package struct Deadlines: Sendable {
 
   private mutating func succeed(_ key: Key) {
     if let position = positions[key] { attempts[position].number = 0 }
+  }
+
+  /// Work that is killed in each attempt passes one deadline again and again. As with other failed attempts, only the
+  /// first and the last count.
+  private mutating func kill(_ unit: WorkUnit, at now: SimInstant) {
+    let next = windows.count
+    pass(nil, at: now)
+    guard windows.count > next else { return }
+    let work = Work(handler: unit.handler, root: unit.root)
+    switch killed[work] {
+    case nil: killed[work] = .some(nil)
+    case .some(nil): killed[work] = next
+    case .some(let latest?): windows[latest] = windows.removeLast()
+    }
   }
 
   private mutating func pass(_ key: Key?, at now: SimInstant) {

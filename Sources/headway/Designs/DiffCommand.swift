@@ -33,7 +33,7 @@ struct DiffCommand: ParsableCommand {
   var exitZero = false
 
   @Option(
-    help: ArgumentHelp("Stop the check of each version at this limit. (default: 10s)", valueName: "duration|states"),
+    help: ArgumentHelp("Stop checking the two versions at this limit. (default: 10s)", valueName: "duration|states"),
     transform: SearchBudget.argument)
   var budget = SearchBudget.milliseconds(10_000)
 
@@ -43,6 +43,8 @@ struct DiffCommand: ParsableCommand {
   @OptionGroup var output: DataOptions
 
   func run() throws {
+    // Both limits start now and the versions are checked side by side, so that a time limit bounds the command.
+    let limits = [WorkLimit(budget), WorkLimit(budget)]
     var files = TakenFiles(reading: [old, new])
     let delivery = try Delivery(to: output.place, sparing: &files)
     let (before, after) = (try load(old), try load(new))
@@ -50,9 +52,9 @@ struct DiffCommand: ParsableCommand {
     switch output.format {
     case .text:
       let line = ProgressLine(isSilent: output.place.quiet)
-      let versions = [before, after].map {
-        DiffText.Version($0, check: report.changes.isEmpty ? nil : check($0, line))
-      }
+      let designs = [before, after]
+      let checks = Workers(jobs: 2).map(2) { report.changes.isEmpty ? nil : Self.check(designs[$0], limits[$0], line) }
+      let versions = zip(designs, checks).map { DiffText.Version($0, check: $1) }
       line.erase()
       try delivery.deliver(
         DiffText.bytes(of: report, from: versions[0], to: versions[1], isVerbose: verbose, style: delivery.style))
@@ -63,10 +65,10 @@ struct DiffCommand: ParsableCommand {
     if !exitZero, let worst, worst <= failOn { throw CommandFailure.verdict(1) }
   }
 
-  private func check(_ loaded: LoadedGraph, _ line: ProgressLine) -> GraphReport {
+  private static func check(_ loaded: LoadedGraph, _ limit: WorkLimit, _ line: ProgressLine) -> GraphReport {
     var options = CheckOptions()
     options.isTraced = false
-    let (limit, file) = (WorkLimit(budget), Notes.oneLine(loaded.file))
+    let file = Notes.oneLine(loaded.file)
     return Lab.check(loaded, options, crew: Workers(jobs: Workers.processors)) { progress in
       line.update("checking \(file): \(progress.runs) runs")
       return limit.pace(at: progress)

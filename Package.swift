@@ -88,14 +88,21 @@ let layers: [[Module]] = [
       """)
   ],
   [
-    hot("Engine/Observing", "GraphFile LabEngine Primitives ProgressGraph Properties Results Spans")
+    hot("Engine/Observing", "GraphFile LabEngine Primitives ProgressGraph Properties Results Spans"),
+    hot(
+      "Engine/Searching",
+      """
+      ClusterModel Exploration GraphNodes LabEngine LabWorld MachineContract Primitives ProgressGraph Properties Results
+      Simulation
+      """),
   ],
   [
     cold(
       "Engine/Checking",
       """
       ClusterModel CouplingAnalysis DesignDiff DesignRules Documents Exploration GraphFile GraphNodes Infrastructure
-      LabEngine LabWorld MachineContract Observing Primitives ProgressGraph Properties Results Simulation Spans Text
+      LabEngine LabWorld MachineContract Observing Primitives ProgressGraph Properties Results Searching Simulation Spans
+      Text
       """)
   ],
   [
@@ -103,7 +110,7 @@ let layers: [[Module]] = [
       "Engine/Remedies",
       """
       Checking CouplingAnalysis DesignRules Documents GraphFile GraphNodes Infrastructure LabEngine MachineContract
-      Primitives ProgressGraph Properties Results Simulation Text
+      Primitives ProgressGraph Properties Results Searching Simulation Text
       """)
   ],
   [
@@ -155,7 +162,8 @@ let layers: [[Module]] = [
       "headway",
       """
       ArgumentParser Checking Curses DesignDiff DesignRules Documents Infrastructure Interchange LabEngine LabUI Lessons
-      LogBench Observing Primitives ProgressGraph Remedies Reporting Results Screen Spans Stepping SystemPackage Text
+      LogBench Observing Primitives ProgressGraph Remedies Reporting Results Screen Searching Spans Stepping
+      SystemPackage Text
       """)
   ],
   [
@@ -288,9 +296,9 @@ extension Module {
   /// `HEADWAY_BUILD=full` is for packages and benchmarks. The default is the quick build, which the tests share.
   private static var isFullBuild: Bool { Context.environment["HEADWAY_BUILD"] == "full" }
 
-  /// Cold for most designs, but hot in exhaustive searches and for designs that choose these logs.
+  /// Cold for most designs, but hot for those that choose these logs.
   private static var hotInFullBuild: [String] {
-    ["Checking", "BookKeeperLog", "MultiPaxosLog", "ObjectLog", "SequencedLog"]
+    ["BookKeeperLog", "MultiPaxosLog", "ObjectLog", "SequencedLog"]
   }
 
   func target(at path: String, dependencies: [Target.Dependency]) -> Target {

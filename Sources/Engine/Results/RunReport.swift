@@ -86,17 +86,18 @@ public struct SearchReport: Equatable, Codable, Sendable {
   public var isComplete: Bool
   /// True where a run without faults comes to the same points without end, and each fault was tried only the first time
   /// that its point came, and not followed to the horizon: one reason not to be complete.
-  public var leavesOutRounds = false
+  public var leavesOutRounds: Bool { omissions[.cutRun] > 0 }
   /// True where no run without faults ends, so that no fault was tried: another reason not to be complete.
   public var isEndless = false
-  /// How many faults were not run because the same fault was, at three points that are alike.
-  public var represented = 0
+  public var omissions = Omissions()
+  /// How many faults were left to similar ones because the design is large. `--every-fault` tries them.
+  public var represented: Int { omissions[.symmetry] + omissions[.knownOutcome] + omissions[.outageLength] }
+  /// The sum of the lengths of the runs.
+  public var actions = 0
   /// The design's `max_outage`, as a file writes it.
   public var maxOutage: String?
   /// Into how many sections the design was cut; nil where it was searched as a whole.
   public var sections: Int?
-  /// Always 0, since no section is too large to be searched; JSON reports keep the field.
-  public var skippedSections = 0
   /// The shortest run per violated expectation, code and subject; in the order of the expectations.
   public var violations: [ViolationReport]
   /// Anomalies that violate nothing, sorted by code.

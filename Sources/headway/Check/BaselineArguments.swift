@@ -24,6 +24,8 @@ struct BaselineArguments: ParsableArguments {
     }
   }
 
+  var isInUse: Bool { baseline != nil || writeBaseline != nil }
+
   /// What is read.
   var inputs: [String] { baseline.map { [$0] } ?? [] }
 
@@ -36,7 +38,7 @@ struct BaselineArguments: ParsableArguments {
   func open(
     for paths: [String], _ rules: RuleOptions, sparing files: inout TakenFiles
   ) throws -> BaselineDesk {
-    if baseline != nil || writeBaseline != nil, let foreign = paths.first(where: { !Self.isNamed($0) }) {
+    if isInUse, let foreign = paths.first(where: { !Self.isNamed($0) }) {
       throw CommandFailure.cannot(
         "a baseline uses paths relative to the current folder, and '\(foreign)' is outside it")
     }

@@ -5,6 +5,7 @@ import LabEngine
 import Primitives
 import Reporting
 import Results
+import Searching
 
 /// Every design named, read and broken in every single way: the command of pipelines.
 struct CheckCommand: ParsableCommand {
@@ -148,15 +149,19 @@ struct CheckCommand: ParsableCommand {
         let loaded = paths[position].load(bytes, file: file)
         let saved = Regressions.runs(beside: paths[position])
         let share = shard.map { Share($0.number, of: $0.count, design: position) } ?? .everything
-        let part = Lab.part(of: loaded, options, share, regressions: saved, crew: crews.faults) { status in
+        let part = Lab.part(
+          of: loaded, options, share, regressions: saved, crew: crews.faults, onFindings: observer(of: loaded, on: line)
+        ) { status in
           line.update("\(file) (\(position + 1) of \(paths.count)): \(status.words)")
           return limit.pace(at: status)
         }
-        var report = Lab.join([part], of: loaded, options, isAll: shard == nil)
+        var joining = options
+        joining.isTraced = needsAllTraces(loaded)
+        var report = Lab.join([part], of: loaded, joining, isAll: shard == nil, pace: limit.paceOfTraces)
         limit.finish(states: report.search?.states ?? 0)
-        if shard == nil, report.verdict(failOn: verdict.failOn) == .fail {
+        if shard == nil {
           guard budget == nil else { return Checked(report: report, loaded: loaded, awaitsHelp: true) }
-          report.addHelp(for: form, of: loaded, options, failOn: verdict.failOn, within: limit)
+          explain(&report, of: loaded, for: form, limit)
         }
         // The graphs of ten thousand files are not held for nothing.
         guard shard != nil else { return Checked(report: report, loaded: save == nil ? nil : loaded) }
@@ -166,12 +171,32 @@ struct CheckCommand: ParsableCommand {
     }
   }
 
-  /// Under a budget, advice waits until every design is checked, so that the format does not change the verdict.
+  /// Announces problems as they are found, unless a baseline may accept them.
+  private func observer(of loaded: LoadedGraph, on line: ProgressLine) -> FindingsObserver? {
+    guard line.isWatched, !baseline.isInUse else { return nil }
+    let announce: @Sendable ([String]) -> Void = { [file = loaded.file] in
+      line.announce($0.map { "found in \(file): \($0)" })
+    }
+    let areRunsJudged = !loaded.searchesForEvidence
+    var observer = FindingsObserver { if areRunsJudged { announce(FoundProblems.lines(of: $0)) } }
+    observer.beforeSearch = { announce(FoundProblems.lines(in: $0)) }
+    return observer
+  }
+
+  /// A template's violations are located by their traces, and a baseline changes which failures are printed.
+  private func needsAllTraces(_ loaded: LoadedGraph) -> Bool { loaded.isImported || baseline.isInUse }
+
+  private func explain(_ report: inout GraphReport, of loaded: LoadedGraph, for form: Delivery.Form, _ limit: WorkLimit) {
+    if !needsAllTraces(loaded) { report.addTraces(for: form, of: loaded, engine.run, pace: limit.paceOfTraces) }
+    guard report.verdict(failOn: verdict.failOn) == .fail else { return }
+    report.addHelp(for: form, of: loaded, options, failOn: verdict.failOn, within: limit)
+  }
+
+  /// Under a budget, traces and advice wait until every design is checked, so that no format changes the verdict.
   private func helped(_ all: [Checked?], for form: Delivery.Form, _ limit: WorkLimit) -> [Checked?] {
-    let options = options
-    return crews(graphs: all.count).graphs.map(all.count) { position in
+    crews(graphs: all.count).graphs.map(all.count) { position in
       guard var design = all[position], design.awaitsHelp, let loaded = design.loaded else { return all[position] }
-      design.report.addHelp(for: form, of: loaded, options, failOn: verdict.failOn, within: limit)
+      explain(&design.report, of: loaded, for: form, limit)
       design.awaitsHelp = false
       return design
     }

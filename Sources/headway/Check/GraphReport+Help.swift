@@ -5,6 +5,19 @@ import Reporting
 import Results
 
 extension GraphReport {
+  /// Traces the failing runs that the report prints.
+  mutating func addTraces(for form: Delivery.Form, of loaded: LoadedGraph, _ options: RunOptions, pace: () -> Pace) {
+    guard var tracer = FailureTracer(loaded, options) else { return }
+    switch (form.format, form.detail) {
+    case (.json, _), (.text, .verdict): return
+    case (.text, .short):
+      let wanted = failuresToTrace
+      tracer.isBrief = true
+      tracer.trace(violations: wanted.violations, scenarios: wanted.scenarios, in: &self, pace: pace)
+    case (.text, .full), (.sarif, _), (.junit, _), (.github, _), (.markdown, _): tracer.trace(in: &self, pace: pace)
+    }
+  }
+
   /// Advice and a fix cost further runs, so they are looked for only where the report prints them.
   mutating func addHelp(
     for delivery: Delivery.Form, of loaded: LoadedGraph, _ options: CheckOptions, failOn: Severity,

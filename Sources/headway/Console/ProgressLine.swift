@@ -11,7 +11,13 @@ final class ProgressLine: Sendable {
     var shown: Int64
     /// Columns that the line on the terminal covers now.
     var drawn = 0
+    /// Announcements that wait for the next update.
+    var pending: [String] = []
+    var announced: Set<String> = []
   }
+  /// Work that ends within this many milliseconds announces nothing, because its report follows at once.
+  private static let longWork: Int64 = 1_000
+
   private let isSilent: Bool
   private let isRedrawn: Bool
   private let started: Int64
@@ -32,6 +38,10 @@ final class ProgressLine: Sendable {
       guard now - line.shown >= (isRedrawn ? 100 : 10_000) else { return }
       line.shown = now
       if isRedrawn {
+        if now - started >= Self.longWork {
+          for text in line.pending { Console.write(Array("\r\u{1B}[K\(text)\n".utf8), to: STDERR_FILENO) }
+          line.pending = []
+        }
         // One column stays free: a line that fills the last one scrolls.
         let shown = text().prefix(Console.columns(of: STDERR_FILENO) - 1)
         Console.write(Array("\r\u{1B}[K\(shown)".utf8), to: STDERR_FILENO)
@@ -39,6 +49,16 @@ final class ProgressLine: Sendable {
       } else {
         Console.message(text())
       }
+    }
+  }
+
+  /// Whether somebody watches it in a terminal.
+  var isWatched: Bool { isRedrawn && !isSilent }
+
+  /// In a terminal, prints each text that is new above the line, where it stays.
+  func announce(_ texts: [String]) {
+    line.withLock { line in
+      for text in texts where line.announced.insert(text).inserted { line.pending.append(Notes.oneLine(text)) }
     }
   }
 

@@ -14,6 +14,8 @@ final class WorkLimit: Sendable {
     /// Questions of the work that only adds advice.
     var helped = 0
     var hasCutHelp = false
+    /// Questions that traces may still ask once the budget is used up: about 100,000 actions.
+    var grace = 400
   }
   private let budget: SearchBudget?
   private let started = ProgressLine.milliseconds()
@@ -50,6 +52,16 @@ final class WorkLimit: Sendable {
       account.helped += 1
       if isExhausted(account.spent + account.helped) { account.hasCutHelp = true }
       return account.hasCutHelp ? .stop : .goOn
+    }
+  }
+
+  /// For the traces of failures. They may overrun the budget a little, so that a check that was stopped still explains
+  /// the first things that it found.
+  func paceOfTraces() -> Pace {
+    account.withLock { account in
+      if isExhausted(account.spent) { account.grace -= 1 }
+      if account.grace < 0 { account.hasCutHelp = true }
+      return account.grace < 0 ? .stop : .goOn
     }
   }
 

@@ -3,6 +3,7 @@ import DesignRules
 import LabEngine
 import ProgressGraph
 import Results
+import Searching
 import Testing
 
 /// Which faults are tried on infrastructure files, and that a search in sections says what one of the whole says.
@@ -47,7 +48,7 @@ struct TemplateSearchTests {
     var options = CheckOptions()
     options.onlySites = []
     let report = Lab.check(try chain(of: states).loaded, options)
-    #expect(report.search?.runs == 1 && report.search?.skippedSections == 0)
+    #expect(report.search?.runs == 1)
     #expect(report.coverage?.parts.first?.missing == [])
   }
 

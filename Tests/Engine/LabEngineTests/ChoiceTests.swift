@@ -12,6 +12,7 @@ import Testing
 
 @testable import Checking
 @testable import LabEngine
+@testable import Searching
 
 /// Decisions in saved runs, in the search and in the lab.
 @Suite struct ChoiceTests {
@@ -74,8 +75,8 @@ import Testing
     }
     #expect(found.map(\.text) == ["", "1=1", "1=2", "1=2 2=\(found[3][2] == 0 ? 1 : 2)"])
     #expect(effects == ["tickets", "refund", "mail", "wide_hit", "deep_hit", "handled"])
-    var search = FaultSearch(deployment, seed: 1)
-    search.run(limit: nil) { _ in .goOn }
+    var search = FaultSearch(deployment, SearchOptions(seed: 1))
+    search.run()
     #expect(search.isComplete)
     // Half a refund: only where the branch is forced, because nothing else would take it.
     let halved = try #require(

@@ -9,6 +9,7 @@ import Testing
 
 @testable import Checking
 @testable import LabEngine
+@testable import Searching
 
 /// What the judge, saved runs and the lab make of fan-outs.
 @Suite struct StrandTests {
@@ -107,8 +108,8 @@ import Testing
     let text = Self.text(
       "{choose: {l: [{write: l}], r: [{write: r}]}, recorded: false}, {write: end}", expect: "{once: [end]}")
     let (_, graph) = try graph(text)
-    var search = FaultSearch(Deployment(graph, logs: .ideal), seed: 1)
-    search.run(limit: nil) { _ in .goOn }
-    #expect(search.observed[.stuck] != nil, "\(search.observed)")
+    var search = FaultSearch(Deployment(graph, logs: .ideal), SearchOptions(seed: 1))
+    search.run()
+    #expect(search.tally.observed[.stuck] != nil, "\(search.tally.observed)")
   }
 }

@@ -8,6 +8,7 @@ import Testing
 
 @testable import Checking
 @testable import LabEngine
+@testable import Searching
 
 /// Runs designs whose nodes are triggered by timers, calm and with their node down when a timer is due.
 @Suite struct TimerTests {
@@ -208,9 +209,9 @@ import Testing
       """
     let (_, graph) = try graph(text)
     let deployment = Deployment(graph, logs: .ideal)
-    var search = FaultSearch(deployment, seed: 1)
-    search.run(limit: nil) { _ in .goOn }
-    let texts = search.calmSites.map(\.offer.fault.text)
+    var search = FaultSearch(deployment, SearchOptions(seed: 1))
+    search.run()
+    let texts = search.selector.candidates.map(\.offer.fault.text)
     for expected in [
       "{crash: a, during: wait, restart: 1s}", "{crash: a, during: wait, restart: 1s, nth: 2}",
       "{crash: b, during: wait, restart: 1s}", "{crash: c, at: 1h, restart: 1s}",
@@ -218,6 +219,6 @@ import Testing
       #expect(texts.contains(expected), "\(texts)")
     }
     #expect(texts.contains { $0.hasPrefix("{pause: b, during: wait") })
-    #expect(search.observed[.lost] != nil, "a missed timer")
+    #expect(search.tally.observed[.lost] != nil, "a missed timer")
   }
 }

@@ -8,6 +8,7 @@ import Testing
 @testable import Checking
 @testable import LabEngine
 @testable import LogBench
+@testable import Searching
 
 /// Method: both explorers start from the same random state of a random log or design. They have to reach the same
 /// states in the same order, by the same paths and in as many transitions.

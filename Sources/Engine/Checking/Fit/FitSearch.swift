@@ -5,6 +5,7 @@ import Primitives
 import ProgressGraph
 import Properties
 import Results
+import Searching
 
 /// Searches for the runs that agree with a trace: without a fault, with one, and then with more.
 ///

@@ -8,6 +8,7 @@ import Primitives
 import ProgressGraph
 import Properties
 import Results
+import Searching
 import Simulation
 
 /// Repeats on the whole design the runs that a `SectionSearch` found, so that `run` and `lab` can repeat them too.

@@ -2,11 +2,12 @@ import DesignRules
 import GraphFile
 import GraphNodes
 import Infrastructure
-import LabEngine
+package import LabEngine
 import Primitives
 import ProgressGraph
 import Properties
 import Results
+import Searching
 
 /// Tries single faults on a large imported design, one section at a time (docs/infrastructure.md#faults).
 ///
@@ -40,12 +41,13 @@ struct SectionSearch: Sendable {
   }
 
   /// - Parameter findings: those of the design rules, or nil if this share of the check has not applied them.
-  func run(_ share: Share, findings: [Diagnostic]?, crew: any Crew, _ progress: @escaping FaultSearch.Telling)
-    -> (slice: SearchSlice, reached: Set<Sometimes>)
-  {
+  func run(
+    _ share: Share, findings: [Diagnostic]?, crew: any Crew, onFindings: FindingsObserver?,
+    _ progress: @escaping ProgressHandler
+  ) -> (slice: SearchSlice, reached: Set<Sometimes>) {
     var whole = SearchSlice(
-      parts: [.search], isComplete: true, leavesOutRounds: false, represented: 0, runs: 0,
-      states: StateHashes(values: []), observed: [], coverage: SearchCoverage(deployment.graph), found: [])
+      parts: [.search], isComplete: true, states: StateHashes(values: []), observed: [],
+      coverage: SearchCoverage(deployment.graph), found: [])
     var reached: Set<String> = []
     let all = jobs(for: findings)
     let jobs = all.filter { share.takes($0.position + 1) }
@@ -67,8 +69,13 @@ struct SectionSearch: Sendable {
         add(result.slice, of: result.graph, to: &whole)
         reached.formUnion(result.reached)
       }
+      if hasGoals, results.contains(where: { !$0.slice.found.isEmpty }) {
+        onFindings?.receive(SearchSummary.best(of: whole.found).map(\.violation).filter { $0.isEvidence != true })
+      }
     }
     if !rest.isEmpty { whole.isComplete = false }
+    whole.omissions.add(.unsearchedSection, count: rest.count)
+    if share.hasRest { whole.omissions.add(.sectionWithoutFinding, count: sections.count - all.count) }
     return (whole, Set(Sometimes.all(in: deployment.graph).filter { reached.contains($0.name(in: deployment.graph)) }))
   }
 
@@ -113,20 +120,17 @@ struct SectionSearch: Sendable {
     }
   }
 
-  private func search(_ job: Job, _ mostSteps: Int, crew: any Crew, _ progress: @escaping FaultSearch.Telling) -> Result
+  private func search(_ job: Job, _ mostSteps: Int, crew: any Crew, _ progress: @escaping ProgressHandler) -> Result
   {
     let (section, deployment, load) = design(ofSection: job.position)
-    var search = WholeSearch(deployment: deployment, options: options, crew: crew)
+    var search = options.search
     search.mostSteps = mostSteps
     // An outcome does not tell the order of work, so a fault that only reorders would not be repeated on other ways.
     let mostRepeated = deployment.graph.expectations.ordered.isEmpty ? Self.mostRepeatedActions : .max
     search.scope = FaultScope(
-      targets: job.targets, load: load, mostRepeated: hasGoals ? mostRepeated : 0, triesAllOutages: triesEverything)
-    let result = search.run(progress)
-    var slice = SearchSummary(deployment: deployment, loaded: section, options: options, isTraced: false).slice(
-      of: result)
-    slice.isEndless = result.isEndless
-    slice.represented += result.unrepeated
+      targets: job.targets, load: load, mostRepeated: hasGoals ? mostRepeated : 0, isEvidenceOnly: !triesEverything)
+    let result = WholeSearch(deployment, search, crew: crew).run(progress)
+    var slice = SearchSummary(deployment: deployment, loaded: section, options: options).slice(of: result)
     // Each section of the design numbers its own ids, so mix in the section's index to keep state hashes distinct.
     slice.states.values = slice.states.values.map { $0 ^ UInt64(job.position).fingerprint }
     slice.found = slice.found.enumerated().map { number, found in
@@ -135,7 +139,7 @@ struct SectionSearch: Sendable {
         violation.isEvidence == true || self.deployment.graph.declares(violation.code, of: violation.subject)
       return FoundViolation(
         thing: thing(shownBy: violation), distance: 0, standing: found.standing,
-        first: SearchTally.Place(way: job.position, ranks: [], position: number), violation: violation)
+        first: SearchTally.Place(section: job.position, position: number), violation: violation)
     }
     let reached = result.tally.reached.map { $0.name(in: deployment.graph) }
     return Result(slice: slice, graph: deployment.graph, reached: Set(reached))
@@ -151,8 +155,8 @@ struct SectionSearch: Sendable {
   private func add(_ slice: SearchSlice, of section: Graph, to whole: inout SearchSlice) {
     whole.isComplete = whole.isComplete && slice.isComplete
     whole.isEndless = whole.isEndless || slice.isEndless
-    whole.leavesOutRounds = whole.leavesOutRounds || slice.leavesOutRounds
-    whole.represented += slice.represented
+    whole.omissions.merge(slice.omissions)
+    whole.actions += slice.actions
     whole.runs += slice.runs
     whole.states.values += slice.states.values
     whole.found += slice.found
@@ -166,6 +170,12 @@ extension CheckOptions {
 }
 
 extension LoadedGraph {
+  /// True for a design that was read from infrastructure files.
+  package var isImported: Bool { decoded.platform != nil }
+
+  /// True for a template without expectations, whose runs only demonstrate the findings of rules.
+  package var searchesForEvidence: Bool { decoded.platform?.hasGoals == false }
+
   /// The bound on the search of a template without expectations, whose runs only demonstrate findings and cannot change
   /// the verdict. A state machine in a file of its own is all that the user asked about, so it has no bound.
   func evidenceSteps(_ options: CheckOptions) -> Int {

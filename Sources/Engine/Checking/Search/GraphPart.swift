@@ -1,5 +1,6 @@
 import LabEngine
 public import Results
+import Searching
 
 /// What one of several programs found about one design. `Lab.join` makes the report of all parts, and of a part that is
 /// the whole: there is one way from what was found to what is told.
@@ -28,10 +29,11 @@ public struct GraphPart: Equatable, Codable, Sendable {
 /// What a program tried of the search of one design.
 struct SearchSlice: Equatable, Codable, Sendable {
   var parts: [CheckPart]
+  /// As `SearchTally.isComplete`.
   var isComplete: Bool
-  var leavesOutRounds: Bool
-  var represented: Int
-  var runs: Int
+  var omissions = Omissions()
+  var runs = 0
+  var actions = 0
   var states: StateHashes
   var observed: [ObservedAnomaly]
   var coverage: SearchCoverage

@@ -5,6 +5,7 @@ public import Primitives
 import ProgressGraph
 import Properties
 public import Results
+public import Searching
 
 /// How far a check goes.
 public struct CheckOptions: Equatable, Sendable {
@@ -26,7 +27,7 @@ public struct CheckOptions: Equatable, Sendable {
   package var onlySites: Set<NamedFault.Site>?
   /// The names of scenarios that are not run.
   package var omittedScenarios: Set<String> = []
-  /// False where nobody reads the runs that fail.
+  /// False where nobody reads the runs that fail, or a `FailureTracer` traces some of them later.
   package var isTraced = true
 
   public init(
@@ -43,11 +44,23 @@ public struct CheckOptions: Equatable, Sendable {
   }
 
   fileprivate var isSearch: Bool { faults > 0 || seeds > 0 || isExhaustive }
+
+  var search: SearchOptions {
+    var search = SearchOptions(seed: run.seed, faults: faults)
+    search.seeds = seeds
+    search.isExhaustive = isExhaustive
+    search.stateLimit = stateLimit
+    search.mostActions = mostActions
+    search.onlySites = onlySites
+    return search
+  }
 }
 
 /// A struct and not a closure, so that a trailing closure of `Lab.check` is always its `progress`.
 public struct FindingsObserver: Sendable {
   let receive: @Sendable ([ViolationReport]) -> Void
+  /// Receives the report so far: after the design rules, and after the saved runs and scenarios.
+  package var beforeSearch: @Sendable (GraphReport) -> Void = { _ in }
 
   public init(_ receive: @escaping @Sendable ([ViolationReport]) -> Void) { self.receive = receive }
 }
@@ -87,23 +100,26 @@ extension Lab {
       report.weakened = deployment.weakenedLogs
       if let rules = options.rules { applyRules(to: loaded, rules, &report) }
       judgeBudgets(of: loaded, options.rules ?? RuleOptions(), into: &report)
+      onFindings?.beforeSearch(report)
       part.isWhole =
         execute(regressions, on: loaded, into: &report, progress)
         && runScenarios(of: loaded, deployment, options, into: &report, &reached, &tested, progress)
       (part.rest, part.testedByScenarios) = (report, tested.sorted())
+      onFindings?.beforeSearch(report)
     }
     var searched: Set<Sometimes> = []
     if part.isWhole, let search = SectionSearch(loaded, deployment, options) {
-      (part.search, searched) = search.run(share, findings: part.rest?.findings, crew: crew, progress)
+      (part.search, searched) = search.run(
+        share, findings: part.rest?.findings, crew: crew, onFindings: onFindings, progress)
     } else if part.isWhole, options.isSearch {
-      var search = WholeSearch(deployment: deployment, options: options, crew: crew, share: share)
-      search.mostSteps = loaded.evidenceSteps(options)
-      let untraced = SearchSummary(deployment: deployment, loaded: loaded, options: options, isTraced: false)
-      if let onFindings { search.onFindings = { onFindings.receive($0.map(untraced.violation)) } }
+      var bounded = options.search
+      bounded.share = share
+      bounded.mostSteps = loaded.evidenceSteps(options)
+      var search = WholeSearch(deployment, bounded, crew: crew)
+      let summary = SearchSummary(deployment: deployment, loaded: loaded, options: options)
+      if let onFindings { search.onFindings = { onFindings.receive($0.map(summary.violation)) } }
       let result = search.run(progress)
-      let summary = SearchSummary(deployment: deployment, loaded: loaded, options: options, isTraced: options.isTraced)
       part.search = summary.slice(of: result)
-      part.search?.isEndless = result.isEndless
       searched = result.tally.reached
     }
     if let coverage = part.search?.coverage {
@@ -118,9 +134,12 @@ extension Lab {
 
   /// The report of a check from the parts of everybody who did some of it, in their order.
   ///
-  /// - Parameter isAll: false for the parts of some only: what no run of them came to, another one's may have.
+  /// - Parameters:
+  ///   - isAll: false for the parts of some only: what no run of them came to, another one's may have.
+  ///   - pace: asked while failing runs are traced. To stop that changes no verdict.
   public static func join(
-    _ parts: [GraphPart], of loaded: LoadedGraph, _ options: CheckOptions, isAll: Bool = true
+    _ parts: [GraphPart], of loaded: LoadedGraph, _ options: CheckOptions, isAll: Bool = true,
+    pace: () -> Pace = { .goOn }
   ) -> GraphReport {
     var report = parts.compactMap(\.rest).first ?? report(on: loaded)
     guard let graph = loaded.graph else { return report }
@@ -131,10 +150,6 @@ extension Lab {
       report.checks += parts.first { $0.rest != nil }?.search?.parts ?? slices[0].parts
       SearchSummary(deployment: deployment, loaded: loaded, options: options)
         .write(slices, isWhole: isWhole, into: &report)
-      if report.search?.isComplete == true, slices.contains(where: \.isEndless) {
-        report.search?.isComplete = false
-        report.search?.isEndless = true
-      }
       attachEvidence(to: &report, about: deployment.graph)
     } else if !isWhole {
       report.search = SearchReport(faults: options.faults, runs: 0, states: 0, isComplete: false)
@@ -147,6 +162,10 @@ extension Lab {
     }
     if isAll { judgeExpectations(parts, deployment, of: loaded, into: &report) }
     let replay = SectionSearch(loaded, deployment, options).map { SectionReplay($0, slices) }
+    if options.isTraced, var tracer = FailureTracer(loaded, options.run) {
+      // The violations of sections are traced when they are confirmed on the whole design.
+      tracer.trace(violations: replay == nil ? nil : [], in: &report, pace: pace)
+    }
     PlatformReview(loaded)?.weighRuns(of: &report, confirmingWith: replay)
     return report
   }
@@ -163,19 +182,13 @@ extension Lab {
       let status = Progress(part: .scenarios, runs: position, total: graph.scenarios.count, states: 0)
       guard progress(status) == .goOn else { return false }
       guard let plan = plan(graph, scenario: scenario.name, faults: []) else { continue }
-      var run = execute(deployment, plan, options.run, recording: false) { progress(status) }
+      let run = execute(deployment, plan, options.run, recording: false) { progress(status) }
       guard !run.isStopped else { return false }
-      var scenarioReport = run.report(in: loaded)
+      let scenarioReport = run.report(in: loaded)
       reached.formUnion(run.judgement?.reached ?? [])
       tested.formUnion((run.judgement.map(run.execution.tested) ?? []).map { $0.name(in: graph) })
       report.diagnostics += warnings(onUnstruckFaultsOf: scenarioReport)
       report.diagnostics += warnings(onUnjudged: scenarioReport, in: loaded)
-      if options.isTraced, !scenarioReport.passed, plan.isReadable, scenarioReport.overloadSpan == nil {
-        // The trace is only worth its memory where there is something to explain.
-        run = execute(deployment, plan, options.run, recording: true) { progress(status) }
-        var places = TracePlaces(loaded)
-        if !run.isStopped { scenarioReport.trace = places.located(run.trace) }
-      }
       report.scenarios.append(scenarioReport)
       // What a scenario with a declared outcome breaks is weighed against the search (`judgeExpectations`).
       guard plan.outcome == nil else { continue }

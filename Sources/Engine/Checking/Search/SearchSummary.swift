@@ -5,36 +5,34 @@ import Primitives
 import ProgressGraph
 import Properties
 import Results
+import Searching
 
 /// What a search found, as a report prints it: first each part of it for itself, then all parts together.
 struct SearchSummary {
   let deployment: Deployment
   let loaded: LoadedGraph
   let options: CheckOptions
-  /// False where the runs are repeated before anybody reads them.
-  var isTraced = true
 
   private var graph: Graph { deployment.graph }
 
   /// What one search found, in words: nothing of it needs the search any more.
   func slice(of result: WholeSearch.Result) -> SearchSlice {
     SearchSlice(
-      parts: result.parts, isComplete: result.tally.isComplete && !result.leavesOutRounds,
-      leavesOutRounds: result.leavesOutRounds, represented: result.reduction?.faults ?? 0, runs: result.tally.runs,
-      states: StateHashes(values: result.tally.stateList),
+      parts: result.parts, isComplete: result.tally.isComplete, omissions: result.tally.omissions,
+      runs: result.tally.runs, actions: result.tally.steps, states: StateHashes(values: result.tally.stateList),
       observed: AnomalyCode.allCases.sorted().compactMap { code in
         result.tally.observed[code].map { ObservedAnomaly(code: code, count: $0) }
       },
       coverage: result.tally.coverage, interleavings: result.interleavings, races: result.races,
-      found: found(result.tally.findings, joinedBy: result.reduction?.symmetry) + evidence(result.tally.byReader))
+      found: found(result.tally.findings, joinedBy: result.symmetry) + evidence(result.tally.byReader),
+      isEndless: result.isEndless)
   }
 
-  /// Runs that are told only if a finding about their consumer needs them, and traced only then.
+  /// Runs that are told only if a finding about their consumer needs them.
   private func evidence(_ findings: [SearchTally.Finding]) -> [FoundViolation] {
-    let untraced = SearchSummary(deployment: deployment, loaded: loaded, options: options, isTraced: false)
-    return findings.compactMap { finding in
+    findings.compactMap { finding in
       guard let reader = finding.reader, finding.path == nil else { return nil }
-      var report = untraced.violation(finding)
+      var report = violation(finding)
       (report.isDeclared, report.isEvidence, report.expectations) = (true, true, [])
       let place = finding.standing.place
       return FoundViolation(
@@ -73,8 +71,12 @@ struct SearchSummary {
       faults: options.faults, runs: slices.reduce(0) { $0 + $1.runs },
       states: slices.count == 1 ? slices[0].states.values.count : Set(slices.flatMap(\.states.values)).count,
       isComplete: isWhole && slices.allSatisfy(\.isComplete))
-    summary.leavesOutRounds = slices.contains(where: \.leavesOutRounds)
-    summary.represented = slices.map(\.represented).max() ?? 0
+    for slice in slices {
+      summary.omissions.merge(slice.omissions)
+      summary.actions += slice.actions
+    }
+    summary.isEndless = summary.isComplete && !summary.leavesOutRounds && slices.contains(where: \.isEndless)
+    summary.isComplete = summary.isComplete && summary.omissions.areCovered
     summary.seeds = options.seeds
     summary.maxOutage = graph.maxOutage?.written
     summary.interleavings = slices.compactMap(\.interleavings).first
@@ -85,7 +87,6 @@ struct SearchSummary {
       var violation = found.violation
       let undeclared = violation.expectations.filter { !names.contains($0) }
       violation.expectations = names.filter { violation.expectations.contains($0) } + undeclared
-      if violation.brokenHere?.count == violation.expectations.count { violation.brokenHere = nil }
       for expectation in violation.expectations {
         let index = report.position(ofExpectation: expectation)
         report.expectations[index].holds = false
@@ -111,20 +112,13 @@ struct SearchSummary {
   private func addEvidence(_ runs: [ViolationReport], for findings: [Diagnostic], to summary: inout SearchReport) {
     guard !runs.isEmpty else { return }
     let evidence = FindingEvidence(graph)
-    // A design that is searched in sections repeats its evidence later, within a budget.
-    let isRepeatedLater = SectionSearch(loaded, deployment, options) != nil
     for finding in findings where evidence.shortest(for: finding, among: summary.violations) == nil {
-      guard var run = evidence.shortest(for: finding, among: runs).map({ runs[$0] }) else { continue }
-      if !isRepeatedLater, let plan = Lab.plan(of: run, in: loaded) {
-        let options = RunOptions(seed: run.seed ?? options.run.seed, logs: options.run.logs)
-        run.trace = located(Lab.execute(deployment, plan, options, recording: true).trace)
-      }
-      summary.violations.append(run)
+      if let run = evidence.shortest(for: finding, among: runs) { summary.violations.append(runs[run]) }
     }
   }
 
   /// Each thing once, in the order of the faults that show them.
-  private static func best(of found: [FoundViolation]) -> [FoundViolation] {
+  static func best(of found: [FoundViolation]) -> [FoundViolation] {
     var best: [FoundViolation] = []
     var positions: [String: Int] = [:]
     for violation in found {
@@ -149,44 +143,14 @@ struct SearchSummary {
       steps: finding.steps,
       isDeclared: graph.declares(code, of: subject))
     report.expectations = finding.expectations.map { $0.name(in: graph) }
-    describe(finding, in: &report)
+    report.describe(finding, in: graph)
     report.isCleanFailure = finding.anomaly == nil
     report.span = span(of: finding)
     report.same = finding.same?.map { graph[$0] }
-    let load = graph.usualLoad(sharing: finding.same)
-    if let path = finding.path {
-      report.path = path
-      report.trace = located(Lab.trace(of: path, in: deployment, load: load))
-      return report
-    }
-    if finding.seed != options.run.seed { report.seed = finding.seed }
+    report.path = finding.path
+    if finding.path == nil, finding.seed != options.run.seed { report.seed = finding.seed }
     report.choices = finding.choices
-    guard isTraced else { return report }
-    let plan = RunPlan(name: "search", load: load, faults: finding.faults, choices: finding.choices, outcome: nil)
-    let run = RunOptions(seed: finding.seed, logs: options.run.logs)
-    let repeated = Lab.execute(deployment, plan, run, recording: true)
-    report.trace = located(repeated.trace)
-    // The finding may be that of a run before it was shrunk, and has the expectations of all runs that show it.
-    let shown = repeated.judgement.flatMap { judgement in
-      SearchTally.findings(in: SearchTally.Run(judgement: judgement, steps: finding.steps, seed: finding.seed))
-        .first { $0.thing == finding.thing }
-    }
-    guard let shown else { return report }
-    describe(shown, in: &report)
-    report.brokenHere = shown.expectations.map { $0.name(in: graph) }
     return report
-  }
-
-  private func describe(_ finding: SearchTally.Finding, in report: inout ViolationReport) {
-    let root = KeyValue(field: nil, root: finding.anomaly?.root ?? finding.failure?.root ?? 0).packed
-    report.key = graph.label(ofKey: finding.anomaly?.key ?? root)
-    report.count = finding.anomaly?.count ?? 1
-    report.account = finding.anomaly?.account(in: graph) ?? finding.failure.map { AnomalyAccount($0.reason) }
-  }
-
-  private func located(_ trace: [TraceEvent]) -> [TraceEvent] {
-    var places = TracePlaces(loaded)
-    return places.located(trace)
   }
 
   /// The step that names the effect, or the handler.
@@ -225,6 +189,15 @@ struct SearchSummary {
     let sources = loaded.decoded.sources
     let table = deployment.tableJobs.firstIndex(of: node).map { ChannelID($0) }
     return SourceSpan(table.map { sources.span(of: $0) } ?? sources.span(of: node), in: loaded.decoded.source)
+  }
+}
+
+extension ViolationReport {
+  mutating func describe(_ finding: SearchTally.Finding, in graph: Graph) {
+    let root = KeyValue(field: nil, root: finding.anomaly?.root ?? finding.failure?.root ?? 0).packed
+    key = graph.label(ofKey: finding.anomaly?.key ?? root)
+    count = finding.anomaly?.count ?? 1
+    account = finding.anomaly?.account(in: graph) ?? finding.failure.map { AnomalyAccount($0.reason) }
   }
 }
 

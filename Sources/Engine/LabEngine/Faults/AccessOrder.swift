@@ -4,7 +4,6 @@ import LabWorld
 package import MachineContract
 package import Primitives
 package import ProgressGraph
-package import Results
 import Simulation
 
 /// The order in which one run accessed database rows and delivered work to nodes and brokers, for finding races.
@@ -65,14 +64,10 @@ package struct AccessOrder: Sendable {
   private var readRows: [UInt32: [Resource]] = [:]
   private var holds = 0
 
-  /// Executes a run from start to end, and records the order of its row accesses and message arrivals.
-  package init(of run: inout Execution, pace: () -> Pace) {
-    deployment = run.deployment
-    while let action = run.advance(pace: pace) {
-      read(action, run.simulator)
-      holds = run.simulator.begunHolds
-    }
-  }
+  init(_ deployment: Deployment) { self.deployment = deployment }
+
+  /// How often work has passed a point before or after a step.
+  func passes(of point: FaultPoint) -> Int { points[point] ?? 0 }
 
   // MARK: Conflicts
 
@@ -120,7 +115,9 @@ package struct AccessOrder: Sendable {
 
   // MARK: Reading
 
-  private mutating func read(_ action: Action<LabMachine>, _ simulator: borrowing Simulator<LabMachine>) {
+  /// Records the row accesses and arrivals of the simulator's last action.
+  mutating func read(_ action: Action<LabMachine>, _ simulator: borrowing Simulator<LabMachine>) {
+    defer { holds = simulator.begunHolds }
     if case .invoke(let machine, let operation) = action, let root = operation.root,
       simulator.cluster[machine].isRunning
     {

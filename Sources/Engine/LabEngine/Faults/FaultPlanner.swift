@@ -81,13 +81,15 @@ package struct FaultPlanner {
     let end: Sign = until.map { graph[$0].row == nil ? .point(.after(.step($0))) : .access($0) } ?? .arrival
     let hold = PlannedHold(
       at: machines(of: target), from: fault.point == .at(.start) ? .arrival : .point(fault.point), nth: fault.nth,
-      until: end, times: times
-    ) { action, cluster in
-      if case .invoke(_, let operation) = action { return operation.root != nil }
-      guard case .deliver(let id) = action else { return false }
-      return cluster[id]?.message.work != nil
-    }
+      until: end, times: times, bringsWork: Self.bringsWork)
     return PlannedFault(.hold(hold))
+  }
+
+  /// Whether an action is an arrival that a hold can delay.
+  static func bringsWork(_ action: Action<LabMachine>, in cluster: Cluster<LabMachine>) -> Bool {
+    if case .invoke(_, let operation) = action { return operation.root != nil }
+    guard case .deliver(let id) = action else { return false }
+    return cluster[id]?.message.work != nil
   }
 
   private func trigger(of fault: Fault, countedAt machine: MachineID?) -> PlannedFault<LabMachine>.Trigger {

@@ -60,21 +60,25 @@ package struct Execution: Sendable {
   private var disturbedAt = 0
   /// True once the users of a closed load have started more triggers than any load may have: the run is cut.
   private var isExhausted = false
-  /// Nil except during `finishSkippingLoops`.
+  /// Nil unless `skipLoops` was called.
   private var loop: Boxed<RedeliveryLoop>?
   /// The run before a skip that omitted timers beyond the horizon, in case the horizon moves past the first of them.
   private var fallback: Boxed<(run: Execution, firstOmitted: SimInstant)>?
   /// The rounds of an endless redelivery that were counted but not executed.
   package private(set) var skippedRounds = 0
 
-  package init(_ deployment: Deployment, load: Load, faults: [Fault], choices: ForcedChoices = .none, seed: UInt64) {
+  /// - Parameter blankJudge: a judge of this deployment and load that has seen nothing, to save building another.
+  package init(
+    _ deployment: Deployment, load: Load, faults: [Fault], choices: ForcedChoices = .none, seed: UInt64,
+    blankJudge: WorkJudge? = nil
+  ) {
     let deployment = deployment.sharing(load.same, isMeasured: load.isMeasured)
     self.deployment = deployment
     self.faults = faults
     self.load = load
     sweepHandlers = deployment.hasRows && !load.isMeasured ? deployment.graph.sweeps : []
     patience = Self.patience(with: load, in: deployment.graph)
-    judge = WorkJudge(graph: deployment.graph, same: load.same)
+    judge = blankJudge ?? WorkJudge(graph: deployment.graph, same: load.same)
     horizon = Horizon(deployment, load: load)
     lastTrigger = horizon.start
     let planner = FaultPlanner(deployment: deployment)
@@ -240,14 +244,23 @@ package struct Execution: Sendable {
   /// The run ends at the same step and instant, with the same anomalies. Its `stateHash` and the counts of repeated
   /// effects differ, so this is for runs that no report describes.
   package mutating func finishSkippingLoops(pace: () -> Pace = { .goOn }) {
-    // A meter and cohorts count every observation.
-    if boxedMeter == nil, boxedCohorts == nil { loop = Boxed(wrappedValue: RedeliveryLoop(deployment)) }
+    skipLoops()
     finish(pace: pace)
     loop = nil
-    guard let (run, firstOmitted) = fallback.take()?.wrappedValue, limit >= firstOmitted, !isStopped else { return }
+    defer { fallback = nil }
+    guard hasSkippedTooMuch, !isStopped, let run = fallback?.wrappedValue.run else { return }
     self = run
     finish(pace: pace)
   }
+
+  /// Skips identical rounds from here on. Whoever calls this has to check `hasSkippedTooMuch` at the end.
+  mutating func skipLoops() {
+    // A meter and cohorts count every observation.
+    if boxedMeter == nil, boxedCohorts == nil { loop = Boxed(wrappedValue: RedeliveryLoop(deployment)) }
+  }
+
+  /// True if the horizon has moved past a timer that a skipped round would have set.
+  var hasSkippedTooMuch: Bool { fallback.map { limit >= $0.wrappedValue.firstOmitted } ?? false }
 
   private mutating func endRound() {
     let (limit, steadyEnd) = (limit, horizon.takeSteadyEnd())

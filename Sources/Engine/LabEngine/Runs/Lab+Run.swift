@@ -90,17 +90,23 @@ extension Lab {
     return report
   }
 
+  /// - Parameter fewRounds: records only the first and last rounds of a redelivery that never ends. The anomalies stay
+  ///   the same, but deliveries and repeated effects are not all counted.
   package static func execute(
-    _ deployment: Deployment, _ plan: RunPlan, _ options: RunOptions, recording: Bool,
+    _ deployment: Deployment, _ plan: RunPlan, _ options: RunOptions, recording: Bool, fewRounds: Bool = false,
     pace: () -> Pace = { .goOn }
   ) -> FinishedRun {
     var execution = Execution(
       deployment, load: plan.load, faults: plan.faults, choices: plan.choices, seed: options.seed)
     var trace = TraceRecorder(execution.deployment)
     if !recording { execution.finishForgetting(pace: pace) }
+    if recording, fewRounds { execution.skipLoops() }
     while recording, let action = execution.advance(pace: pace) {
       let simulator = execution.simulator
       trace.record(action, simulator.events, simulator.interferences, step: simulator.steps, at: simulator.now)
+    }
+    if execution.hasSkippedTooMuch || execution.skippedRounds > 0 && execution.rest == .settled {
+      return execute(deployment, plan, options, recording: true, pace: pace)
     }
     return FinishedRun(
       plan: plan, deployment: deployment, execution: execution,

@@ -4,6 +4,7 @@ package import LabEngine
 package import Primitives
 import ProgressGraph
 package import Results
+import Searching
 import Simulation
 
 /// The inputs of a run, by name, so that it can be repeated on an edited design.

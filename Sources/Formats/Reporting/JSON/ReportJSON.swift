@@ -179,15 +179,22 @@ public enum ReportJSON {
   private static func write(_ search: SearchReport, to writer: inout JSONWriter) {
     writer.field("faults", search.faults)
     writer.field("runs", search.runs)
+    writer.field("actions", search.actions)
     writer.field("states", search.states)
     writer.field("complete", search.isComplete)
     if let gap = search.gap { writer.field("gap", gap) }
     if let sections = search.sections {
       writer.field("sections", sections)
-      writer.field("skippedSections", search.skippedSections)
+      // No section is too large to be searched, but released reports have the field.
+      writer.field("skippedSections", 0)
     }
     if let length = search.maxOutage { writer.field("maxOutage", length) }
     if search.represented > 0 { writer.field("represented", search.represented) }
+    writer.list("omitted", search.omissions.entries) { writer, omitted in
+      writer.field("reason", omitted.reason.rawValue)
+      writer.field("count", omitted.count)
+      writer.field("soundness", omitted.reason.soundness.rawValue)
+    }
     writer.list("violations", search.violations) { writer, violation in
       writer.field("code", violation.code.rawValue)
       writer.field("subject", violation.subject)

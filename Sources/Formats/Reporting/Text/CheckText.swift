@@ -136,9 +136,11 @@ struct CheckText {
     if let length = search.maxOutage {
       row("outages", "none longer than \(length) was tried (`max_outage`)", to: &text)
     }
-    if search.represented > 0 {
-      let others = "\(counted(search.represented, "more fault")) at equivalent points"
-      row("symmetry", "these runs also cover \(others); --every-fault runs all", to: &text)
+    for (position, omitted) in search.omissions.entries.enumerated() {
+      let soundness = omitted.reason.soundness
+      row(
+        position == 0 ? "left out" : "", "\(soundness.rawValue): \(omitted.words)",
+        soundness == .incomplete ? .warning : .muted, to: &text)
     }
     if search.seeds > 0 { row("random", "\(counted(search.seeds, "schedule")) of random faults among them", to: &text) }
     if let interleavings = search.interleavings { write(interleavings, to: &text) }

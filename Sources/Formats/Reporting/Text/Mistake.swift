@@ -52,6 +52,12 @@ extension GraphReport {
     return (0...4).flatMap { wanted in kinds.filter { rank($0) == wanted } }
   }
 
+  /// The failures whose story the short report of a graph file tells.
+  public var failuresToTrace: (violations: [Int], scenarios: [Int]) {
+    let leads = mistakesByKind.compactMap(\.lead)
+    return (leads.compactMap(\.violation).withoutRepeats, leads.compactMap(\.scenario))
+  }
+
   /// The failures whose advice the short report prints. Each piece of advice costs further runs.
   public var failuresToAdvise: (violations: [Int], scenarios: [Int]) {
     let leads = imported == nil ? mistakesByKind.compactMap(\.lead) : FoldedFindings([self]).leads

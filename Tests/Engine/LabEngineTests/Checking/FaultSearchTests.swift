@@ -13,6 +13,7 @@ import Testing
 
 @testable import Checking
 @testable import LabEngine
+@testable import Searching
 
 /// Compares the search with a slow reference that leaves no run out, and its faults with what the definition of the
 /// single-fault search lists for each step, link and node.
@@ -35,14 +36,14 @@ import Testing
 
   private static func faults(of graph: Graph, logs: Deployment.LogChoice) -> (Deployment, [Fault]) {
     let deployment = Deployment(graph, logs: logs)
-    var search = FaultSearch(deployment, seed: 1, depth: 0)
-    search.run(limit: nil) { _ in .goOn }
-    return (deployment, search.calmSites.map(\.offer.fault))
+    var search = FaultSearch(deployment, SearchOptions(seed: 1, faults: 0))
+    search.run()
+    return (deployment, search.selector.candidates.map(\.offer.fault))
   }
 
   private static func search(_ graph: Graph, logs: Deployment.LogChoice) -> FaultSearch {
-    var search = FaultSearch(Deployment(graph, logs: logs), seed: 1)
-    search.run(limit: nil) { _ in .goOn }
+    var search = FaultSearch(Deployment(graph, logs: logs), SearchOptions(seed: 1))
+    search.run()
     return search
   }
 
@@ -59,8 +60,8 @@ import Testing
       let seen = search.findings.map { ($0.anomaly?.code, $0.faults.map(\.text)) }
       #expect(found(code, subject), "\(code) of \(subject): \(seen)")
     }
-    #expect(search.observed[.dup] != nil)
-    #expect(search.observed[.orphan] != nil && search.observed[.stuck] != nil)
+    #expect(search.tally.observed[.dup] != nil)
+    #expect(search.tally.observed[.orphan] != nil && search.tally.observed[.stuck] != nil)
     #expect(search.findings.allSatisfy { $0.faults.count == 1 }, "the calm run is clean")
   }
 
@@ -76,11 +77,11 @@ import Testing
   /// Every fault is run to its end; the shortest run for each thing found is kept.
   private static func reference(_ graph: Graph) -> (things: [Thing: Int], observed: Set<AnomalyCode>) {
     let deployment = Deployment(graph, logs: .ideal)
-    var search = FaultSearch(deployment, seed: 1, depth: 0)
-    search.run(limit: nil) { _ in .goOn }
+    var search = FaultSearch(deployment, SearchOptions(seed: 1, faults: 0))
+    search.run()
     var things: [Thing: Int] = [:]
     var observed: Set<AnomalyCode> = []
-    for offer in search.calmSites.map(\.offer) {
+    for offer in search.selector.candidates.map(\.offer) {
       var run = Execution(deployment, load: deployment.graph.usualLoad, faults: [offer.fault], seed: 1)
       run.finish()
       let judgement = run.judgement
@@ -127,7 +128,7 @@ import Testing
         + finding.standing.implausibility * Self.implausibilityPenalty
     }
     #expect(found == reference.things)
-    #expect(Set(search.observed.keys) == reference.observed)
+    #expect(Set(search.tally.observed.keys) == reference.observed)
   }
 
   // MARK: What it tries
@@ -227,12 +228,14 @@ import Testing
 
   @Test func `a search that is stopped says that it is incomplete`() throws {
     let graph = try graph(Self.mixed).graph
-    var search = FaultSearch(Deployment(graph, logs: .ideal), seed: 1)
-    search.run(limit: nil) { $0.runs >= 3 ? .stop : .goOn }
+    var search = FaultSearch(Deployment(graph, logs: .ideal), SearchOptions(seed: 1))
+    search.run { $0.runs >= 3 ? .stop : .goOn }
     #expect(!search.isComplete && search.runs > 1 && search.runs <= 4, "\(search.runs)")
-    var bounded = FaultSearch(Deployment(graph, logs: .ideal), seed: 1)
-    bounded.run(limit: 5) { _ in .goOn }
-    #expect(!bounded.isComplete && bounded.stateCount >= 5 && bounded.stateCount <= 7)
+    var options = SearchOptions(seed: 1)
+    options.stateLimit = 5
+    var bounded = FaultSearch(Deployment(graph, logs: .ideal), options)
+    bounded.run()
+    #expect(!bounded.isComplete && bounded.tally.states.count >= 5 && bounded.tally.states.count <= 7)
   }
 
   @Test func `a check that is stopped reports an incomplete search`() throws {
@@ -256,17 +259,17 @@ import Testing
     let loaded = Lab.load(Array(text.utf8), file: "loop.yaml")
     let graph = try #require(loaded.graph)
     let asked = Mutex(0)
-    var stopped = FaultSearch(Deployment(graph, logs: .ideal), seed: 1)
-    stopped.run(limit: nil) { _ in
+    var stopped = FaultSearch(Deployment(graph, logs: .ideal), SearchOptions(seed: 1))
+    stopped.run { _ in
       asked.withLock { count in
         count += 1
         return count > 3 ? .stop : .goOn
       }
     }
     #expect(!stopped.isComplete && stopped.runs == 0 && asked.withLock { $0 } == 4)
-    var search = FaultSearch(Deployment(graph, logs: .ideal), seed: 1)
-    search.run(limit: nil) { _ in .goOn }
-    #expect(search.isComplete && search.runs == 1 && !search.hasSettled)
+    var search = FaultSearch(Deployment(graph, logs: .ideal), SearchOptions(seed: 1))
+    search.run()
+    #expect(!search.isComplete && search.runs == 1 && search.tally.omissions[.endlessPath] == 1)
     #expect(search.findings.contains { $0.anomaly?.code == .stuck && $0.expectations.contains(.settles) })
   }
 }

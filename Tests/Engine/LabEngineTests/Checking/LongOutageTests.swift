@@ -6,6 +6,7 @@ import Results
 import Testing
 
 @testable import Checking
+@testable import Searching
 
 /// What an outage excuses, and what the search finds only with a long one.
 ///

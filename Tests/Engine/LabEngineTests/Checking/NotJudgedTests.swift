@@ -4,6 +4,7 @@ import LabEngine
 import ProgressGraph
 import Reporting
 import Results
+import Searching
 import Stepping
 import Testing
 

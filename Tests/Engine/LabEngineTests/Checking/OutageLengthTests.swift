@@ -1,7 +1,7 @@
 import Primitives
 import Testing
 
-@testable import Checking
+@testable import Searching
 
 /// Which lengths of a long outage a section tries, given the outcome of each as one letter.
 struct OutageLengthTests {

@@ -10,6 +10,7 @@ import Testing
 
 @testable import Checking
 @testable import LabEngine
+@testable import Searching
 
 /// Runs with faults that go on from snapshots are compared with runs from the start. `PruningTests` compares the search
 /// over pairs with one that leaves nothing out.
@@ -101,8 +102,8 @@ import Testing
   private static func search(
     _ graph: Graph, depth: Int = 2, crew: any Crew = OneByOne()
   ) -> FaultSearch {
-    var search = FaultSearch(Deployment(graph, logs: .ideal), seed: 1, depth: depth, crew: crew)
-    search.run(limit: nil) { _ in .goOn }
+    var search = FaultSearch(Deployment(graph, logs: .ideal), SearchOptions(seed: 1, faults: depth), crew: crew)
+    search.run()
     return search
   }
 
@@ -143,8 +144,8 @@ import Testing
 
   @Test func `pairs stop when told to`() throws {
     let graph = try #require(try Files.load("checkout/sync-chain.yaml").graph)
-    var search = FaultSearch(Deployment(graph, logs: .ideal), seed: 1, depth: 2)
-    search.run(limit: nil) { $0.tried > 100 ? .stop : .goOn }
+    var search = FaultSearch(Deployment(graph, logs: .ideal), SearchOptions(seed: 1, faults: 2))
+    search.run { $0.tried > 100 ? .stop : .goOn }
     #expect(!search.isComplete && search.runs > 1)
   }
 }

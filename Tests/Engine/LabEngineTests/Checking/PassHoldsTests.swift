@@ -8,8 +8,8 @@ import Results
 import Simulation
 import Testing
 
-@testable import Checking
 @testable import LabEngine
+@testable import Searching
 
 /// No design that passes the search fails under a single fault that the search did not try.
 ///
@@ -35,16 +35,58 @@ import Testing
     #expect(passed > 0 && injected > 0, "a batch in which nothing passes shows nothing")
   }
 
-  /// Nil for a design that does not pass.
-  private static func injectedFaults(seed: UInt64) throws -> Int? {
+  /// The heuristics that only large designs get.
+  enum Selector: CaseIterable {
+    case representatives, section
+  }
+
+  /// Method: the heuristic is forced on. The search of every fault is the reference, and the test above checks that.
+  @Test(arguments: Selector.allCases)
+  func `a design that passes with a heuristic passes without it`(selector: Selector) throws {
+    var omissions = Omissions()
+    for seed in 0..<UInt64(Self.designs) {
+      let (deployment, text) = try Self.design(seed: seed)
+      var reduced = FaultSearch(deployment, Self.options(selector, for: deployment.graph))
+      reduced.run()
+      let omitted = reduced.tally.omissions
+      omissions.merge(omitted)
+      guard reduced.isComplete, reduced.findings.isEmpty,
+        omitted[.symmetry] + omitted[.knownOutcome] + omitted[.outageLength] + omitted[.otherSection] > 0
+      else { continue }
+      var whole = FaultSearch(deployment, SearchOptions(seed: 1))
+      whole.run()
+      #expect(whole.findings.flatMap(\.faults).map(\.text) == [], "seed \(seed)\n\(text)")
+    }
+    #expect(omissions[selector == .section ? .knownOutcome : .symmetry] > 0, "the heuristic never applied")
+  }
+
+  private static func options(_ selector: Selector, for graph: Graph) -> SearchOptions {
+    var options = SearchOptions(seed: 1)
+    switch selector {
+    case .representatives: options.mostActions = 0
+    case .section:
+      options.scope = FaultScope(
+        targets: Set(graph.nodes.map(\.name) + graph.channels.map(\.name)), load: graph.usualLoad,
+        mostRepeated: graph.expectations.ordered.isEmpty ? 0 : .max, isEvidenceOnly: false)
+    }
+    return options
+  }
+
+  private static func design(seed: UInt64) throws -> (Deployment, text: String) {
     let text = seed % 10 == 9 ? RandomSystem.text(seed: seed) : RandomWorkflow.text(seed: seed)
     let loaded = Lab.load(Array(text.utf8), file: "design.yaml")
     let graph = try #require(loaded.graph, "\(loaded.diagnostics.map(\.message))\n\(text)")
-    let deployment = Deployment(graph, logs: seed % 3 == 0 ? .replicated : .ideal)
-    var search = FaultSearch(deployment, seed: 1)
-    search.run(limit: nil) { _ in .goOn }
+    return (Deployment(graph, logs: seed % 3 == 0 ? .replicated : .ideal), text)
+  }
+
+  /// Nil for a design that does not pass.
+  private static func injectedFaults(seed: UInt64) throws -> Int? {
+    let (deployment, text) = try design(seed: seed)
+    let graph = deployment.graph
+    var search = FaultSearch(deployment, SearchOptions(seed: 1))
+    search.run()
     guard search.isComplete, search.findings.isEmpty else { return nil }
-    var faults = ArbitraryFaults(deployment, calmLength: search.calmLength, seed: seed)
+    var faults = ArbitraryFaults(deployment, calmLength: search.longestPath ?? .zero, seed: seed)
     var injected = 0
     for _ in 0..<faultsPerDesign {
       let fault = faults.next()

@@ -10,6 +10,7 @@ import Testing
 
 @testable import Checking
 @testable import LabEngine
+@testable import Searching
 
 /// What the simulator does under any seed is a path of the graph of interleavings.
 ///

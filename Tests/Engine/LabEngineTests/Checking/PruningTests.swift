@@ -9,6 +9,7 @@ import Testing
 
 @testable import Checking
 @testable import LabEngine
+@testable import Searching
 
 /// The search leaves out what cannot show anything new, and loses no anomaly by that.
 @Suite struct PruningTests {
@@ -73,11 +74,12 @@ import Testing
   }
 
   private static func search(_ graph: Graph, depth: Int, isPruning: Bool) -> (found: Found, runs: Int) {
-    var search = FaultSearch(Deployment(graph, logs: .ideal), seed: 1, depth: depth)
-    search.isPruning = isPruning
-    search.run(limit: nil) { _ in .goOn }
+    var options = SearchOptions(seed: 1, faults: depth)
+    options.isPruning = isPruning
+    var search = FaultSearch(Deployment(graph, logs: .ideal), options)
+    search.run()
     #expect(search.isComplete)
-    return (Found(things: Set(search.findings.map(\.thing)), codes: Set(search.observed.keys)), search.runs)
+    return (Found(things: Set(search.findings.map(\.thing)), codes: Set(search.tally.observed.keys)), search.runs)
   }
 
   /// Method: the search as it is and the search leaving nothing out find the same codes of the same subjects.

@@ -10,6 +10,7 @@ import Testing
 
 @testable import Checking
 @testable import LabEngine
+@testable import Searching
 
 /// The search for races runs a few orders, and has to find what all interleavings show.
 ///
@@ -33,8 +34,8 @@ import Testing
     var (raced, explored) = (SearchTally(graph), SearchTally(graph))
     var isWhole = true
     for same in [nil] + graph.furtherSharings as [[NameID]?] {
-      var search = FaultSearch(deployment, load: graph.usualLoad(sharing: same), seed: 1, depth: faults)
-      search.run(limit: nil) { _ in .goOn }
+      var search = FaultSearch(deployment, load: graph.usualLoad(sharing: same), SearchOptions(seed: 1, faults: faults))
+      search.run()
       #expect(search.isComplete, "\(text)")
       raced.merge(search.tally)
       let all = InterleavingSearch(

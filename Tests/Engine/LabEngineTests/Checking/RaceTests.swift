@@ -9,6 +9,7 @@ import Testing
 
 @testable import Checking
 @testable import LabEngine
+@testable import Searching
 
 /// `check` finds a race without a scenario, whatever the latencies are.
 ///
@@ -137,8 +138,8 @@ import Testing
   @Test func `both triggers are held where either one's write would hide the race`() throws {
     let path = Repository.path("Graphs/payment-or-expiry/each-checks-the-other.yaml")
     let graph = try graph(String(contentsOfFile: path, encoding: .utf8)).graph
-    var search = FaultSearch(Deployment(graph, logs: .ideal), seed: 1, depth: 0)
-    search.run(limit: nil) { _ in .goOn }
+    var search = FaultSearch(Deployment(graph, logs: .ideal), SearchOptions(seed: 1, faults: 0))
+    search.run()
     #expect(search.findings.map(\.anomaly?.code) == [.diverge])
     #expect(search.findings.first?.faults.count == 2)
   }

@@ -10,6 +10,7 @@ import Testing
 
 @testable import Checking
 @testable import LabEngine
+@testable import Searching
 
 /// Skipping the rounds of an endless redelivery changes no result.
 ///
@@ -83,17 +84,21 @@ import Testing
     let text = RandomConsumers.text(seed: seed)
     let deployment = Deployment(try #require(load(text).graph), logs: .ideal)
     let (short, plain) = (search(deployment, skipsLoops: true), search(deployment, skipsLoops: false))
-    #expect((short.runs, short.stateCount, short.isComplete) == (plain.runs, plain.stateCount, plain.isComplete))
-    #expect(short.observed == plain.observed && short.tally.coverage == plain.tally.coverage)
+    #expect(
+      (short.runs, short.tally.states.count, short.isComplete) == (
+        plain.runs, plain.tally.states.count, plain.isComplete
+      ))
+    #expect(short.tally.observed == plain.tally.observed && short.tally.coverage == plain.tally.coverage)
     #expect(short.findings.map(\.thing) == plain.findings.map(\.thing), "\(text)")
     #expect(short.findings.map(\.faults) == plain.findings.map(\.faults), "\(text)")
     #expect(short.findings.map(\.steps) == plain.findings.map(\.steps), "\(text)")
   }
 
   private func search(_ deployment: Deployment, skipsLoops: Bool) -> FaultSearch {
-    var search = FaultSearch(deployment, seed: 1)
-    search.skipsLoops = skipsLoops
-    search.run(limit: nil) { _ in .goOn }
+    var options = SearchOptions(seed: 1)
+    options.skipsLoops = skipsLoops
+    var search = FaultSearch(deployment, options)
+    search.run()
     return search
   }
 

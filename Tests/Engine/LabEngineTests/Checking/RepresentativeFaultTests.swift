@@ -5,6 +5,7 @@ import Results
 import Testing
 
 @testable import Checking
+@testable import Searching
 
 /// Method: small designs are checked as if they were large, and compared with the search that tries every fault.
 @Suite struct RepresentativeFaultTests {
@@ -68,7 +69,7 @@ import Testing
       """
     let graph = try graph(text.replacing(old, with: new)).graph
     let second = try #require(graph.node(named: "b"))
-    #expect((Symmetry(of: graph).first(like: second) == graph.node(named: "a")) == isAlike)
+    #expect((Symmetry(of: graph)?.first(like: second) == graph.node(named: "a")) == isAlike)
   }
 
   /// Method: as above, for two readers that use rows. Only the second has the text that is replaced.
@@ -86,6 +87,6 @@ import Testing
     let text = "nodes:\n  client: {kind: client, do: [{publish: bus}]}\n\(readers.joined())expect: {once: [p, q]}"
     let graph = try graph(text.replacing(old, with: new)).graph
     let second = try #require(graph.node(named: "b"))
-    #expect((Symmetry(of: graph).first(like: second) == graph.node(named: "a")) == isAlike)
+    #expect((Symmetry(of: graph)?.first(like: second) == graph.node(named: "a")) == isAlike)
   }
 }

@@ -1,6 +1,7 @@
 import Checking
 import LabEngine
 import Results
+import Searching
 import Testing
 
 /// Method: a check is shared by several programs; the report of their parts must be that of the whole in every field.

@@ -7,6 +7,7 @@ import Testing
 
 @testable import Checking
 @testable import LabEngine
+@testable import Searching
 
 /// What a search keeps is reduced until nothing can be left out, which is tried here one removal at a time.
 @Suite struct ShrinkingTests {
@@ -48,10 +49,10 @@ import Testing
   @Test func `the same seeds give the same schedules, other seeds others`() throws {
     let graph = try #require(try Files.load("naive-checkout.yaml").graph)
     let deployment = Deployment(graph, logs: .ideal)
-    var search = FaultSearch(deployment, seed: 1, depth: 0)
-    search.run(limit: nil) { _ in .goOn }
+    var search = FaultSearch(deployment, SearchOptions(seed: 1, faults: 0))
+    search.run()
     let random = RandomFaults(
-      deployment: deployment, offers: search.calmSites.map(\.offer), length: search.calmLength)
+      deployment: deployment, offers: search.selector.candidates.map(\.offer), length: search.longestPath ?? .zero)
     let schedules = (1...200 as ClosedRange<UInt64>).map { random.faults($0).map(\.text) }
     #expect(schedules == (1...200 as ClosedRange<UInt64>).map { random.faults($0).map(\.text) })
     #expect(Set(schedules).count > 150)

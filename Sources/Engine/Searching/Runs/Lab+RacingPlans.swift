@@ -19,7 +19,8 @@ extension Lab {
     // Cap the load at two triggers: two are enough for a race, and each further one multiplies the interleavings.
     let load = plan.load.count > 2 ? deployment.graph.usualLoad(sharing: plan.load.same) : plan.load
     let faults = plan.faults.filter { !$0.kind.isHold }
-    var first = Execution(deployment, load: load, faults: faults, choices: plan.choices, seed: seed)
+    let setup = RunSetup(deployment, load: load, seed: seed)
+    var first = setup.start(faults, plan.choices)
     first.finish(atStep: min(limit, budget)) { .goOn }
     budget -= first.simulator.steps
     guard first.isComplete else { return nil }
@@ -27,15 +28,12 @@ extension Lab {
     let asked = Atomic(0)
     let most = budget / Execution.stepsPerQuestion
     let bounds = RaceSearch.Bounds(holds: max(1, plan.faults.count - faults.count), runs: 200)
-    let tally = RaceSearch(FaultMenu(deployment), load: load, seed: seed).explore(
-      base, within: bounds, crew: OneByOne()
-    ) {
+    let tally = RaceSearch(setup).explore(base, within: bounds, crew: OneByOne()) {
       asked.add(1, ordering: .relaxed).newValue > most ? .stop : .goOn
     }.tally
     budget -= tally.isComplete ? tally.runs * base.steps : budget
     guard tally.isComplete else { return nil }
-    var seen: Set<[String]> = []
-    return ([faults] + tally.findings.map(\.faults)).filter { seen.insert($0.map(\.text)).inserted }.map {
+    return ([faults] + tally.findings.map(\.faults)).withoutRepeats.map {
       RunPlan(name: plan.name, load: load, faults: $0, choices: plan.choices, outcome: nil)
     }
   }

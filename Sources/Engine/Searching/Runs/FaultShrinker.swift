@@ -45,8 +45,7 @@ struct FaultShrinker {
     var run = Execution(deployment, load: load, faults: faults, choices: choices, seed: seed)
     run.finishSkippingLoops(pace: pace)
     guard !run.isStopped else { return nil }
-    let found = SearchTally.findings(
-      in: SearchTally.Run(judgement: run.judgement, steps: run.simulator.steps, seed: seed))
+    let found = SearchTally.findings(in: run.judgement)
     return found.contains { $0.thing == thing } ? run.simulator.steps : nil
   }
 

@@ -1,12 +1,13 @@
-import Primitives
+package import Primitives
 import ProgressGraph
+import Results
 
 /// The symmetric parts of a design: those that are equal except for their names, and have symmetric neighbours.
 ///
 /// Found by colour refinement: parts start with the colour of their own settings, and are split by their neighbours'
 /// colours until nothing changes. Cost: the size of the design times its longest chain.
-struct Symmetry: Sendable {
-  enum Part: Hashable, Sendable {
+package struct Symmetry: Sendable {
+  package enum Part: Hashable, Sendable {
     case node(NodeID)
     case channel(ChannelID)
     case handler(HandlerID)
@@ -21,12 +22,13 @@ struct Symmetry: Sendable {
   /// Each part's equivalence class (colour), indexed like `structure.parts`: the index of the class's first part.
   private var colours: [Int]
 
-  init(of graph: Graph) {
+  /// Nil if `pace` says stop.
+  init?(of graph: Graph, pace: () -> Pace = { .goOn }) {
     structure = DesignStructure(graph)
     colours = Self.numbered(structure.labels)
-    refine()
+    guard refine(pace: pace) else { return nil }
     separateByPosition()
-    refine()
+    guard refine(pace: pace) else { return nil }
   }
 
   func first(like id: NodeID) -> NodeID { NodeID(id.index - distanceFromFirst(.node(id))) }
@@ -36,7 +38,7 @@ struct Symmetry: Sendable {
   func first(like id: NameID) -> NameID { NameID(id.index - distanceFromFirst(.name(id))) }
 
   /// An id of the design part's symmetry class: two parts are interchangeable if their ids are equal.
-  func colour(of part: Part) -> Int { colours[structure.position(of: part)] }
+  package func colour(of part: Part) -> Int { colours[structure.position(of: part)] }
 
   /// All parts of the design that are interchangeable with this one, including itself, in file order.
   func parts(like part: Part) -> [Part] {
@@ -45,11 +47,11 @@ struct Symmetry: Sendable {
   }
 
   /// How many positions this design part lies after the first part that is interchangeable with it.
-  func distanceFromFirst(_ part: Part) -> Int { structure.position(of: part) - colour(of: part) }
+  package func distanceFromFirst(_ part: Part) -> Int { structure.position(of: part) - colour(of: part) }
 
-  private mutating func refine() {
+  private mutating func refine(pace: () -> Pace) -> Bool {
     func mark(_ role: Int, _ colour: Int) -> UInt64 { UInt64(role << 32 | colour).fingerprint }
-    while true {
+    while pace() == .goOn {
       // Sum the hashes of a part's neighbours, because their order is irrelevant.
       var surroundings = colours.map { mark(0, $0) }
       for edge in structure.edges {
@@ -57,9 +59,10 @@ struct Symmetry: Sendable {
         surroundings[edge.to] &+= mark(2 * edge.role + 2, colours[edge.from])
       }
       let refined = Self.numbered(surroundings)
-      if refined == colours { return }
+      if refined == colours { return true }
       colours = refined
     }
+    return false
   }
 
   /// Splits symmetry classes by step position: steps stay symmetric only with the same kinds of step before and after

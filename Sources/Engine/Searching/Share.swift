@@ -19,8 +19,8 @@ public struct Share: Equatable, Sendable {
   /// Of a check that one program does alone.
   public static let everything = Share(1, of: 1, design: 0)
 
-  func takes(_ piece: Int) -> Bool { piece % count == turn }
+  package func takes(_ piece: Int) -> Bool { piece % count == turn }
 
   /// Whether everything but the tries is done here.
-  var hasRest: Bool { takes(0) }
+  package var hasRest: Bool { takes(0) }
 }

@@ -4,21 +4,22 @@ import LabEngine
 import LabWorld
 import MachineContract
 import Primitives
-import ProgressGraph
+package import ProgressGraph
+import Results
 import Simulation
 
 /// One place in a run where one fault can strike.
-struct FaultSite: Sendable {
-  struct Offer: Sendable {
-    var fault: Fault
-    var rank: FaultMenu.Rank
+package struct FaultSite: Sendable {
+  package struct Offer: Sendable {
+    package var fault: Fault
+    package var rank: FaultMenu.Rank
     /// Outlasts every deadline, and stands for all shorter lengths too.
-    var isLong = false
+    package var isLong = false
     /// Of a long outage, the length of the short fault that is tried at the same place.
     var shortLength: SimDuration?
   }
 
-  var offer: Offer
+  package var offer: Offer
   /// How many actions are done before the one in which it strikes; 0 for what strikes as the run begins.
   let action: Int
   /// How many points or messages that fit have come before that action.
@@ -33,7 +34,7 @@ struct FaultSite: Sendable {
   /// True for a place that the run comes to for the first time, and for an instant.
   var isNews: Bool { offer.fault.nth == 1 && (message == nil || offer.rank.variant == 0) }
   /// Pairs are made of the short faults and of the outages from the start.
-  var isPaired: Bool { offer.rank.variant == 0 || offer.isLong && offer.fault.point == .at(.start) && isFromStart }
+  package var isPaired: Bool { offer.rank.variant == 0 || offer.isLong && offer.fault.point == .at(.start) && isFromStart }
 }
 
 /// Reads a run, action by action, and tells where it could be broken.
@@ -53,6 +54,8 @@ struct FaultWalk: Sendable {
   }
 
   let menu: FaultMenu
+  /// The points, messages and appends beyond a limit, since `limitRepetitions` if that was called.
+  private(set) var omissions = Omissions()
   /// Occurrences of one point, messages of one link, appends to one log: how many of each are told, from where this
   /// was last set.
   private var limit: Int?
@@ -92,7 +95,7 @@ struct FaultWalk: Sendable {
   }
   /// By placement: when its log was appended to.
   private var appends: [Appends]
-  /// By node: the checkpoints at which it is crashed.
+  /// By node: its checkpoints.
   private var checkpoints: [[SimInstant]]
   private let placementOfReplica: [Int?]
 
@@ -121,13 +124,11 @@ struct FaultWalk: Sendable {
   mutating func limitRepetitions(to limit: Int, totals: [Link: Int]) {
     self.limit = limit
     self.totals = totals
+    omissions = Omissions()
     uncounted = counts
     uncountedMessages = messages
     for placement in appends.indices { appends[placement].uncounted = appends[placement].count }
   }
-
-  /// - Parameter totals: the messages of each link over the whole run.
-  mutating func expect(_ totals: [Link: Int]) { self.totals = totals }
 
   // MARK: Reading
 
@@ -291,7 +292,7 @@ struct FaultWalk: Sendable {
     counts[place, default: 0] += 1
     let nth = counts[place] ?? 1
     guard isTold else { return }
-    if let limit, nth - (uncounted[place] ?? 0) > limit { return }
+    if let limit, nth - (uncounted[place] ?? 0) > limit { return omissions.add(.laterRepetition) }
     found.add(
       menu.faults(at: place.point, nth: nth, instance: place.instance),
       matched: nth - found.points.count { $0 == place })
@@ -305,8 +306,9 @@ struct FaultWalk: Sendable {
 
   /// The crashes strike before what has just been seen, so that their runs are made from the start.
   private mutating func noteCheckpoint(of node: NodeID, _ now: SimInstant, _ found: inout Found) {
-    guard checkpoints[node.index].last != now, checkpoints[node.index].count < Self.appendLimit else { return }
+    guard checkpoints[node.index].last != now else { return }
     checkpoints[node.index].append(now)
+    guard checkpoints[node.index].count <= Self.appendLimit else { return omissions.add(.laterAppend) }
     found.addFromStart(menu.faults(atCheckpointOf: node, now, nth: checkpoints[node.index].count))
   }
 
@@ -327,7 +329,7 @@ struct FaultWalk: Sendable {
     if isFirst { found.addFromStart(menu.partitions(of: link, number: number)) }
     let nth = messages[link] ?? 1
     if limit == nil { noteOutages(before: envelope.message.kind, of: link, isFirst: isFirst, at: now, &found) }
-    if let limit, nth - (uncountedMessages[link] ?? 0) > limit { return }
+    if let limit, nth - (uncountedMessages[link] ?? 0) > limit { return omissions.add(.laterRepetition) }
     let hasSuccessor = if let totals { nth < totals[link] ?? 0 } else { true }
     found.add(
       menu.faults(onMessage: nth, of: link, number: number, hasSuccessor: hasSuccessor),
@@ -373,7 +375,10 @@ struct FaultWalk: Sendable {
     {
       timed.append((crash, nil, nil))
     }
-    guard nth - appends[placement].uncounted <= limit ?? Self.appendLimit else { return }
+    guard nth - appends[placement].uncounted <= limit ?? Self.appendLimit else {
+      if !deployment.placements[placement].isIdeal { omissions.add(.laterAppend) }
+      return
+    }
     timed += menu.faults(ofPlacement: placement, at: due, nth: nth).map { ($0, nil, nil) }
   }
 }

@@ -30,25 +30,24 @@ struct RaceSearch: Sendable {
     var newPaths: [[Fault]] = []
   }
 
-  private let menu: FaultMenu
-  private let load: Load
-  private let seed: UInt64
+  private let setup: RunSetup
   /// The nodes and brokers whose messages can lead to an access to a database row.
   private let upstream: Set<MachineID>
   /// The nodes with a step that reads or writes a database row.
   private let owners: Set<MachineID>
 
-  private var deployment: Deployment { menu.deployment }
+  /// How many snapshots of the base run are kept, at equal distances, for its other orders to continue from.
+  private static let snapshots = 24
 
-  init(_ menu: FaultMenu, load: Load, seed: UInt64) {
-    (self.menu, self.load, self.seed) = (menu, load, seed)
-    let graph = menu.deployment.graph
+  init(_ setup: RunSetup) {
+    self.setup = setup
+    let graph = setup.deployment.graph
     let handlers = graph.steps.filter { $0.row != nil }.map(\.handler)
-    owners = Set(handlers.map { menu.deployment.machine(of: graph[$0].node) })
+    owners = Set(handlers.map { setup.deployment.machine(of: graph[$0].node) })
     upstream = Set(
       GraphIndex(graph).flow().reversed.reached(from: handlers.map(\.index)).compactMap { vertex in
         let channel = vertex - graph.handlers.count
-        return channel < 0 ? menu.deployment.machine(of: graph.handlers[vertex].node) : menu.deployment.brokers[channel]
+        return channel < 0 ? setup.deployment.machine(of: graph.handlers[vertex].node) : setup.deployment.brokers[channel]
       })
   }
 
@@ -76,19 +75,21 @@ struct RaceSearch: Sendable {
   func explore(_ base: SearchTally.Run, within bounds: Bounds, crew: any Crew, pace: @escaping @Sendable () -> Pace)
     -> Result
   {
-    var result = Result(tally: SearchTally(deployment.graph))
-    var (orders, outcomes, planned) = (Set<UInt64>(), Set<[Int]>(), Set<[String]>())
+    var result = Result(tally: SearchTally(setup.deployment.graph))
+    var (orders, outcomes, planned) = (Set<UInt64>(), Set<[Int]>(), Set<[Fault]>())
     var (level, depth, runs) = ([Schedule()], 0, 0)
+    let snapshots = snapshots(of: base, pace: pace)
     while !level.isEmpty {
       guard runs + level.count <= (depth <= bounds.holds ? Bounds.mostRuns : bounds.runs) else {
         result.report.holds = depth - 1
         result.tally.isComplete = depth > bounds.holds
+        result.tally.omissions.add(result.tally.isComplete ? .raceOrder : .bound, count: level.count)
         break
       }
       var next: [Schedule] = []
       while !level.isEmpty {
         let batch = level
-        let trials = crew.map(batch.count) { attempt(batch[$0].holds, on: base, pace: pace) }
+        let trials = crew.map(batch.count) { attempt(batch[$0].holds, on: base, from: snapshots, pace: pace) }
         level = []
         for (schedule, trial) in zip(batch, trials) {
           runs += 1
@@ -102,11 +103,11 @@ struct RaceSearch: Sendable {
           if trial.outcomes.count(where: { outcomes.insert($0).inserted }) > 0, depth > 0 {
             result.newPaths.append(schedule.holds)
           }
-          if !trial.isOvertaken, let holds = schedule.fallback, planned.insert(holds.map(\.text)).inserted {
+          if !trial.isOvertaken, let holds = schedule.fallback, planned.insert(holds).inserted {
             level.append(Schedule(holds: holds))
           }
           guard orders.insert(trial.order).inserted else { continue }
-          next += trial.reversals().filter { planned.insert($0.holds.map(\.text)).inserted }
+          next += trial.reversals().filter { planned.insert($0.holds).inserted }
         }
       }
       (level, depth) = (next, depth + 1)
@@ -115,9 +116,23 @@ struct RaceSearch: Sendable {
     return result
   }
 
-  private func attempt(_ holds: [Fault], on base: SearchTally.Run, pace: () -> Pace) -> Trial {
-    var run = Execution(deployment, load: load, faults: base.faults + holds, choices: base.choices, seed: seed)
-    let order = AccessOrder(of: &run, pace: pace)
+  private func snapshots(of base: SearchTally.Run, pace: () -> Pace) -> [OrderedRun] {
+    var run = OrderedRun(setup.start(base.faults, base.choices))
+    return stride(from: 0, through: base.steps, by: 1 + base.steps / Self.snapshots).map { step in
+      run.finish(atStep: step, pace: pace)
+      return run
+    }
+  }
+
+  private func attempt(_ holds: [Fault], on base: SearchTally.Run, from snapshots: [OrderedRun], pace: () -> Pace)
+    -> Trial
+  {
+    // A run asks only every few hundred actions, and the rest of this one may be shorter.
+    guard pace() == .goOn else { return Trial(coverage: SearchCoverage(setup.deployment.graph)) }
+    var resumed = OrderedRun.resuming(snapshots, under: holds)
+    resumed.finish(pace: pace)
+    let run = resumed.execution
+    let order = resumed.order
     var trial = Trial(isComplete: run.isComplete, coverage: run.coverage)
     guard run.isComplete else { return trial }
     var judged = base
@@ -165,7 +180,7 @@ struct RaceSearch: Sendable {
       return position != conflict.earlier && other.access?.step == goal.access?.step
         && (goal.access != nil || other.resource == goal.resource)
     }
-    let kind = FaultKind.hold(menu.end(gate.machine), until: goal.access?.step, times: times)
-    return menu.offer(kind, gate.point, gate.nth, .init(.hold, 0)).fault
+    let kind = FaultKind.hold(setup.menu.end(gate.machine), until: goal.access?.step, times: times)
+    return setup.menu.offer(kind, gate.point, gate.nth, .init(.hold, 0)).fault
   }
 }

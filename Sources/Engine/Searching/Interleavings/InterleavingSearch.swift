@@ -19,7 +19,7 @@ struct InterleavingSearch {
   static let defaultBound = 100_000
 
   /// - Returns: what was explored; what was found is added to the tally.
-  func run(into tally: inout SearchTally, progress: FaultSearch.Telling) -> InterleavingReport {
+  func run(into tally: inout SearchTally, progress: ProgressHandler) -> InterleavingReport {
     let start = GraphRules(deployment, same: same, isUntimed: isUntimed).start(budgets)
     let parts = ModelParts(from: start)
     var explorer = Explorer(parts.space, bounds: bounds)

@@ -1,8 +1,8 @@
-import ProgressGraph
-import Properties
+package import ProgressGraph
+package import Properties
 
 extension AnomalySubject {
-  var part: Symmetry.Part {
+  package var part: Symmetry.Part {
     switch self {
     case .effect(let name): .name(name)
     case .group(let position): .allOrNone(position)
@@ -15,7 +15,7 @@ extension AnomalySubject {
 
 extension Symmetry {
   /// The other effects, nodes, channels or groups that are interchangeable with this anomaly subject, in file order.
-  func subjects(like subject: AnomalySubject) -> [AnomalySubject] {
+  package func subjects(like subject: AnomalySubject) -> [AnomalySubject] {
     parts(like: subject.part).filter { $0 != subject.part }.map { part in
       switch part {
       case .name(let name): .effect(name)
@@ -29,7 +29,7 @@ extension Symmetry {
   }
 
   /// The `known` expectations, plus the same expectations on interchangeable (symmetric) parts of the design.
-  func expectations(like known: [Expectation], in graph: Graph) -> [Expectation] {
+  package func expectations(like known: [Expectation], in graph: Graph) -> [Expectation] {
     let shapes = Set(known.map(shape))
     let all = WorkJudge(graph: graph).expectations
     return (all + [.settles]).filter { shapes.contains(shape(of: $0)) }

@@ -1,10 +1,10 @@
 import GraphNodes
-import LabEngine
-import Primitives
-import ProgressGraph
+package import LabEngine
+package import Primitives
+package import ProgressGraph
 import Simulation
 
-/// Faults that outlast every deadline of the design (docs/semantics.md#why-these-faults-are-enough). The fault search
+/// Faults that outlast every deadline of the design (docs/pass.md#why-these-faults-are-enough). The fault search
 /// runs each long fault first, and derives from that run which shorter durations are worth trying.
 extension FaultMenu {
   /// A copy of the fault that lasts as long as the search allows; nil if the fault is already that long.
@@ -50,7 +50,7 @@ extension FaultMenu {
   }
 
   /// Shorter versions of a long fault, one for each duration that `run` (made with the long fault) shows to matter.
-  func variants(of long: FaultSite.Offer, after run: Execution) -> [FaultSite.Offer] {
+  package func variants(of long: FaultSite.Offer, after run: Execution) -> [FaultSite.Offer] {
     let injector = run.simulator.injector
     guard long.isLong, let deadlines = run.deadlines, let length = long.fault.length,
       let start = injector.injectedAt(injector.count - 1)
@@ -144,5 +144,5 @@ extension MessageKind {
 }
 
 extension FaultTarget {
-  var node: NodeID? { if case .node(let node) = self { node } else { nil } }
+  package var node: NodeID? { if case .node(let node) = self { node } else { nil } }
 }

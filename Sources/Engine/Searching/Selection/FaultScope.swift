@@ -1,17 +1,24 @@
 import GraphNodes
 import Primitives
-import ProgressGraph
+package import ProgressGraph
 
 /// What the search of one section of a design tries.
-struct FaultScope: Sendable {
+package struct FaultScope: Sendable {
   /// The names of the nodes and channels that get faults. For lookup only.
   let targets: Set<String>
   /// The load of the whole design, with the section's ids.
   let load: Load
   /// The simulator actions of one way above which later ways use `FaultHistory`.
   let mostRepeated: Int
-  /// False if long outages begin only at the start of a run, which is enough to demonstrate a finding.
-  let triesAllOutages: Bool
+  /// True if the runs only have to demonstrate findings. Long outages then begin only at the start of a run.
+  let isEvidenceOnly: Bool
+
+  package init(targets: Set<String>, load: Load, mostRepeated: Int, isEvidenceOnly: Bool) {
+    self.targets = targets
+    self.load = load
+    self.mostRepeated = mostRepeated
+    self.isEvidenceOnly = isEvidenceOnly
+  }
 
   /// A link belongs to its nodes other than the client, or else to its queues: the section of a topic is the largest.
   func contains(_ fault: Fault, in deployment: Deployment) -> Bool {
@@ -32,7 +39,7 @@ struct FaultScope: Sendable {
 
 extension FaultKind {
   /// The node or channel that the fault hits, or the two ends of its link.
-  func ends(in graph: Graph) -> [FaultTarget] {
+  package func ends(in graph: Graph) -> [FaultTarget] {
     switch self {
     case .crash(let target, _, _), .pause(let target, _), .hold(let target, _, _): [target]
     case .down(let node, _), .slow(let node, _, _), .skew(let node, _, _), .deploy(let node, _, _): [.node(node)]

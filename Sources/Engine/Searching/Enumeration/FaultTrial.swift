@@ -1,32 +1,39 @@
 import ClusterModel
-import LabEngine
+package import LabEngine
 import LabWorld
-import Primitives
+package import Primitives
 import ProgressGraph
-import Results
+package import Results
 import Simulation
 
 /// A run under way beside the walk that reads it: from a copy the run goes on with one more fault.
-struct Trail: Sendable {
-  @Boxed private(set) var run: Execution
+package struct Trail: Sendable {
+  @Boxed package private(set) var run: Execution
   var walk: FaultWalk
 
-  init(_ run: Execution, _ menu: FaultMenu) {
+  package init(_ run: Execution, _ menu: FaultMenu) {
     self.run = run
     walk = FaultWalk(menu)
   }
 
   /// What can strike before the first action.
-  mutating func begin() -> [FaultSite] { walk.read(run) }
+  package mutating func begin() -> [FaultSite] { walk.read(run) }
 
   /// Does the next action.
   ///
   /// - Returns: where faults could have struck in it; nil once the run rests, is cut or was stopped.
-  mutating func advance(pace: () -> Pace) -> [FaultSite]? {
+  package mutating func advance(pace: () -> Pace) -> [FaultSite]? {
     run.advance(pace: pace) == nil ? nil : walk.read(run)
   }
 
-  mutating func finishWalk() -> [FaultSite] { walk.finish(run) }
+  /// Goes on until so many actions are done. Unless `isWalking`, which is slower, the walk is of no use afterwards.
+  mutating func advance(to step: Int, isWalking: Bool, pace: () -> Pace) {
+    guard run.simulator.steps < step else { return }
+    guard isWalking else { return run.finish(atStep: step, pace: pace) }
+    while run.simulator.steps < step, advance(pace: pace) != nil {}
+  }
+
+  package mutating func finishWalk() -> [FaultSite] { walk.finish(run) }
 
   /// Goes on from here with one more fault.
   ///
@@ -64,38 +71,5 @@ struct Trail: Sendable {
   /// Goes on for so many actions at most.
   mutating func finish(within actions: Int, pace: () -> Pace) {
     run.finish(atStep: run.simulator.steps + actions, pace: pace)
-  }
-}
-
-extension [FaultSite] {
-  /// Of faults that do the same in the same action only the first one: what strikes at an observation comes before
-  /// anything else, whichever observation of the action it was.
-  func withoutRepetitions() -> [FaultSite] {
-    var distinct: [FaultSite] = []
-    for site in self {
-      // A record that goes to hundreds of readers makes thousands of sites in one action.
-      if site.isImmediate, let twin = distinct.firstIndex(where: site.hasSameEffect) {
-        if site.offer.rank < distinct[twin].offer.rank { distinct[twin] = site }
-      } else {
-        distinct.append(site)
-      }
-    }
-    return distinct
-  }
-}
-
-extension FaultSite {
-  fileprivate func hasSameEffect(as other: FaultSite) -> Bool {
-    other.isImmediate && other.action == action && other.offer.fault.kind == offer.fault.kind
-      && other.offer.fault.instance == offer.fault.instance
-  }
-
-  /// Strikes at a point of a node's work. A timed strike has its place in the schedule, and a message has its number.
-  fileprivate var isImmediate: Bool {
-    guard !isFromStart else { return false }
-    switch (offer.fault.kind, offer.fault.point) {
-    case (.message, _), (_, .at): return false
-    case (_, .before), (_, .during), (_, .after): return true
-    }
   }
 }

@@ -1,23 +1,23 @@
 import ClusterModel
-import GraphNodes
-import LabEngine
+package import GraphNodes
+package import LabEngine
 import LabWorld
 import MachineContract
-import Primitives
+package import Primitives
 import ProgressGraph
 
 /// What can be done to a graph at one place of a run, as the search tries it (docs/commands.md#check): which faults,
 /// and how long they last. Made once per graph.
-struct FaultMenu: Sendable {
+package final class FaultMenu: Sendable {
   /// Where a fault stands in the list of a graph's faults: an order that depends on the file alone, whatever run a
   /// fault was found in. Of two faults that lead to the same thing in as many steps, the first one is told.
-  struct Rank: Hashable, Comparable, Codable, Sendable {
+  package struct Rank: Hashable, Comparable, Codable, Sendable {
     enum Kind: UInt64, Sendable {
       case crash, checkpointCrash, replicaCrash, pause, outage, partition, message, poison, slow, skew, longPause, hold
     }
     private let word: UInt64
     /// 0 for the short faults, which come first; then the lengths of a long outage.
-    var variant = 0
+    package var variant = 0
 
     init(_ kind: Kind, _ subject: Int, _ place: Int = 0, nth: Int = 1) {
       word = kind.rawValue << 60 | UInt64(subject) << 44 | UInt64(place) << 28 | UInt64(min(nth, 1 << 28 - 1))
@@ -30,18 +30,18 @@ struct FaultMenu: Sendable {
 
     private init(word: UInt64, variant: Int) { (self.word, self.variant) = (word, variant) }
 
-    static func < (left: Rank, right: Rank) -> Bool { (left.variant, left.word) < (right.variant, right.word) }
+    package static func < (left: Rank, right: Rank) -> Bool { (left.variant, left.word) < (right.variant, right.word) }
   }
 
-  let deployment: Deployment
-  let texts: FaultText
+  package let deployment: Deployment
+  package let texts: FaultText
   /// Half as long again as the longest wait, so that somebody notices.
   let pause: SimDuration
   /// Longer than anybody waits for a message.
   let delay: SimDuration
   /// Shorter than the longest retry budget.
   let shortOutage: SimDuration
-  let longOutage: SimDuration
+  package let longOutage: SimDuration
   let forgetsKeys: Bool
   /// Indexed by node: whose own faults are tried. Clients are outside, and a managed node is its provider's affair.
   let isWorker: [Bool]
@@ -51,7 +51,7 @@ struct FaultMenu: Sendable {
   /// Indexed by machine; nil for what is no replica of a protocol, and for the engine's.
   private let targets: [FaultTarget?]
 
-  init(_ deployment: Deployment) {
+  package init(_ deployment: Deployment) {
     self.deployment = deployment
     let graph = deployment.graph
     hasPlatform = graph.isOnPlatform || graph.nodes.contains(where: \.isManaged)

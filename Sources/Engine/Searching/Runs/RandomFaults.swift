@@ -47,42 +47,43 @@ struct RandomFaults: Sendable {
 
 /// Tries random schedules, each by a seed that makes it again.
 struct RandomSearch {
-  let deployment: Deployment
+  let setup: RunSetup
   let random: RandomFaults
   let crew: any Crew
   /// The first of the seeds; the others follow it.
   let firstSeed: UInt64
   /// The seeds that are this search's to try.
-  var share = Share.everything
+  let share: Share
+  /// As `FaultSearch.onFindings`.
+  let onFindings: (@Sendable ([SearchTally.Finding]) -> Void)?
 
   private static let batch = 32
 
-  /// - Returns: false where it was stopped before all seeds were tried.
-  func run(_ count: Int, into tally: inout SearchTally, limit: Int?, progress: @escaping FaultSearch.Telling) -> Bool {
+  func run(_ count: Int, into tally: inout SearchTally, limit: Int?, progress: @escaping ProgressHandler) {
     var done = 0
     while done < count {
       let size = min(Self.batch, count - done)
       let status = Progress(
         part: .seeds, runs: done, total: count, states: tally.states.count, tried: tally.runs)
-      if progress(status) == .stop { return false }
-      if let limit, tally.states.count >= limit { return false }
+      guard progress(status) == .goOn, tally.states.count < limit ?? .max else { break }
       let numbers = (done..<done + size).filter { share.takes($0 + 1) }
       let results = crew.map(numbers.count) { position in
         attempt(firstSeed &+ UInt64(numbers[position]), pace: { progress(status) })
       }
-      for result in results {
-        tally.merge(result)
-        if !result.isComplete { return false }
-      }
+      let known = tally.found.count
+      for result in results { tally.merge(result) }
+      if tally.found.count > known { onFindings?(tally.findings) }
       done += size
+      guard results.allSatisfy({ $0.isComplete }) else { break }
     }
-    return true
+    if done < count { tally.isComplete = false }
+    tally.omissions.add(.bound, count: (count - done) / share.count)
   }
 
   private func attempt(_ seed: UInt64, pace: () -> Pace) -> SearchTally {
-    var tally = SearchTally(deployment.graph)
+    var tally = SearchTally(setup.deployment.graph)
     let faults = random.faults(seed)
-    var run = Execution(deployment, load: deployment.graph.usualLoad, faults: faults, seed: seed)
+    var run = setup.start(faults, .none, seed: seed)
     run.finish(pace: pace)
     if !run.isComplete { tally.isComplete = false }
     guard !run.isStopped else { return tally }

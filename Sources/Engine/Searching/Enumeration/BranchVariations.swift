@@ -1,7 +1,7 @@
-import ClusterModel
-import LabWorld
+package import ClusterModel
+package import LabWorld
 import MachineContract
-import Primitives
+package import Primitives
 import ProgressGraph
 
 /// The ways in which a run without faults can go: the one that the seed draws, and for every branch that some way comes
@@ -35,6 +35,9 @@ struct BranchVariations {
   private var ordinals = ChoiceOrdinals()
 
   init(hasRows: Bool = false) { self.hasRows = hasRows }
+
+  /// How many ways are known and have not been run.
+  var remaining: Int { waiting.count }
 
   /// Adds the present way under further holds.
   mutating func add(holds: [Fault]) {
@@ -72,13 +75,13 @@ struct BranchVariations {
 }
 
 /// Numbers the choices of one run as `ForcedChoices` does.
-struct ChoiceOrdinals {
-  struct Decision {
-    let step: StepID
-    let root: UInt64
-    let taken: Int
+package struct ChoiceOrdinals {
+  package struct Decision {
+    package let step: StepID
+    package let root: UInt64
+    package let taken: Int
     let options: [Int]
-    let ordinal: Int
+    package let ordinal: Int
   }
 
   private struct Opening: Hashable {
@@ -89,8 +92,10 @@ struct ChoiceOrdinals {
   private var opened = 0
   private var byOpening: [Opening: Int] = [:]
 
+  package init() {}
+
   /// - Parameter events: of one action of the run, from its first one on.
-  mutating func decisions(in events: [Event<LabMachine>]) -> [Decision] {
+  package mutating func decisions(in events: [Event<LabMachine>]) -> [Decision] {
     var decisions: [Decision] = []
     var decided: (ordinal: Int, options: [Int])?
     for event in events {

@@ -1,41 +1,49 @@
-import LabEngine
-import Primitives
-import ProgressGraph
-import Properties
+package import LabEngine
+package import Primitives
+package import ProgressGraph
+package import Properties
+package import Results
 import Simulation
 
 /// What runs of a search have shown so far. Tallies of parts are merged in a fixed order, so that it does not matter
 /// who made which part.
-struct SearchTally: Sendable {
+package struct SearchTally: Sendable {
   /// What goes wrong: an anomaly by code and subject, or a caller that was told "failed".
-  enum Thing: Hashable, Sendable {
+  package enum Thing: Hashable, Sendable {
     case anomaly(AnomalyCode, AnomalySubject)
     case failure
   }
 
   /// The run that shows one thing best: with the fewest faults, then the most plausible, then the fewest steps.
-  struct Finding: Sendable {
-    let thing: Thing
-    let anomaly: Anomaly?
-    let failure: CleanFailure?
+  package struct Finding: Sendable {
+    package let thing: Thing
+    package let anomaly: Anomaly?
+    package let failure: CleanFailure?
     /// None for the calm run.
-    var faults: [Fault]
-    var steps: Int
-    let seed: UInt64
+    package var faults: [Fault]
+    package var steps: Int
+    package let seed: UInt64
     /// The way that the run went.
-    let choices: ForcedChoices
+    package let choices: ForcedChoices
     /// The fields that its triggers share; nil for those of the usual load.
-    var same: [NameID]?
+    package var same: [NameID]?
     /// The actions of a run that no seed and faults lead to: one interleaving, as words of a run file.
-    var path: [String]?
+    package var path: [String]?
     /// As it was found: a run that was made smaller since has won already.
-    let standing: Standing
+    package let standing: Standing
     /// The first faults in the order of the file that show it, whichever run is kept.
-    fileprivate(set) var first: Place
-    var expectations: [Expectation]
+    package fileprivate(set) var first: Place
+    package var expectations: [Expectation]
 
     /// The consumer, where the thing is about a channel.
-    var reader: HandlerID? { if case .anomaly(_, .channel) = thing { anomaly?.handler } else { nil } }
+    package var reader: HandlerID? { if case .anomaly(_, .channel) = thing { anomaly?.handler } else { nil } }
+
+    /// The same finding, for a load whose triggers share these fields; nil leaves it as it is.
+    func sharing(_ fields: [NameID]?) -> Finding {
+      var finding = self
+      finding.same = fields ?? same
+      return finding
+    }
   }
 
   /// A finished run as the tally needs it.
@@ -58,14 +66,14 @@ struct SearchTally: Sendable {
 
   /// Where a run stands among all that could show a thing: fewer faults first, then earlier ways, then the order of the
   /// file; last the place of the thing among all that the run shows, so that no two things stand at the same.
-  struct Place: Equatable, Codable, Sendable {
-    let way: Int
+  package struct Place: Equatable, Codable, Sendable {
+    package let way: Int
     let ranks: [FaultMenu.Rank]
     let position: Int
 
     var isLong: Bool { ranks.contains { $0.variant > 0 } }
 
-    func precedes(_ other: Place) -> Bool {
+    package func precedes(_ other: Place) -> Bool {
       if ranks.count != other.ranks.count { return ranks.count < other.ranks.count }
       if way != other.way { return way < other.way }
       return ranks != other.ranks ? ranks.lexicographicallyPrecedes(other.ranks) : position < other.position
@@ -73,16 +81,16 @@ struct SearchTally: Sendable {
   }
 
   /// What decides which of two runs that show the same thing is told.
-  struct Standing: Equatable, Codable, Sendable {
+  package struct Standing: Equatable, Codable, Sendable {
     let isPath: Bool
     /// A fault counts for more than any number of holds.
     let faults: Int
     /// The sum of the faults' `implausibility`.
     let implausibility: Int
     let steps: Int
-    let place: Place
+    package let place: Place
 
-    func isBetter(than other: Standing) -> Bool {
+    package func isBetter(than other: Standing) -> Bool {
       // A run that a command line can name is worth more than one that only a file can.
       if isPath != other.isPath { return !isPath }
       if faults != other.faults { return faults < other.faults }
@@ -93,27 +101,29 @@ struct SearchTally: Sendable {
     }
   }
 
-  private(set) var runs = 0
+  package private(set) var runs = 0
   /// The sum of the lengths of those runs.
-  private(set) var steps = 0
-  var isComplete = true
-  private(set) var observed: [AnomalyCode: Int] = [:]
+  package private(set) var steps = 0
+  /// False once a run was cut or the search was stopped.
+  package var isComplete = true
+  package var omissions = Omissions()
+  package private(set) var observed: [AnomalyCode: Int] = [:]
   /// What some run came to of what some run has to.
-  private(set) var reached: Set<Sometimes> = []
+  package private(set) var reached: Set<Sometimes> = []
   /// Distinct states of the cluster in which faults struck and runs ended.
   private(set) var states: Set<UInt64> = []
   /// The same in the order in which they came, for merging.
-  private(set) var stateList: [UInt64] = []
+  package private(set) var stateList: [UInt64] = []
   private(set) var found: [Finding] = []
   private var positions: [Thing: Int] = [:]
   /// Of things about a channel, the best run for each consumer: a finding about one is not shown by another's run.
-  private(set) var byReader: [Finding] = []
-  var coverage: SearchCoverage
+  package private(set) var byReader: [Finding] = []
+  package var coverage: SearchCoverage
 
   init(_ graph: Graph) { coverage = SearchCoverage(graph) }
 
   /// In the order of the faults that show them.
-  var findings: [Finding] {
+  package var findings: [Finding] {
     found.sorted { $0.first.precedes($1.first) }
   }
 
@@ -142,6 +152,10 @@ struct SearchTally: Sendable {
   }
 
   /// Every thing that violates an expectation, once.
+  package static func findings(in judgement: Judgement) -> [Finding] {
+    findings(in: Run(judgement: judgement, steps: 0, seed: 0))
+  }
+
   static func findings(in run: Run) -> [Finding] {
     var findings: [Finding] = []
     let weight = run.faults.reduce(0) { $0 + ($1.kind.isHold ? 1 : 100) }
@@ -172,21 +186,17 @@ struct SearchTally: Sendable {
 
   /// - Parameter same: the fields that the triggers of all its runs share, where their load is not the usual one.
   mutating func merge(_ other: SearchTally, sharing same: [NameID]? = nil) {
-    func stamped(_ finding: Finding) -> Finding {
-      var finding = finding
-      finding.same = same ?? finding.same
-      return finding
-    }
     runs += other.runs
     steps += other.steps
     isComplete = isComplete && other.isComplete
+    omissions.merge(other.omissions)
     for code in AnomalyCode.allCases {
       if let count = other.observed[code] { observed[code, default: 0] += count }
     }
     reached.formUnion(other.reached)
     for state in other.stateList { note(state: state) }
-    for finding in other.found { keep(stamped(finding)) }
-    for finding in other.byReader { keepForReader(stamped(finding)) }
+    for finding in other.found { keep(finding.sharing(same)) }
+    for finding in other.byReader { keepForReader(finding.sharing(same)) }
     coverage.merge(other.coverage)
   }
 
@@ -240,4 +250,9 @@ extension SearchTally.Run {
       judgement: run.judgement, faults: faults, ranks: ranks, steps: run.simulator.steps, seed: seed, choices: choices,
       way: way)
   }
+}
+
+extension SearchTally.Place {
+  /// The place of a finding among those of one section of a design.
+  package init(section: Int, position: Int) { self.init(way: section, ranks: [], position: position) }
 }

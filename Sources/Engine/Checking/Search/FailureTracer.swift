@@ -1,0 +1,79 @@
+import GraphNodes
+package import LabEngine
+import Primitives
+import ProgressGraph
+import Properties
+package import Results
+import Searching
+
+/// Repeats the failing runs of a check to record their traces. The check itself records none, as few are printed.
+package struct FailureTracer {
+  /// Whether an endless redelivery is traced for a few rounds only, which is enough for a `Story`.
+  package var isBrief = false
+  private let loaded: LoadedGraph
+  private let deployment: Deployment
+  private let options: RunOptions
+  private var places: TracePlaces
+
+  /// Nil for a design that could not be read.
+  package init?(_ loaded: LoadedGraph, _ options: RunOptions) {
+    guard let graph = loaded.graph else { return nil }
+    self.loaded = loaded
+    self.options = options
+    deployment = Deployment(graph, logs: options.logs.deployed)
+    places = TracePlaces(loaded)
+  }
+
+  /// Adds traces to the report until `pace` says stop.
+  ///
+  /// - Parameters:
+  ///   - violations: positions among those of the search; nil for all.
+  ///   - scenarios: positions too. Those that passed are never traced.
+  package mutating func trace(
+    violations: [Int]? = nil, scenarios: [Int]? = nil, in report: inout GraphReport, pace: () -> Pace
+  ) {
+    let found = report.search?.violations ?? []
+    for position in violations ?? Array(found.indices) {
+      guard pace() == .goOn else { return }
+      report.search?.violations[position] = traced(found[position], pace: pace)
+    }
+    for position in scenarios ?? Array(report.scenarios.indices) {
+      report.scenarios[position].trace = trace(of: report.scenarios[position], pace: pace)
+    }
+  }
+
+  private mutating func trace(of scenario: ScenarioReport, pace: () -> Pace) -> [TraceEvent] {
+    guard !scenario.passed, scenario.overloadSpan == nil,
+      let plan = Lab.plan(deployment.graph, scenario: scenario.name, faults: []), plan.isReadable
+    else { return [] }
+    let run = Lab.execute(deployment, plan, options, recording: true, fewRounds: isBrief, pace: pace)
+    return run.isStopped ? [] : places.located(run.trace)
+  }
+
+  private mutating func traced(_ found: ViolationReport, pace: () -> Pace) -> ViolationReport {
+    let graph = deployment.graph
+    var violation = found
+    if let path = found.path {
+      let load = graph.usualLoad(sharingNamed: found.same)
+      violation.trace = places.located(Lab.trace(of: path, in: deployment, load: load))
+      return violation
+    }
+    guard let plan = Lab.plan(of: found, in: loaded) else { return found }
+    // The report of a duplicate says how often the effect was applied.
+    let run = Lab.execute(
+      deployment, plan, RunOptions(seed: found.seed ?? options.seed, logs: options.logs), recording: true,
+      fewRounds: isBrief && found.code != .dup, pace: pace)
+    guard let judgement = run.judgement else { return found }
+    violation.trace = places.located(run.trace)
+    // The violation may describe the run before it was shrunk, and has the expectations of all runs that show it.
+    let shown = SearchTally.findings(in: judgement).first { finding in
+      guard let anomaly = finding.anomaly else { return found.isCleanFailure }
+      return !found.isCleanFailure && anomaly.code == found.code && anomaly.subject.name(in: graph) == found.subject
+    }
+    guard let shown, found.isEvidence != true else { return violation }
+    violation.describe(shown, in: graph)
+    let broken = shown.expectations.map { $0.name(in: graph) }
+    if broken.count != found.expectations.count { violation.brokenHere = broken }
+    return violation
+  }
+}

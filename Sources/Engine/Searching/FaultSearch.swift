@@ -1,0 +1,163 @@
+import GraphNodes
+import LabEngine
+import Primitives
+import ProgressGraph
+import Properties
+import Results
+import Simulation
+
+/// Tries single faults, or pairs of faults, on every execution path, and keeps the best run for each violation.
+///
+/// Each path goes through three stages: `ExecutionPath` enumerates its faults, `FaultSelector` chooses among them, and
+/// `FaultRunner` executes them. Whatever a stage leaves out is counted in the tally's `omissions`.
+///
+/// In a design with rows, `RaceSearch` reorders each run without faults, and one run for each kind of work that a fault
+/// brings to the rows. An order that reaches a new branch is a further path.
+struct FaultSearch {
+  /// Called with all findings so far, whenever there are more.
+  var onFindings: (@Sendable ([SearchTally.Finding]) -> Void)?
+  private var reportedFindings = 0
+  let setup: RunSetup
+  private let options: SearchOptions
+  private let crew: any Crew
+  private(set) var selector: FaultSelector
+  private(set) var tally: SearchTally
+  /// The fingerprints of runs just after their last fault, in a search of pairs.
+  private var visited: Set<UInt64> = []
+  /// The length of the longest path; nil if none of them ends.
+  private(set) var longestPath: SimDuration?
+  /// Nil for a design without rows.
+  private let races: RaceSearch?
+  private var raceCandidates = RaceCandidates()
+  private(set) var raceReport: RaceReport?
+
+  /// Faults handed to the crew at a time. Bounds are checked between batches, so the crew does not affect the result.
+  private static let batch = 32
+
+  /// - Parameter load: nil for the usual one.
+  init(_ deployment: Deployment, load: Load? = nil, _ options: SearchOptions, crew: any Crew = OneByOne()) {
+    self.options = options
+    self.crew = crew
+    setup = RunSetup(deployment, load: load ?? deployment.graph.usualLoad, seed: options.seed)
+    selector = FaultSelector(options, setup)
+    tally = SearchTally(deployment.graph)
+    races = deployment.hasRows ? RaceSearch(setup) : nil
+  }
+
+  var runs: Int { tally.runs }
+  var isComplete: Bool { tally.isComplete && tally.omissions.areCovered }
+  var findings: [SearchTally.Finding] { tally.findings }
+
+  private var isWithinBounds: Bool { tally.isComplete && tally.steps < options.mostSteps }
+
+  mutating func run(progress: @escaping ProgressHandler = { _ in .goOn }) {
+    var branches = BranchVariations(hasRows: setup.deployment.hasRows)
+    var number = 0
+    while isWithinBounds, let plan = branches.next() {
+      search(plan, number, &branches, progress)
+      number += 1
+    }
+    tally.omissions.add(.unsearchedPath, count: branches.remaining)
+    reorderAfterFaults(progress)
+  }
+
+  // MARK: One path
+
+  private mutating func search(
+    _ plan: BranchVariations.Plan, _ number: Int, _ branches: inout BranchVariations,
+    _ progress: @escaping ProgressHandler
+  ) {
+    let status = status(after: 0, of: 1)
+    let pace: @Sendable () -> Pace = { progress(status) }
+    let path = ExecutionPath(plan, number: number, setup, branches: &branches, pace: pace)
+    tally.isComplete = path.run.isComplete
+    // Every shard enumerates and selects the same, so only one of them counts it.
+    let isCounted = options.share.hasRest
+    if isCounted, !plan.isRace, !path.run.isStopped { judge(path, &branches, pace: pace) }
+    guard path.run.isComplete else { return tally.omissions.add(.unsearchedPath) }
+    guard !path.run.isEndless else { return tally.omissions.add(.endlessPath, count: isCounted ? 1 : 0) }
+    longestPath = max(longestPath ?? .zero, path.run.simulator.now - .start)
+    let selection = selector.select(on: path, pace: pace)
+    guard options.faults > 0 else { return }
+    if isCounted { tally.omissions.merge(selection.omissions) }
+    execute(selection, on: path, progress)
+  }
+
+  private mutating func judge(
+    _ path: ExecutionPath, _ branches: inout BranchVariations, pace: @escaping @Sendable () -> Pace
+  ) {
+    let run = path.run
+    let judged = SearchTally.Run(
+      run, faults: path.plan.holds, ranks: [], seed: setup.seed, choices: path.plan.choices, way: path.number)
+    tally.note(state: run.stateHash)
+    tally.coverage.take(run.judge, struckBy: [])
+    tally.take(judged)
+    reportFindings()
+    guard let races, run.isComplete, !run.isEndless else { return }
+    let result = races.explore(judged, within: .withoutFault, crew: crew, pace: pace)
+    raceCandidates.markSearched(run.judge.raceProfile)
+    tally.merge(result.tally)
+    raceReport = raceReport ?? RaceReport()
+    raceReport?.merge(result.report)
+    for holds in result.newPaths where options.faults > 0 { branches.add(holds: holds) }
+    reportFindings()
+  }
+
+  private mutating func execute(
+    _ selection: FaultSelection, on path: ExecutionPath, _ progress: @escaping ProgressHandler
+  ) {
+    let sites = selection.sites.indices.filter { options.share.takes($0 + 1) }.map { selection.sites[$0] }
+    var runner = FaultRunner(setup, options, path, selection)
+    var done = 0
+    while done < sites.count, isWithinBounds {
+      let begun = status(after: done, of: sites.count)
+      // Only a search that has found a violation takes the shortcut, so a search without any never depends on it.
+      runner.skipsLoops = options.skipsLoops && !tally.found.isEmpty
+      let results = runner.run(sites[done...].prefix(Self.batch), visited: visited, crew: crew) { progress(begun) }
+      for result in results {
+        if tally.states.count >= options.stateLimit ?? .max { tally.isComplete = false }
+        if progress(status(after: done, of: sites.count)) == .stop { tally.isComplete = false }
+        guard tally.isComplete else { break }
+        tally.merge(result.tally)
+        visited.formUnion(result.visited)
+        selector.record(result.outcomes, of: sites[done])
+        for (profile, run) in result.reorderable { raceCandidates.offer(run, profile: profile) }
+        done += 1
+      }
+      reportFindings()
+    }
+    tally.omissions.add(.bound, count: sites.count - done)
+  }
+
+  // MARK: After all paths
+
+  private mutating func reorderAfterFaults(_ progress: @escaping ProgressHandler) {
+    guard let races else { return }
+    let runs = raceCandidates.shortest
+    tally.omissions.add(.sameRaces, count: raceCandidates.offered - runs.count)
+    var done = 0
+    while done < runs.count, isWithinBounds {
+      let status = status(after: done, of: runs.count)
+      let batch = Array(runs[done...].prefix(Self.batch))
+      let results = crew.map(batch.count) {
+        races.explore(batch[$0], within: .withFault, crew: OneByOne()) { progress(status) }
+      }
+      for result in results { tally.merge(result.tally) }
+      done += batch.count
+      reportFindings()
+    }
+    tally.omissions.add(.bound, count: runs.count - done)
+  }
+
+  // MARK: Progress
+
+  private mutating func reportFindings() {
+    guard let onFindings, tally.found.count > reportedFindings else { return }
+    reportedFindings = tally.found.count
+    onFindings(findings)
+  }
+
+  private func status(after done: Int, of total: Int) -> Results.Progress {
+    Progress(part: .search, runs: done, total: total, states: tally.states.count, tried: tally.runs)
+  }
+}

@@ -1,0 +1,198 @@
+import GraphNodes
+import LabEngine
+import Primitives
+import ProgressGraph
+import Properties
+import Results
+import Simulation
+
+/// Executes the selected faults of one execution path.
+///
+/// Each run continues from a snapshot taken just before its fault, and does what it would have done from the start.
+/// Some faults are known only from such a run: the shorter lengths of a long outage, and the second faults of pairs.
+struct FaultRunner: Sendable {
+  /// What one first fault led to.
+  struct Result: Sendable {
+    var tally: SearchTally
+    /// The fingerprints of its runs just after their last fault, in a search of pairs.
+    var visited: Set<UInt64> = []
+    /// The outcomes of its runs with one fault, in a section.
+    var outcomes: [FaultHistory.Outcome] = []
+    /// Its runs with one fault, in a design with rows.
+    var reorderable: [(profile: UInt64, run: SearchTally.Run)] = []
+  }
+
+  /// Whether identical rounds of an endless redelivery are skipped.
+  var skipsLoops = false
+  private let setup: RunSetup
+  private let options: SearchOptions
+  private let path: ExecutionPath
+  private let isCyclic: Bool
+  /// The selected faults that are injected from the start of the run.
+  private let fromStart: Set<Fault>
+  private let start: Trail
+  /// The path, executed up to the latest fault so far.
+  private var cursor: Trail
+
+  /// At how many further points of one kind a second fault is tried. Work that is retried forever has no last one.
+  static let repetitions = 3
+  /// For how many actions a fault on a cyclic path is followed.
+  private static let actionsFollowed = 5_000
+
+  init(_ setup: RunSetup, _ options: SearchOptions, _ path: ExecutionPath, _ selection: FaultSelection) {
+    self.setup = setup
+    self.options = options
+    self.path = path
+    isCyclic = selection.isCyclic
+    fromStart = Set(selection.sites.filter { $0.isFromStart }.map { $0.offer.fault })
+    cursor = Trail(setup.start(path.plan.holds, path.plan.choices), setup.menu)
+    _ = cursor.begin()
+    start = cursor
+  }
+
+  /// - Parameters:
+  ///   - sites: the next faults, in the order of the path.
+  ///   - visited: the states of earlier batches. Those of this one are not shared, or results would depend on timing.
+  mutating func run(
+    _ sites: ArraySlice<FaultSite>, visited: Set<UInt64>, crew: any Crew, pace: @escaping @Sendable () -> Pace
+  ) -> [Result] {
+    let snapshots = sites.map { site in
+      guard !site.isFromStart else { return start }
+      precondition(cursor.run.simulator.steps <= site.action, "a selection keeps the order of the path")
+      cursor.advance(to: site.action, isWalking: options.faults > 1, pace: pace)
+      return cursor
+    }
+    return crew.map(sites.count) { [self] position in
+      result(of: sites[sites.startIndex + position], from: snapshots[position], visited, pace: pace)
+    }
+  }
+
+  // MARK: Single faults
+
+  private func result(of site: FaultSite, from snapshot: Trail, _ visited: Set<UInt64>, pace: () -> Pace) -> Result {
+    var result = Result(tally: SearchTally(setup.deployment.graph))
+    let offers = attempt(site, from: snapshot, visited, &result, pace: pace)
+    let untried = FaultHistory.tryLengths(offers.map { $0.fault.length }, thinning: options.scope != nil) { position in
+      var shorter = site
+      shorter.offer = offers[position]
+      if result.tally.isComplete { _ = attempt(shorter, from: snapshot, visited, &result, pace: pace) }
+      return result.outcomes.last?.kinds
+    }
+    result.tally.omissions.add(.outageLength, count: untried)
+    return result
+  }
+
+  /// - Returns: for a long outage, the shorter ones that have to be tried too.
+  private func attempt(
+    _ site: FaultSite, from snapshot: Trail, _ visited: Set<UInt64>, _ result: inout Result, pace: () -> Pace
+  ) -> [FaultSite.Offer] {
+    var trail = snapshot
+    guard trail.include(site, setup.planner) else { return [] }
+    let beforePairs = options.faults > 1 && site.isPaired ? trail : nil
+    guard strike(&trail, &result.tally, pace: pace) else { return [] }
+    if options.isPruning, trail.hasLostNothing {
+      result.tally.omissions.add(.sameEffect)
+      return []
+    }
+    result.tally.note(state: trail.run.stateHash)
+    if isCyclic {
+      trail.finish(within: Self.actionsFollowed, pace: pace)
+      result.tally.omissions.add(.cutRun)
+      take(trail.run, [site.offer], &result.tally)
+      return []
+    }
+    if let beforePairs {
+      result.visited.insert(trail.run.fingerprint)
+      // Once to its end, so that the walk knows how many messages each link carries.
+      trail = beforePairs
+      trail.advance(to: .max, isWalking: true, pace: pace)
+    }
+    trail.finish(skipsLoops: skipsLoops, pace: pace)
+    guard let judged = take(trail.run, [site.offer], &result.tally) else { return [] }
+    if options.scope != nil { result.outcomes.append(FaultHistory.outcome(of: trail.run, judged.judgement)) }
+    if setup.deployment.hasRows, trail.run.rest == .settled {
+      result.reorderable.append((trail.run.judge.raceProfile, judged))
+    }
+    if var pairs = beforePairs {
+      pairs.walk.limitRepetitions(to: Self.repetitions, totals: trail.walk.messages)
+      tryPairs(after: site, along: &pairs, visited, &result, pace: pace)
+    }
+    return setup.menu.variants(of: site.offer, after: trail.run)
+  }
+
+  // MARK: Pairs
+
+  private func tryPairs(
+    after first: FaultSite, along trail: inout Trail, _ visited: Set<UInt64>, _ result: inout Result, pace: () -> Pace
+  ) {
+    var isOver = false
+    while !isOver, result.tally.isComplete {
+      let before = trail
+      let found = trail.advance(pace: { .goOn })
+      isOver = found == nil
+      let all = found ?? trail.finishWalk()
+      let sites = options.isPruning ? all.withoutRepetitions() : all
+      result.tally.omissions.add(.sameEffect, count: all.count - sites.count)
+      for site in sites where result.tally.isComplete && site.isPaired && isSecond(site, to: first) {
+        tryPair(first, site, from: before, visited, &result, pace: pace)
+      }
+    }
+    result.tally.omissions.merge(trail.walk.omissions)
+  }
+
+  /// Orders the faults of a pair, so that it is tried once. Within one action, and from the start, the lower rank is
+  /// first. A fault from the start is first too, unless only the other fault has revealed it.
+  private func isSecond(_ site: FaultSite, to first: FaultSite) -> Bool {
+    let isLater = first.offer.rank < site.offer.rank
+    guard site.isFromStart else { return site.action > first.action || first.isFromStart || isLater }
+    return !fromStart.contains(site.offer.fault) || first.isFromStart && isLater
+  }
+
+  private func tryPair(
+    _ first: FaultSite, _ second: FaultSite, from snapshot: Trail, _ visited: Set<UInt64>, _ result: inout Result,
+    pace: () -> Pace
+  ) {
+    var trail = snapshot
+    if second.isFromStart {
+      let faults = path.plan.holds + [first.offer.fault, second.offer.fault]
+      trail = Trail(setup.start(faults, path.plan.choices), setup.menu)
+    } else {
+      guard trail.include(second, setup.planner) else { return }
+    }
+    guard strike(&trail, &result.tally, pace: pace) else { return }
+    // Equal fingerprints mean equal futures, unless the first fault is still to come or the age of data is judged.
+    // Equal clusters would not: an effect without a key leaves a trace only in the judge.
+    if options.isPruning, !second.isFromStart, !trail.run.judge.judgesByTime {
+      let state = trail.run.fingerprint
+      guard !visited.contains(state), result.visited.insert(state).inserted else {
+        return result.tally.omissions.add(.sameState)
+      }
+    }
+    result.tally.note(state: trail.run.stateHash)
+    trail.finish(skipsLoops: skipsLoops, pace: pace)
+    take(trail.run, [first.offer, second.offer], &result.tally)
+  }
+
+  // MARK: One run
+
+  /// Runs until the last fault is injected. Returns false if it never is.
+  private func strike(_ trail: inout Trail, _ tally: inout SearchTally, pace: () -> Pace) -> Bool {
+    if trail.strike(pace: pace) { return true }
+    if trail.run.isStopped { tally.isComplete = false }
+    return false
+  }
+
+  @discardableResult
+  private func take(_ run: Execution, _ offers: [FaultSite.Offer], _ tally: inout SearchTally) -> SearchTally.Run? {
+    if run.isStopped || !run.isComplete && !isCyclic { tally.isComplete = false }
+    guard !run.isStopped else { return nil }
+    let faults = offers.map { $0.fault }
+    tally.note(endOf: run)
+    tally.coverage.take(run.judge, struckBy: faults)
+    let judged = SearchTally.Run(
+      run, faults: path.plan.holds + faults, ranks: offers.map { $0.rank }, seed: setup.seed,
+      choices: path.plan.choices, way: path.number)
+    tally.take(judged)
+    return judged
+  }
+}

@@ -1,0 +1,30 @@
+import GraphNodes
+import LabEngine
+import Primitives
+import ProgressGraph
+import Properties
+
+/// What all runs of one search share, built once.
+final class RunSetup: Sendable {
+  let deployment: Deployment
+  let load: Load
+  let seed: UInt64
+  let menu: FaultMenu
+  let planner: FaultPlanner
+  private let blankJudge: WorkJudge
+
+  init(_ deployment: Deployment, load: Load, seed: UInt64) {
+    self.deployment = deployment
+    self.load = load
+    self.seed = seed
+    menu = FaultMenu(deployment)
+    planner = FaultPlanner(deployment: deployment)
+    blankJudge = WorkJudge(graph: deployment.graph, same: load.same)
+  }
+
+  /// A run that has not begun.
+  func start(_ faults: [Fault], _ choices: ForcedChoices, seed: UInt64? = nil) -> Execution {
+    Execution(
+      deployment, load: load, faults: faults, choices: choices, seed: seed ?? self.seed, blankJudge: blankJudge)
+  }
+}

@@ -1,0 +1,38 @@
+package import Results
+
+/// What the searches of a check try, and within which bounds.
+package struct SearchOptions: Sendable {
+  package var seed: UInt64
+  /// How many faults at a time: 0, 1 or 2.
+  package var faults: Int
+  /// How many random schedules of faults.
+  package var seeds = 0
+  /// Whether every interleaving is explored.
+  package var isExhaustive = false
+
+  /// The faults that this shard tries.
+  package var share = Share.everything
+  /// Nil unless the design is a section of a larger one.
+  package var scope: FaultScope?
+  /// The faults to try, by site; nil for all.
+  package var onlySites: Set<NamedFault.Site>?
+  /// If the single faults of one execution path take more actions than this, only representatives are tried.
+  package var mostActions = Int.max
+
+  /// The number of distinct states after which each search stops.
+  package var stateLimit: Int?
+  /// The sum of the lengths of the runs after which the fault search begins no further batch.
+  package var mostSteps = Int.max
+
+  // The tests turn these off for a reference search, to show that they lose nothing.
+  var isPruning = true
+  var skipsLoops = true
+
+  package init(seed: UInt64, faults: Int = 1) {
+    self.seed = seed
+    self.faults = faults
+  }
+}
+
+/// Is told of a search's progress after every run and during long ones, from any thread, and may stop it.
+package typealias ProgressHandler = @Sendable (Results.Progress) -> Pace

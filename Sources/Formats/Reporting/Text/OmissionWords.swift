@@ -1,0 +1,32 @@
+import Results
+import Text
+
+extension Omissions.Entry {
+  /// `12 faults with the same effect as another`.
+  var words: String {
+    let (noun, detail) =
+      switch reason {
+      case .sameEffect: ("fault", "with the same effect as another")
+      case .sameState: ("pair", "of faults that reached a known state")
+      case .otherSection: ("fault", "left to another section")
+      case .laterAppend: ("injection point", "after the fourth append or checkpoint")
+      case .laterRepetition: ("injection point", "for a second fault, after the third repetition")
+      case .beforeRace: ("fault", "tried before the same race on another path")
+      case .sameRaces: ("run", "not reordered, as another one has the same races")
+      case .raceOrder: ("order", "with more holds than the bound")
+      case .symmetry: ("fault", "at equivalent points (--every-fault)")
+      case .knownOutcome: ("fault", "with a known outcome on another path (--every-fault)")
+      case .outageLength: ("outage length", "between two with the same outcome (--every-fault)")
+      case .noFinding: ("fault", "not needed to show a finding (--every-fault)")
+      case .sectionWithoutFinding: ("section", "without a finding (--every-fault)")
+      case .notRequested: ("fault", "not asked for")
+      case .laterCycle: ("fault", "after the first cycle of a run that never settles")
+      case .cutRun: ("run", "followed only briefly")
+      case .endlessPath: ("execution path", "without an end")
+      case .bound: ("run", "beyond the bound")
+      case .unsearchedPath: ("execution path", "beyond the bound")
+      case .unsearchedSection: ("section", "beyond the bound")
+      }
+    return "\(counted(count, noun)) \(detail)"
+  }
+}

@@ -1,0 +1,72 @@
+import GraphNodes
+import LabEngine
+import LabTesting
+import ProgressGraph
+import Results
+import Testing
+
+@testable import Searching
+
+/// Method: a search that leaves faults out is compared with one that runs them. Its count has to be the difference.
+struct OmissionTests {
+  /// It has no retry, so each fault is one run: no outage has shorter lengths to try.
+  private static let calls = """
+    nodes:
+      web: {kind: client, do: [{call: shop}]}
+      shop: {do: [{write: order}, {call: pay}]}
+      pay: {do: [{effect: charge}]}
+    """
+
+  private func search(_ text: String = calls, _ change: (inout SearchOptions) -> Void = { _ in }) throws -> FaultSearch {
+    var options = SearchOptions(seed: 1)
+    change(&options)
+    let design = try #require(Lab.load(Array(text.utf8), file: "design.yaml").graph)
+    var search = FaultSearch(Deployment(design, logs: .ideal), options)
+    search.run()
+    return search
+  }
+
+  @Test func `pruned faults are counted, and leave the search complete`() throws {
+    let pruned = try search()
+    let count = pruned.tally.omissions[.sameEffect]
+    #expect(count > 0 && pruned.isComplete)
+    #expect(try search { $0.isPruning = false }.runs == pruned.runs + count)
+  }
+
+  @Test func `a bound on steps or states counts the remaining faults, and leaves the search incomplete`() throws {
+    for bounded in [try search { $0.mostSteps = 100 }, try search { $0.stateLimit = 5 }] {
+      #expect(!bounded.isComplete)
+      #expect(try search().runs == bounded.runs + bounded.tally.omissions[.bound])
+    }
+  }
+
+  @Test func `faults that nobody asked for are counted`() throws {
+    #expect(try search { $0.onlySites = [] }.tally.omissions[.notRequested] == search().runs - 1)
+  }
+
+  @Test func `a path that a bound kept the search from is counted`() throws {
+    let text = Self.calls.replacing("{effect: charge}", with: "{choose: {card: [{effect: card}], cash: [{effect: cash}]}}")
+    #expect(try search(text) { $0.mostSteps = 1 }.tally.omissions[.unsearchedPath] == 1)
+  }
+
+  @Test func `work that is killed in every delivery does not make the search quadratic`() throws {
+    let runs = try [8, 16].map { deliveries in
+      try search(
+        """
+        channels: {jobs: {lease: 3m, max_deliveries: \(deliveries), dlq: true}}
+        nodes:
+          web: {kind: client, do: [{send: jobs}]}
+          worker: {kind: function, latency: 40s, max_runtime: 30s, trigger: jobs, do: [{effect: mail}]}
+        """
+      ).runs
+    }
+    #expect(Double(runs[1]) < 2.2 * Double(runs[0]))
+  }
+
+  @Test func `the manual names every reason with its soundness`() throws {
+    let rows = try #require(TextFile.read(Repository.path("docs/pass.md"))).split(separator: "\n")
+    for reason in Omission.allCases {
+      #expect(rows.contains { $0.hasPrefix("| `\(reason.rawValue)` | \(reason.soundness.rawValue) |") }, "\(reason)")
+    }
+  }
+}

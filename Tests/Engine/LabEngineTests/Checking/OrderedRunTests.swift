@@ -1,0 +1,46 @@
+import GraphNodes
+import LabTesting
+import MachineContract
+import Primitives
+import ProgressGraph
+import Results
+import Simulation
+import Testing
+
+@testable import LabEngine
+@testable import Searching
+
+/// A race is reported by its holds, so a run from a snapshot has to be the run that they give from the start.
+struct OrderedRunTests {
+  /// Method: random designs with rows, under a random fault and random pairs of holds.
+  @Test(arguments: 0..<UInt64(Sweep.count(200)))
+  func `holds that join a snapshot do what they would have done from the start`(seed: UInt64) throws {
+    let text = RandomRows.text(seed: seed)
+    let design = try #require(Lab.load(Array(text.utf8), file: "design.yaml").graph)
+    let setup = RunSetup(Deployment(design, logs: .ideal), load: design.usualLoad, seed: 1)
+    var generator = SeededGenerator(seed: seed)
+    func pick<Element>(_ all: [Element]) -> Element { all[Int(generator.next(below: UInt64(all.count)))] }
+    var branches = BranchVariations()
+    let path = ExecutionPath(.init(), number: 0, setup, branches: &branches) { .goOn }
+    let fault = pick(path.sites).offer.fault
+    var base = OrderedRun(setup.start([fault], .none))
+    let snapshots = (0..<300).map { step in
+      base.finish(atStep: step) { .goOn }
+      return base
+    }
+    let gates = base.order.events.compactMap(\.gate)
+    for _ in 0..<10 {
+      let holds = [pick(gates), pick(gates)].map { gate in
+        let kind = FaultKind.hold(setup.menu.end(gate.machine), until: pick(base.order.events).access?.step, times: 1)
+        return setup.menu.offer(kind, gate.point, gate.nth, .init(.hold, 0)).fault
+      }
+      var resumed = OrderedRun.resuming(snapshots, under: holds)
+      resumed.finish(atStep: 2_000) { .goOn }
+      var whole = setup.start([fault] + holds, .none)
+      whole.finish(atStep: 2_000)
+      let context: Comment = "\(whole.faults.map(\.text))\n\(text)"
+      #expect(resumed.execution.fingerprint == whole.fingerprint, context)
+      #expect(resumed.execution.simulator.steps == whole.simulator.steps, context)
+    }
+  }
+}

@@ -10,11 +10,13 @@ import Synchronization
 extension GraphReport {
   /// A failed check that took more runs than this is not followed by an automatic search for a fix.
   private static let mostRunsChecked = 2_000
+  /// Nor is one whose runs add up to more actions: verifying a fix alone would take as long again.
+  private static let mostActionsChecked = 400_000
   /// A check with more failing findings than this gets no automatic fix: the search is quadratic in their number.
   private static let mostFindings = 12
   /// Bounds the number of edited designs times the square of their steps. Each one is parsed and linted, which in a
   /// large design costs more than its runs.
-  private static let mostReading = 240_000
+  private static let mostReading = 100_000
 
   /// Searches for an edit that makes a failed check pass, within a few times the work of that check.
   ///
@@ -26,7 +28,7 @@ extension GraphReport {
   ) {
     let isPlainCheck = options.faults == 1 && options.seeds == 0 && !options.isExhaustive && regressions.isEmpty
     guard verdict(failOn: failOn) == .fail, !isCutShort, isPlainCheck, runs <= Self.mostRunsChecked,
-      let rules = options.rules
+      search?.actions ?? 0 <= Self.mostActionsChecked, let rules = options.rules
     else { return }
     guard findings.count(where: { !$0.isSuppressed && $0.severity >= failOn }) <= Self.mostFindings else { return }
     // Edits that make a design with a mistyped name pass would hide the typo.

@@ -75,7 +75,7 @@ import Testing
     let folder = try folder(Designs.naive, "naive.yaml")
     try folder.write("sound.yaml", Designs.sound)
     try folder.write("wrong.yaml", Designs.wrong)
-    let run = try Program.run(["check", ".", "--logs", "ideal"], in: folder.url)
+    let run = try Program.run(["check", ".", "--logs", "ideal", "-v"], in: folder.url)
     let header = try #require(run.output.firstMatch(of: /\ndesign +(.*)\n/))
     #expect(header.1.contains("DUP"))
     #expect(run.output.contains(/\nnaive-checkout +.*FAIL/))

@@ -150,6 +150,26 @@ import Testing
     #expect(!lines(report, detail).contains { $0.contains("PASS") && !$0.contains("b.yaml") })
   }
 
+  @Test func `of several designs, only those that do not pass have details`() {
+    var report = check(Self.shop)
+    let failing = report.graphs[0]
+    Baseline(of: report, file: "known.json").apply(to: &report)
+    var passing = GraphReport(file: "b.yaml", name: "b")
+    passing.checks = [.load, .rules, .scenarios]
+    passing.findings = [Diagnostic(code: "HW104", severity: .warning, message: "nobody reads it")]
+    report.graphs.append(passing)
+    let brief = lines(report)
+    #expect(brief.count == 5 && brief[0].hasPrefix("AS DECLARED: 2 known failures in a.yaml"))
+    #expect(brief[1] == "PASS  1 warning in b.yaml; not checked: faults outside the scenarios")
+    #expect(brief[3].hasSuffix("on ideal logs; for warnings and details, check one file or add -v"))
+    #expect(flat(lines(report, .full)).contains("nobody reads it"))
+    report.graphs[0] = failing
+    #expect(lines(report)[0] == brief[1] && lines(report)[2].hasPrefix("error[HW202]"))
+    report.graphs[1].search = SearchReport(faults: 1, runs: 1, states: 1, isComplete: false)
+    let page = flat(lines(report))
+    #expect(page.contains("nobody reads it") && page.contains("INCONCLUSIVE") && !page.contains("PASS"))
+  }
+
   @Test func `a run with an anomaly does not end in PASS`() {
     var report = Sample.run()
     #expect(lines(report, .verdict) == ["AS DECLARED: 2 known failures (DUP ORPHAN), 57 steps, state 00abcdef01234567"])

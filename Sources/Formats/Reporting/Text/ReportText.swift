@@ -30,21 +30,25 @@ public enum ReportText {
   private static func write(check report: Report, _ detail: Detail, to text: inout StyledText) {
     let isAlone = report.graphs.count == 1
     if report.hasInfrastructure, detail != .verdict { InputList(report, listsAll: detail == .full).write(to: &text) }
+    let brief = report.graphs.filter { isOneLine($0, in: report, detail) }
+    for graph in brief {
+      VerdictLine(of: graph, in: report, detail, isLast: false).naming(gaps: graph.gaps(for: .check)).write(to: &text)
+    }
     let separate = report.graphs.filter { graph in
       switch detail {
       case .verdict: !graph.hasNothingToCheck || !graph.blindSpots.isEmpty
-      case .short: graph.imported == nil
+      case .short: graph.imported == nil && !isOneLine(graph, in: report, detail)
       case .full: true
       }
     }
     for (position, graph) in separate.enumerated() {
-      if position > 0, detail != .verdict { text.line() }
+      if brief.count + position > 0, detail != .verdict { text.line() }
       if detail == .full { CheckText(graph: graph, report: report).write(to: &text) }
       if detail == .short { ShortCheckText(graph: graph, report: report).write(to: &text) }
       if detail != .full, !isAlone { VerdictLine(of: graph, in: report, detail, isLast: false).write(to: &text) }
     }
-    if detail == .short, separate.count < report.graphs.count {
-      if !separate.isEmpty { text.line() }
+    if detail == .short, brief.count + separate.count < report.graphs.count {
+      if brief.count + separate.count > 0 { text.line() }
       InfrastructureText(report).write(to: &text)
     }
     if detail != .verdict { summarise(report, detail, to: &text) }
@@ -53,9 +57,15 @@ public enum ReportText {
     verdict.write(to: &text)
   }
 
+  /// True for a graph file that passes or is as declared, in the short report of a check of several designs.
+  private static func isOneLine(_ graph: GraphReport, in report: Report, _ detail: Detail) -> Bool {
+    detail == .short && report.command == .check && report.graphs.count > 1 && graph.imported == nil
+      && graph.verdict(failOn: report.failOn) == .pass
+  }
+
   private static func summarise(_ report: Report, _ detail: Detail, to text: inout StyledText) {
     var graphFiles = report
-    graphFiles.graphs.removeAll { $0.imported != nil }
+    graphFiles.graphs.removeAll { $0.imported != nil || isOneLine($0, in: report, detail) }
     if report.command == .check, graphFiles.graphs.count > 1 { AnomalyTable(graphFiles).write(to: &text) }
     let isSpaced = report.hasInfrastructure && text.text.hasSuffix("\n\n")
     if !isSpaced, report.graphs.count > 1 || detail == .full && !report.graphs.isEmpty { text.line() }
@@ -63,6 +73,10 @@ public enum ReportText {
     let hasRuns = report.graphs.contains { $0.checks.contains(.scenarios) }
     var more = detail == .full ? extent(of: report) : hasRuns ? "-v adds traces and coverage" : nil
     if detail != .full, report.hasInfrastructure { more = "-v lists every input, finding and note" }
+    if report.graphs.contains(where: { isOneLine($0, in: report, detail) }) {
+      let logs = report.logs == .ideal ? ", on ideal logs" : ""
+      more = "seed \(report.seed)\(logs); for warnings and details, check one file or add -v"
+    }
     text.paragraph(programVersion + (more.map { "; \($0)" } ?? ""), .muted)
     if let off = report.rulesOffWords { text.paragraph(off, .warning) }
   }

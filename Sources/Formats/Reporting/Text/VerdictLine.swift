@@ -91,6 +91,13 @@ struct VerdictLine {
 
   private init(word: String, ink: Ink, details: [String]) { (self.word, self.ink, self.details) = (word, ink, details) }
 
+  /// Adds what was not checked, for a design of which the report prints only this line.
+  func naming(gaps: [String]) -> VerdictLine {
+    guard let first = gaps.first else { return self }
+    let more = gaps.count > 1 ? ", and \(counted(gaps.count - 1, "more gap"))" : ""
+    return VerdictLine(word: word, ink: ink, details: details + ["not checked: \(first)\(more)"])
+  }
+
   /// Never wraps, so that the last line of the output always begins with the verdict.
   func write(to text: inout StyledText) {
     text.add(word, ink)

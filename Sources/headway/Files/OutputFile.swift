@@ -14,11 +14,15 @@ struct OutputFile {
   private let path: String
   /// The status of the file that exists at the path, if any.
   private let old: Stat?
+  private let isPrivate: Bool
 
   private var isDirect: Bool { old != nil && old?.type != .regular }
 
   /// Looks whether it can be written at all, so that a wrong path is found before the work and not after it.
-  init(_ path: String) throws(Failure) {
+  ///
+  /// - Parameter isPrivate: `write` gives the file mode 0600, whatever mode it had.
+  init(_ path: String, isPrivate: Bool = false) throws(Failure) {
+    self.isPrivate = isPrivate
     old = try? Stat(path)
     if old?.type == .directory { throw Failure(message: "cannot write '\(path)': it is a folder") }
     if path.isEmpty { throw Self.cannotWrite(path, Errno.noSuchFileOrDirectory) }
@@ -109,12 +113,12 @@ struct OutputFile {
     unlink(draft)
     defer { unlink(draft) }
     do {
-      let file = try open(draft, [.create, .exclusiveCreate], mode: old == nil ? 0o666 : 0o600)
+      let file = try open(draft, [.create, .exclusiveCreate], mode: old == nil && !isPrivate ? 0o666 : 0o600)
       var hasOwner = true
       if let old {
         // Before the mode, because a change of owner clears some of its bits.
         hasOwner = fchown(file.rawValue, old.userID.rawValue, old.groupID.rawValue) == 0
-        fchmod(file.rawValue, old.permissions.rawValue)
+        if !isPrivate { fchmod(file.rawValue, old.permissions.rawValue) }
       }
       try fill(file, with: content, isSynced: isSynced)
       return try commit(draft, hasOwner)

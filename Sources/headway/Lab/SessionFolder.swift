@@ -127,8 +127,8 @@ final class SessionFile {
     let backup = "\(path).v" + other.prefix(20).filter { $0.isNumber || $0 == "." }
     guard let status = try? Stat(path), let old = try? InputFile.read(path, limit: SessionFileJSON.sizeLimit)
     else { return }
-    try OutputFile(backup).write(old)
-    try OutputFile(path).write(SessionFileJSON.bytes(of: session))
+    try OutputFile(backup, isPrivate: true).write(old)
+    try OutputFile(path, isPrivate: true).write(SessionFileJSON.bytes(of: session))
     utimensat(AT_FDCWD, path, [status.st_atim, status.st_mtim], 0)
   }
 
@@ -138,7 +138,7 @@ final class SessionFile {
   func keep(_ session: SavedSession, keepsBeginning: Bool = false) throws(OutputFile.Failure) {
     guard session != written else { return }
     if written != nil || keepsBeginning {
-      try OutputFile(path).write(SessionFileJSON.bytes(of: session), isSynced: false)
+      try OutputFile(path, isPrivate: true).write(SessionFileJSON.bytes(of: session), isSynced: false)
     }
     written = session
   }

@@ -9,6 +9,10 @@ public struct PlatformReading: Sendable {
   public var remarks: [Diagnostic]
   public var summary: ImportSummary
   package var safeguards: [Safeguard] = []
+  /// The design before the overlay is applied, and the names in it by resource address.
+  package var deployed: (root: Item, names: [String: String]) = (.nothing, [:])
+  /// The stored model that the design was decoded from; nil if it was read from its files.
+  package var storedBundle: [UInt8]?
 
   package init(hasGoals: Bool, remarks: [Diagnostic], summary: ImportSummary) {
     self.hasGoals = hasGoals
@@ -18,7 +22,7 @@ public struct PlatformReading: Sendable {
 }
 
 /// A sign in the files that a risk is handled where they cannot show it. It turns a warning into a note.
-package struct Safeguard: Sendable {
+package struct Safeguard: Codable, Sendable {
   package let codes: [String]
   /// A node or a channel.
   package let subject: String

@@ -131,7 +131,10 @@ struct Catalog {
     }
     let text = whole.after("/functions/") ?? whole
     if let rest = text.after("://") {
-      return rest.hasPrefix("sqs.") ? (rest.pieces("/").last ?? rest, .queue) : (rest.pieces("./:").first ?? rest, nil)
+      // Credentials before the host, or in the query, must not become a name.
+      let address = String(rest.prefix { $0 != "?" })
+      if rest.hasPrefix("sqs.") { return (address.pieces("/").last ?? address, .queue) }
+      return (address.pieces("/").first?.pieces("@").last?.pieces(".:").first ?? "", nil)
     }
     let fields = text.split(separator: ":", maxSplits: 5, omittingEmptySubsequences: false).map(String.init)
     guard fields.count == 6, fields[0] == "arn" else { return (text.pieces("/").last?.pieces(":").first ?? text, nil) }

@@ -9,7 +9,7 @@ import ProgressGraph
 /// items that keep their source locations, and these are assembled like those of any graph file.
 public enum Infrastructure {
   public static let overlayName = "headway.yaml"
-  /// The name of an empty file in a bundle. As a part of the text, it also reaches the runs and sessions made from it.
+  /// The name of an empty file in a bundle.
   private static let singleInstancesMark = "(one instance of each block)"
 
   /// Bundles an infrastructure file or overlay with the files that it references, for `decode`; nil for other files.
@@ -34,7 +34,7 @@ public enum Infrastructure {
     }
     guard let (files, catalog, overlay) = open(bytes, named: name, read: recording, list: list) else { return nil }
     let bundle = files.bundle
-    // A reader may look into a file and leave it out. The result must not depend on it, as a stored run lacks it.
+    // A reader may look into a file and leave it out. The result must not depend on it, as the bundle lacks it.
     let isWhole = seen.isSubset(of: bundle.files.map(\.name))
     return (bundle.bytes, isWhole ? decode(catalog, overlay, files, file: file) : decode(bundle, file: file))
   }
@@ -74,7 +74,20 @@ public enum Infrastructure {
     FileBundle(bytes).map { decode($0, file: file) } ?? GraphReader.decode(bytes, file: file)
   }
 
+  /// The text to store for `decode`: a graph file as it is, but only the `StoredModel` of infrastructure files.
+  ///
+  /// Empty for infrastructure files that cannot be read.
+  package static func storedBytes(of decoded: Decoded) -> [UInt8] {
+    guard let reading = decoded.platform else { return decoded.source.parts.isEmpty ? decoded.source.bytes : [] }
+    if let stored = reading.storedBundle { return stored }
+    guard let model = try? JSONEncoding.bytes(of: StoredModel(reading, decoded.sources)) else {
+      preconditionFailure("strings and integers can always be encoded")
+    }
+    return FileBundle(files: [(StoredModel.fileName, model)]).bytes
+  }
+
   private static func decode(_ bundle: FileBundle, file: String) -> Decoded {
+    if bundle.files[0].name == StoredModel.fileName { return StoredModel.decode(bundle, file: file) }
     let contents = Dictionary(bundle.files.map { ($0.name, $0.bytes) }) { first, _ in first }
     let folders = Dictionary(grouping: bundle.files.map { $0.name.pieces("/") }) { Array($0.dropLast()) }
     let files = TemplateFiles(read: { contents[$0] }, list: { folders[$0.pieces("/")]?.compactMap(\.last) ?? [] })
@@ -87,18 +100,26 @@ public enum Infrastructure {
   }
 
   private static func decode(_ catalog: Catalog, _ overlay: Overlay, _ files: TemplateFiles, file: String) -> Decoded {
-    var root = Item.nothing
-    var safeguards: [Safeguard] = []
-    if !files.hasError {
-      let first = files.bundle.files[0].name
-      let name = first == CloudAssembly.manifestName ? "cdk-app" : stem(of: first)
-      let design = PlatformDesign(catalog, overlay, files)
-      let deployed = design.root(named: name)
-      root = overlay.laid(over: deployed, files)
-      OverlayComparison.note(deployed.root, against: root, in: design)
-      overlay.noteMistakenParameters(files)
-      safeguards = design.safeguards
-    }
+    let summary = ImportSummary(
+      formats: files.formats.map(\.format).withoutRepeats, files: files.bundle.files.map(\.name),
+      resourceCount: catalog.resources.count)
+    guard !files.hasError else { return assemble(.nothing, overlay, files, summary, file: file) }
+    let first = files.bundle.files[0].name
+    let design = PlatformDesign(catalog, overlay, files)
+    let deployed = design.root(named: first == CloudAssembly.manifestName ? "cdk-app" : stem(of: first))
+    let root = overlay.laid(over: deployed, files)
+    OverlayComparison.note(deployed.root, against: root, in: design)
+    overlay.noteMistakenParameters(files)
+    var decoded = assemble(root, overlay, files, summary, file: file)
+    decoded.platform?.safeguards = design.safeguards
+    decoded.platform?.deployed = deployed
+    return decoded
+  }
+
+  /// Builds the graph of `root`, to which the overlay is already applied.
+  static func assemble(
+    _ root: Item, _ overlay: Overlay, _ files: TemplateFiles, _ summary: ImportSummary, file: String
+  ) -> Decoded {
     let (findings, remarks) = files.finish(file: file)
     let source = findings.source
     guard !findings.hasError else {
@@ -112,11 +133,7 @@ public enum Infrastructure {
         || $0.severity == .warning && source.part(withLine: $0.span.line)?.name != files.name(of: overlay.root)
     }
     (decoded.sources.overlay, decoded.sources.openParameters) = (overlay.root, files.openParameters.sorted())
-    let summary = ImportSummary(
-      formats: files.formats.map(\.format).withoutRepeats, files: files.bundle.files.map(\.name),
-      resourceCount: catalog.resources.count)
     decoded.platform = PlatformReading(hasGoals: overlay.hasGoals, remarks: remarks, summary: summary)
-    decoded.platform?.safeguards = safeguards
     return decoded
   }
 

@@ -25,7 +25,15 @@ public final class LoadedGraph: Sendable {
   }
 
   /// The file's text, as it was read.
-  public var text: String { decoded.source.text }
+  public var text: String { decoded.platform?.storedBundle == nil ? decoded.source.text : storedText }
+
+  /// What runs, sessions and shards store. Unlike `text`, it has nothing of infrastructure files but their model.
+  ///
+  /// The model is encoded on each call.
+  public var storedText: String { String(decoding: Infrastructure.storedBytes(of: decoded), as: UTF8.self) }
+
+  /// The design as it is read back from `storedText`, which then needs no encoding.
+  public var stored: LoadedGraph { decoded.platform == nil ? self : Lab.load(Array(storedText.utf8), file: file) }
 
   /// The graph's name; the file's name without its ending where it could not be read.
   public var name: String {
@@ -88,6 +96,8 @@ package struct QuotedLines {
     var text = texts[span.line] ?? source.line(span.line)
     // A plan is one line of megabytes, which tells nobody anything and would be copied with each finding.
     if text.utf8.count > 10_000, source.part(withLine: span.line) != nil { text = "" }
+    // Generated variables are often one line, with the secrets beside the setting.
+    if source.part(withLine: span.line)?.name.hasSuffix(".tfvars.json") == true { text = "" }
     texts[span.line] = text
     let (file, line) = source.origin(ofLine: span.line)
     var quoted = SourceSpan(

@@ -70,7 +70,7 @@ struct ExportCommand: ParsableCommand {
     }
     var files = TakenFiles(reading: [path])
     let delivery = try Delivery(to: output, sparing: &files)
-    if to == .token, isSaved { return try delivery.deliver(token(of: SavedRuns.bytes(path))) }
+    if to == .token, isSaved { return try delivery.deliver(token(of: SavedRuns.bytesToShare(path))) }
     let request =
       isSaved
       ? try RunRequest(saved: path, colour: .auto)

@@ -121,6 +121,8 @@ private struct EarlierSessions {
     guard let folder = SessionFolder() else { return }
     let (loaded, stem) = (request.loaded, GraphPaths.stem(of: request.loaded.file))
     let ofThisText = folder.files(stem: stem, key: loaded.sessionKey(request.options))
+    // Up to 0.3.0, a session stored the text of infrastructure files.
+    let texts = [loaded.storedText, loaded.text]
     var isLatest = true
     for file in folder.files(stem: stem) where resumed == nil {
       let saved = try? SessionFile.read(file)
@@ -128,8 +130,8 @@ private struct EarlierSessions {
       if saved == nil, !isLatest, !ofThisText.contains(file) { continue }
       if let saved {
         guard saved.options == request.options else { continue }
-        guard saved.graphText == loaded.text || saved.isOf(loaded, at: designPath) else { continue }
-        guard saved.graphText == loaded.text || saved.design.runsLike(loaded) else {
+        guard texts.contains(saved.graphText) || saved.isOf(loaded, at: designPath) else { continue }
+        guard texts.contains(saved.graphText) || saved.design.runsLike(loaded) else {
           if isLatest { ofOtherText = (file, saved) }
           isLatest = false
           continue

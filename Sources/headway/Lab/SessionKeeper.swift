@@ -21,7 +21,7 @@ struct SessionKeeper {
   ///
   /// - Parameter designPath: nil for a design that came with a saved run.
   init(_ loaded: LoadedGraph, at designPath: String?) {
-    self.loaded = loaded
+    self.loaded = loaded.stored
     designPaths = designPath.flatMap(GraphPaths.real).map { [$0] } ?? []
     stem = GraphPaths.stem(of: designPath ?? loaded.file)
   }

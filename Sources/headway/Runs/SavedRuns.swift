@@ -171,6 +171,17 @@ struct SavedRuns {
     }
   }
 
+  /// As `bytes`, but the infrastructure files in a run of 0.3.0 or earlier are replaced by their model.
+  static func bytesToShare(_ path: String) throws(CommandFailure) -> [UInt8] {
+    guard case .graph(var run) = try content(path), !Lab.files(inBundle: Array(run.graphText.utf8)).isEmpty else {
+      return try bytes(path)
+    }
+    let loaded = Lab.load(savedIn: run)
+    guard loaded.graph != nil else { throw .cannot("the design in '\(path)' cannot be read") }
+    run.graphText = loaded.storedText
+    return RunFileJSON.bytes(of: run)
+  }
+
   /// Reads a saved run of a graph or of one log.
   static func content(_ path: String) throws(CommandFailure) -> Content {
     let bytes = try bytes(path)

@@ -21,6 +21,7 @@ struct ReaderDoubtTests {
   private func outcome(_ name: String, _ text: String, _ others: [String: String] = [:]) throws -> [String] {
     let loaded = Lab.load(try bundle(name, others.merging([name: text]) { $1 }), file: name)
     guard loaded.graph != nil else { return loaded.diagnostics.map(\.message) }
+    loaded.expectRoundTrip()
     let report = Lab.lint(loaded, RuleOptions())
     return report.findings.filter { $0.code == "HW106" }.map(\.severity.rawValue)
       + report.diagnostics.filter { $0.topic == .unread }.map(\.message)
@@ -119,7 +120,7 @@ struct ReaderDoubtTests {
     #expect(replay.difference == nil)
   }
 
-  @Test func `secrets stay out of the bundle, and the lines around them stay in place`() throws {
+  @Test func `no secret is stored, and only sensitive variables are unknown`() throws {
     let more = """
       variable "seconds" {}
       variable "dsn" { sensitive = true }
@@ -135,9 +136,8 @@ struct ReaderDoubtTests {
       "more.auto.tfvars.json": #"{"dsn": {"user": "hush"}, "api_key": "hush", "seconds": 901}"#,
     ]
     let bytes = try bundle("main.tf", texts)
-    #expect(!String(decoding: bytes, as: UTF8.self).contains("hush"))
-    let stored = "db_password = withheld\ndsn = withheld\n\n\napi_key = withheld\n\nseconds = 900"
-    #expect(String(decoding: bytes, as: UTF8.self).contains(stored))
+    #expect(!Lab.load(bytes, file: "main.tf").storedText.contains("hush"))
+    #expect(String(decoding: bytes, as: UTF8.self).contains("dsn = withheld\n\n\napi_key = ["))
     #expect(try outcome("main.tf", texts["main.tf"] ?? "", texts) == ["error"])
   }
 

@@ -15,6 +15,7 @@ struct Templates {
       texts.keys.sorted()
     }
     loaded = Lab.load(try #require(bundle), file: first)
+    loaded.expectRoundTrip()
   }
 
   init(_ text: String, and others: [String: String] = [:]) throws {

@@ -23,6 +23,7 @@ extension SourceText {
   /// The span of a value: a scalar's own token, a flow collection to its closing bracket on the same line, otherwise
   /// the first line of the collection.
   package func span(of item: Item) -> SourceSpan {
+    if let stored = storedSpans[item.place] { return stored }
     let rest = rest(from: item.place)
     let skipped = propertiesLength(rest)
     let place = Place(line: item.place.line, column: item.place.column + UInt32(skipped))

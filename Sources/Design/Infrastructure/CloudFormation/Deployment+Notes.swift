@@ -14,7 +14,7 @@ extension Deployment {
       let parts = leftOut[input.name] ?? []
       let names = parts.prefix(6).map(\.part).joined(separator: ", ")
       let wanted = parts.first { $0.changes.contains { Self.isProduction($0.value) } } ?? parts.first
-      let own = Self.line(for: [(input.name, value(of: input.name))])
+      let own = Self.line(for: [(input.name, isSecret(input) ? Self.other : value(of: input.name))])
       files.openParameters.insert(input.name)
       files.unread(
         "\(words(for: input)), which leaves out \(names)" + (parts.count > 6 ? " and \(parts.count - 6) more" : ""),
@@ -37,8 +37,11 @@ extension Deployment {
       line: Self.line(for: [(name, stage)]))
   }
 
+  private func isSecret(_ input: Input) -> Bool { noEcho.contains(input.name) && input.usual?.isEmpty == false }
+
   private func words(for input: Input) -> String {
     let (name, value) = (shortened(input.name), value(of: input.name))
+    if isSecret(input) { return "`\(name)` has its default value" }
     let text = value.isEmpty ? "empty" : "`\(shortened(value))`"
     if input.usual != nil { return "`\(name)` is \(text) by default" }
     return "`\(name)` has no value and is assumed to be "

@@ -46,6 +46,8 @@ final class Deployment {
   var assumed: [String: String] = [:] { didSet { verdicts = [:] } }
   /// The parts of the design that each input switches off, with the values that would switch them on.
   var leftOut: [String: [(part: String, changes: [Change])]] = [:]
+  /// The parameters declared with `NoEcho`, whose defaults no note may quote. For lookup only.
+  var noEcho: Set<String> = []
   /// The names of the inputs read so far in the innermost `recording`.
   private var reads: [String] = []
   private var inputs: [String: Input] = [:]

@@ -129,6 +129,7 @@ struct Intrinsics {
   /// A parameter's value inside a condition. That of a nested stack is what the enclosing stack makes of its own.
   private func decided(_ parameter: Pair, usual: Item?) -> Item? {
     if let passed = stack.passed { return passed(parameter.name) }
+    if parameter.value["NoEcho"]?.isOn == true { deployment.noEcho.insert(parameter.name) }
     let value = deployment.read(
       parameter.name, at: parameter.key, usual: usual?.texts.joined(separator: ","),
       allowed: parameter.value["AllowedValues"]?.texts ?? [])

@@ -1,6 +1,6 @@
 public import GraphFile
 
-/// The files of one design as a single text, so that a saved run or session can store them like a graph file.
+/// The files of one design as a single text, which is loaded like a graph file. Up to 0.3.0, saved runs stored it.
 ///
 /// Each file follows a line `#headway-file BYTES PATH` and is followed by a line feed. The file that the user named is
 /// first. Source locations count lines of the whole text; `SourceText.origin` maps them back to their files.

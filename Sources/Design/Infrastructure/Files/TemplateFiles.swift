@@ -7,7 +7,7 @@ import GraphFile
 final class TemplateFiles {
   static let mostFiles = 5_000
   private static let mostBytes = 16 * TextGuard.maximumBytes
-  /// Takes the place of a file that exists but cannot be read, so that a stored bundle still reports it.
+  /// Takes the place of a file that exists but cannot be read, so that the bundle still reports it.
   static let unreadable = Array("# Headway could not read this file.\n".utf8)
   /// The maximum nesting depth of values, including references.
   static let deepest = 120
@@ -28,7 +28,9 @@ final class TemplateFiles {
   var switchedOff: Set<String> = []
   /// The format of each file that declares resources, in the order of reading.
   private(set) var formats: [(file: String, format: ImportSummary.Format)] = []
-  /// What is read and stored in place of a file, by its name: its text without the secrets.
+  /// As `SourceText.storedSpans`.
+  var storedSpans: [Place: SourceSpan] = [:]
+  /// What is read in place of a file, by its name: its text without the values of sensitive variables.
   var substitutes: [String: [UInt8]] = [:]
   /// True if `count` and `for_each` of Terraform make one instance, under the name of its block.
   var hasSingleInstances = false
@@ -172,6 +174,7 @@ final class TemplateFiles {
     let clean = FileBundle(files: parts.map { ($0.name, opened[$0.name]?.source.bytes ?? []) })
     var source = SourceText(file: file, bytes: clean.bytes)
     source.parts = parts
+    source.storedSpans = storedSpans
     var findings = Findings(source: source)
     for (var diagnostic, item) in mistakes {
       if let item { diagnostic.span = source.span(of: item) }

@@ -61,7 +61,7 @@ extension HCLEvaluator {
     }
   }
 
-  /// Supports one `*` in the name of a document. The documents are opened, so that a stored bundle has them too.
+  /// Supports one `*` in the name of a document. The documents are opened, so that the bundle has them too.
   private func paths(in base: String, matching pattern: String) -> [String]? {
     let ends = pattern.split(separator: "*", omittingEmptySubsequences: false)
     guard ends.count == 2, !ends[1].contains("/"), !pattern.contains(where: "?[{".contains) else { return nil }

@@ -12,6 +12,7 @@ package struct EditableFile: Equatable, Sendable {
 
 extension Decoded {
   package var editable: EditableFile {
+    if platform?.storedBundle != nil { return storedOverlay }
     guard let bundle = FileBundle(source.bytes) else {
       return EditableFile(name: nil, bytes: source.bytes, exists: true)
     }
@@ -25,9 +26,19 @@ extension Decoded {
       exists: overlay != nil)
   }
 
+  /// The overlay of a stored model. It counts as a new file, because a patch of it would not fit the user's text.
+  private var storedOverlay: EditableFile {
+    let name = sources.overlay.isEmpty ? nil : source.part(withLine: sources.overlay.line)?.name
+    var text = "from: \(FlowText.scalar(source.parts[0].name))\n"
+    for section in sources.overlay.without("from").entries() {
+      text += "\(section.name): \(FlowText.text(of: section.value))\n"
+    }
+    return EditableFile(name: name ?? Infrastructure.overlayName, bytes: Array(text.utf8), exists: false)
+  }
+
   /// The design's source text, as `Infrastructure.decode` takes it, with the content of `file` replaced by `bytes`.
   package func text(replacing file: EditableFile, by bytes: [UInt8]) -> [UInt8] {
-    guard var bundle = FileBundle(source.bytes) else { return bytes }
+    guard var bundle = FileBundle(platform?.storedBundle ?? source.bytes) else { return bytes }
     let name = file.name ?? bundle.files[0].name
     if let position = bundle.files.firstIndex(where: { $0.name == name }) {
       bundle.files[position].bytes = bytes

@@ -7,6 +7,8 @@ struct Overlay {
   /// The overlay's document; empty if there is no overlay.
   var root: Item
 
+  init(root: Item) { self.root = root }
+
   init(named name: String, _ files: TemplateFiles) { root = files.document(name, isOverlay: true) ?? .nothing }
 
   /// Loads the overlay in the folder of the file `name`, if the overlay's `from` lists that file. An unparsable overlay

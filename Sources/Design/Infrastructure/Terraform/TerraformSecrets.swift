@@ -1,21 +1,10 @@
 import Documents
 import GraphFile
 
-/// Keeps the secrets of a Terraform root module out of the bundle, which saved runs and sessions contain.
+/// Makes the values of `sensitive` variables unknown, so that they reach no name, note or excerpt.
 struct TerraformSecrets {
-  /// The words that end the name of a secret. A name such as `secret_arn` is that of a reference to one.
-  private static let lastWords = Set(
-    "password passwords passwd pass pwd passphrase secret secrets token tokens credential credentials".pieces(" "))
-  /// The words that make a secret of a `key` after them, unlike that of `hash_key`.
-  private static let keyWords = Set("api access secret private app license signing encryption master".pieces(" "))
-
   /// The declarations of the root module's variables.
   let variables: [String: HCLBlock]
-
-  /// True for a file such as `secrets.prod.yaml`, but not for `rotate-secrets.asl.json`.
-  static func isFile(named name: String) -> Bool {
-    name.lowercased().pieces(".").contains { ["secret", "secrets", "credentials", "tfstate"].contains($0) }
-  }
 
   /// Stands for a secret in JSON, which has no unknown values.
   static let placeholder = "${withheld}"
@@ -48,9 +37,6 @@ struct TerraformSecrets {
   }
 
   private func isSecret(_ name: String) -> Bool {
-    if case .literal(.bool(true))? = variables[name]?["sensitive"]?.form { return true }
-    let words = name.nameWords
-    guard words.last == "key" else { return Self.lastWords.contains(words.last ?? "") }
-    return Self.keyWords.contains(words.dropLast().last ?? "")
+    if case .literal(.bool(true))? = variables[name]?["sensitive"]?.form { true } else { false }
   }
 }

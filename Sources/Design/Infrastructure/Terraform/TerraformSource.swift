@@ -139,7 +139,7 @@ final class TerraformSource {
     if let known = texts[path] { return known }
     let name = path.pieces("/").last ?? path
     let isText =
-      Self.documentWords.contains { name.contains($0) } && !TerraformSecrets.isFile(named: name)
+      Self.documentWords.contains { name.contains($0) }
       && files.read(path).map { TextGuard.clean($0, file: path, isForeign: true).1.isEmpty } == true
     let text = isText ? files.text(path)?.source.text : nil
     texts[path] = .some(text)

@@ -141,7 +141,7 @@ extension Lab {
     let shrinker = RunShrinker(deployment, load: load, violation: violation)
     return shrinker.file(
       RunFile(
-        file: loaded.file, graphText: loaded.decoded.source.text, seed: options.seed, logs: options.logs,
+        file: loaded.file, graphText: loaded.storedText, seed: options.seed, logs: options.logs,
         scenario: "interleaving", faults: violation.faults.texts, load: NamedLoad(load, in: deployment.graph),
         actions: ActionList(path),
         expected: RunFile.Expected(verdict: .fail, outcome: [], failed: 0, isComplete: true),

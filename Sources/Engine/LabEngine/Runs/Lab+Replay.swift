@@ -57,7 +57,7 @@ extension Lab {
     let texts = FaultText(graph: deployment.graph)
     let faults = recipe.deeds.isEmpty ? plan.faults.map(\.text) : run.judgedFaults.map(texts.text)
     return RunFile(
-      file: loaded.file, graphText: loaded.decoded.source.text, seed: options.seed, logs: options.logs,
+      file: loaded.file, graphText: loaded.storedText, seed: options.seed, logs: options.logs,
       scenario: plan.name, faults: faults, choices: plan.choices, load: NamedLoad(plan.load, in: graph),
       actions: actions, instants: instants, expected: RunFile.Expected(run.judgement, isComplete: run.isComplete),
       hashes: RunFile.Hashes(every: hashEvery, values: hashes, final: run.stateHash))

@@ -13,7 +13,7 @@ extension LabSession {
   ///   - screen: how it is looked at, in the words of the screen.
   public func saved(of loaded: LoadedGraph, screen: [String] = []) -> SavedSession {
     var saved = SavedSession(
-      file: loaded.file, graphText: loaded.decoded.source.text, seed: options.seed, logs: options.logs,
+      file: loaded.file, graphText: loaded.storedText, seed: options.seed, logs: options.logs,
       branches: branches.map { $0.saved(in: graph) }, point: point, stateHash: moment.stateHash,
       bookmarks: bookmarks.map(\.code), done: done.map(\.code), undone: undone.map(\.code), screen: screen)
     saved.moments = Set([point] + bookmarks + (done + undone).flatMap(\.points)).sorted().map {

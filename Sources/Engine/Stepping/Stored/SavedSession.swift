@@ -103,6 +103,6 @@ public struct SavedSession: Equatable, Sendable {
 extension LoadedGraph {
   /// What sessions of this graph are known by.
   public func sessionKey(_ options: RunOptions) -> UInt64 {
-    SavedSession.key(graphText: decoded.source.text, seed: options.seed, logs: options.logs)
+    SavedSession.key(graphText: storedText, seed: options.seed, logs: options.logs)
   }
 }

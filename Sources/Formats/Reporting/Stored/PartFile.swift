@@ -69,6 +69,26 @@ public struct PartDesign: Equatable, Codable, Sendable {
     self.text = text
     self.part = part
   }
+
+  /// Replaces infrastructure files by their model, and removes the lines quoted from them: one may be a whole file.
+  fileprivate func withoutInfrastructureText() throws -> PartDesign {
+    guard let bytes = text.map({ Array($0.utf8) }), !Lab.files(inBundle: bytes).isEmpty else { return self }
+    // Spans occur in many types. Clearing them in the encoded form cannot miss one.
+    func cleared(_ item: Item) -> Item {
+      var result = item
+      if let elements = item.elements { result.content = .list(elements.map(cleared)) }
+      guard var pairs = item.pairs else { return result }
+      for (index, pair) in pairs.enumerated() {
+        let isQuote = pair.name == "text" && item["endColumn"] != nil
+        pairs[index].value.content = isQuote ? .scalar("", isPlain: false) : cleared(pair.value).content
+      }
+      result.content = .map(pairs)
+      return result
+    }
+    return PartDesign(
+      text: Lab.load(bytes, file: "").storedText,
+      part: try JSONDecoding.read(GraphPart.self, from: cleared(JSONReader.read(JSONEncoding.bytes(of: part)))))
+  }
 }
 
 /// What one of several programs found, as a file for `headway merge`: JSON with a line for each design, so that whoever
@@ -110,7 +130,7 @@ public struct PartFile: Sendable {
     bytes += ",\"designs\":[".utf8
     for (position, design) in designs.enumerated() {
       bytes += (position == 0 ? "\n" : ",\n").utf8
-      bytes += try JSONEncoding.bytes(of: design)
+      bytes += try JSONEncoding.bytes(of: design.withoutInfrastructureText())
     }
     bytes += "\n".utf8
     bytes += "],\"hash\":\"\(hash(of: bytes[...]))\"}\n".utf8

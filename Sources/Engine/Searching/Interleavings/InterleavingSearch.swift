@@ -5,7 +5,7 @@ import Primitives
 import Results
 
 /// Explores every interleaving of a graph within bounds and keeps a shortest path to everything that goes wrong.
-struct InterleavingSearch {
+package struct InterleavingSearch {
   let deployment: Deployment
   let budgets: GraphRules.Budgets
   let bounds: ExplorationBounds
@@ -19,7 +19,7 @@ struct InterleavingSearch {
   static let defaultBound = 100_000
 
   /// - Returns: what was explored; what was found is added to the tally.
-  func run(into tally: inout SearchTally, progress: ProgressHandler) -> InterleavingReport {
+  func run(into tally: inout SearchTally, progress: (Results.Progress) -> Pace) -> InterleavingReport {
     let start = GraphRules(deployment, same: same, isUntimed: isUntimed).start(budgets)
     let parts = ModelParts(from: start)
     var explorer = Explorer(parts.space, bounds: bounds)

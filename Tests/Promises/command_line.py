@@ -8,6 +8,7 @@ WRONG_USAGE = 64
 # What a command needs beside the option that is tried. With a file that is not there it ends right after parsing.
 OPERANDS = {
     "diff": "absent absent",
+    "observe": "absent absent",
     "export": "absent --to json",
     "import": "absent --from dot",
     "learn": "--list",
@@ -113,6 +114,16 @@ ENDINGS = [
     "check cloud/template.yaml --fail-on warning",
     "init cloud/template.yaml",
     "init absent.yaml",
+    "init --examples examples",
+    "init --skill",
+    "check race.yaml",
+    "record sound.yaml --output run.html",
+    "export twice.yaml --to otlp --output calm.jsonl",
+    "export twice.yaml --fault '{drop: shop -> web}' --to otlp --output twice.jsonl",
+    "observe twice.yaml calm.jsonl",
+    "observe twice.yaml twice.jsonl",
+    "observe twice.yaml absent.jsonl",
+    "observe twice.yaml calm.jsonl --budget 1",
 ]
 
 # Values that are read only together with the design.

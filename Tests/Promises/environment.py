@@ -1,5 +1,9 @@
 """Environment variables. Each counts only where setting it has its effect."""
 
+import shutil
+
+from program import Program
+
 COLOUR = "\x1b["
 SETTINGS = {"theme": "mono", "glyphs": "ascii", "mouse": "false", "animation": "false", "speed": "50"}
 
@@ -20,6 +24,11 @@ def effects(program):
 
     program.run("learn 1 --plain", typed="step\nquit\n", XDG_STATE_HOME=program.folder / "state")
     yield "XDG_STATE_HOME", (program.folder / "state/headway").is_dir()
+
+    # Inside a clone, the program finds its examples without unpacking them.
+    copied = Program(shutil.copy(program.executable, program.folder / "copied"), program.folder)
+    copied.run("learn --list", XDG_DATA_HOME=program.folder.parent / "data")
+    yield "XDG_DATA_HOME", (program.folder.parent / "data/headway").is_dir()
 
     is_coloured = program.shows(COLOUR, "lint shop.yaml")
     for variable, value in ("NO_COLOR", "1"), ("TERM", "dumb"):

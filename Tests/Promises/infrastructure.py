@@ -78,4 +78,12 @@ def reports(program):
     yield from printed(program, "fix", "fix cloud/template.yaml")
 
 
-PROBES = [formats, overlays, reports]
+def repositories(program):
+    program.write("cloud/broken/main.tf", 'resource "aws_sqs_queue" {')
+    for line in "check cloud", "check cloud --strict":
+        yield f"exit {program.status(line)} headway {line}, with a file that cannot be read"
+    program.run("check cloud --strict --write-baseline gaps.json")
+    yield from printed(program, "report", "check cloud", "check cloud --strict --baseline gaps.json")
+
+
+PROBES = [formats, overlays, reports, repositories]

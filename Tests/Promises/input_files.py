@@ -43,6 +43,7 @@ MOVES = [
     "design shop.yaml",
     "bench",
     "answer yes",
+    "apply",
     *(f"show {view}" for view in VIEWS),
 ]
 GOALS = [
@@ -87,7 +88,11 @@ LESSON_PARTS = [
 ]
 STEP_PARTS = [
     {"begin": ["step"]},
+    {"view": "events"},
+    {"guess": True},
+    {"edit": "changed.yaml", "solution": ["apply"]},
     {"ask": "a", "answer": "b"},
+    {"ask": "a", "choices": [{"right": "b"}, {"wrong": "c", "because": "d"}]},
     {"ask": "a", "value": "step", "within": 1},
     {"dead_end": {"when": "ended", "say": "a", "way": ["step"]}},
     {"dead_end": [{"when": "ended", "say": "a"}]},
@@ -169,6 +174,7 @@ def variant_name(schema):
 
 def lessons(program):
     program.write("lesson/shop.yaml", (program.folder / "shop.yaml").read_text(encoding="utf-8"))
+    program.write("lesson/changed.yaml", (program.folder / "sound.yaml").read_text(encoding="utf-8"))
 
     def lesson(**more):
         step = {"say": "a", "task": "b", "done": "c", "goal": "ended", "hints": ["d"], "solution": ["step"], **more}
@@ -183,7 +189,7 @@ def lessons(program):
     for document in [lesson() | part for part in LESSON_PARTS] + [lesson(**part) for part in STEP_PARTS]:
         if is_read(document):
             yield from key_paths(document, "lesson $")
-    yield from (f"lesson move {move}" for move in MOVES if is_read(lesson(solution=[move])))
+    yield from (f"lesson move {move}" for move in MOVES if is_read(lesson(solution=[move], edit="changed.yaml")))
     yield from (f"lesson goal {goal}" for goal in GOALS if is_read(lesson(goal=goal)))
 
 

@@ -10,7 +10,7 @@ BROKEN_RAFT = "log raft --elections 2 --unsynced-crashes 1 --weaken persist_vote
 
 # Their values are words that scripts compare, so they are promised as well.
 WORDS = {"schema", "command", "verdict", "severity", "level", "logs", "checks", "mode", "weight", "foundBy"}
-WORDS |= {"result", "overload", "measure"}
+WORDS |= {"result", "overload", "measure", "topic", "formats"}
 TYPES = {dict: "object", list: "list", str: "string", bool: "boolean", int: "number", float: "number"}
 
 
@@ -127,6 +127,28 @@ def exports(program):
         yield from printed(program, name, "export shop.yaml --scenario outage", option=f"--to {language}")
 
 
+def races(program):
+    yield from printed(program, "report", "check race.yaml --save races")
+    yield from written(program, "saved-run", "races/*.json")
+
+
+def spans(program):
+    program.run("export twice.yaml --fault '{drop: shop -> web}' --to otlp --output twice.jsonl")
+    for line in (program.folder / "twice.jsonl").read_text(encoding="utf-8").splitlines():
+        yield from fields(json.loads(line), "json otlp $")
+    program.run("run busy.yaml --logs ideal --load '2/s for 20s' --save many.json")
+    program.run("export many.json --to otlp --output many.jsonl")
+    yield from printed(
+        program,
+        "report",
+        "observe twice.yaml twice.jsonl --save fitted",
+        "observe twice.yaml many.jsonl --save fitted",
+        "observe race.yaml twice.jsonl",
+        "observe busy.yaml many.jsonl --complete",
+    )
+    yield from written(program, "saved-run", "fitted/*.json")
+
+
 def logs(program):
     program.write("empty.steps", "")
     protocols = [f"log {protocol['name']}" for protocol in program.json("log --format json")["protocols"]]
@@ -147,4 +169,4 @@ def logs(program):
     yield from printed(program, "log-comparison", "log raft --compare")
 
 
-PROBES = [reports, analyses, remedies, load, large_designs, recordings, exports, logs]
+PROBES = [reports, analyses, remedies, load, large_designs, recordings, exports, races, spans, logs]

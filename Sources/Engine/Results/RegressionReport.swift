@@ -12,7 +12,7 @@ public struct RegressionReport: Equatable, Codable, Sendable {
     case stale
     /// The saved run's file cannot be read, so it is unknown whether its failure is back. An error gives the reason.
     case unreadable
-    /// The replay was cancelled.
+    /// The replay was cancelled, or this version cannot repeat the run although the design is unchanged.
     case open
   }
   public var run: String

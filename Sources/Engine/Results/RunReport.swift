@@ -259,6 +259,8 @@ public struct ReplayReport: Equatable, Codable, Sendable {
     public var before: RunOutcome
     public var now: RunOutcome
     public var hasSameOutcome: Bool
+    /// What could not be repeated, each as a clause.
+    public var obstacles: [String] = []
 
     package init(before: RunOutcome, now: RunOutcome, hasSameOutcome: Bool) {
       (self.before, self.now, self.hasSameOutcome) = (before, now, hasSameOutcome)

@@ -54,8 +54,8 @@ struct LabExports {
     var run = session.recorded(of: loaded)
     run?.view = state.map { state in
       RunFile.View(
-        step: session.point.step, branches: session.lineage.map { state.history.branches[$0].name },
-        screen: state.memory)
+        step: session.point.step, anchor: session.anchor,
+        branches: session.lineage.map { state.history.branches[$0].name }, screen: state.memory)
     }
     return run.map { RunFileJSON.bytes(of: $0) }
   }

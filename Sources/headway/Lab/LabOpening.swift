@@ -93,7 +93,7 @@ struct LabOpening {
   }
 
   private mutating func look(like request: RunRequest, at step: Int?) {
-    session.go(to: step ?? request.view?.step ?? 0)
+    session.go(to: step ?? request.viewedStep(in: session))
     screen = request.view?.screen ?? []
     guard let seen = session.history.seen else { return }
     notice = seen.mismatch.map { "no run fits: \($0)" } ?? "fits the trace; see Events (5)"

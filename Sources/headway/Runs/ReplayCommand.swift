@@ -1,4 +1,5 @@
 import ArgumentParser
+import Checking
 import LabEngine
 import LogBench
 import Remedies
@@ -37,7 +38,7 @@ struct ReplayCommand: ParsableCommand {
 
   private func replay(_ run: RunFile, _ delivery: Delivery) throws {
     let pace: () -> Pace = { Interruption.signal == nil ? .goOn : .stop }
-    var graph = Lab.replay(run, pace: pace)
+    var graph = Lab.reproduce(run, pace: pace)
     if output.format == .text, !output.verdictOnly { Lab.advise(onReplay: &graph, of: run, pace: pace) }
     Notes(isSilent: output.quiet).tell(graph)
     let report = Report(

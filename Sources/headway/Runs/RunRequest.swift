@@ -98,8 +98,7 @@ struct RunRequest {
         `headway replay \(quotedPath(path))` prints it
         """)
     }
-    // In a run that goes differently now, the spans would point at the wrong steps.
-    if let seen = saved.seen, session.moment.stateHash == saved.hashes.final { session.mark(seen) }
+    if let seen = saved.seen { session.mark(seen) }
     session.go(to: 0)
   }
 
@@ -108,20 +107,25 @@ struct RunRequest {
     return !codes.isEmpty && codes.allSatisfy { seen.contains($0.rawValue) }
   }
 
-  /// True for a run of another version whose actions do not fit this one.
+  /// True for a run of another version that its faults led to. Even if its actions still replay, this version may
+  /// schedule others.
   private func isOutdated(_ run: RunFile) -> Bool {
-    var run = run
-    // A session goes by the rules of today.
-    run.rules = .current
-    return Lab.replay(run).replay?.rerun != nil
+    run.engine != RunFile.engineVersion && !run.isInterleaving(of: loaded)
   }
+
+  /// The step of the session's branch at which a saved run opens.
+  func viewedStep(in session: LabSession) -> Int { saved.map(session.step(viewedIn:)) ?? 0 }
 
   /// How the run that a session shows differs from the saved one; nil where it does not.
   func difference(in session: LabSession) -> String? {
     let branch = session.history.branches[session.point.branch]
     let end = LabPoint(branch: session.point.branch, step: branch.tip)
-    guard let saved, session.moment(at: end).stateHash != saved.hashes.final else { return nil }
+    guard let saved else { return nil }
+    if let obstacle = session.obstacles.first { return obstacle }
+    guard session.moment(at: end).stateHash != saved.hashes.final else { return nil }
     guard isOutdated(saved) else { return "the saved run was shrunk; this is the full run" }
+    // Whether a run fits its trace matters more than its number of steps.
+    if saved.seen != nil, branch.codes == saved.expected.outcome.map(\.rawValue) { return nil }
     return
       "the saved run was \(saved.outcome.words), and is now \(RunOutcome(codes: branch.codes, steps: branch.tip).words)"
   }

@@ -43,13 +43,12 @@ extension Lab {
 extension FitCandidate {
   fileprivate var seenEvents: [SeenRun.Event] {
     let graph = match.outline.graph
+    let steps = AttemptSteps(match.entries, in: graph)
     let events = zip(match.outline.events, match.entryOfEvent).compactMap { event, position -> SeenRun.Event? in
       // An attempt that is only inferred from the spans below it has no span.
       guard let position, !event.spanID.isEmpty else { return nil }
-      let entry = match.entries[position]
-      var seen = SeenRun.Event(
-        step: entry.shownAt, node: graph[entry.node].name, label: entry.step.map { graph[$0].label } ?? "",
-        result: event.result.word)
+      var seen = SeenRun.Event(match.entries[position], result: event.result.word, in: graph)
+      seen.nth = steps[seen].firstIndex(of: seen.step).map { $0 + 1 }
       (seen.traceID, seen.spanID) = (event.traceID, event.spanID)
       (seen.start, seen.duration) = (event.start, event.duration)
       return seen
@@ -76,7 +75,7 @@ extension FitCandidate {
 
 extension RunAttempts.Entry {
   /// The action in which the lab's trace tells of it.
-  fileprivate var shownAt: Int { appliedAt ?? start.step }
+  var shownAt: Int { appliedAt ?? start.step }
 }
 
 extension SeenTrace.Result {

@@ -47,7 +47,8 @@ extension Lab {
         let result = execute(file, path: run.path, on: loaded) { progress(status) }
         report.regressions.append(result.report)
         if let finding = result.finding { report.findings.append(finding) }
-        if result.report.state == .open { return false }
+        // With a finding, the run is undecided but was not stopped.
+        if result.report.state == .open, result.finding == nil { return false }
       }
     }
     return true
@@ -75,12 +76,31 @@ extension Lab {
       report.isDeclared = graph.declaresViolations(of: scenario)
       return (report, nil)
     }
+    return repeatDiverged(file, replay, path: path, on: loaded, graph, pace: pace)
+  }
+
+  /// Judges a saved run whose actions no longer fit, after an edit or an upgrade.
+  private static func repeatDiverged(
+    _ file: RunFile, _ replay: ReplayReport, path: String, on loaded: LoadedGraph, _ graph: Graph, pace: () -> Pace
+  ) -> (report: RegressionReport, finding: Diagnostic?) {
     var words = "no longer fits the graph: \(replay.difference ?? "it differs"), at step \(replay.divergedAt ?? 0)"
     var report = RegressionReport(run: path, state: .stale)
     let isUpgrade = replay.engine != nil && loaded.runsLike(load(Array(file.graphText.utf8), file: file.file))
     if isUpgrade { words = "was \(file.outcome.words), and runs differently in this version" }
     let hasCause = !file.faults.isEmpty || file.byHand != nil || file.expected.outcome.contains(.overload)
-    if isUpgrade || hasCause, let again = rerun(file, on: loaded, pace: pace) {
+    var repeated = isUpgrade || hasCause ? rerun(file, on: loaded, pace: pace) : nil
+    var cause = "its faults"
+    if file.isInterleaving(of: loaded) {
+      switch findInterleaving(file, on: loaded, isSameDesign: isUpgrade, pace: pace) {
+      case .found(let scenario):
+        repeated = (scenario, [])
+        cause = "other interleavings"
+      case .absent: break
+      case .unknown: repeated?.obstacles.append(InterleavingMatch.unknownReason)
+      }
+    }
+    guard pace() == .goOn else { return (RegressionReport(run: path, state: .open), nil) }
+    if let (again, obstacles) = repeated {
       let codes = again.violatingCodes
       // The run is another one, and the failure that it was kept for is there all the same.
       if !codes.isEmpty { report.state = .failing }
@@ -92,9 +112,14 @@ extension Lab {
         return (report, nil)
       }
       let what = codes.map(\.rawValue).joined(separator: ", ")
-      words += codes.isEmpty ? "; its faults break no expectation now" : "; its faults still lead to \(what)"
+      words += codes.isEmpty ? "; its faults break no expectation now" : "; \(cause) still lead to \(what)"
+      words += obstacles.map { "; \($0)" }.joined()
+      // The design is unchanged and the run was not repeated, so nothing shows that its failure is gone.
+      if isUpgrade, codes.isEmpty, !obstacles.isEmpty, file.expected.verdict == .fail { report.state = .open }
     }
-    return (report, stale(path, loaded, words))
+    var finding = stale(path, loaded, words)
+    if report.state == .open { finding.hint = "reproduce the failure with this version, and replace the file" }
+    return (report, finding)
   }
 
   private static func unreadable(_ path: String, _ reason: String, _ line: Int, _ column: Int) -> Diagnostic {
@@ -142,7 +167,7 @@ extension Lab {
     return shrinker.file(
       RunFile(
         file: loaded.file, graphText: loaded.storedText, seed: options.seed, logs: options.logs,
-        scenario: "interleaving", faults: violation.faults.texts, load: NamedLoad(load, in: deployment.graph),
+        scenario: RunFile.interleaving, faults: violation.faults.texts, load: NamedLoad(load, in: deployment.graph),
         actions: ActionList(path),
         expected: RunFile.Expected(verdict: .fail, outcome: [], failed: 0, isComplete: true),
         hashes: RunFile.Hashes(every: 64, values: [], final: 0)))

@@ -1,5 +1,8 @@
+import ClusterModel
 import GraphNodes
+import LabWorld
 package import Primitives
+import ProgressGraph
 import Simulation
 
 /// The time and the named events (`Landmark`) of each step of a run. Converts step numbers to `Anchor`s and back.
@@ -24,16 +27,18 @@ package struct Chronology: Sendable {
   init(_ deployment: Deployment) { self.deployment = deployment }
 
   /// Appends the time and the named events of the simulator action that `run` has just executed.
-  mutating func record(_ run: Execution) {
+  mutating func record(_ run: Execution) { record(run.simulator.events, at: run.simulator.now) }
+
+  private mutating func record(_ events: [Event<LabMachine>], at instant: SimInstant) {
     let first = entries.count
-    for event in run.simulator.events {
+    for event in events {
       guard let landmark = Landmark(event) else { continue }
       let nth = counts[landmark, default: 0] + 1
       counts[landmark] = nth
       entries.append(Entry(step: instants.count, landmark: landmark, nth: nth))
     }
     latest.append(entries.count > first ? first : latest[instants.count - 1])
-    instants.append(run.simulator.now)
+    instants.append(instant)
   }
 
   /// A copy of the recorded times and events up to this step, for a new timeline that forks there.
@@ -68,5 +73,39 @@ package struct Chronology: Sendable {
     let last = min(next - 1, lastStep(by: instant))
     let first = instants[start...last].firstIndex(of: instant) ?? last
     return first + min(anchor.actions, last - first)
+  }
+
+  /// The steps that follow the same named event as this one.
+  func steps(around step: Int) -> Range<Int> {
+    (latest[step].map { entries[$0].step } ?? 0)..<(entries.first { $0.step > step }?.step ?? instants.count)
+  }
+
+  /// The time that an anchor means, given its step. It is later than the step if the anchor was set at an action, such
+  /// as a heartbeat, that this run lacks.
+  func instant(of anchor: Anchor, at step: Int) -> SimInstant {
+    let own = self.anchor(of: step)
+    guard (own.landmark, own.nth) == (anchor.landmark, anchor.nth), own.delay < anchor.delay, step + 1 < instants.count,
+      anchor.delay - own.delay < instants[step + 1] - own.instant
+    else { return own.instant }
+    return own.instant + (anchor.delay - own.delay)
+  }
+
+  /// The step of this run that corresponds to a step of a saved run that has no anchor for it.
+  ///
+  /// - Returns: nil if the saved actions no longer apply, or lead to an event that this run lacks.
+  package func step(like step: Int, in file: RunFile) -> Int? {
+    guard step < file.actions.count else { return instants.count - 1 }
+    var saved = Chronology(deployment)
+    var cluster = Cluster<LabMachine>(deployment)
+    var scratch = Cluster<LabMachine>.Scratch()
+    cluster.start(into: &scratch)
+    for text in file.actions.prefix(step) {
+      guard let action = ActionCode.action(text, in: cluster), cluster.apply(action, into: &scratch) else { return nil }
+      saved.record(scratch.events, at: .start)
+    }
+    guard let old = saved.entries.last,
+      let new = entries.first(where: { ($0.landmark, $0.nth) == (old.landmark, old.nth) })
+    else { return nil }
+    return min(new.step + step - old.step, steps(around: new.step).upperBound - 1)
   }
 }

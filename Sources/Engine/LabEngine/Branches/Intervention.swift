@@ -34,7 +34,7 @@ public enum Intervention: Equatable, Sendable {
     case .heal(let scope): "heal \(scope.written)"
     case .healAll: "heal everything"
     case .quiet: "quiet from here on"
-    case .skipped(let code): "not possible any more: \(code)"
+    case .skipped(let code): "not possible any more: \(skippedAction ?? code)"
     }
   }
 }

@@ -210,7 +210,7 @@ package struct LabBranch: Sendable {
   package func redoing(_ interventions: [SavedIntervention], in deployment: Deployment) throws(Obstacle) -> LabBranch {
     var branch = self
     for saved in interventions {
-      let point = LabPoint(branch: 0, step: saved.anchor.map(branch.step) ?? branch.tip)
+      let point = LabPoint(branch: 0, step: branch.step(for: saved))
       let intervention = try branch.intervention(like: saved, at: point.step)
       branch = branch.fork(point, intervention, name: name, in: deployment) ?? branch
     }

@@ -28,6 +28,23 @@ package struct Obstacle: Error {
   }
 }
 
+extension Intervention {
+  /// What a skipped intervention would have done, in words; nil for any other.
+  package var skippedAction: String? {
+    guard case .skipped(let code) = self else { return nil }
+    let text =
+      code.hasPrefix("fault ") ? code.split(separator: " ", maxSplits: 2) : code.split(separator: ": ", maxSplits: 1)
+    return text.last.map(String.init) ?? code
+  }
+}
+
+extension RunRecipe {
+  /// A clause for each manual action that was skipped.
+  package var obstacles: [String] {
+    deeds.compactMap(\.intervention.skippedAction).map { "the manual action `\($0)` is not possible any more" }
+  }
+}
+
 extension SavedIntervention {
   /// - Parameter track: the run just before the intervention.
   init(_ intervention: Intervention, on track: LabTrack, at anchor: Anchor) {
@@ -37,11 +54,12 @@ extension SavedIntervention {
 
   /// Converts this saved intervention for use in a run whose times, message ids and timer ids may differ.
   ///
-  /// - Parameter track: the new run, at the step that corresponds to the saved intervention.
-  func intervention(on track: LabTrack) throws(Obstacle) -> Intervention {
+  /// - Parameters:
+  ///   - track: the new run, at the step that corresponds to the saved intervention.
+  ///   - now: the time that corresponds to it.
+  func intervention(on track: LabTrack, at now: SimInstant) throws(Obstacle) -> Intervention {
     let graph = track.execution.deployment.graph
     let saved = try Intervention(reading: code, in: graph)
-    let now = track.execution.simulator.now
     if case .fault(var fault) = saved, case .at(let due) = fault.point, let then = anchor?.instant, then <= due,
       then != now
     {
@@ -106,12 +124,27 @@ extension LabTrack {
 
 extension LabBranch {
   /// The step of this timeline at which to replay a saved intervention; never before the step at which it forked.
-  package func step(for anchor: Anchor) -> Int { max(origin?.step ?? 0, chronology.step(of: anchor)) }
+  ///
+  /// Other latencies can move a message away from its anchor. The nearest step that has it is then taken, but never
+  /// one beyond a named event, where the intervention would mean something else.
+  package func step(for saved: SavedIntervention) -> Int {
+    guard let anchor = saved.anchor else { return tip }
+    let first = origin?.step ?? 0
+    let step = max(first, chronology.step(of: anchor))
+    guard saved.action != nil else { return step }
+    let nearby = chronology.steps(around: step).clamped(to: max(first, step - Self.reach)..<step + Self.reach)
+    return nearby.sorted { abs($0 - step) < abs($1 - step) }
+      .first { (try? intervention(like: saved, at: $0)) != nil } ?? step
+  }
+
+  /// In steps; more than one round of replication takes.
+  private static let reach = 32
 
   /// The intervention that repeats `saved` at this step of this timeline. Throws if it would have no effect.
   package func intervention(like saved: SavedIntervention, at step: Int) throws(Obstacle) -> Intervention {
     var track = track(at: step, from: nil)
-    let intervention = try saved.intervention(on: track)
+    let now = saved.anchor.map { chronology.instant(of: $0, at: step) } ?? track.execution.simulator.now
+    let intervention = try saved.intervention(on: track, at: now)
     guard track.apply(intervention) else {
       throw Obstacle(reason: "\(intervention.text) no longer has any effect at that step")
     }

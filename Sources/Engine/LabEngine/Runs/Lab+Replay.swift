@@ -73,12 +73,9 @@ extension Lab {
     let loaded = load(savedIn: file)
     var report = replayActions(of: file, on: loaded, pace: pace)
     guard report.replay?.divergedAt != nil, file.engine != RunFile.engineVersion,
-      let scenario = rerun(file, on: loaded, pace: pace)
+      let (scenario, obstacles) = rerun(file, on: loaded, pace: pace)
     else { return report }
-    report.scenarios = [scenario]
-    report.replay?.rerun = ReplayReport.Rerun(
-      before: file.outcome, now: RunOutcome(codes: scenario.outcome.map(\.rawValue), steps: scenario.steps),
-      hasSameOutcome: scenario.passed)
+    report.setRerun(scenario, of: file, obstacles: obstacles)
     return report
   }
 
@@ -114,7 +111,9 @@ extension Lab {
   }
 
   /// The report of a saved run that is made anew. It has passed if it comes to the saved outcome.
-  package static func rerun(_ file: RunFile, on loaded: LoadedGraph, pace: () -> Pace) -> ScenarioReport? {
+  package static func rerun(_ file: RunFile, on loaded: LoadedGraph, pace: () -> Pace) -> (
+    scenario: ScenarioReport, obstacles: [String]
+  )? {
     guard let (run, recipe) = remake(file, on: loaded, pace: pace) else { return nil }
     let judgement = run.judgement
     var report = FinishedRun(
@@ -122,10 +121,11 @@ extension Lab {
     )
     .report(in: loaded)
     (report.faults, report.violatingCodes) = (file.faults(in: run.deployment.graph), judgement.violatingCodes)
-    let isAllDone = !recipe.deeds.contains { if case .skipped = $0.intervention { true } else { false } }
-    report.passed = isAllDone && (report.unstruck.isEmpty || file.byHand != nil) && file.expected.isMet(by: judgement)
+    let unstruck = file.byHand == nil ? report.unstruck : []
+    let obstacles = recipe.obstacles + unstruck.map { "the fault \($0) is never injected" }
+    report.passed = obstacles.isEmpty && file.expected.isMet(outcome: judgement.outcome, failed: judgement.failed)
     report.expected = file.expected.outcome
-    return report
+    return (report, obstacles)
   }
 
   /// What a saved run began with.
@@ -170,9 +170,20 @@ extension RunFile.Expected {
   }
 
   /// A run that was shortened shows a part of what the whole one does.
-  fileprivate func isMet(by judgement: Judgement) -> Bool {
-    guard isComplete else { return outcome.allSatisfy(judgement.outcome.contains) }
-    return (outcome, failed) == (judgement.outcome, judgement.failed)
+  package func isMet(outcome: [AnomalyCode], failed: Int) -> Bool {
+    guard isComplete else { return self.outcome.allSatisfy(outcome.contains) }
+    return (self.outcome, self.failed) == (outcome, failed)
+  }
+}
+
+extension GraphReport {
+  /// Reports this run in place of a replay that diverged.
+  package mutating func setRerun(_ scenario: ScenarioReport, of file: RunFile, obstacles: [String]) {
+    scenarios = [scenario]
+    replay?.rerun = ReplayReport.Rerun(
+      before: file.outcome, now: RunOutcome(codes: scenario.outcome.map(\.rawValue), steps: scenario.steps),
+      hasSameOutcome: scenario.passed)
+    replay?.rerun?.obstacles = obstacles
   }
 }
 
@@ -262,6 +273,14 @@ private struct Replay {
 }
 
 extension RunFile {
+  /// The `scenario` of a run that `--exhaustive` found.
+  package static let interleaving = "interleaving"
+
+  /// True if `--exhaustive` found this run, so that its faults and seed do not lead to it.
+  public func isInterleaving(of loaded: LoadedGraph) -> Bool {
+    scenario == Self.interleaving && byHand == nil && loaded.graph?.scenarios.contains { $0.name == scenario } != true
+  }
+
   /// The stored faults that have a target in this graph.
   package func faults(in graph: Graph) -> [NamedFault] {
     faults.compactMap { try? GraphReader.decodeFault($0, in: graph).get() }.map(FaultText(graph: graph).named)

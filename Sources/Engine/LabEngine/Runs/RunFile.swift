@@ -44,12 +44,15 @@ public struct RunFile: Equatable, Sendable {
   /// What its sender was looking at.
   public struct View: Equatable, Sendable {
     public var step: Int
+    /// The same position for other versions. Nil before 0.4.0, and in a fitted run.
+    public var anchor: Anchor?
     /// The names of its branch and of those that it came from.
     public var branches: [String]
     /// As `SavedSession.screen`.
     public var screen: [String]
 
-    public init(step: Int, branches: [String], screen: [String]) {
+    public init(step: Int, anchor: Anchor? = nil, branches: [String], screen: [String]) {
+      self.anchor = anchor
       (self.step, self.branches, self.screen) = (step, branches, screen)
     }
   }

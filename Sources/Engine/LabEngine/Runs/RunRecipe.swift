@@ -46,7 +46,7 @@ package struct RunRecipe: Sendable {
   mutating func redo(_ interventions: [SavedIntervention], _ options: RunOptions, in deployment: Deployment) {
     var branch = LabBranch(plan, name: plan.name, options, in: deployment)
     for saved in interventions {
-      let point = LabPoint(branch: 0, step: saved.anchor.map(branch.step) ?? branch.tip)
+      let point = LabPoint(branch: 0, step: branch.step(for: saved))
       let intervention = (try? branch.intervention(like: saved, at: point.step)) ?? .skipped(saved.code)
       guard let fork = branch.fork(point, intervention, name: plan.name, in: deployment) else { continue }
       deeds.append(

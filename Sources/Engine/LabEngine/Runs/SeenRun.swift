@@ -8,6 +8,8 @@ public struct SeenRun: Equatable, Sendable {
     public var node: String
     /// The label of a step; empty for an attempt of a handler.
     public var label: String
+    /// Which of the run's attempts with this node and label it is, from 1. Nil in files of 0.3.0.
+    public var nth: Int?
     /// `succeeded`, `failed`, `timed out` or `unknown`.
     public var result: String
     public var traceID = ""

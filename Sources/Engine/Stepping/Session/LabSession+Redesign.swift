@@ -102,7 +102,7 @@ extension LabSession {
     }
     for (number, saved) in interventions.enumerated() {
       let parent = branches[current]
-      let point = LabPoint(branch: current, step: saved.anchor.map(parent.step) ?? parent.tip)
+      let point = LabPoint(branch: current, step: parent.step(for: saved))
       let intervention: Intervention
       do throws(Obstacle) { intervention = try parent.intervention(like: saved, at: point.step) } catch {
         intervention = try substitute(saved, error)
@@ -111,7 +111,8 @@ extension LabSession {
       if let known = branches.firstIndex(where: { $0.isFork(at: point, with: intervention) }) {
         current = known
       } else if let fork = parent.fork(
-        point, intervention, name: (isLast ? name : nil) ?? self.name(for: intervention), in: deployment)
+        point, intervention, name: (isLast ? name : nil) ?? self.name(for: intervention), in: deployment,
+        redoing: intervention.skippedAction == nil ? nil : saved)
       {
         current = append(fork, isDeleted: !isLast && name != nil)
       }

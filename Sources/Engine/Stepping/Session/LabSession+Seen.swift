@@ -1,3 +1,4 @@
+import Checking
 public import LabEngine
 import Primitives
 public import ProgressGraph
@@ -6,7 +7,10 @@ public import Results
 /// The recorded trace that a branch was fitted to. It belongs to the saved run, so a stored session does not keep it.
 extension LabSession {
   /// Ties the present branch to the spans of a trace.
-  public mutating func mark(_ seen: SeenRun) { seenRuns[point.branch] = seen }
+  public mutating func mark(_ seen: SeenRun) {
+    let attempts = RunAttempts(of: recipe(of: point.branch), in: deployment, seed: options.seed) { .goOn }
+    seenRuns[point.branch] = attempts.map(seen.placed)
+  }
 
   /// The spans of the present branch. One that has left a fitted branch has those of the steps that they share.
   var seen: SeenRun? {

@@ -52,16 +52,21 @@ extension LabSession {
       guard !branch.isDeleted, let old = branch.earlier.dropFirst(saved.branches[position].earlier.count).last else {
         return nil
       }
-      let skipped = if case .fork(_, .skipped) = branch.beginning { "not possible, so " } else { "" }
+      let skipped = branch.skippedAction == nil ? "" : "not possible, so "
+      let steps = "\(old.steps) steps with \(old.engine), \(branch.tip) now"
       return BranchSequel(
         name: branch.name, before: old.outcome ?? "unrecorded",
         outcome: .ran(branch: position, end: skipped + branch.outcome),
-        detail: "\(old.steps) steps with \(old.engine), \(branch.tip) now")
+        detail: branch.skippedAction.map { "skipped: \($0)" } ?? steps)
     }
   }
 }
 
 extension LabBranch {
+  fileprivate var skippedAction: String? {
+    if case .fork(_, let intervention) = beginning { intervention.skippedAction } else { nil }
+  }
+
   fileprivate func saved(in graph: Graph) -> SavedSession.Branch {
     let beginning: SavedSession.Beginning =
       switch beginning {
@@ -92,7 +97,11 @@ private struct SessionRerun {
         throw SavedSession.Damage(message: "its branch '\(old.name)': \(error.reason)")
       }
       (branch.isDeleted, branch.earlier) = (old.isDeleted, old.earlier)
-      if (branch.tip, branch.stateHash, branch.outcome) != (old.tip, old.stateHash, old.outcome ?? branch.outcome) {
+      // Without a reordering, a run can still end in the same state after as many steps.
+      let losesAction = branch.skippedAction != nil && saved.engine != RunFile.engineVersion
+      if losesAction
+        || (branch.tip, branch.stateHash, branch.outcome) != (old.tip, old.stateHash, old.outcome ?? branch.outcome)
+      {
         branch.earlier.append(RunOutcome(engine: saved.engine, outcome: old.outcome, steps: old.tip))
       }
       branches.append(branch)
@@ -124,7 +133,7 @@ private struct SessionRerun {
     case .fork(let origin, let done):
       guard branches.indices.contains(origin.branch) else { throw Obstacle(reason: "its parent branch is missing") }
       let parent = branches[origin.branch]
-      let step = done.anchor.map(parent.step) ?? step(of: done, near: origin)
+      let step = done.anchor == nil ? step(of: done, near: origin) : parent.step(for: done)
       let again = try? parent.intervention(like: done, at: step)
       let intervention = again ?? .skipped(done.code)
       let point = LabPoint(branch: origin.branch, step: step)

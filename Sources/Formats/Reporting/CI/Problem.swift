@@ -157,9 +157,10 @@ extension GraphReport {
   }
 
   private func problem(_ replay: ReplayReport) -> Problem {
-    Problem(
+    let reason = replay.rerun?.obstacles.first ?? replay.difference ?? "it differs"
+    return Problem(
       origin: .replay, code: "REPLAY", severity: .error,
-      message: "the saved run no longer replays the same: \(replay.difference ?? "it differs")", file: file,
+      message: "the saved run no longer replays the same: \(reason)", file: file,
       subject: "replay")
   }
 }

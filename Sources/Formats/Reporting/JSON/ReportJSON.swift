@@ -258,6 +258,9 @@ public enum ReportJSON {
     writer.field("divergedAt", replay.divergedAt)
     writer.field("difference", replay.difference)
     writer.field("engine", replay.engine)
-    if let rerun = replay.rerun { writer.field("sameOutcome", rerun.hasSameOutcome) }
+    if let rerun = replay.rerun {
+      writer.field("sameOutcome", rerun.hasSameOutcome)
+      writer.column("obstacles", rerun.obstacles)
+    }
   }
 }

@@ -48,6 +48,7 @@ public enum RunFileJSON {
       if let view = run.view {
         writer.object("view") { writer in
           writer.field("step", view.step)
+          if let anchor = view.anchor { InterventionJSON.write(anchor, to: &writer) }
           writer.words("branches", view.branches)
           writer.words("screen", view.screen)
         }
@@ -127,7 +128,8 @@ public enum RunFileJSON {
 
   private static func view(_ fields: inout JSONFields) throws(JSONError) -> RunFile.View {
     RunFile.View(
-      step: try fields.integer("step", in: 0...Int.max), branches: try fields.strings("branches"),
+      step: try fields.integer("step", in: 0...Int.max),
+      anchor: try fields.optional("when")?.object(InterventionJSON.anchor), branches: try fields.strings("branches"),
       screen: try fields.strings("screen"))
   }
 

@@ -10,6 +10,7 @@ enum SeenRunJSON {
       writer.field("step", event.step)
       writer.field("node", event.node)
       writer.field("label", event.label)
+      if let nth = event.nth { writer.field("nth", nth) }
       writer.field("result", event.result)
       writer.field("trace", event.traceID)
       writer.field("span", event.spanID)
@@ -29,6 +30,7 @@ enum SeenRunJSON {
     (event.traceID, event.spanID) = (try fields.string("trace"), try fields.string("span"))
     event.start = SimDuration(microseconds: try fields.integer("startMicroseconds", in: 0...Int64.max))
     event.duration = SimDuration(microseconds: try fields.integer("microseconds", in: 0...Int64.max))
+    if fields.optional("nth") != nil { event.nth = try fields.integer("nth", in: 1...Int.max) }
     return event
   }
 }

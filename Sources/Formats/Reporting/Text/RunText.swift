@@ -68,8 +68,8 @@ struct RunText {
     }
     if let rerun = replay.rerun {
       let verdict = rerun.hasSameOutcome ? "The same outcome by different steps" : "Not the same run in this version"
-      text.paragraph(
-        "\(verdict): it was \(rerun.before.words), and is \(rerun.now.words).", replay.holds ? .good : .bad)
+      let clauses = rerun.obstacles + ["it was \(rerun.before.words), and is \(rerun.now.words)"]
+      text.paragraph("\(verdict): \(clauses.joined(separator: "; ")).", replay.holds ? .good : .bad)
       return
     }
     let place = replay.divergedAt.map { " at step \($0)" } ?? ""

@@ -5,6 +5,7 @@ import Primitives
 import ProgressGraph
 import Reporting
 import Results
+import Stepping
 import Testing
 
 /// Method: traces in the shapes that real libraries record, written as indented lines, are fitted to small designs.
@@ -115,6 +116,31 @@ import Testing
       .stop
     }
     #expect(found.run == nil && found.fit.mismatch == nil && !found.fit.isExhaustive)
+  }
+
+  @Test(arguments: [true, false]) func `spans find their attempts at other steps`(storesNth: Bool) throws {
+    let text = design(Self.retrying)
+    let (loaded, graph) = try graph(text)
+    let run = try #require(try fit(text, retries(1), .dup).run)
+    let seen = try #require(run.seen)
+    func marked(_ events: [SeenRun.Event], faults: [String]) -> SeenRun? {
+      guard case .plan(let plan) = Lab.plan(loaded, scenario: nil, faults: faults, as: "faults") else { return nil }
+      var session = LabSession(graph, plan, RunOptions())
+      session.mark(SeenRun(events: events, mismatch: nil))
+      return session.history.seen
+    }
+    let moved = seen.events.map { event in
+      var event = event
+      event.step += 3
+      if !storesNth { event.nth = nil }
+      return event
+    }
+    #expect(marked(moved, faults: run.faults) == seen)
+    // The span of the first charge is missing, and the second one must not take its place.
+    let first = try #require(moved.first { $0.label == "charge" })
+    let rest = marked(moved.filter { $0 != first }, faults: run.faults)
+    #expect(rest?.events.filter { $0.label == "charge" }.map(\.nth) == [2])
+    #expect(marked(moved, faults: [])?.mismatch?.contains("lacks") == true)
   }
 
   @Test func `the saved run replays, and fails a check until the design is fixed`() throws {

@@ -88,6 +88,7 @@ import Testing
     let between = try LabSession(resuming: saved, of: other)
     #expect(between.history.branches[3].summary.hasPrefix("not possible any more"))
     #expect(between.changes(since: saved)[3].words.contains("now not possible"))
+    #expect(between.changes(since: saved)[3].detail == "skipped: \(old.history.branches[3].summary)")
     let later = try LabSession(resuming: between.saved(of: loaded), of: design)
     #expect(later.branches.map(\.stateHash) == old.branches.map(\.stateHash))
   }
@@ -112,7 +113,7 @@ import Testing
     var old = try practised()
     old.switchBranch(to: branch)
     var file = try #require(old.recorded(of: loaded))
-    #expect(Lab.rerun(file, on: loaded) { .goOn }?.stateHash == file.hashes.final, "the very run, in the same engine")
+    #expect(Lab.rerun(file, on: loaded) { .goOn }?.scenario.stateHash == file.hashes.final, "the same engine")
     file.logs = .replicated
     #expect(Lab.replay(file).verdict(failOn: .error) == .fail, "no version may differ from itself")
     file.engine = "0.0.1"
@@ -123,6 +124,46 @@ import Testing
     #expect(check.findings.isEmpty)
     file.expected.outcome = [.saga]
     #expect(Lab.replay(file).replay?.rerun?.before.outcome == "SAGA" && Lab.replay(file).replay?.holds == false)
+  }
+
+  @Test func aMessageIsFoundBesideItsAnchor() throws {
+    var session = LabSession(design, .calm(of: design), RunOptions())
+    let calm = session.branches[0]
+    let step = try #require((0...calm.tip).first { calm.track(at: $0, from: nil).nextActions.first?.kind == .sync })
+    let action = try #require(calm.track(at: step, from: nil).nextActions.first)
+    session.go(to: step)
+    session.act(.next(action.code, text: "sync"))
+    var saved = try #require(session.branches[1].interventions.last?.saved)
+    saved.anchor?.delay = .zero
+    #expect(saved.anchor.map(calm.chronology.step) != step)
+    #expect(try calm.intervention(like: saved, at: calm.step(for: saved)) == .next(action.code, text: "sync"))
+  }
+
+  /// Method: the anchor is put into the latency of `pay`, as if a heartbeat had made a step there.
+  @Test func aFaultKeepsItsTimeWhenItsStepIsGone() throws {
+    let calm = LabSession(design, .calm(of: design), RunOptions(logs: .ideal)).branches[0]
+    var anchor = try #require((0...calm.tip).map(calm.chronology.anchor).first { $0.landmark == "pay begins for 1" })
+    anchor.delay = .milliseconds(4)
+    anchor.instant = anchor.instant + anchor.delay
+    let prefix = "fault \(anchor.instant.microseconds) "
+    let saved = SavedIntervention(code: prefix + "{crash: pay, at: 0ms}", anchor: anchor)
+    #expect(try calm.intervention(like: saved, at: calm.step(for: saved)).code.hasPrefix(prefix))
+  }
+
+  @Test func aSavedRunOpensAtTheEventOfItsView() throws {
+    var old = LabSession(design, .calm(of: design), RunOptions(logs: .ideal))
+    old.go(to: try step(ofChargeIn: old))
+    var file = try #require(old.recorded(of: loaded))
+    file.engine = "0.0.1"
+    file.view = RunFile.View(step: old.point.step, anchor: old.anchor, branches: [], screen: [])
+    let new = LabSession(design, .calm(of: design), RunOptions())
+    #expect(try new.step(viewedIn: RunFileJSON.read(RunFileJSON.bytes(of: file))) == step(ofChargeIn: new))
+
+    // Without an anchor, the saved actions lead to the event. A pause adds steps before it.
+    file.view?.anchor = nil
+    old.go(to: 0)
+    old.act(try fault("{pause: pay, for: 1ms}", in: old))
+    #expect(try old.step(viewedIn: file) == step(ofChargeIn: old) && old.step(viewedIn: file) != file.view?.step)
   }
 
   /// These words are in people's files.

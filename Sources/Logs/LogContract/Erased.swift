@@ -60,15 +60,18 @@ public struct Erased: LogPayload, CustomStringConvertible {
     left.box === right.box || left.box.isEqual(left, right)
   }
 
-  // `feed` and `areEqual` do not mutate: `inout` only keeps the compiler from copying the value out of its box.
+  // A pointer keeps the compiler from copying the value out of its box. So would `inout`, but that is an exclusive
+  // access, and threads share the box.
 
   @inline(never)
-  private static func feed(_ value: inout some Erasable, into fingerprinter: inout Fingerprinter) {
-    value.feed(into: &fingerprinter)
+  private static func feed(_ value: UnsafePointer<some Erasable>, into fingerprinter: inout Fingerprinter) {
+    value.pointee.feed(into: &fingerprinter)
   }
 
   @inline(never)
-  private static func areEqual<Value: Erasable>(_ left: inout Value, _ right: inout Value) -> Bool { left == right }
+  private static func areEqual<Value: Erasable>(_ left: UnsafePointer<Value>, _ right: UnsafePointer<Value>) -> Bool {
+    left.pointee == right.pointee
+  }
 
   private func box<Value: Erasable>(of type: Value.Type) -> Box<Value> {
     precondition(holds(type), "a value is read as the type that was erased")

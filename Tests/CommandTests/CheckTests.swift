@@ -182,8 +182,7 @@ import Testing
     try folder.write("partial.json", "old")
     let options = ["--logs", "ideal", "--format", "json", "--output", "partial.json"]
     let terminal = try PseudoTerminal(arguments + options, in: folder.url)
-    // A run that is being saved reports no progress. Nothing before it takes a tenth of this time.
-    try terminal.wait(until: "began its run", looking: 5) { terminal.processorMilliseconds >= 200 }
+    try terminal.wait(until: "began its run") { ["scenario", "recording"].contains { terminal.text.contains($0) } }
     terminal.send(SIGINT)
     #expect(try terminal.waitForExit() == 130)
     let report = try JSONReport(folder.text("partial.json"))
@@ -197,7 +196,7 @@ import Testing
     let nodes = (0..<60_000).map { "  n\($0): {do: [{write: x\($0)}]}\n" }.joined()
     let folder = try folder("large.yaml", "nodes:\n" + nodes)
     let terminal = try PseudoTerminal(["check", "large.yaml"], in: folder.url)
-    try terminal.wait(until: "began to read", looking: 5) { terminal.processorMilliseconds >= 100 }
+    try terminal.wait(until: "read the file", looking: 5) { terminal.bytesRead >= nodes.utf8.count }
     terminal.send(SIGINT)
     #expect(try terminal.waitForExit() == 130)
   }

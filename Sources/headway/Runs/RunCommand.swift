@@ -130,9 +130,9 @@ struct RunCommand: ParsableCommand {
 
   private func graphReport(of plan: RunPlan, on loaded: LoadedGraph, _ saving: SavedRuns) throws -> GraphReport {
     if result.shrink, let report = try shrunk(plan, of: loaded, saving) { return report }
-    try saving.save(plan, of: loaded, engine.run)
     let line = ProgressLine(isSilent: output.quiet || plan.isReadable)
     defer { line.erase() }
+    try saving.save(plan, of: loaded, engine.run, progress: line)
     return Lab.run(loaded, plan, engine.run, isTold: isTold(plan, loaded)) { status in
       line.update("running: \(thousands(status.states)) steps")
       return pace

@@ -38,8 +38,16 @@ struct SavedRuns {
   }
 
   /// Saves the run of a plan; not where a signal stops it, for half a run cannot be replayed.
-  func save(_ plan: RunPlan, of graph: LoadedGraph, _ options: RunOptions) throws(CommandFailure) {
-    guard case .file = place, let run = Self.record(plan, of: graph, options) else { return }
+  func save(_ plan: RunPlan, of graph: LoadedGraph, _ options: RunOptions, progress: ProgressLine)
+    throws(CommandFailure)
+  {
+    guard case .file = place else { return }
+    let run = Lab.record(graph, plan, options) {
+      progress.update("recording the run")
+      return Interruption.signal == nil ? .goOn : .stop
+    }
+    progress.erase()
+    guard let run else { return }
     try save(run)
   }
 

@@ -107,8 +107,11 @@ final class PseudoTerminal {
   /// As the system calls it: `S` sleeps, `R` runs, `Z` is over.
   private var state: Character? { statistics.first?.first }
 
-  /// The processor time that the program has used, in steps of ten.
-  var processorMilliseconds: Int { statistics.dropFirst(11).prefix(2).compactMap { Int($0) }.reduce(0, +) * 10 }
+  /// How many bytes the program has read from all files.
+  var bytesRead: Int {
+    let counters = (try? String(contentsOfFile: "/proc/\(process)/io", encoding: .utf8)) ?? ""
+    return counters.firstMatch(of: /rchar: (\d+)/).flatMap { Int($0.1) } ?? 0
+  }
 
   /// The fields of `/proc/PID/stat` after the name.
   private var statistics: [Substring] {

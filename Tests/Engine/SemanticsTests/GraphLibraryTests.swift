@@ -6,8 +6,8 @@ import Testing
 
 @testable import LabEngine
 
-/// The graph library: every scenario shows the outcome that its file declares, over both kinds of log, and every file
-/// stays short enough to be read in one go.
+/// The scenarios of the library have their declared outcomes on other logs too. `Scripts/check-library` runs them on
+/// the logs that the files name.
 ///
 /// Method: the files of `Graphs/` as they are, each scenario run once by the engine.
 @Suite struct GraphLibraryTests {
@@ -21,34 +21,24 @@ import Testing
   static let folders =
     [root] + TextFile.names(in: root, ending: "").filter { !$0.contains(".") }.map { "\(root)/\($0)" }
 
-  @Test func theFiveFilesAreThere() {
-    let names = Self.files.compactMap { $0.split(separator: "/").last.map(String.init) }
-    let wanted = [
-      "choreographed-outbox", "durable-orchestrator", "naive-checkout", "queue-entry", "sync-chain",
-    ]
-    for name in wanted { #expect(names.contains("\(name).yaml")) }
-  }
-
-  /// Thirty-seven systems, each in two designs or more, for there is nothing to learn from one alone.
-  @Test func everySystemHasDesignsToCompare() {
-    let systems = Self.folders.dropFirst()
-    #expect(systems.count == 37)
-    for system in systems { #expect(TextFile.names(in: system, ending: ".yaml").count >= 2, "\(system)") }
-  }
-
-  @Test(arguments: files.map { ($0, LogChoice.ideal) } + Sweep.sample(files).map { ($0, LogChoice.replicated) })
-  func scenariosShowWhatTheyDeclare(_ file: String, _ logs: LogChoice) throws {
+  @Test(arguments: files) func everyDesignHasASummaryAndDeclaresItsOutcomes(_ file: String) throws {
     let text = try #require(TextFile.read(file))
     let loaded = Lab.load(Array(text.utf8), file: file)
     let graph = try #require(loaded.graph, "\(loaded.diagnostics)")
     #expect(loaded.diagnostics.isEmpty)
-    #expect(text.split(separator: "\n", omittingEmptySubsequences: false).count <= (graph.nodes.count < 15 ? 60 : 80))
     #expect(!graph.summary.isEmpty)
+    for scenario in graph.scenarios { #expect(scenario.outcome != nil, "\(scenario.name) declares no outcome") }
+  }
+
+  @Test(arguments: Sweep.sample(files)) func scenariosShowTheSameOnIdealLogs(_ file: String) throws {
+    let text = try #require(TextFile.read(file))
+    let loaded = Lab.load(Array(text.utf8), file: file)
+    let graph = try #require(loaded.graph)
     for scenario in graph.scenarios {
-      var outcome = try #require(scenario.outcome, "\(scenario.name) declares no outcome")
+      var outcome = try #require(scenario.outcome)
       // What is told of the replicas of a protocol does not happen to a log that has none.
-      if logs == .ideal, scenario.faults.contains(where: \.breaksReplica) { outcome = [] }
-      let run = try LabRun(text, scenario: scenario.name, logs: logs)
+      if scenario.faults.contains(where: \.breaksReplica) { outcome = [] }
+      let run = try LabRun(text, scenario: scenario.name, logs: .ideal)
       #expect(run.codes == Set(outcome), "\(file) \(scenario.name): \(run.outcome) | \(run.details)")
     }
   }

@@ -35,5 +35,5 @@ struct TidyRule: Sendable, CustomStringConvertible {
     }.map { $0 + 1 }
   }
 
-  static let all = purity + switches + shape + words
+  static let all = purity + switches + shape + speed + words
 }

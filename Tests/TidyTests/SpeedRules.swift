@@ -1,0 +1,17 @@
+/// Constructs that look harmless, but are slow where every action passes.
+extension TidyRule {
+  static let speed: [TidyRule] = [
+    TidyRule(
+      name: "no-key-paths-in-the-kernel",
+      why: "a key path into a generic type is instantiated at run time, on every use; write a closure",
+      applies: { $0.isSource && ["ClusterModel", "Exploration", "Simulation"].contains($0.target) },
+      // Strings are blanked, so any backslash starts a key path.
+      faults: { try matchingLines(of: #"\\|KeyPath\b|\[keyPath:"#, in: $0.code) },
+      bad: [
+        #"holds.contains(where: \.freezes)"#, #"let flag = \Slot<M>.isPaused"#, "slot[keyPath: flag] = true",
+        "func set(_ flag: WritableKeyPath<Slot<M>, Bool>) {}",
+      ],
+      good: ["holds.contains { $0.freezes }", #"let text = "\(slot.name)\n""#, #"// \.freezes"#],
+      snippetPath: "Sources/Kernel/Simulation/Snippet.swift")
+  ]
+}

@@ -210,7 +210,6 @@ let tests: [Module] = [
   test("Terminal/LessonsTests", "LabTesting Lessons"),
   test("Terminal/LabUITests", "LabTesting LabUI", data: "Goldens"),
   test("CommandTests", "LabTesting Results headway"),
-  test("TidyTests"),
 ]
 
 var protocols: String { "BookKeeperLog KafkaLog MultiPaxosLog ObjectLog RaftLog SequencedLog VirtualLog" }

@@ -9,6 +9,8 @@ defaults:
   run:
     shell: bash
 jobs:
+  ci:
+    uses: ./.github/workflows/ci.yml
   build:
     runs-on: ubuntu-latest
     # This system decides which glibc the program needs (docs/install.md).
@@ -31,7 +33,7 @@ jobs:
             exit 1
           fi
       - name: Check the largest designs
-        run: HEADWAY_LARGE=1 Scripts/test --filter LargeDesignTests
+        run: HEADWAY_SWEEP=full HEADWAY_LARGE=1 Scripts/test --filter LargeDesignTests
       - name: Build and pack the fully optimized program
         run: Scripts/package .build/package
       - name: Check that the quick and the full build print the same bytes
@@ -55,7 +57,7 @@ jobs:
           include-hidden-files: true
           if-no-files-found: error
   publish:
-    needs: build
+    needs: [ci, build]
     runs-on: ubuntu-latest
     permissions:
       contents: write

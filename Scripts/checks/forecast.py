@@ -35,7 +35,11 @@ def main():
     total, true = sum(named.values()), sum(shown.values())
     share = 100 * true // max(1, total)
     print(f"{len(checks)} graphs: {missed} anomalies missed; {share} % of what was foretold came true")
-    sys.exit(1 if missed else 0)
+    # CI checks the library only here.
+    failed = [graph for graph in checks if graph["verdict"] != "pass"]
+    for graph in failed:
+        print(f"FAIL    headway check {graph['file']}: {graph['verdict']}")
+    sys.exit(1 if missed or failed or not checks else 0)
 
 
 main()

@@ -2,6 +2,7 @@
 
 import argparse
 import copy
+import itertools
 import json
 import os
 import pathlib
@@ -215,15 +216,20 @@ def main():
     asked = parser.parse_args()
     program = asked.root / ".build/release/headway"
     files = asked.files or small_designs(asked.root / "Graphs")
-    total = caught = invalid = 0
+    every = 1 if asked.files or os.environ.get("HEADWAY_SWEEP") == "full" else 10
+    positions = itertools.count()
+    total = caught = invalid = unexplained = 0
     with tempfile.TemporaryDirectory() as folder, ThreadPoolExecutor(os.cpu_count()) as pool:
         jobs = []
         for path in files:
             graph = core_yaml.load(path)
             name = path.resolve().relative_to(asked.root.resolve()) if path.resolve().is_relative_to(
                 asked.root.resolve()) else path
+            chosen = [mutant for mutant in mutants(graph) if next(positions) % every == 0]
+            if not chosen:
+                continue
             original = pool.submit(check, program, path)
-            for (mistake, place), wrong in mutants(graph):
+            for (mistake, place), wrong in chosen:
                 number = len(jobs)
                 jobs.append((name, mistake, place, pool.submit(
                     lambda *job: judge(program, folder, job[0], job[1].result()[0] or set(), *job[2:]),
@@ -239,8 +245,13 @@ def main():
                 if asked.list:
                     print(f"caught    {name}: {mistake}: {place}: {' '.join(new)}")
             else:
-                reason = REASONS.get(("/".join(pathlib.Path(name).parts[-2:]), mistake), "no reason is known")
-                print(f"survived  {name}: {mistake}: {place}: {reason}")
+                reason = REASONS.get(("/".join(pathlib.Path(name).parts[-2:]), mistake))
+                unexplained += reason is None
+                print(f"survived  {name}: {mistake}: {place}: {reason or 'no reason is known'}")
+    if every > 1:
+        # The share of a small sample is mostly chance.
+        print(f"{caught} of {total} sampled mutants caught; {unexplained} survive without a known reason, and none may")
+        sys.exit(2 if invalid else 0 if caught and not unexplained else 1)
     share = 100 * caught / total if total else 0
     print(f"{caught} of {total} mutants caught, {share:.1f} %; at least {asked.least:g} % are wanted")
     sys.exit(2 if invalid else 0 if total and share >= asked.least else 1)

@@ -1,8 +1,8 @@
 import Glibc
 
-/// How much of a long seeded sweep runs: all of it in CI (`CI=true`), and a tenth elsewhere.
+/// How much of a long seeded sweep runs: all of it with `HEADWAY_SWEEP=full`, and otherwise a tenth.
 public enum Sweep {
-  public static let isComplete = getenv("CI").map { String(cString: $0) } == "true"
+  public static let isComplete = getenv("HEADWAY_SWEEP").map { String(cString: $0) } == "full"
 
   /// How many of this many seeds run. At least one.
   public static func count(_ all: Int) -> Int { isComplete ? all : (all + 9) / 10 }

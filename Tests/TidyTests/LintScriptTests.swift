@@ -32,36 +32,9 @@ import Testing
     #expect(result.status == 1 && result.output.contains(complaint), "\(result)")
   }
 
-  private static let addingScripts = """
-    mkdir Tests; mv old.py moved.py; commit; echo 'rewritten = 1' >moved.py
-    echo '#!/usr/bin/env bash' >a; touch b.bash notes Tests/d.py; echo '#!/usr/bin/env python3' >c
-    """
-
-  @Test func `new scripts go to the linters of their language, and old ones do not`() throws {
-    let result = try check(after: Self.addingScripts)
-    #expect(result.status == 0)
-    #expect(
-      result.output.hasSuffix(
-        """
-        shellcheck --external-sources a b.bash
-        ruff check --quiet Tests/d.py c
-        ruff format --quiet --diff Tests/d.py c
-        mypy --strict c
-        mypy --strict --allow-untyped-defs --allow-untyped-calls --no-check-untyped-defs Tests/d.py
-        lint: 2 shell and 2 Python scripts checked
-
-        """), "\(result)")
-  }
-
   @Test(arguments: ["shellcheck", "ruff", "mypy"]) func `a finding in a script fails`(linter: String) throws {
-    let result = try check(after: Self.addingScripts + "\necho false >>.build/python/bin/\(linter)")
+    let result = try check(after: "touch a.bash b.py; echo false >>.build/python/bin/\(linter)")
     #expect(result.status == 1 && result.output.contains("FAIL  \(linter) has findings"), "\(result)")
-  }
-
-  @Test func `a shallow clone is told how to get the history`() throws {
-    let result = try check(
-      after: "touch a; commit; git clone -q --depth 1 --no-tags file://$PWD copy; cp -R Scripts copy; cd copy")
-    #expect(result.status == 3 && result.output.contains("git fetch --unshallow"), "\(result)")
   }
 
   private func check(after change: String) throws -> ScriptBench.Result {

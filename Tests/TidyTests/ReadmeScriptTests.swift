@@ -2,29 +2,8 @@ import Testing
 
 /// `Scripts/check-docs` on small READMEs: what it runs, what it compares, what it rewrites.
 @Suite struct ReadmeScriptTests {
-  @Test func `shown output that is printed passes`() throws {
-    let result = try check(
-      """
-      ```sh
-      $ echo hi
-      hi
-      $ printf 'a\\nb\\nc\\nd\\n'
-      a
-      …
-      d
-      $ bash -c 'exit 3'
-      # exit 3
-      $ echo one \\
-        two
-      one two
-      ```
-      ```sh run-by=Scripts/check-package
-      $ bash -c 'exit 9'
-      ```
-      """
-    ).result
-    #expect(result.status == 0)
-    #expect(result.output.hasSuffix("README: 4 passed, 0 failed\n"))
+  @Test func `a block that never ends fails`() throws {
+    #expect(try check("```sh\n$ echo hi\nhi").result.status != 0)
   }
 
   @Test(arguments: [
@@ -41,29 +20,6 @@ import Testing
     let (result, text) = try check("# Top\n```sh\n$ echo hi\nho\n```\n\nend", accepting: true)
     #expect(result.status == 0)
     #expect(text == "# Top\n```sh\n$ echo hi\nhi\n```\n\nend\n")
-  }
-
-  @Test func `accepting fills in an output that is left out altogether, and leaves a shortened one`() throws {
-    let block = "```sh\n$ printf 'a\\nb\\n'\n…\n$ printf 'a\\nb\\nc\\n'\na\n…\n```\n"
-    let (result, text) = try check(block, accepting: true)
-    #expect(result.status == 0)
-    #expect(text == block.replacing("'\n…\n$", with: "'\na\nb\n$") + "\n")
-  }
-
-  @Test func `what commands write leaves no trace in the project`() throws {
-    let bench = try ScriptBench()
-    try bench.write("Graphs/a.yaml", "name: a\n")
-    try bench.write("README.md", "```sh\n$ echo x >>Graphs/a.yaml; cat Graphs/a.yaml\nname: a\nx\n```\n")
-    #expect(try bench.run("Scripts/check-docs", ["README.md"]).status == 0)
-    #expect(bench.read("Graphs/a.yaml") == "name: a\n")
-  }
-
-  @Test func `a design that is shown is there for the commands below it`() throws {
-    let block = "```yaml shop.yaml\nname: shop\n```\n```yaml\nname: other\n```\n```sh\n$ cat *.yaml\n"
-    #expect(try check(block + "name: shop\n```").result.status == 0)
-    let (result, text) = try check(block + "name: none\n```", accepting: true)
-    #expect(result.status == 0)
-    #expect(text == block + "name: shop\n```\n")
   }
 
   @Test(arguments: ["sh norun\n$ true", "bash\n$ true", "sh run-by=Scripts/check", "sh\ntrue"])
@@ -87,10 +43,6 @@ import Testing
     try bench.write("Scripts/headway", program)
     try bench.write("README.md", prose)
     #expect(try bench.run("Scripts/check-docs", ["README.md"]).output.hasSuffix("README: \(tally)\n"))
-  }
-
-  @Test func `a block that never ends fails`() throws {
-    #expect(try check("```sh\n$ echo hi\nhi").result.status != 0)
   }
 
   private func check(

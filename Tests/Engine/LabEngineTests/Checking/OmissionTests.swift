@@ -49,18 +49,17 @@ struct OmissionTests {
     #expect(try search(text) { $0.mostSteps = 1 }.tally.omissions[.unsearchedPath] == 1)
   }
 
-  @Test func `work that is killed in every delivery does not make the search quadratic`() throws {
-    let runs = try [8, 16].map { deliveries in
-      try search(
-        """
-        channels: {jobs: {lease: 3m, max_deliveries: \(deliveries), dlq: true}}
-        nodes:
-          web: {kind: client, do: [{send: jobs}]}
-          worker: {kind: function, latency: 40s, max_runtime: 30s, trigger: jobs, do: [{effect: mail}]}
-        """
-      ).runs
-    }
-    #expect(Double(runs[1]) < 2.2 * Double(runs[0]))
+  /// While its confirmations are lost, the client sends hundreds of copies, and each is killed in ten deliveries.
+  @Test func `work that is always killed does not give an outage one length for each kill`() throws {
+    let search = try search(
+      """
+      max_outage: 1h
+      channels: {jobs: {product: sqs, lease: 3m, dlq: true}}
+      nodes:
+        web: {kind: client, do: [{send: jobs}]}
+        worker: {kind: function, latency: 40s, max_runtime: 30s, trigger: jobs, do: [{effect: mail}]}
+      """)
+    #expect(search.isComplete && search.runs < 2 * search.selector.candidates.count)
   }
 
   @Test func `the manual names every reason with its soundness`() throws {

@@ -34,5 +34,14 @@ struct TidyException: Sendable {
     TidyException(
       rule: "no-unsafe-sharing", path: "Sources/Logs/LogContract/Erased.swift", count: 2,
       because: "copies of a value share a box; only a sole owner writes to one (docs/decisions/logs.md)"),
+    TidyException(
+      rule: "no-unsafe-sharing", path: "Sources/Engine/GraphNodes/Node/NodeMachine.swift", count: 1,
+      because: "`CopyOnWrite` clones a shared node before it is written"),
+    TidyException(
+      rule: "no-unsafe-sharing", path: "Sources/Engine/GraphNodes/Broker/BrokerMachine.swift", count: 1,
+      because: "`CopyOnWrite` clones a shared broker before it is written"),
+    TidyException(
+      rule: "no-unsafe-sharing", path: "Sources/Engine/Properties/Work/EffectCatalogue.swift", count: 1,
+      because: "only its initializer writes to it"),
   ]
 }

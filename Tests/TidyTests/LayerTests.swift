@@ -13,7 +13,7 @@ import Testing
   /// System modules, which the manifest does not list, and who may import them.
   private static let system: [String: Set<String>] = [
     "headway": ["Foundation", "Glibc", "Synchronization"], "Curses": ["Glibc"], "Exploration": ["Synchronization"],
-    "ClusterModel": ["Synchronization"], "Remedies": ["Synchronization"], "Checking": ["Synchronization"],
+    "ClusterModel": ["Synchronization"], "Remedies": ["Synchronization"], "Searching": ["Synchronization"],
   ]
 
   @Test func `a module imports exactly what it lists, and only from lower layers`() throws {

@@ -11,15 +11,17 @@ public enum Omission: String, Codable, Sendable, CaseIterable {
 
   // The raw values are those of JSON reports.
   case sameEffect, sameState, otherSection
-  case laterAppend, laterRepetition, beforeRace, sameRaces, raceOrder
+  case branchCombination, laterAppend, repeatedKill, unpaired, laterRepetition
+  case beforeRace, sameRaces, notReordered, raceOrder
   case symmetry, knownOutcome, outageLength, noFinding, sectionWithoutFinding, notRequested
   case laterCycle, cutRun, endlessPath, bound, unsearchedPath, unsearchedSection
 
   public var soundness: Soundness {
     switch self {
     case .sameEffect, .sameState, .otherSection: .exact
-    case .laterAppend, .laterRepetition, .beforeRace, .sameRaces, .raceOrder, .symmetry, .knownOutcome, .outageLength,
-      .noFinding, .sectionWithoutFinding, .notRequested:
+    case .branchCombination, .laterAppend, .repeatedKill, .unpaired, .laterRepetition, .beforeRace, .sameRaces,
+      .notReordered, .raceOrder, .symmetry, .knownOutcome, .outageLength, .noFinding, .sectionWithoutFinding,
+      .notRequested:
       .heuristic
     case .laterCycle, .cutRun, .endlessPath, .bound, .unsearchedPath, .unsearchedSection: .incomplete
     }

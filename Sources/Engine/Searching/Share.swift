@@ -21,6 +21,9 @@ public struct Share: Equatable, Sendable {
 
   package func takes(_ piece: Int) -> Bool { piece % count == turn }
 
+  /// How many of the pieces from 0 to `last` it takes.
+  func pieces(upTo last: Int) -> Int { last < turn ? 0 : (last - turn) / count + 1 }
+
   /// Whether everything but the tries is done here.
   package var hasRest: Bool { takes(0) }
 }

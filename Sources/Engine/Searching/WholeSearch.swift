@@ -106,6 +106,7 @@ package struct WholeSearch {
     var search = InterleavingSearch(
       deployment: deployment, budgets: GraphRules.Budgets(crashes: min(1, options.faults)),
       bounds: ExplorationBounds(states: options.stateLimit ?? InterleavingSearch.defaultBound), crew: crew)
+    search.onFindings = onFindings
     var report = search.run(into: &result.tally, progress: progress)
     // Time decides whether work outlasts a lease, and must not decide a race: a design with rows needs both clocks.
     let sharings: [[NameID]?] = [nil] + deployment.graph.furtherSharings

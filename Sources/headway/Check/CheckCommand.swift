@@ -96,7 +96,7 @@ struct CheckCommand: ParsableCommand {
     if strictness.strict { report.makeStrict() }
     line.finish(summary(of: report, asked: designs.count))
     if limit.hasCutHelp, !limit.hasStopped, !output.quiet, Interruption.signal == nil {
-      Console.message("note: the check is complete, but --budget ended the search for advice")
+      Console.message("note: the check is complete, but --budget ended the search for advice and traces")
     }
     if let shard {
       let part = try part(shard, of: checked, designs, known: desk.known, in: report)
@@ -179,14 +179,15 @@ struct CheckCommand: ParsableCommand {
     }
     let areRunsJudged = !loaded.searchesForEvidence
     var observer = FindingsObserver { if areRunsJudged { announce(FoundProblems.lines(of: $0)) } }
-    observer.beforeSearch = { announce(FoundProblems.lines(in: $0)) }
+    observer.beforeSearch = { [failOn = verdict.failOn] in announce(FoundProblems.lines(in: $0, failOn: failOn)) }
     return observer
   }
 
   /// A template's violations are located by their traces, and a baseline changes which failures are printed.
   private func needsAllTraces(_ loaded: LoadedGraph) -> Bool { loaded.isImported || baseline.isInUse }
 
-  private func explain(_ report: inout GraphReport, of loaded: LoadedGraph, for form: Delivery.Form, _ limit: WorkLimit) {
+  private func explain(_ report: inout GraphReport, of loaded: LoadedGraph, for form: Delivery.Form, _ limit: WorkLimit)
+  {
     if !needsAllTraces(loaded) { report.addTraces(for: form, of: loaded, engine.run, pace: limit.paceOfTraces) }
     guard report.verdict(failOn: verdict.failOn) == .fail else { return }
     report.addHelp(for: form, of: loaded, options, failOn: verdict.failOn, within: limit)

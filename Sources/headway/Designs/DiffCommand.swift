@@ -43,7 +43,7 @@ struct DiffCommand: ParsableCommand {
   @OptionGroup var output: DataOptions
 
   func run() throws {
-    // Both limits start now and the versions are checked side by side, so that a time limit bounds the command.
+    // Both limits start now and the versions are checked side by side, so that all work counts against one time.
     let limits = [WorkLimit(budget), WorkLimit(budget)]
     var files = TakenFiles(reading: [old, new])
     let delivery = try Delivery(to: output.place, sparing: &files)

@@ -121,13 +121,13 @@ struct PlatformReview {
   }
 
   /// Filters the report's violations: keeps those of written expectations, and those that demonstrate a rule finding.
-  func weighRuns(of report: inout GraphReport, confirmingWith replay: SectionReplay?) {
+  func weighRuns(of report: inout GraphReport, confirmingWith replay: SectionReplay?, pace: () -> Pace) {
     for (index, finding) in report.findings.enumerated()
     where RuleBook.guide(to: finding.code)?.onPlatform?.isReproducible == false {
       report.findings[index].shownBy = nil
     }
     var replay = replay
-    replay?.confirm(in: &report) { reading.hasGoals && $0.isEvidence != true && !restsOnGuess($0) }
+    replay?.confirm(in: &report, pace: pace) { reading.hasGoals && $0.isEvidence != true && !restsOnGuess($0) }
     var places = ViolationPlaces(graph, sources)
     let shown = Set(report.findings.compactMap(\.shownBy))
     var kept: [ViolationReport] = []

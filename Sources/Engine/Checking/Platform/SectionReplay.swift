@@ -24,7 +24,7 @@ struct SectionReplay {
   /// expectation always counts, if need be with the trace of its section.
   ///
   /// - Parameter counts: whether a violation is reported for its own sake, and not only as evidence.
-  mutating func confirm(in report: inout GraphReport, counts: (ViolationReport) -> Bool) {
+  mutating func confirm(in report: inout GraphReport, pace: () -> Pace, counts: (ViolationReport) -> Bool) {
     report.search?.sections = search.sections.count
     // A search for fixes reads neither traces nor evidence.
     guard search.options.isTraced, let violations = report.search?.violations else { return }
@@ -34,7 +34,8 @@ struct SectionReplay {
       if let repeated = onWhole(violations[position]) {
         report.search?.violations[position] = repeated
       } else if own.contains(position) {
-        report.search?.violations[position].trace = traceInSection(of: violations[position])
+        guard pace() == .goOn else { continue }
+        report.search?.violations[position].trace = traceInSection(of: violations[position], pace: pace)
       } else {
         unconfirmed.insert(position)
       }
@@ -52,10 +53,11 @@ struct SectionReplay {
     return (section, deployment, plan)
   }
 
-  private func traceInSection(of violation: ViolationReport) -> [TraceEvent] {
+  private func traceInSection(of violation: ViolationReport, pace: () -> Pace) -> [TraceEvent] {
     guard let (section, deployment, plan) = run(ofSection: violation) else { return [] }
     var places = TracePlaces(section)
-    return places.located(Lab.execute(deployment, plan, search.options.run, recording: true).trace)
+    let run = Lab.execute(deployment, plan, search.options.run, recording: true, pace: pace)
+    return run.isStopped ? [] : places.located(run.trace)
   }
 
   private mutating func onWhole(_ found: ViolationReport) -> ViolationReport? {

@@ -120,8 +120,7 @@ struct SectionSearch: Sendable {
     }
   }
 
-  private func search(_ job: Job, _ mostSteps: Int, crew: any Crew, _ progress: @escaping ProgressHandler) -> Result
-  {
+  private func search(_ job: Job, _ mostSteps: Int, crew: any Crew, _ progress: @escaping ProgressHandler) -> Result {
     let (section, deployment, load) = design(ofSection: job.position)
     var search = options.search
     search.mostSteps = mostSteps

@@ -166,7 +166,7 @@ extension Lab {
       // The violations of sections are traced when they are confirmed on the whole design.
       tracer.trace(violations: replay == nil ? nil : [], in: &report, pace: pace)
     }
-    PlatformReview(loaded)?.weighRuns(of: &report, confirmingWith: replay)
+    PlatformReview(loaded)?.weighRuns(of: &report, confirmingWith: replay, pace: pace)
     return report
   }
 

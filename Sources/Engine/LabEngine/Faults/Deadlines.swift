@@ -50,6 +50,8 @@ package struct Deadlines: Sendable {
   private var passed: Set<Key> = []
   /// The work that has been killed at its `max_runtime`, each with the position in `windows` of its latest repetition.
   private var killed: [Work: Int?] = [:]
+  /// How many kills between the first and the last gave no length.
+  package private(set) var omittedKills = 0
   /// The time of the latest failure or passed deadline.
   private var lastEvent: SimInstant
 
@@ -145,7 +147,9 @@ package struct Deadlines: Sendable {
     switch killed[work] {
     case nil: killed[work] = .some(nil)
     case .some(nil): killed[work] = next
-    case .some(let latest?): windows[latest] = windows.removeLast()
+    case .some(let latest?):
+      windows[latest] = windows.removeLast()
+      omittedKills += 1
     }
   }
 

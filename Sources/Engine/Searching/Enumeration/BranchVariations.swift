@@ -33,6 +33,8 @@ struct BranchVariations {
   /// Taken by some way, or about to be.
   private var reached: Set<Branch> = []
   private var ordinals = ChoiceOrdinals()
+  /// The branches that the present way passes after its last forced choice, and that no way takes from there.
+  private(set) var untried = 0
 
   init(hasRows: Bool = false) { self.hasRows = hasRows }
 
@@ -50,6 +52,7 @@ struct BranchVariations {
     current = waiting.removeFirst()
     ordinals = ChoiceOrdinals()
     firstDecision = nil
+    untried = 0
     return current
   }
 
@@ -66,7 +69,14 @@ struct BranchVariations {
     let rival = firstDecision.flatMap { $0.root == root ? nil : [$0.step.index, $0.option] }
     if hasRows, firstDecision == nil { firstDecision = (root, step, taken) }
     reached.insert(Branch(step: step, option: taken, rival: rival))
-    for option in options where reached.insert(Branch(step: step, option: option, rival: rival)).inserted {
+    // Up to a forced choice, this way is the one from which it branched off.
+    let isForced = current.choices[ordinal] != nil
+    if isForced { untried = 0 }
+    for option in options where option != taken {
+      guard reached.insert(Branch(step: step, option: option, rival: rival)).inserted else {
+        if !isForced, !current.isRace { untried += 1 }
+        continue
+      }
       var way = current
       (way.choices[ordinal], way.isRace) = (option, false)
       waiting.append(way)

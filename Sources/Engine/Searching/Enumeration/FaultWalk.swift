@@ -34,7 +34,9 @@ package struct FaultSite: Sendable {
   /// True for a place that the run comes to for the first time, and for an instant.
   var isNews: Bool { offer.fault.nth == 1 && (message == nil || offer.rank.variant == 0) }
   /// Pairs are made of the short faults and of the outages from the start.
-  package var isPaired: Bool { offer.rank.variant == 0 || offer.isLong && offer.fault.point == .at(.start) && isFromStart }
+  package var isPaired: Bool {
+    offer.rank.variant == 0 || offer.isLong && offer.fault.point == .at(.start) && isFromStart
+  }
 }
 
 /// Reads a run, action by action, and tells where it could be broken.

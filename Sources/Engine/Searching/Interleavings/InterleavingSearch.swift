@@ -14,6 +14,8 @@ package struct InterleavingSearch {
   var isUntimed = false
   /// As `SearchTally.Finding.same`.
   var same: [NameID]?
+  /// As `FaultSearch.onFindings`. The new findings do not have their paths yet.
+  var onFindings: (@Sendable ([SearchTally.Finding]) -> Void)?
 
   /// States that a search without a bound of its own stops at: with what goes with each, some hundred megabytes.
   static let defaultBound = 100_000
@@ -26,6 +28,7 @@ package struct InterleavingSearch {
     var shown: [(things: [SearchTally.Thing], state: Int)] = []
     var judged: Set<UInt64> = []
     var ends = 0
+    var announced = tally.findings
     let tried = tally.runs
     func goesOn(_ done: ExplorationProgress) -> Bool {
       progress(Progress(part: .interleavings, runs: done.depth, total: 0, states: done.states, tried: tried)) != .stop
@@ -41,7 +44,10 @@ package struct InterleavingSearch {
       }
       let findings = SearchTally.findings(in: run)
       let news = findings.map(\.thing).filter { thing in !shown.contains { $0.things.contains(thing) } }
-      if !news.isEmpty { shown.append((news, visit.number)) }
+      guard !news.isEmpty else { return true }
+      shown.append((news, visit.number))
+      announced += findings.filter { finding in !announced.contains { $0.thing == finding.thing } }
+      onFindings?(announced)
       return true
     }
     let end = goesOn(explorer.progress) ? explorer.run(crew: crew, goesOn: goesOn, visit: judge) : .stopped

@@ -112,7 +112,11 @@ struct FaultRunner: Sendable {
     if options.scope != nil { result.outcomes.append(FaultHistory.outcome(of: trail.run, judged.judgement)) }
     if setup.deployment.hasRows, trail.run.rest == .settled {
       result.reorderable.append((trail.run.judge.raceProfile, judged))
+    } else if setup.deployment.hasRows {
+      result.tally.omissions.add(.notReordered)
     }
+    result.tally.omissions.add(.repeatedKill, count: trail.run.deadlines?.omittedKills ?? 0)
+    if options.faults > 1, !site.isPaired { result.tally.omissions.add(.unpaired) }
     if var pairs = beforePairs {
       pairs.walk.limitRepetitions(to: Self.repetitions, totals: trail.walk.messages)
       tryPairs(after: site, along: &pairs, visited, &result, pace: pace)
@@ -171,6 +175,7 @@ struct FaultRunner: Sendable {
     result.tally.note(state: trail.run.stateHash)
     trail.finish(skipsLoops: skipsLoops, pace: pace)
     take(trail.run, [first.offer, second.offer], &result.tally)
+    if setup.deployment.hasRows { result.tally.omissions.add(.notReordered) }
   }
 
   // MARK: One run

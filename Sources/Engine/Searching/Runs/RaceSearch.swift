@@ -47,7 +47,8 @@ struct RaceSearch: Sendable {
     upstream = Set(
       GraphIndex(graph).flow().reversed.reached(from: handlers.map(\.index)).compactMap { vertex in
         let channel = vertex - graph.handlers.count
-        return channel < 0 ? setup.deployment.machine(of: graph.handlers[vertex].node) : setup.deployment.brokers[channel]
+        return channel < 0
+          ? setup.deployment.machine(of: graph.handlers[vertex].node) : setup.deployment.brokers[channel]
       })
   }
 

@@ -77,7 +77,7 @@ struct RandomSearch {
       guard results.allSatisfy({ $0.isComplete }) else { break }
     }
     if done < count { tally.isComplete = false }
-    tally.omissions.add(.bound, count: (count - done) / share.count)
+    tally.omissions.add(.bound, count: share.pieces(upTo: count) - share.pieces(upTo: done))
   }
 
   private func attempt(_ seed: UInt64, pace: () -> Pace) -> SearchTally {

@@ -74,7 +74,8 @@ struct FaultSelector {
     if let kept = history?.select(selection.sites, calm: path.run) { selection.omit(.knownOutcome, keeping: kept) }
   }
 
-  /// Pairs are never reduced: two faults at symmetric parts are not two at the same part.
+  /// Pairs are never reduced: two faults at symmetric parts are not two at the same part. If `pace` says stop, all
+  /// faults stay selected.
   private mutating func keepRepresentatives(
     in selection: inout FaultSelection, on path: ExecutionPath, pace: () -> Pace
   ) {

@@ -32,6 +32,9 @@ extension GraphReport {
     if let bound = search.interleavings?.bound { gaps.append("the remaining interleavings (\(bound.words))") }
     if search.interleavings?.heldBack == true { gaps.append("interleavings with a leader election") }
     if let length = search.maxOutage { gaps.append("outages longer than \(length) (`max_outage`)") }
+    gaps += search.omissions.entries.filter { $0.reason == .branchCombination }.map {
+      "\(counted($0.count, "combination")) of branches"
+    }
     if search.represented > 0 {
       gaps.append("\(counted(search.represented, "fault")) at equivalent points (--every-fault)")
     }

@@ -14,7 +14,9 @@ extension SearchReport {
   /// Why not every fault was tried; nil where every one was.
   var gap: String? {
     if isComplete { return nil }
-    if isEndless || omissions[.endlessPath] > 0 { return "a run without faults never settles, so no fault was injected into it" }
+    if isEndless || omissions[.endlessPath] > 0 {
+      return "a run without faults never settles, so no fault was injected into it"
+    }
     return leavesOutRounds
       ? "a run without faults never settles: faults were injected in its first cycle only, and run briefly"
       : "a bound was reached before every fault was tried"

@@ -1,4 +1,4 @@
-/// Mutable state in a final class. Methods of a large struct copy all of it to call each other; those of a class do not.
+/// Mutable state in a final class. Unlike those of a large struct, its methods call each other without copying it.
 public protocol Cloneable: AnyObject, Equatable, Sendable {
   /// Makes an equal object that shares no mutable state with `other`.
   init(copying other: Self)

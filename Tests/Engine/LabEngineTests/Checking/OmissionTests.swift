@@ -17,7 +17,8 @@ struct OmissionTests {
       pay: {do: [{effect: charge}]}
     """
 
-  private func search(_ text: String = calls, _ change: (inout SearchOptions) -> Void = { _ in }) throws -> FaultSearch {
+  private func search(_ text: String = calls, _ change: (inout SearchOptions) -> Void = { _ in }) throws -> FaultSearch
+  {
     var options = SearchOptions(seed: 1)
     change(&options)
     let design = try #require(Lab.load(Array(text.utf8), file: "design.yaml").graph)
@@ -45,8 +46,16 @@ struct OmissionTests {
   }
 
   @Test func `a path that a bound kept the search from is counted`() throws {
-    let text = Self.calls.replacing("{effect: charge}", with: "{choose: {card: [{effect: card}], cash: [{effect: cash}]}}")
+    let text = Self.calls.replacing(
+      "{effect: charge}", with: "{choose: {card: [{effect: card}], cash: [{effect: cash}]}}")
     #expect(try search(text) { $0.mostSteps = 1 }.tally.omissions[.unsearchedPath] == 1)
+  }
+
+  @Test(arguments: [(1, 0), (2, 1)])
+  func `combinations of branches that no path takes are counted`(decisions: Int, untried: Int) throws {
+    let steps = (1...decisions).map { "{choose: {a\($0): [{write: a\($0)}], b\($0): [{write: b\($0)}]}}" }
+    let text = Self.calls.replacing("{effect: charge}", with: steps.joined(separator: ", "))
+    #expect(try search(text).tally.omissions[.branchCombination] == untried)
   }
 
   /// While its confirmations are lost, the client sends hundreds of copies, and each is killed in ten deliveries.
@@ -60,6 +69,7 @@ struct OmissionTests {
         worker: {kind: function, latency: 40s, max_runtime: 30s, trigger: jobs, do: [{effect: mail}]}
       """)
     #expect(search.isComplete && search.runs < 2 * search.selector.candidates.count)
+    #expect(search.tally.omissions[.repeatedKill] > 100)
   }
 
   @Test func `the manual names every reason with its soundness`() throws {

@@ -38,11 +38,26 @@ struct SecretTests {
     """,
     "sam/headway.yaml": "from: t.yaml # canary\nparameters: {Given: canary}\nnodes: {F: {do: [{effect: mail}]}}\n",
     "hook/t.yaml": """
+    Parameters: {Base: {Type: String}, K: {Type: String, NoEcho: true, Default: canary}}
     Resources:
+      U: {Type: AWS::SNS::Subscription, Properties: {TopicArn: !Ref T, Protocol: https, Endpoint: !Sub "${Base}/${K}"}}
+      V: {Type: AWS::SNS::Subscription, Properties: {TopicArn: !Ref T, Protocol: http, Endpoint: "http://canary:a/b@v"}}
       T: {Type: AWS::SNS::Topic}
       S:
         Type: AWS::SNS::Subscription
         Properties: {TopicArn: !Ref T, Protocol: https, Endpoint: "https://canary:canary@hooks.example/canary?canary"}
+    """,
+    "push/main.tf": """
+    variable "a" {
+      sensitive = true
+      default = "canary"
+    }
+    resource "aws_sns_topic" "t" {}
+    resource "aws_sns_topic_subscription" "s" {
+      topic_arn = aws_sns_topic.t.arn
+      protocol = "https"
+      endpoint = "${data.x.y.url}/${var.a}"
+    }
     """,
     "sls/serverless.yml": """
     service: shop
@@ -88,7 +103,7 @@ struct SecretTests {
 
   @Test(arguments: [
     "sam/t.yaml", "sam/headway.yaml", "hook/t.yaml", "sls/serverless.yml", "tf/main.tf", "plan/plan.json",
-    "asl/m.asl.json",
+    "asl/m.asl.json", "push/main.tf",
   ])
   func `runs, tokens, shards and pages have no secret`(path: String) throws {
     try run("run \(path) --save run.json")
@@ -100,7 +115,9 @@ struct SecretTests {
     for name in ["run.json", "part.json", "page.html"] { #expect(try !folder.text(name).contains("canary"), "\(name)") }
   }
 
-  @Test func `a report does not quote a line of JSON variables`() throws {
+  @Test(arguments: [true, false])
+  func `a report does not quote a line of variables with a string`(isJSON: Bool) throws {
+    if !isJSON { try folder.write("tf/z.auto.tfvars", #"seconds = {n = 20, other = "canary"}.n"#) }
     let report = try run("lint tf/main.tf -v").output
     #expect(report.contains("HW106") && !report.contains("canary"))
   }

@@ -134,7 +134,9 @@ struct Catalog {
       // Credentials before the host, or in the query, must not become a name.
       let address = String(rest.prefix { $0 != "?" })
       if rest.hasPrefix("sqs.") { return (address.pieces("/").last ?? address, .queue) }
-      return (address.pieces("/").first?.pieces("@").last?.pieces(".:").first ?? "", nil)
+      // A password may contain a slash that nobody escaped.
+      let authority = address.pieces("/").first ?? ""
+      return ((authority.contains(":") ? address : authority).pieces("@").last?.pieces("./:").first ?? "", nil)
     }
     let fields = text.split(separator: ":", maxSplits: 5, omittingEmptySubsequences: false).map(String.init)
     guard fields.count == 6, fields[0] == "arn" else { return (text.pieces("/").last?.pieces(":").first ?? text, nil) }

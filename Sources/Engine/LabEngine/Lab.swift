@@ -96,8 +96,9 @@ package struct QuotedLines {
     var text = texts[span.line] ?? source.line(span.line)
     // A plan is one line of megabytes, which tells nobody anything and would be copied with each finding.
     if text.utf8.count > 10_000, source.part(withLine: span.line) != nil { text = "" }
-    // Generated variables are often one line, with the secrets beside the setting.
-    if source.part(withLine: span.line)?.name.hasSuffix(".tfvars.json") == true { text = "" }
+    // One line of variables can have a secret beside the setting.
+    let name = source.part(withLine: span.line)?.name ?? ""
+    if name.hasSuffix(".tfvars.json") || name.hasSuffix(".tfvars") && text.contains("\"") { text = "" }
     texts[span.line] = text
     let (file, line) = source.origin(ofLine: span.line)
     var quoted = SourceSpan(

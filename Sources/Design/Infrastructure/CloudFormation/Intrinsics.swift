@@ -121,7 +121,11 @@ struct Intrinsics {
     let type = parameter.value["Type"]?.text ?? ""
     let usual = type.hasPrefix("AWS::SSM::Parameter") ? nil : parameter.value.at("Default")
     let decided = isDeciding ? decided(parameter, usual: usual) : nil
-    guard let given = decided ?? stack.parameters?.at(name) ?? usual else { return unknown(name, at: item) }
+    // A secret may decide a condition or a setting, but must not become a part of a name.
+    let isSecret = parameter.value["NoEcho"]?.isOn == true && usual?.text?.couldBeSecret == true
+    guard let given = decided ?? stack.parameters?.at(name) ?? (isSecret ? nil : usual) else {
+      return unknown(name, at: item)
+    }
     guard type.contains("List"), let text = given.text else { return given.placed(at: item) }
     return item.list(text.pieces(", ").map(item.word))
   }

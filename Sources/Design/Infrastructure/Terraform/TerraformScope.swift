@@ -61,7 +61,8 @@ final class TerraformScope {
 
   private func variable(_ name: String) -> HCLValue {
     let declared = folder.variables[name]
-    let usual = declared?["default"].map(evaluator.value)
+    var usual = declared?["default"].map(evaluator.value)
+    if declared?.isSensitive == true, usual?.text?.couldBeSecret == true { usual = nil }
     var value: HCLValue
     if let call, let given = call.block[name] {
       value = call.evaluator.value(of: given).eachAlternative { passed in

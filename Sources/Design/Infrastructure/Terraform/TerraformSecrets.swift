@@ -36,7 +36,9 @@ struct TerraformSecrets {
     return result + bytes[start...]
   }
 
-  private func isSecret(_ name: String) -> Bool {
-    if case .literal(.bool(true))? = variables[name]?["sensitive"]?.form { true } else { false }
-  }
+  private func isSecret(_ name: String) -> Bool { variables[name]?.isSensitive == true }
+}
+
+extension HCLBlock {
+  var isSensitive: Bool { if case .literal(.bool(true))? = self["sensitive"]?.form { true } else { false } }
 }

@@ -44,20 +44,22 @@ extension Lab {
         report.regressions.append(RegressionReport(run: run.path, state: .unreadable))
         report.diagnostics.append(unreadable(run.path, reason, line, column))
       case .run(let file):
-        let result = execute(file, path: run.path, on: loaded) { progress(status) }
+        guard let result = execute(file, path: run.path, on: loaded, pace: { progress(status) }) else {
+          report.regressions.append(RegressionReport(run: run.path, state: .open))
+          return false
+        }
         report.regressions.append(result.report)
         if let finding = result.finding { report.findings.append(finding) }
-        // With a finding, the run is undecided but was not stopped.
-        if result.report.state == .open, result.finding == nil { return false }
       }
     }
     return true
   }
 
+  /// Nil if the run was stopped or cut.
   private static func execute(
     _ file: RunFile, path: String, on loaded: LoadedGraph, pace: () -> Pace
-  ) -> (report: RegressionReport, finding: Diagnostic?) {
-    guard let graph = loaded.graph else { return (RegressionReport(run: path, state: .open), nil) }
+  ) -> (report: RegressionReport, finding: Diagnostic?)? {
+    guard let graph = loaded.graph else { return nil }
     // The question is what the design does today.
     var file = file
     file.rules = .current
@@ -65,12 +67,14 @@ extension Lab {
     guard let replay = replayed.replay, let scenario = replayed.scenarios.first else {
       // Its faults name something that the graph no longer has.
       let mistake = replayed.diagnostics.last { $0.severity == .error }?.message ?? "it cannot be executed"
-      return (
-        RegressionReport(run: path, state: .stale), stale(path, loaded, "no longer fits the graph: \(mistake)")
-      )
+      // If they do not fit its own design either, this version has renamed something, and no edit has removed it.
+      var isRenamed = false
+      if case .mistakes = plan(of: file, in: load(savedIn: file)) { isRenamed = file.engine != RunFile.engineVersion }
+      let report = RegressionReport(run: path, state: isRenamed && file.expected.verdict == .fail ? .open : .stale)
+      return (report, stale(path, loaded, "no longer fits the graph: \(mistake)"))
     }
     guard replay.divergedAt != nil else {
-      guard scenario.isComplete else { return (RegressionReport(run: path, state: .open), nil) }
+      guard scenario.isComplete else { return nil }
       var report = RegressionReport(run: path, state: scenario.violatingCodes.isEmpty ? .fixed : .failing)
       report.codes = scenario.violatingCodes
       report.isDeclared = graph.declaresViolations(of: scenario)
@@ -82,7 +86,7 @@ extension Lab {
   /// Judges a saved run whose actions no longer fit, after an edit or an upgrade.
   private static func repeatDiverged(
     _ file: RunFile, _ replay: ReplayReport, path: String, on loaded: LoadedGraph, _ graph: Graph, pace: () -> Pace
-  ) -> (report: RegressionReport, finding: Diagnostic?) {
+  ) -> (report: RegressionReport, finding: Diagnostic?)? {
     var words = "no longer fits the graph: \(replay.difference ?? "it differs"), at step \(replay.divergedAt ?? 0)"
     var report = RegressionReport(run: path, state: .stale)
     let isUpgrade = replay.engine != nil && loaded.runsLike(load(Array(file.graphText.utf8), file: file.file))
@@ -90,16 +94,17 @@ extension Lab {
     let hasCause = !file.faults.isEmpty || file.byHand != nil || file.expected.outcome.contains(.overload)
     var repeated = isUpgrade || hasCause ? rerun(file, on: loaded, pace: pace) : nil
     var cause = "its faults"
+    var isUndecided = false
     if file.isInterleaving(of: loaded) {
       switch findInterleaving(file, on: loaded, isSameDesign: isUpgrade, pace: pace) {
       case .found(let scenario):
         repeated = (scenario, [])
         cause = "other interleavings"
       case .absent: break
-      case .unknown: repeated?.obstacles.append(InterleavingMatch.unknownReason)
+      case .unknown: isUndecided = true
       }
     }
-    guard pace() == .goOn else { return (RegressionReport(run: path, state: .open), nil) }
+    guard pace() == .goOn else { return nil }
     if let (again, obstacles) = repeated {
       let codes = again.violatingCodes
       // The run is another one, and the failure that it was kept for is there all the same.
@@ -107,16 +112,20 @@ extension Lab {
       report.codes = codes
       report.isDeclared = !codes.isEmpty && graph.declaresViolations(of: again)
       // An upgrade alone is no reason to save a run anew.
-      if isUpgrade, again.passed {
+      if isUpgrade, again.passed, !isUndecided {
         if codes.isEmpty { report.state = .fixed }
         return (report, nil)
       }
       let what = codes.map(\.rawValue).joined(separator: ", ")
       words += codes.isEmpty ? "; its faults break no expectation now" : "; \(cause) still lead to \(what)"
       words += obstacles.map { "; \($0)" }.joined()
-      // The design is unchanged and the run was not repeated, so nothing shows that its failure is gone.
-      if isUpgrade, codes.isEmpty, !obstacles.isEmpty, file.expected.verdict == .fail { report.state = .open }
     }
+    if isUndecided { words += "; \(InterleavingMatch.unknownReason)" }
+    // Another version may import the same files differently, which looks like an edit.
+    let mayBeUnchanged = isUpgrade || replay.engine != nil && loaded.isImported
+    let isUnrepeated = isUndecided || mayBeUnchanged && repeated?.obstacles.isEmpty == false
+    // Nothing shows that the saved failure is gone.
+    if isUnrepeated, file.expected.verdict == .fail, report.codes.isEmpty || report.isDeclared { report.state = .open }
     var finding = stale(path, loaded, words)
     if report.state == .open { finding.hint = "reproduce the failure with this version, and replace the file" }
     return (report, finding)

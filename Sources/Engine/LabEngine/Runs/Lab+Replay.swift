@@ -121,9 +121,11 @@ extension Lab {
     )
     .report(in: loaded)
     (report.faults, report.violatingCodes) = (file.faults(in: run.deployment.graph), judgement.violatingCodes)
-    let unstruck = file.byHand == nil ? report.unstruck : []
+    let isMet = file.expected.isMet(outcome: judgement.outcome, failed: judgement.failed)
+    // A file does not say which faults were injected when it was saved, so this only explains another outcome.
+    let unstruck = file.byHand == nil && !isMet ? report.unstruck : []
     let obstacles = recipe.obstacles + unstruck.map { "the fault \($0) is never injected" }
-    report.passed = obstacles.isEmpty && file.expected.isMet(outcome: judgement.outcome, failed: judgement.failed)
+    report.passed = obstacles.isEmpty && isMet
     report.expected = file.expected.outcome
     return (report, obstacles)
   }

@@ -97,4 +97,6 @@ class Comparison:
                 else:
                     result.differences.append(f"{name} no longer fails: {command}")
                 return
-        result.unrepeatable.append(f"{name} fails in neither build: {command}")
+        # Only an interleaving may need more than its faults.
+        lines = result.unrepeatable if "--exhaustive" in self.options else result.differences
+        lines.append(f"{name} fails in neither build: {command}")

@@ -93,7 +93,9 @@ def shows(report: Json, violation: Json) -> bool:
     run = report["graphs"][0]["scenarios"][0]
     anomalies = {(anomaly["code"], anomaly["subject"]) for anomaly in run["anomalies"]}
     # An error that a caller is truthfully told is reported as LOST if the work must complete, but is no anomaly.
-    is_clean_failure = violation["code"] == "LOST" and run["failed"] > 0 and bool(violation["expectations"])
+    # So is a durable run that gives up.
+    has_given_up = run["failed"] > 0 or "must_complete" in run["violated"]
+    is_clean_failure = violation["code"] == "LOST" and has_given_up and bool(violation["expectations"])
     # The expectations are those of all runs with this violation, so one run may break only some.
     breaks = not violation["expectations"] or any(name in run["violated"] for name in violation["expectations"])
     return breaks and ((violation["code"], violation["subject"]) in anomalies or is_clean_failure)

@@ -17,6 +17,8 @@ extension GraphReport {
   /// Bounds the number of edited designs times the square of their steps. Each one is parsed and linted, which in a
   /// large design costs more than its runs.
   private static let mostReading = 100_000
+  /// With more steps, reading even the few edited designs that `mostReading` allows takes longer than the check.
+  private static let mostSteps = 80
 
   /// Searches for an edit that makes a failed check pass, within a few times the work of that check.
   ///
@@ -34,6 +36,7 @@ extension GraphReport {
     // Edits that make a design with a mistyped name pass would hide the typo.
     let typos = [DiagnosticCode.unknownNode, .unknownChannel].map(\.rawValue)
     guard let graph = loaded.graph, !diagnostics.contains(where: { typos.contains($0.code) }) else { return }
+    guard graph.steps.count <= Self.mostSteps else { return }
     // Estimate the cost of checking one candidate fix from the lengths of the scenarios and failing runs it repeats.
     let lengths = (scenarios.map(\.steps) + (search?.violations ?? []).map(\.steps)).map {
       $0 / Execution.stepsPerQuestion

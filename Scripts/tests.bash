@@ -7,7 +7,8 @@ readonly closing_line='^[^ ]* Test run with'
 condense() {
   local line passed=0 shown=$SECONDS
   # The arguments in the announcement of a test can span lines.
-  stdbuf -oL sed -E -e '/^[^ ]*◇/{:more;/ started\.$/!{N;bmore};d}' -e "/$closing_line/d" \
+  stdbuf -oL sed -E -e 's/^Another instance of SwiftPM .* has been passed//' \
+    -e '/^[^ ]*◇/{:more;/ started\.$/!{N;bmore};d}' -e "/$closing_line/d" \
     -e '/^[^ ]* (Testing Library Version|Target Platform):|^\[[0-9]+\/[0-9]+\] |^[^ ]*➜/d' |
     while IFS= read -r line || [ -n "$line" ]; do
       if [[ ${line%% *} != *✔* ]]; then

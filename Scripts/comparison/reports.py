@@ -74,6 +74,9 @@ def work(report: Json) -> Counter[str]:
     return counts
 
 
+COMPLETION = ("must_complete", "eventually ")
+
+
 def witness_options(report: Json, violation: Json) -> list[str]:
     """The options of `run` that repeat a violation, as the text report prints them."""
     options = ["--seed", str(violation.get("seed", report["seed"])), "--logs", report["logs"]]
@@ -93,8 +96,8 @@ def shows(report: Json, violation: Json) -> bool:
     run = report["graphs"][0]["scenarios"][0]
     anomalies = {(anomaly["code"], anomaly["subject"]) for anomaly in run["anomalies"]}
     # An error that a caller is truthfully told is reported as LOST if the work must complete, but is no anomaly.
-    # So is a durable run that gives up.
-    has_given_up = run["failed"] > 0 or "must_complete" in run["violated"]
+    # So is a durable run that gives up, which only the expectation that it breaks shows in a report.
+    has_given_up = run["failed"] > 0 or any(name.startswith(COMPLETION) for name in run["violated"])
     is_clean_failure = violation["code"] == "LOST" and has_given_up and bool(violation["expectations"])
     # The expectations are those of all runs with this violation, so one run may break only some.
     breaks = not violation["expectations"] or any(name in run["violated"] for name in violation["expectations"])

@@ -27,7 +27,7 @@ struct LongCheckTests {
   /// A baseline makes the check trace every failing run in full.
   @Test func `brief traces tell the same stories as full ones`() throws {
     let folder = try Folder()
-    try folder.write("empty.yaml", "nodes: {web: {kind: client}}\n")
+    try folder.write("empty.yaml", "nodes: {web: {kind: client, do: [{write: row}]}}\nexpect: {once: [row]}\n")
     try folder.write(
       "loop.yaml",
       """

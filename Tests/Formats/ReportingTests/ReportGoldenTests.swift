@@ -137,7 +137,8 @@ import Testing
     #expect(try keys(first("anomalies", of: scenario)) == ["code", "subject", "key", "count", "step"])
     var fields = try JSONFields(graph)
     let search = try fields.value("search")
-    #expect(try keys(search) == ["faults", "runs", "states", "complete", "violations", "observed"])
+    #expect(
+      try keys(search) == ["faults", "runs", "actions", "states", "complete", "omitted", "violations", "observed"])
     #expect(
       try keys(first("violations", of: search)) == [
         "code", "subject", "expectations", "faults", "steps", "declared", "run",

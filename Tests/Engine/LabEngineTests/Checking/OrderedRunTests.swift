@@ -3,6 +3,7 @@ import LabTesting
 import MachineContract
 import Primitives
 import ProgressGraph
+import Properties
 import Results
 import Simulation
 import Testing
@@ -12,6 +13,12 @@ import Testing
 
 /// A race is reported by its holds, so a run from a snapshot has to be the run that they give from the start.
 struct OrderedRunTests {
+  private func summary(of run: Execution) -> String {
+    let injector = run.simulator.injector
+    let injections = (0..<injector.count).map { injector.injectedAt($0)?.microseconds }
+    return "\(run.stateHash) \(run.judge.fingerprint) \(run.simulator.steps) \(run.simulator.now) \(injections)"
+  }
+
   /// Method: random designs with rows, under a random fault and random pairs of holds.
   @Test(arguments: 0..<UInt64(Sweep.count(200)))
   func `holds that join a snapshot do what they would have done from the start`(seed: UInt64) throws {
@@ -39,8 +46,7 @@ struct OrderedRunTests {
       var whole = setup.start([fault] + holds, .none)
       whole.finish(atStep: 2_000)
       let context: Comment = "\(whole.faults.map(\.text))\n\(text)"
-      #expect(resumed.execution.fingerprint == whole.fingerprint, context)
-      #expect(resumed.execution.simulator.steps == whole.simulator.steps, context)
+      #expect(summary(of: resumed.execution) == summary(of: whole), context)
     }
   }
 }

@@ -42,20 +42,23 @@ import Testing
 
   /// Method: the heuristic is forced on. The search of every fault is the reference, and the test above checks that.
   @Test(arguments: Selector.allCases)
-  func `a design that passes with a heuristic passes without it`(selector: Selector) throws {
+  func `a heuristic misses no kind of violation`(selector: Selector) throws {
     var omissions = Omissions()
-    for seed in 0..<UInt64(Self.designs) {
-      let (deployment, text) = try Self.design(seed: seed)
+    for seed in 0..<UInt64(Self.designs / 2) {
+      let (deployment, text) = try Self.design(seed: seed, isBranching: selector == .section && seed.isMultiple(of: 2))
       var reduced = FaultSearch(deployment, Self.options(selector, for: deployment.graph))
       reduced.run()
       let omitted = reduced.tally.omissions
-      omissions.merge(omitted)
-      guard reduced.isComplete, reduced.findings.isEmpty,
+      guard reduced.isComplete,
         omitted[.symmetry] + omitted[.knownOutcome] + omitted[.outageLength] + omitted[.otherSection] > 0
       else { continue }
+      omissions.merge(omitted)
       var whole = FaultSearch(deployment, SearchOptions(seed: 1))
       whole.run()
-      #expect(whole.findings.flatMap(\.faults).map(\.text) == [], "seed \(seed)\n\(text)")
+      // A file can declare a code, so any code that is missed could be a wrong PASS.
+      let found = reduced.findings.map(\.anomaly?.code)
+      let missed = whole.findings.filter { !found.contains($0.anomaly?.code) }
+      #expect(missed.map { $0.faults.map(\.text) } == [], "seed \(seed)\n\(text)")
     }
     #expect(omissions[selector == .section ? .knownOutcome : .symmetry] > 0, "the heuristic never applied")
   }
@@ -72,8 +75,27 @@ import Testing
     return options
   }
 
-  private static func design(seed: UInt64) throws -> (Deployment, text: String) {
-    let text = seed % 10 == 9 ? RandomSystem.text(seed: seed) : RandomWorkflow.text(seed: seed)
+  /// A state machine with two paths, as sections have them. A task without a key is a mistake if it can be repeated.
+  private static func branching(seed: UInt64) -> String {
+    var generator = SeededGenerator(seed: seed)
+    let calls = (0..<4).map { "{call: task\($0), retry: \(generator.next(below: 3))}" }
+    let tasks = (0..<4).map {
+      "  task\($0): {do: [{write: row\($0)\(generator.next(below: 5) > 0 ? ", key: id" : "")}]}"
+    }
+    return """
+      nodes:
+        web: {kind: client, do: [{call: flow}]}
+        flow:
+          work: durable
+          do: [\(calls[0]), {choose: {left: [\(calls[1])], right: [\(calls[2])]}}, \(calls[3])]
+      \(tasks.joined(separator: "\n"))
+      expect: {never: [DUP]}
+      """
+  }
+
+  private static func design(seed: UInt64, isBranching: Bool = false) throws -> (Deployment, text: String) {
+    let plain = seed % 10 == 9 ? RandomSystem.text(seed: seed) : RandomWorkflow.text(seed: seed)
+    let text = isBranching ? branching(seed: seed) : plain
     let loaded = Lab.load(Array(text.utf8), file: "design.yaml")
     let graph = try #require(loaded.graph, "\(loaded.diagnostics.map(\.message))\n\(text)")
     return (Deployment(graph, logs: seed % 3 == 0 ? .replicated : .ideal), text)

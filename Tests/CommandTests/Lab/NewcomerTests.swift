@@ -88,7 +88,7 @@ import Testing
 
   @Test(arguments: [(160, 48), (80, 24), (60, 16), (40, 10)])
   func theGraphShowsADoubleChargeFromItsStepOn(columns: Int, rows: Int) throws {
-    let lab = try lab(Self.dies + ["--step", "36", "--focus", "pay"], columns, rows)
+    let lab = try lab(Self.dies + ["--step", "32", "--focus", "pay"], columns, rows)
     lab.expect(not: "charge ×2")
     try lab.press(".", until: "charge ×2")
     try lab.press("G", until: "AT END")

@@ -39,7 +39,7 @@ import Testing
     let changes = [0] + zip(frames, frames.dropFirst()).filter { $0.graph != $1.graph }.map(\.1.seconds) + [end.seconds]
     #expect(zip(changes, changes.dropFirst()).allSatisfy { $1 - $0 <= 0.5 })
     #expect(Double(frames.reduce(0) { $0 + $1.bytes }) / end.seconds < 10_000)
-    let still = try Program.run(["record"] + run + ["--still", "text", "--step", scenario == "calm" ? "48" : "70"])
+    let still = try Program.run(["record"] + run + ["--still", "text", "--step", scenario == "calm" ? "48" : "66"])
     #expect(still.output == end.lines.joined(separator: "\n") + "\n")
   }
 

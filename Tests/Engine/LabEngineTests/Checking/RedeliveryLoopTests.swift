@@ -88,7 +88,7 @@ import Testing
       (short.runs, short.tally.states.count, short.isComplete) == (
         plain.runs, plain.tally.states.count, plain.isComplete
       ))
-    #expect(short.observed == plain.observed && short.tally.coverage == plain.tally.coverage)
+    #expect(short.tally.observed == plain.tally.observed && short.tally.coverage == plain.tally.coverage)
     #expect(short.findings.map(\.thing) == plain.findings.map(\.thing), "\(text)")
     #expect(short.findings.map(\.faults) == plain.findings.map(\.faults), "\(text)")
     #expect(short.findings.map(\.steps) == plain.findings.map(\.steps), "\(text)")

@@ -123,7 +123,17 @@ public enum ViolationCause: Equatable, Sendable {
 public struct ExpectationResult: Equatable, Sendable {
   public var expectation: Expectation
   public var violatedBy: [ViolationCause]
+  /// The earliest of each kind, in the order of the kinds' names.
+  private(set) var excuses: [Excuse] = []
   public var holds: Bool { violatedBy.isEmpty }
+
+  mutating func add(_ excuse: Excuse) {
+    if let known = excuses.firstIndex(where: { $0.kind == excuse.kind }) {
+      if excuse.step < excuses[known].step { excuses[known] = excuse }
+    } else {
+      excuses.insert(excuse, at: excuses.count { $0.kind.rawValue < excuse.kind.rawValue })
+    }
+  }
 }
 
 /// One violation.

@@ -165,6 +165,12 @@ public struct Judgement: Equatable, Sendable {
     return codes
   }
 
+  public var excused: [ExcusedViolation] {
+    expectations.flatMap { result in
+      result.excuses.map { ExcusedViolation(expectation: result.expectation, excuse: $0) }
+    }
+  }
+
   public var violations: [ExpectationViolation] {
     expectations.flatMap { result in
       result.violatedBy.map { ExpectationViolation(expectation: result.expectation, cause: $0) }

@@ -29,6 +29,19 @@ extension DesignDiff {
         at: demand.place)
     }
     return dropped + raised + toleranceChanges() + compensationChanges(known, unknown) + loadExpectationChanges()
+      + impliedGroupChanges()
+  }
+
+  private func impliedGroupChanges() -> [DesignChange] {
+    let isStricter = new.expectations.impliesGroups
+    guard old.expectations.impliesGroups != isStricter else { return [] }
+    let change = DesignChange(
+      "each handler",
+      isStricter
+        ? .safe("must now apply all of its effects or none", because: "the check is stricter")
+        : .risky("may now apply only some of its effects", because: "the check is weaker: this no longer fails a run"),
+      at: .path(["expect", "all_or_none"]), inOld: isStricter)
+    return [change]
   }
 
   private func toleranceChanges() -> [DesignChange] {

@@ -40,6 +40,12 @@ public struct Expectations: Equatable, Sendable {
   public var tolerate: [Tolerance] = []
   /// True when the file has an `expect` key.
   public var isDeclared = false
+  /// True where `eventually` follows from `must_complete`, and the file does not list it.
+  public var impliesEventually = false
+  /// True where `exclusive` has the branches of each `choose`, and the file does not list it.
+  public var impliesExclusive = false
+  /// False after `all_or_none: []`: the effects of a handler need not agree.
+  public var impliesGroups = true
 
   /// True where something is expected that only a run under load can break.
   public var concernsLoad: Bool { !answers.isEmpty || !drains.isEmpty }

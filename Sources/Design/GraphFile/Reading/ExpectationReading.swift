@@ -26,6 +26,7 @@ extension GraphAssembly {
     for group in item["all_or_none"]?.elements ?? [] {
       graph.expectations.allOrNone.append(names(group.elements, known))
     }
+    graph.expectations.impliesGroups = item["all_or_none"]?.elements?.isEmpty != true
     for pair in item["compensated_by"]?.pairs ?? [] {
       let (effect, undoing) = (name(pair.key, known), name(pair.value, known))
       if let effect, let undoing {
@@ -165,6 +166,7 @@ extension GraphAssembly {
   private mutating func completeEventually(_ path: MainPath, _ design: GraphIndex, _ compensations: Set<NameID>) {
     let core = Set(graph.workflow.core)
     var seen = compensations
+    graph.expectations.impliesEventually = true
     for (index, step) in graph.steps.enumerated() where path.steps[index] && core.contains(graph[step.handler].node) {
       let isOptional = design[StepID(index)].isSkippable || step.row?.otherwise != nil
       guard !isOptional, let name = step.verb.ownEffect else { continue }
@@ -176,6 +178,7 @@ extension GraphAssembly {
   private mutating func completeExclusive() {
     for (index, step) in graph.steps.enumerated() {
       guard case .choose(let choose) = step.verb, let item = sources.steps[index]["choose"] else { continue }
+      graph.expectations.impliesExclusive = true
       let group = choose.branches.map { intern($0.name, at: item) }
       if group.count > 1, !graph.expectations.exclusive.contains(group) { graph.expectations.exclusive.append(group) }
     }

@@ -62,12 +62,13 @@ struct SpanFindings {
     let bound = isComplete ? "" : "at least "
     if case .anomaly(let code, let subject, let handler, let step) = deviation {
       finding.message += " for \(bound)\(counted(found.count, code == .ooo ? "message" : "trigger"))"
-      let violated = design.catalogue.expectations(violatedBy: code, about: subject, in: handler, at: step)
+      let anomaly = Anomaly(code, about: subject, in: handler, at: step)
+      let violated = design.catalogue.expectations.filter { design.catalogue.concerns(anomaly, $0) }
       let names = enumerated(violated.map { "`\($0.name(in: graph))`" }, limit: 3)
       let verb = !isProven ? "may" : violated.count == 1 ? "does" : "do"
       finding.message += violated.isEmpty ? "; no expectation forbids that" : "; \(names) \(verb) not hold"
       finding.grade = violated.isEmpty ? .warning : .error
-      finding.because = tolerance(of: code, about: subject, in: handler)?.because
+      finding.because = tolerance(of: anomaly)?.because
     } else if case .unknownService(let name) = deviation {
       return isOnEdge(name) ? nil : Entry(finding: finding, occurrences: found)
     } else {
@@ -83,11 +84,14 @@ struct SpanFindings {
 
   private func isOnEdge(_ service: UInt32) -> Bool { words.connectedServices.contains(service) }
 
-  private func tolerance(of code: AnomalyCode, about subject: AnomalySubject, in handler: HandlerID?)
-    -> Expectations.Tolerance?
-  {
-    design.catalogue.tolerance(of: code, about: subject, in: handler)
-      ?? graph.tolerance(of: code, about: subject.name(in: graph))
+  /// Spans do not always tell which record led to the work, so every channel that can lead to it counts.
+  private func tolerance(of anomaly: Anomaly) -> Expectations.Tolerance? {
+    let named = graph.expectations.tolerate.compactMap { $0.subject.flatMap { graph.channel(named: graph[$0]) } }
+    let place = anomaly.handler.map { graph[graph[$0].node].name } ?? anomaly.subject.name(in: graph)
+    let channels = named.filter { graph.names(downstreamOf: $0).contains(place) }
+    return design.catalogue.tolerance(of: anomaly, after: channels) {
+      design.catalogue.concerns(anomaly, .eventually($0))
+    }
   }
 
   // MARK: What never occurs

@@ -135,7 +135,7 @@ struct SectionSearch: Sendable {
     slice.found = slice.found.enumerated().map { number, found in
       var violation = found.violation
       violation.isDeclared =
-        violation.isEvidence == true || self.deployment.graph.declares(violation.code, of: violation.subject)
+        violation.isEvidence == true || self.deployment.graph.declares(violation.code)
       return FoundViolation(
         thing: thing(shownBy: violation), distance: 0, standing: found.standing,
         first: SearchTally.Place(section: job.position, position: number), violation: violation)

@@ -141,7 +141,7 @@ struct SearchSummary {
     var report = ViolationReport(
       code: code, subject: subject, faults: finding.faults.map(FaultText(graph: deployment.graph).named),
       steps: finding.steps,
-      isDeclared: graph.declares(code, of: subject))
+      isDeclared: graph.declares(code))
     report.expectations = finding.expectations.map { $0.name(in: graph) }
     report.describe(finding, in: graph)
     report.isCleanFailure = finding.anomaly == nil

@@ -1,66 +1,95 @@
 package import Primitives
 package import ProgressGraph
 
-/// What the expectations say about an anomaly, as far as the graph alone decides it.
+/// What the expectations say about an anomaly of a run or of recorded spans, as far as the graph alone decides it.
 extension EffectCatalogue {
   package func reaches(_ handler: HandlerID, _ name: NameID) -> Bool { reach[handler.index].contains(name) }
 
-  /// `tolerate` names an effect, a node or a channel; a node's work is also known by the effects of its handler.
-  package func tolerance(
-    of code: AnomalyCode, about subject: AnomalySubject, in handler: HandlerID?
-  ) -> Expectations.Tolerance? {
-    graph.expectations.tolerate.first { tolerance in
-      guard tolerance.anomaly == code else { return false }
-      guard let tolerated = tolerance.subject else { return true }
-      if let handler {
-        if graph[graph[handler].node].name == graph[tolerated] { return true }
-        if code != .dup, does(handler, tolerated) { return true }
-      }
-      switch subject {
-      case .effect(let name): return name == tolerated
-      case .group(let position): return graph.expectations.allOrNone[position].contains(tolerated)
-      case .exclusion(let position): return graph.expectations.exclusive[position].contains(tolerated)
-      case .node(let node): return graph[node].name == graph[tolerated]
-      case .channel(let channel): return graph[channel].name == graph[tolerated]
-      }
+  /// True if the anomaly is of the kind, and about the names, that the expectation rules out.
+  package func concerns(_ anomaly: Anomaly, _ expectation: Expectation) -> Bool {
+    let code = anomaly.code
+    switch expectation {
+    case .once(let name): return code == .dup ? isAbout(name, anomaly) : blocks(name, anomaly)
+    case .atMostOnce(let name): return code == .dup && isAbout(name, anomaly)
+    case .eventually(let name): return blocks(name, anomaly)
+    case .allOrNone(let group):
+      if case .group(let position) = anomaly.subject { return graph.expectations.allOrNone[position] == group }
+      guard let handler = anomaly.handler else { return false }
+      return group.contains { code == .saga && reaches(handler, $0) || code == .partial && does(handler, $0) }
+    case .wholeHandler(let handler): return anomaly.handler == handler && (code == .partial || code == .saga)
+    case .ordered(let ordering): return code == .ooo && breaks(anomaly, ordering)
+    case .exclusive(let group):
+      if case .exclusion(let position) = anomaly.subject { return graph.expectations.exclusive[position] == group }
+      guard code == .diverge, let step = anomaly.site, case .choose(let choose) = graph[step].verb else { return false }
+      let branches = anomaly.branches ?? Array(choose.branches.indices)
+      return branches.count { branch in group.contains { isNamed($0, branch: branch, of: step) } } > 1
+    case .mustComplete: return (code == .lost || code == .stuck) && isCore(anomaly.handler)
+    case .maxAge(let table): return code == .stale && anomaly.subject == .channel(table)
+    case .freshWrite(let row): return code == .stale && anomaly.subject == .effect(row)
+    case .unlocks(let node): return anomaly.reason == .lockHeld && anomaly.subject == .node(node)
+    case .answers, .drains: return anomaly.expectation == expectation
+    case .never(let forbidden): return code == forbidden
+    case .settles: return code == .stuck
     }
   }
 
-  /// The counterpart of `ExpectationJudge` for an anomaly in recorded spans, where there is no ledger to ask.
+  /// The entry of `tolerate` that accepts the anomaly (docs/decisions/judge.md#tolerances).
   ///
-  /// - Parameter step: the one that was repeated, the first that is missing, or the decision that diverged.
-  package func expectations(
-    violatedBy code: AnomalyCode, about subject: AnomalySubject, in handler: HandlerID?, at step: StepID?
-  ) -> [Expectation] {
-    func isRepeated(_ name: NameID) -> Bool { code == .dup && step.map { names[$0.index].contains(name) } == true }
-    func isMissing(_ name: NameID) -> Bool {
-      guard let handler, [.lost, .stuck, .partial].contains(code) else { return false }
-      return index.forwardSteps(of: handler).contains { $0 >= step ?? $0 && reach(of: $0).contains(name) }
+  /// - Parameter channels: those whose records led to its work.
+  package func tolerance(
+    of anomaly: Anomaly, after channels: [ChannelID], isMissing: (NameID) -> Bool
+  ) -> Expectations.Tolerance? {
+    var codes = [anomaly.code]
+    if case .group(let position) = anomaly.subject, !isSpreadGroup[position] { codes.append(.partial) }
+    let entries = graph.expectations.tolerate.filter { codes.contains($0.anomaly) }
+    var places = channels.map { graph[$0].name } + [anomaly.subject.name(in: graph)]
+    if let handler = anomaly.handler { places.append(graph[graph[handler].node].name) }
+    if let entry = entries.first(where: { $0.subject.map { places.contains(graph[$0]) } ?? true }) { return entry }
+    func entry(_ name: NameID) -> Expectations.Tolerance? { entries.first { $0.subject == name } }
+    func entry(forAll names: [NameID], but spared: Int = 0) -> Expectations.Tolerance? {
+      names.count { entry($0) == nil } <= spared ? names.compactMap(entry).first : nil
     }
-    return expectations.filter { expectation in
-      switch expectation {
-      case .once(let name): return isRepeated(name) || isMissing(name)
-      case .atMostOnce(let name): return isRepeated(name)
-      case .eventually(let name): return isMissing(name)
-      case .allOrNone(let group):
-        if case .group(let position) = subject { return graph.expectations.allOrNone[position] == group }
-        guard let handler else { return false }
-        return group.contains { code == .saga && reaches(handler, $0) || code == .partial && does(handler, $0) }
-      case .wholeHandler(let own): return own == handler && (code == .partial || code == .saga)
-      case .ordered(let ordering): return code == .ooo && handler.map { covers(ordering, $0) } == true
-      case .exclusive(let group):
-        if case .exclusion(let position) = subject { return graph.expectations.exclusive[position] == group }
-        guard code == .diverge, let step, case .choose(let choose) = graph[step].verb else { return false }
-        return choose.branches.indices.count { branch in group.contains { isNamed($0, branch: branch, of: step) } } > 1
-      case .mustComplete: return (code == .lost || code == .stuck) && isCore(handler)
-      case .never(let forbidden): return code == forbidden
-      case .maxAge, .freshWrite, .unlocks, .answers, .drains, .settles: return false
-      }
+    switch anomaly.subject {
+    case .effect: return entries.first { $0.subject.map { isAbout($0, anomaly) } ?? false }
+    case .exclusion(let position):
+      return entry(forAll: anomaly.standing.isEmpty ? graph.expectations.exclusive[position] : anomaly.standing, but: 1)
+    case .group(let position):
+      let absent = graph.expectations.allOrNone[position].filter { !anomaly.standing.contains($0) }
+      // Spans do not tell which members remain.
+      return entry(forAll: anomaly.standing) ?? entry(forAll: absent, but: anomaly.standing.isEmpty ? 1 : 0)
+    case .node, .channel:
+      let own = (anomaly.handler.map { effectSteps[$0.index] } ?? []).compactMap { names[$0.index].first }
+      let missing = own.filter(isMissing)
+      return entry(forAll: anomaly.standing) ?? entry(forAll: missing.isEmpty ? own : missing)
     }
+  }
+
+  /// An expectation may name the channel where the effect is counted by the event, or the reverse.
+  private func isAbout(_ name: NameID, _ anomaly: Anomaly) -> Bool {
+    anomaly.subject == .effect(name) || anomaly.site.map { names[$0.index].contains(name) } == true
+  }
+
+  /// True for unfinished work that would have led to the effect.
+  private func blocks(_ name: NameID, _ anomaly: Anomaly) -> Bool {
+    guard [.lost, .stuck, .partial].contains(anomaly.code), let handler = anomaly.handler else { return false }
+    if case .effect(let effect) = anomaly.subject { return effect == name }
+    guard let first = anomaly.site else { return reaches(handler, name) }
+    return index.forwardSteps(of: handler).contains { $0 >= first && reach(of: $0).contains(name) }
+  }
+
+  /// By the declared field, at the consumers of the declared channel, among the records put there, or at the node.
+  private func breaks(_ anomaly: Anomaly, _ ordering: Expectations.Ordering) -> Bool {
+    guard KeyValue(packed: anomaly.key).field ?? ordering.field == ordering.field else { return false }
+    if case .channel(let channel) = ordering.place, case .effect(let name) = anomaly.subject,
+      graph[name] == graph[channel].name
+    {
+      return true
+    }
+    return anomaly.handler.map { covers(ordering, $0) } ?? false
   }
 
   /// A workflow's goal is the concern of its core and its start alone; without a declared core, of every node.
-  func isCore(_ handler: HandlerID?) -> Bool {
+  private func isCore(_ handler: HandlerID?) -> Bool {
     guard !graph.workflow.core.isEmpty, let handler else { return true }
     return index.isCore(graph[handler].node) || graph.workflow.start == graph[handler].node
   }

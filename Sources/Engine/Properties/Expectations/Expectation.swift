@@ -69,7 +69,7 @@ public enum Expectation: Hashable, Sendable {
     var all: [Expectation] = expected.once.map { .once($0) }
     all += expected.atMostOnce.map { .atMostOnce($0) }
     all += expected.allOrNone.map { .allOrNone($0) }
-    all += graph.handlerIDs.filter(catalogue.isGroup).map { .wholeHandler($0) }
+    if expected.impliesGroups { all += graph.handlerIDs.filter(catalogue.isGroup).map { .wholeHandler($0) } }
     all += expected.ordered.map { .ordered($0) }
     all += expected.exclusive.map { .exclusive($0) }
     all += expected.eventually.map { .eventually($0) }
@@ -94,10 +94,13 @@ extension EffectCatalogue {
       }
   }
 
-  /// True for a handler whose effects can disagree: two of its own, or anything at all that a durable run may leave
-  /// behind when it aborts.
+  /// True for a handler whose effects can disagree: two of its own, one in an `each`, or anything at all that a durable
+  /// run may leave behind when it aborts.
   func isGroup(_ handler: HandlerID) -> Bool {
     if effectSteps[handler.index].count > 1 { return true }
+    for step in effectSteps[handler.index] where graph[step].verb.identity.map(graph.isFresh) ?? true {
+      for case .each(2..., _, .all) in graph.nesting(of: step).map({ graph[$0].verb }) { return true }
+    }
     return graph[graph[handler].node].work == .durable && !reach[handler.index].isEmpty
   }
 }
@@ -105,7 +108,7 @@ extension EffectCatalogue {
 /// What violates an expectation.
 public enum ViolationCause: Equatable, Sendable {
   case anomaly(Anomaly)
-  /// A caller was told "failed", cleanly, though the expectation needed the work.
+  /// An effect is missing, and no anomaly explains it.
   case failure(CleanFailure)
 
   package var anomaly: Anomaly? { if case .anomaly(let anomaly) = self { anomaly } else { nil } }
@@ -116,6 +119,12 @@ public enum ViolationCause: Equatable, Sendable {
     case .anomaly(let anomaly): anomaly.step
     case .failure(let failure): failure.step
     }
+  }
+
+  /// Anomalies in their own order, then failures.
+  static func precedes(_ left: Self, _ right: Self) -> Bool {
+    guard case .anomaly(let left) = left else { return false }
+    return right.anomaly.map { Anomaly.precedes(left, $0) } ?? true
   }
 }
 

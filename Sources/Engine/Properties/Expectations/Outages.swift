@@ -2,7 +2,7 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// Decides which unfinished work is acceptable after long faults (docs/semantics.md#faults-that-outlast-the-retries).
+/// Decides which unfinished work is acceptable after long faults (docs/pass.md#faults-that-outlast-the-retries).
 ///
 /// Whether unfinished work is acceptable depends on the outage's length and on which work ran out of attempts.
 extension Evidence {
@@ -16,33 +16,6 @@ extension Evidence {
     let roots = Set(calls.map { ledger.works[$0.work].unit.root } + records.map(\.root) + waits.map(\.unit.root))
     // Triggers that share a key can block each other, so one outlasted trigger then excuses all of them.
     return catalogue.shared.isEmpty || roots.isEmpty ? roots.contains : { _ in true }
-  }
-
-  /// Marks the anomalies that are acceptable because a fault outlasted the retries.
-  func excuse(_ anomalies: inout [Anomaly]) {
-    guard !anomalies.isEmpty else { return }
-    let isOutlasted = outlastedRoots()
-    guard anomalies.contains(where: { isOutlasted($0.root) }) else { return }
-    let expired = Set(ledger.stored.filter(outlastsRetention).map(\.root))
-    func hasExpired(_ anomaly: Anomaly) -> Bool { anomaly.reason == .recordGone && expired.contains(anomaly.root) }
-    // Work that an expired record would have started is treated like work that an operator can still resume.
-    var pending = Dictionary(grouping: anomalies.filter { isPending($0) || hasExpired($0) }, by: \.root)
-      .mapValues { $0.compactMap(\.handler) }
-    for record in ledger.stored where outlastsRetention(of: record) {
-      pending[record.root] = (pending[record.root] ?? []) + catalogue.consumers(of: record)
-    }
-    func isExcused(_ anomaly: Anomaly) -> Bool {
-      switch anomaly.code {
-      case .parked: true
-      case .stuck: isPending(anomaly) || expired.contains(anomaly.root)
-      case .lost: hasExpired(anomaly)
-      case .partial, .saga: canFinish(anomaly, by: pending[anomaly.root] ?? [])
-      case .dup, .ooo, .orphan, .overload, .diverge, .stale: false
-      }
-    }
-    for position in anomalies.indices where isOutlasted(anomalies[position].root) {
-      anomalies[position].isExcused = isExcused(anomalies[position])
-    }
   }
 
   // MARK: Retries
@@ -82,7 +55,7 @@ extension Evidence {
   }
 
   /// True if an outage explains why a record expired. Half the retention suffices, as the record may already be old.
-  private func outlastsRetention(of record: StoredRecord) -> Bool {
+  func outlastsRetention(of record: StoredRecord) -> Bool {
     guard record.expiredAt >= 0, record.channel.index < graph.channels.count,
       let retention = graph[record.channel].retention, retention >= Channel.longRetention
     else { return false }
@@ -91,14 +64,8 @@ extension Evidence {
 
   // MARK: Work that can still be finished
 
-  /// True if the anomaly's work is stored where an operator sees it, and can resume after a redrive or a repair.
-  private func isPending(_ anomaly: Anomaly) -> Bool {
-    guard anomaly.code == .stuck else { return anomaly.code == .parked }
-    return facts.outage == .forever || anomaly.handler.map { catalogue.isDurable[graph[$0].node.index] } ?? false
-  }
-
   /// True if running `handlers` would apply all missing effects of the half-done work, or undo all its applied ones.
-  private func canFinish(_ halfDone: Anomaly, by handlers: [HandlerID]) -> Bool {
+  func canFinish(_ halfDone: Anomaly, by handlers: [HandlerID]) -> Bool {
     var reach = IdentifierSet<NameID>()
     for handler in handlers { reach.formUnion(catalogue.reach[handler.index]) }
     let names: [NameID]

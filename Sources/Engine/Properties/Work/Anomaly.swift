@@ -65,8 +65,12 @@ public struct Anomaly: Equatable, Sendable {
   public var reason: AnomalyReason
   /// ORPHAN: the callee, or the signal.
   public var other: AnomalySubject?
-  /// PARTIAL and SAGA: the effects that stand.
+  /// PARTIAL, SAGA and DIVERGE of a group: the effects that stand.
   public var standing: [NameID] = []
+  /// The step that was repeated, or the decision that diverged. In spans also the first step that is missing.
+  var site: StepID?
+  /// DIVERGE: the branches of `site` that left effects; nil where that is not known.
+  var branches: [Int]?
   /// STUCK: who waits for whom.
   public var waits = WaitChain()
 
@@ -98,6 +102,12 @@ public struct Anomaly: Equatable, Sendable {
       handler: unit.handler, root: unit.root)
   }
 
+  /// One that belongs to no particular run.
+  package init(_ code: AnomalyCode, about subject: AnomalySubject, in handler: HandlerID?, at site: StepID? = nil) {
+    self.init(code: code, subject: subject, key: 0, count: 1, step: 0, unit: nil, handler: handler, root: 0)
+    self.site = site
+  }
+
   /// By code as printed, then subject in the order of the file, then key, then step.
   static func precedes(_ left: Anomaly, _ right: Anomaly) -> Bool {
     if left.code != right.code { return left.code < right.code }
@@ -114,7 +124,7 @@ public struct CleanFailure: Equatable, Sendable {
   public var step: Int
   /// Whether its last call got an error or no answer.
   public var reason = AnomalyReason.requestFailed
-  /// Set where no caller was told: this node gave up on work that `eventually` asks for.
+  /// Set where no caller was told: this node left out an effect that must happen.
   public var abandonedBy: NodeID?
 }
 

@@ -32,8 +32,10 @@ public enum AnomalyReason: String, CaseIterable, Codable, Sendable {
   case unfinished
   /// A node gave up before applying an effect that `eventually` requires, and no caller was told.
   case abandoned
-  /// The work hit a `stop`, or branched on a row, and so skipped an effect that `eventually` requires.
+  /// The work took a path without an effect that `eventually` requires.
   case skipped
+  /// The work is over without an effect that was on its path, as after a retry that found its own claim.
+  case omitted
 
   // A channel still holds an unprocessed record. This case and the next five are reasons for a STUCK anomaly.
   case recordKept

@@ -123,8 +123,10 @@ public struct CohortJudge: Sendable {
         let isQuiet = cohorts[cohort].unreplied == 0 && judge.wrappedValue.hasEndedAll
         guard isQuiet || judge.wrappedValue.seemsOver, !judge.wrappedValue.mayWaitForever else { continue }
         let verdict = judge.wrappedValue.verdict(settled: true, facts: facts)
-        if !verdict.anomalies.isEmpty || !verdict.failures.isEmpty {
+        if !verdict.anomalies.isEmpty || !verdict.failures.isEmpty || !verdict.violations.isEmpty {
           guard isQuiet else { continue }
+          cohorts[cohort].verdict = verdict
+        } else if !verdict.excused.isEmpty {
           cohorts[cohort].verdict = verdict
         }
         applied &+= judge.wrappedValue.appliedEffects
@@ -172,11 +174,9 @@ public struct CohortJudge: Sendable {
     whole.anomalies = parts.flatMap(\.anomalies).sorted(by: Anomaly.precedes)
     whole.failures = parts.flatMap(\.failures)
     for position in whole.expectations.indices {
-      whole.expectations[position].violatedBy = parts.flatMap { $0.expectations[position].violatedBy }.sorted {
-        guard case .anomaly(let left) = $0 else { return false }
-        guard case .anomaly(let right) = $1 else { return true }
-        return Anomaly.precedes(left, right)
-      }
+      whole.expectations[position].violatedBy = parts.flatMap { $0.expectations[position].violatedBy }
+        .sorted(by: ViolationCause.precedes)
+      for excuse in parts.flatMap({ $0.expectations[position].excuses }) { whole.expectations[position].add(excuse) }
     }
     whole.reached = Sometimes.all(in: blank.wrappedValue.catalogue.graph)
       .filter(reached.union(parts.flatMap(\.reached)).contains)

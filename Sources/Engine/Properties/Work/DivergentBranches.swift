@@ -9,21 +9,13 @@ import ProgressGraph
 /// the branch that its step stands in, at whatever depth, also below the branch's calls. What was taken back stands no
 /// more.
 func divergentBranches(_ evidence: Evidence) -> [Anomaly] {
-  evidence.divergences().map(\.anomaly) + excludedPairs(evidence)
-}
-
-/// The decisions of one work at one turn that left effects.
-struct Divergence {
-  var anomaly: Anomaly
-  var choose: StepID
-  /// Two or more, in the order in which their effects came.
-  var options: [Int]
+  evidence.divergences() + excludedPairs(evidence)
 }
 
 extension Evidence {
-  func divergences() -> [Divergence] {
+  fileprivate func divergences() -> [Anomaly] {
     ledger.works { !$0.branchEffects.isEmpty }.flatMap { work in
-      var found: [Divergence] = []
+      var found: [Anomaly] = []
       for first in work.branchEffects.indices {
         let turn = work.branchEffects[first].decision
         // Each turn once, by the first effect of it.
@@ -32,38 +24,65 @@ extension Evidence {
         let options = effects.map(\.decision.option).withoutRepeats
         guard options.count > 1, let second = effects.first(where: { $0.decision.option == options[1] })
         else { continue }
-        let anomaly = Anomaly(.diverge, in: work.unit, count: options.count, step: second.at)
-        found.append(Divergence(anomaly: anomaly, choose: turn.choose, options: options))
+        var anomaly = Anomaly(.diverge, in: work.unit, count: options.count, step: second.at)
+        anomaly.site = turn.choose
+        anomaly.branches = options
+        found.append(anomaly)
       }
       return found
     }
   }
 }
 
-/// Declared groups whose members are no branches of one decision: under one root at most one of them may stand. Of
+/// Declared groups: under one root at most one member may stand, unless different turns of one `choose` took them. Of
 /// rows that all triggers share, at most one under any.
 private func excludedPairs(_ evidence: Evidence) -> [Anomaly] {
-  var anomalies: [Anomaly] = []
+  let expected = evidence.graph.expectations
+  guard !expected.impliesExclusive, !expected.exclusive.isEmpty else { return [] }
   let rows = evidence.catalogue.rows
-  for (position, group) in evidence.graph.expectations.exclusive.enumerated() {
+  var decisions = [[Decision]](repeating: [], count: evidence.ledger.effects.count)
+  for work in evidence.ledger.works(where: { !$0.branchEffects.isEmpty }) {
+    for taken in work.branchEffects { decisions[taken.effect].append(taken.decision) }
+  }
+  func areDecidedApart(_ left: Int, _ right: Int) -> Bool {
+    decisions[left].contains { one in decisions[right].contains { $0.choose == one.choose && $0.option != one.option } }
+  }
+  return expected.exclusive.enumerated().flatMap { position, group in
     let isCommon = group.allSatisfy { rows.sharedRows.contains($0) || rows.commonEffects.contains($0) }
-    guard isCommon || !evidence.catalogue.isDecidedByTurns[position] else { continue }
-    for root in evidence.ledger.roots.prefix(isCommon ? 1 : .max) {
-      let standing = group.compactMap { name in
-        (isCommon ? evidence.effects(named: name) : evidence.effects(named: name, under: root.root))
-          .first(where: evidence.stands)
+    let scopes = isCommon ? [Array(decisions.indices)] : evidence.ledger.roots.map(\.effects)
+    return scopes.compactMap { effects -> Anomaly? in
+      let members = evidence.members(of: group, among: effects, decisions: decisions)
+      let clashing = members.filter { one in
+        members.contains { $0.name != one.name && (isCommon || !areDecidedApart(one.effect, $0.effect)) }
       }
-      let inOrder = standing.sorted { evidence.ledger.effects[$0].firstAt < evidence.ledger.effects[$1].firstAt }
-      guard inOrder.count > 1 else { continue }
-      let unit = evidence.ledger.effects[inOrder[1]].works.first.map { evidence.ledger.works[$0].unit }
-      let later = isCommon ? unit?.root ?? root.root : root.root
-      anomalies.append(
-        Anomaly(
-          code: .diverge, subject: .exclusion(position), key: later, count: inOrder.count,
-          step: evidence.ledger.effects[inOrder[1]].firstAt, unit: unit, handler: unit?.handler, root: later))
+      guard let second = clashing.first(where: { $0.name != clashing[0].name }) else { return nil }
+      let effect = evidence.ledger.effects[second.effect]
+      let unit = evidence.ledger.works[effect.works[0]].unit
+      var anomaly = Anomaly(.diverge, about: .exclusion(position), in: unit, step: effect.firstAt)
+      anomaly.standing = clashing.map(\.name).withoutRepeats
+      anomaly.count = anomaly.standing.count
+      return anomaly
     }
   }
-  return anomalies
+}
+
+extension Evidence {
+  /// The effects that remain and have a name of the group, or lie in a branch that has. Of those with the same step
+  /// and branches, only the first.
+  fileprivate func members(
+    of group: [NameID], among effects: [Int], decisions: [[Decision]]
+  ) -> [(name: NameID, effect: Int)] {
+    var seen: Set<[Int]> = []
+    return effects.flatMap { effect -> [(name: NameID, effect: Int)] in
+      let branches = decisions[effect].compactMap { decision -> String? in
+        if case .choose(let choose) = graph[decision.choose].verb { choose.branches[decision.option].name } else { nil }
+      }
+      let names = group.filter { isNamed($0, effect) || branches.contains(graph[$0]) }
+      guard !names.isEmpty, !isUndone[effect] else { return [] }
+      let place = [ledger.effects[effect].step.index] + decisions[effect].flatMap { [$0.choose.index, $0.option] }
+      return seen.insert(place).inserted ? names.map { ($0, effect) } : []
+    }
+  }
 }
 
 extension EffectCatalogue {

@@ -16,6 +16,7 @@ func duplicateEffects(_ evidence: Evidence) -> [Anomaly] {
     var anomaly = Anomaly(
       code: .dup, subject: .effect(effect.identity.name), key: effect.identity.key, count: effect.count,
       step: effect.repeatedAt, unit: effect.repeatedBy, handler: effect.repeatedBy?.handler, root: effect.identity.root)
+    anomaly.site = effect.step
     anomaly.isForgotten = effect.isForgotten
     if evidence.graph[effect.step].verb.output != nil { anomaly.reason = .sentTwice }
     if evidence.graph[effect.step].verb.callee != nil { anomaly.reason = .calledTwice }
@@ -45,6 +46,7 @@ private func repeatsUnderDifferentKeys(_ evidence: Evidence) -> (anomalies: [Ano
   let anomalies = mixed.map { group in
     let (first, unit) = (ledger.effects[group[0].effect], ledger.works[group[1].work].unit)
     var anomaly = Anomaly(.dup, about: .effect(first.identity.name), in: unit, count: group.count, step: group[1].at)
+    anomaly.site = first.step
     guard let field = catalogue.sharing[first.step.index]?.field else { return anomaly.because(.differentKeys) }
     let counted = evidence.graph.expectations.oncePerValue.first {
       catalogue.names[first.step.index].contains($0.effect)

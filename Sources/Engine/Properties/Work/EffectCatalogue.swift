@@ -11,7 +11,8 @@ package final class EffectCatalogue: @unchecked Sendable {
   /// an effect twice means two effects. The steps of different events on one topic have no ordinal in common.
   private(set) var ordinals: [Int] = []
   /// Indexed by step: the names an expectation may use for its effect; empty for a step without one.
-  package private(set) var names: [[NameID]] = []
+  package let names: [[NameID]]
+  let flow: EffectFlow
   /// Indexed by step: the `undo` of the step or of the nearest step around it.
   package private(set) var undos: [StepID?] = []
   /// Indexed by step: the branches around it, innermost first.
@@ -46,7 +47,12 @@ package final class EffectCatalogue: @unchecked Sendable {
   private(set) var sharing: [EffectSharing?] = []
   let rows: RowCatalogue
   /// `Expectation.all`, which every verdict needs.
-  private(set) var expectations: [Expectation] = []
+  package private(set) var expectations: [Expectation] = []
+  /// Indexed by `all_or_none` group: `isSpread`.
+  private(set) var isSpreadGroup: [Bool] = []
+  /// The names under `once` and `eventually` that any trigger may apply for all.
+  let requiredCommonEffects: [NameID]
+  let hasRows: Bool
 
   package init(graph: Graph, same shared: [NameID]) {
     let index = GraphIndex(graph)
@@ -56,6 +62,10 @@ package final class EffectCatalogue: @unchecked Sendable {
     self.shared = shared
     isDurable = graph.nodes.map { $0.work == .durable }
     isStream = graph.nodes.map { $0.kind == .stream }
+    hasRows = graph.hasRows
+    names = graph.steps.map(index.effectNames)
+    flow = EffectFlow(index, names: names)
+    requiredCommonEffects = (graph.expectations.once + graph.expectations.eventually).filter(rows.commonEffects.contains)
     indexSteps()
     indexHandlers()
     canUndo = undos.contains { $0 != nil } || !graph.expectations.compensatedBy.isEmpty
@@ -66,6 +76,7 @@ package final class EffectCatalogue: @unchecked Sendable {
     isDecidedByTurns = graph.expectations.exclusive.map { exclusive.areBranches($0) }
     for compensation in graph.expectations.compensatedBy { compensatingNames.insert(compensation.undoneBy) }
     for step in graph.stepIDs where graph.canWaitForever(at: step) { endlessSteps.insert(step) }
+    isSpreadGroup = graph.expectations.allOrNone.map(isSpread)
     sharing = stepsSharingAnEffect()
     expectations = Expectation.all(in: self)
   }
@@ -124,10 +135,8 @@ package final class EffectCatalogue: @unchecked Sendable {
       let step = graph[id]
       undos.append(undo(around: id))
       decisions.append(decisions(around: id))
-      let own = effectNames(of: step)
-      names.append(own)
       let range = ordinalRange(of: step, events: &events)
-      ordinals.append(ordinal(of: id, named: own, in: range, seen: &latest[step.handler.index]))
+      ordinals.append(ordinal(of: id, named: names[id.index], in: range, seen: &latest[step.handler.index]))
     }
   }
 
@@ -136,7 +145,7 @@ package final class EffectCatalogue: @unchecked Sendable {
   /// - Parameter events: indexed by channel, those of the earlier steps.
   private func ordinalRange(of step: Step, events: inout [[NameID?]]) -> Range<Int> {
     var rank = 0
-    if case .publish(let publish) = step.verb, !named(graph[publish.channel].name).contains(where: isExpectedOnce) {
+    if case .publish(let publish) = step.verb, !index.named(publish.channel).contains(where: isExpectedOnce) {
       rank = events[publish.channel.index].firstIndex(of: publish.event) ?? events[publish.channel.index].count
       if rank == events[publish.channel.index].count { events[publish.channel.index].append(publish.event) }
     }
@@ -193,18 +202,6 @@ package final class EffectCatalogue: @unchecked Sendable {
     }
   }
 
-  private func effectNames(of step: Step) -> [NameID] {
-    switch step.verb {
-    case .write(let effect, _, _), .effect(let effect, _): [effect]
-    case .send(let send): named(graph[send.channel].name)
-    case .publish(let publish): (publish.event.map { [$0] } ?? []) + named(graph[publish.channel].name)
-    case .call(let call): isSingleEffect(call.handler) ? named(graph[call.target].name) : []
-    case .compute, .read, .transaction, .checkpoint, .wait, .choose, .parallel, .each, .signal, .reply, .fail, .stop: []
-    }
-  }
-
-  private func named(_ text: String) -> [NameID] { index.name(spelled: text).map { [$0] } ?? [] }
-
   private func indexHandlers() {
     let forward = graph.handlerIDs.map(index.forwardSteps)
     for (handler, steps) in zip(graph.handlerIDs, forward) {
@@ -213,16 +210,23 @@ package final class EffectCatalogue: @unchecked Sendable {
       effectSteps.append(effects)
       bearsWork.append(isSingleEffect(handler) || !effects.isEmpty || calls)
     }
-    // All members of a cycle reach the same, and what a component leads to is known before it.
-    let flow = index.flow { index[$0].role == .forward }
-    let components = Components(flow)
-    var reached = Array(repeating: IdentifierSet<NameID>(), count: components.count)
-    for (steps, component) in zip(forward, components.number) {
-      for name in steps.flatMap({ names[$0.index] }) { reached[component].insert(name) }
-    }
-    for vertex in components.sourcesFirst.reversed() {
-      for next in flow[vertex] { reached[components.number[vertex]].formUnion(reached[components.number[next]]) }
-    }
-    reach = forward.indices.map { reached[components.number[$0]] }
+    let own = forward.map { $0.flatMap { names[$0.index] } }
+    reach = index.flow { index[$0].role == .forward }.reachable(own)
   }
+}
+
+extension GraphIndex {
+  fileprivate func effectNames(of step: Step) -> [NameID] {
+    switch step.verb {
+    case .write(let effect, _, _), .effect(let effect, _): [effect]
+    case .send(let send): named(send.channel)
+    case .publish(let publish): (publish.event.map { [$0] } ?? []) + named(publish.channel)
+    case .call(let call): graph[call.handler].steps.isEmpty ? named(graph[call.target].name) : []
+    case .compute, .read, .transaction, .checkpoint, .wait, .choose, .parallel, .each, .signal, .reply, .fail, .stop: []
+    }
+  }
+
+  fileprivate func named(_ channel: ChannelID) -> [NameID] { named(graph[channel].name) }
+
+  private func named(_ text: String) -> [NameID] { name(spelled: text).map { [$0] } ?? [] }
 }

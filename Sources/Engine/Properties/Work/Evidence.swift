@@ -58,12 +58,6 @@ struct Evidence {
     effects(named: name, for: root).contains { !isUndone[$0] }
   }
 
-  /// True when every effect of this name under this root was taken back, and there was one.
-  func isCompensated(_ name: NameID, under root: UInt64) -> Bool {
-    let all = effects(named: name, for: root)
-    return !all.isEmpty && all.allSatisfy { isUndone[$0] }
-  }
-
   /// True when a write of this name was turned away because a newer one stands in its row: nobody owes it any more.
   func isSuperseded(_ name: NameID, under root: UInt64) -> Bool {
     outdatedWorks.contains { position in

@@ -10,6 +10,8 @@ struct IdentifierSet<Element: Identifier>: Equatable, Sendable {
   /// The words behind it, up to the last that holds any.
   private var rest: [UInt64] = []
 
+  init(_ elements: [Element] = []) { for element in elements { insert(element) } }
+
   mutating func insert(_ element: Element) { insert(1 << UInt64(element.index % 64), in: element.index / 64) }
 
   mutating func formUnion(_ other: IdentifierSet) {

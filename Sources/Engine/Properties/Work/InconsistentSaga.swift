@@ -2,23 +2,17 @@ import MachineContract
 package import Primitives
 import ProgressGraph
 
-/// SAGA: effects that must agree across handlers, or across a durable run, do not.
-///
-/// Two ways: of a declared `all_or_none` group that is spread over nodes or handlers, some members stand under one root
-/// and others do not; or a durable run ended with a terminal error and left forward effects, its own or those of the
-/// work it called. Where a declared group covers what a run does, the group says which of its effects must agree.
-func inconsistentSagas(_ evidence: Evidence) -> [Anomaly] {
-  splitGroups(evidence) + abandonedRuns(evidence)
-}
-
-private func splitGroups(_ evidence: Evidence) -> [Anomaly] {
+/// SAGA: of a declared `all_or_none` group, some members stand under one root and others do not.
+func splitGroups(_ evidence: Evidence) -> [Anomaly] {
   var anomalies: [Anomaly] = []
-  for (position, group) in evidence.graph.expectations.allOrNone.enumerated()
-  where evidence.catalogue.isSpread(group) {
-    for root in evidence.ledger.roots {
+  for (position, group) in evidence.graph.expectations.allOrNone.enumerated() {
+    let isCommon = group.allSatisfy(evidence.catalogue.rows.guardedEffects.contains)
+    for root in evidence.ledger.roots
+    where group.contains(where: { !evidence.effects(named: $0, under: root.root).isEmpty }) {
       let asked = group.filter { !evidence.isSuperseded($0, under: root.root) }
       let standing = asked.map { name in
-        evidence.effects(named: name, for: root.root).filter { !evidence.isUndone[$0] }
+        (isCommon ? evidence.effects(named: name) : evidence.effects(named: name, for: root.root))
+          .filter { !evidence.isUndone[$0] }
       }
       let present = standing.filter { !$0.isEmpty }
       guard !present.isEmpty, present.count < asked.count else { continue }
@@ -35,7 +29,22 @@ private func splitGroups(_ evidence: Evidence) -> [Anomaly] {
   return anomalies
 }
 
-private func abandonedRuns(_ evidence: Evidence) -> [Anomaly] {
+extension Outcome {
+  /// The split groups that are reported as SAGA. One within a handler is not, if that work is reported as half done.
+  var sagas: [Anomaly] {
+    let works = splits.isEmpty ? [:] : Dictionary(grouping: halfDone, by: \.root)
+    return splits.filter { split in
+      guard case .group(let position) = split.subject, !evidence.catalogue.isSpreadGroup[position] else { return true }
+      let group = Expectation.allOrNone(evidence.graph.expectations.allOrNone[position])
+      return !works[split.root, default: []].contains { evidence.catalogue.concerns($0, group) }
+    }
+  }
+}
+
+/// SAGA: a durable run ended with a terminal error and left forward effects, its own or those of the work it called.
+///
+/// Where a declared group covers what a run does, the group says which of its effects must agree.
+func abandonedRuns(_ evidence: Evidence) -> [Anomaly] {
   var anomalies: [Anomaly] = []
   let groups = evidence.graph.expectations.allOrNone
   for index in evidence.ledger.works.indices where evidence.ledger.works[index].isAborted {

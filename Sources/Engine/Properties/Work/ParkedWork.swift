@@ -52,7 +52,7 @@ extension Evidence {
     catalogue.index.consumers(of: channel).contains { catalogue.bearsWork[$0.index] }
   }
 
-  fileprivate func isRead(_ channel: ChannelID) -> Bool {
+  func isRead(_ channel: ChannelID) -> Bool {
     !catalogue.index.consumers(of: channel).isEmpty || !catalogue.index.subscribers(of: channel).isEmpty
   }
 }

@@ -8,6 +8,8 @@ struct RowCatalogue: Sendable {
   private(set) var skipping = IdentifierSet<HandlerID>()
   /// The steps under a `found` or `missing` branch on a row that triggers share. Any one trigger runs them for all.
   private(set) var guarded = IdentifierSet<StepID>()
+  /// The effects of those steps.
+  private(set) var guardedEffects = IdentifierSet<NameID>()
   /// The fields whose equal values mean that two triggers request the same work: those that `once` counts by, and those
   /// that select a row whose `found` or `missing` branch does more than write that row.
   private(set) var workFields = IdentifierSet<NameID>()
@@ -31,6 +33,7 @@ struct RowCatalogue: Sendable {
       for inner in index.steps(guardedBy: id) {
         guarded.insert(inner)
         let verb = graph[inner].verb
+        if let effect = verb.ownEffect { guardedEffects.insert(effect) }
         // A branch that only creates the row (get-or-create) does not make two triggers' later work the same work.
         let isWork = verb.ownEffect.map { $0 != name } ?? (verb.callee != nil || verb.output != nil)
         if isWork || verb.endsHandler && graph[inner].parent == id { workFields.insert(access.field) }

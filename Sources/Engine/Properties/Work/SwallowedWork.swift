@@ -35,7 +35,7 @@ func swallowedCalls(_ evidence: Evidence) -> [Anomaly] {
 
 extension Evidence {
   /// A node with a `work` control recognises each of its steps by the key of the request, and passes that on.
-  fileprivate func isRequestKeyedByWork(_ work: WorkRecord) -> Bool {
+  func isRequestKeyedByWork(_ work: WorkRecord) -> Bool {
     guard !catalogue.rows.workFields.isEmpty else { return false }
     let calls = sequence(first: work.parentCall) { $0.map { ledger.works[ledger.calls[$0].work].parentCall } }
     return calls.prefix(work.depth).contains { $0.map { isKeyedByWork(ledger.calls[$0].step) } ?? false }
@@ -48,7 +48,7 @@ extension Evidence {
 
   /// True when what the receiver recognised was done, or turned away as old, under the same root: then the key did its
   /// duty.
-  fileprivate func isKnown(_ step: StepID, in work: WorkRecord) -> Bool {
+  func isKnown(_ step: StepID, in work: WorkRecord) -> Bool {
     guard let root = ledger.root(work.unit.root) else { return false }
     let own = catalogue.recognisedEffects(of: step)
     let steps = own.isEmpty ? [step] : own

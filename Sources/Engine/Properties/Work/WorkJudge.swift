@@ -69,26 +69,19 @@ public struct WorkJudge: Sendable {
 
   /// - Parameter waits: of the whole run, where this judge has seen only some of its root triggers.
   func verdict(settled: Bool, facts: RunFacts, waits: WaitGraph?) -> Judgement {
-    let evidence = Evidence(ledger: ledger, catalogue: catalogue, facts: facts)
-    var anomalies = duplicateEffects(evidence) + outOfOrderEffects(evidence) + parkedWork(evidence)
+    let outcome = Outcome(Evidence(ledger: ledger, catalogue: catalogue, facts: facts), isSettled: settled)
+    let evidence = outcome.evidence
+    var anomalies = outcome.repeats + outOfOrderEffects(evidence) + parkedWork(evidence)
     anomalies += staleReads(evidence) + staleWrites(evidence) + facts.overloads
-    var failures: [CleanFailure] = []
     if settled {
-      failures = cleanFailures(evidence)
-      anomalies += evidence.explainingLosses(lostWork(evidence, failures: failures), failures: failures)
-      anomalies += orphanedCallers(evidence)
-      anomalies += partialWork(evidence) + skippedValues(evidence)
-      anomalies += inconsistentSagas(evidence)
+      anomalies += evidence.explainingLosses(lostWork(evidence, failures: outcome.failures), failures: outcome.failures)
+      anomalies += orphanedCallers(evidence) + skippedValues(evidence)
+      anomalies += outcome.halfDone + outcome.sagas + outcome.conflicts
       anomalies += stuckWork(evidence) + abandonedLocks(evidence)
-      anomalies += divergentBranches(evidence)
       let waits = waits ?? WaitGraph(evidence.waiters, catalogue: catalogue)
       if !waits.isEmpty { anomalies = WaitingWork(evidence, graph: waits, beside: anomalies).added(to: anomalies) }
     }
-    anomalies.sort(by: Anomaly.precedes)
-    evidence.excuse(&anomalies)
-    let judge = ExpectationJudge(evidence: evidence, anomalies: anomalies, failures: failures, isSettled: settled)
-    return Judgement(anomalies: anomalies, failures: failures, expectations: judge.results(),
-      reached: evidence.reached())
+    return ExpectationJudge(outcome, anomalies: anomalies).judgement
   }
 }
 

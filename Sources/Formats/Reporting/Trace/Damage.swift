@@ -170,7 +170,7 @@ struct Damage {
     case .timerLost, .repliedEarly, .notAwaited, .unfinished: "\(short) never does the work of \(name)"
     case .keyShared, .runShared: "\(node) skips \(name): its key was used before"
     case .requestFailed, .requestTimedOut: "\(name) fails and its work is never done"
-    case .abandoned, .skipped: "\(short) never completes \(name)"
+    case .abandoned, .skipped, .omitted: "\(short) never completes \(name)"
     case .recordKept: "\(name) stays in \(short) forever"
     case .notAcknowledged: "\(consumer) never acknowledges \(name) in time"
     case .triggerKept, .waiting, .endless: account?.waits.last.map(wait) ?? "\(short) never finishes \(name)"

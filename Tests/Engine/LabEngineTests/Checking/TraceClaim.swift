@@ -27,7 +27,7 @@ struct TraceClaim {
       graph.channels.contains { $0.name == subject }
     case .calledTwice, .journalLost, .timerLost, .repliedEarly, .notAwaited, .runShared, .requestFailed,
       .requestTimedOut, .unfinished, .abandoned, .triggerKept, .waiting, .suspended, .partlyDone, .runAborted,
-      .callFailed, .replyIgnored, .signalUnused, .decidedTwice, .skipped, .lockHeld, .restSkipped:
+      .callFailed, .replyIgnored, .signalUnused, .decidedTwice, .skipped, .lockHeld, .restSkipped, .omitted:
       graph.nodes.contains { $0.name == subject }
     case .keyShared, .groupSplit, .overwritten, .parkedBehind, .bothExclusive, .endless, .overloaded: true
     }
@@ -43,7 +43,8 @@ struct TraceClaim {
     case .repeatedForValue: trace.count { $0.isEffect && $0.subject == .name(subject) } > 1
     case .staleWrite: trace.contains { $0.verb == .overwrote && $0.subject == .name(subject) }
     case .lockHeld: trace.count { $0.verb == .locked } > trace.count { $0.verb == .unlocked }
-    case .skipped, .restSkipped: trace.contains { [.stopped, .foundRow, .missedRow, .writeRefused].contains($0.verb) }
+    case .skipped, .restSkipped, .omitted:
+      trace.contains { [.stopped, .foundRow, .missedRow, .writeRefused, .chose].contains($0.verb) }
     case .differentKeys: isRepeated && Set(applications.map(\.key)).count > 1
     case .recordGone:
       has(.acknowledged, by: worker) || has(.discarded) || has(.expired) || has(.passedOver) || has(.parked)

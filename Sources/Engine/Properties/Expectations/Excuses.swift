@@ -1,0 +1,124 @@
+import MachineContract
+import Primitives
+import ProgressGraph
+
+/// Looks for the evidence that excuses a violation (docs/decisions/judge.md). Most runs never ask, so it is lazy.
+final class Excuses {
+  private let evidence: Evidence
+  /// By root.
+  let failures: [UInt64: CleanFailure]
+  private(set) lazy var gaps = Gaps(evidence)
+  private lazy var isOutlasted = evidence.outlastedRoots()
+  private lazy var expiredRoots = Set(evidence.ledger.stored.filter(evidence.outlastsRetention).map(\.root))
+
+  private var graph: Graph { _read { yield evidence.graph } }
+  private var catalogue: EffectCatalogue { evidence.catalogue }
+
+  init(_ outcome: Outcome) {
+    evidence = outcome.evidence
+    failures = Dictionary(uniqueKeysWithValues: outcome.failures.map { ($0.root, $0) })
+  }
+
+  // MARK: Missing effects
+
+  /// The gaps that each need an excuse. A path that the design chose counts only where nothing failed.
+  func gaps(before name: NameID, under root: UInt64) -> [Gap] {
+    let all = gaps[root].filter { $0.effects.contains(name) }
+    let isDoneByAny = !evidence.effects(named: name).isEmpty
+    for var gap in all where gap.state == .superseded || gap.state == .skipped && gap.isGuarded && isDoneByAny {
+      gap.state = .superseded
+      return [gap]
+    }
+    func weight(_ gap: Gap) -> Int { gap.state == .skipped ? 0 : gap.state == .handled ? 1 : 2 }
+    let highest = all.map(weight).max()
+    return all.filter { weight($0) == highest }
+  }
+
+  func excuse(for gap: Gap, before name: NameID, in row: Outcome.Row, isOnce: Bool) -> Excuse? {
+    let isImplied = graph.expectations.impliesEventually
+    var kind: Excuse.Kind? =
+      switch gap.state {
+      case .parked: .parked
+      case .expired: .expired
+      case .cancelled: .compensated
+      case .superseded: .superseded
+      case .stuck: mayWait(gap.handler, under: row.root) ? .waiting : nil
+      case .told: isOnce || isOutlasted(row.root) ? .callerTold : nil
+      case .gaveUp: isOnce || isOutlasted(row.root) ? .gaveUp : nil
+      case .unanswered: isOnce || evidence.isOutside(gap.handler) || row.remaining.isEmpty ? .callerTold : nil
+      case .handled where isOnce || isImplied && isOutlasted(row.root): .notOnPath
+      case .handled: row.applied != row.remaining && isOutlasted(row.root) ? .compensated : nil
+      case .skipped: isOnce || isImplied ? .notOnPath : nil
+      case .lost: nil
+      }
+    if kind == nil, isOnce, failures[row.root] != nil {
+      let caller = evidence.ledger.root(row.root).flatMap(evidence.entryPoint)
+      return Excuse(kind: .callerTold, handler: caller, step: gap.step)
+    }
+    if kind == nil, isTolerated(gap, before: name) { kind = .tolerated }
+    return kind.map { Excuse(kind: $0, handler: gap.handler, step: gap.step) }
+  }
+
+  /// True if stuck work is where an operator sees it, or if nothing could finish it.
+  private func mayWait(_ handler: HandlerID?, under root: UInt64) -> Bool {
+    let isDurable = handler.map { catalogue.isDurable[graph[$0].node.index] } ?? false
+    return isOutlasted(root) && (isDurable || evidence.facts.outage == .forever || expiredRoots.contains(root))
+  }
+
+  // MARK: Anomalies
+
+  func excuse(for anomaly: Anomaly) -> Excuse? {
+    longFault(excusing: anomaly)
+      ?? (isTolerated(anomaly) ? Excuse(kind: .tolerated, handler: anomaly.handler, step: anomaly.step) : nil)
+  }
+
+  /// The excuse for an anomaly that no design could have avoided, because a fault outlasted the retries.
+  func longFault(excusing anomaly: Anomaly) -> Excuse? {
+    guard isOutlasted(anomaly.root) else { return nil }
+    let kind: Excuse.Kind?
+    switch anomaly.code {
+    case .parked: kind = .parked
+    case .stuck: kind = mayWait(anomaly.handler, under: anomaly.root) ? .waiting : nil
+    case .lost: kind = anomaly.reason == .recordGone && expiredRoots.contains(anomaly.root) ? .expired : nil
+    case .partial, .saga: return pendingWork(finishing: anomaly)
+    case .dup, .ooo, .orphan, .overload, .diverge, .stale: kind = nil
+    }
+    return kind.map { Excuse(kind: $0, handler: anomaly.handler, step: anomaly.step) }
+  }
+
+  private func pendingWork(finishing halfDone: Anomaly) -> Excuse? {
+    let pending = gaps[halfDone.root].filter {
+      $0.state == .parked || $0.state == .expired || $0.state == .stuck && mayWait($0.handler, under: halfDone.root)
+    }
+    guard let first = pending.first, evidence.canFinish(halfDone, by: eachOnce(pending.map(\.handler))) else {
+      return nil
+    }
+    let kind: Excuse.Kind = first.state == .parked ? .parked : first.state == .expired ? .expired : .waiting
+    return Excuse(kind: kind, handler: first.handler, step: first.step)
+  }
+
+  // MARK: Tolerances
+
+  private func isTolerated(_ gap: Gap, before name: NameID) -> Bool {
+    guard !graph.expectations.tolerate.isEmpty else { return false }
+    let holder = gap.work.map { evidence.ledger.works[$0] }
+    let isPartial = holder.map { $0.unit.handler == gap.handler && evidence.hasStandingEffect($0) } ?? false
+    let codes: [AnomalyCode] = gap.state == .stuck ? [.stuck] : isPartial ? [.lost, .partial] : [.lost]
+    let channels = gaps.channels(above: gap.work, record: gap.record)
+    return codes.contains { code in
+      let anomaly = Anomaly(code, about: .effect(name), in: gap.handler)
+      return catalogue.tolerance(of: anomaly, after: channels) { _ in true } != nil
+    }
+  }
+
+  private func isTolerated(_ anomaly: Anomaly) -> Bool {
+    guard !graph.expectations.tolerate.isEmpty else { return false }
+    let gap = gaps[anomaly.root].first { $0.handler == anomaly.handler }
+    let work = anomaly.unit.flatMap(evidence.ledger.position)
+    let channels = gaps.channels(above: work ?? gap?.work, record: work == nil ? gap?.record : nil)
+    let tolerance = catalogue.tolerance(of: anomaly, after: channels) { name in
+      gaps[anomaly.root].contains { $0.state != .skipped && $0.effects.contains(name) }
+    }
+    return tolerance != nil
+  }
+}

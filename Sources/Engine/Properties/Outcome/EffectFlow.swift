@@ -1,0 +1,76 @@
+import Primitives
+import ProgressGraph
+
+/// The effects that each step and handler leads to, on any branch. A `when` counts only for its event.
+///
+/// Steps that need a failure count only for what the file lists under `eventually`, which no path excuses.
+struct EffectFlow: Sendable {
+  private let index: GraphIndex
+  /// Indexed by step: what it leads to if it runs, without the steps inside it.
+  private var ofRunning: [IdentifierSet<NameID>]
+  private var listed = IdentifierSet<NameID>()
+
+  /// - Parameter names: indexed by step, those of its own effect.
+  init(_ index: GraphIndex, names: [[NameID]]) {
+    self.index = index
+    ofRunning = Self.closure(of: names, in: index) { index[$0].role == .forward }
+    let expected = index.graph.expectations
+    guard !expected.impliesEventually, !expected.eventually.isEmpty else { return }
+    listed = IdentifierSet(expected.eventually)
+    let onAnyPath = Self.closure(of: names.map { $0.filter(listed.contains) }, in: index) { _ in true }
+    for step in ofRunning.indices { ofRunning[step].formUnion(onAnyPath[step]) }
+  }
+
+  func effects(of step: StepID, hasBegun: Bool) -> IdentifierSet<NameID> {
+    let all = ofRunning[step.index]
+    if hasBegun || index[step].role == .forward { return all }
+    return IdentifierSet(index.graph.expectations.eventually.filter { listed.contains($0) && all.contains($0) })
+  }
+
+  func effects(of handler: HandlerID, event: NameID?) -> IdentifierSet<NameID> {
+    var all = IdentifierSet<NameID>()
+    for step in index.steps(of: handler) where index.runs(step, for: event) {
+      all.formUnion(effects(of: step, hasBegun: false))
+    }
+    return all
+  }
+
+  /// Steps with the same target and event share one vertex behind them, so that the arcs stay linear in number.
+  private static func closure(
+    of names: [[NameID]], in index: GraphIndex, through counts: (StepID) -> Bool
+  ) -> [IdentifierSet<NameID>] {
+    var vertices: [[Int?]: Int] = [:]
+    var pairs: [(Int, Int)] = []
+    for step in index.graph.stepIDs {
+      guard let target = index.vertex(after: step) else { continue }
+      let event = index.graph[step].verb.event
+      let vertex = vertices[[target, event?.index]] ?? names.count + vertices.count
+      pairs.append((step.index, vertex))
+      guard vertices.updateValue(vertex, forKey: [target, event?.index]) == nil else { continue }
+      let next = index.receivers(of: step).flatMap(index.steps(of:))
+      pairs += next.filter { counts($0) && index.runs($0, for: event) }.map { (vertex, $0.index) }
+    }
+    return Arcs(vertices: names.count + vertices.count, pairs).reachable(names)
+  }
+}
+
+extension GraphIndex {
+  /// False if a `when` of the step, or of a step around it, names another event.
+  func runs(_ step: StepID, for event: NameID?) -> Bool {
+    self[step].event == nil || graph.nesting(of: step).allSatisfy { graph[$0].when ?? event == event }
+  }
+}
+
+extension Arcs {
+  /// For each of the first vertices, which have these names: the names of all vertices that it leads to, and its own.
+  func reachable(_ names: [[NameID]]) -> [IdentifierSet<NameID>] {
+    // All members of a cycle reach the same, and what a component leads to is known before it.
+    let components = Components(self)
+    var reached = Array(repeating: IdentifierSet<NameID>(), count: components.count)
+    for (own, component) in zip(names, components.number) { reached[component].formUnion(IdentifierSet(own)) }
+    for vertex in components.sourcesFirst.reversed() {
+      for next in self[vertex] { reached[components.number[vertex]].formUnion(reached[components.number[next]]) }
+    }
+    return names.indices.map { reached[components.number[$0]] }
+  }
+}

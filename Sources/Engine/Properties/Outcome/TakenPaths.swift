@@ -1,0 +1,83 @@
+import MachineContract
+import Primitives
+import ProgressGraph
+
+/// Decides why a piece of work did not do a step, from the path that it took.
+extension Evidence {
+  /// Nil if the work is unfinished, so that the step has the state of its holder.
+  func state(of step: StepID, in position: Int) -> Gap.State? {
+    let work = ledger.works[position]
+    if work.outdated.contains(step), graph[step].row?.otherwise == nil { return .superseded }
+    if work.recognised.contains(step), graph[step].verb.callee == nil {
+      return isKeyedByWork(step) || isRequestKeyedByWork(work) ? .superseded : .lost
+    }
+    if work.outdated.contains(step) { return .skipped }
+    guard work.isFinished else { return nil }
+    if !failedCalls(at: step, in: position).isEmpty {
+      if ledger.root(work.unit.root)?.work == position, isOutside(work.unit.handler) { return .told }
+      return meetsOwnClaim(at: step, in: position, of: position) ? .lost : .handled
+    }
+    if graph[step].verb.output != nil, work.ended.contains(step) {
+      let hasOutbox = catalogue.index[step].transaction != nil || graph[work.unit.node].work == .transactional
+      return hasOutbox ? .stuck : .lost
+    }
+    if case .call(let call) = graph[step].verb, call.cache != nil, work.begun.contains(step) { return .skipped }
+    return graph.isLeftBehind(step) || isOffPath(step, in: position) ? .skipped : .lost
+  }
+
+  /// True for a client or an external system, whose own failures the design cannot fix.
+  func isOutside(_ handler: HandlerID) -> Bool { [.client, .external].contains(graph[graph[handler].node].kind) }
+
+  /// True if the work took another branch, or stopped before the step, and not because of a misleading row.
+  private func isOffPath(_ step: StepID, in position: Int) -> Bool {
+    let work = ledger.works[position]
+    func misleads(_ test: StepID) -> Bool {
+      meetsOwnClaim(at: test, in: position, of: position) || isCountedApart(step, from: test)
+    }
+    let isDeclined = graph.nesting(of: step).contains { inner in
+      guard let parent = graph[inner].parent else { return false }
+      guard let branch = catalogue.index[inner].branch else { return catalogue.index[inner].role != .forward }
+      if graph[parent].writesRow { return !work.outdated.contains(parent) }
+      guard graph[parent].readsRow else { return work.decisions.contains { $0.choose == parent && $0.option != branch } }
+      let needsRow = branch == 0
+      return ledger.rows.has(position, read: parent, isFound: !needsRow) && (needsRow || !misleads(parent))
+    }
+    return isDeclined
+      || catalogue.index.steps(of: work.unit.handler).contains { stop in
+        guard stop < step, graph[stop].verb.isStop, work.begun.contains(stop) else { return false }
+        return !graph.nesting(of: stop).contains { inner in
+          guard let test = graph[inner].parent else { return false }
+          return graph[test].row?.missing.contains(inner) != true && misleads(test)
+        }
+      }
+  }
+
+  /// True if this read, conditional write or failed call met a row that an earlier attempt of `owner` had written.
+  private func meetsOwnClaim(at step: StepID, in position: Int, of owner: Int) -> Bool {
+    guard let row = graph[step].rowName else {
+      return failedCalls(at: step, in: position).flatMap { ledger.calls[$0].callees }.contains { callee in
+        callee > position && catalogue.hasRows
+          && catalogue.index.steps(of: ledger.works[callee].unit.handler).contains {
+            meetsOwnClaim(at: $0, in: callee, of: owner)
+          }
+      }
+    }
+    let hasChanged =
+      graph[step].readsRow
+      ? [true, false].allSatisfy { ledger.rows.has(position, read: step, isFound: $0) }
+      : ledger.works[position].outdated.contains(step)
+    return hasChanged && effects(below: owner).contains { graph[ledger.effects[$0].step].rowName == row }
+  }
+
+  /// True if the read skips the step as done, although `once` counts its effect by another field than the row's.
+  private func isCountedApart(_ step: StepID, from read: StepID) -> Bool {
+    guard let field = graph[step].verb.ownEffect.flatMap(graph.expectations.countingField) else { return false }
+    return field != graph[read].row?.field && catalogue.index.steps(deduplicatedBy: read).contains(step)
+  }
+
+  private func failedCalls(at step: StepID, in work: Int) -> [Int] {
+    ledger.works[work].calls.filter { call in
+      if case .failed = ledger.calls[call].outcome { ledger.calls[call].step == step } else { false }
+    }
+  }
+}

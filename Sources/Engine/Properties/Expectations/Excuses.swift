@@ -47,7 +47,7 @@ final class Excuses {
       case .gaveUp: isOnce || isOutlasted(row.root) ? .gaveUp : nil
       case .unanswered: isOnce || evidence.isOutside(gap.handler) || row.remaining.isEmpty ? .callerTold : nil
       case .handled where isOnce || isImplied && isOutlasted(row.root): .notOnPath
-      case .handled: row.applied != row.remaining && isOutlasted(row.root) ? .compensated : nil
+      case .handled: isOutlasted(row.root) && hasCompensated(gap, in: row) ? .compensated : nil
       case .skipped: isOnce || isImplied ? .notOnPath : nil
       case .lost: nil
       }
@@ -57,6 +57,18 @@ final class Excuses {
     }
     if kind == nil, isTolerated(gap, before: name) { kind = .tolerated }
     return kind.map { Excuse(kind: $0, handler: gap.handler, step: gap.step) }
+  }
+
+  /// True if the holder's `on_error` steps led to a compensation, which undid an effect.
+  private func hasCompensated(_ gap: Gap, in row: Outcome.Row) -> Bool {
+    guard let work = gap.work.map({ evidence.ledger.works[$0] }) else { return false }
+    let steps = catalogue.index.steps(of: gap.handler).filter {
+      catalogue.index[$0].role == .fallback && work.begun.contains($0)
+    }
+    return graph.expectations.compensatedBy.contains { pair in
+      row.applied.contains(pair.effect) && !row.remaining.contains(pair.effect)
+        && steps.contains { catalogue.flow.effects(of: $0, hasBegun: true).contains(pair.undoneBy) }
+    }
   }
 
   /// True if stuck work is where an operator sees it, or if nothing could finish it.

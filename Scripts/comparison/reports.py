@@ -86,6 +86,8 @@ def witness_options(report: Json, violation: Json) -> list[str]:
         options += ["--load", "1"]
     for field in violation.get("same", []):
         options += ["--same", field]
+    for entry in violation.get("starts", []):
+        options += ["--start", entry]
     if "choices" in violation:
         options += ["--choose", violation["choices"]]
     return options

@@ -130,6 +130,7 @@ struct TriggerPaths: Sendable {
   /// stored the work.
   private mutating func measure() {
     var level = graph.handlerIDs.filter { graph[$0].startsItself }
+    if graph.startsEverywhere { level += graph.workflow.entryPoints.flatMap(wiring.index.handlers) }
     var distance = 0
     let forwarding = wiring.index.forwarding()
     var filled: Set<Int> = []

@@ -141,6 +141,13 @@ public struct Channel: Hashable, Sendable {
     dedup ?? (kind == .topic ? .session : isFifo ? .window(.seconds(5 * 60)) : .none)
   }
 
+  /// True if one process is both the broker and its log, as in Redis: a product that runs on a single server, or a
+  /// single replica that buffers in memory.
+  public var isOneProcess: Bool {
+    guard let log, log.protocol != .ideal, log.layout.machineCount == 1 else { return false }
+    return product != nil || log.buffersInMemory
+  }
+
   public init(name: String, kind: ChannelKind) {
     self.name = name
     self.kind = kind

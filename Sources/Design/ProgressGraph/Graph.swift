@@ -97,6 +97,12 @@ public struct Waiver: Equatable, Sendable {
 public struct Workflow: Equatable, Sendable {
   /// The node whose start is a root trigger; nil only in a graph without nodes.
   public var start: NodeID?
+  /// True if the file states `start`.
+  public var namesStart = false
+  /// Sorted by name.
+  public var entryPoints: [EntryPoint] = []
+  /// The nodes at which a check starts work: those of all entry points, or only a `start` that the file states.
+  public var startNodes: [NodeID] = []
   /// In the order of the file.
   public var core: [NodeID] = []
   /// False where the core follows from the calls and the expectations.

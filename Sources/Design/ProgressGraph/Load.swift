@@ -32,6 +32,9 @@ public struct Load: Hashable, Sendable {
   /// order. Every other field has a distinct value in each request.
   public var same: [NameID]
   public private(set) var shape: Shape?
+  /// The entry points that take the requests in turn, as positions in `Workflow.entryPoints`. If empty, the workflow's
+  /// start takes them all.
+  public private(set) var starts: [Int] = []
 
   public static let single = Load(count: 1, every: .zero)
   public static let mostTriggers = 1_000_000
@@ -64,7 +67,17 @@ public struct Load: Hashable, Sendable {
   public var isEven: Bool { shape == nil || evenRate != nil }
 
   /// True if the load is uneven or has more than two requests. A run under such a load is evaluated by its metrics.
-  public var isMeasured: Bool { count > 2 || !isEven }
+  /// One with `starts` never is.
+  public var isMeasured: Bool { starts.isEmpty && (count > 2 || !isEven) }
+
+  /// This load with at least one request for each of these entry points; nil if it is uneven or too large for that.
+  public func starting(at starts: [Int]) -> Load? {
+    guard !starts.isEmpty else { return self }
+    var load = self
+    load.starts = starts
+    load.count = max(count, starts.count)
+    return shape == nil && load.count <= RootNumber.mostEntries ? load : nil
+  }
 
   /// An upper bound on the start time of any request of the load.
   public var end: SimInstant {

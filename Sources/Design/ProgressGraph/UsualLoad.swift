@@ -24,16 +24,21 @@ extension Graph {
   public var furtherSharings: [[NameID]] { contendedFields.isEmpty ? [] : [[]] + fieldsSharedAlone.map { [$0] } }
 
   /// - Parameter same: nil for the usual load; empty for a single trigger, which shares its rows with the timers.
-  public func usualLoad(sharing same: [NameID]?) -> Load {
+  public func usualLoad(sharing same: [NameID]?, starts: [Int] = []) -> Load {
     var load = usualLoad
-    if same?.isEmpty == true { return Load(count: 1, every: .zero, same: load.same) }
-    load.same = same ?? load.same
-    return load
+    if same?.isEmpty == true {
+      load = Load(count: 1, every: .zero, same: load.same)
+    } else {
+      load.same = same ?? load.same
+    }
+    return load.starting(at: starts) ?? load
   }
 
-  /// The same by the names of the fields.
-  public func usualLoad(sharingNamed same: [String]?) -> Load {
-    usualLoad(sharing: same.map { names in keyFields.filter { names.contains(self[$0]) } })
+  /// The same by the names of the fields and entry points.
+  public func usualLoad(sharingNamed same: [String]?, starts entries: [String]?) -> Load {
+    usualLoad(
+      sharing: same.map { names in keyFields.filter { names.contains(self[$0]) } }, starts: starts(named: entries ?? [])
+    )
   }
 
   /// The places of the smallest consumer whose records can time out only while they are prefetched, where that does

@@ -4,6 +4,7 @@ public import Primitives
 /// An external input to a node or broker.
 public enum NodeOperation: Equatable, Sendable {
   /// Starts the design's workflow with one trigger of the load. `root` identifies that trigger.
+  /// At a broker, it is a record from outside the design.
   case trigger(root: UInt64)
   /// Fires a periodic timer (`every` or `cron`) that triggers one of the node's handlers.
   case tick(TimerFiring)

@@ -11,7 +11,8 @@ public enum Omission: String, Codable, Sendable, CaseIterable {
 
   // The raw values are those of JSON reports.
   case sameEffect, sameState, otherSection
-  case branchCombination, laterAppend, repeatedKill, unpaired, laterRepetition
+  case branchCombination, combinationWithoutFaults, startCombination
+  case laterAppend, repeatedKill, unpaired, laterRepetition
   case beforeRace, sameRaces, notReordered, raceOrder
   case symmetry, knownOutcome, outageLength, noFinding, sectionWithoutFinding, notRequested
   case laterCycle, cutRun, endlessPath, bound, unsearchedPath, unsearchedSection
@@ -21,7 +22,7 @@ public enum Omission: String, Codable, Sendable, CaseIterable {
     case .sameEffect, .sameState, .otherSection: .exact
     case .branchCombination, .laterAppend, .repeatedKill, .unpaired, .laterRepetition, .beforeRace, .sameRaces,
       .notReordered, .raceOrder, .symmetry, .knownOutcome, .outageLength, .noFinding, .sectionWithoutFinding,
-      .notRequested:
+      .notRequested, .combinationWithoutFaults, .startCombination:
       .heuristic
     case .laterCycle, .cutRun, .endlessPath, .bound, .unsearchedPath, .unsearchedSection: .incomplete
     }

@@ -96,6 +96,8 @@ public struct SearchReport: Equatable, Codable, Sendable {
   public var actions = 0
   /// The design's `max_outage`, as a file writes it.
   public var maxOutage: String?
+  /// The nodes that read a topic with `start: latest`; nil if there are none.
+  public var readersFromLatest: [String]?
   /// Into how many sections the design was cut; nil where it was searched as a whole.
   public var sections: Int?
   /// The shortest run per violated expectation, code and subject; in the order of the expectations.
@@ -182,6 +184,8 @@ public struct ViolationReport: Equatable, Codable, Sendable {
   public var isKnown = false
   /// The fields that the triggers share, where those are not the usual ones. Empty for a single trigger.
   public var same: [String]?
+  /// The entry points that take the triggers in turn; nil for the default start.
+  public var starts: [String]?
   /// The seed of a random schedule; nil for the seed of the report.
   public var seed: UInt64?
   /// The actions of one interleaving, in the words of a run file; nil for a run that faults and a seed lead to.

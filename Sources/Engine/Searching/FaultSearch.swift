@@ -16,6 +16,8 @@ import Simulation
 struct FaultSearch {
   /// Called with all findings so far, whenever there are more.
   var onFindings: (@Sendable ([SearchTally.Finding]) -> Void)?
+  /// The number of the next path, which orders findings.
+  var pathNumber = 0
   private var reportedFindings = 0
   let setup: RunSetup
   private let options: SearchOptions
@@ -33,6 +35,9 @@ struct FaultSearch {
 
   /// Faults handed to the crew at a time. Bounds are checked between batches, so the crew does not affect the result.
   private static let batch = 32
+  /// The bounds of `runCombinations`. A `choose` in a loop has no last combination.
+  static let mostCombinations = 256
+  private static let mostCombinationSteps = 500_000
 
   /// - Parameter load: nil for the usual one.
   init(_ deployment: Deployment, load: Load? = nil, _ options: SearchOptions, crew: any Crew = OneByOne()) {
@@ -52,13 +57,13 @@ struct FaultSearch {
 
   mutating func run(progress: @escaping ProgressHandler = { _ in .goOn }) {
     var branches = BranchVariations(hasRows: setup.deployment.hasRows)
-    var number = 0
     while isWithinBounds, let plan = branches.next() {
-      search(plan, number, &branches, progress)
-      number += 1
+      search(plan, pathNumber, &branches, progress)
+      pathNumber += 1
     }
     tally.omissions.add(.unsearchedPath, count: branches.remaining)
     reorderAfterFaults(progress)
+    if options.share.hasRest { runCombinations(&branches, progress) }
   }
 
   // MARK: One path
@@ -147,6 +152,28 @@ struct FaultSearch {
       reportFindings()
     }
     tally.omissions.add(.bound, count: runs.count - done)
+  }
+
+  /// Runs the combinations of branches that no path took, without faults. A section of a design leaves them out.
+  private mutating func runCombinations(_ branches: inout BranchVariations, _ progress: @escaping ProgressHandler) {
+    let lastStep = tally.steps + Self.mostCombinationSteps
+    for _ in 0..<Self.mostCombinations {
+      guard options.scope == nil, isWithinBounds, tally.steps < lastStep, let plan = branches.nextCombination() else {
+        break
+      }
+      let status = status(after: 0, of: 1)
+      var run = setup.start(plan.holds, plan.choices)
+      while run.advance(pace: { progress(status) }) != nil { branches.observe(run.simulator.events) }
+      tally.isComplete = run.isComplete
+      guard run.isComplete else { break }
+      tally.coverage.take(run.judge, struckBy: [])
+      tally.take(
+        SearchTally.Run(run, faults: plan.holds, ranks: [], seed: setup.seed, choices: plan.choices, way: pathNumber))
+      pathNumber += 1
+      if options.faults > 0 { tally.omissions.add(.combinationWithoutFaults) }
+      reportFindings()
+    }
+    tally.omissions.add(.branchCombination, count: branches.untried)
   }
 
   // MARK: Progress

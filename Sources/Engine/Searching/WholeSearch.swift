@@ -11,6 +11,7 @@ package struct WholeSearch {
   private let deployment: Deployment
   private let options: SearchOptions
   private let crew: any Crew
+  private let groups: StartGroups
   /// Called with all findings so far, whenever there may be more.
   package var onFindings: (@Sendable ([SearchTally.Finding]) -> Void)?
 
@@ -30,6 +31,7 @@ package struct WholeSearch {
     self.deployment = deployment
     self.options = options
     self.crew = crew
+    groups = StartGroups(deployment.graph)
   }
 
   /// Single faults and random schedules are independent, and are divided among the shards. Pairs and races are not:
@@ -41,38 +43,59 @@ package struct WholeSearch {
       guard options.share.hasRest else { return result }
       options.share = .everything
     }
-    let search = searchFaults(sharing: nil, options, into: &result, progress)
-    for same in deployment.graph.furtherSharings {
+    if options.faults > 0 { result.parts.append(.search) }
+    for group in groups.all.indices {
       if result.tally.isComplete {
-        _ = searchFaults(sharing: same, options, into: &result, progress)
+        search(group, options, into: &result, progress)
       } else {
         result.tally.omissions.add(.unsearchedPath)
       }
     }
-    if options.faults > 0 { result.parts.append(.search) }
-    result.symmetry = search.selector.symmetry
-    result.isEndless = search.longestPath == nil && search.tally.isComplete
-    if options.seeds > 0, let length = search.longestPath {
-      result.parts.append(.seeds)
-      let offers = search.selector.candidates.map { $0.offer }
-      let seeds = RandomSearch(
-        setup: search.setup, random: RandomFaults(deployment: deployment, offers: offers, length: length), crew: crew,
-        firstSeed: options.seed &+ 1, share: options.share, onFindings: onFindings)
-      seeds.run(options.seeds, into: &result.tally, limit: options.stateLimit, progress: progress)
-    }
+    if options.share.hasRest { result.tally.omissions.add(.startCombination, count: groups.omitted) }
     shrink(&result.tally, progress)
     if options.isExhaustive, options.share.hasRest {
       result.parts.append(.interleavings)
-      explore(&result, progress)
+      for starts in groups.all { explore(from: starts, &result, progress) }
     }
     return result
   }
 
+  /// Tries faults and random schedules on one group of entry points.
+  private func search(
+    _ group: Int, _ options: SearchOptions, into result: inout Result, _ progress: @escaping ProgressHandler
+  ) {
+    let search = searchFaults(group, sharing: nil, options, into: &result, progress)
+    for same in furtherSharings(of: groups.all[group]) {
+      if result.tally.isComplete {
+        _ = searchFaults(group, sharing: same, options, into: &result, progress)
+      } else {
+        result.tally.omissions.add(.unsearchedPath)
+      }
+    }
+    result.symmetry = result.symmetry ?? search.selector.symmetry
+    result.isEndless = (group == 0 || result.isEndless) && search.longestPath == nil && search.tally.isComplete
+    guard options.seeds > 0, let length = search.longestPath else { return }
+    if !result.parts.contains(.seeds) { result.parts.append(.seeds) }
+    let offers = search.selector.candidates.map { $0.offer }
+    let seeds = RandomSearch(
+      setup: search.setup, random: RandomFaults(deployment: deployment, offers: offers, length: length), crew: crew,
+      firstSeed: options.seed &+ 1, share: options.share, onFindings: onFindings)
+    seeds.run(options.seeds, into: &result.tally, limit: options.stateLimit, progress: progress)
+  }
+
+  /// Several entry points cannot run with a single trigger.
+  private func furtherSharings(of starts: [Int]) -> [[NameID]] {
+    deployment.graph.furtherSharings.filter { starts.count < 2 || !$0.isEmpty }
+  }
+
   private func searchFaults(
-    sharing same: [NameID]?, _ options: SearchOptions, into result: inout Result, _ progress: @escaping ProgressHandler
+    _ group: Int, sharing same: [NameID]?, _ options: SearchOptions, into result: inout Result,
+    _ progress: @escaping ProgressHandler
   ) -> FaultSearch {
-    let load = options.scope?.load ?? deployment.graph.usualLoad(sharing: same)
+    let load = options.scope?.load ?? deployment.graph.usualLoad(sharing: same, starts: groups.all[group])
     var search = FaultSearch(deployment, load: load, options, crew: crew)
+    // Runs of different groups must never tie, or the order of the shards would decide which one is reported.
+    search.pathNumber = group << 20
     if let onFindings {
       search.onFindings = { [earlier = result.tally.findings] findings in
         let new = findings.filter { finding in !earlier.contains { $0.thing == finding.thing } }
@@ -96,29 +119,39 @@ package struct WholeSearch {
       guard progress(status) == .goOn else { return }
       let shrinker = FaultShrinker(
         deployment: deployment, seed: finding.seed, choices: finding.choices, thing: finding.thing,
-        same: finding.same, pace: { progress(status) })
+        same: finding.same, starts: finding.starts, pace: { progress(status) })
       guard let shrunk = shrinker.shrink(finding.faults) else { continue }
       tally.replace(finding.thing, faults: shrunk.faults, steps: shrunk.steps)
     }
   }
 
-  private func explore(_ result: inout Result, _ progress: ProgressHandler) {
+  private func explore(from starts: [Int], _ result: inout Result, _ progress: ProgressHandler) {
     var search = InterleavingSearch(
       deployment: deployment, budgets: GraphRules.Budgets(crashes: min(1, options.faults)),
       bounds: ExplorationBounds(states: options.stateLimit ?? InterleavingSearch.defaultBound), crew: crew)
     search.onFindings = onFindings
-    var report = search.run(into: &result.tally, progress: progress)
-    // Time decides whether work outlasts a lease, and must not decide a race: a design with rows needs both clocks.
-    let sharings: [[NameID]?] = [nil] + deployment.graph.furtherSharings
-    for same in deployment.hasRows ? sharings : [] where report.bound != .stopped {
-      (search.isUntimed, search.same) = (true, same)
-      let untimed = search.run(into: &result.tally, progress: progress)
-      report.states += untimed.states
-      report.distinctStates += untimed.distinctStates
-      report.ends += untimed.ends
-      (report.depth, report.bound) = (max(report.depth, untimed.depth), untimed.bound ?? report.bound)
+    search.starts = starts
+    func run() {
+      guard result.interleavings?.bound != .stopped else { return }
+      var report = search.run(into: &result.tally, progress: progress)
+      if let earlier = result.interleavings {
+        report.states += earlier.states
+        report.distinctStates += earlier.distinctStates
+        report.ends += earlier.ends
+        report.depth = max(report.depth, earlier.depth)
+        report.bound = report.bound ?? earlier.bound
+      }
+      result.interleavings = report
+      if report.bound != nil { result.tally.isComplete = false }
     }
-    result.interleavings = report
-    if report.bound != nil { result.tally.isComplete = false }
+    run()
+    guard deployment.hasRows else { return }
+    // Time decides whether work outlasts a lease, and must not decide a race: a design with rows needs both clocks.
+    search.isUntimed = true
+    run()
+    for same in furtherSharings(of: starts) {
+      search.same = same
+      run()
+    }
   }
 }

@@ -125,6 +125,7 @@ struct LabCommand: ParsableCommand {
     // What the flags asked for is among the branches by now, and may have another name in the new design.
     var again = self
     (again.start.load, again.start.sharing.same, again.view.step, again.view.focus) = (nil, [], nil, nil)
+    again.start.sharing.start = []
     (again.start.scenario, again.start.fault, again.start.choose, again.view.view) = (nil, [], .none, nil)
     var opening = try again.opening(path, announces: false, takesOver: false)
     opening.lab.takeOver(left.session, screen: left.state.memory, keptIn: left.keeper?.path)
@@ -159,7 +160,7 @@ struct LabCommand: ParsableCommand {
 
   private var describesRun: Bool {
     start.scenario != nil || start.load != nil || !start.fault.isEmpty || !start.choose.isEmpty
-      || !start.sharing.same.isEmpty
+      || !start.sharing.isEmpty
   }
 
   private var isAltered: Bool { !start.changes.asked.isEmpty }
@@ -181,7 +182,7 @@ struct LabCommand: ParsableCommand {
   private func request(_ path: String) throws(CommandFailure) -> RunRequest {
     guard sessions.savedRun != nil || SavedRuns.isSaved(path) else {
       return try RunRequest(
-        graph: path, scenario: start.scenario, load: start.load, same: start.sharing.same, faults: start.fault,
+        graph: path, scenario: start.scenario, load: start.load, sharing: start.sharing, faults: start.fault,
         choices: start.choose, start.engine.run, colour: look.color, changes: start.changes)
     }
     guard !describesRun else {

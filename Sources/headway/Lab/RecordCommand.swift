@@ -105,9 +105,9 @@ struct RecordCommand: ParsableCommand {
   private func request() throws(CommandFailure) -> RunRequest {
     guard SavedRuns.isSaved(path) else {
       return try RunRequest(
-        graph: path, scenario: scenario, same: sharing.same, faults: fault, choices: .none, engine.run, colour: .auto)
+        graph: path, scenario: scenario, sharing: sharing, faults: fault, choices: .none, engine.run, colour: .auto)
     }
-    guard scenario == nil, fault.isEmpty, sharing.same.isEmpty else {
+    guard scenario == nil, fault.isEmpty, sharing.isEmpty else {
       throw CommandFailure(message: "a saved run already fixes its scenario and faults", status: 64)
     }
     return try RunRequest(saved: path, colour: .auto)

@@ -19,11 +19,15 @@ enum RunCommandLine {
     let added = Array(faults.dropFirst(named?.faults.count ?? 0))
     let end = finalState(of: session)
     let shared = session.load.same.map { session.graph[$0] }
+    let starts = session.graph.names(ofStarts: session.load.starts)
     // `--same` is named only where the command needs it.
     for same in shared.isEmpty ? [[]] : [[], shared] {
       func tried(scenario: String?, load: String? = nil, _ faults: [String]) -> String? {
-        guard finalState(of: design, scenario: scenario, load: load, same: same, faults) == end else { return nil }
+        guard finalState(of: design, scenario: scenario, load: load, same: same, starts: starts, faults) == end else {
+          return nil
+        }
         return command(design, path, scenario: scenario, faults) + same.map { " --same \(quoted($0))" }.joined()
+          + starts.map { " --start \(quoted($0))" }.joined()
           + (load.map { " --load \(quoted($0))" } ?? "")
       }
       if let text = tried(scenario: nil, faults) { return text }
@@ -42,12 +46,12 @@ enum RunCommandLine {
   }
 
   private static func finalState(
-    of design: LabDesign, scenario: String?, load: String?, same: [String], _ faults: [String]
+    of design: LabDesign, scenario: String?, load: String?, same: [String], starts: [String], _ faults: [String]
   ) -> UInt64? {
     guard let graph = design.loaded.graph,
       case .plan(let plan) = Lab.plan(
         design.loaded, scenario: scenario, load: load, faults: faults, choices: .none, as: "--fault"),
-      let shared = try? plan.sharing(same, in: graph)
+      let shared = try? plan.sharing(same, in: graph).starting(at: starts, in: graph)
     else { return nil }
     return finalState(of: LabSession(graph, shared, design.options))
   }

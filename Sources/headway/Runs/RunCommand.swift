@@ -106,7 +106,7 @@ struct RunCommand: ParsableCommand {
         as: "--fault")
       {
       case .plan(var plan):
-        plan = try plan.sharing(subject.sharing.same, in: graph)
+        plan = try plan.sharing(subject.sharing.same, in: graph).starting(at: subject.sharing.start, in: graph)
         if !changes.asked.isEmpty { plan.outcome = nil }
         var report = try graphReport(of: plan, on: loaded, saving)
         if output.format == .text, let run = report.scenarios.first {

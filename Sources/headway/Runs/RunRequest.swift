@@ -22,8 +22,8 @@ struct RunRequest {
 
   /// A graph file with a scenario of its own and faults of the command line.
   init(
-    graph path: String, scenario: String? = nil, load: String? = nil, same: [String] = [], faults: [String] = [],
-    choices: ForcedChoices = .none, _ options: RunOptions, colour: ColourChoice,
+    graph path: String, scenario: String? = nil, load: String? = nil, sharing: SharingOption? = nil,
+    faults: [String] = [], choices: ForcedChoices = .none, _ options: RunOptions, colour: ColourChoice,
     among names: FileNames = FileNames(), changes: ChangeOptions? = nil
   ) throws(CommandFailure) {
     switch GraphInput.read(.file(path: path), among: names) {
@@ -33,7 +33,9 @@ struct RunRequest {
       var loaded = Lab.load(bytes, file: file)
       if let changes { loaded = try changes.applied(to: loaded) }
       var request = Lab.plan(loaded, scenario: scenario, load: load, faults: faults, choices: choices, as: "--fault")
-      if case .plan(let plan) = request, let graph = loaded.graph { request = .plan(try plan.sharing(same, in: graph)) }
+      if case .plan(let plan) = request, let graph = loaded.graph, let sharing {
+        request = .plan(try plan.sharing(sharing.same, in: graph).starting(at: sharing.start, in: graph))
+      }
       try self.init(loaded, request, scenario: scenario, options, colour)
     }
   }

@@ -4,22 +4,22 @@ import Primitives
 import ProgressGraph
 import Text
 
-/// The `--same` option: the fields, such as a customer id, that have the same value in all requests of a run.
+/// The `--same` and `--start` options: the fields that have one value in all requests of a run, and where they enter.
 struct SharingOption: ParsableArguments {
   @Option(help: ArgumentHelp("Let the triggers share this field, and no other. Repeatable.", valueName: "field"))
   var same: [String] = []
+
+  @Option(help: ArgumentHelp("Send the triggers to this entry point. Repeatable.", valueName: "entry"))
+  var start: [String] = []
+
+  var isEmpty: Bool { same.isEmpty && start.isEmpty }
 }
 
 extension RunPlan {
   /// This run plan with requests that have equal values in only the named fields; unchanged if `names` is empty.
   func sharing(_ names: [String], in graph: Graph) throws(CommandFailure) -> RunPlan {
     guard !names.isEmpty else { return self }
-    let known = graph.keyFields.map { graph[$0] }
-    if let unknown = names.first(where: { !known.contains($0) }) {
-      let nearest = nearestWord(to: unknown, among: known).map { "did you mean `\($0)`?" }
-      let list = known.isEmpty ? "the design has none" : "the design has " + known.joined(separator: ", ")
-      throw CommandFailure(message: "there is no field `\(unknown)`; \(nearest ?? list)", status: 64)
-    }
+    try require(names, among: graph.keyFields.map { graph[$0] }, "field")
     var plan = self
     // A single request cannot share a field with another, so raise the load to two requests.
     if load == .single { plan.load = Load(count: 2, every: .milliseconds(1)) }
@@ -27,5 +27,26 @@ extension RunPlan {
     let isAsDeclared = plan.load.count == load.count && Set(plan.load.same) == Set(load.same)
     if !isAsDeclared { plan.outcome = nil }
     return plan
+  }
+
+  /// This run plan with requests that go to the named entry points in turn; unchanged if `names` is empty.
+  func starting(at names: [String], in graph: Graph) throws(CommandFailure) -> RunPlan {
+    guard !names.isEmpty else { return self }
+    try require(names, among: graph.workflow.entryPoints.map(\.name), "entry point")
+    guard let load = load.starting(at: graph.starts(named: names)) else {
+      throw CommandFailure(
+        message: "--start needs an even load of at most \(RootNumber.mostEntries) triggers", status: 64)
+    }
+    var plan = self
+    plan.load = load
+    plan.outcome = nil
+    return plan
+  }
+
+  private func require(_ names: [String], among known: [String], _ noun: String) throws(CommandFailure) {
+    guard let unknown = names.first(where: { !known.contains($0) }) else { return }
+    let nearest = nearestWord(to: unknown, among: known).map { "did you mean `\($0)`?" }
+    let list = known.isEmpty ? "the design has none" : "the design has " + known.joined(separator: ", ")
+    throw CommandFailure(message: "there is no \(noun) `\(unknown)`; \(nearest ?? list)", status: 64)
   }
 }

@@ -78,6 +78,7 @@ struct CallDesign {
     a = builder.write(shopHandler, "a")
     b = builder.write(shopHandler, "b")
     builder.graph.workflow.start = web
+    builder.graph.workflow.startNodes = [web]
   }
 
   func webUnit(root: UInt64 = 1) -> WorkUnit {

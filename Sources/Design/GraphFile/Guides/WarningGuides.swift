@@ -2,7 +2,7 @@
 extension DiagnosticGuide {
   static let untriggeredNode = DiagnosticGuide(
     title: "node that nothing triggers",
-    what: "No call, message or timer reaches the node, so no check exercises it.",
+    what: "No call, message or timer reaches the node, or this one of its handlers, so no check exercises it.",
     fix: "call it, give it a `trigger`, or remove it",
     failing: """
       nodes:

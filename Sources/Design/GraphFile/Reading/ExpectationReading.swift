@@ -145,8 +145,9 @@ extension GraphAssembly {
     where !declared.contains(pair.undoneBy) && !graph.expectations.atMostOnce.contains(pair.undoneBy) {
       graph.expectations.atMostOnce.append(pair.undoneBy)
     }
-    if item?["eventually"] == nil, graph.workflow.mustComplete, let start = graph.workflow.start {
-      completeEventually(MainPath(design, roots: graph[start].handlers), design, compensations)
+    if item?["eventually"] == nil, graph.workflow.mustComplete {
+      let starts = graph.workflow.startNodes.flatMap { graph[$0].handlers }
+      completeEventually(MainPath(design, roots: starts), design, compensations)
     }
     if item?["exclusive"] == nil { completeExclusive() }
   }
@@ -208,15 +209,7 @@ extension GraphAssembly {
   mutating func addWarnings() {
     guard !findings.hasError else { return }
     let design = GraphIndex(graph)
-    for (index, node) in graph.nodes.enumerated()
-    where !node.isImplied && !node.handlers.contains(where: design.isTriggered) {
-      let isStart = graph.workflow.start == NodeID(index)
-      if !isStart {
-        findings.warning(
-          .untriggeredNode, at: sources.nodes[index].key, "nothing triggers `\(shortened(node.name))`",
-          hint: "call it, or give it a `trigger`")
-      }
-    }
+    warnAboutUntriggered(design)
     if root["expect"] == nil, (root["scenarios"]?.pairs ?? []).isEmpty {
       findings.add(
         Diagnostic(

@@ -41,6 +41,9 @@ extension GraphAssembly {
       let key = sources.handlers[handler.index].key
       if let channel = channelIDs[name] {
         add(.channel(channel), to: handler, at: key)
+      } else if let timer = timer(named: name) {
+        add(timer, to: handler, at: key)
+        if graph.steps.contains(where: { $0.verb.callee == handler }) { add(.rpc, to: handler, at: key) }
       } else if name.hasSuffix(".dlq") {
         waiting.append((handler, Item(content: .faulty, place: .start), name))
       } else {
@@ -67,6 +70,12 @@ extension GraphAssembly {
         }
       }
     }
+  }
+
+  /// The timer that a handler's name spells, in any way that `trigger` accepts.
+  private func timer(named name: String) -> Trigger? {
+    let trigger = builtInTrigger((try? Shape.Scalar.timer.canonical(name)) ?? name, of: .service)
+    return trigger?.isTimer == true ? trigger : nil
   }
 
   /// A trigger that is no channel.

@@ -9,8 +9,10 @@ extension GraphAssembly {
     graph.workflow.isDeclared = item != nil
     graph.workflow.mustComplete = item?["must_complete"]?.flag ?? false
     startWebhooks()
+    readEntryPoints()
+    let design = GraphIndex(graph)
     var start = item?["start"].flatMap { node($0) }
-    if item?["start"] == nil { start = defaultStart() }
+    if item?["start"] == nil { start = defaultStart(design) }
     if let item = item?["start"], let named = start, graph[named].kind == .stream {
       findings.error(
         .streamTrigger, at: item, "a stream job can only consume topics, so the load cannot start it",
@@ -18,10 +20,11 @@ extension GraphAssembly {
       start = nil
     }
     graph.workflow.start = start
+    graph.workflow.namesStart = item?["start"] != nil
+    let entered = graph.workflow.entryPoints.flatMap(design.handlers).map { graph[$0].node }
+    graph.workflow.startNodes = graph.startsEverywhere ? eachOnce(entered) : [start].compactMap(\.self)
     // A node that its own timer triggers needs no load: each firing is a root trigger.
-    if let start, graph.isStartedByLoad(start), let handler = graph[start].handlers.first,
-      !graph[handler].triggers.contains(.start)
-    {
+    if let start, let handler = handlerForLoad(at: start, design), !graph[handler].triggers.contains(.start) {
       graph.handlers[handler.index].triggers.append(.start)
     }
     graph.workflow.namesCore = item?["core"] != nil
@@ -55,30 +58,30 @@ extension GraphAssembly {
     }
   }
 
-  private func defaultStart() -> NodeID? {
+  private func defaultStart(_ design: GraphIndex) -> NodeID? {
     // Nil where there are stream jobs alone: a load cannot start one.
     let declared = graph.nodes.indices.filter { !graph.nodes[$0].isImplied && graph.nodes[$0].kind != .stream }
     if let client = declared.first(where: { graph.nodes[$0].kind == .client }) { return NodeID(client) }
-    let design = GraphIndex(graph)
     let untriggered = declared.first { index in
       let node = graph.nodes[index]
       let isPassive = node.kind == .external && node.handlers.allSatisfy { graph[$0].steps.isEmpty }
       let starts = node.kind == .external && node.handlers.contains { graph[$0].triggers == [.start] }
-      return !isPassive && (starts || !node.handlers.contains(where: design.isTriggered))
+      return !isPassive && (starts || needsLoad(NodeID(index), design))
     }
     return (untriggered ?? declared.first).map { NodeID($0) }
   }
 
-  /// The nodes that the goal needs where the file does not say: those reached from the start over awaited calls, and
+  /// The nodes that the goal needs where the file does not say: those reached from the starts over awaited calls, and
   /// over channels that lead to an effect which an expectation names.
   ///
   /// - Parameter wanted: the names that the file's expectations mention.
   mutating func completeCore(wanted: Set<NameID>) {
-    guard root["workflow"]?["core"] == nil, let start = graph.workflow.start else { return }
+    guard root["workflow"]?["core"] == nil else { return }
+    let starts = graph.workflow.startNodes
     let design = GraphIndex(graph)
     let leads = verticesLeading(to: wanted, design)
     var isReached = Array(repeating: false, count: graph.handlers.count)
-    var waiting = Array(graph[start].handlers.reversed())
+    var waiting = starts.flatMap { graph[$0].handlers }
     while let handler = waiting.popLast() {
       guard !isReached[handler.index] else { continue }
       isReached[handler.index] = true
@@ -91,7 +94,7 @@ extension GraphAssembly {
       }
     }
     graph.workflow.core = graph.nodeIDs.filter { id in
-      graph[id].handlers.contains { isReached[$0.index] } && !(id == start && graph[id].kind == .client)
+      graph[id].handlers.contains { isReached[$0.index] } && !(starts.contains(id) && graph[id].kind == .client)
     }
   }
 

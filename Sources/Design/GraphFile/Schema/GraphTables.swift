@@ -5,27 +5,29 @@ enum Tables {
   static let many = 1...1_000_000
   static let small = 1...9
 
-  static let graph = Table("a graph", [
-    .init("headway", .count(1...Int.max), "Format version; 1 where absent."),
-    .init("name", .text, "The name of the system."),
-    .init("summary", .text, "One line for the gallery."),
-    .init(
-      "from", .mixed(scalar: [.text], list: .list(.text, minimum: 1, maximum: 200), map: nil),
-      "The infrastructure files that this design adds to."),
-    .init("parameters", .names(.path, .text, minimum: 0), "Values for the parameters and the stage of those files."),
-    .init("channels", .names(.other, channel, minimum: 0), "Queues, topics and tables between the nodes."),
-    .init("logs", .names(.other, log, minimum: 0), "Replicated logs by name."),
-    .init("nodes", .names(.node, .table(node), minimum: 1), required: true, "What does the work."),
-    .init("workflow", .table(workflow), "The business goal."),
-    .init("expect", .table(expect), "What must hold."),
-    .init("scenarios", .names(.other, .table(scenario), minimum: 0), "Named runs: load, faults, expected outcome."),
-    .init("network", .table(network), "How long messages take."),
-    .init("horizon", .duration, "When a run that does not settle is checked, counted from the last fault."),
-    .init("max_outage", .duration, "The longest outage, pause or delay that `check` tries. Without it, any."),
-    .init("budgets", .table(budgets), "Thresholds on coupling metrics."),
-    .init("spans", .table(spans), "How recorded spans map to the design, for `observe`."),
-    .init("allow", .list(.table(waiver)), "Findings that the owners accept, with the reason."),
-  ])
+  static let graph = Table(
+    "a graph",
+    [
+      .init("headway", .count(1...Int.max), "Format version; 1 where absent."),
+      .init("name", .text, "The name of the system."),
+      .init("summary", .text, "One line for the gallery."),
+      .init(
+        "from", .mixed(scalar: [.text], list: .list(.text, minimum: 1, maximum: 200), map: nil),
+        "The infrastructure files that this design adds to."),
+      .init("parameters", .names(.path, .text, minimum: 0), "Values for the parameters and the stage of those files."),
+      .init("channels", .names(.other, channel, minimum: 0), "Queues, topics and tables between the nodes."),
+      .init("logs", .names(.other, log, minimum: 0), "Replicated logs by name."),
+      .init("nodes", .names(.node, .table(node), minimum: 1), required: true, "What does the work."),
+      .init("workflow", .table(workflow), "The business goal."),
+      .init("expect", .table(expect), "What must hold."),
+      .init("scenarios", .names(.other, .table(scenario), minimum: 0), "Named runs: load, faults, expected outcome."),
+      .init("network", .table(network), "How long messages take."),
+      .init("horizon", .duration, "When a run that does not settle is checked, counted from the last fault."),
+      .init("max_outage", .duration, "The longest outage, pause or delay that `check` tries. Without it, any."),
+      .init("budgets", .table(budgets), "Thresholds on coupling metrics."),
+      .init("spans", .table(spans), "How recorded spans map to the design, for `observe`."),
+      .init("allow", .list(.table(waiver)), "Findings that the owners accept, with the reason."),
+    ])
 
   static let node = Table("a node", nodeKeys + DeliveryTables.retries + LoadTables.node)
 
@@ -36,7 +38,7 @@ enum Tables {
       .oneOrMore([.timer, .name(.other)], map: .names(.other, .table(DeliveryTables.reader), minimum: 1)),
       "What starts `do`: a channel or several, `rpc`, `every 1h` or `cron 1h`; as a map, how each channel is read."),
     .init("do", .steps, "The steps of the single handler."),
-    .init("handlers", .names(.other, .steps, minimum: 1), "Steps by channel, method or signal."),
+    .init("handlers", .names(.other, .steps, minimum: 1), "Steps by channel, method, signal or timer."),
     .init("work", .scalar([.word(WorkControl.allCases.map(\.rawValue))]), "How the work is made safe to repeat."),
     .init("journal", log, "The log of a durable node."),
     .init("ack", .scalar([.word(Acknowledgement.allCases.map(\.rawValue))]), "When a record is acknowledged."),
@@ -82,53 +84,66 @@ enum Tables {
         "How long the lock lasts at most, whether its holder is dead or still working."),
     ])
 
-  static let workflow = Table("a workflow", [
-    .init("start", .nodeName, "The node whose start is the root trigger."),
-    .init("core", .list(.nodeName), "The nodes the goal needs."),
-    .init("must_complete", .flag, "An accepted start must finish."),
-  ])
+  static let workflow = Table(
+    "a workflow",
+    [
+      .init("start", .nodeName, "The node whose start is the root trigger."),
+      .init("core", .list(.nodeName), "The nodes the goal needs."),
+      .init("must_complete", .flag, "An accepted start must finish."),
+    ])
 
-  static let expect = Table("`expect`", [
-    .init(
-      "once", .list(.mixed(scalar: [.name(.other)], list: nil, map: .names(.other, .anyName, minimum: 1))),
-      "Effects that happen exactly once per trigger, or per value of a field."),
-    .init("all_or_none", .list(.list(.anyName, minimum: 2, maximum: .max)), "Groups that agree at the end."),
-    .init("compensated_by", .names(.other, .anyName, minimum: 0), "What undoes what."),
-    .init("eventually", .list(.anyName), "Effects that must happen."),
-    .init("ordered", .list(.names(.other, .anyName, minimum: 1)), "Channels and nodes whose order per field matters."),
-    .init("exclusive", .list(.list(.anyName, minimum: 2, maximum: .max)), "Names that never both happen."),
-    LoadTables.answers, LoadTables.drains,
-    .init("never", .list(.scalar([.anomaly])), "Further anomaly codes that must not occur."),
-    .init("tolerate", .list(.table(tolerance)), "Anomalies that are accepted, with the reason."),
-  ])
+  static let expect = Table(
+    "`expect`",
+    [
+      .init(
+        "once", .list(.mixed(scalar: [.name(.other)], list: nil, map: .names(.other, .anyName, minimum: 1))),
+        "Effects that happen exactly once per trigger, or per value of a field."),
+      .init("all_or_none", .list(.list(.anyName, minimum: 2, maximum: .max)), "Groups that agree at the end."),
+      .init("compensated_by", .names(.other, .anyName, minimum: 0), "What undoes what."),
+      .init("eventually", .list(.anyName), "Effects that must happen."),
+      .init(
+        "ordered", .list(.names(.other, .anyName, minimum: 1)), "Channels and nodes whose order per field matters."),
+      .init("exclusive", .list(.list(.anyName, minimum: 2, maximum: .max)), "Names that never both happen."),
+      LoadTables.answers, LoadTables.drains,
+      .init("never", .list(.scalar([.anomaly])), "Further anomaly codes that must not occur."),
+      .init("tolerate", .list(.table(tolerance)), "Anomalies that are accepted, with the reason."),
+    ])
 
-  static let tolerance = Table("a tolerance", [
-    .init("anomaly", .scalar([.anomaly]), required: true, "The code."),
-    .init("of", .anyName, "The effect, node or channel; all where absent."),
-    .init("because", .reason, required: true, "Why it is acceptable."),
-  ])
+  static let tolerance = Table(
+    "a tolerance",
+    [
+      .init("anomaly", .scalar([.anomaly]), required: true, "The code."),
+      .init("of", .anyName, "The effect, node or channel; all where absent."),
+      .init("because", .reason, required: true, "Why it is acceptable."),
+    ])
 
   static let network = Table("`network`", [.init("latency", .latency, "One way, between any two nodes.")])
 
-  static let budgets = Table("`budgets`", [
-    .init("availability", .percentage, "Least availability along the synchronous path."),
-    .init("sync_depth", .scalar([.count(0...1_000)]), "Most synchronous hops."),
-    .init("orchestrator_scope", .percentage, "Largest share of indirect targets of an orchestrator."),
-  ])
+  static let budgets = Table(
+    "`budgets`",
+    [
+      .init("availability", .percentage, "Least availability along the synchronous path."),
+      .init("sync_depth", .scalar([.count(0...1_000)]), "Most synchronous hops."),
+      .init("orchestrator_scope", .percentage, "Largest share of indirect targets of an orchestrator."),
+    ])
 
-  static let waiver = Table("a waiver", [
-    .init("rule", .scalar([.rule]), required: true, "The rule."),
-    .init("on", .anyName, "The node, channel or effect; all where absent."),
-    .init("because", .reason, required: true, "Why it is acceptable."),
-    .init("until", .scalar([.date]), "The last day on which it counts."),
-  ])
+  static let waiver = Table(
+    "a waiver",
+    [
+      .init("rule", .scalar([.rule]), required: true, "The rule."),
+      .init("on", .anyName, "The node, channel or effect; all where absent."),
+      .init("because", .reason, required: true, "Why it is acceptable."),
+      .init("until", .scalar([.date]), "The last day on which it counts."),
+    ])
 
-  static let scenario = Table("a scenario", [
-    .init("summary", .text, "What the run shows."),
-    .init("load", LoadTables.load, "Root triggers: a number, `50/s for 10s` or a list of such, or a map."),
-    .init("faults", .list(.variants(StepTables.faults)), "What goes wrong."),
-    .init("outcome", .list(.scalar([.anomaly])), "Exactly these anomaly codes."),
-  ])
+  static let scenario = Table(
+    "a scenario",
+    [
+      .init("summary", .text, "What the run shows."),
+      .init("load", LoadTables.load, "Root triggers: a number, `50/s for 10s` or a list of such, or a map."),
+      .init("faults", .list(.variants(StepTables.faults)), "What goes wrong."),
+      .init("outcome", .list(.scalar([.anomaly])), "Exactly these anomaly codes."),
+    ])
 
   // MARK: Channels and logs
 

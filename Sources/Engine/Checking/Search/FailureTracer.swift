@@ -54,7 +54,7 @@ package struct FailureTracer {
     let graph = deployment.graph
     var violation = found
     if let path = found.path {
-      let load = graph.usualLoad(sharingNamed: found.same)
+      let load = graph.usualLoad(sharingNamed: found.same, starts: found.starts)
       violation.trace = places.located(Lab.trace(of: path, in: deployment, load: load))
       return violation
     }

@@ -150,6 +150,8 @@ extension Lab {
       report.checks += parts.first { $0.rest != nil }?.search?.parts ?? slices[0].parts
       SearchSummary(deployment: deployment, loaded: loaded, options: options)
         .write(slices, isWhole: isWhole, into: &report)
+      let readers = graph.nodeIDs.filter { !graph.topicsReadFromLatest(by: $0).isEmpty }
+      if !readers.isEmpty { report.search?.readersFromLatest = readers.map { graph[$0].name } }
       attachEvidence(to: &report, about: deployment.graph)
     } else if !isWhole {
       report.search = SearchReport(faults: options.faults, runs: 0, states: 0, isComplete: false)

@@ -171,7 +171,7 @@ extension Lab {
     _ path: [String], _ violation: ViolationReport, of loaded: LoadedGraph, _ deployment: Deployment,
     _ options: RunOptions
   ) -> RunFile? {
-    let load = deployment.graph.usualLoad(sharingNamed: violation.same)
+    let load = deployment.graph.usualLoad(sharingNamed: violation.same, starts: violation.starts)
     let shrinker = RunShrinker(deployment, load: load, violation: violation)
     return shrinker.file(
       RunFile(

@@ -136,7 +136,7 @@ struct SearchSummary {
     // A caller told "failed" where the work must complete is lost work
     // (docs/semantics.md#when-an-anomaly-fails-a-check).
     let code = finding.anomaly?.code ?? .lost
-    let node = finding.failure?.abandonedBy ?? graph.workflow.start
+    let node = finding.failure?.abandonedBy ?? finding.failure.flatMap { graph.startNode(ofRoot: $0.root) }
     let subject = finding.anomaly?.subject.name(in: graph) ?? node.map { graph[$0].name } ?? graph.name
     var report = ViolationReport(
       code: code, subject: subject, faults: finding.faults.map(FaultText(graph: deployment.graph).named),
@@ -147,6 +147,7 @@ struct SearchSummary {
     report.isCleanFailure = finding.anomaly == nil
     report.span = span(of: finding)
     report.same = finding.same?.map { graph[$0] }
+    if !finding.starts.isEmpty { report.starts = graph.names(ofStarts: finding.starts) }
     report.path = finding.path
     if finding.path == nil, finding.seed != options.run.seed { report.seed = finding.seed }
     report.choices = finding.choices

@@ -23,6 +23,20 @@ extension BrokerMachine {
     }
   }
 
+  /// Stores a record whose sender is not part of the design. Until it is in the log, nothing is owed for it.
+  func storeFromOutside(root: UInt64, into out: inout Outbox<BrokerMachine>) {
+    guard !isReading, case .channel(channel, let event) = deployment.graph.entryPoint(ofRoot: root)?.source else {
+      return
+    }
+    guard !refusesRecords else { return out.observe(.overflowed(channel, root: root)) }
+    let key = settings.key.map { deployment.value(of: $0, root: root).packed }
+    let record = ChannelMessage(
+      id: root.fingerprint, channel: channel, root: root, path: channel.fingerprint, key: key, event: event,
+      effect: nil, isCompensation: false)
+    storing.append(PendingPut(message: record, senders: []))
+    log.append(.message(record), into: &out)
+  }
+
   private func recognises(_ message: ChannelMessage) -> Bool {
     switch memory(for: message) {
     case .none: false

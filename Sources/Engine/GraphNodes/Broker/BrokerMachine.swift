@@ -176,7 +176,8 @@ extension BrokerMachine: Machine {
     case .invoke(.startLate(let subscriber, let delay)):
       absent.append(subscriber)
       out.armDurably(.firstStart(subscriber), after: .exactly(delay))
-    case .invoke: preconditionFailure("a broker starts no work")
+    case .invoke(.trigger(let root)): storeFromOutside(root: root, into: &out)
+    case .invoke: preconditionFailure("an operation of nodes at a broker")
     }
     if deployment.isMeasured, !isReading { out.report(.backlog(channel, backlog)) }
   }

@@ -137,7 +137,7 @@ extension NodeMachine {
     let root = units[unit].work.root
     var generator = SeededGenerator(seed: root.fingerprint ^ pathBelow(step, unit))
     let key = generator.next(below: UInt64(cache.keys))
-    let isFresh = generator.nextUnit() < cache.hits && Int(root) & RootNumber.mostTicks > 2
+    let isFresh = generator.nextUnit() < cache.hits && RootNumber(root).ordinal > 2
     return (key, isFresh && self[guardOf: step].cached?.contains(key) != false)
   }
 }

@@ -8,7 +8,7 @@ extension NodeMachine {
 
   func begin(root: UInt64, into out: inout Outbox<NodeMachine>) {
     out.observe(.started(id, root: root))
-    guard let handler = startHandler else { return }
+    guard let handler = startHandler(for: root) else { return }
     offer(arrival(root: root, handler: handler, attempt: 1), into: &out)
   }
 
@@ -20,9 +20,9 @@ extension NodeMachine {
     return Arrival(work: work, identity: root, attempt: attempt)
   }
 
-  /// The handler that the load starts: a client's, else the node's first.
-  private var startHandler: HandlerID? {
-    node.handlers.first { graph[$0].triggers.contains(.start) } ?? node.handlers.first
+  private func startHandler(for root: UInt64) -> HandlerID? {
+    if case .handler(let handler) = graph.entryPoint(ofRoot: root)?.source, graph[handler].node == id { return handler }
+    return graph.startHandler(of: id)
   }
 
   func take(_ request: Request, from sender: MachineID, into out: inout Outbox<NodeMachine>) {

@@ -25,7 +25,14 @@ package struct FaultPlanner {
       {
         return plan(fault, ofOneOwnerIn: node, away: min(restart ?? .forever, graph[node].takeover), disk)
       }
-      return plan(fault, on: target, for: restart) { (.act(.crash($0, fate(disk, at: $0))), .act(.restart($0))) }
+      func crash(_ machine: MachineID) -> (Operation, Operation) {
+        (.act(.crash(machine, fate(disk, at: machine))), .act(.restart(machine)))
+      }
+      if case .logReplica(let channel, _) = target, graph[channel].isOneProcess, let replica = machine(of: target) {
+        // The replica is first, because a search reads from the first crash whether any write was lost.
+        return plan(fault, [replica, deployment.broker(of: channel)].map(crash), for: restart)
+      }
+      return plan(fault, on: target, for: restart, crash)
     case .pause(let target, let length):
       return plan(fault, on: target, for: length) { (.act(.pause($0)), .act(.resume($0))) }
     case .down(let node, let length):

@@ -130,12 +130,12 @@ package enum ActionCode {
       return Signal(fromOutside: NameID(raw: name), root: root, id: id)
     }
 
-    /// Only nodes take triggers and poison, and only brokers store twice: anything else would trap.
+    /// Only nodes take ticks and poison, and only brokers store twice: anything else would trap.
     func operation(_ verb: Substring) -> Action<LabMachine>? {
       guard let first = words.first, let raw = UInt16(first), Int(raw) < cluster.slots.count else { return nil }
       let machine = MachineID(raw: raw)
       switch cluster[machine].machine {
-      case .node where verb == "trigger" && words.count == 2:
+      case .node where verb == "trigger" && words.count == 2, .broker where verb == "trigger" && words.count == 2:
         // Keys are packed above bit 40.
         guard let root = UInt64(words[1]), root >> 40 == 0 else { return nil }
         return .invoke(machine, .trigger(root: root))

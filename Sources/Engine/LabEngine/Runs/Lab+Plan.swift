@@ -92,7 +92,7 @@ extension Lab {
     guard faults.count == violation.faults.count,
       var plan = plan(graph, scenario: nil, faults: faults, choices: violation.choices)
     else { return nil }
-    plan.load = graph.usualLoad(sharingNamed: violation.same)
+    plan.load = graph.usualLoad(sharingNamed: violation.same, starts: violation.starts)
     return plan
   }
 }

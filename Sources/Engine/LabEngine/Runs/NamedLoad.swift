@@ -7,6 +7,8 @@ public struct NamedLoad: Equatable, Sendable {
   public var count: Int
   public var every: SimDuration
   public var same: [String]
+  /// The names of its entry points; empty for the default start.
+  public var starts: [String] = []
   public private(set) var shape: Load.Shape?
 
   public init(count: Int, every: SimDuration, same: [String] = []) {
@@ -17,6 +19,7 @@ public struct NamedLoad: Equatable, Sendable {
 
   public init(_ load: Load, in graph: Graph) {
     self.init(count: load.count, every: load.every, same: load.same.map { graph[$0] })
+    starts = graph.names(ofStarts: load.starts)
     shape = load.shape
   }
 
@@ -35,7 +38,8 @@ public struct NamedLoad: Equatable, Sendable {
   /// The load for this graph. A field that it does not have decides nothing in it.
   public func load(in graph: Graph) -> Load {
     let fields = same.compactMap { name in graph.names.firstIndex(of: name).map { NameID($0) } }
-    return shape.map { Load($0, same: fields) } ?? Load(count: count, every: every, same: fields)
+    let load = shape.map { Load($0, same: fields) } ?? Load(count: count, every: every, same: fields)
+    return load.starting(at: graph.starts(named: starts)) ?? load
   }
 }
 

@@ -13,18 +13,11 @@ extension Graph {
     switch RootNumber(key.root) {
     case .load(let number):
       return "\(word ?? workflow.start.map { self[$0].name } ?? "trigger")-\(number)"
+    case .entry(_, let number):
+      return "\(word ?? entryPoint(ofRoot: key.root)?.name ?? "trigger")-\(number)"
     case .tick(let handler, let number):
       let node = handler.index < handlers.count ? self[self[handler].node].name : "timer"
       return (word.map { "\($0)-" } ?? "") + "\(node)-\(number)"
-    }
-  }
-}
-
-extension RootNumber {
-  /// Which trigger of the load, or which firing of its timer; from 1.
-  package var ordinal: Int {
-    switch self {
-    case .load(let number), .tick(_, let number): number
     }
   }
 }

@@ -91,7 +91,7 @@ extension EffectCatalogue {
   /// A workflow's goal is the concern of its core and its start alone; without a declared core, of every node.
   private func isCore(_ handler: HandlerID?) -> Bool {
     guard !graph.workflow.core.isEmpty, let handler else { return true }
-    return index.isCore(graph[handler].node) || graph.workflow.start == graph[handler].node
+    return index.isCore(graph[handler].node) || graph.workflow.startNodes.contains(graph[handler].node)
   }
 
   private func does(_ handler: HandlerID, _ name: NameID) -> Bool {

@@ -129,7 +129,11 @@ struct Gaps {
 
   private func origin(of record: Int) -> StoredRecord.Origin? { copies(of: record).first { $0.origin != nil }?.origin }
 
-  private func event(of record: Int) -> NameID? { origin(of: record).flatMap { graph[$0.step].verb.event } }
+  private func event(of record: Int) -> NameID? {
+    if let origin = origin(of: record) { return graph[origin.step].verb.event }
+    guard case .channel(_, let event) = graph.entryPoint(ofRoot: ledger.stored[record].root)?.source else { return nil }
+    return event
+  }
 
   // MARK: Work
 

@@ -40,12 +40,19 @@ struct Outcome {
 
 extension Evidence {
   func entryPoint(of root: RootRecord) -> HandlerID? {
-    root.work.map { ledger.works[$0].unit.handler } ?? root.timer?.handler ?? root.node.flatMap(catalogue.startHandler)
+    if case .handler(let handler) = graph.entryPoint(ofRoot: root.root)?.source { return handler }
+    return root.work.map { ledger.works[$0].unit.handler } ?? root.timer?.handler
+      ?? root.node.flatMap(catalogue.startHandler)
   }
 
   fileprivate func row(of root: RootRecord) -> Outcome.Row {
     var row = Outcome.Row(root: root.root)
     if let entry = entryPoint(of: root) { row.owed = catalogue.flow.effects(of: entry, event: nil) }
+    if case .channel(let channel, let event) = graph.entryPoint(ofRoot: root.root)?.source {
+      for handler in catalogue.index.recipients(of: channel) {
+        row.owed.formUnion(catalogue.flow.effects(of: handler, event: event))
+      }
+    }
     func count(_ name: NameID, _ effect: Int) {
       row.applied.insert(name)
       if !isUndone[effect] { row.remaining.insert(name) }

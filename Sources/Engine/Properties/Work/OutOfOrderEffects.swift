@@ -29,6 +29,8 @@ private struct EffectOrder {
     var key: UInt64
     /// The channel whose records are in order; nil where roots are.
     var records: ChannelID?
+    /// Roots are in order only among those of one entry point.
+    var entryPoint: Int?
   }
   /// A trigger's place in the order of one row.
   struct Turn {
@@ -133,7 +135,8 @@ private struct EffectOrder {
     let place = place(of: effect.step, at: unit.node)
     var turns: [Turn] = []
     func add(_ key: UInt64, _ handler: HandlerID, _ records: ChannelID?, _ position: Int) {
-      let row = Row(place: place, name: effect.identity.name, key: key, records: records)
+      var row = Row(place: place, name: effect.identity.name, key: key, records: records)
+      if records == nil, case .entry(let entry, _) = RootNumber(unit.root) { row.entryPoint = entry }
       if !turns.contains(where: { $0.row == row }) {
         turns.append(Turn(row: row, position: position, handler: handler))
       }

@@ -423,6 +423,8 @@ struct WorkLedger: Sendable {
   private mutating func record(of trigger: StoredTrigger, step: EventStep) -> Int {
     let key = MessageKey(channel: trigger.channel, message: trigger.message)
     if let known = storedIndex[key] { return known }
+    // A record from outside the design is a root that no node announces.
+    if case .entry = RootNumber(trigger.root) { _ = rootRecord(of: trigger.root) }
     storedIndex[key] = stored.count
     messageIndex[trigger.message] = stored.count
     stored.append(

@@ -65,7 +65,8 @@ extension Lab {
     }
     for (position, found) in violations {
       let failure = FailingRun(
-        load: NamedLoad(graph.usualLoad(sharingNamed: found.same), in: graph), faults: found.faults,
+        load: NamedLoad(graph.usualLoad(sharingNamed: found.same, starts: found.starts), in: graph),
+        faults: found.faults,
         choices: found.choices, options: RunOptions(seed: found.seed ?? options.seed, logs: options.logs))
       report.search?.violations[position].advice = advice(
         against: [Advice.Symptom(found.code, found.subject)], failure, steps: found.steps)

@@ -151,7 +151,9 @@ final class CheckGoal: Goal {
   func diagnosis(of defect: Defect, in trial: CheckTrial) -> Diagnosis? {
     let (graph, run) = (trial.draft.graph, trial.scenario(of: defect))
     guard run != nil || defect.source == .search, !isStopped else { return nil }
-    let load = graph.scenarios.first { $0.name == run?.name }?.load ?? graph.usualLoad(sharingNamed: defect.same)
+    let load =
+      graph.scenarios.first { $0.name == run?.name }?.load
+      ?? graph.usualLoad(sharingNamed: defect.same, starts: defect.starts)
     let failure = FailingRun(
       load: NamedLoad(load, in: graph), faults: defect.faults, choices: defect.choices, options: request.run)
     let goal = RunGoal(failure, budget: Lab.adviceBudget.finding) { [runs, pace] in pace(runs) }

@@ -38,6 +38,7 @@ public struct Defect: Sendable {
   var choices = ForcedChoices.none
   /// The fields that all triggers of the failing run share, as in `ViolationReport.same`.
   var same: [String]?
+  var starts: [String]?
 
   var identity: Identity { Identity(source: source, code: code, subject: subject) }
 }
@@ -103,7 +104,7 @@ struct Standard: Sendable {
     return (report.search?.violations ?? []).filter { $0.isEvidence != true && !excused.contains($0.code) }.map {
       Defect(
         source: .search, code: $0.code.rawValue, subject: $0.subject, expectations: $0.expectations, faults: $0.faults,
-        choices: $0.choices, same: $0.same)
+        choices: $0.choices, same: $0.same, starts: $0.starts)
     }
   }
 

@@ -33,13 +33,20 @@ struct BranchVariations {
   /// Taken by some way, or about to be.
   private var reached: Set<Branch> = []
   private var ordinals = ChoiceOrdinals()
-  /// The branches that the present way passes after its last forced choice, and that no way takes from there.
-  private(set) var untried = 0
+  /// The branches that a path passed after its last forced choice, and that no path takes from there.
+  private var combinations: [(base: Plan, ordinal: Int, option: Int)] = []
+  /// How many of `combinations` earlier paths have found.
+  private var inherited = 0
+  /// True once `nextCombination` was called: every further branch is then a combination.
+  private var isCombining = false
 
   init(hasRows: Bool = false) { self.hasRows = hasRows }
 
   /// How many ways are known and have not been run.
   var remaining: Int { waiting.count }
+
+  /// How many combinations are known and have not been run.
+  var untried: Int { combinations.count }
 
   /// Adds the present way under further holds.
   mutating func add(holds: [Fault]) {
@@ -48,11 +55,24 @@ struct BranchVariations {
 
   /// The next way; nil once every branch that can be reached is taken by one of them.
   mutating func next() -> Plan? {
-    guard !waiting.isEmpty else { return nil }
-    current = waiting.removeFirst()
+    waiting.isEmpty ? nil : begin(waiting.removeFirst())
+  }
+
+  /// After the last path: the next combination of branches, breadth first. Observing its run finds further ones.
+  mutating func nextCombination() -> Plan? {
+    guard !combinations.isEmpty else { return nil }
+    isCombining = true
+    let next = combinations.removeFirst()
+    var plan = next.base
+    plan.choices[next.ordinal] = next.option
+    return begin(plan)
+  }
+
+  private mutating func begin(_ plan: Plan) -> Plan {
+    current = plan
     ordinals = ChoiceOrdinals()
     firstDecision = nil
-    untried = 0
+    inherited = combinations.count
     return current
   }
 
@@ -71,10 +91,10 @@ struct BranchVariations {
     reached.insert(Branch(step: step, option: taken, rival: rival))
     // Up to a forced choice, this way is the one from which it branched off.
     let isForced = current.choices[ordinal] != nil
-    if isForced { untried = 0 }
+    if isForced { combinations.removeSubrange(inherited...) }
     for option in options where option != taken {
-      guard reached.insert(Branch(step: step, option: option, rival: rival)).inserted else {
-        if !isForced, !current.isRace { untried += 1 }
+      guard !isCombining, reached.insert(Branch(step: step, option: option, rival: rival)).inserted else {
+        if !isForced, !current.isRace { combinations.append((current, ordinal, option)) }
         continue
       }
       var way = current

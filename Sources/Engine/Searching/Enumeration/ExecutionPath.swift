@@ -13,7 +13,7 @@ final class ExecutionPath: Sendable {
   let run: Execution
   /// In the order in which the run reveals them.
   let sites: [FaultSite]
-  /// The injection points that `FaultWalk` did not list, and the branches that lead to no further path.
+  /// The injection points that `FaultWalk` did not list.
   let omissions: Omissions
   /// On a path that a race leads to, the number of actions before its first hold; otherwise 0.
   let firstHold: Int
@@ -42,9 +42,7 @@ final class ExecutionPath: Sendable {
     self.sites = sites
     self.firstHold = firstHold
     run = trail.run
-    var omissions = trail.walk.omissions
-    omissions.add(.branchCombination, count: branches.untried)
-    self.omissions = omissions
+    omissions = trail.walk.omissions
   }
 
   /// The actions that trying these faults takes, if none of them lengthens the run.

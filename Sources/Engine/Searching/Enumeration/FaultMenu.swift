@@ -213,6 +213,14 @@ package final class FaultMenu: Sendable {
       .init(.replicaCrash, channel.index))
   }
 
+  /// Crashes of a process that is broker and log, once it has confirmed a record: the sender will not repeat it.
+  func serverCrashes(of channel: ChannelID, at instant: SimInstant) -> [FaultSite.Offer] {
+    guard graph[channel].isOneProcess, graph[channel].log?.syncInterval != nil,
+      let placement = deployment.placements.firstIndex(where: { $0.owner == .channel(channel) })
+    else { return [] }
+    return faults(ofPlacement: placement, at: instant, nth: 0)
+  }
+
   /// The last instant that a file can name and that is not after this one.
   func previous(_ instant: SimInstant) -> SimInstant { next(instant) + .milliseconds(-1) }
 

@@ -150,7 +150,7 @@ struct FaultWalk: Sendable {
       case .observed(let machine, .work(let observation)):
         found.machine = machine
         found.occasion = observation
-        note(observation, &found)
+        note(observation, at: now, &found)
       case .sent(let id):
         if let envelope = cluster[id] { note(envelope, at: now, &found) }
       case .observed, .delivered, .lost, .refused, .armed, .disarmed, .fired, .choiceOpened, .chosen, .choiceAbandoned,
@@ -240,7 +240,7 @@ struct FaultWalk: Sendable {
 
   // MARK: Work
 
-  private mutating func note(_ observation: WorkObservation, _ found: inout Found) {
+  private mutating func note(_ observation: WorkObservation, at now: SimInstant, _ found: inout Found) {
     switch observation {
     case .arrived(let unit, _):
       noteInvolvement(of: unit.node, &found)
@@ -271,6 +271,7 @@ struct FaultWalk: Sendable {
     case .stored(let trigger):
       guard !isDoublingTold[trigger.channel.index] else { return }
       isDoublingTold[trigger.channel.index] = true
+      timed += menu.serverCrashes(of: trigger.channel, at: menu.next(now)).map { ($0, nil, nil) }
       if let doubled = menu.doubledRecord(in: trigger.channel) { found.addFromStart([doubled]) }
     case .accepted, .attached, .replayed, .chose, .checkpointed, .rewound, .failed, .strandFailed, .aborted, .retrying,
       .compensating, .deduplicated, .outdated, .read, .called, .answered, .callFailed, .replied,

@@ -49,8 +49,8 @@ struct GraphRules: Model {
   private let isUntimed: Bool
 
   /// - Parameter same: the fields that the triggers share; nil for those of the usual load.
-  init(_ deployment: Deployment, same: [NameID]? = nil, isUntimed: Bool = false) {
-    (load, self.isUntimed) = (deployment.graph.usualLoad(sharing: same), isUntimed)
+  init(_ deployment: Deployment, same: [NameID]? = nil, starts: [Int] = [], isUntimed: Bool = false) {
+    (load, self.isUntimed) = (deployment.graph.usualLoad(sharing: same, starts: starts), isUntimed)
     self.deployment = deployment.sharing(load.same)
     menu = FaultMenu(self.deployment)
   }

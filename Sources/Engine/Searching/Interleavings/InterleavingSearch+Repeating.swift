@@ -13,7 +13,10 @@ extension InterleavingSearch {
     var search = InterleavingSearch(
       deployment: deployment, budgets: GraphRules.Budgets(crashes: crashes),
       bounds: ExplorationBounds(states: defaultBound))
-    if load != graph.usualLoad { search.same = graph.furtherSharings.first { graph.usualLoad(sharing: $0) == load } }
+    search.starts = load.starts
+    if load != graph.usualLoad(sharing: nil, starts: load.starts) {
+      search.same = graph.furtherSharings.first { graph.usualLoad(sharing: $0, starts: load.starts) == load }
+    }
     var tally = SearchTally(graph)
     var isComplete = true
     for isUntimed in deployment.hasRows ? [false, true] : [false] {

@@ -14,6 +14,8 @@ package struct InterleavingSearch {
   var isUntimed = false
   /// As `SearchTally.Finding.same`.
   var same: [NameID]?
+  /// As `Load.starts`.
+  var starts: [Int] = []
   /// As `FaultSearch.onFindings`. The new findings do not have their paths yet.
   var onFindings: (@Sendable ([SearchTally.Finding]) -> Void)?
 
@@ -22,7 +24,7 @@ package struct InterleavingSearch {
 
   /// - Returns: what was explored; what was found is added to the tally.
   func run(into tally: inout SearchTally, progress: (Results.Progress) -> Pace) -> InterleavingReport {
-    let start = GraphRules(deployment, same: same, isUntimed: isUntimed).start(budgets)
+    let start = GraphRules(deployment, same: same, starts: starts, isUntimed: isUntimed).start(budgets)
     let parts = ModelParts(from: start)
     var explorer = Explorer(parts.space, bounds: bounds)
     var shown: [(things: [SearchTally.Thing], state: Int)] = []
@@ -81,6 +83,7 @@ package struct InterleavingSearch {
       ranks: [FaultMenu.Rank(.poison, Int(UInt16.max), nth: number + 1)], steps: words.count, seed: 0, path: words)
     for var finding in SearchTally.findings(in: run) where things.contains(finding.thing) {
       finding.same = same
+      finding.starts = starts
       tally.keep(finding)
     }
   }

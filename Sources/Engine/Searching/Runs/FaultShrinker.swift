@@ -16,6 +16,7 @@ struct FaultShrinker {
   let thing: SearchTally.Thing
   /// As `SearchTally.Finding.same`.
   var same: [NameID]?
+  var starts: [Int] = []
   /// Once it says stop, no further run shows the thing, and the faults stay as they are.
   var pace: () -> Pace = { .goOn }
 
@@ -41,7 +42,7 @@ struct FaultShrinker {
 
   /// The length of the run under these faults; nil where it does not show the thing.
   func steps(under faults: [Fault]) -> Int? {
-    let load = deployment.graph.usualLoad(sharing: same)
+    let load = deployment.graph.usualLoad(sharing: same, starts: starts)
     var run = Execution(deployment, load: load, faults: faults, choices: choices, seed: seed)
     run.finishSkippingLoops(pace: pace)
     guard !run.isStopped else { return nil }

@@ -17,7 +17,8 @@ extension Lab {
     like plan: RunPlan, on deployment: Deployment, seed: UInt64, limit: Int, budget: inout Int
   ) -> [RunPlan]? {
     // Cap the load at two triggers: two are enough for a race, and each further one multiplies the interleavings.
-    let load = plan.load.count > 2 ? deployment.graph.usualLoad(sharing: plan.load.same) : plan.load
+    let load =
+      plan.load.count > 2 && plan.load.starts.isEmpty ? deployment.graph.usualLoad(sharing: plan.load.same) : plan.load
     let faults = plan.faults.filter { !$0.kind.isHold }
     let setup = RunSetup(deployment, load: load, seed: seed)
     var first = setup.start(faults, plan.choices)

@@ -27,6 +27,8 @@ package struct SearchTally: Sendable {
     package let choices: ForcedChoices
     /// The fields that its triggers share; nil for those of the usual load.
     package var same: [NameID]?
+    /// As `Load.starts`.
+    package var starts: [Int] = []
     /// The actions of a run that no seed and faults lead to: one interleaving, as words of a run file.
     package var path: [String]?
     /// As it was found: a run that was made smaller since has won already.
@@ -59,6 +61,8 @@ package struct SearchTally: Sendable {
     var path: [String]?
     /// True for an interleaving in which work takes any time.
     var isUntimed = false
+    /// As `Load.starts`.
+    var starts: [Int] = []
 
     /// Triggers that are held, or arrive at any time, have no order that the design could keep.
     var hasNoOrder: Bool { isUntimed || faults.contains(where: \.kind.isHold) }
@@ -176,7 +180,7 @@ package struct SearchTally: Sendable {
       findings.append(
         Finding(
           thing: thing, anomaly: anomaly, failure: violation.cause.failure, faults: run.faults, steps: run.steps,
-          seed: run.seed, choices: run.choices, path: run.path,
+          seed: run.seed, choices: run.choices, starts: run.starts, path: run.path,
           standing: Standing(
             isPath: run.path != nil, faults: weight, implausibility: implausibility, steps: run.steps, place: place),
           first: place, expectations: [violation.expectation]))
@@ -248,7 +252,7 @@ extension SearchTally.Run {
   init(_ run: Execution, faults: [Fault], ranks: [FaultMenu.Rank], seed: UInt64, choices: ForcedChoices, way: Int) {
     self.init(
       judgement: run.judgement, faults: faults, ranks: ranks, steps: run.simulator.steps, seed: seed, choices: choices,
-      way: way)
+      way: way, starts: run.load.starts)
   }
 }
 

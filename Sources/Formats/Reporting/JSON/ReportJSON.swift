@@ -202,6 +202,7 @@ public enum ReportJSON {
       if !violation.alike.isEmpty { writer.words("alike", violation.alike) }
       writer.words("faults", violation.faults.texts)
       if let same = violation.same { writer.words("same", same) }
+      if let starts = violation.starts { writer.words("starts", starts) }
       if !violation.choices.isEmpty { writer.field("choices", violation.choices.text) }
       writer.field("steps", violation.steps)
       writer.field("declared", violation.isDeclared)

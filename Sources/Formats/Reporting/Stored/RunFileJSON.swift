@@ -77,6 +77,7 @@ public enum RunFileJSON {
       writer.field("count", load.count)
       writer.field("everyMicroseconds", Int(load.every.microseconds))
       writer.words("same", load.same)
+      if !load.starts.isEmpty { writer.words("starts", load.starts) }
       if let shape = load.writtenShape { writer.field("shape", shape) }
     }
   }
@@ -155,7 +156,11 @@ public enum RunFileJSON {
     let count = try fields.integer("count", in: 0...1_000_000)
     let every = SimDuration(microseconds: try fields.integer("everyMicroseconds", in: 0...Int64.max))
     let same = try fields.strings("same")
-    guard let shape = fields.optional("shape") else { return NamedLoad(count: count, every: every, same: same) }
+    guard let shape = fields.optional("shape") else {
+      var load = NamedLoad(count: count, every: every, same: same)
+      if fields.optional("starts") != nil { load.starts = try fields.strings("starts") }
+      return load
+    }
     guard let load = NamedLoad(written: try shape.string(), same: same) else { throw shape.expected("a load") }
     return load
   }

@@ -32,9 +32,15 @@ extension GraphReport {
     if let bound = search.interleavings?.bound { gaps.append("the remaining interleavings (\(bound.words))") }
     if search.interleavings?.heldBack == true { gaps.append("interleavings with a leader election") }
     if let length = search.maxOutage { gaps.append("outages longer than \(length) (`max_outage`)") }
-    gaps += search.omissions.entries.filter { $0.reason == .branchCombination }.map {
-      "\(counted($0.count, "combination")) of branches"
+    if let readers = search.readersFromLatest {
+      gaps.append("an outage of \(abridged(readers)) before the first commit (`start: latest`)")
     }
+    func add(_ reason: Omission, _ words: (Int) -> String) {
+      if search.omissions[reason] > 0 { gaps.append(words(search.omissions[reason])) }
+    }
+    add(.branchCombination) { "\(counted($0, "combination")) of branches" }
+    add(.combinationWithoutFaults) { "faults in \(counted($0, "combination")) of branches" }
+    add(.startCombination) { "\(counted($0, "group")) of three or more entry points" }
     if search.represented > 0 {
       gaps.append("\(counted(search.represented, "fault")) at equivalent points (--every-fault)")
     }

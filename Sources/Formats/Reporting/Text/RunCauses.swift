@@ -32,6 +32,11 @@ extension ViolationReport {
 
   /// A phrase that says which field values the run's requests have in common; nil under the default load.
   public var sharingWords: String? {
+    guard let starts else { return fieldWords }
+    return "started at \(enumerated(starts.map { "`\(clipped($0))`" }))" + (fieldWords.map { "; \($0)" } ?? "")
+  }
+
+  private var fieldWords: String? {
     guard let same else { return nil }
     if same.isEmpty { return "with a single trigger" }
     return "the triggers share only \(enumerated(same.map { "`\(clipped($0))`" }))"

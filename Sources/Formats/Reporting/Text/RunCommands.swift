@@ -17,6 +17,7 @@ struct RunCommands {
     if violation.path != nil { return "headway check \(quotedPath(graph.file)) --exhaustive --save runs\(logs)" }
     var options = violation.faults.texts.map { "--fault \(quoted($0))" }
     options += violation.same == [] ? ["--load 1"] : (violation.same ?? []).map { "--same \(quoted($0))" }
+    options += (violation.starts ?? []).map { "--start \(quoted($0))" }
     if !violation.choices.isEmpty { options.append("--choose \(quoted(violation.choices.text))") }
     return command(verb, options, seed: violation.seed ?? report.seed)
   }

@@ -1,6 +1,7 @@
 import GraphNodes
 import LabEngine
 import LabTesting
+import Primitives
 import ProgressGraph
 import Results
 import Testing
@@ -51,11 +52,27 @@ struct OmissionTests {
     #expect(try search(text) { $0.mostSteps = 1 }.tally.omissions[.unsearchedPath] == 1)
   }
 
-  @Test(arguments: [(1, 0), (2, 1)])
-  func `combinations of branches that no path takes are counted`(decisions: Int, untried: Int) throws {
+  @Test(arguments: [(1, 0), (2, 1), (4, 11)])
+  func `combinations of branches that no path takes run without faults`(decisions: Int, untried: Int) throws {
     let steps = (1...decisions).map { "{choose: {a\($0): [{write: a\($0)}], b\($0): [{write: b\($0)}]}}" }
     let text = Self.calls.replacing("{effect: charge}", with: steps.joined(separator: ", "))
-    #expect(try search(text).tally.omissions[.branchCombination] == untried)
+    let omissions = try search(text).tally.omissions
+    #expect(omissions[.combinationWithoutFaults] == untried && omissions[.branchCombination] == 0)
+  }
+
+  @Test func `combinations of branches beyond the bound are counted`() throws {
+    let steps = (1...9).map { "{choose: {a\($0): [{write: a\($0)}], b\($0): [{write: b\($0)}]}}" }
+    let search = try search(Self.calls.replacing("{effect: charge}", with: steps.joined(separator: ", "))) {
+      $0.faults = 0
+    }
+    #expect(search.runs == 10 + FaultSearch.mostCombinations && search.tally.omissions[.branchCombination] > 0)
+  }
+
+  @Test func `every combination of branches is judged`() throws {
+    let steps = (1...2).map { "{choose: {a\($0): [{write: a\($0)}], b\($0): [{write: b\($0)}]}}" }
+    let design = Self.calls.replacing("{effect: charge}", with: steps.joined(separator: ", "))
+    let text = design + "\nexpect: {exclusive: [[a1, a2], [a1, b2], [b1, a2], [b1, b2]]}"
+    #expect(try search(text) { $0.faults = 0 }.findings.flatMap(\.expectations).withoutRepeats.count == 4)
   }
 
   /// While its confirmations are lost, the client sends hundreds of copies, and each is killed in ten deliveries.

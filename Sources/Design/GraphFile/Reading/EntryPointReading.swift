@@ -1,0 +1,96 @@
+import Documents
+import Primitives
+import ProgressGraph
+
+/// Finds where work can enter the design. The result does not depend on the order of the nodes.
+extension GraphAssembly {
+  /// Must run before the default start gets its `start` trigger, because that choice depends on the order.
+  mutating func readEntryPoints() {
+    let design = GraphIndex(graph)
+    var entries = outsideHandlers(design).map { EntryPoint(name: title(of: $0), source: .handler($0)) }
+    entries += graph.channelIDs.flatMap { entryPoints(of: $0, design) }
+    if entries.isEmpty {
+      let timers = graph.handlerIDs.filter { graph[$0].isFiredByTimer }
+      entries = timers.map { EntryPoint(name: title(of: $0), source: .timer($0)) }
+    }
+    // A channel can have the name of a node.
+    var taken: Set<String> = []
+    for position in entries.indices {
+      while !taken.insert(entries[position].name).inserted { entries[position].name += "/broker" }
+    }
+    guard hasRoom(entries.count, for: "entry points", at: root) else { return }
+    graph.workflow.entryPoints = entries.sorted { $0.name < $1.name }
+  }
+
+  /// Warns about each node that never runs, and about each handler of the other nodes that never does.
+  mutating func warnAboutUntriggered(_ design: GraphIndex) {
+    let started = Set(graph.startsEverywhere ? graph.workflow.entryPoints.flatMap(design.handlers) : [])
+    for (id, node) in zip(graph.nodeIDs, graph.nodes) where !node.isImplied {
+      let idle = node.handlers.filter { !design.isTriggered($0) && !started.contains($0) }
+      if idle.count == node.handlers.count, graph.workflow.start != id {
+        findings.warning(
+          .untriggeredNode, at: sources.nodes[id.index].key, "nothing triggers `\(shortened(node.name))`",
+          hint: "call it, or give it a `trigger`")
+        continue
+      }
+      for handler in idle where !completesWait(handler, design) {
+        findings.warning(
+          .untriggeredNode, at: sources.handlers[handler.index].key,
+          "nothing triggers `\(shortened(title(of: handler)))`",
+          hint: "call it, or name it after a channel or a timer such as `every 1h`")
+      }
+    }
+  }
+
+  /// The handler that a load would start at this node; nil if its timers start it.
+  func handlerForLoad(at node: NodeID, _ design: GraphIndex) -> HandlerID? {
+    guard let first = graph[node].handlers.first else { return nil }
+    let hasTimer = graph[node].handlers.contains { graph[$0].isFiredByTimer }
+    return hasTimer ? graph[node].handlers.first { !design.isTriggered($0) } : first
+  }
+
+  /// True if no other part of the design triggers the node, and its own timers do not start all its handlers.
+  func needsLoad(_ node: NodeID, _ design: GraphIndex) -> Bool {
+    let handlers = graph[node].handlers.filter { !graph[$0].isFiredByTimer }
+    let isPassive = graph[node].kind == .external && handlers.allSatisfy { graph[$0].steps.isEmpty }
+    return !isPassive && !handlers.isEmpty && !handlers.contains(where: design.isTriggered)
+  }
+
+  /// Clients and webhooks. Beside a client, any other node that nobody calls is taken for a mistake.
+  private func outsideHandlers(_ design: GraphIndex) -> [HandlerID] {
+    let hasClient = graph.nodes.contains { $0.kind == .client }
+    return graph.nodeIDs.flatMap { node in
+      let isOutside = graph[node].kind == .client || !hasClient && needsLoad(node, design)
+      return graph[node].handlers.filter { handler in
+        graph[handler].triggers.contains(.start)
+          || isOutside && graph[handler].triggers.contains(.rpc) && !design.isTriggered(handler)
+            && !completesWait(handler, design)
+      }
+    }
+  }
+
+  /// For a channel that is consumed and has no sender: one entry point for each event that its consumers tell apart.
+  private func entryPoints(of id: ChannelID, _ design: GraphIndex) -> [EntryPoint] {
+    let channel = graph[id]
+    let recipients = design.recipients(of: id)
+    guard !recipients.isEmpty, channel.subscriptions.isEmpty, design.publishers(to: id).isEmpty,
+      design.channels(parkingIn: id).isEmpty
+    else { return [] }
+    let events = eachOnce(recipients.flatMap(design.steps(of:)).compactMap { graph[$0].when })
+    guard channel.kind == .topic, !events.isEmpty else {
+      return [EntryPoint(name: channel.name, source: .channel(id, event: nil))]
+    }
+    return events.map { EntryPoint(name: "\(channel.name).\(graph[$0])", source: .channel(id, event: $0)) }
+  }
+
+  private func completesWait(_ handler: HandlerID, _ design: GraphIndex) -> Bool {
+    guard let name = graph[handler].name.flatMap({ nameIDs[$0] }) else { return false }
+    return graph[graph[handler].node].handlers.flatMap(design.steps(of:)).contains { step in
+      if case .wait(let wait) = graph[step].verb, case .signal(name) = wait.subject { true } else { false }
+    }
+  }
+
+  private func title(of handler: HandlerID) -> String {
+    graph[graph[handler].node].name + (graph[handler].name.map { ".\($0)" } ?? "")
+  }
+}

@@ -1,0 +1,97 @@
+import Primitives
+import ProgressGraph
+
+/// The entry points that a search starts, alone and together (docs/graph-file.md#entry-points).
+struct StartGroups {
+  /// Each is the `starts` of a load. An empty one is the design's default start, and comes first.
+  private(set) var all: [[Int]] = [[]]
+  /// The groups of three or more that share rows, and are not started together.
+  private(set) var omitted = 0
+
+  /// Each costs a search of the races between three triggers, and their number is cubic in the entry points.
+  static let mostTriples = 10
+
+  /// Something through which the work of two entry points can interact.
+  private enum Resource: Hashable {
+    case row(NodeID, NameID)
+    case effect(NameID)
+    case exclusion(Int)
+    case lock(NodeID)
+    case external(HandlerID)
+  }
+
+  init(_ graph: Graph) {
+    guard graph.startsEverywhere else { return }
+    let start = graph.workflow.start.flatMap { graph.isStartedByLoad($0) ? $0 : nil }
+    let entries = graph.workflow.entryPoints
+    if case .timer = entries[0].source {
+      if start != nil { all = [[0]] }
+      return
+    }
+    let usual = start.flatMap(graph.startHandler).map(EntryPoint.Source.handler)
+    let others = entries.indices.filter { entries[$0].source != usual }
+    all = (others.count < entries.count ? [[]] : []) + others.map { [$0] }
+    guard entries.count > 1 else { return }
+    let resources = Self.resources(ofEntryPointsIn: graph)
+    // Both orders, because only some of the runs with a fault are reordered.
+    for (first, partners) in Self.partners(sharing: resources).enumerated() { all += partners.map { [first, $0] } }
+    addTriples(Self.partners(sharing: resources.map { $0.filter { if case .row = $0 { true } else { false } } }))
+  }
+
+  /// Two entry points may race only for a row that a third one creates.
+  private mutating func addTriples(_ partners: [[Int]]) {
+    var triples = 0
+    for (middle, others) in partners.enumerated() {
+      for first in others {
+        // If all three are partners, each of them is a middle; count the triple once.
+        for last in others where first < last && (middle < first || !partners[first].contains(last)) {
+          triples += 1
+          if triples <= Self.mostTriples { all.append([first, middle, last].sorted()) }
+        }
+      }
+    }
+    let components = Components(Arcs(partners))
+    let larger = (0..<components.count).count { component in components.number.count { $0 == component } > 3 }
+    omitted = max(0, triples - Self.mostTriples) + larger
+  }
+
+  private static func partners(sharing resources: [Set<Resource>]) -> [[Int]] {
+    resources.indices.map { own in
+      resources.indices.filter { $0 != own && !resources[$0].isDisjoint(with: resources[own]) }
+    }
+  }
+
+  private static func resources(ofEntryPointsIn graph: Graph) -> [Set<Resource>] {
+    let index = GraphIndex(graph)
+    let flow = index.flow()
+    func reached(from handlers: [HandlerID]) -> Set<Resource> {
+      var vertices = flow.reached(from: handlers.map(\.index))
+      let channels = graph.channelIDs.filter { vertices.contains(index.vertex(of: $0)) }
+      vertices += flow.reached(from: channels.flatMap(index.deadLetters).map(index.vertex(of:)))
+      return Set(vertices.filter { $0 < graph.handlers.count }.flatMap { resources(of: HandlerID($0), index) })
+    }
+    // A timer fires in every run, and connects the entry points whose rows it uses.
+    let timers = graph.handlerIDs.filter { graph[$0].isFiredByTimer }.map { reached(from: [$0]) }
+    return graph.workflow.entryPoints.map { entry in
+      let own = reached(from: index.handlers(of: entry))
+      return timers.filter { !$0.isDisjoint(with: own) }.reduce(own) { $0.union($1) }
+    }
+  }
+
+  private static func resources(of handler: HandlerID, _ index: GraphIndex) -> [Resource] {
+    let graph = index.graph
+    let node = graph[handler].node
+    var resources: [Resource] = graph[node].serial == nil ? [] : [.lock(node)]
+    if graph[handler].steps.isEmpty { resources.append(.external(handler)) }
+    let exclusions = graph.expectations.exclusive
+    for step in index.steps(of: handler).map({ graph[$0] }) {
+      if let row = step.rowName { resources.append(.row(node, row)) }
+      let channel = step.verb.output.flatMap { index.name(spelled: graph[$0].name) }
+      for name in [step.verb.ownEffect, step.verb.event, channel].compactMap(\.self) {
+        resources.append(.effect(name))
+        resources += exclusions.indices.filter { exclusions[$0].contains(name) }.map(Resource.exclusion)
+      }
+    }
+    return resources
+  }
+}

@@ -1,0 +1,166 @@
+import Checking
+import DesignRules
+import LabEngine
+import LabTesting
+import Primitives
+import ProgressGraph
+import Results
+import Testing
+
+@testable import Searching
+
+/// Method: designs are checked, and each reported run is repeated from its plan, then saved and replayed.
+@Suite struct EntryPointTests {
+  private func load(_ text: String) throws -> LoadedGraph {
+    let loaded = Lab.load(Array(text.utf8), file: "design.yaml")
+    try #require(loaded.graph != nil, "\(loaded.diagnostics.map(\.message))\n\(text)")
+    return loaded
+  }
+
+  private func check(_ text: String, faults: Int = 1, seeds: Int = 0, logs: LogChoice = .ideal) throws -> GraphReport {
+    let loaded = try load(text)
+    let options = RunOptions(logs: logs)
+    let report = Lab.check(
+      loaded, CheckOptions(run: options, rules: RuleOptions(), faults: faults, seeds: seeds))
+    for violation in try #require(report.search).violations where violation.steps < 2_000 {
+      let plan = try #require(Lab.plan(of: violation, in: loaded))
+      let run = Lab.run(loaded, plan, options).scenarios[0]
+      #expect(run.steps == violation.steps && !run.violated.isEmpty, "\(text)")
+      let file = try #require(Lab.record(loaded, plan, options))
+      #expect(try #require(Lab.replay(file).replay).difference == nil, "\(text)")
+    }
+    return report
+  }
+
+  private func violation(_ code: AnomalyCode, in report: GraphReport) -> ViolationReport? {
+    report.search?.violations.first { $0.code == code }
+  }
+
+  private func groups(_ text: String) throws -> [String] {
+    let graph = try #require(try load(text).graph)
+    return StartGroups(graph).all.map { graph.names(ofStarts: $0).joined(separator: "+") }
+  }
+
+  private static let twoClients = """
+    nodes:
+      web: {kind: client, do: [{call: pay.look}]}
+      kiosk: {kind: client, do: [{call: pay.take, retry: 1}]}
+      pay: {handlers: {look: [{read: price}], take: [{effect: charge}]}}
+    """
+
+  @Test func `a second client is searched, unless the file names its start`() throws {
+    #expect(try violation(.dup, in: check(Self.twoClients))?.starts == ["kiosk"])
+    #expect(try violation(.dup, in: check(Self.twoClients + "\nworkflow: {start: web}")) == nil)
+  }
+
+  @Test func `entry points run together only if they share something`() throws {
+    #expect(try groups(Self.twoClients) == ["", "kiosk"])
+    let shared = Self.twoClients.replacing("read: price", with: "effect: charge")
+    #expect(try groups(shared) == ["", "kiosk", "kiosk+web", "web+kiosk"])
+    #expect(try groups("nodes: {web: {kind: client, do: [{write: order}]}}") == [""])
+  }
+
+  @Test func `a design of stream jobs alone starts at its topic`() throws {
+    let text = "channels: {clicks: {kind: topic}}\nnodes: {job: {kind: stream, trigger: clicks, do: [{effect: bill}]}}"
+    #expect(try violation(.dup, in: check(text + "\nmax_outage: 10s\nhorizon: 5m"))?.starts == ["clicks"])
+  }
+
+  @Test func `two entry points race for a row that a third creates`() throws {
+    let text = """
+      nodes:
+        web: {kind: client, do: [{call: shop.place}]}
+        admin: {kind: client, do: [{call: shop.cancel}]}
+        stripe: {kind: external, do: [{call: shop.pay}]}
+        shop:
+          concurrency: 4
+          handlers:
+            place: [{write: order, row: id, key: id}]
+            pay: [{read: order, row: id, found: [{write: paid, row: id, key: id}]}]
+            cancel: [{read: order, row: id, found: [{write: cancelled, row: id, key: id}]}]
+      expect: {exclusive: [[paid, cancelled]]}
+      """
+    #expect(try violation(.diverge, in: check(text, faults: 0, seeds: 1))?.starts == ["admin", "stripe", "web"])
+  }
+
+  @Test(arguments: ["before", "after"])
+  func `a record from outside owes the effects of its event`(ack: String) throws {
+    let text = """
+      max_outage: 1m
+      channels: {orders: {kind: topic, dlq: true, max_deliveries: 3}}
+      nodes:
+        mailer: {trigger: orders, ack: \(ack), do: [{effect: mail, key: id, when: paid}, {read: stock, when: placed}]}
+      expect: {eventually: [mail]}
+      """
+    #expect(try groups(text).prefix(2) == ["orders.paid", "orders.placed"])
+    #expect(try violation(.lost, in: check(text))?.starts == (ack == "before" ? ["orders.paid"] : nil))
+  }
+
+  @Test func `triggers of different entry points have no order`() throws {
+    let loaded = try load(
+      """
+      nodes:
+        slow: {kind: client, do: [{wait: 1s}, {call: shop}]}
+        fast: {kind: client, do: [{call: shop}]}
+        shop: {do: [{write: status}]}
+      expect: {ordered: [{shop: id}]}
+      """)
+    let load = try #require(loaded.graph).usualLoad(sharingNamed: nil, starts: ["slow", "fast"])
+    let run = Lab.run(loaded, RunPlan(name: "both", load: load, faults: [], outcome: nil), RunOptions())
+    #expect(run.scenarios[0].outcome == [])
+  }
+
+  @Test(arguments: [
+    ("every 5m", Trigger.every(.seconds(300))), ("cron 5 minutes", .cron(.seconds(300))), ("sweep", .rpc),
+  ])
+  func `a handler is a timer by its name, or is reported if nothing calls it`(name: String, trigger: Trigger) throws {
+    let loaded = try load(Self.twoClients.replacing("look: [", with: "\(name): [{write: swept}], look: ["))
+    #expect(loaded.graph?.handlers.first { $0.name == name }?.triggers == [trigger])
+    let warnings = loaded.diagnostics.filter { $0.code == "HW050" }.map(\.message)
+    #expect(warnings == (trigger == .rpc ? ["nothing triggers `pay.sweep`"] : []))
+  }
+
+  @Test(arguments: [
+    ("bullmq", true), ("bullmq, log: {protocol: raft, replicas: 1, sync: 1s}", true), ("pgboss", false),
+  ])
+  func `one crash of a single server loses the jobs that it has not synced`(product: String, loses: Bool) throws {
+    let text = """
+      max_outage: 1m
+      channels: {jobs: {product: \(product)}}
+      nodes:
+        web: {kind: client, do: [{send: jobs, delay: 10s}]}
+        worker: {trigger: jobs, do: [{effect: reminder, key: id}]}
+      expect: {eventually: [reminder]}
+      """
+    let lost = try violation(.lost, in: check(text, logs: .replicated))
+    #expect(lost?.faults.texts.map { $0.hasPrefix("{crash: jobs/log/1,") } == (loses ? [true] : nil))
+  }
+
+  @Test(arguments: 0..<UInt64(Sweep.count(100)))
+  func `the order of the nodes changes no verdict`(seed: UInt64) throws {
+    var generator = SeededGenerator(seed: seed)
+    func pick(_ options: String...) -> String { options[Int(generator.next(below: UInt64(options.count)))] }
+    var nodes: [String] = []
+    var channels: [String] = []
+    for name in ["a", "b"] {
+      let kind = pick("kind: client", "kind: external", "kind: service", "trigger: in_\(name)", "trigger: cron 1m")
+      if kind.contains("in_") { channels.append("in_\(name): {kind: queue, dlq: true, max_deliveries: 2}") }
+      nodes.append("\(name): {\(kind), do: [{call: shop.\(name), retry: \(pick("0", "1"))}]}")
+    }
+    let handlers = ["a", "b"].map { name in
+      let step = pick("effect: \(name)_done", "effect: \(name)_done, key: id", "write: \(name)_done, row: id, key: id")
+      return "\(name): [{\(step)}]"
+    }
+    nodes.append("shop: {concurrency: 4, handlers: {\(handlers.joined(separator: ", "))}}")
+    let goal = pick(
+      "workflow: {must_complete: true}", "expect: {once: [a_done]}", "expect: {eventually: [b_done]}",
+      "expect: {exclusive: [[a_done, b_done]]}")
+    let head = "max_outage: 10s\n\(goal)\nchannels: {\(channels.joined(separator: ", "))}\nnodes:\n  "
+    let texts = [nodes, nodes.reversed()].map { head + $0.joined(separator: "\n  ") }
+    let results = try texts.map { text in
+      let report = try check(text)
+      return report.expectations.map { "\($0.name) \(String(describing: $0.holds))" }.sorted()
+        + (report.findings + report.diagnostics).map { "\($0.code) \($0.severity)" }.sorted()
+    }
+    #expect(results[0] == results[1], "\(texts[0])")
+  }
+}

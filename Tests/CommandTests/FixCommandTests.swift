@@ -54,7 +54,7 @@ import Testing
       """
     try folder.write("jobs.yaml", jobs)
     let best = try run("fix", "jobs.yaml")
-    #expect(best.status == 1 && best.output.contains("This edit fixes 2 of 3 problems; open:\n  HW308"))
+    #expect(best.status == 1 && best.output.contains("This edit fixes 1 of 2 problems; open:\n  HW308"))
   }
 
   @Test func applyKeepsTheMarkAndTheLineEnds() throws {

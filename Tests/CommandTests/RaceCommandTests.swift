@@ -31,7 +31,7 @@ import Testing
     let words = check.output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
     #expect(check.status == 1 && words.contains("(the triggers share only `sku`)"))
     #expect(words.contains("a race, which needs no fault") && words.contains("The race on `stock` for sku-1:"))
-    #expect(check.output.contains("\n  races      all "))
+    #expect(check.output.contains("\nraces        all "))
     let line = try #require(check.output.split(separator: "\n").first { $0.contains("--same sku") })
     let command = try #require(line.split(separator: "headway ").last)
     let arguments = command.split(separator: "'").enumerated().flatMap { position, part in

@@ -57,7 +57,8 @@ import Testing
     let (bounded, open) = try check(["a.yaml", "--exhaustive", "--faults", "0", "--budget", "9"], in: folder)
     #expect(bounded.status == 3 && open.verdict == "inconclusive")
     let text = try Program.run(["check", "a.yaml", "--exhaustive", "--logs", "ideal", "-v"], in: folder.url)
-    #expect(text.output.contains("  explored   ") && text.output.split(separator: "\n").allSatisfy { $0.count <= 100 })
+    #expect(
+      text.output.contains("\nexplored     ") && text.output.split(separator: "\n").allSatisfy { $0.count <= 100 })
   }
 
   @Test func coverageIsCountedAndNamesWhatIsMissing() throws {
@@ -140,8 +141,10 @@ import Testing
     }
     let replacements: [(Folder) throws -> Void] = [
       { try $0.write("headway-regressions", "a file") },
-      { try FileManager.default.createSymbolicLink(
-        atPath: $0.url.path + "/headway-regressions", withDestinationPath: "nowhere") },
+      {
+        try FileManager.default.createSymbolicLink(
+          atPath: $0.url.path + "/headway-regressions", withDestinationPath: "nowhere")
+      },
       { try $0.write("headway-regressions/folder.json/a.txt", "") },
     ]
     for replace in replacements {

@@ -37,7 +37,7 @@ struct TemplateCommandTests {
   }
 
   @Test(arguments: [
-    ("github", "::notice file=t.yml,line=2"), ("junit", "<system-out>note HW907"),
+    ("github", "::notice file=t.yml,line=2"), ("junit", "\nnote HW907"),
     ("text", "2 warnings in t.yml; only errors"),
   ])
   func `a walk takes a template called yml, and tells what does not fail`(_ format: String, _ words: String) throws {

@@ -50,8 +50,7 @@ public struct Fix: Sendable {
     (changes, size, patch, design) = (draft.changes, draft.size, draft.patch, draft.loaded)
     (fileName, before, after) = (draft.file.name, draft.file.exists ? draft.file.bytes : nil, draft.bytes)
     coupling = CouplingFacts(draft.graph)
-    let violations = (report.search?.violations ?? []).filter { $0.isEvidence != true }
-    stillBroken = (violations.flatMap(\.expectations) + report.scenarios.flatMap(\.violated)).withoutRepeats
+    stillBroken = report.problems.flatMap(\.expectations).withoutRepeats
     suggestions = TemplateSuggestion.all(for: draft.changes, in: original)
   }
 
@@ -105,6 +104,9 @@ public struct FixPlan: Sendable {
   public internal(set) var untried: [Approach] = []
   public internal(set) var drafts = 0
   public internal(set) var runs = 0
+
+  /// One defect for each problem that `check` lists, and that a fix has to remove.
+  public var problems: [Defect] { defects.filter(\.isListed) }
 
   /// True for a defect that is left after the partial fix, and that the unedited design did not show.
   public func isNew(_ defect: Defect) -> Bool { !defects.contains { $0.identity == defect.identity } }

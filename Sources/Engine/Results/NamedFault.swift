@@ -15,13 +15,20 @@ public struct NamedFault: Hashable, Codable, Sendable {
   public let text: String
   /// The fault's kind, target and injection point; nil for a `hold` fault, which only forces an order of events.
   public let site: Site?
+  public let cause: Cause
 
-  package init(text: String, site: Site?) { (self.text, self.site) = (text, site) }
+  package init(text: String, site: Site?, cause: Cause = .shortFault) {
+    self.text = text
+    self.site = site
+    self.cause = cause
+  }
 
   public var isHold: Bool { site == nil }
 }
 
 extension [NamedFault] {
   public var texts: [String] { map(\.text) }
+  /// That of the harshest fault.
+  public var cause: Cause { map(\.cause).max() ?? .noFault }
   public var withoutHolds: [NamedFault] { filter { !$0.isHold } }
 }

@@ -115,6 +115,8 @@ public struct GraphReport: Equatable, Codable, Sendable {
   public var diagnostics: [Diagnostic] = []
   /// Of design rules, in the order of the file.
   public var findings: [Diagnostic] = []
+  /// Where a rule's pattern matches, but the design is sound. Never printed. Optional, because stored parts lack it.
+  public var exemptFindings: [Diagnostic]?
   /// In the order of the file. A run has exactly one.
   public var scenarios: [ScenarioReport] = []
   /// Nil where no search was made.

@@ -47,6 +47,8 @@ public struct ScenarioReport: Equatable, Codable, Sendable {
   public var needsNoFault = false
   /// Codes that break no expectation here, because a fault outlasts the retries.
   public var excused: [AnomalyCode] = []
+  /// The first excused violation for each expectation and kind of excuse.
+  public var excuses: [ExcuseReport] = []
   /// Nodes that gave up before an effect that `eventually` names, without telling a caller.
   public var gaveUp: [String] = []
   /// How many callers were told that nothing happened, truthfully.
@@ -100,10 +102,12 @@ public struct SearchReport: Equatable, Codable, Sendable {
   public var readersFromLatest: [String]?
   /// Into how many sections the design was cut; nil where it was searched as a whole.
   public var sections: Int?
-  /// The shortest run per violated expectation, code and subject; in the order of the expectations.
+  /// The mildest run per code, subject and mechanism.
   public var violations: [ViolationReport]
   /// Anomalies that violate nothing, sorted by code.
   public var observed: [ObservedAnomaly]
+  /// The mildest run per expectation and kind of excuse.
+  public var excused: [ExcusedRun] = []
   /// How many random schedules were asked for; their runs are among `runs`.
   public var seeds = 0
   /// Nil where no interleavings were explored.
@@ -150,7 +154,7 @@ public struct ObservedAnomaly: Equatable, Codable, Sendable {
   }
 }
 
-/// The shortest run that violates an expectation.
+/// The mildest run that violates an expectation.
 public struct ViolationReport: Equatable, Codable, Sendable {
   public var code: AnomalyCode
   public var subject: String
@@ -174,6 +178,9 @@ public struct ViolationReport: Equatable, Codable, Sendable {
   public var account: AnomalyAccount?
   /// Those of `expectations` that this run breaks, where other runs of the same finding break more; else nil.
   public var brokenHere: [String]?
+  public var mechanism = Mechanism.usual
+  /// True if an earlier violation has the same code and subject, and another mechanism.
+  public var isVariant = false
   /// Nil until `Lab.advise` has looked for some.
   public var advice: Advice?
   /// True when the file declares the code (an `outcome` or a `tolerate`): shown, but no failure.

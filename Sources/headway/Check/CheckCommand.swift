@@ -3,9 +3,11 @@ import Checking
 import Glibc
 import LabEngine
 import Primitives
+import ProgressGraph
 import Reporting
 import Results
 import Searching
+import Text
 
 /// Every design named, read and broken in every single way: the command of pipelines.
 struct CheckCommand: ParsableCommand {
@@ -178,8 +180,15 @@ struct CheckCommand: ParsableCommand {
       line.announce($0.map { "found in \(file): \($0)" })
     }
     let areRunsJudged = !loaded.searchesForEvidence
-    var observer = FindingsObserver { if areRunsJudged { announce(FoundProblems.lines(of: $0)) } }
-    observer.beforeSearch = { [failOn = verdict.failOn] in announce(FoundProblems.lines(in: $0, failOn: failOn)) }
+    // A line stays the same when the search finds a milder run.
+    var observer = FindingsObserver { found in
+      let failing = found.filter { areRunsJudged && !$0.isDeclared }
+      announce(failing.map { "\($0.code.rawValue) \($0.code.headline(of: clipped($0.subject)))" })
+    }
+    observer.beforeSearch = { [failOn = verdict.failOn] report in
+      let failing = report.problems.filter { $0.isOpen && $0.severity >= failOn && $0.scenario?.isComplete != false }
+      announce(failing.map { "\($0.code) \($0.message)" })
+    }
     return observer
   }
 

@@ -11,7 +11,7 @@ extension GraphReport {
     switch (form.format, form.detail) {
     case (.json, _), (.text, .verdict): return
     case (.text, .short):
-      let wanted = failuresToTrace
+      let wanted = printedRuns(withAdvice: false)
       tracer.isBrief = true
       tracer.trace(violations: wanted.violations, scenarios: wanted.scenarios, in: &self, pace: pace)
     case (.text, .full), (.sarif, _), (.junit, _), (.github, _), (.markdown, _): tracer.trace(in: &self, pace: pace)
@@ -35,7 +35,7 @@ extension GraphReport {
 
   /// The short report prints advice for one failure of each kind.
   private mutating func adviseOnEntries(of loaded: LoadedGraph, _ options: RunOptions, pace: () -> Pace) {
-    let wanted = failuresToAdvise
+    let wanted = printedRuns(withAdvice: true)
     var part = self
     part.scenarios = wanted.scenarios.map { scenarios[$0] }
     part.search?.violations = wanted.violations.compactMap { search?.violations[$0] }

@@ -247,7 +247,7 @@ import Testing
     let (loaded, options) = (Self.doubled.loaded(), RunOptions(logs: .ideal))
     var graph = Lab.check(loaded, CheckOptions(run: options))
     Lab.advise(onCheck: &graph, of: loaded, options)
-    #expect(graph.problems.count > 1 && graph.problems.allSatisfy { $0.help != nil })
+    #expect(graph.unmergedProblems.count > 1 && graph.unmergedProblems.allSatisfy { $0.help != nil })
     let report = Report(command: .check, seed: 1, logs: .ideal, failOn: .error, graphs: [graph])
     let formats = [
       ReportSARIF.bytes(of: report), ReportJUnit.bytes(of: report), ReportGitHub.bytes(of: report),

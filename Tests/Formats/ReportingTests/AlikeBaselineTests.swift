@@ -16,6 +16,16 @@ import Testing
     return report
   }
 
+  /// A clean failure is named after the node that gave up in its witness.
+  @Test(arguments: [true, false]) func `only a clean failure stays known under another subject`(isClean: Bool) {
+    var before = report([["a"]])
+    before.graphs[0].search?.violations[0].isCleanFailure = isClean
+    var after = before
+    after.graphs[0].search?.violations[0].subject = "b"
+    Baseline(of: before, file: "known.json").apply(to: &after)
+    #expect(after.graphs[0].search?.violations[0].isKnown == isClean && after.graphs[0].findings.isEmpty == isClean)
+  }
+
   @Test(arguments: [(["a", "b"], true, 0), (["b"], true, 1), (["a", "b", "c"], false, 0)])
   func aFailureIsKnownWhenAllItsSubjectsAre(subjects: [String], isKnown: Bool, stale: Int) {
     for listed in [[["a"], ["b"]], [["a", "b"]]] {

@@ -17,7 +17,7 @@ import Testing
     let bytes = [UInt8](try Data(contentsOf: URL(fileURLWithPath: "\(Self.folder)/\(name)")))
     let report = Lab.report(on: Lab.load(bytes, file: name))
     var printed = StyledText(style: .plain)
-    ReportText.write(problemsOf: report, to: &printed)
+    CheckText.write(diagnosticsOf: report, to: &printed)
     let text = String(decoding: printed.bytes, as: UTF8.self)
     let golden = "\(Self.folder)/\(name.dropLast(".yaml".count)).txt"
     if TextFile.acceptsChanges { #expect(TextFile.write(text, to: golden)) }

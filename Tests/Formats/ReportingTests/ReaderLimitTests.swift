@@ -20,11 +20,15 @@ import Testing
   }()
 
   private func problem(
-    _ severity: Severity = .error, excuse: Problem.Excuse? = nil, trace: [TraceEvent] = []
+    _ severity: Severity = .error, excuse: Problem.Suppression? = nil, trace: [TraceEvent] = []
   ) -> Problem {
-    Problem(
-      origin: .rule, code: "HW201", severity: severity, message: "wrong", file: "a.yaml", subject: "shop",
-      excuse: excuse, trace: trace)
+    var report = Sample.check()
+    report.graphs[0].search?.violations[0].trace = trace
+    report.graphs[0].search?.violations[0].isKnown = excuse == .baseline
+    report.graphs[0].search?.violations[0].isDeclared = excuse == .declared
+    var problem = report.graphs[0].unmergedProblems[1]
+    problem.severity = severity
+    return problem
   }
 
   @Test func aLongRunShowsItsThousandDecisiveEvents() throws {
@@ -53,23 +57,23 @@ import Testing
     #expect(tight.results[0].flow.count < 30 && tight.results[0].flow.contains(7_001))
     #expect(tight.results[1].flow == Array(Sample.trace.indices))
     #expect(tight.notes.count == 1)
-    let tighter = SARIFResults(of: problems, omittingSuppressed: false, within: .init(bytes: 120))
+    let tighter = SARIFResults(of: problems, omittingSuppressed: false, within: .init(bytes: 220))
     #expect(tighter.results.map(\.flow) == [[]] && tighter.notes.count == 2)
   }
 
   @Test func omittingTheSuppressedChangesNoFingerprint() {
-    let problems = [problem(excuse: .baseline), problem(excuse: .file("meant")), problem()]
+    let problems = [problem(excuse: .baseline), problem(excuse: .declared), problem()]
     let all = SARIFResults(of: problems, omittingSuppressed: false).results
     #expect(SARIFResults(of: problems, omittingSuppressed: true).results.map(\.fingerprint) == [all[2].fingerprint])
   }
 
-  @Test func aTestCaseHasOneFailureWithAllItsProblems() {
+  @Test func eachProblemFailsOneTestCase() {
     var report = Sample.check()
     report.graphs[0].budgets = []
     report.graphs[0].search?.violations[1].isDeclared = false
     report.graphs[0].search?.violations[1].expectations = ["once charge"]
     let page = String(decoding: ReportJUnit.bytes(of: report), as: UTF8.self)
-    #expect(page.ranges(of: "<failure ").count == 1 && page.contains("<failure type=\"DUP, LOST\""))
-    #expect(page.contains(">DUP: `charge` happened twice") && page.contains("\n\nLOST: "))
+    #expect(page.ranges(of: "<failure ").count == 2)
+    #expect(page.contains("name=\"expect once charge #2\">\n      <failure type=\"LOST\""))
   }
 }

@@ -17,15 +17,15 @@ import Testing
     #expect(
       text(Sample.check()) == """
         naive  Graphs/naive.yaml  FAIL
-          checked    file, scenarios, search; not rules, budgets
-          ok         payment-dies  DUP ORPHAN  as declared            57 steps
-          ok         calm          none        breaks no expectation  31 steps
-          search     212 runs with 1 fault each, 9310 states, complete
-          declared   LOST of email in 23 steps: {crash: shop, before: orders}
-          also seen  ORPHAN in 3 runs, breaking no expectation
-                     ORPHAN: A caller saw an error or a timeout, although the effects happened.
-          expected   1 of 3 expectations hold; broken: once charge, once email
-          budget     availability: 0.995, limit 0.999, exceeded
+        ok           payment-dies  DUP ORPHAN  as declared            57 steps
+        ok           calm          none        breaks no expectation  31 steps
+        search       212 runs with 1 fault each, 9310 states, complete
+        budget       availability: 0.995, limit 0.999, exceeded
+        broken       once charge, once email
+        declared     email lost
+        also seen    ORPHAN in 3 runs, without failing the check
+        not checked  the design rules
+        checked      the file, 1 budget, 2 scenarios and 212 runs with 1 fault each (seed 1)
 
         warning[HW030]: nothing triggers 'crm'
           --> Graphs/naive.yaml:3:5
@@ -34,7 +34,7 @@ import Testing
            |     ^^^
            = help: give it a `trigger`
 
-        error[DUP]: `charge` happened twice for order-1; `once charge` does not hold
+        error[DUP]: `charge` happened twice for order-1; `once charge` does not hold (with one short fault)
            --> Graphs/naive.yaml:11:15
             |
          11 |   pay: {do: [{effect: charge}]}
@@ -53,9 +53,10 @@ import Testing
                          ⋮ 30.188s later
              9  31.200s  ! pay  performs charge for order-1: second time  ← 6
 
+        error[BUDGET]: availability is 0.995, its limit 0.999
+          --> Graphs/naive.yaml
 
-        headway \(RunFile.engineVersion); 0 findings, 0 waived; 2 scenarios, 212 search runs; \
-        seed 1, with --logs replicated
+        headway \(RunFile.engineVersion)
         FAIL  2 errors, 1 warning in Graphs/naive.yaml; 2 of 3 expectations broken
 
         """)
@@ -108,8 +109,9 @@ import Testing
     report.seed = 7
     report.logs = .ideal
     let page = text(report)
-    #expect(page.contains("  FAIL       payment-dies  DUP ORPHAN  declared: none         57 steps\n"))
-    #expect(page.contains("error[DUP]: scenario payment-dies shows DUP ORPHAN, but declares none\n"))
+    #expect(page.contains("FAIL         payment-dies  DUP ORPHAN  declared: none         57 steps\n"))
+    #expect(
+      page.contains("error[DUP]: scenario payment-dies shows DUP ORPHAN, but declares none (with one short fault)\n"))
     #expect(
       page.contains("headway run Graphs/naive.yaml --scenario payment-dies --seed 7 --logs ideal\n"))
     #expect(page.contains("pay  performs charge for order-1: second time"))
@@ -122,7 +124,7 @@ import Testing
     #expect(
       try keys(graph) == [
         "file", "name", "verdict", "weakened", "checks", "diagnostics", "findings", "scenarios", "search",
-        "expectations", "sometimes", "budgets",
+        "expectations", "sometimes", "budgets", "problems", "excused",
       ])
     #expect(
       try keys(first("diagnostics", of: graph)) == [

@@ -113,13 +113,29 @@ import Testing
     lost.account = AnomalyAccount(.recordGone, worker: "mailer")
     graph.search = SearchReport(faults: 1, runs: 1, states: 1, isComplete: true, violations: [lost])
     graph.findings[try #require(graph.findings.firstIndex { $0.code == "HW201" })].shownBy = 0
-    #expect(graph.mistakesByKind.joined().filter { $0.violation == 0 }.map(\.kind.code) == ["LOST"])
+    #expect(graph.problems.filter { $0.witness?.index == 0 }.map(\.code) == ["LOST"])
   }
 
   @Test func `the witness of a duplicate is a lost message or a crash`() throws {
     let violations = try #require(check(Self.shop).graphs[0].search?.violations)
     #expect(violations.count == 2)
     for fault in violations.flatMap(\.faults.texts) { #expect(fault.hasPrefix("{drop:") || fault.hasPrefix("{crash:")) }
+  }
+
+  @Test func `a known finding does not hide its new violation`() {
+    var report = check(Self.shop)
+    Baseline(of: check(Self.shop, faults: 0), file: "known.json").apply(to: &report)
+    #expect(report.problems.filter(\.isOpen).map(\.code) == ["DUP", "DUP"])
+  }
+
+  @Test func `problems are sorted by their cause`() {
+    var graph = GraphReport(file: "a.yaml", name: "a")
+    let violations = Cause.allCases.reversed().map { cause in
+      let fault = NamedFault(text: "", site: nil, cause: cause)
+      return ViolationReport(code: .dup, subject: cause.rawValue, faults: [fault], steps: 1, isDeclared: false)
+    }
+    graph.search = SearchReport(faults: 1, runs: 1, states: 1, isComplete: true, violations: violations)
+    #expect(graph.problems.map(\.cause) == [.noFault, .race, .shortFault, .longOutage, .permanentFault])
   }
 
   @Test func `a scenario that fails in its own way has its own entry`() {

@@ -1,6 +1,7 @@
 import Checking
 import DesignRules
 import LabEngine
+import ProgressGraph
 import Results
 import Testing
 
@@ -28,7 +29,7 @@ struct ViolationFindingTests {
     let finding = try #require(report.graphs[0].violationFindings.first { $0.code == "DUP" })
     #expect(finding.span.line == 6 && finding.span.file == nil && !finding.isSuppressed)
     #expect(count(of: "DUP", in: report) == 1)
-    #expect(report.graphs[0].problems.count { $0.code == "DUP" } == 1)
+    #expect(report.graphs[0].problems.count { $0.violation?.code == .dup } == 1)
   }
 
   @Test func `a tolerated anomaly is no finding`() throws {

@@ -62,6 +62,20 @@ import Testing
     #expect(state.text.contains("✗ HW201 at") && !state.text.contains("no run fails"))
   }
 
+  @Test func `a rule and the run that proves it are one problem`() throws {
+    let design = """
+      nodes:
+        web: {kind: client, do: [{call: shop, retry: 2}]}
+        shop: {do: [{call: pay}, {write: order}]}
+        pay: {do: [{effect: charge}]}
+      expect: {once: [charge, order]}
+      """
+    let report = Lab.check(Lab.load(Array(design.utf8), file: "shop.yaml"), CheckOptions(rules: RuleOptions()))
+    var list = ProblemList()
+    list.show(report)
+    #expect(list.problems.map(\.label) == ["order twice", "charge twice"] && ProblemTally(report).count == "2")
+  }
+
   @Test func `moving in the list shows each failure`() throws {
     let loaded = try load("naive-checkout")
     var (_, state) = try open(loaded)

@@ -24,7 +24,7 @@ struct FindingEvidence {
       let violation = violations[position]
       return codes.contains(violation.code) && names.contains(violation.subject) && !isOfAnother(violation, than: names)
     }
-    return shown.min { violations[$0].steps < violations[$1].steps }
+    return shown.min { (violations[$0].cause, violations[$0].steps) < (violations[$1].cause, violations[$1].steps) }
   }
 
   /// True if the finding names consumers of the channel, and the violation is about a different consumer.

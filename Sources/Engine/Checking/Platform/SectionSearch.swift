@@ -160,6 +160,7 @@ struct SectionSearch: Sendable {
     whole.states.values += slice.states.values
     whole.found += slice.found
     whole.observed += slice.observed
+    whole.excused += slice.excused
     whole.coverage.merge(slice.coverage, of: section, into: deployment.graph)
   }
 }

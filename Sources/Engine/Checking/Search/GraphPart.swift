@@ -42,6 +42,7 @@ struct SearchSlice: Equatable, Codable, Sendable {
   var found: [FoundViolation]
   /// As `SearchReport.isEndless`.
   var isEndless = false
+  var excused: [FoundExcuse] = []
 }
 
 /// A violation with what decides whether it is the one that is told.

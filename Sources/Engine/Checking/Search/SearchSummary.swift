@@ -24,8 +24,32 @@ struct SearchSummary {
         result.tally.observed[code].map { ObservedAnomaly(code: code, count: $0) }
       },
       coverage: result.tally.coverage, interleavings: result.interleavings, races: result.races,
-      found: found(result.tally.findings, joinedBy: result.symmetry) + evidence(result.tally.byReader),
-      isEndless: result.isEndless)
+      found: found(result.tally.findings, joinedBy: result.symmetry) + evidence(result.tally.byReader)
+        + (result.symmetry == nil ? variants(in: result.tally) : []),
+      isEndless: result.isEndless, excused: excused(in: result.tally))
+  }
+
+  /// Which of these repeat the best run of their anomaly is known only once all shards are joined.
+  private func variants(in tally: SearchTally) -> [FoundViolation] {
+    tally.byMechanism.entries.map { variant, finding, standing in
+      var report = violation(finding)
+      report.isVariant = true
+      return FoundViolation(
+        thing: "\(finding.thing.text) \(variant.mechanism.rawValue)", distance: 0, standing: standing,
+        first: standing.place, violation: report)
+    }
+  }
+
+  private func excused(in tally: SearchTally) -> [FoundExcuse] {
+    let texts = FaultText(graph: graph)
+    return tally.excused.entries.map { _, found, standing in
+      var run = RunReference(faults: found.faults.map(texts.named))
+      run.choices = found.choices
+      run.same = found.same?.map { graph[$0] }
+      if !found.starts.isEmpty { run.starts = graph.names(ofStarts: found.starts) }
+      run.seed = found.seed == options.run.seed ? nil : found.seed
+      return FoundExcuse(standing: standing, run: ExcusedRun(ExcuseReport(found.violation, in: graph), in: run))
+    }
   }
 
   /// Runs that are told only if a finding about their consumer needs them.
@@ -83,6 +107,7 @@ struct SearchSummary {
     summary.races = slices.compactMap(\.races).first
     let names = Expectation.names(in: graph)
     let best = Self.best(of: slices.flatMap(\.found))
+    summary.excused = FoundExcuse.mildest(of: slices.flatMap(\.excused))
     for found in best where found.violation.isEvidence != true {
       var violation = found.violation
       let undeclared = violation.expectations.filter { !names.contains($0) }
@@ -117,7 +142,7 @@ struct SearchSummary {
     }
   }
 
-  /// Each thing once, in the order of the faults that show them.
+  /// Each thing once, in the order of the faults that show them; then its variants that need another edit.
   static func best(of found: [FoundViolation]) -> [FoundViolation] {
     var best: [FoundViolation] = []
     var positions: [String: Int] = [:]
@@ -129,7 +154,19 @@ struct SearchSummary {
         best.append(violation)
       }
     }
-    return best.sorted { $0.first.precedes($1.first) }
+    best.sort { $0.first.precedes($1.first) }
+    let primary = best.filter { !$0.violation.isVariant }
+    let variants = best.filter { found in
+      let variant = found.violation
+      guard variant.isVariant else { return false }
+      return !primary.lazy.map(\.violation).contains { other in
+        guard other.isEvidence != true else { return false }
+        // A loss that needs no fault also shows in the runs with one, which then is not its cause.
+        let isIncidental = other.cause <= .race && [.lostWrites, .shortRetention].contains(variant.mechanism)
+        return other.isSameAnomaly(as: variant) && (other.mechanism == variant.mechanism || isIncidental)
+      }
+    }
+    return primary + variants
   }
 
   func violation(_ finding: SearchTally.Finding) -> ViolationReport {
@@ -145,6 +182,7 @@ struct SearchSummary {
     report.expectations = finding.expectations.map { $0.name(in: graph) }
     report.describe(finding, in: graph)
     report.isCleanFailure = finding.anomaly == nil
+    report.mechanism = finding.mechanism(among: graph.channels)
     report.span = span(of: finding)
     report.same = finding.same?.map { graph[$0] }
     if !finding.starts.isEmpty { report.starts = graph.names(ofStarts: finding.starts) }
@@ -190,6 +228,21 @@ struct SearchSummary {
     let sources = loaded.decoded.sources
     let table = deployment.tableJobs.firstIndex(of: node).map { ChannelID($0) }
     return SourceSpan(table.map { sources.span(of: $0) } ?? sources.span(of: node), in: loaded.decoded.source)
+  }
+}
+
+/// An excused run, with what decides whether it is the one that is reported.
+struct FoundExcuse: Equatable, Codable, Sendable {
+  let standing: SearchTally.Standing
+  let run: ExcusedRun
+
+  private var key: String { "\(run.excuse.expectation) \(run.excuse.kind?.rawValue ?? "")" }
+
+  /// Sorted by name, so that the order does not depend on the shards.
+  static func mildest(of all: [FoundExcuse]) -> [ExcusedRun] {
+    all.sorted { $0.key < $1.key }.grouped(by: \.key).compactMap { same in
+      same.min { $0.standing.isBetter(than: $1.standing) }?.run
+    }
   }
 }
 

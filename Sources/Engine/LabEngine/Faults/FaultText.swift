@@ -36,7 +36,7 @@ public struct FaultText: Sendable {
   }
 
   package func named(_ fault: Fault) -> NamedFault {
-    NamedFault(text: fault.text, site: fault.kind.isHold ? nil : site(of: fault))
+    NamedFault(text: fault.text, site: fault.kind.isHold ? nil : site(of: fault), cause: Cause(fault.kind))
   }
 
   package func site(of fault: Fault) -> NamedFault.Site {

@@ -151,6 +151,7 @@ package struct FinishedRun {
     report.excused = judgement.outcome.filter { code in
       code != .parked && judgement.anomalies.allSatisfy { $0.code != code || $0.isExcused }
     }
+    report.excuses = judgement.excused.map { ExcuseReport($0, in: deployment.graph) }
     let gaveUp = judgement.violations.compactMap { $0.cause.failure?.abandonedBy }
     report.gaveUp = eachOnce(gaveUp).map { deployment.graph[$0].name }
     return report

@@ -174,7 +174,7 @@ final class CheckGoal: Goal {
   }
 
   private func trial(_ draft: Draft, _ report: GraphReport, isWhole: Bool) -> CheckTrial {
-    CheckTrial(draft: draft, report: report, defects: standard.defects(in: report, of: draft.graph, isWhole: isWhole))
+    CheckTrial(draft: draft, report: report, defects: standard.defects(in: report, isWhole: isWhole))
   }
 
   private func options(for draft: Draft?) -> CheckOptions {

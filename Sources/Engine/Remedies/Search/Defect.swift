@@ -5,7 +5,7 @@ import Primitives
 import ProgressGraph
 public import Results
 
-/// A defect: one reason why a design does not pass yet.
+/// A part of a `Problem` that an edit can remove by itself: a finding, a violation, or what one scenario breaks.
 public struct Defect: Sendable {
   public enum Source: Hashable, Sendable {
     /// The defect is a finding of a design rule or a coupling budget, or a warning from loading the file.
@@ -39,6 +39,8 @@ public struct Defect: Sendable {
   /// The fields that all triggers of the failing run share, as in `ViolationReport.same`.
   var same: [String]?
   var starts: [String]?
+  /// False if another defect stands for the same problem in reports.
+  var isListed = true
 
   var identity: Identity { Identity(source: source, code: code, subject: subject) }
 }
@@ -51,6 +53,8 @@ struct Standard: Sendable {
   private var failOn = Severity.error
   /// The findings that the unedited design already has. A fix may leave an existing warning, but must not add one.
   private var known: Set<Defect.Identity> = []
+  /// Those of them below `failOn`. Only a full check can lower an error to a warning, so a quick one ignores these.
+  private var minor: Set<Defect.Identity> = []
   /// The `allow` entries that were unused before any edit. A fix leaves them alone, unless warnings fail the check.
   private(set) var keptWaivers: [Int] = []
 
@@ -59,10 +63,12 @@ struct Standard: Sendable {
   init(countsDeclared: Bool, failOn: Severity, of draft: Draft, _ original: GraphReport) {
     keptWaivers = failOn == .error ? draft.idleWaivers(in: original) : []
     (self.countsDeclared, self.failOn) = (countsDeclared, failOn)
-    known = Set(Self.findings(in: original).map(\.defect.identity))
+    known = Set(original.unmergedProblems.compactMap(Self.finding).map(\.identity))
+    let major = original.unmergedProblems.filter { $0.severity >= failOn }
+    minor = known.subtracting(major.compactMap(Self.finding).map(\.identity))
     // A broken saga must be fixed completely: a longer timeout would only hide the race from one fault. Nodes without
     // steps, such as externals, are exempt, because there is nothing to edit.
-    guard breaksSaga(original, draft.graph) else { return }
+    guard breaksSaga(original) else { return }
     let graph = draft.graph
     let editable = graph.nodes.filter { $0.handlers.contains { !graph[$0].steps.isEmpty } }.map(\.name)
     known.subtract(editable.map { Defect.Identity(source: .finding, code: Self.sagaRule, subject: $0) })
@@ -70,42 +76,61 @@ struct Standard: Sendable {
 
   private static let sagaRule = "HW403"
 
-  private func breaksSaga(_ report: GraphReport, _ graph: Graph) -> Bool {
-    defects(in: report, of: graph, isWhole: true).contains { defect in
+  private func breaksSaga(_ report: GraphReport) -> Bool {
+    defects(in: report, isWhole: true).contains { defect in
       [AnomalyCode.saga.rawValue, Self.sagaRule].contains(defect.code)
         || report.scenarios.contains { defect.source == .scenario($0.name) && $0.outcome.contains(.saga) }
     }
   }
 
   /// The defects in a report. Rule findings come first: they need no run, and fixing them removes most anomalies too.
-  func defects(in report: GraphReport, of graph: Graph, isWhole: Bool) -> [Defect] {
-    var defects = Self.findings(in: report).filter { defect, severity in
+  func defects(in report: GraphReport, isWhole: Bool) -> [Defect] {
+    let ranked = report.problems.flatMap { problem in
+      var parts = ([problem] + problem.merged).flatMap { part in
+        defects(of: part, in: report, isWhole: isWhole).map { (rank: (part.repairRank, part.index), defect: $0) }
+      }
+      for index in parts.indices.dropFirst() {
+        parts[index].defect.isListed = false
+        parts[0].defect.expectations = (parts[0].defect.expectations + parts[index].defect.expectations).withoutRepeats
+      }
+      return parts
+    }
+    let bound = report.isOpen ? [Defect(source: .bound, code: "", subject: report.name)] : []
+    return ranked.sorted { $0.rank < $1.rank }.map(\.defect) + bound
+  }
+
+  private func defects(of problem: Problem, in report: GraphReport, isWhole: Bool) -> [Defect] {
+    switch problem.source {
+    case .file(let found), .finding(let found, _):
       // Count a "never tested" warning only after a full check, because a quick check skips most runs.
-      (isWhole || defect.code != Lab.neverReachedCode) && (severity >= failOn || !known.contains(defect.identity))
-    }.map(\.defect)
-    defects += violations(in: report, of: graph) + report.scenarios.flatMap(self.defects(of:))
-    defects += report.regressions.filter { $0.state == .failing && (countsDeclared || !$0.isDeclared) }.map {
-      Defect(source: .savedRun, code: $0.codes.first?.rawValue ?? "", subject: $0.run)
+      guard let defect = Self.finding(problem), isWhole || defect.code != Lab.neverReachedCode else { return [] }
+      let fails = found.severity >= failOn && (isWhole || !minor.contains(defect.identity))
+      return fails || !known.contains(defect.identity) ? [defect] : []
+    case .violation(let found):
+      // A fix updates an `outcome` that its scenario no longer shows, and the code is then not declared any more.
+      let staysDeclared = report.scenarios.contains {
+        $0.outcome.contains(found.code) && $0.expected?.contains(found.code) == true
+      }
+      let defect = Defect(
+        source: .search, code: problem.code, subject: found.subject, expectations: found.expectations,
+        faults: found.faults, choices: found.choices, same: found.same, starts: found.starts)
+      return countsDeclared || !staysDeclared ? [defect] : []
+    case .scenario(let run): return defects(of: run)
+    case .savedRun(let saved):
+      let defect = Defect(source: .savedRun, code: saved.codes.first?.rawValue ?? "", subject: saved.run)
+      return countsDeclared || !saved.isDeclared ? [defect] : []
+    case .budget, .replay, .skippedInput: return []
     }
-    return defects + (report.isOpen ? [Defect(source: .bound, code: "", subject: report.name)] : [])
   }
 
-  private static func findings(in report: GraphReport) -> [(defect: Defect, severity: Severity)] {
+  private static func finding(_ problem: Problem) -> Defect? {
     // Ignore warnings about unused `allow` entries (removed later) and outdated saved runs (any edit causes those).
-    let findings = report.findings.filter { !$0.isSuppressed && $0.code != RuleBook.unusedWaiverCode }
-    let warnings = report.diagnostics.filter { $0.severity == .warning && $0.code != Lab.staleRunCode }
-    return findings.map { (Defect(source: .finding, code: $0.code, subject: $0.subject, names: $0.names), $0.severity) }
-      + warnings.map { (Defect(source: .finding, code: $0.code, subject: $0.message), $0.severity) }
-  }
-
-  private func violations(in report: GraphReport, of graph: Graph) -> [Defect] {
-    let declared = report.scenarios.flatMap { run in run.outcome.filter { run.expected?.contains($0) == true } }
-    let excused = countsDeclared ? [] : declared + graph.expectations.tolerate.map(\.anomaly)
-    return (report.search?.violations ?? []).filter { $0.isEvidence != true && !excused.contains($0.code) }.map {
-      Defect(
-        source: .search, code: $0.code.rawValue, subject: $0.subject, expectations: $0.expectations, faults: $0.faults,
-        choices: $0.choices, same: $0.same, starts: $0.starts)
-    }
+    guard let found = problem.diagnostic, !problem.isWaived, found.code != RuleBook.unusedWaiverCode,
+      !problem.isAboutFile || found.severity == .warning && found.code != Lab.staleRunCode
+    else { return nil }
+    return Defect(
+      source: .finding, code: found.code, subject: problem.subject, faults: problem.violation?.faults ?? [],
+      names: found.names)
   }
 
   private func defects(of run: ScenarioReport) -> [Defect] {
@@ -120,5 +145,17 @@ struct Standard: Sendable {
         Defect(source: source, code: $0.code.rawValue, subject: $0.subject, faults: run.faults)
       }
       + run.unstruck.map { Defect(source: source, code: Lab.unstruckFaultCode, subject: $0) }
+  }
+}
+
+extension Problem {
+  fileprivate var repairRank: Int {
+    switch source {
+    case .finding: 0
+    case .file: 1
+    case .violation: 2
+    case .scenario: 3
+    case .savedRun, .budget, .replay, .skippedInput: 4
+    }
   }
 }

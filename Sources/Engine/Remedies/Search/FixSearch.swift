@@ -48,7 +48,7 @@ public struct FixSearch {
     let request = goal.request
     goal.standard = Standard(countsDeclared: request.isThorough, failOn: request.failOn, of: original, report)
     (plan.verdict, plan.checkedRuns) = (report.verdict(failOn: request.failOn), report.runs)
-    plan.defects = goal.standard.defects(in: report, of: original.graph, isWhole: true)
+    plan.defects = goal.standard.defects(in: report, isWhole: true)
     plan.warnings = report.findings.count {
       !$0.isSuppressed && $0.severity == .warning && $0.severity < request.failOn
     }
@@ -60,7 +60,7 @@ public struct FixSearch {
     if proven.isEmpty, request.isThorough {
       notePartialFix()
       let lenient = Standard(countsDeclared: false, failOn: request.failOn, of: original, report)
-      let undeclared = lenient.defects(in: report, of: original.graph, isWhole: true)
+      let undeclared = lenient.defects(in: report, isWhole: true)
       if plan.verdict == .fail, undeclared.count < plan.defects.count {
         goal.standard = lenient
         if goal.isStopped { plan.untried.append(.undeclared) } else { tryApproaches() }
@@ -152,8 +152,15 @@ public struct FixSearch {
     // A scenario that the quick checks omit is not known to be fixed.
     let untried = plan.defects.filter { !isChecked && goal.deferred.map(Defect.Source.scenario).contains($0.source) }
     plan.remaining = helps ? trial.defects + untried.filter { !trial.problems.contains($0.identity) } : plan.defects
+    let merged = plan.remaining.filter { !$0.isListed }
+    plan.remaining.removeAll { !$0.isListed }
     for position in plan.remaining.indices.prefix(3) {
-      plan.remaining[position].obstacle = goal.diagnosis(of: plan.remaining[position], in: trial)?.obstacle
+      let listed = plan.remaining[position]
+      let proof = merged.first {
+        $0.faults == listed.faults && $0.expectations.allSatisfy(listed.expectations.contains)
+      }
+      let run = listed.source == .finding ? proof ?? listed : listed
+      plan.remaining[position].obstacle = goal.diagnosis(of: run, in: trial)?.obstacle
     }
   }
 

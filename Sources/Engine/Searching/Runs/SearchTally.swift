@@ -14,7 +14,7 @@ package struct SearchTally: Sendable {
     case failure
   }
 
-  /// The run that shows one thing best: with the fewest faults, then the most plausible, then the fewest steps.
+  /// The run that shows one thing best: with the fewest faults, then the mildest, the most plausible and the shortest.
   package struct Finding: Sendable {
     package let thing: Thing
     package let anomaly: Anomaly?
@@ -46,6 +46,26 @@ package struct SearchTally: Sendable {
       finding.same = fields ?? same
       return finding
     }
+  }
+
+  package struct Variant: Hashable, Sendable {
+    let thing: Thing
+    package let mechanism: Mechanism
+  }
+
+  /// A run in which a violation was excused.
+  package struct Excused: Sendable {
+    package struct Key: Hashable, Sendable {
+      let expectation: Expectation
+      let kind: Excuse.Kind
+    }
+
+    package let violation: ExcusedViolation
+    package let faults: [Fault]
+    package let seed: UInt64
+    package let choices: ForcedChoices
+    package let starts: [Int]
+    package var same: [NameID]?
   }
 
   /// A finished run as the tally needs it.
@@ -87,17 +107,31 @@ package struct SearchTally: Sendable {
   /// What decides which of two runs that show the same thing is told.
   package struct Standing: Equatable, Codable, Sendable {
     let isPath: Bool
-    /// A fault counts for more than any number of holds.
+    /// Without the holds.
     let faults: Int
+    let cause: Cause
+    let holds: Int
     /// The sum of the faults' `implausibility`.
     let implausibility: Int
     let steps: Int
     package let place: Place
 
+    init(_ run: Run, position: Int = 0, code: AnomalyCode? = nil) {
+      isPath = run.path != nil
+      holds = run.faults.count { $0.kind.isHold }
+      faults = run.faults.count - holds
+      cause = run.faults.reduce(.noFault) { max($0, Cause($1.kind)) }
+      implausibility = run.faults.reduce(0) { $0 + $1.kind.implausibility(asCauseOf: code) }
+      steps = run.steps
+      place = Place(way: run.way, ranks: run.ranks, position: position)
+    }
+
     package func isBetter(than other: Standing) -> Bool {
       // A run that a command line can name is worth more than one that only a file can.
       if isPath != other.isPath { return !isPath }
       if faults != other.faults { return faults < other.faults }
+      if cause != other.cause { return cause < other.cause }
+      if holds != other.holds { return holds < other.holds }
       // A short fault is the more likely one.
       if place.isLong != other.place.isLong { return !place.isLong }
       if implausibility != other.implausibility { return implausibility < other.implausibility }
@@ -122,9 +156,16 @@ package struct SearchTally: Sendable {
   private var positions: [Thing: Int] = [:]
   /// Of things about a channel, the best run for each consumer: a finding about one is not shown by another's run.
   package private(set) var byReader: [Finding] = []
+  /// The best run for each thing and mechanism, of those with at most one fault, which need no shrinking.
+  package private(set) var byMechanism = BestRuns<Variant, Finding>()
+  package private(set) var excused = BestRuns<Excused.Key, Excused>()
   package var coverage: SearchCoverage
+  private let channels: [Channel]
 
-  init(_ graph: Graph) { coverage = SearchCoverage(graph) }
+  init(_ graph: Graph) {
+    coverage = SearchCoverage(graph)
+    channels = graph.channels
+  }
 
   /// In the order of the faults that show them.
   package var findings: [Finding] {
@@ -142,7 +183,18 @@ package struct SearchTally: Sendable {
     runs += 1
     steps += run.steps
     count(run)
-    for finding in Self.findings(in: run) { keep(finding) }
+    for finding in Self.findings(in: run) {
+      keep(finding)
+      guard finding.anomaly != nil, finding.standing.faults <= 1 else { continue }
+      let variant = Variant(thing: finding.thing, mechanism: finding.mechanism(among: channels))
+      byMechanism.keep(finding, for: variant, finding.standing)
+    }
+    let standing = Standing(run)
+    for violation in run.judgement.excused {
+      excused.keep(
+        Excused(violation: violation, faults: run.faults, seed: run.seed, choices: run.choices, starts: run.starts),
+        for: Excused.Key(expectation: violation.expectation, kind: violation.excuse.kind), standing)
+    }
   }
 
   mutating func count(_ run: Run) {
@@ -162,7 +214,6 @@ package struct SearchTally: Sendable {
 
   static func findings(in run: Run) -> [Finding] {
     var findings: [Finding] = []
-    let weight = run.faults.reduce(0) { $0 + ($1.kind.isHold ? 1 : 100) }
     for violation in run.judgement.violations {
       let anomaly = violation.cause.anomaly
       let thing = anomaly.map { Thing.anomaly($0.code, $0.subject) } ?? .failure
@@ -173,17 +224,12 @@ package struct SearchTally: Sendable {
         }
         continue
       }
-      let place = Place(way: run.way, ranks: run.ranks, position: findings.count)
-      // A clean failure is named after its run, and baselines match on that name, so its ranking must stay.
-      let implausibility =
-        anomaly.map { anomaly in run.faults.reduce(0) { $0 + $1.kind.implausibility(asCauseOf: anomaly.code) } } ?? 0
+      let standing = Standing(run, position: findings.count, code: anomaly?.code)
       findings.append(
         Finding(
           thing: thing, anomaly: anomaly, failure: violation.cause.failure, faults: run.faults, steps: run.steps,
-          seed: run.seed, choices: run.choices, starts: run.starts, path: run.path,
-          standing: Standing(
-            isPath: run.path != nil, faults: weight, implausibility: implausibility, steps: run.steps, place: place),
-          first: place, expectations: [violation.expectation]))
+          seed: run.seed, choices: run.choices, starts: run.starts, path: run.path, standing: standing,
+          first: standing.place, expectations: [violation.expectation]))
     }
     return findings
   }
@@ -201,6 +247,8 @@ package struct SearchTally: Sendable {
     for state in other.stateList { note(state: state) }
     for finding in other.found { keep(finding.sharing(same)) }
     for finding in other.byReader { keepForReader(finding.sharing(same)) }
+    byMechanism.merge(other.byMechanism) { $0.same = same ?? $0.same }
+    excused.merge(other.excused) { $0.same = same ?? $0.same }
     coverage.merge(other.coverage)
   }
 
@@ -236,10 +284,31 @@ package struct SearchTally: Sendable {
   }
 }
 
+extension SearchTally.Finding {
+  package func mechanism(among channels: [Channel]) -> Mechanism {
+    guard let anomaly else { return .usual }
+    if anomaly.isForgotten { return .forgottenKey }
+    if anomaly.reason == .differentKeys { return .differentKeys }
+    if anomaly.reason == .keyShared || anomaly.reason == .runShared { return .sharedKey }
+    if anomaly.reason == .notAcknowledged { return .lateAcknowledgement }
+    if anomaly.reason == .lockHeld { return .heldLock }
+    guard anomaly.reason == .recordGone, case .channel(let channel) = anomaly.subject else { return .usual }
+    guard let settings = channels.dropFirst(channel.index).first else { return .usual }
+    for fault in faults {
+      if case .crash(.logReplica(channel, _), _, let disk) = fault.kind, disk != .keep { return .lostWrites }
+      guard let retention = settings.retention, retention < Channel.longRetention else { continue }
+      // Poison delays a record without end, and another fault until the lease after it has expired.
+      if case .poison = fault.kind { return .shortRetention }
+      if fault.length ?? .zero >= retention - min(retention, settings.lease) { return .shortRetention }
+    }
+    return .usual
+  }
+}
+
 extension FaultKind {
   /// Ranks the faults that show the same anomaly, lowest first. Readers dismiss a network that duplicates a request,
   /// but they have all seen a retry after a lost reply or a crash.
-  func implausibility(asCauseOf code: AnomalyCode) -> Int {
+  func implausibility(asCauseOf code: AnomalyCode?) -> Int {
     switch self {
     case .message(.duplicate, _): 2
     case .message(.drop, _), .crash(.node, _, _), .hold: 0

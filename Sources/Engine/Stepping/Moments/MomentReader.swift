@@ -195,9 +195,11 @@ final class MomentReader: Sendable {
       if listed[anomaly.code, default: 0] > Self.mostOfOneCode { continue }
       guard !violating[anomaly.step, default: []].contains(.anomaly(anomaly)) else { continue }
       let report = anomaly.report(in: deployment.graph)
+      let isForbidden = anomaly.isExcused || deployment.graph.expectations.never.contains(anomaly.code)
+      let standing = isForbidden ? "excused" : branch.judgement.excused.isEmpty ? "not forbidden" : "no failure"
       properties.append(
         PropertyStatus(
-          "\(report.code.rawValue) \(report.subject)", .observed, detail: "\(report.key), not forbidden",
+          "\(report.code.rawValue) \(report.subject)", .observed, detail: "\(report.key), \(standing)",
           step: min(anomaly.step, branch.tip)))
     }
     return properties

@@ -1,5 +1,6 @@
 import Documents
 import Primitives
+import Results
 
 /// What problems are recognised by from one report to the next: `0123456789abcdef:0`. The same in every format, and
 /// when lines move or other problems come and go.

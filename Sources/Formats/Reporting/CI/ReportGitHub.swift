@@ -12,7 +12,7 @@ public enum ReportGitHub {
   public static func bytes(of report: Report) -> [UInt8] {
     var lines: [String] = []
     var counts: [String] = []
-    let open = report.problems.filter { $0.excuse == nil && !$0.isRepeat }
+    let open = report.problems.filter(\.isOpen).ranked
     // Guesses must not use up the room of what was not read.
     let ranked = (0...2).flatMap { rank in open.filter { ($0.isBlindSpot ? 0 : $0.isMinorNote ? 2 : 1) == rank } }
     for severity in [Severity.error, .warning, .note] {
@@ -51,7 +51,7 @@ public enum ReportGitHub {
     properties.append("title=\(property(problem.code))")
     let help = problem.help.map { "\nhelp: \($0)" } ?? ""
     let command = problem.severity == .note ? "notice" : problem.severity.rawValue
-    return "::\(command) \(properties.joined(separator: ","))::\(escaped(problem.message + help))"
+    return "::\(command) \(properties.joined(separator: ","))::\(escaped(problem.heading + help))"
   }
 
   /// A line break would end the command, and begin another one of whoever wrote the file.

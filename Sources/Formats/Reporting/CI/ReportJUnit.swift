@@ -8,11 +8,9 @@ import Text
 public enum ReportJUnit {
   public static func bytes(of report: Report) -> [UInt8] {
     var suites = report.graphs.map {
-      Suite(name: $0.file, cases: cases(of: $0, report), remarks: remarks(on: $0, report))
+      Suite(name: $0.file, cases: cases(checks(of: $0), with: $0.problems, report), remarks: remarks(on: $0, report))
     }
-    suites += report.skipped.map { input in
-      Suite(name: input.path, cases: [Case(allRead, result(ofBlindSpots: [report.problem(input)]))])
-    }
+    suites += report.skippedProblems.map { Suite(name: $0.file, cases: cases([], with: [$0], report)) }
     if !report.isComplete {
       let message = "stopped before the end: this is a part of the result"
       suites.append(Suite(name: "headway", cases: [Case("all that was asked for", .open(message))]))
@@ -43,16 +41,16 @@ public enum ReportJUnit {
   private struct Case {
     enum Result {
       case passed
-      case failed([Problem])
+      case failed(Problem)
       /// Could not be judged, or not to the end.
       case open(String)
-      /// Neither a failure nor a pass: known from the baseline, declared, or not judged.
+      /// Neither a failure nor a pass: known, declared, not judged, or failed by the problem of another case.
       case skipped(String)
     }
     var name: String
     var result: Result
 
-    init(_ name: String, _ result: Result) {
+    init(_ name: String, _ result: Result = .passed) {
       self.name = name
       self.result = result
     }
@@ -61,105 +59,95 @@ public enum ReportJUnit {
   /// What fails no case, which in infrastructure files is most of what is found.
   private static func remarks(on graph: GraphReport, _ report: Report) -> [String] {
     guard graph.isOnPlatform == true || graph.spans != nil else { return [] }
-    return graph.problems.filter { $0.excuse == nil && $0.severity < report.failOn }.flatMap {
+    return graph.problems.filter { $0.isOpen && $0.severity < report.failOn }.flatMap {
       ["\($0.severity.rawValue) \($0.code): \($0.message)"] + details(of: $0)
     }
   }
 
   // MARK: Cases
 
-  private static func cases(of graph: GraphReport, _ report: Report) -> [Case] {
-    let problems = graph.problems.filter { ($0.excuse == nil || $0.isKnown) && !$0.isBlindSpot }
-    let counted = problems.filter { $0.severity >= report.failOn }
-    func result(_ isAbout: (Problem) -> Bool) -> Case.Result {
-      let found = counted.filter(isAbout)
-      let new = found.filter { !$0.isKnown }
-      if !new.isEmpty { return .failed(new) }
-      return found.isEmpty
-        ? .passed : .skipped("\(Text.counted(found.count, "problem")) already listed in the baseline")
-    }
-    var cases = [Case("the file is valid", result { $0.origin == .reader })]
+  private static let isValid = "the file is valid"
+  private static let allRead = "everything was read"
+  private static let nothingElse = "nothing else goes wrong"
+  private static let sameRun = "the same run again"
+  private static let mostMessages = 10
+
+  /// Everything that was checked, with its result if no problem concerns it.
+  private static func checks(of graph: GraphReport) -> [Case] {
+    var cases = [Case(isValid)]
     if graph.diagnostics.contains(where: { $0.severity == .error }) { return cases }
-    cases += self.cases(onBlindSpotsOf: graph)
-    if graph.hasNothingToCheck, counted.isEmpty, !graph.isOpen {
+    if graph.imported != nil { cases.append(Case(allRead)) }
+    if graph.hasNothingToCheck, !graph.isOpen {
       return cases + [Case("rules", .skipped(Diagnostic.nothingToCheck.message))]
     }
-    cases += bands(of: graph).map { band in
-      Case("rules \(band)xx", result { $0.origin == .rule && $0.code.hasPrefix(band) })
-    }
-    // What an infrastructure file shows by itself can have the code of an anomaly.
-    cases += Set(graph.findings.map(\.code)).sorted().filter { !$0.hasPrefix("HW") }.map { code in
-      Case("rule \(code)", result { $0.origin == .rule && $0.code == code })
-    }
+    let bands = (graph.checks.contains(.rules) ? [1, 2, 3, 4, 5] : []) + (graph.spans == nil ? [] : [6])
+    cases += bands.map { Case("rules HW\($0)xx") }
     if let spans = graph.spans {
       cases.append(
         Case("everything was judged", spans.blockingWords == nil ? .skipped(spans.gapWords) : .open(spans.gapWords)))
     }
-    cases += graph.scenarios.map { scenario in
-      let isCut = scenario.passed && !scenario.isComplete
-      return Case(
-        "scenario \(scenario.name)",
-        isCut ? .open("the run reached a limit before it settled") : result { $0.origin == .scenario(scenario.name) })
+    cases += graph.scenarios.map {
+      Case("scenario \($0.name)", $0.isComplete ? .passed : .open("the run reached a limit before it settled"))
     }
     // Runs that only demonstrate findings can fail no case, so they must not pass one.
-    if let search = graph.search, !graph.searchesForEvidence {
-      cases += self.cases(of: search, graph.expectations, result)
-    } else {
-      cases += graph.expectations.filter { $0.notJudged != nil }.map { Case("expect \($0.name)", unbroken($0)) }
+    let search = graph.searchesForEvidence ? nil : graph.search
+    let expectations = graph.expectations.filter { search != nil || $0.notJudged != nil }
+    cases += expectations.map { Case("expect \($0.name)", unbroken($0)) }
+    if let search {
+      cases += [Case(nothingElse), Case("every fault was tried", search.gap.map { .open($0) } ?? .passed)]
     }
-    cases += graph.budgets.map { budget in
-      Case(
-        "budget \(budget.name)",
-        budget.holds == nil ? .open("it was not evaluated") : result { $0.origin == .budget(budget.name) })
+    cases += graph.budgets.map { Case("budget \($0.name)", $0.holds == nil ? .open("it was not evaluated") : .passed) }
+    cases += graph.regressions.map {
+      Case("saved run \($0.run)", $0.state == .open ? .open("it did not run to completion") : .passed)
     }
-    cases += graph.regressions.map { saved in
-      Case(
-        "saved run \(saved.run)",
-        saved.state == .open ? .open("it did not run to completion") : result { $0.origin == .savedRun(saved.run) })
-    }
-    if graph.replay != nil { cases.append(Case("the same run again", result { $0.origin == .replay })) }
-    return cases
+    return cases + (graph.replay == nil ? [] : [Case(sameRun)])
   }
 
-  private static let allRead = "everything was read"
-
-  private static func cases(onBlindSpotsOf graph: GraphReport) -> [Case] {
-    guard graph.imported != nil else { return [] }
-    let problems = graph.problems
-    let undeployed = problems.filter { $0.topic == .undeployed }
-    return [Case(allRead, result(ofBlindSpots: problems.filter { $0.topic == .unread }))]
-      + (undeployed.isEmpty ? [] : [Case("the overlay's values are deployed", result(ofBlindSpots: undeployed))])
+  /// The names of the checks that a problem concerns, the most specific first.
+  private static func names(concerning problem: Problem) -> [String] {
+    if let budget = problem.budget { return ["budget \(budget)"] }
+    if problem.isBlindSpot { return [problem.topic == .unread ? allRead : "the overlay's values are deployed"] }
+    let merged = problem.merged.flatMap(names)
+    return switch problem.source {
+    case .file, .budget, .skippedInput: [isValid]
+    case .finding:
+      merged + [problem.code.hasPrefix("HW") ? "rules \(problem.code.prefix(3))xx" : "rule \(problem.code)"]
+    case .violation(let run):
+      (run.expectations.isEmpty ? [nothingElse] : run.expectations.map { "expect \($0)" }) + merged
+    case .scenario: [problem.subject]
+    case .savedRun: ["saved run \(problem.subject)"]
+    case .replay: [sameRun]
+    }
   }
 
-  private static func result(ofBlindSpots problems: [Problem]) -> Case.Result {
-    let failing = problems.filter { $0.severity == .error && $0.excuse == nil }
-    guard failing.isEmpty else { return .failed(failing) }
-    guard !problems.isEmpty else { return .passed }
-    var lines = problems.prefix(mostMessages).map { "\($0.place): \($0.message)" + ($0.help.map { "; \($0)" } ?? "") }
-    if problems.count > mostMessages { lines.append("and \(problems.count - mostMessages) more") }
-    return .skipped(lines.map { printable($0, .unicode) }.joined(separator: "\n"))
-  }
-
-  /// A case for each expectation, one for what breaks none of them, and one for the end of the search.
-  private static func cases(
-    of search: SearchReport, _ expectations: [ExpectationReport], _ judged: ((Problem) -> Bool) -> Case.Result
-  ) -> [Case] {
-    func result(where isMeant: (ViolationReport) -> Bool) -> Case.Result {
-      let positions = search.violations.indices.filter { isMeant(search.violations[$0]) }
-      return judged { problem in positions.contains { problem.origin == .violation($0) } }
+  /// Each problem fails exactly one case, so that a build server counts what the other formats do. The other checks
+  /// that it concerns are skipped.
+  private static func cases(_ checks: [Case], with problems: [Problem], _ report: Report) -> [Case] {
+    var failures: [String: [Problem]] = [:]
+    var reasons: [String: [String]] = [:]
+    let relevant = problems.filter { $0.isBlindSpot || ($0.isOpen || $0.isKnown) && $0.severity >= report.failOn }
+    for problem in relevant {
+      let names = names(concerning: problem)
+      var reason = "\(problem.place): \(problem.message)" + (problem.help.map { "; \($0)" } ?? "")
+      if problem.isKnown { reason = "already listed in the baseline: " + reason }
+      if problem.isOpen, problem.severity >= report.failOn {
+        let name = names.first { failures[$0] == nil } ?? names[0]
+        failures[name, default: []].append(problem)
+        reason = "fails too: see \(problem.code) under `\(name)`"
+      }
+      for name in names { reasons[name, default: []].append(printable(reason, .unicode)) }
     }
-    let names = expectations.map(\.name)
-    var cases = expectations.map { expectation in
-      var found = result { $0.expectations.contains(expectation.name) }
-      if case .passed = found { found = unbroken(expectation) }
-      return Case("expect \(expectation.name)", found)
+    let listed = Set(checks.map(\.name))
+    let further = relevant.flatMap(names).withoutRepeats.filter { !listed.contains($0) }.map { Case($0) }
+    return (checks + further).flatMap { check -> [Case] in
+      if let found = failures[check.name] {
+        return found.enumerated().map { Case(check.name + ($0 == 0 ? "" : " #\($0 + 1)"), .failed($1)) }
+      }
+      if case .open = check.result { return [check] }
+      guard let lines = reasons[check.name] else { return [check] }
+      let more = lines.count > mostMessages ? ["and \(lines.count - mostMessages) more"] : []
+      return [Case(check.name, .skipped((lines.prefix(mostMessages) + more).joined(separator: "\n")))]
     }
-    cases.append(Case("nothing else goes wrong", result(where: { !$0.expectations.contains(where: names.contains) })))
-    cases.append(
-      Case(
-        "every fault was tried",
-        search.gap.map { .open($0) } ?? .passed))
-    return cases
   }
 
   /// The result of an expectation for which the search has no failure to report. It passes only if it holds.
@@ -167,13 +155,6 @@ public enum ReportJUnit {
     if let reason = expectation.notJudged { return .skipped("not tested: \(reason)") }
     if expectation.holds { return .passed }
     return .skipped(expectation.scenario.map { "broken in scenario \($0)" } ?? "broken, as the design declares")
-  }
-
-  /// `HW2` for the rules about work: all groups, where rules were checked, so that a clean one is seen to be clean.
-  private static func bands(of graph: GraphReport) -> [String] {
-    let all = (1...5).map { "HW\($0)" }
-    let found = graph.findings.map { String($0.code.prefix(3)) } + (graph.spans == nil ? [] : ["HW6"])
-    return (graph.checks.contains(.rules) ? all : []) + ["HW6", "HW9"].filter(found.contains)
   }
 
   // MARK: Lines
@@ -198,27 +179,18 @@ public enum ReportJUnit {
       return [head + ">", "      <error type=\"inconclusive\" message=\"\(xml(message))\"/>", "    </testcase>"]
     case .skipped(let message):
       return [head + ">", "      <skipped message=\"\(xml(message))\"/>", "    </testcase>"]
-    case .failed(let problems): return [head + ">", failure(of: problems), "    </testcase>"]
+    case .failed(let problem):
+      let body = details(of: problem).map { xml(printable($0, .unicode)) }.joined(separator: "\n")
+      let failure = "<failure type=\"\(xml(problem.code))\" message=\"\(xml(problem.heading))\">\(body)</failure>"
+      return [head + ">", "      " + failure, "    </testcase>"]
     }
   }
-
-  /// One element for all problems of a case: of several, Jenkins shows the first alone.
-  private static func failure(of problems: [Problem]) -> String {
-    let type = problems.map(\.code).withoutRepeats.joined(separator: ", ")
-    var messages = problems.prefix(mostMessages).map(\.message)
-    if problems.count > mostMessages { messages.append("and \(problems.count - mostMessages) more") }
-    let sections = problems.map { (problems.count > 1 ? ["\($0.code): \($0.message)"] : []) + details(of: $0) }
-    let body = sections.joined(separator: [""]).map { xml(printable($0, .unicode)) }.joined(separator: "\n")
-    return "      <failure type=\"\(xml(type))\" message=\"\(xml(messages.joined(separator: "\n")))\">\(body)</failure>"
-  }
-
-  /// In the headline of a failure; its body has all.
-  private static let mostMessages = 10
 
   private static func details(of problem: Problem) -> [String] {
     let events = DecisiveEvents.ranked(problem.trace).sorted().map { problem.trace[$0] }
     let remark = DecisiveEvents.remark(showing: events.count, of: problem.trace)
-    return [problem.place, problem.help.map { "help: \($0)" }, remark].compactMap(\.self)
+    let seen = problem.merged.map { "seen: \($0.message)" }
+    return [problem.place] + seen + [problem.help.map { "help: \($0)" }, remark].compactMap(\.self)
       + events.map { "\($0.step)  \(clock($0.time))  \($0.sentence)" }
   }
 }

@@ -1,4 +1,5 @@
 import Checking
+import Primitives
 public import Results
 import Text
 
@@ -23,17 +24,16 @@ public enum ReportMarkdown {
     let all = report.problems.filter { !$0.isRepeat }
     lines += list("Not read", of: all.filter { $0.topic == .unread })
     lines += list("Not deployed yet", of: all.filter { $0.topic == .undeployed })
-    for ((graph, label), found) in zip(zip(report.graphs, report.graphs.labels()), report.problemsByDesign) {
-      let open = found.filter { $0.excuse == nil && !$0.isRepeat && !$0.isBlindSpot && !$0.isMinorNote }
-      // Notes must not use up the room of findings.
-      let problems = open.filter { $0.severity != .note } + open.filter { $0.severity == .note }
+    let listed = Dictionary(grouping: all.filter { $0.isOpen && !$0.isBlindSpot && !$0.isMinorNote }, by: \.design)
+    for (graph, label) in zip(report.graphs, report.graphs.labels()) {
+      let problems = listed[graph.file] ?? []
       let measured = graph.scenarios.filter {
         $0.load != nil && (report.command == .run || !$0.passed && !$0.isKnown && $0.trace.isEmpty)
       }
       guard !problems.isEmpty || !measured.isEmpty || graph.unjudgedCount > 0 else { continue }
       lines += ["", "## \(markdown(label))"]
       for words in graph.unjudgedWords { lines += ["", "**Not tested**: \(markdownSentence(words))"] }
-      for problem in problems.prefix(limit) { lines += section(on: problem, of: graph) }
+      for problem in problems.prefix(limit) { lines += section(on: problem) }
       for scenario in measured.prefix(limit) { lines += measures(of: scenario) }
       let left = problems.count - limit
       if left > 0 { lines += ["", "And \(left) more; `--format json` lists them."] }
@@ -85,7 +85,7 @@ public enum ReportMarkdown {
     let cells = [
       markdownCode(graph.file), verdict == Verdict.pass.rawValue ? verdict : "**\(verdict)**",
       "\(passed) of \(graph.scenarios.count)", runs,
-      "\(graph.problems.count { $0.excuse == nil && $0.severity != .note })",
+      "\(graph.problems.count { $0.isOpen && $0.severity != .note })",
     ]
     return "| \(cells.joined(separator: " | ")) |"
   }
@@ -97,24 +97,14 @@ public enum ReportMarkdown {
     return ["", ([opening] + summary.sentences.map(markdownSentence)).joined(separator: " ")] + summary.markdownLines
   }
 
-  private static func section(on problem: Problem, of graph: GraphReport) -> [String] {
-    var lines = ["", "**\(problem.severity.rawValue) \(problem.code)**: \(markdownSentence(problem.message))", ""]
+  private static func section(on problem: Problem) -> [String] {
+    var lines = ["", "**\(problem.severity.rawValue) \(problem.code)**: \(markdownSentence(problem.heading))", ""]
     lines.append("at \(markdownCode(problem.place))" + (problem.help.map { "; help: \(markdownSentence($0))" } ?? ""))
-    lines += race(behind: problem, of: graph)
+    for run in problem.merged { lines += ["", "Seen: \(markdownSentence(run.message))"] }
+    if let cause = problem.violation?.raceWords { lines += ["", "Cause: \(markdown(cause))"] }
+    if let race = problem.race { lines += RaceTable(race).markdownLines }
     let diagram = TraceMermaid(problem.trace).lines
     if !diagram.isEmpty { lines += ["", "```mermaid"] + diagram + ["```"] }
     return lines
-  }
-
-  private static func race(behind problem: Problem, of graph: GraphReport) -> [String] {
-    switch problem.origin {
-    case .scenario(let name):
-      return graph.scenarios.first { $0.name == name }?.race.map { RaceTable($0).markdownLines } ?? []
-    case .violation(let position):
-      guard let violation = graph.search?.violations[position] else { return [] }
-      let cause = violation.raceWords.map { ["", "Cause: \(markdown($0))"] } ?? []
-      return cause + (violation.race.map { RaceTable($0).markdownLines } ?? [])
-    case .reader, .rule, .budget, .savedRun, .replay: return []
-    }
   }
 }

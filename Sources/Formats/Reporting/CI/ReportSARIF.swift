@@ -11,7 +11,8 @@ public enum ReportSARIF {
   /// - Parameter omittingSuppressed: leaves out what is waived, declared or known, for readers that ignore
   ///   `suppressions` and would raise an alert for each.
   public static func bytes(of report: Report, omittingSuppressed: Bool = false) -> [UInt8] {
-    let fitting = SARIFResults(of: report.problems, omittingSuppressed: omittingSuppressed)
+    let problems = report.problems.filter { $0.scenario?.passed != true }
+    let fitting = SARIFResults(of: problems, omittingSuppressed: omittingSuppressed)
     return JSONWriter.document { writer in
       writer.field("$schema", schema)
       writer.field("version", "2.1.0")
@@ -56,7 +57,9 @@ public enum ReportSARIF {
       var known = Set(rules.map(\.id))
       for problem in problems where known.insert(problem.code).inserted {
         rules.append(
-          Rule(id: problem.code, severity: problem.severity, summary: problem.message, help: problem.help))
+          Rule(
+            id: problem.code, severity: problem.severity, summary: problem.message,
+            help: problem.diagnostic?.hint ?? problem.help))
       }
       return rules
     }
@@ -120,20 +123,21 @@ public enum ReportSARIF {
       writer.field("ruleId", problem.code)
       writer.field("level", problem.severity.rawValue)
       // The help of an anomaly's rule is the same for every design; what helps here belongs to the result.
-      let advice = AnomalyCode(rawValue: problem.code) == nil && !problem.isBlindSpot ? nil : problem.help
-      write("message", problem.message + (advice.map { "\nhelp: \($0)" } ?? ""), to: &writer)
+      let advice =
+        AnomalyCode(rawValue: problem.code) == nil && !problem.isBlindSpot && problem.advice == nil ? nil : problem.help
+      write("message", problem.heading + (advice.map { "\nhelp: \($0)" } ?? ""), to: &writer)
       writer.list("locations", [problem]) { writer, problem in
         write(place: problem.span, in: problem.file, to: &writer)
       }
       writer.object("partialFingerprints") { $0.field("headwayProblem/v1", result.fingerprint) }
-      if let excuse = problem.excuse {
-        writer.list("suppressions", [excuse]) { writer, excuse in
+      if let justification = problem.justification {
+        writer.list("suppressions", [justification]) { writer, justification in
           writer.field("kind", problem.isKnown ? "external" : "inSource")
-          writer.field("justification", excuse.justification)
+          writer.field("justification", justification)
         }
       }
       if let fix = problem.fix { write(fix, to: &writer) }
-      if !result.flow.isEmpty { write(result.flow, of: problem.trace, in: problem.traceFile, to: &writer) }
+      if !result.flow.isEmpty { write(result.flow, of: problem.trace, in: problem.design, to: &writer) }
     }
   }
 

@@ -30,14 +30,14 @@ struct SARIFResults {
     var fingerprints = ProblemFingerprints()
     results = problems.map { Result(problem: $0, fingerprint: fingerprints.next(of: $0)) }
     results.removeAll(where: \.problem.isRepeat)
-    if omittingSuppressed { results.removeAll { $0.problem.excuse != nil } }
+    if omittingSuppressed { results.removeAll { $0.problem.suppression != nil } }
     var room = limits.bytes
     keepMostUrgent(limits.results, in: &room)
     addFlows(in: room)
   }
 
   private mutating func keepMostUrgent(_ limit: Int, in room: inout Int) {
-    let urgencies = results.map { ($0.problem.excuse == nil ? 1 : 0, $0.problem.severity) }
+    let urgencies = results.map { ($0.problem.suppression == nil ? 1 : 0, $0.problem.severity) }
     var kept: [Int] = []
     for position in results.indices.sorted(by: { urgencies[$0] > urgencies[$1] }) where kept.count < limit {
       let size = results[position].problem.compressedSize
@@ -71,11 +71,18 @@ struct SARIFResults {
   }
 }
 
+extension Problem {
+  var justification: String? {
+    if case .waived(let reason) = suppression { return reason }
+    return suppression == nil ? nil : isKnown ? "the baseline lists it" : "declared by the file"
+  }
+}
+
 /// Upper bounds on the gzipped size: text counts uncompressed, plus a fixed amount for numbers and repeated keys.
 extension Problem {
   fileprivate var compressedSize: Int {
     let edits = (fix?.hunks ?? []).reduce(0) { $0 + 32 + $1.added.joined().utf8.count }
-    return 96 + message.utf8.count + file.utf8.count + (excuse?.justification.utf8.count ?? 0) + edits
+    return 96 + heading.utf8.count + file.utf8.count + (justification?.utf8.count ?? 0) + edits
   }
 
   fileprivate func compressedSize(ofEvent position: Int) -> Int {

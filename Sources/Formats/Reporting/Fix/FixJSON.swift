@@ -23,7 +23,7 @@ public enum FixJSON {
       writer.words("untried", plan.untried.map(\.words))
       writer.field("designs", plan.drafts)
       writer.field("runs", plan.runs)
-      writer.list("problems", plan.defects, write)
+      writer.list("problems", plan.problems, write)
       if let coupling = plan.coupling { write(coupling, to: &writer) }
       writer.list("remedies", Array(plan.fixes.enumerated())) { writer, numbered in
         writer.field("number", numbered.offset + 1)

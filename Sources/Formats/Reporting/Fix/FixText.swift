@@ -61,10 +61,10 @@ public struct FixText {
       text.add("\(command) --fail-on warning")
       return text.line("    fixes warnings too", .muted)
     }
-    let broken = plan.defects.flatMap(\.expectations).withoutRepeats.map { "`\($0)`" }
-    let codes = plan.defects.filter { $0.expectations.isEmpty && !$0.code.isEmpty }.map(\.code).withoutRepeats
-    let clauses = (broken.isEmpty ? [] : ["breaks \(few(broken))"]) + (codes.isEmpty ? [] : ["has \(few(codes))"])
-    let what = clauses.isEmpty ? "does not pass its check" : clauses.joined(separator: ", and ")
+    let broken = plan.problems.flatMap(\.expectations).withoutRepeats.map { "`\($0)`" }
+    let codes = plan.problems.map(\.code).filter { !$0.isEmpty }.withoutRepeats
+    let found = "has \(counted(plan.problems.count, "problem"))" + (codes.isEmpty ? "" : " (\(few(codes)))")
+    let what = found + (broken.isEmpty ? "" : ", and breaks \(few(broken))")
     let declared = plan.verdict == .pass ? ", as its scenarios declare" : ""
     let none = plan.partial == nil ? "No remedy was found." : "No complete remedy was found. The best partial one:"
     let count = [none, "One way", "Two ways", "Three ways"][plan.fixes.count]
@@ -138,14 +138,14 @@ public struct FixText {
   private mutating func writeRemaining() {
     if !plan.remaining.isEmpty || plan.partial != nil {
       text.line()
-      let fixed = max(0, plan.defects.count - plan.remaining.count { !plan.isNew($0) })
+      let fixed = max(0, plan.problems.count - plan.remaining.count { !plan.isNew($0) })
       let edits = plan.partial?.fix.words ?? 0
       let these = edits == 1 ? "This edit fixes" : "These \(edits) edits fix"
       let caveat = plan.partial?.isChecked == false ? " (a full check may find more)" : ""
       text.paragraph(
         plan.partial == nil
           ? "None of the \(counted(plan.drafts, "design")) tried has fewer problems than these:"
-          : "\(these) \(fixed) of \(counted(plan.defects.count, "problem")); open\(caveat):", .warning)
+          : "\(these) \(fixed) of \(counted(plan.problems.count, "problem")); open\(caveat):", .warning)
       for defect in plan.remaining.prefix(Self.mostDefects) {
         text.paragraph(defect.words + (plan.isNew(defect) ? " (new)" : ""), indent: 2)
       }

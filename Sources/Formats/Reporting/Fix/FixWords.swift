@@ -82,7 +82,7 @@ extension Defect {
     let injected = faults.withoutHolds.texts
     let race = injected.count < faults.count ? " in a race" : ""
     return switch source {
-    case .finding: what + (RemedyKind.against(code).isEmpty ? ": a design decision, with no automatic edit" : "")
+    case .finding: what + (RemedyKind.against(code).isEmpty ? ": a design decision, with no automatic edit" : reason)
     case .scenario(let name): "\(what) in scenario \(clipped(name))\(reason)"
     case .search: "\(what)\(race) with \(injected.isEmpty ? "no fault" : injected.joined(separator: " "))\(reason)"
     case .savedRun: "the saved run \(clipped(subject))"

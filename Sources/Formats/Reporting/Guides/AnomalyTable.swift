@@ -55,7 +55,7 @@ struct AnomalyTable {
     let known = report.knownCount > 0 ? "know: the baseline lists it; " : ""
     text.paragraph(
       "FAIL: breaks an expectation, and is not declared; decl: the file declares it; "
-        + "\(known)seen: breaks no expectation.",
+        + "\(known)seen: allowed or excused.",
       .muted)
   }
 

@@ -153,8 +153,9 @@ struct Glossary {
       retried),
     Glossary(
       "PARTLY CHECKED",
-      "The verdict when nothing failed, but a part of the infrastructure was not read. It is NOT DEPLOYED YET while an "
-        + "overlay overrides a deployed value, and NOTHING CHECKED if no function, queue or state machine was found. "
+      "The verdict when nothing failed, but an expectation was not tested, or a part of the infrastructure was not "
+        + "read. It is NOT DEPLOYED YET while an overlay overrides a deployed value, and NOTHING CHECKED if no "
+        + "function, queue or state machine was found. "
         + "The exit code is 0. With `--strict`, what is not read or not deployed fails, unless a baseline lists it.",
       .commands(["headway explain HW907 --example try.yaml", "headway check try.yaml"])),
     Glossary(

@@ -1,15 +1,6 @@
 import Primitives
 import Text
 
-extension Array {
-  /// The elements with equal keys, in the order of each group's first element.
-  func grouped<Key: Hashable>(by key: (Element) -> Key) -> [[Element]] {
-    let keys = map(key)
-    let positions = Dictionary(grouping: indices) { keys[$0] }
-    return keys.withoutRepeats.map { (positions[$0] ?? []).map { self[$0] } }
-  }
-}
-
 extension String {
   /// What two sentences from the same pattern have in common: their words, without quoted names, remarks in
   /// parentheses, figures and units.

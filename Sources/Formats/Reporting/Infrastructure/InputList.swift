@@ -61,8 +61,8 @@ struct InputList {
   private func status(of graph: GraphReport) -> [String] {
     let verdict = graph.verdict(failOn: report.failOn)
     guard verdict != .error else { return ["cannot be checked"] }
-    var words = VerdictLine.counts(of: graph.listedSeverities(.short, failOn: report.failOn))
-    let accepted = graph.problems.count { $0.excuse != nil && !$0.isBlindSpot }
+    var words = VerdictLine.counts(of: graph.problems)
+    let accepted = graph.problems.count { !$0.isOpen && !$0.isBlindSpot }
     if accepted > 0 { words.append("\(accepted) accepted") }
     if !graph.blindSpots.isEmpty { words += graph.reservationWords.prefix(graph.hasNothingToCheck ? 1 : 2) }
     return words + (graph.isOpen ? ["not complete"] : [])

@@ -2,6 +2,7 @@ import Documents
 import LabEngine
 import Primitives
 import ProgressGraph
+import Properties
 public import Results
 
 /// A report as one JSON object, `headway.report/1`: the contract of docs/commands.md#json.
@@ -100,6 +101,26 @@ public enum ReportJSON {
     }
     if let replay = graph.replay {
       writer.object("replay") { write(replay, to: &$0) }
+    }
+    write(problemsOf: graph, in: report, to: &writer)
+  }
+
+  private static func write(problemsOf graph: GraphReport, in report: Report, to writer: inout JSONWriter) {
+    writer.list("problems", graph.problems.filter { $0.severity != .note }) { writer, problem in
+      writer.field("code", problem.code)
+      writer.field("severity", problem.severity.rawValue)
+      writer.field("subject", problem.subject)
+      writer.field("place", problem.place)
+      writer.field("cause", problem.cause?.rawValue)
+      writer.field("shownBy", problem.witness?.index)
+      writer.field("suppressed", !problem.isOpen)
+    }
+    writer.list("excused", graph.excused) { writer, excused in
+      writer.field("expectation", excused.excuse.expectation)
+      writer.field("kind", excused.excuse.kind?.rawValue ?? "outcome")
+      writer.field("reason", excused.excuse.reason)
+      writer.words("faults", excused.run.faults.texts)
+      if report.command == .check { writer.field("command", excused.run.command("lab", on: graph.file, in: report)) }
     }
   }
 

@@ -39,16 +39,18 @@ public struct Baseline: Equatable, Codable, Sendable {
     var fingerprints = ProblemFingerprints()
     func list(_ problem: Problem, _ finder: (part: CheckPart, faults: Int)) {
       let fingerprint = fingerprints.next(of: problem)
-      guard problem.canBeKnown, problem.excuse == nil else { return }
+      guard problem.canBeKnown, problem.isOpen else { return }
+      let original = problem.violation?.subject ?? problem.subject
+      let likeness = original == problem.subject ? "" : "`\(problem.subject)` is built like `\(original)`: "
       entries.append(
         Entry(
           fingerprint: fingerprint, file: problem.file, code: problem.code, subject: problem.subject,
-          message: problem.message, part: finder.part, faults: finder.faults))
+          message: likeness + problem.message, part: finder.part, faults: finder.faults))
     }
     for graph in report.graphs {
-      for problem in graph.problems.flatMap(\.forEachSubject) { list(problem, graph.finder(of: problem)) }
+      for problem in graph.listableProblems.flatMap(\.forEachSubject) { list(problem, graph.finder(of: problem)) }
     }
-    for input in report.skipped { list(report.problem(input), (.load, 0)) }
+    for problem in report.skippedProblems { list(problem, (.load, 0)) }
   }
 
   /// Whoever can look at files says which designs are there.
@@ -70,7 +72,7 @@ public struct Baseline: Equatable, Codable, Sendable {
     var moved = ProblemFingerprints()
     func isListed(_ problem: Problem, among files: [String] = []) -> Bool {
       let listed = problem.forEachSubject.map { own in
-        let former = own.formerPlaces(among: files).compactMap { positions[moved.next(of: $0)] }
+        let former = own.formerIdentities(among: files, entries).compactMap { positions[moved.next(of: $0)] }
         return positions[fingerprints.next(of: own)] ?? former.first
       }
       guard problem.canBeKnown else { return false }
@@ -79,11 +81,11 @@ public struct Baseline: Equatable, Codable, Sendable {
     }
     for index in report.graphs.indices {
       let files = report.graphs[index].sourceFiles
-      report.graphs[index].markKnown { isListed($0, among: files) }
+      for problem in report.graphs[index].listableProblems {
+        report.graphs[index].mark(problem, isKnown: isListed(problem, among: files))
+      }
     }
-    for index in report.skipped.indices {
-      report.skipped[index].isKnown = isListed(report.problem(report.skipped[index]))
-    }
+    for problem in report.skippedProblems { report.skipped[problem.index].isKnown = isListed(problem) }
     // Of two equal entries, as a merge of two lists leaves them, the later one was found.
     let missed = entries.indices.filter { !isFound[positions[entries[$0].fingerprint] ?? $0] }
     if isAll { complain(about: missed.map { entries[$0] }, in: &report) }
@@ -120,29 +122,32 @@ public struct Baseline: Equatable, Codable, Sendable {
 extension Problem {
   /// As a search of every fault would list it: one more reader with the same flaw must not pass as known.
   fileprivate var forEachSubject: [Problem] {
-    [self]
-      + alike.map { other in
-        var problem = self
-        (problem.subject, problem.message) = (other, "`\(other)` is built like `\(subject)`: \(message)")
-        return problem
-      }
+    ([subject] + (violation?.alike ?? [])).map { identified(by: $0, in: file) }
   }
 
-  /// A violation in each other file of its imported design. Version 0.2.0 located it in the overlay or at no line, and
-  /// the file is part of a fingerprint.
-  fileprivate func formerPlaces(among files: [String]) -> [Problem] {
-    guard case .violation = origin else { return [] }
-    return files.filter { $0 != file }.map { other in
-      var problem = self
-      problem.file = other
-      return problem
+  /// The identities that a violation may have had with another witness. It is located by its run, in any file of an
+  /// imported design. The one clean failure of a design is named after the node that gave up in that run.
+  fileprivate func formerIdentities(among files: [String], _ entries: [Baseline.Entry]) -> [Problem] {
+    guard let violation else { return [] }
+    let subjects = [subject] + (violation.isCleanFailure ? entries.filter { $0.code == code }.map(\.subject) : [])
+    let all = ([file] + files).withoutRepeats.flatMap { file in
+      subjects.withoutRepeats.map { identified(by: $0, in: file) }
     }
+    return Array(all.dropFirst())
+  }
+
+  private func identified(by subject: String, in file: String) -> Problem {
+    var problem = self
+    problem.subject = subject
+    problem.span = span ?? .fileStart
+    problem.span?.file = file
+    return problem
   }
 
   fileprivate var canBeKnown: Bool {
-    switch origin {
-    case .reader: severity == .warning || isBlindSpot
-    case .rule: code != Lab.staleBaselineCode
+    switch source {
+    case .file, .skippedInput: severity == .warning || isBlindSpot
+    case .finding: budget == nil && code != Lab.staleBaselineCode
     case .scenario, .violation, .savedRun: true
     case .budget, .replay: false
     }
@@ -150,6 +155,10 @@ extension Problem {
 }
 
 extension GraphReport {
+  fileprivate var listableProblems: [Problem] {
+    unmergedProblems.filter { $0.scenario?.passed != true && $0.violation?.isVariant != true }
+  }
+
   /// The printed paths of the files that an imported design was read from; empty for a graph file.
   fileprivate var sourceFiles: [String] {
     let folder = file.lastIndex(of: "/").map { String(file[...$0]) } ?? ""
@@ -158,16 +167,15 @@ extension GraphReport {
 
   /// The part of a check that a problem comes from, and how many faults it takes.
   fileprivate func finder(of problem: Problem) -> (part: CheckPart, faults: Int) {
-    switch problem.origin {
-    case .reader where problem.isBlindSpot: return (.rules, 0)
-    case .reader: return (problem.code.hasPrefix("HW9") ? .scenarios : .load, 0)
-    case .rule where spans != nil: return (.spans, 0)
-    case .rule: return (problem.code == Lab.staleRunCode ? .replay : .rules, 0)
+    switch problem.source {
+    case .file where problem.isBlindSpot: return (.rules, 0)
+    case .file, .skippedInput: return (problem.code.hasPrefix("HW9") ? .scenarios : .load, 0)
+    case .finding where spans != nil: return (.spans, 0)
+    case .finding: return (problem.code == Lab.staleRunCode ? .replay : .rules, 0)
     case .scenario: return (.scenarios, 0)
     case .savedRun, .replay: return (.replay, 0)
     case .budget: return (.budgets, 0)
-    case .violation(let position):
-      guard let violation = search?.violations[position] else { return (.search, 0) }
+    case .violation(let violation):
       let part: CheckPart = violation.path != nil ? .interleavings : violation.seed != nil ? .seeds : .search
       return (part, part == .search ? violation.faults.withoutHolds.count : 0)
     }
@@ -175,6 +183,10 @@ extension GraphReport {
 
   /// True where a problem like this one would have been found. A check that stopped early has not looked.
   fileprivate func hasLooked(for entry: Baseline.Entry) -> Bool {
+    // Earlier releases reported these, and an upgrade must not make their entries stale.
+    if exemptFindings?.contains(where: { $0.code == entry.code && $0.subject == entry.subject }) == true {
+      return false
+    }
     // Other schedules, or another design, and chance does not find it: that proves nothing.
     if entry.part == .seeds { return false }
     if entry.part == .spans { return spans?.isComplete == true }

@@ -10,7 +10,7 @@ import Text
 public enum ComparisonText {
   public static func bytes(of comparison: Comparison, style: TextStyle) -> [UInt8] {
     var text = StyledText(style: style)
-    for design in comparison.designs { ReportText.write(problemsOf: design, to: &text) }
+    for design in comparison.designs { CheckText.write(diagnosticsOf: design, to: &text) }
     let names = comparison.designs.labels()
     for (design, name) in zip(comparison.designs, names) where !design.weakened.isEmpty {
       text.add(name, .strong)

@@ -11,7 +11,7 @@ public enum CouplingText {
     for var design in designs.map(\.design) {
       // Warnings are about runs; `check` and `lint` tell them.
       design.diagnostics.removeAll { $0.severity == .warning }
-      ReportText.write(problemsOf: design, to: &text)
+      CheckText.write(diagnosticsOf: design, to: &text)
     }
     let known = designs.compactMap(\.coupling)
     switch known.count {

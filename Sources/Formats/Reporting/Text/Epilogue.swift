@@ -151,11 +151,7 @@ struct Epilogue {
         sentences.append("The \(declarer) declares \(codes) instead.")
       }
     }
-    if run.expected == nil, !run.excused.isEmpty {
-      let codes = enumerated(run.excused.map(\.rawValue))
-      let verb = run.excused.count == 1 ? "breaks" : "break"
-      sentences.append("\(codes) \(verb) no expectation here, because the fault outlasts every retry.")
-    }
+    sentences += run.excuses.grouped(by: \.reason).map { "Excused for \($0.words())." }
     if !run.violated.isEmpty {
       let names = enumerated(run.violated.map { "`\(clipped($0))`" })
       sentences.append("\(run.violated.count == 1 ? "Broken expectation" : "Broken expectations"): \(names).")

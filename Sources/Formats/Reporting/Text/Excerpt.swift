@@ -27,14 +27,7 @@ struct Excerpt {
   private var ink: Ink { severity.ink }
 
   func write(to text: inout StyledText) {
-    text.add("\(severity.rawValue)[\(code)]", ink)
-    // The first row shares its line with the code; later rows align with nothing in particular, so they start at two.
-    let room = text.style.width - severity.rawValue.utf8.count - code.utf8.count - 2
-    let rows = wrapped(": " + printable(message, text.style.glyphs), to: room)
-    for (number, row) in rows.enumerated() {
-      if number > 0 { text.blanks(2) }
-      text.line(row, .strong)
-    }
+    text.heading(severity, code, message, .strong)
     let lines = [span?.line].compactMap { $0 } + related.map(\.span.line)
     let gutter = String(lines.max() ?? 1).utf8.count
     text.blanks(gutter + 1)
@@ -42,7 +35,7 @@ struct Excerpt {
     text.line(span.map { "\($0.file ?? file):\($0.line):\($0.column)" } ?? file)
     // A file that cannot be read has no line to show.
     if let span, !span.text.isEmpty { writeMarks(at: span, gutter: gutter, to: &text) }
-    write(notes, gutter: gutter, to: &text)
+    Self.write(notes, gutter: gutter, to: &text)
     text.line()
   }
 
@@ -90,7 +83,7 @@ struct Excerpt {
     }
   }
 
-  private func write(_ notes: [Note], gutter: Int, to text: inout StyledText) {
+  static func write(_ notes: [Note], gutter: Int, to text: inout StyledText) {
     let labels = notes.map { $0.label.utf8.count }.max() ?? 0
     for note in notes {
       text.blanks(gutter + 2)
@@ -98,6 +91,24 @@ struct Excerpt {
       text.add(note.label.isEmpty ? "" : "\(note.label):", padded: labels + 2, .strong)
       let indent = gutter + labels + (note.isListItem ? 8 : 6)
       if note.isCommand { text.line(note.text) } else { text.hanging(note.text, indent: indent) }
+    }
+  }
+}
+
+extension [Excerpt.Note] {
+  mutating func add(_ label: String, _ text: String?, isCommand: Bool = false) {
+    if let text { append(Excerpt.Note(label: label, text: text, isCommand: isCommand)) }
+  }
+}
+
+extension StyledText {
+  mutating func heading(_ severity: Severity, _ code: String, _ message: String, _ ink: Ink) {
+    let head = "\(severity.rawValue)[\(code)]"
+    add(head, severity.ink)
+    // The first row shares its line with the code; later rows align with nothing in particular, so they start at two.
+    for (number, row) in wrapped(": " + printable(message, style.glyphs), to: style.width - head.count).enumerated() {
+      if number > 0 { blanks(2) }
+      line(row, ink)
     }
   }
 }

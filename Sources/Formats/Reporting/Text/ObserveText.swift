@@ -17,9 +17,6 @@ struct ObserveText {
       text.line("  \(graph.file)", .muted)
       if let spans = graph.spans { writeSummary(spans, to: &text) }
       text.line()
-      var input = graph
-      input.findings = []
-      ReportText.write(problemsOf: input, to: &text)
       writeFindings(to: &text)
       if let spans = graph.spans { writeMeasured(spans, to: &text) }
       if !report.isComplete { text.paragraph(ReportText.stopped, .warning) }
@@ -51,19 +48,9 @@ struct ObserveText {
   }
 
   private func writeFindings(to text: inout StyledText) {
-    let open = graph.findings.enumerated().filter { !$1.isSuppressed && !$1.isKnown }
-    let shown = open.prefix(detail == .full ? .max : Self.mostFindings)
-    for (position, finding) in shown {
-      var notes = graph.evidence(ofFinding: position)?.notes ?? []
-      if let hint = finding.hint {
-        notes.append(.init(label: "help", text: "\(hint)   (headway explain \(finding.code))"))
-      }
-      Excerpt(
-        severity: finding.severity, code: finding.code, message: finding.message, file: finding.span.file ?? graph.file,
-        span: finding.span.endColumn > 1 ? finding.span : nil,
-        related: finding.related.filter { $0.span.file == finding.span.file }, notes: notes
-      ).write(to: &text)
-    }
+    let open = graph.problems.filter(\.isOpen)
+    let shown = open.prefix(detail == .full ? .max : Self.mostFindings + open.count(where: \.isAboutFile))
+    CheckText.writeInFull(Array(shown), in: report, to: &text)
     if open.count > shown.count { text.line("and \(open.count - shown.count) more; -v lists them", .muted) }
   }
 
@@ -95,11 +82,8 @@ struct ObserveText {
   private var conclusion: String {
     guard let spans = graph.spans else { return "the spans were not judged" }
     let problems = graph.problems.filter { $0.severity != .note }
-    var counts = [Severity.error, .warning].compactMap { severity in
-      let count = problems.count { $0.excuse == nil && $0.severity == severity }
-      return count > 0 ? counted(count, severity.rawValue) : nil
-    }
-    let accepted = problems.count { $0.excuse != nil }
+    var counts = VerdictLine.counts(of: problems)
+    let accepted = problems.count { !$0.isOpen }
     if accepted > 0 { counts.append(counted(accepted, "accepted finding")) }
     var details = counts.isEmpty ? [] : ["\(counts.joined(separator: ", ")) in \(graph.file)"]
     if report.verdict == .inconclusive {

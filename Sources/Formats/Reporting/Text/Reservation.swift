@@ -1,7 +1,7 @@
 public import Results
 import Text
 
-/// Why a check of infrastructure files that does not fail is still no plain PASS. The raw value replaces that word.
+/// Why a check that does not fail is still no plain PASS. The raw value replaces that word.
 enum Reservation: String {
   case nothingChecked = "nothing checked"
   case notDeployed = "not deployed yet"
@@ -16,7 +16,7 @@ enum Reservation: String {
       self = .nothingChecked
     } else if topics.contains(.undeployed) {
       self = .notDeployed
-    } else if !topics.isEmpty || !skipped.isEmpty {
+    } else if !topics.isEmpty || !skipped.isEmpty || graphs.contains(where: { $0.unjudgedCount > 0 }) {
       self = .partlyChecked
     } else {
       return nil
@@ -45,9 +45,10 @@ extension Report {
 
   /// The counts of what is not read or not deployed, and whether they fail the check.
   var blindSpotWords: [String] {
-    var words = blindSpotCounts(of: problemsByDesign.flatMap(\.self))
+    let problems = problems
+    var words = blindSpotCounts(of: problems.filter(\.isAboutFile))
     if !skipped.isEmpty { words.append("\(counted(skipped.count, "input")) not read") }
-    if problems.contains(where: { $0.isBlindSpot && $0.severity == .error && $0.excuse == nil }) {
+    if problems.contains(where: { $0.isBlindSpot && $0.severity == .error && $0.isOpen }) {
       words[words.count - 1] += " (fails with --strict)"
     }
     return words

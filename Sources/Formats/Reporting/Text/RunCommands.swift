@@ -1,31 +1,20 @@
 import Primitives
 import Results
 
-/// The shell commands that repeat the failing runs of a check.
-struct RunCommands {
-  let graph: GraphReport
-  let report: Report
-
+extension RunReference {
+  /// The shell command that repeats the run.
+  ///
   /// - Parameter verb: `run` or `lab`, which take the same options.
-  func command(_ verb: String, showing scenario: ScenarioReport) -> String {
-    command(verb, ["--scenario \(quoted(scenario.name))"], seed: report.seed)
-  }
-
-  func command(_ verb: String, showing violation: ViolationReport) -> String {
-    if let run = violation.run { return "headway replay \(quotedPath(run))" }
+  func command(_ verb: String, on file: String, in report: Report) -> String {
+    if let savedRun { return "headway replay \(quotedPath(savedRun))" }
+    let logs = report.logs == .ideal ? " --logs ideal" : ""
     // No option names an interleaving, so it has to be found again and saved.
-    if violation.path != nil { return "headway check \(quotedPath(graph.file)) --exhaustive --save runs\(logs)" }
-    var options = violation.faults.texts.map { "--fault \(quoted($0))" }
-    options += violation.same == [] ? ["--load 1"] : (violation.same ?? []).map { "--same \(quoted($0))" }
-    options += (violation.starts ?? []).map { "--start \(quoted($0))" }
-    if !violation.choices.isEmpty { options.append("--choose \(quoted(violation.choices.text))") }
-    return command(verb, options, seed: violation.seed ?? report.seed)
-  }
-
-  private var logs: String { report.logs == .ideal ? " --logs ideal" : "" }
-
-  private func command(_ verb: String, _ options: [String], seed: UInt64) -> String {
-    let words = ["headway", verb, quotedPath(graph.file)] + options + (seed == 1 ? [] : ["--seed \(seed)"])
-    return words.joined(separator: " ") + logs
+    if isInterleaving { return "headway check \(quotedPath(file)) --exhaustive --save runs\(logs)" }
+    var options = scenario.map { ["--scenario \(quoted($0))"] } ?? faults.texts.map { "--fault \(quoted($0))" }
+    options += same == [] ? ["--load 1"] : (same ?? []).map { "--same \(quoted($0))" }
+    options += (starts ?? []).map { "--start \(quoted($0))" }
+    if !choices.isEmpty { options.append("--choose \(quoted(choices.text))") }
+    if seed ?? report.seed != 1 { options.append("--seed \(seed ?? report.seed)") }
+    return (["headway", verb, quotedPath(file)] + options).joined(separator: " ") + logs
   }
 }

@@ -11,13 +11,13 @@ struct RunText {
   func write(_ detail: ReportText.Detail, to text: inout StyledText) {
     // Without a run there is no verdict line, and the diagnostics are the whole answer.
     if detail != .verdict || graph.scenarios.isEmpty {
-      ReportText.write(problemsOf: graph, to: &text)
+      CheckText.write(diagnosticsOf: graph, to: &text)
       for run in graph.scenarios { write(run, to: &text) }
       if let replay = graph.replay { write(replay, to: &text) }
       if !report.isComplete { text.line(ReportText.stopped, .warning) }
     }
     for run in graph.scenarios {
-      VerdictLine(of: run, verdict: report.verdict, result: result(of: run)).write(to: &text)
+      VerdictLine(of: run, in: graph, verdict: report.verdict, result: result(of: run)).write(to: &text)
     }
   }
 

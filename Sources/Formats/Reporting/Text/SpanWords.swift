@@ -59,7 +59,3 @@ extension SpanReport.Fit {
     return first + (others.isEmpty ? "" : "; so \(others.count == 1 ? "does" : "do") \(enumerated(others, limit: 2))")
   }
 }
-
-extension GraphReport {
-  func evidence(ofFinding position: Int) -> SpanReport.Evidence? { spans?.evidence.dropFirst(position).first }
-}

@@ -46,8 +46,7 @@ extension AppState {
   mutating func selectCulprit(of finding: Riddle?) {
     openedProblem = finding
     let subject = if case .anomaly(_, let subject)? = finding { subject } else { "" }
-    problems.cursor =
-      problems.violations.firstIndex { finding == .anomaly($0.code, subject: $0.subject) } ?? problems.cursor
+    if case .anomaly(let code, _)? = finding { problems.select(code, of: subject) }
     let anomaly = history.events.first { $0.step == moment.step && $0.kind == .anomaly }
     let named = places.first { name(of: $0) == subject }
     let doer = graph.steps.first { $0.label == subject }.map { Edge.End.node(graph[$0.handler].node) }

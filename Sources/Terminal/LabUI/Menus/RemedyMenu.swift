@@ -64,7 +64,7 @@ extension AppState {
       let isWhole = plan.fixes.allSatisfy(\.stillBroken.isEmpty)
       return [.heading(isWhole ? "Holds under every single fault with:" : "Passes its check with:")] + fixes
     }
-    let left = "\(plan.remaining.count) left of \(counted(plan.defects.count, "problem"))"
+    let left = "\(plan.remaining.count) left of \(counted(plan.problems.count, "problem"))"
     let names = enumerated(plan.remaining.map(Self.name), limit: 3)
     return [.heading("Best \(isCut ? "so far" : "found"), \(left)\(partial.isChecked ? "" : ", not fully checked"):")]
       + fixes + (names.isEmpty ? [] : [.heading("Still open: \(names)", Style(.warning))])

@@ -18,7 +18,8 @@ public struct ProblemList: Sendable {
 
   public internal(set) var status = Status.notStarted
   public private(set) var violations: [ViolationReport] = []
-  /// One for each violation, then failing scenarios, saved runs, and errors that no run shows.
+  private var listed: [Problem] = []
+  /// One for each of `listed`.
   private(set) var problems: [Menu.Item] = []
   /// What keeps an empty list from meaning that the design is sound.
   private(set) var caveats: [Menu.Item] = []
@@ -29,38 +30,23 @@ public struct ProblemList: Sendable {
 
   /// Takes the findings of a check that is still running.
   mutating func show(_ found: [ViolationReport]) {
-    let selected = cursor.flatMap { violations.dropFirst($0).first }
-    violations = found
-    (problems, caveats) = (found.enumerated().map(Self.item), [])
-    cursor = found.firstIndex { $0.code == selected?.code && $0.subject == selected?.subject }
+    var report = GraphReport(file: "", name: "")
+    report.search = SearchReport(faults: 1, runs: 0, states: 0, isComplete: false, violations: found)
+    list(report)
+    caveats = []
   }
 
   mutating func show(_ report: GraphReport) {
     // Showing the same result again must not move the cursor off a scenario.
-    let kept = violations == report.search?.violations ?? [] ? cursor : nil
-    show(report.search?.violations ?? [])
-    (status, cursor) = (.finished, cursor ?? kept)
-    problems += report.scenarios.enumerated().filter { !$0.element.passed }.map { position, scenario in
-      Menu.Item(
-        label: "scenario \(scenario.name) fails", detail: "Enter runs it", effect: .command(.showScenario(position)),
-        style: Style(.bad))
-    }
-    problems += report.regressions.filter { $0.state != .fixed }.map { saved in
-      Menu.Item(
-        label: "saved run \(saved.run): \(saved.state.rawValue)", effect: nil, refusal: "headway replay shows it",
-        style: Style(.bad))
-    }
-    problems += (report.diagnostics + report.findings)
-      .filter { $0.severity == .error && !$0.isSuppressed && $0.shownBy == nil }
-      .map { Menu.Item(label: "\($0.code) at \($0.subject)", effect: nil, refusal: $0.message, style: Style(.bad)) }
-    if problems.isEmpty {
-      // A scenario that declares its outcome passes, but still breaks its expectation.
-      problems = report.expectations.filter(\.isBroken).map {
-        Menu.Item(label: "broken: \($0.name)", effect: nil, refusal: "a scenario declares it", style: Style(.warning))
-      }
-    }
+    let kept = status == .finished && violations == report.search?.violations ?? [] ? cursor : nil
+    list(report)
+    status = .finished
+    cursor = kept ?? cursor
     caveats = report.expectations.compactMap { expectation in
       expectation.notJudged.map { Menu.Item(label: "not tested: \(expectation.name)", effect: nil, refusal: $0) }
+    }
+    caveats += report.regressions.filter { $0.state != .fixed && $0.state != .failing }.map {
+      Menu.Item(label: "saved run \($0.run): \($0.state.rawValue)", effect: nil, refusal: "headway replay shows it")
     }
     caveats += report.reservationWords.map { Menu.Item(label: $0, effect: nil, refusal: "headway check says more") }
     if report.isOpen || report.search == nil {
@@ -68,13 +54,39 @@ public struct ProblemList: Sendable {
     }
   }
 
-  private static func item(_ position: Int, _ violation: ViolationReport) -> Menu.Item {
-    let declared = violation.isDeclared && violation.isEvidence != true ? " (declared)" : ""
-    let faults = violation.faults.isEmpty ? "without any fault" : violation.faults.texts.joined(separator: " ")
+  /// Moves the cursor to a problem that this anomaly shows, unless it is on one.
+  mutating func select(_ code: AnomalyCode, of subject: String) {
+    let matches = listed.indices.filter {
+      listed[$0].witness?.violation.code == code && listed[$0].witness?.violation.subject == subject
+    }
+    cursor = matches.first { $0 == cursor } ?? matches.first ?? cursor
+  }
+
+  private mutating func list(_ report: GraphReport) {
+    let selected = cursor.flatMap { listed.dropFirst($0).first?.witness?.violation }
+    violations = report.search?.violations ?? []
+    listed = report.labProblems
+    problems = listed.enumerated().map(Self.item)
+    cursor = nil
+    if let selected { select(selected.code, of: selected.subject) }
+  }
+
+  private static func item(_ position: Int, _ problem: Problem) -> Menu.Item {
+    let label = problem.headline + (problem.suppression == .declared ? " (declared)" : "")
+    let style = Style(problem.isOpen && problem.severity == .error ? .bad : .warning)
+    guard let detail = problem.runWords else {
+      return Menu.Item(label: label, effect: nil, refusal: problem.message, style: style)
+    }
+    let command = problem.witness.map { Command.showFinding($0.index) } ?? .showScenario(problem.index)
     return Menu.Item(
-      key: AppState.digit(position), label: violation.code.headline(of: violation.subject) + declared,
-      detail: (violation.raceWords ?? faults) + (violation.sharingWords.map { "; \($0)" } ?? ""),
-      effect: .command(.showFinding(position)), style: Style(violation.isDeclared ? .warning : .bad))
+      key: AppState.digit(position), label: label, detail: detail, effect: .command(command), style: style)
+  }
+}
+
+extension GraphReport {
+  /// The errors, declared ones too, and the warnings that have a run of their own to open.
+  var labProblems: [Problem] {
+    problems.filter { !$0.isWaived && ($0.severity == .error || $0.witness?.violation.isEvidence == true) }
   }
 }
 

@@ -29,21 +29,14 @@ struct CouplingChange: Sendable {
 /// The problems that one check found, by names that can be compared between designs.
 struct ProblemTally: Sendable {
   let names: [String]
-  /// The errors of design rules. They are counted apart, because most of them predict one of `names`.
-  let ruleErrors: Int
   /// False if a limit cut the check short, so that there may be more.
   let isComplete: Bool
 
   init(_ report: GraphReport) {
-    var names = (report.search?.violations ?? []).map { $0.code.headline(of: $0.subject) }
-    names += report.scenarios.filter { !$0.passed && $0.isComplete }.map { "scenario \($0.name)" }
-    names += report.regressions.filter { $0.state == .failing }.map { "saved run \($0.run)" }
-    names += report.budgets.filter { $0.holds == false && !$0.isWaived }.map { "budget \($0.name)" }
-    if names.isEmpty { names = report.expectations.filter(\.isBroken).map { "broken: \($0.name)" } }
+    var names = report.labProblems.filter { $0.scenario?.isComplete != false }.map(\.headline)
     // An edit that only keeps an expectation from being tested has fixed nothing.
     if !report.isOpen { names += report.expectations.filter { $0.notJudged != nil }.map { "not tested: \($0.name)" } }
-    self.names = names.withoutRepeats
-    ruleErrors = (report.diagnostics + report.findings).count { !$0.isSuppressed && $0.severity == .error }
+    self.names = names
     isComplete = !report.isOpen && report.search != nil
   }
 
@@ -51,6 +44,6 @@ struct ProblemTally: Sendable {
 
   /// The problems that the other check is known not to have. An incomplete check rules nothing out.
   func names(missingIn other: ProblemTally) -> [String] {
-    other.isComplete ? names.filter { !other.names.contains($0) } : []
+    other.isComplete ? names.filter { !other.names.contains($0) }.withoutRepeats : []
   }
 }

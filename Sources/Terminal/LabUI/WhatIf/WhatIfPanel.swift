@@ -68,15 +68,12 @@ struct WhatIfPanel {
   private func table(width: Int) -> [StyledLine] {
     let (coupling, was, now) = (stage.coupling, original.problems, stage.problems)
     let progress = state.whatIf.progress.isEmpty ? "checking" : state.whatIf.progress
-    var rows: [(label: String, was: String, now: String)] = [
+    let rows: [(label: String, was: String, now: String)] = [
       ("for \(coupling.node)", "was", "now"),
       ("must be up", String(coupling.needed.was), String(coupling.needed.now)),
       ("availability", percentage(coupling.availability.was), percentage(coupling.availability.now)),
       ("problems", was?.count ?? "...", now?.count ?? progress),
     ]
-    if let was, let now, was.ruleErrors + now.ruleErrors > 0 {
-      rows.append(("rule errors", String(was.ruleErrors), String(now.ruleErrors)))
-    }
     let labels = max(14, min(TextWidth.of(rows[0].label, glyphs: state.glyphs) + 2, width - 2 * Self.valueColumn))
     return rows.enumerated().map { position, row in
       let style = position == 0 ? Style(.muted) : Style.plain

@@ -197,7 +197,7 @@ import Testing
     func text(_ bytes: [UInt8]) -> String { String(decoding: bytes, as: UTF8.self) }
     let page = text(ReportText.bytes(of: report, style: TextStyle(isColoured: false, glyphs: .ascii, width: 100)))
     #expect(
-      page.contains("0 of 2 expectations hold; 2 not tested") && page.contains("not tested answers web (not measured"))
+      page.contains("0 of 2 expectations hold, 2 not tested") && page.contains("answers web (not measured"))
     let root = try JSONSerialization.jsonObject(with: Data(ReportJSON.bytes(of: report))) as? [String: Any]
     let first = ((root?["graphs"] as? [[String: Any]])?.first?["expectations"] as? [[String: Any]])?.first
     #expect(first?["holds"] as? Bool == false && first?["state"] as? String == "not judged")

@@ -4,9 +4,8 @@ import Primitives
 import Results
 import Text
 
-/// The default report on all imported designs together: their findings, their notes by topic, and what was checked.
-struct InfrastructureText {
-  private let report: Report
+/// The notes of all imported designs, by topic.
+struct NoteRows {
   private let graphs: [GraphReport]
   private let notes: [Problem]
 
@@ -15,28 +14,23 @@ struct InfrastructureText {
   /// The most files that are named for further cautions of one kind.
   private static let mostCautionFiles = 3
 
-  init(_ report: Report) {
-    (self.report, graphs) = (report, report.graphs.filter { $0.imported != nil })
-    notes = zip(report.graphs, report.problemsByDesign).filter { $0.0.imported != nil }.flatMap { graph, problems in
-      // What is guessed or not modelled in a design with nothing to check cannot change any result.
-      let isEmpty = graph.hasNothingToCheck
-      return problems.filter {
-        !$0.isRepeat && ($0.isBlindSpot || $0.severity == .note && !(isEmpty && $0.isMinorNote))
-      }
+  init(_ problems: [Problem], of graphs: [GraphReport]) {
+    self.graphs = graphs
+    // What is guessed or not modelled in a design with nothing to check cannot change any result.
+    let empty = Set(graphs.filter(\.hasNothingToCheck).map(\.file))
+    notes = problems.filter {
+      !$0.isRepeat && ($0.isBlindSpot || $0.severity == .note && !($0.isMinorNote && empty.contains($0.design)))
     }
   }
 
-  func write(to text: inout StyledText) {
-    FoldedFindings(graphs).write(in: report, to: &text)
+  func write(around rows: CheckRows, to text: inout StyledText) {
     writeCautions(to: &text)
     writeCount(of: .guess, as: "guessed", to: &text)
     writeCount(of: .unmodeled, as: "not modelled", to: &text)
-    writeRows(to: &text)
+    rows.write(to: &text)
     writeBlindSpots(.unread, as: "not read", to: &text)
     writeBlindSpots(.undeployed, as: "not deployed", to: &text)
   }
-
-  // MARK: Notes
 
   private func writeCautions(to text: inout StyledText) {
     let cautions = notes.filter { $0.topic ?? .caution == .caution }
@@ -94,49 +88,6 @@ struct InfrastructureText {
     text.blanks(StyledText.rowIndent + 2)
     text.add(label, padded: 6, .strong)
     text.hanging(words, indent: StyledText.rowIndent + 10, .muted)
-  }
-
-  // MARK: Rows
-
-  private func writeRows(to text: inout StyledText) {
-    let checked = graphs.filter { !$0.hasNothingToCheck }.map { ShortCheckText(graph: $0, report: report) }
-    func parts(_ words: (ShortCheckText) -> [String]) -> [String] {
-      checked.flatMap { short in words(short).map { report.graphs.count > 1 ? "\($0) in \(short.graph.file)" : $0 } }
-    }
-    text.row("broken", parts(\.broken), .bad)
-    text.row("declared", parts(\.declared), .warning)
-    text.row("accepted", ShortCheckText.accepted(in: graphs), .muted)
-    // Without expectations, everything that a run shows is forbidden by none.
-    text.row("also seen", parts { $0.graph.expectations.isEmpty ? [] : $0.alsoSeen }, .muted)
-    text.row("fixed", parts(\.fixed), .good)
-    text.row("not checked", gaps(of: checked.map(\.graph)), .warning)
-    text.row("checked", extent(of: checked), .muted)
-    let fixable = graphs.filter { $0.fixWords(failOn: report.failOn) != nil }
-    let others = fixable.count > 1 ? ["likewise \(enumerated(fixable.dropFirst().map(\.file), limit: 4))"] : []
-    text.row("fix", fixable.prefix(1).compactMap { $0.fixWords(failOn: report.failOn) } + others, .good)
-  }
-
-  private func gaps(of checked: [GraphReport]) -> [String] {
-    let all = checked.flatMap { graph in graph.gaps(for: report.command).map { (words: $0, file: graph.file) } }
-    guard report.graphs.count > 1 else { return all.map(\.words) }
-    func topic(_ words: String) -> String { String(words.prefix { $0 != ":" }) }
-    return all.grouped { topic($0.words).pattern }.map { alike in
-      guard alike.count > 1 else { return "\(alike[0].words) in \(alike[0].file)" }
-      return "\(topic(alike[0].words)) in \(alike[0].file), and likewise in \(alike.count - 1) more"
-    }
-  }
-
-  private func extent(of checked: [ShortCheckText]) -> [String] {
-    guard checked.count > 1 else { return checked.map(\.extent) }
-    var sum = checked.first { $0.graph.search != nil }?.graph ?? checked[0].graph
-    let all = checked.map(\.graph)
-    (sum.budgets, sum.scenarios) = (all.flatMap(\.budgets), all.flatMap(\.scenarios))
-    sum.regressions = all.flatMap(\.regressions)
-    let searches = all.compactMap(\.search)
-    sum.search?.runs = searches.map(\.runs).reduce(0, +)
-    sum.search?.seeds = searches.map(\.seeds).reduce(0, +)
-    sum.search?.interleavings?.distinctStates = searches.compactMap(\.interleavings?.distinctStates).reduce(0, +)
-    return [ShortCheckText(graph: sum, report: report).extent]
   }
 }
 

@@ -1,0 +1,50 @@
+import Primitives
+package import ProgressGraph
+
+/// What it takes to produce a failure, mildest first (docs/commands.md#the-report).
+public enum Cause: String, CaseIterable, Comparable, Codable, Sendable {
+  case noFault, race
+  /// A lost, duplicated or late message, or a short crash or outage.
+  case shortFault
+  case longOutage
+  /// Poison or a lost disk.
+  case permanentFault
+
+  /// Fixed rather than derived from a design's timeouts, so that causes can be compared before and after an edit.
+  private static let longestShortFault = SimDuration.seconds(5)
+
+  package init(_ fault: FaultKind) {
+    switch fault {
+    case .hold: self = .race
+    case .poison, .crash(_, _, .wipe): self = .permanentFault
+    case .crash(_, nil, _): self = .longOutage
+    case .crash(_, let length?, _), .pause(_, let length), .down(_, let length), .slow(_, let length, _),
+      .partition(_, _, _, let length), .message(.delay(let length), _):
+      self = length > Self.longestShortFault ? .longOutage : .shortFault
+    case .message(.drop, _), .message(.duplicate, _), .message(.reorder, _), .skew, .deploy: self = .shortFault
+    }
+  }
+
+  public static func < (left: Cause, right: Cause) -> Bool { left.rank < right.rank }
+
+  var rank: Int {
+    switch self {
+    case .noFault: 0
+    case .race: 1
+    case .shortFault: 2
+    case .longOutage: 3
+    case .permanentFault: 4
+    }
+  }
+}
+
+/// How an anomaly came about, as far as that decides which edit removes it.
+public enum Mechanism: String, Codable, Sendable {
+  /// None of the others: the usual edit for the anomaly's code applies.
+  case usual
+  case forgottenKey, differentKeys, sharedKey, lostWrites, shortRetention, lateAcknowledgement, heldLock
+}
+
+extension ViolationReport {
+  public var cause: Cause { max(faults.cause, path == nil ? .noFault : .race) }
+}

@@ -1,0 +1,88 @@
+public import Primitives
+import ProgressGraph
+
+/// One thing to change in a design, with the run that shows it. Reports, the lab, baselines and `fix` all read these.
+public struct Problem: Sendable {
+  public indirect enum Source: Sendable {
+    /// A diagnostic about the file itself.
+    case file(Diagnostic)
+    /// A finding of a design rule, a budget or `observe`.
+    case finding(Diagnostic, SpanReport.Evidence?)
+    case scenario(ScenarioReport)
+    case violation(ViolationReport)
+    case budget(BudgetReport)
+    case savedRun(RegressionReport)
+    case replay(ReplayReport)
+    case skippedInput(SkippedInput)
+  }
+
+  /// Why a problem does not fail the check.
+  public enum Suppression: Equatable, Sendable {
+    /// By `allow` or `tolerate`, with the file's reason.
+    case waived(String)
+    case declared
+    case baseline
+  }
+
+  public let source: Source
+  /// The index of the source in its list of the `GraphReport`.
+  public let index: Int
+  /// The file of its design.
+  public let design: String
+  /// `HW201`, `DUP`, `OUTCOME`.
+  public let code: String
+  public var subject: String
+  /// What else identifies it when lines move: the effects of a finding, the outcome of a scenario.
+  public internal(set) var marks: [String] = []
+  public var span: SourceSpan?
+  public var severity = Severity.error
+  public internal(set) var suppression: Suppression?
+  /// The run of the search that shows it, with its index in `SearchReport.violations`.
+  @Boxed public internal(set) var witness: (index: Int, violation: ViolationReport)? = nil
+  /// The violation and the scenarios that report the same mistake, and so are not listed themselves.
+  public internal(set) var merged: [Problem] = []
+  /// An edit that makes its design pass. Set by `Report.problems`, like the next two.
+  public internal(set) var fix: FilePatch?
+  /// The later designs that have the same problem in a file that they share.
+  public internal(set) var sharedWith: [String] = []
+  /// True in those later designs.
+  public internal(set) var isRepeat = false
+
+  public var file: String { span?.file ?? design }
+  public var isOpen: Bool { suppression == nil && !isRepeat }
+  public var isKnown: Bool { suppression == .baseline }
+  public var isWaived: Bool { if case .waived = suppression { true } else { false } }
+  public var isAboutFile: Bool { if case .file = source { true } else { false } }
+  public var isBlindSpot: Bool { topic?.isBlindSpot == true }
+  public var topic: Diagnostic.Topic? { if case .skippedInput = source { .unread } else { diagnostic?.topic } }
+  public var scenario: ScenarioReport? { if case .scenario(let run) = source { run } else { nil } }
+
+  public var diagnostic: Diagnostic? {
+    if case .finding(let finding, _) = source { return finding }
+    return if case .file(let diagnostic) = source { diagnostic } else { nil }
+  }
+
+  /// The violation that it is or has merged. Its witness, in contrast, may be listed under another problem.
+  public var violation: ViolationReport? {
+    if case .violation(let violation) = source { violation } else { merged.first?.violation }
+  }
+
+  /// The name of the coupling budget that it exceeds.
+  public var budget: String? { code == "BUDGET" || code.hasPrefix("HW7") ? subject : nil }
+
+  public var expectations: [String] { violation?.expectations ?? scenario?.violated ?? [] }
+  public var trace: [TraceEvent] { violation?.trace ?? scenario?.trace ?? [] }
+  public var run: RunReference? { witness.map { RunReference($0.violation) } ?? scenario.map(RunReference.init) }
+
+  /// Nil where no run shows any damage.
+  public var cause: Cause? {
+    guard let scenario else { return witness?.violation.cause }
+    let showsDamage = !scenario.outcome.isEmpty || !scenario.violated.isEmpty
+    return showsDamage && scenario.unstruck.isEmpty ? scenario.faults.cause : nil
+  }
+}
+
+extension ScenarioReport {
+  /// The code of a scenario whose fault was never injected.
+  public static let unstruckFaultCode = "HW901"
+}

@@ -1,0 +1,184 @@
+import DesignRules
+import Primitives
+import ProgressGraph
+import Results
+import Text
+
+/// One entry of a text report: problems with the same cause and fix, and the run that shows one of them.
+struct ProblemEntry {
+  /// How much of an entry is printed. Every size names every place.
+  enum Size {
+    case full, withSource, withoutSource, placesAndFix, places
+  }
+
+  let problems: [Problem]
+  /// The places of an imported design span many files, and are listed by file.
+  var isImported = false
+
+  /// The problem that is shown in full.
+  var lead: Problem { problems[0] }
+
+  /// Lines of a trace among others; `headway run` prints all.
+  private static let traceLimit = 80
+
+  /// The entries of the short report. The notes of imported designs are left to `NoteRows`.
+  static func folding(_ problems: [Problem], isImported: Bool) -> [ProblemEntry] {
+    let listed = problems.filter { $0.isOpen && !(isImported && ($0.severity == .note || $0.isBlindSpot)) }
+    let kinds = listed.grouped {
+      [$0.code, $0.severity.rawValue, $0.causeSuffix, $0.variant, isImported ? $0.diagnostic?.hint?.pattern : nil]
+    }
+    return kinds.map { ProblemEntry(problems: $0, isImported: isImported) }
+  }
+
+  func write(_ size: Size, in report: Report, to text: inout StyledText) {
+    switch size {
+    case .full:
+      excerpt(hasSource: true, fullNotes(in: report)).write(to: &text)
+      writeRun(to: &text)
+    case .withSource, .withoutSource:
+      excerpt(hasSource: size == .withSource, shortNotes(in: report, text.style.glyphs)).write(to: &text)
+    case .placesAndFix, .places:
+      let title = RuleBook.guide(to: lead.code)?.title ?? lead.diagnostic?.message ?? lead.message
+      let words = "\(lead.isAboutFile ? lead.message : title)\(lead.causeSuffix): \(places)"
+      text.heading(lead.severity, lead.code, words, .plain)
+      if size == .placesAndFix, let fix { Excerpt.write([.init(label: "fix", text: fix)], gutter: 1, to: &text) }
+    }
+  }
+
+  private func excerpt(hasSource: Bool, _ notes: [Excerpt.Note]) -> Excerpt {
+    var span = lead.span
+    if !hasSource || lead.diagnostic?.severity == .note { span?.text = "" }
+    if case .finding(_, _?) = lead.source, span?.endColumn == 1 { span = nil }
+    let related = lead.diagnostic?.related ?? []
+    let isBeside = { (other: Diagnostic.Related) in !lead.isAboutFile && other.span.file == lead.span?.file }
+    let elsewhere = related.filter { !isBeside($0) }.map {
+      let place = "\($0.span.file ?? lead.design):\($0.span.line)" + (lead.isAboutFile ? ":\($0.span.column)" : "")
+      return Excerpt.Note(label: "see", text: "\(place): \($0.message)")
+    }
+    return Excerpt(
+      severity: lead.severity, code: lead.code, message: (lead.diagnostic?.message ?? lead.message) + lead.causeSuffix,
+      file: lead.file, span: span, related: hasSource ? related.filter(isBeside) : [], notes: elsewhere + notes)
+  }
+
+  // MARK: In full
+
+  private func fullNotes(in report: Report) -> [Excerpt.Note] {
+    var notes: [Excerpt.Note] = []
+    if case .finding(_, let evidence?) = lead.source { notes = evidence.notes }
+    if let run = lead.witness?.violation {
+      let origin = run.path == nil ? "seed \(run.seed ?? report.seed)" : "one interleaving"
+      let reached = "reached in \(counted(run.steps, "step")) (\(origin)): \(run.causeWords)"
+      notes.add("seen", lead.diagnostic == nil ? reached : "\(run.complaint); \(reached)")
+      if !run.alike.isEmpty { notes.add("also", "with the same structure: \(abridged(run.alike))") }
+    }
+    for other in lead.merged where other.scenario != nil { notes.add("also", other.message) }
+    notes.add("again", lead.run?.command("run", on: lead.design, in: report), isCommand: true)
+    let explain = lead.diagnostic == nil || lead.isAboutFile ? "" : "   (headway explain \(lead.code))"
+    notes.add("help", lead.scenario == nil ? lead.help.map { $0 + explain } : nil)
+    return notes
+  }
+
+  private func writeRun(to text: inout StyledText) {
+    if let race = lead.race { RaceTable(race).write(to: &text, indent: 2) }
+    if !lead.trace.isEmpty {
+      TraceText(lead.trace, indent: 2, limit: Self.traceLimit).write(to: &text)
+      text.line()
+    }
+    guard let scenario = lead.scenario else { return }
+    if scenario.trace.isEmpty, let load = scenario.load { LoadSummary(load).write(to: &text) }
+    text.paragraph(Epilogue(scenario).sentences.joined(separator: " "), indent: 2)
+    text.line()
+  }
+
+  // MARK: In short
+
+  private func shortNotes(in report: Report, _ glyphs: TextStyle.Glyphs) -> [Excerpt.Note] {
+    var notes: [Excerpt.Note] = []
+    if !lead.sharedWith.isEmpty { notes.add("from", enumerated([lead.design] + lead.sharedWith, limit: 6)) }
+    // The message need not name the subject of the run, or the parts that are built the same way.
+    let isUnnamed = lead.witness.map { !$1.alike.isEmpty || !lead.message.contains($1.subject) } ?? false
+    if isUnnamed || problems.count > 1 && !isImported { notes.add("at", places) }
+    notes.add("seen", story?.joined(separator: glyphs == .ascii ? " -> " : " → "))
+    notes.add("fix", fix)
+    let explain = RuleBook.guide(to: lead.code).map { "headway explain \($0.code)" }
+    notes.add("look", lead.run?.command("lab", on: lead.design, in: report) ?? explain, isCommand: true)
+    guard isImported else { return notes }
+    let others = problems.dropFirst().map { NamedPlace(file: $0.file, line: $0.span?.line, name: $0.label + $0.alike) }
+    return notes
+      + NamedPlace.lists(of: others).enumerated().map {
+        Excerpt.Note(label: $0 == 0 ? "also" : "", text: $1, isListItem: true)
+      }
+  }
+
+  private var places: String {
+    (isImported ? [lead] : problems).map { problem in
+      let line = problem.span.map { span in span.file.map { " (\($0):\(span.line))" } ?? " (line \(span.line))" }
+      return problem.label + (line ?? "") + problem.alike
+    }.joined(separator: ", ")
+  }
+
+  private var story: [String]? {
+    guard let story = lead.witness.map({ Story(of: $1) }) ?? undeclared.map({ Story(of: $0, in: lead.trace) })
+    else { return nil }
+    return story.lines.isEmpty ? lead.runWords.map { [$0] } : story.lines.map(\.text).withoutRepeats
+  }
+
+  /// The anomaly by which a scenario fails.
+  private var undeclared: AnomalyReport? {
+    guard let scenario = lead.scenario else { return nil }
+    let all = scenario.anomalies.filter { scenario.expected?.contains($0.code) != true }
+    let expected = all.first { anomaly in scenario.violated.contains { $0.hasSuffix(" " + anomaly.subject) } }
+    return expected ?? all.first { $0.code.rawValue == lead.code } ?? all.first
+  }
+
+  private var fix: String? {
+    if let hint = lead.diagnostic?.hint, let help = lead.help {
+      return help + (help != hint && problems.count > 1 ? ", and likewise at the other places" : "")
+    }
+    if lead.scenario?.unstruck.isEmpty == false { return "name a point that the run reaches, or a lower `nth`" }
+    guard let code = lead.witness?.violation.code ?? undeclared?.code else {
+      return lead.scenario?.expected == nil ? nil : "set the scenario's `outcome` to what it shows"
+    }
+    let hasNoReason = [.budget, .unrepeatable, nil].contains(lead.advice?.obstacle)
+    return hasNoReason && lead.advice?.remedies.isEmpty != false ? AnomalyWording(code: code).remedy : lead.help
+  }
+}
+
+extension Problem {
+  /// Separates problems of one code whose fixes differ, such as two mistyped names.
+  fileprivate var variant: String {
+    switch source {
+    // Each note says what was left out of the check, so no note stands for another.
+    case .file(let found): severity == .note || token.isEmpty ? message : found.hint ?? message
+    // A stale baseline entry has a fingerprint as its subject, and only its message says what it is about.
+    case .finding: span?.file != nil && code.hasPrefix("HW9") ? message : ""
+    case .violation(let violation): violation.mechanism.rawValue
+    case .scenario: "scenario"
+    case .budget, .savedRun, .replay, .skippedInput: "other"
+    }
+  }
+
+  /// Names it in a list of places.
+  fileprivate var label: String {
+    guard case .finding(let finding, _) = source else { return isAboutFile ? token : headline }
+    let marked = token.split { $0 == " " || $0 == ":" }.map(String.init)
+    let effect =
+      witness.flatMap { $1.subject == subject ? nil : $1.subject } ?? finding.names.first(where: marked.contains)
+    // Lambda's queue of asynchronous events is in no file, and has the name of its function.
+    return [subject, effect ?? subject].map { clipped($0.replacing(".async", with: "")) }.withoutRepeats
+      .joined(separator: "/")
+  }
+
+  /// The parts that are built like the subject of its run.
+  fileprivate var alike: String {
+    let others = witness?.violation.alike ?? []
+    return others.isEmpty ? "" : " and likewise \(enumerated(others.map { clipped($0) }, limit: 30))"
+  }
+
+  /// The start of the text that its span marks.
+  private var token: String {
+    guard let span else { return "" }
+    let length = span.line == span.endLine ? span.endColumn - span.column : Int.max
+    return String(span.text.dropFirst(max(0, span.column - 1)).prefix(min(40, max(0, length))))
+  }
+}

@@ -1,0 +1,113 @@
+import Primitives
+import ProgressGraph
+public import Results
+import Stepping
+import Text
+
+/// The words for a problem that all formats share.
+extension Problem {
+  /// One sentence without a full stop.
+  public var message: String {
+    switch source {
+    case .file(let found): found.message
+    case .finding(let found, let evidence): found.message + (evidence?.appendix ?? "")
+    case .scenario(let run): run.complaint
+    case .violation(let violation): violation.complaint
+    case .budget(let budget): "\(budget.name) is \(budget.value ?? .infinity), its limit \(budget.limit)"
+    case .savedRun(let saved): "the saved run \(saved.run) still shows \(words(of: saved.codes))"
+    case .replay(let replay):
+      "the saved run no longer replays the same: \(replay.rerun?.obstacles.first ?? replay.difference ?? "it differs")"
+    case .skippedInput(let input): "not read: \(input.reason)"
+    }
+  }
+
+  /// A few words for a list. They do not depend on which run is the witness.
+  public var headline: String {
+    if let shown = witness?.violation, violation != nil || shown.isEvidence == true {
+      return shown.code.headline(of: clipped(shown.subject))
+    }
+    if case .savedRun = source { return "saved run \(subject)" }
+    return scenario == nil ? "\(code) at \(clipped(subject))" : clipped(subject)
+  }
+
+  /// The cause and the faults of its run; nil if it has no run.
+  public var runWords: String? {
+    guard let faults = witness?.violation.causeWords ?? run.map({ RunCauses($0.faults).words }) else { return nil }
+    return cause ?? .noFault > .race ? "\(causeWords): \(faults)" : faults
+  }
+
+  var heading: String { message + causeSuffix }
+  var causeSuffix: String { cause == nil ? "" : " (with \(causeWords))" }
+
+  private var causeWords: String {
+    let count = run?.faults.withoutHolds.count ?? 0
+    let others = count > 1 ? ", among \(count) faults" : ""
+    return switch cause {
+    case .noFault, nil: "no fault"
+    case .race: "a race"
+    case .shortFault: count > 1 ? "\(count) short faults" : "one short fault"
+    case .longOutage: "a long outage" + others
+    case .permanentFault: "poison or a lost disk" + others
+    }
+  }
+
+  /// `file:line:column`, as far as it has them.
+  var place: String { span.map { "\(file):\($0.line):\($0.column)" } ?? file }
+  /// True for a note that reports for people only count.
+  var isMinorNote: Bool { topic == .guess || topic == .unmodeled }
+  var race: Race? { violation?.race ?? scenario?.race }
+
+  /// A rule's own hint names the edit, except for a duplicate, where only a run finds the key to use.
+  var takesAdvice: Bool { diagnostic?.hint == nil || witness?.violation.code == .dup }
+  var advice: Advice? { takesAdvice ? witness?.violation.advice ?? scenario?.advice : nil }
+
+  var help: String? {
+    if case .skippedInput(let input) = source { return input.hint }
+    guard let hint = diagnostic?.hint else { return advice?.help }
+    guard let advice, advice.remaining.isEmpty, !advice.remedies.isEmpty else { return hint }
+    return enumerated(advice.remedies.map(\.edit).withoutRepeats)
+  }
+}
+
+extension Report {
+  /// How many problems only the baseline excuses: counted in every format, so that nobody forgets them.
+  var knownCount: Int { problems.count { $0.isKnown && !$0.isRepeat } }
+
+  /// Which rules were not asked, as a sentence; nil where all were.
+  var rulesOffWords: String? {
+    guard !rulesOff.isEmpty else { return nil }
+    return "Rules switched off: \(enumerated(rulesOff))."
+  }
+}
+
+extension ScenarioReport {
+  /// What speaks against it, as a clause. Where a fault never struck, the outcome is that of another scenario, whatever
+  /// it is.
+  var complaint: String {
+    if !unstruck.isEmpty {
+      return "scenario \(clipped(name)) tests nothing: \(enumerated(unstruck)) was never injected"
+    }
+    guard let expected else {
+      return "scenario \(clipped(name)) violates \(enumerated(violated.map { "`\(clipped($0))`" }))"
+    }
+    return "scenario \(clipped(name)) shows \(words(of: outcome)), but declares \(words(of: expected))"
+  }
+}
+
+extension ViolationReport {
+  var wording: AnomalyWording { AnomalyWording(code: code, account: account) }
+
+  /// What happened, and which expectations it breaks.
+  var complaint: String {
+    let sharing = sharingWords.map { " (\($0))" } ?? ""
+    let clause = wording.clause(subject: "`\(clipped(subject))`", key: key, count: count) + sharing
+    guard !expectations.isEmpty else { return clause }
+    func listed(_ expectations: [String]) -> String {
+      enumerated(expectations.map { "`\(clipped($0))`" }, limit: alike.isEmpty ? .max : 4)
+    }
+    let here = expectations.filter { brokenHere?.contains($0) ?? true }
+    let elsewhere = expectations.filter { !here.contains($0) }
+    let others = elsewhere.isEmpty ? "" : ", and other runs violate \(listed(elsewhere))"
+    return "\(clause); \(listed(here)) \(here.count == 1 ? "does" : "do") not hold\(others)"
+  }
+}

@@ -175,6 +175,7 @@ let layers: [[Module]] = [
 let tests: [Module] = [
   cold("LabTesting", "ClusterModel Screen"),
   cold("Logs/LogTesting", "LabTesting LogBench"),
+  cold("Engine/EngineTesting", "LabEngine"),
   test("Kernel/PrimitivesTests", "Primitives"),
   test("Kernel/ClusterModelTests", "LabTesting"),
   test("Kernel/SimulationTests", "LabTesting Reporting"),
@@ -197,7 +198,8 @@ let tests: [Module] = [
   test("Design/DesignDiffTests", "LabTesting DesignDiff GraphFile"),
   test("Engine/GraphNodesTests", "GraphFile LabWorld Simulation"),
   test("Engine/PropertiesTests", "GraphFile Properties"),
-  test("Engine/LabEngineTests", "LabTesting Reporting"),
+  test("Engine/LabEngineTests", "EngineTesting LabTesting Reporting"),
+  test("Engine/OutcomeTests", "EngineTesting LabTesting"),
   test("Engine/SemanticsTests", "LabTesting Reporting"),
   test("Engine/RemediesTests", "LabTesting Remedies"),
   test("Engine/ObservingTests", "LabTesting Interchange"),

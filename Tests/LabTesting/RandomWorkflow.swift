@@ -5,22 +5,28 @@ import Primitives
 /// `RandomGraph` and `RandomSystem` seldom pass a check. These often do, and differ in their timeouts, windows,
 /// products, engines, instances and batches.
 public struct RandomWorkflow {
-  private var generator: SeededGenerator
-  private var channels: [String] = []
-  private var nodes: [String] = []
-  private var effects: [String] = []
-  private var expectations: [String] = []
-  private var stages = 0
+  var generator: SeededGenerator
+  var channels: [String] = []
+  var nodes: [String] = []
+  var effects: [String] = []
+  var expectations: [String] = []
+  var stages = 0
+  /// The nodes and channels that `ordered` and `tolerate` can name.
+  var places: [String] = []
+  /// Entries of `compensated_by`.
+  var compensations: [String] = []
+  /// Whether channels and journals use the log named `store`.
+  var hasLog = false
 
-  private static let queues = [
+  static let queues = [
     "kind: queue", "kind: queue, lease: 5s", "product: sqs", "product: sqs_fifo, key: customer_id",
     "product: rabbitmq", "product: servicebus", "product: pgboss", "product: bullmq",
   ]
-  private static let topics = [
+  static let topics = [
     "kind: topic", "kind: topic, lease: 10s, max_hold: 1m", "product: sns_http", "product: jetstream",
     "product: pubsub_ordered, key: customer_id", "product: kinesis, start: earliest",
   ]
-  private static let engines = [
+  static let engines = [
     "work: durable", "work: durable", "engine: temporal", "engine: restate", "engine: step_functions",
     "engine: inngest", "engine: dbos", "engine: durable_functions",
   ]
@@ -125,10 +131,10 @@ public struct RandomWorkflow {
 
   private mutating func key() -> [String] { one(in: 20) ? [] : ["key: id"] }
 
-  private mutating func one(in chances: UInt64) -> Bool { generator.next(below: chances) == 0 }
-  private mutating func pick(_ words: [String]) -> String { words[Int(generator.next(below: UInt64(words.count)))] }
-  private mutating func sometimes(_ words: String...) -> [String] { one(in: 2) ? [pick(words)] : [] }
-  private mutating func rarely(_ words: String...) -> [String] { one(in: 4) ? [pick(words)] : [] }
-  private mutating func slip(_ words: String...) -> [String] { one(in: 10) ? [pick(words)] : [] }
-  private func map(_ entries: [String]) -> String { "{\(entries.joined(separator: ", "))}" }
+  mutating func one(in chances: UInt64) -> Bool { generator.next(below: chances) == 0 }
+  mutating func pick(_ words: [String]) -> String { words[Int(generator.next(below: UInt64(words.count)))] }
+  mutating func sometimes(_ words: String...) -> [String] { one(in: 2) ? [pick(words)] : [] }
+  mutating func rarely(_ words: String...) -> [String] { one(in: 4) ? [pick(words)] : [] }
+  mutating func slip(_ words: String...) -> [String] { one(in: 10) ? [pick(words)] : [] }
+  func map(_ entries: [String]) -> String { "{\(entries.joined(separator: ", "))}" }
 }

@@ -1,26 +1,28 @@
 import GraphFile
-import GraphNodes
-import Primitives
-import ProgressGraph
-
-@testable import LabEngine
+package import GraphNodes
+import LabEngine
+package import Primitives
+package import ProgressGraph
 
 /// Draws faults of every kind as a user would type them, with any point and duration. It knows nothing of the search.
 ///
 /// Left out is what a PASS does not cover: faults of clients and managed nodes, and wiped disks.
-struct ArbitraryFaults {
+package struct ArbitraryFaults {
   private let graph: Graph
   private var generator: SeededGenerator
   private let nodes: [NodeID]
   private let replicas: [String]
   private let links: [(String, String)]
   private let calmLength: SimDuration
+  private let isBrief: Bool
 
-  init(_ deployment: Deployment, calmLength: SimDuration, seed: UInt64) {
+  /// - Parameter isBrief: keeps nearly all faults below five minutes, so that the trace of a run stays short.
+  package init(_ deployment: Deployment, calmLength: SimDuration, seed: UInt64, isBrief: Bool = false) {
     let graph = deployment.graph
     let texts = FaultText(graph: graph)
     self.graph = graph
     self.calmLength = calmLength
+    self.isBrief = isBrief
     generator = SeededGenerator(seed: seed).fork(label: "faults")
     nodes = graph.nodeIDs.filter { graph[$0].kind != .client && !graph[$0].handlers.isEmpty }
     replicas = deployment.placements.filter { !$0.isIdeal }.flatMap { placement in
@@ -42,10 +44,21 @@ struct ArbitraryFaults {
   }
 
   /// The next one that the design accepts.
-  mutating func next() -> Fault {
+  package mutating func next() -> Fault {
     while true {
       if let fault = try? GraphReader.decodeFault(text(), in: graph).get() { return fault }
     }
+  }
+
+  /// A deploy or a hold, which `next` never draws. Nil if the design does not accept it.
+  package mutating func deployOrHold() -> Fault? {
+    let node = pick(nodes)
+    let step = pick(steps(of: node) + ["work"])
+    let text = pick([
+      "{deploy: \(graph[node].name), \(point(at: node)), \(pick(["grace: 5ms", "changes: \(step)"]))}",
+      "{hold: \(graph[node].name), before: \(step), until: \(step), times: 1}",
+    ])
+    return try? GraphReader.decodeFault(text, in: graph).get()
   }
 
   private mutating func text() -> String {
@@ -88,6 +101,7 @@ struct ArbitraryFaults {
 
   /// From a millisecond to fifty days, each order of magnitude as likely as any other; or a round one.
   private mutating func duration() -> String {
+    if isBrief, generator.next(below: 16) > 0 { return pick(["50ms", "700ms", "1s", "3s", "8s", "40s", "4m"]) }
     let milliseconds = UInt64(1) << generator.next(below: 32)
     let round = pick(["100ms", "1s", "2s", "5s", "10s", "30s", "1m", "5m", "10m", "1h", "1d", "30d"])
     return pick(["\(milliseconds + generator.next(below: milliseconds))ms", round])

@@ -1,0 +1,20 @@
+import LabEngine
+import ProgressGraph
+import Testing
+
+/// Method: the keys in the designs and faults of the full sweep are compared with the schema. Nothing is run.
+@Suite struct GeneratorTests {
+  @Test func `random runs use every key that affects a run`() throws {
+    // An overlay is converted to the other keys before it runs.
+    var unused = SchemaKeys.all.subtracting(["a graph: from", "a graph: parameters"])
+    #expect(unused.isSuperset(of: ["`call`: on_error", "a fault: grace", "a reader: batch"]))
+    for seed in 0..<UInt64(5_000) where !unused.isEmpty {
+      let run = try RandomRun(seed: seed)
+      var keys = SchemaKeys()
+      keys.add(run.text)
+      for fault in run.plan.faults { keys.add("scenarios: {random: {faults: [\(fault.text)]}}") }
+      unused.subtract(keys.found)
+    }
+    #expect(unused.sorted() == [])
+  }
+}
